@@ -11,12 +11,13 @@ interface VersionItem extends QuickPickItem {
 
 /** Asks for a version and writes it to the folder's settings, or to the user settings if no folder is open. */
 export async function changeKubernetesVersion(policy: Policy | undefined): Promise<void> {
-  const picked = await window.showQuickPick(items(policy?.info.kubernetesVersion), {
+  const pickedItem = await window.showQuickPick(listVersionItems(policy?.info.kubernetesVersion), {
     title: l10n.t('Select the Kubernetes version'),
   })
-  if (!picked) return
-  const version = picked.asks ? await askForRange() : picked.version
-  if (picked.asks && version === undefined) return
+  if (!pickedItem) return
+  // `asks` marks the item "A range...". The item "Not set" has no version, which removes the setting.
+  const version = pickedItem.asks ? await askForRange() : pickedItem.version
+  if (pickedItem.asks && version === undefined) return
   const setting = workspace.getConfiguration('whichrule', policy?.document)
   await setting.update(
     'kubernetesVersion',
@@ -25,15 +26,19 @@ export async function changeKubernetesVersion(policy: Policy | undefined): Promi
   )
 }
 
-function items(current: string | undefined): VersionItem[] {
-  const minors = Array.from({ length: NEWEST - OLDEST + 1 }, (_, older) => formatMinor(NEWEST - older))
+function listVersionItems(currentVersion: string | undefined): VersionItem[] {
+  const minors = Array.from({ length: NEWEST - OLDEST + 1 }, (_, age) => formatMinor(NEWEST - age))
   return [
     {
       label: l10n.t('Not set'),
       description: l10n.t('from .whichrule.yaml, otherwise the newest: {0}', formatMinor(NEWEST)),
     },
     { label: l10n.t('A range...'), description: l10n.t('reports problems in any of its versions'), asks: true },
-    ...minors.map(version => ({ label: version, version, ...(version === current && { description: l10n.t('now') }) })),
+    ...minors.map(version => ({
+      label: version,
+      version,
+      ...(version === currentVersion && { description: l10n.t('now') }),
+    })),
   ]
 }
 

@@ -7,18 +7,18 @@ import { decorateLensTitle } from './lens-title.ts'
  * an edit, and shows it again before it has new ones (codelensController.ts). A click then fails.
  */
 export function createCodeLensMiddleware({ subscriptions }: ExtensionContext): Middleware {
-  const registered = new Set<string>()
+  const registeredIds = new Set<string>()
   return {
-    async resolveCodeLens(unresolved, token, next) {
-      const lens = await next(unresolved, token)
+    async resolveCodeLens(unresolvedLens, token, next) {
+      const lens = await next(unresolvedLens, token)
       if (!lens?.command) return lens
-      const { command, arguments: values = [], ...shown } = lens.command
+      const { command, arguments: values = [], ...displayFields } = lens.command
       // The underscore hides it from the list of keyboard shortcuts.
       const id = `_${command} ${JSON.stringify(values)}`
-      if (!registered.has(id))
+      if (!registeredIds.has(id))
         subscriptions.push(commands.registerCommand(id, () => commands.executeCommand(command, ...values)))
-      registered.add(id)
-      lens.command = { ...shown, title: decorateLensTitle(lens.command), command: id }
+      registeredIds.add(id)
+      lens.command = { ...displayFields, title: decorateLensTitle(lens.command), command: id }
       return lens
     },
   }

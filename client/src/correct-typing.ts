@@ -41,7 +41,7 @@ async function requestKeyAlignment(
   line: number,
   character: number,
 ): Promise<void> {
-  const typed = document.lineAt(line).text.slice(0, character)
+  const typedText = document.lineAt(line).text.slice(0, character)
   const [edit] =
     (await server.ask<TextEdit[]>('textDocument/onTypeFormatting', {
       textDocument: { uri: String(document.uri) },
@@ -51,7 +51,7 @@ async function requestKeyAlignment(
     })) ?? []
   if (!edit) return
   const isMoved = await correct(document, line, text =>
-    text.startsWith(typed) ? [0, edit.range.end.character, edit.newText] : undefined,
+    text.startsWith(typedText) ? [0, edit.range.end.character, edit.newText] : undefined,
   )
   // The edit closes the suggestions for the value.
   if (isMoved && document.lineAt(line).text.endsWith(' ')) openSuggestions()

@@ -59,14 +59,14 @@ export function activateExtension(context: ExtensionContext, launcher: ServerLau
   registerTargetCommands(context, server, policies)
   registerDownloadCommand(context, server, launcher.runsPrograms)
   const templates = registerTemplateCompletions(snippetFilesOfExtension(context))
-  const activated = () => {
+  const markActive = () => {
     templates.dispose()
     commands.executeCommand('setContext', 'whichrule.active', true)
   }
   context.subscriptions.push(
     templates,
     // A question about a workload also starts the server, and its answer needs the view.
-    server.onDidStart(activated),
+    server.onDidStart(markActive),
     commands.registerCommand('whichrule.changeVersion', () => changeKubernetesVersion(policies.active)),
     commands.registerCommand('whichrule.openRule', (id?: string) => openRulePage(context.extensionUri, id)),
     commands.registerCommand('whichrule.openExample', () => openExample(context.extensionUri)),
@@ -74,7 +74,7 @@ export function activateExtension(context: ExtensionContext, launcher: ServerLau
     commands.registerCommand('whichrule.showOutput', () => server.showOutput()),
   )
   startServerWhenNeeded(context, async () => {
-    activated()
+    markActive()
     await server.start()
     suggestFirstValue()
   })

@@ -42,14 +42,17 @@ export interface FileAccess {
  */
 export const createWorkspaceFiles = (access: FileAccess, timeoutMs = 3000): Files => ({
   async list() {
-    const searched = await search(access, timeoutMs)
+    const searchResults = await search(access, timeoutMs)
     const uris =
-      searched.length > 0
-        ? searched
+      searchResults.length > 0
+        ? searchResults
         : await walk(access, access.folders(), uri => isManifestFileName(uri) || isGoFile(uri))
     const { chartUris, chartFileOf } = findChartFolders(uris)
-    const charts = [...chartUris].filter(uri => chartFileOf(uri) === uri).map(uri => uri.slice(0, uri.lastIndexOf('/')))
-    return [...new Set([...uris, ...(await walk(access, charts, () => true))])]
+    const chartFolders = [...chartUris]
+      .filter(uri => chartFileOf(uri) === uri)
+      .map(uri => uri.slice(0, uri.lastIndexOf('/')))
+    // A chart's templates can read files of any type, so all of its files are listed.
+    return [...new Set([...uris, ...(await walk(access, chartFolders, () => true))])]
   },
   async read(uri) {
     const size = await access.bytes(uri).catch(() => undefined)
@@ -90,6 +93,7 @@ async function walk(access: FileAccess, folders: string[], isWanted: (uri: strin
   const goUris: string[] = []
   for (const folder of folders) {
     const entries = await access.entries(folder).catch(() => [])
+    // In a Go vendor folder, only the index is listed, unless the folder is a workspace root.
     const vendorIndex = entries.find(({ uri, isFolder }) => !isFolder && isGoVendorIndex(uri))
     if (vendorIndex && !access.folders().includes(folder)) {
       goUris.push(vendorIndex.uri)

@@ -9,10 +9,10 @@ export function indentNewLines(context: ExtensionContext, policies: Policies): v
   let rules: Disposable | undefined
   const update = () => {
     const document = policies.active?.document
-    const isWanted = document?.languageId === YAML && !isFormatted(document)
-    if (isWanted === (rules !== undefined)) return
+    const needsRules = document?.languageId === YAML && !isFormatted(document)
+    if (needsRules === (rules !== undefined)) return
     rules?.dispose()
-    rules = isWanted ? languages.setLanguageConfiguration(YAML, { onEnterRules }) : undefined
+    rules = needsRules ? languages.setLanguageConfiguration(YAML, { onEnterRules }) : undefined
   }
   context.subscriptions.push(policies.onDidChange(update), { dispose: () => rules?.dispose() })
 }

@@ -25,40 +25,41 @@ const SETTINGS_DELAY_MS = 300
 
 /** Keeps track of the active file's contents, and sets the context keys for menus and views. */
 export function watchPolicies(context: ExtensionContext, server: Server): Policies {
-  const changed = new EventEmitter<void>()
-  let active: Policy | undefined
+  const changeEmitter = new EventEmitter<void>()
+  let activePolicy: Policy | undefined
 
   const refresh = serializeRuns(async () => {
     const document = window.activeTextEditor?.document
-    const supported = document !== undefined && isSentToServer(document) && document.uri.scheme !== DOWNLOAD_SCHEME
-    const info = supported
+    const isSupportedFile =
+      document !== undefined && isSentToServer(document) && document.uri.scheme !== DOWNLOAD_SCHEME
+    const info = isSupportedFile
       ? await server.ask<DocumentInfo>('whichrule/document', { textDocument: { uri: String(document.uri) } })
       : undefined
-    active = document && info && info.objects.length > 0 ? { document, info } : undefined
-    const hasQuestions = supported
+    activePolicy = document && info && info.objects.length > 0 ? { document, info } : undefined
+    const hasQuestions = isSupportedFile
       ? canExplain(document, info)
       : document !== undefined && isRelevantGoDocument(document)
     commands.executeCommand('setContext', 'whichrule.canExplain', hasQuestions)
-    setKinds(new Set(active?.info.objects.map(({ kind }) => kind)))
-    changed.fire()
+    setKinds(new Set(activePolicy?.info.objects.map(({ kind }) => kind)))
+    changeEmitter.fire()
   })
 
   let kinds: ReadonlySet<string> = new Set()
-  const setKinds = (now: ReadonlySet<string>) => {
-    for (const kind of new Set([...kinds, ...now]))
-      commands.executeCommand('setContext', `whichrule.holds.${kind}`, now.has(kind))
-    kinds = now
+  const setKinds = (newKinds: ReadonlySet<string>) => {
+    for (const kind of new Set([...kinds, ...newKinds]))
+      commands.executeCommand('setContext', `whichrule.holds.${kind}`, newKinds.has(kind))
+    kinds = newKinds
   }
 
   const refreshAfterDelay = () => setTimeout(refresh, SETTINGS_DELAY_MS)
-  const files = workspace.createFileSystemWatcher('**/.whichrule.yaml')
+  const configWatcher = workspace.createFileSystemWatcher('**/.whichrule.yaml')
 
   context.subscriptions.push(
-    changed,
-    files,
-    files.onDidChange(refreshAfterDelay),
-    files.onDidCreate(refreshAfterDelay),
-    files.onDidDelete(refreshAfterDelay),
+    changeEmitter,
+    configWatcher,
+    configWatcher.onDidChange(refreshAfterDelay),
+    configWatcher.onDidCreate(refreshAfterDelay),
+    configWatcher.onDidDelete(refreshAfterDelay),
     server.onDidStart(refresh),
     window.onDidChangeActiveTextEditor(refresh),
     workspace.onDidChangeTextDocument(({ document }) => {
@@ -71,9 +72,9 @@ export function watchPolicies(context: ExtensionContext, server: Server): Polici
   refresh()
   return {
     get active() {
-      return active
+      return activePolicy
     },
-    onDidChange: changed.event,
+    onDidChange: changeEmitter.event,
   }
 }
 

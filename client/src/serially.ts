@@ -1,18 +1,18 @@
 /** Wraps `work` so that runs never overlap. Calls during a run are coalesced into one further run. */
 export function serializeRuns(work: () => Promise<void>): () => Promise<void> {
-  let running: Promise<void> | undefined
-  let again = false
+  let currentRun: Promise<void> | undefined
+  let isRunRequested = false
   const run = async (): Promise<void> => {
     do {
-      again = false
+      isRunRequested = false
       await work()
-    } while (again)
+    } while (isRunRequested)
   }
   return () => {
-    again = true
-    running ??= run().finally(() => {
-      running = undefined
+    isRunRequested = true
+    currentRun ??= run().finally(() => {
+      currentRun = undefined
     })
-    return running
+    return currentRun
   }
 }

@@ -69,8 +69,8 @@ export function createServerHandle(
   launcher: ServerLauncher,
   options: LanguageClientOptions,
 ): Server {
-  const started = new EventEmitter<void>()
-  const changed = new EventEmitter<void>()
+  const startEmitter = new EventEmitter<void>()
+  const answersEmitter = new EventEmitter<void>()
   let output: LogOutputChannel | undefined
   let server: Promise<RunningServer | undefined> | undefined
   let downloadCache: string | undefined
@@ -78,33 +78,33 @@ export function createServerHandle(
 
   const launch = async (): Promise<RunningServer | undefined> => {
     output ??= window.createOutputChannel('Whichrule', { log: true })
-    const files = !(workspace.workspaceFolders ?? []).every(({ uri }) => launcher.reads(uri))
+    const clientProvidesFiles = !(workspace.workspaceFolders ?? []).every(({ uri }) => launcher.reads(uri))
     const channels = { outputChannel: output, traceOutputChannel: output }
     const uriConverters = { code2Protocol: String, protocol2Code: uriOf }
-    const running = await launcher.open({
+    const runningServer = await launcher.open({
       ...options,
       ...channels,
       uriConverters,
-      initializationOptions: { files, commands: true },
+      initializationOptions: { files: clientProvidesFiles, commands: true },
     })
-    const { client } = running
+    const { client } = runningServer
     handleFileRequests(client)
-    client.onNotification('whichrule/answersChanged', () => changed.fire())
+    client.onNotification('whichrule/answersChanged', () => answersEmitter.fire())
     // The language client's own handler would show the links in the server's messages.
     client.onNotification('window/showMessage', ({ type, message }: ShowMessageParams) => {
       void notify(LEVEL_BY_MESSAGE_TYPE[type] ?? 'information', message)
     })
     client.onDidChangeState(() => {
       if (!client.isRunning()) return
-      started.fire()
-      changed.fire()
+      startEmitter.fire()
+      answersEmitter.fire()
     })
     await client.start()
     const experimental: DownloadCapabilities | undefined = client.initializeResult?.capabilities.experimental
     downloadCache = experimental?.downloadCache
-    return running
+    return runningServer
   }
-  const end = async () => (await server)?.end()
+  const stopServer = async () => (await server)?.end()
   const start = async () => {
     server ??= launch().catch(error => {
       output?.error(error)
@@ -122,13 +122,19 @@ export function createServerHandle(
     return await answer.catch(() => undefined)
   }
 
-  // Answers have other buttons in a trusted workspace.
-  const trust = workspace.onDidGrantWorkspaceTrust(() => changed.fire())
-  context.subscriptions.push(started, changed, trust, { dispose: end }, { dispose: () => output?.dispose() })
+  // Granting trust enables downloads, so the answers are rendered again with that button.
+  const trustListener = workspace.onDidGrantWorkspaceTrust(() => answersEmitter.fire())
+  context.subscriptions.push(
+    startEmitter,
+    answersEmitter,
+    trustListener,
+    { dispose: stopServer },
+    { dispose: () => output?.dispose() },
+  )
   return {
     start,
     restart: async () => {
-      await end()
+      await stopServer()
       server = undefined
       await start()
     },
@@ -148,8 +154,8 @@ export function createServerHandle(
       const client = (await server)?.client
       if (client?.isRunning()) await client.sendNotification(method, params).catch(() => undefined)
     },
-    onDidStart: started.event,
-    onDidChangeAnswers: changed.event,
+    onDidStart: startEmitter.event,
+    onDidChangeAnswers: answersEmitter.event,
     logError: line => output?.error(line),
     showOutput: () => output?.show(),
   }

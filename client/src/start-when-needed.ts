@@ -19,27 +19,27 @@ export function startServerWhenNeeded(context: ExtensionContext, start: () => vo
     if (await hasSavedRole()) startOnce()
   })
   const watchers = [
-    workspace.onDidOpenTextDocument(document => look([document])),
-    workspace.onDidSaveTextDocument(document => look([document])),
+    workspace.onDidOpenTextDocument(document => checkDocuments([document])),
+    workspace.onDidSaveTextDocument(document => checkDocuments([document])),
     workspace.onDidChangeTextDocument(({ document }) => {
       // Output channels and other editors cause this event too. They must not replace or postpone a pending search.
-      if (editedDocuments.size === 0) timer = setTimeout(lookAtEdited, SEARCH_INTERVAL_MS)
+      if (editedDocuments.size === 0) timer = setTimeout(checkEditedDocuments, SEARCH_INTERVAL_MS)
       editedDocuments.add(document)
     }),
     workspace.onDidChangeConfiguration(event => {
-      if (event.affectsConfiguration('whichrule.enable')) look(workspace.textDocuments)
+      if (event.affectsConfiguration('whichrule.enable')) checkDocuments(workspace.textDocuments)
     }),
     { dispose: () => clearTimeout(timer) },
   ]
   context.subscriptions.push(...watchers)
-  look(workspace.textDocuments)
+  checkDocuments(workspace.textDocuments)
 
-  function look(documents: readonly TextDocument[]): void {
+  function checkDocuments(documents: readonly TextDocument[]): void {
     if (documents.some(wantsServer)) startOnce()
     else if (documents.some(document => isRelevantGoDocument(document) && isEnabled(document))) lookForRoles()
   }
 
-  function lookAtEdited(): void {
+  function checkEditedDocuments(): void {
     if ([...editedDocuments].some(wantsServer)) startOnce()
     editedDocuments.clear()
   }

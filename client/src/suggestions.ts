@@ -15,6 +15,7 @@ export const createCompletionMiddleware = (isSupported: (document: TextDocument)
       // Opens the next suggestions after a key was accepted. The command belongs to VS Code, so the server cannot name it.
       if (text !== undefined || hasNext(item)) item.command = OPEN_SUGGESTIONS
     }
+    // An invisible item keeps VS Code from falling back to words from the open files.
     return items.length === 0 && isSupported(document) ? placeholder(document, position, line) : completions
   },
 })

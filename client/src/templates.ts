@@ -33,19 +33,21 @@ interface SnippetTemplate extends Snippet {
  * "kind: Policy" or "- secrets" would insert one.
  */
 export function registerTemplateCompletions(files: SnippetFiles): Disposable {
-  let reading: Promise<SnippetTemplate[]> | undefined
+  let templatesPromise: Promise<SnippetTemplate[]> | undefined
   return languages.registerCompletionItemProvider('yaml', {
     async provideCompletionItems(document, { line, character }) {
-      const typed = document.lineAt(line).text.toLowerCase()
-      if (!WORD.test(typed)) return undefined
-      reading ??= readTemplates(files)
-      const offered = (await reading).filter(({ words }) => words.some(word => word.startsWith(typed)))
-      const words = [FIRST_KEY.toLowerCase(), ...offered.flatMap(template => template.words)]
+      const typedText = document.lineAt(line).text.toLowerCase()
+      if (!WORD.test(typedText)) return undefined
+      templatesPromise ??= readTemplates(files)
+      const matchingTemplates = (await templatesPromise).filter(({ words }) =>
+        words.some(word => word.startsWith(typedText)),
+      )
+      const words = [FIRST_KEY.toLowerCase(), ...matchingTemplates.flatMap(template => template.words)]
       if (!isBlankDocumentAt(document.getText().split(/\r?\n/), line, words)) return undefined
       const range = new Range(line, 0, line, character)
       return [
-        ...(FIRST_KEY.toLowerCase().startsWith(typed) ? [firstKey(range)] : []),
-        ...offered.map((template, index) => itemOf(template, index, range)),
+        ...(FIRST_KEY.toLowerCase().startsWith(typedText) ? [firstKey(range)] : []),
+        ...matchingTemplates.map((template, index) => itemOf(template, index, range)),
       ]
     },
   })

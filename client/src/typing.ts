@@ -5,20 +5,21 @@
 export function correctedDashColumn(lineAt: (line: number) => string, line: number): number | undefined {
   const [, spaces = '', dash] = /^( +)(---|-)(?= |$)/.exec(lineAt(line)) ?? []
   if (dash === undefined) return undefined
-  let inner = spaces.length + 1
-  let isNearest = true
-  for (let i = line - 1; i >= 0 && inner > 0; i--) {
+  let indentLimit = spaces.length + 1
+  let isPreviousContentLine = true
+  // Walks up through the enclosing lines, each indented less than the one before.
+  for (let i = line - 1; i >= 0 && indentLimit > 0; i--) {
     const [, indent = '', dashes = '', rest = ''] = /^( *)((?:-(?: +|$))*)(.*?)\s*$/.exec(lineAt(i)) ?? []
     if (dashes + rest === '' || rest.startsWith('#')) continue
-    const isOpen = isNearest && rest.endsWith(':')
-    isNearest = false
-    if (indent.length >= inner) continue
-    inner = indent.length
-    if (isOpen && dash === '-') return undefined
+    const keyAwaitsValue = isPreviousContentLine && rest.endsWith(':')
+    isPreviousContentLine = false
+    if (indent.length >= indentLimit) continue
+    indentLimit = indent.length
+    if (keyAwaitsValue && dash === '-') return undefined
     // Dashes in a block scalar are text.
     if (/[|>][-+\d]*$/.test(rest)) return undefined
-    const item = (indent + dashes).lastIndexOf('-', spaces.length)
-    if (item >= 0 && dash === '-') return item === spaces.length ? undefined : item
+    const dashColumn = (indent + dashes).lastIndexOf('-', spaces.length)
+    if (dashColumn >= 0 && dash === '-') return dashColumn === spaces.length ? undefined : dashColumn
   }
   return dash === '---' ? 0 : undefined
 }

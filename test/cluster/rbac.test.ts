@@ -79,7 +79,7 @@ test('an exact edit allows a denied request, and changes no other answer', async
     const { requests } = scenario
     let answers = await answersTo(objects, requests)
     // The later edits can change the roles that the earlier ones add.
-    const denied = requests.filter((request, i) => !answers[i] && isUsual(request)).slice(0, 6)
+    const denied = requests.filter((request, i) => !answers[i] && isConventional(request)).slice(0, 6)
     assert.ok(denied.length > 0)
     for (const request of denied) {
       if (answers[requests.indexOf(request)]) continue
@@ -129,7 +129,7 @@ test('after the first edit, a program can go on working', async () => {
 })
 
 /** Clients send no request for nodes in a namespace. */
-const isUsual = ({ resource, namespace }: AccessRequest): boolean => resource !== 'nodes' || !namespace
+const isConventional = ({ resource, namespace }: AccessRequest): boolean => resource !== 'nodes' || !namespace
 
 /** A request without a name is for all names, and one without a namespace is for all namespaces. */
 const isPartOf = (part: AccessRequest, whole: AccessRequest): boolean =>

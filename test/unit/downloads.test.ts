@@ -273,11 +273,11 @@ test('the namespace of a kustomization does not move the objects of its charts, 
 test('a chart can tell a duration by adding it to the time', () => {
   const guarded = (duration: string) =>
     `{{ $now := now }}{{ if ne $now ($now | dateModify "${duration}") }}\n${access('timer', 'shop', '')}{{ end }}`
-  const wordFor = (duration: string) =>
+  const verdictWordOf = (duration: string) =>
     open(PLAIN_RELEASE, { ...CHART, 'templates/timer.yaml': guarded(duration) }).explain(
       'get pods -n shop --as shop/timer',
     )[0]?.word
-  assert.deepEqual(['5m', '0s', 'soon'].map(wordFor), ['Allowed', 'Denied', 'Denied'])
+  assert.deepEqual(['5m', '0s', 'soon'].map(verdictWordOf), ['Allowed', 'Denied', 'Denied'])
 })
 
 test('an Application that the root excludes is disabled, and needs no download', () => {

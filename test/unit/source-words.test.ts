@@ -4,7 +4,7 @@ import { defineRule } from '../../server/src/analyzers/rule.ts'
 import { NEWEST } from '../../server/src/kubernetes/version.ts'
 import { atValue } from '../../server/src/yaml/path.ts'
 
-const rule = defineRule<{ object: { isStored: boolean } }>()({
+const rule = defineRule<{ object: { isFromLiveCluster: boolean } }>()({
   id: 'test/source',
   severity: 'warning',
   docs: { finds: '', why: '', bad: '', good: '' },
@@ -15,6 +15,6 @@ const rule = defineRule<{ object: { isStored: boolean } }>()({
 test.each([
   [false, 'web is not in these files. These files only have db.'],
   [true, 'web is not in the cluster. The cluster only has db.'],
-])('a message says where objects were looked for (live cluster: %s)', (isStored, expected) => {
-  assert.equal(rule.run({ object: { isStored } }, NEWEST)[0]?.message, expected)
+])('a message says where objects were looked for (live cluster: %s)', (isFromLiveCluster, expected) => {
+  assert.equal(rule.run({ object: { isFromLiveCluster } }, NEWEST)[0]?.message, expected)
 })

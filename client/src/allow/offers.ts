@@ -19,45 +19,45 @@ export interface EditOffers {
  * verified for that state.
  */
 export function createEditOffers(context: ExtensionContext, session: ExplainSession): EditOffers {
-  const changed = new EventEmitter<void>()
-  let current: AllowResult | undefined
-  let applied: Edit | undefined
-  let request: string | undefined
+  const changeEmitter = new EventEmitter<void>()
+  let currentOffer: AllowResult | undefined
+  let appliedEdit: Edit | undefined
+  let offerRequest: string | undefined
 
   function set(result: AllowResult | undefined): void {
-    if (result === current) return
-    current = result
-    request = session.current?.request
-    changed.fire()
+    if (result === currentOffer) return
+    currentOffer = result
+    offerRequest = session.current?.request
+    changeEmitter.fire()
   }
 
   function setApplied(edit: Edit | undefined): void {
-    if (edit === applied) return
-    applied = edit
-    changed.fire()
+    if (edit === appliedEdit) return
+    appliedEdit = edit
+    changeEmitter.fire()
   }
 
   context.subscriptions.push(
-    changed,
-    session.onDidChange(explained => {
-      if (explained?.request === request) return
+    changeEmitter,
+    session.onDidChange(answer => {
+      if (answer?.request === offerRequest) return
       set(undefined)
       setApplied(undefined)
     }),
     workspace.onDidChangeTextDocument(({ document, contentChanges, reason }) => {
-      if (reason === TextDocumentChangeReason.Undo && applied && changesFile(applied, document.uri))
+      if (reason === TextDocumentChangeReason.Undo && appliedEdit && changesFile(appliedEdit, document.uri))
         setApplied(undefined)
       if (contentChanges.length > 0 && isSentToServer(document)) set(undefined)
     }),
   )
   return {
     get current() {
-      return current
+      return currentOffer
     },
     get applied() {
-      return applied
+      return appliedEdit
     },
-    onDidChange: changed.event,
+    onDidChange: changeEmitter.event,
     set,
     setApplied,
   }

@@ -59,12 +59,13 @@ function listHunks({ files, objects }: Edit): Hunk[] {
   return objects === undefined ? hunks : [...hunks, { placeHtml: 'New objects', removed: [], added: linesOf(objects) }]
 }
 
-function listFileHunks({ uri, before, edits }: EditedFile, name: string): Hunk[] {
-  if (before === undefined) {
+/** Converts a file's edits to diff hunks, each with a link to its location. A new file is a single hunk. */
+function listFileHunks({ uri, before: oldText, edits }: EditedFile, name: string): Hunk[] {
+  if (oldText === undefined) {
     const added = edits.flatMap(({ newText }) => linesOf(newText))
     return [{ placeHtml: escapeHtml(`New file ${name}`), removed: [], added }]
   }
-  const oldLines = linesOf(before)
+  const oldLines = linesOf(oldText)
   return edits.map(({ range, newText }) => {
     const removed = oldLines.slice(range.start.line, range.end.line + (range.end.character > 0 ? 1 : 0))
     const linesAbove = oldLines.slice(0, range.start.line)

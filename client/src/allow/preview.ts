@@ -8,35 +8,40 @@ export interface EditPreview {
   close(): Promise<void>
 }
 
+/**
+ * Shows a proposed edit in VS Code's multi-file diff editor. The texts are served from memory, keyed by the URI's
+ * query.
+ */
 export function createEditPreview(context: ExtensionContext): EditPreview {
-  const name = l10n.t('Whichrule: Preview')
+  const tabTitle = l10n.t('Whichrule: Preview')
   const texts = new Map<string, string>()
-  let count = 0
+  let lastTextId = 0
   const provideTextDocumentContent = ({ query }: Uri) => texts.get(query) ?? ''
   context.subscriptions.push(
     workspace.registerTextDocumentContentProvider(PREVIEW_SCHEME, { provideTextDocumentContent }),
   )
-  const uriOf = (file: string, text: string) => {
-    texts.set(`${++count}`, text)
-    return Uri.parse(file).with({ scheme: PREVIEW_SCHEME, query: `${count}` })
+  const registerText = (file: string, text: string) => {
+    texts.set(`${++lastTextId}`, text)
+    return Uri.parse(file).with({ scheme: PREVIEW_SCHEME, query: `${lastTextId}` })
   }
   const findPreviews = () =>
-    window.tabGroups.all.flatMap(({ tabs }) => tabs.filter(({ label }) => label.startsWith(name)))
+    window.tabGroups.all.flatMap(({ tabs }) => tabs.filter(({ label }) => label.startsWith(tabTitle)))
 
   async function close(): Promise<void> {
     await window.tabGroups.close(findPreviews(), true)
     texts.clear()
   }
 
-  async function open({ files, objects }: Edit): Promise<void> {
+  async function open({ files, objects: newObjectsYaml }: Edit): Promise<void> {
     await close()
-    const sides = files.map(({ uri, before, after }) => [
+    const diffEntries = files.map(({ uri, before, after }) => [
       Uri.parse(uri),
-      before === undefined ? undefined : uriOf(uri, before),
-      uriOf(uri, after),
+      before === undefined ? undefined : registerText(uri, before),
+      registerText(uri, after),
     ])
-    if (objects !== undefined) sides.push([Uri.parse(NEW_OBJECTS), undefined, uriOf(NEW_OBJECTS, objects)])
-    await commands.executeCommand('vscode.changes', name, sides)
+    if (newObjectsYaml !== undefined)
+      diffEntries.push([Uri.parse(NEW_OBJECTS), undefined, registerText(NEW_OBJECTS, newObjectsYaml)])
+    await commands.executeCommand('vscode.changes', tabTitle, diffEntries)
   }
 
   return { open, close }

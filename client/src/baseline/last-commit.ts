@@ -37,16 +37,16 @@ export function sendBaselines(context: ExtensionContext, server: Server, walkthr
   let git: Git | undefined
 
   const sendBaseline = serializeRuns(async () => {
-    const known = commits
+    const previousCommits = commits
     commits = new Map()
     for (const repository of git?.repositories ?? []) {
       const [root, id] = [String(repository.rootUri), repository.state.HEAD?.commit]
       if (id === undefined) continue
-      const old = known.get(root)
-      const commit = old?.id === id ? old : { id, files: new Map(), seen: new Set<string>() }
+      const previousCommit = previousCommits.get(root)
+      const commit = previousCommit?.id === id ? previousCommit : { id, files: new Map(), seen: new Set<string>() }
       commits.set(root, commit)
-      const isOwn = (uri: Uri) => String(git?.getRepository(uri)?.rootUri) === root
-      await readCommit(commit, repository, openFiles().filter(isOwn))
+      const isInRepository = (uri: Uri) => String(git?.getRepository(uri)?.rootUri) === root
+      await readCommit(commit, repository, openFiles().filter(isInRepository))
     }
     const files = [...commits.values()]
       .flatMap(commit => [...commit.files])
@@ -96,17 +96,21 @@ const openFiles = (): Uri[] =>
     .map(({ uri }) => uri)
 
 /** Caches the committed content of the changed and open files that are not cached yet. New files are stored as null. */
-async function readCommit({ id, files, seen }: Commit, repository: Repository, open: readonly Uri[]): Promise<void> {
+async function readCommit(
+  { id, files, seen: checkedKeys }: Commit,
+  repository: Repository,
+  openUris: readonly Uri[],
+): Promise<void> {
   const changes = CHANGE_LISTS.flatMap(list => repository.state[list])
   const urisOf = (gitChanges: typeof changes) =>
     gitChanges.flatMap(({ uri, originalUri }) => [String(uri), String(originalUri)])
-  const isNew = (key: string) => !seen.has(key) && seen.add(key)
-  const changed = await filterBuildInputs(urisOf(changes).filter(uri => isNew(`changed ${uri}`)))
-  const tracked = new Set(urisOf(changes.filter(({ status }) => status !== UNTRACKED)))
-  for (const uri of changed) {
-    if (!files.has(uri)) files.set(uri, tracked.has(uri) ? await contentIn(repository, id, uri) : null)
+  const markFirstVisit = (key: string) => !checkedKeys.has(key) && checkedKeys.add(key)
+  const changedUris = await filterBuildInputs(urisOf(changes).filter(uri => markFirstVisit(`changed ${uri}`)))
+  const trackedUris = new Set(urisOf(changes.filter(({ status }) => status !== UNTRACKED)))
+  for (const uri of changedUris) {
+    if (!files.has(uri)) files.set(uri, trackedUris.has(uri) ? await contentIn(repository, id, uri) : null)
   }
-  for (const uri of open.map(String).filter(uri => !files.has(uri) && isNew(`open ${uri}`))) {
+  for (const uri of openUris.map(String).filter(uri => !files.has(uri) && markFirstVisit(`open ${uri}`))) {
     // A file that Git ignores is not new.
     const content = await contentIn(repository, id, uri)
     if (content) files.set(uri, content)

@@ -27,35 +27,37 @@ export function coexistWithYamlExtension(
   pageAddress: (rule: string) => Uri,
 ): { diagnosticCollectionProvider: DiagnosticCollectionProvider } {
   const collections = new Map<Source, FilteredCollection>()
-  const shown = (uri: Uri, ownDiagnostics: readonly Diagnostic[]): Diagnostic[] => {
-    const others = sharesWithOther(uri) ? languages.getDiagnostics(uri) : []
-    return removeRepeatedDiagnostics(ownDiagnostics, others, read).map(diagnostic => withPage(diagnostic, pageAddress))
+  const filterDiagnostics = (uri: Uri, ownDiagnostics: readonly Diagnostic[]): Diagnostic[] => {
+    const editorDiagnostics = sharesWithOther(uri) ? languages.getDiagnostics(uri) : []
+    return removeRepeatedDiagnostics(ownDiagnostics, editorDiagnostics, read).map(diagnostic =>
+      withPage(diagnostic, pageAddress),
+    )
   }
-  const shownIfNotPulled = (uri: Uri, pushed: readonly Diagnostic[]): Diagnostic[] =>
-    collections.get('pull')?.has(uri) ? [] : shown(uri, pushed)
-  const open = (collection: DiagnosticCollection, source: Source): FilteredCollection =>
+  const filterPushedDiagnostics = (uri: Uri, pushedDiagnostics: readonly Diagnostic[]): Diagnostic[] =>
+    collections.get('pull')?.has(uri) ? [] : filterDiagnostics(uri, pushedDiagnostics)
+  const wrapCollection = (collection: DiagnosticCollection, source: Source): FilteredCollection =>
     source === 'pull'
-      ? createFilteredCollection(collection, shown, uri => collections.get('push')?.filterAgain([uri]))
-      : createFilteredCollection(collection, shownIfNotPulled, () => {})
+      ? createFilteredCollection(collection, filterDiagnostics, uri => collections.get('push')?.filterAgain([uri]))
+      : createFilteredCollection(collection, filterPushedDiagnostics, () => {})
   // VS Code has no event for an extension that becomes active, but one for its diagnostics.
-  const lent = createSchemaRegistrar(OTHER)
+  const registerSchemaOnce = createSchemaRegistrar(OTHER)
   context.subscriptions.push(
     languages.onDidChangeDiagnostics(({ uris }) => {
       if (!isInstalled()) return
       for (const collection of collections.values()) collection.filterAgain(uris)
-      lent()
+      registerSchemaOnce()
     }),
-    extensions.onDidChange(lent),
+    extensions.onDidChange(registerSchemaOnce),
     workspace.onDidChangeConfiguration(event => {
       if (event.affectsConfiguration('whichrule.otherYamlServer'))
         for (const collection of collections.values()) collection.filterAgain()
     }),
   )
-  lent()
+  registerSchemaOnce()
   return {
     diagnosticCollectionProvider: {
       create(name, source) {
-        const collection = open(languages.createDiagnosticCollection(name ?? 'whichrule'), source)
+        const collection = wrapCollection(languages.createDiagnosticCollection(name ?? 'whichrule'), source)
         collections.set(source, collection)
         return collection
       },

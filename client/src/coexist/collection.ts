@@ -8,27 +8,30 @@ export interface FilteredCollection extends DiagnosticCollection {
 
 type Shown = (uri: Uri, diagnostics: readonly Diagnostic[]) => Diagnostic[]
 
-/** `onChanged` is called after the diagnostics of a file were set or deleted. */
+/**
+ * Wraps a collection so that it only shows filtered diagnostics, but keeps the originals for `filterAgain`. `onChanged`
+ * is called after the diagnostics of a file were set or deleted.
+ */
 export function createFilteredCollection(
   collection: DiagnosticCollection,
-  shown: Shown,
+  filterDiagnostics: Shown,
   onChanged: (uri: Uri) => void,
 ): FilteredCollection {
   const diagnosticsByUri = new Map<string, { uri: Uri; diagnostics: readonly Diagnostic[] }>()
   const setOne = (uri: Uri, diagnostics: readonly Diagnostic[] | undefined): void => {
     if (diagnostics) diagnosticsByUri.set(String(uri), { uri, diagnostics })
     else diagnosticsByUri.delete(String(uri))
-    collection.set(uri, diagnostics && shown(uri, diagnostics))
+    collection.set(uri, diagnostics && filterDiagnostics(uri, diagnostics))
     onChanged(uri)
   }
   return {
     name: collection.name,
     set(
-      first: Uri | readonly (readonly [Uri, readonly Diagnostic[] | undefined])[],
-      second?: readonly Diagnostic[],
+      uriOrEntries: Uri | readonly (readonly [Uri, readonly Diagnostic[] | undefined])[],
+      newDiagnostics?: readonly Diagnostic[],
     ): void {
-      if (isList(first)) for (const [uri, diagnostics] of first) setOne(uri, diagnostics)
-      else setOne(first, second)
+      if (isList(uriOrEntries)) for (const [uri, diagnostics] of uriOrEntries) setOne(uri, diagnostics)
+      else setOne(uriOrEntries, newDiagnostics)
     },
     delete: uri => setOne(uri, undefined),
     clear() {
@@ -45,11 +48,11 @@ export function createFilteredCollection(
     [Symbol.iterator]: () => collection[Symbol.iterator](),
     filterAgain(uris = Array.from(diagnosticsByUri.values(), ({ uri }) => uri)) {
       for (const uri of uris) {
-        const known = diagnosticsByUri.get(String(uri))
-        if (!known) continue
-        const next = shown(uri, known.diagnostics)
+        const storedEntry = diagnosticsByUri.get(String(uri))
+        if (!storedEntry) continue
+        const visibleDiagnostics = filterDiagnostics(uri, storedEntry.diagnostics)
         // set() triggers the event that leads here, so only differences are set.
-        if (next.length !== collection.get(uri)?.length) collection.set(uri, next)
+        if (visibleDiagnostics.length !== collection.get(uri)?.length) collection.set(uri, visibleDiagnostics)
       }
     },
   }

@@ -27,19 +27,21 @@ const OTHER_SOURCE = 'YAML'
  */
 export function removeRepeatedDiagnostics<D>(
   ownDiagnostics: readonly D[],
-  others: readonly D[],
-  read: (diagnostic: D) => DiagnosticKey,
+  otherDiagnostics: readonly D[],
+  toKey: (diagnostic: D) => DiagnosticKey,
 ): D[] {
-  const places = others
-    .map(read)
+  const otherRanges = otherDiagnostics
+    .map(toKey)
     .filter(({ source }) => source === OTHER_SOURCE)
     .map(({ range }) => range)
   const isNear = ({ range }: DiagnosticKey): boolean =>
-    places.some(({ start, end }) => range.start.line <= end.line + 1 && start.line <= range.end.line + 1)
-  const isSame = ({ range: { start } }: DiagnosticKey): boolean =>
-    places.some(place => place.start.line === start.line && place.start.character === start.character)
+    otherRanges.some(({ start, end }) => range.start.line <= end.line + 1 && start.line <= range.end.line + 1)
+  const hasSameStart = ({ range: { start } }: DiagnosticKey): boolean =>
+    otherRanges.some(
+      otherRange => otherRange.start.line === start.line && otherRange.start.character === start.character,
+    )
   const isRepeat = (diagnosticKey: DiagnosticKey): boolean =>
     (ABOUT_YAML.has(diagnosticKey.code) && isNear(diagnosticKey)) ||
-    (ABOUT_STRUCTURE.has(diagnosticKey.code) && isSame(diagnosticKey))
-  return ownDiagnostics.filter(diagnostic => !isRepeat(read(diagnostic)))
+    (ABOUT_STRUCTURE.has(diagnosticKey.code) && hasSameStart(diagnosticKey))
+  return ownDiagnostics.filter(diagnostic => !isRepeat(toKey(diagnostic)))
 }

@@ -16,8 +16,8 @@ export function registerAuditLogCommand(context: ExtensionContext, server: Serve
     viewType: 'whichrule.auditLog',
     html: async (log, nonce) => renderAuditLogPage(title, log, nonce),
   })
-  const read = async (of?: unknown) => {
-    const uri = typeof of === 'string' ? of : policies.active?.document.uri.toString()
+  const showAuditLog = async (uriArgument?: unknown) => {
+    const uri = typeof uriArgument === 'string' ? uriArgument : policies.active?.document.uri.toString()
     if (uri === undefined) return
     const files = await window.showOpenDialog({ canSelectMany: true, title: l10n.t('Select audit logs') })
     if (!files) return
@@ -28,5 +28,5 @@ export function registerAuditLogCommand(context: ExtensionContext, server: Serve
     })
     if (log) await panel.show(title, log)
   }
-  context.subscriptions.push(commands.registerCommand('whichrule.showAuditLog', read))
+  context.subscriptions.push(commands.registerCommand('whichrule.showAuditLog', showAuditLog))
 }

@@ -10,7 +10,7 @@ export function registerCoverageCommand(
   context: ExtensionContext,
   server: Server,
   policies: Policies,
-  readsLogs: boolean,
+  canReadLogs: boolean,
 ): void {
   const title = l10n.t('Audit coverage')
   const panel = createPagePanel<string>({
@@ -21,12 +21,12 @@ export function registerCoverageCommand(
     async html(uri, nonce, token) {
       const coverage = await server.ask<CoverageResult | null>('whichrule/coverage', { textDocument: { uri } }, token)
       // While the policy is invalid, the old page stays.
-      return coverage ? renderCoveragePage(title, coverage, nonce, readsLogs ? uri : undefined) : undefined
+      return coverage ? renderCoveragePage(title, coverage, nonce, canReadLogs ? uri : undefined) : undefined
     },
   })
   context.subscriptions.push(
-    commands.registerCommand('whichrule.showCoverage', async (of?: unknown) => {
-      const uri = typeof of === 'string' ? of : policies.active?.document.uri
+    commands.registerCommand('whichrule.showCoverage', async (uriArgument?: unknown) => {
+      const uri = typeof uriArgument === 'string' ? uriArgument : policies.active?.document.uri
       if (uri) await panel.show(title, uri.toString())
     }),
   )

@@ -29,16 +29,17 @@ export function renderAuditLogPage(title: string, log: LogResult, nonce: string)
 export function renderCoveragePage(title: string, coverage: CoverageResult, nonce: string, uri?: string): string {
   const { summary = title, groups, note } = coverage
   const notes = note === undefined ? [] : [`<p>${escapeHtml(note)}</p>`]
-  const missing = { title: 'Not logged', rows: groups.flatMap(({ rows }) => rows.filter(row => !row.isLogged)) }
-  const tables = [missing, ...groups.map(group => ({ ...group, rows: group.rows.filter(row => row.isLogged) }))]
+  const unloggedGroup = { title: 'Not logged', rows: groups.flatMap(({ rows }) => rows.filter(row => !row.isLogged)) }
+  const tables = [unloggedGroup, ...groups.map(group => ({ ...group, rows: group.rows.filter(row => row.isLogged) }))]
     .filter(({ rows }) => rows.length > 0)
     .map(({ title, rows }) => `<h2>${escapeHtml(title)}</h2>\n${tableHtml(HEADS, rows.map(rowOf), 'levels')}`)
   const address = `command:${READ_LOG}?${encodeURIComponent(JSON.stringify([uri]))}`
-  const logs = uri === undefined ? [] : [`<p><a href="${escapeHtml(address)}">Show what fills an audit log</a></p>`]
+  const auditLogLink =
+    uri === undefined ? [] : [`<p><a href="${escapeHtml(address)}">Show what fills an audit log</a></p>`]
   return renderPageHtml({
     title,
     nonce,
-    body: [`<h1>${escapeHtml(summary)}</h1>`, ...notes, ...logs, ...tables].join('\n'),
+    body: [`<h1>${escapeHtml(summary)}</h1>`, ...notes, ...auditLogLink, ...tables].join('\n'),
   })
 }
 

@@ -26,9 +26,9 @@ export function registerDiffCommand(context: ExtensionContext, server: Server, l
     context,
     server,
     viewType: 'whichrule.diff',
-    async html(compared, nonce, token) {
+    async html(scope, nonce, token) {
       const roots = await lastCommit.whenSent()
-      const diff = await (compared === 'workspace'
+      const diff = await (scope === 'workspace'
         ? compareWorkspace(server, roots, token)
         : compareWalkthrough(server, token))
       if (!diff) return undefined
@@ -48,20 +48,22 @@ export function registerDiffCommand(context: ExtensionContext, server: Server, l
   )
 }
 
+/** Asks the server for the changes since the last commit, and adds a note for each folder that cannot be compared. */
 async function compareWorkspace(
   server: Server,
-  roots: readonly Uri[],
+  repositoryRoots: readonly Uri[],
   token: CancellationToken,
 ): Promise<DiffResult | undefined> {
   const folders = workspace.workspaceFolders ?? []
-  const problems = folders.flatMap(folder => problemOf(folder, roots) ?? [])
+  const problems = folders.flatMap(folder => problemOf(folder, repositoryRoots) ?? [])
   const diff =
     problems.length === folders.length
       ? { totals: l10n.t('Nothing to compare with'), blocks: [], notes: folders.length > 0 ? [] : [NO_FOLDER] }
       : await server.ask<DiffResult | null>('whichrule/diff', {}, token)
   if (!diff) return undefined
-  const hidden = workspace.getConfiguration('git').get('untrackedChanges') === 'hidden' ? [UNTRACKED_HIDDEN] : []
-  const notes = [...(problems.length < folders.length ? [COMPARED] : []), ...problems, ...hidden, ...diff.notes]
+  const untrackedNotes =
+    workspace.getConfiguration('git').get('untrackedChanges') === 'hidden' ? [UNTRACKED_HIDDEN] : []
+  const notes = [...(problems.length < folders.length ? [COMPARED] : []), ...problems, ...untrackedNotes, ...diff.notes]
   return { ...diff, notes }
 }
 

@@ -13,17 +13,20 @@ export function renderDiffPage(
   nonce: string,
   linkTo: (location: DiffLocation) => SentencePart,
 ): string {
-  const hasSeveral = new Set(blocks.flatMap(({ targets }) => targets)).size > 1
+  const hasSeveralTargets = new Set(blocks.flatMap(({ targets }) => targets)).size > 1
   const blockHtml = ({ location, targets, lines }: Block) => {
     const cause = [
       location && `${escapeHtml(location.object)}${location.isRemoved ? ' (removed)' : ''}`,
       location && sentencePartHtml(linkTo(location)),
-      hasSeveral && escapeHtml(`in ${targets.join(', ')}`),
+      hasSeveralTargets && escapeHtml(`in ${targets.join(', ')}`),
     ]
     return [`<p class="notes cause">${cause.filter(Boolean).join(' · ')}</p>`, ...lines.map(lineHtml)]
   }
-  const byHeading = groupBy(blocks, ({ titles }) => titles.map(escapeHtml).join('<br>'))
-  const sections = [...byHeading].flatMap(([heading, same]) => [`<h2>${heading}</h2>`, ...same.flatMap(blockHtml)])
+  const blocksByHeading = groupBy(blocks, ({ titles }) => titles.map(escapeHtml).join('<br>'))
+  const sections = [...blocksByHeading].flatMap(([heading, sectionBlocks]) => [
+    `<h2>${heading}</h2>`,
+    ...sectionBlocks.flatMap(blockHtml),
+  ])
   const body = [`<h1>${escapeHtml(totals)}</h1>`, notesHtml(notes.map(escapeHtml)), ...sections]
   return renderPageHtml({ title, nonce, body: body.join('\n') })
 }

@@ -42,33 +42,33 @@ const ACCEPT_TYPED_MS = 250
 const TYPED: RequestChoice = { kind: 'typed', label: '' }
 
 /** Lets the user choose or type a request, and shows its answer, or what is wrong with it, while typing. */
-export function askForRequest(asking: RequestInput): Promise<string | undefined> {
+export function askForRequest(input: RequestInput): Promise<string | undefined> {
   const picker = window.createQuickPick<RequestItem>()
-  const { title, placeholder, forms } = asking.texts
-  const { recent, questions, start: typed } = asking
-  const offer: RequestSuggestion = { typed, recent, questions, examples: undefined, forms }
-  const show = (change: Partial<RequestSuggestion>) => {
-    Object.assign(offer, change)
-    picker.busy = offer.examples === undefined
-    showChoices(picker, listRequestChoices(offer))
+  const { title, placeholder, forms } = input.texts
+  const { recent, questions, start: typedText } = input
+  const pickerState: RequestSuggestion = { typed: typedText, recent, questions, examples: undefined, forms }
+  const updatePicker = (change: Partial<RequestSuggestion>) => {
+    Object.assign(pickerState, change)
+    picker.busy = pickerState.examples === undefined
+    showChoices(picker, listRequestChoices(pickerState))
   }
   const evaluate = serializeRuns(async () => {
-    const typed = picker.value
-    const [said, completions] =
-      typed.trim() === '' ? [] : await Promise.all([asking.explain(typed), asking.complete?.(typed)])
-    if (typed === picker.value) show({ typed, said, completions })
+    const typedText = picker.value
+    const [answerPreview, completions] =
+      typedText.trim() === '' ? [] : await Promise.all([input.explain(typedText), input.complete?.(typedText)])
+    if (typedText === picker.value) updatePicker({ typed: typedText, said: answerPreview, completions })
   })
   picker.title = title
   picker.placeholder = placeholder
-  picker.value = asking.start
-  show({})
+  picker.value = input.start
+  updatePicker({})
   evaluate()
-  const examplesShown = asking.examples.then(examples => show({ examples }))
+  const examplesShown = input.examples.then(examples => updatePicker({ examples }))
   // A browser would ask for permission to read the clipboard.
   if (env.uiKind === UIKind.Desktop)
-    clipboardRequest(asking).then(clipboard => clipboard !== undefined && show({ clipboard }))
-  return runPicker(picker, asking, examplesShown, () => {
-    show({ typed: picker.value, said: undefined, completions: [] })
+    clipboardRequest(input).then(clipboard => clipboard !== undefined && updatePicker({ clipboard }))
+  return runPicker(picker, input, examplesShown, () => {
+    updatePicker({ typed: picker.value, said: undefined, completions: [] })
     evaluate()
   })
 }
@@ -79,37 +79,39 @@ export function askForRequest(asking: RequestInput): Promise<string | undefined>
  */
 function runPicker(
   picker: QuickPick<RequestItem>,
-  asking: RequestInput,
+  input: RequestInput,
   examplesShown: Promise<void>,
-  typed: () => void,
+  onTextChanged: () => void,
 ): Promise<string | undefined> {
   return new Promise(resolve => {
     // VS Code also reports an inserted text as a change, but it is not a keystroke.
-    let inserted: string | undefined
-    const put = (text: string) => {
-      inserted = text
+    let insertedText: string | undefined
+    const setText = (text: string) => {
+      insertedText = text
       picker.value = text
-      typed()
+      onTextChanged()
     }
-    let typedAt = 0
+    let lastKeystrokeTime = 0
     picker.onDidChangeValue(value => {
-      if (value === inserted) return
-      inserted = undefined
-      typedAt = Date.now()
-      typed()
+      if (value === insertedText) return
+      insertedText = undefined
+      lastKeystrokeTime = Date.now()
+      onTextChanged()
     })
-    picker.onDidTriggerItemButton(({ item }) => put(item.choice?.request ?? ''))
+    picker.onDidTriggerItemButton(({ item }) => setText(item.choice?.request ?? ''))
     picker.onDidAccept(async () => {
-      const choice = Date.now() - typedAt < ACCEPT_TYPED_MS ? TYPED : await findAcceptedChoice(picker, examplesShown)
+      // Right after a keystroke, the rows may be stale, so Enter accepts the typed text.
+      const choice =
+        Date.now() - lastKeystrokeTime < ACCEPT_TYPED_MS ? TYPED : await findAcceptedChoice(picker, examplesShown)
       if (choice.kind === 'typed' && picker.value.trim() === '') return
-      const start = startOf(choice)
-      if (start !== undefined) return put(start)
+      const textToComplete = startOf(choice)
+      if (textToComplete !== undefined) return setText(textToComplete)
       if (choice.question && 'page' in choice.question) {
         picker.hide()
-        return asking.openPage?.(choice.question.page, choice.question.about)
+        return input.openPage?.(choice.question.page, choice.question.about)
       }
       const text = chosenRequest(choice, picker.value)
-      if (needsValidation(choice) && isInvalidRequest(await asking.explain(text))) return put(text)
+      if (needsValidation(choice) && isInvalidRequest(await input.explain(text))) return setText(text)
       resolve(text)
       picker.hide()
     })
@@ -168,11 +170,12 @@ function showChoices(picker: QuickPick<RequestItem>, groups: readonly ChoiceGrou
     ...(heading === '' ? [] : [{ label: heading, kind: QuickPickItemKind.Separator }]),
     ...choices.map(itemOf),
   ])
-  const active = picker.activeItems[0]?.choice
-  const keepsActiveRow = picker.value.trim() === '' && active && !isSameSelection(active, picker.items[0]?.choice)
-  const kept = keepsActiveRow ? items.find(({ choice }) => isSameSelection(choice, active)) : undefined
+  const activeChoice = picker.activeItems[0]?.choice
+  const keepsActiveRow =
+    picker.value.trim() === '' && activeChoice && !isSameSelection(activeChoice, picker.items[0]?.choice)
+  const keptItem = keepsActiveRow ? items.find(({ choice }) => isSameSelection(choice, activeChoice)) : undefined
   picker.items = items
-  picker.activeItems = kept ? [kept] : items.slice(0, 1)
+  picker.activeItems = keptItem ? [keptItem] : items.slice(0, 1)
 }
 
 const itemOf = (choice: RequestChoice): RequestItem => ({

@@ -22,20 +22,22 @@ export type About = Omit<ExplainedRequest, 'request'> & { questions?: readonly Q
  */
 export async function findObjectToExplain(
   server: Server,
-  of: unknown,
-  at?: Partial<Position>,
+  uriArgument: unknown,
+  positionArgument?: Partial<Position>,
 ): Promise<About | undefined> {
-  const uri = of instanceof Uri || typeof of === 'string' ? of.toString() : await findAskedUri()
+  const uri =
+    uriArgument instanceof Uri || typeof uriArgument === 'string' ? uriArgument.toString() : await findAskedUri()
   if (uri === undefined) return undefined
   const editor = [window.activeTextEditor, ...window.visibleTextEditors].find(
     candidate => candidate?.document.uri.toString() === uri,
   )
-  const { line = 0, character = 0 } = at?.line === undefined ? (editor?.selection.active ?? {}) : at
+  const { line = 0, character = 0 } =
+    positionArgument?.line === undefined ? (editor?.selection.active ?? {}) : positionArgument
   // A file that only has workloads does not start the server.
   await server.start()
   if (editor && isGoDocument(editor.document)) return { uri, kind: 'rbac' }
-  // Without an editor there is no cursor, and the box does not have to wait until the folder is built.
-  if (!editor && at === undefined) return { uri }
+  // Without an editor there is no cursor, so the quick pick can open without waiting for the server.
+  if (!editor && positionArgument === undefined) return { uri }
   const params = { textDocument: { uri }, position: { line, character } }
   return { uri, ...(await server.ask<Questions | null>('whichrule/questions', params)) }
 }
@@ -46,23 +48,23 @@ const PAGES: Readonly<Record<Page, string>> = {
   permissions: 'whichrule.showPermissions',
 }
 
-/** Asks for a request, with an initial text in the box, and shows its answer. */
+/** Returns a function that prompts for a request in a quick pick, saves it in the history, and shows its answer. */
 export function createRequestPrompt(
   context: ExtensionContext,
   server: Server,
   show: (question: ExplainedRequest) => Promise<void>,
-): (about: About, start: string) => Promise<void> {
-  return async ({ uri, kind, document, questions }, start) => {
-    const about = { uri, kind, document }
+): (queryContext: About, initialText: string) => Promise<void> {
+  return async ({ uri, kind, document, questions }, initialText) => {
+    const queryContext = { uri, kind, document }
     const kinds = kind === undefined ? await kindsIn(server, uri) : [kind]
-    const [history, ...histories] = historyKeysForKinds(kinds)
+    const [historyKey, ...otherHistoryKeys] = historyKeysForKinds(kinds)
     const recentIn = (key: string) => context.workspaceState.get<string[]>(key, [])
-    const recent = [history, ...histories].flatMap(recentIn)
+    const recentRequests = [historyKey, ...otherHistoryKeys].flatMap(recentIn)
     const request = await askForRequest({
       texts: requestTextsForKinds(kinds),
-      start,
-      recent,
-      examples: listExamples(server, about),
+      start: initialText,
+      recent: recentRequests,
+      examples: listExamples(server, queryContext),
       questions,
       openPage: (page, subject) => commands.executeCommand(PAGES[page], uri, subject, document),
       complete: request =>
@@ -72,12 +74,12 @@ export function createRequestPrompt(
       explain: request =>
         WHO_CAN.test(request)
           ? previewHolders(server, uri, request)
-          : requestExplanation(server, { ...about, request }),
+          : requestExplanation(server, { ...queryContext, request }),
     })
     if (request === undefined) return
-    await context.workspaceState.update(history, addRequestToHistory(recentIn(history), request))
+    await context.workspaceState.update(historyKey, addRequestToHistory(recentIn(historyKey), request))
     if (WHO_CAN.test(request)) await commands.executeCommand('whichrule.showHolders', uri, request)
-    else await show({ ...about, request })
+    else await show({ ...queryContext, request })
   }
 }
 

@@ -46,53 +46,54 @@ export interface ChoiceGroup {
 }
 
 /**
- * Lists the rows in display order, grouped under headings. Enter accepts the first row, which has no heading. That row is the
- * typed text, or in an empty box a sample request for the object under the cursor.
+ * Lists the quick pick's rows, grouped under headings. Enter accepts the first row, which has no heading: the typed
+ * text, or the first suggestion if the text is empty or unfinished. `said` is the server's response to the typed text.
  */
-export function listRequestChoices(offer: RequestSuggestion): ChoiceGroup[] {
-  const text = offer.typed.trim()
-  const groups = groupsFor(offer, text).filter(group => group.choices.length > 0)
+export function listRequestChoices(pickerState: RequestSuggestion): ChoiceGroup[] {
+  const text = pickerState.typed.trim()
+  const groups = groupsFor(pickerState, text).filter(group => group.choices.length > 0)
   // A request that can be continued is unfinished, not wrong, so Enter continues it.
-  const isUnfinished = !!offer.said && 'problem' in offer.said && (offer.completions ?? []).length > 0
+  const isUnfinished = !!pickerState.said && 'problem' in pickerState.said && (pickerState.completions ?? []).length > 0
   // No verdict is previewed for a half-typed name. A port counts as complete, even if it is a prefix of another port.
-  const isInWord = !/[\s:/]\d+$/.test(text) && offer.completions?.some(line => !line.startsWith(`${text} `))
+  const isInWord = !/[\s:/]\d+$/.test(text) && pickerState.completions?.some(line => !line.startsWith(`${text} `))
   if (text !== '' && !isUnfinished)
-    return [{ heading: '', choices: [typedChoice(text, isInWord ? undefined : offer.said)] }, ...groups]
-  const [first, ...more] = groups
-  const [choice, ...others] = first?.choices ?? []
-  if (!first || !choice) return []
-  const alone = { heading: '', choices: [{ ...choice, description: choice.description ?? first.heading }] }
-  return [alone, ...(others.length > 0 ? [{ ...first, choices: others }] : []), ...more]
+    return [{ heading: '', choices: [typedChoice(text, isInWord ? undefined : pickerState.said)] }, ...groups]
+  const [firstGroup, ...otherGroups] = groups
+  const [choice, ...otherChoices] = firstGroup?.choices ?? []
+  if (!firstGroup || !choice) return []
+  const defaultGroup = { heading: '', choices: [{ ...choice, description: choice.description ?? firstGroup.heading }] }
+  return [defaultGroup, ...(otherChoices.length > 0 ? [{ ...firstGroup, choices: otherChoices }] : []), ...otherGroups]
 }
 
 /** Builds the picker's suggestion groups for the typed text. Groups can be empty. */
-function groupsFor(offer: RequestSuggestion, text: string): ChoiceGroup[] {
-  const { recent, examples = [], clipboard, questions = [], completions = [] } = offer
-  const contains = (request: string): boolean => request !== text && request.toLowerCase().includes(text.toLowerCase())
-  // The help waits for the answer, so that it does not flash.
+function groupsFor(pickerState: RequestSuggestion, text: string): ChoiceGroup[] {
+  const { recent, examples = [], clipboard, questions = [], completions = [] } = pickerState
+  const matchesText = (request: string): boolean =>
+    request !== text && request.toLowerCase().includes(text.toLowerCase())
+  // Help for a typed text waits for the server's response (`said`), so that it does not flash.
   const needsHelp =
     text === ''
       ? questions.length === 0
-      : completions.length === 0 && offer.said !== undefined && !hasAnswer(offer.said)
-  const shownExamples = examples.filter(example => needsHelp || contains(example))
-  const shownRecent = recent.filter(request => contains(request) && !shownExamples.includes(request))
-  // The forms have invented names, so they are only for files that give no example.
-  const needsForms = needsHelp && offer.examples?.length === 0
+      : completions.length === 0 && pickerState.said !== undefined && !hasAnswer(pickerState.said)
+  const shownExamples = examples.filter(example => needsHelp || matchesText(example))
+  const recentMatches = recent.filter(request => matchesText(request) && !shownExamples.includes(request))
+  // Forms are syntax samples with invented names, so they are only shown if the files provide no example.
+  const needsForms = needsHelp && pickerState.examples?.length === 0
   return [
     {
       heading: 'at the cursor',
       choices: text === '' ? questions.map(question => ({ kind: 'question', label: question.title, question })) : [],
     },
-    { heading: 'suggestions', choices: completions.map(line => asked('completion', line)) },
-    { heading: 'example', choices: shownExamples.slice(0, 1).map(request => asked('example', request)) },
-    { heading: 'clipboard', choices: clipboard === undefined ? [] : [asked('clipboard', clipboard)] },
-    { heading: 'recent', choices: shownRecent.map(request => asked('recent', request)) },
-    { heading: 'more examples', choices: shownExamples.slice(1).map(request => asked('example', request)) },
-    { heading: 'forms', choices: needsForms ? offer.forms.map(form => ({ kind: 'form', ...form })) : [] },
+    { heading: 'suggestions', choices: completions.map(line => toRequestChoice('completion', line)) },
+    { heading: 'example', choices: shownExamples.slice(0, 1).map(request => toRequestChoice('example', request)) },
+    { heading: 'clipboard', choices: clipboard === undefined ? [] : [toRequestChoice('clipboard', clipboard)] },
+    { heading: 'recent', choices: recentMatches.map(request => toRequestChoice('recent', request)) },
+    { heading: 'more examples', choices: shownExamples.slice(1).map(request => toRequestChoice('example', request)) },
+    { heading: 'forms', choices: needsForms ? pickerState.forms.map(form => ({ kind: 'form', ...form })) : [] },
   ]
 }
 
-const asked = (kind: RequestChoice['kind'], request: string): RequestChoice => ({
+const toRequestChoice = (kind: RequestChoice['kind'], request: string): RequestChoice => ({
   kind,
   label: oneLine(request),
   request,
@@ -102,16 +103,17 @@ const asked = (kind: RequestChoice['kind'], request: string): RequestChoice => (
 export const hasAnswer = (said: ParsedInput | undefined): boolean =>
   !!said && 'answers' in said && said.answers.some(({ explanations }) => explanations.length > 0)
 
-function typedChoice(text: string, said: ParsedInput | undefined): RequestChoice {
-  if (said && 'problem' in said) {
-    const { message, offset } = said.problem
+/** Builds the quick pick's row for the typed text, with its parse error or a preview of its verdict. */
+function typedChoice(text: string, response: ParsedInput | undefined): RequestChoice {
+  if (response && 'problem' in response) {
+    const { message, offset } = response.problem
     return { kind: 'problem', label: message, request: text, detail: markedAt(text, offset) }
   }
   return {
     kind: 'typed',
     label: oneLine(text),
     request: text,
-    ...(said && { detail: said.text ?? verdicts(said.answers, said.deciding) }),
+    ...(response && { detail: response.text ?? verdicts(response.answers, response.deciding) }),
   }
 }
 

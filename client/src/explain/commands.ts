@@ -32,31 +32,31 @@ export function registerExplainCommands(context: ExtensionContext, server: Serve
   const session = createExplainSession(context, server, policies)
   registerExplainDecorations(context, session)
   const offers = createEditOffers(context, session)
-  const show = createShowing(createExplainView(context, session, offers, server.canDownload), session)
-  registerAllowCommands(context, server, { session, offers, show })
-  const ask = createRequestPrompt(context, server, show)
-  offerExplainingText(context, server, { show, ask })
+  const showAnswer = createShowing(createExplainView(context, session, offers, server.canDownload), session)
+  registerAllowCommands(context, server, { session, offers, show: showAnswer })
+  const promptForRequest = createRequestPrompt(context, server, showAnswer)
+  offerExplainingText(context, server, { show: showAnswer, ask: promptForRequest })
   const withCurrent = (run: (current: Explained) => unknown) => () => session.current && run(session.current)
   const { registerCommand } = commands
   context.subscriptions.push(
     session.onDidChange(setContexts),
-    registerCommand('whichrule.explain', async (of?: unknown, at?: Position, start?: unknown) => {
-      const about = await findObjectToExplain(server, of, at)
-      if (about) await ask(about, typeof start === 'string' ? start : '')
+    registerCommand('whichrule.explain', async (uriArgument?: unknown, position?: Position, initialText?: unknown) => {
+      const queryContext = await findObjectToExplain(server, uriArgument, position)
+      if (queryContext) await promptForRequest(queryContext, typeof initialText === 'string' ? initialText : '')
     }),
     registerCommand('whichrule.followUp', async (followUp: FollowUp) => {
       if (!session.current) return
       const { uri, kind, document, request } = session.current
       if ('target' in followUp)
         await commands.executeCommand('whichrule.selectTarget', { uri, selection: followUp.target })
-      await show({ uri, kind, document, request: 'request' in followUp ? followUp.request : request })
+      await showAnswer({ uri, kind, document, request: 'request' in followUp ? followUp.request : request })
     }),
     registerCommand('whichrule.showWhy', (uri: string, request: string, document: number) =>
-      show({ uri, request, document }),
+      showAnswer({ uri, request, document }),
     ),
     registerCommand(
       'whichrule.explainAgain',
-      withCurrent(({ request, ...about }) => ask(about, request)),
+      withCurrent(({ request, ...queryContext }) => promptForRequest(queryContext, request)),
     ),
     registerCommand(
       'whichrule.copyRequest',
@@ -88,7 +88,10 @@ function setContexts(explained: Explained | undefined): void {
   if (explained) completeSteps(explained.request, visibleExplanations(explained))
 }
 
-/** Writes the request above the policy that was asked, or above the file's first policy if all were asked. */
+/**
+ * Inserts the request as a comment above the policy that it was evaluated against, or above the file's first policy if
+ * `kind` and `document` are undefined.
+ */
 async function pin({ uri, request, kind, document }: Explained, server: Server): Promise<void> {
   const info = await server.ask<DocumentInfo>('whichrule/document', { textDocument: { uri } })
   const object = info?.objects.find(

@@ -67,14 +67,16 @@ export interface TreeRow {
 export function buildAnswerContent(explained: Explained, canDownload = false): AnswerContent {
   const { request, result, isAllowedByEdit } = explained
   if ('problem' in result) return { title: request, problem: result.problem }
-  const { answers, deciding, followUps = [] } = result
-  const { title = request, explanations = [] } = answers[deciding] ?? {}
-  const [first, ...more] = explanations
-  if (!first) return { title, problem: 'No policy in this file applies to this request.' }
-  const verdict = toVerdict(forCommand(first, result), title, canDownload)
-  if (answers.length > 1) verdict.rows = answers.map((answer, index) => requestRow(answer, index, index === deciding))
-  const further = more.map(explanation => toVerdict(explanation, explanation.engine, canDownload))
-  return { verdicts: [isAllowedByEdit ? creditEdit(verdict, first) : verdict, ...further], followUps }
+  const { answers, deciding: decidingIndex, followUps = [] } = result
+  const { title = request, explanations = [] } = answers[decidingIndex] ?? {}
+  const [mainExplanation, ...otherExplanations] = explanations
+  if (!mainExplanation) return { title, problem: 'No policy in this file applies to this request.' }
+  const verdict = toVerdict(forCommand(mainExplanation, result), title, canDownload)
+  // A kubectl command can send several requests, and each gets a row.
+  if (answers.length > 1)
+    verdict.rows = answers.map((answer, index) => requestRow(answer, index, index === decidingIndex))
+  const otherVerdicts = otherExplanations.map(explanation => toVerdict(explanation, explanation.engine, canDownload))
+  return { verdicts: [isAllowedByEdit ? creditEdit(verdict, mainExplanation) : verdict, ...otherVerdicts], followUps }
 }
 
 const NOT_APPLIED = 'It is not applied to a cluster yet.'
@@ -99,7 +101,8 @@ function forCommand(deciding: Explanation, { text, condition }: Pick<Answers, 't
   return deciding.word === 'Allowed' ? { ...deciding, reasonNotes: [text, ...deciding.reasonNotes] } : deciding
 }
 
-function toVerdict(explanation: Explanation, about: string, canDownload: boolean): Verdict {
+/** Converts an explanation to a section of the answer view: headline, causes, notes and the tree of rules. */
+function toVerdict(explanation: Explanation, subtitle: string, canDownload: boolean): Verdict {
   const { notes, hasButton } = withDownloadButton(
     formatTargetNotes({ ...explanation, notes: [] }),
     explanation,
@@ -113,7 +116,7 @@ function toVerdict(explanation: Explanation, about: string, canDownload: boolean
     result: RESULT_OF_WORD[explanation.word],
     headline: formatHeadline(explanation),
     qualifier: chooseQualifier(explanation),
-    about,
+    about: subtitle,
     causes,
     reasonNotes: sentences.filter(note => !causes.some(({ sentence }) => sentence === note)),
     hasDownloadButton: hasButton,
@@ -143,8 +146,8 @@ const GENERATED = 'This rule is generated from a marker.'
 const isMarkerNote = ({ role, uri }: TraceStep): boolean => role === 'note' && isGoFile(uri)
 
 /**
- * Lists a verdict's causes with their locations: the main reason, each end that denies a connection, and the markers of
- * a generated rule.
+ * Lists a verdict's causes with their locations: the main reason, the egress or ingress side that denies a connection,
+ * and the Go markers that generated the deciding rule.
  */
 export function listCauses(explanation: Explanation): Cause[] {
   const [reason, ...reasonNotes] = listSentences(explanation)
@@ -185,22 +188,22 @@ interface Around {
  * Converts an outline row to a tree row. The file name is shown if it differs from the parent row's, except on groups
  * and notes.
  */
-function toTreeRow(row: OutlineRow, around: Around): TreeRow {
+function toTreeRow(row: OutlineRow, parentContext: Around): TreeRow {
   if (!('step' in row)) {
-    const children = row.children.map(child => toTreeRow(child, around))
+    const children = row.children.map(child => toTreeRow(child, parentContext))
     return { label: row.label, description: row.reason, sign: 'not-reached', open: false, children }
   }
   const { role, label, reason, uri, range } = row.step
-  const isNamed = uri !== around.uri && role !== 'group' && role !== 'note'
-  const hasPlace = role !== 'note' || isMarkerNote(row.step)
-  const inner: Around = { ...around, ...(isNamed && { uri }) }
+  const showsFileName = uri !== parentContext.uri && role !== 'group' && role !== 'note'
+  const hasLink = role !== 'note' || isMarkerNote(row.step)
+  const childContext: Around = { ...parentContext, ...(showsFileName && { uri }) }
   return {
     label,
-    description: isNamed ? `${reason} · ${around.names.get(uri)}` : reason,
+    description: showsFileName ? `${reason} · ${parentContext.names.get(uri)}` : reason,
     sign: chooseSign(row),
-    ...(hasPlace && { place: { uri, range } }),
+    ...(hasLink && { place: { uri, range } }),
     open: row.isOpen,
-    children: row.children.map(child => toTreeRow(child, inner)),
+    children: row.children.map(child => toTreeRow(child, childContext)),
   }
 }
 

@@ -22,7 +22,7 @@ const NOTHING: Marks = { matching: [], denying: [], faded: [], notes: [] }
 /** Shows the answer in every editor that has one of the files open. */
 export function registerExplainDecorations(context: ExtensionContext, session: ExplainSession): void {
   const types = decorationTypes()
-  let marks = new Map<string, Marks>()
+  let marksByUri = new Map<string, Marks>()
   /**
    * Documents edited since the last answer. Their marks have stale lines and are not redrawn; VS Code moves the
    * existing decorations.
@@ -31,32 +31,32 @@ export function registerExplainDecorations(context: ExtensionContext, session: E
 
   const draw = (editor: TextEditor) => {
     if (editedDocuments.has(editor.document)) return
-    const { matching, denying, faded, notes } = marks.get(editor.document.uri.toString()) ?? NOTHING
-    const inView = notes.filter(note => note.line < editor.document.lineCount && isInView(editor, note))
+    const { matching, denying, faded, notes } = marksByUri.get(editor.document.uri.toString()) ?? NOTHING
+    const visibleNotes = notes.filter(note => note.line < editor.document.lineCount && isInView(editor, note))
     editor.setDecorations(types.matching, matching.map(rangeOf))
     editor.setDecorations(types.denying, denying.map(rangeOf))
     editor.setDecorations(types.faded, faded.map(rangeOf))
     for (const tone of TONES)
       editor.setDecorations(
         types[tone],
-        inView.filter(note => note.tone === tone).map(note => toLineEndDecoration(editor, note)),
+        visibleNotes.filter(note => note.tone === tone).map(note => toLineEndDecoration(editor, note)),
       )
   }
   context.subscriptions.push(
     ...Object.values(types),
     session.onDidChange(explained => {
-      marks = explained ? buildMarksByUri(visibleExplanations(explained)) : new Map()
+      marksByUri = explained ? buildMarksByUri(visibleExplanations(explained)) : new Map()
       editedDocuments.clear()
       for (const editor of window.visibleTextEditors) draw(editor)
     }),
     workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
-      if (contentChanges.length > 0 && marks.has(document.uri.toString())) editedDocuments.add(document)
+      if (contentChanges.length > 0 && marksByUri.has(document.uri.toString())) editedDocuments.add(document)
     }),
     window.onDidChangeVisibleTextEditors(editors => {
-      if (marks.size > 0) for (const editor of editors) draw(editor)
+      if (marksByUri.size > 0) for (const editor of editors) draw(editor)
     }),
     window.onDidChangeTextEditorVisibleRanges(({ textEditor }) => {
-      if (marks.size > 0) draw(textEditor)
+      if (marksByUri.size > 0) draw(textEditor)
     }),
   )
 }

@@ -14,12 +14,14 @@ export async function listExamples(server: Pick<Server, 'ask'>, { uri, kind, doc
     const lines = await server.ask<string[]>('whichrule/requestCompletions', { textDocument, request })
     return (lines ?? []).slice(0, DISPLAY_LIMITS.names)
   }
-  const decided = (await server.ask<string[]>('whichrule/requestExamples', { textDocument, kind, document })) ?? []
-  if (document !== undefined && decided.length > 0) return decided
-  const isAsked = (...kinds: string[]) => kind === undefined || kinds.includes(kind)
-  const requests = isAsked('rbac', 'audit-policy') ? await complete('list secrets -A --as ') : []
-  const sources = isAsked('network-policy') ? await complete('->') : []
+  const policyExamples =
+    (await server.ask<string[]>('whichrule/requestExamples', { textDocument, kind, document })) ?? []
+  if (document !== undefined && policyExamples.length > 0) return policyExamples
+  const isKindInScope = (...kinds: string[]) => kind === undefined || kinds.includes(kind)
+  const requests = isKindInScope('rbac', 'audit-policy') ? await complete('list secrets -A --as ') : []
+  // Completing "->" lists the possible sources. Completing each of those adds a destination.
+  const sources = isKindInScope('network-policy') ? await complete('->') : []
   const connections = await Promise.all(sources.map(async source => (await complete(source)).slice(0, 1)))
-  const lines = [...decided.slice(0, DISPLAY_LIMITS.names), ...requests, ...connections.flat()]
+  const lines = [...policyExamples.slice(0, DISPLAY_LIMITS.names), ...requests, ...connections.flat()]
   return [...new Set(lines.map(line => line.trim()))]
 }

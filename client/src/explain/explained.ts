@@ -24,13 +24,13 @@ export interface Explained extends ExplainedRequest {
 export function toExplainedState(
   question: ExplainedRequest,
   response: ExplainResult | undefined,
-  before?: Explained,
+  previousState?: Explained,
 ): Explained {
   if (!response) return { ...question, result: { problem: 'The language server has not read this file yet.' } }
   if ('problem' in response) return { ...question, result: { problem: response.problem.message } }
   const { request: _, ...answers } = response
-  const last = before?.request === question.request ? before : undefined
-  return { ...question, result: { ...answers, chosen: chosenOf(response, last) } }
+  const stateOfSameRequest = previousState?.request === question.request ? previousState : undefined
+  return { ...question, result: { ...answers, chosen: chosenOf(response, stateOfSameRequest) } }
 }
 
 function chosenOf({ answers, deciding }: Answers, before: Explained | undefined): number {
@@ -56,20 +56,20 @@ export const canLog = (explained: Explained): boolean =>
   visibleExplanations(explained).some(({ kind }) => kind === 'audit-policy')
 
 /** Rewrites every URI, because the server may encode URIs differently than the editor. */
-export function rewriteAnswerUris(response: Answers, rewritten: (uri: string) => string): Answers {
-  const step = ({ uri, steps, ...rest }: TraceStep): TraceStep => ({
+export function rewriteAnswerUris(response: Answers, rewriteUri: (uri: string) => string): Answers {
+  const rewriteStep = ({ uri, steps, ...rest }: TraceStep): TraceStep => ({
     ...rest,
-    uri: rewritten(uri),
-    ...(steps && { steps: steps.map(step) }),
+    uri: rewriteUri(uri),
+    ...(steps && { steps: steps.map(rewriteStep) }),
   })
-  const explanation = (titledExplanation: TitledExplanation) => ({
+  const rewriteExplanation = (titledExplanation: TitledExplanation) => ({
     ...titledExplanation,
-    uri: rewritten(titledExplanation.uri),
-    trace: titledExplanation.trace.map(step),
+    uri: rewriteUri(titledExplanation.uri),
+    trace: titledExplanation.trace.map(rewriteStep),
   })
   const answers = response.answers.map(({ title, explanations }) => ({
     title,
-    explanations: explanations.map(explanation),
+    explanations: explanations.map(rewriteExplanation),
   }))
   return { ...response, answers }
 }

@@ -27,7 +27,7 @@ interface Explaining {
 
 /** Explains a text where it appears: as a link in the terminal, or selected in any editor. */
 export function offerExplainingText(context: ExtensionContext, server: Server, { show, ask }: Explaining): void {
-  /** A text that is not a request goes into the box, which says what is wrong with it. */
+  /** A text that is not a request opens in the quick pick, which shows the parse error. */
   async function explainText(uri: string | undefined, request: string): Promise<void> {
     if (uri === undefined) return
     await server.start()

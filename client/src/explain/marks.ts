@@ -62,11 +62,13 @@ function findMarkedSteps(explanation: Explanation): TraceStep[] {
   const rows = listVisibleRows(outlineAnswer(explanation)).filter(
     ({ importance, step }) => importance !== 'other' || isNear(step),
   )
-  const important = new Set(rows.flatMap(({ step }) => [step, ...(step.steps ?? []).filter(({ repeats }) => repeats)]))
+  const importantSteps = new Set(
+    rows.flatMap(({ step }) => [step, ...(step.steps ?? []).filter(({ repeats }) => repeats)]),
+  )
   // A NetworkPolicy's step is at its podSelector, where "allows it" would only repeat the mark of the matching rule.
   const repeatsRule = ({ role, result }: TraceStep) =>
     explanation.kind === 'network-policy' && role === 'policy' && result === 'match'
-  return steps.filter(step => important.has(step) && !repeatsRule(step))
+  return steps.filter(step => importantSteps.has(step) && !repeatsRule(step))
 }
 
 type TonedStep = TraceStep & { brief: string; tone: Tone }
@@ -170,16 +172,23 @@ const stepLines = ({ range: { start, end } }: TraceStep): LineRange => ({
   last: end.character === 0 && end.line > start.line ? end.line - 1 : end.line,
 })
 
-/** One note per line, for its most important step. */
+/**
+ * Builds one end-of-line note per line. It shows the step whose tone comes first in `TONES`, and its hover lists all
+ * steps.
+ */
 function notesOf(steps: readonly TonedStep[]): Note[] {
   const notes = new Map<number, Note>()
   for (const step of steps) {
     const { result, label, reason, subject, brief, tone, range } = step
     const { line } = range.start
     const text = `${SIGNS[result]} ${brief}`
-    const before = notes.get(line)
-    const shown = before && TONES.indexOf(before.tone) <= TONES.indexOf(tone) ? before : { line, text, tone }
-    notes.set(line, { ...shown, hover: [...(before?.hover ?? []), `${SIGNS[result]} ${subject ?? label}: ${reason}`] })
+    const existingNote = notes.get(line)
+    const winningNote =
+      existingNote && TONES.indexOf(existingNote.tone) <= TONES.indexOf(tone) ? existingNote : { line, text, tone }
+    notes.set(line, {
+      ...winningNote,
+      hover: [...(existingNote?.hover ?? []), `${SIGNS[result]} ${subject ?? label}: ${reason}`],
+    })
   }
   return [...notes.values()]
 }

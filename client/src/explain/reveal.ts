@@ -20,10 +20,10 @@ const rangeOf = ({ start, end }: PlainRange): Range => new Range(start.line, sta
 
 /** Reveals a range, preferably in an editor that already shows the file. The webview keeps the keyboard focus. */
 export async function revealRange(uri: string, place: PlainRange): Promise<void> {
-  const shown = window.visibleTextEditors.find(({ document }) => document.uri.toString() === uri)
-  const document = shown?.document ?? (await workspace.openTextDocument(Uri.parse(uri, true)))
+  const visibleEditor = window.visibleTextEditors.find(({ document }) => document.uri.toString() === uri)
+  const document = visibleEditor?.document ?? (await workspace.openTextDocument(Uri.parse(uri, true)))
   const editor = await window.showTextDocument(document, {
-    viewColumn: shown?.viewColumn ?? besidePages(),
+    viewColumn: visibleEditor?.viewColumn ?? besidePages(),
     preserveFocus: true,
   })
   const range = rangeOf(place)

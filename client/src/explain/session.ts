@@ -29,34 +29,34 @@ export interface ExplainSession {
  * changes. Switching to another file does not change the answer.
  */
 export function createExplainSession(context: ExtensionContext, server: Server, policies: Policies): ExplainSession {
-  const changed = new EventEmitter<Explained | undefined>()
+  const changeEmitter = new EventEmitter<Explained | undefined>()
   let question: ExplainedRequest | undefined
   let version: string | undefined
-  let current: Explained | undefined
+  let currentAnswer: Explained | undefined
   /** The verdict at the first edit after the question. */
-  let beforeEdits: { word: string | undefined } | undefined
+  let verdictBeforeEdits: { word: string | undefined } | undefined
 
   let editCount = 0
 
-  const show = (next: Explained | undefined) => {
-    current = next
-    changed.fire(next)
+  const show = (nextAnswer: Explained | undefined) => {
+    currentAnswer = nextAnswer
+    changeEmitter.fire(nextAnswer)
   }
   const refresh = serializeRuns(async () => {
-    const asked = question
-    if (!asked) return
+    const askedQuestion = question
+    if (!askedQuestion) return
     const editCountBefore = editCount
-    const next = (await isLoaded(asked.uri))
-      ? toExplainedState(asked, await requestExplanation(server, asked), current)
-      : { ...asked, result: { problem: l10n.t('{0} no longer exists.', fileNameOfUri(asked.uri)) } }
-    const isAllowedByEdit = beforeEdits?.word === 'Denied' && decidingWord(next) === 'Allowed'
+    const nextAnswer = (await isLoaded(askedQuestion.uri))
+      ? toExplainedState(askedQuestion, await requestExplanation(server, askedQuestion), currentAnswer)
+      : { ...askedQuestion, result: { problem: l10n.t('{0} no longer exists.', fileNameOfUri(askedQuestion.uri)) } }
+    const isAllowedByEdit = verdictBeforeEdits?.word === 'Denied' && decidingWord(nextAnswer) === 'Allowed'
     // An answer that predates the latest edit has stale lines, and is dropped. A refresh is already queued.
-    if (asked === question && editCount === editCountBefore) show({ ...next, isAllowedByEdit })
+    if (askedQuestion === question && editCount === editCountBefore) show({ ...nextAnswer, isAllowedByEdit })
   })
-  const isAbout = (uri: { toString(): string }): boolean => question?.uri === uri.toString()
+  const isQuestionFile = (uri: { toString(): string }): boolean => question?.uri === uri.toString()
 
   context.subscriptions.push(
-    changed,
+    changeEmitter,
     server.onDidChangeAnswers(refresh),
     policies.onDidChange(() => {
       if (!question || !policies.active) return
@@ -67,29 +67,29 @@ export function createExplainSession(context: ExtensionContext, server: Server, 
     workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
       if (!question || !isSentToServer(document)) return
       if (contentChanges.length > 0) editCount++
-      if (current && contentChanges.length > 0) beforeEdits ??= { word: decidingWord(current) }
+      if (currentAnswer && contentChanges.length > 0) verdictBeforeEdits ??= { word: decidingWord(currentAnswer) }
       refresh()
     }),
     workspace.onDidOpenTextDocument(({ uri }) => {
-      if (isAbout(uri)) refresh()
+      if (isQuestionFile(uri)) refresh()
     }),
     workspace.onDidCloseTextDocument(({ uri }) => {
-      if (isAbout(uri)) refresh()
+      if (isQuestionFile(uri)) refresh()
     }),
   )
   return {
     get current() {
-      return current
+      return currentAnswer
     },
-    onDidChange: changed.event,
-    ask(asked) {
-      question = asked
-      beforeEdits = undefined
+    onDidChange: changeEmitter.event,
+    ask(askedQuestion) {
+      question = askedQuestion
+      verdictBeforeEdits = undefined
       return refresh()
     },
-    choose(answer) {
-      if (current && 'answers' in current.result && current.result.chosen !== answer)
-        show({ ...current, result: { ...current.result, chosen: answer } })
+    choose(answerIndex) {
+      if (currentAnswer && 'answers' in currentAnswer.result && currentAnswer.result.chosen !== answerIndex)
+        show({ ...currentAnswer, result: { ...currentAnswer.result, chosen: answerIndex } })
     },
     dismiss() {
       question = undefined

@@ -25,6 +25,10 @@ const OPTIONS = {
   localResourceRoots: [],
 }
 
+/**
+ * Registers the webview that shows the current answer and its proposed edits. Updates are posted as HTML, without
+ * reloading the page.
+ */
 export function createExplainView(
   context: ExtensionContext,
   session: ExplainSession,
@@ -43,19 +47,19 @@ export function createExplainView(
     shownHtml = html
   }
 
-  function resolveWebviewView(resolved: WebviewView): void {
-    view = resolved
-    resolved.onDidDispose(() => {
+  function resolveWebviewView(newView: WebviewView): void {
+    view = newView
+    newView.onDidDispose(() => {
       view = undefined
     })
-    resolved.webview.onDidReceiveMessage(message => {
+    newView.webview.onDidReceiveMessage(message => {
       if (message !== 'ready') return runListedCommand(message, LISTED_COMMANDS, commands.executeCommand)
       // The page has loaded, which it does again if the user moves the view.
       shownHtml = undefined
       update()
     })
-    resolved.webview.options = OPTIONS
-    resolved.webview.html = renderPageHtml({ title: 'Answer', nonce: newNonce(), body: '', script: ANSWER_SCRIPT })
+    newView.webview.options = OPTIONS
+    newView.webview.html = renderPageHtml({ title: 'Answer', nonce: newNonce(), body: '', script: ANSWER_SCRIPT })
   }
 
   context.subscriptions.push(

@@ -30,44 +30,48 @@ export interface PanelSource<Q> {
   html(question: Q, nonce: string, token: CancellationToken): Promise<string | undefined>
 }
 
+/**
+ * Creates a reusable webview panel that renders `source.html` for the last query, and refreshes after edits while it is
+ * visible. If `html` returns undefined, the old page stays.
+ */
 export function createPagePanel<Q>(source: PanelSource<Q>): Panel<Q> {
   const { context, server, viewType, html } = source
-  const listedCommands = [REVEAL, ...(source.commands ?? [])]
+  const allowedCommands = [REVEAL, ...(source.commands ?? [])]
   let panel: WebviewPanel | undefined
   let question: { asked: Q } | undefined
   // The nonce is reused across refreshes, so that VS Code does not reload an unchanged page.
   const nonce = newNonce()
 
-  let asking: CancellationTokenSource | undefined
+  let cancellation: CancellationTokenSource | undefined
 
-  const ask = serializeRuns(async () => {
+  const renderPage = serializeRuns(async () => {
     if (!panel?.visible || !question) return
-    asking = new CancellationTokenSource()
-    const page = await html(question.asked, nonce, asking.token)
+    cancellation = new CancellationTokenSource()
+    const page = await html(question.asked, nonce, cancellation.token)
     if (panel && page !== undefined) panel.webview.html = page
   })
   /** An outdated answer is canceled. The server only starts the next at a pause in typing. */
   const refresh = (): Promise<void> => {
-    asking?.cancel()
-    return ask()
+    cancellation?.cancel()
+    return renderPage()
   }
   const open = (title: string): WebviewPanel => {
     const column = { viewColumn: findColumnOfPages() ?? ViewColumn.Beside, preserveFocus: true }
     const options = {
-      enableCommandUris: listedCommands,
+      enableCommandUris: allowedCommands,
       enableFindWidget: true,
       enableScripts: true,
       enableForms: false,
       localResourceRoots: [],
     }
-    const opened = window.createWebviewPanel(viewType, title, column, options)
-    opened.onDidDispose(() => {
+    const newPanel = window.createWebviewPanel(viewType, title, column, options)
+    newPanel.onDidDispose(() => {
       panel = undefined
-      asking?.cancel()
+      cancellation?.cancel()
     })
-    opened.onDidChangeViewState(refresh)
-    opened.webview.onDidReceiveMessage(message => runListedCommand(message, listedCommands, commands.executeCommand))
-    return opened
+    newPanel.onDidChangeViewState(refresh)
+    newPanel.webview.onDidReceiveMessage(message => runListedCommand(message, allowedCommands, commands.executeCommand))
+    return newPanel
   }
 
   context.subscriptions.push(
@@ -78,8 +82,8 @@ export function createPagePanel<Q>(source: PanelSource<Q>): Panel<Q> {
     { dispose: () => panel?.dispose() },
   )
   return {
-    async show(title, asked) {
-      question = { asked }
+    async show(title, query) {
+      question = { asked: query }
       panel ??= open(title)
       panel.title = title
       panel.reveal(undefined, true)

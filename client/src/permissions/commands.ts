@@ -27,25 +27,30 @@ export function registerPermissionCommands(context: ExtensionContext, server: Se
     html: (question, nonce, token) => pageFor(server, question, nonce, token),
   })
   // "Explain Match" passes the file's URI first; the palette passes nothing.
-  const addressed = async (of: unknown): Promise<string | undefined> => {
-    const uri = of instanceof Uri || typeof of === 'string' ? of.toString() : await findAskedUri()
+  const resolveUriAndStartServer = async (uriArgument: unknown): Promise<string | undefined> => {
+    const uri =
+      uriArgument instanceof Uri || typeof uriArgument === 'string' ? uriArgument.toString() : await findAskedUri()
     if (uri !== undefined) await server.start()
     return uri
   }
   context.subscriptions.push(
-    commands.registerCommand('whichrule.showPermissions', async (of?: unknown, user?: unknown) => {
-      const uri = await addressed(of)
+    commands.registerCommand('whichrule.showPermissions', async (uriArgument?: unknown, user?: unknown) => {
+      const uri = await resolveUriAndStartServer(uriArgument)
       if (uri === undefined) return
-      const who = typeof user === 'string' ? { user } : await askForWho(server, uri)
-      if (who) await panel.show(titleOf(who), { uri, who })
+      const identity = typeof user === 'string' ? { user } : await askForWho(server, uri)
+      if (identity) await panel.show(titleOf(identity), { uri, who: identity })
     }),
-    commands.registerCommand('whichrule.showHolders', async (of?: unknown, question?: unknown, document?: unknown) => {
-      const uri = await addressed(of)
-      if (uri === undefined) return
-      const about = { textDocument: { uri }, kind: 'rbac', document }
-      const request = typeof question === 'string' ? question : await askForAccessRequest(context, server, about)
-      if (request !== undefined) await panel.show(l10n.t('Who has access'), { uri, request })
-    }),
+    commands.registerCommand(
+      'whichrule.showHolders',
+      async (uriArgument?: unknown, question?: unknown, document?: unknown) => {
+        const uri = await resolveUriAndStartServer(uriArgument)
+        if (uri === undefined) return
+        const exampleParams = { textDocument: { uri }, kind: 'rbac', document }
+        const request =
+          typeof question === 'string' ? question : await askForAccessRequest(context, server, exampleParams)
+        if (request !== undefined) await panel.show(l10n.t('Who has access'), { uri, request })
+      },
+    ),
   )
 }
 
@@ -71,22 +76,25 @@ async function pageFor(
     : undefined
 }
 
-/** Offers the service accounts, users and groups of the target, and accepts any other. */
+/**
+ * Prompts for a service account, user or group. It suggests the subjects of the current chart, overlay or folder, and
+ * accepts any other name.
+ */
 async function askForWho(server: Server, uri: string): Promise<Who | undefined> {
   const picker = window.createQuickPick<QuickPickItem & { who: Who }>()
-  let listed: typeof picker.items = []
+  let subjectItems: typeof picker.items = []
   const update = () => {
     const who = parseUserAndGroups(picker.value)
     // With the text as its label, it would be sorted before the names that contain the text.
-    const typed = who ? [{ label: l10n.t('As typed'), description: picker.value, alwaysShow: true, who }] : []
-    picker.items = [...listed, ...typed]
+    const typedItems = who ? [{ label: l10n.t('As typed'), description: picker.value, alwaysShow: true, who }] : []
+    picker.items = [...subjectItems, ...typedItems]
   }
   picker.title = l10n.t('Select or enter a service account, user or group')
   picker.placeholder = l10n.t('NAMESPACE/ACCOUNT, USER, "USER groups A,B" or "group GROUP"')
   picker.busy = true
   picker.onDidChangeValue(update)
   server.ask<SubjectsResult>('whichrule/subjects', { textDocument: { uri } }).then(subjects => {
-    listed = (subjects ?? []).map(({ kind, name }) => ({
+    subjectItems = (subjects ?? []).map(({ kind, name }) => ({
       label: name,
       description: kind,
       who: kind === 'Group' ? { user: '', groups: [name] } : { user: name },
@@ -105,21 +113,21 @@ async function askForWho(server: Server, uri: string): Promise<Who | undefined> 
 async function askForAccessRequest(
   context: ExtensionContext,
   server: Server,
-  about: { textDocument: { uri: string } },
+  exampleParams: { textDocument: { uri: string } },
 ): Promise<string | undefined> {
-  const { textDocument } = about
-  const recent = context.workspaceState.get<string[]>(HOLDERS_TEXTS.history, [])
-  const examples = async () => (await server.ask<string[]>('whichrule/requestExamples', about)) ?? []
+  const { textDocument } = exampleParams
+  const recentRequests = context.workspaceState.get<string[]>(HOLDERS_TEXTS.history, [])
+  const examples = async () => (await server.ask<string[]>('whichrule/requestExamples', exampleParams)) ?? []
   const request = await askForRequest({
     texts: HOLDERS_TEXTS,
     start: '',
-    recent,
+    recent: recentRequests,
     // A "who can" query has no user, so it is removed from the examples.
     examples: examples().then(lines => [...new Set([...lines.map(removeUser), 'get secrets'])]),
     complete: text => completeAccess(server, textDocument.uri, text),
     explain: text => previewHolders(server, textDocument.uri, text),
   })
   if (request !== undefined)
-    await context.workspaceState.update(HOLDERS_TEXTS.history, addRequestToHistory(recent, request))
+    await context.workspaceState.update(HOLDERS_TEXTS.history, addRequestToHistory(recentRequests, request))
   return request
 }

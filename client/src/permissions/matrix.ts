@@ -16,18 +16,18 @@ const COLUMNS: readonly string[] = [...USUAL_VERBS, 'other']
 export function renderPermissionMatrix(permissions: readonly Permission[]): string {
   const entries = permissions.flatMap(permission => permission.actions.map(action => ({ ...action, permission })))
   const columns = COLUMNS.filter(column => entries.some(entry => columnOf(entry) === column))
-  const parts = Array.from(
+  const tableBodies = Array.from(
     groupBy(entries, ({ permission }) => formatNamespace(permission.namespace)),
-    ([where, namespaceEntries]) => {
+    ([namespaceLabel, namespaceEntries]) => {
       const rows = [...groupBy(namespaceEntries, titleOf)].sort(
-        ([a, x], [b, y]) => rankOf(x) - rankOf(y) || a.localeCompare(b),
+        ([titleA, entriesA], [titleB, entriesB]) => rankOf(entriesA) - rankOf(entriesB) || titleA.localeCompare(titleB),
       )
-      const head = `<tr><th scope="rowgroup" colspan="${columns.length + 1}">${escapeHtml(where)}</th></tr>`
+      const head = `<tr><th scope="rowgroup" colspan="${columns.length + 1}">${escapeHtml(namespaceLabel)}</th></tr>`
       return `<tbody>${[head, ...rows.map(([title, row]) => rowHtml(title, row, columns))].join('\n')}</tbody>`
     },
   )
   const heads = columns.map(column => `<th scope="col"><span>${column}</span></th>`).join('')
-  return `<table class="matrix"><thead><tr><th scope="col">Resource</th>${heads}</tr></thead>${parts.join('')}</table>`
+  return `<table class="matrix"><thead><tr><th scope="col">Resource</th>${heads}</tr></thead>${tableBodies.join('')}</table>`
 }
 
 const titleOf = ({ shortRequestTarget, permission: { onlyIn } }: Entry): string =>
@@ -47,16 +47,16 @@ function rowHtml(title: string, row: readonly Entry[], columns: readonly string[
 }
 
 /** Renders a cell that links to the first rule that grants the verb. Its tooltip lists all granting rules. */
-function cellHtml(same: readonly Entry[]): string {
-  const [first] = same
+function cellHtml(grants: readonly Entry[]): string {
+  const [first] = grants
   if (!first) return ''
   const { requestTarget, danger, permission } = first
   const verb = first.verb === '*' ? 'all' : first.verb
-  const label = [
+  const tooltipLines = [
     `${first.verb === '*' ? 'every verb' : verb} on ${requestTarget} ${formatNamespace(permission.namespace)}`,
     ...(danger ? [`Dangerous: can ${danger}`] : []),
     ...new Set(
-      same.map(
+      grants.map(
         ({ permission }) =>
           `${countRuleFromOne(permission.by)}, ${formatBindingVia(permission)}, ${permission.subject}`,
       ),
@@ -64,5 +64,5 @@ function cellHtml(same: readonly Entry[]): string {
   ]
   const sign = danger ? DANGER : '✓'
   const html = columnOf(first) === 'other' ? `${danger ? `${DANGER} ` : ''}${escapeHtml(verb)}` : sign
-  return linkHtml(html, permission, label.join('.\n'))
+  return linkHtml(html, permission, tooltipLines.join('.\n'))
 }

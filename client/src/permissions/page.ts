@@ -67,14 +67,15 @@ function holdersHtml(holders: readonly Holder[]): string {
   return tableHtml(['Who', 'Where'], rows, 'names')
 }
 
+/** Renders a link that says where a subject has the permission, followed by the rule that grants it. */
 function grantHtml(holder: Holder): string {
-  const where = [
+  const scopeParts = [
     holder.verb,
     formatNamespace(holder.grantedIn),
     holder.onlyIn && `(only in ${holder.onlyIn.join(' and ')})`,
   ]
   const rule = countRuleFromOne(holder.by)
-  const text = where.filter(Boolean).join(' ')
+  const text = scopeParts.filter(Boolean).join(' ')
   const link = linkHtml(escapeHtml(text), holder, `${text}: ${rule}, ${formatBindingVia(holder)}`)
   return `${link} <span class="notes">${escapeHtml(rule)}</span>`
 }

@@ -12,7 +12,7 @@ import { type DiagramScope, FOCUS, formatDiagramScope } from './scopes.ts'
 
 /** "Show Allowed Connections" of the workload or namespace at the cursor, or else of all workloads. */
 export function registerReachCommand(context: ExtensionContext, server: Server): void {
-  const focus = openPanel(context, server)
+  const showScope = openPanel(context, server)
   // "Explain Match" passes the file's URI, and the workload if the cursor is in one.
   const show = async (uri?: unknown, workload?: string) => {
     const editors = [window.activeTextEditor, ...window.visibleTextEditors]
@@ -23,11 +23,11 @@ export function registerReachCommand(context: ExtensionContext, server: Server):
     const workloadsResult = await workloadsAt(editor, server)
     const scope =
       workload && workloadsResult?.workloads.includes(workload) ? { workload } : (workloadsResult?.here ?? {})
-    await focus(editor.document.uri.toString(), scope)
+    await showScope(editor.document.uri.toString(), scope)
   }
   context.subscriptions.push(
     commands.registerCommand('whichrule.showReach', show),
-    commands.registerCommand(FOCUS, focus),
+    commands.registerCommand(FOCUS, showScope),
   )
 }
 

@@ -18,7 +18,7 @@ ${lists.join('\n')}
 <p id="denied">${escapeHtml(denied)}</p>`
 }
 
-/** The sign only repeats the note, so screen readers skip it. */
+/** Renders a row of the connection overview. Its sign only repeats the note, so screen readers skip it. */
 function renderRow(row: ReachOverviewRow, uri: string): string {
   const { type, sign, text, ports, note, names, pairs } = row
   const signHtml = type === 'allowed' ? '' : `<span class="sign" aria-hidden="true">${escapeHtml(sign)}</span> `

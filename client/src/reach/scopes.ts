@@ -10,16 +10,19 @@ export interface DiagramScope {
   workload?: string
 }
 
-/** Everything, the namespaces and the workloads. Workloads with the same name keep their kinds. */
+/**
+ * Lists the scopes that the diagram can show: everything, each namespace and each workload. A workload's label only has
+ * its kind if the name is ambiguous.
+ */
 export function listDiagramScopeChoices({
   namespaces,
   workloads,
 }: WorkloadsResult): { label: string; scope: DiagramScope }[] {
-  const namesakes = groupBy(workloads, withoutKind)
+  const workloadsByName = groupBy(workloads, withoutKind)
   return [
     { label: 'All workloads', scope: {} },
     ...namespaces.map(namespace => ({ label: `Namespace ${namespace}`, scope: { namespace } })),
-    ...[...namesakes].flatMap(([name, sameNameWorkloads]) =>
+    ...[...workloadsByName].flatMap(([name, sameNameWorkloads]) =>
       sameNameWorkloads.map(workload => ({
         label: sameNameWorkloads.length > 1 ? workload : name,
         scope: { workload },

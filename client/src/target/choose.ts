@@ -7,18 +7,18 @@ interface ActionItem extends QuickPickItem {
   run?(): PromiseLike<unknown>
 }
 
-/** Shows the target picker: "Automatic", the current target's settings, and then all targets. */
-export async function showTargetPicker(choosing: TargetPickerContext): Promise<void> {
-  const { server, textDocument } = choosing
+/** Lets the user pick the target (chart, overlay, folder or live cluster) that queries are evaluated against. */
+export async function showTargetPicker(pickerContext: TargetPickerContext): Promise<void> {
+  const { server, textDocument } = pickerContext
   const items = Promise.all([
     server.ask<CurrentTarget | null>('whichrule/currentTarget', { textDocument }),
     server.ask<TargetOffer[]>('whichrule/targets', { textDocument, clusters: workspace.isTrusted }),
-  ]).then(([current, offers = []]) => (current ? itemsOf(choosing, current, offers) : []))
-  const picked = await window.showQuickPick(items, {
+  ]).then(([currentTarget, offers = []]) => (currentTarget ? itemsOf(pickerContext, currentTarget, offers) : []))
+  const pickedItem = await window.showQuickPick(items, {
     title: l10n.t('Select what answers are about'),
     matchOnDescription: true,
   })
-  await picked?.run?.()
+  await pickedItem?.run?.()
 }
 
 const HEADINGS: Record<TargetOffer['source'], string> = {
@@ -34,30 +34,39 @@ const section = (label: string, items: readonly ActionItem[]): ActionItem[] =>
 
 const keyOf = ({ name, kustomize, helm, context }: SelectedTarget = {}) => name ?? kustomize ?? helm ?? context
 
-function itemsOf(choosing: TargetPickerContext, current: CurrentTarget, offers: readonly TargetOffer[]): ActionItem[] {
+/**
+ * Lists the picker's items: "Automatic", the current target's settings, and then the available charts, overlays and
+ * other targets by type.
+ */
+function itemsOf(
+  pickerContext: TargetPickerContext,
+  currentTarget: CurrentTarget,
+  offers: readonly TargetOffer[],
+): ActionItem[] {
   const toItem = ({ source, title, description, selection }: TargetOffer): ActionItem => {
-    const isNow = current.isSelected && keyOf(selection) === keyOf(current.selection)
+    const isCurrent = currentTarget.isSelected && keyOf(selection) === keyOf(currentTarget.selection)
     return {
       label: title,
-      description: [description ?? [], isNow ? l10n.t('now') : []].flat().join(' · '),
+      description: [description ?? [], isCurrent ? l10n.t('now') : []].flat().join(' · '),
       async run() {
-        const chosen = isNow && source === 'chart' ? (current.selection ?? selection) : selection
-        await choosing.select(chosen)
-        if (source === 'chart') await chooseValuesFiles(choosing, chosen, 'if found')
+        // Picking the current chart again keeps its values files, release name and namespace.
+        const newSelection = isCurrent && source === 'chart' ? (currentTarget.selection ?? selection) : selection
+        await pickerContext.select(newSelection)
+        if (source === 'chart') await chooseValuesFiles(pickerContext, newSelection, 'if found')
       },
     }
   }
-  const automatic: ActionItem = {
+  const automaticItem: ActionItem = {
     label: l10n.t('Automatic'),
-    description: current.isSelected
+    description: currentTarget.isSelected
       ? l10n.t('the target of the open file')
-      : l10n.t('the target of the open file · now {0}', formatCurrentTarget(current)),
+      : l10n.t('the target of the open file · now {0}', formatCurrentTarget(currentTarget)),
     iconPath: new ThemeIcon('layers'),
-    run: () => choosing.select(null),
+    run: () => pickerContext.select(null),
   }
   return [
-    automatic,
-    ...section(current.names.join(), settingsOf(choosing, current)),
+    automaticItem,
+    ...section(currentTarget.names.join(), settingsOf(pickerContext, currentTarget)),
     ...Object.entries(HEADINGS).flatMap(([source, heading]) =>
       section(heading, offers.filter(offer => offer.source === source).map(toItem)),
     ),
@@ -66,7 +75,7 @@ function itemsOf(choosing: TargetPickerContext, current: CurrentTarget, offers: 
 
 /** Lists the picker's actions for the current target, such as changing a chart's values or saving the target. */
 function settingsOf(
-  choosing: TargetPickerContext,
+  pickerContext: TargetPickerContext,
   { selection, configuration, objectsUri }: CurrentTarget,
 ): ActionItem[] {
   if (!selection) return []
@@ -76,26 +85,26 @@ function settingsOf(
   })
   // The name is dropped, because a modified target no longer matches its entry in .whichrule.yaml.
   const { name, ...unnamedTarget } = selection
-  const open = l10n.t('as the question tells')
+  const unsetLabel = l10n.t('as the question tells')
   const values = ['values.yaml', ...(unnamedTarget.values ?? []).map(lastUriSegment)].join(' + ')
-  const ofChart = [
-    item('files', l10n.t('Values Files...'), values, () => chooseValuesFiles(choosing, unnamedTarget, 'always')),
-    item('tag', l10n.t('Release Name...'), unnamedTarget.release ?? open, () =>
-      askForNamespaceOrRelease(choosing, unnamedTarget, 'release'),
+  const chartItems = [
+    item('files', l10n.t('Values Files...'), values, () => chooseValuesFiles(pickerContext, unnamedTarget, 'always')),
+    item('tag', l10n.t('Release Name...'), unnamedTarget.release ?? unsetLabel, () =>
+      askForNamespaceOrRelease(pickerContext, unnamedTarget, 'release'),
     ),
-    item('symbol-namespace', l10n.t('Namespace...'), unnamedTarget.namespace ?? open, () =>
-      askForNamespaceOrRelease(choosing, unnamedTarget, 'namespace'),
+    item('symbol-namespace', l10n.t('Namespace...'), unnamedTarget.namespace ?? unsetLabel, () =>
+      askForNamespaceOrRelease(pickerContext, unnamedTarget, 'namespace'),
     ),
   ]
   return [
-    ...(unnamedTarget.helm === undefined ? [] : ofChart),
+    ...(unnamedTarget.helm === undefined ? [] : chartItems),
     ...(objectsUri === undefined
       ? []
       : [item('go-to-file', l10n.t('Open Its Objects'), '', () => window.showTextDocument(Uri.parse(objectsUri)))]),
     ...(name === undefined
       ? [
           item('save', l10n.t('Save to .whichrule.yaml...'), '', () =>
-            saveTarget(choosing, unnamedTarget, Uri.parse(configuration)),
+            saveTarget(pickerContext, unnamedTarget, Uri.parse(configuration)),
           ),
         ]
       : []),

@@ -21,31 +21,31 @@ export async function chooseValuesFiles(
   selection: SelectedTarget,
   when: 'always' | 'if found',
 ): Promise<void> {
-  const { helm = '', values: before = [] } = selection
-  const valuesFiles = (await server.ask<string[]>('whichrule/valuesFiles', { textDocument, helm })) ?? []
+  const { helm: chartUri = '', values: previousFiles = [] } = selection
+  const valuesFiles = (await server.ask<string[]>('whichrule/valuesFiles', { textDocument, helm: chartUri })) ?? []
   if (valuesFiles.length === 0 && when === 'if found') return
-  const items: (QuickPickItem & { uri?: string })[] = [...new Set([...before, ...valuesFiles])].map(uri => ({
+  const items: (QuickPickItem & { uri?: string })[] = [...new Set([...previousFiles, ...valuesFiles])].map(uri => ({
     uri,
     label: lastUriSegment(uri),
     description: workspace.asRelativePath(Uri.parse(uri)),
-    picked: before.includes(uri),
+    picked: previousFiles.includes(uri),
   }))
-  const picked = await window.showQuickPick([...items, { label: l10n.t('Another file...'), alwaysShow: true }], {
+  const pickedItems = await window.showQuickPick([...items, { label: l10n.t('Another file...'), alwaysShow: true }], {
     title: l10n.t('Select the files that override values.yaml'),
     placeHolder: l10n.t('Later files override earlier ones'),
     canPickMany: true,
     matchOnDescription: true,
   })
-  if (!picked) return
-  const others = picked.some(({ uri }) => uri === undefined)
+  if (!pickedItems) return
+  const browsedFiles = pickedItems.some(({ uri }) => uri === undefined)
     ? await window.showOpenDialog({
         title: l10n.t('Select a values file'),
-        defaultUri: Uri.parse(helm),
+        defaultUri: Uri.parse(chartUri),
         canSelectMany: true,
       })
     : undefined
-  const values = items.flatMap(item => (picked.includes(item) && item.uri) || [])
-  await select({ ...selection, values: [...new Set([...values, ...(others ?? []).map(String)])] })
+  const values = items.flatMap(item => (pickedItems.includes(item) && item.uri) || [])
+  await select({ ...selection, values: [...new Set([...values, ...(browsedFiles ?? []).map(String)])] })
 }
 
 const NAMES = {
@@ -76,27 +76,28 @@ export async function askForNamespaceOrRelease(
   if (text !== undefined) await select({ ...selection, [key]: text || undefined })
 }
 
+/** Asks for a name, saves the selected chart or overlay under it in .whichrule.yaml, and selects the saved entry. */
 export async function saveTarget(
   { server, textDocument, select }: TargetPickerContext,
-  given: SelectedTarget,
-  file: Uri,
+  unnamedSelection: SelectedTarget,
+  configUri: Uri,
 ) {
   const name = await askForText({
     title: l10n.t('Enter a name for the target'),
-    value: suggestTargetName(given),
+    value: suggestTargetName(unnamedSelection),
     prompt: l10n.t('The targets in .whichrule.yaml replace the search for kustomizations and charts.'),
     validateInput: text => (text.trim() === '' ? l10n.t('Enter a name, such as production.') : undefined),
   })
   if (name === undefined) return
-  const selection = { ...given, name: name.trim() }
+  const selection = { ...unnamedSelection, name: name.trim() }
   const creation = new WorkspaceEdit()
-  creation.createFile(file, { ignoreIfExists: true })
+  creation.createFile(configUri, { ignoreIfExists: true })
   await workspace.applyEdit(creation)
-  const editor = await window.showTextDocument(file)
+  const editor = await window.showTextDocument(configUri)
   const { document } = editor
   const params = { textDocument, selection, text: document.getText() }
-  const saved = await server.ask<{ text: string } | null>('whichrule/saveTarget', params)
-  if (!saved) return void notify('error', l10n.t('The target is not saved. Fix the errors in this file first.'))
-  await editor.edit(edit => edit.replace(new Range(0, 0, document.lineCount, 0), saved.text))
+  const updatedConfig = await server.ask<{ text: string } | null>('whichrule/saveTarget', params)
+  if (!updatedConfig) return void notify('error', l10n.t('The target is not saved. Fix the errors in this file first.'))
+  await editor.edit(edit => edit.replace(new Range(0, 0, document.lineCount, 0), updatedConfig.text))
   if (await document.save()) await select(selection)
 }

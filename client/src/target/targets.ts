@@ -17,7 +17,7 @@ const SELECTED = 'whichrule.target'
 
 /** Registers the target picker, and persists its selection per workspace. Live clusters require a trusted workspace. */
 export function registerTargetCommands(context: ExtensionContext, server: Server, policies: Policies): void {
-  const read = new EventEmitter<Uri>()
+  const contentEmitter = new EventEmitter<Uri>()
 
   async function select({ uri, selection }: Selected): Promise<void> {
     const params = { textDocument: { uri }, selection }
@@ -26,46 +26,48 @@ export function registerTargetCommands(context: ExtensionContext, server: Server
       : readCluster(server, params, selection.context))
     if (!result || 'problem' in result) return
     await context.workspaceState.update(SELECTED, selection ? { uri, selection } : undefined)
-    for (const { uri } of workspace.textDocuments) if (uri.scheme === 'whichrule') read.fire(uri)
+    for (const { uri } of workspace.textDocuments) if (uri.scheme === 'whichrule') contentEmitter.fire(uri)
   }
 
-  async function change(): Promise<void> {
+  async function chooseTarget(): Promise<void> {
     const document = window.activeTextEditor?.document
     if (!document || !isSentToServer(document))
       return void notify('information', l10n.t('Open a manifest first. It determines which files are read.'))
     await server.start()
-    const isOfCluster = document.uri.scheme === 'whichrule'
-    const before = context.workspaceState.get<Selected>(SELECTED)
-    const uri = isOfCluster && before ? before.uri : document.uri.toString()
+    const isVirtualDocument = document.uri.scheme === 'whichrule'
+    const previousSelection = context.workspaceState.get<Selected>(SELECTED)
+    const uri = isVirtualDocument && previousSelection ? previousSelection.uri : document.uri.toString()
     // The server only answers for files that are loaded.
-    if (isOfCluster) await workspace.openTextDocument(Uri.parse(uri))
+    if (isVirtualDocument) await workspace.openTextDocument(Uri.parse(uri))
     await showTargetPicker({ server, textDocument: { uri }, select: selection => select({ uri, selection }) })
   }
 
   showTargetStatus(context, server, policies)
   context.subscriptions.push(
-    read,
-    commands.registerCommand('whichrule.chooseTarget', change),
+    contentEmitter,
+    commands.registerCommand('whichrule.chooseTarget', chooseTarget),
     commands.registerCommand('whichrule.selectTarget', select),
     server.onDidStart(() => {
-      const selected = context.workspaceState.get<Selected>(SELECTED)
-      if (selected) select(selected)
+      const storedSelection = context.workspaceState.get<Selected>(SELECTED)
+      if (storedSelection) select(storedSelection)
     }),
     workspace.registerTextDocumentContentProvider('whichrule', {
-      onDidChange: read.event,
+      onDidChange: contentEmitter.event,
       provideTextDocumentContent: async uri =>
         (await server.ask<{ text: string }>('whichrule/renderedText', { textDocument: { uri: String(uri) } }))?.text,
     }),
   )
 }
 
-async function readCluster(server: Server, params: object, context: string): Promise<SelectResult | undefined> {
+/** Selects a live cluster, which makes the server read its objects, and shows the progress and any failures. */
+async function readCluster(server: Server, params: object, kubeContext: string): Promise<SelectResult | undefined> {
   if (!workspace.isTrusted) return undefined
-  const title = l10n.t('Reading cluster {0}', context)
+  const title = l10n.t('Reading cluster {0}', kubeContext)
   const result = await showProgress(ProgressLocation.Notification, title, token =>
     server.ask<SelectResult>('whichrule/selectTarget', params, token),
   )
-  if (result && 'problem' in result) notify('error', l10n.t('Cluster {0} cannot be read: {1}', context, result.problem))
+  if (result && 'problem' in result)
+    notify('error', l10n.t('Cluster {0} cannot be read: {1}', kubeContext, result.problem))
   else if (result && result.unread.length > 0)
     notify(
       'warning',

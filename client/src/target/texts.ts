@@ -30,14 +30,14 @@ export const isWorthShowing = ({ names, gaps, isSelected }: CurrentTarget): bool
  * Formats the status bar item. A pin marks a manually selected target, and a warning marks sources that could not be
  * read.
  */
-export function formatTargetStatus(current: CurrentTarget): { text: string; tooltip: string } {
-  const { names, isSelected, assumptions, gaps } = current
-  const about =
+export function formatTargetStatus(currentTarget: CurrentTarget): { text: string; tooltip: string } {
+  const { names, isSelected, assumptions, gaps } = currentTarget
+  const targetNames =
     names.length > 0 ? shortList(names).join(', ') : 'the files as they are written, without a chart or overlay'
   return {
-    text: `$(${isSelected ? 'pinned' : 'layers'}) ${formatCurrentTarget(current)}${gaps.length > 0 ? ' $(warning)' : ''}`,
+    text: `$(${isSelected ? 'pinned' : 'layers'}) ${formatCurrentTarget(currentTarget)}${gaps.length > 0 ? ' $(warning)' : ''}`,
     tooltip: [
-      `Answers are about ${about}, ${isSelected ? 'as selected' : 'because of the open file'}.`,
+      `Answers are about ${targetNames}, ${isSelected ? 'as selected' : 'because of the open file'}.`,
       ...(assumptions.length > 0 ? [`Assumes: ${shortList(assumptions).join(', ')}`] : []),
       ...shortList(gaps).map(gap => `Not known: ${gap}`),
     ].join('\n'),

@@ -26,6 +26,7 @@ const toUri = (path: string): Uri => Uri.from({ scheme: WALKTHROUGH_SCHEME, path
 
 export const isOfWalkthrough = ({ uri }: TextDocument): boolean => uri.scheme === WALKTHROUGH_SCHEME
 
+/** Serves the bundled examples as editable virtual files for the walkthrough. */
 export function provideWalkthroughFiles(context: ExtensionContext): WalkthroughFiles {
   const readOriginal = async (path: string) =>
     await workspace.fs.readFile(Uri.joinPath(context.extensionUri, 'examples', path))
@@ -50,11 +51,15 @@ export function provideWalkthroughFiles(context: ExtensionContext): WalkthroughF
   }
 }
 
+/**
+ * Creates a file system that keeps saved files in memory, on top of the bundled originals. Deleting a file restores its
+ * original.
+ */
 function createFileSystem(readOriginal: (path: string) => Promise<Uint8Array>): FileSystemProvider {
-  const saved = new Map<string, { bytes: Uint8Array; mtime: number }>()
+  const savedFiles = new Map<string, { bytes: Uint8Array; mtime: number }>()
   async function readFile(uri: Uri): Promise<Uint8Array> {
     const path = uri.path.slice(1)
-    const bytes = saved.get(uri.path)?.bytes ?? (PATHS.includes(path) ? await readOriginal(path) : undefined)
+    const bytes = savedFiles.get(uri.path)?.bytes ?? (PATHS.includes(path) ? await readOriginal(path) : undefined)
     if (!bytes) throw FileSystemError.FileNotFound(uri)
     return bytes
   }
@@ -63,14 +68,14 @@ function createFileSystem(readOriginal: (path: string) => Promise<Uint8Array>): 
   }
   return {
     readFile,
-    writeFile: (uri, bytes) => void saved.set(uri.path, { bytes, mtime: Date.now() }),
+    writeFile: (uri, bytes) => void savedFiles.set(uri.path, { bytes, mtime: Date.now() }),
     async stat(uri) {
       if (readDirectory(uri).length > 0) return { type: FileType.Directory, ctime: 0, mtime: 0, size: 0 }
       const { length } = await readFile(uri)
-      return { type: FileType.File, ctime: 0, mtime: saved.get(uri.path)?.mtime ?? 0, size: length }
+      return { type: FileType.File, ctime: 0, mtime: savedFiles.get(uri.path)?.mtime ?? 0, size: length }
     },
     readDirectory,
-    delete: uri => void saved.delete(uri.path),
+    delete: uri => void savedFiles.delete(uri.path),
     createDirectory: reject,
     rename: reject,
     watch: () => Disposable.from(),

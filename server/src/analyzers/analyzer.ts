@@ -182,12 +182,12 @@ export function defineObjectSupport<Model>(definition: SupportDefinition<Model>)
       if (object.document.problems.length > 0) return findings
       if (countExpandedValues(object.root) > INPUT_LIMITS.objectValues) return [...findings, tooLarge(object)]
       const memo = createRuleMemo(model, context.version)
-      const advice: Finding[] = []
+      const lintFindings: Finding[] = []
       for (const rule of definition.rules.filter(({ id }) => !context.isRuleOff?.(id)))
-        for (const finding of rule.run(model, context.version, memo)) advice.push(finding)
+        for (const finding of rule.run(model, context.version, memo)) lintFindings.push(finding)
       // The model does not contain fields that the server drops or rejects, so fixes of rules may be wrong.
-      const misread = findings.some(({ severity }) => severity === 'error')
-      return [...findings, ...(misread ? advice.map(withoutPreferred) : advice)]
+      const hasValidationErrors = findings.some(({ severity }) => severity === 'error')
+      return [...findings, ...(hasValidationErrors ? lintFindings.map(withoutPreferred) : lintFindings)]
     },
     risks(before, after, context) {
       const { model, findings } = definition.read(before, context)

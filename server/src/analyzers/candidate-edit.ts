@@ -38,7 +38,7 @@ export interface CandidateEdit {
    * A maintainer would write this, although it can open more than the requests. Such candidate edits are offered first, in their
    * order. They are left out if the user asks for an exact edit.
    */
-  isUsual?: boolean
+  isConventional?: boolean
   /**
    * Set if the edit corrects a mistake, such as a typo in a rule that was meant for this request. Corrections are
    * offered first, unless the user asks for an exact edit.
@@ -49,9 +49,9 @@ export interface CandidateEdit {
   /** What the requested permission allows, after "can", if it is in the table of escalations. */
   danger?: string | undefined
   /** Whether the title already states this permission change, so that it is not listed as a side effect. */
-  isStated?(change: PermissionChange): boolean
-  /** Like `isStated`, for a connection change. */
-  isConnectionStated?(change: ConnectionChange): boolean
+  isPermissionInTitle?(change: PermissionChange): boolean
+  /** Like `isPermissionInTitle`, for a connection change. */
+  isConnectionInTitle?(change: ConnectionChange): boolean
 }
 
 export interface Correction {

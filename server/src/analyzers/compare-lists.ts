@@ -27,27 +27,27 @@ export function compareRuleLists<T extends ItemWithPath>(
   after: readonly T[],
   textOf: (item: T) => string,
 ): ListChange<T> {
-  const [old, now] = [before.map(textOf), after.map(textOf)]
-  const [lastOld, lastNow] = [lastPlaces(old), lastPlaces(now)]
-  const comesBack = (places: ReadonlyMap<string, number>, text: string | undefined, at: number) =>
-    text !== undefined && (places.get(text) ?? -1) > at
+  const [oldTexts, newTexts] = [before.map(textOf), after.map(textOf)]
+  const [lastOldIndexes, lastNewIndexes] = [lastPlaces(oldTexts), lastPlaces(newTexts)]
+  const appearsLater = (lastIndexes: ReadonlyMap<string, number>, text: string | undefined, at: number) =>
+    text !== undefined && (lastIndexes.get(text) ?? -1) > at
   const changed: ListChange<T>['changed'] = []
   const moved: Risk[] = []
   let i = 0
   let j = 0
   while (i < before.length || j < after.length) {
-    const [a, b] = [before[i], after[j]]
-    if (old[i] === now[j]) {
+    const [oldRule, newRule] = [before[i], after[j]]
+    if (oldTexts[i] === newTexts[j]) {
       i++
       j++
-    } else if (b === undefined || comesBack(lastOld, now[j], i)) {
-      moved.push({ would: WOULD, at: a?.path ?? list })
+    } else if (newRule === undefined || appearsLater(lastOldIndexes, newTexts[j], i)) {
+      moved.push({ would: WOULD, at: oldRule?.path ?? list })
       i++
-    } else if (a === undefined || comesBack(lastNow, old[i], j)) {
-      moved.push({ would: WOULD, at: a?.path ?? before.at(-1)?.path ?? list })
+    } else if (oldRule === undefined || appearsLater(lastNewIndexes, oldTexts[i], j)) {
+      moved.push({ would: WOULD, at: oldRule?.path ?? before.at(-1)?.path ?? list })
       j++
     } else {
-      changed.push({ before: a, after: b })
+      changed.push({ before: oldRule, after: newRule })
       i++
       j++
     }

@@ -14,12 +14,12 @@ const HEADER: readonly string[] = ['apiVersion', 'kind']
  */
 export function findRisksBeyondCorrection(before: MappingNode, after: MappingNode, path: Path): Risk[] {
   const risks: Risk[] = []
-  const open: { old: Node; now: Node; path: Path }[] = [{ old: before, now: after, path }]
-  for (let next = open.pop(); next; next = open.pop()) {
-    const [old, now] = [deref(next.old), deref(next.now)]
-    const parts = old && now && matchingParts(old, now, next.path, next.path === path)
-    if (parts) open.push(...parts)
-    else risks.push({ would: 'change more than a word', at: next.path })
+  const pendingPairs: { old: Node; now: Node; path: Path }[] = [{ old: before, now: after, path }]
+  for (let pair = pendingPairs.pop(); pair; pair = pendingPairs.pop()) {
+    const [oldNode, newNode] = [deref(pair.old), deref(pair.now)]
+    const childPairs = oldNode && newNode && matchingParts(oldNode, newNode, pair.path, pair.path === path)
+    if (childPairs) pendingPairs.push(...childPairs)
+    else risks.push({ would: 'change more than a word', at: pair.path })
   }
   return risks
 }
@@ -31,26 +31,26 @@ export const treatAnyChangeAsRisk = (before: KubernetesObject, after: Kubernetes
     : [{ would: 'allow more', at: before.path }]
 
 /** Pairs the children of two nodes by position; undefined if the nodes differ in shape. */
-function matchingParts(old: Node, now: Node, path: Path, isRoot: boolean) {
-  if (old.type === 'scalar' && now.type === 'scalar') return []
-  if (old.type === 'mapping' && now.type === 'mapping') {
-    const known = fieldsOf(old)
-    const isNewHeader = (key: string) => isRoot && HEADER.includes(key) && !known.get(key)
-    const entries = fieldsOf(now).all.filter(({ key }) => !isNewHeader(key))
-    if (entries.length !== known.all.length) return undefined
-    return known.all.flatMap(({ key, value }, i) => {
-      const newValue = entries[i]?.value
+function matchingParts(oldNode: Node, newNode: Node, path: Path, isRoot: boolean) {
+  if (oldNode.type === 'scalar' && newNode.type === 'scalar') return []
+  if (oldNode.type === 'mapping' && newNode.type === 'mapping') {
+    const oldFields = fieldsOf(oldNode)
+    const isNewHeader = (key: string) => isRoot && HEADER.includes(key) && !oldFields.get(key)
+    const newFields = fieldsOf(newNode).all.filter(({ key }) => !isNewHeader(key))
+    if (newFields.length !== oldFields.all.length) return undefined
+    return oldFields.all.flatMap(({ key, value }, i) => {
+      const newValue = newFields[i]?.value
       return newValue ? [{ old: value, now: newValue, path: [...path, key] }] : []
     })
   }
-  if (old.type === 'sequence' && now.type === 'sequence') {
-    if (old.items.length !== now.items.length) return undefined
-    return old.items.flatMap(({ value }, i) => {
-      const newValue = now.items[i]?.value
+  if (oldNode.type === 'sequence' && newNode.type === 'sequence') {
+    if (oldNode.items.length !== newNode.items.length) return undefined
+    return oldNode.items.flatMap(({ value }, i) => {
+      const newValue = newNode.items[i]?.value
       return newValue ? [{ old: value, now: newValue, path: [...path, i] }] : []
     })
   }
-  return isWrapped(old, now) ? [] : undefined
+  return isWrapped(oldNode, newNode) ? [] : undefined
 }
 
 /** `get` as `[get]`. */

@@ -83,20 +83,21 @@ const patternsOf = memoizeByObject((analyzers: readonly Analyzer[]): RegExp[] =>
 function isHandledBy(object: KubernetesObject, analyzer: Analyzer, settings: DetectionSettings): boolean {
   if (analyzer.detection.matchesContent) return analyzer.detection.matchesContent(object)
   const { apiVersion, root } = object
-  const named = object.kind !== undefined && analyzer.kinds.includes(object.kind)
+  const hasSupportedKind = object.kind !== undefined && analyzer.kinds.includes(object.kind)
   if (
-    isOfOtherGroup(object, analyzer) ||
+    isSupportedBuiltInKind(object, analyzer) ||
     analyzer.detection.customKinds?.some(customKinds => isCustom(object, customKinds))
   )
     return true
-  if (apiVersion === undefined) return (object.kind === undefined || named) && analyzer.detection.looksLike(root)
+  if (apiVersion === undefined)
+    return (object.kind === undefined || hasSupportedKind) && analyzer.detection.looksLike(root)
   const group = groupOf(apiVersion)
   if (analyzer.detection.furtherGroup?.(settings) === group) return object.kind !== undefined
   if (group === analyzer.group || apiVersion === analyzer.group) {
-    return named || isMisspelt(object.kind, analyzer.kinds) || analyzer.detection.looksLike(root)
+    return hasSupportedKind || isMisspelt(object.kind, analyzer.kinds) || analyzer.detection.looksLike(root)
   }
   return (
-    named &&
+    hasSupportedKind &&
     isWrongGroup(group, analyzer.group) &&
     (isUnserved(apiVersion, group, analyzer) || analyzer.detection.looksLike(root))
   )
@@ -117,11 +118,13 @@ function isCustom({ apiVersion, kind = '' }: KubernetesObject, { group, kinds, a
  * Checks whether the object is one of the analyzer's `builtInKinds`, ignoring case. Third-party groups are excluded,
  * because they can have a custom resource with that name.
  */
-function isOfOtherGroup(
-  { apiVersion, kind: written, root }: KubernetesObject,
+function isSupportedBuiltInKind(
+  { apiVersion, kind: objectKind, root }: KubernetesObject,
   { detection, group: analyzerGroup }: Analyzer,
 ): boolean {
-  if (!detection.builtInKinds?.some(({ kinds }) => kinds.some(name => name.toLowerCase() === written?.toLowerCase())))
+  if (
+    !detection.builtInKinds?.some(({ kinds }) => kinds.some(name => name.toLowerCase() === objectKind?.toLowerCase()))
+  )
     return false
   // Without metadata, the mapping may be a binding's subject.
   if (apiVersion === undefined) return fieldOf(root, 'metadata') !== undefined

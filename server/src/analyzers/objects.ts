@@ -21,16 +21,16 @@ import { AUDIT_API_PREFIX, EMBEDDED_KIND, EMBEDDED_TEXTS, HOST_PLACES, RULE_LIST
  * Extracts all Kubernetes objects of a YAML document: the document itself or the items of a List, then policies
  * embedded as mappings, then objects embedded in strings.
  */
-export function objectsOfDocument(uri: string, at: StreamDocument): KubernetesObject[] {
+export function objectsOfDocument(uri: string, streamDocument: StreamDocument): KubernetesObject[] {
   const documentObjects = objectsIn({
     uri,
-    index: at.index,
-    outer: at.document,
-    document: at.document,
+    index: streamDocument.index,
+    outer: streamDocument.document,
+    document: streamDocument.document,
     outerPath: [],
-    toRange: span => rangeOfSpan(at, span),
+    toRange: span => rangeOfSpan(streamDocument, span),
   })
-  return [...documentObjects, ...objectsInStrings(uri, at), ...ruleListsIn(uri, at)]
+  return [...documentObjects, ...objectsInStrings(uri, streamDocument), ...ruleListsIn(uri, streamDocument)]
 }
 
 /** A document, and how it is embedded in another one. */
@@ -84,22 +84,23 @@ interface TypeMeta {
 }
 
 /** The object, or the objects in it if it is a List. Each mapping appears once, even if aliases refer to it. */
-function itemsOf(candidate: Candidate, place: DocumentInFile, depth: number, seen: Set<Node>): KubernetesObject[] {
+function itemsOf(candidate: Candidate, place: DocumentInFile, depth: number, seenNodes: Set<Node>): KubernetesObject[] {
   const { root, path } = candidate
-  if (seen.has(root)) return []
-  seen.add(root)
+  if (seenNodes.has(root)) return []
+  seenNodes.add(root)
   const object = objectOf(candidate, place)
   const items = listedIn(object)
   if (!items || depth === INPUT_LIMITS.listDepth) return [object]
   const typeMeta = itemType(object)
-  const listed = items.flatMap((item, i) => {
+  const itemObjects = items.flatMap((item, i) => {
     const node = deref(item.value)
     return node?.type === 'mapping'
-      ? itemsOf({ root: node, path: [...path, 'items', i], typeMeta }, place, depth + 1, seen)
+      ? itemsOf({ root: node, path: [...path, 'items', i], typeMeta }, place, depth + 1, seenNodes)
       : []
   })
-  // kube-apiserver reads an audit policy without kubectl.
-  return object.kind === EMBEDDED_KIND ? [object, ...listed] : listed
+  // kubectl replaces an object that has `items` with these items. An audit policy is kept, because kube-apiserver reads
+  // it directly.
+  return object.kind === EMBEDDED_KIND ? [object, ...itemObjects] : itemObjects
 }
 
 /**
@@ -131,9 +132,10 @@ function kindOf(root: MappingNode): string | undefined {
   return isChosen ? PLACEHOLDER : kinds.at(-1)
 }
 
+/** Creates an object from a mapping. Without a `kind`, its type comes from `typeMeta`, as for an item of a RoleList. */
 function objectOf({ root, path, typeMeta }: Candidate, place: DocumentInFile): KubernetesObject {
   const kind = kindOf(root)
-  const isImplied = kind === undefined && (typeMeta !== undefined || isInDefinition(root, place.document))
+  const isKindImplied = kind === undefined && (typeMeta !== undefined || isInDefinition(root, place.document))
   const { uri, index, outer, document, outerPath, embedding, toRange } = place
   return createKubernetesObject({
     uri,
@@ -145,9 +147,9 @@ function objectOf({ root, path, typeMeta }: Candidate, place: DocumentInFile): K
     toRange,
     root,
     path,
-    apiVersion: apiVersionOf(root) ?? (isImplied ? typeMeta?.apiVersion : undefined),
+    apiVersion: apiVersionOf(root) ?? (isKindImplied ? typeMeta?.apiVersion : undefined),
     kind: kind ?? typeMeta?.kind,
-    implied: isImplied,
+    implied: isKindImplied,
     clusterVersion: place.clusterVersion ?? (NAMING_VERSION.has(kind) ? versionIn(root) : undefined),
   })
 }
@@ -221,21 +223,24 @@ const versionAround = (root: Node | undefined, path: Path): Minor | undefined =>
 const COPY = 'kubectl.kubernetes.io/last-applied-configuration'
 
 /**
- * Finds objects embedded in strings that contain one of EMBEDDED_TEXTS. Strings nested in these objects are not
- * searched.
+ * Finds objects embedded in strings, such as a policy in a ConfigMap. Only strings that contain one of EMBEDDED_TEXTS
+ * are parsed, except kubectl's last-applied-configuration. Strings nested in these objects are not searched.
  */
-function objectsInStrings(uri: string, at: StreamDocument): KubernetesObject[] {
-  const { text, root } = at.document
+function objectsInStrings(uri: string, streamDocument: StreamDocument): KubernetesObject[] {
+  const { text, root } = streamDocument.document
   const locator = createNodeLocator(root)
   const objects: KubernetesObject[][] = []
-  const seen = new Set<Node>()
-  for (const word of EMBEDDED_TEXTS.filter(candidate => searchedTextOf(at.document).includes(candidate))) {
-    for (let offset = text.indexOf(word); offset >= 0; offset = text.indexOf(word, offset)) {
+  const seenNodes = new Set<Node>()
+  for (const marker of EMBEDDED_TEXTS.filter(candidate =>
+    searchedTextOf(streamDocument.document).includes(candidate),
+  )) {
+    for (let offset = text.indexOf(marker); offset >= 0; offset = text.indexOf(marker, offset)) {
       const path = pathAt(root, offset)
       const node = stringAt(locator, path, offset)
-      offset = node?.end ?? offset + word.length
-      if (node && !seen.has(node) && path.at(-1) !== COPY) objects.push(objectsInString(uri, at, path, node))
-      if (node) seen.add(node)
+      offset = node?.end ?? offset + marker.length
+      if (node && !seenNodes.has(node) && path.at(-1) !== COPY)
+        objects.push(objectsInString(uri, streamDocument, path, node))
+      if (node) seenNodes.add(node)
     }
   }
   return objects.flat()
@@ -253,12 +258,17 @@ const objectsInString = (uri: string, at: StreamDocument, outerPath: Path, node:
     objectsIn(place).filter(({ apiVersion, kind }) => apiVersion !== undefined || kind === EMBEDDED_KIND),
   )
 
-function documentsInString(uri: string, at: StreamDocument, outerPath: Path, node: ScalarNode): DocumentInFile[] {
-  const clusterVersion = versionAround(at.document.root, outerPath)
-  return parseEmbeddedDocuments(at, node).map(({ document, embedding }) => ({
+function documentsInString(
+  uri: string,
+  streamDocument: StreamDocument,
+  outerPath: Path,
+  node: ScalarNode,
+): DocumentInFile[] {
+  const clusterVersion = versionAround(streamDocument.document.root, outerPath)
+  return parseEmbeddedDocuments(streamDocument, node).map(({ document, embedding }) => ({
     uri,
-    index: at.index,
-    outer: at.document,
+    index: streamDocument.index,
+    outer: streamDocument.document,
     document,
     outerPath,
     embedding,
@@ -270,12 +280,12 @@ function documentsInString(uri: string, at: StreamDocument, outerPath: Path, nod
 /**
  * Wraps each embedded string that contains only a rule list (see RULE_LISTS) in a synthetic object with a "rules" key.
  */
-function ruleListsIn(uri: string, at: StreamDocument): KubernetesObject[] {
-  return RULE_LISTS.flatMap(({ path, implied }) => {
-    if (!searchedTextOf(at.document).includes(String(path.at(-1)))) return []
-    const node = deref(nodeAt(at.document.root, path))
+function ruleListsIn(uri: string, streamDocument: StreamDocument): KubernetesObject[] {
+  return RULE_LISTS.flatMap(({ path, implied: impliedType }) => {
+    if (!searchedTextOf(streamDocument.document).includes(String(path.at(-1)))) return []
+    const node = deref(nodeAt(streamDocument.document.root, path))
     if (node?.type !== 'scalar') return []
-    return documentsInString(uri, at, path, node).flatMap(place => {
+    return documentsInString(uri, streamDocument, path, node).flatMap(place => {
       const rules = deref(place.document.root)
       if (rules?.type !== 'sequence') return []
       const { start, end } = rules
@@ -284,7 +294,7 @@ function ruleListsIn(uri: string, at: StreamDocument): KubernetesObject[] {
         ...{ type: 'mapping', flow: false, open: false, start, end },
         entries: [{ key, value: rules, start, end }],
       }
-      return [objectOf({ root, path: [], typeMeta: implied }, { ...place, document: { ...place.document, root } })]
+      return [objectOf({ root, path: [], typeMeta: impliedType }, { ...place, document: { ...place.document, root } })]
     })
   })
 }

@@ -27,10 +27,10 @@ export function referenceByName(object: KubernetesObject, path: Path, kind: stri
     const metadata =
       referencedObject.kind === kind ? createReader(referencedObject.root, []).struct('metadata') : undefined
     if (metadata?.text('name') !== node.text) return false
-    const home = metadata.text('namespace')
+    const objectNamespace = metadata.text('namespace')
     return (
-      home === namespace ||
-      [home, namespace].some(namespaceText => namespaceText === '' || hasPlaceholder(namespaceText))
+      objectNamespace === namespace ||
+      [objectNamespace, namespace].some(namespaceText => namespaceText === '' || hasPlaceholder(namespaceText))
     )
   }
   return [{ object, at: atValue(path), leadsTo }]

@@ -91,6 +91,10 @@ export type RuleDefinition<Model, MessageId extends string> = RuleInfo &
 /** The cache for the rules that run on one model. */
 export const createRuleMemo = <Model>(model: Model, version: Minor): Memo<Model> => createMemo(model, version)
 
+/**
+ * Creates a lint rule from one or several checks. It is curried so that `Model` is explicit and `MessageId` is
+ * inferred.
+ */
 export const defineRule =
   <Model>() =>
   <MessageId extends string>(definition: RuleDefinition<Model, MessageId>): Rule<Model> => {
@@ -106,13 +110,18 @@ export const defineRule =
     }
   }
 
+/**
+ * Creates a check that collects the findings that its definition reports, and aborts it after MAX_FINDINGS. It is
+ * curried so that `Model` is explicit and `MessageId` is inferred.
+ */
 export const defineCheck =
   <Model>() =>
   <MessageId extends string>(definition: CheckDefinition<Model, MessageId>): Check<Model> => {
     const writers = messageWriters(definition.messages)
     return (rule, model, version, memo) => {
       const { severity = rule.severity, tags } = definition
-      const sourceWords = isStored(model) ? CLUSTER_WORDS : FILES_WORDS
+      // Messages are worded differently for objects from a live cluster.
+      const sourceWords = isFromLiveCluster(model) ? CLUSTER_WORDS : FILES_WORDS
       const findings: Finding[] = []
       const context: RuleContext<Model, MessageId> = {
         version,
@@ -135,7 +144,8 @@ export const defineCheck =
   }
 
 /** Checks whether the model's object was read from a live cluster. Not every model has an `object`. */
-const isStored = (model: unknown): boolean => (model as { object?: { isStored?: boolean } })?.object?.isStored === true
+const isFromLiveCluster = (model: unknown): boolean =>
+  (model as { object?: { isFromLiveCluster?: boolean } })?.object?.isFromLiveCluster === true
 
 /** Thrown to abort a check at MAX_FINDINGS, so that rules need not count their findings. */
 const STOP = new Error('too many findings')
@@ -152,7 +162,10 @@ function messageWriters<Id extends string>(messages: Record<Id, string>): Record
   return Object.fromEntries(writers) as Record<Id, MessageWriter>
 }
 
-/** Replaces "{name}" with that part of the data, or of the words for the source. */
+/**
+ * Compiles a message template. "{name}" is looked up in the finding's data, then in the wording for files or a live
+ * cluster.
+ */
 function messageWriter(template: string): MessageWriter {
   // Every second part is a placeholder name.
   const parts = template.split(/\{(\w+)\}/)

@@ -20,7 +20,7 @@ export interface UnknownName {
    */
   isMistake: boolean
   /** It was looked for in a running cluster. */
-  isStored?: boolean
+  isFromLiveCluster?: boolean
 }
 
 interface Named {
@@ -28,19 +28,23 @@ interface Named {
   name: string
 }
 
+/**
+ * Suggests an existing object for a name that was not found. A similar name counts as a typo (`isMistake`); the
+ * fallback, the same name in another namespace, does not.
+ */
 export function describeUnknownName(
   title: string,
-  asked: Partial<Named> & Pick<Named, 'name'>,
+  requestedName: Partial<Named> & Pick<Named, 'name'>,
   existingNames: readonly Named[],
 ) {
-  const known = existingNames.filter(({ namespace, name }) => !hasPlaceholder(namespace + name))
-  const similar = findSimilarlyNamed(asked, known)
-  const intendedName = similar ?? known.find(({ name }) => name === asked.name)
+  const literalNames = existingNames.filter(({ namespace, name }) => !hasPlaceholder(namespace + name))
+  const similarName = findSimilarlyNamed(requestedName, literalNames)
+  const intendedName = similarName ?? literalNames.find(({ name }) => name === requestedName.name)
   return {
     title,
     suggestion: intendedName && formatNamespacedName(intendedName.namespace, intendedName.name),
     meant: intendedName,
-    isMistake: similar !== undefined,
+    isMistake: similarName !== undefined,
   }
 }
 
@@ -50,7 +54,7 @@ export const listNameMistakeReasons = (names: readonly UnknownName[]): string[] 
 
 /** "web is not in these files. Did you mean shop/prod-web?" */
 export function formatUnknownNames(names: readonly UnknownName[], note = ''): string {
-  const absent = `${listAnd(names.map(({ title }) => title))} ${names.length > 1 ? 'are' : 'is'} not in ${names[0]?.isStored ? 'the cluster' : 'these files'}`
+  const absent = `${listAnd(names.map(({ title }) => title))} ${names.length > 1 ? 'are' : 'is'} not in ${names[0]?.isFromLiveCluster ? 'the cluster' : 'these files'}`
   const suggestions = [...new Set(names.flatMap(({ suggestion }) => suggestion ?? []))]
   return `${absent}${note}${suggestions.length > 0 ? `. Did you mean ${listAnd(suggestions)}?` : ''}`
 }
@@ -66,8 +70,8 @@ export function withUnknownNames(
   irrelevance = '',
 ): Reason {
   if (names.length === 0) return reason
-  const suggested = names.flatMap(name => name.suggestion ?? [])
-  const suggestion = suggested.length > 0 ? { names: listAnd(suggested), request: meantRequest } : undefined
+  const suggestedNames = names.flatMap(name => name.suggestion ?? [])
+  const suggestion = suggestedNames.length > 0 ? { names: listAnd(suggestedNames), request: meantRequest } : undefined
   if (names.some(({ isMistake }) => isMistake)) return { text: formatUnknownNames(names), suggestion }
   return { ...reason, suggestion, notes: [formatUnknownNames(names, irrelevance), ...(reason.notes ?? [])] }
 }

@@ -52,34 +52,35 @@ function findDecidingResult({ kind, word, trace }: Answer): TraceStep['result'] 
 }
 
 /**
- * Builds the rows for one level of the trace. `result` is the parent step's result. `showsNearMisses` is false for an
+ * Decides how one level of an explanation tree is displayed: deciding steps and near misses are expanded, and the rest
+ * is folded into a row such as "3 other rules". `result` is the parent step's result. `showsNearMisses` is false for an
  * allowed request, which has nothing to fix.
  */
 function outlineSteps(
-  given: readonly TraceStep[],
+  allSteps: readonly TraceStep[],
   result: TraceStep['result'],
   showsNearMisses: boolean,
 ): OutlineRow[] {
-  const steps = given.filter(step => !step.repeats)
-  const deciding = findDecidingSteps(steps, result)
-  const others = steps.filter(step => !deciding.includes(step))
-  const nearMisses = showsNearMisses ? findNearMisses(others, deciding) : []
-  const notes = others.filter(step => step.role === 'note' && !nearMisses.includes(step))
-  const remaining = others.filter(step => step.role !== 'note' && !nearMisses.includes(step))
+  const steps = allSteps.filter(step => !step.repeats)
+  const decidingSteps = findDecidingSteps(steps, result)
+  const otherSteps = steps.filter(step => !decidingSteps.includes(step))
+  const nearMisses = showsNearMisses ? findNearMisses(otherSteps, decidingSteps) : []
+  const notes = otherSteps.filter(step => step.role === 'note' && !nearMisses.includes(step))
+  const minorSteps = otherSteps.filter(step => step.role !== 'note' && !nearMisses.includes(step))
   // A group such as "3 other policies" is already a summary, and folding would miscount it as one step.
-  const groups = remaining.filter(({ role, result }) => role === 'group' && result === 'not-reached')
-  const rest = remaining.filter(step => !groups.includes(step))
-  const shown = [
-    ...deciding.map(step => openStep(step, 'decides', showsNearMisses)),
+  const groups = minorSteps.filter(({ role, result }) => role === 'group' && result === 'not-reached')
+  const foldableSteps = minorSteps.filter(step => !groups.includes(step))
+  const leadingRows = [
+    ...decidingSteps.map(step => openStep(step, 'decides', showsNearMisses)),
     ...nearMisses.map(step => openStep(step, 'near miss', showsNearMisses)),
     ...notes.map(closeStep),
   ]
   // Folding a single step saves no space. Fold it anyway if it is a mismatch in an allowed answer, where it would look
   // like a problem.
-  const isFolded = rest.length > 1 || (!showsNearMisses && rest[0]?.result === 'no-match')
-  if (!isFolded) return [...shown, ...[...rest, ...groups].map(closeStep)]
-  const followsRule = shown.some(({ step }) => step.role === 'rule')
-  return [...shown, foldSteps(rest, followsRule), ...groups.map(closeStep)]
+  const isFolded = foldableSteps.length > 1 || (!showsNearMisses && foldableSteps[0]?.result === 'no-match')
+  if (!isFolded) return [...leadingRows, ...[...foldableSteps, ...groups].map(closeStep)]
+  const followsRule = leadingRows.some(({ step }) => step.role === 'rule')
+  return [...leadingRows, foldSteps(foldableSteps, followsRule), ...groups.map(closeStep)]
 }
 
 /**
@@ -98,15 +99,17 @@ function findNearMisses(others: readonly TraceStep[], deciding: readonly TraceSt
  */
 function findDecidingSteps(steps: readonly TraceStep[], result: TraceStep['result']): TraceStep[] {
   if (result === 'not-reached') return []
-  const named = steps.filter(step => contains(step, inner => inner.decides === true || inner.denies === true))
-  const agrees = (step: TraceStep) => {
+  const flaggedSteps = steps.filter(step =>
+    contains(step, descendant => descendant.decides === true || descendant.denies === true),
+  )
+  const explainsResult = (step: TraceStep) => {
     if (step.result === 'depends') return true
     if (step.result !== result) return false
     if (result !== 'no-match' || step.role === 'group') return true
     // A request is denied because no rule matches, so a single rule only decides if the reason names it.
-    return named.length === 0 && step.role !== 'rule'
+    return flaggedSteps.length === 0 && step.role !== 'rule'
   }
-  return [...new Set([...named, ...steps.filter(agrees)])]
+  return [...new Set([...flaggedSteps, ...steps.filter(explainsResult)])]
 }
 
 const contains = (step: TraceStep, isWanted: (step: TraceStep) => boolean): boolean =>
@@ -138,13 +141,13 @@ function listStep(step: TraceStep, result: TraceStep['result']): StepRow {
  */
 function foldSteps(steps: readonly TraceStep[], followsRule: boolean): FoldedRow {
   const children = steps.map(closeStep)
-  const misses = steps.filter(({ role, result }) => role === 'rule' && result === 'no-match')
-  const further = steps.filter(step => !misses.includes(step))
-  if (misses.length === 0)
+  const unmatchedRules = steps.filter(({ role, result }) => role === 'rule' && result === 'no-match')
+  const otherSteps = steps.filter(step => !unmatchedRules.includes(step))
+  if (unmatchedRules.length === 0)
     return { label: `${steps.length} more`, reason: steps.length === 1 ? 'does not decide' : 'do not decide', children }
-  const noun = misses.length === 1 ? 'rule' : 'rules'
-  const label = followsRule ? `${misses.length} other ${noun}` : `${misses.length} ${noun}`
-  const clauses = [misses.length === 1 ? 'does not match' : 'do not match', ...describeFurtherSteps(further)]
+  const noun = unmatchedRules.length === 1 ? 'rule' : 'rules'
+  const label = followsRule ? `${unmatchedRules.length} other ${noun}` : `${unmatchedRules.length} ${noun}`
+  const clauses = [unmatchedRules.length === 1 ? 'does not match' : 'do not match', ...describeFurtherSteps(otherSteps)]
   return { label, reason: clauses.join('; '), children }
 }
 

@@ -33,7 +33,10 @@ export function parseGitIgnore(text: string): (relativePath: string, isFolder: b
   }
 }
 
-/** undefined for a comment, a blank line or a malformed pattern. */
+/**
+ * Compiles a .gitignore line to a glob over path segments; undefined for a comment, a blank line or a malformed
+ * pattern.
+ */
 function parseIgnoreLine(line: string): IgnorePattern | undefined {
   if (line.startsWith('#')) return undefined
   const isNegated = line.startsWith('!')

@@ -132,6 +132,8 @@ export const INPUT_LIMITS = {
 
 /** Limits that only affect presentation. A shortened list says how many items are omitted. */
 export const DISPLAY_LIMITS = {
+  /** The connections in a list or diagram. The result counts the workloads that it omits. JSON output has no such limit. */
+  listedConnections: 100_000,
   /** The steps of one answer in an editor. */
   steps: 1_000,
   /** The characters of the reason of a verdict, which fit on one line of a terminal. */

@@ -3,13 +3,14 @@ export type Reuse = <T>(key: string, inputs: readonly unknown[], make: () => T) 
 
 /** Creates a cache whose values survive an edit as long as their inputs are unchanged. */
 export function createReuse(): Reuse {
-  const last = new Map<string, { inputs: readonly unknown[]; value: unknown }>()
+  const entryByKey = new Map<string, { inputs: readonly unknown[]; value: unknown }>()
   return <T>(key: string, inputs: readonly unknown[], make: () => T): T => {
-    const known = last.get(key)
-    const isSame = known?.inputs.length === inputs.length && known.inputs.every((input, i) => input === inputs[i])
-    if (isSame) return known.value as T
+    const cachedEntry = entryByKey.get(key)
+    const isSame =
+      cachedEntry?.inputs.length === inputs.length && cachedEntry.inputs.every((input, i) => input === inputs[i])
+    if (isSame) return cachedEntry.value as T
     const value = make()
-    last.set(key, { inputs, value })
+    entryByKey.set(key, { inputs, value })
     return value
   }
 }

@@ -11,24 +11,27 @@ export interface TreeShape<T> {
 /** A list with this many items is not shortened. */
 const SHORT = 4
 
-/** Leaves out items of the longest lists of a tree, so that it has about `most` items. */
-export function shortenTree<T>(items: readonly T[], most: number, shape: TreeShape<T>): readonly T[] {
-  const { below, withBelow, rest } = shape
-  const count = (list: readonly T[], longest: number): number =>
-    kept(list, longest, shape).reduce((sum, item) => sum + 1 + count(below(item) ?? [], longest), 0)
-  if (count(items, Number.POSITIVE_INFINITY) <= most) return items
-  let longest = most
-  while (longest > SHORT && count(items, longest) > most) longest >>= 1
-  const shortened = (list: readonly T[]): T[] => {
-    const shown = new Set(kept(list, longest, shape))
-    const left = list.filter(item => !shown.has(item))
-    const whole = Array.from(shown, item => {
-      const inner = below(item)
-      return inner ? withBelow(item, shortened(inner)) : item
+/**
+ * Shortens a tree to about `maxItems` items, by halving the allowed number of siblings until the tree fits. A summary
+ * item replaces the omitted siblings.
+ */
+export function shortenTree<T>(items: readonly T[], maxItems: number, shape: TreeShape<T>): readonly T[] {
+  const { below: childrenOf, withBelow: withChildren, rest: summarize } = shape
+  const count = (list: readonly T[], maxSiblings: number): number =>
+    kept(list, maxSiblings, shape).reduce((sum, item) => sum + 1 + count(childrenOf(item) ?? [], maxSiblings), 0)
+  if (count(items, Number.POSITIVE_INFINITY) <= maxItems) return items
+  let maxSiblings = maxItems
+  while (maxSiblings > SHORT && count(items, maxSiblings) > maxItems) maxSiblings >>= 1
+  const shortenSiblings = (list: readonly T[]): T[] => {
+    const keptItems = new Set(kept(list, maxSiblings, shape))
+    const omittedItems = list.filter(item => !keptItems.has(item))
+    const shortenedItems = Array.from(keptItems, item => {
+      const children = childrenOf(item)
+      return children ? withChildren(item, shortenSiblings(children)) : item
     })
-    return left.length > 0 ? [...whole, rest(left)] : whole
+    return omittedItems.length > 0 ? [...shortenedItems, summarize(omittedItems)] : shortenedItems
   }
-  return shortened(items)
+  return shortenSiblings(items)
 }
 
 /** Selects up to `longest` items in their original order, and prefers the items for which `matters` is true. */

@@ -37,17 +37,17 @@ export function* mapTask<T, U>(items: Iterable<T>, work: (item: T) => Task<U>): 
 
 /** Memoizes a task for all callers. If a caller is canceled, the next caller resumes the work. */
 export function onceTask<T>(start: () => Task<T>): () => Task<T> {
-  let steps: Task<T> | undefined
-  let last: ReturnType<Task<T>['next']> | undefined
+  let suspendedTask: Task<T> | undefined
+  let lastStep: ReturnType<Task<T>['next']> | undefined
   return function* () {
-    while (!last?.done) {
+    while (!lastStep?.done) {
       // After an exception, the next caller starts again.
-      const running = steps ?? start()
-      steps = undefined
-      last = running.next()
-      steps = running
+      const runningTask = suspendedTask ?? start()
+      suspendedTask = undefined
+      lastStep = runningTask.next()
+      suspendedTask = runningTask
       yield
     }
-    return last.value
+    return lastStep.value
   }
 }

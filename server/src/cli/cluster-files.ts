@@ -37,16 +37,18 @@ const withObjects = memoizeByObject((file: SourceFile) =>
 )
 
 /**
- * Returns the manifests that the entry points in the target's folder reach, or undefined if it has no entry point.
- * `others` are loaded without objects, as chart files or to show which paths exist.
+ * Returns the manifests that the Flux or Argo CD installation in the folder `definition.kustomize` deploys; undefined
+ * if there is none. `others` are loaded without objects, as chart files or to show which paths exist.
  */
 export function findEntryPointFiles(definition: TargetDefinition, reader: ChartReader, cwd: string) {
   const repositoryFiles = reader.filesIn(repositoryAround(definition.kustomize ?? '', cwd))
-  const charts = new Set(repositoryFiles.flatMap(({ path }) => (isChartFile(path) ? resolvePath(path, '..') : [])))
+  const chartFolders = new Set(
+    repositoryFiles.flatMap(({ path }) => (isChartFile(path) ? resolvePath(path, '..') : [])),
+  )
   const kustomizeFiles = findOtherKustomizeFiles(repositoryFiles, file => file.text())
   const isManifest = (file: SourceFile) => isManifestFileName(file.path) || kustomizeFiles.has(file)
   const files = repositoryFiles.filter(
-    file => isManifest(file) || listAncestorFolders(file.path).some(folder => charts.has(folder)),
+    file => isManifest(file) || listAncestorFolders(file.path).some(folder => chartFolders.has(folder)),
   )
   const project = readProject(
     files.map(file => (isManifest(file) ? withObjects(file) : file)),
@@ -58,12 +60,12 @@ export function findEntryPointFiles(definition: TargetDefinition, reader: ChartR
     kubernetesVersion: toReleaseOptions({}).kubernetesVersion,
     structure: {},
   }
-  const { entryPoints: deployed } = runSync(findEntryPoints(project, settings, createReuse()))
-  if (deployed.length === 0) return undefined
-  const isReached = (file: SourceFile) =>
-    file.unreadReason === undefined && isManifest(file) && deployed.some(target => target.files.has(file.path))
+  const { entryPoints: installations } = runSync(findEntryPoints(project, settings, createReuse()))
+  if (installations.length === 0) return undefined
+  const isDeployed = (file: SourceFile) =>
+    file.unreadReason === undefined && isManifest(file) && installations.some(target => target.files.has(file.path))
   return {
-    manifests: files.filter(isReached).map(({ uri }) => uri),
-    others: files.filter(file => !isReached(file) || project.charts.isOfChart(file.path)),
+    manifests: files.filter(isDeployed).map(({ uri }) => uri),
+    others: files.filter(file => !isDeployed(file) || project.charts.isOfChart(file.path)),
   }
 }

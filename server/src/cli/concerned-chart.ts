@@ -20,28 +20,30 @@ interface ChartQuestion {
 }
 
 /**
- * Returns the options with the inferred --helm, and the paths to read. Throws unless the query concerns exactly one
- * chart.
+ * Infers --helm CHART from the request, if --values, --set or --release is used without it; throws unless the request
+ * concerns exactly one chart. Returns the options and the paths to read.
  */
 export async function withConcernedChart<Values extends TargetValues>(
   values: Values,
-  { paths, request, given }: ChartQuestion,
+  { paths, request, given: cliOptions }: ChartQuestion,
   terminal: Terminal,
 ): Promise<{ values: Values; folders: readonly string[] }> {
   const folders = pathsOrDefault(paths, values)
-  const option = (['values', 'set', 'release'] as const).find(key => values[key] !== undefined)
+  const helmOption = (['values', 'set', 'release'] as const).find(key => values[key] !== undefined)
   const isPiped = folders.some(path => parseFileDescriptor(path) !== undefined)
-  if (option === undefined || definesTarget(values) || isPiped) return { values, folders }
+  if (helmOption === undefined || definesTarget(values) || isPiped) return { values, folders }
 
-  const { groups } = await readFilesToCheck(folders, terminal, {}, given)
-  const { snapshot, options } = openGroupsAsCluster(groups, given, undefined)
+  const { groups } = await readFilesToCheck(folders, terminal, {}, cliOptions)
+  const { snapshot, options } = openGroupsAsCluster(groups, cliOptions, undefined)
   const requests = request.flatMap(text => {
     const parsed = parseRequest(text, getRequestFiles(snapshot), options.namespace, options.kubernetesVersion)
     return 'requests' in parsed ? parsed.requests : []
   })
-  const [helm, ...further] = runSync(findConcernedCharts(requests, snapshot, { ...options, target: values.target }))
-  if (helm !== undefined && further.length === 0) return { values: { ...values, helm, target: undefined }, folders }
-  const which =
-    helm === undefined ? 'no chart in these files' : `several charts: ${formatShortList([helm, ...further], unquoted)}`
-  throw new CommandError(`--${option} needs --helm CHART, because the question is about ${which}.`)
+  const [helm, ...otherCharts] = runSync(findConcernedCharts(requests, snapshot, { ...options, target: values.target }))
+  if (helm !== undefined && otherCharts.length === 0) return { values: { ...values, helm, target: undefined }, folders }
+  const chartsText =
+    helm === undefined
+      ? 'no chart in these files'
+      : `several charts: ${formatShortList([helm, ...otherCharts], unquoted)}`
+  throw new CommandError(`--${helmOption} needs --helm CHART, because the question is about ${chartsText}.`)
 }

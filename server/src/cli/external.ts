@@ -18,6 +18,10 @@ import type { TextFile } from './text-file.ts'
 
 type Output = Pick<TextFile, 'uri' | 'text'> & Pick<SourceFile, 'cluster' | 'outputOf'>
 
+/**
+ * Returns the output of Helm or kubectl, or the objects of a live cluster (`target.context`), as a read-only virtual
+ * file.
+ */
 export async function readExternalTarget(
   target: NamedTarget,
   options: CheckOptions,
@@ -41,11 +45,11 @@ export async function readExternalTarget(
  * link and any base.
  */
 function requireInside(target: NamedTarget, reader: ChartReader, cwd: string): void {
-  const { outside, helm, kustomize = '', values = [] } = target
+  const { outside: boundaryErrors, helm, kustomize = '', values = [] } = target
   const refuse = (uri: string, reason: string) =>
     new CommandError(`${formatTargetOption(target)}: ${uri} cannot be read: ${reason}.`)
   for (const uri of [helm ?? kustomize, ...values]) {
-    const problem = outside?.get(uri) ?? reader.checkPath(resolve(cwd, uri), resolve(cwd, uri))
+    const problem = boundaryErrors?.get(uri) ?? reader.checkPath(resolve(cwd, uri), resolve(cwd, uri))
     if (problem) throw refuse(uri, problem.message)
   }
   const files = helm === undefined ? listKustomizationFiles(reader, kustomize, cwd).skipped : reader.filesIn(helm)
@@ -72,11 +76,15 @@ async function run(
     const outputOf = { name: name ?? helm, namespace, assumptions: [describeRelease(chart, values, set, release)] }
     return { uri: `<helm template ${helm || '.'}>`, text: await runHelm(helm, release, cwd), outputOf }
   }
-  const { text, unread, cluster } = await readCluster(context, {
+  const {
+    text,
+    unread: readErrors,
+    cluster,
+  } = await readCluster(context, {
     ...question,
     namespaces: [options.namespace, ...(question.namespaces ?? [])],
   })
-  for (const problem of unread)
+  for (const problem of readErrors)
     fail(`--context ${context}: some objects could not be read, so questions that need them have no answer.`, problem)
   const uri = `cluster ${context}`
   return { uri, text, cluster, outputOf: { name: name ?? uri, assumptions: [] } }

@@ -28,12 +28,12 @@ export function findEnclosingKustomizations(
   cwd: string,
 ): SourceFile[] {
   const uris = files.flatMap(({ uri, path }) => (path === undefined ? [] : uri))
-  const known = new Set(uris)
+  const inputUris = new Set(uris)
   const folders = new Set(uris.map(uri => posix.dirname(uri)))
   for (const folder of folders) if (!isTop(folder)) folders.add(posix.dirname(folder))
   return [...folders]
     .flatMap(folder => kustomizationNamesIn(reader.tree, resolve(cwd, folder)).map(name => posix.join(folder, name)))
-    .filter(uri => !known.has(uri))
+    .filter(uri => !inputUris.has(uri))
     .flatMap(uri => {
       try {
         const path = resolve(cwd, uri)
@@ -59,18 +59,22 @@ function kustomizationNamesIn(tree: FileTree, folder: string): string[] {
 const isTop = (folder: string): boolean => folder === '.' || posix.basename(folder) === '..' || posix.isAbsolute(folder)
 
 /**
- * Lists all files of the charts that contain any of `files`. `inPath` has only the files of charts that are inside a
- * PATH folder.
+ * Lists all files of the charts that contain any of `files`. `inputPaths` is the subset for charts that were found by
+ * searching a folder on the command line (`depth` > 0).
  */
 export function findEnclosingChartFiles(files: readonly InputFile[], reader: ChartReader, cwd: string) {
   const isChart = memoize((folder: string) => isFileAt(reader.tree, resolve(cwd, folder, CHART_FILE)))
-  const onDisk = files.filter(({ path }) => path !== undefined)
-  const inPath = onDisk.flatMap(({ uri, depth = 0 }) => (isChartFile(uri) && depth > 0 ? resolvePath(uri, '..') : []))
+  const diskFiles = files.filter(({ path }) => path !== undefined)
+  const searchedCharts = diskFiles.flatMap(({ uri, depth = 0 }) =>
+    isChartFile(uri) && depth > 0 ? resolvePath(uri, '..') : [],
+  )
   // The templates of one folder all belong to the same charts.
-  const samples = distinctBy(onDisk, ({ uri }) => (/(?:Chart|values)\.yaml$/.test(uri) ? uri : resolvePath(uri, '..')))
-  const around = samples.flatMap(({ uri }) => chartFoldersAround(resolvePath(uri)).filter(isChart))
+  const samples = distinctBy(diskFiles, ({ uri }) =>
+    /(?:Chart|values)\.yaml$/.test(uri) ? uri : resolvePath(uri, '..'),
+  )
+  const enclosingCharts = samples.flatMap(({ uri }) => chartFoldersAround(resolvePath(uri)).filter(isChart))
   return {
-    files: [...new Set([...inPath, ...around])].flatMap(reader.filesIn),
-    inPath: inPath.flatMap(reader.filesIn),
+    files: [...new Set([...searchedCharts, ...enclosingCharts])].flatMap(reader.filesIn),
+    inPath: searchedCharts.flatMap(reader.filesIn),
   }
 }

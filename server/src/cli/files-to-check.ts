@@ -54,26 +54,36 @@ interface FilesQuestion extends ClusterQuestion {
  * files by the .whichrule.yaml that applies to them.
  */
 export async function readFilesToCheck(
-  words: readonly string[],
+  pathArguments: readonly string[],
   terminal: Terminal,
   values: TargetValues = {},
-  given: CheckOptions = {},
+  cliOptions: CheckOptions = {},
   question: FilesQuestion = {},
   onMissing?: OnMissing,
 ): Promise<FilesToCheck> {
   const { cwd } = terminal
   const targets = targetsFromOptions(values, cwd)
-  const context = createReadContext(words, targets, terminal, onMissing)
+  const context = createReadContext(pathArguments, targets, terminal, onMissing)
   const { reader } = context
   const externalTargets = targets.filter(target => values.external || target.context !== undefined)
   const localTargets = targets.filter(target => !externalTargets.includes(target))
   const targetFiles = localTargets.flatMap(target => readTargetUnlessMissing(target, context))
-  const inputs = await readInputs([...words, ...targetFiles.flatMap(({ manifests }) => manifests)], question, context)
+  const inputs = await readInputs(
+    [...pathArguments, ...targetFiles.flatMap(({ manifests }) => manifests)],
+    question,
+    context,
+  )
 
   const byConfig = groupByConfig(inputs, targetFiles, context)
   for (const target of externalTargets) {
     const config = configOfTarget(target, context)
-    const file = await readExternalTarget(target, resolveCheckOptions({ config }, given), reader, terminal, question)
+    const file = await readExternalTarget(
+      target,
+      resolveCheckOptions({ config }, cliOptions),
+      reader,
+      terminal,
+      question,
+    )
     byConfig.read.set(config, [file, ...(byConfig.read.get(config) ?? [])])
   }
 
@@ -81,16 +91,16 @@ export async function readFilesToCheck(
   const groups: FileGroup[] = []
   for (const config of new Set([...byConfig.read.keys(), ...byConfig.targets.keys(), ...byConfig.skipped.keys()])) {
     const group = await buildGroup(config, byConfig, usesOptionTargets, context)
-    groups.push({ ...group, input: inputOf(words, inputs.candidates, targets) })
+    groups.push({ ...group, input: inputOf(pathArguments, inputs.candidates, targets) })
   }
   noteNewerVersions(
-    groups.map(group => resolveKubernetesVersion(group, given)),
+    groups.map(group => resolveKubernetesVersion(group, cliOptions)),
     terminal,
   )
   const readUris = new Set(inputs.read.map(({ uri }) => uri))
   return {
     groups,
-    paths: words.map(word => resolve(cwd, word)),
+    paths: pathArguments.map(word => resolve(cwd, word)),
     reader,
     ignored: inputs.ignored,
     unread: inputs.wanted.filter(({ uri }) => !readUris.has(uri)),
@@ -147,34 +157,38 @@ interface Inputs {
   skipped: SourceFile[]
 }
 
-/** Finds the files in `paths`, and reads the files that are not ignored. */
+/**
+ * Finds the files in `paths`, and reads those that are not ignored. With `needsMarkers`, it also reads Go files with
+ * kubebuilder markers. `skipped` has the files that are only context: unread, of other tools, or Go files outside
+ * `paths`.
+ */
 async function readInputs(
   paths: readonly string[],
   question: FilesQuestion,
   { terminal, configOf, reportedUris, onMissing }: ReadContext,
 ): Promise<Inputs> {
-  const listed = findInputFiles(paths, terminal, onMissing)
-  const candidates = listed.filter(file => !isOfOtherTool(file) && !isFoundGoFile(file))
+  const listedFiles = findInputFiles(paths, terminal, onMissing)
+  const candidates = listedFiles.filter(file => !isOfOtherTool(file) && !isFoundGoFile(file))
   const isExcluded = createExcludeFilter(question.exclude ?? [], terminal.cwd)
   const isIgnored = (file: InputFile) => isExcluded(file) || configOf(file)?.ignores(file)
-  const ignored = new Set(candidates.filter(isIgnored))
-  const wanted = candidates.filter(file => !ignored.has(file))
-  const { read, unread } = await readInputFiles(wanted, terminal)
+  const ignoredFiles = new Set(candidates.filter(isIgnored))
+  const filesToRead = candidates.filter(file => !ignoredFiles.has(file))
+  const { read, unread } = await readInputFiles(filesToRead, terminal)
   for (const { uri } of unread) reportedUris.add(uri)
 
   const needsMarkers = question.needsMarkers === true && read.some(({ text }) => text.includes('Role'))
-  const goFiles = needsMarkers ? listed.filter(isFoundGoFile) : []
+  const goFiles = needsMarkers ? listedFiles.filter(isFoundGoFile) : []
   const readMarkers = (files: readonly InputFile[]) =>
     readMarkerFiles(
       files.filter(file => !isIgnored(file)),
       terminal,
     )
   read.push(...(await readMarkers(goFiles)))
-  const markersAround = needsMarkers && goFiles.length === 0 ? await readMarkers(goFilesOfModule(terminal)) : []
+  const moduleMarkerFiles = needsMarkers && goFiles.length === 0 ? await readMarkers(goFilesOfModule(terminal)) : []
 
-  const otherToolFiles = listed.filter(isOfOtherTool).map(({ uri }) => savedFile(uri, '', 'none'))
-  const skipped = [...unread, ...otherToolFiles, ...markersAround.map(file => fileOfText(file))]
-  return { candidates, ignored: [...ignored], wanted, read, skipped }
+  const otherToolFiles = listedFiles.filter(isOfOtherTool).map(({ uri }) => savedFile(uri, '', 'none'))
+  const skipped = [...unread, ...otherToolFiles, ...moduleMarkerFiles.map(file => fileOfText(file))]
+  return { candidates, ignored: [...ignoredFiles], wanted: filesToRead, read, skipped }
 }
 
 const isOfOtherTool = ({ uri, depth }: InputFile): boolean =>
@@ -206,7 +220,10 @@ function groupByConfig(inputs: Inputs, targetFiles: readonly TargetFiles[], cont
   }
 }
 
-/** Builds the group of one configuration. Targets from options take precedence over configured and discovered targets. */
+/**
+ * Collects the files under one .whichrule.yaml, and the chart and kustomize files that they need. Charts and overlays
+ * from --helm or --kustomize (`usesOptionTargets`) take precedence over configured and discovered ones.
+ */
 async function buildGroup(
   config: ConfigFile | undefined,
   byConfig: InputsByConfig,
@@ -214,11 +231,11 @@ async function buildGroup(
   context: ReadContext,
 ): Promise<FileGroup> {
   const group = { config, files: byConfig.read.get(config) ?? [] }
-  const skipped = byConfig.skipped.get(config) ?? []
-  if (usesOptionTargets) return withUnread(withOptionTargets(group, byConfig.targets.get(config) ?? []), skipped)
-  const wanted = byConfig.wanted.get(config) ?? []
-  const searchedGroup = withEnclosingFiles(group, wanted, context.reader, context.terminal.cwd)
-  return withUnread(await withConfiguredTargets(searchedGroup, context), skipped)
+  const skippedFiles = byConfig.skipped.get(config) ?? []
+  if (usesOptionTargets) return withUnread(withOptionTargets(group, byConfig.targets.get(config) ?? []), skippedFiles)
+  const inputFiles = byConfig.wanted.get(config) ?? []
+  const searchedGroup = withEnclosingFiles(group, inputFiles, context.reader, context.terminal.cwd)
+  return withUnread(await withConfiguredTargets(searchedGroup, context), skippedFiles)
 }
 
 function createExcludeFilter(patterns: readonly string[], cwd: string): (file: InputFile) => boolean {
@@ -296,11 +313,18 @@ async function withConfiguredTargets(searchedGroup: FileGroup, context: ReadCont
   if (usedTargets.length === 0) return group
 
   const manifests = await readRemainingManifests(usedTargets, group.files, terminal)
-  const neededFiles = [...manifests, ...usedTargets.flatMap(({ others }) => others), ...unreadFolders]
+  const neededFiles = [
+    ...manifests,
+    ...usedTargets.flatMap(({ others: supportFiles }) => supportFiles),
+    ...unreadFolders,
+  ]
   return { ...replaceUncheckedFiles(group, neededFiles), definitions: usedTargets.map(({ definition }) => definition) }
 }
 
-/** Reads the local targets, and returns the targets that have a manifest or values file in the group. */
+/**
+ * Reads the configured charts and overlays, and returns those with a manifest or values file among `files`. Skips live
+ * clusters, and folders outside the repository.
+ */
 function readTargetsUsingGroup(
   targets: readonly NamedTarget[],
   { config, files }: Files,

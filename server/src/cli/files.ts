@@ -103,23 +103,24 @@ function filesInNamed(tree: FileTree, folder: string, cwd: string): FoundFile[] 
 }
 
 /** Lists the input files below a PATH folder. Throws if there are none, because the path is then probably a typo. */
-function listFolderInputs(tree: FileTree, word: string, cwd: string): InputFile[] {
-  const path = resolve(cwd, word)
-  const prefix = withForwardSlashes(word).replace(/\/+$/, '')
+function listFolderInputs(tree: FileTree, pathArgument: string, cwd: string): InputFile[] {
+  const path = resolve(cwd, pathArgument)
+  const prefix = withForwardSlashes(pathArgument).replace(/\/+$/, '')
   const files = filesInNamed(tree, path, cwd)
-  const samples = sampleFilesOfOtherTools(files.map(file => file.path))
+  const otherToolSamples = sampleFilesOfOtherTools(files.map(file => file.path))
   const kustomizeFiles = findOtherKustomizeFiles(files, file => readTextOrNothing(tree, file))
-  const wanted = files.filter(
-    file => !file.isFile || isManifestFileName(file.path) || samples.has(file.path) || kustomizeFiles.has(file),
+  const inputFiles = files.filter(
+    file =>
+      !file.isFile || isManifestFileName(file.path) || otherToolSamples.has(file.path) || kustomizeFiles.has(file),
   )
-  if (wanted.length === 0) throw new MissingError(`${word}: no YAML or JSON files in this folder.`)
+  if (inputFiles.length === 0) throw new MissingError(`${pathArgument}: no YAML or JSON files in this folder.`)
   const goFiles = files.filter(
     file => file.isFile && isGoFile(file.path) && isGoSource(relativePathBelow(path, file.path)),
   )
-  return [...wanted, ...goFiles].map(file => {
-    const below = withForwardSlashes(relativePathBelow(path, file.path))
-    if (below === '') return inputOf(withForwardSlashes(word), file, 0)
-    return inputOf(prefix === '.' ? below : `${prefix}/${below}`, file, below.split('/').length)
+  return [...inputFiles, ...goFiles].map(file => {
+    const relativePath = withForwardSlashes(relativePathBelow(path, file.path))
+    if (relativePath === '') return inputOf(withForwardSlashes(pathArgument), file, 0)
+    return inputOf(prefix === '.' ? relativePath : `${prefix}/${relativePath}`, file, relativePath.split('/').length)
   })
 }
 
@@ -132,17 +133,20 @@ function readTextOrNothing(tree: FileTree, { path, problem }: FoundFile): string
   }
 }
 
-function listGlobInputs(tree: FileTree, word: string, cwd: string): InputFile[] {
-  const segments = withForwardSlashes(word).split('/')
-  const fixed = segments.slice(0, segments.findIndex(isGlob)).join('/')
-  const prefix = fixed === '' && !word.startsWith('/') ? '' : `${fixed}/`
+/**
+ * Expands a glob such as "apps/*.yaml" by searching the folder before its first wildcard. Throws if nothing matches.
+ */
+function listGlobInputs(tree: FileTree, glob: string, cwd: string): InputFile[] {
+  const segments = withForwardSlashes(glob).split('/')
+  const literalFolder = segments.slice(0, segments.findIndex(isGlob)).join('/')
+  const prefix = literalFolder === '' && !glob.startsWith('/') ? '' : `${literalFolder}/`
   const folder = resolve(cwd, prefix)
-  const matches = compileGlob(segments.slice(prefix === '' ? 0 : fixed.split('/').length).join('/'))
-  const below = typeOf(tree, folder) === 'folder' ? filesInNamed(tree, folder, cwd) : []
-  const matchingFiles = below
+  const matches = compileGlob(segments.slice(prefix === '' ? 0 : literalFolder.split('/').length).join('/'))
+  const folderFiles = typeOf(tree, folder) === 'folder' ? filesInNamed(tree, folder, cwd) : []
+  const matchingFiles = folderFiles
     .map(file => ({ file, name: withForwardSlashes(relative(folder, file.path)) }))
     .filter(({ file, name }) => !file.isFile || matches(name))
-  if (matchingFiles.length === 0) throw new MissingError(`${word}: no matching files.`)
+  if (matchingFiles.length === 0) throw new MissingError(`${glob}: no matching files.`)
   return matchingFiles.map(({ file, name }) => inputOf(prefix + name, file, 0))
 }
 

@@ -32,30 +32,32 @@ export const targetsOfGroup = (opened: OpenGroup, terminal: Terminal): Target[] 
   ).filter(target => isSelectedTarget(opened, target))
 
 /**
- * Prints the first few gaps and a total, because a repository can have a hundred charts. Each target's first gap has
- * priority. Sources that a controller fetches are common, so they are only counted.
+ * Warns about sources that could not be read ("gaps"), such as a failing template. Prints only a few and a total,
+ * starting with the first gap of each chart or overlay. Sources that a controller fetches are common, so they are only
+ * counted.
  */
 export function reportGaps(groups: readonly OpenGroup[], terminal: Terminal, isNew = (_: Gap) => true): void {
   const { cwd, err } = terminal
-  const targetGaps = groups.flatMap(opened =>
-    targetsOfGroup(opened, terminal).map(target => ({
-      opened,
+  const targetGaps = groups.flatMap(openGroup =>
+    targetsOfGroup(openGroup, terminal).map(target => ({
+      opened: openGroup,
       target,
-      gaps: gapsToReport(target, opened).filter(isNew),
+      gaps: gapsToReport(target, openGroup).filter(isNew),
     })),
   )
-  const unlisted = targetGaps.flatMap(({ gaps }) => listUnlistedKinds(gaps))
-  if (unlisted.length > 0) err(`whichrule: ${describeUnlisted(unlisted).note}.`)
+  // Kinds that could not be listed in a live cluster share one warning.
+  const unlistedKinds = targetGaps.flatMap(({ gaps }) => listUnlistedKinds(gaps))
+  if (unlistedKinds.length > 0) err(`whichrule: ${describeUnlisted(unlistedKinds).note}.`)
   const listedTargetGaps = targetGaps.filter(({ gaps }) => listUnlistedKinds(gaps).length === 0)
-  const shown = listedTargetGaps
-    .flatMap(({ gaps, ...of }) =>
-      gaps.filter(gap => isBuildError(gap) || !gap.object).map((gap, rank) => ({ ...of, gap, rank })),
+  const printedGaps = listedTargetGaps
+    .flatMap(({ gaps, ...owner }) =>
+      gaps.filter(gap => isBuildError(gap) || !gap.object).map((gap, rank) => ({ ...owner, gap, rank })),
     )
     .sort((a, b) => a.rank - b.rank || Number(!isBuildError(a.gap)) - Number(!isBuildError(b.gap)))
     .slice(0, DISPLAY_LIMITS.names)
-  for (const { gap, target, opened } of shown) err(describe(gap, target, opened, cwd))
+  for (const { gap, target, opened: openGroup } of printedGaps) err(describe(gap, target, openGroup, cwd))
   const count = listedTargetGaps.flatMap(({ gaps }) => gaps).length
-  if (count > shown.length)
+  if (count > printedGaps.length)
     err(`whichrule: the targets have ${count === 1 ? '1 gap' : `${count} gaps`}. For details, run "whichrule targets".`)
   const isApplied = createAppliedTest(targetGaps.map(({ target }) => target))
   const needsDownload = listedTargetGaps.some(({ target, gaps }) =>
@@ -73,20 +75,20 @@ export const adviseDownload = ({ err }: Terminal): void => err(`whichrule: ${DOW
 export function reportMissingBases(groups: readonly OpenGroup[], terminal: Terminal): void {
   const { cwd, err } = terminal
   // Only a kustomization has bases, and looking for them builds everything.
-  const [first] = groups
+  const [firstWarning] = groups
     .filter(({ snapshot }) => snapshot.project().overlays.length > 0)
-    .flatMap(opened =>
-      runWithProgress(opened.snapshot.targets(), BUILDING, terminal)
+    .flatMap(openGroup =>
+      runWithProgress(openGroup.snapshot.targets(), BUILDING, terminal)
         .built.filter(isEnabled)
         .flatMap(target =>
-          target.gaps.some(gap => isOnDisk(gap, cwd)) && isSelectedTarget(opened, target)
-            ? gapsToReport(target, opened).flatMap(gap =>
-                isOnDisk(gap, cwd) ? describe(gap, target, opened, cwd) : [],
+          target.gaps.some(gap => isOnDisk(gap, cwd)) && isSelectedTarget(openGroup, target)
+            ? gapsToReport(target, openGroup).flatMap(gap =>
+                isOnDisk(gap, cwd) ? describe(gap, target, openGroup, cwd) : [],
               )
             : [],
         ),
     )
-  if (first !== undefined) err(first)
+  if (firstWarning !== undefined) err(firstWarning)
 }
 
 /** Reports the gaps other than missing bases. Used when there is no answer that would name them. */
@@ -96,34 +98,41 @@ export const reportOtherGaps = (groups: readonly OpenGroup[], terminal: Terminal
 const isOnDisk = ({ cause }: Gap, cwd: string): boolean =>
   cause.type === 'missing' && existsSync(resolve(cwd, cause.path))
 
-/** Lists a target's gaps, except gaps in kustomizations and templates that were only loaded as context. */
+/**
+ * Lists the unreadable sources of a chart or overlay, except in kustomizations and templates that were only loaded as
+ * context.
+ */
 function gapsToReport(target: Target, { snapshot, group }: OpenGroup): Gap[] {
   const { kustomizationAt, fileAt } = snapshot.project()
-  const isAround = (file: SourceFile | undefined) => file !== undefined && group.unchecked.has(file)
+  const isContextOnly = (file: SourceFile | undefined) => file !== undefined && group.unchecked.has(file)
   const kustomization = target.source === 'kustomization' ? kustomizationAt(target.path) : undefined
-  if (kustomization && isAround(snapshot.files.get(kustomization.object.uri))) return []
+  if (kustomization && isContextOnly(snapshot.files.get(kustomization.object.uri))) return []
   const templates = once(() => [...target.files].filter(path => path.includes('templates/')).map(fileAt))
   // A file that is skipped was reported when it was found.
   return listAllGaps(target, snapshot)
     .filter(({ cause }) => cause.type !== 'unread')
     .filter(
       gap =>
-        !failedTemplateOf(gap) || !templates().some(file => isAround(file) && file?.text() === failedTemplateOf(gap)),
+        !failedTemplateOf(gap) ||
+        !templates().some(file => isContextOnly(file) && file?.text() === failedTemplateOf(gap)),
     )
 }
 
-/** Formats the warning for one gap, with the option or command that would close it. */
+/** Formats the warning for a source that could not be read, with the option or command that would make it readable. */
 function describe(gap: Gap, { source, path }: Target, { snapshot, group }: OpenGroup, cwd: string): string {
   const name = snapshot.nameOf(path)
-  const start = `whichrule: ${name} is incomplete without ${gap.reason}.`
+  const warning = `whichrule: ${name} is incomplete without ${gap.reason}.`
   if (source === 'chart' && gap.cause.type === 'dependency') {
-    const isAlone = !group.definitions && snapshot.project().files.every(file => isInsideFolder(file.path, path))
+    const isChartOnlyInput =
+      !group.definitions && snapshot.project().files.every(file => isInsideFolder(file.path, path))
     const option = `--helm ${name} if it is next to this chart`
-    if (canBeDownloaded(gap)) return isAlone ? `${start} Use ${option}.` : start
-    return `${start} Run "helm dependency build"${isAlone ? `, or use ${option}` : ''}.`
+    if (canBeDownloaded(gap)) return isChartOnlyInput ? `${warning} Use ${option}.` : warning
+    return `${warning} Run "helm dependency build"${isChartOnlyInput ? `, or use ${option}` : ''}.`
   }
-  if (canBeDownloaded(gap)) return start
-  if (isBuildError(gap) || source !== 'kustomization' || !snapshot.project().kustomizationAt(path)) return start
-  if (gap.cause.type !== 'missing') return `${start} To let kubectl build it, use --kustomize ${name} --external.`
-  return isOnDisk(gap, cwd) && !group.definitions ? `${start} To include them, use --kustomize ${name} instead.` : start
+  if (canBeDownloaded(gap)) return warning
+  if (isBuildError(gap) || source !== 'kustomization' || !snapshot.project().kustomizationAt(path)) return warning
+  if (gap.cause.type !== 'missing') return `${warning} To let kubectl build it, use --kustomize ${name} --external.`
+  return isOnDisk(gap, cwd) && !group.definitions
+    ? `${warning} To include them, use --kustomize ${name} instead.`
+    : warning
 }

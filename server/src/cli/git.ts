@@ -64,11 +64,12 @@ function workTreeOf(
   }
 }
 
-function environment(caller: NodeJS.ProcessEnv, folders: readonly string[]): NodeJS.ProcessEnv {
+/** Returns the environment for Git: without GIT_ variables except GIT_CONFIG_ ones, and with fetching disabled. */
+function environment(callerEnv: NodeJS.ProcessEnv, folders: readonly string[]): NodeJS.ProcessEnv {
   // The caller's settings are kept: safe.directory can be among them.
-  const kept = Object.entries(caller).filter(([name]) => !/^(?:GIT_(?!CONFIG_).*|PATH)$/i.test(name))
+  const keptVariables = Object.entries(callerEnv).filter(([name]) => !/^(?:GIT_(?!CONFIG_).*|PATH)$/i.test(name))
   return {
-    ...Object.fromEntries(kept),
+    ...Object.fromEntries(keptVariables),
     PATH: folders.join(delimiter),
     // A partial clone fetches missing objects with programs that its configuration names. Older Git versions only know
     // the second variable, the list of allowed protocols. Its value is random, because a repository could define a

@@ -49,23 +49,30 @@ export function openFileGroup(
   return { group, options, snapshot: createSnapshot(files, settings) }
 }
 
-/** Merges all groups into one snapshot with the first group's configuration. `typed` is the value of --target. */
-export function openGroupsAsCluster(groups: readonly FileGroup[], given: CheckOptions, typed?: string): OpenGroup {
+/**
+ * Merges the file groups (one per .whichrule.yaml) into one snapshot with the first group's configuration.
+ * `targetOption` is the value of --target.
+ */
+export function openGroupsAsCluster(
+  groups: readonly FileGroup[],
+  cliOptions: CheckOptions,
+  targetOption?: string,
+): OpenGroup {
   const files = groups.flatMap(group => group.files)
-  const around = groups.flatMap(group => group.around)
-  const isSearched = groups.every(({ definitions }) => definitions === undefined)
+  const contextFiles = groups.flatMap(group => group.around)
+  const usesOnlyDiscovery = groups.every(({ definitions }) => definitions === undefined)
   const mergedGroup = {
     config: groups[0]?.config,
     input: groups[0]?.input,
     files,
-    around: findMissingFiles(files, around),
+    around: findMissingFiles(files, contextFiles),
     unchecked: new Set(groups.flatMap(group => [...group.unchecked])),
-    definitions: isSearched
+    definitions: usesOnlyDiscovery
       ? undefined
-      : groups.flatMap(group => group.definitions ?? discoverTargetDefinitions(group, given)),
+      : groups.flatMap(group => group.definitions ?? discoverTargetDefinitions(group, cliOptions)),
   }
-  const [opened] = filterGroupsByTarget([openFileGroup(mergedGroup, given)], typed) as [OpenGroup]
-  return { ...opened, options: { ...opened.options, target: opened.target } }
+  const [openGroup] = filterGroupsByTarget([openFileGroup(mergedGroup, cliOptions)], targetOption) as [OpenGroup]
+  return { ...openGroup, options: { ...openGroup.options, target: openGroup.target } }
 }
 
 /**
@@ -117,17 +124,17 @@ export function createObjectNamer(groups: readonly FileGroup[]): NameObject | un
 }
 
 /** Command-line options override the configuration; presets and feature gates are merged one by one. */
-export function resolveCheckOptions(group: Configured, given: CheckOptions): CheckOptions {
+export function resolveCheckOptions(group: Configured, cliOptions: CheckOptions): CheckOptions {
   const { featureGates, namespace, presets = [], rules, bucketPermission } = group.config?.config ?? {}
   return {
-    ...given,
-    kubernetesVersion: limitToNewest(resolveKubernetesVersion(group, given)),
-    featureGates: { ...featureGates, ...given.featureGates },
-    namespace: given.namespace ?? namespace,
-    presets: [...presets, ...(given.presets ?? [])],
+    ...cliOptions,
+    kubernetesVersion: limitToNewest(resolveKubernetesVersion(group, cliOptions)),
+    featureGates: { ...featureGates, ...cliOptions.featureGates },
+    namespace: cliOptions.namespace ?? namespace,
+    presets: [...presets, ...(cliOptions.presets ?? [])],
     ...(rules && { rules }),
-    ...((bucketPermission || given.bucketPermission) && {
-      bucketPermission: { ...bucketPermission, ...given.bucketPermission },
+    ...((bucketPermission || cliOptions.bucketPermission) && {
+      bucketPermission: { ...bucketPermission, ...cliOptions.bucketPermission },
     }),
   }
 }

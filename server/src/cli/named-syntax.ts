@@ -22,11 +22,11 @@ export function findUnreportedSyntaxErrors(
   if (isGoFile(file.uri)) return []
   const { documents } = file.stream()
   if (documents.some(({ document }) => document.template)) return []
-  const known = new Set(
+  const reportedDocuments = new Set(
     reported.filter(({ uri, rule }) => uri === file.uri && rule.startsWith('yaml/')).map(({ document }) => document),
   )
   return documents
-    .filter(({ document, index }) => document.problems.length > 0 && !known.has(index))
+    .filter(({ document, index }) => document.problems.length > 0 && !reportedDocuments.has(index))
     .flatMap(place => syntaxProblems(file.uri, place, options))
     .flatMap(problem => applyConfiguredSeverity(problem, options))
 }

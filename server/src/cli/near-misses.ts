@@ -100,12 +100,17 @@ export function findMistake(tokens: readonly Token[], { name, options }: Command
   return first && { message: first.message, corrected }
 }
 
+/**
+ * Validates one command-line option. Returns an error message, with the corrected words (`meant`) if it can guess them.
+ */
 function checkOption(token: OptionToken, command: string, options: Options): Mistake | undefined {
-  const { spelling, value, declared, isInline } = token
-  if (!declared) return guessOption(token, command, options)
-  const { option } = declared
-  const long = `${spelling.slice(1)}${value}`
-  if (isInline && Object.hasOwn(options, long)) return { message: `-${long} needs two dashes.`, meant: [`--${long}`] }
+  const { spelling, value, declared: declaration, isInline } = token
+  if (!declaration) return guessOption(token, command, options)
+  const { option } = declaration
+  // "-format" is parsed as -f with the value "ormat".
+  const joinedName = `${spelling.slice(1)}${value}`
+  if (isInline && Object.hasOwn(options, joinedName))
+    return { message: `-${joinedName} needs two dashes.`, meant: [`--${joinedName}`] }
   if (!takesValue(option)) {
     if (value === undefined) return undefined
     return { message: `${spelling} does not take a value.`, meant: value === 'true' ? [spelling] : undefined }
@@ -120,16 +125,18 @@ function checkOption(token: OptionToken, command: string, options: Options): Mis
 /** Suggests a replacement for an unknown option: the equivalent of another tool's option, or the nearest spelling. */
 function guessOption({ spelling, value }: OptionToken, command: string, options: Options): Mistake {
   const message = `unknown option ${spelling}.`
-  const known = Object.entries(options).flatMap(([name, option]) => listSpellings(name, option))
+  const knownSpellings = Object.entries(options).flatMap(([name, option]) => listSpellings(name, option))
   const values = value === undefined ? [] : [value]
-  const habit = OPTION_HABITS.find(
-    ({ typed, meant: [first] = [] }) => typed.includes(spelling) && (first === undefined || known.includes(first)),
+  const otherToolOption = OPTION_HABITS.find(
+    ({ typed, meant: [first] = [] }) =>
+      typed.includes(spelling) && (first === undefined || knownSpellings.includes(first)),
   )
-  if (habit) {
-    const meant = habit.meant?.length === 1 ? [...habit.meant, ...values] : habit.meant
-    return { message: habit.reason ? `${message} ${habit.reason}` : message, meant }
+  if (otherToolOption) {
+    const replacement =
+      otherToolOption.meant?.length === 1 ? [...otherToolOption.meant, ...values] : otherToolOption.meant
+    return { message: otherToolOption.reason ? `${message} ${otherToolOption.reason}` : message, meant: replacement }
   }
-  const names = known.filter(text => text.startsWith('--')).map(text => text.slice(2))
+  const names = knownSpellings.filter(text => text.startsWith('--')).map(text => text.slice(2))
   const typed = spelling.slice(2)
   const guess = findNearestWord(typed, names) ?? names.find(name => typed.length > 2 && name.startsWith(typed))
   if (guess === undefined) return { message: `${message} "whichrule ${command} --help" lists the options.` }

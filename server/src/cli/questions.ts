@@ -49,41 +49,45 @@ type Arguments = CliArguments<typeof QUESTION_OPTIONS>
  * merged (`together`).
  */
 export async function openQuestions(command: string, args: Arguments, terminal: Terminal) {
-  const { values: typed, positionals: paths } = withNamedChart(args, terminal)
-  const named = expandTargetOption(typed, terminal)
-  const { requests } = named
-  const request = (named.request ?? []).map(text => withRequestFlags(text, named))
-  const [flag] = listRequestFlags(named)
-  if (flag && requests !== undefined) throw new CommandError(`${flag} cannot be used with --requests.`)
-  const given = {
-    kubernetesVersion: requireSingleVersion(named['kubernetes-version'], command),
-    featureGates: parseFeatureGatesOption(named['feature-gates']),
-    bucketPermission: parseBucketOption(named['bucket-permission']),
-    namespace: parseNamespaceOption(named.namespace),
+  const { values: rawValues, positionals: paths } = withNamedChart(args, terminal)
+  const expandedValues = expandTargetOption(rawValues, terminal)
+  const { requests: requestsFile } = expandedValues
+  const requestTexts = (expandedValues.request ?? []).map(text => withRequestFlags(text, expandedValues))
+  const [flag] = listRequestFlags(expandedValues)
+  if (flag && requestsFile !== undefined) throw new CommandError(`${flag} cannot be used with --requests.`)
+  const cliOptions = {
+    kubernetesVersion: requireSingleVersion(expandedValues['kubernetes-version'], command),
+    featureGates: parseFeatureGatesOption(expandedValues['feature-gates']),
+    bucketPermission: parseBucketOption(expandedValues['bucket-permission']),
+    namespace: parseNamespaceOption(expandedValues.namespace),
   }
-  if ((request.length === 0) === (requests === undefined)) {
+  if ((requestTexts.length === 0) === (requestsFile === undefined)) {
     const message = `${command} needs either a request, such as "get pods -n shop", or --requests FILE.`
     throw new CommandError(message)
   }
-  if (requests === '-' && paths.includes('-')) throw new CommandError('only one input can be "-" (standard input).')
-  const { values, folders } = await withConcernedChart(named, { paths, request, given }, terminal)
-  const question =
-    values.context === undefined || requests === undefined
-      ? clusterQuestionOfRequests(request)
-      : await clusterQuestionOfFile(requests, terminal)
-  const needsMarkers = requests !== undefined || question.analyzers?.includes('rbac') === true
-  const { groups } = await readFilesToCheck(folders, terminal, values, given, { ...question, needsMarkers })
-  const opened = groups.map(group => openFileGroup(group, given))
-  const chosen = filterGroupsByTarget(opened, values.target)
+  if (requestsFile === '-' && paths.includes('-')) throw new CommandError('only one input can be "-" (standard input).')
+  const { values, folders } = await withConcernedChart(
+    expandedValues,
+    { paths, request: requestTexts, given: cliOptions },
+    terminal,
+  )
+  const clusterNeeds =
+    values.context === undefined || requestsFile === undefined
+      ? clusterQuestionOfRequests(requestTexts)
+      : await clusterQuestionOfFile(requestsFile, terminal)
+  const needsMarkers = requestsFile !== undefined || clusterNeeds.analyzers?.includes('rbac') === true
+  const { groups } = await readFilesToCheck(folders, terminal, values, cliOptions, { ...clusterNeeds, needsMarkers })
+  const openGroups = groups.map(group => openFileGroup(group, cliOptions))
+  const chosen = filterGroupsByTarget(openGroups, values.target)
   reportMissingBases(chosen, terminal)
-  const together = chosen.length === 1 && chosen[0] ? chosen[0] : openGroupsAsCluster(groups, given, values.target)
+  const together = chosen.length === 1 && chosen[0] ? chosen[0] : openGroupsAsCluster(groups, cliOptions, values.target)
   const { namespace, kubernetesVersion } = chosen[0]?.options ?? {}
   const context = { files: getRequestFiles(together.snapshot), namespace, kubernetesVersion }
-  const parsedTexts = request.map(text => readRequest(text, context, command === 'explain'))
+  const parsedTexts = requestTexts.map(text => readRequest(text, context, command === 'explain'))
   const lines =
-    requests === undefined
+    requestsFile === undefined
       ? parsedTexts.filter(parsed => 'requests' in parsed)
-      : readDistinctRequests(requests, terminal, context, command === 'allow')
+      : readDistinctRequests(requestsFile, terminal, context, command === 'allow')
   const explainedErrors = parsedTexts.flatMap(parsed => ('problem' in parsed ? parsed.problem : []))
   return { lines, explainedErrors, chosen, together }
 }

@@ -52,7 +52,10 @@ const joinWords = (words: readonly string[]): string =>
 const hasName = (token: Token, ...names: string[]): boolean =>
   token.kind === 'option' && names.includes(token.declared?.name ?? '')
 
-/** Replaces the words of a request by the option --request. Without quotes, -n is a part of the request. */
+/**
+ * Rewrites a positional request to the option --request: `get pods -n shop` becomes `--request="get pods -n shop"`.
+ * After a quoted request, -n stays a separate option.
+ */
 export function extractRequest(tokens: readonly Token[], command: string, options: Options, cwd: string): Token[] {
   if (tokens.some(token => hasName(token, 'request', 'requests'))) return [...tokens]
   const words = tokens.filter(token => token.kind === 'word')
@@ -60,21 +63,24 @@ export function extractRequest(tokens: readonly Token[], command: string, option
   rejectRedirection(texts, command, cwd)
   rejectCanI(tokens, command)
   const start = findUnquotedRequest(texts, cwd)
-  const replace = (taken: readonly Token[], text: string) => [
+  const replace = (requestTokens: readonly Token[], text: string) => [
     ...tokenize([`--request=${text}`], options),
-    ...tokens.filter(token => !taken.includes(token)),
+    ...tokens.filter(token => !requestTokens.includes(token)),
   ]
   if (start === undefined) {
-    const quoted = words.find(({ value = '' }) => isQuotedRequest(value, cwd))
-    return quoted ? replace([quoted], quoted.value ?? '') : [...tokens]
+    const quotedRequest = words.find(({ value = '' }) => isQuotedRequest(value, cwd))
+    return quotedRequest ? replace([quotedRequest], quotedRequest.value ?? '') : [...tokens]
   }
   const path = words.slice(start + 2).find(({ value = '' }) => isCertainPath(value, cwd))
   if (path) {
-    const meant = tokens.flatMap(token => [...(token === path ? ['-f'] : []), ...wordsOfToken(token)])
-    throw createSuggestion('after a request without quotes, a path needs -f.', formatCommandLine([command, ...meant]))
+    const correctedWords = tokens.flatMap(token => [...(token === path ? ['-f'] : []), ...wordsOfToken(token)])
+    throw createSuggestion(
+      'after a request without quotes, a path needs -f.',
+      formatCommandLine([command, ...correctedWords]),
+    )
   }
-  const taken = [...words.slice(start), ...tokens.filter(token => hasName(token, 'namespace'))]
-  return replace(taken, joinWords(taken.flatMap(wordsOfToken)))
+  const requestTokens = [...words.slice(start), ...tokens.filter(token => hasName(token, 'namespace'))]
+  return replace(requestTokens, joinWords(requestTokens.flatMap(wordsOfToken)))
 }
 
 const isPath = (word: string, cwd: string): boolean =>

@@ -41,8 +41,8 @@ export async function* readDistinctRequests(
   prefersErrors = false,
 ): AsyncGenerator<RequestLine> {
   const seen = new Set<string>()
-  let skipped = 0
-  let example = { text: '', isError: false }
+  let skippedCount = 0
+  let skippedExample = { text: '', isError: false }
   // A pod can log its own traffic, such as "GET /login".
   const bufferedLines: { number: number; text: string }[] = []
   if (prefersErrors) for await (const line of textLines(source, terminal)) bufferedLines.push(line)
@@ -52,17 +52,17 @@ export async function* readDistinctRequests(
     if ('problem' in parsed) {
       // An error that cannot be answered matters more than the first line of a log.
       const isError = isErrorText(text)
-      if (skipped++ === 0 || (isError && !example.isError))
-        example = { text: `Line ${number}: ${parsed.problem.message}`, isError }
+      if (skippedCount++ === 0 || (isError && !skippedExample.isError))
+        skippedExample = { text: `Line ${number}: ${parsed.problem.message}`, isError }
       continue
     }
     const key = parsed.requests.map(repeatKey).join('\n')
     if (!seen.has(key)) yield parsed
     seen.add(key)
   }
-  if (skipped === 0) return
-  if (seen.size === 0) throw new CommandError(`${source} has no request. ${example.text}`)
-  terminal.err(`whichrule: skipped ${formatQuantity(skipped, 'line')} without a request. ${example.text}`)
+  if (skippedCount === 0) return
+  if (seen.size === 0) throw new CommandError(`${source} has no request. ${skippedExample.text}`)
+  terminal.err(`whichrule: skipped ${formatQuantity(skippedCount, 'line')} without a request. ${skippedExample.text}`)
 }
 
 function parseLogLine(text: string, context: RequestContext, hasErrors: boolean): ParsedRequest {
@@ -151,10 +151,10 @@ function withNeedsOf({ analyzers = [], namespaces = [] }: ClusterQuestion, text:
   const parsed = parseRequest(text, undefined, '')
   const requests = 'requests' in parsed ? parsed.requests : []
   const isAboutPodOrDriver = isPodError(text) || parseObjectError(text)?.type === 'immutable'
-  const likely = isAboutPodOrDriver ? (['network-policy', 'csi-driver'] as const) : (['rbac'] as const)
-  const needed = requests.length > 0 ? requests.flatMap(findAnsweringAnalyzers) : likely
+  const guessedAnalyzers = isAboutPodOrDriver ? (['network-policy', 'csi-driver'] as const) : (['rbac'] as const)
+  const neededAnalyzers = requests.length > 0 ? requests.flatMap(findAnsweringAnalyzers) : guessedAnalyzers
   return {
-    analyzers: [...new Set([...analyzers, ...needed])],
+    analyzers: [...new Set([...analyzers, ...neededAnalyzers])],
     // Only the first namespaces are kept: each costs one kubectl call per resource, and a log can name hundreds.
     namespaces:
       namespaces.length > 0 ? namespaces : [...new Set(requests.flatMap(listRequestNamespaces).filter(isDns1123Label))],

@@ -34,34 +34,41 @@ export function loadChartOrThrow(folder: string, reader: ChartReader) {
   return loaded
 }
 
+/**
+ * Collects the files of a chart or kustomization. `manifests` are checked, `others` are read if the build needs them,
+ * and problems in `foreign` files are not reported. Throws if the folder may not be read.
+ */
 export function readTargetFiles(
-  { outside, ...given }: NamedTarget,
+  { outside: boundaryErrors, ...definition }: NamedTarget,
   reader: ChartReader,
   cwd: string,
   onMissing?: OnMissing,
 ): TargetFiles {
-  const { helm, kustomize } = given
+  const { helm, kustomize } = definition
   const folder = helm ?? kustomize ?? ''
-  const checkBoundary = (uri: string) => outside?.get(uri) ?? reader.checkPath(resolve(cwd, uri), resolve(cwd, uri))
+  const checkBoundary = (uri: string) =>
+    boundaryErrors?.get(uri) ?? reader.checkPath(resolve(cwd, uri), resolve(cwd, uri))
   const problem = checkBoundary(folder)
-  if (problem) throw new CommandError(`${formatTargetSource(given)}: ${problem.message}.`, '', ABOUT_OPTION)
-  if (helm === undefined) return filesToBuild(given, reader, cwd)
-  const loaded = loadChartOrThrow(helm, reader)
+  if (problem) throw new CommandError(`${formatTargetSource(definition)}: ${problem.message}.`, '', ABOUT_OPTION)
+  if (helm === undefined) return filesToBuild(definition, reader, cwd)
+  const loadedChart = loadChartOrThrow(helm, reader)
   const readValues = (uri: string): SourceFile[] => {
     const problem = checkBoundary(uri)
     if (problem) return [reader.skip(uri, problem)]
     if (reader.tree.typeAt(resolve(cwd, uri)) === 'file') return [reader.fileAt(uri)]
     throw new MissingError(`values ${uri}: no such file.`, '', ABOUT_OPTION)
   }
-  const values = given.values?.flatMap(uri => unlessMissing(uri, () => readValues(uri), onMissing))
-  const chartFolders = new Set([helm, ...loaded.chart.subchartFolders])
-  const isOwn = ({ path }: SourceFile) => chartFoldersAround(path).some(folder => chartFolders.has(folder))
-  const manifests = loaded.files.filter(file => isOwn(file) && isManifestFileName(file.uri) && isRead(file))
+  const values = definition.values?.flatMap(uri => unlessMissing(uri, () => readValues(uri), onMissing))
+  const chartFolders = new Set([helm, ...loadedChart.chart.subchartFolders])
+  const belongsToChart = ({ path }: SourceFile) => chartFoldersAround(path).some(folder => chartFolders.has(folder))
+  const manifests = loadedChart.files.filter(
+    file => belongsToChart(file) && isManifestFileName(file.uri) && isRead(file),
+  )
   return {
-    definition: { ...given, ...(values && { values: values.map(({ uri }) => uri) }) },
+    definition: { ...definition, ...(values && { values: values.map(({ uri }) => uri) }) },
     manifests: manifests.map(({ uri }) => uri),
-    others: [...loaded.files, ...(values ?? [])],
-    foreign: loaded.files.filter(file => !isOwn(file)),
+    others: [...loadedChart.files, ...(values ?? [])],
+    foreign: loadedChart.files.filter(file => !belongsToChart(file)),
   }
 }
 
@@ -71,12 +78,12 @@ const isRead = ({ unreadReason }: SourceFile): boolean => unreadReason === undef
 function filesToBuild(definition: TargetDefinition, reader: ChartReader, cwd: string): TargetFiles {
   const { kustomize: folder = '' } = definition
   const { manifests, skipped } = listKustomizationFiles(reader, folder, cwd)
-  const isPlain = manifests.length === 0 && reader.tree.typeAt(resolve(cwd, folder)) === 'folder'
-  const start = isPlain
+  const isPlainFolder = manifests.length === 0 && reader.tree.typeAt(resolve(cwd, folder)) === 'folder'
+  const startFiles = isPlainFolder
     ? reader.filesIn(folder).filter(({ uri }) => isManifestFileName(uri))
     : manifests.map(reader.fileAt)
-  const cluster = start.some(isEntryFile) ? findEntryPointFiles(definition, reader, cwd) : undefined
-  if (cluster) return { definition, ...cluster, foreign: cluster.others }
+  const gitOpsFiles = startFiles.some(isEntryFile) ? findEntryPointFiles(definition, reader, cwd) : undefined
+  if (gitOpsFiles) return { definition, ...gitOpsFiles, foreign: gitOpsFiles.others }
   if (manifests.length > 0) return { definition, manifests, others: skipped, foreign: skipped }
   throw new MissingError(
     `kustomize ${folder || '.'}: this folder has no kustomization.yaml, and no entry point of Flux or Argo CD.`,

@@ -87,11 +87,25 @@ export function expandTargetOption<V extends TargetValues>(values: V, terminal: 
   return { ...defined, ...(kustomize !== undefined && { kustomize: [kustomize] }), ...values }
 }
 
-/** The targets that the options define. */
-export function targetsFromOptions(given: TargetValues, cwd: string): NamedTarget[] {
-  const { kustomize = [], helm, values, set, release, context, namespace, target: name, external, outside } = given
-  const ofHelm = (['values', 'set', 'release'] as const).find(key => given[key] !== undefined)
-  if (helm === undefined && ofHelm) throw new CommandError(`--${ofHelm} needs --helm CHART.`)
+/**
+ * Converts --kustomize, --helm and --context to target definitions. Throws if an option lacks the option that it
+ * depends on.
+ */
+export function targetsFromOptions(optionValues: TargetValues, cwd: string): NamedTarget[] {
+  const {
+    kustomize = [],
+    helm,
+    values,
+    set,
+    release,
+    context,
+    namespace,
+    target: name,
+    external,
+    outside,
+  } = optionValues
+  const helmOnlyOption = (['values', 'set', 'release'] as const).find(key => optionValues[key] !== undefined)
+  if (helm === undefined && helmOnlyOption) throw new CommandError(`--${helmOnlyOption} needs --helm CHART.`)
   if (external && helm === undefined && kustomize.length === 0)
     throw new CommandError('--external needs --kustomize DIR or --helm CHART.')
   return [
@@ -108,23 +122,23 @@ function namesIn(snapshot: Snapshot): Map<string, string> {
 }
 
 /**
- * Keeps the groups that contain the target that --target names, by name or path, and adds its name. Throws if no group
- * does. Without --target, keeps all groups.
+ * Keeps the file groups that contain the chart or overlay that --target names, by name or path, and adds its name.
+ * Throws if no group does. Without --target, keeps all groups.
  */
 export function filterGroupsByTarget<T extends { snapshot: Snapshot }>(
   groups: readonly T[],
-  typed: string | undefined,
+  targetOption: string | undefined,
 ): (T & { target?: string })[] {
-  if (typed === undefined) return [...groups]
-  const chosen = groups.flatMap(group => {
+  if (targetOption === undefined) return [...groups]
+  const matchingGroups = groups.flatMap(group => {
     const names = namesIn(group.snapshot)
-    const target = [...names.values()].includes(typed) ? typed : names.get(folderPath(typed))
+    const target = [...names.values()].includes(targetOption) ? targetOption : names.get(folderPath(targetOption))
     return target === undefined ? [] : { ...group, target }
   })
-  if (chosen.length > 0) return chosen
+  if (matchingGroups.length > 0) return matchingGroups
   const names = groups.flatMap(({ snapshot }) => [...namesIn(snapshot).values()])
-  const [only, ...others] = names.filter(name => name.split('/').includes(typed))
-  const guess = findNearestWord(typed, names) ?? (others.length === 0 ? only : undefined)
+  const [partialMatch, ...otherMatches] = names.filter(name => name.split('/').includes(targetOption))
+  const guess = findNearestWord(targetOption, names) ?? (otherMatches.length === 0 ? partialMatch : undefined)
   const hint = guess === undefined ? '"whichrule targets" lists them.' : `Did you mean ${guess}?`
-  throw new CommandError(`no target ${typed} in these files or in ${CONFIG_FILE}. ${hint}`)
+  throw new CommandError(`no target ${targetOption} in these files or in ${CONFIG_FILE}. ${hint}`)
 }

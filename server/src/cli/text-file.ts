@@ -44,22 +44,23 @@ interface SkippedFile {
  */
 export async function readInputFiles(files: readonly InputFile[], terminal: Terminal): Promise<ReadFiles> {
   const read: TextFile[] = []
-  const whyNoRoom = createInputBudget(terminal)
+  const chargeBudget = createInputBudget(terminal)
   const unread: SourceFile[] = []
-  const oversized: SkippedFile[] = []
-  const overTotal: SkippedFile[] = []
+  const oversizedFiles: SkippedFile[] = []
+  const overBudgetFiles: SkippedFile[] = []
   for (const file of iterateWithProgress(files, 'Reading files', terminal)) {
-    const isFound = file.limit === INPUT_LIMITS.foundFileBytes
+    // A file that the user named has another size limit than a file that was found in a folder.
+    const isFromSearch = file.limit === INPUT_LIMITS.foundFileBytes
     try {
       if (file.problem !== undefined) throw file.problem
       const input = file.path === undefined ? await readDescriptor(file, terminal) : readPath(file, terminal)
-      const needsRoom = isFound && !terminal.tree.isShared?.(input.path ?? '')
-      const reason = needsRoom ? whyNoRoom(file.uri, input.text) : undefined
-      if (reason === undefined) read.push({ ...input, isNamed: !isFound })
-      else overTotal.push({ uri: file.uri, reason })
+      const countsTowardBudget = isFromSearch && !terminal.tree.isShared?.(input.path ?? '')
+      const reason = countsTowardBudget ? chargeBudget(file.uri, input.text) : undefined
+      if (reason === undefined) read.push({ ...input, isNamed: !isFromSearch })
+      else overBudgetFiles.push({ uri: file.uri, reason })
     } catch (error) {
-      if (error instanceof TooLargeError && isFound) oversized.push({ uri: file.uri, reason: error.message })
-      else if (error instanceof OutsideError && isFound && file.depth !== undefined) {
+      if (error instanceof TooLargeError && isFromSearch) oversizedFiles.push({ uri: file.uri, reason: error.message })
+      else if (error instanceof OutsideError && isFromSearch && file.depth !== undefined) {
         unread.push(unreadFile(file.uri, error.message))
         const advice = `To read it, pass its ${error.hasWorkTree ? 'real ' : ''}path.`
         terminal.err(`whichrule: ${file.uri} was skipped: ${error.message}. ${advice}`)
@@ -68,9 +69,9 @@ export async function readInputFiles(files: readonly InputFile[], terminal: Term
   }
   const emptyPipe = read.find(({ path, text }) => path === undefined && text.trim() === '')
   if (emptyPipe) throw emptyPipeError(emptyPipe.uri)
-  for (const message of skipMessages(oversized)) terminal.err(`whichrule: ${message}`)
-  for (const message of skipMessages(overTotal)) terminal.fail(message)
-  const skipped = [...oversized, ...overTotal].map(({ uri, reason }) => unreadFile(uri, reason))
+  for (const message of skipMessages(oversizedFiles)) terminal.err(`whichrule: ${message}`)
+  for (const message of skipMessages(overBudgetFiles)) terminal.fail(message)
+  const skipped = [...oversizedFiles, ...overBudgetFiles].map(({ uri, reason }) => unreadFile(uri, reason))
   return { read, unread: [...unread, ...skipped] }
 }
 

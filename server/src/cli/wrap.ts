@@ -13,25 +13,26 @@ export const wrapToWidth = (text: string, width: number): string =>
     .flatMap(line => wrapLine(line, width))
     .join('\n')
 
+/** Wraps a line at spaces, ignoring color codes. Continuation lines keep the indentation and the tree lines. */
 function wrapLine(line: string, width: number): string[] {
-  const plain = stripVTControlCharacters(line)
-  if (plain.length <= width || EXCERPT.test(plain)) return [line]
-  const lead = LEAD.exec(plain)?.[0] ?? ''
+  const plainText = stripVTControlCharacters(line)
+  if (plainText.length <= width || EXCERPT.test(plainText)) return [line]
+  const prefix = LEAD.exec(plainText)?.[0] ?? ''
   // Without an indentation, the rest of a table's row would look like the next row.
-  const isRow = lead === '' && plain.includes('  ')
-  const indent = isRow ? '  ' : lead.replaceAll('├', '│').replace(/[^│]/g, ' ')
+  const isRow = prefix === '' && plainText.includes('  ')
+  const indent = isRow ? '  ' : prefix.replaceAll('├', '│').replace(/[^│]/g, ' ')
   const lines: string[] = []
   let current = ''
   let length = 0
-  for (const [, gap = '', word = ''] of line.matchAll(/( *)([^ ]+)/g)) {
+  for (const [, spaces = '', word = ''] of line.matchAll(/( *)([^ ]+)/g)) {
     const wordLength = stripVTControlCharacters(word).length
-    if (length > lead.length && length + gap.length + wordLength > width) {
+    if (length > prefix.length && length + spaces.length + wordLength > width) {
       lines.push(current)
       current = indent + word
       length = indent.length + wordLength
     } else {
-      current += gap + word
-      length += gap.length + wordLength
+      current += spaces + word
+      length += spaces.length + wordLength
     }
   }
   return [...lines, current]

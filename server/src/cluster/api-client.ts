@@ -15,6 +15,10 @@ const accountOf = (workload: Workload): string => `${workload.namespace}/${readP
 const mountsToken = (workload: Workload, { accountsWithoutToken }: ManifestCluster): boolean =>
   readPodSpec(workload).bool('automountServiceAccountToken') ?? !accountsWithoutToken.includes(accountOf(workload))
 
+/**
+ * Returns the service accounts ("shop/web") whose roles allow API requests. A role that is not in the files is assumed
+ * to.
+ */
 function accountsWithRole({ access }: ManifestCluster): Set<string> {
   const rolesByName = groupBy(access.filter(isAccessRole), ({ namespace, name }) => `${namespace}/${name}`)
   const grantsRequests = ({ role, namespace }: AccessBinding) =>

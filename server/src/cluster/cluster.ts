@@ -44,9 +44,9 @@ export interface ClusterPart {
   otherPolicies: OtherPolicy[]
   definitions: Definition[]
   gaps?: readonly Gap[]
-  isStored?: boolean
+  isFromLiveCluster?: boolean
   /** All objects of the part, if one of them depends on the namespace that the files are applied to. */
-  open: readonly KubernetesObject[]
+  objectsToReread: readonly KubernetesObject[]
 }
 
 /**
@@ -80,7 +80,7 @@ export interface ManifestCluster {
   /** The sources that could not be read, and may contain further objects. */
   gaps: readonly Gap[]
   /** It has the objects of a running cluster. */
-  isStored: boolean
+  isFromLiveCluster: boolean
   /** The Namespaces in the files, by name. */
   namespaces: ReadonlyMap<string, Namespace>
   workloadsIn(namespace: string): readonly Workload[]
@@ -112,13 +112,17 @@ export const EMPTY_PART: ClusterPart = {
   tokenSecrets: [],
   otherPolicies: [],
   definitions: [],
-  open: [],
+  objectsToReread: [],
 }
 
-/** Reads the cluster resources from some objects. Objects that are embedded in strings are skipped. */
+/**
+ * Reads the objects that policies refer to (workloads, Services, Namespaces, volumes and so on) into one typed list per
+ * kind. `buildManifestCluster` later merges such parts. Manifests that are embedded in a string, as in a ConfigMap, are
+ * not applied, so they are skipped.
+ */
 export function clusterPartOfObjects(objectsWithEmbedded: readonly KubernetesObject[]): ClusterPart {
   const objects = objectsWithEmbedded.filter(({ outerPath }) => outerPath.length === 0)
-  const part = {
+  const listsByKind = {
     workloads: objects.flatMap(object => readWorkload(object) ?? []),
     namespaces: objects.flatMap(object => readNamespace(object) ?? []),
     services: objects.flatMap(object => readCoreService(object) ?? []),
@@ -134,20 +138,29 @@ export function clusterPartOfObjects(objectsWithEmbedded: readonly KubernetesObj
     otherPolicies: objects.flatMap(object => readOtherPolicy(object) ?? []),
     definitions: objects.flatMap(readDefinitions),
   }
-  const isUsed = Object.values(part).some((list: readonly unknown[]) => list.length > 0)
-  const isStored = objects.some(object => object.isStored)
-  if (!isUsed && !isStored) return EMPTY_PART
-  return { open: objects.some(dependsOnTargetNamespace) ? objects : [], isStored, ...part }
+  const hasResources = Object.values(listsByKind).some((list: readonly unknown[]) => list.length > 0)
+  const isFromLiveCluster = objects.some(object => object.isFromLiveCluster)
+  // A part from a live cluster is kept even if it is empty, because it marks the merged cluster as live.
+  if (!hasResources && !isFromLiveCluster) return EMPTY_PART
+  // If an object gets its namespace from "kubectl apply -n", keep the raw objects, to reread them for that namespace.
+  // `objectsToReread` keeps the objects, so that they can be read again once the namespace of "kubectl apply -n" is known.
+  return { objectsToReread: objects.some(dependsOnTargetNamespace) ? objects : [], isFromLiveCluster, ...listsByKind }
 }
 
 /** Rereads a part as applied to a namespace. Cached, because a project's clusters share most of their parts. */
-const partIn = memoizeByObject(({ open }: ClusterPart) =>
-  memoizeLast(namespace => clusterPartOfObjects(open.map(object => applyToNamespace(object, namespace)))),
+const partIn = memoizeByObject(({ objectsToReread }: ClusterPart) =>
+  memoizeLast(namespace => clusterPartOfObjects(objectsToReread.map(object => applyToNamespace(object, namespace)))),
 )
 
-/** Merges parts into one indexed cluster. `applied` is the namespace that the files are applied to. */
-export function buildManifestCluster(given: readonly ClusterPart[], applied = FILES_NAMESPACE): ManifestCluster {
-  const parts = given.filter(part => part !== EMPTY_PART)
+/**
+ * Merges the objects of several parts into one indexed cluster. Pods that are replicas of a known workload are listed
+ * separately. `defaultNamespace` is the namespace that the files are applied to; FILES_NAMESPACE means unknown.
+ */
+export function buildManifestCluster(
+  allParts: readonly ClusterPart[],
+  defaultNamespace = FILES_NAMESPACE,
+): ManifestCluster {
+  const parts = allParts.filter(part => part !== EMPTY_PART)
   const collect = <T>(itemsOf: (part: ClusterPart) => readonly T[]) => flatMap(parts, itemsOf)
   const writtenWorkloads = collect(part => part.workloads)
   const latestWorkloads = keepLastByName(writtenWorkloads)
@@ -167,7 +180,7 @@ export function buildManifestCluster(given: readonly ClusterPart[], applied = FI
     () => new Map(collect(part => part.configMaps).map(map => [`${map.namespace}/${map.name}`, map])),
   )
   const cluster: ManifestCluster = {
-    namespace: applied,
+    namespace: defaultNamespace,
     workloads,
     writtenWorkloads,
     replicas,
@@ -183,17 +196,19 @@ export function buildManifestCluster(given: readonly ClusterPart[], applied = FI
     otherPolicies: collect(part => part.otherPolicies),
     definitions: collect(part => part.definitions),
     gaps: collect(part => part.gaps ?? []),
-    isStored: parts.some(part => part.isStored),
+    isFromLiveCluster: parts.some(part => part.isFromLiveCluster),
     namespaces,
     workloadsIn: namespace => workloadsByNamespace.get(namespace) ?? [],
     servicesIn: namespace => servicesByNamespace.get(namespace) ?? [],
     findConfigMap: (namespace, name) => indexConfigMaps().get(`${namespace}/${name}`),
     namespaceLabels: name =>
       namespaces.get(name)?.labels ?? (name === FILES_NAMESPACE ? new Map() : withNameLabel(name)),
-    isOpen: parts.some(({ open }) => open.some(({ kind }) => kind !== 'ConfigMap' && kind !== 'Secret')),
+    isOpen: parts.some(({ objectsToReread: namespaceDependentObjects }) =>
+      namespaceDependentObjects.some(({ kind }) => kind !== 'ConfigMap' && kind !== 'Secret'),
+    ),
     appliedTo: namespace =>
       buildManifestCluster(
-        parts.map(part => (part.open.length > 0 ? partIn(part)(namespace) : part)),
+        parts.map(part => (part.objectsToReread.length > 0 ? partIn(part)(namespace) : part)),
         namespace,
       ),
     memo: work => memo(work),

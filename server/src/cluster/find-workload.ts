@@ -21,8 +21,8 @@ export function findWorkloadOfPod(
   const pod = findNamedWorkload(workloads, 'Pod', name)
   if (pod) return { workload: pod, isWholeWorkload: false }
   const byName = workloadsByName(workloads)
-  const same = byName.get(name)?.[0]
-  if (same) return { workload: same, isWholeWorkload: true }
+  const sameNameWorkload = byName.get(name)?.[0]
+  if (sameNameWorkload) return { workload: sameNameWorkload, isWholeWorkload: true }
   // Each suffix has one or two dashes.
   const candidates = [-1, -2].flatMap(end => byName.get(name.split('-').slice(0, end).join('-')) ?? [])
   const [owner] = candidates.filter(workload => isPodNameOf(name, workload)).sort(byLikelihood)

@@ -100,6 +100,10 @@ export function canScopeHold(scope: GapScope, { kinds, namespaces, policyType }:
   return namespaces?.some(namespace => includesNamespace(scope.namespaces, namespace)) ?? true
 }
 
+/**
+ * Checks whether a source that could not be read may have objects in a namespace. When in doubt, it may: if `name` is
+ * empty or unknown, or if the source's namespaces are not resolved yet ('target').
+ */
 function includesNamespace(namespaces: GapNamespaces, name: string): boolean {
   if (name === '' || name === FILES_NAMESPACE || hasPlaceholder(name)) return true
   switch (namespaces.type) {
@@ -166,9 +170,9 @@ export const failedTemplateOf = ({ cause }: Gap): string | undefined =>
 
 /** Where objects of these kinds were looked for: "is not in these files". */
 export function formatSearchScope(
-  cluster: { gaps: readonly Gap[]; isStored: boolean },
+  cluster: { gaps: readonly Gap[]; isFromLiveCluster: boolean },
   kinds: readonly string[],
 ): string {
-  if (!cluster.isStored) return 'these files'
+  if (!cluster.isFromLiveCluster) return 'these files'
   return mayBeInGap(cluster, kinds) ? 'the readable part of the cluster' : 'the cluster'
 }

@@ -22,17 +22,20 @@ const KINDS: Readonly<Record<string, { group: RegExp; isNamespaced: boolean }>> 
   ClusterNetworkPolicy: { group: /^crd\.antrea\.io$/, isNamespaced: false },
 }
 
-/** undefined if it is another kind. */
+/**
+ * Reads a network policy that cannot be evaluated: of Calico or Antrea, or with an unknown API version. Returns
+ * undefined for other objects. `sides` are the directions that it may affect.
+ */
 export function readOtherPolicy(object: KubernetesObject): OtherPolicy | undefined {
   const { kind = '', apiVersion = '' } = object
   if (hasUnknownVersion(object)) {
     const { title, namespace } = identify(object, !CLUSTER_WIDE_KINDS.includes(kind))
     return { object, title: `${title} of ${apiVersion}`, namespace, sides: SIDES }
   }
-  const known = Object.hasOwn(KINDS, kind) ? KINDS[kind] : undefined
-  if (!known?.group.test(apiVersion.split('/')[0] ?? '')) return undefined
+  const kindInfo = Object.hasOwn(KINDS, kind) ? KINDS[kind] : undefined
+  if (!kindInfo?.group.test(apiVersion.split('/')[0] ?? '')) return undefined
   const spec = createReader(object.root, object.path).struct('spec') ?? createReader(undefined, [])
-  return { object, ...identify(object, known.isNamespaced), sides: sidesOf(spec) }
+  return { object, ...identify(object, kindInfo.isNamespaced), sides: sidesOf(spec) }
 }
 
 function identify(

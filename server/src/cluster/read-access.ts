@@ -38,17 +38,17 @@ function readRole(object: KubernetesObject, kind: AccessRole['kind'], reader: St
 }
 
 function readBinding(object: KubernetesObject, kind: AccessBinding['kind'], reader: StructReader): AccessBinding {
-  const named = nameIn(reader, kind === 'RoleBinding')
+  const bindingName = nameIn(reader, kind === 'RoleBinding')
   const role = reader.struct('roleRef')
   const subjects = reader.items('subjects').map(({ node, path }) => createReader(node, path))
   const accounts = subjects.flatMap(subject => {
     const isAccount = subject.text('kind') === 'ServiceAccount'
-    return isAccount ? [`${subject.text('namespace') || named.namespace}/${subject.text('name')}`] : []
+    return isAccount ? [`${subject.text('namespace') || bindingName.namespace}/${subject.text('name')}`] : []
   })
   return {
     kind,
     object,
-    ...named,
+    ...bindingName,
     role: { kind: role?.text('kind') ?? '', name: role?.text('name') ?? '' },
     serviceAccounts: accounts,
     users: subjects.filter(subject => subject.text('kind') === 'User').map(subject => subject.text('name')),

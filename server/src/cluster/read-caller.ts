@@ -44,6 +44,7 @@ export function readCallerRoute(object: KubernetesObject): Route | undefined {
   return routeTargets && { object, kind, name, namespace, incomplete, gateways: undefined, ...routeTargets }
 }
 
+/** Reads the Services that kube-apiserver calls, from fields such as a webhook's clientConfig. */
 const calledByApiServer = (clients: readonly (StructReader | undefined)[]): ReturnType<ReadTargets> => ({
   caller: 'apiServer',
   backends: clients
@@ -63,18 +64,26 @@ export const ANY_NAMESPACE = '*'
  * Creates a reader for a ServiceMonitor or PodMonitor, with one backend per endpoint and namespace. Skips endpoints
  * whose relabelings can filter or redirect the scrape.
  */
-function monitor(key: string, selected: 'services' | 'pods'): ReadTargets {
-  return (reader, home) => {
+function monitor(endpointsField: string, selectedKind: 'services' | 'pods'): ReadTargets {
+  return (reader, monitorNamespace) => {
     const spec = reader.struct('spec')
-    const written = spec?.struct('selector')
-    const scope = spec?.struct('namespaceSelector')
-    const named = scope?.bool('any') ? [ANY_NAMESPACE] : (scope?.texts('matchNames') ?? [])
-    const namespaces = named.length > 0 ? [...new Set(named)] : [home]
-    const selector = written && readLabelSelector(written)
-    const backends = readStructs(spec, key).flatMap(endpoint => {
+    const selectorReader = spec?.struct('selector')
+    const namespaceSelector = spec?.struct('namespaceSelector')
+    const listedNamespaces = namespaceSelector?.bool('any')
+      ? [ANY_NAMESPACE]
+      : (namespaceSelector?.texts('matchNames') ?? [])
+    const namespaces = listedNamespaces.length > 0 ? [...new Set(listedNamespaces)] : [monitorNamespace]
+    const selector = selectorReader && readLabelSelector(selectorReader)
+    const backends = readStructs(spec, endpointsField).flatMap(endpoint => {
       const port = endpoint.text('port') || endpoint.int32('portNumber')
       if (!selector || port === undefined || readStructs(endpoint, 'relabelings').some(changesTargets)) return []
-      return namespaces.map(namespace => ({ path: endpoint.path, namespace, service: '', [selected]: selector, port }))
+      return namespaces.map(namespace => ({
+        path: endpoint.path,
+        namespace,
+        service: '',
+        [selectedKind]: selector,
+        port,
+      }))
     })
     return { caller: 'prometheus', backends }
   }

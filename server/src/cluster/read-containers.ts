@@ -45,12 +45,12 @@ export function readPodTexts(workload: Workload): PodTexts {
 
 function readContainer(node: Parameters<typeof createReader>[0], path: Path): Container {
   const reader = createReader(node, path)
-  const listed = (['command', 'args'] as const).flatMap(key =>
+  const commandAndArgs = (['command', 'args'] as const).flatMap(key =>
     reader.texts(key).map((text, i): PlacedText => ({ text, path: [...path, key, i] })),
   )
   const env = reader.items('env').map((item): PlacedText => {
     const variable = createReader(item.node, item.path)
     return { text: variable.text('value'), path: [...item.path, 'value'] }
   })
-  return { name: reader.text('name'), image: reader.text('image'), path, texts: [...listed, ...env] }
+  return { name: reader.text('name'), image: reader.text('image'), path, texts: [...commandAndArgs, ...env] }
 }

@@ -39,11 +39,11 @@ export function readPodSpec({ object }: Workload): StructReader {
 }
 
 function readVolume(reader: StructReader): PodVolume {
-  const named = { name: reader.text('name'), path: reader.path }
+  const nameAndPath = { name: reader.text('name'), path: reader.path }
   const csi = reader.struct('csi')
   if (csi) {
     return {
-      ...named,
+      ...nameAndPath,
       source: 'csi',
       readOnly: csi.bool('readOnly') ?? false,
       driver: csi.text('driver'),
@@ -54,11 +54,16 @@ function readVolume(reader: StructReader): PodVolume {
   }
   const claim = reader.struct('persistentVolumeClaim')
   if (claim) {
-    return { ...named, source: 'claim', claim: claim.text('claimName'), readOnly: claim.bool('readOnly') ?? false }
+    return {
+      ...nameAndPath,
+      source: 'claim',
+      claim: claim.text('claimName'),
+      readOnly: claim.bool('readOnly') ?? false,
+    }
   }
   const spec = reader.struct('ephemeral')?.struct('volumeClaimTemplate')?.struct('spec')
-  if (spec) return { ...named, source: 'template', of: 'pod', spec: readClaimSpec(spec), readOnly: false }
-  return { ...named, source: 'other', readOnly: false }
+  if (spec) return { ...nameAndPath, source: 'template', of: 'pod', spec: readClaimSpec(spec), readOnly: false }
+  return { ...nameAndPath, source: 'other', readOnly: false }
 }
 
 /** Each template is a volume with the same name in every pod. */
@@ -75,17 +80,17 @@ const readTemplates = (spec: StructReader | undefined): PodVolume[] =>
  * pod. For an unmounted volume, the pod takes precedence over the first container with options.
  */
 function createSeLinuxLookup(spec: StructReader, security: StructReader | undefined): PodStorage['seLinuxOptionsFor'] {
-  const ofPod = optionsIn(security)
+  const podOptions = optionsIn(security)
   const containers = [...spec.items('initContainers'), ...spec.items('containers')].map(({ node, path }) => {
     const container = createReader(node, path)
     const mounts = container.items('volumeMounts').map(mount => createReader(mount.node, mount.path).text('name'))
     return { mounts, own: optionsIn(container.struct('securityContext')) }
   })
   return volume => {
-    const mounting = containers.find(({ mounts }) => mounts.includes(volume))
-    return mounting
-      ? (mounting.own ?? ofPod)
-      : (ofPod ?? containers.find(({ own: containerOptions }) => containerOptions !== undefined)?.own)
+    const mountingContainer = containers.find(({ mounts }) => mounts.includes(volume))
+    return mountingContainer
+      ? (mountingContainer.own ?? podOptions)
+      : (podOptions ?? containers.find(({ own: containerOptions }) => containerOptions !== undefined)?.own)
   }
 }
 

@@ -31,8 +31,8 @@ export function readRoute(object: KubernetesObject): Route | undefined {
   const isOpenShiftRoute = kind === 'Route' && apiVersion === OPENSHIFT_ROUTE_VERSION
   if (!ingress && !isGatewayRoute && !isOpenShiftRoute) return undefined
   const reader = createReader(object.root, object.path)
-  const { name, namespace: written, incomplete } = readObjectMeta(reader)
-  const namespace = written || 'default'
+  const { name, namespace: writtenNamespace, incomplete } = readObjectMeta(reader)
+  const namespace = writtenNamespace || 'default'
   const spec = reader.struct('spec')
   const route = { object, kind, name, namespace, incomplete, caller: 'controller' as const }
   if (!spec) return { ...route, gateways: [], backends: [] }

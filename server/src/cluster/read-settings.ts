@@ -47,17 +47,17 @@ export function readPodSettings(workload: Workload, findConfigMap: FindConfigMap
 
 /** Lists the variables of a container. Of those with the same name, the last one counts, and env comes after envFrom. */
 function readVariables(container: StructReader, object: KubernetesObject, findConfigMap: FindConfigMap): Setting[] {
-  const imported = container.structs('envFrom').flatMap(source => {
+  const envFromVariables = container.structs('envFrom').flatMap(source => {
     const entries = readReferredEntries(source.struct('configMapRef'), findConfigMap)
     return entries.map(entry => ({ ...entry, name: source.text('prefix') + entry.name }))
   })
-  const listed = container.structs('env').map((variable): Setting => {
+  const envVariables = container.structs('env').map((variable): Setting => {
     const reference = variable.struct('valueFrom')?.struct('configMapKeyRef')
     const entry = readReferredEntries(reference, findConfigMap).find(({ name }) => name === reference?.text('key'))
     const value = entry ?? { text: variable.text('value'), object, path: [...variable.path, 'value'] }
     return { ...value, name: variable.text('name') }
   })
-  return [...new Map([...imported, ...listed].map(setting => [setting.name, setting])).values()]
+  return [...new Map([...envFromVariables, ...envVariables].map(setting => [setting.name, setting])).values()]
 }
 
 const FLAG_WITH_VALUE = /^--?[\w.-]+(?==)/

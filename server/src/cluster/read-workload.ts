@@ -9,11 +9,12 @@ import type { ContainerPort, Workload } from './workload.ts'
 /** undefined if the object is not a workload. */
 export function readWorkload(object: KubernetesObject): Workload | undefined {
   const { kind = '' } = object
-  const place = findPodPath(object)
-  if (!place) return undefined
+  const templatePath = findPodPath(object)
+  if (!templatePath) return undefined
   const reader = createReader(object.root, object.path)
   const metadata = readObjectMeta(reader)
-  const pod = inner(reader, place)
+  // The pod template. For a bare Pod, the path is empty, so `pod` is `reader` itself.
+  const pod = inner(reader, templatePath)
   const podMetadata = pod === reader ? metadata : pod && readObjectMeta(pod)
   const spec = pod?.struct('spec')
   const containers = spec ? readContainers(spec) : { ports: [], incomplete: false }
@@ -28,7 +29,7 @@ export function readWorkload(object: KubernetesObject): Workload | undefined {
     podPath: podMetadata?.path ?? object.path,
     ports: containers.ports,
     hostNetwork: spec?.bool('hostNetwork') ?? false,
-    mayUseHostNetwork: isTemplateOutputAt(object.root, ...place, 'spec', 'hostNetwork'),
+    mayUseHostNetwork: isTemplateOutputAt(object.root, ...templatePath, 'spec', 'hostNetwork'),
     ...addresses,
     incomplete:
       [reader, pod, spec].some(reader => reader?.incomplete()) ||
@@ -46,15 +47,20 @@ function inner(objectReader: StructReader, path: readonly string[]): StructReade
 /** Ports of containers and of sidecars, in the order in which Kubernetes searches for a port name. */
 function readContainers(spec: StructReader): { ports: ContainerPort[]; incomplete: boolean } {
   const containers = spec.items('containers').map(({ node, path }) => createReader(node, path))
-  const initial = spec.items('initContainers').map(({ node, path }) => createReader(node, path))
-  const running = [...containers, ...initial.filter(reader => reader.text('restartPolicy') === 'Always')]
-  const entries = running.flatMap(reader => reader.items('ports')).map(({ node, path }) => createReader(node, path))
+  const initContainers = spec.items('initContainers').map(({ node, path }) => createReader(node, path))
+  const runningContainers = [
+    ...containers,
+    ...initContainers.filter(reader => reader.text('restartPolicy') === 'Always'),
+  ]
+  const entries = runningContainers
+    .flatMap(reader => reader.items('ports'))
+    .map(({ node, path }) => createReader(node, path))
   const ports = entries.flatMap(reader => {
     const port = reader.int32('containerPort')
-    const named = { path: reader.path, name: reader.text('name'), protocol: reader.text('protocol') || 'TCP' }
-    return port === undefined ? [] : [{ ...named, port }]
+    const portFields = { path: reader.path, name: reader.text('name'), protocol: reader.text('protocol') || 'TCP' }
+    return port === undefined ? [] : [{ ...portFields, port }]
   })
-  return { ports, incomplete: [...running, ...entries].some(reader => reader.incomplete()) }
+  return { ports, incomplete: [...runningContainers, ...entries].some(reader => reader.incomplete()) }
 }
 
 function readAddresses(status: StructReader | undefined): Pick<Workload, 'podIPs' | 'hostIPs'> {

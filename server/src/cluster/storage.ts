@@ -70,14 +70,15 @@ export interface Storage {
   classes: readonly StorageClass[]
 }
 
+/** Groups storage objects by kind. Of duplicates, the last wins. Unnamed and incomplete objects are all kept. */
 export function buildStorage(writtenObjects: readonly StorageObject[]): Storage {
-  const named = new Map<string, StorageObject>()
-  const others: StorageObject[] = []
+  const objectsByName = new Map<string, StorageObject>()
+  const unidentifiedObjects: StorageObject[] = []
   for (const object of writtenObjects) {
-    if (object.name === '' || object.incomplete) others.push(object)
-    else named.set(`${object.kind}/${object.namespace}/${object.name}`, object)
+    if (object.name === '' || object.incomplete) unidentifiedObjects.push(object)
+    else objectsByName.set(`${object.kind}/${object.namespace}/${object.name}`, object)
   }
-  const objects = [...named.values(), ...others]
+  const objects = [...objectsByName.values(), ...unidentifiedObjects]
   return {
     volumes: objects.filter(object => object.kind === 'PersistentVolume'),
     claims: objects.filter(object => object.kind === 'PersistentVolumeClaim'),

@@ -35,25 +35,25 @@ function wildcard(
   pattern: readonly string[],
   items: readonly string[],
   star: string,
-  fits: (wanted: string, item: string) => boolean,
+  matchesItem: (patternItem: string, item: string) => boolean,
 ): boolean {
-  let p = 0
+  let patternIndex = 0
   let retry: { pattern: number; item: number } | undefined
   for (let i = 0; i < items.length; ) {
-    const wanted = pattern[p]
-    if (wanted === star) {
-      retry = { pattern: ++p, item: i }
-    } else if (wanted !== undefined && fits(wanted, items[i] ?? '')) {
-      p++
+    const patternItem = pattern[patternIndex]
+    if (patternItem === star) {
+      retry = { pattern: ++patternIndex, item: i }
+    } else if (patternItem !== undefined && matchesItem(patternItem, items[i] ?? '')) {
+      patternIndex++
       i++
     } else if (retry) {
-      p = retry.pattern
+      patternIndex = retry.pattern
       i = ++retry.item
     } else {
       return false
     }
   }
-  return pattern.slice(p).every(rest => rest === star)
+  return pattern.slice(patternIndex).every(rest => rest === star)
 }
 
 /** "a{b,c}d" to "abd" and "acd"; braces without a comma are literal. undefined: too many. */

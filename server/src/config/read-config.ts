@@ -30,11 +30,11 @@ export function readConfig(source: SourceText, ruleIds: ReadonlySet<string>): { 
   return { config, problems: problems.flatMap(problem => applyConfiguredSeverity(problem, config)) }
 }
 
-function readSettings({ document }: StreamDocument, reading: SettingContext): Config {
+function readSettings({ document }: StreamDocument, context: SettingContext): Config {
   const root = document.root && deref(document.root)
   if (!root || (root.type === 'scalar' && root.value === null)) return {}
   if (root.type !== 'mapping') {
-    reading.report(
+    context.report(
       invalidSetting(
         { node: root, path: [] },
         'The configuration must be a mapping with one "setting: value" per line.',
@@ -45,10 +45,10 @@ function readSettings({ document }: StreamDocument, reading: SettingContext): Co
   const fields = fieldsOf(root)
   for (const { key, first } of fields.duplicates) {
     const message = `"${key}" is repeated below, and only the last one counts.`
-    reading.report({ rule: 'yaml/duplicate-key', message, path: [key], span: first.key })
+    context.report({ rule: 'yaml/duplicate-key', message, path: [key], span: first.key })
   }
-  const read = fields.all.map(field => [field.key, readSetting(field, reading)] as const)
-  return Object.fromEntries(read.filter(([, value]) => value !== undefined))
+  const entries = fields.all.map(field => [field.key, readSetting(field, context)] as const)
+  return Object.fromEntries(entries.filter(([, value]) => value !== undefined))
 }
 
 function readSetting(field: Field, reading: SettingContext): unknown {

@@ -7,38 +7,39 @@ export type Examples<T> = Readonly<Record<keyof T, string | readonly string[]>>
 /** Reads a mapping whose keys are all optional. Those that are empty or wrong are left out. */
 export function readTextSettings<T>(
   value: Located,
-  reading: SettingContext,
+  context: SettingContext,
   examples: Examples<Required<T>>,
 ): Partial<T> | undefined {
   if (value.node.type !== 'mapping') {
-    reading.report(invalidSetting(value, `This must be a mapping. Its keys: ${Object.keys(examples).join(', ')}.`))
+    context.report(invalidSetting(value, `This must be a mapping. Its keys: ${Object.keys(examples).join(', ')}.`))
     return undefined
   }
-  const entries = fieldsOf(value.node).all.map(field => [field.key, readText(field, value, reading, examples)] as const)
+  const entries = fieldsOf(value.node).all.map(field => [field.key, readText(field, value, context, examples)] as const)
   return Object.fromEntries(entries.filter(([, text]) => text !== undefined)) as Partial<T>
 }
 
+/** Reads one setting, which must have the same type as its entry in `examples`: a string or a list of strings. */
 function readText(
   { key, entry, value }: Field,
   { path }: Located,
-  reading: SettingContext,
+  context: SettingContext,
   examples: Readonly<Record<string, string | readonly string[]>>,
 ): string | string[] | undefined {
   const keyPath = [...path, key]
   const example = Object.hasOwn(examples, key) ? examples[key] : undefined
   if (example === undefined) {
-    reading.report(unknownKeyFinding({ text: key, path: keyPath, span: entry.key }, Object.keys(examples)))
+    context.report(unknownKeyFinding({ text: key, path: keyPath, span: entry.key }, Object.keys(examples)))
     return undefined
   }
   const node = deref(value)
   if (!node || (node.type === 'scalar' && node.value === null)) return undefined
-  const isList = typeof example !== 'string'
+  const expectsList = typeof example !== 'string'
   const texts =
     node.type === 'sequence' ? node.items.map(item => scalarString(deref(item.value))) : [scalarString(node)]
-  const isRight = texts.every(text => text !== undefined) && isList === (node.type === 'sequence')
-  if (isRight) return isList ? (texts as string[]) : texts[0]
-  const form = isList ? `a list, such as [${example.join(', ')}]` : `a string, such as ${example}`
-  reading.report(invalidSetting({ node, path: keyPath }, `This must be ${form}.`))
+  const hasExpectedType = texts.every(text => text !== undefined) && expectsList === (node.type === 'sequence')
+  if (hasExpectedType) return expectsList ? (texts as string[]) : texts[0]
+  const form = expectsList ? `a list, such as [${example.join(', ')}]` : `a string, such as ${example}`
+  context.report(invalidSetting({ node, path: keyPath }, `This must be ${form}.`))
   return undefined
 }
 

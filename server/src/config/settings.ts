@@ -92,17 +92,17 @@ function readNamespace(value: Located, { report }: SettingContext): string | und
 
 function readMap<T>(
   value: Located,
-  reading: SettingContext,
-  readEntry: (field: Field, value: Located, reading: SettingContext) => T | undefined,
+  context: SettingContext,
+  readEntry: (field: Field, value: Located, context: SettingContext) => T | undefined,
 ): Record<string, T> | undefined {
   if (value.node.type !== 'mapping') {
-    reading.report(invalidSetting(value, 'This must be a mapping with one "name: value" per line.'))
+    context.report(invalidSetting(value, 'This must be a mapping with one "name: value" per line.'))
     return undefined
   }
   const entries = fieldsOf(value.node).all.flatMap(field => {
     const node = deref(field.value)
-    const read = node && readEntry(field, { node, path: [...value.path, field.key] }, reading)
-    return read === undefined ? [] : [[field.key, read] as const]
+    const entryValue = node && readEntry(field, { node, path: [...value.path, field.key] }, context)
+    return entryValue === undefined ? [] : [[field.key, entryValue] as const]
   })
   return Object.fromEntries(entries)
 }

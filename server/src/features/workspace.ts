@@ -48,8 +48,8 @@ function createWorkspaceApi(snapshot: Snapshot, defaults: WorkspaceOptions): Wor
       return createWorkspaceApi(snapshot.withFiles([[uri, file]]), defaults)
     },
     targets: () => runSync(listTargets(snapshot, defaults)),
-    check: given => {
-      const options = { ...defaults, ...given }
+    check: callOptions => {
+      const options = { ...defaults, ...callOptions }
       return withPermissionFixes(checkSnapshot(snapshot, options), snapshot, options)
     },
     explain: (request, options) => explainInput(request, snapshot, { ...defaults, ...options }),

@@ -104,15 +104,15 @@ export function unpackChartArchive(
   archive: ChartFile,
   budget: RepositoryBudget,
 ): ChartFile[] | 'damaged' | 'too large' {
-  const known = contents.get(archive)
-  if (known) {
+  const cachedContent = contents.get(archive)
+  if (cachedContent) {
     // A cached archive still takes memory, so each new budget is charged for it once.
-    const isPaid =
+    const fitsBudget =
       budget.unpacked.has(archive) ||
-      (budget.charge('unpackedBytes', known.size) && budget.charge('output', known.values))
-    if (!isPaid) return 'too large'
+      (budget.charge('unpackedBytes', cachedContent.size) && budget.charge('output', cachedContent.values))
+    if (!fitsBudget) return 'too large'
     budget.unpacked.add(archive)
-    return known.files
+    return cachedContent.files
   }
   try {
     const tar = gunzip(archive.bytes ?? new Uint8Array(), budget)
@@ -123,9 +123,12 @@ export function unpackChartArchive(
       bytes,
     }))
     if (files.length === 0) return 'damaged'
-    const values = files.reduce((sum, { path, bytes }) => sum + (IS_PARSED.test(path) ? estimateValues(bytes) : 0), 0)
-    if (!budget.charge('output', values)) return 'too large'
-    contents.set(archive, { files, size: tar.length, values })
+    const estimatedValueCount = files.reduce(
+      (sum, { path, bytes }) => sum + (IS_PARSED.test(path) ? estimateValues(bytes) : 0),
+      0,
+    )
+    if (!budget.charge('output', estimatedValueCount)) return 'too large'
+    contents.set(archive, { files, size: tar.length, values: estimatedValueCount })
     budget.unpacked.add(archive)
     return files
   } catch {

@@ -3,20 +3,23 @@
 import { type Definitions, hasRenderedContent } from './plan.ts'
 import type { Pipeline, Statement } from './template/parse.ts'
 
-/** Whether statements can print more than comments, with any values. */
+/**
+ * Checks whether template statements could print more than comments and whitespace, in any branch. Includes are
+ * followed. Other printing actions and unknown templates are assumed to print content.
+ */
 export function canPrintContent(body: readonly Statement[], definitions: Definitions): boolean {
-  const included = new Set<string>()
-  const waiting = [...body]
-  for (const statement of waiting) {
-    if ('body' in statement) waiting.push(...statement.body, ...statement.otherwise)
+  const visitedTemplates = new Set<string>()
+  const queue = [...body]
+  for (const statement of queue) {
+    if ('body' in statement) queue.push(...statement.body, ...statement.otherwise)
     if (statement.type === 'text' && hasRenderedContent(statement.text)) return true
     if (statement.type !== 'template' && statement.type !== 'action') continue
     if (statement.type === 'action' && isSilent(statement.pipeline)) continue
     const name = statement.type === 'template' ? statement.name : includedName(statement.pipeline)
     const definition = name === undefined ? undefined : definitions.get(name)
     if (name === undefined || !definition) return true
-    if (!included.has(name)) waiting.push(...definition.body)
-    included.add(name)
+    if (!visitedTemplates.has(name)) queue.push(...definition.body)
+    visitedTemplates.add(name)
   }
   return false
 }

@@ -34,27 +34,28 @@ export interface Chart {
  */
 export function loadHelmChart(folder: string, files: ChartFiles): Chart | undefined {
   const loader = createChartLoader(files)
-  const loaded = loadChartFolder(loader, folder, { parents: [], isBorrowed: false })
-  if (typeof loaded === 'string') return undefined
-  const charts = [loaded]
+  const rootChart = loadChartFolder(loader, folder, { parents: [], isBorrowed: false })
+  if (typeof rootChart === 'string') return undefined
+  const charts = [rootChart]
+  // The loop also visits the appended charts, so it collects subcharts at every depth.
   for (const { subcharts } of charts) charts.push(...subcharts)
   const subcharts = charts.slice(1)
-  const names = [
+  const dependencyNames = [
     ...charts.flatMap(chart => chart.dependencies.flatMap(({ name, key }) => [name, key])),
     ...subcharts.map(({ name }) => name),
   ]
   return {
     folder,
-    name: loaded.name,
-    isLibrary: loaded.isLibrary,
+    name: rootChart.name,
+    isLibrary: rootChart.isLibrary,
     subchartFolders: [
       ...new Set(subcharts.flatMap(chart => (chart.isBorrowed || chart.isArchived ? [] : chart.folder))),
     ],
     vendoredFolders: charts.flatMap(listVendoredSubcharts).map(chart => chart.folder),
-    dependencies: [...new Set(names)],
+    dependencies: [...new Set(dependencyNames)],
     missingSources: charts.flatMap(({ missing }) => [...missing.values()].flatMap(({ remote }) => remote ?? [])),
     files: [...loader.read],
-    loaded,
+    loaded: rootChart,
     budget: files.budget,
   }
 }

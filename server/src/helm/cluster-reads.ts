@@ -76,27 +76,28 @@ interface Activation {
 }
 
 /**
- * Returns the statements that ran with a result that depends on both a change and the cluster, directly or through
- * variables, maps and included templates. undefined if the budget is too small to tell.
+ * Finds the template statements whose result depends on both `changes` and the live cluster (as with `lookup`), so that
+ * an offline rendering cannot show the effect of the changes. Follows variables, maps and includes. Returns undefined
+ * if the step budget runs out.
  */
 export function* findUndecidedStatements(
   chart: LoadedChart,
   release: Release,
   changes: Changes,
-  repository: RepositoryBudget,
+  repositoryBudget: RepositoryBudget,
 ): Task<ReadonlySet<Statement> | undefined> {
   const budget = createRenderBudget()
   const follower = new ReadFollower(changes)
-  const prepared = attemptWithinRepository(repository, budget, () => {
+  const renderInputs = attemptWithinRepository(repositoryBudget, budget, () => {
     const plan = planRendering(chart, release)
     return { templates: plan.templates, definitions: collectDefinitions(plan) }
   })
   // The normal rendering already reports a failing chart or template as a gap.
-  if (prepared instanceof RenderError) return follower.undecided
-  for (const template of prepared.templates) {
+  if (renderInputs instanceof RenderError) return follower.undecided
+  for (const template of renderInputs.templates) {
     if (budget.steps < 0) break
-    attemptWithinRepository(repository, budget, () =>
-      runTemplate(template, prepared.definitions, (dict, key) => follower.onRead(dict, key), follower),
+    attemptWithinRepository(repositoryBudget, budget, () =>
+      runTemplate(template, renderInputs.definitions, (dict, key) => follower.onRead(dict, key), follower),
     )
     follower.running.length = 0
     yield

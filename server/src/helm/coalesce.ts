@@ -55,14 +55,16 @@ function userValuesOf({ values: layers }: Release): Dict {
 function instantiate(chart: LoadedChart, name: string): Instance {
   const { subcharts, dependencies } = chart
   spendSteps(100 + subcharts.length * dependencies.length)
-  const isFor = (subchart: LoadedChart, { name, version }: Dependency) =>
+  const satisfiesDependency = (subchart: LoadedChart, { name, version }: Dependency) =>
     subchart.name === name && hasMatchingVersion(subchart, version)
-  const unlisted = subcharts.filter(subchart => !dependencies.some(dependency => isFor(subchart, dependency)))
-  const listed = dependencies.flatMap(dependency => {
-    const subchart = subcharts.find(subchart => isFor(subchart, dependency))
+  const unlistedSubcharts = subcharts.filter(
+    subchart => !dependencies.some(dependency => satisfiesDependency(subchart, dependency)),
+  )
+  const dependencyInstances = dependencies.flatMap(dependency => {
+    const subchart = subcharts.find(subchart => satisfiesDependency(subchart, dependency))
     return subchart ? instantiate(subchart, dependency.key) : []
   })
-  const children = [...unlisted.map(subchart => instantiate(subchart, subchart.name)), ...listed]
+  const children = [...unlistedSubcharts.map(subchart => instantiate(subchart, subchart.name)), ...dependencyInstances]
   return { chart, name, defaults: valuesOf(chart.files.get('values.yaml'), chart.isArchived), dependencies, children }
 }
 
@@ -89,29 +91,34 @@ function fillIn(destination: Dict, source: Dict, keepsNulls: boolean): Dict {
 
 /** Merges the parent's `global` values into a subchart's values. The parent takes precedence. */
 function passGlobals(child: Dict, parent: Dict): void {
-  const [childGlobals, inherited] = [child, parent].map(values => (values.get('global') ?? { value: new Map() }).value)
-  if (!isDict(childGlobals) || !isDict(inherited)) return
-  for (const [key, item] of inherited) {
-    const known = childGlobals.get(key)?.value
+  const [childGlobals, parentGlobals] = [child, parent].map(
+    values => (values.get('global') ?? { value: new Map() }).value,
+  )
+  if (!isDict(childGlobals) || !isDict(parentGlobals)) return
+  for (const [key, item] of parentGlobals) {
+    const childValue = childGlobals.get(key)?.value
     if (!isDict(item.value)) {
-      if (!isDict(known)) childGlobals.set(key, item)
-    } else if (known === undefined || isDict(known))
-      childGlobals.set(key, { ...item, value: fillIn(new Map(item.value), known ?? new Map(), true) })
+      if (!isDict(childValue)) childGlobals.set(key, item)
+    } else if (childValue === undefined || isDict(childValue))
+      childGlobals.set(key, { ...item, value: fillIn(new Map(item.value), childValue ?? new Map(), true) })
   }
   child.set('global', { ...child.get('global'), value: childGlobals })
 }
 
-/** Fills in the defaults of a chart and of its subcharts. */
+/**
+ * Adds the defaults of a chart and its subcharts to `values`, in place. As in Helm, a null in `values` deletes the key
+ * and its default, unless `keepsNulls` is set.
+ */
 function coalesce({ defaults, children }: Instance, values: Dict, keepsNulls: boolean): Dict {
-  for (const [key, shared] of defaults) {
-    const item = copyItem(shared)
+  for (const [key, defaultItem] of defaults) {
+    const item = copyItem(defaultItem)
     const givenValue = values.get(key)?.value
     // A subchart needs the nulls that delete its own defaults.
-    const keepsInner = keepsNulls || (givenValue !== undefined && children.some(({ name }) => name === key))
-    if (isDict(item.value) && !keepsInner) removeNulls(item.value)
+    const keepsNestedNulls = keepsNulls || (givenValue !== undefined && children.some(({ name }) => name === key))
+    if (isDict(item.value) && !keepsNestedNulls) removeNulls(item.value)
     if (givenValue === undefined && (keepsNulls || item.value !== null)) values.set(key, item)
     else if (givenValue === null && !keepsNulls) values.delete(key)
-    else if (isDict(givenValue) && isDict(item.value)) fillIn(givenValue, item.value, keepsInner)
+    else if (isDict(givenValue) && isDict(item.value)) fillIn(givenValue, item.value, keepsNestedNulls)
   }
   for (const child of children) {
     if (!values.has(child.name)) values.set(child.name, { value: new Map() })
@@ -181,23 +188,23 @@ function importValues(instance: Instance): void {
   for (const child of instance.children) importValues(child)
   if (instance.dependencies.length === 0) return
   const values = coalesce(instance, new Map(), true)
-  const imported: Dict = new Map()
+  const importedValues: Dict = new Map()
   for (const { key, fields } of instance.dependencies) {
     for (const entry of readListValue(fields, 'import-values')) {
-      const [child, parent] = isDict(entry)
+      const [child, parentPath] = isDict(entry)
         ? [readTextValue(entry, 'child'), readTextValue(entry, 'parent')]
         : [`exports.${formatGoValue(entry)}`, '.']
       const table = helmValueAt(values, [key, ...child.split('.')])
-      const keys = parent === '.' ? [] : parent.split('.')
+      const keys = parentPath === '.' ? [] : parentPath.split('.')
       if (isDict(table))
         fillIn(
-          imported,
+          importedValues,
           keys.reduceRight((inner, key) => createDict({ [key]: inner }), copyDict(table)),
           true,
         )
     }
   }
-  instance.defaults = fillIn(values, imported, true)
+  instance.defaults = fillIn(values, importedValues, true)
 }
 
 /** Resolves a release's enabled subcharts and final values. The values are a copy, so templates can mutate them. */

@@ -67,28 +67,32 @@ interface CoverageProgress {
 }
 
 /**
- * Finds sets of --set arguments that together run every goal statement, reusing earlier sets where possible. `search`
- * is the budget for all goals. Once its steps are negative, further searches fail and their goals are reported as
- * unreached.
+ * Finds sets of --set arguments that together run every goal statement: "rbac.create=true" for a line inside `if
+ * .Values.rbac.create`. Earlier sets are reused where possible. Once `searchBudget` is used up, the remaining searches
+ * fail, and their goals are reported as unreached.
  */
 export function* coverStatements(
   chart: LoadedChart,
   release: Release,
   goals: readonly CoverageGoal[],
-  repository: RepositoryBudget,
-  search: Budget = { steps: Number.POSITIVE_INFINITY },
+  repositoryBudget: RepositoryBudget,
+  searchBudget: Budget = { steps: Number.POSITIVE_INFINITY },
 ): Task<Coverage> {
   const graph = buildCallGraph(chart)
   const progress: CoverageProgress = { successes: [], renderings: new Map(), unreached: [], undecided: [] }
   for (const goal of goals) {
     const path = graph.pathTo(goal.targetStatement)
-    const trace = createTrace(chart, release, repository, search)
+    const trace = createTrace(chart, release, repositoryBudget, searchBudget)
     yield* coverGoal(progress, goal, path, trace)
   }
   return { renderings: [...progress.renderings.values()], unreached: [...progress.unreached, ...progress.undecided] }
 }
 
-/** Records values that run the goal's statement and, if the goal needs them, values that change its result. */
+/**
+ * Searches for --set arguments that make one template statement run, and records them in `progress`. With
+ * `needsBothBranches`, it also records arguments that flip the statement's condition. A failed search is only recorded
+ * if the goal is not optional.
+ */
 function* coverGoal(
   progress: CoverageProgress,
   { targetStatement, needsBothBranches, isOptional = false }: CoverageGoal,
@@ -96,26 +100,29 @@ function* coverGoal(
   trace: Trace,
 ): Task<void> {
   const { statement } = targetStatement
-  const hasRoom = progress.renderings.size < INPUT_LIMITS.alternatives
-  let success = progress.successes.find(attempt => attempt.trace.reached.has(statement))
-  if (!success && hasRoom && !isInUnreachedBranch(progress, targetStatement)) {
-    success = yield* findValuesToReach(statement, path, trace)
-    if (success) progress.successes.push(success)
+  const canAddRendering = progress.renderings.size < INPUT_LIMITS.alternatives
+  let successfulAttempt = progress.successes.find(attempt => attempt.trace.reached.has(statement))
+  if (!successfulAttempt && canAddRendering && !isInUnreachedBranch(progress, targetStatement)) {
+    successfulAttempt = yield* findValuesToReach(statement, path, trace)
+    if (successfulAttempt) progress.successes.push(successfulAttempt)
   }
-  if (!success) {
+  if (!successfulAttempt) {
     if (!isOptional) progress.unreached.push(targetStatement)
     return
   }
-  addRendering(progress, success.assignments, targetStatement, true)
+  addRendering(progress, successfulAttempt.assignments, targetStatement, true)
   if (!needsBothBranches) return
 
-  const flips = hasRoom ? yield* findFlips(statement, success, path, trace) : undefined
+  const flips = canAddRendering ? yield* findFlips(statement, successfulAttempt, path, trace) : undefined
   if (!flips && !isOptional) progress.undecided.push(targetStatement)
   for (const { assignments, disablesBlock } of flips ?? [])
     addRendering(progress, assignments, targetStatement, isOptional || !disablesBlock)
 }
 
-/** Adds a statement to the rendering with these assignments. Without assignments, no further rendering is needed. */
+/**
+ * Records that the chart must be rendered with these --set assignments to cover a statement. Without assignments, the
+ * default rendering already covers it. `enablesTarget` is false if the assignments only disable the statement's block.
+ */
 function addRendering(
   { renderings }: CoverageProgress,
   assignments: readonly Assignment[],
@@ -123,15 +130,15 @@ function addRendering(
   enablesTarget: boolean,
 ): void {
   if (assignments.length === 0) return
-  const set = assignments.map(formatAssignment)
-  const rendering = renderings.get(set.join()) ?? {
-    set,
+  const setArguments = assignments.map(formatAssignment)
+  const rendering = renderings.get(setArguments.join()) ?? {
+    set: setArguments,
     assignments,
     targetStatements: [],
     isMadeUp: assignments.some(({ isMadeUp }) => isMadeUp),
     enablesTarget,
   }
-  renderings.set(set.join(), rendering)
+  renderings.set(setArguments.join(), rendering)
   rendering.targetStatements.push(targetStatement)
   rendering.enablesTarget ||= enablesTarget
 }
@@ -145,17 +152,25 @@ const isSameBranch = (a: PlacedStatement, b: PlacedStatement): boolean =>
 
 export const formatAssignment = ({ path, text }: Assignment): string => `${path}=${text}`
 
-/** Creates the trace function for one goal. All of its calls share one render budget. */
-function createTrace(chart: LoadedChart, release: Release, repository: RepositoryBudget, search: Budget): Trace {
+/**
+ * Returns a function that renders templates with extra --set assignments, and reports which branches ran. It returns
+ * undefined if rendering fails or a budget is used up. All its calls share one render budget.
+ */
+function createTrace(
+  chart: LoadedChart,
+  release: Release,
+  repositoryBudget: RepositoryBudget,
+  searchBudget: Budget,
+): Trace {
   const budget = createRenderBudget()
   return (assignments, templates) => {
-    if (budget.steps < 0 || search.steps < 0) return undefined
+    if (budget.steps < 0 || searchBudget.steps < 0) return undefined
     const stepsBefore = budget.steps
     const values = [...release.values, ...assignments.map(assignment => ({ set: formatAssignment(assignment) }))]
-    const result = attemptWithinRepository(repository, budget, () =>
+    const result = attemptWithinRepository(repositoryBudget, budget, () =>
       traceBranches(chart, { ...release, values }, templates),
     )
-    search.steps -= stepsBefore - budget.steps
+    searchBudget.steps -= stepsBefore - budget.steps
     return result instanceof RenderError ? undefined : result
   }
 }
@@ -177,25 +192,34 @@ function* findValuesToReach(
 ): Task<Attempt | undefined> {
   const queue: { assignments: readonly Assignment[]; progress: number }[] = [{ assignments: [], progress: 0 }]
   for (let tries = 0; tries < INPUT_LIMITS.alternatives; tries++) {
-    const next = queue.sort((a, b) => b.progress - a.progress || a.assignments.length - b.assignments.length).shift()
-    if (!next) break
-    const { assignments } = next
+    const candidate = queue
+      .sort((a, b) => b.progress - a.progress || a.assignments.length - b.assignments.length)
+      .shift()
+    if (!candidate) break
+    const { assignments } = candidate
     const result = trace(assignments, templates)
     yield
     if (!result) continue
     if (result.reached.has(targetStatement)) return { assignments: markMadeUp(assignments, result), trace: result }
-    const onTheWay = result.decisions.filter(({ control }) => branches.has(control))
-    const passed = new Set(
-      onTheWay.flatMap(({ control, branch }) => (branches.get(control)?.has(branch) ? control : [])),
+    const decisionsOnPath = result.decisions.filter(({ control }) => branches.has(control))
+    const passedConditions = new Set(
+      decisionsOnPath.flatMap(({ control, branch }) => (branches.get(control)?.has(branch) ? control : [])),
     )
-    const blocking = distinctBy(
-      onTheWay.filter(({ control }) => !passed.has(control)),
+    const blockingDecisions = distinctBy(
+      decisionsOnPath.filter(({ control }) => !passedConditions.has(control)),
       ({ control }) => control,
     )
-    const isDisabled = result.reached.size === 0
-    const alternatives = isDisabled ? result.ofDependencies : blocking.flatMap(decision => decision.alternatives())
-    const progress = passed.size + (isDisabled ? 0 : 1)
-    queue.push(...extensionsOf(assignments, alternatives).map(extended => ({ assignments: extended, progress })))
+    const isSubchartDisabled = result.reached.size === 0
+    const alternatives = isSubchartDisabled
+      ? result.subchartToggles
+      : blockingDecisions.flatMap(decision => decision.alternatives())
+    const progress = passedConditions.size + (isSubchartDisabled ? 0 : 1)
+    queue.push(
+      ...extensionsOf(assignments, alternatives).map(extendedAssignments => ({
+        assignments: extendedAssignments,
+        progress,
+      })),
+    )
   }
   return undefined
 }
@@ -240,20 +264,23 @@ function* flipCondition(
   const flips: Flip[] = []
   const queue = [{ assignments: start.assignments, decision: decisionIn(start.trace), earlier: new Set<string>() }]
   let tries = 0
-  for (const { assignments, decision, earlier } of queue) {
+  for (const { assignments, decision, earlier: triedValuePaths } of queue) {
     if (!decision || assignments.length - start.assignments.length >= FLIPS_IN_A_ROW) continue
     const alternatives = decision.alternatives()
-    const paths = new Set([...earlier, ...alternatives.map(({ path }) => path)])
-    for (const extended of extensionsOf(
+    const paths = new Set([...triedValuePaths, ...alternatives.map(({ path }) => path)])
+    for (const extendedAssignments of extensionsOf(
       assignments,
-      alternatives.filter(({ path }) => !earlier.has(path)),
+      alternatives.filter(({ path }) => !triedValuePaths.has(path)),
     )) {
       if (++tries > INPUT_LIMITS.alternatives) return undefined
-      const result = trace(extended, templates)
-      const changed = result && decisionIn(result)
-      if (changed && changed.branch !== decision.branch)
-        flips.push({ assignments: extended, disablesBlock: changed.branch === 'otherwise' && !hasElse(control) })
-      queue.push({ assignments: extended, decision: changed, earlier: paths })
+      const result = trace(extendedAssignments, templates)
+      const newDecision = result && decisionIn(result)
+      if (newDecision && newDecision.branch !== decision.branch)
+        flips.push({
+          assignments: extendedAssignments,
+          disablesBlock: newDecision.branch === 'otherwise' && !hasElse(control),
+        })
+      queue.push({ assignments: extendedAssignments, decision: newDecision, earlier: paths })
       yield
     }
   }

@@ -48,15 +48,16 @@ export const createBudgetForText = (text: string): Budget => ({
  */
 let current: Budget = { steps: Number.POSITIVE_INFINITY }
 
+/** Runs `work` while `spendSteps` charges `budget`. An error is returned instead of thrown. */
 export function attemptWithBudget<T>(budget: Budget, work: () => T): T | RenderError {
-  const outer = current
+  const previousBudget = current
   current = budget
   try {
     return work()
   } catch (error) {
     return toRenderError(error)
   } finally {
-    current = outer
+    current = previousBudget
   }
 }
 

@@ -22,6 +22,7 @@ const RANGE = /(\\.|[^\\\]-])(?:-(\\.|[^\\\]-]))?/gsuy
 
 const readCodePoint = (escaped: string): number => escaped.codePointAt(escaped.startsWith('\\') ? 1 : 0) ?? 0
 
+/** Splits a glob at each "*" into chunks, with one test per character. A malformed chunk has `tests: undefined`. */
 export function parseFilePattern(pattern: string): FilePattern {
   const chunks: Chunk[] = []
   for (const [token] of pattern.matchAll(TOKEN)) {
@@ -40,6 +41,7 @@ function parseToken(token: string): CharacterTest | undefined {
   return token === '\\' ? undefined : codePoint => codePoint === readCodePoint(token)
 }
 
+/** Parses a character class such as "[a-z]" or "[^0-9]". Returns undefined if it is malformed. */
 function parseClass(token: string): CharacterTest | undefined {
   const isNegated = token.startsWith('[^')
   const content = token.slice(isNegated ? 2 : 1)

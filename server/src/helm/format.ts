@@ -19,10 +19,10 @@ const concatenate = (parts: readonly string[], separator: string): string =>
 /** Formats nested maps and lists like Go ("map[a:[1 2]]"), and calls `format` for keys and scalars. */
 function formatNested(value: Value, format: (value: Value) => string): string {
   spendCharacters(typeof value === 'string' ? 16 + value.length : 16)
-  const inner = (item: Value) => (item === null ? '<nil>' : formatNested(item, format))
+  const formatItem = (item: Value) => (item === null ? '<nil>' : formatNested(item, format))
   if (isList(value))
     return `[${concatenate(
-      value.map(item => inner(item.value)),
+      value.map(item => formatItem(item.value)),
       ' ',
     )}]`
   if (!isDict(value)) return format(value)
@@ -31,7 +31,7 @@ function formatNested(value: Value, format: (value: Value) => string): string {
     const text = value.get('String') ?? value.get('Version')
     return text ? formatNested(text.value, format) : PLACEHOLDER
   }
-  const entries = sortedEntries(value).map(([key, item]) => `${format(key)}:${inner(item.value)}`)
+  const entries = sortedEntries(value).map(([key, item]) => `${format(key)}:${formatItem(item.value)}`)
   return `map[${concatenate(entries, ' ')}]`
 }
 
@@ -103,30 +103,31 @@ function applyVerb(verb: string, value: Value, precision: number | undefined): s
   // Go rounds an exact half to the even digit.
   const digits = precision ?? 6
   const isHalf = Math.abs(value * 2 ** (digits + 1)) % 2 === 1
-  const down = value.toFixed(digits + 1).replace(/\.?5$/, '')
-  return isHalf && /[02468]$/.test(down) ? down : value.toFixed(digits)
+  const roundedDownText = value.toFixed(digits + 1).replace(/\.?5$/, '')
+  return isHalf && /[02468]$/.test(roundedDownText) ? roundedDownText : value.toFixed(digits)
 }
 
 const describe = (value: Value): string => (value === null ? '<nil>' : `${goTypeOf(value)}=${formatGoValue(value)}`)
 
+/** Implements Go's fmt.Sprintf, including its inline errors such as "%!d(MISSING)". Throws for unsupported verbs. */
 export function printf(format: string, args: readonly Value[]): string {
-  let next = 0
-  let isReordered = false
-  const replace = (
+  let nextArgIndex = 0
+  let hasExplicitIndex = false
+  const formatDirective = (
     _: string,
     flags: string,
     width: string,
-    digits: string | undefined,
+    precisionDigits: string | undefined,
     index: string | undefined,
     verb: string,
   ) => {
     if (verb === '%') return '%'
     if (verb === '') return '%!(NOVERB)'
     if (/[*[ceEFGOpUX]/.test(verb) || flags.includes('#')) failAsUnsupported(`%${flags}${verb}`)
-    if (index) [next, isReordered] = [Number(index) - 1, true]
-    const arg = args[next++]
+    if (index) [nextArgIndex, hasExplicitIndex] = [Number(index) - 1, true]
+    const arg = args[nextArgIndex++]
     if (arg === undefined) return `%!${verb}(${index ? 'BADINDEX' : 'MISSING'})`
-    const precision = digits === undefined ? undefined : Number(digits)
+    const precision = precisionDigits === undefined ? undefined : Number(precisionDigits)
     if (verb === 'T') return goTypeOf(arg)
     return formatNested(arg, value => {
       // The flags, the width and the precision apply to each item of a list or map.
@@ -135,15 +136,17 @@ export function printf(format: string, args: readonly Value[]): string {
       if (text === undefined) return `%!${verb}(${describe(value)})`
       const isNumber = typeof value === 'number' || integerOfValue(value) !== undefined
       const sign = isNumber ? signOf(text, verb, flags) : ''
-      const rest = sign === '-' ? text.slice(1) : text
-      if (flags.includes('-')) return (sign + rest).padEnd(Number(width))
+      const unsignedText = sign === '-' ? text.slice(1) : text
+      if (flags.includes('-')) return (sign + unsignedText).padEnd(Number(width))
       return flags.includes('0')
-        ? sign + rest.padStart(Number(width) - sign.length, '0')
-        : (sign + rest).padStart(Number(width))
+        ? sign + unsignedText.padStart(Number(width) - sign.length, '0')
+        : (sign + unsignedText).padStart(Number(width))
     })
   }
-  const text = format.replace(/%([-+# 0]*)(\d*)(?:\.(\d*))?(?:\[(\d{1,9})\])?(.?)/gsu, replace)
-  return isReordered || next >= args.length ? text : `${text}%!(EXTRA ${args.slice(next).map(describe).join(', ')})`
+  const text = format.replace(/%([-+# 0]*)(\d*)(?:\.(\d*))?(?:\[(\d{1,9})\])?(.?)/gsu, formatDirective)
+  return hasExplicitIndex || nextArgIndex >= args.length
+    ? text
+    : `${text}%!(EXTRA ${args.slice(nextArgIndex).map(describe).join(', ')})`
 }
 
 /** Returns the sign of a formatted number: its minus, or the plus or space that the flags ask for. */
@@ -164,12 +167,12 @@ export function toJson(value: Value, indent = ''): string {
   if (typeof value === 'number' && !Number.isFinite(value))
     failRendering(`JSON cannot represent ${formatGoFloat(value)}`)
   if (!isList(value) && !isDict(value)) return integerOfValue(value)?.toString() ?? JSON.stringify(value)
-  const inner = indent && `${indent}  `
+  const childIndent = indent && `${indent}  `
   const parts = isList(value)
-    ? value.map(item => toJson(item.value, inner))
+    ? value.map(item => toJson(item.value, childIndent))
     : (value.isStruct ? [...value] : sortedEntries(value)).map(
-        ([key, item]) => `${toJson(key)}:${indent && ' '}${toJson(item.value, inner)}`,
+        ([key, item]) => `${toJson(key)}:${indent && ' '}${toJson(item.value, childIndent)}`,
       )
-  const content = parts.length > 0 ? inner + concatenate(parts, `,${inner}`) + indent : ''
+  const content = parts.length > 0 ? childIndent + concatenate(parts, `,${childIndent}`) + indent : ''
   return isList(value) ? `[${content}]` : `{${content}}`
 }

@@ -27,7 +27,8 @@ export const createHelmIgnoreReader = memoizeByObject((repository: RepositoryBud
 /** A line without what Go counts as white space around it. */
 const TRIMMED = /\P{White_Space}(?:.*\P{White_Space})?/su
 
-function readHelmIgnore(file: ChartFile, repository: RepositoryBudget): HelmIgnore {
+/** Compiles a .helmignore file to a path filter. If a pattern is invalid, it returns an error and ignores nothing. */
+function readHelmIgnore(file: ChartFile, repositoryBudget: RepositoryBudget): HelmIgnore {
   const lines = file
     .text()
     .replace(/^\ufeff/, '')
@@ -35,8 +36,8 @@ function readHelmIgnore(file: ChartFile, repository: RepositoryBudget): HelmIgno
     .flatMap(line => TRIMMED.exec(line)?.[0] ?? [])
     .filter(line => !line.startsWith('#'))
   const budget = createRenderBudget()
-  const isTrue = (test: () => boolean) => attemptWithinRepository(repository, budget, test) === true
-  const invalidLine = lines.find(line => isTrue(() => isInvalidRule(line)))
+  const testWithinBudget = (test: () => boolean) => attemptWithinRepository(repositoryBudget, budget, test) === true
+  const invalidLine = lines.find(line => testWithinBudget(() => isInvalidRule(line)))
   if (invalidLine !== undefined) {
     const start = file.text().indexOf(invalidLine)
     const origin = { file, start, end: start + invalidLine.length }
@@ -47,10 +48,13 @@ function readHelmIgnore(file: ChartFile, repository: RepositoryBudget): HelmIgno
   }
   const rules = lines.map(parseRule)
   const excludes = (path: string, isFolder: boolean) => rules.some(rule => isExcludedBy(rule, path, isFolder))
-  const isInExcluded = (path: string): boolean =>
+  const isInExcludedFolder = (path: string): boolean =>
     path.includes('/') && excludesFolder(path.slice(0, path.lastIndexOf('/')))
-  const excludesFolder = memoize((path: string): boolean => isInExcluded(path) || excludes(path, true))
-  return { isIgnored: memoize(path => isTrue(() => isInExcluded(path) || excludes(path, false))), error: undefined }
+  const excludesFolder = memoize((path: string): boolean => isInExcludedFolder(path) || excludes(path, true))
+  return {
+    isIgnored: memoize(path => testWithinBudget(() => isInExcludedFolder(path) || excludes(path, false))),
+    error: undefined,
+  }
 }
 
 /** Helm rejects `**`, and validates each pattern by matching it against "abc". */

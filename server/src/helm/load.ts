@@ -75,7 +75,7 @@ export function hasMatchingVersion({ version }: Pick<Metadata, 'version'>, const
  * folders in its charts/.
  */
 export function loadChartFolder(loader: Loader, folder: string, context: Context): LoadedChart | string {
-  const { repository, read } = loader
+  const { repository, read: usedFiles } = loader
   const chartFile = repository.at(inFolder(folder, 'Chart.yaml'))
   if (!chartFile) return `${inFolder(folder, 'Chart.yaml')} is not in these files`
   if (context.parents.includes(folder)) return `the chart in ${folder || '.'} depends on itself`
@@ -84,9 +84,9 @@ export function loadChartFolder(loader: Loader, folder: string, context: Context
   const ignoreFile = isPackaged ? undefined : repository.at(inFolder(folder, '.helmignore'))
   const rules = ignoreFile && createHelmIgnoreReader(repository.budget)(ignoreFile)
   const isIgnored = (path: string) => !isPackaged && (path.startsWith('templates/.') || rules?.isIgnored(path))
-  const start = inFolder(folder, '').length
-  const files = repository.below(folder).filter(file => file === chartFile || !isIgnored(file.path.slice(start)))
-  for (const file of ignoreFile ? [ignoreFile, ...files] : files) read.add(file)
+  const prefixLength = inFolder(folder, '').length
+  const files = repository.below(folder).filter(file => file === chartFile || !isIgnored(file.path.slice(prefixLength)))
+  for (const file of ignoreFile ? [ignoreFile, ...files] : files) usedFiles.add(file)
   const chart = loadFiles(loader, folder, files, context)
   return typeof chart === 'string' || !rules?.error ? chart : { ...chart, error: rules.error }
 }
@@ -118,18 +118,23 @@ function findChartToBorrow(
   { name, version }: Dependency,
   parents: readonly string[],
 ): string | undefined {
-  const near = parents.at(-1) ?? ''
+  const parentFolder = parents.at(-1) ?? ''
   const matchingCharts = repository.charts().flatMap(file => {
     const [chart, folder] = [readChartMetadata(file), folderOf(file)]
-    const parsed =
+    const matchingVersion =
       chart.name === name && hasMatchingVersion(chart, version || '*') && parseSemanticVersion(chart.version)
     if (
-      !parsed ||
+      !matchingVersion ||
       parents.includes(folder) ||
       chart.dependencies.some(otherDependency => otherDependency.name === name)
     )
       return []
-    return { folder, parsed, shared: [...`${folder}\0`].findIndex((char, i) => char !== near[i]) }
+    // `shared` is the length of the common path prefix. The appended "\0" guarantees a mismatch.
+    return {
+      folder,
+      parsed: matchingVersion,
+      shared: [...`${folder}\0`].findIndex((char, i) => char !== parentFolder[i]),
+    }
   })
   return matchingCharts.sort(
     (a, b) => compareSemanticVersions(b.parsed, a.parsed) || b.shared - a.shared || (a.folder < b.folder ? -1 : 1),
@@ -157,9 +162,9 @@ function loadDependency(
   }
   const borrowedFolder = findChartToBorrow(loader, dependency, parents)
   if (borrowedFolder !== undefined) return loadChartFolder(loader, borrowedFolder, { parents, isBorrowed: true })
-  const downloaded = remote && loader.repository.downloaded?.(remote)
-  if (downloaded === undefined) return `no chart ${`${name} ${version}`.trim()} is in these files`
-  return loadChartFolder(loader, downloaded, { parents, isBorrowed: false })
+  const downloadFolder = remote && loader.repository.downloaded?.(remote)
+  if (downloadFolder === undefined) return `no chart ${`${name} ${version}`.trim()} is in these files`
+  return loadChartFolder(loader, downloadFolder, { parents, isBorrowed: false })
 }
 
 /**
@@ -177,14 +182,15 @@ function sourceOf({ name, version, repository }: Dependency, files: LoadedChart[
 /** Separates a chart's own files from its subcharts' files, which are grouped by their folder or archive in charts/. */
 function groupFiles(folder: string, folderFiles: readonly ChartFile[]) {
   const files = new Map<string, ChartFile>()
-  const packed = new Map<string, ChartFile[]>()
+  const filesBySubchart = new Map<string, ChartFile[]>()
   for (const file of folderFiles) {
     const path = file.path.slice(inFolder(folder, '').length)
-    const entry = /^charts\/([^/]+)/.exec(path)?.[1]
-    if (entry === undefined || path.endsWith('.prov')) files.set(path, file)
-    else if (!/^[_.]/.test(entry) && !packed.get(entry)?.push(file)) packed.set(entry, [file])
+    const subchartEntry = /^charts\/([^/]+)/.exec(path)?.[1]
+    if (subchartEntry === undefined || path.endsWith('.prov')) files.set(path, file)
+    else if (!/^[_.]/.test(subchartEntry) && !filesBySubchart.get(subchartEntry)?.push(file))
+      filesBySubchart.set(subchartEntry, [file])
   }
-  return { files, packed }
+  return { files, packed: filesBySubchart }
 }
 
 /** Helm also accepts a subchart with only requirements.yaml. It cannot be loaded here, and is reported as missing. */
@@ -203,46 +209,50 @@ function loadFiles(
 ): LoadedChart | string {
   if (++loader.charts > INPUT_LIMITS.chart.subcharts)
     return `the chart has more than ${INPUT_LIMITS.chart.subcharts} subcharts`
-  const { files, packed } = groupFiles(folder, folderFiles)
+  const { files, packed: filesBySubchart } = groupFiles(folder, folderFiles)
   const [chartFile, requirements] = [files.get('Chart.yaml'), files.get('requirements.yaml')]
   if (!chartFile) return `${inFolder(folder, 'Chart.yaml')} is not in these files`
-  const written = readChartMetadata(chartFile)
-  const metadata = requirements ? withRequirements(written, readChartMetadata(requirements)) : written
+  const chartYamlMetadata = readChartMetadata(chartFile)
+  const metadata = requirements
+    ? withRequirements(chartYamlMetadata, readChartMetadata(requirements))
+    : chartYamlMetadata
   const { dependencies } = metadata
   const origin = context.archive ?? { file: chartFile, start: 0, end: 0 }
   const originOf = (dependency: Dependency | undefined): Origin =>
     context.archive ?? (dependency ? { file: dependency.file, ...dependency.span } : origin)
-  const inner = { ...context, parents: [...context.parents, folder] }
+  const subchartContext = { ...context, parents: [...context.parents, folder] }
   const subcharts: LoadedChart[] = []
-  const missing = new Map<string, MissingChart>()
-  for (const [entry, subchartFiles] of packed) {
+  const missingCharts = new Map<string, MissingChart>()
+  for (const [entry, subchartFiles] of filesBySubchart) {
     const path = inFolder(folder, `charts/${entry}`)
+    // An entry of charts/ is a subchart if it is a .tgz file, or a folder with chart metadata.
     const file = subchartFiles.find(file => file.path === path)
     if (file ? !entry.endsWith('.tgz') : !hasMetadata(path, subchartFiles)) continue
+    // The dependency "redis" matches the entries "redis", "redis.tgz" and "redis-1.2.3.tgz".
     const dependency = dependencies.find(
       ({ name }) => entry.startsWith(name) && /^(?:-v?\d|\.tgz$|$)/.test(entry.slice(name.length)),
     )
     const chart = file
-      ? loadArchive(loader, file, { ...inner, archive: originOf(dependency) })
-      : loadFiles(loader, path, subchartFiles, inner)
+      ? loadArchive(loader, file, { ...subchartContext, archive: originOf(dependency) })
+      : loadFiles(loader, path, subchartFiles, subchartContext)
     if (typeof chart === 'string')
-      missing.set(dependency?.key ?? entry, { reason: chart, origin: originOf(dependency) })
+      missingCharts.set(dependency?.key ?? entry, { reason: chart, origin: originOf(dependency) })
     else subcharts.push(chart)
   }
-  const packedNames = new Set(subcharts.map(({ name }) => name))
+  const bundledNames = new Set(subcharts.map(({ name }) => name))
   for (const dependency of dependencies) {
     const { name, key, version } = dependency
     if (
-      packedNames.has(name) ||
-      missing.has(key) ||
+      bundledNames.has(name) ||
+      missingCharts.has(key) ||
       subcharts.some(chart => chart.name === name && hasMatchingVersion(chart, version))
     )
       continue
     const remote = sourceOf(dependency, files)
-    const chart = loadDependency(loader, folder, dependency, remote, inner)
-    if (typeof chart === 'string') missing.set(key, { reason: chart, origin: originOf(dependency), remote })
+    const chart = loadDependency(loader, folder, dependency, remote, subchartContext)
+    if (typeof chart === 'string') missingCharts.set(key, { reason: chart, origin: originOf(dependency), remote })
     else subcharts.push(chart)
   }
   const { isBorrowed, archive } = context
-  return { ...metadata, folder, files, subcharts, missing, origin, isArchived: !!archive, isBorrowed }
+  return { ...metadata, folder, files, subcharts, missing: missingCharts, origin, isArchived: !!archive, isBorrowed }
 }

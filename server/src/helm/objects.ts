@@ -28,11 +28,11 @@ const servedApis = memoize((minor: Minor): string[] => {
 
 /**
  * Creates .Release and .Capabilities, which all subcharts share. Each argument of `APIVersions.Has` is appended to
- * `asked`.
+ * `queriedApis`.
  */
 export function createSharedObjects(
   { name, namespace, kubernetesVersion, apis = [], isUpgrade = false }: Release,
-  asked: string[],
+  queriedApis: string[],
 ): Record<string, Value> {
   const [Major = '', Minor = '', patch = '0'] = kubernetesVersion.split('.')
   const build = { Version: 'v4.2.0', GitCommit: '', GitTreeState: 'clean', GoVersion: 'go1.26' }
@@ -47,7 +47,9 @@ export function createSharedObjects(
     }),
     Capabilities: createStruct('*common.Capabilities', {
       KubeVersion: createStruct('common.KubeVersion', { Version: `v${Major}.${Minor}.${patch}`, Major, Minor }),
-      APIVersions: Object.assign(createList([...servedApis(Number(Minor)), ...apis], 'common.VersionSet'), { asked }),
+      APIVersions: Object.assign(createList([...servedApis(Number(Minor)), ...apis], 'common.VersionSet'), {
+        asked: queriedApis,
+      }),
       HelmVersion: createStruct('version.BuildInfo', build),
     }),
   }
@@ -65,6 +67,7 @@ const textsOf = (fields: Value, names: string): Record<string, Value> =>
     ]),
   )
 
+/** Creates the .Chart object of templates from the fields of Chart.yaml. */
 export function createChartObject({ chart: { fields }, name, dependencies }: Instance, isRoot: boolean): Dict {
   const annotations = helmValueAt(fields, ['annotations'])
   const keys = isDict(annotations) ? [...annotations.keys()] : []

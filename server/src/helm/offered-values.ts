@@ -79,16 +79,19 @@ export function* findArgumentsToEnable(
   template: ChartFile,
 ): Task<string[] | undefined> {
   const graph = buildCallGraph(chart.loaded)
-  const texts = graph.statementsIn(template).filter(({ statement }) => hasText(statement, hasRenderedContent))
+  const textStatements = graph.statementsIn(template).filter(({ statement }) => hasText(statement, hasRenderedContent))
   // If the template has no "kind:" line, the object's text may be in a helper that it includes.
   const listIncludedTexts = () =>
     graph.statements
       .filter(({ statement }) => hasText(statement, text => /^(?:apiVersion|kind):/m.test(text)))
       .filter(targetStatement => graph.pathTo(targetStatement).templates.has(template))
-  const starts = texts.filter(({ statement }) => hasText(statement, text => /^kind:/m.test(text)))
-  for (const targetStatement of starts.length > 0 ? starts : [...texts.slice(0, 1), ...listIncludedTexts()]) {
+  const kindStatements = textStatements.filter(({ statement }) => hasText(statement, text => /^kind:/m.test(text)))
+  for (const targetStatement of kindStatements.length > 0
+    ? kindStatements
+    : [...textStatements.slice(0, 1), ...listIncludedTexts()]) {
     const goals = [{ targetStatement, needsBothBranches: false }]
     const [rendering] = (yield* coverStatements(chart.loaded, release, goals, chart.budget)).renderings
+    // A made-up value is a dummy that satisfies a condition, but is not usable in a real release.
     if (rendering && !rendering.isMadeUp) return rendering.set
   }
   return undefined
@@ -108,10 +111,10 @@ export function* findToggleValues(
 }
 
 /**
- * Converts a --set argument to a values change. A list is appended to the current list, because the condition only
- * tests for membership.
+ * Converts a --set argument with one key to a values change: "a.b=true" becomes `{ keys: ['a', 'b'], value: true }`. A
+ * list is appended to the current list, because the template's condition only tests for membership.
  */
-function changeOf(setArgument: string, current: Dict | undefined): ValueChange {
+function changeOf(setArgument: string, currentValues: Dict | undefined): ValueChange {
   const keys: string[] = []
   const root: Dict = new Map()
   attemptWithBudget(createRenderBudget(), () => applySetArgument(root, setArgument, false))
@@ -122,7 +125,7 @@ function changeOf(setArgument: string, current: Dict | undefined): ValueChange {
     value = item.value
   }
   const json = asJson(value)
-  return Array.isArray(json) ? appendTo(keys, json, current) : { keys, value: json }
+  return Array.isArray(json) ? appendTo(keys, json, currentValues) : { keys, value: json }
 }
 
 const asJson = (value: Value): Json => {
@@ -137,36 +140,45 @@ function appendTo(keys: readonly string[], addedItems: readonly Json[], current:
 }
 
 /**
- * Finds the list values that the templates copy into their output, and returns one change per list that appends
- * `items`. `toggles` are applied first. If a template expects other keys, such as "peers" for "from", the items' keys
- * are renamed to match.
+ * Finds the lists in a chart's values, such as "rbac.extraRules", through which `items` reach the rendered output.
+ * Returns one appending change per list. `toggles`, such as "rbac.create=true", are applied first. If a template
+ * expects other keys, such as "peers" for "from", the items' keys are renamed to match.
  */
 export function* findListValues(
   search: ValueSearch,
   items: readonly Json[],
   toggles: readonly ValueChange[] = [],
 ): Task<ValueChange[]> {
-  const start = renderWithChanges(search, toggles)
-  if (!start) return []
-  const countsBefore = countInOutput(start.output, items)
+  const baseRendering = renderWithChanges(search, toggles)
+  if (!baseRendering) return []
+  const countsBefore = countInOutput(baseRendering.output, items)
   const printsItems = (change: ValueChange, onRead?: OnRead) => {
-    const output = renderWithChanges(search, [...toggles, change], onRead)?.output ?? start.output
-    return output !== start.output && countInOutput(output, items).every((count, i) => count > (countsBefore[i] ?? 0))
+    const output = renderWithChanges(search, [...toggles, change], onRead)?.output ?? baseRendering.output
+    return (
+      output !== baseRendering.output &&
+      countInOutput(output, items).every((count, i) => count > (countsBefore[i] ?? 0))
+    )
   }
-  return yield* flatMapTask(start.possibleLists, path => {
+  return yield* flatMapTask(baseRendering.possibleLists, path => {
     const { keys } = changeOf(`${path}=true`, undefined)
     const { onRead, missingKeys } = watchItemReads(items)
-    if (printsItems(appendTo(keys, items, start.values), onRead)) return [appendTo(keys, items, start.values)]
-    const variants = listRenamedItems(items, missingKeys).map(renamed => appendTo(keys, renamed, start.values))
+    if (printsItems(appendTo(keys, items, baseRendering.values), onRead))
+      return [appendTo(keys, items, baseRendering.values)]
+    const variants = listRenamedItems(items, missingKeys).map(renamedItems =>
+      appendTo(keys, renamedItems, baseRendering.values),
+    )
     return variants.filter(change => printsItems(change)).slice(0, 1)
   })
 }
 
 type OnRead = (dict: Dict, key: string) => void
 
-/** Collects the keys that a template looks up in these items, and does not find. */
+/**
+ * Returns a read listener that collects the keys that a template looks up in `items` and does not find. The template
+ * gets copies, so an item is recognized by its set of keys.
+ */
 function watchItemReads(items: readonly Json[]): { onRead: OnRead; missingKeys: ReadonlySet<string> } {
-  const shapes = new Set(
+  const itemKeyLists = new Set(
     items.map(item =>
       Object.keys(item ?? {})
         .sort()
@@ -175,7 +187,7 @@ function watchItemReads(items: readonly Json[]): { onRead: OnRead; missingKeys: 
   )
   const missingKeys = new Set<string>()
   const onRead = (dict: Dict, key: string) => {
-    if (!dict.has(key) && shapes.has([...dict.keys()].sort().join())) missingKeys.add(key)
+    if (!dict.has(key) && itemKeyLists.has([...dict.keys()].sort().join())) missingKeys.add(key)
   }
   return { onRead, missingKeys }
 }
@@ -192,7 +204,7 @@ function renderWithChanges(
   const layer = { root: parseDocument(JSON.stringify(nestValues(changes))).root as Node, originOf: () => undefined }
   const result = attemptWithinRepository(chart.budget, createRenderBudget(), () => {
     const plan = planRendering(chart.loaded, { ...release, values: [...release.values, layer] })
-    const [prefixes, definitions, values] = [
+    const [pathPrefixByDict, definitions, values] = [
       collectPathPrefixes(plan.values),
       collectDefinitions(plan),
       copyDict(plan.values),
@@ -201,11 +213,11 @@ function renderWithChanges(
     const onRead = (dict: Dict, key: string) => {
       alsoOnRead?.(dict, key)
       const value = dict.get(key)?.value ?? null
-      if (prefixes.has(dict) && (value === null || isList(value)))
-        possibleLists.add(prefixes.get(dict) + escapeSetKey(key))
+      if (pathPrefixByDict.has(dict) && (value === null || isList(value)))
+        possibleLists.add(pathPrefixByDict.get(dict) + escapeSetKey(key))
     }
-    const planned = plan.templates.filter(({ file }) => templates.has(file))
-    const output = planned.map(template => runTemplate(template, definitions, onRead).text).join('\n---\n')
+    const searchedTemplates = plan.templates.filter(({ file }) => templates.has(file))
+    const output = searchedTemplates.map(template => runTemplate(template, definitions, onRead).text).join('\n---\n')
     return { values, possibleLists, output }
   })
   return result instanceof RenderError ? undefined : result

@@ -77,7 +77,10 @@ function createReadAheadCounter(pattern: string, program: PatternProgram, text: 
   }
 }
 
-/** Like Go's FindAll, it skips an empty match directly after another match. */
+/**
+ * Yields the matches of a Go regular expression. Like Go's FindAll, it skips an empty match directly after another
+ * match.
+ */
 export function* findPatternMatches(pattern: string, text: string): Generator<Match, undefined> {
   const program = compile(pattern)
   if (program instanceof Error) failRendering(program.message)
@@ -88,14 +91,14 @@ export function* findPatternMatches(pattern: string, text: string): Generator<Ma
   const countReadAhead = createReadAheadCounter(pattern, program, text)
   const stepsPerCharacter = Math.max(1, compiled.programSize() / 16) / 8
   const matcher = compiled.matcher(text)
-  const group = (name: string): string => {
+  const readGroup = (name: string): string => {
     const index: unknown = /^\d+$/.test(name) ? Number(name) : compiled.namedGroups()[name]
     return typeof index === 'number' && index <= compiled.groupCount() ? (matcher.group(index) ?? '') : ''
   }
-  for (let last = -1; matcher.find(); last = matcher.end()) {
+  for (let previousEnd = -1; matcher.find(); previousEnd = matcher.end()) {
     const [start, end] = [matcher.start(), matcher.end()]
     spendSteps(4 + countReadAhead(end) * stepsPerCharacter)
-    if (end > start || start !== last) yield { start, end, group }
+    if (end > start || start !== previousEnd) yield { start, end, group: readGroup }
   }
 }
 
@@ -103,7 +106,7 @@ const GLOB_PARTS: Readonly<Record<string, string>> = { '**': '.*', '*': '[^/]*',
 
 export const quotePattern = (text: string): string => text.replace(/[\\.+*?()|[\]{}^$]/g, '\\$&')
 
-/** `*`, `**`, `?`, `[a-z]` and `{a,b}`. An invalid glob matches nothing. */
+/** Matches a path against a glob with `*`, `**`, `?`, `[a-z]` and `{a,b}`. An invalid glob matches nothing. */
 export function matchesGlob(glob: string, path: string): boolean {
   spendSteps(1 + (glob.length + path.length) / 64)
   const suffix = /^\*?([^*?[{\\]*)$/.exec(glob)?.[1]
@@ -111,14 +114,14 @@ export function matchesGlob(glob: string, path: string): boolean {
   if (suffix === glob) return glob === path
   if (suffix !== undefined) return path.endsWith(suffix) && !path.slice(0, path.length - suffix.length).includes('/')
   spendCharacters(glob.length)
-  let braces = 0
+  let braceDepth = 0
   const pattern = glob.replace(/\*\*|\[[^[\]]+\]|\\?./gs, part => {
-    if (part === '{') return ++braces ? '(?:' : ''
-    if (braces > 0 && part === ',') return '|'
-    if (braces > 0 && part === '}') return braces-- ? ')' : ''
+    if (part === '{') return ++braceDepth ? '(?:' : ''
+    if (braceDepth > 0 && part === ',') return '|'
+    if (braceDepth > 0 && part === '}') return braceDepth-- ? ')' : ''
     if (part.length > 2) return part.replace(/^\[!/, '[^')
     return GLOB_PARTS[part] ?? quotePattern(part.slice(-1))
   })
-  const whole = `(?s)^${pattern}$`
-  return isValidGoPattern(whole) && !findPatternMatches(whole, path).next().done
+  const anchoredPattern = `(?s)^${pattern}$`
+  return isValidGoPattern(anchoredPattern) && !findPatternMatches(anchoredPattern, path).next().done
 }

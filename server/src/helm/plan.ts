@@ -39,16 +39,16 @@ export const parseTemplateFile = memoizeByObject((file: ChartFile) => parseTempl
 export function planRendering(chart: LoadedChart, release: Release): Plan {
   const { root, values } = instantiateRelease(chart, release)
   const plan: Plan = { instances: [], templates: [], values, asked: [] }
-  const shared = createSharedObjects(release, plan.asked)
-  const add = (instance: Instance, path: string, instanceValues: Dict): Dict => {
+  const sharedObjects = createSharedObjects(release, plan.asked)
+  const addChartInstance = (instance: Instance, path: string, instanceValues: Dict): Dict => {
     const { chart, children } = instance
     spendSteps(10 * chart.files.size)
     plan.instances.push(instance)
     const Subcharts: Dict = new Map()
     for (const child of children) {
-      const inner = instanceValues.get(child.name)?.value
+      const childValues = instanceValues.get(child.name)?.value
       Subcharts.set(child.name, {
-        value: add(child, `${path}/charts/${child.name}`, isDict(inner) ? inner : new Map()),
+        value: addChartInstance(child, `${path}/charts/${child.name}`, isDict(childValues) ? childValues : new Map()),
       })
     }
     // The values of a subchart are also an ordinary map in those of its parent.
@@ -57,7 +57,7 @@ export function planRendering(chart: LoadedChart, release: Release): Plan {
     })
     const scope = createDict(
       {
-        ...shared,
+        ...sharedObjects,
         Values,
         Subcharts,
         Chart: createChartObject(instance, instance === root),
@@ -72,7 +72,7 @@ export function planRendering(chart: LoadedChart, release: Release): Plan {
     }
     return scope
   }
-  add(root, root.name, values)
+  addChartInstance(root, root.name, values)
   const depthOf = memoizeByObject(({ name }: PlannedTemplate) => name.split('/').length)
   plan.templates.sort((a, b) => depthOf(b) - depthOf(a) || (a.name < b.name ? 1 : -1))
   return plan
@@ -84,13 +84,13 @@ export function planRendering(chart: LoadedChart, release: Release): Plan {
  * most of them.
  */
 export function collectDefinitions({ templates }: Plan): Definitions {
-  const defined = new Map<string, Template>()
+  const definitionsByName = new Map<string, Template>()
   for (const { file, chart } of templates.filter(template => mayDefine(template.file))) {
     const { definitions } = parseTemplateFile(file)
     const source = sourceOfFileInChart(chart, file)
     spendSteps(definitions.size)
     for (const [name, body] of definitions)
-      if (!defined.has(name) || !isBlankTemplate(body)) defined.set(name, { body, source })
+      if (!definitionsByName.has(name) || !isBlankTemplate(body)) definitionsByName.set(name, { body, source })
   }
   const templatesByPath = new Map(templates.map(template => [template.name, template]))
   const findByPath = (path: string): Template | undefined => {
@@ -99,11 +99,15 @@ export function collectDefinitions({ templates }: Plan): Definitions {
     const { body, error } = parseTemplateFile(template.file)
     return error ? undefined : { body, source: sourceOfFileInChart(template.chart, template.file) }
   }
-  return { get: name => defined.get(name) ?? findByPath(name) }
+  return { get: name => definitionsByName.get(name) ?? findByPath(name) }
 }
 
 export const mayDefine = memoizeByObject((file: ChartFile): boolean => /\b(?:define|block)\s*["`]/.test(file.text()))
 
+/**
+ * Renders one template file to text with a source map. A partial, such as _helpers.tpl, is only checked for syntax
+ * errors.
+ */
 export function runTemplate(
   template: PlannedTemplate,
   definitions: Definitions,

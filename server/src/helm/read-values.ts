@@ -14,19 +14,19 @@ import { createList, type Dict, type Item, int64, isDict, isList, type Value } f
  */
 export function nodeToHelmValue(root: Node | undefined, sourceAt: (path: () => Path) => Source, offset = 0): Value {
   const spanOf = ({ start, end }: Span): Span => ({ start: start + offset, end: end + offset })
-  const read = (written: Node | undefined, path: () => Path): Value => {
+  const convertNode = (nodeOrAlias: Node | undefined, path: () => Path): Value => {
     spendSteps(1)
-    const node = deref(written)
+    const node = deref(nodeOrAlias)
     if (!node || node.type === 'scalar') return node?.value ?? null
     const itemOf = (step: string | number, value: Node, key?: Node): Item => {
-      const inner = () => [...path(), step]
-      const place = { source: sourceAt(inner), key: key && spanOf(key), value: spanOf(value) }
-      return { value: read(value, inner), place }
+      const childPath = () => [...path(), step]
+      const place = { source: sourceAt(childPath), key: key && spanOf(key), value: spanOf(value) }
+      return { value: convertNode(value, childPath), place }
     }
     if (node.type === 'sequence') return node.items.map(({ value }, i) => itemOf(i, value))
     return new Map(fieldsOf(node).all.map(({ key, value, entry }) => [key, itemOf(key, value, entry.key)]))
   }
-  return read(root, () => [])
+  return convertNode(root, () => [])
 }
 
 /** The value of each document. */
@@ -46,10 +46,10 @@ export function* readYamlValues(text: string, source: Source): Generator<Value, 
 export function mergeValueLayers(lower: Dict, upper: Dict): Dict {
   const merged = new Map(lower)
   for (const [key, item] of upper) {
-    const below = lower.get(key)?.value
+    const lowerValue = lower.get(key)?.value
     merged.set(
       key,
-      isDict(below) && isDict(item.value) ? { ...item, value: mergeValueLayers(below, item.value) } : item,
+      isDict(lowerValue) && isDict(item.value) ? { ...item, value: mergeValueLayers(lowerValue, item.value) } : item,
     )
   }
   return merged
@@ -73,6 +73,10 @@ function parseScalar(text: string): Value {
   return isInteger ? int64(BigInt(text)) : text
 }
 
+/**
+ * Sets the value at a path in place, and returns the container. Creates missing maps and lists, and pads lists with
+ * nulls.
+ */
 function setAt(container: Value | undefined, [step, ...rest]: Path, value: Value): Value {
   if (step === undefined) return value
   if (typeof step === 'string') {
@@ -86,31 +90,39 @@ function setAt(container: Value | undefined, [step, ...rest]: Path, value: Value
   return list
 }
 
-/** Changes the values as "a.b[0]=1,c={x,y}" says (Helm's strvals/parser.go). */
+/**
+ * Applies a --set argument such as "a.b[0]=1,c={x,y}" to `values`, like Helm's strvals/parser.go. `isString` selects
+ * --set-string, which does not convert numbers and booleans.
+ */
 export function applySetArgument(values: Dict, text: string, isString: boolean): void {
   let at = 0
-  let stop: string | undefined
-  const readUntil = (stops: string): string => {
+  let lastDelimiter: string | undefined
+  const readUntil = (delimiters: string): string => {
     let part = ''
-    for (stop = text[at++]; stop !== undefined && !stops.includes(stop); stop = text[at++])
-      part += stop === '\\' ? (text[at++] ?? '') : stop
+    for (
+      lastDelimiter = text[at++];
+      lastDelimiter !== undefined && !delimiters.includes(lastDelimiter);
+      lastDelimiter = text[at++]
+    )
+      part += lastDelimiter === '\\' ? (text[at++] ?? '') : lastDelimiter
     return part
   }
-  const readScalar = (stops: string): Value => (isString ? readUntil(stops) : parseScalar(readUntil(stops)))
-  const invalid = (): never => failRendering(`--set ${text} is not in the form KEY=VALUE`)
+  const readScalar = (delimiters: string): Value =>
+    isString ? readUntil(delimiters) : parseScalar(readUntil(delimiters))
+  const failAsInvalid = (): never => failRendering(`--set ${text} is not in the form KEY=VALUE`)
   while (at < text.length) {
     const path: (string | number)[] = []
     do {
-      path.push(readUntil('=[,.') || invalid())
-      while (stop === '[') {
-        path.push(Number(/^\d+$/.exec(readUntil(']'))?.[0] ?? invalid()))
+      path.push(readUntil('=[,.') || failAsInvalid())
+      while (lastDelimiter === '[') {
+        path.push(Number(/^\d+$/.exec(readUntil(']'))?.[0] ?? failAsInvalid()))
         readUntil('=[.')
       }
-    } while (stop === '.')
-    if (stop !== '=') invalid()
+    } while (lastDelimiter === '.')
+    if (lastDelimiter !== '=') failAsInvalid()
     if (text[at] === '{') {
       const items: Value[] = []
-      for (at++; stop !== '}'; ) items.push(stop === undefined ? invalid() : readScalar(',}'))
+      for (at++; lastDelimiter !== '}'; ) items.push(lastDelimiter === undefined ? failAsInvalid() : readScalar(',}'))
       if (text[at] === ',') at++
       setAt(values, path, createList(items))
     } else setAt(values, path, readScalar(','))

@@ -53,8 +53,13 @@ function separatorsIn(text: string): Span[] {
   return separators
 }
 
-function outputOf(printed: Traced, origin: Origin): Output {
-  const result = replaceInTraced(printed, /\ue000{2,}/g, PLACEHOLDER)
+/**
+ * Wraps a template's rendered text with lookups for its sources. `origin` is the fallback for text that cannot be
+ * traced.
+ */
+function outputOf(renderedText: Traced, origin: Origin): Output {
+  // U+E000 is the placeholder for an unknown value, such as a random string. A run of them collapses into one.
+  const result = replaceInTraced(renderedText, /\ue000{2,}/g, PLACEHOLDER)
   const files = once(() => collectSourceFiles(result).add(origin.file))
   return {
     origin,
@@ -86,12 +91,14 @@ function gapOf({ message, kind, origin }: RenderError, fallback: Origin): Render
 
 /** Lists the gaps from chart loading: invalid chart files, and missing dependencies that are not disabled. */
 function gapsOfCharts({ instances }: Plan): RenderingGap[] {
-  return instances.flatMap(({ chart, dependencies }) => {
+  return instances.flatMap(({ chart, dependencies: enabledDependencies }) => {
     const isListed = (key: string, list: LoadedChart['dependencies']) => list.some(dependency => dependency.key === key)
-    const missing = [...chart.missing].filter(
-      ([key]) => isListed(key, dependencies) || !isListed(key, chart.dependencies),
+    const missingSubcharts = [...chart.missing].filter(
+      ([key]) => isListed(key, enabledDependencies) || !isListed(key, chart.dependencies),
     )
-    const gaps = missing.map(([dependency, gap]): RenderingGap => ({ ...gap, cause: 'dependency', dependency }))
+    const gaps = missingSubcharts.map(
+      ([dependency, gap]): RenderingGap => ({ ...gap, cause: 'dependency', dependency }),
+    )
     return chart.error
       ? [{ ...gapOf(chart.error, chart.origin), ...(chart.isArchived && { origin: chart.origin }) }, ...gaps]
       : gaps
@@ -102,18 +109,22 @@ function gapsOfCharts({ instances }: Plan): RenderingGap[] {
  * Runs a template and classifies its failure. A missing dependency is blamed if the template includes an undefined
  * name, or reads that dependency's values, which lack their defaults.
  */
-function runOrExplain(template: PlannedTemplate, definitions: Definitions, missing: ReadonlySet<unknown>): Traced {
-  let usesMissing = false
+function runOrExplain(
+  template: PlannedTemplate,
+  definitions: Definitions,
+  missingDependencies: ReadonlySet<unknown>,
+): Traced {
+  let readsMissingDependency = false
   const onRead = (_: unknown, key: string) => {
-    usesMissing ||= missing.has(key)
+    readsMissingDependency ||= missingDependencies.has(key)
   }
   try {
-    return runTemplate(template, definitions, missing.size > 0 ? onRead : undefined)
+    return runTemplate(template, definitions, missingDependencies.size > 0 ? onRead : undefined)
   } catch (thrown) {
     const { message, kind, origin } = toRenderError(thrown)
     if (kind === 'unsupported') throw new RenderError(message, kind, origin)
-    const isCaused = usesMissing || (kind === 'dependency' && missing.size > 0)
-    throw new RenderError(message, isCaused ? 'dependency' : 'failure', origin)
+    const isCausedByDependency = readsMissingDependency || (kind === 'dependency' && missingDependencies.size > 0)
+    throw new RenderError(message, isCausedByDependency ? 'dependency' : 'failure', origin)
   }
 }
 
@@ -145,16 +156,16 @@ function rangesIn({ instances }: Plan): Rendering['ranges'] {
 }
 
 /**
- * Renders a release like `helm template`, and yields after each template. Unlike in Helm, a failing template only
- * becomes a gap, and the other templates are still rendered.
+ * Renders a release like `helm template`, and yields after each template. Unlike in Helm, a failing template is only
+ * recorded in `gaps`, and the other templates are still rendered.
  */
 export function* renderLoadedChart(
   chart: LoadedChart,
   release: Release,
-  repository: RepositoryBudget,
+  repositoryBudget: RepositoryBudget,
 ): Task<Rendering> {
   const budget = createRenderBudget()
-  const failed = (error: RenderError): Rendering => ({
+  const createFailedRendering = (error: RenderError): Rendering => ({
     outputs: [],
     gaps: [gapOf(error, chart.origin)],
     borrowed: [],
@@ -162,56 +173,63 @@ export function* renderLoadedChart(
     silent: [],
     asked: [],
   })
-  const plan = chart.error ?? attemptWithinRepository(repository, budget, () => planRendering(chart, release))
-  if (plan instanceof RenderError) return failed(plan)
+  const plan = chart.error ?? attemptWithinRepository(repositoryBudget, budget, () => planRendering(chart, release))
+  if (plan instanceof RenderError) return createFailedRendering(plan)
   for (const { file } of plan.templates) {
     if (release.skips?.(file) && !mayDefine(file)) continue
-    attemptWithinRepository(repository, budget, () => parseTemplateFile(file))
+    attemptWithinRepository(repositoryBudget, budget, () => parseTemplateFile(file))
     yield
   }
-  const definitions = attemptWithinRepository(repository, budget, () => collectDefinitions(plan))
-  if (definitions instanceof RenderError) return failed(definitions)
+  const definitions = attemptWithinRepository(repositoryBudget, budget, () => collectDefinitions(plan))
+  if (definitions instanceof RenderError) return createFailedRendering(definitions)
   const gaps = gapsOfCharts(plan)
-  const missing = new Set(gaps.flatMap(({ dependency }) => dependency ?? []))
+  const missingDependencies = new Set(gaps.flatMap(({ dependency }) => dependency ?? []))
   const outputs: Output[] = []
-  const isSilent = new Map<ChartFile, boolean>()
-  const asked: Rendering['asked'][number][] = []
+  const isEmptyByFile = new Map<ChartFile, boolean>()
+  const apiQueries: Rendering['asked'][number][] = []
   for (const template of plan.templates) {
     const { chart, file, name, isPartial } = template
     if (release.skips?.(file)) continue
-    const printed = attemptWithinRepository(repository, budget, () => runOrExplain(template, definitions, missing))
-    if (plan.asked.length > 0) asked.push({ file, apis: plan.asked.splice(0) })
-    if (printed instanceof RenderError) {
-      isSilent.set(file, false)
-      const isAlone = !isPartial && budget.steps >= 0
+    const renderResult = attemptWithinRepository(repositoryBudget, budget, () =>
+      runOrExplain(template, definitions, missingDependencies),
+    )
+    // `plan.asked` collects the arguments of .Capabilities.APIVersions.Has.
+    if (plan.asked.length > 0) apiQueries.push({ file, apis: plan.asked.splice(0) })
+    if (renderResult instanceof RenderError) {
+      isEmptyByFile.set(file, false)
+      const affectsOnlyThisTemplate = !isPartial && budget.steps >= 0
       const { body, error } = parseTemplateFile(file)
       const printsNothing = name.endsWith('NOTES.txt') || (!error && !canPrintContent(body, definitions))
-      gaps.push({ ...gapOf(printed, originOf(chart, file)), ...(isAlone && { template: file.text(), printsNothing }) })
+      gaps.push({
+        ...gapOf(renderResult, originOf(chart, file)),
+        ...(affectsOnlyThisTemplate && { template: file.text(), printsNothing }),
+      })
       if (budget.steps < 0) break
     } else if (!isPartial && !name.endsWith('NOTES.txt') && !isBlankTemplate(parseTemplateFile(file).body)) {
       // Charges only for storing the text. The caller that parses it is charged for its nodes.
-      if (!repository.charge('output', printed.text.length / 64)) {
+      if (!repositoryBudget.charge('output', renderResult.text.length / 64)) {
         gaps.push({ origin: originOf(chart, file), reason: OVER_BUDGET.output, cause: 'unsupported' })
         break
       }
-      const prints = hasRenderedContent(printed.text)
-      isSilent.set(file, !prints && isSilent.get(file) !== false)
-      if (prints) outputs.push(outputOf(separateDocuments(printed), originOf(chart, file)))
+      const hasContent = hasRenderedContent(renderResult.text)
+      isEmptyByFile.set(file, !hasContent && isEmptyByFile.get(file) !== false)
+      if (hasContent) outputs.push(outputOf(separateDocuments(renderResult), originOf(chart, file)))
     }
     yield
   }
-  const borrowed = new Map(
+  // A borrowed chart is from elsewhere in the repository, and stands in for a dependency that is not in charts/.
+  const borrowedCharts = new Map(
     plan.instances.flatMap(({ chart: { isBorrowed, isArchived, name, folder } }) =>
       isBorrowed && !isArchived ? [[folder, { name, folder }]] : [],
     ),
   )
-  const silent = [...isSilent].flatMap(([file, is]) => (is ? file : [])).reverse()
+  const emptyTemplates = [...isEmptyByFile].flatMap(([file, isEmpty]) => (isEmpty ? file : [])).reverse()
   return {
     outputs: [...crdsOf(plan, release), ...outputs.reverse()],
     gaps,
-    borrowed: [...borrowed.values()],
+    borrowed: [...borrowedCharts.values()],
     ranges: rangesIn(plan),
-    silent,
-    asked,
+    silent: emptyTemplates,
+    asked: apiQueries,
   }
 }

@@ -23,33 +23,37 @@ export interface RepositoryBudget {
   renew(measure?: () => number): void
 }
 
+/**
+ * Creates the limits on render steps, output and unpacked bytes that all charts of a repository share. Each limit is a
+ * base amount plus an allowance per byte of the repository.
+ */
 export function createRepositoryBudget(): RepositoryBudget {
   let spent = { steps: 0, output: 0, unpackedBytes: 0 }
-  let size = () => 0
+  let measureRepositoryBytes = () => 0
   let isExceeded = false
-  const unpacked = new Set<ChartFile>()
+  const unpackedArchives = new Set<ChartFile>()
 
   function available(cost: Cost, amount: number): number {
     const { base, perByte } = INPUT_LIMITS.charts[cost]
     // Measuring reads files, which most repositories never need.
     if (spent[cost] + amount <= base) return amount
-    return Math.max(Math.min(amount, base + perByte * size() - spent[cost]), 0)
+    return Math.max(Math.min(amount, base + perByte * measureRepositoryBytes() - spent[cost]), 0)
   }
 
   return {
     available,
     charge(cost, amount) {
-      const paid = available(cost, amount)
-      spent[cost] += paid
-      isExceeded ||= paid < amount
-      return paid === amount
+      const chargedAmount = available(cost, amount)
+      spent[cost] += chargedAmount
+      isExceeded ||= chargedAmount < amount
+      return chargedAmount === amount
     },
-    unpacked,
+    unpacked: unpackedArchives,
     isExceeded: () => isExceeded,
     renew(measure) {
       spent = { steps: 0, output: 0, unpackedBytes: 0 }
-      unpacked.clear()
-      if (measure) size = measure
+      unpackedArchives.clear()
+      if (measure) measureRepositoryBytes = measure
     },
   }
 }
@@ -61,18 +65,21 @@ export const OVER_BUDGET: Record<Cost, string> = {
   unpackedBytes: 'the archives unpack to too many bytes for the size of these files',
 }
 
-/** Runs one part of a rendering. Its steps count for that rendering and for the repository. */
+/**
+ * Runs `work`, and charges its steps to both budgets. Negative `steps` mean that a budget is exceeded. An error is
+ * returned instead of thrown.
+ */
 export function attemptWithinRepository<T>(
-  repository: RepositoryBudget,
-  rendering: Budget,
+  repositoryBudget: RepositoryBudget,
+  renderBudget: Budget,
   work: () => T,
 ): T | RenderError {
-  const granted = repository.available('steps', rendering.steps)
-  const part = { steps: granted }
-  const result = attemptWithBudget(part, work)
-  const isRepositoryShort = part.steps < 0 && granted < rendering.steps
-  const used = part.steps < 0 ? granted + 1 : granted - part.steps
-  repository.charge('steps', used)
-  rendering.steps = part.steps < 0 ? -1 : rendering.steps - used
-  return isRepositoryShort ? new RenderError(OVER_BUDGET.steps, 'unsupported') : result
+  const grantedSteps = repositoryBudget.available('steps', renderBudget.steps)
+  const workBudget = { steps: grantedSteps }
+  const result = attemptWithBudget(workBudget, work)
+  const hitRepositoryLimit = workBudget.steps < 0 && grantedSteps < renderBudget.steps
+  const usedSteps = workBudget.steps < 0 ? grantedSteps + 1 : grantedSteps - workBudget.steps
+  repositoryBudget.charge('steps', usedSteps)
+  renderBudget.steps = workBudget.steps < 0 ? -1 : renderBudget.steps - usedSteps
+  return hitRepositoryLimit ? new RenderError(OVER_BUDGET.steps, 'unsupported') : result
 }

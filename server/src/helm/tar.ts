@@ -89,6 +89,7 @@ interface Overrides {
   records?: ReadonlyMap<string, string>
 }
 
+/** Parses a tar header. A preceding GNU long name overrides its name, and PAX records override its name and size. */
 function readEntry(header: Uint8Array, { longName, records }: Overrides) {
   verifyChecksum(header)
   const type = readText(header, 'type')

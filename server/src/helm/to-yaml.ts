@@ -10,19 +10,22 @@ import { formatGoFloat, formatHex, isLetter, toJson } from './format.ts'
 import { joinTracedPieces, NOWHERE, type Piece, type Traced } from './trace.ts'
 import { type Dict, type Item, isDict, isList, isTruthy, type Value } from './value.ts'
 
-/** Numbers in keys are compared by their value, and letters come after other characters. */
+/**
+ * Orders map keys for toYaml. Numbers are compared by value ("a2" before "a10"), and letters follow other characters.
+ */
 function compareKeys(a: string, b: string): number {
   let i = 0
   while (i < a.length && a[i] === b[i]) i++
-  const [x, y] = [a[i], b[i]]
-  if (x === undefined || y === undefined) return a.length - b.length
-  const order = x < y ? -1 : 1
-  if (isLetter(x) || isLetter(y)) return Number(isLetter(x)) - Number(isLetter(y)) || order
-  let before = i - 1
-  while (a[before] === '0') before--
-  const lead = (x === '0' || y === '0') && /\d/.test(a.charAt(before)) ? '1' : '0'
-  const [m = '', n = ''] = [a, b].map(key => /^\d*/.exec(key.slice(i))?.[0])
-  return Number(lead + m) - Number(lead + n) || m.length - n.length || order
+  const [charA, charB] = [a[i], b[i]]
+  if (charA === undefined || charB === undefined) return a.length - b.length
+  const charOrder = charA < charB ? -1 : 1
+  if (isLetter(charA) || isLetter(charB)) return Number(isLetter(charA)) - Number(isLetter(charB)) || charOrder
+  let lastNonZeroIndex = i - 1
+  while (a[lastNonZeroIndex] === '0') lastNonZeroIndex--
+  // A zero in the middle of a number is significant, so a prefixed "1" keeps it from being read as a leading zero.
+  const leadingDigit = (charA === '0' || charB === '0') && /\d/.test(a.charAt(lastNonZeroIndex)) ? '1' : '0'
+  const [digitsA = '', digitsB = ''] = [a, b].map(key => /^\d*/.exec(key.slice(i))?.[0])
+  return Number(leadingDigit + digitsA) - Number(leadingDigit + digitsB) || digitsA.length - digitsB.length || charOrder
 }
 
 /** Long keys are rejected first, because sorting can read one key once for each of the others. */
@@ -61,21 +64,24 @@ function quoteIfNeeded(text: string): string {
   return NOT_PLAIN.test(text) ? `'${text.replaceAll("'", "''")}'` : text
 }
 
-/** After column 80, a scalar continues on the next line at a space. */
+/** Wraps a YAML scalar at the first space after column 80. `column` is where the scalar starts. */
 function fold(scalar: string, column: number, indent: string): string {
   if (column + scalar.length <= 80) return scalar
-  const quotes = /^["']/.test(scalar) ? 1 : 0
+  const quoteLength = /^["']/.test(scalar) ? 1 : 0
   let lineStart = -column
   return scalar.replace(/ +/g, (spaces, at: number) => {
-    const isAtEdge = at === quotes || at === scalar.length - 1 - quotes
+    const isAtEdge = at === quoteLength || at === scalar.length - 1 - quoteLength
     if (at - lineStart <= 80 || isAtEdge || (spaces.length > 1 && scalar[0] !== '"')) return spaces
     spendCharacters(indent.length)
-    const rest = spaces.length > 1 ? `\\${spaces.slice(1)}` : ''
-    lineStart = at + spaces.length - rest.length - indent.length
-    return `\n${indent}${rest}`
+    const escapedSpaces = spaces.length > 1 ? `\\${spaces.slice(1)}` : ''
+    lineStart = at + spaces.length - escapedSpaces.length - indent.length
+    return `\n${indent}${escapedSpaces}`
   })
 }
 
+/**
+ * Formats a YAML scalar. A multiline string becomes a "|" block if possible. `isPretty` selects Helm's toYamlPretty.
+ */
 function formatScalar(value: Value, column: number, indent: string, isPretty: boolean): string {
   // toYaml converts to JSON first, which makes integers of whole numbers.
   if (typeof value === 'number' && (isPretty || !Number.isInteger(value) || value >= 2 ** 64 || value < -(2 ** 63)))
@@ -121,9 +127,9 @@ export function toYaml(root: Value, isPretty = false): Traced {
       for (const [i, [name, child]] of entriesInOrder(value).entries()) {
         if (i > 0) text += `\n${indent}`
         const key = quoteIfNeeded(name)
-        const inner = isList(child.value) && isBlock(child.value) && !isPretty ? indent : `${indent}  `
-        write(`${key}:${isBlock(child.value) ? `\n${inner}` : ' '}`, child, child.place?.key)
-        writeValue(child, inner, indent.length + key.length + 2)
+        const childIndent = isList(child.value) && isBlock(child.value) && !isPretty ? indent : `${indent}  `
+        write(`${key}:${isBlock(child.value) ? `\n${childIndent}` : ' '}`, child, child.place?.key)
+        writeValue(child, childIndent, indent.length + key.length + 2)
       }
     }
   }

@@ -37,7 +37,7 @@ export interface BranchTrace {
   /** The opposite of each boolean that an action has read, as for "ternary". */
   togglesOf(action: Statement): Assignment[]
   /** Assignments that enable whole subcharts through their dependency conditions. */
-  ofDependencies: readonly Assignment[]
+  subchartToggles: readonly Assignment[]
 }
 
 interface Read {
@@ -46,57 +46,66 @@ interface Read {
 }
 
 /**
- * Runs `templates` and records the statements reached and the values that each condition read. Throws a RenderError if
- * a template fails.
+ * Runs `templates`, and records the statements that ran and the branch that each condition took. Each decision can
+ * propose --set assignments that may flip it, based on the values that it read. Throws a RenderError if a template
+ * fails.
  */
 export function traceBranches(chart: LoadedChart, release: Release, templates: ReadonlySet<ChartFile>): BranchTrace {
   const plan = planRendering(chart, release)
-  const [prefixes, definitions] = [collectPathPrefixes(plan.values), collectDefinitions(plan)]
-  const reached = new Set<Statement>()
+  const [pathPrefixByDict, definitions] = [collectPathPrefixes(plan.values), collectDefinitions(plan)]
+  const reachedStatements = new Set<Statement>()
   const decisions: Decision[] = []
   const reads: Read[] = []
   const constants: string[] = []
-  const starts = new Map<Statement, { read: number; constant: number }>()
+  const startIndexes = new Map<Statement, { read: number; constant: number }>()
 
   /** Where the reads of a statement end, without those of what it includes. */
-  const ends = new Map<Statement, number>()
-  let previous: Statement | undefined
+  const readEndIndexes = new Map<Statement, number>()
+  let previousStatement: Statement | undefined
 
-  const usedAsValues = new Set<string>()
+  const pathsReadOutsideConditions = new Set<string>()
 
   function onRead(dict: Dict, key: string, isCondition: boolean): void {
-    if (!prefixes.has(dict)) return
-    const path = prefixes.get(dict) + escapeSetKey(key)
+    if (!pathPrefixByDict.has(dict)) return
+    const path = pathPrefixByDict.get(dict) + escapeSetKey(key)
     reads.push({ path, value: dict.get(key)?.value ?? null })
-    if (!isCondition) usedAsValues.add(path)
+    if (!isCondition) pathsReadOutsideConditions.add(path)
   }
   const tracer: Tracer = {
     onStatement(statement) {
-      reached.add(statement)
-      starts.set(statement, { read: reads.length, constant: constants.length })
-      if (previous) ends.set(previous, reads.length)
-      previous = statement
+      reachedStatements.add(statement)
+      startIndexes.set(statement, { read: reads.length, constant: constants.length })
+      if (previousStatement) readEndIndexes.set(previousStatement, reads.length)
+      previousStatement = statement
     },
     onConstant: text => void constants.push(text),
     onBranch(control, branch) {
-      const { read: first, constant } = starts.get(control) ?? { read: 0, constant: 0 }
-      const [end, texts] = [reads.length, constants.slice(constant)]
+      const { read: firstRead, constant } = startIndexes.get(control) ?? { read: 0, constant: 0 }
+      const [end, conditionConstants] = [reads.length, constants.slice(constant)]
       // A variable, or a field that a helper has stored in the scope, was set from values that were read before.
       const readsOfCondition = () => [
-        ...reads.slice(first, end),
-        ...(usesVariable(control) || first === end ? reads.slice(0, first).reverse() : []),
+        ...reads.slice(firstRead, end),
+        ...(usesVariable(control) || firstRead === end ? reads.slice(0, firstRead).reverse() : []),
       ]
-      decisions.push({ control, branch, alternatives: () => alternativesTo(readsOfCondition(), texts) })
+      decisions.push({ control, branch, alternatives: () => alternativesTo(readsOfCondition(), conditionConstants) })
     },
   }
   for (const template of plan.templates)
     if (templates.has(template.file)) runTemplate(template, definitions, onRead, tracer)
   const togglesOf = (action: Statement) =>
     alternativesTo(
-      reads.slice(starts.get(action)?.read, ends.get(action)).filter(({ value }) => typeof value === 'boolean'),
+      reads
+        .slice(startIndexes.get(action)?.read, readEndIndexes.get(action))
+        .filter(({ value }) => typeof value === 'boolean'),
       [],
     )
-  return { reached, decisions, usedAsValues, togglesOf, ofDependencies: conditionsOf(chart, '') }
+  return {
+    reached: reachedStatements,
+    decisions,
+    usedAsValues: pathsReadOutsideConditions,
+    togglesOf,
+    subchartToggles: conditionsOf(chart, ''),
+  }
 }
 
 /**
@@ -130,20 +139,24 @@ function alternativesTo(reads: readonly Read[], constants: readonly string[]): A
 export const PLACEHOLDER_VALUE = 'x'
 
 /**
- * Proposes replacements for a value that may flip a condition, based on its type. `words` are the condition's string
- * constants.
+ * Proposes --set assignments that may flip a condition that has read this value. For `eq .Values.mode "ha"`,
+ * `conditionStrings` is ["ha"], and one proposal is mode=ha. A dummy only changes truthiness. "{a}" is a --set list.
  */
-function assignmentsFor({ path, value }: Read, words: readonly string[]): Assignment[] {
-  const to = (texts: readonly string[]) => texts.map(text => ({ path, text }))
-  const madeUp = (text: string, at = path): Assignment => ({ path: at, text, isMadeUp: true })
-  if (typeof value === 'boolean') return to([String(!value)])
+function assignmentsFor({ path, value }: Read, conditionStrings: readonly string[]): Assignment[] {
+  const assignEach = (texts: readonly string[]) => texts.map(text => ({ path, text }))
+  const assignDummy = (text: string, at = path): Assignment => ({ path: at, text, isMadeUp: true })
+  if (typeof value === 'boolean') return assignEach([String(!value)])
   if (typeof value === 'string')
-    return [...to(words.filter(word => word !== value)), madeUp(value === '' ? PLACEHOLDER_VALUE : '')]
-  if (value === null) return [{ path, text: 'true', isNew: true }, ...to(words), madeUp(`{${PLACEHOLDER_VALUE}}`)]
+    return [
+      ...assignEach(conditionStrings.filter(word => word !== value)),
+      assignDummy(value === '' ? PLACEHOLDER_VALUE : ''),
+    ]
+  if (value === null)
+    return [{ path, text: 'true', isNew: true }, ...assignEach(conditionStrings), assignDummy(`{${PLACEHOLDER_VALUE}}`)]
   if (isDict(value))
-    return [value.size === 0 ? madeUp(PLACEHOLDER_VALUE, `${path}.${PLACEHOLDER_VALUE}`) : madeUp('null')]
-  if (!isList(value)) return [madeUp(isTruthy(value) ? '0' : '1')]
-  const withWord = to(words.map(word => `{${word}}`))
-  if (value.length > 0) return [...withWord, madeUp('null')]
-  return [...withWord, madeUp(`{${PLACEHOLDER_VALUE}}`), madeUp(PLACEHOLDER_VALUE, `${path}[0].name`)]
+    return [value.size === 0 ? assignDummy(PLACEHOLDER_VALUE, `${path}.${PLACEHOLDER_VALUE}`) : assignDummy('null')]
+  if (!isList(value)) return [assignDummy(isTruthy(value) ? '0' : '1')]
+  const listAssignments = assignEach(conditionStrings.map(word => `{${word}}`))
+  if (value.length > 0) return [...listAssignments, assignDummy('null')]
+  return [...listAssignments, assignDummy(`{${PLACEHOLDER_VALUE}}`), assignDummy(PLACEHOLDER_VALUE, `${path}[0].name`)]
 }

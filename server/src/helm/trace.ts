@@ -81,20 +81,26 @@ const linesOf = (input: Traced) =>
  * trimmed line occurs equally often in the result and the inputs, its occurrences are paired in order.
  */
 export function deriveTraced(text: string, inputs: readonly Traced[]): Traced {
-  const index = once(() => {
+  const getLineIndex = once(() => {
     const lines = linesOf(result)
-    const before = groupBy(inputs.flatMap(linesOf), line => line.text)
-    return { lines, before, after: groupBy(lines, line => line.text) }
+    const inputLinesByText = groupBy(inputs.flatMap(linesOf), line => line.text)
+    return { lines, before: inputLinesByText, after: groupBy(lines, line => line.text) }
   })
   const locate = (span: Span): Origin | undefined => {
     spendSteps(1)
-    const { lines, before, after } = index()
+    const { lines, before: inputLinesByText, after: resultLinesByText } = getLineIndex()
     const line = lines[findLastIndexBefore(lines, span.start)]
     if (!line) return undefined
-    const [old = [], same = []] = [before.get(line.text), after.get(line.text)]
-    const twin = old.length === same.length ? old[findLastIndexBefore(same, line.start)] : undefined
+    const [inputOccurrences = [], resultOccurrences = []] = [
+      inputLinesByText.get(line.text),
+      resultLinesByText.get(line.text),
+    ]
+    const sourceLine =
+      inputOccurrences.length === resultOccurrences.length
+        ? inputOccurrences[findLastIndexBefore(resultOccurrences, line.start)]
+        : undefined
     const end = Math.min(span.end, line.start + line.text.length)
-    return twin?.input.locate(shift({ start: Math.min(span.start, end), end }, twin.start - line.start))
+    return sourceLine?.input.locate(shift({ start: Math.min(span.start, end), end }, sourceLine.start - line.start))
   }
   const result: Traced = { text, locate, inputs: () => inputs }
   return result
@@ -114,18 +120,18 @@ export function replaceInTraced(input: Traced, pattern: RegExp, replacement: str
  */
 export function replaceTracedSpans(input: Traced, spans: readonly Span[], replacement: string): Traced {
   if (spans.length === 0) return input
-  const moves = [{ start: 0, by: 0 }]
+  const offsetShifts = [{ start: 0, by: 0 }]
   let text = ''
-  let reached = 0
+  let copiedUpTo = 0
   for (const { start, end } of spans) {
-    text += input.text.slice(reached, start) + replacement
-    reached = end
-    moves.push({ start: text.length, by: end - text.length })
+    text += input.text.slice(copiedUpTo, start) + replacement
+    copiedUpTo = end
+    offsetShifts.push({ start: text.length, by: end - text.length })
   }
-  text += input.text.slice(reached)
-  const back = (offset: number) => offset + (moves[findLastIndexBefore(moves, offset)]?.by ?? 0)
+  text += input.text.slice(copiedUpTo)
+  const toInputOffset = (offset: number) => offset + (offsetShifts[findLastIndexBefore(offsetShifts, offset)]?.by ?? 0)
   const locate = ({ start, end }: Span) =>
-    input.locate({ start: back(start), end: end > start ? back(end - 1) + 1 : back(start) })
+    input.locate({ start: toInputOffset(start), end: end > start ? toInputOffset(end - 1) + 1 : toInputOffset(start) })
   return { text, locate, inputs: () => [input] }
 }
 

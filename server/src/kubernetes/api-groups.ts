@@ -38,13 +38,13 @@ export function findGroupFault(group: string, resources: readonly string[]): Gro
  * "rbac.authorization.k8s.io" for "rbac". If that group lacks the `resources`, a group that has all of them takes
  * precedence.
  */
-export function nearestGroup(written: string, resources: readonly string[] = []): string | undefined {
-  const text = written.trim().toLowerCase()
+export function nearestGroup(invalidGroup: string, resources: readonly string[] = []): string | undefined {
+  const text = invalidGroup.trim().toLowerCase()
   const name = withoutVersion(text) ?? text
   // Of the bare versions, only "v1" stands for the core group.
   const groupByName = name === '' && text !== 'v1' ? undefined : correctGroupName(name)
   const groupByResources = findCommonGroup(resources)
-  if (groupByName === undefined) return groupByResources ?? suggestCustomGroup(name, written)
+  if (groupByName === undefined) return groupByResources ?? suggestCustomGroup(name, invalidGroup)
   if (groupByResources !== undefined && !groupHasResources(groupByName, resources)) return groupByResources
   // "v1" is also a version of other groups, so the resources have to confirm the core group.
   if (name === '' && !groupHasResources('', resources)) return undefined

@@ -12,30 +12,30 @@ export interface CidrSet {
  * Sorts the networks for binary search. CIDRs are either nested or disjoint, so only the outermost networks are kept.
  */
 export function createCidrSet(networks: readonly Cidr[]): CidrSet {
-  const outermost: Cidr[] = []
+  const outermostNetworks: Cidr[] = []
   for (const network of networks.toSorted(byStart)) {
-    const last = outermost.at(-1)
-    if (!last || !containsCidr(last, network)) outermost.push(network)
+    const last = outermostNetworks.at(-1)
+    if (!last || !containsCidr(last, network)) outermostNetworks.push(network)
   }
   /** The last network that starts at or before the address. */
-  const before = ({ family }: Cidr, address: bigint): Cidr | undefined => {
+  const findPrecedingNetwork = ({ family }: Cidr, address: bigint): Cidr | undefined => {
     let low = 0
-    let high = outermost.length
+    let high = outermostNetworks.length
     while (low < high) {
       const middle = (low + high) >> 1
-      const network = outermost[middle] as Cidr
+      const network = outermostNetworks[middle] as Cidr
       if (network.family < family || (network.family === family && network.first <= address)) low = middle + 1
       else high = middle
     }
-    return outermost[low - 1]
+    return outermostNetworks[low - 1]
   }
   return {
     containsCidr(range) {
-      const network = before(range, range.first)
+      const network = findPrecedingNetwork(range, range.first)
       return network !== undefined && containsCidr(network, range)
     },
     overlaps(range) {
-      const network = before(range, range.last)
+      const network = findPrecedingNetwork(range, range.last)
       return network !== undefined && network.family === range.family && range.first <= network.last
     },
   }

@@ -29,9 +29,10 @@ export function parseCidr(text: string): Cidr | undefined {
   const bits = ip.family === 4 ? 32 : 128
   const prefix = Number(digits)
   if (prefix > bits) return undefined
-  const wide = BigInt(128 - bits + prefix)
-  const hosts = (1n << (128n - wide)) - 1n
-  const network = ip.bits - (ip.bits & hosts)
+  // `ip.bits` always has 128 bits, with IPv4 mapped into IPv6. So an IPv4 /24 is computed as /120.
+  const ipv6Prefix = BigInt(128 - bits + prefix)
+  const hostMask = (1n << (128n - ipv6Prefix)) - 1n
+  const network = ip.bits - (ip.bits & hostMask)
   const family = isIpv4Mapped(network) ? 4 : 6
   const { value: first } = ipFromBits(network)
   return {
@@ -39,8 +40,8 @@ export function parseCidr(text: string): Cidr | undefined {
     address: ipFromBits(ip.bits),
     family,
     first,
-    last: first | hosts,
-    prefix: family === 4 ? Number(wide) - 96 : Number(wide),
+    last: first | hostMask,
+    prefix: family === 4 ? Number(ipv6Prefix) - 96 : Number(ipv6Prefix),
     written: { prefix, bits },
     strict: ip.strict && (digits === '0' || !digits.startsWith('0')),
     mapped: ip.family === 6 && isIpv4Mapped(ip.bits),

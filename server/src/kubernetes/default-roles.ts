@@ -42,20 +42,24 @@ function existsInVersion(word: string, version: Minor): boolean {
   return !word.startsWith('<') || version < minorOfVersion(word)
 }
 
+/**
+ * Parses the words of a line such as "get,list @apps deployments =web >=1.34". "@" marks API groups, and "=" resource
+ * names. Version bounds are ignored here.
+ */
 function readRule([verbs = '', ...words]: string[]): DefaultRule {
-  const startingWith = (mark: string): string[] | undefined =>
+  const readMarkedList = (mark: string): string[] | undefined =>
     words
       .find(word => word.startsWith(mark) && !word.startsWith('>='))
       ?.slice(mark.length)
       .split(',')
-  const what = words.find(word => !/^[@=<>]/.test(word))?.split(',') ?? []
-  const groups = startingWith('@')
-  const isUrls = what.every(item => item.startsWith('/') || (item === '*' && !groups))
+  const resourcesOrUrls = words.find(word => !/^[@=<>]/.test(word))?.split(',') ?? []
+  const groups = readMarkedList('@')
+  const isUrlRule = resourcesOrUrls.every(item => item.startsWith('/') || (item === '*' && !groups))
   return {
     verbs: verbs.split(','),
-    apiGroups: isUrls ? [] : (groups ?? ['']),
-    resources: isUrls ? [] : what,
-    resourceNames: startingWith('=') ?? [],
-    nonResourceURLs: isUrls ? what : [],
+    apiGroups: isUrlRule ? [] : (groups ?? ['']),
+    resources: isUrlRule ? [] : resourcesOrUrls,
+    resourceNames: readMarkedList('=') ?? [],
+    nonResourceURLs: isUrlRule ? resourcesOrUrls : [],
   }
 }

@@ -34,6 +34,6 @@ export const findFurtherVerb = (
   gates: Readonly<Record<string, boolean>>,
 ): FurtherVerb | undefined =>
   ROWS.find(
-    ({ resources, of, gate }) =>
-      apiGroup === '' && of === verb && resources.includes(resource) && isGateEnabled(gate, version, gates),
+    ({ resources, of: triggeringVerb, gate }) =>
+      apiGroup === '' && triggeringVerb === verb && resources.includes(resource) && isGateEnabled(gate, version, gates),
   )

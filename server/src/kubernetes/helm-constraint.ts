@@ -50,30 +50,36 @@ function parseComparator(word: string): Comparator | undefined {
   return match ? { sign, given, numbers: [a, b, c], prerelease, metadata: '' } : undefined
 }
 
+/**
+ * Checks a version against one term such as ">=1.25" or "^1.2.3", like Masterminds/semver. `specifiedParts` is 3 for
+ * "1.2.3", 2 for "1.2.x", and 0 for "*". The default case handles "~".
+ */
 function satisfiesComparator(version: SemanticVersion, comparator: Comparator): boolean {
-  const { sign, given, numbers } = comparator
+  const { sign, given: specifiedParts, numbers } = comparator
   const order = compareSemanticVersions(version, comparator)
-  const roughOrder = given === 3 || given === 0 ? order : compareNumbers(version, comparator, given)
-  const shares = (count: number) => order >= 0 && compareNumbers(version, comparator, Math.min(count, given)) === 0
+  const orderOfSpecifiedParts =
+    specifiedParts === 3 || specifiedParts === 0 ? order : compareNumbers(version, comparator, specifiedParts)
+  const isAtLeastWithSamePrefix = (prefixParts: number) =>
+    order >= 0 && compareNumbers(version, comparator, Math.min(prefixParts, specifiedParts)) === 0
   switch (sign) {
     case '>=':
     case '=>':
       return order >= 0
     case '<=':
     case '=<':
-      return roughOrder <= 0
+      return orderOfSpecifiedParts <= 0
     case '>':
-      return roughOrder > 0
+      return orderOfSpecifiedParts > 0
     case '<':
       return order < 0
     case '!=':
-      return roughOrder !== 0
+      return orderOfSpecifiedParts !== 0
     case '^':
-      return shares(numbers.findIndex(Boolean) + 1 || 3)
+      return isAtLeastWithSamePrefix(numbers.findIndex(Boolean) + 1 || 3)
     case '=':
-      return given === 3 ? order === 0 : shares(2)
+      return specifiedParts === 3 ? order === 0 : isAtLeastWithSamePrefix(2)
     default:
-      return shares(given === 3 && !numbers.some(Boolean) ? 0 : 2)
+      return isAtLeastWithSamePrefix(specifiedParts === 3 && !numbers.some(Boolean) ? 0 : 2)
   }
 }
 

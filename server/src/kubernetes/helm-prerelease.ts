@@ -20,23 +20,29 @@ const HYPHEN = /v?(\d{1,4}(?:\.\d{1,6}){1,2})\s{1,9}-\s{1,9}v?(\d{1,4}(?:\.\d{1,
 const COMPARATOR = /(>=|=>|<=|=<|!=|>|<|=|~>|~|\^)?\s{0,9}v?(\d{1,4})\.(\d{1,4})(?:\.(\d{1,6}|[xX*]))?(?![\d.])/g
 
 /**
- * Rewrites one comparator with a "-0" suffix. A version without a patch number covers all its patches, so ">1.34"
- * becomes ">=1.35.0-0", and "<=1.34" becomes "<1.35.0-0".
+ * Rewrites one term of a version constraint with a "-0" suffix, so that it also accepts pre-releases. A version without
+ * a patch number covers all its patches, so ">1.34" becomes ">=1.35.0-0", and "<=1.34" becomes "<1.35.0-0".
  */
-function comparator(word: string, sign: string, major: number, minor: number, patch: number | undefined): string {
-  const next = patch === undefined ? `${major}.${minor + 1}.0-0` : `${major}.${minor}.${patch + 1}-0`
-  const same = `${major}.${minor}.${patch ?? 0}-0`
+function comparator(
+  originalText: string,
+  sign: string,
+  major: number,
+  minor: number,
+  patch: number | undefined,
+): string {
+  const nextVersion = patch === undefined ? `${major}.${minor + 1}.0-0` : `${major}.${minor}.${patch + 1}-0`
+  const sameVersion = `${major}.${minor}.${patch ?? 0}-0`
   switch (sign) {
     case '>':
-      return `>=${next}`
+      return `>=${nextVersion}`
     case '<=':
     case '=<':
-      return `<${next}`
+      return `<${nextVersion}`
     case '=':
-      return patch === undefined ? `~${same}` : word
+      return patch === undefined ? `~${sameVersion}` : originalText
     case '!=':
-      return word
+      return originalText
     default:
-      return `${sign}${same}`
+      return `${sign}${sameVersion}`
   }
 }

@@ -33,6 +33,7 @@ export function parseIpSloppy(text: string): ParsedIp | undefined {
   return v4 ? { family: 4, bits: MAPPED | v4.value, strict: v4.strict } : parseIpv6(text)
 }
 
+/** Parses a dotted IPv4 address. Leading zeros are accepted as decimal, but make `strict` false. */
 function parseIpv4(text: string): { value: bigint; strict: boolean } | undefined {
   const match = /^(\d+)\.(\d+)\.(\d+)\.(\d+)$/.exec(text)
   if (!match) return undefined
@@ -47,13 +48,13 @@ function parseIpv4(text: string): { value: bigint; strict: boolean } | undefined
 
 function parseIpv6(text: string): ParsedIp | undefined {
   const halves = text.split('::')
-  const [before = '', after] = halves
-  const head = ipv6Groups(before, after === undefined)
-  const tail = ipv6Groups(after ?? '', true)
+  const [headText = '', tailText] = halves
+  const head = ipv6Groups(headText, tailText === undefined)
+  const tail = ipv6Groups(tailText ?? '', true)
   if (!head || !tail || halves.length > 2) return undefined
-  const missing = 8 - head.numbers.length - tail.numbers.length
-  if (after === undefined ? missing !== 0 : missing < 1) return undefined
-  const numbers = [...head.numbers, ...new Array<number>(missing).fill(0), ...tail.numbers]
+  const omittedGroupCount = 8 - head.numbers.length - tail.numbers.length
+  if (tailText === undefined ? omittedGroupCount !== 0 : omittedGroupCount < 1) return undefined
+  const numbers = [...head.numbers, ...new Array<number>(omittedGroupCount).fill(0), ...tail.numbers]
   const bits = numbers.reduce((value, number) => (value << 16n) | BigInt(number), 0n)
   return { family: 6, bits, strict: head.strict && tail.strict }
 }
@@ -63,12 +64,15 @@ interface Groups {
   strict: boolean
 }
 
-/** The groups of "2001:db8" or, at the end of the address, "ffff:10.0.0.1"; none for "". */
-function ipv6Groups(text: string, last: boolean): Groups | undefined {
+/**
+ * Parses one side of an IPv6 "::", such as "2001:db8" or "ffff:10.0.0.1", into 16-bit numbers. `strict` is false if a
+ * part has excess leading zeros.
+ */
+function ipv6Groups(text: string, allowsIpv4Suffix: boolean): Groups | undefined {
   const words = text === '' ? [] : text.split(':')
   const groups: Groups = { numbers: [], strict: true }
   for (const [i, word] of words.entries()) {
-    const v4 = last && i === words.length - 1 ? parseIpv4(word) : undefined
+    const v4 = allowsIpv4Suffix && i === words.length - 1 ? parseIpv4(word) : undefined
     if (v4) {
       groups.numbers.push(Number(v4.value >> 16n), Number(v4.value & 0xffffn))
       groups.strict &&= v4.strict

@@ -5,28 +5,30 @@
 export const findNearestWord = (word: string, candidates: Iterable<string>): string | undefined =>
   findNearestBy(word, candidates, candidate => candidate)
 
-/** Like `findNearestWord`, but compares the names that `nameOf` returns. */
+/**
+ * Finds the candidate that `word` most likely misspells, by case-insensitive edit distance; undefined if none is close.
+ */
 export function findNearestBy<T>(
   word: string,
   candidates: Iterable<T>,
   nameOf: (candidate: T) => string,
 ): T | undefined {
-  const written = word.toLowerCase()
-  const letters = lettersOf(written)
-  let best: T | undefined
-  let least = maxTypos(written.length) + 1
+  const lowerWord = word.toLowerCase()
+  const letters = lettersOf(lowerWord)
+  let bestCandidate: T | undefined
+  let bestDistance = maxTypos(lowerWord.length) + 1
   for (const candidate of candidates) {
     const name = nameOf(candidate)
-    if (Math.abs(name.length - written.length) >= least) continue
-    const right = name.toLowerCase()
-    if (hasTooManyMissingLetters(right, letters, least - 1)) continue
-    const editCount = editDistance(written, right, least - 1)
+    if (Math.abs(name.length - lowerWord.length) >= bestDistance) continue
+    const lowerName = name.toLowerCase()
+    if (hasTooManyMissingLetters(lowerName, letters, bestDistance - 1)) continue
+    const editCount = editDistance(lowerWord, lowerName, bestDistance - 1)
     if (editCount === undefined) continue
     if (editCount === 0) return candidate
-    best = candidate
-    least = editCount
+    bestCandidate = candidate
+    bestDistance = editCount
   }
-  return best
+  return bestCandidate
 }
 
 /**
@@ -38,13 +40,17 @@ export function findUnshortened<T>(
   candidates: Iterable<T>,
   nameOf: (candidate: T) => string,
 ): T | undefined {
-  const written = word.toLowerCase()
+  const lowerWord = word.toLowerCase()
   for (const candidate of candidates) {
     const name = nameOf(candidate)
-    let start = 0
-    while (start < written.length && written[start] === name[start]) start++
-    const end = Math.max(written.length - start, LEAST_SHARED)
-    if (start >= LEAST_SHARED && written.length >= 2 * LEAST_SHARED && name.endsWith(written.slice(-end)))
+    let prefixLength = 0
+    while (prefixLength < lowerWord.length && lowerWord[prefixLength] === name[prefixLength]) prefixLength++
+    const suffixLength = Math.max(lowerWord.length - prefixLength, LEAST_SHARED)
+    if (
+      prefixLength >= LEAST_SHARED &&
+      lowerWord.length >= 2 * LEAST_SHARED &&
+      name.endsWith(lowerWord.slice(-suffixLength))
+    )
       return candidate
   }
   return undefined
@@ -85,30 +91,30 @@ function hasTooManyMissingLetters(text: string, letters: number, bound: number):
  */
 export function editDistance(a: string, b: string, bound: number): number | undefined {
   if (Math.abs(a.length - b.length) > bound) return undefined
-  const far = bound + 1
-  const newRow = () => new Array<number>(b.length + 2).fill(far)
-  let before = newRow()
-  let last = newRow()
+  const overBound = bound + 1
+  const newRow = () => new Array<number>(b.length + 2).fill(overBound)
+  let secondLastRow = newRow()
+  let lastRow = newRow()
   let row = newRow()
-  for (let j = 0; j <= bound && j <= b.length; j++) last[j] = j
+  for (let j = 0; j <= bound && j <= b.length; j++) lastRow[j] = j
   for (let i = 1; i <= a.length; i++) {
     const first = Math.max(1, i - bound)
     const end = Math.min(b.length, i + bound)
-    row[first - 1] = i <= bound ? i : far
-    row[end + 1] = far
-    let least = row[first - 1] as number
+    row[first - 1] = i <= bound ? i : overBound
+    row[end + 1] = overBound
+    let rowMinimum = row[first - 1] as number
     for (let j = first; j <= end; j++) {
-      const cost = Math.min(stepCost(a, b, i, j, row, last, before), far)
+      const cost = Math.min(stepCost(a, b, i, j, row, lastRow, secondLastRow), overBound)
       row[j] = cost
-      if (cost < least) least = cost
+      if (cost < rowMinimum) rowMinimum = cost
     }
-    if (least > bound) return undefined
-    const oldest = before
-    before = last
-    last = row
+    if (rowMinimum > bound) return undefined
+    const oldest = secondLastRow
+    secondLastRow = lastRow
+    lastRow = row
     row = oldest
   }
-  const result = last[b.length] as number
+  const result = lastRow[b.length] as number
   return result > bound ? undefined : result
 }
 
@@ -119,13 +125,13 @@ function stepCost(
   i: number,
   j: number,
   row: readonly number[],
-  last: readonly number[],
-  before: readonly number[],
+  lastRow: readonly number[],
+  secondLastRow: readonly number[],
 ): number {
   const letter = a.charCodeAt(i - 1)
-  const replaced = last[j - 1] as number
-  if (letter === b.charCodeAt(j - 1)) return replaced
-  const cost = Math.min(last[j] as number, row[j - 1] as number, replaced) + 1
+  const diagonalCost = lastRow[j - 1] as number
+  if (letter === b.charCodeAt(j - 1)) return diagonalCost
+  const cost = Math.min(lastRow[j] as number, row[j - 1] as number, diagonalCost) + 1
   const isSwapped = i > 1 && j > 1 && letter === b.charCodeAt(j - 2) && a.charCodeAt(i - 2) === b.charCodeAt(j - 1)
-  return isSwapped ? Math.min(cost, (before[j - 2] as number) + 1) : cost
+  return isSwapped ? Math.min(cost, (secondLastRow[j - 2] as number) + 1) : cost
 }

@@ -33,13 +33,14 @@ export function parseRequestInfo(method: string, url: string): RequestInfo | { e
   const { resourcePath, ...prefix } = splitPrefix(segmentsOf(parsed.path))
   const nonResourceInfo = { ...NOTHING, ...prefix, path: parsed.path, verb: method.toLowerCase() }
   if (!resourcePath) return nonResourceInfo
-  const viaPath = resourcePath[0] === 'watch' || resourcePath[0] === 'proxy'
-  if (viaPath && resourcePath.length < 2) return { error: `unable to determine kind and namespace from url, ${url}` }
-  const verb = viaPath ? (resourcePath[0] ?? '') : (VERBS.get(method) ?? '')
-  const place = splitTarget(viaPath ? resourcePath.slice(1) : resourcePath, verb !== 'proxy')
-  const info = { ...nonResourceInfo, isResourceRequest: true, verb, ...place }
-  const named = place.name === '' ? collectionVerb(info, parsed.query) : info
-  return viaPath ? named : withSelectors(named, parsed.query)
+  const isVerbInPath = resourcePath[0] === 'watch' || resourcePath[0] === 'proxy'
+  if (isVerbInPath && resourcePath.length < 2)
+    return { error: `unable to determine kind and namespace from url, ${url}` }
+  const verb = isVerbInPath ? (resourcePath[0] ?? '') : (VERBS.get(method) ?? '')
+  const resourceFields = splitTarget(isVerbInPath ? resourcePath.slice(1) : resourcePath, verb !== 'proxy')
+  const info = { ...nonResourceInfo, isResourceRequest: true, verb, ...resourceFields }
+  const infoWithFinalVerb = resourceFields.name === '' ? collectionVerb(info, parsed.query) : info
+  return isVerbInPath ? infoWithFinalVerb : withSelectors(infoWithFinalVerb, parsed.query)
 }
 
 const NOTHING: RequestInfo = {
@@ -105,16 +106,19 @@ function collectionVerb(info: RequestInfo, query: Query): RequestInfo {
   return { ...info, verb, name: nameAskedFor(query) }
 }
 
-/** metadata.name of the field selector; none if any list option is malformed (the server then ignores all of them). */
+/**
+ * Returns "web" for ?fieldSelector=metadata.name=web. Returns '' without such a term, or if any list option is
+ * malformed, because kube-apiserver then ignores all of them.
+ */
 function nameAskedFor(query: Query): string {
-  const first = (key: string) => query.get(key)?.[0]
-  const terms = parseFieldSelector(first('fieldSelector') ?? '')
-  const sound =
+  const firstValue = (key: string) => query.get(key)?.[0]
+  const terms = parseFieldSelector(firstValue('fieldSelector') ?? '')
+  const areOptionsValid =
     terms !== undefined &&
-    parseLabelSelector(first('labelSelector') ?? '') !== undefined &&
-    isInt64(first('limit') ?? '0') &&
-    isInt64(first('timeoutSeconds') ?? '0')
-  if (!sound) return ''
+    parseLabelSelector(firstValue('labelSelector') ?? '') !== undefined &&
+    isInt64(firstValue('limit') ?? '0') &&
+    isInt64(firstValue('timeoutSeconds') ?? '0')
+  if (!areOptionsValid) return ''
   const name = terms.find(({ field, operator }) => field === 'metadata.name' && operator === '=')?.value ?? ''
   return isPathSegmentName(name) ? name : ''
 }

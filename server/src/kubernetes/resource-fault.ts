@@ -35,12 +35,14 @@ export function findResourceFault(group: string, pattern: string, minor: Minor):
   const slash = pattern.indexOf('/')
   const name = slash < 0 ? pattern : pattern.slice(0, slash)
   const subresource = slash < 0 ? '' : pattern.slice(slash + 1)
+  // Groups such as custom.metrics.k8s.io accept any name, and names such as "signers" only exist for authorization.
   if (isOpenGroup(group) || findVirtualResource(group, pattern)) return undefined
   if (name === '*') return faultOfAny(group, subresource)
   if (group === '*') return faultInAnyGroup(name, pattern)
-  const known = findResourceInGroup(group, name)
-  if (known) return faultOfKnown(known, subresource, minor)
+  const knownResource = findResourceInGroup(group, name)
+  if (knownResource) return faultOfKnown(knownResource, subresource, minor)
   if (isBuiltInGroup(group)) return faultOfUnknown(group, name, pattern, minor)
+  // A well-known third-party group may have resources that are not in the table, so only likely typos are reported.
   if (isExtraGroup(group)) {
     const suggestion = suggestResource(name, group, minor)
     if (suggestion?.group !== group) return undefined
@@ -88,17 +90,17 @@ function faultOfKnown(resource: ApiResource, subresource: string, minor: Minor):
 
 /** Diagnoses a name that a built-in group does not have: an unserved resource, a wrong group, an alias, or a typo. */
 function faultOfUnknown(group: string, name: string, pattern: string, minor: Minor): ResourceFault {
-  const [home, ...homes] = resourcesNamed(name)
-  if (home && ![home, ...homes].some(resource => isServedAt(resource, minor))) {
-    return { fault: 'not-served', served: home, resource: home }
+  const [firstNamesake, ...otherNamesakes] = resourcesNamed(name)
+  if (firstNamesake && ![firstNamesake, ...otherNamesakes].some(resource => isServedAt(resource, minor))) {
+    return { fault: 'not-served', served: firstNamesake, resource: firstNamesake }
   }
   const suggestion = suggestResource(name, group, minor)
   if (!suggestion || OF_OPENSHIFT.includes(name)) return { fault: 'unknown', suggestion: undefined, sure: true }
-  const whole = renamed(pattern, name, suggestion)
-  if (suggestion.group !== group) return { fault: 'wrong-group', group: suggestion.group, suggestion: whole }
+  const correctedPattern = renamed(pattern, name, suggestion)
+  if (suggestion.group !== group) return { fault: 'wrong-group', group: suggestion.group, suggestion: correctedPattern }
   return findResourcesByAlias(name).some(({ resource }) => resource === suggestion.resource)
-    ? { fault: 'word', suggestion: whole }
-    : { fault: 'unknown', suggestion: whole, sure: true }
+    ? { fault: 'word', suggestion: correctedPattern }
+    : { fault: 'unknown', suggestion: correctedPattern, sure: true }
 }
 
 /** OpenShift served these in the core group, so they are not typos of namespaces and podtemplates. */
@@ -114,17 +116,17 @@ const renamed = (pattern: string, name: string, suggestion: GroupResource): stri
  * subresource's kind (serviceaccounts/token for "tokenrequests"); and a typo.
  */
 function suggestResource(word: string, group: string, minor: Minor): GroupResource | undefined {
-  const served = (resource: ApiResource) => isServedAt(resource, minor)
-  const words = findResourcesByAlias(word).filter(served)
+  const isServed = (resource: ApiResource) => isServedAt(resource, minor)
+  const aliasMatches = findResourcesByAlias(word).filter(isServed)
   return (
     qualifiedResource(word) ??
-    words.find(resource => resource.group === group) ??
-    resourcesNamed(word).find(served) ??
-    words[0] ??
+    aliasMatches.find(resource => resource.group === group) ??
+    resourcesNamed(word).find(isServed) ??
+    aliasMatches[0] ??
     KINDS.get(kindKey(word)) ??
-    findNearestBy(word, resourcesInGroup(group).filter(served), nameOf) ??
-    findUnshortened(word, resourcesInGroup(group).filter(served), nameOf) ??
-    findNearestBy(word, builtInResources.filter(served), nameOf)
+    findNearestBy(word, resourcesInGroup(group).filter(isServed), nameOf) ??
+    findUnshortened(word, resourcesInGroup(group).filter(isServed), nameOf) ??
+    findNearestBy(word, builtInResources.filter(isServed), nameOf)
   )
 }
 
@@ -145,6 +147,7 @@ const kindKey = (word: string): string => word.toLowerCase().replace(/s$/, '')
 /** Kinds that only one subresource has, such as TokenRequest and PodExecOptions, but not Scale. */
 const KINDS: ReadonlyMap<string, GroupResource> = kindsOfSubresources()
 
+/** Maps kinds to subresources, such as TokenRequest to serviceaccounts/token. Omits ambiguous kinds such as Scale. */
 function kindsOfSubresources(): Map<string, GroupResource> {
   const subresourceKinds = builtInResources.flatMap(({ group, resource, subresources }) =>
     [...subresources.values()].map(({ name, kind }) => ({
@@ -153,8 +156,8 @@ function kindsOfSubresources(): Map<string, GroupResource> {
       resource: `${resource}/${name}`,
     })),
   )
-  const once = subresourceKinds.filter(
+  const uniqueKinds = subresourceKinds.filter(
     ({ key }) => subresourceKinds.filter(otherKind => otherKind.key === key).length === 1,
   )
-  return new Map(once.map(({ key, group, resource }) => [key, { group, resource }]))
+  return new Map(uniqueKinds.map(({ key, group, resource }) => [key, { group, resource }]))
 }

@@ -102,10 +102,11 @@ export function createResourceTable(rows: readonly ResourceRow[], origin: string
   const byPlural = new Map<string, ApiResource[]>()
   const byWord = new Map<string, NamedResource[]>()
   for (const resource of resources) {
-    const ofGroup = byGroup.get(resource.group) ?? new Map<string, ApiResource>()
-    byGroup.set(resource.group, ofGroup.set(resource.resource, resource))
+    const groupResources = byGroup.get(resource.group) ?? new Map<string, ApiResource>()
+    byGroup.set(resource.group, groupResources.set(resource.resource, resource))
     add(byPlural, resource.resource, resource)
-    for (const [word, as] of wordsFor(resource)) if (word !== '') add(byWord, word, { resource, as })
+    for (const [alias, aliasType] of wordsFor(resource))
+      if (alias !== '') add(byWord, alias, { resource, as: aliasType })
   }
   return { resources, byGroup, byPlural, byWord }
 }

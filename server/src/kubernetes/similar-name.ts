@@ -20,20 +20,23 @@ function hasPartsOf(longer: string, shorter: string): boolean {
 }
 
 /**
- * Suggests an object for a name that was not found: a similar name in the same namespace or, if that namespace is
- * empty, the same name in a similarly named namespace.
+ * Suggests an object for a name that was not found: a similar name in the same namespace (a typo, or "prod-web" for
+ * "web") or, if that namespace has no objects, the same name in a similarly named namespace.
  */
-export function findSimilarlyNamed<T extends Required<Named>>(asked: Named, known: readonly T[]): T | undefined {
-  const { namespace, name } = asked
-  const objectsInNamespace = known.filter(
+export function findSimilarlyNamed<T extends Required<Named>>(
+  missingObject: Named,
+  existingObjects: readonly T[],
+): T | undefined {
+  const { namespace, name } = missingObject
+  const objectsInNamespace = existingObjects.filter(
     object => object.name !== '' && (namespace === undefined || object.namespace === namespace),
   )
-  const [affixed] = objectsInNamespace
+  const [affixMatch] = objectsInNamespace
     .filter(object => isAffixed(object.name, name))
     .sort((a, b) => Math.abs(a.name.length - name.length) - Math.abs(b.name.length - name.length))
-  const similarObject = findNearestBy(name, objectsInNamespace, object => object.name) ?? affixed
+  const similarObject = findNearestBy(name, objectsInNamespace, object => object.name) ?? affixMatch
   if (similarObject || objectsInNamespace.length > 0 || namespace === undefined) return similarObject
-  return known.find(
+  return existingObjects.find(
     object => object.name === name && findNearestWord(namespace, [object.namespace ?? '']) !== undefined,
   )
 }

@@ -70,7 +70,10 @@ import { handleWorkloads } from './questions/workloads.ts'
 import type { Requests } from './requests.ts'
 import type { Session } from './session.ts'
 
-/** Connects each request about a file or the workspace to its handler. */
+/**
+ * Connects each LSP request to its handler. The null or [] is the result for a file that is closed or disabled. A last
+ * argument such as 'recent files' sets how long the request waits for other files; see `RelatedFilesNeed`.
+ */
 export function registerFileRequests({ answer, answerText, answerItem }: Requests, session: Session): void {
   answer(DocumentDiagnosticRequest.type, createPullDiagnosticsHandler(session), 'recent files')
   answerText(HoverRequest.type, null, handleHover, 'recent files')

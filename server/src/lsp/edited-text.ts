@@ -13,7 +13,7 @@ export interface TextChange {
 type ToUnits = (line: string, character: number) => number
 
 /** Keeps a text as a list of lines, so that an edit only costs as much as the lines that it touches. */
-export function createEditableText(text: string, units: ToUnits) {
+export function createEditableText(text: string, toUtf16Column: ToUnits) {
   let lines = splitLinesWithBreaks(text)
   let stream: YamlStream | undefined
   /** The numbers of lines at the start and at the end that have not changed since `stream` was parsed. */
@@ -24,14 +24,14 @@ export function createEditableText(text: string, units: ToUnits) {
     const existingLine = Math.min(line, lines.length - 1)
     const fullLine = lines[existingLine] ?? ''
     const content = fullLine.replace(/[\r\n]+$/, '')
-    const column = line > existingLine ? content.length : units(content, character)
+    const column = line > existingLine ? content.length : toUtf16Column(content, character)
     return { line: existingLine, before: fullLine.slice(0, column), after: fullLine.slice(column) }
   }
 
   return {
     /** Parses on demand, not after every edit. */
-    stream(saved?: YamlStream): YamlStream {
-      if (!stream) stream = parseStream(lines.join(''), saved)
+    stream(reusableStream?: YamlStream): YamlStream {
+      if (!stream) stream = parseStream(lines.join(''), reusableStream)
       else if (head < lines.length || tail < lines.length) stream = editStream(stream, { lines, head, tail })
       head = tail = lines.length
       return stream

@@ -15,8 +15,8 @@ export const findDocumentOfObject = (
     .documents.find(({ document }) => document === outer)
 
 /**
- * Objects are cached with lines that count from the start of their document. This returns the object with lines of the
- * current file, and with the client's characters.
+ * Returns a copy of an object whose ranges can be sent to the editor: lines count from the start of the file, and
+ * columns use the client's encoding. In cached objects, lines count from the start of their YAML document.
  */
 export function relocateObject(
   object: KubernetesObject,

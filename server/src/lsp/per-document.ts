@@ -59,8 +59,8 @@ export function cachePerDocument<T, Context extends CacheKey>(
   }
 
   function joinOrStartWork(uri: string, { document, index }: StreamDocument, fileContext: Context) {
-    const running = runningWork.get(document)
-    if (running && isSameKey(running.fileContext, fileContext)) return running
+    const existingWork = runningWork.get(document)
+    if (existingWork && isSameKey(existingWork.fileContext, fileContext)) return existingWork
     const previousResult = results.get(document)?.value
     const streamDocument = { document, index, offset: 0, line: 0 }
     const stream = { documents: [streamDocument] }
@@ -82,8 +82,8 @@ export function cachePerDocument<T, Context extends CacheKey>(
       const value = yield* work.steps()
       if (runningWork.get(document) === work) {
         runningWork.delete(document)
-        const { options, old, layout } = work.fileContext
-        results.set(document, { options, old, layout, value })
+        const { options, old: findBaselineObject, layout: groupingCacheKey } = work.fileContext
+        results.set(document, { options, old: findBaselineObject, layout: groupingCacheKey, value })
       }
       // The work of another caller may have seen older related files, so the next round validates its result.
       if (work.fileContext === fileContext) return value

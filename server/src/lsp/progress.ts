@@ -119,10 +119,10 @@ function showAfterDelay(
 ): () => void {
   let reporter: Promise<WorkDoneProgressServerReporter> | undefined
   const begin = async () => {
-    const created = await window.createWorkDoneProgress()
-    if (cancel) created.token.onCancellationRequested(cancel)
-    created.begin('Whichrule', undefined, title, cancel !== undefined)
-    return created
+    const createdReporter = await window.createWorkDoneProgress()
+    if (cancel) createdReporter.token.onCancellationRequested(cancel)
+    createdReporter.begin('Whichrule', undefined, title, cancel !== undefined)
+    return createdReporter
   }
   function beginUnlessTyping(): void {
     if (isTyping()) {
@@ -135,7 +135,7 @@ function showAfterDelay(
   let timer = setTimeout(beginUnlessTyping, PROGRESS_DELAY_MS)
   return () => {
     clearTimeout(timer)
-    reporter?.then(created => created.done()).catch(ignoreFailure)
+    reporter?.then(createdReporter => createdReporter.done()).catch(ignoreFailure)
   }
 }
 

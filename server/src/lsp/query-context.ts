@@ -42,8 +42,9 @@ export function currentQueryContext({ session, uri, options }: OpenText, snapsho
 }
 
 /**
- * Finds the target that the lenses, hints and links in a chart's file are about. A template has to be rendered
- * before its objects have names. Returns undefined for other files, because their text already has the names.
+ * Renders the Helm release that an open template or values file belongs to, so that lenses, hints and links can use the
+ * real object names. Prefers the user's selection. Returns undefined for other files, and while files are still being
+ * read.
  */
 export function* openChartTarget(text: OpenText): Task<OpenTarget | undefined> {
   const { session, uri, options, fileContext } = text
@@ -57,26 +58,26 @@ export function* openChartTarget(text: OpenText): Task<OpenTarget | undefined> {
   // A values file can be outside of the chart's folder.
   const isUsedByChart = isInChartFolder || charts.some(chart => isFileOfChart(chart, path))
   if (!isUsedByChart && !hasSelection) return undefined
-  const selected = yield* openTarget(context.snapshot, context.options)
+  const selectedTarget = yield* openTarget(context.snapshot, context.options)
   // If the selected target does not contain the file, the target that does is used instead.
-  const containsFile = !hasSelection || selected.chosen.some(({ files }) => files.has(path))
-  const target = containsFile ? selected : yield* openTarget(snapshot, { ...options, openFile: uri })
+  const containsFile = !hasSelection || selectedTarget.chosen.some(({ files }) => files.has(path))
+  const target = containsFile ? selectedTarget : yield* openTarget(snapshot, { ...options, openFile: uri })
   return isInChartFolder || target.chosen.some(isChart) ? target : undefined
 }
 
 /**
- * Finds the target of a file if kustomize adds a name prefix or suffix to its objects, or if downloads add objects.
- * The text of the files shows neither.
+ * Returns the built overlay of an open file if the file's text alone would mislead: kustomize adds a name prefix or
+ * suffix, or downloaded sources add objects. Otherwise returns undefined.
  */
 export function* targetWithOtherNames(text: OpenText): Task<OpenTarget | undefined> {
   const { uri, options, fileContext } = text
   if (fileContext.isIncomplete) return undefined
   const { snapshot } = fileContext
-  const { built } = yield* snapshot.targets()
+  const { built: builtTargets } = yield* snapshot.targets()
   const isDownloaded = (path: string) => snapshot.project().fileAt(path)?.download !== undefined
-  const targets = built.filter(({ files }) => files.has(resolvePath(uri)))
-  const hasDownloads = targets.some(({ files }) => [...files].some(isDownloaded))
-  return hasDownloads || targets.some(hasRenamedObjects)
+  const targetsWithFile = builtTargets.filter(({ files }) => files.has(resolvePath(uri)))
+  const hasDownloads = targetsWithFile.some(({ files }) => [...files].some(isDownloaded))
+  return hasDownloads || targetsWithFile.some(hasRenamedObjects)
     ? yield* openTarget(snapshot, { ...options, openFile: uri })
     : undefined
 }

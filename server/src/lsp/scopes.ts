@@ -36,13 +36,20 @@ export interface SettingsSource {
  * Creates the cache of each file's settings. They combine the editor's settings, the initialization options and the
  * file's .whichrule.yaml.
  */
-export function createSettingsScopes({ workspace, downloadCache, initial, ask }: SettingsSource): Scopes {
+export function createSettingsScopes({
+  workspace,
+  downloadCache,
+  initial: initializationOptions,
+  ask: requestClientSettings,
+}: SettingsSource): Scopes {
   const settingsByUri = new Map<string, Promise<FileSettings>>()
-  const initialSettings = readEditorSettings(initial)
+  const initialSettings = readEditorSettings(initializationOptions)
   let pushedSettings: EditorSettings = {}
 
   const resolveSettings = async (uri: string): Promise<FileSettings> => {
-    const editorSettings = ask ? readEditorSettings(await ask(uri).catch(() => undefined)) : pushedSettings
+    const editorSettings = requestClientSettings
+      ? readEditorSettings(await requestClientSettings(uri).catch(() => undefined))
+      : pushedSettings
     const configuration = workspace.configurationFor(uri)
     const settings = combineSettings(editorSettings, initialSettings, configuration?.config)
     const isDisabled = settings.enable === false || configuration?.ignores(uri) === true || downloadCache.contains(uri)

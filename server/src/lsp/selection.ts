@@ -35,18 +35,20 @@ export interface Selections {
 }
 
 /**
- * Creates the store for the target that the user has selected. There is only one selection, so a new one replaces
- * the previous one.
+ * Creates the store for the chart, overlay or live cluster that the user has selected. There is only one selection,
+ * which applies to all files that share a .whichrule.yaml with the file where it was made.
  */
 export function createTargetSelections(host: Environment, workspace: Workspace): Selections {
-  let selected: (Selected & { uri: string }) | undefined
+  let activeSelection: (Selected & { uri: string }) | undefined
   // The workspace forgets the selected values files whenever it is read again.
-  workspace.onListed(() => selected && void workspace.addValues(selected.uri, selected.selection.values ?? []))
+  workspace.onListed(
+    () => activeSelection && void workspace.addValues(activeSelection.uri, activeSelection.selection.values ?? []),
+  )
   return {
     selectionFor(uri) {
-      const isRelated = selected && workspace.groupNameOf(selected.uri) === workspace.groupNameOf(uri)
+      const isInSameGroup = activeSelection && workspace.groupNameOf(activeSelection.uri) === workspace.groupNameOf(uri)
       // The text with a live cluster's objects is in a group of its own, but the selection also applies to it.
-      return isRelated || selected?.cluster?.uri === uri ? selected : undefined
+      return isInSameGroup || activeSelection?.cluster?.uri === uri ? activeSelection : undefined
     },
     async select(uri, selection, signal) {
       const cluster =
@@ -55,7 +57,7 @@ export function createTargetSelections(host: Environment, workspace: Workspace):
           : await readCluster(host, selection.context, selection.namespace, signal)
       await workspace.addValues(uri, selection?.values ?? [])
       signal.throwIfAborted()
-      selected = selection && { uri, selection, cluster }
+      activeSelection = selection && { uri, selection, cluster }
     },
   }
 }

@@ -69,34 +69,34 @@ export const SECTION = 'whichrule'
  * the notification "initialized".
  */
 export function createServerSession(connection: Connection, host: Environment, params: InitializeParams): Session {
-  const initial: unknown = params.initializationOptions
+  const initializationOptions: unknown = params.initializationOptions
   const client = readClientCapabilities(params)
   const converter = createPositionConverter(client.encoding)
-  const writer = { client, docsBase: readDocsBase(initial) ?? host.docsBase }
+  const writer = { client, docsBase: readDocsBase(initializationOptions) ?? host.docsBase }
   const checker = createChecker(converter, writer)
   const askForSettings = (uri: string) =>
     connection
       .sendRequest(ConfigurationRequest.type, { items: [{ scopeUri: uri, section: SECTION }] })
       .then(([settings]): unknown => settings)
   const documents = createOpenDocuments(converter)
-  const areFilesFromClient = isObject(initial) && initial.files === true
+  const areFilesFromClient = isObject(initializationOptions) && initializationOptions.files === true
   const files = areFilesFromClient ? createClientFileSource(connection) : host.files
   const progress = createProgressReporter(connection.window, documents.typing.isActive)
-  const list = files && createLimitedFileLister(files, connection, areFilesFromClient)
+  const listFiles = files && createLimitedFileLister(files, connection, areFilesFromClient)
   const downloadCache = watchDownloadCache(host.downloads)
-  const workspace = watchWorkspace({ host, list, documents, progress, downloadCache })
+  const workspace = watchWorkspace({ host, list: listFiles, documents, progress, downloadCache })
   const selections = createTargetSelections(host, workspace)
   const baselines = createBaselines()
   const scopes = createSettingsScopes({
     workspace,
     downloadCache,
-    initial,
+    initial: initializationOptions,
     ask: client.answersConfiguration ? askForSettings : undefined,
   })
   const lookupSources = { workspace, selections, baselines, converter }
   return {
     client,
-    hasCommands: isObject(initial) && initial.commands === true,
+    hasCommands: isObject(initializationOptions) && initializationOptions.commands === true,
     host,
     converter,
     documents,

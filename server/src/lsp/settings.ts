@@ -87,7 +87,10 @@ function readOtherYamlServer(value: unknown): boolean | undefined {
   return value === 'never' ? false : readBoolean(value)
 }
 
-/** Empty names are not set, because the settings editor can leave them behind. */
+/**
+ * Reads the setting with the names that the label-permission webhook uses. Empty names count as unset, because the
+ * settings editor can leave them behind.
+ */
 function readBucketPermission(value: unknown): Partial<BucketPermission> | undefined {
   if (!isObject(value)) return undefined
   const { annotation, label, group, resources } = value

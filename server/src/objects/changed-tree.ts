@@ -14,9 +14,10 @@ export function changeFieldAt(
   change: FieldChange,
 ): MappingNode {
   const field = fieldOf(root, key)
-  const old = deref(field?.value)
-  const value = rest.length === 0 ? change(old) : old && changedBelow(old, rest, change)
-  if (value === undefined || value === old) return root
+  const oldValue = deref(field?.value)
+  const value = rest.length === 0 ? change(oldValue) : oldValue && changedBelow(oldValue, rest, change)
+  if (value === undefined || value === oldValue) return root
+  // A field from a YAML merge ("<<") belongs to another mapping, so it is overridden by a new entry instead.
   if (field && !field.merged) {
     return { ...root, entries: root.entries.map(entry => (entry === field.entry ? { ...entry, value } : entry)) }
   }
@@ -43,21 +44,24 @@ export const createScalarNode = (text: string, { start, end } = NOWHERE): Scalar
   end,
 })
 
-/** Returns a copy of `old`, or a new mapping, with these string fields added or overwritten. */
+/** Returns a copy of `baseMapping`, or a new mapping, with these string fields added or overwritten. */
 export function withTextFields(
-  old: MappingNode | undefined,
+  baseMapping: MappingNode | undefined,
   texts: readonly (readonly [string, string])[],
 ): MappingNode {
-  const mapping: MappingNode = old ?? { type: 'mapping', flow: false, entries: [], open: false, ...NOWHERE }
-  const changed = new Map<Entry, Entry>()
-  const added: Entry[] = []
+  const mapping: MappingNode = baseMapping ?? { type: 'mapping', flow: false, entries: [], open: false, ...NOWHERE }
+  const replacedEntries = new Map<Entry, Entry>()
+  const addedEntries: Entry[] = []
   for (const [key, text] of new Map(texts)) {
     const field = fieldOf(mapping, key)
     const value = createScalarNode(text, deref(field?.value))
-    if (field && !field.merged) changed.set(field.entry, { ...field.entry, value })
-    else added.push({ ...NOWHERE, key: createScalarNode(key), value })
+    if (field && !field.merged) replacedEntries.set(field.entry, { ...field.entry, value })
+    else addedEntries.push({ ...NOWHERE, key: createScalarNode(key), value })
   }
-  return { ...mapping, entries: [...mapping.entries.map(entry => changed.get(entry) ?? entry), ...added] }
+  return {
+    ...mapping,
+    entries: [...mapping.entries.map(entry => replacedEntries.get(entry) ?? entry), ...addedEntries],
+  }
 }
 
 /** Changes each item of a list. */

@@ -60,7 +60,11 @@ export function formatKindAndName({ kind = 'Object', root }: KubernetesObject): 
   return `${kind} ${namespace ? formatNamespacedName(namespace, name) : name}`.trimEnd()
 }
 
-/** Creates lookups for the differences between two versions. Objects with the same `identityOf` are paired. */
+/**
+ * Creates lookups that trace a change in behavior to the edited field. Objects with the same `identityOf` are paired
+ * between the versions. A suspect is a place that may be responsible, such as a Role's rule. Its cause is the part that
+ * really differs, such as one added verb.
+ */
 export function createObjectChanges(
   objects: Versions<readonly KubernetesObject[]>,
   identityOf: (object: KubernetesObject) => string = formatKindAndName,
@@ -70,10 +74,10 @@ export function createObjectChanges(
   )
   const counterpart: ObjectChanges['counterpart'] = (version, object) =>
     byIdentity[otherVersion(version)]().get(object.memo(identityOf))
-  const causeIn = mapVersions(version =>
+  const causeCaches = mapVersions(version =>
     memoizeByObject((object: KubernetesObject) =>
-      memoize((steps: string): Cause => {
-        const relativePath: Path = JSON.parse(steps)
+      memoize((pathJson: string): Cause => {
+        const relativePath: Path = JSON.parse(pathJson)
         // Points at the scalar itself and not at its entry, because the scalar can come from a chart's values file.
         const at = nodeAt(object.root, relativePath)?.type === 'scalar' ? atValue : atEntry
         return { version, object, at: at([...object.path, ...relativePath]) }
@@ -81,8 +85,8 @@ export function createObjectChanges(
     ),
   )
   const causeAt = (version: Version, object: KubernetesObject, path: Path) =>
-    causeIn[version](object)(JSON.stringify(path))
-  const find = ({ version, object, path }: Suspect): Cause | undefined => {
+    causeCaches[version](object)(JSON.stringify(path))
+  const findCause = ({ version, object, path }: Suspect): Cause | undefined => {
     const [relativePath, otherObject] = [path.slice(object.path.length), counterpart(version, object)]
     if (!otherObject) return causeAt(version, object, relativePath)
     const differingPaths =
@@ -104,9 +108,9 @@ export function createObjectChanges(
         !otherObject || (otherObject.root !== object.root && keyOf(contentOf(object)) !== keyOf(contentOf(otherObject)))
       )
     },
-    differs: suspect => find(suspect) !== undefined,
+    differs: suspect => findCause(suspect) !== undefined,
     causes(suspects) {
-      const causes = suspects.flatMap(suspect => find(suspect) ?? [])
+      const causes = suspects.flatMap(suspect => findCause(suspect) ?? [])
       const [first, ...others] = causes.filter(
         (cause, i) => causes.findIndex(({ object }) => object === cause.object) === i,
       )
@@ -189,14 +193,14 @@ const differingParts = memoizeByObject((a: object) => memoizeByObject((b: object
  */
 function findDifferingParts(a: object, b: object): Map<Path[number], Path[number] | undefined> {
   if (Array.isArray(a) && Array.isArray(b)) {
-    const onlyIn = (items: unknown[], otherItems: unknown[]) => {
-      const known = new Set(otherItems.map(keyOf))
-      return items.flatMap((item, i) => (known.has(keyOf(item)) ? [] : i))
+    const listUnmatchedIndexes = (items: unknown[], otherItems: unknown[]) => {
+      const otherItemKeys = new Set(otherItems.map(keyOf))
+      return items.flatMap((item, i) => (otherItemKeys.has(keyOf(item)) ? [] : i))
     }
-    const twins = onlyIn(b, a)
-    return new Map(onlyIn(a, b).map((index, i) => [index, twins[i]]))
+    const unmatchedIndexesOfB = listUnmatchedIndexes(b, a)
+    return new Map(listUnmatchedIndexes(a, b).map((index, i) => [index, unmatchedIndexesOfB[i]]))
   }
-  const others = new Map(Object.entries(b))
-  const differing = Object.entries(a).filter(([key, value]) => keyOf(value) !== keyOf(others.get(key)))
-  return new Map(differing.map(([key]) => [key, others.has(key) ? key : undefined]))
+  const fieldsOfB = new Map(Object.entries(b))
+  const differingEntries = Object.entries(a).filter(([key, value]) => keyOf(value) !== keyOf(fieldsOfB.get(key)))
+  return new Map(differingEntries.map(([key]) => [key, fieldsOfB.has(key) ? key : undefined]))
 }

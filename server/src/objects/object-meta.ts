@@ -37,7 +37,10 @@ export interface OwnerReference {
   incomplete: boolean
 }
 
-/** `object` reads the object that has the metadata. */
+/**
+ * Reads an object's metadata. `incomplete` means that a part is templated or unreadable. Annotations have a separate
+ * reader, so that a templated annotation only sets `hasUnknownAnnotations`.
+ */
 export function readObjectMeta(object: StructReader): ObjectMeta {
   const createMetadataReader = () => object.struct('metadata') ?? createReader(undefined, [...object.path, 'metadata'])
   const [reader, annotationReader] = [createMetadataReader(), createMetadataReader()]

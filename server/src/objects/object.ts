@@ -32,7 +32,7 @@ export interface KubernetesObject {
   /** It is the audit policy of a kube-apiserver with a backend in mode blocking-strict. */
   isStrictlyAudited?: boolean
   /** It was read from a running cluster, so kube-apiserver has accepted it, and controllers have completed it. */
-  isStored?: boolean
+  isFromLiveCluster?: boolean
   apiVersion: string | undefined
   kind: string | undefined
   /** The labels that kustomizations have added; undefined if none has built it. */
@@ -86,8 +86,8 @@ export function findWrittenPlace(object: KubernetesObject, at: Place): { object:
       part: at.part,
       path: [...patch.at, ...relativePath.slice(patch.path.length)],
     })
-  const written = object.rendered?.sourceOf(at.span ?? spanOfPlace(object.document.root, at))
-  return written ? { object: written.object, at: { ...at, span: written.span } } : { object, at }
+  const helmSource = object.rendered?.sourceOf(at.span ?? spanOfPlace(object.document.root, at))
+  return helmSource ? { object: helmSource.object, at: { ...at, span: helmSource.span } } : { object, at }
 }
 
 export interface AddedLabels {

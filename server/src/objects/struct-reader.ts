@@ -165,16 +165,20 @@ function decodeString(node: ValueNode): string | undefined {
 /** undefined for a mapping or a list. */
 const writtenScalar = (node: ValueNode): string | undefined => (node?.type === 'scalar' ? node.text : undefined)
 
-function readTextMap(node: ValueNode, lost: <T>(value: T) => T): Map<string, string> {
+/**
+ * Reads a map of strings, such as labels. For templated or mistyped parts it calls `markIncomplete`, which returns its
+ * argument. A mapping is `open` if a template may add or omit entries.
+ */
+function readTextMap(node: ValueNode, markIncomplete: <T>(value: T) => T): Map<string, string> {
   const map = new Map<string, string>()
   if (!node) return map
-  if (node.type !== 'mapping') return lost(map)
-  if (node.open) lost(map)
+  if (node.type !== 'mapping') return markIncomplete(map)
+  if (node.open) markIncomplete(map)
   for (const { key, value } of fieldsOf(node).all) {
-    const resolved = deref(value)
-    const text = decodeString(resolved) ?? lost(writtenScalar(resolved))
-    if (text === undefined || hasPlaceholder(key)) lost(map)
-    else map.set(key, hasPlaceholder(text) ? lost(text) : text)
+    const valueNode = deref(value)
+    const text = decodeString(valueNode) ?? markIncomplete(writtenScalar(valueNode))
+    if (text === undefined || hasPlaceholder(key)) markIncomplete(map)
+    else map.set(key, hasPlaceholder(text) ? markIncomplete(text) : text)
   }
   return map
 }

@@ -13,32 +13,35 @@ export const findTemplateRegions = ({ document }: KubernetesObject) =>
 const UNSEEN: Branch = ['a condition in a document that was not read']
 
 /**
- * Returns the object with only the entries and items whose template branch passes `isTaken`. `before` is the branch
- * that is open at the start of its document. Returns the same object if nothing is removed, and undefined if nothing
- * remains.
+ * Removes the entries and items of an unrendered template whose branch fails `isTaken`. A branch lists the enclosing
+ * conditions, such as ["if .Values.enabled"]; `branchAtStart` has those opened in earlier documents, and `UNSEEN`
+ * stands for an unknown condition. Returns the same object if nothing is removed, and undefined if nothing remains.
  */
 export function keepTakenBranches(
   object: KubernetesObject,
   isTaken: (branch: Branch) => boolean,
-  before: Branch = [],
+  branchAtStart: Branch = [],
 ): KubernetesObject | undefined {
-  const branchAt = createBranchFinder(object.document.text, before)
-  let isWhole = true
+  const branchAt = createBranchFinder(object.document.text, branchAtStart)
+  let isUnchanged = true
   const isKept = ({ start }: Span): boolean => {
     const branch = branchAt(start)
-    const is = isTaken(branch.length === 0 && object.memo(findTemplateRegions).at(start).id !== 0 ? UNSEEN : branch)
-    isWhole &&= is
-    return is
+    const isBranchTaken = isTaken(
+      branch.length === 0 && object.memo(findTemplateRegions).at(start).id !== 0 ? UNSEEN : branch,
+    )
+    isUnchanged &&= isBranchTaken
+    return isBranchTaken
   }
-  const taken = <T extends Node>(node: T): T => {
-    if (node.type === 'mapping') return { ...node, entries: kept(node.entries) }
-    return node.type === 'sequence' ? { ...node, items: kept(node.items) } : node
+  const pruneNode = <T extends Node>(node: T): T => {
+    if (node.type === 'mapping') return { ...node, entries: pruneChildren(node.entries) }
+    return node.type === 'sequence' ? { ...node, items: pruneChildren(node.items) } : node
   }
-  const kept = <T extends Span & { value: Node }>(parts: T[]): T[] =>
-    parts.filter(isKept).map(part => ({ ...part, value: taken(part.value) }))
+  const pruneChildren = <T extends Span & { value: Node }>(parts: T[]): T[] =>
+    parts.filter(isKept).map(part => ({ ...part, value: pruneNode(part.value) }))
+  // A tree that is too deep to rebuild is kept or dropped as a whole.
   if (isDeepTree(object.root)) return isTaken(UNSEEN) ? object : undefined
-  const root = taken(object.root)
-  if (isWhole) return object
+  const root = pruneNode(object.root)
+  if (isUnchanged) return object
   const kind = createReader(root, []).optionalText('kind')
   return root.entries.length > 0 ? createKubernetesObject({ ...object, root, kind: kind ?? object.kind }) : undefined
 }

@@ -46,23 +46,34 @@ export function validateObjectMeta(meta: ObjectMeta, rules: ObjectMetaRules): Ob
   ]
 }
 
+/** Validates metadata.name and generateName. Values that a template fills in (placeholders) are not reported. */
 function nameErrors(meta: ObjectMeta, rule: NameRule): ObjectMetaError[] {
   const { name, generateName: prefix, incomplete } = meta
   if (hasPlaceholder(prefix)) return []
-  const at = atValue([...meta.path, 'generateName'])
+  const prefixPlace = atValue([...meta.path, 'generateName'])
   const errors: ObjectMetaError[] = []
   if (prefix !== '' && !rule.isPrefix(prefix)) {
-    errors.push({ fault: 'prefix-invalid', prefix, rule, type: 'Invalid', path: 'metadata.generateName', at })
+    errors.push({
+      fault: 'prefix-invalid',
+      prefix,
+      rule,
+      type: 'Invalid',
+      path: 'metadata.generateName',
+      at: prefixPlace,
+    })
   }
   if (name === '' && prefix === '') {
     if (incomplete) return errors
     const error = requiredError('metadata.name', atEntry(meta.path), 'name or generateName is required')
     return [{ fault: 'name-missing', ...error }]
   }
-  const made = name === '' ? exampleGeneratedName(prefix) : name
-  if (hasPlaceholder(made) || rule.isName(made)) return errors
-  const place = name === '' ? at : atValue([...meta.path, 'name'])
-  return [...errors, { fault: 'name-invalid', name: made, rule, type: 'Invalid', path: 'metadata.name', at: place }]
+  const effectiveName = name === '' ? exampleGeneratedName(prefix) : name
+  if (hasPlaceholder(effectiveName) || rule.isName(effectiveName)) return errors
+  const place = name === '' ? prefixPlace : atValue([...meta.path, 'name'])
+  return [
+    ...errors,
+    { fault: 'name-invalid', name: effectiveName, rule, type: 'Invalid', path: 'metadata.name', at: place },
+  ]
 }
 
 function namespaceErrors({ namespace, path }: ObjectMeta): ObjectMetaError[] {

@@ -37,21 +37,26 @@ export function validateOwnerReferences({ ownerReferences }: ObjectMeta, version
   ]
 }
 
+/**
+ * Validates the required fields and the apiVersion of an owner reference, with the messages of this Kubernetes version.
+ */
 function fieldErrors(owner: OwnerReference, version: Minor): OwnerError[] {
   const prefix = version >= WITH_INDEX ? `${OWNERS}[${owner.index}]` : OWNERS
-  const missing = FIELDS.filter(field => owner[field] === '' && !owner.incomplete).map((field): OwnerError => {
-    const at = atEntry(owner.path)
-    const error =
-      version >= WITH_INDEX
-        ? requiredError(`${prefix}.${field}`, at)
-        : invalidValueError(`${prefix}.${field}`, at, '', describeEmpty(field, version))
-    return { fault: 'owner-field-missing', field, ...error }
-  })
+  const missingFieldErrors = FIELDS.filter(field => owner[field] === '' && !owner.incomplete).map(
+    (field): OwnerError => {
+      const at = atEntry(owner.path)
+      const error =
+        version >= WITH_INDEX
+          ? requiredError(`${prefix}.${field}`, at)
+          : invalidValueError(`${prefix}.${field}`, at, '', describeEmpty(field, version))
+      return { fault: 'owner-field-missing', field, ...error }
+    },
+  )
   const { apiVersion } = owner
-  if (apiVersion === '' || hasPlaceholder(apiVersion) || isGroupVersion(apiVersion)) return missing
+  if (apiVersion === '' || hasPlaceholder(apiVersion) || isGroupVersion(apiVersion)) return missingFieldErrors
   const at = atValue([...owner.path, 'apiVersion'])
   const error = invalidValueError(`${prefix}.apiVersion`, at, apiVersion, 'version must not be empty')
-  return [...missing, { fault: 'owner-version-invalid', apiVersion, ...error }]
+  return [...missingFieldErrors, { fault: 'owner-version-invalid', apiVersion, ...error }]
 }
 
 function describeEmpty(field: string, version: Minor): string {

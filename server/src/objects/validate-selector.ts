@@ -15,13 +15,13 @@ export type SelectorFault =
 export type SelectorError = FieldError & SelectorFault
 
 /**
- * ValidateLabelSelector of apimachinery, pkg/apis/meta/v1/validation/validation.go. `path` is that of the selector,
- * `values`: whether the values of matchExpressions are checked (in 1.26 and later).
+ * Mirrors ValidateLabelSelector of apimachinery, pkg/apis/meta/v1/validation/validation.go. `path` is the selector's
+ * field path in messages. Kubernetes only checks the values of matchExpressions in 1.26 and later.
  */
 export function validateSelector(
   selector: LabelSelector,
   path: string,
-  { values }: { values: boolean },
+  { values: checksValues }: { values: boolean },
 ): SelectorError[] {
   return [
     ...validateLabels(selector.matchLabels, [...selector.path, 'matchLabels'], `${path}.matchLabels`),
@@ -30,7 +30,7 @@ export function validateSelector(
       return [
         ...operatorErrors(requirement, requirementPath),
         ...keyErrors(requirement, requirementPath),
-        ...(values ? valueErrors(requirement, requirementPath) : []),
+        ...(checksValues ? valueErrors(requirement, requirementPath) : []),
       ]
     }),
   ]

@@ -28,19 +28,19 @@ export function findBodyCheck(
  */
 export function withRequestBody(
   request: ApiRequest,
-  { change, names }: KubectlCommand,
-  about: LineObject | undefined,
+  { change, names: argumentKind }: KubectlCommand,
+  commandObject: LineObject | undefined,
   args: Arguments,
   files: RequestFiles | undefined,
 ): ApiRequest {
-  const checked = findBodyCheck(request)
-  const setsOwners = names !== undefined && WRITES.has(request.verb) && about?.body?.ownerReferences
-  if (!about || !(checked || setsOwners)) return request
-  const { name } = about
+  const bodyCheck = findBodyCheck(request)
+  const setsOwners = argumentKind !== undefined && WRITES.has(request.verb) && commandObject?.body?.ownerReferences
+  if (!commandObject || !(bodyCheck || setsOwners)) return request
+  const { name } = commandObject
   if (change) return { ...request, body: { name, change } }
-  if (checked === 'approval') return { ...request, body: { name, ...signerOf(about, files) } }
-  const inFlags = checked === 'role' ? rulesInFlags(args, files?.resource) : roleInFlags(args)
-  return { ...request, body: { name, ...(about.body ?? inFlags) } }
+  if (bodyCheck === 'approval') return { ...request, body: { name, ...signerOf(commandObject, files) } }
+  const bodyFromFlags = bodyCheck === 'role' ? rulesInFlags(args, files?.resource) : roleInFlags(args)
+  return { ...request, body: { name, ...(commandObject.body ?? bodyFromFlags) } }
 }
 
 /** Finds a CertificateSigningRequest's signerName. Returns {} unless all objects with that name agree. */
@@ -58,7 +58,10 @@ function roleInFlags(args: Arguments): Partial<RequestBody> {
   return name === undefined ? {} : { roleRef: { kind: clusterRole === undefined ? 'Role' : 'ClusterRole', name } }
 }
 
-/** Mirrors generateResourcePolicyRules of k8s.io/kubectl 1.35, pkg/cmd/create/create_role.go. */
+/**
+ * Builds the rules of "kubectl create role" from flags such as --verb and --resource. Mirrors
+ * generateResourcePolicyRules of k8s.io/kubectl 1.35, pkg/cmd/create/create_role.go.
+ */
 function rulesInFlags({ flags }: Arguments, find: FindResource | undefined): Partial<RequestBody> {
   if (flags.has('--aggregation-rule')) return { rules: [], isAggregated: true }
   const listOf = (flag: string) => flags.get(flag)?.flatMap(({ text }) => text.split(',')) ?? []

@@ -28,20 +28,20 @@ export const isConnectionLine = (words: readonly Word[]): boolean =>
  * its port can also be a URL.
  */
 export function parseConnectionLine(words: readonly Word[]): { requests: [Connection] } | Rejected {
-  const [from, arrow, to, ...behind] = words
+  const [from, arrow, to, ...portWords] = words
   if (!from || !arrow || !ARROWS.has(arrow.text) || !to) {
     return requestProblem(arrow?.offset ?? from?.offset ?? 0, `Enter a connection such as ${EXAMPLES.connection}.`)
   }
   const source = parseConnectionEnd(from)
   if ('problem' in source) return source
-  const address = behind.length === 0 ? parseUrlAddress(to.text) : undefined
-  const toUrl = address && connectionToAddress(address, source, to.offset)
-  if (toUrl) return 'problem' in toUrl ? toUrl : { requests: [toUrl] }
+  const address = portWords.length === 0 ? parseUrlAddress(to.text) : undefined
+  const urlConnection = address && connectionToAddress(address, source, to.offset)
+  if (urlConnection) return 'problem' in urlConnection ? urlConnection : { requests: [urlConnection] }
   const destination = parseConnectionEnd(to)
   if ('problem' in destination) return destination
-  const service = parseProtocolAndPort(behind.filter(({ text }) => !PORT_PREFIXES.has(text)))
-  if ('problem' in service) return service
-  return { requests: [{ from: source, to: destination, ...service }] }
+  const protocolAndPort = parseProtocolAndPort(portWords.filter(({ text }) => !PORT_PREFIXES.has(text)))
+  if ('problem' in protocolAndPort) return protocolAndPort
+  return { requests: [{ from: source, to: destination, ...protocolAndPort }] }
 }
 
 export interface Address {
@@ -83,26 +83,31 @@ const ICMP = /^ICMP(?:v[46])?$/i
 const ICMP_IS_UNDEFINED =
   'Kubernetes leaves ICMP undefined, so the network plugin decides whether a NetworkPolicy blocks it. Ask about TCP, UDP or SCTP.'
 
+/** Parses "UDP 53", "53 UDP", "443" (which means TCP), a protocol alone, or no words. */
 export function parseProtocolAndPort(words: readonly Word[]): Pick<Connection, 'protocol' | 'port'> | Rejected {
   const [first, second] = words
   if (!first) return {}
   if (ICMP.test(first.text)) return requestProblem(first.offset, ICMP_IS_UNDEFINED)
-  const before = PROTOCOLS[first.text.toUpperCase()]
-  const named = before ?? PROTOCOLS[second?.text.toUpperCase() ?? '']
-  const number = before ? second : first
-  const extraWord = words[named ? 2 : 1]
-  if (!number) return { protocol: before }
+  const leadingProtocol = PROTOCOLS[first.text.toUpperCase()]
+  const explicitProtocol = leadingProtocol ?? PROTOCOLS[second?.text.toUpperCase() ?? '']
+  const portWord = leadingProtocol ? second : first
+  const extraWord = words[explicitProtocol ? 2 : 1]
+  if (!portWord) return { protocol: leadingProtocol }
   if (extraWord)
     return requestProblem(
       extraWord.offset,
       `Unexpected "${extraWord.text}" after the port. Example: ${EXAMPLES.connection}.`,
     )
-  const port = /^\d{1,5}$/.test(number.text) ? Number(number.text) : 0
+  const port = /^\d{1,5}$/.test(portWord.text) ? Number(portWord.text) : 0
   if (port < 1 || port > 65535)
-    return requestProblem(number.offset, `"${number.text}" is not a port number. Use 1 to 65535.`)
-  return { protocol: named ?? 'TCP', port }
+    return requestProblem(portWord.offset, `"${portWord.text}" is not a port number. Use 1 to 65535.`)
+  return { protocol: explicitProtocol ?? 'TCP', port }
 }
 
+/**
+ * Parses a source or destination, such as "10.0.0.7", "shop/(app=web)", "db.shop.svc", "shop/web-0" or
+ * "shop/deployment/web". A bare name or DNS name is returned as `podName`.
+ */
 export function parseConnectionEnd(word: Word): End | Rejected {
   const { text, offset } = word
   if (text === LOCALHOST) return { ip: '127.0.0.1' }
@@ -113,22 +118,22 @@ export function parseConnectionEnd(word: Word): End | Rejected {
       : requestProblem(offset, `"${text}" is not an IP address. Examples: 10.0.0.7, 2001:db8::7.`)
   }
   if (/[(=]/.test(text)) return readLabels(text, offset)
-  const named = SERVICE_NAME.exec(text)
-  if (named) return { namespace: named[2] ?? '', service: named[1] ?? '' }
+  const serviceMatch = SERVICE_NAME.exec(text)
+  if (serviceMatch) return { namespace: serviceMatch[2] ?? '', service: serviceMatch[1] ?? '' }
   if (isDns1123Subdomain(text)) return { podName: text }
   const host = text.toLowerCase().replace(/\.$/, '')
   if (host.includes('.') && isDns1123Subdomain(host)) return parseConnectionEnd({ ...word, text: host })
-  const [namespace = '', first = '', second, ...more] = text.split('/')
-  if (!isDns1123Label(namespace) || first === '' || more.length > 0) {
+  const [namespace = '', podOrKind = '', workloadName, ...extraSegments] = text.split('/')
+  if (!isDns1123Label(namespace) || podOrKind === '' || extraSegments.length > 0) {
     return requestProblem(
       offset,
       `"${text}" is not a valid source or destination. Use an IP address, a DNS name, NAMESPACE/POD or NAMESPACE/(app=web).`,
     )
   }
-  if (second !== undefined) return { namespace, workload: { kind: kindOf(first), name: second } }
-  return isDns1123Subdomain(first) || first === ANY_POD
-    ? { namespace, podName: first }
-    : requestProblem(offset, `"${first}" is not a valid pod name.`)
+  if (workloadName !== undefined) return { namespace, workload: { kind: kindOf(podOrKind), name: workloadName } }
+  return isDns1123Subdomain(podOrKind) || podOrKind === ANY_POD
+    ? { namespace, podName: podOrKind }
+    : requestProblem(offset, `"${podOrKind}" is not a valid pod name.`)
 }
 
 /** web.shop.svc, web.shop.svc.cluster.local */

@@ -37,7 +37,7 @@ export function parseFlagTable(text: string): FlagTable {
 }
 
 /** Reads "--name value", "--name=value", "-nvalue", "-it" and "--" as command-line tools do. */
-export function parseFlags(words: readonly Word[], table: FlagTable, end: number): Arguments | Rejected {
+export function parseFlags(words: readonly Word[], table: FlagTable, endOffset: number): Arguments | Rejected {
   const positional: Word[] = []
   const flags = new Map<string, Word[]>()
   for (let i = 0; i < words.length; i++) {
@@ -45,14 +45,14 @@ export function parseFlags(words: readonly Word[], table: FlagTable, end: number
     if (word.text === '--') return { positional, flags, rest: words.slice(i + 1) }
     if (word.quoted || !word.text.startsWith('-') || word.text === '-') positional.push(word)
     else {
-      const read = readFlag(word, words[i + 1], table, end)
-      if ('problem' in read) return read
-      for (const { name, value } of read.given) {
+      const flagResult = readFlag(word, words[i + 1], table, endOffset)
+      if ('problem' in flagResult) return flagResult
+      for (const { name, value } of flagResult.given) {
         const values = flags.get(name)
         if (values) values.push(value)
         else flags.set(name, [value])
       }
-      if (read.tookNext) i++
+      if (flagResult.tookNext) i++
     }
   }
   return { positional, flags, rest: [] }
@@ -74,39 +74,43 @@ interface ParsedFlags {
   tookNext: boolean
 }
 
-function readFlag(word: Word, next: Word | undefined, table: FlagTable, end: number): ParsedFlags | Rejected {
-  const equals = word.text.indexOf('=')
-  const spelling = equals < 0 ? word.text : word.text.slice(0, equals)
-  const inline =
-    equals < 0 ? undefined : { ...word, text: word.text.slice(equals + 1), offset: word.offset + equals + 1 }
+/** Parses one flag, whose value may be the next word. A missing value is reported at `endOffset`. */
+function readFlag(word: Word, nextWord: Word | undefined, table: FlagTable, endOffset: number): ParsedFlags | Rejected {
+  const equalsIndex = word.text.indexOf('=')
+  const spelling = equalsIndex < 0 ? word.text : word.text.slice(0, equalsIndex)
+  const inlineValue =
+    equalsIndex < 0
+      ? undefined
+      : { ...word, text: word.text.slice(equalsIndex + 1), offset: word.offset + equalsIndex + 1 }
   const spec = table.get(spelling)
-  if (!spec) return readShortFlags(word, next, table, end) ?? requestProblem(word.offset, unknownFlag(spelling, table))
-  if (spec.takes === 'nothing' || inline) {
-    return { given: [{ name: spec.name, value: inline ?? { ...word, text: 'true' } }], tookNext: false }
+  if (!spec)
+    return readShortFlags(word, nextWord, table, endOffset) ?? requestProblem(word.offset, unknownFlag(spelling, table))
+  if (spec.takes === 'nothing' || inlineValue) {
+    return { given: [{ name: spec.name, value: inlineValue ?? { ...word, text: 'true' } }], tookNext: false }
   }
-  if (!next) return requestProblem(end, `"${spelling}" needs a value.`)
-  return { given: [{ name: spec.name, value: next }], tookNext: true }
+  if (!nextWord) return requestProblem(endOffset, `"${spelling}" needs a value.`)
+  return { given: [{ name: spec.name, value: nextWord }], tookNext: true }
 }
 
 /** Parses combined short flags: "-it" is "-i -t", and "-nshop" is "-n shop". Returns undefined if a flag is unknown. */
 function readShortFlags(
   word: Word,
-  next: Word | undefined,
+  nextWord: Word | undefined,
   table: FlagTable,
-  end: number,
+  endOffset: number,
 ): ParsedFlags | Rejected | undefined {
   if (word.text.startsWith('--')) return undefined
-  const given: ParsedFlags['given'] = []
+  const parsedFlags: ParsedFlags['given'] = []
   for (let i = 1; i < word.text.length; i++) {
     const spec = table.get(`-${word.text[i]}`)
     if (!spec) return undefined
     const value = { ...word, text: word.text.slice(i + 1), offset: word.offset + i + 1 }
-    if (spec.takes === 'nothing') given.push({ name: spec.name, value: { ...word, text: 'true' } })
-    else if (value.text !== '') return { given: [...given, { name: spec.name, value }], tookNext: false }
-    else if (!next) return requestProblem(end, `"-${word.text[i]}" needs a value.`)
-    else return { given: [...given, { name: spec.name, value: next }], tookNext: true }
+    if (spec.takes === 'nothing') parsedFlags.push({ name: spec.name, value: { ...word, text: 'true' } })
+    else if (value.text !== '') return { given: [...parsedFlags, { name: spec.name, value }], tookNext: false }
+    else if (!nextWord) return requestProblem(endOffset, `"-${word.text[i]}" needs a value.`)
+    else return { given: [...parsedFlags, { name: spec.name, value: nextWord }], tookNext: true }
   }
-  return { given, tookNext: false }
+  return { given: parsedFlags, tookNext: false }
 }
 
 function unknownFlag(spelling: string, table: FlagTable): string {

@@ -53,19 +53,19 @@ const quotedIn = (text = ''): string[] => Array.from(text.matchAll(/"([^"]*)"/g)
  * Extracts the rejected writes, with their missing rules, from RBAC escalation errors. The error has no namespace, but
  * kubectl apply prints one before it. The fallback is `namespace`, where "" means unknown.
  */
-export function parseEscalationErrors(given: string, namespace: string): ApiRequest[] {
-  const text = given.replace(/\\+("?)/g, (_, quote) => quote || '\\')
+export function parseEscalationErrors(escapedText: string, namespace: string): ApiRequest[] {
+  const text = escapedText.replace(/\\+("?)/g, (_, quote) => quote || '\\')
   const requests = Array.from(text.matchAll(ESCALATION), (match): ApiRequest => {
-    const [, resource = '', name = '', user = '', groups, missing = ''] = match
-    const rules = missing
+    const [, resource = '', name = '', user = '', groups, missingRulesText = ''] = match
+    const rules = missingRulesText
       .split('}')
       .slice(0, -1)
       .map(rule => Object.fromEntries(RULE_LISTS.map(list => [list, listIn(rule, list)])))
-    const printed = text.split(`Name: "${name}", Namespace: "`, 2)[1]?.split('"', 1)[0]
+    const printedNamespace = text.split(`Name: "${name}", Namespace: "`, 2)[1]?.split('"', 1)[0]
     return {
       ...createUser(user, quotedIn(groups)),
       ...{ isResourceRequest: true, verb: 'create', apiGroup: 'rbac.authorization.k8s.io', resource },
-      namespace: resource.startsWith('cluster') ? '' : (printed ?? namespace),
+      namespace: resource.startsWith('cluster') ? '' : (printedNamespace ?? namespace),
       body: { name, rules, isAuthorized: true },
       isPasted: true,
     }
@@ -149,10 +149,16 @@ export function describeUnusableError(text: string): Rejected | undefined {
 }
 
 /** Builds a denied request from the capture groups of `FORBIDDEN` or `UNQUOTED`. */
-function requestOf([, name = '', user = '', verb = '', path, what = '', apiGroup = '', namespace = '']: readonly (
-  | string
-  | undefined
-)[]): ApiRequest {
+function requestOf([
+  ,
+  name = '',
+  user = '',
+  verb = '',
+  path,
+  resourcePath = '',
+  apiGroup = '',
+  namespace = '',
+]: readonly (string | undefined)[]): ApiRequest {
   const sender = {
     ...createUser(user.replace(/\\+/g, '\\')),
     ...(!hasFixedGroups(user) && { hasUnknownGroups: true }),
@@ -160,6 +166,6 @@ function requestOf([, name = '', user = '', verb = '', path, what = '', apiGroup
     wasDenied: true,
   }
   if (path !== undefined) return { ...sender, isResourceRequest: false, verb, path }
-  const [resource = '', subresource = ''] = what.split('/')
+  const [resource = '', subresource = ''] = resourcePath.split('/')
   return { ...sender, isResourceRequest: true, verb, apiGroup, resource, subresource, namespace, name }
 }

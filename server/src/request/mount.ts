@@ -11,12 +11,12 @@ import { quoteShellWord, type Word } from './words.ts'
  * looked up in the files later. The form "mount DRIVER [inline] [fsGroup]" accepts the same options and needs no pod.
  */
 export function parseMountLine(line: string, words: readonly Word[]): { requests: [Mount] } | Rejected {
-  const [, pod, keyword, volume, ...rest] = words
+  const [, pod, keyword, volume, ...optionWords] = words
   if (!pod) return requestProblem(line.length, `A pod is missing. Example: ${EXAMPLES.mount}.`)
   if (isDriverName(pod.text) && keyword?.text !== 'volume')
     return readDriverMount(pod.text, words.slice(2), line.length)
-  const [namespace = '', name = '', ...more] = pod.text.split('/')
-  if (!isDns1123Label(namespace) || !isDns1123Subdomain(name) || more.length > 0) {
+  const [namespace = '', name = '', ...extraSegments] = pod.text.split('/')
+  if (!isDns1123Label(namespace) || !isDns1123Subdomain(name) || extraSegments.length > 0) {
     return requestProblem(pod.offset, `"${pod.text}" is not a pod. Use NAMESPACE/POD, as in ${EXAMPLES.mount}.`)
   }
   if (!keyword) return requestProblem(line.length, `The volume is missing. Example: ${EXAMPLES.mount}.`)
@@ -24,9 +24,9 @@ export function parseMountLine(line: string, words: readonly Word[]): { requests
     return requestProblem(keyword.offset, `Expected "volume", not "${keyword.text}". Example: ${EXAMPLES.mount}.`)
   }
   if (!volume) return requestProblem(line.length, `The volume name is missing. Example: ${EXAMPLES.mount}.`)
-  const asked = readCluster(rest, line.length)
-  if ('problem' in asked) return asked
-  return { requests: [{ pod: { namespace, name }, volume: { name: volume.text }, ...asked }] }
+  const clusterOptions = parseClusterOptions(optionWords, line.length)
+  if ('problem' in clusterOptions) return clusterOptions
+  return { requests: [{ pod: { namespace, name }, volume: { name: volume.text }, ...clusterOptions }] }
 }
 
 /** Checks for a valid driver name. Unlike most Kubernetes names, it can contain uppercase letters. */
@@ -35,15 +35,22 @@ export const isDriverName = (text: string): boolean => isDns1123Subdomain(text.t
 /** The options that describe the sample pod of "mount DRIVER". */
 const SAMPLE_OPTIONS: readonly string[] = ['inline', 'fsGroup']
 
-function readDriverMount(driver: string, options: readonly Word[], end: number): { requests: [Mount] } | Rejected {
-  const asked = readCluster(
+/** Parses the options of "mount DRIVER [inline] [fsGroup] …", and builds a mount for a sample pod. */
+function readDriverMount(
+  driver: string,
+  options: readonly Word[],
+  endOffset: number,
+): { requests: [Mount] } | Rejected {
+  const clusterOptions = parseClusterOptions(
     options.filter(({ text }) => !SAMPLE_OPTIONS.includes(text)),
-    end,
+    endOffset,
   )
-  if ('problem' in asked) return asked
+  if ('problem' in clusterOptions) return clusterOptions
   const has = (option: string) => options.some(({ text }) => text === option)
   return {
-    requests: [{ ...createSampleMount(driver, { isInline: has('inline'), hasFsGroup: has('fsGroup') }), ...asked }],
+    requests: [
+      { ...createSampleMount(driver, { isInline: has('inline'), hasFsGroup: has('fsGroup') }), ...clusterOptions },
+    ],
   }
 }
 
@@ -77,20 +84,20 @@ const PARTS = ['apiserver', 'kubelet'] as const
 const OPTIONS = [...PARTS, 'selinux']
 
 /** Parses the options "apiserver VERSION", "kubelet VERSION" and "selinux". */
-function readCluster(words: readonly Word[], end: number): Pick<Mount, 'cluster' | 'node'> | Rejected {
+function parseClusterOptions(words: readonly Word[], endOffset: number): Pick<Mount, 'cluster' | 'node'> | Rejected {
   const cluster: NonNullable<Mount['cluster']> = {}
   let node: Mount['node']
   for (let i = 0; i < words.length; i++) {
     const { text, offset } = words[i] as Word
-    const part = PARTS.find(name => name === text)
+    const component = PARTS.find(name => name === text)
     if (text === 'selinux') node = { selinux: true }
-    else if (!part) return requestProblem(offset, describeUnexpectedWord(text))
+    else if (!component) return requestProblem(offset, describeUnexpectedWord(text))
     else {
       const version = words[++i]
-      if (!version) return requestProblem(end, `A version is missing after "${text}". Use ${KNOWN_VERSIONS}.`)
+      if (!version) return requestProblem(endOffset, `A version is missing after "${text}". Use ${KNOWN_VERSIONS}.`)
       if (!isVersion(version.text))
         return requestProblem(version.offset, `"${version.text}" is not a supported version. Use ${KNOWN_VERSIONS}.`)
-      cluster[part] = version.text
+      cluster[component] = version.text
     }
   }
   return { ...(Object.keys(cluster).length > 0 && { cluster }), ...(node && { node }) }

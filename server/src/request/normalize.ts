@@ -33,8 +33,8 @@ export interface RequestAttributes {
  * Fills in a request's optional fields. A missing user becomes the default user, but a given user gets no implied
  * groups. Values of the wrong type count as missing, so that untyped callers get no exceptions.
  */
-export function normalizeRequest(given: ApiRequest): RequestAttributes {
-  const request: Partial<ApiRequest> = given ?? {}
+export function normalizeRequest(input: ApiRequest): RequestAttributes {
+  const request: Partial<ApiRequest> = input ?? {}
   const resourceRequest = request.isResourceRequest ?? request.resource !== undefined
   const { user, groups } = identityOf(request)
   const verb = stringOrEmpty(request.verb)

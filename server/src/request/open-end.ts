@@ -46,10 +46,12 @@ export function findFailedConnections(error: DialError, network: FileNetwork, po
     destination,
     cutOff: findBlockedPods(destination, pods, network),
   }))
-  const [only, ...further] = candidates.flatMap(({ destination, cutOff }) => cutOff.map(pod => ({ destination, pod })))
-  if (!only || further.length > 0) return requestProblem(0, listCandidates(candidates, network))
-  const connection = only.destination.connectFrom(endOf(only.pod))
-  const assumption = `the error is about ${titleOfPod(only.pod)} -> ${only.destination.title}, the only such connection that is denied`
+  const [firstMatch, ...otherMatches] = candidates.flatMap(({ destination, cutOff }) =>
+    cutOff.map(pod => ({ destination, pod })),
+  )
+  if (!firstMatch || otherMatches.length > 0) return requestProblem(0, formatSourceQuestion(candidates, network))
+  const connection = firstMatch.destination.connectFrom(endOf(firstMatch.pod))
+  const assumption = `the error is about ${titleOfPod(firstMatch.pod)} -> ${firstMatch.destination.title}, the only such connection that is denied`
   return 'problem' in connection ? connection : { requests: [{ ...connection, assumption, isPasted: true }] }
 }
 
@@ -103,17 +105,17 @@ function possibleDestinations(error: DialError, services: readonly FileService[]
   })
   const apiServer = destinationAt('kube-apiserver', 'kubernetes.default', { podName: 'kube-apiserver' })
   if (isForApiServer(error)) return [apiServer]
-  const isUnknown =
+  const isUnknownPrivateIp =
     !error.isLookup && PRIVATE_ADDRESS.test(host) && !services.some(({ addresses }) => addresses.includes(host))
-  const withPort = isUnknown ? services.filter(({ ports }) => ports.includes(port)) : []
-  const inCluster = withPort.map(service => {
+  const servicesWithPort = isUnknownPrivateIp ? services.filter(({ ports }) => ports.includes(port)) : []
+  const serviceDestinations = servicesWithPort.map(service => {
     const { namespace, name } = service
     const to = { ...(namespace !== undefined && { namespace }), service: name }
     return destinationAt(titleOfPod(service), [name, namespace ?? []].flat().join('.'), to)
   })
   // The Service "kubernetes" always has the first address of the range for Services.
-  if (isUnknown && port === 443 && /(?:\.1|:1\])$/.test(host)) return [apiServer]
-  return inCluster.length > 0 ? inCluster : [writtenDestination(error)]
+  if (isUnknownPrivateIp && port === 443 && /(?:\.1|:1\])$/.test(host)) return [apiServer]
+  return serviceDestinations.length > 0 ? serviceDestinations : [writtenDestination(error)]
 }
 
 /**
@@ -135,19 +137,19 @@ const isOwnService = (pod: FilePod, to: End): boolean =>
     : 'podName' in to && pod.services().includes(to.podName)
 
 /** Formats the message that asks the user to name the source, with the blocked pods as suggestions. */
-function listCandidates(
+function formatSourceQuestion(
   candidates: readonly { destination: Destination; cutOff: readonly FilePod[] }[],
   { hasGaps }: FileNetwork,
 ): string {
-  const blocked = candidates.filter(({ cutOff }) => cutOff.length > 0)
-  const [first] = blocked
+  const blockedCandidates = candidates.filter(({ cutOff }) => cutOff.length > 0)
+  const [first] = blockedCandidates
   const [pod] = first?.cutOff ?? []
   if (!first || !pod) {
     const titles = candidates.map(({ destination }) => destination.title)
-    const unread = hasGaps ? ' Some targets have gaps, whose workloads are not known.' : ''
-    return `The error does not name its source, and no workload in the files is cut off from ${listFirstNames(titles)}.${unread} Enter "NAMESPACE/POD -> ${titles[0]}".`
+    const unreadSourcesNote = hasGaps ? ' Some targets have gaps, whose workloads are not known.' : ''
+    return `The error does not name its source, and no workload in the files is cut off from ${listFirstNames(titles)}.${unreadSourcesNote} Enter "NAMESPACE/POD -> ${titles[0]}".`
   }
-  const lists = blocked.map(
+  const lists = blockedCandidates.map(
     ({ destination, cutOff }) => `from ${destination.title}: ${listFirstNames(cutOff.map(titleOfPod))}`,
   )
   return `The error does not name its source. Cut off ${lists.join('; ')}. Enter one, such as "${titleOfPod(pod)} -> ${first.destination.title}".`

@@ -32,29 +32,30 @@ export function parseRequest(
   namespace?: string,
   kubernetesVersion = '',
 ): ParsedRequest {
-  const document = isRequestDocument(text) ? parseRequestDocuments(text) : undefined
-  if (document && 'requests' in document) return document
+  const documentResult = isRequestDocument(text) ? parseRequestDocuments(text) : undefined
+  if (documentResult && 'requests' in documentResult) return documentResult
   const lines = withoutBorders(text)
   const requests = parseForbiddenErrors(lines)
   if (requests.length > 0) return { requests }
   // "default" is only kubectl's default, and says nothing about the client that got the error.
-  const known = namespace === 'default' || namespace === ANY_NAMESPACE ? undefined : namespace
-  const writes = parseEscalationErrors(lines.join(' '), known ?? '')
-  if (writes.length > 0) return { requests: writes }
-  const error =
+  const explicitNamespace = namespace === 'default' || namespace === ANY_NAMESPACE ? undefined : namespace
+  const escalationRequests = parseEscalationErrors(lines.join(' '), explicitNamespace ?? '')
+  if (escalationRequests.length > 0) return { requests: escalationRequests }
+  const pastedResult =
     parseFlows(text) ??
     explainObjectError(lines.join(''), files, kubernetesVersion || undefined) ??
-    readPodError(lines.join(''), files, known) ??
+    readPodError(lines.join(''), files, explicitNamespace) ??
     describeUnusableError(text)
-  if (error) return error
-  if (document) return document
-  const current = namespace ?? files?.namespace ?? 'default'
-  const parsed = parseLine(text, files, current, parseVersionRange(kubernetesVersion)?.to ?? NEWEST)
-  if (!('problem' in parsed)) return parsed
+  if (pastedResult) return pastedResult
+  // The document's parse error is only reported now, because a pasted error can look like YAML or JSON.
+  if (documentResult) return documentResult
+  const defaultNamespace = namespace ?? files?.namespace ?? 'default'
+  const lineResult = parseLine(text, files, defaultNamespace, parseVersionRange(kubernetesVersion)?.to ?? NEWEST)
+  if (!('problem' in lineResult)) return lineResult
   const mount = readDriverQuestion(text, () => [
     ...new Set(files?.objectsOfKind?.('CSIDriver').map(({ name }) => name)),
   ])
-  return mount ? { requests: [mount] } : (findMultilineProblem(text, parsed.problem.offset) ?? parsed)
+  return mount ? { requests: [mount] } : (findMultilineProblem(text, lineResult.problem.offset) ?? lineResult)
 }
 
 /** Checks whether the text is a recognized error message, or a Hubble flow that a policy dropped. */
@@ -110,19 +111,19 @@ const WHO_CAN =
 /** Dispatches a tokenized line to the parser for kubectl commands, connections, mounts, or a verb and resource. */
 function parseWords(
   line: string,
-  given: readonly Word[],
+  rawWords: readonly Word[],
   files: RequestFiles | undefined,
   namespace: string,
   version: Minor,
 ): ParsedRequest {
-  const [first] = given
+  const [first] = rawWords
   if (!first) return requestProblem(0, FORMS)
-  const ofKubectl = namespace === ANY_NAMESPACE ? (files?.namespace ?? namespace) : namespace
-  if (first.text === 'kubectl') return parseKubectlLine(line, given.slice(1), files, ofKubectl, version)
+  const kubectlNamespace = namespace === ANY_NAMESPACE ? (files?.namespace ?? namespace) : namespace
+  if (first.text === 'kubectl') return parseKubectlLine(line, rawWords.slice(1), files, kubectlNamespace, version)
   if (/^\s*who can /i.test(line)) return requestProblem(first.offset, WHO_CAN)
-  const words = rewriteSentence(given)
-  const ends = splitConnectionWords(words)
-  if (isConnectionLine(ends)) return parseConnectionLine(ends)
+  const words = rewriteSentence(rawWords)
+  const connectionWords = splitConnectionWords(words)
+  if (isConnectionLine(connectionWords)) return parseConnectionLine(connectionWords)
   if (words[0]?.text === 'mount') return parseMountLine(line, words)
   return resolveShortAccountName(line, parseVerbLine(line, words, namespace, files?.resource), files, namespace)
 }
@@ -133,18 +134,18 @@ function parseWords(
  */
 function resolveShortAccountName(
   line: string,
-  parsed: ParsedRequest,
+  parseResult: ParsedRequest,
   files: RequestFiles | undefined,
-  current: string,
+  defaultNamespace: string,
 ): ParsedRequest {
-  const request = mainRequest(parsed)
-  if (!files || typeof request?.user !== 'string' || isDefaultUser(request)) return parsed
-  const { user: typed, groups = [] } = request
-  const offset = line.lastIndexOf(typed)
-  if (offset < 0 || /["']/.test(line[offset - 1] ?? '') || current === ANY_NAMESPACE) return parsed
-  const { user, doubt } = files.user(typed, request.namespace || current)
-  if (doubt !== undefined) return requestProblem(offset, doubt)
-  if (user === typed) return parsed
-  const hasOwnGroups = groups.join() !== impliedGroups(typed).join()
+  const request = mainRequest(parseResult)
+  if (!files || typeof request?.user !== 'string' || isDefaultUser(request)) return parseResult
+  const { user: typedName, groups = [] } = request
+  const offset = line.lastIndexOf(typedName)
+  if (offset < 0 || /["']/.test(line[offset - 1] ?? '') || defaultNamespace === ANY_NAMESPACE) return parseResult
+  const { user, doubt: ambiguityMessage } = files.user(typedName, request.namespace || defaultNamespace)
+  if (ambiguityMessage !== undefined) return requestProblem(offset, ambiguityMessage)
+  if (user === typedName) return parseResult
+  const hasOwnGroups = groups.join() !== impliedGroups(typedName).join()
   return { requests: [{ ...request, ...createUser(user, hasOwnGroups ? groups : undefined) }] }
 }

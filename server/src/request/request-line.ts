@@ -45,30 +45,38 @@ function isRoundTripOf(line: string | undefined, request: ApiRequest): boolean {
   )
     return false
   const parsed = parseRequest(line)
-  const [read, ...more] = 'requests' in parsed ? parsed.requests : []
-  if (!read || !('verb' in read) || more.length > 0) return false
+  const [parsedRequest, ...extraRequests] = 'requests' in parsed ? parsed.requests : []
+  if (!parsedRequest || !('verb' in parsedRequest) || extraRequests.length > 0) return false
   const meaningOf = (apiRequest: ApiRequest) =>
     JSON.stringify([toAuthorizationAttributes(apiRequest), apiRequest.labels])
-  return meaningOf(read) === meaningOf(request)
+  return meaningOf(parsedRequest) === meaningOf(request)
 }
 
+/** Formats a request as a line such as "get pods web -n shop --as alice". */
 function verbLine(attributes: RequestAttributes, labels: ApiRequest['labels'] = {}): string {
   const { verb, name, namespace, apiGroup, resource, user } = attributes
-  const known = findResourceInGroup(apiGroup, resource)
-  const itself = apiGroup === '' && resource === 'namespaces'
-  const everywhere = known?.namespaced === false ? [] : ['-A']
-  const namespaceOptions = () => (namespace === '' ? everywhere : ['-n', quoteShellWord(namespace)])
-  const place = itself ? [] : namespaceOptions()
-  const who = isAnyUser(attributes) ? [] : ['--as', formatUserWord(user)]
-  const ownGroups = hasImpliedGroups(attributes)
+  const knownResource = findResourceInGroup(apiGroup, resource)
+  const isNamespaceObject = apiGroup === '' && resource === 'namespaces'
+  const allNamespacesFlag = knownResource?.namespaced === false ? [] : ['-A']
+  const namespaceOptions = () => (namespace === '' ? allNamespacesFlag : ['-n', quoteShellWord(namespace)])
+  const scopeFlags = isNamespaceObject ? [] : namespaceOptions()
+  const userFlags = isAnyUser(attributes) ? [] : ['--as', formatUserWord(user)]
+  const groupFlags = hasImpliedGroups(attributes)
     ? []
     : namedGroups(attributes).flatMap(group => ['--as-group', quoteShellWord(group)])
-  const named = name === '' ? [] : [quoteShellWord(name)]
+  const nameWords = name === '' ? [] : [quoteShellWord(name)]
   const selector = Object.entries(labels)
     .map(pair => pair.join('='))
     .join(',')
-  if (selector !== '') place.push('-l', quoteShellWord(selector))
-  return [verb, quoteShellWord(formatResource(attributes)), ...named, ...place, ...who, ...ownGroups].join(' ')
+  if (selector !== '') scopeFlags.push('-l', quoteShellWord(selector))
+  return [
+    verb,
+    quoteShellWord(formatResource(attributes)),
+    ...nameWords,
+    ...scopeFlags,
+    ...userFlags,
+    ...groupFlags,
+  ].join(' ')
 }
 
 /** Whether a line without a user means the same. */
@@ -88,21 +96,22 @@ const METHODS: ReadonlyMap<string, string> = new Map([
   ['deletecollection', 'DELETE'],
 ])
 
+/** Formats a request as a line such as "GET /api/v1/pods as alice"; undefined if its path or name cannot be encoded. */
 function httpLine(attributes: RequestAttributes): string | undefined {
   const { verb, path, resourceRequest, name, user } = attributes
   const method = resourceRequest ? METHODS.get(verb) : verb.toUpperCase()
   const url = encoded(path)?.replaceAll('?', '%3F')
-  const nameAsked = encoded(name)?.replaceAll(/[&=+,;\\#]/g, encodeURIComponent)
-  if (url === undefined || nameAsked === undefined) return undefined
+  const encodedName = encoded(name)?.replaceAll(/[&=+,;\\#]/g, encodeURIComponent)
+  if (url === undefined || encodedName === undefined) return undefined
   const options = [
     ...(verb === 'watch' ? ['watch=true'] : []),
     ...(resourceRequest && name !== '' && (verb === 'list' || verb === 'watch')
-      ? [`fieldSelector=metadata.name%3D${nameAsked}`]
+      ? [`fieldSelector=metadata.name%3D${encodedName}`]
       : []),
   ]
   const query = options.length > 0 ? `?${options.join('&')}` : ''
-  const who = isAnyUser(attributes) ? [] : ['as', formatUserWord(user)]
-  return [method, url + query, ...who, ...(user === undefined ? [] : groupWords(attributes))].join(' ')
+  const userWords = isAnyUser(attributes) ? [] : ['as', formatUserWord(user)]
+  return [method, url + query, ...userWords, ...(user === undefined ? [] : groupWords(attributes))].join(' ')
 }
 
 /** URL-encodes the text. Returns undefined if it contains a lone surrogate. */

@@ -34,19 +34,25 @@ export interface FindResource {
  * Resolves a resource name such as "pods", "Pod", "po", "deployments.apps" or "deployments.v1.apps". As in kubectl,
  * built-in resources take precedence. Next come CRDs in the files, then CRDs of well-known projects.
  */
-export function resolveResourceName(word: string, find?: FindResource): ResolvedResource {
-  const dot = word.indexOf('.')
-  const name = dot < 0 ? word : word.slice(0, dot)
-  const group = dot < 0 ? '' : readGroup(name, word.slice(dot + 1), find)
-  const known = dot < 0 ? preferred(word) : inGroup(group, name)
+export function resolveResourceName(word: string, findInFiles?: FindResource): ResolvedResource {
+  const dotIndex = word.indexOf('.')
+  const name = dotIndex < 0 ? word : word.slice(0, dotIndex)
+  const group = dotIndex < 0 ? '' : readGroup(name, word.slice(dotIndex + 1), findInFiles)
+  const knownResource = dotIndex < 0 ? preferred(word) : inGroup(group, name)
   const isBuiltIn =
-    known?.origin === 'kube-apiserver' && (find?.version === undefined || isServedAt(known, find.version))
-  const inFiles = isBuiltIn ? undefined : find?.(name, dot < 0 ? undefined : group)
-  if (inFiles) return { ...inFiles, known: findResourceInGroup(inFiles.apiGroup, inFiles.resource) }
-  const virtualGroup = dot < 0 && !known ? groupOfVirtualResource(name) : group
-  return isVirtualResource(virtualGroup, name) && (!known || known.origin === 'crd')
+    knownResource?.origin === 'kube-apiserver' &&
+    (findInFiles?.version === undefined || isServedAt(knownResource, findInFiles.version))
+  const resourceInFiles = isBuiltIn ? undefined : findInFiles?.(name, dotIndex < 0 ? undefined : group)
+  if (resourceInFiles)
+    return { ...resourceInFiles, known: findResourceInGroup(resourceInFiles.apiGroup, resourceInFiles.resource) }
+  // A virtual resource is only used in authorization checks, and is not served by the API.
+  const virtualGroup = dotIndex < 0 && !knownResource ? groupOfVirtualResource(name) : group
+  return isVirtualResource(virtualGroup, name) && (!knownResource || knownResource.origin === 'crd')
     ? { apiGroup: virtualGroup, resource: name, namespaced: false, known: undefined }
-    : { ...namedTarget(known, group, name), ...(!known && dot < 0 && name !== '*' && { isUnknown: true }) }
+    : {
+        ...namedTarget(knownResource, group, name),
+        ...(!knownResource && dotIndex < 0 && name !== '*' && { isUnknown: true }),
+      }
 }
 
 /**

@@ -90,8 +90,9 @@ function rewriteStart(words: readonly Word[]): readonly Word[] | undefined {
 function moveUserToFlag(words: readonly Word[], isQuestion: boolean): Word[] | undefined {
   const [user, ...predicate] = words
   if (!user) return undefined
-  const withoutUser = isQuestion && user.text.endsWith('ing') ? readPredicate(words) : undefined
-  if (withoutUser) return withoutUser
+  // In a question, a first word such as "deleting" is the verb, and there is no user.
+  const requestWithoutUser = isQuestion && user.text.endsWith('ing') ? readPredicate(words) : undefined
+  if (requestWithoutUser) return requestWithoutUser
   const isCommand = KUBECTL_ALIASES.has(user.text) || findNearestWord(user.text, ['kubectl']) !== undefined
   const request = isCommand && !isQuestion ? undefined : readPredicate(predicate)
   if (!request || user.text.toLowerCase() === 'i') return request

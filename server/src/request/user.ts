@@ -40,17 +40,20 @@ export const isDefaultUser = ({ user, groups }: User): boolean =>
  * Reads "as USER", then any number of "groups A,B" and "group C" (whose name can contain a comma), to the end of the
  * line. "--as USER --as-group C" are the same.
  */
-export function readUserWords(given: readonly Word[], end: number): User | Rejected {
-  const words = given.flatMap(flagAsWords)
-  const [as, name] = words
-  if (!as) return defaultUser()
-  if (as.text !== 'as') return requestProblem(as.offset, describeUnexpectedWord(as.text, ['as']))
-  if (!name) return requestProblem(end, 'A user name is missing after "as".')
-  const groups = readGroups(words.slice(2), end)
+export function readUserWords(rawWords: readonly Word[], endOffset: number): User | Rejected {
+  const words = rawWords.flatMap(flagAsWords)
+  const [asKeyword, name] = words
+  if (!asKeyword) return defaultUser()
+  if (asKeyword.text !== 'as') return requestProblem(asKeyword.offset, describeUnexpectedWord(asKeyword.text, ['as']))
+  if (!name) return requestProblem(endOffset, 'A user name is missing after "as".')
+  const groups = readGroups(words.slice(2), endOffset)
   if (groups && 'problem' in groups) return groups
   if (name.text !== 'nobody' || name.quoted) return createUser(name.text, groups)
   return groups
-    ? requestProblem(words[2]?.offset ?? end, '"as nobody" means a failed authentication, so it cannot have groups.')
+    ? requestProblem(
+        words[2]?.offset ?? endOffset,
+        '"as nobody" means a failed authentication, so it cannot have groups.',
+      )
     : NO_USER
 }
 

@@ -32,51 +32,56 @@ export const LINE_VERBS: ReadonlySet<string> = new Set([
 
 /**
  * Parses "VERB RESOURCE[/SUBRESOURCE|/NAME] [NAME] [-n NAMESPACE|in NAMESPACE|-A] [-l LABELS] [--as USER [--as-group
- * GROUP …]]". The verb is taken literally: "get pods" is get, although kubectl sends list. The namespace defaults to
- * `current`. For cluster-scoped resources, -n is ignored except with bind and use. For a Namespace, the namespace is
- * the object's own name.
+ * GROUP …]]". The verb is taken literally: "get pods" is get, although kubectl sends list. For cluster-scoped
+ * resources, -n is ignored except with bind and use. For a Namespace, the namespace is the object's own name.
  */
 export function parseVerbLine(
   line: string,
   words: readonly Word[],
-  current = 'default',
+  defaultNamespace = 'default',
   find?: FindResource,
 ): ParsedRequest {
   const [verb, resource] = words
   if (!verb || !LINE_VERBS.has(verb.text)) return unknownVerb(line, verb, resource)
-  const { requestWords: targetWords, place, who } = splitClauses(words.slice(1))
+  const { requestWords: targetWords, place: inClause, who: userWords } = splitClauses(words.slice(1))
   if (!resource || resource.text.startsWith('-')) return withoutResource(verb, resource?.offset ?? line.length)
   const args = parseFlags(targetWords, FLAGS, line.length)
   if ('problem' in args) return args
-  const user = who.length > 0 ? readUserWords(who, line.length) : userOf(args, defaultUser())
-  if (place && !place.namespace) return requestProblem(line.length, 'A namespace is missing after "in".')
-  return requestFor(verb.text, args, user, place?.namespace?.text ?? flagValue(args, '--namespace') ?? current, find)
+  const user = userWords.length > 0 ? readUserWords(userWords, line.length) : userOf(args, defaultUser())
+  if (inClause && !inClause.namespace) return requestProblem(line.length, 'A namespace is missing after "in".')
+  return requestFor(
+    verb.text,
+    args,
+    user,
+    inClause?.namespace?.text ?? flagValue(args, '--namespace') ?? defaultNamespace,
+    find,
+  )
 }
 
 /** The request that "kubectl auth can-i VERB RESOURCE" asks about; also "VERB URL". */
 export function parseCanI(
   line: string,
   args: Arguments,
-  end: number,
+  endOffset: number,
   sender: User,
-  current: string,
+  defaultNamespace: string,
   find?: FindResource,
 ): ParsedRequest {
   const [verb, ...objects] = args.positional
   const [resource] = objects
   const user = userOf(args, sender)
   if (!verb || !resource)
-    return verb ? withoutResource(verb, end) : requestProblem(end, `A verb is missing. Example: ${CAN_I}.`)
+    return verb ? withoutResource(verb, endOffset) : requestProblem(endOffset, `A verb is missing. Example: ${CAN_I}.`)
   if (resource.text.startsWith('/') && urlVerbs.has(verb.text) && !('problem' in user)) {
     return { requests: [{ ...user, isResourceRequest: false, verb: verb.text, path: resource.text }] }
   }
   if (!LINE_VERBS.has(verb.text)) return unknownVerb(line, verb, resource)
-  const place = flagValue(args, '--namespace') ?? current
+  const namespace = flagValue(args, '--namespace') ?? defaultNamespace
   const parsed = requestFor(
     verb.text,
     { ...args, positional: withoutSubresource(resource, objects, find) },
     user,
-    place,
+    namespace,
     find,
   )
   return 'problem' in parsed
@@ -99,15 +104,12 @@ const CAN_I = 'kubectl auth can-i get pods'
 const withoutResource = ({ text }: Word, offset: number): Rejected =>
   requestProblem(offset, `A resource is missing after "${text}". Example: ${EXAMPLES.verb}.`)
 
-/**
- * Builds a resource request from parsed arguments. The first positional argument is the resource, and `place` is the
- * namespace.
- */
+/** Builds a resource request from parsed arguments. The first positional argument is the resource. */
 function requestFor(
   verb: string,
   args: Arguments,
   user: User | Rejected,
-  place: string,
+  lineNamespace: string,
   find: FindResource | undefined,
 ): ParsedRequest {
   if ('problem' in user) return user
@@ -116,8 +118,14 @@ function requestFor(
   const labels = labelsOf(args)
   if (labels && 'problem' in labels) return labels
   const { apiGroup, resource, subresource, name } = requestTarget
-  const named = { apiGroup, resource, subresource, namespace: targetNamespace(verb, requestTarget, args, place), name }
-  return { requests: [{ ...user, isResourceRequest: true, verb, ...named, ...labels }] }
+  const attributes = {
+    apiGroup,
+    resource,
+    subresource,
+    namespace: targetNamespace(verb, requestTarget, args, lineNamespace),
+    name,
+  }
+  return { requests: [{ ...user, isResourceRequest: true, verb, ...attributes, ...labels }] }
 }
 
 interface Clauses {
@@ -132,15 +140,15 @@ interface Clauses {
  * Splits off the clauses "in NAMESPACE" and "as USER …". The resource and flag values are never treated as keywords.
  */
 function splitClauses(words: readonly Word[]): Clauses {
-  const isWord = (text: string) => (word: Word, i: number) => i > 0 && !word.quoted && word.text === text
-  const flagless = words.map((word, i) => (takesValue(words[i - 1]) ? { ...word, quoted: true } : word))
-  const as = flagless.findIndex(isWord('as'))
-  const targetWords = as < 0 ? [...words] : words.slice(0, as)
-  const who = as < 0 ? [] : words.slice(as)
-  const at = flagless.slice(0, targetWords.length).findIndex(isWord('in'))
-  if (at < 0) return { requestWords: targetWords, place: undefined, who }
-  const [, namespace] = targetWords.splice(at, 2)
-  return { requestWords: targetWords, place: { namespace }, who }
+  const isKeyword = (text: string) => (word: Word, i: number) => i > 0 && !word.quoted && word.text === text
+  const wordsWithQuotedValues = words.map((word, i) => (takesValue(words[i - 1]) ? { ...word, quoted: true } : word))
+  const asIndex = wordsWithQuotedValues.findIndex(isKeyword('as'))
+  const targetWords = asIndex < 0 ? [...words] : words.slice(0, asIndex)
+  const userWords = asIndex < 0 ? [] : words.slice(asIndex)
+  const inIndex = wordsWithQuotedValues.slice(0, targetWords.length).findIndex(isKeyword('in'))
+  if (inIndex < 0) return { requestWords: targetWords, place: undefined, who: userWords }
+  const [, namespace] = targetWords.splice(inIndex, 2)
+  return { requestWords: targetWords, place: { namespace }, who: userWords }
 }
 
 const takesValue = (word: Word | undefined): boolean => word !== undefined && FLAGS.get(word.text)?.takes === 'value'
@@ -177,21 +185,23 @@ function readRequestedObject(args: Arguments, find: FindResource | undefined): R
   if (third) return requestProblem(third.offset, `Unexpected "${third.text}": a request can have only one object name.`)
   const text = first?.text ?? ''
   const slash = text.indexOf('/')
-  const head = slash < 0 ? text : text.slice(0, slash)
-  const tail = slash < 0 ? '' : text.slice(slash + 1)
-  const namedTarget = resolveParentResource(head, tail, find)
-  const suggestion = namedTarget.known ? undefined : correctGroupFirstResource(head, tail)
+  const beforeSlash = slash < 0 ? text : text.slice(0, slash)
+  const afterSlash = slash < 0 ? '' : text.slice(slash + 1)
+  const parentResource = resolveParentResource(beforeSlash, afterSlash, find)
+  const suggestion = parentResource.known ? undefined : correctGroupFirstResource(beforeSlash, afterSlash)
   if (first && suggestion)
     return requestProblem(first.offset, `"${text}" is not a resource. Did you mean "${suggestion}"?`)
-  if (first && namedTarget.isUnknown) return requestProblem(first.offset, describeUngroupedResource(head))
-  const flag = flagValue(args, '--subresource')
-  const isSubresource = flag === undefined && (second !== undefined || isKnownSubresource(namedTarget, tail, find))
-  const subresource = flag ?? (isSubresource ? tail : '')
-  const name = second?.text ?? (isSubresource ? '' : tail)
-  const canHaveSlash = isVirtualResource(namedTarget.apiGroup, namedTarget.resource)
-  const odd = canHaveSlash ? undefined : [name, subresource].find(part => part.includes('/'))
-  if (odd !== undefined) return requestProblem((second ?? first)?.offset ?? 0, slashMessage(odd, namedTarget))
-  return { ...namedTarget, subresource, name }
+  if (first && parentResource.isUnknown) return requestProblem(first.offset, describeUngroupedResource(beforeSlash))
+  const subresourceFlag = flagValue(args, '--subresource')
+  const isSubresource =
+    subresourceFlag === undefined && (second !== undefined || isKnownSubresource(parentResource, afterSlash, find))
+  const subresource = subresourceFlag ?? (isSubresource ? afterSlash : '')
+  const name = second?.text ?? (isSubresource ? '' : afterSlash)
+  const canHaveSlash = isVirtualResource(parentResource.apiGroup, parentResource.resource)
+  const partWithSlash = canHaveSlash ? undefined : [name, subresource].find(part => part.includes('/'))
+  if (partWithSlash !== undefined)
+    return requestProblem((second ?? first)?.offset ?? 0, slashMessage(partWithSlash, parentResource))
+  return { ...parentResource, subresource, name }
 }
 
 /**
@@ -220,13 +230,15 @@ const CUSTOM_METRICS = 'custom.metrics.k8s.io'
  * that RBAC checks: some are virtual ("nodes/metrics"), and those of extensions are only known from the roles in the files.
  */
 function isKnownSubresource(
-  { apiGroup, resource, known }: ResolvedResource,
-  tail: string,
+  { apiGroup, resource, known: knownResource }: ResolvedResource,
+  afterSlash: string,
   find?: FindResource,
 ): boolean {
-  if (tail === '') return false
-  const path = `${resource}/${tail}`
-  const isServed = known ? known.subresources.has(tail) : tail === 'status' || tail === 'scale'
+  if (afterSlash === '') return false
+  const path = `${resource}/${afterSlash}`
+  const isServed = knownResource
+    ? knownResource.subresources.has(afterSlash)
+    : afterSlash === 'status' || afterSlash === 'scale'
   if (isServed || apiGroup === CUSTOM_METRICS || findVirtualResource(apiGroup, path)) return true
   return !isBuiltInGroup(apiGroup) && find?.(path)?.apiGroup === apiGroup
 }

@@ -14,10 +14,10 @@ export function splitShellWords(line: string, from = 0): Word[] | Rejected {
   const words: Word[] = []
   let at = skipBlanks(line, from)
   while (at < line.length) {
-    const read = readWord(line, at)
-    if ('problem' in read) return read
-    words.push(read.word)
-    at = skipBlanks(line, read.end)
+    const wordResult = readWord(line, at)
+    if ('problem' in wordResult) return wordResult
+    words.push(wordResult.word)
+    at = skipBlanks(line, wordResult.end)
   }
   return words
 }
@@ -49,11 +49,11 @@ function readWord(line: string, offset: number): { word: Word; end: number } | R
   while (at < line.length && !isSpaceInLine(line[at])) {
     const char = line[at] ?? ''
     if (char === '"' || (char === "'" && !isApostrophe(line, at))) {
-      const read = readQuoted(line, at, char)
-      if (!read) return requestProblem(at, `The quote ${char} is not closed.`)
-      text += read.text
+      const quotedPart = readQuoted(line, at, char)
+      if (!quotedPart) return requestProblem(at, `The quote ${char} is not closed.`)
+      text += quotedPart.text
       quoted = true
-      at = read.end
+      at = quotedPart.end
     } else if (char === '\\' && lengthOfContinuation(line, at) > 0) {
       at += lengthOfContinuation(line, at)
     } else if (char === '\\' && at + 1 < line.length) {

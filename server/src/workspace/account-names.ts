@@ -17,24 +17,27 @@ import { type DeclaredParticipant, findMatches } from './target-selection/partic
 import { chooseRelease } from './target-selection/releases.ts'
 
 /**
- * Resolves the argument of --as to a full user name. A short name means a service account, unless a binding or an audit
- * policy has a user with exactly this name. `likely` is the query's namespace, which is preferred if several match.
+ * Resolves the argument of --as to a full user name: "shop/web" or "web" becomes "system:serviceaccount:shop:web",
+ * unless a binding or an audit policy has a user with exactly this name. If several namespaces have the account,
+ * `queryNamespace` is preferred; otherwise `doubt` asks the user to choose.
  */
-export function findMeantUser(user: string, snapshot: Snapshot, likely = 'default'): MeantUser {
+export function findMeantUser(user: string, snapshot: Snapshot, queryNamespace = 'default'): MeantUser {
   const parts = user.split('/')
   const [name = '', namespace] = [parts.at(-1), parts.at(-2)]
-  const isAccount = parts.length < 3 && isDns1123Subdomain(name) && isDns1123Label(namespace ?? 'default')
+  const canBeAccount = parts.length < 3 && isDns1123Subdomain(name) && isDns1123Label(namespace ?? 'default')
   const hasUser = (file: SourceFile) =>
     file.text().includes(user) &&
     /\b(?:User|users)\b/.test(file.text()) &&
     file.objects().some(object => object.memo(listUserNames).includes(user))
-  if (!isAccount || [...snapshot.files.values()].some(hasUser)) return { user }
+  if (!canBeAccount || [...snapshot.files.values()].some(hasUser)) return { user }
   if (namespace !== undefined) return { user: userOfAccount(namespace, name) }
-  const named = runSync(findAccountsNamed(name, snapshot))
-  const namespaces = [...new Set(named.map(member => (member.namespace === '' ? likely : member.namespace)))]
-  const [accountNamespace, ...others] = namespaces.includes(likely) ? [likely] : namespaces
+  const accounts = runSync(findAccountsNamed(name, snapshot))
+  const namespaces = [
+    ...new Set(accounts.map(account => (account.namespace === '' ? queryNamespace : account.namespace))),
+  ]
+  const [accountNamespace, ...otherNamespaces] = namespaces.includes(queryNamespace) ? [queryNamespace] : namespaces
   if (accountNamespace === undefined) return { user }
-  if (others.length === 0) return { user: userOfAccount(accountNamespace, name) }
+  if (otherNamespaces.length === 0) return { user: userOfAccount(accountNamespace, name) }
   return {
     user,
     doubt: `${listAnd(namespaces)} have a service account ${name}. Add the namespace, as in ${accountNamespace}/${name}.`,
@@ -52,29 +55,31 @@ function listUserNames({ kind, root, path }: KubernetesObject): string[] {
 }
 
 /**
- * Finds the service accounts with this name, preferring entry points. Charts are only rendered if no other target has
- * the account. If there are several charts, a heuristic tries only charts that the user named or whose name is part of
- * the account's name, because any chart would match any account with a suitable release name.
+ * Finds the service accounts with this name, preferring overlays to their bases. Charts are only rendered if nothing
+ * else has the account. If there are several charts, a heuristic tries only charts that the user named or whose name is
+ * part of the account's name, because any chart would match any account with a suitable release name.
  */
 function* findAccountsNamed(name: string, snapshot: Snapshot): Task<DeclaredParticipant[]> {
   const { built: targets, charts } = yield* snapshot.targets()
   const participant = { type: 'account', name } as const
   const accountsIn = (targets: readonly Target[]) => targets.flatMap(target => findMatches(participant, target))
-  const ofEntryPoints = accountsIn(targets.filter(isEntryPoint).filter(isEnabled))
-  const built = ofEntryPoints.length > 0 ? ofEntryPoints : accountsIn(targets.filter(isEnabled))
-  if (built.length > 0) return built.filter(({ namespace }) => !hasPlaceholder(namespace))
+  const entryPointAccounts = accountsIn(targets.filter(isEntryPoint).filter(isEnabled))
+  const accountsOutsideCharts =
+    entryPointAccounts.length > 0 ? entryPointAccounts : accountsIn(targets.filter(isEnabled))
+  if (accountsOutsideCharts.length > 0)
+    return accountsOutsideCharts.filter(({ namespace }) => !hasPlaceholder(namespace))
   const isInAccountName = ({ chart }: InstallableChart) => name.includes(chart.name)
-  const likely = charts.filter(chart => chart.isNamed || charts.length === 1 || isInAccountName(chart))
+  const likelyCharts = charts.filter(chart => chart.isNamed || charts.length === 1 || isInAccountName(chart))
   const releaseOptions = toReleaseOptions({})
-  const releases = yield* mapTask(likely, chart =>
+  const releases = yield* mapTask(likelyCharts, chart =>
     isInAccountName(chart) ? chooseRelease(chart, [participant], releaseOptions) : chart.deploy(releaseOptions),
   )
   // Clear the release namespace so that the query can supply it, unless the user configured it.
   return releases.flatMap((release, i) =>
-    accountsIn([release]).map(member =>
-      member.namespace === release.namespace && !likely[i]?.definition.namespace
-        ? { ...member, namespace: '' }
-        : member,
+    accountsIn([release]).map(account =>
+      account.namespace === release.namespace && !likelyCharts[i]?.definition.namespace
+        ? { ...account, namespace: '' }
+        : account,
     ),
   )
 }

@@ -67,23 +67,24 @@ const identifyOtherObject = ({ root, apiVersion, kind }: KubernetesObject): stri
   ])
 
 /**
- * Like `createBaseline`, for files that may never have been applied. Ignores old objects that kube-apiserver rejects,
- * because they were never stored.
+ * Creates a lookup for the previous version of a policy, in files that may never have been applied. Ignores old objects
+ * that kube-apiserver rejects, because they were never stored.
  */
 export function createAcceptedBaseline(texts: readonly SourceText[], options: FeatureOptions): FindOld {
   const find = createBaseline(texts)
   const context = createCheckContext(options)
-  const known = new Map<KubernetesObject, boolean>()
-  const isStored = (old: KubernetesObject, analyzer: Analyzer): boolean => {
-    const stored = known.get(old) ?? !analyzer.check(old, context).some(({ apiServer }) => apiServer?.fatal)
-    known.set(old, stored)
-    return stored
+  const acceptanceCache = new Map<KubernetesObject, boolean>()
+  const wasAccepted = (oldObject: KubernetesObject, analyzer: Analyzer): boolean => {
+    const isAccepted =
+      acceptanceCache.get(oldObject) ?? !analyzer.check(oldObject, context).some(({ apiServer }) => apiServer?.fatal)
+    acceptanceCache.set(oldObject, isAccepted)
+    return isAccepted
   }
-  const findStored: FindOld = (object, analyzer) => {
-    const old = find(object, analyzer)
-    return old && isStored(old, analyzer) ? old : undefined
+  const findAcceptedObject: FindOld = (object, analyzer) => {
+    const oldObject = find(object, analyzer)
+    return oldObject && wasAccepted(oldObject, analyzer) ? oldObject : undefined
   }
-  return Object.assign(findStored, find.ofOtherKind && { ofOtherKind: find.ofOtherKind })
+  return Object.assign(findAcceptedObject, find.ofOtherKind && { ofOtherKind: find.ofOtherKind })
 }
 
 /**

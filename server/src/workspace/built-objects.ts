@@ -120,19 +120,17 @@ type ReadCluster = (targets: readonly Target[], enabled?: Enabled, isWide?: bool
  * Creates a cached function that builds the cluster for a list of targets. Equal arguments return the same instance, so
  * rules share their memoized results.
  */
-function createClusterCache(snapshot: Snapshot, built: readonly Target[], layout: Reuse): ReadCluster {
-  const numbers = new Map(built.map((target, i) => [target, i]))
-  const numberOf = (target: Target) => numbers.get(target) ?? numbers.set(target, numbers.size).size - 1
+function createClusterCache(snapshot: Snapshot, builtTargets: readonly Target[], reuse: Reuse): ReadCluster {
+  const targetIds = new Map(builtTargets.map((target, i) => [target, i]))
+  const getOrAssignId = (target: Target) => targetIds.get(target) ?? targetIds.set(target, targetIds.size).size - 1
   const clusters = new Map<string, Cluster>()
-  return (targets, enabled = true, isWide = false) => {
+  return (targets, enabledParts = true, omitsGapsWithoutNamespace = false) => {
     const allGaps = targets.flatMap(target => target.gaps)
-    const gaps = isWide ? allGaps.filter(hasKnownNamespaces) : allGaps
-    const key = JSON.stringify([targets.map(numberOf), enabled, gaps.length])
+    const gaps = omitsGapsWithoutNamespace ? allGaps.filter(hasKnownNamespaces) : allGaps
+    const key = JSON.stringify([targets.map(getOrAssignId), enabledParts, gaps.length])
     const read = () => {
-      const objects = listObjects(targets, enabled)
-      return isAsWritten(snapshot, objects, gaps)
-        ? snapshot.written()
-        : snapshot.reader.read(objects, key, layout, gaps)
+      const objects = listObjects(targets, enabledParts)
+      return isAsWritten(snapshot, objects, gaps) ? snapshot.written() : snapshot.reader.read(objects, key, reuse, gaps)
     }
     const cluster = clusters.get(key) ?? read()
     clusters.set(key, cluster)
@@ -160,36 +158,41 @@ interface TargetClusters {
  * the wider clusters.
  */
 function createClusterFinder(snapshot: Snapshot): (target: Target) => TargetClusters {
-  const { built, charts, grouped } = runSync(snapshot.targets())
-  const { groups, layout } = runSync(grouped())
-  const readCluster = createClusterCache(snapshot, built, layout)
-  const entryPoints = built.filter(isEntryPoint).filter(isEnabled)
+  const { built: builtTargets, charts, grouped: groupTargets } = runSync(snapshot.targets())
+  const { groups, layout } = runSync(groupTargets())
+  const readCluster = createClusterCache(snapshot, builtTargets, layout)
+  const entryPoints = builtTargets.filter(isEntryPoint).filter(isEnabled)
   const groupSets = groups.map(group => new Set(group))
   // Thousands of folders can be in the same groups, so their siblings are only collected once.
   const findSiblings = memoize((groupIndexes: string) => {
     const members = new Set((JSON.parse(groupIndexes) as number[]).flatMap(index => groups[index] ?? []))
-    const siblings = built.filter(target => members.has(target))
+    const siblings = builtTargets.filter(target => members.has(target))
     const plain = siblings.filter(({ source }) => source === 'files')
     return { siblings, shared: once(() => readCluster(siblings)), plain: once(() => readCluster(plain)) }
   })
-  function* listWidest(target: Target, siblings: readonly Target[], releaseOptions: ReleaseOptions) {
+  function* listTargetsWithCharts(target: Target, siblings: readonly Target[], releaseOptions: ReleaseOptions) {
     // An entry point already includes its charts. Any other target may be applied to the cluster of any entry point.
     if (entryPoints.includes(target)) return siblings
     if (entryPoints.length > 0) return [...entryPoints, ...siblings]
-    if (isChart(target)) return [...built, target]
+    if (isChart(target)) return [...builtTargets, target]
     const releases = (yield* mapTask(charts, chart => listCheckedReleases(chart, releaseOptions))).flat()
     return [...releases.map(release => release.target), ...siblings]
   }
   return memoize((target: Target): TargetClusters => {
     const indexes = groupSets.flatMap((group, index) => (group.has(target) ? index : []))
-    const alone = once(() => readCluster([target]))
+    const readOwnCluster = once(() => readCluster([target]))
     const { siblings, shared, plain } =
-      indexes.length > 0 ? findSiblings(JSON.stringify(indexes)) : { siblings: [target], shared: alone, plain: alone }
+      indexes.length > 0
+        ? findSiblings(JSON.stringify(indexes))
+        : { siblings: [target], shared: readOwnCluster, plain: readOwnCluster }
     return {
-      targetCluster: memoize(enabled => (target.source === 'files' ? plain() : readCluster([target], enabled))),
+      targetCluster: memoize(enabledParts =>
+        target.source === 'files' ? plain() : readCluster([target], enabledParts),
+      ),
       shared,
       *withCharts(releaseOptions) {
-        return readCluster(yield* listWidest(target, siblings, releaseOptions), true, true)
+        // The flags enable all disabled files, and omit the unreadable sources whose namespaces are unknown.
+        return readCluster(yield* listTargetsWithCharts(target, siblings, releaseOptions), true, true)
       },
     }
   })
@@ -200,14 +203,14 @@ function createClusterFinder(snapshot: Snapshot): (target: Target) => TargetClus
  * release that builds the document. The objects of a plain file are also returned as written.
  */
 function createBuiltObjectFinder(snapshot: Snapshot) {
-  const { built } = runSync(snapshot.targets())
+  const { built: builtTargets } = runSync(snapshot.targets())
   const findClusters = createClusterFinder(snapshot)
   // A component is never applied alone, so if nothing includes it, it is checked as it is written.
-  const overlays = built.filter(
+  const overlays = builtTargets.filter(
     ({ source, path }) => source !== 'files' && !snapshot.project().kustomizationAt(path)?.isComponent,
   )
-  const plainByFile = new Map(
-    built.flatMap(target =>
+  const plainTargetsByFile = new Map(
+    builtTargets.flatMap(target =>
       target.source === 'files' ? Array.from(target.files, path => [path, target] as const) : [],
     ),
   )
@@ -221,17 +224,18 @@ function createBuiltObjectFinder(snapshot: Snapshot) {
       findResources(target, document).map(resource =>
         toBuiltObject(resource, target, findClusters(target), releaseOptions),
       )
-    const rendered = releases.flatMap(ofChart =>
-      keepFirstRelease(ofChart.flatMap(release => builtBy(release.target).map(build => ({ ...build, release })))),
+    const chartObjects = releases.flatMap(chartReleases =>
+      keepFirstRelease(chartReleases.flatMap(release => builtBy(release.target).map(build => ({ ...build, release })))),
     )
-    const plain = plainByFile.get(snapshot.files.get(source.uri)?.path ?? '')
-    if (!plain) return [...overlays.flatMap(builtBy), ...rendered]
-    const written = listDocumentObjects(source)
+    const plainTarget = plainTargetsByFile.get(snapshot.files.get(source.uri)?.path ?? '')
+    if (!plainTarget) return [...overlays.flatMap(builtBy), ...chartObjects]
+    const writtenObjects = listDocumentObjects(source)
       .filter(object => object.outerPath.length === 0 && !hasPatchDirective(object))
-      .map(object => toBuiltObject({ object }, plain, findClusters(plain), releaseOptions))
-    const installed =
-      findApplicationObjects(plain).length > 0 ? builtBy(plain).filter(({ object }) => object.rendered) : []
-    return [...written, ...installed, ...rendered]
+      .map(object => toBuiltObject({ object }, plainTarget, findClusters(plainTarget), releaseOptions))
+    // A HelmRelease or Application in a plain file can render objects too.
+    const applicationObjects =
+      findApplicationObjects(plainTarget).length > 0 ? builtBy(plainTarget).filter(({ object }) => object.rendered) : []
+    return [...writtenObjects, ...applicationObjects, ...chartObjects]
   }
 }
 
@@ -248,18 +252,18 @@ const findResources = (target: Target, document: YamlDocument): Resource[] =>
  * Pairs an object with the clusters to check it in. A disabled object is checked in a cluster in which it is enabled.
  */
 function toBuiltObject(
-  { object, optional }: Pick<Resource, 'object' | 'optional'>,
+  { object, optional: disabledPath }: Pick<Resource, 'object' | 'optional'>,
   { source, path }: Target,
   clusters: TargetClusters,
   releaseOptions: ReleaseOptions,
 ): BuiltObject {
-  // A kustomization's disabled parts usually belong together, so enable them all. In an entry point, enable only this
-  // object's part.
-  const enabled = optional !== undefined && (source !== 'entry point' || optional)
+  // A kustomization's disabled files usually belong together, so enable them all (true). With Flux or Argo CD, enable
+  // only this object's path.
+  const enabledParts = disabledPath !== undefined && (source !== 'entry point' || disabledPath)
   return {
     object,
     overlay: source === 'files' ? undefined : path,
-    targetCluster: () => clusters.targetCluster(enabled),
+    targetCluster: () => clusters.targetCluster(enabledParts),
     shared: clusters.shared,
     withCharts: () => clusters.withCharts(releaseOptions),
   }

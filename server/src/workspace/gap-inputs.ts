@@ -52,8 +52,8 @@ const isSameValue = (a: Node | string, b: Node | string | undefined): boolean =>
   typeof a === 'object' && typeof b === 'object' ? hasSameValue(a, b) : a === b
 
 /**
- * Flattens the inputs of a gap into values by their path, for comparing them. Several inputs can have the same key, so
- * each key has a list.
+ * Flattens the settings of an unreadable source, such as a remote chart's version and values, into a map by dotted
+ * path, so that a diff can compare them. Several inputs can set the same path, so each path has a list.
  */
 function collectValuesByPath(inputs: readonly GapInput[]): Map<string, (Node | string)[]> {
   const leaves = inputs.flatMap(input =>
@@ -62,7 +62,7 @@ function collectValuesByPath(inputs: readonly GapInput[]): Map<string, (Node | s
   return new Map(
     Array.from(
       groupBy(leaves, ({ path }) => path),
-      ([path, same]) => [path, same.map(({ value }) => value)],
+      ([path, leavesAtPath]) => [path, leavesAtPath.map(({ value }) => value)],
     ),
   )
 }

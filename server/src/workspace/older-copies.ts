@@ -13,19 +13,19 @@ import { isEntryPoint } from './target.ts'
  * applies are exempt.
  */
 export function createOlderCopyTest({ files, nameOf, targets }: Snapshot): (uri: string) => boolean {
-  const versioned = [...files.values()].flatMap(file => {
+  const versionedFiles = [...files.values()].flatMap(file => {
     const path = parseVersionedPath(nameOf(file.path))
     return path ? { file, path, key: path.literals.join('\n') } : []
   })
-  const byUri = new Map(versioned.map(copy => [copy.file.uri, copy]))
-  const byKey = groupBy(versioned, ({ key }) => key)
+  const byUri = new Map(versionedFiles.map(copy => [copy.file.uri, copy]))
+  const copiesByPathPattern = groupBy(versionedFiles, ({ key }) => key)
   const isApplied = ({ path }: SourceFile) =>
     runSync(targets()).built.some(target => isEntryPoint(target) && target.files.has(path))
   return uri => {
     const copy = byUri.get(uri)
     if (!copy) return false
-    const newer = (byKey.get(copy.key) ?? []).filter(({ path }) => isOlderVersion(copy.path, path))
-    return newer.some(({ file }) => haveCommonObject(copy.file, file)) && !isApplied(copy.file)
+    const newerCopies = (copiesByPathPattern.get(copy.key) ?? []).filter(({ path }) => isOlderVersion(copy.path, path))
+    return newerCopies.some(({ file }) => haveCommonObject(copy.file, file)) && !isApplied(copy.file)
   }
 }
 

@@ -6,6 +6,6 @@ import { findCompatibleSets } from './target-selection/conflicts.ts'
 export function groupPlainFiles(folder: string, paths: readonly string[], { resourcesAt, fileAt }: Project) {
   const files = paths.filter(path => resourcesAt(path).length > 0 || fileAt(path)?.unreadReason !== undefined)
   const alone = files.map(path => ({ path, files: [path], resources: resourcesAt(path) }))
-  const areTogether = files.length > 1 && runSync(findCompatibleSets(alone, { mostSets: 1 })).isComplete
+  const areTogether = files.length > 1 && runSync(findCompatibleSets(alone, { maxSets: 1 })).isComplete
   return areTogether ? [{ path: folder, files }] : alone.map(({ path, files }) => ({ path, files }))
 }

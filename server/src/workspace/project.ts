@@ -58,7 +58,7 @@ export interface Project {
   isPlain(path: string): boolean
   /** Checks whether a file is next to a kustomization, but no kustomization includes it or names it in a comment. */
   isLeftOut(path: string): boolean
-  isTaken(path: string): boolean
+  isIncluded(path: string): boolean
   isPatch(path: string): boolean
   /** Checks whether a Chainsaw test uses the file as an assertion or patch. */
   isAssertion(path: string): boolean
@@ -94,14 +94,14 @@ export function* searchFiles(files: Iterable<SourceFile>): Task<void> {
 }
 
 /**
- * Classifies files as kustomizations, charts and plain files. `chosen` lists the folders of the configured overlays. By
- * default, the overlays are the kustomizations that no other kustomization includes.
+ * Classifies files as kustomizations, charts and plain files. `configuredOverlays` lists folders. By default, the
+ * overlays are the kustomizations that no other kustomization includes.
  */
 export function readProject(
   sourceFiles: readonly SourceFile[],
   downloads: Downloads,
   reuse: Reuse,
-  chosen?: readonly string[],
+  configuredOverlays?: readonly string[],
 ): Project {
   const files = new Map(sourceFiles.map(file => [file.path, file]))
   const charts = findCharts(files, downloads, reuse)
@@ -115,7 +115,9 @@ export function readProject(
   return {
     ...roles,
     charts,
-    overlays: chosen ? chosen.flatMap(folder => index.byFolder.get(folderPath(folder)) ?? []) : findOverlays(index),
+    overlays: configuredOverlays
+      ? configuredOverlays.flatMap(folder => index.byFolder.get(folderPath(folder)) ?? [])
+      : findOverlays(index),
     files: sourceFiles,
     entryFiles: once(() =>
       sourceFiles.flatMap(file => (!charts.isOfChart(file.path) && isEntryFile(file) ? file.path : [])),
@@ -171,28 +173,29 @@ function indexKustomizations(files: readonly SourceFile[]): KustomizationIndex {
  * kustomization or named in a kustomization's comment. In that case it is disabled.
  */
 function assignFileRoles(files: readonly SourceFile[], index: KustomizationIndex, charts: Charts) {
-  const { byFolder, included, patches, commented } = index
-  const assertions = findAssertionFiles(files)
+  const { byFolder, included: includedPaths, patches, commented: commentedOutPaths } = index
+  const testAssertionPaths = findAssertionFiles(files)
   const looseFiles = files
-    .filter(({ path }) => !assertions.has(path) && !isGoFile(path))
-    .filter(({ path, outputOf }) => !outputOf && !included.has(path) && !charts.isOfChart(path))
+    .filter(({ path }) => !testAssertionPaths.has(path) && !isGoFile(path))
+    .filter(({ path, outputOf }) => !outputOf && !includedPaths.has(path) && !charts.isOfChart(path))
     .filter(({ path, unreadReason }) => !isKustomization(path) || unreadReason !== undefined)
   const looseFilesByFolder = once(() => groupBy(looseFiles, getFolder))
-  const plain = new Set(
-    looseFiles.flatMap(file => (byFolder.has(getFolder(file)) || commented.has(file.path) ? [] : file.path)),
+  const plainPaths = new Set(
+    looseFiles.flatMap(file => (byFolder.has(getFolder(file)) || commentedOutPaths.has(file.path) ? [] : file.path)),
   )
   return {
-    plainFiles: [...plain],
+    plainFiles: [...plainPaths],
     optionalFor: memoize((kustomization: Kustomization) => {
       if (!byFolder.has(kustomization.folder)) return []
       const neighbors = (looseFilesByFolder().get(kustomization.folder) ?? []).map(({ path }) => path)
-      return [...new Set([...neighbors, ...kustomization.commented.filter(path => !included.has(path))])]
+      return [...new Set([...neighbors, ...kustomization.commented.filter(path => !includedPaths.has(path))])]
     }),
-    isPlain: (path: string) => plain.has(path),
-    isLeftOut: (path: string) => ![assertions, plain, included, commented].some(paths => paths.has(path)),
-    isTaken: (path: string) => included.has(path),
+    isPlain: (path: string) => plainPaths.has(path),
+    isLeftOut: (path: string) =>
+      ![testAssertionPaths, plainPaths, includedPaths, commentedOutPaths].some(paths => paths.has(path)),
+    isIncluded: (path: string) => includedPaths.has(path),
     isPatch: (path: string) => patches.has(path),
-    isAssertion: (path: string) => assertions.has(path),
+    isAssertion: (path: string) => testAssertionPaths.has(path),
   }
 }
 
@@ -261,15 +264,15 @@ export const toLiteralProject = (project: Project): Project => ({
  */
 function findOverlays({ kustomizations, byFolder, included, commented }: KustomizationIndex): Kustomization[] {
   const roots = kustomizations.filter(({ folder }) => !included.has(folder) && !commented.has(folder))
-  const reached = new Set<Kustomization>()
+  const visitedKustomizations = new Set<Kustomization>()
   return [...roots, ...byFolder.values()].filter(root => {
-    if (reached.has(root)) return false
-    const below = new Set([root])
-    for (const kustomization of below) {
-      reached.add(kustomization)
+    if (visitedKustomizations.has(root)) return false
+    const descendants = new Set([root])
+    for (const kustomization of descendants) {
+      visitedKustomizations.add(kustomization)
       for (const path of [...listKustomizationInputs(kustomization), ...kustomization.commented]) {
-        const inner = byFolder.get(path)
-        if (inner && !reached.has(inner)) below.add(inner)
+        const child = byFolder.get(path)
+        if (child && !visitedKustomizations.has(child)) descendants.add(child)
       }
     }
     return true

@@ -152,17 +152,20 @@ function createResourceFinder(
   objects: () => readonly KubernetesObject[],
   definitions: () => readonly Definition[],
 ): FindResource {
-  const named = once(() => objects().flatMap(object => listNamedResources(object)))
+  const listResourcesInRoles = once(() => objects().flatMap(object => listNamedResources(object)))
   return (word, group) => {
-    const lower = word.toLowerCase()
-    const defined = definitions().find(
+    const lowercaseName = word.toLowerCase()
+    const matchingCrd = definitions().find(
       definition =>
         (group === undefined || definition.group === group) &&
-        (definition.resource === lower || definition.names.includes(lower)),
+        (definition.resource === lowercaseName || definition.names.includes(lowercaseName)),
     )
-    if (defined) return { apiGroup: defined.group, resource: defined.resource, namespaced: defined.namespaced }
+    if (matchingCrd)
+      return { apiGroup: matchingCrd.group, resource: matchingCrd.resource, namespaced: matchingCrd.namespaced }
     if (group !== undefined) return undefined
-    const candidates = named().filter(({ resource }) => resource === lower || resource === guessResourcePlural(lower))
+    const candidates = listResourcesInRoles().filter(
+      ({ resource }) => resource === lowercaseName || resource === guessResourcePlural(lowercaseName),
+    )
     const [first] = candidates
     if (!first || candidates.some(candidate => candidate.group !== first.group)) return undefined
     const { namespaced = true } = findResourceInGroup(first.group, first.resource) ?? {}

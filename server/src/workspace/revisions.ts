@@ -34,21 +34,26 @@ export interface FileChange {
   after: SourceFile | undefined
 }
 
-/** Returns the revisions after a change to one file. `project` is the project before the change. */
-export function updateRevisions(old: Revisions, change: FileChange, project: () => Project): Revisions {
-  const latest = old.latest + 1
-  const { before, after } = change
-  if (!before || !after) return { latest, structure: {} }
-  if (isGoFile(after.path)) return { ...old, latest }
+/**
+ * Updates the cache keys after a change to one file. `latest` counts changes to values. `structure` is compared by
+ * identity, so a new `{}` invalidates everything that depends on which objects exist. `project` is from before the
+ * change.
+ */
+export function updateRevisions(oldRevisions: Revisions, change: FileChange, project: () => Project): Revisions {
+  const latest = oldRevisions.latest + 1
+  const { before: oldFile, after: newFile } = change
+  if (!oldFile || !newFile) return { latest, structure: {} }
+  if (isGoFile(newFile.path)) return { ...oldRevisions, latest }
   // Every edit in a chart counts, because template code is not in the YAML tree and a chart can print any of its files.
-  if (project().charts.isOfChart(after.path)) return { latest, structure: isChartFile(after.path) ? {} : old.structure }
-  const { removed, added } = findChangedDocuments(before.documents(), after.documents())
-  const isPatch = project().isPatch(after.path)
+  if (project().charts.isOfChart(newFile.path))
+    return { latest, structure: isChartFile(newFile.path) ? {} : oldRevisions.structure }
+  const { removed, added } = findChangedDocuments(oldFile.documents(), newFile.documents())
+  const isPatch = project().isPatch(newFile.path)
   const serializeStructure = (documents: readonly SourceDocument[]) =>
     documents.map(document => (isPatch ? getText(document) : describeStructure(document))).join()
-  const structure = serializeStructure(removed) === serializeStructure(added) ? old.structure : {}
+  const structure = serializeStructure(removed) === serializeStructure(added) ? oldRevisions.structure : {}
   const isSame = removed.length === added.length && removed.every((document, i) => haveSameValues(document, added[i]))
-  return isSame && structure === old.structure ? old : { latest, structure }
+  return isSame && structure === oldRevisions.structure ? oldRevisions : { latest, structure }
 }
 
 const getText = ({ document }: SourceDocument): string => document.document.text

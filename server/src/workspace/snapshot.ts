@@ -145,7 +145,7 @@ function createWrittenView(
 ): Pick<Snapshot, 'written' | 'writtenObjects' | 'writtenObjectsIn' | 'findKustomizeUse'> {
   const uses = once(() => reuse('uses', [revisions.structure], () => findKustomizeUses(project(), runSync(targets()))))
   const writtenObjectsIn = (file: SourceFile) =>
-    !file.isForHelm || project().isTaken(file.path) ? withKustomizeUse(file, uses()(file.uri), reuse) : []
+    !file.isForHelm || project().isIncluded(file.path) ? withKustomizeUse(file, uses()(file.uri), reuse) : []
   const writtenObjects = once(() => flatMap(files.values(), writtenObjectsIn))
   return {
     written: once(() => reader.read(writtenObjects(), 'written', reuse)),

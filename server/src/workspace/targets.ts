@@ -66,20 +66,23 @@ export function* findTargets(
   const { targets: definitions } = settings
   const kubernetesVersion = formatMinor(resolveVersionRange(settings.kubernetesVersion).to)
   const { entryPoints, tools } = yield* findEntryPoints(project, { definitions, kubernetesVersion, structure }, reuse)
-  const isReached = (path: string) => entryPoints.some(({ files }) => files.has(path))
+  const isDeployedByGitOps = (path: string) => entryPoints.some(({ files }) => files.has(path))
   const buildOverlay = createOverlayBuilder(project, { definitions, kubernetesVersion }, reuse)
   const overlays = yield* mapTask(
-    project.overlays.filter(({ object }) => !isReached(resolvePath(object.uri))),
+    project.overlays.filter(({ object }) => !isDeployedByGitOps(resolvePath(object.uri))),
     buildOverlay,
   )
-  const rest = [
+  const nonGitOpsTargets = [
     ...overlays,
     ...listOutputTargets(project),
     ...findUnknownDefinitions(project, definitions).map(createUnknownTarget),
-    ...(yield* readPlainFiles(project, isReached, structure, reuse)),
+    ...(yield* readPlainFiles(project, isDeployedByGitOps, structure, reuse)),
   ]
-  const built = [...entryPoints, ...(yield* mapTask(rest, target => withApplications(target, tools, reuse)))]
-  const isIncluded = (path: string) => isReached(path) || overlays.some(({ files }) => files.has(path))
+  const built = [
+    ...entryPoints,
+    ...(yield* mapTask(nonGitOpsTargets, target => withApplications(target, tools, reuse))),
+  ]
+  const isIncluded = (path: string) => isDeployedByGitOps(path) || overlays.some(({ files }) => files.has(path))
   const charts = yield* listCharts(project, definitions, structure, reuse)
   const isInstalled = ({ chart, isNamed }: InstallableChart) =>
     !isNamed && chart.files.every(({ path }) => isIncluded(path))
@@ -102,12 +105,12 @@ function* listCharts(
   structure: object,
   reuse: Reuse,
 ): Task<InstallableChart[]> {
-  const named = definitions?.filter(({ helm }) => helm !== undefined)
-  const searched = named
+  const configuredCharts = definitions?.filter(({ helm }) => helm !== undefined)
+  const discoveredFolders = configuredCharts
     ? []
     : yield* reuse('charts', [structure], () => onceTask(() => findTopCharts(project.charts)))()
-  return yield* flatMapTask(named ?? searched.map(helm => ({ helm })), definition => {
-    const chart = findInstallableChart(definition, named !== undefined, project, reuse)
+  return yield* flatMapTask(configuredCharts ?? discoveredFolders.map(helm => ({ helm })), definition => {
+    const chart = findInstallableChart(definition, configuredCharts !== undefined, project, reuse)
     return chart ? [chart] : []
   })
 }
@@ -145,7 +148,8 @@ const listOutputTargets = memoizeByObject(({ files, resourcesAt }: Project): Tar
     if (!outputOf) return []
     const { name, assumptions, namespace } = outputOf
     const resources = resourcesAt(path).map(resource => {
-      if (cluster) return { ...resource, object: createKubernetesObject({ ...resource.object, isStored: true }) }
+      if (cluster)
+        return { ...resource, object: createKubernetesObject({ ...resource.object, isFromLiveCluster: true }) }
       return namespace === undefined
         ? resource
         : { ...resource, object: inDefaultNamespace(resource.object, namespace) }

@@ -9,7 +9,7 @@ import type { Snapshot } from './snapshot.ts'
  * target builds its own object instances. Use it with `snapshot.memo`.
  */
 export function createTogetherTest({ files, targets }: Snapshot): AreTogether {
-  const containing = memoize((uri: string) => {
+  const findTargetsWithFile = memoize((uri: string) => {
     const { built, charts } = runSync(targets())
     const path = files.get(uri)?.path ?? uri
     return new Set([
@@ -17,5 +17,6 @@ export function createTogetherTest({ files, targets }: Snapshot): AreTogether {
       ...charts.filter(chart => isFileOfChart(chart, path)),
     ])
   })
-  return (a, b) => a.uri === b.uri || [...containing(a.uri)].some(target => containing(b.uri).has(target))
+  return (a, b) =>
+    a.uri === b.uri || [...findTargetsWithFile(a.uri)].some(target => findTargetsWithFile(b.uri).has(target))
 }

@@ -31,4 +31,4 @@ export function describeUnlisted(unlistedKinds: readonly UnlistedKind[]) {
 
 /** Describes where objects of this kind were searched for: in the live cluster, or else in the files. */
 export const describeSearchedPlace = (kind: string, cluster: StoredCluster | undefined): string =>
-  formatSearchScope({ gaps: cluster?.gaps ?? [], isStored: cluster !== undefined }, [kind])
+  formatSearchScope({ gaps: cluster?.gaps ?? [], isFromLiveCluster: cluster !== undefined }, [kind])

@@ -18,18 +18,18 @@ export function leaveJoinedBlock(b: Builder): boolean {
 }
 
 /** Removes the last child from the innermost collection and opens it again, if it is a block of that type. */
-export function reopenLastChild(b: Builder, type: 'mapping' | 'sequence'): boolean {
-  const frame = innermostCollection(b)
+export function reopenLastChild(builder: Builder, type: 'mapping' | 'sequence'): boolean {
+  const frame = innermostCollection(builder)
   if (!frame || frame.key !== undefined) return false
   const { node } = frame
   const children: readonly (Entry | Item)[] = node.type === 'mapping' ? node.entries : node.items
-  const last = children[children.length - 1]
-  const value = last?.value
-  if (last === undefined || value?.type !== type || value.flow) return false
+  const lastChild = children[children.length - 1]
+  const value = lastChild?.value
+  if (lastChild === undefined || value?.type !== type || value.flow) return false
   if (node.type === 'mapping') frame.key = node.entries.pop()?.key
   else node.items.pop()
-  frame.childStart = last.start
-  if (value.anchor !== undefined) b.openAnchored.add(value)
-  b.frames.push({ node: value, key: undefined, childStart: -1, loose: false, joined: 0 })
+  frame.childStart = lastChild.start
+  if (value.anchor !== undefined) builder.openAnchored.add(value)
+  builder.frames.push({ node: value, key: undefined, childStart: -1, loose: false, joined: 0 })
   return true
 }

@@ -15,12 +15,15 @@ export function startChild(b: Builder, start: number): void {
 /** The offset of the innermost open collection. */
 export const openCollectionStart = (b: Builder): number => innermostCollection(b)?.node.start ?? 0
 
-/** Adds a finished node to the collection that contains it; `start` includes its anchor and tag. */
-function attach(b: Builder, node: Node, start: number): void {
-  if (node.end > b.reached) b.reached = node.end
-  const frame = innermostCollection(b)
+/**
+ * Adds a finished node to the innermost open collection, as an item, a key or the pending key's value. `start` includes
+ * the node's anchor and tag. A `childStart` of -1 means that the next item or entry has not begun.
+ */
+function attach(builder: Builder, node: Node, start: number): void {
+  if (node.end > builder.reached) builder.reached = node.end
+  const frame = innermostCollection(builder)
   if (frame === undefined) {
-    b.root = node
+    builder.root = node
     return
   }
   if (frame.childStart < 0) frame.childStart = start
@@ -36,7 +39,7 @@ function attach(b: Builder, node: Node, start: number): void {
   }
   if (frame.key === undefined) {
     frame.key = node
-    if (isUnusualKey(node)) b.suspicious = true
+    if (isUnusualKey(node)) builder.suspicious = true
     return
   }
   parent.entries.push({ start: frame.childStart, end: node.end, key: frame.key, value: node })
@@ -56,8 +59,12 @@ const registerAnchor = (b: Builder, node: Node): void => {
   if (node.anchor !== undefined) b.anchors.set(node.anchor, node)
 }
 
-export function addScalar(b: Builder, token: Token, properties: Properties | undefined): void {
-  const text = b.templated ? collapsePlaceholders(token.text) : token.text
+/**
+ * Adds a scalar, and resolves its value by its tag or, if it is unquoted, by its text. JSON cannot represent ".inf" or
+ * ".nan", so they set `suspicious`, which enables the checks in decode.ts.
+ */
+export function addScalar(builder: Builder, token: Token, properties: Properties | undefined): void {
+  const text = builder.templated ? collapsePlaceholders(token.text) : token.text
   const node: ScalarNode = {
     type: 'scalar',
     start: token.start,
@@ -68,13 +75,13 @@ export function addScalar(b: Builder, token: Token, properties: Properties | und
     text,
     value: text,
   }
-  if (properties !== undefined && properties.uri !== '') resolveWithTag(b, node, properties.uri)
+  if (properties !== undefined && properties.uri !== '') resolveWithTag(builder, node, properties.uri)
   else if (token.style === 'plain') {
     node.value = resolvePlainScalar(text)
-    if (typeof node.value === 'number' && !Number.isFinite(node.value)) b.suspicious = true
+    if (typeof node.value === 'number' && !Number.isFinite(node.value)) builder.suspicious = true
   }
-  registerAnchor(b, node)
-  attach(b, node, properties?.start ?? node.start)
+  registerAnchor(builder, node)
+  attach(builder, node, properties?.start ?? node.start)
 }
 
 function resolveWithTag(b: Builder, node: ScalarNode, uri: string): void {
@@ -86,34 +93,35 @@ function resolveWithTag(b: Builder, node: ScalarNode, uri: string): void {
 }
 
 /** Adds a zero-width null for a missing key or value at offset `at`, or after the current key if `at` is -1. */
-export function addNull(b: Builder, at: number, properties: Properties | undefined): void {
-  const frame = innermostCollection(b)
-  const place = Math.max(at >= 0 ? at : (frame?.key?.end ?? frame?.childStart ?? 0), b.reached)
+export function addNull(builder: Builder, at: number, properties: Properties | undefined): void {
+  const frame = innermostCollection(builder)
+  const offset = Math.max(at >= 0 ? at : (frame?.key?.end ?? frame?.childStart ?? 0), builder.reached)
   const node: ScalarNode = {
     type: 'scalar',
-    start: place,
-    end: place,
+    start: offset,
+    end: offset,
     tag: properties?.tag,
     anchor: properties?.anchor,
     style: 'plain',
     text: '',
     value: null,
   }
-  if (properties !== undefined && properties.uri !== '') resolveWithTag(b, node, properties.uri)
-  registerAnchor(b, node)
-  attach(b, node, properties?.start ?? place)
+  if (properties !== undefined && properties.uri !== '') resolveWithTag(builder, node, properties.uri)
+  registerAnchor(builder, node)
+  attach(builder, node, properties?.start ?? offset)
 }
 
-export function addAlias(b: Builder, token: Token): void {
+/** Adds an alias, and reports an unknown or cyclic anchor. `suspicious` enables the checks in decode.ts. */
+export function addAlias(builder: Builder, token: Token): void {
   const { start, end, text: name } = token
-  let resolved = b.anchors.get(name)
-  b.suspicious = true
-  if (resolved === undefined) b.problems.push({ message: `unknown anchor '${name}' referenced`, start, end })
-  else if (b.openAnchored.has(resolved)) {
-    b.decodeProblems.push({ message: `anchor '${name}' value contains itself`, start, end })
-    resolved = undefined
+  let anchoredNode = builder.anchors.get(name)
+  builder.suspicious = true
+  if (anchoredNode === undefined) builder.problems.push({ message: `unknown anchor '${name}' referenced`, start, end })
+  else if (builder.openAnchored.has(anchoredNode)) {
+    builder.decodeProblems.push({ message: `anchor '${name}' value contains itself`, start, end })
+    anchoredNode = undefined
   }
-  attach(b, { type: 'alias', start, end, tag: undefined, anchor: undefined, name, target: resolved }, start)
+  attach(builder, { type: 'alias', start, end, tag: undefined, anchor: undefined, name, target: anchoredNode }, start)
 }
 
 function open(b: Builder, node: MappingNode | SequenceNode, properties: Properties | undefined): void {
@@ -144,25 +152,25 @@ export function openSequence(b: Builder, flow: boolean, start: number, propertie
 
 const NO_PROPERTIES = { tag: undefined, anchor: undefined }
 
-/** Ends the innermost collection at `end`; -1: at the end of its last child. */
-export function closeCollection(b: Builder, end: number): void {
-  const frame = b.frames.pop()
+/** Ends the innermost collection at `end`, or after its last child if `end` is -1. A key without a value gets null. */
+export function closeCollection(builder: Builder, end: number): void {
+  const frame = builder.frames.pop()
   if (frame === undefined) return
   const { node } = frame
   if (node.type === 'mapping') {
     if (frame.key !== undefined) {
       const { key } = frame
-      b.frames.push(frame)
-      addNull(b, key.end, undefined)
-      b.frames.pop()
+      builder.frames.push(frame)
+      addNull(builder, key.end, undefined)
+      builder.frames.pop()
     }
     node.end = end >= 0 ? end : (node.entries[node.entries.length - 1]?.end ?? node.start)
   } else node.end = end >= 0 ? end : (node.items[node.items.length - 1]?.end ?? node.start)
   // Copying saves memory: an array grown by push() has capacity for 17 items, and most collections have one or two.
   if (node.type === 'mapping') node.entries = node.entries.slice()
   else node.items = node.items.slice()
-  if (node.anchor !== undefined) b.openAnchored.delete(node)
-  attach(b, node, node.start)
+  if (node.anchor !== undefined) builder.openAnchored.delete(node)
+  attach(builder, node, node.start)
 }
 
 /** Adds a finished node without anchor or tag to the collection that contains it. */

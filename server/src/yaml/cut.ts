@@ -57,39 +57,39 @@ function nextLine(text: string, start: number, cr: boolean): number {
 export function cutDocuments(text: string): Cut[] {
   const cuts: Cut[] = []
   let start = 0
-  let marked = false
-  let filled = false
-  /** After the last "..." line of the part; -1 if there is none. */
-  let ended = -1
+  let hasStartMarker = false
+  let hasContent = false
+  /** The offset after the current document's last "..." line, or -1 if it has none. */
+  let offsetAfterEndMarker = -1
   const cut = (at: number): void => {
-    cuts.push({ start, end: at, marked })
+    cuts.push({ start, end: at, marked: hasStartMarker })
     start = at
-    marked = false
-    filled = false
-    ended = -1
+    hasStartMarker = false
+    hasContent = false
+    offsetAfterEndMarker = -1
   }
-  let line = text.charCodeAt(0) === BOM ? 1 : 0
-  const cr = text.includes('\r')
-  while (line < text.length) {
-    const next = nextLine(text, line, cr)
+  let lineStart = text.charCodeAt(0) === BOM ? 1 : 0
+  const hasCarriageReturns = text.includes('\r')
+  while (lineStart < text.length) {
+    const nextLineStart = nextLine(text, lineStart, hasCarriageReturns)
     // In the middle of a document, only these two markers matter.
-    const code = text.charCodeAt(line)
-    const matters = code === DASH || code === DOT || !filled || ended >= 0
-    const kind = matters ? kindOfLine(text, line, next) : BLANK_LINE
+    const code = text.charCodeAt(lineStart)
+    const matters = code === DASH || code === DOT || !hasContent || offsetAfterEndMarker >= 0
+    const kind = matters ? kindOfLine(text, lineStart, nextLineStart) : BLANK_LINE
     if (kind === DOCUMENT_START) {
-      if (ended >= 0) cut(ended)
-      else if (marked || filled) cut(line)
-      marked = true
+      if (offsetAfterEndMarker >= 0) cut(offsetAfterEndMarker)
+      else if (hasStartMarker || hasContent) cut(lineStart)
+      hasStartMarker = true
       // Everything else before the next marker can be skipped.
-      filled = true
+      hasContent = true
     } else if (kind === DOCUMENT_END) {
-      filled = true
-      ended = next
+      hasContent = true
+      offsetAfterEndMarker = nextLineStart
     } else if (kind !== BLANK_LINE) {
-      if (ended >= 0) cut(ended)
-      if (kind === CONTENT || marked) filled = true
+      if (offsetAfterEndMarker >= 0) cut(offsetAfterEndMarker)
+      if (kind === CONTENT || hasStartMarker) hasContent = true
     }
-    line = next
+    lineStart = nextLineStart
   }
   cut(text.length)
   return cuts

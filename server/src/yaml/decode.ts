@@ -63,6 +63,7 @@ function decode(root: Node): { problems: SyntaxProblem[]; excessive: boolean } {
   let aliasSteps = 0
   while (tasks.length > 0) {
     const node = tasks.pop()
+    // undefined on the stack marks the end of an alias's expansion.
     if (node === undefined) {
       aliases.pop()
       continue
@@ -87,21 +88,21 @@ const NOTHING: Node = { type: 'scalar', start: 0, end: 0, style: 'plain', text: 
 /** Finds keys and values that JSON cannot represent, such as `.inf`. sigs.k8s.io/yaml and encoding/json reject them. */
 function jsonProblems(root: Node): SyntaxProblem[] {
   const problems: SyntaxProblem[] = []
-  const seen = new Set<Node>()
-  const waiting: (Node | undefined)[] = [root]
-  while (waiting.length > 0) {
-    const node = deref(waiting.pop())
-    if (node === undefined || seen.has(node)) continue
-    seen.add(node)
+  const visitedNodes = new Set<Node>()
+  const pendingNodes: (Node | undefined)[] = [root]
+  while (pendingNodes.length > 0) {
+    const node = deref(pendingNodes.pop())
+    if (node === undefined || visitedNodes.has(node)) continue
+    visitedNodes.add(node)
     if (node.type === 'scalar') {
       if (typeof node.value === 'number' && !Number.isFinite(node.value)) {
         problems.push(problemAt(`unsupported value: ${node.text}`, node))
       }
-    } else if (node.type === 'sequence') for (const item of node.items) waiting.push(item.value)
+    } else if (node.type === 'sequence') for (const item of node.items) pendingNodes.push(item.value)
     else {
       for (const { entry, value } of fieldsOf(node).all) {
         if (toJsonKey(entry.key) === undefined) problems.push(problemAt('Unsupported map key', entry.key))
-        waiting.push(value)
+        pendingNodes.push(value)
       }
     }
   }

@@ -55,17 +55,17 @@ interface WithEmbedding {
 }
 
 /**
- * Converts edits of an object's document to edits of its file. [] if the string that contains the document cannot be
- * edited safely.
+ * Converts edits of an object's document to edits of its file. `embedding` is set if the document is inside a YAML
+ * string, as in a ConfigMap. Returns [] if that string cannot be edited safely.
  */
 export function toHostFileEdits({ embedding, toRange }: WithEmbedding, edits: readonly SpanEdit[]): TextEdit[] {
   if (!embedding) return edits.map(({ span, newText }) => ({ range: toRange(span), newText }))
   const { host, node, scalar, offset } = embedding
-  const moved = edits.map(({ span, newText }) => ({
+  const scalarEdits = edits.map(({ span, newText }) => ({
     span: { start: span.start + offset, end: span.end + offset },
     newText,
   }))
-  return toHostEdits(host.document, node, scalar, moved).map(({ span, newText }) => ({
+  return toHostEdits(host.document, node, scalar, scalarEdits).map(({ span, newText }) => ({
     range: embedding.toRange(span),
     newText,
   }))

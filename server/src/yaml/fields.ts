@@ -57,15 +57,18 @@ interface MergeStep {
   outer: Entry
 }
 
-/** Entries in the order in which go-yaml v2 sets them: a merge overrides the entries before it. */
+/**
+ * Yields a mapping's entries with "<<" merges expanded, in the order in which go-yaml v2 sets them: a merge overrides
+ * the entries before it. `outer` is the entry as written in `mapping`, which is the "<<" for a merged entry.
+ */
 function* stepsOf(mapping: MappingNode): Generator<MergeStep> {
   let budget = MAX_MERGED
-  for (const outer of mapping.entries) {
-    if (!isMergeKey(outer.key)) {
-      yield { entry: outer, outer }
+  for (const writtenEntry of mapping.entries) {
+    if (!isMergeKey(writtenEntry.key)) {
+      yield { entry: writtenEntry, outer: writtenEntry }
       continue
     }
-    const stack: MergeStep[] = [{ entry: outer, outer }]
+    const stack: MergeStep[] = [{ entry: writtenEntry, outer: writtenEntry }]
     for (let step = stack.pop(); step && budget > 0; step = stack.pop()) {
       if (!isMergeKey(step.entry.key)) {
         yield step
@@ -73,7 +76,8 @@ function* stepsOf(mapping: MappingNode): Generator<MergeStep> {
       }
       for (const source of mergeSources(step.entry.value).reverse()) {
         budget -= source.entries.length
-        for (let i = source.entries.length - 1; i >= 0; i--) stack.push({ entry: source.entries[i] as Entry, outer })
+        for (let i = source.entries.length - 1; i >= 0; i--)
+          stack.push({ entry: source.entries[i] as Entry, outer: writtenEntry })
       }
     }
   }
@@ -83,15 +87,15 @@ function* stepsOf(mapping: MappingNode): Generator<MergeStep> {
 export function fieldsOf(mapping: MappingNode): Fields {
   const fields = new Map<string, Field>()
   const duplicates: Duplicate[] = []
-  const set = (entry: Entry, outer: Entry): void => {
+  const set = (entry: Entry, writtenEntry: Entry): void => {
     const key = keyName(entry.key)
-    const known = fields.get(key)
-    const first = known?.first ?? outer
-    if (known && !mapping.open) duplicates.push({ key, entry: outer, first })
-    const value = known && mapping.open ? mergeBranchValues(known.value, entry.value) : entry.value
-    fields.set(key, { key, entry, value, merged: entry !== outer, first })
+    const previousField = fields.get(key)
+    const firstEntry = previousField?.first ?? writtenEntry
+    if (previousField && !mapping.open) duplicates.push({ key, entry: writtenEntry, first: firstEntry })
+    const value = previousField && mapping.open ? mergeBranchValues(previousField.value, entry.value) : entry.value
+    fields.set(key, { key, entry, value, merged: entry !== writtenEntry, first: firstEntry })
   }
-  if (hasMerge(mapping)) for (const { entry, outer } of stepsOf(mapping)) set(entry, outer)
+  if (hasMerge(mapping)) for (const { entry, outer: writtenEntry } of stepsOf(mapping)) set(entry, writtenEntry)
   else for (const entry of mapping.entries) set(entry, entry)
   return { get: key => fields.get(key), all: [...fields.values()], duplicates }
 }

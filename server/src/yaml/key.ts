@@ -20,15 +20,15 @@ export function formatShortestFloat(exponential: string): string {
   const [mantissa, exponentText] = exponential.split('e') as [string, string]
   const exponent = Number(exponentText)
   if (exponent < -4 || exponent >= 6) {
-    const width = String(Math.abs(exponent)).padStart(2, '0')
-    return `${mantissa}e${exponent < 0 ? '-' : '+'}${width}`
+    const exponentDigits = String(Math.abs(exponent)).padStart(2, '0')
+    return `${mantissa}e${exponent < 0 ? '-' : '+'}${exponentDigits}`
   }
   const sign = mantissa.startsWith('-') ? '-' : ''
   const digits = mantissa.replace(/[-.]/g, '')
   if (exponent < 0) return `${sign}0.${'0'.repeat(-exponent - 1)}${digits}`
-  const whole = digits.slice(0, exponent + 1).padEnd(exponent + 1, '0')
+  const integerPart = digits.slice(0, exponent + 1).padEnd(exponent + 1, '0')
   const fraction = digits.slice(exponent + 1)
-  return sign + whole + (fraction === '' ? '' : `.${fraction}`)
+  return sign + integerPart + (fraction === '' ? '' : `.${fraction}`)
 }
 
 /** A number as a key: integers exactly, others as 32-bit floats (sigs.k8s.io/yaml, convertToJSONableObject). */

@@ -16,12 +16,13 @@ export interface NodeLocator {
   spanOf(place: Place): Span
 }
 
+/** Creates lookups by field path. If a path does not exist, `spanOf` falls back to its deepest existing ancestor. */
 export function createNodeLocator(root: Node | undefined): NodeLocator {
   /** The entry or item for one step of a path. */
   const stepInto = (node: Node | undefined, step: string | number): Entry | Item | undefined => {
-    const resolved = deref(node)
-    if (resolved?.type === 'mapping') return fieldOf(resolved, String(step))?.entry
-    return resolved?.type === 'sequence' && typeof step === 'number' ? resolved.items[step] : undefined
+    const resolvedNode = deref(node)
+    if (resolvedNode?.type === 'mapping') return fieldOf(resolvedNode, String(step))?.entry
+    return resolvedNode?.type === 'sequence' && typeof step === 'number' ? resolvedNode.items[step] : undefined
   }
   return {
     nodeAt(path) {
@@ -38,8 +39,8 @@ export function createNodeLocator(root: Node | undefined): NodeLocator {
       }
       if (child === undefined) return root ? { start: root.start, end: root.end } : { start: 0, end: 0 }
       const node = part === 'key' && 'key' in child ? child.key : child.value
-      const named = part === 'entry' ? child : node
-      const { start, end } = isEmptySpan(named) ? child : named
+      const requestedPart = part === 'entry' ? child : node
+      const { start, end } = isEmptySpan(requestedPart) ? child : requestedPart
       return { start, end }
     },
   }

@@ -25,26 +25,35 @@ function parseYaml(text: string): YamlDocument {
   return { text, format: 'yaml', ...read, template: false, lineStarts: units.lineStarts, ...(unread && { unread }) }
 }
 
-/** Parses a text with marks in place of template parts, which keep all offsets the same. */
+/**
+ * Parses templated YAML by masking each part such as {{ .Values.name }} with filler of the same length, which preserves
+ * offsets. Errors that a template may have caused are not reported; `guessedFrom` is the offset of the first.
+ */
 function parseTemplate(text: string, parts: readonly TemplatePart[]): YamlDocument {
-  const masked = maskTemplateParts(text, parts)
-  const units = toTextUnits(masked.text)
-  const { root, problems, comments, broken, unread } = readYamlText({
-    text: masked.text,
+  const maskedSource = maskTemplateParts(text, parts)
+  const units = toTextUnits(maskedSource.text)
+  const {
+    root,
+    problems,
+    comments,
+    broken: hasSyntaxErrors,
+    unread,
+  } = readYamlText({
+    text: maskedSource.text,
     units,
-    templateLines: masked.lines,
+    templateLines: maskedSource.lines,
   })
-  markOpenCollections(root, masked, units.lineStarts)
+  markOpenCollections(root, maskedSource, units.lineStarts)
   // An anchor or a tag may come from a template, so only syntax errors are certain.
-  const errors = broken ? problems : []
-  const certain = safeProblems(errors, masked)
-  const doubtful = errors[certain.length] ?? unread
+  const errors = hasSyntaxErrors ? problems : []
+  const certainErrors = safeProblems(errors, maskedSource)
+  const firstUncertainError = errors[certainErrors.length] ?? unread
   return {
     text,
     format: 'yaml',
     root,
-    problems: certain,
-    ...(doubtful && { guessedFrom: doubtful.start }),
+    problems: certainErrors,
+    ...(firstUncertainError && { guessedFrom: firstUncertainError.start }),
     comments: comments.map(({ start, end }) => ({ start, end, text: text.slice(start, end) })),
     template: true,
     lineStarts: lineStartsOf(text),
@@ -93,20 +102,21 @@ export function staysReadable({ problems, unread, guessedFrom, format }: YamlDoc
  */
 function safeProblems(problems: readonly SyntaxProblem[], { text, parts }: Masked): SyntaxProblem[] {
   if (problems.length === 0) return []
-  const starts = lineStartsOf(text)
+  const lineStarts = lineStartsOf(text)
   const regions = pairTemplateRegions(parts)
-  const isEmpty = (line: number) => /^\s*(?:#|$)/.test(text.slice(starts[line], starts[line + 1]))
+  const isEmpty = (line: number) => /^\s*(?:#|$)/.test(text.slice(lineStarts[line], lineStarts[line + 1]))
   /** Comments and empty lines do not separate a problem from its cause. */
   const contentBefore = (line: number): number => {
-    let before = line - 1
-    while (before > 0 && isEmpty(before)) before--
-    return Math.max(before, 0)
+    let previousLine = line - 1
+    while (previousLine > 0 && isEmpty(previousLine)) previousLine--
+    return Math.max(previousLine, 0)
   }
-  const firstDoubtful = problems.findIndex(({ start }) => {
-    const line = lineAt(starts, start)
-    const from = starts[contentBefore(line)] as number
-    const last = parts[findLastIndexBefore(parts, (starts[line + 1] ?? text.length) - 1)]
-    return regions.at(start).id !== 0 || (last !== undefined && last.end > from)
+  const firstUncertainIndex = problems.findIndex(({ start }) => {
+    const line = lineAt(lineStarts, start)
+    const previousLineStart = lineStarts[contentBefore(line)] as number
+    const nearestPart = parts[findLastIndexBefore(parts, (lineStarts[line + 1] ?? text.length) - 1)]
+    // Region 0 is the text outside of all conditions and loops.
+    return regions.at(start).id !== 0 || (nearestPart !== undefined && nearestPart.end > previousLineStart)
   })
-  return firstDoubtful < 0 ? [...problems] : problems.slice(0, firstDoubtful)
+  return firstUncertainIndex < 0 ? [...problems] : problems.slice(0, firstUncertainIndex)
 }

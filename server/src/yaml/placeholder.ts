@@ -13,18 +13,22 @@ export const hasPlaceholder = (text: string): boolean => text.includes(PLACEHOLD
 /** The text for people: "{{…}}-viewer". */
 export const displayText = (text: string): string => text.replaceAll(PLACEHOLDER, '{{…}}')
 
-/** Checks whether `text` can render to `filled`, treating each placeholder as a wildcard. */
-export function canBecomeText(text: string, filled: string): boolean {
-  const [start = '', ...others] = text.split(PLACEHOLDER)
-  const end = others.pop()
-  if (end === undefined) return text === filled
-  let from = start.length
-  for (const part of others) {
-    const partOffset = filled.indexOf(part, from)
+/** Checks whether `text` can render to `renderedText`, treating each placeholder as a wildcard. */
+export function canBecomeText(text: string, renderedText: string): boolean {
+  const [prefix = '', ...middleParts] = text.split(PLACEHOLDER)
+  const suffix = middleParts.pop()
+  if (suffix === undefined) return text === renderedText
+  let searchOffset = prefix.length
+  for (const part of middleParts) {
+    const partOffset = renderedText.indexOf(part, searchOffset)
     if (partOffset < 0) return false
-    from = partOffset + part.length
+    searchOffset = partOffset + part.length
   }
-  return filled.startsWith(start) && filled.endsWith(end) && from + end.length <= filled.length
+  return (
+    renderedText.startsWith(prefix) &&
+    renderedText.endsWith(suffix) &&
+    searchOffset + suffix.length <= renderedText.length
+  )
 }
 
 const MARKS = /[\ue000-\ue002]+/g

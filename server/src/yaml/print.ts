@@ -11,11 +11,16 @@ import type { DocumentStyle } from './edit/style.ts'
 export function printObject(object: { [key: string]: Json }, style: DocumentStyle, isFlow = false): string[] {
   const document = createPrintableDocument(object)
   visit(document, {
-    Seq(_, list, above) {
-      list.flow = list.items.every(isScalar) && style.bracketsOf(nearestKey(above))
+    Seq(_, list, ancestors) {
+      list.flow = list.items.every(isScalar) && style.usesFlowList(nearestKey(ancestors))
     },
-    Scalar(place, scalar, above) {
-      quote(scalar, place === 'key' ? style.keys() : style.quoteOf(nearestKey(above), typeof place === 'number'))
+    Scalar(positionInParent, scalar, ancestors) {
+      quote(
+        scalar,
+        positionInParent === 'key'
+          ? style.keys()
+          : style.quoteOf(nearestKey(ancestors), typeof positionInParent === 'number'),
+      )
     },
   })
   const text = printDocument(document, {

@@ -54,15 +54,15 @@ const isClosing = (character: string | undefined): boolean => character === '}' 
  * Consumes a comma, colon or closing bracket where a key or value is expected, and reports it unless it closes an empty
  * collection. Returns false for other characters.
  */
-function readStray(r: JsonReader, where: string): boolean {
+function readStray(r: JsonReader, errorContext: string): boolean {
   const character = r.text[r.pos]
   if (isClosing(character) && r.builder.frames.length > 0) {
-    if (r.expected !== 'first key' && r.expected !== 'first value') reportUnexpectedCharacter(r, where)
+    if (r.expected !== 'first key' && r.expected !== 'first value') reportUnexpectedCharacter(r, errorContext)
     close(r, character as string)
     return true
   }
   if (character !== ',' && character !== ':' && !isClosing(character)) return false
-  reportUnexpectedCharacter(r, where)
+  reportUnexpectedCharacter(r, errorContext)
   if (character === ',' && r.expected === 'value' && isInObject(r)) {
     attachNode(r.builder, missingScalar(r.pos))
     r.expected = 'key'

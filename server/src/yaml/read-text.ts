@@ -60,8 +60,12 @@ function scannerOf({ text, units: { codes, rejected }, templateLines }: TextToRe
   return createScanner(text, upToThere, rejected, tolerant, templateLines)
 }
 
-function tryParse(source: TextToRead, tolerant: boolean): Attempt {
-  const scanner = scannerOf(source, tolerant)
+/**
+ * Parses the first document. Without error recovery, it stops at the first syntax error, and returns it as `rejection`
+ * with the partial tree.
+ */
+function tryParse(source: TextToRead, recoversFromErrors: boolean): Attempt {
+  const scanner = scannerOf(source, recoversFromErrors)
   const builder = createTreeBuilder(source.templateLines !== undefined)
   try {
     parseDocumentNode(scanner, builder)
@@ -111,19 +115,19 @@ export function readValidYaml(text: string): Pick<Reading, 'root' | 'comments'> 
  * parser that recover from each error.
  */
 export function readYamlText(source: TextToRead): Reading {
-  const strict = tryParse(source, false)
-  const { rejected, lineStarts } = source.units
-  const stopped = isStopped(strict, rejected)
-  const rejection = stopped ? controlCharacter(rejected) : strict.rejection
+  const strictAttempt = tryParse(source, false)
+  const { rejected: invalidCharacterOffset, lineStarts } = source.units
+  const reachedInvalidCharacter = isStopped(strictAttempt, invalidCharacterOffset)
+  const rejection = reachedInvalidCharacter ? controlCharacter(invalidCharacterOffset) : strictAttempt.rejection
   if (rejection === undefined) {
-    const { scanner, builder } = strict
+    const { scanner, builder } = strictAttempt
     const problems = [...builder.problems, ...findDecodeProblems(builder)].slice(0, MAX_PROBLEMS)
-    const { unread } = strict
+    const { unread } = strictAttempt
     return { root: builder.root, comments: scanner.comments, problems, broken: false, unread }
   }
   const { scanner, builder } = tryParse(source, true)
   findAliasProblems(builder)
-  const faults = stopped ? [rejection, ...scanner.problems] : scanner.problems
-  const problems = onePerLine(rejection, faults, lineStarts)
+  const recoveredErrors = reachedInvalidCharacter ? [rejection, ...scanner.problems] : scanner.problems
+  const problems = onePerLine(rejection, recoveredErrors, lineStarts)
   return { root: builder.root, comments: scanner.comments, problems, broken: true }
 }

@@ -87,19 +87,19 @@ const SHAPE = /^[A-Za-z0-9+/]*={0,2}$/
  * invalid one becomes U+FFFD. undefined for a text that is not base64.
  */
 function decodeBase64(text: string): string | undefined {
-  const packed = text.replace(/[\r\n]/g, '')
-  if (packed.length % 4 !== 0 || !SHAPE.test(packed)) return undefined
-  const padding = countPadding(packed)
-  const octets = new Uint8Array((packed.length / 4) * 3 - padding)
+  const base64 = text.replace(/[\r\n]/g, '')
+  if (base64.length % 4 !== 0 || !SHAPE.test(base64)) return undefined
+  const padding = countPadding(base64)
+  const octets = new Uint8Array((base64.length / 4) * 3 - padding)
   let bits = 0
-  let held = 0
+  let bitCount = 0
   let length = 0
-  for (let i = 0; i < packed.length - padding; i++) {
-    bits = ((bits << 6) | (DIGITS[packed.charCodeAt(i)] as number)) & 0xffff
-    held += 6
-    if (held >= 8) {
-      held -= 8
-      octets[length++] = (bits >> held) & 0xff
+  for (let i = 0; i < base64.length - padding; i++) {
+    bits = ((bits << 6) | (DIGITS[base64.charCodeAt(i)] as number)) & 0xffff
+    bitCount += 6
+    if (bitCount >= 8) {
+      bitCount -= 8
+      octets[length++] = (bits >> bitCount) & 0xff
     }
   }
   return decodeUtf8(octets)
@@ -117,12 +117,13 @@ function sequenceLength(octets: Uint8Array, at: number): number {
   const length = lengthFromLeadByte(first)
   for (let i = 1; i < length; i++) if (((octets[at + i] ?? 0) & 0xc0) !== 0x80) return 0
   const second = octets[at + 1] ?? 0
-  const bad =
+  // Rejects overlong encodings, surrogates, and code points above U+10FFFF.
+  const isInvalidCodePoint =
     (first === 0xe0 && second < 0xa0) ||
     (first === 0xed && second > 0x9f) ||
     (first === 0xf0 && second < 0x90) ||
     (first === 0xf4 && second > 0x8f)
-  return bad ? 0 : length
+  return isInvalidCodePoint ? 0 : length
 }
 
 /** Returns the length of the multibyte UTF-8 sequence that starts with this byte, or 0 if none can. */

@@ -20,8 +20,8 @@ export function isSameNode(a: Node | undefined, b: Node | undefined): boolean {
  */
 function flattenTree(root: Node | undefined): unknown[] {
   const content: unknown[] = []
-  const waiting = root ? [root] : []
-  for (let node = waiting.pop(); node; node = waiting.pop()) {
+  const pendingNodes = root ? [root] : []
+  for (let node = pendingNodes.pop(); node; node = pendingNodes.pop()) {
     content.push(node.type, node.tag, node.anchor)
     if (node.type === 'scalar') content.push(node.text, node.value)
     else if (node.type === 'alias') content.push(node.name)
@@ -31,7 +31,7 @@ function flattenTree(root: Node | undefined): unknown[] {
           ? node.entries.flatMap(({ key, value }) => [key, value])
           : node.items.map(({ value }) => value)
       content.push(node.open, children.length)
-      waiting.push(...children)
+      pendingNodes.push(...children)
     }
   }
   return content

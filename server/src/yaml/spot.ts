@@ -10,7 +10,10 @@ export interface Spot {
   span: Span
 }
 
-/** undefined between the parts: in indentation, comments, brackets. */
+/**
+ * Finds the key or value at a cursor offset, with its field path. Returns undefined in indentation, comments and
+ * brackets.
+ */
 export function spotAt(root: Node | undefined, offset: number): Spot | undefined {
   const path: (string | number)[] = []
   let node = root

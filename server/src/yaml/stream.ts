@@ -31,44 +31,53 @@ function cutAt(findBounds: (text: string) => number[], text: string, cut: Cut): 
  * parsed.
  */
 function joinComments(text: string, cuts: readonly Cut[]): Cut[] {
-  const joined: Cut[] = []
-  let isOpen = false
+  const joinedCuts: Cut[] = []
+  let isInComment = false
   for (const [i, cut] of cuts.entries()) {
-    const last = isOpen ? joined.pop() : undefined
-    joined.push({ ...(last ?? cut), end: cut.end })
-    if (cuts[i + 1]?.marked !== false) isOpen = false
-    else for (const [mark] of text.slice(cut.start, cut.end).matchAll(/\{\{(?:- )?\/\*|\*\//g)) isOpen = mark !== '*/'
+    const previousCut = isInComment ? joinedCuts.pop() : undefined
+    joinedCuts.push({ ...(previousCut ?? cut), end: cut.end })
+    // Nothing is joined if the next document starts with "---" (`marked`), or if there is none.
+    if (cuts[i + 1]?.marked !== false) isInComment = false
+    else
+      for (const [mark] of text.slice(cut.start, cut.end).matchAll(/\{\{(?:- )?\/\*|\*\//g)) isInComment = mark !== '*/'
   }
-  return joined
+  return joinedCuts
 }
 
-/** Parses the documents of a text, reusing the unchanged leading and trailing documents of `before`. */
-function readYamlDocuments(text: string, before: readonly StreamDocument[]): YamlDocument[] {
+/** Parses the documents of a text, reusing the unchanged leading and trailing documents of the previous parse. */
+function readYamlDocuments(text: string, oldDocuments: readonly StreamDocument[]): YamlDocument[] {
   const cuts = joinComments(text, cutDocuments(text))
     .flatMap(cut => cutAt(findDefinitionBounds, text, cut))
     .flatMap(cut => cutAt(findAlternativeBounds, text, cut))
   const texts = cuts.map(({ start, end }) => text.slice(start, end))
-  const shift = before.length - texts.length
+  const indexShift = oldDocuments.length - texts.length
   // Only the first document can omit "---".
-  const lacksMarker = (at: number) => at > 0 && !cuts[at]?.marked
-  const known = (at: number, number: number): YamlDocument | undefined => {
-    const old = before[number]?.document
-    if (old?.format !== 'yaml' || old.text !== texts[at]) return undefined
-    return (at === 0) === (number === 0) && lacksMarker(at) === (old.lacksMarker === true) ? old : undefined
+  const lacksMarker = (index: number) => index > 0 && !cuts[index]?.marked
+  const findReusableDocument = (index: number, oldIndex: number): YamlDocument | undefined => {
+    const oldDocument = oldDocuments[oldIndex]?.document
+    if (oldDocument?.format !== 'yaml' || oldDocument.text !== texts[index]) return undefined
+    return (index === 0) === (oldIndex === 0) && lacksMarker(index) === (oldDocument.lacksMarker === true)
+      ? oldDocument
+      : undefined
   }
-  let head = 0
-  while (head < texts.length && known(head, head)) head++
-  let tail = texts.length
-  while (tail > head && tail + shift > head && known(tail - 1, tail - 1 + shift)) tail--
-  const unchangedDocumentAt = (at: number) => {
-    if (at < head) return known(at, at)
-    return at >= tail ? known(at, at + shift) : undefined
+  let prefixEnd = 0
+  while (prefixEnd < texts.length && findReusableDocument(prefixEnd, prefixEnd)) prefixEnd++
+  let suffixStart = texts.length
+  while (
+    suffixStart > prefixEnd &&
+    suffixStart + indexShift > prefixEnd &&
+    findReusableDocument(suffixStart - 1, suffixStart - 1 + indexShift)
+  )
+    suffixStart--
+  const unchangedDocumentAt = (index: number) => {
+    if (index < prefixEnd) return findReusableDocument(index, index)
+    return index >= suffixStart ? findReusableDocument(index, index + indexShift) : undefined
   }
-  return texts.map((documentText, at) => {
-    const unchanged = unchangedDocumentAt(at)
-    if (unchanged) return unchanged
+  return texts.map((documentText, index) => {
+    const reusedDocument = unchangedDocumentAt(index)
+    if (reusedDocument) return reusedDocument
     const document = parseDocument(documentText, { templates: true })
-    return lacksMarker(at) ? addMissingMarkerProblem(document) : document
+    return lacksMarker(index) ? addMissingMarkerProblem(document) : document
   })
 }
 
@@ -127,18 +136,26 @@ export interface EditedLines {
  * Incremental `parseStream`: splits and parses only the documents around the edited lines. This is safe because the
  * text after an untouched "---" line splits in the same way, whatever precedes it.
  */
-export function editStream(before: YamlStream, { lines, head, tail }: EditedLines): YamlStream {
-  const { documents } = before
-  const last = documents.at(-1)
-  const count = last ? last.line + last.document.lineStarts.length : 0
-  const isMarked = ({ document }: StreamDocument) => /^---[ \t\r\n]/.test(document.text)
-  const first = documents.findLast(at => at.line < head && isMarked(at))
+export function editStream(
+  oldStream: YamlStream,
+  { lines, head: unchangedLeadingLines, tail: unchangedTrailingLines }: EditedLines,
+): YamlStream {
+  const { documents } = oldStream
+  const lastDocument = documents.at(-1)
+  const oldLineCount = lastDocument ? lastDocument.line + lastDocument.document.lineStarts.length : 0
+  const startsWithMarker = ({ document }: StreamDocument) => /^---[ \t\r\n]/.test(document.text)
+  const firstToReparse = documents.findLast(
+    candidate => candidate.line < unchangedLeadingLines && startsWithMarker(candidate),
+  )
   // Comments before the first untouched marker can become a part of its document.
-  const next = documents.find(at => at.line >= count - tail && isMarked(at))
-  const end = next && documents.find(at => at.index > next.index && isMarked(at))
-  const text = lines.slice(first?.line, end && end.line - count).join('')
-  if (!first && !end) return parseStream(text, before)
-  const [from, to] = [first?.index ?? 0, end?.index ?? documents.length]
+  const firstAfterEdit = documents.find(
+    candidate => candidate.line >= oldLineCount - unchangedTrailingLines && startsWithMarker(candidate),
+  )
+  const firstToKeep =
+    firstAfterEdit && documents.find(candidate => candidate.index > firstAfterEdit.index && startsWithMarker(candidate))
+  const text = lines.slice(firstToReparse?.line, firstToKeep && firstToKeep.line - oldLineCount).join('')
+  if (!firstToReparse && !firstToKeep) return parseStream(text, oldStream)
+  const [from, to] = [firstToReparse?.index ?? 0, firstToKeep?.index ?? documents.length]
   const previousDocuments = documents.map(({ document }) => document)
   return {
     documents: place(
@@ -155,14 +172,17 @@ export function parsedLength(text: string): number {
   return cutDocuments(text).reduce((sum, { start, end }) => sum + parsedLengthOfDocument(text.slice(start, end)), 0)
 }
 
+/**
+ * Returns a document's length without its large CRD schemas, or its full length if their parsing cannot be deferred.
+ */
 function parsedLengthOfDocument(text: string): number {
   const schemas = findLargeSchemas(text)
-  const rest = schemas.reduce((length, { start, end }) => length - (end - start), text.length)
+  const lengthWithoutSchemas = schemas.reduce((length, { start, end }) => length - (end - start), text.length)
   // The check below parses the remaining text, so that text must itself be within the size limit.
-  if (rest > INPUT_LIMITS.manifestsLength) return text.length
+  if (lengthWithoutSchemas > INPUT_LIMITS.manifestsLength) return text.length
   return parseAroundSchemas(withShortSchemas(text, schemas), outline =>
     parseWholeDocument(outline, { templates: true }),
   )
-    ? rest
+    ? lengthWithoutSchemas
     : text.length
 }

@@ -19,6 +19,10 @@ const UTF_8 = new TextEncoder()
 /** For a shorter text, calling the encoder takes longer than the loop. */
 const MIN_ENCODED_LENGTH = 2_000
 
+/**
+ * Converts a text to NUL-terminated UTF-16 units for the scanner. Characters that go-yaml rejects become U+FFFD, and
+ * `rejected` is the offset of the first, or -1.
+ */
 export function toTextUnits(text: string): TextUnits {
   const { length } = text
   const codes = new Uint16Array(length + 1)

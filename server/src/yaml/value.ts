@@ -15,20 +15,20 @@ function put(container: JsonContainer, key: string | number, value: unknown): vo
  */
 export function nodeToValue(root: Node | undefined, onMapping: (fields: Fields) => void = () => {}): unknown {
   const containers = new Map<Node, JsonContainer>()
-  const waiting: Node[] = []
+  const unfilledNodes: Node[] = []
   const convertNode = (node: Node | undefined): unknown => {
-    const resolved = deref(node)
-    if (resolved === undefined) return null
-    if (resolved.type === 'scalar') return resolved.value
-    const known = containers.get(resolved)
-    if (known) return known
-    const container: JsonContainer = resolved.type === 'mapping' ? {} : []
-    containers.set(resolved, container)
-    waiting.push(resolved)
+    const resolvedNode = deref(node)
+    if (resolvedNode === undefined) return null
+    if (resolvedNode.type === 'scalar') return resolvedNode.value
+    const existingContainer = containers.get(resolvedNode)
+    if (existingContainer) return existingContainer
+    const container: JsonContainer = resolvedNode.type === 'mapping' ? {} : []
+    containers.set(resolvedNode, container)
+    unfilledNodes.push(resolvedNode)
     return container
   }
   const result = convertNode(root)
-  for (let node = waiting.pop(); node; node = waiting.pop()) {
+  for (let node = unfilledNodes.pop(); node; node = unfilledNodes.pop()) {
     const container = containers.get(node) as JsonContainer
     if (node.type === 'mapping') {
       const fields = fieldsOf(node)

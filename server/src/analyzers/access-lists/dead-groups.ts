@@ -37,6 +37,10 @@ export const servedGroupsOfList = (
 export const suggestIntendedGroups = ({ groups, resources }: Pick<ResourceList, 'groups' | 'resources'>): string[] =>
   groups.flatMap(group => faultOf(group, resources)?.suggestion ?? [])
 
+/**
+ * Explains why no request can have this API group, such as "apps/v1", and suggests the intended group. Returns
+ * undefined if the group may exist. "" is the core group.
+ */
 function faultOf(group: string, resources: readonly string[]): Pick<DeadGroup, 'why' | 'suggestion'> | undefined {
   if (group === '' || group === '*') return undefined
   if (describeRequestlessGroup(group) !== undefined) return { why: 'without-resources', suggestion: undefined }

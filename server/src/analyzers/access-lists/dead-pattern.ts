@@ -8,24 +8,24 @@ export interface DeadPattern {
 }
 
 /**
- * Explains why a `resources` entry can match no request, and suggests replacements. Returns undefined if it matches
- * `live`, the syntax of valid entries.
+ * Explains why a `resources` entry can match no request, and suggests replacements: "pods" and "services" for "pods,
+ * services". Returns undefined if the entry has valid syntax.
  */
-export function diagnoseDeadPattern(pattern: string, live: RegExp): DeadPattern | undefined {
-  const isLive = (text: string): boolean => live.test(text)
-  if (isLive(pattern)) return undefined
+export function diagnoseDeadPattern(pattern: string, validSyntax: RegExp): DeadPattern | undefined {
+  const isValid = (text: string): boolean => validSyntax.test(text)
+  if (isValid(pattern)) return undefined
   const text = pattern.trim()
   if (text === '') return { why: 'empty', instead: [] }
-  if (isLive(text)) return { why: 'blank', instead: [text] }
+  if (isValid(text)) return { why: 'blank', instead: [text] }
   const words = text.split(/[\s,;]+/).filter(word => word !== '')
-  if (words.length > 1) return { why: 'several', instead: words.every(isLive) ? words : [] }
+  if (words.length > 1) return { why: 'several', instead: words.every(isValid) ? words : [] }
   if (/^[*/]+$/.test(text)) return { why: 'everything', instead: text.includes('*') ? ['*'] : [] }
   const parts = text.split('/')
-  if (parts.length === 2 && parts[1] === '*' && isLive(parts[0] ?? '')) return { why: 'subresources', instead: [] }
-  if (text.includes('*')) return { why: 'star', instead: withoutStar(parts).filter(isLive) }
-  if (parts.includes('')) return { why: 'slash', instead: withoutSlash(parts).filter(isLive) }
+  if (parts.length === 2 && parts[1] === '*' && isValid(parts[0] ?? '')) return { why: 'subresources', instead: [] }
+  if (text.includes('*')) return { why: 'star', instead: withoutStar(parts).filter(isValid) }
+  if (parts.includes('')) return { why: 'slash', instead: withoutSlash(parts).filter(isValid) }
   return parts.length > 2
-    ? { why: 'depth', instead: [`${parts[0]}/${parts[1]}`].filter(isLive) }
+    ? { why: 'depth', instead: [`${parts[0]}/${parts[1]}`].filter(isValid) }
     : { why: 'characters', instead: [] }
 }
 

@@ -33,19 +33,21 @@ const FAULT_PRECEDENCE: readonly ResourceFaultType[] = [
  * at once.
  */
 export function findFaultyResources<List extends ResourceList>(
-  { resources, live }: AccessLists<List>,
+  { resources, live: validSyntax }: AccessLists<List>,
   minor: Minor,
 ): FaultyItem<List>[] {
-  const faultsIn = memoize((group: string) => memoize((item: string) => findResourceFault(group, item, minor)))
+  const faultFinderForGroup = memoize((group: string) =>
+    memoize((item: string) => findResourceFault(group, item, minor)),
+  )
   return resources.flatMap(list => {
-    const served = servedGroupsOfList(list, minor)
-    const groups = (served.length > 0 ? served : suggestIntendedGroups(list)).map(faultsIn)
-    if (groups.length === 0) return []
+    const servedGroups = servedGroupsOfList(list, minor)
+    const faultFinders = (servedGroups.length > 0 ? servedGroups : suggestIntendedGroups(list)).map(faultFinderForGroup)
+    if (faultFinders.length === 0) return []
     return list.resources.flatMap((item, index) => {
-      if (hasPlaceholder(item) || !live.test(item) || list.reported?.has(withoutSubresource(item))) return []
-      const fault = isOfRemovedGroup(list, item, minor) ? undefined : faultOf(item, groups)
-      const isOfGroup = served.length === 0 && fault?.fault === 'wrong-group'
-      return fault && !isOfGroup ? [{ list, index, item, fault }] : []
+      if (hasPlaceholder(item) || !validSyntax.test(item) || list.reported?.has(withoutSubresource(item))) return []
+      const fault = isOfRemovedGroup(list, item, minor) ? undefined : faultOf(item, faultFinders)
+      const isCausedByInvalidGroup = servedGroups.length === 0 && fault?.fault === 'wrong-group'
+      return fault && !isCausedByInvalidGroup ? [{ list, index, item, fault }] : []
     })
   })
 }

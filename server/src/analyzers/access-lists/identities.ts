@@ -36,17 +36,21 @@ export function findIdentityMistake(list: IdentityList, entry: string): Identity
   return list === 'users' ? mistakeInUsers(entry) : mistakeInGroups(entry)
 }
 
+/**
+ * Diagnoses a user name that is really a group, is misspelled, or is incomplete, such as "system:serviceaccount:shop".
+ * `accountSegments` are the parts after "system:serviceaccount", normally a namespace and a name.
+ */
 function mistakeInUsers(entry: string): IdentityMistake | undefined {
   if (isGroup(entry)) return { why: 'group-in-users', suggestion: group(entry) }
-  const account = accountParts(entry)
-  if (account?.length === 2) {
-    const name = `system:serviceaccount:${account.join(':')}`
-    if (!isAccount(account)) return { why: 'impossible' }
-    return name === entry ? undefined : { why: 'misspelt', suggestion: user(name) }
+  const accountSegments = accountParts(entry)
+  if (accountSegments?.length === 2) {
+    const canonicalName = `system:serviceaccount:${accountSegments.join(':')}`
+    if (!isAccount(accountSegments)) return { why: 'impossible' }
+    return canonicalName === entry ? undefined : { why: 'misspelt', suggestion: user(canonicalName) }
   }
-  if (account) {
-    if (!isNamespaces(account)) return { why: 'impossible' }
-    return { why: 'no-name', suggestion: accountsGroup(account), form: 'system:serviceaccount:NAMESPACE:NAME' }
+  if (accountSegments) {
+    if (!isNamespaces(accountSegments)) return { why: 'impossible' }
+    return { why: 'no-name', suggestion: accountsGroup(accountSegments), form: 'system:serviceaccount:NAMESPACE:NAME' }
   }
   const userFamily = NAMED_USERS.get(entry.replace(/:$/, ''))
   if (userFamily !== undefined) return { why: 'no-name', suggestion: group(userFamily.group), form: userFamily.form }
@@ -59,14 +63,18 @@ const NAMED_USERS = new Map([
   ['system:bootstrap', { group: 'system:bootstrappers', form: 'system:bootstrap:TOKEN-ID' }],
 ])
 
+/**
+ * Diagnoses a group name that is really a user, or is misspelled, such as "system:serviceaccount:shop" for
+ * "system:serviceaccounts:shop". `accountSegments` are the parts after that prefix.
+ */
 function mistakeInGroups(entry: string): IdentityMistake | undefined {
   if (isGroup(entry)) return undefined
-  const account = accountParts(entry)
-  if (account) {
-    if (isNamespaces(account)) return { why: 'misspelt', suggestion: accountsGroup(account) }
-    if (!isAccount(account)) return { why: 'impossible-group' }
-    const name = `system:serviceaccount:${account.join(':')}`
-    return { why: name === entry ? 'user-in-groups' : 'misspelt', suggestion: user(name) }
+  const accountSegments = accountParts(entry)
+  if (accountSegments) {
+    if (isNamespaces(accountSegments)) return { why: 'misspelt', suggestion: accountsGroup(accountSegments) }
+    if (!isAccount(accountSegments)) return { why: 'impossible-group' }
+    const accountUserName = `system:serviceaccount:${accountSegments.join(':')}`
+    return { why: accountUserName === entry ? 'user-in-groups' : 'misspelt', suggestion: user(accountUserName) }
   }
   if (USERS.has(entry) || USER_FORM.test(entry)) return { why: 'user-in-groups', suggestion: user(entry) }
   return misspelt(entry, GROUPS_EVERYWHERE, group)

@@ -33,23 +33,23 @@ const OF_PERMISSIONS = new Set(['approve', 'attest', 'bind', 'connect', 'escalat
  */
 export function diagnoseVerbMistake(
   verb: string,
-  requests: RequestKind,
-  isKnown = (word: string) => isRequestVerb(word, requests),
+  requestKind: RequestKind,
+  isKnown = (word: string) => isRequestVerb(word, requestKind),
 ): VerbMistake {
   const word = verb.trim().toLowerCase()
   if (WILDCARDS.has(word)) return { why: 'wildcard', verbs: isKnown('*') ? ['*'] : [] }
-  const forUrls = requests === 'url' ? suggestUrlVerbs(word) : undefined
-  if (forUrls) return { why: 'object-verb', verbs: forUrls }
+  const urlVerbs = requestKind === 'url' ? suggestUrlVerbs(word) : undefined
+  if (urlVerbs) return { why: 'object-verb', verbs: urlVerbs }
   if (isKnown(verb.toLowerCase())) return { why: 'case', verbs: [word] }
   const words = word.split(/[\s,;]+/).filter(part => part !== '')
   if (words.length > 1 && words.every(isKnown)) return { why: 'several', verbs: words }
-  const plain = word.replaceAll(/[-_ ]/g, '')
-  if (isKnown(plain)) return { why: 'misspelt', verbs: [plain] }
-  const meaning = requests === 'url' ? undefined : suggestVerbs(plain)
-  if (meaning) return { why: 'other-word', ...meaning }
-  if (OF_PERMISSIONS.has(plain)) return { why: 'permission', verbs: [] }
-  const near = findNearestWord(plain, VERBS[requests])
-  return near === undefined ? { why: 'unknown', verbs: [] } : { why: 'misspelt', verbs: [near] }
+  const wordWithoutSeparators = word.replaceAll(/[-_ ]/g, '')
+  if (isKnown(wordWithoutSeparators)) return { why: 'misspelt', verbs: [wordWithoutSeparators] }
+  const synonym = requestKind === 'url' ? undefined : suggestVerbs(wordWithoutSeparators)
+  if (synonym) return { why: 'other-word', ...synonym }
+  if (OF_PERMISSIONS.has(wordWithoutSeparators)) return { why: 'permission', verbs: [] }
+  const nearestVerb = findNearestWord(wordWithoutSeparators, VERBS[requestKind])
+  return nearestVerb === undefined ? { why: 'unknown', verbs: [] } : { why: 'misspelt', verbs: [nearestVerb] }
 }
 
 /** The API verbs for a word. */

@@ -33,13 +33,13 @@ export function explainAuditPolicy(
   const attributes = normalizeRequest(request)
   const isMatch = (auditRule: AuditRule) => !auditRule.incomplete && auditRuleMatches(auditRule, attributes, version)
   const rule = policy.rules.find(isMatch)
-  const open = uncertainRules(policy).filter(
+  const possiblyMatchingRules = uncertainRules(policy).filter(
     uncertainRule =>
       uncertainRule.index < (rule?.index ?? policy.rules.length) &&
       hasConditions(evaluateAuditRule(uncertainRule, attributes, version)),
   )
   const outcome = buildAuditOutcome(outcomeOfAuditRule(policy, rule), attributes)
-  const decision = { policy, open, rule, outcome, template: object.document.template, rejection }
+  const decision = { policy, open: possiblyMatchingRules, rule, outcome, template: object.document.template, rejection }
   return {
     kind: 'audit-policy',
     object,
@@ -88,36 +88,39 @@ interface PolicyDecision {
 /** Lists the reasons why the outcome is uncertain: templated rules, unreadable text, or a rejected policy. */
 function dependenciesOf({
   policy,
-  open,
+  open: possiblyMatchingRules,
   rule,
   template,
   rejection,
 }: PolicyDecision): Pick<AuditOutcome, 'dependsOn' | 'caveats'> {
-  const rules = [...open, ...(rule && hasPlaceholder(rule.level) ? [rule] : [])].map(({ index }) => index)
+  const uncertainIndexes = [...possiblyMatchingRules, ...(rule && hasPlaceholder(rule.level) ? [rule] : [])].map(
+    ({ index }) => index,
+  )
   const cause = template ? 'template values' : 'unreadable text'
-  const noun = rules.length > 1 ? 'rules' : 'rule'
-  const openRules = rules.length > 0 ? [`${cause} in ${noun} ${formatIndexRanges(rules)}`] : []
+  const noun = uncertainIndexes.length > 1 ? 'rules' : 'rule'
+  const ruleDependencies =
+    uncertainIndexes.length > 0 ? [`${cause} in ${noun} ${formatIndexRanges(uncertainIndexes)}`] : []
   const caveats: AuditCaveat[] = []
-  if (rules.length === 0 && policy.incomplete) caveats.push(template ? 'added' : 'unreadable')
+  if (uncertainIndexes.length === 0 && policy.incomplete) caveats.push(template ? 'added' : 'unreadable')
   if (rejection !== undefined) caveats.push('rejected')
   return {
-    dependsOn: [...openRules, ...caveats.map(caveat => CAVEATS[caveat])],
+    dependsOn: [...ruleDependencies, ...caveats.map(caveat => CAVEATS[caveat])],
     ...(caveats.length > 0 && { caveats }),
   }
 }
 
 /** Summarizes the decision in one sentence, with notes on anything that could change it. */
 function reasonOf(decision: PolicyDecision): Reason {
-  const { policy, open, rule, template, rejection } = decision
+  const { policy, open: possiblyMatchingRules, rule, template, rejection } = decision
   if (policy.rules.length === 0 && !policy.incomplete)
     return { text: 'The policy has no rules, so kube-apiserver rejects it' }
   const text = formatDecision(decision)
   const notes = rejection === undefined ? [] : [`kube-apiserver rejects the policy: ${rejection}`]
   const cause = template ? 'template values' : 'unreadable text'
-  if (open.length > 0) {
-    const rules = `Rule${open.length > 1 ? 's' : ''} ${formatIndexRanges(open.map(({ index }) => index))}`
+  if (possiblyMatchingRules.length > 0) {
+    const rulesLabel = `Rule${possiblyMatchingRules.length > 1 ? 's' : ''} ${formatIndexRanges(possiblyMatchingRules.map(({ index }) => index))}`
     const otherwise = rule ? `rule ${rule.index + 1} matches, with ${formatLevel(rule)}` : 'no rule matches'
-    return { text: `${rules} may match, depending on ${cause}`, notes: [`Otherwise ${otherwise}`, ...notes] }
+    return { text: `${rulesLabel} may match, depending on ${cause}`, notes: [`Otherwise ${otherwise}`, ...notes] }
   }
   if (policy.incomplete) notes.push(`${capitalize(cause)} can change the answer`)
   return {

@@ -19,8 +19,9 @@ import { loadAuditPolicyDocument } from './loading/load.ts'
 import { validateAuditPolicyFile } from './loading/validate-file.ts'
 
 /**
- * Returns the candidate edits, shortest first, or a string that says why there are none. Returns undefined if the
- * request already has this level.
+ * Plans alternative edits that make an audit policy log `request` at `level`: changing the deciding rule, or inserting
+ * a rule before it. Returns a string that says why if no edit is possible, and undefined if the request already has
+ * this level.
  */
 export function planLevelEdits(
   object: KubernetesObject,
@@ -32,37 +33,52 @@ export function planLevelEdits(
     return 'kube-apiserver rejects the policy'
   const { policy } = validateAuditPolicyFile(object, version)
   const attributes = normalizeRequest(request)
-  const first = policy.rules.find(rule => evaluateAuditRule(rule, attributes, version) !== false)
-  const old = first && evaluateAuditRule(first, attributes, version) === true ? first : undefined
-  const outcomeOf = (rule: typeof old) => buildAuditOutcome(outcomeOfAuditRule(policy, rule), attributes)
-  const isAtLevel = (rule: typeof old) =>
+  const firstPossibleMatch = policy.rules.find(rule => evaluateAuditRule(rule, attributes, version) !== false)
+  const decidingRule =
+    firstPossibleMatch && evaluateAuditRule(firstPossibleMatch, attributes, version) === true
+      ? firstPossibleMatch
+      : undefined
+  const outcomeOf = (rule: typeof decidingRule) => buildAuditOutcome(outcomeOfAuditRule(policy, rule), attributes)
+  const isAtLevel = (rule: typeof decidingRule) =>
     (rule?.level ?? 'None') === level && (level === 'None' || outcomeOf(rule).events?.length !== 0)
-  if (first === old && isAtLevel(old)) return undefined
+  if (firstPossibleMatch === decidingRule && isAtLevel(decidingRule)) return undefined
   // The new rule inherits the old rule's omit settings, unless they would suppress all of the request's events.
-  const covered = widenNoisyRequest(request, level)
-  const exact = buildExactAuditRule(covered, level)
-  const isKept = old && level !== 'None' && isAtLevel({ ...old, level })
-  const rule = isKept ? { ...exact, omitStages: old.omitStages, omitManagedFields: old.omitManagedFields } : exact
+  const requestToMatch = widenNoisyRequest(request, level)
+  const exactRule = buildExactAuditRule(requestToMatch, level)
+  const keepsOmitSettings = decidingRule && level !== 'None' && isAtLevel({ ...decidingRule, level })
+  const rule = keepsOmitSettings
+    ? { ...exactRule, omitStages: decidingRule.omitStages, omitManagedFields: decidingRule.omitManagedFields }
+    : exactRule
   if (!isAtLevel(rule)) return 'omitStages of the policy has all stages of this request'
-  const what = isDefaultUser(request)
-    ? `${formatVerbAndTarget(normalizeRequest(covered))} by anyone`
-    : formatRequest(covered)
-  const action = level === 'None' ? `Do not log ${what}` : `Log ${what} at level ${level}`
+  const requestText = isDefaultUser(request)
+    ? `${formatVerbAndTarget(normalizeRequest(requestToMatch))} by anyone`
+    : formatRequest(requestToMatch)
+  const action = level === 'None' ? `Do not log ${requestText}` : `Log ${requestText} at level ${level}`
   const leak = findLeakedCredential(attributes, outcomeOf(rule))
   const warnings = [
     ...(leak ? [`Dangerous: writes ${leak.what} to the audit log`] : []),
-    ...(level === 'None' ? blindSpotsOf(covered).map(spot => `Blind spot: ${spot}`) : []),
+    ...(level === 'None' ? blindSpotsOf(requestToMatch).map(spot => `Blind spot: ${spot}`) : []),
   ]
-  const titled = (how: string) => [`${action} (${how})`, ...warnings].join('. ')
-  const value = auditRuleToJson(rule) ?? auditRuleToJson(exact) ?? {}
-  const added: FixPlan = {
-    title: titled(first ? `new rule before rule ${first.index + 1}` : 'new last rule'),
-    changes: [{ op: 'append', path: [...policy.path, 'rules'], value, ...(first && { index: first.index }) }],
+  const formatTitle = (how: string) => [`${action} (${how})`, ...warnings].join('. ')
+  const value = auditRuleToJson(rule) ?? auditRuleToJson(exactRule) ?? {}
+  const insertionFix: FixPlan = {
+    title: formatTitle(firstPossibleMatch ? `new rule before rule ${firstPossibleMatch.index + 1}` : 'new last rule'),
+    changes: [
+      {
+        op: 'append',
+        path: [...policy.path, 'rules'],
+        value,
+        ...(firstPossibleMatch && { index: firstPossibleMatch.index }),
+      },
+    ],
   }
   // In a template, a diff cannot prove that changing the existing rule affects no other requests.
-  if (!old || object.document.template) return [added]
-  const path = [...old.path, 'level']
-  return [{ title: titled(`change rule ${old.index + 1}`), changes: [{ op: 'set', path, value: level }] }, added]
+  if (!decidingRule || object.document.template) return [insertionFix]
+  const path = [...decidingRule.path, 'level']
+  return [
+    { title: formatTitle(`change rule ${decidingRule.index + 1}`), changes: [{ op: 'set', path, value: level }] },
+    insertionFix,
+  ]
 }
 
 /**
@@ -75,13 +91,15 @@ const widenNoisyRequest = (request: ApiRequest, level: AuditLevel): ApiRequest =
 /** A sentence for each security-relevant operation that has this verb and resource. */
 function blindSpotsOf(request: ApiRequest): string[] {
   const { verb, apiGroup, resource, subresource } = normalizeRequest(request)
-  const isAlike = ({ request: typical }: TypicalRequest) =>
+  const hasSameAction = ({ request: typical }: TypicalRequest) =>
     typical.verb === verb &&
     typical.apiGroup === apiGroup &&
     typical.resource === resource &&
     typical.subresource === subresource
-  const hidden = listAuditOperations().filter(({ isBlindSpot, requests }) => isBlindSpot && requests.some(isAlike))
+  const hiddenOperations = listAuditOperations().filter(
+    ({ isBlindSpot, requests }) => isBlindSpot && requests.some(hasSameAction),
+  )
   return resource === ''
     ? []
-    : hidden.map(({ title }) => `requests of this user to ${uncapitalize(title)} leave no trace`)
+    : hiddenOperations.map(({ title }) => `requests of this user to ${uncapitalize(title)} leave no trace`)
 }

@@ -46,7 +46,7 @@ export interface AuditRule extends Record<keyof typeof ruleFields, unknown> {
   omitStages: string[]
   omitManagedFields: boolean | undefined
   /** A misspelled key is probably a condition: kube-apiserver ignores it, and the rule matches more than its author wants. */
-  losesCondition?: boolean
+  hasMisspelledKey?: boolean
   /** A template may add conditions or entries, or a part is unreadable: what the rule matches is unknown. */
   incomplete: boolean
 }

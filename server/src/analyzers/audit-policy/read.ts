@@ -41,12 +41,16 @@ export function readAuditPolicy(root: MappingNode, where: SourceLocation): Audit
   }
 }
 
-/** Reads only one rule. */
+/**
+ * Decodes one item of an audit policy's `rules`. The rule is `incomplete` if a value is templated or has the wrong
+ * type. Misspelled keys are flagged because kube-apiserver ignores them: with "verb" for "verbs", all verbs match.
+ */
 export function readAuditRule(node: Node, index: number, path: Path): AuditRule {
   const reader = createReader(node, path)
   const level = reader.text('level')
+  // `incomplete()` covers the fields read so far, so `level` must be read first.
   const levelKnown = !reader.incomplete()
-  const resources = reader.items('resources').map(entry => readEntry(entry.node, entry.path))
+  const resourceEntries = reader.items('resources').map(entry => readEntry(entry.node, entry.path))
   return {
     index,
     path,
@@ -55,13 +59,13 @@ export function readAuditRule(node: Node, index: number, path: Path): AuditRule 
     users: reader.texts('users'),
     userGroups: reader.texts('userGroups'),
     verbs: reader.texts('verbs'),
-    resources: resources.map(entry => entry.resources),
+    resources: resourceEntries.map(entry => entry.resources),
     namespaces: reader.texts('namespaces'),
     nonResourceURLs: reader.texts('nonResourceURLs'),
     omitStages: reader.texts('omitStages'),
     omitManagedFields: reader.bool('omitManagedFields'),
-    losesCondition: hasMisspelled(node, RULE_KEYS),
-    incomplete: reader.incomplete() || resources.some(entry => entry.incomplete),
+    hasMisspelledKey: hasMisspelled(node, RULE_KEYS),
+    incomplete: reader.incomplete() || resourceEntries.some(entry => entry.incomplete),
   }
 }
 
@@ -78,6 +82,7 @@ function hasMisspelled(node: Node, keys: readonly string[]): boolean {
 function readEntry(node: Node, path: Path): { resources: GroupResources; incomplete: boolean } {
   const reader = createReader(node, path)
   const texts = reader.texts('resources')
+  // `incomplete()` covers the fields read so far, so `resources` must be read first.
   const resourcesKnown = !reader.incomplete()
   const resources: GroupResources = {
     path,

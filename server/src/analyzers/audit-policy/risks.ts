@@ -18,19 +18,28 @@ import type { AuditPolicy, AuditRule, GroupResources } from './model.ts'
  * level or with fewer stages. Adding, removing or moving a rule, or changing its level, always counts as a risk.
  */
 export function findAuditPolicyRisks(before: AuditPolicy, after: AuditPolicy, version: Minor): Risk[] {
-  const { changed, moved } = compareRuleLists([...before.path, 'rules'], before.rules, after.rules, serializeAuditRule)
-  if (moved.length > 0) return moved
+  const { changed: editedRules, moved: orderRisks } = compareRuleLists(
+    [...before.path, 'rules'],
+    before.rules,
+    after.rules,
+    serializeAuditRule,
+  )
+  if (orderRisks.length > 0) return orderRisks
   if (!recordsAll(ofPolicy(after), ofPolicy(before))) return [{ would: 'log less', at: before.path }]
-  const risks = changed.flatMap(({ before: old, after: now }): Risk[] => {
-    const at = old.path
-    if (old.level !== now.level) return [{ would: 'change a level', at }]
-    if (before.incomplete || after.incomplete || hasPlaceholder(serializeAuditRule(old) + serializeAuditRule(now)))
+  const risks = editedRules.flatMap(({ before: oldRule, after: newRule }): Risk[] => {
+    const at = oldRule.path
+    if (oldRule.level !== newRule.level) return [{ would: 'change a level', at }]
+    if (
+      before.incomplete ||
+      after.incomplete ||
+      hasPlaceholder(serializeAuditRule(oldRule) + serializeAuditRule(newRule))
+    )
       return [{ would: 'depend on a template', at }]
-    return recordsAll(outcomeOfAuditRule(before, now), outcomeOfAuditRule(before, old))
+    return recordsAll(outcomeOfAuditRule(before, newRule), outcomeOfAuditRule(before, oldRule))
       ? []
       : [{ would: 'log less', at }]
   })
-  return risks.length > 0 || changed.length === 0 ? risks : lostRequests(before, after, version)
+  return risks.length > 0 || editedRules.length === 0 ? risks : lostRequests(before, after, version)
 }
 
 /** The rules whose new conditions move a request to a rule that logs less. */
@@ -50,7 +59,7 @@ function lostRequests(before: AuditPolicy, after: AuditPolicy, version: Minor): 
  * Returns [] if the rule then matches nothing.
  */
 function withoutDeadValues(rule: AuditRule, version: Minor): AuditRule[] {
-  const left = {
+  const cleanedRule = {
     ...rule,
     users: rule.users.filter(user => !findIdentityMistake('users', user)),
     userGroups: rule.userGroups.filter(group => !findIdentityMistake('userGroups', group)),
@@ -59,7 +68,7 @@ function withoutDeadValues(rule: AuditRule, version: Minor): AuditRule[] {
     resources: rule.resources.flatMap(entry => servedPart(entry, version)),
     nonResourceURLs: rule.nonResourceURLs.filter(url => computeUrlReach(url).kind !== 'resources'),
   }
-  return CONDITIONS.some(({ given }) => given(rule) && !given(left)) ? [] : [left]
+  return CONDITIONS.some(({ given: isSetIn }) => isSetIn(rule) && !isSetIn(cleanedRule)) ? [] : [cleanedRule]
 }
 
 function servedPart(entry: GroupResources, version: Minor): GroupResources[] {

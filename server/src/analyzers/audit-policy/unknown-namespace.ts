@@ -19,17 +19,17 @@ export function explainAuditInUnknownNamespace(
   const explainIn = (namespace: string) => explain({ ...request, namespace })
   const answer = explainIn(OTHER)
   if (answer.kind !== 'audit-policy') return answer
-  const differing = [...new Set(policy.rules.flatMap(rule => rule.namespaces))].filter(namespace => {
+  const differingNamespaces = [...new Set(policy.rules.flatMap(rule => rule.namespaces))].filter(namespace => {
     const namespaceAnswer = namespace === '' ? answer : explainIn(namespace)
     return namespaceAnswer.kind === 'audit-policy' && namespaceAnswer.outcome.level !== answer.outcome.level
   })
-  if (differing.length === 0) return answer
+  if (differingNamespaces.length === 0) return answer
   return {
     ...answer,
     reason() {
       const { text, notes = [] } = answer.reason()
       return {
-        text: `The level is ${answer.outcome.level}, unless the pod is in ${joinShortList(differing, 'or')}`,
+        text: `The level is ${answer.outcome.level}, unless the pod is in ${joinShortList(differingNamespaces, 'or')}`,
         notes: [text, ...notes],
       }
     },

@@ -59,8 +59,8 @@ function levelErrors(rule: AuditRule, path: string): AuditPolicyError[] {
 
 function urlErrors(rule: AuditRule, url: string, index: number): AuditPolicyError[] {
   if (url === '*' || hasPlaceholder(url)) return NONE
-  const isInside = url.slice(0, -1).includes('*')
-  if (url.startsWith('/') && !isInside) return NONE
+  const hasInnerWildcard = url.slice(0, -1).includes('*')
+  if (url.startsWith('/') && !hasInnerWildcard) return NONE
   const path = `rules[${rule.index}].nonResourceURLs[${index}]`
   const at = atValue([...rule.path, 'nonResourceURLs', index])
   const errors: AuditPolicyError[] = []
@@ -68,7 +68,7 @@ function urlErrors(rule: AuditRule, url: string, index: number): AuditPolicyErro
     const message = `Invalid value: ${goQuote(url)}: non-resource URL rules must begin with a '/' character`
     errors.push({ fault: 'url-without-slash', url, path, type: 'Invalid', message, at })
   }
-  if (isInside) {
+  if (hasInnerWildcard) {
     const message = `Invalid value: ${goQuote(url)}: non-resource URL wildcards '*' must be the final character of the rule`
     errors.push({ fault: 'url-star-inside', url, rule, index, path, type: 'Invalid', message, at })
   }

@@ -42,21 +42,29 @@ export interface Analysis {
 export function analyzeDriver(object: KubernetesObject, context: CheckContext): Analysis {
   const { version, gates } = context
   const schema = schemaOfKind('csi-driver', version)
-  const structure = findStructureProblems(object.root, CSIDriver, schema)
-  const old = context.old && readDriver(context.old.root, context.old.path, context.old.document.problems.length === 0)
-  const serving: Serving = { version, gates, old }
-  const complete = structure.every(({ type }) => type !== 'Decode') && object.document.problems.length === 0
+  const structureProblems = findStructureProblems(object.root, CSIDriver, schema)
+  const oldDriver =
+    context.old && readDriver(context.old.root, context.old.path, context.old.document.problems.length === 0)
+  const serving: Serving = { version, gates, old: oldDriver }
+  const complete = structureProblems.every(({ type }) => type !== 'Decode') && object.document.problems.length === 0
   const model = readDriver(object.root, object.path, complete)
-  const tooNew = structure.filter(isTooNew)
-  const meta = { name: subdomainName, namespaced: false, version, ...(old && { old: old.metadata }) }
-  const errors = validateDriver(model, serving).filter(createDecodableFilter(structure, object))
-  const invalid = validateObjectMeta(model.metadata, meta).map(error => objectMetaFinding(error, 'CSIDriver'))
+  const tooNewFields = structureProblems.filter(isTooNew)
+  const metadataRules = {
+    name: subdomainName,
+    namespaced: false,
+    version,
+    ...(oldDriver && { old: oldDriver.metadata }),
+  }
+  const errors = validateDriver(model, serving).filter(createDecodableFilter(structureProblems, object))
+  const metadataFindings = validateObjectMeta(model.metadata, metadataRules).map(error =>
+    objectMetaFinding(error, 'CSIDriver'),
+  )
   const findings = [
     ...driverHeaderFindings(object),
-    ...structure
+    ...structureProblems
       .filter(problem => !isTooNew(problem))
       .flatMap(problem => structureFindings(object, problem, schema, findMisplacedDriverKey)),
-    ...invalid.filter(createDecodableFilter(structure, object)),
+    ...metadataFindings.filter(createDecodableFilter(structureProblems, object)),
     ...errors.filter(isPlainDriverError).map(error => driverErrorToFinding(error, model)),
   ]
   const analysis = {
@@ -64,12 +72,16 @@ export function analyzeDriver(object: KubernetesObject, context: CheckContext): 
     serving,
     findings,
     errors: errors.filter(error => !isPlainDriverError(error)),
-    tooNew: tooNew.map(({ path }) => String(path.at(-1))),
+    tooNew: tooNewFields.map(({ path }) => String(path.at(-1))),
   }
   const verdicts = verdictsOf(analysis)
   return { ...analysis, verdicts, rejected: verdicts.some(({ fatal }) => fatal) }
 }
 
+/**
+ * Collects kube-apiserver's errors for a CSIDriver. Adds its warnings if it accepts the driver, at least without strict
+ * field validation. `tooNew` has the spec fields that this Kubernetes version does not know yet.
+ */
 function verdictsOf({
   model,
   serving,

@@ -12,6 +12,10 @@ import { isVolumeFullySpecified, mountFactsOfRequest } from './explain/given.ts'
 import { checkVolumeLifecycle } from './explain/lifecycle.ts'
 import { resolveMount } from './explain/resolve.ts'
 
+/**
+ * Finds the first requested mount that the kubelet refuses because of volumeLifecycleModes, and proposes an edit:
+ * adding the mode to the CSIDriver, or creating the CSIDriver.
+ */
 export function findMountDenial(
   objects: readonly KubernetesObject[],
   context: ExplainContext,

@@ -34,35 +34,41 @@ export function* diffDrivers(compared: Compared): Task<DiffDraft> {
 
 const REMOVED = 'Removed. PVC-backed volumes are mounted with the defaults, and inline volumes are not mounted.'
 
-/** Describes the changes to one driver. `object` is the new version, or the old version if the driver was removed. */
+/**
+ * Describes the changes to one CSIDriver. `object` is the new version, unless the driver was removed; `version` is then
+ * "before". An entry with the field "" is about the whole driver.
+ */
 function changesOf(
-  driver: string,
+  driverName: string,
   version: Version,
   object: KubernetesObject,
-  old: KubernetesObject | undefined,
+  oldObject: KubernetesObject | undefined,
   { changes, after: { context } }: Compared,
 ): DiffDraft {
   const causesAt = (...path: string[]) => changes.causes([{ version, object, path: [...object.path, ...path] }])
   const entry = (field: string, effect: string): EntryDraft<DriverChange> => {
     const causes = field ? causesAt('spec', field) : causesAt('metadata', 'name')
-    return { driver, field, effect, mustRecreate: isImmutableDriverField(field, context.version), causes }
+    return { driver: driverName, field, effect, mustRecreate: isImmutableDriverField(field, context.version), causes }
   }
   if (version === 'before') return { drivers: [entry('', REMOVED)] }
-  const both = old ? [object, old] : [object]
-  const skipReason = both.some(canDifferFromText)
+  const existingObjects = oldObject ? [object, oldObject] : [object]
+  const skipReason = existingObjects.some(canDifferFromText)
     ? 'is a template or has a syntax error'
-    : both.some(driverObject => analyzeDriver(driverObject, context).rejected) &&
+    : existingObjects.some(driverObject => analyzeDriver(driverObject, context).rejected) &&
       'kube-apiserver rejects in one version'
   if (skipReason)
     return { notCompared: [{ reason: `${formatKindAndName(object)}, which ${skipReason}`, cause: causesAt()[0] }] }
-  const [now, was] = [readDriverWithDefaults(object, context), old && readDriverWithDefaults(old, context)]
-  const effects = listDriverEffects(now, context.version)
-  if (!was) return { drivers: [entry('', ['New.', ...effects.map(({ words }) => words)].join(' '))] }
-  const changed = (Object.keys(specFields) as SpecField[]).filter(
-    field => !areModelsEqual(normalizeField(was, field), normalizeField(now, field)),
+  const [newDriver, oldDriver] = [
+    readDriverWithDefaults(object, context),
+    oldObject && readDriverWithDefaults(oldObject, context),
+  ]
+  const effects = listDriverEffects(newDriver, context.version)
+  if (!oldDriver) return { drivers: [entry('', ['New.', ...effects.map(({ words }) => words)].join(' '))] }
+  const changedFields = (Object.keys(specFields) as SpecField[]).filter(
+    field => !areModelsEqual(normalizeField(oldDriver, field), normalizeField(newDriver, field)),
   )
-  const wordsFor = (field: string) => effects.find(({ fields }) => fields.includes(field))?.words
-  return { drivers: changed.map(field => entry(field, wordsFor(field) ?? 'Has no effect now.')) }
+  const describeEffect = (field: string) => effects.find(({ fields }) => fields.includes(field))?.words
+  return { drivers: changedFields.map(field => entry(field, describeEffect(field) ?? 'Has no effect now.')) }
 }
 
 /**

@@ -15,7 +15,7 @@ export function findImmutableFieldCauses(
 ): Pick<Finding, 'at' | 'message'>[] {
   if (error.type !== 'immutable' || readDriverName(object) !== error.name) return []
   const driver = readDriver(object.root, object.path, object.document.problems.length === 0)
-  const candidateEdit = `Delete and recreate CSIDriver ${quoteIfNeeded(error.name)}; running pods keep their volumes.`
+  const advice = `Delete and recreate CSIDriver ${quoteIfNeeded(error.name)}; running pods keep their volumes.`
   return error.fields
     .flatMap(path => findImmutableFieldAt(path) ?? [])
     .map(field => {
@@ -23,7 +23,7 @@ export function findImmutableFieldCauses(
       const value = isSet ? 'this value' : 'the default, which applies here'
       return {
         at: atKey(isSet ? driverFieldPath(driver, field) : [...object.path, 'spec']),
-        message: `${field} is immutable, and the cluster does not have ${value}. ${candidateEdit}`,
+        message: `${field} is immutable, and the cluster does not have ${value}. ${advice}`,
       }
     })
 }

@@ -17,14 +17,20 @@ export function findDriverRisks(before: DriverRuleContext, after: DriverRuleCont
   return old && now && givesMore(old, now) ? [{ would: 'grant more', at }] : []
 }
 
-function givesMore(old: StoredDriver, now: StoredDriver): boolean {
-  const audiences = new Set(old.tokenRequests.map(({ audience }) => audience))
+/**
+ * Checks whether an edit may give a CSI driver more access or expose more data, such as tokens for a new audience,
+ * tokens outside `secrets`, or pod info. Any change of the name or fsGroupPolicy counts.
+ */
+function givesMore(oldDriver: StoredDriver, newDriver: StoredDriver): boolean {
+  const oldAudiences = new Set(oldDriver.tokenRequests.map(({ audience }) => audience))
   return (
-    old.name !== now.name ||
-    now.tokenRequests.some(({ audience }) => !audiences.has(audience)) ||
-    (now.tokenRequests.length > 0 && old.serviceAccountTokenInSecrets === true && !now.serviceAccountTokenInSecrets) ||
-    (now.podInfoOnMount && !old.podInfoOnMount) ||
-    now.volumeLifecycleModes.some(mode => !old.volumeLifecycleModes.includes(mode)) ||
-    now.fsGroupPolicy !== old.fsGroupPolicy
+    oldDriver.name !== newDriver.name ||
+    newDriver.tokenRequests.some(({ audience }) => !oldAudiences.has(audience)) ||
+    (newDriver.tokenRequests.length > 0 &&
+      oldDriver.serviceAccountTokenInSecrets === true &&
+      !newDriver.serviceAccountTokenInSecrets) ||
+    (newDriver.podInfoOnMount && !oldDriver.podInfoOnMount) ||
+    newDriver.volumeLifecycleModes.some(mode => !oldDriver.volumeLifecycleModes.includes(mode)) ||
+    newDriver.fsGroupPolicy !== oldDriver.fsGroupPolicy
   )
 }

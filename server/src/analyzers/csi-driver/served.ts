@@ -24,8 +24,9 @@ export type StoredDriver = Omit<SpecValues, AlwaysSet> & {
   tokenRequests: readonly { audience: string; expirationSeconds: number | undefined }[]
 }
 
-export function toStoredDriver(written: CsiDriver, serving: Serving): StoredDriver {
-  const driver = withoutClearedFields(written, serving)
+/** Returns the CSIDriver as kube-apiserver stores it: with defaults, and without fields whose feature gate is off. */
+export function toStoredDriver(submittedDriver: CsiDriver, serving: Serving): StoredDriver {
+  const driver = withoutClearedFields(submittedDriver, serving)
   const values = (Object.entries(specFields) as [SpecField, Schema][]).map(([name, field]) => {
     const value = driver[name]
     const isUnset = value === undefined || (Array.isArray(value) && value.length === 0)

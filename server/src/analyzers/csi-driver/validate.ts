@@ -12,8 +12,8 @@ import { FS_GROUP_POLICIES, LIFECYCLE_MODES, LONGEST_TOKEN, SHORTEST_TOKEN, SHOR
  * validateCSIDriverSpec and ValidateCSIDriverUpdate of pkg/apis/storage/validation/validation.go, after the strategy
  * cleared the fields whose feature gate is off.
  */
-export function validateDriver(written: CsiDriver, serving: Serving): DriverError[] {
-  const driver = withoutClearedFields(written, serving)
+export function validateDriver(submittedDriver: CsiDriver, serving: Serving): DriverError[] {
+  const driver = withoutClearedFields(submittedDriver, serving)
   return [
     ...modeErrors(driver),
     ...fsGroupErrors(driver),
@@ -51,13 +51,13 @@ function fsGroupErrors(driver: CsiDriver): ErrorOf<'fs-group-unknown'>[] {
 
 /** Reports duplicate audiences and invalid lifetimes. As in kube-apiserver, a duplicate's lifetime is not checked. */
 function tokenErrors({ tokenRequests }: CsiDriver): DriverError[] {
-  const firsts = new Map<string, TokenRequest>()
+  const firstRequestByAudience = new Map<string, TokenRequest>()
   return tokenRequests.flatMap((request): DriverError[] => {
     const { audience, index } = request
     if ((audience === undefined && request.incomplete) || hasPlaceholder(audience ?? '')) return []
-    const first = firsts.get(audience ?? '')
+    const first = firstRequestByAudience.get(audience ?? '')
     if (!first) {
-      firsts.set(audience ?? '', request)
+      firstRequestByAudience.set(audience ?? '', request)
       return expirationErrors(request)
     }
     const at = audience === undefined ? atEntry(request.path) : atValue([...request.path, 'audience'])

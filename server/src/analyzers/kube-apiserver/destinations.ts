@@ -23,8 +23,12 @@ import { findRemovedGates, validateAuditFlags } from './validate.ts'
 export function buildAuditBackendSteps(servers: readonly KubernetesObject[], answer: ExplanationDraft): StepDraft[] {
   if (answer.kind !== 'audit-policy' || answer.outcome.level === 'None') return []
   const policy = answer.object
-  const around = servers.filter(({ outer }) => outer === policy.outer)
-  return findServersUsingFile(policy.uri, 'audit-policy-file', around.length > 0 ? around : servers).flatMap(object => {
+  const serversInSameDocument = servers.filter(({ outer }) => outer === policy.outer)
+  return findServersUsingFile(
+    policy.uri,
+    'audit-policy-file',
+    serversInSameDocument.length > 0 ? serversInSameDocument : servers,
+  ).flatMap(object => {
     const context = object.memo(readServerContext)
     return context
       ? stepsOf(context, webhookOf(object, servers), object.clusterVersion ?? OLDEST).map(step => ({ ...step, object }))
@@ -56,18 +60,19 @@ function webhookOf(server: KubernetesObject, objects: readonly KubernetesObject[
  */
 function findFatalArgument(context: ServerContext, version: Minor): string | undefined {
   const { flags, server } = context
-  const unusable = ['audit-policy-file', 'audit-webhook-config-file', 'audit-log-path'].find(name => {
+  const flagWithUnusablePath = ['audit-policy-file', 'audit-webhook-config-file', 'audit-log-path'].find(name => {
     if (name !== 'audit-log-path' && findPathMistake(flags.given.get(name)?.text ?? '')) return true
     const file = resolveFileFlag(context, name)
     if (!file || server.incomplete) return false
     const mount = findMountOfPath(file.value, context)
     if (file.value.endsWith('/') || (mount && isBelowMountedFile(file.value, mount))) return true
+    // A static pod cannot mount a volume that needs the API. The log must be writable; input files must be mounted.
     return mount?.needsApi || mount?.source === 'none' || (name === 'audit-log-path' ? mount?.readOnly : !mount)
   })
   if (findRemovedGates(flags, version).length > 0) return '--feature-gates'
-  const [bad] = flags.bad
-  if (bad?.fault === 'word') return `argument: ${bad.text}`
-  const name = bad?.name ?? validateAuditFlags(flags.given, NEWEST)[0]?.flag ?? unusable
+  const [unparsableFlag] = flags.bad
+  if (unparsableFlag?.fault === 'word') return `argument: ${unparsableFlag.text}`
+  const name = unparsableFlag?.name ?? validateAuditFlags(flags.given, NEWEST)[0]?.flag ?? flagWithUnusablePath
   return name && `--${name}`
 }
 
@@ -84,28 +89,37 @@ function describeLogLocation(written: string, context: ServerContext): string {
 }
 
 /** Builds a trace step for each of a server's audit backends, or a step that says why nothing is written. */
-function stepsOf(context: ServerContext, url: string | undefined, version: Minor): StepDraft[] {
+function stepsOf(context: ServerContext, webhookUrl: string | undefined, version: Minor): StepDraft[] {
   const { flags, server } = context
   const steps: StepDraft[] = []
-  const add = (name: string, label: string, reason: string, result: StepDraft['result'] = 'match') => {
+  const addStep = (name: string, label: string, reason: string, result: StepDraft['result'] = 'match') => {
     const path = flags.given.get(name)?.path ?? server.path
     steps.push({ role: 'rule', label, result, reason: displayText(reason), at: atEntry(path) })
   }
-  const fault = findFatalArgument(context, version)
-  if (fault !== undefined) {
-    add(fault.slice(2), 'audit log', `nothing is written: kube-apiserver does not start with this ${fault}`, 'no-match')
+  const fatalArgument = findFatalArgument(context, version)
+  if (fatalArgument !== undefined) {
+    addStep(
+      fatalArgument.slice(2),
+      'audit log',
+      `nothing is written: kube-apiserver does not start with this ${fatalArgument}`,
+      'no-match',
+    )
     return steps
   }
   const log = flags.given.get('audit-log-path')
   if (log?.text)
-    add(log.name, 'audit log', STREAMS.get(log.text) ?? `written to ${describeLogLocation(log.text, context)}`)
+    addStep(log.name, 'audit log', STREAMS.get(log.text) ?? `written to ${describeLogLocation(log.text, context)}`)
   const webhook = flags.given.get('audit-webhook-config-file')
   if (webhook && webhook.text !== '') {
     const mode = flags.given.get('audit-webhook-mode')?.text ?? 'batch'
-    add(webhook.name, 'audit webhook', `sent to ${url || `the server in ${webhook.text}`}${formatModeSuffix(mode)}`)
+    addStep(
+      webhook.name,
+      'audit webhook',
+      `sent to ${webhookUrl || `the server in ${webhook.text}`}${formatModeSuffix(mode)}`,
+    )
   }
   if (steps.length === 0 && !server.incomplete)
-    add('audit-policy-file', 'audit log', 'nothing is written: --audit-log-path is missing', 'no-match')
+    addStep('audit-policy-file', 'audit log', 'nothing is written: --audit-log-path is missing', 'no-match')
   return steps
 }
 

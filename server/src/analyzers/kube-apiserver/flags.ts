@@ -20,20 +20,23 @@ const flag = (type: FlagType, initial: string, description: string): FlagDefinit
 })
 
 /** The flags that both backends have, with their different defaults. */
-const backend = (name: string, of: { mode: string; maxSize: string; maxWait: string; throttle: readonly string[] }) => {
-  const [enable = '', qps = '', burst = ''] = of.throttle
+const backend = (
+  name: string,
+  defaults: { mode: string; maxSize: string; maxWait: string; throttle: readonly string[] },
+) => {
+  const [enable = '', qps = '', burst = ''] = defaults.throttle
   return {
     [`${name}-mode`]: flag(
       'string',
-      of.mode,
+      defaults.mode,
       'When events are written: "batch" collects them and drops new ones while its buffer is full, "blocking" makes each request wait, "blocking-strict" also rejects a request whose first event cannot be written. In both blocking modes, a slow webhook or disk slows down the whole cluster.',
     ),
     [`${name}-version`]: flag('string', 'audit.k8s.io/v1', 'The API version of the events.'),
     [`${name}-batch-buffer-size`]: flag('int', '10000', 'How many events wait to be written. In mode "batch" only.'),
-    [`${name}-batch-max-size`]: flag('int', of.maxSize, 'The most events of a batch. In mode "batch" only.'),
+    [`${name}-batch-max-size`]: flag('int', defaults.maxSize, 'The most events of a batch. In mode "batch" only.'),
     [`${name}-batch-max-wait`]: flag(
       'duration',
-      of.maxWait,
+      defaults.maxWait,
       'How long a batch waits for more events. In mode "batch" only.',
     ),
     [`${name}-batch-throttle-enable`]: flag(

@@ -25,16 +25,16 @@ export function isKubeconfig({ kind, apiVersion, root }: KubernetesObject): bool
  */
 export function readKubeconfig(object: KubernetesObject): Kubeconfig {
   const root = createReader(object.root, object.path)
-  const named = (part: string, name = '') => {
-    const entry = listKubeconfigEntries(root, part).find(namedEntry => namedEntry.text('name') === name)
-    return entry && (entry.struct(part) ?? createReader(undefined, entry.path))
+  const findByName = (section: string, name = '') => {
+    const entry = listKubeconfigEntries(root, section).find(namedEntry => namedEntry.text('name') === name)
+    return entry && (entry.struct(section) ?? createReader(undefined, entry.path))
   }
-  const context = named('context', root.text('current-context'))
+  const context = findByName('context', root.text('current-context'))
   return {
     root,
     context,
-    cluster: named('cluster', context?.text('cluster')),
-    user: named('user', context?.text('user')),
+    cluster: findByName('cluster', context?.text('cluster')),
+    user: findByName('user', context?.text('user')),
   }
 }
 

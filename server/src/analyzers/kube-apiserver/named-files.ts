@@ -87,9 +87,9 @@ function pathsOfFiles(object: KubernetesObject): Record<FileFlag, string[]> {
     const path = context && resolveFileFlag(context, flag)?.value
     if (!context || path === undefined) return []
     const mount = findMountOfPath(path, context)
-    const onNode = (mount && pathOnNode(path, mount)) ?? path
-    const outside = context.server.nodeFiles?.find(({ containerPath }) => containerPath === onNode)?.hostPath
-    return outside === undefined ? [path, onNode] : [outside]
+    const nodePath = (mount && pathOnNode(path, mount)) ?? path
+    const kindHostPath = context.server.nodeFiles?.find(({ containerPath }) => containerPath === nodePath)?.hostPath
+    return kindHostPath === undefined ? [path, nodePath] : [kindHostPath]
   }
   return {
     'audit-policy-file': pathsOf('audit-policy-file'),

@@ -35,19 +35,21 @@ export function readExtraArgs(
           path: [...path, key],
           at: [...path, key],
         }))
-  const misread: ApiServer['misread'] =
+  const formatErrors: ApiServer['misread'] =
     asList === (extraArgs.type === 'sequence')
       ? entries
           .filter(({ value, isWord }) => isWord || !isString(value))
-          .map(({ path, at, isWord }) => (isWord ? { path, wanted: 'entry' } : { path: at, wanted: 'string' }))
+          .map(({ path, at: valuePath, isWord }) =>
+            isWord ? { path, wanted: 'entry' } : { path: valuePath, wanted: 'string' },
+          )
       : [{ path, wanted: asList ? 'list' : 'mapping' }]
   return {
-    arguments: entries.map(({ name, value, path, at }) => ({
+    arguments: entries.map(({ name, value, path, at: valuePath }) => ({
       text: `--${name}=${textOf(value)}`,
       path,
-      withValue: value => ({ op: 'set', path: at, value }),
+      withValue: value => ({ op: 'set', path: valuePath, value }),
     })),
-    misread,
+    misread: formatErrors,
     incomplete: extraArgs.open || entries.some(({ name }) => name === ''),
   }
 }

@@ -36,17 +36,17 @@ export interface Flags {
  * arguments and feature gates.
  */
 export function readApiServerFlags(words: readonly Pick<Argument, 'text' | 'path'>[]): Flags {
-  const given = new Map<string, GivenFlag>()
-  const bad: BadFlag[] = []
+  const parsedFlags = new Map<string, GivenFlag>()
+  const invalidFlags: BadFlag[] = []
   const gates = new Map<string, Path>()
   for (let i = 0; i < words.length; i++) {
     const { text: word, path } = words[i] as Argument
     if (word === '--') break
-    const [, dashes = '', written = '', value] = /^(-+)([^=]*)(?:=(.*))?$/s.exec(variablesToPlaceholders(word)) ?? []
-    const name = written.replaceAll('_', '-')
+    const [, dashes = '', rawName = '', value] = /^(-+)([^=]*)(?:=(.*))?$/s.exec(variablesToPlaceholders(word)) ?? []
+    const name = rawName.replaceAll('_', '-')
     if (isStray(words, i)) {
       const error = `"kube-apiserver" does not take any arguments, got [${JSON.stringify(word)}]`
-      bad.push({ path, name: '', text: word, fault: 'word', error })
+      invalidFlags.push({ path, name: '', text: word, fault: 'word', error })
     }
     if (name === 'feature-gates')
       for (const gate of value?.split(',') ?? []) gates.set(gate.replace(/=.*/s, '').trim(), path)
@@ -54,25 +54,25 @@ export function readApiServerFlags(words: readonly Pick<Argument, 'text' | 'path
     const definition = findFlagDefinition(name)
     const flag = { path, name }
     if (dashes.length > 2) {
-      bad.push({ ...flag, text: '', fault: 'dashes', error: `bad flag syntax: ${word}` })
+      invalidFlags.push({ ...flag, text: '', fault: 'dashes', error: `bad flag syntax: ${word}` })
       continue
     }
     if (dashes === '-' || !definition) {
-      const error = dashes === '-' ? `unknown shorthand flag: 'a' in ${word}` : `unknown flag: --${written}`
-      bad.push({ ...flag, text: '', fault: dashes === '-' ? 'one-dash' : 'unknown', error })
+      const error = dashes === '-' ? `unknown shorthand flag: 'a' in ${word}` : `unknown flag: --${rawName}`
+      invalidFlags.push({ ...flag, text: '', fault: dashes === '-' ? 'one-dash' : 'unknown', error })
       continue
     }
     const text =
       value ?? (definition.type === 'bool' ? 'true' : words[++i] && variablesToPlaceholders(words[i]?.text ?? ''))
     if (text === undefined) {
-      bad.push({ ...flag, text: '', fault: 'no-value', error: `flag needs an argument: --${name}` })
+      invalidFlags.push({ ...flag, text: '', fault: 'no-value', error: `flag needs an argument: --${name}` })
       continue
     }
     const parsed = hasPlaceholder(text) ? { value: text } : parseFlagValue(definition.type, text)
-    if ('value' in parsed) given.set(name, { ...flag, text, value: parsed.value })
-    else bad.push({ ...flag, text, fault: 'value', error: invalidArgument(name, text, parsed.error) })
+    if ('value' in parsed) parsedFlags.set(name, { ...flag, text, value: parsed.value })
+    else invalidFlags.push({ ...flag, text, fault: 'value', error: invalidArgument(name, text, parsed.error) })
   }
-  return { given, bad, gates }
+  return { given: parsedFlags, bad: invalidFlags, gates }
 }
 
 /**

@@ -11,7 +11,7 @@ import { AUDIT_FLAGS } from './flags.ts'
 import type { ApiServer, Argument } from './model.ts'
 import { createBuiltInMount } from './read-kubeadm.ts'
 
-const onNode = (words: readonly Argument[], path: Path, incomplete: boolean): ApiServer => ({
+const createServerOnNode = (words: readonly Argument[], path: Path, incomplete: boolean): ApiServer => ({
   arguments: words,
   mounts: [{ ...createBuiltInMount('/', path), readOnly: false }],
   misread: [],
@@ -23,18 +23,21 @@ const onNode = (words: readonly Argument[], path: Path, incomplete: boolean): Ap
 /** With "+", the list is added to that of an earlier file. */
 const K3S_KEYS = ['kube-apiserver-arg', 'kube-apiserver-arg+']
 
-/** config.yaml of k3s and RKE2. Other files, the command line and the profile of RKE2 can add arguments. */
+/**
+ * Reads the kube-apiserver arguments in the config.yaml of k3s or RKE2. The result is always marked as incomplete,
+ * because other files, the command line and the RKE2 profile can add arguments.
+ */
 export function readK3sApiServer(root: MappingNode, path: Path): ApiServer | undefined {
   const config = createReader(root, path)
   const keys = K3S_KEYS.filter(key => config.given(key))
   if (keys[0] === undefined) return undefined
-  const words = keys.flatMap(key =>
+  const serverArguments = keys.flatMap(key =>
     deref(fieldsOf(root).get(key)?.value)?.type === 'sequence'
       ? config.texts(key).map((text, i) => readK3sArgument(text, [...path, key, i]))
       : readK3sArgument(config.text(key), [...path, key]),
   )
   const isRepeated = root.entries.filter(({ key }) => key.type === 'scalar' && key.text === K3S_KEYS[0]).length > 1
-  const server = onNode([...rke2Policy(config), ...words], [...path, keys[0]], true)
+  const server = createServerOnNode([...rke2Policy(config), ...serverArguments], [...path, keys[0]], true)
   return { ...server, repeated: isRepeated ? [[...path, keys[0]]] : [] }
 }
 
@@ -74,7 +77,7 @@ export function readKopsApiServer(root: MappingNode, path: Path): ApiServer | un
   const server = createReader(fields, [...path, 'spec', 'kubeAPIServer'])
   const words = fieldsOf(fields).all.flatMap(({ key }) => readKopsField(server, key))
   const hasUnknownValues = words.some(({ text }) => text.endsWith('='))
-  return words.length === 0 ? undefined : onNode(words, server.path, fields.open || hasUnknownValues)
+  return words.length === 0 ? undefined : createServerOnNode(words, server.path, fields.open || hasUnknownValues)
 }
 
 function readKopsField(server: StructReader, key: string): Argument[] {

@@ -23,9 +23,9 @@ export function readKubeadmApiServer(
   const server = cluster.struct('apiServer') ?? createReader(undefined, [...path, 'apiServer'])
   const extraArgs = deref(nodeAt(root, ['apiServer', 'extraArgs']))
   const version = apiVersion?.split('/')[1]
-  const isList = server.given('extraArgs') ? extraArgs?.type === 'sequence' : prefersList
-  const asList = version ? !/v1beta[123]$/.test(version) : isList
-  const extra = readExtraArgs(extraArgs, [...server.path, 'extraArgs'], asList)
+  const isListByContent = server.given('extraArgs') ? extraArgs?.type === 'sequence' : prefersList
+  const expectsList = version ? !/v1beta[123]$/.test(version) : isListByContent
+  const parsedExtraArgs = readExtraArgs(extraArgs, [...server.path, 'extraArgs'], expectsList)
   const builtInFolders = { 'k8s-certs': cluster.text('certificatesDir') || '/etc/kubernetes/pki', ...CERTIFICATES }
   const mounts = new Map(
     Object.entries(builtInFolders).map(([name, folder]) => [name, createBuiltInMount(folder, server.path)]),
@@ -34,12 +34,12 @@ export function readKubeadmApiServer(
   // kubeadm silently keeps only the last volume with a name.
   for (const [i, volume] of volumes.entries()) mounts.set(volume.text('name') || `#${i}`, readVolume(volume))
   return {
-    ...extra,
+    ...parsedExtraArgs,
     mounts: [...mounts.values()],
     workingDir: '/',
-    incomplete: extra.incomplete || [cluster, server, ...volumes].some(reader => reader.incomplete()),
+    incomplete: parsedExtraArgs.incomplete || [cluster, server, ...volumes].some(reader => reader.incomplete()),
     path: server.given('extraArgs') ? [...server.path, 'extraArgs'] : server.path,
-    add: parts => addToKubeadm(cluster, server, asList, parts),
+    add: parts => addToKubeadm(cluster, server, expectsList, parts),
   }
 }
 
@@ -80,15 +80,19 @@ const toVolume = ({ name, path, type, readOnly }: NewMount) => ({
   pathType: type,
 })
 
+/**
+ * Returns the changes that add flags and mounts to a kubeadm ClusterConfiguration. `asList` writes extraArgs as a list
+ * of names and values (v1beta4) instead of a mapping.
+ */
 function addToKubeadm(cluster: StructReader, server: StructReader, asList: boolean, parts: ServerParts): Change[] {
-  const list = Object.entries(parts.arguments).map(([name, value]) => ({ name, value }))
+  const argumentList = Object.entries(parts.arguments).map(([name, value]) => ({ name, value }))
   const volumes = withUniqueMountNames(parts.mounts, server, 'extraVolumes').map(toVolume)
   if (!cluster.given('apiServer')) {
-    const extraArgs = asList ? list : parts.arguments
+    const extraArgs = asList ? argumentList : parts.arguments
     return [{ op: 'insert', path: cluster.path, key: 'apiServer', value: { extraArgs, extraVolumes: volumes } }]
   }
-  const words = asList
-    ? appendToList(server, 'extraArgs', list)
+  const argumentChanges = asList
+    ? appendToList(server, 'extraArgs', argumentList)
     : insertIntoMapping(server, 'extraArgs', parts.arguments)
-  return [...words, ...appendToList(server, 'extraVolumes', volumes)]
+  return [...argumentChanges, ...appendToList(server, 'extraVolumes', volumes)]
 }

@@ -17,32 +17,35 @@ export function readStaticPodApiServer(root: MappingNode, path: Path): ApiServer
   // The kube-apiserver of a hosted control plane is an ordinary pod of another cluster.
   const isStatic = spec.bool('hostNetwork') === true || pod.struct('metadata')?.text('namespace') === 'kube-system'
   const volumes = new Map(structsOf(spec, 'volumes').map(volume => volumeOf(volume, isStatic)))
-  const names = [...volumes.keys(), ...structsOf(container, 'volumeMounts').map(mount => mount.text('name'))]
-  const others = [
+  const volumeNames = [...volumes.keys(), ...structsOf(container, 'volumeMounts').map(mount => mount.text('name'))]
+  const otherContainers = [
     ...containers.filter(otherContainer => otherContainer !== container),
     ...structsOf(spec, 'initContainers'),
   ]
-  const shared = new Set(
-    others.flatMap(otherContainer => structsOf(otherContainer, 'volumeMounts')).map(mount => mount.text('name')),
+  const sharedVolumeNames = new Set(
+    otherContainers
+      .flatMap(otherContainer => structsOf(otherContainer, 'volumeMounts'))
+      .map(mount => mount.text('name')),
   )
   const volumeMounts = structsOf(container, 'volumeMounts')
   const mounts = volumeMounts.map(mount => {
     const name = mount.text('name')
     const hasSibling = volumeMounts.some(sibling => sibling !== mount && sibling.text('name') === name)
-    return readMount(mount, volumes, shared.has(name), hasSibling)
+    return readMount(mount, volumes, sharedVolumeNames.has(name), hasSibling)
   })
-  const words = [...wordsOf(container, 'command'), ...wordsOf(container, 'args')]
-  const list = container.given('args') ? 'args' : 'command'
+  const commandLine = [...wordsOf(container, 'command'), ...wordsOf(container, 'args')]
+  const argumentsKey = container.given('args') ? 'args' : 'command'
   return {
     // Arguments before the binary belong to a wrapper such as go-runner.
-    arguments: words.slice(words.findIndex(({ text }) => PROGRAM.test(text)) + 1),
+    arguments: commandLine.slice(commandLine.findIndex(({ text }) => PROGRAM.test(text)) + 1),
     mounts,
     misread: [],
     workingDir: container.text('workingDir') || '/',
     // A container without a command line is assumed to be a patch.
-    incomplete: spec.incomplete() || container.incomplete() || words.length === 0 || names.some(hasPlaceholder),
-    path: [...container.path, list],
-    add: parts => addToPod(spec, container, list, parts),
+    incomplete:
+      spec.incomplete() || container.incomplete() || commandLine.length === 0 || volumeNames.some(hasPlaceholder),
+    path: [...container.path, argumentsKey],
+    add: parts => addToPod(spec, container, argumentsKey, parts),
   }
 }
 
@@ -84,7 +87,8 @@ function sourceOfVolume(volume: StructReader, hostPath: StructReader | undefined
 }
 
 /**
- * Combines a volumeMount with its volume. `hasSibling` means that the container also mounts the volume at another path.
+ * Combines a volumeMount with its volume, whose YAML path is `path`. `isShared` means that another container mounts the
+ * volume, and `hasSibling` that this container mounts it twice. In both cases, `remove` keeps the volume.
  */
 function readMount(
   mount: StructReader,
@@ -108,11 +112,11 @@ function readMount(
     isShared,
     needsApi,
     replace(newMount) {
-      const named = { ...newMount, name: mount.text('name') }
+      const replacement = { ...newMount, name: mount.text('name') }
       return path && !isShared
         ? [
-            { op: 'set', path: mount.path, value: toMount(named) },
-            { op: 'set', path, value: toVolume(named) },
+            { op: 'set', path: mount.path, value: toMount(replacement) },
+            { op: 'set', path, value: toVolume(replacement) },
           ]
         : []
     },

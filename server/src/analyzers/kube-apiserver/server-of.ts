@@ -20,6 +20,7 @@ export function readApiServer(object: KubernetesObject): ApiServer | undefined {
   return hasPlaceholder(variablesToPlaceholders(names.join(' '))) ? { ...server, incomplete: true } : server
 }
 
+/** Reads kube-apiserver's settings from a static pod, or from a k3s, kOps or kubeadm configuration. */
 function readServer(object: KubernetesObject): ApiServer | undefined {
   const { root, path, apiVersion, kind } = object
   if (kind === 'Pod' && apiVersion === 'v1') return readStaticPodApiServer(root, path)
@@ -27,9 +28,10 @@ function readServer(object: KubernetesObject): ApiServer | undefined {
   if (kind === 'Cluster' && apiVersion?.startsWith('kops.k8s.io/')) return readKopsApiServer(root, path)
   const isKubeadm = kind === embeddedKind && (apiVersion === undefined || apiVersion.startsWith('kubeadm.k8s.io/'))
   if (!isKubeadm) return undefined
-  const around = createReader(object.document.root, []).text('apiVersion')
+  // Cluster API embeds the kubeadm configuration. Its v1beta2 expects extraArgs as a list.
+  const enclosingApiVersion = createReader(object.document.root, []).text('apiVersion')
   return withKindClusterSettings(
-    readKubeadmApiServer(root, path, apiVersion, around === 'controlplane.cluster.x-k8s.io/v1beta2'),
+    readKubeadmApiServer(root, path, apiVersion, enclosingApiVersion === 'controlplane.cluster.x-k8s.io/v1beta2'),
     object,
   )
 }

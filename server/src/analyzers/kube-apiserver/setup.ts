@@ -61,17 +61,21 @@ export const setUpAuditingFixes = (context: ServerContext): FixPlan[] =>
 /** Returns a fix that adds missing flags and mounts and fills in empty flags. Existing values are kept. */
 function addMissing({ server, flags }: ServerContext, title: string, parts: ServerParts): FixPlan[] {
   const flagEntries = Object.entries(parts.arguments)
-  const filled = flagEntries.flatMap(([name, value]) => {
+  const emptyFlagFixes = flagEntries.flatMap(([name, value]) => {
     const flag = flags.given.get(name)
     return flag?.text === '' ? [setFlagFixes(server, flag, value)] : []
   })
-  if (server.misread.length > 0 || filled.some(fixes => fixes.length === 0)) return []
-  const added = server.add({
+  if (server.misread.length > 0 || emptyFlagFixes.some(fixes => fixes.length === 0)) return []
+  const additions = server.add({
     arguments: Object.fromEntries(flagEntries.filter(([name]) => !flags.given.has(name))),
     mounts: parts.mounts.filter(({ path }) => !server.mounts.some(mount => isExactMountPath(path, mount))),
   })
   return [
-    { title, changes: [...filled.flat().flatMap(fix => fix.changes), ...added], outer: onNodes(server, parts.mounts) },
+    {
+      title,
+      changes: [...emptyFlagFixes.flat().flatMap(fix => fix.changes), ...additions],
+      outer: onNodes(server, parts.mounts),
+    },
   ]
 }
 

@@ -41,10 +41,11 @@ interface Settings {
   isEnabled(flag: string): boolean
 }
 
-function createSettings(given: ReadonlyMap<string, GivenFlag>, version: Minor): Settings {
+/** Creates typed accessors for flag values, with the version's defaults as a fallback. A templated number is NaN. */
+function createSettings(explicitFlags: ReadonlyMap<string, GivenFlag>, version: Minor): Settings {
   const settingOf = (flag: string) => {
     const definition = findFlagDefinition(flag)
-    const givenValue = given.get(flag)?.value
+    const givenValue = explicitFlags.get(flag)?.value
     if (givenValue !== undefined || !definition) return givenValue
     const parsedDefault = parseFlagValue(definition.type, defaultOfFlag(definition, version))
     return 'value' in parsedDefault ? parsedDefault.value : undefined
@@ -52,7 +53,7 @@ function createSettings(given: ReadonlyMap<string, GivenFlag>, version: Minor): 
   const text = (flag: string) => String(settingOf(flag) ?? '')
   return {
     text,
-    writtenText: flag => given.get(flag)?.text ?? text(flag),
+    writtenText: flag => explicitFlags.get(flag)?.text ?? text(flag),
     number: flag => (hasPlaceholder(text(flag)) ? Number.NaN : Number(settingOf(flag))),
     isEnabled: flag => settingOf(flag) === true,
   }

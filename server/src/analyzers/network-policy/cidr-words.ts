@@ -85,15 +85,15 @@ export function canonicalCidrFixes(cidr: Cidr, path: Path): FixPlan[] {
  * ("10.0.0.0 / 8").
  */
 function suggestCidr(text: string): string | undefined {
-  const tight = text.replace(/\s+/g, '')
-  const [address = '', mask = ''] = tight.split('/')
+  const compactText = text.replace(/\s+/g, '')
+  const [address = '', mask = ''] = compactText.split('/')
   const ip = parseIp(address)
   if (!ip) return undefined
   const bits = ip.family === 4 ? 32 : 128
-  if (!tight.includes('/')) return `${formatIp(ip)}/${bits}`
-  if (parseCidr(tight)) return tight
-  const ones = parseIp(mask)?.value.toString(2).padStart(bits, '0') ?? ''
-  return mask.includes('.') && /^1*0*$/.test(ones) && ones.length === 32
-    ? `${formatIp(ip)}/${ones.lastIndexOf('1') + 1}`
+  if (!compactText.includes('/')) return `${formatIp(ip)}/${bits}`
+  if (parseCidr(compactText)) return compactText
+  const maskBits = parseIp(mask)?.value.toString(2).padStart(bits, '0') ?? ''
+  return mask.includes('.') && /^1*0*$/.test(maskBits) && maskBits.length === 32
+    ? `${formatIp(ip)}/${maskBits.lastIndexOf('1') + 1}`
     : undefined
 }

@@ -79,9 +79,9 @@ const protocolsWithRule = memoizeByObject((policies: readonly SelectedPolicy[]) 
  * intended for another DNS server.
  */
 export function findDnsDenial(pod: PodEndpoint, { cluster, evaluator }: ClusterContext): Reason | undefined {
-  const [usual, ...others] = cluster.memo(listDnsEndpoints)
+  const [kubeSystemDns, ...otherDnsEndpoints] = cluster.memo(listDnsEndpoints)
   const port = { protocol: 'UDP', port: 53 }
-  const decision = usual && evaluator.side('egress', pod, usual.end)
+  const decision = kubeSystemDns && evaluator.side('egress', pod, kubeSystemDns.end)
   if (!decision || verdictAtPort(decision, port) !== 'denied') return undefined
   const denial = reasonsAtPort(decision.mayDeny, port).find(reason => truthOfReason(reason) === true)
   if (!denial?.rule) return undefined
@@ -91,10 +91,10 @@ export function findDnsDenial(pod: PodEndpoint, { cluster, evaluator }: ClusterC
     isRuleForDns(rule, 'UDP') ||
     (opensPort(rule, 'UDP', 53) &&
       rule.peers.some(
-        peer => peer.ipBlock || others.some(({ end }) => matchPeer(peer, end, { namespace: '' }) === true),
+        peer => peer.ipBlock || otherDnsEndpoints.some(({ end }) => matchPeer(peer, end, { namespace: '' }) === true),
       ))
-  const earlier = rules.slice(0, rules.indexOf(denial.rule))
-  return earlier.some(rule => rule.action !== 'Deny' && mayBeForDns(rule)) ? undefined : denial
+  const earlierRules = rules.slice(0, rules.indexOf(denial.rule))
+  return earlierRules.some(rule => rule.action !== 'Deny' && mayBeForDns(rule)) ? undefined : denial
 }
 
 /**

@@ -35,11 +35,11 @@ const cilium = defineObjectSupport<PolicyContext>({
  * Extends the NetworkPolicy analyzer to admin and Cilium policies, by dispatching each per-object operation on the
  * object's API.
  */
-export function withOtherPolicyApis(analyzer: Analyzer, storePolicy: Storage['applyDefaults']): Analyzer {
-  const byApi: Record<PolicyApi, ObjectSupport> = { kubernetes: analyzer, admin, cilium }
-  const of = (object: KubernetesObject) => byApi[policyApiOf(object)]
-  const storeByApi = { kubernetes: storePolicy, admin: storeAdminPolicy, cilium: () => undefined }
-  const apiSupports = Object.values(byApi)
+export function withOtherPolicyApis(analyzer: Analyzer, applyPolicyDefaults: Storage['applyDefaults']): Analyzer {
+  const supportByApi: Record<PolicyApi, ObjectSupport> = { kubernetes: analyzer, admin, cilium }
+  const supportFor = (object: KubernetesObject) => supportByApi[policyApiOf(object)]
+  const applyDefaultsByApi = { kubernetes: applyPolicyDefaults, admin: storeAdminPolicy, cilium: () => undefined }
+  const apiSupports = Object.values(supportByApi)
   return {
     ...analyzer,
     detection: {
@@ -50,25 +50,25 @@ export function withOtherPolicyApis(analyzer: Analyzer, storePolicy: Storage['ap
     },
     // A rule can have checks for several kinds.
     rules: [...new Map(apiSupports.flatMap(({ rules }) => rules.map(rule => [rule.id, rule] as const))).values()],
-    validate: (object, context) => of(object).validate(object, context),
-    check: (object, context) => of(object).check(object, context),
-    risks: (before, after, context) => of(before).risks(before, after, context),
+    validate: (object, context) => supportFor(object).validate(object, context),
+    check: (object, context) => supportFor(object).check(object, context),
+    risks: (before, after, context) => supportFor(before).risks(before, after, context),
     storage: {
       clusterScopedKinds: CLUSTER_WIDE_KINDS,
-      applyDefaults: (object, context) => storeByApi[policyApiOf(object)](object, context),
+      applyDefaults: (object, context) => applyDefaultsByApi[policyApiOf(object)](object, context),
     },
     editing: {
       ...analyzer.editing,
       templates: apiSupports.flatMap(({ editing }) => editing.templates),
-      snippets: object => of(object).editing.snippets(object),
-      hover: (object, ...rest) => of(object).editing.hover(object, ...rest),
-      outline: (object, ...rest) => of(object).editing.outline(object, ...rest),
-      values: (object, ...rest) => of(object).editing.values(object, ...rest),
-      keys: (object, ...rest) => of(object).editing.keys(object, ...rest),
-      refactorings: (object, ...rest) => of(object).editing.refactorings(object, ...rest),
-      summary: (object, ...rest) => of(object).editing.summary(object, ...rest),
-      examples: (object, ...rest) => of(object).editing.examples(object, ...rest),
-      hints: (object, ...rest) => of(object).editing.hints(object, ...rest),
+      snippets: object => supportFor(object).editing.snippets(object),
+      hover: (object, ...rest) => supportFor(object).editing.hover(object, ...rest),
+      outline: (object, ...rest) => supportFor(object).editing.outline(object, ...rest),
+      values: (object, ...rest) => supportFor(object).editing.values(object, ...rest),
+      keys: (object, ...rest) => supportFor(object).editing.keys(object, ...rest),
+      refactorings: (object, ...rest) => supportFor(object).editing.refactorings(object, ...rest),
+      summary: (object, ...rest) => supportFor(object).editing.summary(object, ...rest),
+      examples: (object, ...rest) => supportFor(object).editing.examples(object, ...rest),
+      hints: (object, ...rest) => supportFor(object).editing.hints(object, ...rest),
     },
   }
 }

@@ -85,9 +85,10 @@ export function findIsolatingPolicies(
   const { namespace, labels } = pod
   if (context.lookup.hasOpenSelectors(namespace) || isDecidedElsewhere(pod, direction, context)) return undefined
   const policiesIn = (name: string) => selectingPoliciesAsWritten({ namespace: name, labels }, context)
-  const unplaced =
+  // Policies are indexed under "default" if they have no namespace, and under PLACEHOLDER if it is templated.
+  const policiesWithoutNamespace =
     namespace === 'default' ? [] : policiesIn('default').filter(indexed => !indexed.policy.metadata.namespace)
-  const policies = [...policiesIn(namespace), ...unplaced, ...policiesIn(PLACEHOLDER)].filter(
+  const policies = [...policiesIn(namespace), ...policiesWithoutNamespace, ...policiesIn(PLACEHOLDER)].filter(
     ({ policy }) => !policy.podSelector.incomplete,
   )
   if (policies.some(({ policy, object }) => policy.incomplete || !isFinalObject(object))) return undefined
@@ -129,14 +130,14 @@ export const hasReasonOfOtherKind = (reasons: readonly Reason[], wanted: Action)
 /** Whether a Deny rule may block a TCP port that a NetworkPolicy allows. */
 export const mayDenyTcpPort = (
   pod: PodEndpoint,
-  of: Direction,
+  direction: Direction,
   peer: Endpoint,
   port: number,
   context: ClusterContext,
 ) =>
-  context.index.ofOtherKinds.length > 0 &&
+  context.index.adminAndCiliumPolicies.length > 0 &&
   hasReasonOfOtherKind(
-    reasonsAtPort(decidePodTraffic(pod, of, peer, context).mayDeny, { protocol: 'TCP', port }),
+    reasonsAtPort(decidePodTraffic(pod, direction, peer, context).mayDeny, { protocol: 'TCP', port }),
     'Deny',
   )
 
@@ -156,7 +157,7 @@ export const selectPoliciesOfOtherKinds = (
   direction: Direction,
   { evaluator, index }: ClusterContext,
 ) =>
-  index.ofOtherKinds.length === 0
+  index.adminAndCiliumPolicies.length === 0
     ? []
     : evaluator.policies(sideOfDirection(direction), pod).filter(({ indexed }) => indexed.policy.extension)
 

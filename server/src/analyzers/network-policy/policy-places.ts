@@ -18,7 +18,10 @@ export interface PolicyPlaces {
   findNamespacesSelecting(labels: Labels): string[]
 }
 
-/** Reads the policies only if a method is called, because most requests give both namespaces. */
+/**
+ * Creates the lookups for guessing a namespace that a request omits, such as which namespaces have policies for
+ * app=web. The policies are read lazily, because most requests give both namespaces.
+ */
 export function indexPolicyPlaces(
   objects: readonly KubernetesObject[],
   read: (object: KubernetesObject) => NetworkPolicy,

@@ -39,6 +39,7 @@ export function describeEndPortError({ reason, port }: EndPortError): string {
 export const portErrorFixes = (error: EndPortError | PortNameError): FixPlan[] =>
   error.fault === 'port-name' ? nameFixes(error) : endPortFixes(error)
 
+/** Returns the fix for an invalid port name: a quoted number ("80"), a range ("80-90"), or uppercase ("HTTP"). */
 function nameFixes(error: PortNameError): FixPlan[] {
   const { port, at } = error
   if (/^\d{1,5}$/.test(port)) return [replaceValueFix(error, Number(port))]
@@ -50,8 +51,10 @@ function nameFixes(error: PortNameError): FixPlan[] {
     ]
     return [{ title: `Change to port ${range.from} and endPort ${range.to}`, preferred: true, changes }]
   }
-  const lower = port.toLowerCase()
-  return lower !== port && portNameProblem(lower) === undefined ? [replaceValueFix(error, lower)] : []
+  const lowercaseName = port.toLowerCase()
+  return lowercaseName !== port && portNameProblem(lowercaseName) === undefined
+    ? [replaceValueFix(error, lowercaseName)]
+    : []
 }
 
 function endPortFixes({ reason, port }: EndPortError): FixPlan[] {

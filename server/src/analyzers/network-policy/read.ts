@@ -26,19 +26,26 @@ export interface PolicyLocation {
 export const readLatestNetworkPolicy = ({ root, path }: KubernetesObject): NetworkPolicy =>
   readNetworkPolicy(root, { path, complete: true, endPort: true })
 
-export function readNetworkPolicy(root: MappingNode, { path, complete, endPort }: PolicyLocation): NetworkPolicy {
+/**
+ * Parses a NetworkPolicy. In the result, `open` means that a template or unreadable text may hide top-level parts such
+ * as rules. `incomplete` also covers unknown parts inside the selector and the rules.
+ */
+export function readNetworkPolicy(
+  root: MappingNode,
+  { path, complete, endPort: isEndPortEnabled }: PolicyLocation,
+): NetworkPolicy {
   const object = createReader(root, path)
   const spec = object.struct('spec') ?? createReader(undefined, [...path, 'spec'])
   const selector = spec.struct('podSelector')
   const podSelector = selector
     ? readLabelSelector(selector)
     : createEmptySelector([...spec.path, 'podSelector'], spec.incomplete())
-  const ingress = readRules(spec, 'Ingress', endPort)
-  const egress = readRules(spec, 'Egress', endPort)
+  const ingress = readRules(spec, 'Ingress', isEndPortEnabled)
+  const egress = readRules(spec, 'Egress', isEndPortEnabled)
   const metadata = readObjectMeta(object)
   const policyTypes = spec.texts('policyTypes')
   const parts = [podSelector, ...ingress, ...egress]
-  const open = !complete || object.incomplete() || spec.incomplete()
+  const hasUnknownFields = !complete || object.incomplete() || spec.incomplete()
   return {
     path,
     metadata,
@@ -47,8 +54,8 @@ export function readNetworkPolicy(root: MappingNode, { path, complete, endPort }
     policyTypes,
     ingress,
     egress,
-    open,
-    incomplete: open || parts.some(part => part.incomplete),
+    open: hasUnknownFields,
+    incomplete: hasUnknownFields || parts.some(part => part.incomplete),
   }
 }
 
@@ -57,11 +64,18 @@ const readRules = (spec: StructReader, direction: Direction, endPort: boolean): 
     .items(direction === 'Ingress' ? 'ingress' : 'egress')
     .map(({ node, path, index }) => readRule(createReader(node, path), direction, index, endPort))
 
-function readRule(reader: StructReader, direction: Direction, index: number, endPort: boolean): NetworkPolicyRule {
+function readRule(
+  reader: StructReader,
+  direction: Direction,
+  index: number,
+  isEndPortEnabled: boolean,
+): NetworkPolicyRule {
   const peersKey = direction === 'Ingress' ? 'from' : 'to'
   const peers = reader.items(peersKey).map(item => readPeer(createReader(item.node, item.path), item.index))
-  const ports = reader.items('ports').map(item => readPort(createReader(item.node, item.path), item.index, endPort))
-  const open = reader.incomplete()
+  const ports = reader
+    .items('ports')
+    .map(item => readPort(createReader(item.node, item.path), item.index, isEndPortEnabled))
+  const mayHaveMoreItems = reader.incomplete()
   return {
     direction,
     index,
@@ -70,8 +84,8 @@ function readRule(reader: StructReader, direction: Direction, index: number, end
     peersGiven: reader.given(peersKey),
     ports,
     portsGiven: reader.given('ports'),
-    open,
-    incomplete: open || [...peers, ...ports].some(part => part.incomplete),
+    open: mayHaveMoreItems,
+    incomplete: mayHaveMoreItems || [...peers, ...ports].some(part => part.incomplete),
   }
 }
 

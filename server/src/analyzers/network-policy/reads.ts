@@ -33,9 +33,9 @@ export const networkPolicyReads: Reads = {
 const OVERRIDING_KINDS = ['Namespace', ...CLUSTER_WIDE_KINDS]
 
 /**
- * Finds the gaps that could change a connection's verdict. An unread NetworkPolicy can isolate an unselected pod or
- * allow a denied connection, but cannot override an allow rule. Other kinds can, but only count if a gap is known to
- * contain them.
+ * Finds the gaps (sources that could not be read, such as remote charts) that could change a connection's verdict. An
+ * unread NetworkPolicy can isolate an unselected pod or allow a denied connection, but cannot override an allow rule.
+ * Other kinds can, but only count if a gap is known to contain them.
  */
 function findConnectionGaps(
   gaps: readonly Gap[],
@@ -51,15 +51,15 @@ function findConnectionGaps(
       outcome,
     )
   })
-  const overriding = [
+  const overridingGaps = [
     ...gaps.filter(({ scope }) => scope.kinds?.some(kind => OVERRIDING_KINDS.includes(kind))),
     ...sides.flatMap(({ ciliumGaps }) => ciliumGaps),
   ]
   // A connection stays denied if one side denies it, and no gap can add a policy to that side.
   const deniedSides = sides.filter(({ isDenied }) => isDenied)
-  if (deniedSides.some(({ policyGaps }) => policyGaps.length === 0)) return overriding
-  const changeable = deniedSides.length > 0 ? deniedSides : sides.filter(({ canChange }) => canChange)
-  return [...changeable.flatMap(({ policyGaps }) => policyGaps), ...overriding]
+  if (deniedSides.some(({ policyGaps }) => policyGaps.length === 0)) return overridingGaps
+  const changeableSides = deniedSides.length > 0 ? deniedSides : sides.filter(({ canChange }) => canChange)
+  return [...changeableSides.flatMap(({ policyGaps }) => policyGaps), ...overridingGaps]
 }
 
 /** How gaps can affect the egress or the ingress of a connection. */
@@ -73,7 +73,10 @@ interface SideGaps {
   canChange: boolean
 }
 
-/** Determines how gaps can affect one side. `gaps` must already be filtered to the namespace of that side's pod. */
+/**
+ * Determines how unread sources (`gaps`) can affect a connection's egress or ingress. They must already be filtered to
+ * the namespace of that side's pod.
+ */
 function describeSide(
   direction: 'egress' | 'ingress',
   gaps: readonly Gap[],
@@ -123,6 +126,10 @@ function podRequirements(policy: KubernetesObject) {
   return selector ? readRequirements(selector) : []
 }
 
+/**
+ * Reads a selector as a list of requirements, without Cilium's key prefixes. Omits invalid operators, and labels that
+ * are added at runtime, such as job-name.
+ */
 function readRequirements(selector: StructReader) {
   const requirements = [
     ...Array.from(selector.textMap('matchLabels'), ([key, value]) => ({ key, operator: 'In', values: [value] })),

@@ -13,7 +13,7 @@ import { readLatestNetworkPolicy } from './read.ts'
 export function selectorReferences(object: KubernetesObject, _: unknown, cluster: ManifestCluster): Reference[] {
   if (object.kind !== 'NetworkPolicy' || !object.apiVersion?.startsWith('networking.k8s.io/')) return []
   const policy = object.memo(readLatestNetworkPolicy)
-  const reference = (
+  const buildReference = (
     selector: LabelSelector | undefined,
     labelsOf: (referencedObject: KubernetesObject) => Labels | undefined,
   ): Reference[] => {
@@ -24,21 +24,21 @@ export function selectorReferences(object: KubernetesObject, _: unknown, cluster
     }
     return [{ object, at: atEntry(selector.path), leadsTo }]
   }
-  const podsIn = (namespaces: LabelSelector | undefined) => (referencedObject: KubernetesObject) => {
+  const podLabelsIn = (namespaceFilter: LabelSelector | undefined) => (referencedObject: KubernetesObject) => {
     const { namespace, labels } = referencedObject.memo(readWorkload) ?? {}
     if (namespace === undefined) return undefined
-    const isThere = namespaces
-      ? selectsLabels(namespaces, cluster.namespaceLabels(namespace))
+    const isInSelectedNamespace = namespaceFilter
+      ? selectsLabels(namespaceFilter, cluster.namespaceLabels(namespace))
       : namespace === namespaceOfPolicy(policy)
-    return isThere ? labels : undefined
+    return isInSelectedNamespace ? labels : undefined
   }
   return [
     ...allPolicyRules(policy)
       .flatMap(({ peers }) => peers)
       .flatMap(({ podSelector, namespaceSelector }) => [
-        ...reference(podSelector, podsIn(namespaceSelector)),
-        ...reference(namespaceSelector, referencedObject => referencedObject.memo(readNamespace)?.labels),
+        ...buildReference(podSelector, podLabelsIn(namespaceSelector)),
+        ...buildReference(namespaceSelector, referencedObject => referencedObject.memo(readNamespace)?.labels),
       ]),
-    ...reference(policy.podSelector, podsIn(undefined)),
+    ...buildReference(policy.podSelector, podLabelsIn(undefined)),
   ]
 }

@@ -11,19 +11,21 @@ export function findNetworkRisks(before: NetworkPolicy, after: NetworkPolicy): R
   const riskAt = (at: Path, would: FixRisk = 'allow more'): Risk => ({ would, at })
   if (areModelsEqual(before, after)) return []
   if (before.incomplete || after.incomplete) return [riskAt(before.path, 'depend on a template')]
-  const isSamePlace =
+  const hasSameIdentity =
     before.metadata.name === after.metadata.name && namespaceOfPolicy(before) === namespaceOfPolicy(after)
   // Either way this can allow more: deselected pods lose their isolation, and newly selected pods gain the policy's
   // rules.
-  if (!isSamePlace || !areModelsEqual(before.podSelector, after.podSelector)) return [riskAt(before.path)]
+  if (!hasSameIdentity || !areModelsEqual(before.podSelector, after.podSelector)) return [riskAt(before.path)]
   return DIRECTIONS.flatMap(direction => {
-    const [old, now] = [rulesForDirection(before, direction), rulesForDirection(after, direction)]
+    const [oldRules, newRules] = [rulesForDirection(before, direction), rulesForDirection(after, direction)]
     if (!isolatesDirection(after, direction)) return isolatesDirection(before, direction) ? [riskAt(before.path)] : []
-    if (!isolatesDirection(before, direction)) return now.length > 0 ? [riskAt(before.path)] : []
-    const list = [...before.path, 'spec', direction.toLowerCase()]
-    const { changed, moved } = compareRuleLists(list, old, now, serializeRule)
-    const wider = changed.filter(ruleChange => !allowsAll(old, ruleChange.after, namespaceOfPolicy(before)))
-    return [...moved, ...wider.map(({ before: rule }) => riskAt(rule.path))]
+    if (!isolatesDirection(before, direction)) return newRules.length > 0 ? [riskAt(before.path)] : []
+    const listPath = [...before.path, 'spec', direction.toLowerCase()]
+    const { changed: changedRules, moved: moveRisks } = compareRuleLists(listPath, oldRules, newRules, serializeRule)
+    const widenedRules = changedRules.filter(
+      ruleChange => !allowsAll(oldRules, ruleChange.after, namespaceOfPolicy(before)),
+    )
+    return [...moveRisks, ...widenedRules.map(({ before: rule }) => riskAt(rule.path))]
   })
 }
 
@@ -36,16 +38,21 @@ function withoutPlaces(key: string, value: unknown): unknown {
 
 const serializeRule = (rule: NetworkPolicyRule): string => JSON.stringify(rule, withoutPlaces)
 
-/** Whether some rule allows each peer of `rule` on each of its ports. */
+/**
+ * Checks whether `rules` together allow each peer of `rule` on each of its ports. Peers and ports are compared as
+ * one-item lists; an empty list means all peers or all ports.
+ */
 function allowsAll(rules: readonly NetworkPolicyRule[], rule: NetworkPolicyRule, namespace: string): boolean {
   if (rules.some(otherRule => coversRule(otherRule, rule, namespace))) return true
-  const numbers = (peers: Peer[]) =>
+  const findCoveringIndexes = (peers: Peer[]) =>
     rules.flatMap((otherRule, i) => (coversPeers(otherRule.peers, peers, namespace) ? [i] : []))
   // Many peers are in the same rules, whose ports are then compared only once.
-  const groups = (rule.peers.length > 0 ? rule.peers.map(peer => [peer]) : [[]]).map(numbers)
+  const indexesPerPeer = (rule.peers.length > 0 ? rule.peers.map(peer => [peer]) : [[]]).map(findCoveringIndexes)
   const ports = rule.ports.length > 0 ? rule.ports.map(port => [port]) : [[]]
-  return [...new Map(groups.map(group => [group.join(), group])).values()].every(group => {
-    const covering = group.flatMap(i => rules[i] ?? [])
-    return ports.every(port => covering.some(otherRule => coversPorts(otherRule.ports, port)))
-  })
+  return [...new Map(indexesPerPeer.map(ruleIndexes => [ruleIndexes.join(), ruleIndexes])).values()].every(
+    ruleIndexes => {
+      const coveringRules = ruleIndexes.flatMap(i => rules[i] ?? [])
+      return ports.every(port => coveringRules.some(otherRule => coversPorts(otherRule.ports, port)))
+    },
+  )
 }

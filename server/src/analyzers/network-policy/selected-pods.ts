@@ -12,8 +12,8 @@ import type { PolicyInCluster } from './pod-policies.ts'
 /** Returns the known pods that the policy selects. The fallback is a sample pod with the selector's labels. */
 export function selectedPods(context: PolicyInCluster): PodEndpoint[] {
   const { policy, cluster } = context
-  const known = selectedWorkloads(context).filter(({ incomplete }) => !incomplete)
-  if (known.length > 0) return known.map(cluster.memo(createEndpointCache))
+  const knownWorkloads = selectedWorkloads(context).filter(({ incomplete }) => !incomplete)
+  if (knownWorkloads.length > 0) return knownWorkloads.map(cluster.memo(createEndpointCache))
   const namespace = namespaceOfPolicy(policy)
   const labels = minimalLabelsForSelector(policy.podSelector)
   return [
@@ -44,8 +44,10 @@ export const createEndpointCache = (cluster: ManifestCluster) =>
 export function samplePods(peer: Peer, context: PolicyInCluster): PodEndpoint[] {
   const { podSelector, namespaceSelector } = peer
   if (!podSelector || !namespaceSelector) return []
-  const known = podsMatchingPeer(peer, context).filter(({ incomplete, hostNetwork }) => !incomplete && !hostNetwork)
-  if (known.length > 0) return known.map(context.cluster.memo(createEndpointCache))
+  const knownWorkloads = podsMatchingPeer(peer, context).filter(
+    ({ incomplete, hostNetwork }) => !incomplete && !hostNetwork,
+  )
+  if (knownWorkloads.length > 0) return knownWorkloads.map(context.cluster.memo(createEndpointCache))
   const matchLabels = minimalLabelsForSelector(namespaceSelector)
   const { namespace, namespaceLabels } = createOpenSamplePod(
     { namespaceSelector: { ...namespaceSelector, matchLabels } },

@@ -8,19 +8,19 @@ export function indexByLabels<T>(
   labelsOf: (item: T) => Labels,
 ): (selector: LabelSelector) => readonly T[] {
   if (items.length === 0) return () => items
-  const buckets = new Map<string, T[]>()
-  for (const item of items) for (const [key, value] of labelsOf(item)) add(buckets, word(key, value), item)
-  const known = new Map<string, readonly T[]>()
+  const itemsByLabel = new Map<string, T[]>()
+  for (const item of items) for (const [key, value] of labelsOf(item)) add(itemsByLabel, word(key, value), item)
+  const resultCache = new Map<string, readonly T[]>()
   return selector => {
     const { matchLabels, matchExpressions } = selector
     const conditions = matchExpressions.map(({ key, operator, values }) => [key, operator, values])
     const signature = JSON.stringify([...matchLabels, conditions])
-    const before = known.get(signature)
-    if (before) return before
-    const [first] = matchLabels
-    const candidates = first ? (buckets.get(word(...first)) ?? []) : items
+    const cachedItems = resultCache.get(signature)
+    if (cachedItems) return cachedItems
+    const [firstLabel] = matchLabels
+    const candidates = firstLabel ? (itemsByLabel.get(word(...firstLabel)) ?? []) : items
     const matchingItems = candidates.filter(item => selectsLabels(selector, labelsOf(item)))
-    known.set(signature, matchingItems)
+    resultCache.set(signature, matchingItems)
     return matchingItems
   }
 }
@@ -33,16 +33,16 @@ export function indexBySelector<T>(
   items: readonly T[],
   requiredLabelsOf: (item: T) => Labels,
 ): (labels: Labels) => readonly T[] {
-  const buckets = new Map<string, T[]>()
-  const others: T[] = []
+  const itemsByLabel = new Map<string, T[]>()
+  const itemsWithoutLabel: T[] = []
   for (const item of items) {
-    const [first] = requiredLabelsOf(item)
-    if (first) add(buckets, word(...first), item)
-    else others.push(item)
+    const [firstLabel] = requiredLabelsOf(item)
+    if (firstLabel) add(itemsByLabel, word(...firstLabel), item)
+    else itemsWithoutLabel.push(item)
   }
   return labels => {
-    let candidates = others
-    for (const [key, value] of labels) candidates = candidates.concat(buckets.get(word(key, value)) ?? [])
+    let candidates = itemsWithoutLabel
+    for (const [key, value] of labels) candidates = candidates.concat(itemsByLabel.get(word(key, value)) ?? [])
     return candidates
   }
 }

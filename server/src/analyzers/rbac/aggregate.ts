@@ -33,43 +33,45 @@ export function createAggregation(
   defaultOf: (role: AnyRole) => AnyRole | undefined,
 ): (role: AnyRole) => AggregatedRules {
   const keyOf = memoize(serializeRoleRule)
-  const known = new Map<AnyRole, AggregatedRules>()
+  const rulesCache = new Map<AnyRole, AggregatedRules>()
   const clusterRoles = once(() =>
     byName([...roles.map(role => ({ model: role.model, role })), ...defaults().map(model => ({ model }))]),
   )
-  // kubectl apply merges a role into the default one with its name, which keeps its labels and its aggregationRule.
-  const mergedInto = (role: AnyRole) => (role.metadata.uid === '' ? defaultOf(role) : undefined)
+  // kubectl apply merges a role into the default role with its name, which keeps its labels and its aggregationRule. A
+  // role with a uid comes from a cluster, and is already merged.
+  const mergedDefaultOf = (role: AnyRole) => (role.metadata.uid === '' ? defaultOf(role) : undefined)
   const labelsOf = memoize(
-    (role: AnyRole) => new Map([...(mergedInto(role)?.metadata.labels ?? []), ...role.metadata.labels]),
+    (role: AnyRole) => new Map([...(mergedDefaultOf(role)?.metadata.labels ?? []), ...role.metadata.labels]),
   )
-  let left: number = INPUT_LIMITS.aggregation.rules
+  let remainingBudget: number = INPUT_LIMITS.aggregation.rules
   const gather = (role: AnyRole, selectors: readonly LabelSelector[], depth: number): AggregatedRules => {
     const rules = new Map<string, EffectiveRule>()
     let isCut = depth === INPUT_LIMITS.aggregation.depth
     for (const selector of isCut ? [] : selectors) {
       for (const from of clusterRoles()) {
         if (from.model === role || !selectsLabels(selector, labelsOf(from.model))) continue
-        if (left <= 0) return { rules: [...rules.values()], isCut: true }
+        if (remainingBudget <= 0) return { rules: [...rules.values()], isCut: true }
         const source = aggregate(from.model, depth + 1)
         isCut ||= source.isCut
-        left -= 1 + source.rules.length
-        for (const { rule, from: first } of source.rules)
-          if (!rules.has(keyOf(rule))) rules.set(keyOf(rule), { rule, index: rules.size, from: first ?? from.role })
+        remainingBudget -= 1 + source.rules.length
+        for (const { rule, from: originalRole } of source.rules)
+          if (!rules.has(keyOf(rule)))
+            rules.set(keyOf(rule), { rule, index: rules.size, from: originalRole ?? from.role })
       }
     }
     return { rules: [...rules.values()], isCut }
   }
   const aggregate = (role: AnyRole, depth: number): AggregatedRules => {
-    const cachedRules = known.get(role)
+    const cachedRules = rulesCache.get(role)
     if (cachedRules) return cachedRules
     const writtenRules = { rules: role.rules.map((rule, index) => ({ rule, index, from: undefined })), isCut: false }
-    known.set(role, writtenRules)
-    const aggregation = aggregationOf(role) ?? aggregationOf(mergedInto(role))
+    rulesCache.set(role, writtenRules)
+    const aggregation = aggregationOf(role) ?? aggregationOf(mergedDefaultOf(role))
     if (!aggregation) return writtenRules
-    const gathered = gather(role, aggregation.clusterRoleSelectors, depth)
-    const stored = gathered.rules.length === 0 && !gathered.isCut ? writtenRules : gathered
-    known.set(role, stored)
-    return stored
+    const gatheredRules = gather(role, aggregation.clusterRoleSelectors, depth)
+    const finalRules = gatheredRules.rules.length === 0 && !gatheredRules.isCut ? writtenRules : gatheredRules
+    rulesCache.set(role, finalRules)
+    return finalRules
   }
   return role => aggregate(role, 0)
 }

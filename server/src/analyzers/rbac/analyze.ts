@@ -34,29 +34,32 @@ export function analyzeRbacObject(
 ): { model: RbacObject; findings: Finding[] } {
   const { version } = context
   const isReadable = object.document.problems.length === 0
-  const old = context.old && readRbac(context.old)
-  const guess = readRbac(object)
-  const schema = schemaOfKind('rbac', version, guess.kind)
-  const structure = findStructureProblems(object.root, VALIDATORS[guess.kind], schema)
-  const isDecodable = structure.every(({ type }) => type !== 'Decode')
-  const model = isDecodable ? guess : readRbac(object, false)
-  const rules = {
+  const previousModel = context.old && readRbac(context.old)
+  const initialModel = readRbac(object)
+  const schema = schemaOfKind('rbac', version, initialModel.kind)
+  const structureProblems = findStructureProblems(object.root, VALIDATORS[initialModel.kind], schema)
+  const isDecodable = structureProblems.every(({ type }) => type !== 'Decode')
+  // If a field cannot be decoded, read the object again, marked as incomplete.
+  const model = isDecodable ? initialModel : readRbac(object, false)
+  const metadataRules = {
     name: model.kind === 'ServiceAccount' ? subdomainName : pathSegmentName,
     namespaced: !CLUSTER_SCOPED.some(kind => kind === model.kind),
     version,
-    ...(old && { old: old.metadata }),
+    ...(previousModel && { old: previousModel.metadata }),
   }
-  const invalid = [
-    ...validateObjectMeta(model.metadata, rules).map(error => objectMetaFinding(error, wordFor(model.kind))),
-    ...errorsOf(model, old, version).slice(0, MAX_FINDINGS).map(toFinding),
+  const validationFindings = [
+    ...validateObjectMeta(model.metadata, metadataRules).map(error =>
+      objectMetaFinding(error, verdictWordOf(model.kind)),
+    ),
+    ...errorsOf(model, previousModel, version).slice(0, MAX_FINDINGS).map(toFinding),
   ]
   const selectors = model.kind === 'ClusterRole' ? (model.aggregationRule?.clusterRoleSelectors ?? []) : []
   return {
     model: isReadable ? model : { ...model, incomplete: true },
     findings: [
       ...typeHeaderFindings(object, servedAs(object)),
-      ...structure.flatMap(problem => structureFindings(object, problem, schema, findMisplacedRbacKey)),
-      ...invalid.filter(createDecodableFilter(structure, object)),
+      ...structureProblems.flatMap(problem => structureFindings(object, problem, schema, findMisplacedRbacKey)),
+      ...validationFindings.filter(createDecodableFilter(structureProblems, object)),
       ...selectors.flatMap(selector => nullLabelFindings(object, selector, 'ClusterRoles')),
     ],
   }
@@ -64,7 +67,7 @@ export function analyzeRbacObject(
 
 const VALIDATORS = { Role, ClusterRole, RoleBinding, ClusterRoleBinding, ServiceAccount }
 
-const wordFor = (kind: RbacObject['kind']): string => (kind === 'ServiceAccount' ? 'service account' : kind)
+const verdictWordOf = (kind: RbacObject['kind']): string => (kind === 'ServiceAccount' ? 'service account' : kind)
 
 function errorsOf(model: RbacObject, old: RbacObject | undefined, version: Minor): AnyRbacError[] {
   if (isRoleModel(model)) return validateRole(model, { selectorValues: version >= CHECKS_SELECTOR_VALUES })
@@ -81,13 +84,13 @@ const REMOVED_API_VERSIONS = { [`${RBAC_GROUP}/v1beta1`]: '1.22', [`${RBAC_GROUP
 
 /** The apiVersion and kinds that are valid for an object; without a kind, its fields determine the expected one. */
 function servedAs(object: KubernetesObject): ServedAs {
-  const suggestion = inferRbacKind(object)
-  if (suggestion === 'ServiceAccount') return { apiVersion: 'v1', kinds: [suggestion], former: {} }
-  const isSuggested = object.kind === undefined && isRbacKindCertain(object.root)
-  const others = RBAC_KINDS.filter(kind => kind !== suggestion)
+  const inferredKind = inferRbacKind(object)
+  if (inferredKind === 'ServiceAccount') return { apiVersion: 'v1', kinds: [inferredKind], former: {} }
+  const isOnlyPossibleKind = object.kind === undefined && isRbacKindCertain(object.root)
+  const otherKinds = RBAC_KINDS.filter(kind => kind !== inferredKind)
   return {
     apiVersion: `${RBAC_GROUP}/v1`,
-    kinds: isSuggested ? [suggestion] : [suggestion, ...others],
+    kinds: isOnlyPossibleKind ? [inferredKind] : [inferredKind, ...otherKinds],
     former: REMOVED_API_VERSIONS,
   }
 }

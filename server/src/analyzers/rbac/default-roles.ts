@@ -42,18 +42,18 @@ export const defaultRolesAt: (version: Minor) => ReadonlyMap<string, DefaultRole
   return new Map(roles)
 })
 
-/** Builds one entry of `defaultRolesAt`. `above` is the role that this role is aggregated into. */
+/** Builds one of the built-in roles of Kubernetes, with its default subjects, as an entry of `defaultRolesAt`. */
 function defaultRole(
   /** "NAME" or "NAMESPACE/NAME". */
   key: string,
-  above: string | undefined,
+  aggregationTarget: string | undefined,
   version: Minor,
   parts: Pick<Partial<AnyRole & { aggregationRule: AggregationRule }>, 'rules' | 'aggregationRule'>,
 ): [string, DefaultRole] {
   const [name = '', namespace = ''] = key.split('/').reverse()
   const labels = new Map([['kubernetes.io/bootstrapping', 'rbac-defaults']])
-  if (above !== undefined) labels.set(`${AGGREGATE}${above}`, 'true')
-  const noMetadata = {
+  if (aggregationTarget !== undefined) labels.set(`${AGGREGATE}${aggregationTarget}`, 'true')
+  const emptyMetadata = {
     path: [],
     generateName: '',
     uid: '',
@@ -62,12 +62,12 @@ function defaultRole(
     hasUnknownAnnotations: false,
     incomplete: false,
   }
-  const metadata = { ...noMetadata, name, namespace, labels, annotations: new Map<string, string>() }
-  const common = { path: [], metadata, rules: [], incomplete: false }
+  const metadata = { ...emptyMetadata, name, namespace, labels, annotations: new Map<string, string>() }
+  const commonFields = { path: [], metadata, rules: [], incomplete: false }
   const model: AnyRole =
     namespace === ''
-      ? { ...common, kind: 'ClusterRole', aggregationRule: undefined, ...parts }
-      : { ...common, kind: 'Role', ...parts }
+      ? { ...commonFields, kind: 'ClusterRole', aggregationRule: undefined, ...parts }
+      : { ...commonFields, kind: 'Role', ...parts }
   return [`${model.kind} ${key}`, { model, subjects: defaultSubjectsOf(key, version) }]
 }
 
@@ -94,7 +94,7 @@ export const isDefaultRoleName = (name: string): boolean =>
 
 /** Whether kube-apiserver has created this role or binding of a running cluster. */
 export const isStoredDefault = ({ object, model: { metadata } }: Pick<LocatedObject, 'object' | 'model'>): boolean =>
-  object.isStored === true && metadata.labels.get('kubernetes.io/bootstrapping') === 'rbac-defaults'
+  object.isFromLiveCluster === true && metadata.labels.get('kubernetes.io/bootstrapping') === 'rbac-defaults'
 
 /** A default role, or a default binding to which no one has added a subject. */
 export function isDefaultRbacObject(object: KubernetesObject, version: Minor): boolean {

@@ -33,8 +33,8 @@ export const ROLE_FORM: ListForm = { live: LIVE_PATTERN, grants: true, anyGroupS
 
 /** Adapts a role or binding to `AccessLists`, the input of the lint rules that RBAC shares with audit policies. */
 export function accessListsOfRole(context: RbacContext, minor: Minor): AccessLists<RuleResources> {
-  const inCore = reportedAsCoreGroup(context)
-  const others = once(() => listRulesOfRoleHolder(context))
+  const reportedCoreResources = reportedAsCoreGroup(context)
+  const accountRules = once(() => listRulesOfRoleHolder(context))
   const resources = listResourceRules(context).map(
     ({ role, rule }): RuleResources => ({
       role,
@@ -45,10 +45,10 @@ export function accessListsOfRole(context: RbacContext, minor: Minor): AccessLis
       groupPath: index => ruleItemPath(rule, 'apiGroups', index),
       resources: rule.resources,
       verbs: rule.verbs,
-      ...(rule.apiGroups.includes('') && { reported: inCore }),
-      isCovered: (group, resource, share = 1) =>
-        [() => role.rules, others].some(rules =>
-          rules().some(grantingRule => grants(grantingRule, group, resource, rule, share)),
+      ...(rule.apiGroups.includes('') && { reported: reportedCoreResources }),
+      isCovered: (group, resource, minVerbFraction = 1) =>
+        [() => role.rules, accountRules].some(rules =>
+          rules().some(grantingRule => grants(grantingRule, group, resource, rule, minVerbFraction)),
         ),
       moveTo: moves => roleGroupMoveFixes({ role, rule }, moves, minor),
     }),
@@ -79,8 +79,8 @@ const grants = (rule: PolicyRule, group: string, resource: string, { verbs }: Po
 const hasWrites = (verbs: readonly string[]): boolean => !verbs.every(isReadVerb)
 
 /** Yields the lists to check for duplicates. Skips faulty rules, which have to be corrected first. */
-function* repeatable(context: RbacContext, faulty: ReadonlySet<PolicyRule>): Generator<Repeatable> {
-  for (const { rule } of listUntemplatedRules(context).filter(({ rule }) => !faulty.has(rule))) {
+function* repeatable(context: RbacContext, faultyRules: ReadonlySet<PolicyRule>): Generator<Repeatable> {
+  for (const { rule } of listUntemplatedRules(context).filter(({ rule }) => !faultyRules.has(rule))) {
     for (const list of RULE_LISTS) {
       const patternsFor = (item: string) => [
         ...(list === 'resourceNames' ? [] : ['*']),

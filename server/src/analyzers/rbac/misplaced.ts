@@ -21,6 +21,7 @@ export const findMisplacedRbacKey: FindMisplaced = (object, path) => {
   return undefined
 }
 
+/** Returns advice for a top-level key that this RBAC kind does not have, such as `rules` in a binding. */
 function atTop(object: KubernetesObject, key: string): Misplaced | undefined {
   const kind = inferRbacKind(object)
   if (key === 'aggregationRule')

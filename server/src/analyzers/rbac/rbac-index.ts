@@ -114,45 +114,46 @@ export function indexRbac(objects: readonly KubernetesObject[], version: Minor =
     .filter(mayBeRole)
     .map(object => object.memo(readPlaced))
     .filter(isIndexedRole)
-  const placed = once(() => objects.map(object => object.memo(readPlaced)))
-  const bindings = once(() => clusterWideFirst(placed().filter(isIndexedBinding)))
+  const locatedObjects = once(() => objects.map(object => object.memo(readPlaced)))
+  const bindings = once(() => clusterWideFirst(locatedObjects().filter(isIndexedBinding)))
   // If several have the same name, the last one counts, as with kubectl apply.
-  const byKey = new Map(roles.map(role => [keyOfRole(role), role]))
+  const rolesByKey = new Map(roles.map(role => [keyOfRole(role), role]))
   // A live cluster returns all objects of a kind, or none. They include its default roles, unless these were deleted.
-  const isStored = (kind: string) => objects.some(object => object.isStored && object.kind === kind)
-  const isComplete = isStored('ClusterRole') && isStored('ClusterRoleBinding')
-  const isOfCluster = objects.some(object => object.isStored)
-  const defaults = isComplete ? new Map<string, DefaultRole>() : defaultRolesAt(version)
-  const isAggregated = isComplete && roles.every(({ object, namespace }) => object.isStored || namespace !== '')
-  const aggregate = isAggregated
+  const hasLiveObjectsOf = (kind: string) => objects.some(object => object.isFromLiveCluster && object.kind === kind)
+  const hasAllLiveRoles = hasLiveObjectsOf('ClusterRole') && hasLiveObjectsOf('ClusterRoleBinding')
+  const hasLiveObjects = objects.some(object => object.isFromLiveCluster)
+  const defaults = hasAllLiveRoles ? new Map<string, DefaultRole>() : defaultRolesAt(version)
+  const isAggregatedByCluster =
+    hasAllLiveRoles && roles.every(({ object, namespace }) => object.isFromLiveCluster || namespace !== '')
+  const aggregate = isAggregatedByCluster
     ? memoize(storedRules)
     : createAggregation(
         roles,
-        () => [...defaults].flatMap(([key, { model }]) => (byKey.has(key) ? [] : model)),
+        () => [...defaults].flatMap(([key, { model }]) => (rolesByKey.has(key) ? [] : model)),
         role => defaults.get(objectKey(role.kind, namespaceOfRbacObject(role), role.metadata.name))?.model,
       )
-  const serviceAccounts = once(() => placed().filter(isIndexedAccount))
+  const serviceAccounts = once(() => locatedObjects().filter(isIndexedAccount))
   const subjects = once(() => indexSubjects(bindings()))
   const order = once(() => new Map(bindings().map((binding, number) => [binding, number])))
-  const byName = new Map(roles.map(role => [role.model.metadata.name, role]))
-  const byDocument = once(() => groupBy(placed(), ({ object }) => object.outer))
-  const byRole = once(() => groupBy(bindings(), ({ model, namespace }) => roleKey(model.roleRef, namespace)))
-  const resolve = (roleRef: RoleName, namespace: string, isKnown = isComplete): GrantedRole => {
+  const rolesByName = new Map(roles.map(role => [role.model.metadata.name, role]))
+  const objectsByDocument = once(() => groupBy(locatedObjects(), ({ object }) => object.outer))
+  const bindingsByRole = once(() => groupBy(bindings(), ({ model, namespace }) => roleKey(model.roleRef, namespace)))
+  const resolve = (roleRef: RoleName, namespace: string, isAbsenceCertain = hasAllLiveRoles): GrantedRole => {
     const key = roleKey(roleRef, namespace)
-    const grantedRole = toGrantedRole(roleRef, byKey.get(key) ?? defaults.get(key), namespace, aggregate)
+    const grantedRole = toGrantedRole(roleRef, rolesByKey.get(key) ?? defaults.get(key), namespace, aggregate)
     if (grantedRole.role) return grantedRole
     return {
       ...grantedRole,
-      sameName: byName.get(roleRef.name),
-      isUnread: isOfCluster && !isKnown,
-      complete: grantedRole.complete || (isKnown && !hasPlaceholder(key)),
+      sameName: rolesByName.get(roleRef.name),
+      isUnread: hasLiveObjects && !isAbsenceCertain,
+      complete: grantedRole.complete || (isAbsenceCertain && !hasPlaceholder(key)),
     }
   }
   const roleOf = ({ model, namespace, object }: IndexedBinding) =>
     resolve(
       model.roleRef,
       namespace,
-      isComplete ? !model.incomplete : object.isStored === true && model.roleRef.kind === 'Role',
+      hasAllLiveRoles ? !model.incomplete : object.isFromLiveCluster === true && model.roleRef.kind === 'Role',
     )
   return {
     get bindings() {
@@ -163,16 +164,16 @@ export function indexRbac(objects: readonly KubernetesObject[], version: Minor =
     },
     roles,
     placeOf: object =>
-      byDocument()
+      objectsByDocument()
         .get(object.outer)
         ?.find(located => isSameObject(located.object, object)),
     get serviceAccounts() {
       return serviceAccounts()
     },
-    role: (namespace, name) => byKey.get(objectKey(namespace === '' ? 'ClusterRole' : 'Role', namespace, name)),
+    role: (namespace, name) => rolesByKey.get(objectKey(namespace === '' ? 'ClusterRole' : 'Role', namespace, name)),
     rulesOf: role => aggregate(role.model).rules,
     defaults,
-    bindingsOf: role => byRole().get(keyOfRole(role)) ?? [],
+    bindingsOf: role => bindingsByRole().get(keyOfRole(role)) ?? [],
     roleOf,
     resolve,
     grantedRules: binding => (hasPlaceholder(binding.model.roleRef.name) ? [] : roleOf(binding).rules),
@@ -217,6 +218,7 @@ function toGrantedRole(
     : 'a role'
   if (!role) return { title, isUnnamed: !isNamed, role: undefined, isDefault: false, rules: [], complete: false }
   const { rules, isCut } = aggregate(role.model)
+  // A built-in role, such as "view", has no object in the files.
   if (!('object' in role))
     return { title, role: undefined, isDefault: true, defaultModel: role.model, rules, complete: !isCut, isCut }
   // If a template fills in the name, the role is unknown.
@@ -230,17 +232,21 @@ function toGrantedRole(
   }
 }
 
+/**
+ * Indexes bindings by user and group name. `possiblyBound` finds the templated subjects that could render to a name.
+ */
 function indexSubjects(
   bindings: readonly IndexedBinding[],
 ): Pick<RbacIndex, 'boundUser' | 'boundGroup' | 'possiblyBound'> {
   const users = new Map<string, MatchedSubject[]>()
   const groups = new Map<string, MatchedSubject[]>()
-  const open: { name: string; bound: MatchedSubject }[] = []
+  const templatedSubjects: { name: string; bound: MatchedSubject }[] = []
   for (const binding of bindings) {
     for (const subject of listPossibleSubjects(binding)) {
       const name = subjectName(subject, binding.model)
       if (name === undefined) continue
-      if (hasPlaceholder(name) || hasPlaceholder(subject.kind)) open.push({ name, bound: { binding, subject } })
+      if (hasPlaceholder(name) || hasPlaceholder(subject.kind))
+        templatedSubjects.push({ name, bound: { binding, subject } })
       else add(subject.kind === 'Group' ? groups : users, name, { binding, subject })
     }
   }
@@ -248,13 +254,13 @@ function indexSubjects(
     boundUser: name => users.get(name) ?? [],
     boundGroup: name => groups.get(name) ?? [],
     possiblyBound: (user, groups) =>
-      open.flatMap(({ name, bound }) => {
-        const { kind } = bound.subject
+      templatedSubjects.flatMap(({ name, bound: match }) => {
+        const { kind } = match.subject
         const names = [
           ...(kind === 'Group' || user === undefined ? [] : [user]),
           ...(kind === 'Group' || hasPlaceholder(kind) ? groups : []),
         ]
-        return names.some(identityName => canBecomeText(name, identityName)) ? [bound] : []
+        return names.some(identityName => canBecomeText(name, identityName)) ? [match] : []
       }),
   }
 }

@@ -22,42 +22,47 @@ export const rbacReads: Reads = {
 }
 
 /**
- * Checks whether a gap may contain a binding for the request. This is a heuristic: an unknown chart is assumed to bind
- * only accounts of its own namespace, anyone within that namespace, and the subjects that its values list.
+ * Checks whether a source that could not be read, such as a remote chart, may contain a binding for the queried users,
+ * groups or service accounts. As a heuristic, such a chart only binds accounts of its own namespace, anyone within that
+ * namespace, and the subjects that its values list.
  */
 function canGrant({ scope, object }: Gap, { participants, request }: GapQuestion): boolean {
-  const askedNamespace =
+  const queriedNamespace =
     request && 'verb' in request
       ? request.namespace
       : participants.find(participant => !isNamedParticipant(participant))?.namespace
   const isInAnyNamespace = request === undefined && !participants.some(({ isClusterWide }) => isClusterWide)
+  // Without cluster-scoped objects, the source can only grant access within its own namespaces.
   if (!canScopeHold(scope, { kinds: CLUSTER_SCOPED }))
-    return askedNamespace ? canScopeHold(scope, { namespaces: [askedNamespace] }) : isInAnyNamespace
-  const named = participants.filter(isNamedParticipant)
+    return queriedNamespace ? canScopeHold(scope, { namespaces: [queriedNamespace] }) : isInAnyNamespace
+  const identities = participants.filter(isNamedParticipant)
   // A query for all holders of a permission may include the gap's accounts.
-  if (request === undefined && named.length === 0) return true
-  if (scope.accounts) return named.some(({ type, name = '' }) => type === 'account' && scope.accounts?.includes(name))
+  if (request === undefined && identities.length === 0) return true
+  if (scope.accounts)
+    return identities.some(({ type, name = '' }) => type === 'account' && scope.accounts?.includes(name))
   if (scope.namespaces.type === 'all') return true
-  const namespaces = [askedNamespace, ...named.map(({ namespace }) => namespace)].flatMap(namespace => namespace || [])
+  const namespaces = [queriedNamespace, ...identities.map(({ namespace }) => namespace)].flatMap(
+    namespace => namespace || [],
+  )
   // The values are not rendered, so this is only a search for the name in their keys and strings, which can contain YAML.
   const text = listScalarTexts(object?.root).join('\n')
   const words = /\bsubjects\b/.test(text) ? text.split(/[\s"',[\]{}]+/) : []
-  return canScopeHold(scope, { namespaces }) || named.some(({ name = '' }) => words.includes(name))
+  return canScopeHold(scope, { namespaces }) || identities.some(({ name = '' }) => words.includes(name))
 }
 
 /** Tests whether an object is a role with one of these names, or one that such a role aggregates. */
 export function createRoleTest(
   roleNames: readonly string[],
-  aggregated: readonly KubernetesObject[],
+  aggregatingRoles: readonly KubernetesObject[],
 ): (object: KubernetesObject) => boolean {
   const names = new Set(roleNames)
-  const aggregationLabels = aggregationLabelsOf(names, aggregated)
-  const canBeNamed = memoize((name: string) =>
+  const aggregationLabels = aggregationLabelsOf(names, aggregatingRoles)
+  const mayMatchRoleName = memoize((name: string) =>
     [...names].some(roleName => canBecomeText(name, roleName) || canBecomeText(roleName, name)),
   )
   return object =>
     isRole(object) &&
-    (canBeNamed(object.memo(readName)) || readLabelKeys(object).some(key => aggregationLabels.has(key)))
+    (mayMatchRoleName(object.memo(readName)) || readLabelKeys(object).some(key => aggregationLabels.has(key)))
 }
 
 const isRole = ({ kind = '' }: KubernetesObject): boolean =>
@@ -67,19 +72,22 @@ export const readRoleName = ({ root, path }: KubernetesObject): string =>
   createReader(root, path).struct('roleRef')?.text('name') ?? ''
 
 /** The label keys by which these roles collect other ClusterRoles. Kubernetes defines admin, edit and view in this way. */
-function aggregationLabelsOf(roles: ReadonlySet<string>, aggregated: readonly KubernetesObject[]): Set<string> {
-  const builtIn = ['admin', 'edit', 'view']
-  const ofBuiltIn = builtIn.some(name => roles.has(name))
-    ? builtIn.map(name => `rbac.authorization.k8s.io/aggregate-to-${name}`)
+function aggregationLabelsOf(
+  roleNames: ReadonlySet<string>,
+  aggregatingRoles: readonly KubernetesObject[],
+): Set<string> {
+  const builtInNames = ['admin', 'edit', 'view']
+  const builtInLabels = builtInNames.some(name => roleNames.has(name))
+    ? builtInNames.map(name => `rbac.authorization.k8s.io/aggregate-to-${name}`)
     : []
-  const keys = new Set(ofBuiltIn)
+  const keys = new Set(builtInLabels)
   // Aggregation is transitive, so iterate to a fixed point.
   for (let count = -1; count < keys.size; ) {
     count = keys.size
-    const collecting = aggregated.filter(
-      role => roles.has(role.memo(readName)) || readLabelKeys(role).some(key => keys.has(key)),
+    const reachedRoles = aggregatingRoles.filter(
+      role => roleNames.has(role.memo(readName)) || readLabelKeys(role).some(key => keys.has(key)),
     )
-    for (const key of collecting.flatMap(selectedLabelKeys)) keys.add(key)
+    for (const key of reachedRoles.flatMap(selectedLabelKeys)) keys.add(key)
   }
   return keys
 }

@@ -12,11 +12,13 @@ const KINDS_OF_RESOURCES = new Map([
 export function findRbacReferences(object: KubernetesObject): Reference[] {
   const reader = createReader(object.root, object.path)
   const namespace = object.kind?.startsWith('Cluster') ? '' : reader.struct('metadata')?.text('namespace')
-  const homeOf = (kind: string) => (kind === 'ClusterRole' ? '' : namespace)
+  const namespaceForKind = (kind: string) => (kind === 'ClusterRole' ? '' : namespace)
   const itemsOf = (key: string) => reader.items(key).map(({ node, path }) => createReader(node, path))
   const role = reader.struct('roleRef')
   return [
-    ...(role ? referenceByName(object, [...role.path, 'name'], role.text('kind'), homeOf(role.text('kind'))) : []),
+    ...(role
+      ? referenceByName(object, [...role.path, 'name'], role.text('kind'), namespaceForKind(role.text('kind')))
+      : []),
     ...itemsOf('subjects').flatMap(subject =>
       referenceByName(object, [...subject.path, 'name'], subject.text('kind'), subject.text('namespace') || namespace),
     ),
@@ -25,7 +27,7 @@ export function findRbacReferences(object: KubernetesObject): Reference[] {
         rule.texts('resources').flatMap(resource => KINDS_OF_RESOURCES.get(resource.split('/')[0] ?? '') ?? []),
       )
       return [...kinds].flatMap(kind =>
-        rule.items('resourceNames').flatMap(({ path }) => referenceByName(object, path, kind, homeOf(kind))),
+        rule.items('resourceNames').flatMap(({ path }) => referenceByName(object, path, kind, namespaceForKind(kind))),
       )
     }),
     ...['serviceAccountName', 'serviceAccount']

@@ -95,11 +95,11 @@ function fixesFor(error: RbacError): FixPlan[] {
 function groupsFix(rule: PolicyRule): FixPlan[] {
   const groups = new Set<string>()
   for (const resource of rule.resources) {
-    const served = resourcesNamed(resource.split('/')[0] ?? '').filter(({ removed }) => removed === undefined)
-    const builtInResources = served.filter(({ origin }) => origin === 'kube-apiserver')
-    const [only, ...others] = builtInResources.length > 0 ? builtInResources : served
-    if (only === undefined || others.some(({ group }) => group !== only.group)) return []
-    groups.add(only.group)
+    const servedResources = resourcesNamed(resource.split('/')[0] ?? '').filter(({ removed }) => removed === undefined)
+    const builtInResources = servedResources.filter(({ origin }) => origin === 'kube-apiserver')
+    const [firstMatch, ...otherMatches] = builtInResources.length > 0 ? builtInResources : servedResources
+    if (firstMatch === undefined || otherMatches.some(({ group }) => group !== firstMatch.group)) return []
+    groups.add(firstMatch.group)
   }
   if (groups.size === 0) return []
   const value = [...groups]

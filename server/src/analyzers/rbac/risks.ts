@@ -21,16 +21,16 @@ import { resolveBucketNames } from './sdewan/names.ts'
 
 /** Returns the risks of an edit to an RBAC object: it could grant more, or remove entries from a role. */
 export function findRbacRisks(before: RbacContext, after: RbacContext): Risk[] {
-  const [old, now] = [before.model, after.model]
-  if (areModelsEqual(old, now)) return []
-  const isRejected = [...before.verdicts.values()].some(({ fatal }) => fatal)
-  if (isRejected) return findRisksBeyondCorrection(before.object.root, after.object.root, old.path)
-  if (old.incomplete || now.incomplete) return [{ would: 'depend on a template', at: old.path }]
-  if (old.kind !== now.kind || !hasSameNameAndNamespace(old, now)) return [grantAt(old.path)]
+  const [oldModel, newModel] = [before.model, after.model]
+  if (areModelsEqual(oldModel, newModel)) return []
+  const wasRejectedByServer = [...before.verdicts.values()].some(({ fatal }) => fatal)
+  if (wasRejectedByServer) return findRisksBeyondCorrection(before.object.root, after.object.root, oldModel.path)
+  if (oldModel.incomplete || newModel.incomplete) return [{ would: 'depend on a template', at: oldModel.path }]
+  if (oldModel.kind !== newModel.kind || !hasSameNameAndNamespace(oldModel, newModel)) return [grantAt(oldModel.path)]
   return [
     ...metadataRisks(before, after),
-    ...(isRoleModel(old) && isRoleModel(now) ? roleRisks(old, now) : []),
-    ...(isBindingModel(old) && isBindingModel(now) ? bindingRisks(old, now) : []),
+    ...(isRoleModel(oldModel) && isRoleModel(newModel) ? roleRisks(oldModel, newModel) : []),
+    ...(isBindingModel(oldModel) && isBindingModel(newModel) ? bindingRisks(oldModel, newModel) : []),
   ]
 }
 
@@ -74,19 +74,20 @@ function permitsMore(before: RbacContext, after: RbacContext): boolean {
   return [...(now ?? [])].some(([key, values]) => values.some(value => !old?.get(key)?.includes(value)))
 }
 
+/** Finds the places where an edit makes a role grant more (`grantAt`) or less. */
 function roleRisks(before: AnyRole, after: AnyRole): Risk[] {
-  const list = [...before.path, 'rules']
-  const { changed, moved } = compareRuleLists(list, before.rules, after.rules, rule =>
+  const rulesPath = [...before.path, 'rules']
+  const { changed: changedRules, moved: moveRisks } = compareRuleLists(rulesPath, before.rules, after.rules, rule =>
     JSON.stringify({ ...rule, ...NO_PLACE }),
   )
   const selectors = (role: AnyRole) => (role.kind === 'ClusterRole' ? role.aggregationRule?.clusterRoleSelectors : [])
   return [
-    ...moved,
-    ...changed.flatMap(({ before: old, after: now }): Risk[] => {
-      if (!grantsAll(before.rules, now)) return [grantAt(old.path)]
+    ...moveRisks,
+    ...changedRules.flatMap(({ before: oldRule, after: newRule }): Risk[] => {
+      if (!grantsAll(before.rules, newRule)) return [grantAt(oldRule.path)]
       // Even an entry that matches no request counts: anyone who creates a role or a binding with it must have it. The
       // permission to create them can come from another role, so this applies to all roles.
-      return grantsAll(after.rules, old) ? [] : [{ would: 'grant less', at: old.path }]
+      return grantsAll(after.rules, oldRule) ? [] : [{ would: 'grant less', at: oldRule.path }]
     }),
     ...(areModelsEqual(selectors(before), selectors(after)) ? [] : [grantAt(before.path)]),
   ]

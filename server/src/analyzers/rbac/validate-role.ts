@@ -21,49 +21,61 @@ export function validateRole(role: AnyRole, options: RoleValidationOptions): Any
 
 /** ValidatePolicyRule. Errors about nonResourceURLs omit the message of kube-apiserver, which contains the whole list. */
 function ruleErrors(rule: PolicyRule, path: string, isNamespaced: boolean): RbacError[] {
-  const errors = [...missing(rule, 'verbs', path, 'verbs must contain at least one value')]
-  const urls = {
+  const errors = [...missingListErrors(rule, 'verbs', path, 'verbs must contain at least one value')]
+  const urlsError = {
     type: 'Invalid' as const,
     path: `${path}.nonResourceURLs`,
     at: atEntry([...rule.path, 'nonResourceURLs']),
   }
   if (rule.nonResourceURLs.length > 0) {
-    if (isNamespaced) errors.push({ fault: 'urls-in-role', rule, ...urls })
+    if (isNamespaced) errors.push({ fault: 'urls-in-role', rule, ...urlsError })
     const { apiGroups, resources, resourceNames } = rule
     const isMixed = [apiGroups, resources, resourceNames].some(list => list.length > 0)
-    return isMixed ? [...errors, { fault: 'urls-with-resources', rule, ...urls }] : errors
+    return isMixed ? [...errors, { fault: 'urls-with-resources', rule, ...urlsError }] : errors
   }
   return [
     ...errors,
-    ...missing(rule, 'apiGroups', path, 'resource rules must supply at least one api group'),
-    ...missing(rule, 'resources', path, 'resource rules must supply at least one resource'),
+    ...missingListErrors(rule, 'apiGroups', path, 'resource rules must supply at least one api group'),
+    ...missingListErrors(rule, 'resources', path, 'resource rules must supply at least one resource'),
   ]
 }
 
 /** Nothing is reported as missing in a rule that could not be read completely. */
-function missing(
+function missingListErrors(
   rule: PolicyRule,
   list: 'verbs' | 'apiGroups' | 'resources',
   path: string,
-  words: string,
+  serverMessage: string,
 ): RbacError[] {
   if (rule[list].length > 0 || rule.incomplete) return []
   return [
-    { fault: 'list-missing', rule, list, ...requiredError(`${path}.${list}`, atEntry([...rule.path, list]), words) },
+    {
+      fault: 'list-missing',
+      rule,
+      list,
+      ...requiredError(`${path}.${list}`, atEntry([...rule.path, list]), serverMessage),
+    },
   ]
 }
 
-/** ValidateClusterRole reports an invalid selector twice. */
+/**
+ * Validates an aggregationRule like ValidateClusterRole, which reports an invalid selector twice: for its fields, and
+ * for the failed conversion.
+ */
 function aggregationErrors(aggregation: AggregationRule, { selectorValues }: RoleValidationOptions): AnyRbacError[] {
   const { clusterRoleSelectors: selectors, incomplete } = aggregation
   const path = 'aggregationRule.clusterRoleSelectors'
   if (selectors.length === 0) {
     if (incomplete) return []
-    const words = 'at least one clusterRoleSelector required if aggregationRule is non-nil'
+    const serverMessage = 'at least one clusterRoleSelector required if aggregationRule is non-nil'
     return [
       {
         of: 'rbac',
-        error: { fault: 'selectors-missing', aggregation, ...requiredError(path, atKey(aggregation.path), words) },
+        error: {
+          fault: 'selectors-missing',
+          aggregation,
+          ...requiredError(path, atKey(aggregation.path), serverMessage),
+        },
       },
     ]
   }
@@ -71,10 +83,10 @@ function aggregationErrors(aggregation: AggregationRule, { selectorValues }: Rol
     const selectorPath = `${path}[${i}]`
     const errors = validateSelector(selector, selectorPath, { values: selectorValues })
     // When converting it to a selector, every version validates the values.
-    const isUseless = errors.length > 0 || validateSelector(selector, selectorPath, { values: true }).length > 0
+    const failsConversion = errors.length > 0 || validateSelector(selector, selectorPath, { values: true }).length > 0
     return [
       ...errors.map((error): AnyRbacError => ({ of: 'selector', error })),
-      ...(isUseless ? [useless(selectorPath, selector.path)] : []),
+      ...(failsConversion ? [useless(selectorPath, selector.path)] : []),
     ]
   })
 }

@@ -19,19 +19,19 @@ export interface ServedAs {
  * Validates apiVersion and kind as kubectl does before it sends an object: both are required and case-sensitive, and
  * the server must serve them. Returns at most one finding.
  */
-export function typeHeaderFindings(object: KubernetesObject, served: ServedAs): Finding[] {
-  const { apiVersion, kind, implied, path } = object
-  if (implied || hasPlaceholder(apiVersion ?? '') || hasPlaceholder(kind ?? '')) return []
+export function typeHeaderFindings(object: KubernetesObject, servedTypes: ServedAs): Finding[] {
+  const { apiVersion, kind, implied: isTypeImplied, path } = object
+  if (isTypeImplied || hasPlaceholder(apiVersion ?? '') || hasPlaceholder(kind ?? '')) return []
   if (kind === undefined || apiVersion === undefined) {
     // A template can add them.
     if (object.root.open) return []
-    const missing = (['apiVersion', 'kind'] as const).filter(
+    const missingKeys = (['apiVersion', 'kind'] as const).filter(
       key => object[key] === undefined && isHeaderEmpty(object, key),
     )
-    return missing.length === 0 ? [] : [missingHeader(object, missing, served)]
+    return missingKeys.length === 0 ? [] : [missingHeader(object, missingKeys, servedTypes)]
   }
-  if (apiVersion === served.apiVersion && served.kinds.includes(kind)) return []
-  return [unservedHeader(apiVersion, kind, path, served)]
+  if (apiVersion === servedTypes.apiVersion && servedTypes.kinds.includes(kind)) return []
+  return [unservedHeader(apiVersion, kind, path, servedTypes)]
 }
 
 /** Missing, null or "". Other types are reported as such. */
@@ -40,17 +40,17 @@ function isHeaderEmpty({ root }: KubernetesObject, key: string): boolean {
   return node === undefined || (node.type === 'scalar' && (node.value === null || node.value === ''))
 }
 
-function missingHeader(object: KubernetesObject, missing: readonly string[], served: ServedAs): Finding {
-  const [only] = served.kinds
-  const kind = object.kind ?? (served.kinds.length === 1 ? only : undefined)
-  const type = kind === undefined ? 'kind' : `${kind} of ${served.apiVersion}`
+function missingHeader(object: KubernetesObject, missingKeys: readonly string[], servedTypes: ServedAs): Finding {
+  const [firstKind] = servedTypes.kinds
+  const kind = object.kind ?? (servedTypes.kinds.length === 1 ? firstKind : undefined)
+  const type = kind === undefined ? 'kind' : `${kind} of ${servedTypes.apiVersion}`
   return {
     rule: 'apiserver/missing-type-meta',
     severity: 'error',
-    message: `kubectl rejects the object: it needs ${missing.join(' and ')}. It looks like a ${type}.`,
+    message: `kubectl rejects the object: it needs ${missingKeys.join(' and ')}. It looks like a ${type}.`,
     at: atEntry(object.path),
-    apiServer: verdict('MissingTypeMeta', missing.at(-1) ?? 'kind', 'decode', undefined),
-    fixes: kind === undefined ? [] : [insertion(object, missing, { apiVersion: served.apiVersion, kind })],
+    apiServer: verdict('MissingTypeMeta', missingKeys.at(-1) ?? 'kind', 'decode', undefined),
+    fixes: kind === undefined ? [] : [insertion(object, missingKeys, { apiVersion: servedTypes.apiVersion, kind })],
   }
 }
 
@@ -71,19 +71,27 @@ function nextAfter({ root }: KubernetesObject, key: string): string | undefined 
   return names[names.indexOf(key) + 1]
 }
 
-function unservedHeader(apiVersion: string, kind: string, path: KubernetesObject['path'], served: ServedAs): Finding {
-  const suggestion = served.kinds.includes(kind)
+function unservedHeader(
+  apiVersion: string,
+  kind: string,
+  path: KubernetesObject['path'],
+  servedTypes: ServedAs,
+): Finding {
+  const suggestedKind = servedTypes.kinds.includes(kind)
     ? kind
-    : (findNearestWord(kind, served.kinds) ?? served.kinds[0] ?? kind)
-  const wrong = [...(apiVersion === served.apiVersion ? [] : ['apiVersion']), ...(kind === suggestion ? [] : ['kind'])]
-  const values: Record<string, string> = { apiVersion: served.apiVersion, kind: suggestion }
-  const titles = wrong.map(key => (key === 'kind' ? `kind ${suggestion}` : served.apiVersion))
+    : (findNearestWord(kind, servedTypes.kinds) ?? servedTypes.kinds[0] ?? kind)
+  const wrongKeys = [
+    ...(apiVersion === servedTypes.apiVersion ? [] : ['apiVersion']),
+    ...(kind === suggestedKind ? [] : ['kind']),
+  ]
+  const values: Record<string, string> = { apiVersion: servedTypes.apiVersion, kind: suggestedKind }
+  const titles = wrongKeys.map(key => (key === 'kind' ? `kind ${suggestedKind}` : servedTypes.apiVersion))
   return {
     rule: 'apiserver/no-kind-match',
     severity: 'error',
-    message: unservedMessage(apiVersion, kind, suggestion, served),
-    ...(Object.hasOwn(served.former, apiVersion) && { tags: ['deprecated'] }),
-    at: atValue([...path, wrong[0] ?? 'apiVersion']),
+    message: unservedMessage(apiVersion, kind, suggestedKind, servedTypes),
+    ...(Object.hasOwn(servedTypes.former, apiVersion) && { tags: ['deprecated'] }),
+    at: atValue([...path, wrongKeys[0] ?? 'apiVersion']),
     apiServer: verdict(
       'NoKindMatch',
       'apiVersion',
@@ -94,7 +102,7 @@ function unservedHeader(apiVersion: string, kind: string, path: KubernetesObject
       {
         title: `Change to ${titles.join(' and ')}`,
         preferred: true,
-        changes: wrong.map(key => ({ op: 'set', path: [...path, key], value: values[key] ?? '' })),
+        changes: wrongKeys.map(key => ({ op: 'set', path: [...path, key], value: values[key] ?? '' })),
       },
     ],
   }

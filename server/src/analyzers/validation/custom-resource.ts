@@ -36,8 +36,8 @@ export interface CustomRules {
 /** Validates every value of the object against the schema's constraints and the custom `rules`. */
 export function constraintFindings(object: KubernetesObject, schema: Schema, rules: CustomRules): Finding[] {
   const findings: Finding[] = []
-  const visit = (written: Node, schema: Schema | undefined, path: Path): void => {
-    const node = deref(written)
+  const visit = (nodeOrAlias: Node, schema: Schema | undefined, path: Path): void => {
+    const node = deref(nodeOrAlias)
     if (!node || !schema || schema.readOnly || findings.length >= MAX_FINDINGS) return
     if (node.type === 'scalar' && hasPlaceholder(node.text)) return
     const part = { object, node, schema, path }
@@ -94,15 +94,18 @@ function scalarFindings(part: Part, { value, text }: ScalarNode, { synonyms }: C
     return [rejectedPartFinding(part, 'Invalid', `must be from ${min} to ${max}.`)]
   if (typeof value === 'string' && [...value].length > max)
     return [rejectedPartFinding(part, 'TooLong', `has more than ${max} characters. Shorten it.`)]
-  const words = Object.keys(part.schema['x-values'] ?? {})
-  if (!isEnum || words.includes(text)) return []
-  const meant = words.find(word => word === synonyms.get(text.toLowerCase())) ?? findNearestWord(text, words)
-  const fixes = replaceValueFixes(errorAt(part.object, 'NotSupported', atValue(part.path)), meant, words)
-  return [rejectedPartFinding(part, 'NotSupported', `cannot be "${truncate(text, 40)}". Use ${listOr(words)}.`, fixes)]
+  const enumValues = Object.keys(part.schema['x-values'] ?? {})
+  if (!isEnum || enumValues.includes(text)) return []
+  const suggestedValue =
+    enumValues.find(word => word === synonyms.get(text.toLowerCase())) ?? findNearestWord(text, enumValues)
+  const fixes = replaceValueFixes(errorAt(part.object, 'NotSupported', atValue(part.path)), suggestedValue, enumValues)
+  return [
+    rejectedPartFinding(part, 'NotSupported', `cannot be "${truncate(text, 40)}". Use ${listOr(enumValues)}.`, fixes),
+  ]
 }
 
-function listFindings(part: Part, { items, open }: SequenceNode): Finding[] {
-  if (open) return []
+function listFindings(part: Part, { items, open: hasTemplatedItems }: SequenceNode): Finding[] {
+  if (hasTemplatedItems) return []
   const { bounds: [min, max] = [0, Infinity], isSet } = part.schema['x-constraints'] ?? {}
   if (items.length < min) return [rejectedPartFinding(part, 'Invalid', 'is an empty list. Add an entry.')]
   if (items.length > max)
@@ -120,6 +123,7 @@ function listFindings(part: Part, { items, open }: SequenceNode): Finding[] {
   })
 }
 
+/** Checks that a mapping has its required fields, and that a union has exactly one field. Skips templated mappings. */
 function structFindings(part: Part): Finding[] {
   const { node, schema, path } = part
   const reader = createReader(node, path)
@@ -127,19 +131,22 @@ function structFindings(part: Part): Finding[] {
     return []
   const { required = [], isUnion } = schema['x-constraints'] ?? {}
   const fields = Object.keys(schema.properties ?? {})
-  const given = fields.filter(key => reader.given(key))
-  const quoted = (keys: readonly string[]) => keys.map(key => `"${key}"`)
-  if (isUnion && given.length === 0) return [rejectedPartFinding(part, 'Invalid', `needs ${listOr(quoted(fields))}.`)]
-  if (isUnion && given.length > 1)
-    return [rejectedPartFinding(part, 'Invalid', `can only have one of ${listAnd(quoted(given))}.`)]
+  const presentKeys = fields.filter(key => reader.given(key))
+  const quoteKeys = (keys: readonly string[]) => keys.map(key => `"${key}"`)
+  if (isUnion && presentKeys.length === 0)
+    return [rejectedPartFinding(part, 'Invalid', `needs ${listOr(quoteKeys(fields))}.`)]
+  if (isUnion && presentKeys.length > 1)
+    return [rejectedPartFinding(part, 'Invalid', `can only have one of ${listAnd(quoteKeys(presentKeys))}.`)]
   return required
-    .filter(key => !given.includes(key))
+    .filter(key => !presentKeys.includes(key))
     .map(key => {
-      const empty: Change = fieldOf(node, key)
+      const addEmptyMapping: Change = fieldOf(node, key)
         ? { op: 'set', path: [...path, key], value: {} }
         : { op: 'insert', path, key, value: {} }
       const isSelector = schemaAt(schema, [key, 'matchLabels']) !== undefined
-      const fixes = isSelector ? [{ title: `Add ${key}: {} (selects all)`, preferred: true, changes: [empty] }] : []
+      const fixes = isSelector
+        ? [{ title: `Add ${key}: {} (selects all)`, preferred: true, changes: [addEmptyMapping] }]
+        : []
       const finding = rejectedPartFinding(part, 'Required', `needs "${key}".`, fixes)
       return { ...finding, apiServer: fieldErrorToVerdict(errorAt(part.object, 'Required', atKey([...path, key]))) }
     })
@@ -157,9 +164,9 @@ function withDefaults(value: unknown, schema: Schema): unknown {
   const defaults = Object.entries(schema.properties ?? {}).flatMap(([key, field]) =>
     field.default === undefined ? [] : [[key, field.default]],
   )
-  const written = Object.entries(value).flatMap(([key, fieldValue]) => {
+  const explicitEntries = Object.entries(value).flatMap(([key, fieldValue]) => {
     const field = schemaAt(schema, [key])
     return field && !field.readOnly && fieldValue !== null ? [[key, withDefaults(fieldValue, field)]] : []
   })
-  return Object.fromEntries([...defaults, ...written])
+  return Object.fromEntries([...defaults, ...explicitEntries])
 }

@@ -18,14 +18,14 @@ export function nullLabelFindings(object: KubernetesObject, selector: LabelSelec
   const labels = valueBelow(root, [...selector.path.slice(object.path.length), 'matchLabels'])
   if (labels?.type !== 'mapping' || labels.hasOutput) return []
   const { all: fields } = fieldsOf(labels)
-  const empty = fields.filter(({ value }) => isUnsetNode(deref(value)))
-  const isAll = empty.length === fields.length && selector.matchExpressions.length === 0
-  return empty.map(({ key }) => {
+  const nullLabels = fields.filter(({ value }) => isUnsetNode(deref(value)))
+  const selectsEverything = nullLabels.length === fields.length && selector.matchExpressions.length === 0
+  return nullLabels.map(({ key }) => {
     const path = [...selector.path, 'matchLabels', key]
     return {
       rule: 'apiserver/label-without-value',
       severity: 'warning',
-      message: `kubectl apply drops the label "${truncate(key, 40)}" because it has no value, so this selects ${isAll ? 'all' : 'more'} ${selected}. Other clients store "". Add the value.`,
+      message: `kubectl apply drops the label "${truncate(key, 40)}" because it has no value, so this selects ${selectsEverything ? 'all' : 'more'} ${selected}. Other clients store "". Add the value.`,
       at: atKey(path),
       fixes: [{ title: 'Change to "" (selects only the empty value)', changes: [{ op: 'set', path, value: '' }] }],
     }

@@ -32,14 +32,14 @@ export function findStructureProblems(
   validate: ValidateFunction,
   schema: Schema,
 ): StructureProblem[] {
-  let isDuplicate = false
+  let hasDuplicateKeys = false
   const value = nodeToValue(root, ({ duplicates }) => {
-    if (duplicates.length > 0) isDuplicate = true
+    if (duplicates.length > 0) hasDuplicateKeys = true
   })
-  if (validate(value) && !isDuplicate) return []
+  if (validate(value) && !hasDuplicateKeys) return []
   const locator = createNodeLocator(root)
   const problems = firstOfEach(validate.errors ?? []).flatMap(error => fromAjv(error, value, schema, locator))
-  return isDuplicate ? [...problems, ...duplicates(root)] : problems
+  return hasDuplicateKeys ? [...problems, ...duplicates(root)] : problems
 }
 
 /** Limits the errors with the same keyword, because lists with aliases can have very many. */
@@ -64,6 +64,10 @@ export function createDecodableFilter(
   return ({ at }) => !at.path.some((_, i) => undecodable.has(JSON.stringify(at.path.slice(0, i + 1))))
 }
 
+/**
+ * Converts an ajv error to an unknown field or a wrong type. The custom keyword "versions" flags a field that only some
+ * Kubernetes versions have; `schema` decides whether this version does.
+ */
 function fromAjv(error: ErrorObject, value: unknown, schema: Schema, locator: NodeLocator): StructureProblem[] {
   const path = fromPointer(error.instancePath, value)
   if (error.keyword === 'versions') {
@@ -107,15 +111,15 @@ function fromPointer(pointer: string, value: unknown): Path {
 function duplicates(root: MappingNode): StructureProblem[] {
   const problems: StructureProblem[] = []
   const seen = new Set<Node>()
-  const open: { node: Node; path: Path }[] = [{ node: root, path: [] }]
-  for (let next = open.pop(); next; next = open.pop()) {
+  const pendingNodes: { node: Node; path: Path }[] = [{ node: root, path: [] }]
+  for (let next = pendingNodes.pop(); next; next = pendingNodes.pop()) {
     const node = deref(next.node)
     if (!node || node.type === 'scalar' || seen.has(node)) continue
     seen.add(node)
     const { path } = next
     if (node.type === 'sequence') {
       node.items.forEach((item, i) => {
-        if (item.value.type !== 'scalar') open.push({ node: item.value, path: [...path, i] })
+        if (item.value.type !== 'scalar') pendingNodes.push({ node: item.value, path: [...path, i] })
       })
       continue
     }
@@ -123,7 +127,7 @@ function duplicates(root: MappingNode): StructureProblem[] {
     for (const { key, entry, first } of fields.duplicates.slice(0, MAX_FINDINGS))
       problems.push(duplicate([...path, key], entry, first))
     for (const { key, value } of fields.all)
-      if (value.type !== 'scalar') open.push({ node: value, path: [...path, key] })
+      if (value.type !== 'scalar') pendingNodes.push({ node: value, path: [...path, key] })
   }
   return problems
 }

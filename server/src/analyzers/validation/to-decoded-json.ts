@@ -21,6 +21,7 @@ export function toDecodedJson(node: Node | undefined, schema: Schema): Decoded |
     return resolved.items.map(item => toDecodedJson(item.value, items) ?? zero(items))
   }
   if (resolved?.type !== 'mapping') return type === 'object' || type === 'array' ? undefined : scalarOf(resolved?.value)
+  // A schema with properties is a Go struct. Without them it is a map, which keeps a null as the zero value.
   const { properties } = schema
   const entries = fieldsOf(resolved).all.flatMap(({ key, value }): [string, Decoded][] => {
     const field = schemaOfField(schema, key)

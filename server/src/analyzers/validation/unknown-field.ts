@@ -37,23 +37,23 @@ export function unknownFieldFinding(
 ): Finding {
   const key = String(path.at(-1))
   const parent = path.slice(0, -1)
-  const full = [...object.path, ...path]
-  const { advice, fixes: intended } =
-    otherVersions(full, versions) ??
+  const documentPath = [...object.path, ...path]
+  const { advice, fixes: suggestedFixes } =
+    otherVersions(documentPath, versions) ??
     findMisplaced(object, path) ??
     suggestMoveIntoSibling(object, path, schema) ??
     likelyField(object, path, schema)
-  const written = nodeAt(object.root, path)
-  const fixes = intended.flatMap(fix => {
+  const valueNode = nodeAt(object.root, path)
+  const fixes = suggestedFixes.flatMap(fix => {
     const [change] = fix.changes
-    return change?.op === 'rename' ? adaptRenameFix(fix, written, schemaAt(schema, [...parent, change.to])) : [fix]
+    return change?.op === 'rename' ? adaptRenameFix(fix, valueNode, schemaAt(schema, [...parent, change.to])) : [fix]
   })
-  const unknown = parent.length === 0 ? `unknown field "${key}"` : `${formatPath(parent)} has no field "${key}"`
+  const problemText = parent.length === 0 ? `unknown field "${key}"` : `${formatPath(parent)} has no field "${key}"`
   return {
     rule: 'apiserver/unknown-field',
     severity: 'error',
-    message: `kubectl rejects the object: ${unknown}. ${advice}`.trimEnd(),
-    at: atKey(full),
+    message: `kubectl rejects the object: ${problemText}. ${advice}`.trimEnd(),
+    at: atKey(documentPath),
     apiServer: {
       type: 'UnknownField',
       path: formatPath(path),
@@ -61,7 +61,7 @@ export function unknownFieldFinding(
       message: `unknown field "${formatPath(path)}"`,
       fatal: true,
     },
-    fixes: fixes.some(isRemoval) ? fixes : [...fixes, removal(key, full)],
+    fixes: fixes.some(isRemoval) ? fixes : [...fixes, removal(key, documentPath)],
   }
 }
 
@@ -75,23 +75,23 @@ function otherVersions(path: Path, { 'x-since': since, 'x-until': until }: Field
 
 /** Detects a key that belongs inside a sibling struct, such as `attachRequired` written next to `spec`. */
 function suggestMoveIntoSibling(
-  { root, path: start }: KubernetesObject,
+  { root, path: objectPath }: KubernetesObject,
   path: Path,
   schema?: Schema,
 ): Misplaced | undefined {
   const key = String(path.at(-1))
   const parent = path.slice(0, -1)
   const structs = Object.entries(schemaAt(schema, parent)?.properties ?? {})
-  const [home] = structs.find(([, { properties }]) => properties && Object.hasOwn(properties, key)) ?? []
-  if (home === undefined) return undefined
-  const struct = deref(nodeAt(root, [...parent, home]))
-  const isFree = struct?.type === 'mapping' && fieldOf(struct, key) === undefined
+  const [siblingKey] = structs.find(([, { properties }]) => properties && Object.hasOwn(properties, key)) ?? []
+  if (siblingKey === undefined) return undefined
+  const struct = deref(nodeAt(root, [...parent, siblingKey]))
+  const canMove = struct?.type === 'mapping' && fieldOf(struct, key) === undefined
   const move: FixPlan = {
-    title: `Move to "${home}"`,
+    title: `Move to "${siblingKey}"`,
     preferred: true,
-    changes: [{ op: 'moveEntry', path: [...start, ...path], to: [...start, ...parent, home] }],
+    changes: [{ op: 'moveEntry', path: [...objectPath, ...path], to: [...objectPath, ...parent, siblingKey] }],
   }
-  return { advice: `It belongs in "${home}".`, fixes: isFree ? [move] : [] }
+  return { advice: `It belongs in "${siblingKey}".`, fixes: canMove ? [move] : [] }
 }
 
 const removal = (key: string, path: Path): FixPlan => ({

@@ -22,11 +22,15 @@ export interface BaselineConfiguration {
   findChanges(named: readonly string[]): UnreadChange[]
 }
 
+/**
+ * Creates a view of the current files with the baseline's .whichrule.yaml files, and records which of these are looked
+ * up.
+ */
 export function openBaselineConfiguration(baseline: Terminal, terminal: Terminal): BaselineConfiguration {
-  const searched = new Set<string>()
+  const configPaths = new Set<string>()
   function treeFor(path: string): FileTree {
     if (basename(path) !== CONFIG_FILE) return terminal.tree
-    searched.add(path)
+    configPaths.add(path)
     return baseline.tree
   }
   return {
@@ -36,17 +40,23 @@ export function openBaselineConfiguration(baseline: Terminal, terminal: Terminal
       entries: terminal.tree.entries,
       read: (path, limit) => treeFor(path).read(path, limit),
     },
-    findChanges: named => changedConfigurations([...searched], named, baseline, terminal),
+    findChanges: userPaths => changedConfigurations([...configPaths], userPaths, baseline, terminal),
   }
 }
 
+/**
+ * Lists the configuration files at `paths` whose settings differ from the baseline. `userPaths` limit what may be read.
+ */
 function changedConfigurations(
   paths: readonly string[],
-  named: readonly string[],
+  userPaths: readonly string[],
   baseline: Terminal,
   terminal: Terminal,
 ): UnreadChange[] {
-  const [findBefore, findAfter] = [createCliConfigFinder(baseline, named), createCliConfigFinder(terminal, named)]
+  const [findBefore, findAfter] = [
+    createCliConfigFinder(baseline, userPaths),
+    createCliConfigFinder(terminal, userPaths),
+  ]
   const uris = paths.flatMap(path => {
     const [before, after] = [findBefore({ path }), findAfter({ path })]
     // A folder without a file of its own only inherits the change.

@@ -43,19 +43,20 @@ export const isTreeBaseline = (option: string, { cwd }: Terminal): boolean =>
  */
 export function openBaseline(option: string, input: string | undefined, terminal: Terminal): Baseline {
   const { cwd } = terminal
-  let first: CommandError | undefined
-  const failure: Failure = (reason, details) => (first ??= new CommandError(`--baseline ${option}: ${reason}`, details))
+  let firstError: CommandError | undefined
+  const recordFailure: Failure = (reason, details) =>
+    (firstError ??= new CommandError(`--baseline ${option}: ${reason}`, details))
   const inputPath = input === undefined ? undefined : resolve(cwd, input)
   const revision = option.startsWith(GIT)
-    ? openRevision(option.slice(GIT.length), inputPath, terminal, failure)
+    ? openRevision(option.slice(GIT.length), inputPath, terminal, recordFailure)
     : undefined
-  const tree = revision ?? folderTree(resolve(cwd, option), inputPath ?? resolve(cwd), failure)
+  const tree = revision ?? folderTree(resolve(cwd, option), inputPath ?? resolve(cwd), recordFailure)
   const read: FileTree['read'] = (path, limit) => {
     try {
       return adaptLineEnds(tree.read(path, limit), path, terminal.tree)
     } catch (error) {
       if (!(error instanceof TooLargeError))
-        failure(`${relative(cwd, path)} cannot be read: ${describeSystemError(error)}.`)
+        recordFailure(`${relative(cwd, path)} cannot be read: ${describeSystemError(error)}.`)
       throw error
     }
   }
@@ -64,18 +65,18 @@ export function openBaseline(option: string, input: string | undefined, terminal
     tree: { ...tree, read },
     // Warnings about skipped files would usually duplicate the current version's warnings.
     err() {},
-    fail: failure,
+    fail: recordFailure,
     isFromDisk: path => revision?.placeOnDisk(path) !== undefined,
     isSamePlace(path) {
-      const place = tree.placeOnDisk(path)
-      return place !== undefined && place === realPathOf(terminal.tree, path)
+      const diskPath = tree.placeOnDisk(path)
+      return diskPath !== undefined && diskPath === realPathOf(terminal.tree, path)
     },
     findChangedSubmodules: tree.findChangedSubmodules,
     findChangeExtent: tree.findChangeExtent,
     findUnseenChanges: tree.findUnseenChanges,
     listLeftOutFiles: tree.listLeftOutFiles,
     requireComplete() {
-      if (first) throw first
+      if (firstError) throw firstError
     },
   }
 }
@@ -90,30 +91,30 @@ function adaptLineEnds(earlier: Buffer, path: string, current: FileTree): Buffer
 }
 
 /**
- * Creates a tree that redirects paths in `input` to the folder `old`. A path outside of `input`, such as ../base, is
- * resolved relative to `old` first, and falls back to the current file.
+ * Creates a tree that redirects paths in `input` to `baselineFolder`. A path outside of `input`, such as ../base, is
+ * resolved relative to `baselineFolder` first, and falls back to the current file.
  */
-function folderTree(old: string, input: string, failure: Failure): EarlierTree {
+function folderTree(baselineFolder: string, input: string, failure: Failure): EarlierTree {
   const folder = DISK.typeAt(input) === 'file' ? dirname(input) : input
-  if (isPathWithin(input, old) && input !== old)
+  if (isPathWithin(input, baselineFolder) && input !== baselineFolder)
     throw failure('this folder is among the files that it is compared with.')
-  const place = (path: string) => {
-    const moved = resolve(old, relative(folder, path))
-    return isPathWithin(folder, path) || DISK.typeAt(moved) ? moved : path
+  const toDiskPath = (path: string) => {
+    const redirectedPath = resolve(baselineFolder, relative(folder, path))
+    return isPathWithin(folder, path) || DISK.typeAt(redirectedPath) ? redirectedPath : path
   }
   return {
-    typeAt: path => DISK.typeAt(place(path)),
+    typeAt: path => DISK.typeAt(toDiskPath(path)),
     realPath(path) {
-      const real = DISK.realPath(place(path))
-      return place(path) === path ? real : resolve(folder, relative(DISK.realPath(old), real))
+      const real = DISK.realPath(toDiskPath(path))
+      return toDiskPath(path) === path ? real : resolve(folder, relative(DISK.realPath(baselineFolder), real))
     },
-    placeOnDisk: path => realPathOf(DISK, place(path)),
+    placeOnDisk: path => realPathOf(DISK, toDiskPath(path)),
     findChangedSubmodules: () => [],
     findChangeExtent: () => 'paths',
     findUnseenChanges: () => [],
     listLeftOutFiles: () => [],
-    entries: path => DISK.entries(place(path)),
-    read: (path, limit) => DISK.read(place(path), limit),
+    entries: path => DISK.entries(toDiskPath(path)),
+    read: (path, limit) => DISK.read(toDiskPath(path), limit),
   }
 }
 

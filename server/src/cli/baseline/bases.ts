@@ -15,14 +15,17 @@ import { type FileGroup, findMissingFiles } from '../group.ts'
 import { kustomizeFileAt } from '../target-files.ts'
 import type { FindReferences } from './references.ts'
 
+/**
+ * Adds the files that the input's kustomizations reference transitively, such as ../base, as context files (`around`).
+ */
 export function withKustomizeBases(input: FilesToCheck, findReferences: FindReferences, cwd: string): FilesToCheck {
   const { groups, reader } = input
   const texts = groups.flatMap(group => group.files)
   if (!texts.some(({ uri }) => isKustomization(uri))) return input
-  const inPath = new Set(texts.map(({ uri }) => resolvePath(uri)))
+  const inputPaths = new Set(texts.map(({ uri }) => resolvePath(uri)))
 
-  /** Fast path: most references point into PATH, and need no disk lookup. */
-  const isInPath = (path: string) => inPath.has(path) || inPath.has(`${path}/${KUSTOMIZATION_FILES[0]}`)
+  /** Fast path: most references point to input files, and need no disk lookup. */
+  const isInput = (path: string) => inputPaths.has(path) || inputPaths.has(`${path}/${KUSTOMIZATION_FILES[0]}`)
 
   function basesOf(group: FileGroup): SourceFile[] {
     const bases = new Map<string, SourceFile>()
@@ -30,9 +33,9 @@ export function withKustomizeBases(input: FilesToCheck, findReferences: FindRefe
     for (const kustomization of kustomizations) {
       const folder = dirname(resolve(cwd, kustomization.uri))
       for (const reference of findReferences(kustomization)) {
-        if (reference.reader !== 'kustomize' || isInPath(reference.path)) continue
+        if (reference.reader !== 'kustomize' || isInput(reference.path)) continue
         const uri = kustomizeFileAt(reader.tree, reference.path, cwd)
-        if (uri === undefined || inPath.has(uri) || bases.has(uri)) continue
+        if (uri === undefined || inputPaths.has(uri) || bases.has(uri)) continue
         const base = readBase(uri, folder, reader, cwd)
         bases.set(uri, base)
         if (isKustomization(uri)) kustomizations.push({ uri, text: base.text() })

@@ -14,6 +14,10 @@ export interface TrackedFile {
   type: 'file' | 'link' | 'submodule'
 }
 
+/**
+ * Classifies how the work tree differs from a revision's `files`: 'nothing', only the 'contents' of regular files, or
+ * 'paths' if files may have been added or removed. When in doubt, it returns 'paths'.
+ */
 export function findChangeExtent(
   files: readonly TrackedFile[],
   workTree: WorkTree,
@@ -23,10 +27,10 @@ export function findChangeExtent(
   if (files.some(({ type }) => type === 'submodule')) return 'paths'
   const index = workTree.index()
   if (files.length !== index.size || !files.every(({ path }) => index.has(path))) return 'paths'
-  const changed = files.filter(({ path }) => !isUnchanged(path))
-  if (!changed.every(({ path, type }) => type === 'file' && isRegularFile(path))) return 'paths'
+  const changedFiles = files.filter(({ path }) => !isUnchanged(path))
+  if (!changedFiles.every(({ path, type }) => type === 'file' && isRegularFile(path))) return 'paths'
   if (workTree.hasUntrackedFiles()) return 'paths'
-  return changed.length === 0 ? 'nothing' : 'contents'
+  return changedFiles.length === 0 ? 'nothing' : 'contents'
 }
 
 /** Returns false for a symbolic link, and for a file below a symbolic link. */

@@ -10,8 +10,8 @@ import { joinChildPath } from '../../node/files/walk.ts'
 import { listAllFilesInBothVersions, type ReadVersions } from './both-versions.ts'
 
 /**
- * Lists the files below PATH that are not in the snapshots, except those that Git knows to be unchanged. The caller
- * only reads a listed file if it can matter.
+ * Lists the files in the input folders that the analysis did not load, except those that Git knows to be unchanged. The
+ * caller only reads a listed file if it can matter.
  */
 export function listOtherChangedPaths(versions: ReadVersions, isInSnapshots: (path: string) => boolean): string[] {
   const { after, baseline } = versions

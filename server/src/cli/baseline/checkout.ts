@@ -21,7 +21,10 @@ export interface Revision {
   isUnchanged(path: string): boolean
 }
 
-/** Finds the files in Git's index that differ from a revision, and that the checkout lacks or has converted. */
+/**
+ * Finds changed files whose content in Git cannot be read from the disk: a sparse checkout omits them (`isLeftOut`), or
+ * .gitattributes converts them on checkout.
+ */
 export function findUnseenChanges(
   revision: Revision,
   workTree: WorkTree,
@@ -36,12 +39,16 @@ export function findUnseenChanges(
     isStagedChange(path) ||
     foldersWithNewAttributes.some(folder => isPathWithin(folder, path)) ||
     !(workTree.isLeftOut(path) || revision.isUnchanged(path))
-  const changed = index.filter(([path, { isSubmodule }]) => !isSubmodule && canMatter(path) && hasChanged(path))
-  const leftOut = changed.map(([path]) => path).filter(path => workTree.isLeftOut(path) && isStagedChange(path))
-  const differing = changed.filter(([path, { id }]) => !workTree.isLeftOut(path) && !workTree.hasContentOf(path, id))
-  const converted = workTree.selectConvertedFiles(differing.map(([path]) => path))
+  const changedEntries = index.filter(([path, { isSubmodule }]) => !isSubmodule && canMatter(path) && hasChanged(path))
+  const omittedPaths = changedEntries
+    .map(([path]) => path)
+    .filter(path => workTree.isLeftOut(path) && isStagedChange(path))
+  const entriesDifferingOnDisk = changedEntries.filter(
+    ([path, { id }]) => !workTree.isLeftOut(path) && !workTree.hasContentOf(path, id),
+  )
+  const convertedPaths = workTree.selectConvertedFiles(entriesDifferingOnDisk.map(([path]) => path))
   return [
-    ...leftOut.map(path => ({ path, reason: 'is not in the sparse checkout' })),
-    ...converted.map(path => ({ path, reason: 'Git converts when it is checked out (.gitattributes)' })),
+    ...omittedPaths.map(path => ({ path, reason: 'is not in the sparse checkout' })),
+    ...convertedPaths.map(path => ({ path, reason: 'Git converts when it is checked out (.gitattributes)' })),
   ]
 }

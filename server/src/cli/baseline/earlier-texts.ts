@@ -15,28 +15,34 @@ import type { Baseline } from './baseline.ts'
  * Returns the current files with their baseline content, or undefined if the baseline may have a different set of
  * files.
  */
-export async function withEarlierTexts(current: FilesToCheck, baseline: Baseline): Promise<FilesToCheck | undefined> {
-  if (baseline.findChangeExtent() === 'paths' || !current.groups.every(isFoundByPaths)) return undefined
+export async function withEarlierTexts(
+  currentInput: FilesToCheck,
+  baseline: Baseline,
+): Promise<FilesToCheck | undefined> {
+  if (baseline.findChangeExtent() === 'paths' || !currentInput.groups.every(isFoundByPaths)) return undefined
   const { cwd, tree } = baseline
   const isEdited = (path: string) => !tree.isShared?.(path) && !baseline.isFromDisk(path)
-  if (current.groups.some(({ around }) => around.some(({ uri }) => isEdited(resolve(cwd, uri))))) return undefined
+  if (
+    currentInput.groups.some(({ around: contextFiles }) => contextFiles.some(({ uri }) => isEdited(resolve(cwd, uri))))
+  )
+    return undefined
 
-  const edited = current.groups
+  const editedFiles = currentInput.groups
     .flatMap(group => group.files)
     .flatMap(({ uri, path }) =>
       path !== undefined && isEdited(path) ? { uri, path, limit: INPUT_LIMITS.foundFileBytes } : [],
     )
   // `typeAt` queues each blob for prefetching, so that Git reads them in one batch.
-  for (const { path } of edited) tree.typeAt(path)
-  const { read, unread } = await readInputFiles(edited, baseline)
-  if (unread.length > 0) return undefined
+  for (const { path } of editedFiles) tree.typeAt(path)
+  const { read: readFiles, unread: unreadFiles } = await readInputFiles(editedFiles, baseline)
+  if (unreadFiles.length > 0) return undefined
 
-  const earlierFiles = new Map(read.map(file => [file.uri, file]))
-  const groups = current.groups.map(group => ({
+  const earlierFiles = new Map(readFiles.map(file => [file.uri, file]))
+  const groups = currentInput.groups.map(group => ({
     ...group,
     files: group.files.map(file => earlierFiles.get(file.uri) ?? file),
   }))
-  return { ...current, groups, reader: createChartReader(tree, cwd, current.reader.checkPath, () => {}) }
+  return { ...currentInput, groups, reader: createChartReader(tree, cwd, currentInput.reader.checkPath, () => {}) }
 }
 
 /**

@@ -26,29 +26,29 @@ export interface ReferencedPath {
 }
 
 /**
- * Follows the references of the current files transitively, and returns the longest paths first. The baseline's
- * references are not needed: removing a reference changes the referring file, which is reported anyway.
+ * Finds the paths that the current files reference transitively, such as kustomize bases, the longest first. The
+ * baseline's references are not needed: removing a reference changes the referring file, which is reported anyway.
  */
 export function followFileReferences(versions: ReadVersions): ReferencedPath[] {
   const { after, baseline, findReferences } = versions
   // References into PATH are skipped, unless files are ignored: a reference can make an ignored file relevant.
-  const searched = after.ignored.length + versions.before.ignored.length === 0 ? after.paths : []
-  if (searched.some(isWorkTree)) return []
+  const coveredFolders = after.ignored.length + versions.before.ignored.length === 0 ? after.paths : []
+  if (coveredFolders.some(isWorkTree)) return []
   const texts = after.groups.flatMap(group => group.files)
   const charts = after.groups.flatMap(group => group.around.filter(({ uri }) => isChartFile(uri)))
   const referrers: SourceText[] = [...texts, ...charts.map(file => ({ uri: file.uri, text: file.text() }))]
-  const visited = new Set(texts.map(({ path }) => path))
+  const visitedPaths = new Set(texts.map(({ path }) => path))
   const referencedPaths = new Map<string, ReferencedPath>()
   const pathsOf = createPathFinder(versions)
   function follow(reference: Reference, referrer: string): void {
     const origin = dirname(resolve(baseline.cwd, referrer))
     for (const path of pathsOf(reference, origin)) {
-      if (referencedPaths.has(path) || searched.some(folder => isPathWithin(folder, path))) continue
+      if (referencedPaths.has(path) || coveredFolders.some(folder => isPathWithin(folder, path))) continue
       const files = filesReadAt(path, origin, versions)
       referencedPaths.set(path, { path, reference, referrer, files })
       for (const file of files) {
-        if (!file.problem && !visited.has(file.path)) referrers.push(...referrerAt(file.path, versions))
-        visited.add(file.path)
+        if (!file.problem && !visitedPaths.has(file.path)) referrers.push(...referrerAt(file.path, versions))
+        visitedPaths.add(file.path)
       }
     }
   }
@@ -60,14 +60,14 @@ export function followFileReferences(versions: ReadVersions): ReferencedPath[] {
 export function findReferencesToFiles(paths: readonly string[], versions: ReadVersions): ReferencedPath[] {
   if (paths.length === 0) return []
   const pathsOf = createPathFinder(versions)
-  const wanted = new Set(paths)
-  const selectRead = (path: string, { isForPlugin }: Reference) =>
-    isForPlugin ? paths.filter(file => isPathWithin(path, file)) : [path].filter(file => wanted.has(file))
+  const pathSet = new Set(paths)
+  const selectReferencedFiles = (path: string, { isForPlugin }: Reference) =>
+    isForPlugin ? paths.filter(file => isPathWithin(path, file)) : [path].filter(file => pathSet.has(file))
   const referrers = versions.after.groups.flatMap(group => group.files)
   return referrers.flatMap(referrer =>
     versions.findReferences(referrer).flatMap(reference =>
       pathsOf(reference, dirname(resolve(versions.baseline.cwd, referrer.uri)))
-        .flatMap(path => selectRead(path, reference))
+        .flatMap(path => selectReferencedFiles(path, reference))
         .map(path => ({ path, reference, referrer: referrer.uri, files: [{ path }] })),
     ),
   )
@@ -80,15 +80,15 @@ const isWorkTree = (folder: string): boolean => existsSync(join(folder, '.git'))
  * repository root, so every ancestor folder that may be read is tried.
  */
 function createPathFinder({ after, baseline }: ReadVersions): (reference: Reference, origin: string) => string[] {
-  const topsAround: (folder: string) => string[] = memoize((folder: string) => {
+  const listPossibleRoots: (folder: string) => string[] = memoize((folder: string) => {
     const parent = dirname(folder)
-    const isLast = parent === folder || isWorkTree(folder) || after.reader.checkPath(parent, folder) !== undefined
-    return isLast ? [folder] : [folder, ...topsAround(parent)]
+    const isOutermost = parent === folder || isWorkTree(folder) || after.reader.checkPath(parent, folder) !== undefined
+    return isOutermost ? [folder] : [folder, ...listPossibleRoots(parent)]
   })
   return ({ path, reader }, origin) => {
     if (reader !== 'gitops') return [resolve(baseline.cwd, path)]
-    const tops = topsAround(origin)
-    return (path === '' ? tops.slice(-1) : tops).map(top => resolve(top, path))
+    const roots = listPossibleRoots(origin)
+    return (path === '' ? roots.slice(-1) : roots).map(root => resolve(root, path))
   }
 }
 

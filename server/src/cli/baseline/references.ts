@@ -78,6 +78,10 @@ const referencesOfDeployers = (file: SourceText): Reference[] =>
       ...referencesOfGenerators(spec),
     ])
 
+/**
+ * Lists the repository paths in the spec of a Flux object. Values files are flagged as data: they matter without
+ * objects.
+ */
 function referencesOfFlux(spec: StructReader): Reference[] {
   const chart = structAt(spec, 'chart', 'spec')
   const isInGit = (owner: StructReader) => structAt(owner, 'sourceRef').text('kind') === 'GitRepository'
@@ -91,13 +95,14 @@ function referencesOfFlux(spec: StructReader): Reference[] {
   ]
 }
 
+/** Lists the repository paths in an Argo CD Application. Values files and plugin folders are flagged as data. */
 function referencesOfApplication(spec: StructReader): Reference[] {
   return [structAt(spec, 'source'), ...spec.structs('sources')].flatMap(source => {
     const folder = source.text('path')
     // "$values/shop.yaml" and "/shop.yaml" are relative to the repository root.
-    const place = (path: string) => (/^[$/]/.test(path) ? path.replace(/^[^/]*\//, '') : posix.join(folder, path))
-    const values = structAt(source, 'helm').texts('valueFiles').map(place)
-    const components = structAt(source, 'kustomize').texts('components').map(place)
+    const toRootPath = (path: string) => (/^[$/]/.test(path) ? path.replace(/^[^/]*\//, '') : posix.join(folder, path))
+    const values = structAt(source, 'helm').texts('valueFiles').map(toRootPath)
+    const components = structAt(source, 'kustomize').texts('components').map(toRootPath)
     if (source.given('plugin'))
       return toRootReference(folder, true).map(reference => ({ ...reference, isForPlugin: true }))
     return [

@@ -20,10 +20,15 @@ export function runGitOrFail(args: string[], cwd: string, failure: Failure, inpu
   }
 }
 
+/**
+ * Creates a cached reader for Git blobs. `expect` queues a blob, so that the next uncached `read` fetches it in one
+ * batch.
+ */
 export function openRepository(folder: string, failure: Failure): Repository {
   const run = (args: string[], input?: string) => runGitOrFail(args, folder, failure, input)
-  const ask = (option: string, ids: readonly string[]) => run(['cat-file', option], ids.map(id => `${id}\n`).join(''))
-  const [blobs, sizes, expected] = [
+  const catFile = (option: string, ids: readonly string[]) =>
+    run(['cat-file', option], ids.map(id => `${id}\n`).join(''))
+  const [blobs, sizes, prefetchQueue] = [
     new Map<string, Buffer>(),
     new Map<string, number>(),
     new Map<string, () => boolean>(),
@@ -35,27 +40,27 @@ export function openRepository(folder: string, failure: Failure): Repository {
   function load(id: string, limit: number): void {
     const ids = [
       id,
-      ...[...expected].flatMap(([expectedId, isNeeded]) => (expectedId !== id && isNeeded() ? expectedId : [])),
+      ...[...prefetchQueue].flatMap(([expectedId, isNeeded]) => (expectedId !== id && isNeeded() ? expectedId : [])),
     ]
-    expected.clear()
-    for (const [, blobId = '', size] of ask('--batch-check', ids)
+    prefetchQueue.clear()
+    for (const [, blobId = '', size] of catFile('--batch-check', ids)
       .toString()
       .matchAll(/^(\w+) blob (\d+)$/gm))
       sizes.set(blobId, Number(size))
-    const wanted = ids.filter(
+    const idsWithinLimit = ids.filter(
       blobId => (sizes.get(blobId) ?? Infinity) <= (blobId === id ? limit : INPUT_LIMITS.smallFileBytes),
     )
-    const output = ask('--batch', wanted)
-    let at = 0
-    for (const blobId of wanted) {
-      const start = output.indexOf('\n', at) + 1
-      at = start + (sizes.get(blobId) ?? 0) + 1
-      blobs.set(blobId, output.subarray(start, at - 1))
+    const output = catFile('--batch', idsWithinLimit)
+    let offset = 0
+    for (const blobId of idsWithinLimit) {
+      const start = output.indexOf('\n', offset) + 1
+      offset = start + (sizes.get(blobId) ?? 0) + 1
+      blobs.set(blobId, output.subarray(start, offset - 1))
     }
   }
   return {
     run,
-    expect: (id, isNeeded) => void (sizes.has(id) || expected.set(id, isNeeded)),
+    expect: (id, isNeeded) => void (sizes.has(id) || prefetchQueue.set(id, isNeeded)),
     read(id, limit) {
       if (!blobs.has(id)) load(id, limit)
       if ((sizes.get(id) ?? 0) > limit) throw new TooLargeError(limit)

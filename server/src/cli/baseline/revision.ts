@@ -46,24 +46,33 @@ export interface EarlierTree extends FileTree {
 }
 
 /**
- * Opens a revision of the repository that contains `cwd`. `searched` is the absolute PATH, if the command has exactly
- * one.
+ * Opens a revision of the repository that contains `cwd`. `inputPath` is absolute, and set if the command reads only
+ * one path.
  */
 export function openRevision(
   revision: string,
-  searched: string | undefined,
+  inputPath: string | undefined,
   { cwd, tree }: Pick<Terminal, 'cwd' | 'tree'>,
   failure: Failure,
 ): EarlierTree {
-  const ask = (args: string[], reason: string) =>
+  const runGit = (args: string[], reason: string) =>
     runGitOrFail(args, cwd, details => failure(reason, details)).toString()
-  const place = ask(['rev-parse', '--is-shallow-repository', '--show-toplevel', '--git-path', 'index'], NO_WORK_TREE)
-  const [, isShallow, top = '', indexFile = ''] = /^(?:(true)|false)\r?\n(.*?)\r?\n([^\n]*?)\r?\n$/s.exec(place) ?? []
-  const commit = findCommit(revision, ask, isShallow ? ` ${SHALLOW_CLONE}` : '')
-  const open = (folder: string) => openRepository(folder, details => failure(notFetched(revision), details))
-  const workTree = openWorkTree(resolve(top), resolve(top, indexFile), open(resolve(top)), tree)
-  const isSearchedWhole = searched !== undefined && realPathOf(tree, searched) === resolve(top)
-  return createRevisionTree(resolve(top), commit, { workTree, disk: tree, open, isSearchedWhole })
+  const revParseOutput = runGit(
+    ['rev-parse', '--is-shallow-repository', '--show-toplevel', '--git-path', 'index'],
+    NO_WORK_TREE,
+  )
+  const [, isShallow, root = '', indexFile = ''] =
+    /^(?:(true)|false)\r?\n(.*?)\r?\n([^\n]*?)\r?\n$/s.exec(revParseOutput) ?? []
+  const commit = findCommit(revision, runGit, isShallow ? ` ${SHALLOW_CLONE}` : '')
+  const openRepositoryAt = (folder: string) => openRepository(folder, details => failure(notFetched(revision), details))
+  const workTree = openWorkTree(resolve(root), resolve(root, indexFile), openRepositoryAt(resolve(root)), tree)
+  const isInputWholeRepository = inputPath !== undefined && realPathOf(tree, inputPath) === resolve(root)
+  return createRevisionTree(resolve(root), commit, {
+    workTree,
+    disk: tree,
+    open: openRepositoryAt,
+    isSearchedWhole: isInputWholeRepository,
+  })
 }
 
 /**
@@ -102,17 +111,17 @@ interface RevisionSource {
  * Builds the file tree of a commit. Unchanged and Git-ignored files are read from the disk, and all other files from
  * Git.
  */
-function createRevisionTree(top: string, commit: string, source: RevisionSource): EarlierTree {
-  const { workTree, disk, isSearchedWhole } = source
-  const listing = listRevision(top, commit, source)
-  const { folders, leftOutFiles, leftOutEntries, entryAt, isOnDisk, isUnchanged } = listing
+function createRevisionTree(root: string, commit: string, source: RevisionSource): EarlierTree {
+  const { workTree, disk, isSearchedWhole: isInputWholeRepository } = source
+  const listing = listRevision(root, commit, source)
+  const { folders, leftOutFiles, leftOutEntries, entryAt, isOnDisk: isOutsideGit, isUnchanged } = listing
   const realPath = createLinkResolver(listing)
   return {
     realPath,
-    placeOnDisk: path => (isOnDisk(realPath(path)) ? realPath(path) : undefined),
-    findChangedSubmodules: () => findChangedSubmodules(top, listing, source),
+    placeOnDisk: path => (isOutsideGit(realPath(path)) ? realPath(path) : undefined),
+    findChangedSubmodules: () => findChangedSubmodules(root, listing, source),
     findChangeExtent: once(() =>
-      isSearchedWhole ? findChangeExtent(listTrackedFiles(folders), workTree, isUnchanged) : 'paths',
+      isInputWholeRepository ? findChangeExtent(listTrackedFiles(folders), workTree, isUnchanged) : 'paths',
     ),
     findUnseenChanges(canMatter) {
       const idAt = (path: string) => (entryAt(path) ?? leftOutEntries.get(path))?.id
@@ -141,47 +150,58 @@ interface RevisionListing {
 }
 
 /** Reads the names and IDs of a commit's files, but not their content. */
-function listRevision(top: string, commit: string, { workTree, open }: RevisionSource): RevisionListing {
+function listRevision(root: string, commit: string, { workTree, open }: RevisionSource): RevisionListing {
   const folders: Folders = new Map()
   const load = (folder: string, commit: string) => addCommit(folders, commit, folder, open(folder))
-  const submodules = load(top, commit)
+  const submodules = load(root, commit)
+  // Files that a sparse checkout omits would otherwise look deleted.
   const leftOutFiles = [...workTree.index().keys()].filter(workTree.isLeftOut)
   const leftOutEntries = removeEntries(folders, leftOutFiles)
   function entryAt(path: string): Entry | undefined {
     const [folder, name] = splitPath(path)
     return folders.get(folder)?.get(name)
   }
-  const isOnDisk: (real: string) => boolean = memoize(
-    (real: string) =>
-      real !== top && (real === dirname(real) || entryAt(real)?.type === 'ignored' || isOnDisk(dirname(real))),
+  const isOutsideGit: (realPath: string) => boolean = memoize(
+    (realPath: string) =>
+      realPath !== root &&
+      (realPath === dirname(realPath) || entryAt(realPath)?.type === 'ignored' || isOutsideGit(dirname(realPath))),
   )
   const isUnchanged = memoize((path: string) => {
     const entry = entryAt(path)
     if (!entry) return false
     return workTree.isRecordedAs(path, entry.id) || workTree.hasContentOf(path, entry.id)
   })
-  return { folders, submodules, leftOutFiles, leftOutEntries, loadSubmodule: load, entryAt, isOnDisk, isUnchanged }
+  return {
+    folders,
+    submodules,
+    leftOutFiles,
+    leftOutEntries,
+    loadSubmodule: load,
+    entryAt,
+    isOnDisk: isOutsideGit,
+    isUnchanged,
+  }
 }
 
 /**
  * Creates a function that resolves symbolic links within the revision, and loads the submodules on the way. A cyclic
  * link stays unresolved, and has no type.
  */
-function createLinkResolver({ entryAt, isOnDisk, loadSubmodule }: RevisionListing): FileTree['realPath'] {
+function createLinkResolver({ entryAt, isOnDisk: isOutsideGit, loadSubmodule }: RevisionListing): FileTree['realPath'] {
   const realPaths = new Map<string, string>()
   function realPath(path: string): string {
     const knownPath = realPaths.get(path)
     if (knownPath !== undefined) return knownPath
     const [folder, name] = splitPath(path)
     if (folder === path) return path
-    const inRealFolder = joinChildPath(realPath(folder), name)
-    realPaths.set(path, inRealFolder)
-    const real = inRealFolder === path ? follow(inRealFolder) : realPath(inRealFolder)
-    realPaths.set(path, real)
-    return real
+    const pathInRealFolder = joinChildPath(realPath(folder), name)
+    realPaths.set(path, pathInRealFolder)
+    const resolvedPath = pathInRealFolder === path ? follow(pathInRealFolder) : realPath(pathInRealFolder)
+    realPaths.set(path, resolvedPath)
+    return resolvedPath
   }
   function follow(path: string): string {
-    if (isOnDisk(path)) return existsSync(path) ? DISK.realPath(path) : path
+    if (isOutsideGit(path)) return existsSync(path) ? DISK.realPath(path) : path
     const entry = entryAt(path)
     // A submodule that is not checked out is empty in both versions.
     if (entry?.type === 'submodule' && existsSync(join(path, '.git'))) loadSubmodule(path, entry.id)
@@ -191,6 +211,7 @@ function createLinkResolver({ entryAt, isOnDisk, loadSubmodule }: RevisionListin
   return realPath
 }
 
+/** Finds the submodules whose commit changed, but that are not checked out, so that their files cannot be compared. */
 function findChangedSubmodules(
   top: string,
   { submodules, entryAt }: RevisionListing,
@@ -210,31 +231,31 @@ function createFileAccess(
   realPath: FileTree['realPath'],
   disk: FileTree,
 ): Pick<FileTree, 'typeAt' | 'entries' | 'read'> {
-  const { folders, entryAt, isOnDisk, isUnchanged } = listing
+  const { folders, entryAt, isOnDisk: isOutsideGit, isUnchanged } = listing
   const queuePrefetch = createPrefetcher(listing)
   return {
     typeAt(path) {
-      const real = realPath(path)
-      if (isOnDisk(real)) return DISK.typeAt(real)
-      const entry = entryAt(real)
-      if (entry) queuePrefetch(real, entry)
+      const resolvedPath = realPath(path)
+      if (isOutsideGit(resolvedPath)) return DISK.typeAt(resolvedPath)
+      const entry = entryAt(resolvedPath)
+      if (entry) queuePrefetch(resolvedPath, entry)
       if (entry?.type === 'file') return 'file'
-      return folders.has(real) ? 'folder' : undefined
+      return folders.has(resolvedPath) ? 'folder' : undefined
     },
     entries(folder) {
-      const real = realPath(folder)
-      if (isOnDisk(real)) return DISK.entries(real)
-      return Array.from(folders.get(real) ?? [], ([name, entry]) => {
-        queuePrefetch(joinChildPath(real, name), entry)
+      const resolvedPath = realPath(folder)
+      if (isOutsideGit(resolvedPath)) return DISK.entries(resolvedPath)
+      return Array.from(folders.get(resolvedPath) ?? [], ([name, entry]) => {
+        queuePrefetch(joinChildPath(resolvedPath, name), entry)
         return { name, isFile: () => entry.type === 'file', isDirectory: () => entry.type === 'folder' }
       })
     },
     read(path, limit) {
-      const real = realPath(path)
-      if (isOnDisk(real)) return DISK.read(real, limit)
-      const entry = entryAt(real)
+      const resolvedPath = realPath(path)
+      if (isOutsideGit(resolvedPath)) return DISK.read(resolvedPath, limit)
+      const entry = entryAt(resolvedPath)
       if (entry?.type !== 'file') throw new Error('it is not a regular file')
-      return isUnchanged(real) ? disk.read(real, limit) : entry.repository.read(entry.id, limit)
+      return isUnchanged(resolvedPath) ? disk.read(resolvedPath, limit) : entry.repository.read(entry.id, limit)
     },
   }
 }

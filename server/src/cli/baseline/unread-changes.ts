@@ -39,11 +39,15 @@ interface Candidate {
   problem?: unknown
 }
 
+/**
+ * Lists the changed files that could matter but were not analyzed, each with the reason, such as "is Jsonnet and is not
+ * built".
+ */
 export function findUnreadChanges(versions: ReadVersions): UnreadChange[] {
   const { cwd } = versions.baseline
   const referencedPaths = followFileReferences(versions)
-  const isInSnapshots = createSnapshotCheck(versions)
-  const otherPaths = listOtherChangedPaths(versions, isInSnapshots)
+  const isAnalyzed = createSnapshotCheck(versions)
+  const otherPaths = listOtherChangedPaths(versions, isAnalyzed)
   const candidates = [
     ...otherPaths.filter(isJsonnetFile).map(path => ({ path, reason: 'is Jsonnet and is not built' })),
     ...ignoredFiles(versions),
@@ -52,16 +56,16 @@ export function findUnreadChanges(versions: ReadVersions): UnreadChange[] {
     ...findReferencesToFiles(otherPaths, versions).flatMap(referencedFiles),
   ]
   // The other searches can skip further folders, so this one comes last.
-  const skipped = filesInSkippedFolders(versions)
-  const changed = [
+  const skippedFiles = filesInSkippedFolders(versions)
+  const changedFiles = [
     ...unseenChanges(referencedPaths, versions),
-    ...[...candidates, ...skipped].filter(
-      candidate => !isInSnapshots(candidate.path) && hasChanged(candidate, versions),
+    ...[...candidates, ...skippedFiles].filter(
+      candidate => !isAnalyzed(candidate.path) && hasChanged(candidate, versions),
     ),
-    ...keepReadInOneVersion(skipped, versions).filter(candidate => hasChanged(candidate, versions)),
+    ...keepReadInOneVersion(skippedFiles, versions).filter(candidate => hasChanged(candidate, versions)),
     ...changedSubmodules(referencedPaths, versions),
   ]
-  return distinctBy(changed, ({ path }) => path).map(({ path, reason }) => ({
+  return distinctBy(changedFiles, ({ path }) => path).map(({ path, reason }) => ({
     uri: relativeUriOfPath(path, cwd),
     reason,
   }))
@@ -84,11 +88,11 @@ function filesInSkippedFolders(versions: ReadVersions): Candidate[] {
   const candidates: Candidate[][] = []
   // The map grows during the loop, as nested folders are skipped.
   for (const [folder, skipReason] of versions.skippedFolders) {
-    const isOfPackages = skipReason === 'dependencies'
+    const isDependencyFolder = skipReason === 'dependencies'
     // A folder that a link also leads to was already read under its other path. That is not enough in a chart, where
     // the path makes a file a template.
-    if (!isOfPackages && !isRenderedByHelm(join(folder, 'file'), versions)) continue
-    const reason = isOfPackages ? `is in ${basename(folder)}` : 'is in a folder that a link also leads to'
+    if (!isDependencyFolder && !isRenderedByHelm(join(folder, 'file'), versions)) continue
+    const reason = isDependencyFolder ? `is in ${basename(folder)}` : 'is in a folder that a link also leads to'
     candidates.push(listFilesInBothVersions(folder, versions).map(file => ({ ...file, reason })))
   }
   return candidates.flat()
@@ -115,9 +119,9 @@ function unseenChanges(referencedPaths: readonly ReferencedPath[], versions: Rea
   const { after, baseline } = versions
   const toRealPath = (path: string) => realPathOf(baseline.tree, path)
   const folders = [...after.paths, ...referencedPaths.map(({ path }) => path)].map(toRealPath)
-  const inputs = after.groups.flatMap(({ files, around }) => [
+  const inputs = after.groups.flatMap(({ files, around: contextFiles }) => [
     ...files,
-    ...around.filter(({ uri }) => isReadInFolder(resolve(baseline.cwd, uri), versions)),
+    ...contextFiles.filter(({ uri }) => isReadInFolder(resolve(baseline.cwd, uri), versions)),
   ])
   const inputPaths = new Set(inputs.map(({ uri }) => toRealPath(resolve(baseline.cwd, uri))))
   const realCwd = toRealPath(baseline.cwd)
@@ -145,21 +149,26 @@ const referencedFiles = ({ reference, referrer, files }: ReferencedPath): Candid
     reason: problem ? notRead(problem) : `is not among the compared files, although ${referrer} may read it`,
   }))
 
-/** Creates a predicate that tells whether the snapshots fully cover a file, so that the engine detects its changes. */
+/**
+ * Creates a predicate that tells whether the diff itself detects changes to a file. That holds for input files, and for
+ * changed context files, such as chart data, unless they contain objects that were not loaded.
+ */
 function createSnapshotCheck(versions: ReadVersions): (path: string) => boolean {
   const { cwd } = versions.baseline
   const groupsOf = (version: Version) => versions[version].groups
-  const texts = once(() => new Set(VERSIONS.flatMap(groupsOf).flatMap(group => group.files.map(({ path }) => path))))
-  const around = once(() =>
+  const inputPaths = once(
+    () => new Set(VERSIONS.flatMap(groupsOf).flatMap(group => group.files.map(({ path }) => path))),
+  )
+  const contextFilesByPath = once(() =>
     mapVersions(
       version => new Map(groupsOf(version).flatMap(group => group.around.map(file => [resolve(cwd, file.uri), file]))),
     ),
   )
   return path => {
-    if (texts().has(path)) return true
+    if (inputPaths().has(path)) return true
     // The snapshots only have its name.
     if (isJsonnetFile(path)) return false
-    const [before, after] = [around().before.get(path), around().after.get(path)]
+    const [before, after] = [contextFilesByPath().before.get(path), contextFilesByPath().after.get(path)]
     if (isSameFile(before, after)) return false
     return isRenderedByHelm(path, versions) || ![before, after].some(hasHiddenObjects)
   }

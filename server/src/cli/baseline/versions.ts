@@ -42,8 +42,9 @@ export interface Comparison {
   given: CheckOptions
 }
 
-export async function diffAgainstBaseline(comparison: Comparison, given: Terminal): Promise<Diff> {
-  const terminal = { ...given, tree: cacheTreeReads(given.tree) }
+/** Compares the current files with --baseline, which is a single file or a tree (a Git revision or a folder). */
+export async function diffAgainstBaseline(comparison: Comparison, uncachedTerminal: Terminal): Promise<Diff> {
+  const terminal = { ...uncachedTerminal, tree: cacheTreeReads(uncachedTerminal.tree) }
   if (!isTreeBaseline(comparison.baseline, terminal)) return compareFiles(comparison, terminal)
   const baseline = openTreeBaseline(comparison, terminal)
   if (comparison.values.target === undefined && baseline.findChangeExtent() === 'nothing') {
@@ -105,18 +106,19 @@ export async function readBothVersions(comparison: Comparison, baseline: Baselin
     }
     return read(comparison, { ...version, tree }, onMissing)
   }
-  const missing = new Map<string, CommandError>()
-  const current = await readVersion({ ...terminal, configTree: configuration.configTree }, (input, error) =>
-    missing.set(input, error),
+  const missingInputs = new Map<string, CommandError>()
+  const currentInput = await readVersion({ ...terminal, configTree: configuration.configTree }, (input, error) =>
+    missingInputs.set(input, error),
   )
-  const after = withKustomizeBases(current, findReferences, terminal.cwd)
+  const after = withKustomizeBases(currentInput, findReferences, terminal.cwd)
   const searchBaseline = () =>
     readVersion(baseline, input => {
-      if (missing.has(input)) throw missing.get(input)
+      if (missingInputs.has(input)) throw missingInputs.get(input)
     }).finally(baseline.requireComplete)
-  const derived = missing.size === 0 ? await withEarlierTexts(current, baseline) : undefined
-  const earlier = derived ?? (await searchBaseline())
-  const before = withKustomizeBases(earlier, findReferences, terminal.cwd)
+  // Fast path: if only file contents changed, the baseline reuses the current file list.
+  const derivedInput = missingInputs.size === 0 ? await withEarlierTexts(currentInput, baseline) : undefined
+  const baselineInput = derivedInput ?? (await searchBaseline())
+  const before = withKustomizeBases(baselineInput, findReferences, terminal.cwd)
   baseline.requireComplete()
   return { before, after, baseline, configuration, findReferences, skippedFolders }
 }
@@ -130,13 +132,13 @@ function read({ words, values: typed, given }: Comparison, terminal: Terminal, o
 
 /** Compares a single input file with a baseline that is also a single file. */
 async function compareFiles(comparison: Comparison, terminal: Terminal): Promise<Diff> {
-  const [old, ...others] = await readBaselineFiles(comparison.baseline, terminal)
+  const [baselineFile, ...extraFiles] = await readBaselineFiles(comparison.baseline, terminal)
   const { groups } = await read(comparison, terminal)
-  if (others.length > 0 || groups.flatMap(({ files }) => files).length > 1)
+  if (extraFiles.length > 0 || groups.flatMap(({ files }) => files).length > 1)
     throw new CommandError(`--baseline ${comparison.baseline}: a file can only be compared with one file.`)
   const before = groups.map(group => ({
     ...group,
-    files: group.files.map(file => ({ ...file, text: old?.text ?? '' })),
+    files: group.files.map(file => ({ ...file, text: baselineFile?.text ?? '' })),
   }))
   return compare({ before, after: groups }, comparison, terminal)
 }
@@ -144,25 +146,30 @@ async function compareFiles(comparison: Comparison, terminal: Terminal): Promise
 /** Builds a snapshot for each version and runs the engine's diff, unless the inputs are identical. */
 function compare(
   groups: Versions<FileGroup[]>,
-  { values, given }: Comparison,
+  { values, given: cliOptions }: Comparison,
   terminal: Terminal,
   unreadChanges: readonly UnreadChange[] = [],
 ): Diff {
   const isSame = unreadChanges.length === 0 && isSameGroups(groups.before, groups.after)
   if (isSame && values.target === undefined) return joinDiffs([])
-  const [was, now] = [openGroupsAsCluster(groups.before, given), openGroupsAsCluster(groups.after, given)]
+  const [oldVersion, newVersion] = [
+    openGroupsAsCluster(groups.before, cliOptions),
+    openGroupsAsCluster(groups.after, cliOptions),
+  ]
   // The snapshots share identical files, except files that are an input in one version and only context (`around`) in
   // the other.
-  const isAround = new Set(was.group.around.map(({ uri }) => uri))
-  const differing = [
-    ...now.group.files.filter(({ uri }) => isAround.has(uri)),
-    ...now.group.around.filter(({ uri }) => !isAround.has(uri)),
+  const oldContextUris = new Set(oldVersion.group.around.map(({ uri }) => uri))
+  const unsharedFiles = [
+    ...newVersion.group.files.filter(({ uri }) => oldContextUris.has(uri)),
+    ...newVersion.group.around.filter(({ uri }) => !oldContextUris.has(uri)),
   ]
-  const shared = now.snapshot.withFiles(differing.map(({ uri }) => [uri, undefined]))
-  const before = withAllFiles(shared, [...was.snapshot.files.values()]).withDefinitions(was.group.definitions)
-  const target = filterGroupsByTarget([now, { snapshot: before }], values.target)[0]?.target
+  const sharedSnapshot = newVersion.snapshot.withFiles(unsharedFiles.map(({ uri }) => [uri, undefined]))
+  const before = withAllFiles(sharedSnapshot, [...oldVersion.snapshot.files.values()]).withDefinitions(
+    oldVersion.group.definitions,
+  )
+  const target = filterGroupsByTarget([newVersion, { snapshot: before }], values.target)[0]?.target
   return runWithProgress(
-    diffSnapshots({ before, after: now.snapshot }, { ...now.options, target, unreadChanges }),
+    diffSnapshots({ before, after: newVersion.snapshot }, { ...newVersion.options, target, unreadChanges }),
     'Comparing the versions',
     terminal,
   )
@@ -176,7 +183,11 @@ function isSameGroups(before: readonly FileGroup[], after: readonly FileGroup[])
     after,
     (a, b) =>
       JSON.stringify(a.definitions) === JSON.stringify(b.definitions) &&
-      isSameList(a.files, b.files, (was, now) => was.uri === now.uri && was.text === now.text) &&
-      isSameList(a.around, b.around, (was, now) => was.uri === now.uri && isSameFile(was, now)),
+      isSameList(
+        a.files,
+        b.files,
+        (oldFile, newFile) => oldFile.uri === newFile.uri && oldFile.text === newFile.text,
+      ) &&
+      isSameList(a.around, b.around, (oldFile, newFile) => oldFile.uri === newFile.uri && isSameFile(oldFile, newFile)),
   )
 }

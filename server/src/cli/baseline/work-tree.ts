@@ -40,7 +40,9 @@ interface IndexEntry {
   size: number
 }
 
-/** `indexFile` is the absolute path of .git/index. */
+/**
+ * Creates the queries that compare the files on disk with Git's index. `indexFile` is the absolute path of .git/index.
+ */
 export function openWorkTree(top: string, indexFile: string, repository: Repository, tree: FileTree): WorkTree {
   const indexWrittenAt = once(() => statSync(indexFile).mtimeMs)
   const index = once(() => readIndex(top, repository))

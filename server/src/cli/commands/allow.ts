@@ -49,21 +49,26 @@ export const allowCommand: Command<typeof OPTIONS> = {
   run,
 }
 
+/**
+ * Runs `whichrule allow`: prints the best edit that allows the requests, and applies it with --write. Returns 1 if a
+ * request stays denied, or if --write could not apply the whole edit.
+ */
 async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Promise<ExitStatus> {
   const { values, positionals } = args
   const format = values.format ?? 'text'
   const isPiped = positionals.some(word => parseFileDescriptor(word) !== undefined)
   if (values.write && (isPiped || isExternalTarget(expandTargetOption(values, terminal))))
     throw new CommandError('--write cannot be used with objects from standard input, --external or --context.')
-  const { lines, chosen, together } = await openQuestions('allow', args, terminal)
+  const { lines, chosen: selectedGroups, together: mergedGroup } = await openQuestions('allow', args, terminal)
   const requests: Request[] = []
   for await (const line of lines) requests.push(...line.requests)
   if (requests.length === 0) throw new CommandError(`${values.requests} has no request.`)
-  const broken = chosen.find(({ group }) => group.config?.isComplete === false)?.group.config
-  if (broken && values.write) throw new CommandError(`correct ${broken.uri} first, because it can exclude files.`)
+  const brokenConfig = selectedGroups.find(({ group }) => group.config?.isComplete === false)?.group.config
+  if (brokenConfig && values.write)
+    throw new CommandError(`correct ${brokenConfig.uri} first, because it can exclude files.`)
   // A file that cannot be read can change what an edit opens.
   if (terminal.hasFailed()) return 2
-  const { snapshot, options, target } = together
+  const { snapshot, options, target } = mergedGroup
   const isLog = values.requests !== undefined
   const allowance = runWithProgress(
     allowRequests(requests, snapshot, { ...options, target, isLog, exact: values.exact }),
@@ -71,7 +76,7 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
     terminal,
   )
   const changes = (allowance.edits[0]?.files ?? []).map(({ uri, text }) => ({
-    file: fileAt(uri, together, terminal),
+    file: fileAt(uri, mergedGroup, terminal),
     text,
   }))
   const [edit] = allowance.edits
@@ -83,7 +88,7 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
   else await terminal.out(formatAllowance(allowance, changes, terminal), 'patch')
   const isUnfinished = refusal !== undefined || (values.write && edit?.objects !== undefined)
   if (allowance.remaining.length === 0) return isUnfinished ? 1 : 0
-  reportOtherGaps(chosen, terminal)
+  reportOtherGaps(selectedGroups, terminal)
   return 1
 }
 
@@ -101,8 +106,8 @@ function whyReviewIsNeeded({ dangers, subjectCount }: AllowEdit): string | undef
  * its encoding.
  */
 function fileAt(uri: string, { group, snapshot }: OpenGroup, { cwd, tree }: Terminal): TextFile {
-  const known = group.files.find(file => file.uri === uri)
-  if (known) return known
+  const inputFile = group.files.find(file => file.uri === uri)
+  if (inputFile) return inputFile
   const path = resolve(cwd, uri)
   const text = snapshot.files.get(uri)?.text()
   if (text === undefined) return { uri, path, text: '', byteOrderMark: false, writable: true, isNew: true }
@@ -118,16 +123,17 @@ function fileAt(uri: string, { group, snapshot }: OpenGroup, { cwd, tree }: Term
  * and are never deleted.
  */
 function write(changes: readonly FileChange[], terminal: Terminal): void {
-  const written: FileChange[] = []
+  const writtenChanges: FileChange[] = []
   for (const change of changes.toSorted((a, b) => Number(!!a.file.isNew) - Number(!!b.file.isNew))) {
     const problem = writeTextFile(change.file, change.text)
     if (problem !== undefined) {
-      for (const { file, text } of written) {
+      for (const { file, text } of writtenChanges) {
+        // `writeTextFile` returns an error message on failure, so this reports the files that stay changed.
         if (file.isNew || writeTextFile({ ...file, text }, file.text)) terminal.err(`wrote ${file.uri}`)
       }
       throw new CommandError(`${change.file.uri} was not written: ${problem}.`)
     }
-    written.push(change)
+    writtenChanges.push(change)
   }
-  for (const { file } of written) terminal.err(`wrote ${file.uri}`)
+  for (const { file } of writtenChanges) terminal.err(`wrote ${file.uri}`)
 }

@@ -106,12 +106,12 @@ export const checkCommand: Command<typeof OPTIONS> = {
 }
 
 async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Promise<ExitStatus> {
-  const { values: typed, positionals } = withNamedChart(args, terminal)
-  const values = expandTargetOption(typed, terminal)
+  const { values: rawValues, positionals } = withNamedChart(args, terminal)
+  const values = expandTargetOption(rawValues, terminal)
   const format = values.format ?? 'text'
   const severity = values.severity
   const failOn = values['fail-on'] ?? 'error'
-  const given = {
+  const cliOptions = {
     kubernetesVersion: parseVersionOption(values['kubernetes-version']),
     featureGates: parseFeatureGatesOption(values['feature-gates']),
     bucketPermission: parseBucketOption(values['bucket-permission']),
@@ -121,43 +121,43 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
   }
   rejectConflictingOptions(values, positionals)
   const paths = pathsOrDefault(positionals, values)
-  const filesToCheck = await readFilesToCheck(paths, terminal, values, given, {
+  const filesToCheck = await readFilesToCheck(paths, terminal, values, cliOptions, {
     needsMarkers: true,
     exclude: parseExcludeOption(values.exclude),
   })
-  const presets = filesToCheck.groups.flatMap(group => resolveCheckOptions(group, given).presets ?? [])
-  const least = severity ?? (format === 'json' ? 'hint' : leastSeverity(presets))
+  const presets = filesToCheck.groups.flatMap(group => resolveCheckOptions(group, cliOptions).presets ?? [])
+  const minSeverity = severity ?? (format === 'json' ? 'hint' : leastSeverity(presets))
   const baseline =
     values.baseline === undefined ? undefined : await readBaselineTexts(values.baseline, positionals, values, terminal)
   if (values.fix) failIncomplete(filesToCheck.groups, terminal)
-  const opened = filterGroupsByTarget(
-    filesToCheck.groups.map(group => openFileGroup(group, { ...given, baseline })),
+  const openGroups = filterGroupsByTarget(
+    filesToCheck.groups.map(group => openFileGroup(group, { ...cliOptions, baseline })),
     values.target,
   ).map(group => withOwnFiles(group, terminal))
-  const results = opened.map(group => checkGroup(group, { ...values, least }, terminal))
-  reportGaps(opened, terminal)
+  const results = openGroups.map(group => checkGroup(group, { ...values, least: minSeverity }, terminal))
+  reportGaps(openGroups, terminal)
   if (values['dry-run']) {
     await printFixes(results, terminal)
-    reportSkippedFixes(results, { ...values, least }, terminal)
+    reportSkippedFixes(results, { ...values, least: minSeverity }, terminal)
     // Nothing was written, so the exit status describes the unchanged files.
-    const problems = opened.flatMap(unchanged => [
-      ...(unchanged.group.config?.problems ?? []),
-      ...checkGroupFiles(unchanged, terminal),
+    const problems = openGroups.flatMap(originalGroup => [
+      ...(originalGroup.group.config?.problems ?? []),
+      ...checkGroupFiles(originalGroup, terminal),
     ])
     return isFailedReport({ problems: problems.filter(isRootCause), failOn }) ? 1 : 0
   }
-  const written: GroupResult[] = []
-  for (const result of results) written.push(await writeFixed(result, terminal))
-  if (values.fix) reportSkippedFixes(written, { ...values, least }, terminal)
+  const finalResults: GroupResult[] = []
+  for (const result of results) finalResults.push(await writeFixed(result, terminal))
+  if (values.fix) reportSkippedFixes(finalResults, { ...values, least: minSeverity }, terminal)
   const isDefaultFolder = positionals.length === 0 && paths.length > 0
   const defaultFolder = isDefaultFolder
     ? { ignoresStdin: values.baseline !== '-' && isStdinRedirected(terminal) }
     : undefined
-  const fullReport = { ...toReport(filesToCheck, written, given, terminal), failOn, defaultFolder }
+  const fullReport = { ...toReport(filesToCheck, finalResults, cliOptions, terminal), failOn, defaultFolder }
   // JSON has all problems. The other formats have one problem per root cause.
   const report = format === 'json' ? fullReport : { ...fullReport, problems: fullReport.problems.filter(isRootCause) }
   await terminal.out(
-    checkFormats[format](filterReportBySeverity(report, least), {
+    checkFormats[format](filterReportBySeverity(report, minSeverity), {
       ...terminal,
       nameObject: createObjectNamer(filesToCheck.groups),
     }),
@@ -239,7 +239,7 @@ function checkGroup(opened: OpenGroup, { fix, unsafe = false, least }: FixOption
  * unchanged.
  */
 async function writeFixed(result: GroupResult, terminal: Terminal): Promise<GroupResult> {
-  const { group, fixed, rejected } = result
+  const { group, fixed: fixTitlesByUri, rejected: rejectedFixes } = result
   const files = new Map<string, TextFile>(group.files.map(file => [file.uri, file]))
   const write = (source: SourceText): SourceText => {
     const file = files.get(source.uri)
@@ -249,11 +249,11 @@ async function writeFixed(result: GroupResult, terminal: Terminal): Promise<Grou
       terminal.fail(`${file.uri} was not fixed: ${problem}.`)
       return { uri: file.uri, text: file.text }
     }
-    for (const title of fixed.get(file.uri) ?? []) terminal.err(`fixed ${file.uri}: ${title}`)
+    for (const title of fixTitlesByUri.get(file.uri) ?? []) terminal.err(`fixed ${file.uri}: ${title}`)
     return source
   }
   const texts = await runUninterrupted(() => result.texts.map(write))
-  reportRejectedFixes(rejected, terminal)
+  reportRejectedFixes(rejectedFixes, terminal)
   const isWritten = texts.every((source, i) => source === result.texts[i])
   return isWritten ? result : { ...result, texts, problems: checkTexts(texts, result, terminal) }
 }
@@ -306,22 +306,22 @@ function reportSkippedFixes(results: readonly GroupResult[], { least, unsafe }: 
 function toReport(
   { ignored, unread }: FilesToCheck,
   results: GroupResult[],
-  given: CheckOptions,
+  cliOptions: CheckOptions,
   terminal: Terminal,
 ): Omit<CheckReport, 'failOn'> {
   const groups = results.map(({ group }) => group)
   const files = groups.flatMap(group => group.files)
   const configs = groups.flatMap(({ config }) => (config ? [config] : []))
   const texts = results.flatMap(result => result.texts)
-  const versions = groups.map(group => resolveCheckOptions(group, given).kubernetesVersion ?? formatMinor(NEWEST))
+  const versions = groups.map(group => resolveCheckOptions(group, cliOptions).kubernetesVersion ?? formatMinor(NEWEST))
   const fileProblems = results.flatMap(result => result.problems)
   const problems = [...configs.flatMap(config => config.problems), ...fileProblems]
-  const withProblems = new Set(fileProblems.map(({ uri }) => uri))
+  const urisWithProblems = new Set(fileProblems.map(({ uri }) => uri))
   const contextTexts = groups
-    .flatMap(({ around }) => around.filter(({ uri }) => withProblems.has(uri)))
+    .flatMap(({ around: contextFiles }) => contextFiles.filter(({ uri }) => urisWithProblems.has(uri)))
     .map(file => ({ uri: file.uri, text: file.text() }))
   return {
-    kubernetesVersion: [...new Set(versions)].join(', ') || (given.kubernetesVersion ?? formatMinor(NEWEST)),
+    kubernetesVersion: [...new Set(versions)].join(', ') || (cliOptions.kubernetesVersion ?? formatMinor(NEWEST)),
     problems,
     texts: new Map([...configs, ...texts, ...contextTexts].map(({ uri, text }) => [uri, text])),
     // A prefilter decides which Go files are kept, so only those with a problem are counted.
@@ -332,7 +332,7 @@ function toReport(
       texts.filter(({ uri }) => !isGoFile(uri)).reduce((sum, { text }) => sum + parseStream(text).documents.length, 0),
     empty: () =>
       groups.reduce(
-        (sum, group, i) => sum + countFilesWithoutObjects(results[i], resolveCheckOptions(group, given)),
+        (sum, group, i) => sum + countFilesWithoutObjects(results[i], resolveCheckOptions(group, cliOptions)),
         0,
       ),
     ignored: ignored.length,

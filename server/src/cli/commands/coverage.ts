@@ -50,18 +50,18 @@ export const coverageCommand: Command<typeof OPTIONS> = {
 async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Promise<ExitStatus> {
   const { values, positionals } = args
   const format = values.format ?? 'text'
-  const engine = values.sql
+  const sqlEngine = values.sql
   // The shell replaces a pattern after --log by several words.
-  const [policy = '.', ...words] = positionals
-  const logs = values.log && [...values.log, ...words]
-  if (words.length > 0 && !logs) {
+  const [policy = '.', ...extraLogs] = positionals
+  const logs = values.log && [...values.log, ...extraLogs]
+  if (extraLogs.length > 0 && !logs) {
     throw new CommandError('coverage needs one POLICY, or - for standard input.')
   }
   if (policy === '-' && logs?.includes('-')) throw new CommandError('only one input can be "-" (standard input).')
   const { file, kubernetesVersion, operations } = await readPolicy(policy, values['kubernetes-version'], terminal)
   const coverage = coverageOf(file, { kubernetesVersion, operations })
-  const accepted = acceptAuditPolicy(findAuditPolicy(file), { kubernetesVersion, operations })
-  if (!coverage || !accepted) {
+  const acceptedPolicy = acceptAuditPolicy(findAuditPolicy(file), { kubernetesVersion, operations })
+  if (!coverage || !acceptedPolicy) {
     terminal.err(
       findAuditPolicy(file)
         ? `whichrule: kube-apiserver rejects the audit policy in ${file.uri}. whichrule check shows why.`
@@ -71,19 +71,19 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
   }
   const note = formatCoverageLimits(coverage)
   if (note) terminal.err(`whichrule: ${note}`)
-  if (engine) {
-    await terminal.out(buildAuditLogQuery(engine, accepted))
+  if (sqlEngine) {
+    await terminal.out(buildAuditLogQuery(sqlEngine, acceptedPolicy))
     return 0
   }
-  const log = logs && (await readAuditLogs(logs, accepted, terminal))
+  const log = logs && (await readAuditLogs(logs, acceptedPolicy, terminal))
   await terminal.out(formatCoverage({ ...coverage, ...(log && { log }) }, format, terminal), format)
   return 0
 }
 
 /** Reads the single audit policy at a path, with its configured options. Throws if a folder has none or several. */
 async function readPolicy(path: string, version: string | undefined, terminal: Terminal) {
-  const given = { kubernetesVersion: requireSingleVersion(version, 'coverage') }
-  const { groups } = await readFilesToCheck([path], terminal, {}, given)
+  const cliOptions = { kubernetesVersion: requireSingleVersion(version, 'coverage') }
+  const { groups } = await readFilesToCheck([path], terminal, {}, cliOptions)
   const groupedFiles = groups.flatMap(group => group.files.map(file => ({ group, file })))
   const policies = groupedFiles.length > 1 ? groupedFiles.filter(({ file }) => findAuditPolicy(file)) : groupedFiles
   if (!policies[0]) throw new CommandError(`${path}: no audit policy in these files.`)
@@ -97,5 +97,5 @@ async function readPolicy(path: string, version: string | undefined, terminal: T
       `whichrule: ${group.config.uri} has mistakes, so operations can be missing. whichrule check shows them.`,
     )
   }
-  return { file, ...resolveCheckOptions(group, given), operations: group.config?.config.operations }
+  return { file, ...resolveCheckOptions(group, cliOptions), operations: group.config?.config.operations }
 }

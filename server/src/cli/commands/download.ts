@@ -63,15 +63,15 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
   const { values, positionals: words } = withNamedChart(args, terminal)
   if (isExternalTarget(expandTargetOption(values, terminal)))
     throw new CommandError('download cannot use --external or --context.')
-  const given = {
+  const cliOptions = {
     kubernetesVersion: requireSingleVersion(values['kubernetes-version'], 'download'),
     namespace: parseNamespaceOption(values.namespace),
   }
-  const versions = await readAllVersions(words, values, given, terminal)
-  const opened = versions.flatMap(groups => openAsCommandsDo(groups, given))
+  const versions = await readAllVersions(words, values, cliOptions, terminal)
+  const openGroups = versions.flatMap(groups => openAsCommandsDo(groups, cliOptions))
   const findMissing = async (findDownload: FindDownload) => {
-    const current = opened.map(({ snapshot }) => ({ snapshot: snapshot.withDownloads(findDownload) }))
-    return filterGroupsByTarget(current, values.target).flatMap(({ snapshot, target }) =>
+    const updatedGroups = openGroups.map(({ snapshot }) => ({ snapshot: snapshot.withDownloads(findDownload) }))
+    return filterGroupsByTarget(updatedGroups, values.target).flatMap(({ snapshot, target }) =>
       runWithProgress(findMissingSources(snapshot, { target }), BUILDING, terminal),
     )
   }
@@ -80,22 +80,23 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
   return 0
 }
 
+/** Reads the current files and, with --baseline, the baseline's files, because both can need downloads. */
 async function readAllVersions(
   words: readonly string[],
-  typed: TargetValues & { baseline?: string },
-  given: CheckOptions,
+  rawValues: TargetValues & { baseline?: string },
+  cliOptions: CheckOptions,
   terminal: Terminal,
 ): Promise<FileGroup[][]> {
-  const { baseline } = typed
+  const { baseline } = rawValues
   if (baseline !== undefined && isTreeBaseline(baseline, terminal)) {
-    const comparison = { baseline, words, values: typed, given }
+    const comparison = { baseline, words, values: rawValues, given: cliOptions }
     const { before, after } = await readBothVersions(comparison, openTreeBaseline(comparison, terminal), terminal)
     return [after.groups, before.groups]
   }
-  const values = expandTargetOption(typed, terminal)
-  const current = await readFilesToCheck(pathsOrDefault(words, values), terminal, values, given)
+  const values = expandTargetOption(rawValues, terminal)
+  const current = await readFilesToCheck(pathsOrDefault(words, values), terminal, values, cliOptions)
   if (baseline === undefined) return [current.groups]
-  return [current.groups, (await readFilesToCheck([baseline], terminal, {}, given)).groups]
+  return [current.groups, (await readFilesToCheck([baseline], terminal, {}, cliOptions)).groups]
 }
 
 /**

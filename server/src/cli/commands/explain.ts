@@ -40,28 +40,29 @@ export const explainCommand: Command<typeof OPTIONS> = {
   run,
 }
 
+/** Runs `whichrule explain`. Returns 1 if no policy applies to a request; a denied request is not a failure. */
 async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Promise<ExitStatus> {
   const format = args.values.format ?? 'text'
-  const { lines, explainedErrors, chosen } = await openQuestions('explain', args, terminal)
+  const { lines, explainedErrors, chosen: selectedGroups } = await openQuestions('explain', args, terminal)
   const answer = (request: Request) =>
-    chosen.flatMap(({ snapshot, options, target }) =>
+    selectedGroups.flatMap(({ snapshot, options, target }) =>
       runWithProgress(explainRequest(request, snapshot, { ...options, target }), 'Explaining the request', terminal),
     )
   const isVerbose = args.values.verbose === true
-  const view = { ...terminal, isVerbose, nameObject: createObjectNamer(chosen.map(({ group }) => group)) }
+  const view = { ...terminal, isVerbose, nameObject: createObjectNamer(selectedGroups.map(({ group }) => group)) }
   let status: ExitStatus = 0
-  let between = ''
+  let separator = ''
   for (const error of explainedErrors) await terminal.out(formatErrorCauses(format, error, view.nameObject), format)
   for await (const { requests, main } of lines) {
     const answeredRequests = requests.map(request => ({ request, explanations: answer(request) }))
     const { answers, main: mainIndex } = moveAuditToSentRequests(answeredRequests, main)
     for (const part of formatAnswers(format, answers, mainIndex, view)) {
-      await terminal.out(between + part, format)
-      between = format === 'text' ? '\n' : ''
+      await terminal.out(separator + part, format)
+      separator = format === 'text' ? '\n' : ''
     }
     if (answers.some(({ explanations }) => explanations.length === 0)) status = 1
     if (terminal.isClosed()) break
   }
-  if (status === 1) reportOtherGaps(chosen, terminal)
+  if (status === 1) reportOtherGaps(selectedGroups, terminal)
   return status
 }

@@ -51,21 +51,21 @@ export const permissionsCommand: Command<typeof OPTIONS> = {
 }
 
 async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Promise<ExitStatus> {
-  const { values: typed, positionals: paths } = withNamedChart(args, terminal)
-  const request = typed.request === undefined ? undefined : withRequestFlags(typed.request, typed)
-  const values = expandTargetOption(typed, terminal)
+  const { values: rawValues, positionals: paths } = withNamedChart(args, terminal)
+  const request = rawValues.request === undefined ? undefined : withRequestFlags(rawValues.request, rawValues)
+  const values = expandTargetOption(rawValues, terminal)
   const format = values.format ?? 'text'
   if (request === undefined && (values.as === undefined || (values.subresource ?? values.selector) !== undefined)) {
     throw new CommandError('permissions needs either --as USER or a request, such as "get secrets".')
   }
-  const given = { namespace: parseNamespaceOption(values.namespace) }
-  const { groups } = await readFilesToCheck(pathsOrDefault(paths, values), terminal, values, given, {
+  const cliOptions = { namespace: parseNamespaceOption(values.namespace) }
+  const { groups } = await readFilesToCheck(pathsOrDefault(paths, values), terminal, values, cliOptions, {
     ...clusterQuestionOfRequests(request === undefined ? [] : [request]),
     analyzers: ['rbac'],
   })
-  const opened = openGroupsAsCluster(groups, given, values.target)
-  reportMissingBases([opened], terminal)
-  const { snapshot, options } = opened
+  const mergedGroup = openGroupsAsCluster(groups, cliOptions, values.target)
+  reportMissingBases([mergedGroup], terminal)
+  const { snapshot, options } = mergedGroup
   const view = { ...terminal, nameObject: createObjectNamer(groups) }
   if (request !== undefined) return printHolders(request, snapshot, options, format, view)
   const who = { user: values.as ?? '', ...(values['as-group'] && { groups: values['as-group'] }) }

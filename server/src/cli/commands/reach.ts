@@ -2,7 +2,8 @@ import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { joinShortList } from '../../analyzers/quoting.ts'
 import type { Reach } from '../../api/reach.ts'
-import { listConnections, listWorkloads, MAX_LISTED_CONNECTIONS } from '../../features/query/reach.ts'
+import { DISPLAY_LIMITS } from '../../base/limits.ts'
+import { listConnections, listWorkloads } from '../../features/query/reach.ts'
 import { parseScope } from '../../features/query/reach-scope.ts'
 import { isDns1123Label } from '../../kubernetes/names.ts'
 import { findNearestBy } from '../../kubernetes/nearest.ts'
@@ -58,9 +59,9 @@ export const reachCommand: Command<typeof OPTIONS> = {
 }
 
 async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Promise<ExitStatus> {
-  const { values: typed, positionals } = withNamedChart(args, terminal)
+  const { values: rawValues, positionals } = withNamedChart(args, terminal)
   rejectWorkloadsAsPaths(positionals, terminal.cwd)
-  const values = expandTargetOption(typed, terminal)
+  const values = expandTargetOption(rawValues, terminal)
   const { workload } = values
   const format = values.format ?? 'text'
   if (workload !== undefined && !/^[^/]+(?:\/[^/]+){0,2}$/.test(workload)) {
@@ -75,10 +76,10 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
     analyzers: ['network-policy'],
     namespaces: workload?.includes('/') ? [parseScope(workload).namespace] : [],
   })
-  const opened = openGroupsAsCluster(groups, options, values.target)
-  reportMissingBases([opened], terminal)
-  const { snapshot, options: settings } = opened
-  const mostConnections = format === 'json' ? undefined : MAX_LISTED_CONNECTIONS
+  const mergedGroup = openGroupsAsCluster(groups, options, values.target)
+  reportMissingBases([mergedGroup], terminal)
+  const { snapshot, options: settings } = mergedGroup
+  const mostConnections = format === 'json' ? undefined : DISPLAY_LIMITS.listedConnections
   const listing = runWithProgress(
     listConnections(snapshot, { ...settings, workload, mostConnections }),
     'Listing connections',
@@ -86,7 +87,7 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
   )
   if (workload !== undefined) rejectAmbiguous(listing, workload)
   if (listing.inScope === 0) {
-    reportOtherGaps([opened], terminal)
+    reportOtherGaps([mergedGroup], terminal)
     const source = describeSearchedInput(groups, 'Pod')
     if (workload !== undefined) rejectUnknown(listWorkloads(snapshot, settings), workload, source)
     terminal.err(`whichrule: no workloads in ${source}.`)

@@ -49,37 +49,42 @@ export const servedCommand: Command<typeof OPTIONS> = {
   run,
 }
 
+/**
+ * Runs `whichrule served`: prints the objects as kube-apiserver would store them. Returns 1 for a rejection or no
+ * objects.
+ */
 async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Promise<ExitStatus> {
-  const { values: typed, positionals } = withNamedChart(args, terminal)
-  const values = expandTargetOption(typed, terminal)
-  const given = {
+  const { values: rawValues, positionals } = withNamedChart(args, terminal)
+  const values = expandTargetOption(rawValues, terminal)
+  const cliOptions = {
     kubernetesVersion: requireSingleVersion(values['kubernetes-version'], 'served'),
     featureGates: parseFeatureGatesOption(values['feature-gates']),
     namespace: parseNamespaceOption(values.namespace),
   }
-  const { groups } = await readFilesToCheck(pathsOrDefault(positionals, values), terminal, values, given, {
+  const { groups } = await readFilesToCheck(pathsOrDefault(positionals, values), terminal, values, cliOptions, {
     onlyPolicies: true,
   })
   const results =
     definesTarget(values) || values.target !== undefined
-      ? serveTargets(groups, given, values.target, terminal)
+      ? serveTargets(groups, cliOptions, values.target, terminal)
       : groups.flatMap(group =>
           Array.from(iterateWithProgress(group.files, 'Checking files', terminal), file =>
-            serveText(file, resolveCheckOptions(group, given)),
+            serveText(file, resolveCheckOptions(group, cliOptions)),
           ),
         )
-  let printed = 0
-  for (const { served, rejections } of results) {
-    for (const object of served) await terminal.out((printed++ > 0 ? '---\n' : '') + formatServedYaml(object))
+  let printedCount = 0
+  for (const { served: servedObjects, rejections } of results) {
+    for (const object of servedObjects)
+      await terminal.out((printedCount++ > 0 ? '---\n' : '') + formatServedYaml(object))
     for (const { uri, range, message } of rejections)
       terminal.err(`${uri}:${range.start.line + 1}:${range.start.character + 1}: ${message}`)
   }
   const isRejected = results.some(({ rejections }) => rejections.length > 0)
-  if (printed === 0 && !isRejected)
+  if (printedCount === 0 && !isRejected)
     terminal.err(
       `whichrule: no NetworkPolicies, roles, bindings, ServiceAccounts or CSIDrivers in ${describeSearchedInput(groups, 'Role')}.`,
     )
-  return printed > 0 && !isRejected ? 0 : 1
+  return printedCount > 0 && !isRejected ? 0 : 1
 }
 
 /**
@@ -87,35 +92,40 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
  */
 const NOT_BUILT = /^(?:images|replicas|configMapGenerator|secretGenerator):/m
 
-/** Builds the targets with objects of every kind, and returns the objects as kube-apiserver would store them. */
+/**
+ * Builds the charts and overlays with objects of every kind (`isWhole`), not only those that the analysis needs.
+ * Returns the enabled objects as kube-apiserver would store them.
+ */
 function serveTargets(
   groups: readonly FileGroup[],
-  given: CheckOptions,
-  name: string | undefined,
+  cliOptions: CheckOptions,
+  targetName: string | undefined,
   terminal: Terminal,
 ): Served[] {
-  const whole = groups.map(group => {
-    const { snapshot, ...opened } = openFileGroup(group, given)
+  const fullGroups = groups.map(group => {
+    const { snapshot, ...openGroup } = openFileGroup(group, cliOptions)
     const files = [...snapshot.files.values()].map(file =>
       group.around.includes(file) && file.objects().length === 0 ? { ...file, isWhole: true } : wholeFile(file),
     )
-    return { ...opened, snapshot: createSnapshot(files, snapshot.settings) }
+    return { ...openGroup, snapshot: createSnapshot(files, snapshot.settings) }
   })
-  const chosen = filterGroupsByTarget(whole, name)
-  reportGaps(chosen, terminal)
-  return chosen.flatMap(opened =>
-    targetsOfGroup(opened, terminal).map(({ source, path, files, resources }) => {
-      const { fileAt } = opened.snapshot.project()
+  const selectedGroups = filterGroupsByTarget(fullGroups, targetName)
+  reportGaps(selectedGroups, terminal)
+  return selectedGroups.flatMap(openGroup =>
+    targetsOfGroup(openGroup, terminal).map(({ source, path, files, resources }) => {
+      const { fileAt } = openGroup.snapshot.project()
       if ([...files].some(filePath => isKustomization(filePath) && NOT_BUILT.test(fileAt(filePath)?.text() ?? '')))
         terminal.err(
-          `whichrule: "images", "replicas" and generators are not applied in ${opened.snapshot.nameOf(path)}.${source === 'entry point' ? '' : ' --external applies them.'}`,
+          `whichrule: "images", "replicas" and generators are not applied in ${openGroup.snapshot.nameOf(path)}.${source === 'entry point' ? '' : ' --external applies them.'}`,
         )
-      const applied = resources.filter(({ object, optional }) => object.kind !== undefined && optional === undefined)
-      const { namespace } = opened.options
-      const objects = applied.map(({ object }) =>
+      const enabledResources = resources.filter(
+        ({ object, optional: disabledPart }) => object.kind !== undefined && disabledPart === undefined,
+      )
+      const { namespace } = openGroup.options
+      const objects = enabledResources.map(({ object }) =>
         namespace === undefined ? object : inDefaultNamespace(object, namespace),
       )
-      return serveBuilt(objects, opened.options)
+      return serveBuilt(objects, openGroup.options)
     }),
   )
 }

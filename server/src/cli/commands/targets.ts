@@ -46,16 +46,16 @@ export const targetsCommand: Command<typeof OPTIONS> = {
 }
 
 async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Promise<ExitStatus> {
-  const { values: typed, positionals } = withNamedChart(args, terminal)
-  const values = expandTargetOption(typed, terminal)
+  const { values: rawValues, positionals } = withNamedChart(args, terminal)
+  const values = expandTargetOption(rawValues, terminal)
   const format = values.format ?? 'text'
-  const given = {
+  const cliOptions = {
     kubernetesVersion: requireSingleVersion(values['kubernetes-version'], 'targets'),
     namespace: parseNamespaceOption(values.namespace),
   }
-  const { groups } = await readFilesToCheck(pathsOrDefault(positionals, values), terminal, values, given)
-  const opened = groups.map(group => openFileGroup(group, given))
-  const targets = filterGroupsByTarget(opened, values.target).flatMap(({ snapshot, options, target }) =>
+  const { groups } = await readFilesToCheck(pathsOrDefault(positionals, values), terminal, values, cliOptions)
+  const openGroups = groups.map(group => openFileGroup(group, cliOptions))
+  const targets = filterGroupsByTarget(openGroups, values.target).flatMap(({ snapshot, options, target }) =>
     runWithProgress(listTargets(snapshot, { ...options, target }), BUILDING, terminal).filter(
       ({ name }) => name === (target ?? name),
     ),

@@ -18,19 +18,21 @@ export const ALLOW_FORMATS = ['text', 'json'] as const
 
 /** Formats the best edit as a patch, followed by notes and alternatives. `changes` are the best edit's file changes. */
 export function formatAllowance(
-  { edits: [best, ...others], isAllowed, notes = [], advice = [], remaining }: Allowance,
+  { edits: [bestEdit, ...otherEdits], isAllowed, notes = [], advice = [], remaining: deniedRequests }: Allowance,
   changes: readonly FileChange[],
   terminal: Terminal,
 ): string {
   if (isAllowed) return ['Already allowed. No edit is needed.', ...notes].map(formatCommentLine).join('')
   const patch = formatPatch(changes, terminal)
   return [
-    ...(best ? [formatEditTitleComment(best) + patch, formatObjectsToApply(best), formatSideEffectsComment(best)] : []),
+    ...(bestEdit
+      ? [formatEditTitleComment(bestEdit) + patch, formatObjectsToApply(bestEdit), formatSideEffectsComment(bestEdit)]
+      : []),
     [...advice, ...notes].map(formatCommentLine).join(''),
-    formatOtherEditsComment(others),
+    formatOtherEditsComment(otherEdits),
     formatCommentSection(
       'No edit allows:',
-      remaining.flatMap(({ request, reason }) => [request, `  ${reason}`]),
+      deniedRequests.flatMap(({ request, reason }) => [request, `  ${reason}`]),
     ),
   ]
     .filter(Boolean)

@@ -22,8 +22,8 @@ function text(coverage: Coverage, paint: Paint): string {
   const groups = groupCoverageRows(coverage).map(([group, groupRows]) => {
     const rows = groupRows.map(row => {
       const level = padLevel(formatRecordedLevel(row))
-      const shown = row.level === 'None' ? paint.result('no-match', level) : level
-      return `  ${padTitle(row.title)}  ${shown}  ${padRule(formatDecidingRule(row))}  ${paint.dim(row.request)}`.trimEnd()
+      const coloredLevel = row.level === 'None' ? paint.result('no-match', level) : level
+      return `  ${padTitle(row.title)}  ${coloredLevel}  ${padRule(formatDecidingRule(row))}  ${paint.dim(row.request)}`.trimEnd()
     })
     return `${paint.bold(group)}\n${rows.join('\n')}\n`
   })
@@ -42,6 +42,7 @@ function markdown(coverage: Coverage): string {
   return [table, ...logAsMarkdown(coverage)].join('\n')
 }
 
+/** Formats how much of an audit log each rule produces. A row without a level is a detail of the rule above it. */
 function logAsText({ log }: Coverage, paint: Paint): string[] {
   if (!log) return []
   const logWords = formatLogCoverage(log)
@@ -70,13 +71,14 @@ function logAsText({ log }: Coverage, paint: Paint): string[] {
   return [`${[paint.bold(logWords.title), ...table].join('\n')}\n`, ...notesOn(logWords)]
 }
 
+/** Formats how much of an audit log each rule produces. A row without a level is a detail of the rule above it. */
 function logAsMarkdown({ log }: Coverage): string[] {
   if (!log) return []
   const logWords = formatLogCoverage(log)
   if (log.events === 0) return [`${logWords.title}\n`, ...notesOn(logWords)]
   const cells = logWords.rows.map(({ share, size, events, what, level }) => {
-    const shown = level === '' ? `\`${toPrintableLine(what)}\`` : `**${what}** (${level})`
-    return `| ${shown.replaceAll('|', '\\|')} | ${share} | ${size} | ${events} |`
+    const label = level === '' ? `\`${toPrintableLine(what)}\`` : `**${what}** (${level})`
+    return `| ${label.replaceAll('|', '\\|')} | ${share} | ${size} | ${events} |`
   })
   const table = [
     `${logWords.title}\n`,

@@ -57,32 +57,32 @@ export function formatDiff(diff: Diff, view: DiffView): string {
   const rows = bodyRows(report, paint, titles => titles)
   if (view.isVerbose || report.reasons.length === 0) return frame(rows)
   const frameLines = frame([EMPTY_ROW]).trimEnd().split('\n').length - 1
-  const room = DISPLAY_LIMITS.failingDiffLines - frameLines
-  if (rows.length <= room) return frame(rows)
+  const maxBodyLines = DISPLAY_LIMITS.failingDiffLines - frameLines
+  if (rows.length <= maxBodyLines) return frame(rows)
   // The subjects of one binding could otherwise fill the report before its first entry.
-  const withFewTitles = bodyRows(report, paint, titles => shortenList(titles, ITEMS_LIMIT))
-  return frame(shortenBody(withFewTitles, rows.length, room))
+  const compactRows = bodyRows(report, paint, titles => shortenList(titles, ITEMS_LIMIT))
+  return frame(shortenBody(compactRows, rows.length, maxBodyLines))
 }
 
 /**
  * Splits the changes into failing and passing. With --fail-on danger, changes behind opt-in chart values are only
  * summarized.
  */
-function planReport(diff: Diff, { failOn, reasons: given, isVerbose, baseline }: DiffView): Report {
-  const reasons = failOn ? given : []
+function planReport(diff: Diff, { failOn, reasons: failureReasons, isVerbose, baseline }: DiffView): Report {
+  const reasons = failOn ? failureReasons : []
   const optIns = failOn === 'danger' ? summarizeOptInEntries(diff) : []
-  const counted = failOn === 'danger' ? selectChanges(diff, change => !isOptIn(change)) : diff
-  const shown = isVerbose ? diff : counted
+  const countedDiff = failOn === 'danger' ? selectChanges(diff, change => !isOptIn(change)) : diff
+  const displayedDiff = isVerbose ? diff : countedDiff
   const causes = new Set(reasons.flatMap<DiffEntry | NotCompared>(reason => reason.causes))
-  const failingPart = selectChanges(shown, change => causes.has(change))
-  const passingPart = selectChanges(shown, change => !causes.has(change))
+  const failingPart = selectChanges(displayedDiff, change => causes.has(change))
+  const passingPart = selectChanges(displayedDiff, change => !causes.has(change))
   const [failing = [], passing = []] = buildDiffSections([failingPart, passingPart])
   return {
     failing,
     passing,
     notes: listDiffNotes(passingPart, baseline),
     optIns: isVerbose ? [] : optIns,
-    totals: toPrintableLine(formatDiffTotals(counted, optIns.length)),
+    totals: toPrintableLine(formatDiffTotals(countedDiff, optIns.length)),
     reasons,
   }
 }
@@ -99,16 +99,22 @@ const EMPTY_ROW: Row = { text: '', isHeading: true }
 
 type SelectTitles = (titles: readonly string[]) => readonly string[]
 
-function bodyRows({ failing, passing, notes, optIns }: Report, paint: Paint, selectTitles: SelectTitles): Row[] {
+function bodyRows(
+  { failing: failingBlocks, passing: passingBlocks, notes, optIns }: Report,
+  paint: Paint,
+  selectTitles: SelectTitles,
+): Row[] {
   const paragraphsOf = (blocks: readonly Block[]) =>
-    Array.from(groupBy(blocks, ({ titles }) => titles.join('\n')).values(), (same): Row[] => [
-      ...selectTitles(same[0]?.titles ?? []).map(title => headingRow(paint.bold(toPrintableLine(title)))),
-      ...same.flatMap(block => blockRows(block, paint)),
+    Array.from(groupBy(blocks, ({ titles }) => titles.join('\n')).values(), (sameTitleBlocks): Row[] => [
+      ...selectTitles(sameTitleBlocks[0]?.titles ?? []).map(title => headingRow(paint.bold(toPrintableLine(title)))),
+      ...sameTitleBlocks.flatMap(block => blockRows(block, paint)),
     ])
   const paragraphs: Row[][] = [
-    ...paragraphsOf(failing).map(rows => rows.map((row): Row => ({ ...row, isFailing: true }))),
-    failing.length > 0 && passing.length > 0 ? [headingRow('The following changes do not fail the check.')] : [],
-    ...paragraphsOf(passing),
+    ...paragraphsOf(failingBlocks).map(rows => rows.map((row): Row => ({ ...row, isFailing: true }))),
+    failingBlocks.length > 0 && passingBlocks.length > 0
+      ? [headingRow('The following changes do not fail the check.')]
+      : [],
+    ...paragraphsOf(passingBlocks),
     notes.map(note => ({ text: paint.dim(toPrintableLine(note)) })),
     optIns.map(line => ({ text: toPrintableLine(line) })),
   ]
@@ -159,14 +165,17 @@ function joinParagraphs(paragraphs: readonly (readonly string[])[]): string {
 
 const RESULTS = { '+': 'match', '-': 'no-match', '~': 'depends', '?': 'depends', '=': 'match' } as const
 
+/**
+ * Formats changes with a common cause: one row each, then a row with the object, and the charts or overlays it affects.
+ */
 function blockRows({ location, targets, lines }: Block, paint: Paint): Row[] {
   const file = location && formatFileLine(location.uri, location.range)
   const place = location && `${location.isRemoved ? 'removed ' : ''}${location.object} at ${file}`
   // The name of a file already shows the folder or chart that it is in.
-  const isEvident =
+  const isTargetEvident =
     targets.length === 1 &&
     targets.every(target => ['', '.'].includes(target) || `${location?.uri}/`.startsWith(`${target}/`))
-  const cause = [place, !isEvident && `for ${formatShortList(targets, unquoted)}`].filter(Boolean).join(', ')
+  const cause = [place, !isTargetEvident && `for ${formatShortList(targets, unquoted)}`].filter(Boolean).join(', ')
   const lineText = ({ sign, text, danger, gap }: Line) =>
     `  ${paint.result(RESULTS[sign], `${sign} ${toPrintableLine(text)}`)}` +
     (danger ? `  ${paint.bold(paint.severity('error', `! ${toPrintableLine(danger)}`))}` : '') +

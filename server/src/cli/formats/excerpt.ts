@@ -16,14 +16,14 @@ export const splitLines = (text: string): string[] => text.split(LINE_BREAK)
 /** The range's first line; for a very long line, the part around the start. */
 export function extractExcerpt(lines: readonly string[], { start, end }: Range): Excerpt {
   const line = lines[start.line] ?? ''
-  const last = end.line === start.line ? end.character : line.trimEnd().length
-  const from = start.character > SHOWN_BEFORE ? start.character - SHOWN_BEFORE : 0
-  const to = Math.min(line.length, from + SHOWN)
-  const before = cellsOf(line.slice(from, start.character))
-  const marked = cellsOf(line.slice(start.character, Math.min(Math.max(last, start.character), to)))
-  const after = cellsOf(line.slice(Math.min(Math.max(last, start.character), to), to))
-  const cutBefore = from > 0 ? '…' : ''
-  const cutAfter = to < line.length ? '…' : ''
+  const markEnd = end.line === start.line ? end.character : line.trimEnd().length
+  const windowStart = start.character > SHOWN_BEFORE ? start.character - SHOWN_BEFORE : 0
+  const windowEnd = Math.min(line.length, windowStart + SHOWN)
+  const before = cellsOf(line.slice(windowStart, start.character))
+  const marked = cellsOf(line.slice(start.character, Math.min(Math.max(markEnd, start.character), windowEnd)))
+  const after = cellsOf(line.slice(Math.min(Math.max(markEnd, start.character), windowEnd), windowEnd))
+  const cutBefore = windowStart > 0 ? '…' : ''
+  const cutAfter = windowEnd < line.length ? '…' : ''
   return {
     line: cutBefore + before.text + marked.text + after.text + cutAfter,
     carets: ' '.repeat(cutBefore.length + before.width) + '^'.repeat(Math.max(marked.width, 1)),

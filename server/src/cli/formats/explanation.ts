@@ -43,10 +43,10 @@ export function formatAnswers(
     explanationFormats[format](isMain(i) ? { ...answer, main: true } : answer, view),
   )
   if (format !== 'text') return parts
-  const { text: whole, deciding } = summarizeCommand(answers, main)
-  const isDenied = answers[deciding]?.explanations.some(({ word }) => word === 'Denied' || word === 'Not mounted')
+  const { text: summary, deciding: decidingIndex } = summarizeCommand(answers, main)
+  const isDenied = answers[decidingIndex]?.explanations.some(({ word }) => word === 'Denied' || word === 'Not mounted')
   return [
-    ...(whole === undefined ? [] : [`${createPaint(view.color).bold(toPrintableLine(whole))}\n`]),
+    ...(summary === undefined ? [] : [`${createPaint(view.color).bold(toPrintableLine(summary))}\n`]),
     ...parts.slice(0, -1),
     ...parts.slice(-1).map(last => (isDenied ? `${last}${NEXT_STEP}\n` : last)),
   ]
@@ -98,8 +98,9 @@ interface Branch {
 }
 
 /** Converts outline rows to tree branches. Without --verbose, only expanded rows show their children. */
-function toBranches(given: readonly OutlineRow[], paint: Paint, view: View, placeAbove = ''): Branch[] {
-  const rows = given.flatMap((row): OutlineRow[] => (view.isVerbose && !('step' in row) ? row.children : [row]))
+function toBranches(outlineRows: readonly OutlineRow[], paint: Paint, view: View, parentPlace = ''): Branch[] {
+  // A row without a step is a summary such as "3 other rules", which --verbose replaces with its children.
+  const rows = outlineRows.flatMap((row): OutlineRow[] => (view.isVerbose && !('step' in row) ? row.children : [row]))
   const labels = rows.map(row => toPrintableLine('step' in row ? row.step.label : row.label))
   const padLabel = createColumn(labels)
   return rows.map((row, i) => {
@@ -109,13 +110,13 @@ function toBranches(given: readonly OutlineRow[], paint: Paint, view: View, plac
         line: paint.dim(`${SIGNS['not-reached']} ${label}  ${toPrintableLine(row.reason)} (--verbose lists them)`),
         below: [],
       }
-    const { step, isOpen, children } = row
+    const { step, isOpen: isExpanded, children } = row
     const place = placeOf(step, view)
     const sign = paint.result(step.denies ? 'no-match' : step.result, SIGNS[step.result])
     const line = `${sign} ${label}  ${toPrintableLine(step.reason)}`.trimEnd()
     return {
-      line: place === '' || place === placeAbove ? line : `${line}  ${paint.dim(place)}`,
-      below: isOpen || view.isVerbose ? toBranches(children, paint, view, place) : [],
+      line: place === '' || place === parentPlace ? line : `${line}  ${paint.dim(place)}`,
+      below: isExpanded || view.isVerbose ? toBranches(children, paint, view, place) : [],
     }
   })
 }

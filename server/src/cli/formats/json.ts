@@ -13,7 +13,7 @@ interface Placed {
  * edits of fixes.
  */
 export function formatJsonOutput(value: unknown, { nameObject }: Pick<View, 'nameObject'>, indent?: number): string {
-  const named = (_: string, property: Placed | null | undefined) => {
+  const replacer = (_: string, property: Placed | null | undefined) => {
     if (Array.isArray(property?.edits))
       return { ...property, edits: property.edits.filter(({ uri }) => !nameObject?.(uri)) }
     const place = property?.range && property.uri && nameObject?.(property.uri, property.range)
@@ -21,5 +21,5 @@ export function formatJsonOutput(value: unknown, { nameObject }: Pick<View, 'nam
     const { range, path, ...rest } = property
     return { ...rest, object: place.slice(`${property.uri}: `.length), path: path && pathInObject(path) }
   }
-  return `${JSON.stringify(value, nameObject && named, indent)}\n`
+  return `${JSON.stringify(value, nameObject && replacer, indent)}\n`
 }

@@ -26,16 +26,16 @@ export function formatPermissionsText(
 ): string {
   const paint = createPaint(color)
   const who = groups.length === 0 ? user : `${user} (${groups.join(', ')})`
-  const rows = permissions.map(({ namespace, words, by, actions, ...place }) => ({
+  const rows = permissions.map(({ namespace, words, by: ruleTitle, actions, ...place }) => ({
     heading: [formatNamespace(namespace), words],
     details: [formatBindingVia(place)],
-    where: `${countRuleFromOne(by)}  ${formatLocation(place, nameObject)}`,
+    where: `${countRuleFromOne(ruleTitle)}  ${formatLocation(place, nameObject)}`,
     dangers: [...new Set(actions.flatMap(({ danger }) => danger ?? []))],
   }))
-  const certain = notes.dependsOn.length > 0 ? 'certain ' : ''
-  const none =
-    rows.length === 0 ? [`no ${certain}permissions in ${formatSource(notes)}`] : formatGrantTable(rows, paint)
-  return lines([...wrapLine(who).map(paint.bold), ...none, ...noteLines(notes, paint)])
+  const qualifier = notes.dependsOn.length > 0 ? 'certain ' : ''
+  const bodyLines =
+    rows.length === 0 ? [`no ${qualifier}permissions in ${formatSource(notes)}`] : formatGrantTable(rows, paint)
+  return lines([...wrapLine(who).map(paint.bold), ...bodyLines, ...noteLines(notes, paint)])
 }
 
 /** Who can send a request: each subject once, with a line for each of its bindings. */
@@ -45,12 +45,12 @@ export function formatHoldersText(
   view: View,
 ): string {
   const paint = createPaint(view.color)
-  const { user, groups, ...asked } = request
+  const { user, groups, ...requestWithoutUser } = request
   const rowOf = (holder: Holder, index: number): GrantRow => ({
     heading: [index === 0 ? formatHolderName(holder) : ''],
     details: [
       ...(holder.verb ? [holder.verb] : []),
-      ...(asked.namespace === ANY_NAMESPACE ? [formatNamespace(holder.grantedIn)] : []),
+      ...(requestWithoutUser.namespace === ANY_NAMESPACE ? [formatNamespace(holder.grantedIn)] : []),
       countRuleFromOne(holder.by),
       formatBindingVia(holder),
     ],
@@ -62,7 +62,7 @@ export function formatHoldersText(
     return formatGrantTable(rows, paint)
   }
   return lines([
-    paint.bold(toPrintableLine(grantTitle(asked))),
+    paint.bold(toPrintableLine(grantTitle(requestWithoutUser))),
     ...(holders.length === 0 ? [`no one, according to ${formatSource(notes)}`] : tableOf(holders)),
     ...(byOtherVerbs ? [paint.bold('The same data with other verbs'), ...tableOf(byOtherVerbs)] : []),
     ...noteLines(notes, paint),

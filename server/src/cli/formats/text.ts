@@ -12,15 +12,17 @@ import { extractExcerpt, splitLines } from './excerpt.ts'
 /** For people: one block for each problem. Its first line is "file:line:column: severity: message [rule]". */
 export function formatTextReport(report: CheckReport, { color, nameObject }: View): string {
   const paint = createPaint(color)
-  const { problems, texts, minor = [] } = report
+  const { problems, texts, minor: hiddenProblems = [] } = report
   const blocks = formatProblemBlocks(problems, texts, paint, nameObject)
-  const least = SEVERITIES.findLast(level => minor.some(({ severity }) => severity === level))
+  const lowestHiddenSeverity = SEVERITIES.findLast(level => hiddenProblems.some(({ severity }) => severity === level))
   const hasFiles = report.writable.size + report.notUtf8.size > 0
   const advice = [
     ...(report.defaultFolder?.ignoresStdin
       ? ['Standard input was ignored. To check it, run "whichrule check -".']
       : []),
-    ...(least ? [`Not shown: ${bySeverity(minor).join(', ')}. Add --severity ${least} to see more.`] : []),
+    ...(lowestHiddenSeverity
+      ? [`Not shown: ${bySeverity(hiddenProblems).join(', ')}. Add --severity ${lowestHiddenSeverity} to see more.`]
+      : []),
     ...(isFailedReport(report) && hasFiles
       ? [`To skip tests and archives, list them under "ignore" in ${CONFIG_FILE}.`]
       : []),
@@ -115,23 +117,36 @@ const position = ({ start }: Range): string => `${start.line + 1}:${start.charac
 
 /** "3 problems (1 error, 2 warnings) in 2 files. 1 can be fixed with --fix." */
 function totals(
-  { problems, minor = [], files, writable, notUtf8, ignored, unread, empty, defaultFolder }: CheckReport,
+  {
+    problems,
+    minor: hiddenProblems = [],
+    files,
+    writable,
+    notUtf8,
+    ignored,
+    unread,
+    empty: countEmptyFiles,
+    defaultFolder,
+  }: CheckReport,
   nameObject?: NameObject,
 ): string {
-  const others = [
+  const skippedNotes = [
     ...(ignored > 0 ? [`${ignored} more ignored`] : []),
     ...(unread > 0 ? [`${unread} more not read`] : []),
   ]
   const cluster = files.length === 1 ? nameObject?.(files[0] ?? '') : undefined
-  const where = (cluster ?? count(files.length, 'file')) + (others.length > 0 ? ` (${others.join(', ')})` : '')
-  const without = emptyNote(files.length, empty())
-  const none = nameReportedProblems(minor)
-  const folder = defaultFolder ? 'Checked the current folder. ' : ''
-  if (problems.length === 0) return `${folder}No ${none} in ${where}${without}.`
+  const where =
+    (cluster ?? count(files.length, 'file')) + (skippedNotes.length > 0 ? ` (${skippedNotes.join(', ')})` : '')
+  const emptyFilesNote = emptyNote(files.length, countEmptyFiles())
+  const problemsNoun = nameReportedProblems(hiddenProblems)
+  const folderNote = defaultFolder ? 'Checked the current folder. ' : ''
+  if (problems.length === 0) return `${folderNote}No ${problemsNoun} in ${where}${emptyFilesNote}.`
   const fixes = fixNote(problems.filter(({ uri }) => writable.has(uri)))
-  const left = problems.filter(({ fixes, uri }) => notUtf8.has(uri) && fixes.some(fix => fix.preferred)).length
-  const leave = left === 0 ? '' : ` --fix skips ${left} in files that are not in UTF-8.`
-  return `${folder}${count(problems.length, 'problem')} (${bySeverity(problems).join(', ')}) in ${where}${without}.${fixes}${leave}`
+  const unfixableCount = problems.filter(
+    ({ fixes, uri }) => notUtf8.has(uri) && fixes.some(fix => fix.preferred),
+  ).length
+  const encodingNote = unfixableCount === 0 ? '' : ` --fix skips ${unfixableCount} in files that are not in UTF-8.`
+  return `${folderNote}${count(problems.length, 'problem')} (${bySeverity(problems).join(', ')}) in ${where}${emptyFilesNote}.${fixes}${encodingNote}`
 }
 
 /** Returns the noun for "No problems in 3 files", which must not cover the minor problems that exist. */

@@ -33,63 +33,65 @@ interface AllowSettings extends AllowOptions {
  */
 export function* allowRequests(
   requests: readonly Request[],
-  given: Snapshot,
-  { isLog = false, ...options }: AllowSettings,
+  wholeSnapshot: Snapshot,
+  { isLog: isFromLog = false, ...options }: AllowSettings,
 ): Task<Allowance> {
-  const snapshot = snapshotForTarget(given, options)
-  const needed = requests.filter(request => !('verb' in request && request.isOptional))
-  const distinct = distinctBy(needed, request => JSON.stringify(request))
-  const [first] = distinct
-  if (first && wasAuthorized(first) && distinct.length === 1 && !isLog) return yield* logLess(first, snapshot, options)
+  const snapshot = snapshotForTarget(wholeSnapshot, options)
+  const requiredRequests = requests.filter(request => !('verb' in request && request.isOptional))
+  const distinctRequests = distinctBy(requiredRequests, request => JSON.stringify(request))
+  const [first] = distinctRequests
+  if (first && wasAuthorized(first) && distinctRequests.length === 1 && !isFromLog)
+    return yield* logLess(first, snapshot, options)
 
-  const originOf = createOriginFinder(distinct, isLog)
-  const accepted: Request[] = []
-  const refused: Allowance['remaining'] = []
-  for (const request of distinct) {
+  const originOf = createOriginFinder(distinctRequests, isFromLog)
+  const acceptedRequests: Request[] = []
+  const refusals: Allowance['remaining'] = []
+  for (const request of distinctRequests) {
     const reason = wasAuthorized(request) ? NOT_DENIED : explainRefusal(request, originOf(request))
     const isHarmless =
       reason === undefined || (yield* verdictUnlessAllowed(request, snapshot, false, options)) === undefined
-    if (isHarmless) accepted.push(request)
-    else refused.push({ request: formatRequestTitle(request), reason })
+    if (isHarmless) acceptedRequests.push(request)
+    else refusals.push({ request: formatRequestTitle(request), reason })
   }
-  const isPasted = accepted.some(request => originOf(request) !== 'typed')
-  const allowance = yield* findEdits(accepted, {
+  const isPasted = acceptedRequests.some(request => originOf(request) !== 'typed')
+  const allowance = yield* findEdits(acceptedRequests, {
     start: createEmptyEdit(snapshot),
     options,
     isPasted,
     omissions: new Set(),
   })
-  if (refused.length === 0) return allowance
-  return { ...allowance, isAllowed: false, remaining: [...refused, ...allowance.remaining] }
+  if (refusals.length === 0) return allowance
+  return { ...allowance, isAllowed: false, remaining: [...refusals, ...allowance.remaining] }
 }
 
 /**
- * Finds the edits for the first target that denies the requests. If other copies of the objects also deny them, appends
- * an edit for each copy.
+ * Finds the edits that allow the requests. A repository can have several copies of the denying role or policy, as in a
+ * chart and in install.yaml. The edits for the most likely copy come first, followed by an edit for each other copy.
  */
-function* findEdits(requests: readonly Request[], common: Omit<Search, 'questions'>): Task<Allowance> {
-  const { start, options, omissions } = common
-  const [questions = [], ...forOtherCopies] = yield* questionsForEachCopy(requests, start.snapshot, options)
-  const search = { ...common, questions }
+function* findEdits(requests: readonly Request[], searchSettings: Omit<Search, 'questions'>): Task<Allowance> {
+  const { start, options, omissions } = searchSettings
+  const [questions = [], ...questionsOfOtherCopies] = yield* questionsForEachCopy(requests, start.snapshot, options)
+  const search = { ...searchSettings, questions }
   const { edits, denied } = yield* searchEdits(search)
   const remaining = Array.from(denied, ([request, reason]) => ({ request: formatRequestTitle(request), reason }))
-  const [best] = edits
-  if (!best && remaining.length > 0)
+  const [bestEdit] = edits
+  if (!bestEdit && remaining.length > 0)
     return { edits: [], isAllowed: false, remaining, ...(omissions.size > 0 && { advice: [...omissions] }) }
 
-  const samples = best ? questions.map(question => question.requests[0]) : requests
+  const samples = bestEdit ? questions.map(question => question.requests[0]) : requests
   const notes = yield* listAssumptions(samples, start.snapshot, options)
-  const withoutEdits = { edits: [], isAllowed: !best, ...(notes.length > 0 && { notes }), remaining }
-  if (!best) return withoutEdits
+  const baseResult = { edits: [], isAllowed: !bestEdit, ...(notes.length > 0 && { notes }), remaining }
+  // There is no edit and no denial, so the requests are already allowed.
+  if (!bestEdit) return baseResult
 
-  const offered = yield* mapTask(yield* withExactSecond(edits, search), edit => describeWithAdvice(edit, search))
-  const otherCopies = offered[0]?.otherCopies ?? []
-  const otherSearches = forOtherCopies.map(ofCopy => ({ ...common, questions: ofCopy }))
-  offered.push(...(yield* editOtherCopies(otherCopies, otherSearches)))
-  const advice = [...(offered[0]?.advice ?? []), ...omissions]
+  const offeredEdits = yield* mapTask(yield* withExactSecond(edits, search), edit => describeWithAdvice(edit, search))
+  const otherCopies = offeredEdits[0]?.otherCopies ?? []
+  const otherSearches = questionsOfOtherCopies.map(copyQuestions => ({ ...searchSettings, questions: copyQuestions }))
+  offeredEdits.push(...(yield* editOtherCopies(otherCopies, otherSearches)))
+  const advice = [...(offeredEdits[0]?.advice ?? []), ...omissions]
   return {
-    ...withoutEdits,
-    edits: distinctBy(offered, ({ files, objects }) => JSON.stringify([files, objects])),
+    ...baseResult,
+    edits: distinctBy(offeredEdits, ({ files, objects }) => JSON.stringify([files, objects])),
     ...(advice.length > 0 && { advice }),
   }
 }
@@ -112,8 +114,9 @@ function* editOtherCopies(names: readonly string[], searches: readonly Search[])
 }
 
 /**
- * Returns one list of questions per cluster that denies the first denied question. Each list has all questions, and
- * assigns each question the denying copy that shares the most targets with that cluster.
+ * Groups the requests into questions (same user or pods, same namespaces), and repeats that list for each alternative
+ * installation (copy) that denies the first denied question, such as the overlays dev and prod. In each list, every
+ * question gets the denying copy that shares the most folders with that installation.
  */
 function* questionsForEachCopy(
   requests: readonly Request[],
@@ -121,17 +124,17 @@ function* questionsForEachCopy(
   options: AllowOptions,
 ): Task<Question[][]> {
   const questions = groupIntoQuestions(requests)
-  const copies = yield* mapTask(questions, question => {
+  const copiesByQuestion = yield* mapTask(questions, question => {
     renewBudget(snapshot)
     return findDenyingCopies(snapshot, question, options)
   })
-  const leading = copies.find(({ length }) => length > 0)
-  if (!leading) return [questions]
-  return leading.map(lead => {
-    const overlap = ({ paths }: Copy) => [...paths].filter(path => lead.paths.has(path)).length
+  const referenceCopies = copiesByQuestion.find(({ length }) => length > 0)
+  if (!referenceCopies) return [questions]
+  return referenceCopies.map(referenceCopy => {
+    const countSharedPaths = ({ paths }: Copy) => [...paths].filter(path => referenceCopy.paths.has(path)).length
     return questions.map((question, i) => ({
       ...question,
-      copy: copies[i]?.toSorted((a, b) => overlap(b) - overlap(a))[0],
+      copy: copiesByQuestion[i]?.toSorted((a, b) => countSharedPaths(b) - countSharedPaths(a))[0],
     }))
   })
 }
@@ -141,15 +144,20 @@ function* questionsForEachCopy(
  * edit grants.
  */
 function* withExactSecond(edits: readonly VerifiedEdit[], search: Search): Task<VerifiedEdit[]> {
-  const [best, ...rest] = edits
-  if (!best || search.options.exact || !best.candidateEdits.some(({ isUsual, correction }) => isUsual || correction))
+  const [bestEdit, ...rest] = edits
+  if (
+    !bestEdit ||
+    search.options.exact ||
+    !bestEdit.candidateEdits.some(({ isConventional, correction }) => isConventional || correction)
+  )
     return [...edits]
   const exactSearch = { ...search, options: { ...search.options, exact: true } }
   const alternatives = rest.length > 0 ? rest : (yield* searchEdits(exactSearch)).edits
-  const [least] = alternatives.toSorted((a, b) => countOpenings(a.alsoOpens) - countOpenings(b.alsoOpens))
-  const isWorthIt =
-    least && (best.preference === 'correction' || countOpenings(least.alsoOpens) < countOpenings(best.alsoOpens))
-  return [...new Set([best, ...(isWorthIt ? [least] : []), ...rest])]
+  const [narrowestEdit] = alternatives.toSorted((a, b) => countOpenings(a.alsoOpens) - countOpenings(b.alsoOpens))
+  const shouldOfferNarrowest =
+    narrowestEdit &&
+    (bestEdit.preference === 'correction' || countOpenings(narrowestEdit.alsoOpens) < countOpenings(bestEdit.alsoOpens))
+  return [...new Set([bestEdit, ...(shouldOfferNarrowest ? [narrowestEdit] : []), ...rest])]
 }
 
 /** Parses the inputs and runs `allowRequests` synchronously, for the library API. */

@@ -58,57 +58,68 @@ export const withoutAddedLabels = (value: Json, built: KubernetesObject): Json =
  * Translates changes of a built object into edits of the files that its fields come from. Returns [] if any change has
  * no editable source.
  */
-function editWhereWritten(built: KubernetesObject, changes: readonly Change[], snapshot: Snapshot): FileEdit[] {
-  const written = changes.flatMap(change => {
-    const place = findValueSource(built, change.path)
+function editWhereWritten(builtObject: KubernetesObject, changes: readonly Change[], snapshot: Snapshot): FileEdit[] {
+  const sourceChanges = changes.flatMap(change => {
+    const place = findValueSource(builtObject, change.path)
     if (!place) return []
     // The source list can have different items than the built list, so the index does not carry over.
-    const position = change.op === 'append' && (built.rendered || built.patches?.length) ? { index: undefined } : {}
+    const position =
+      change.op === 'append' && (builtObject.rendered || builtObject.patches?.length) ? { index: undefined } : {}
     return { object: place.object, change: { ...change, ...position, path: place.path } }
   })
   const edits = Array.from(
-    groupBy(written, ({ object }) => object),
-    ([object, ofObject]) => {
-      const objectChanges = ofObject.map(({ change }) => change)
+    groupBy(sourceChanges, ({ object }) => object),
+    ([object, entries]) => {
+      const objectChanges = entries.map(({ change }) => change)
       return placeEditsInFile(
         object.uri,
-        findDocumentOffset(object, built, snapshot),
+        findDocumentOffset(object, builtObject, snapshot),
         editsForChanges(object.document, objectChanges),
       )
     },
   )
-  return written.length === changes.length && edits.every(({ length }) => length > 0) ? edits.flat() : []
+  return sourceChanges.length === changes.length && edits.every(({ length }) => length > 0) ? edits.flat() : []
 }
 
 /**
  * Translates changes of a rendered object into edits of its chart. All changes must have the same path. Returns []
  * inside a "range" loop, because the loop body also renders other objects.
  */
-function editChartSources(built: KubernetesObject, changes: readonly Change[], snapshot: Snapshot): FileEdit[] {
+function editChartSources(
+  renderedObject: KubernetesObject,
+  changes: readonly Change[],
+  snapshot: Snapshot,
+): FileEdit[] {
   const [first] = changes
   if (!first) return []
   const { path } = first
-  const neighbor =
-    first.op === 'append' && first.index ? findItemInTemplate(built, [...path, first.index - 1], snapshot) : undefined
-  const source = findValueSource(built, path)?.object
-  if (!neighbor && source && !isFromTemplate(source, built)) return editWhereWritten(built, changes, snapshot)
-  const isScalarItem = typeof path.at(-1) === 'number' && nodeAt(built.document.root, path)?.type === 'scalar'
-  const key = neighbor ?? findKeyInTemplate(built, isScalarItem ? path.slice(0, -1) : path, snapshot)
+  const previousItem =
+    first.op === 'append' && first.index
+      ? findItemInTemplate(renderedObject, [...path, first.index - 1], snapshot)
+      : undefined
+  const source = findValueSource(renderedObject, path)?.object
+  if (!previousItem && source && !isFromTemplate(source, renderedObject))
+    return editWhereWritten(renderedObject, changes, snapshot)
+  const isScalarItem = typeof path.at(-1) === 'number' && nodeAt(renderedObject.document.root, path)?.type === 'scalar'
+  const key = previousItem ?? findKeyInTemplate(renderedObject, isScalarItem ? path.slice(0, -1) : path, snapshot)
   if (!key || isInRangeLoop(key)) return []
-  const { hide, reveal } = createReleaseNameMask([built], key, snapshot)
-  const hidden = changes.map(change => ('value' in change ? { ...change, value: hide(change.value, path) } : change))
-  const { root, text } = built.document
+  const { hide, reveal } = createReleaseNameMask([renderedObject], key, snapshot)
+  const maskedChanges = changes.map(change =>
+    'value' in change ? { ...change, value: hide(change.value, path) } : change,
+  )
+  const { root, text } = renderedObject.document
   const list = nodeAt(root, path)
   if (list?.type !== 'sequence' || list.flow || changes.some(({ op }) => op !== 'append'))
-    return editWhereWritten(built, hidden, snapshot).map(reveal)
+    return editWhereWritten(renderedObject, maskedChanges, snapshot).map(reveal)
 
-  const style = detectStyleAround(built.document, list, String(path.at(-1)), [built.root])
-  const lines = hidden.flatMap(change =>
+  // Items for a block list are inserted as lines of text, indented to match the template.
+  const style = detectStyleAround(renderedObject.document, list, String(path.at(-1)), [renderedObject.root])
+  const lines = maskedChanges.flatMap(change =>
     'value' in change ? renderBlockItem(change.value, String(path.at(-1)), style) : [],
   )
   const indentedTo = (column: number) => lines.map(line => ' '.repeat(Math.max(column, 0)) + line)
   const column = findColumnInText(key.text, key.offset)
-  if (neighbor) return [reveal(insertAfterTemplateKey(neighbor, column + 1, indentedTo(column)))]
+  if (previousItem) return [reveal(insertAfterTemplateKey(previousItem, column + 1, indentedTo(column)))]
   const dashIndent =
     findColumnInText(text, list.start) - findColumnInText(text, spanOfPlace(root, { path, part: 'key' }).start)
   return [reveal(insertAfterTemplateKey(key, column, indentedTo(column + dashIndent)))]

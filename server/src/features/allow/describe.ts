@@ -19,23 +19,23 @@ import { findUnstatedEffects } from './verified-edit.ts'
  * Converts a verified edit to the public `AllowEdit`, with sentences about its purpose, affected targets, side effects
  * and dangers.
  */
-export function* describeEdit(verified: VerifiedEdit, { start, questions, options }: Search): Task<AllowEdit> {
-  const edit = { ...verified, alsoOpens: yield* verified.findAllChanges() }
-  const { texts, printed, candidateEdits, alsoOpens } = edit
-  const sideChanges = [...alsoOpens.permissions, ...alsoOpens.connections]
-  const denied = questions.filter(({ copy }) => copy)
-  const copies = yield* mapTask(printed.length > 0 ? [] : denied, question =>
+export function* describeEdit(verifiedEdit: VerifiedEdit, { start, questions, options }: Search): Task<AllowEdit> {
+  const edit = { ...verifiedEdit, alsoOpens: yield* verifiedEdit.findAllChanges() }
+  const { texts, printed: printedDocuments, candidateEdits, alsoOpens } = edit
+  const sideEffects = [...alsoOpens.permissions, ...alsoOpens.connections]
+  const deniedQuestions = questions.filter(({ copy }) => copy)
+  const copies = yield* mapTask(printedDocuments.length > 0 ? [] : deniedQuestions, question =>
     findOtherDenyingTargets(edit.snapshot, question, options),
   )
   const otherCopies = [...new Set(copies.flat())]
-  const toggles = new Set(denied.flatMap(({ copy }) => copy?.toggleTitle ?? []))
+  const toggles = new Set(deniedQuestions.flatMap(({ copy }) => copy?.toggleTitle ?? []))
   const sentences = [
     ...formatAdvice(candidateEdits),
     ...Array.from(toggles, title => `This applies with ${title}`),
     ...formatListSentence('It changes', yield* changedTargets(edit), 2),
     ...(addsAddressToTemplate(edit, start.snapshot) ? ['The address is then fixed for every user of the chart'] : []),
     ...formatListSentence('It also allows', formatEffects(findUnstatedEffects(edit))),
-    ...dangersIn(sideChanges)
+    ...dangersIn(sideEffects)
       .filter(danger => !dangersIn(candidateEdits).includes(danger))
       .map(warn),
   ]
@@ -43,9 +43,9 @@ export function* describeEdit(verified: VerifiedEdit, { start, questions, option
     title: sentences.join('. '),
     sentences,
     files: Array.from(texts, ([uri, text]) => ({ uri, text })),
-    ...(printed.length > 0 && { objects: printed.join('---\n') }),
+    ...(printedDocuments.length > 0 && { objects: printedDocuments.join('---\n') }),
     alsoOpens,
-    dangers: dangersIn([...candidateEdits, ...sideChanges]),
+    dangers: dangersIn([...candidateEdits, ...sideEffects]),
     subjectCount: new Set(edit.senders).size,
     ...(otherCopies.length > 0 && { otherCopies }),
   }

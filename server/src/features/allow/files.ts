@@ -35,12 +35,14 @@ export interface Placement {
 /** Returns the alternative ways to write all object edits to files, best first. */
 export function findPlacements(edits: readonly ObjectEdit[], snapshot: Snapshot, cluster: AskedCluster): Placement[] {
   const objectEdits = edits.filter(edit => 'object' in edit)
-  const ofChanges = Array.from(
+  const changePlacements = Array.from(
     groupBy(objectEdits, ({ object }) => object),
-    ([object, ofObject]) => placeChanges(object, ofObject, snapshot, cluster),
+    ([object, editsOfObject]) => placeChanges(object, editsOfObject, snapshot, cluster),
   )
-  const ofNewObjects = edits.filter(edit => 'values' in edit).map(edit => placeNewObjects(edit, snapshot, cluster))
-  return zipAlternatives([...ofChanges, ...ofNewObjects]).map(parts => ({
+  const newObjectPlacements = edits
+    .filter(edit => 'values' in edit)
+    .map(edit => placeNewObjects(edit, snapshot, cluster))
+  return zipAlternatives([...changePlacements, ...newObjectPlacements]).map(parts => ({
     edits: parts.flatMap(part => part.edits),
     isInBase: parts.some(({ isInBase }) => isInBase),
     missesOtherOverlays: parts.some(({ missesOtherOverlays }) => missesOtherOverlays),
@@ -53,18 +55,18 @@ export function findPlacements(edits: readonly ObjectEdit[], snapshot: Snapshot,
  */
 function placeChanges(
   object: KubernetesObject,
-  ofObject: readonly ChangedObject[],
+  objectEdits: readonly ChangedObject[],
   snapshot: Snapshot,
-  { candidate }: AskedCluster,
+  { candidate: cluster }: AskedCluster,
 ): Placement[] {
-  const changes = ofObject.flatMap(edit => edit.changes)
-  const addedRules = ofObject.flatMap(edit => edit.addedRules ?? [])
+  const changes = objectEdits.flatMap(edit => edit.changes)
+  const addedRules = objectEdits.flatMap(edit => edit.addedRules ?? [])
   const edits = writeChanges(object, changes, snapshot)
-  const generated = edits.some(({ uri }) => uri === object.uri) ? findGeneratedRole(object, snapshot) : undefined
-  if (generated && ofObject.some(({ replacesEntries }) => replacesEntries)) return []
-  if (generated) edits.push(...editMarkers(addedRules, generated))
+  const generatedRole = edits.some(({ uri }) => uri === object.uri) ? findGeneratedRole(object, snapshot) : undefined
+  if (generatedRole && objectEdits.some(({ replacesEntries }) => replacesEntries)) return []
+  if (generatedRole) edits.push(...editMarkers(addedRules, generatedRole))
   // Without configured targets, all overlays were read, so the diff shows every side effect of changing their base.
-  const overlays = hasNamedTargets(snapshot) ? findIncludingKustomizations(object, snapshot, candidate.targets) : []
+  const overlays = hasNamedTargets(snapshot) ? findIncludingKustomizations(object, snapshot, cluster.targets) : []
   return edits.length > 0 ? [{ edits, isInBase: edits.some(createBaseTest(object, overlays, snapshot)) }] : []
 }
 
@@ -73,12 +75,14 @@ function placeChanges(
  * where their common base fixes all of them.
  */
 function placeNewObjects(edit: NewObjects, snapshot: Snapshot, cluster: AskedCluster): Placement[] {
-  return findNeighborGroups(edit, cluster, snapshot).flatMap(near => {
-    const [neighbor] = near
+  return findNeighborGroups(edit, cluster, snapshot).flatMap(neighbors => {
+    const [neighbor] = neighbors
     if (!neighbor) return []
     const overlays = findIncludingKustomizations(neighbor, snapshot, cluster.candidate.targets)
     const isInBase = createBaseTest(neighbor, overlays, snapshot)
-    const placements = findPlacesForObjects({ ...edit, near }, overlays, snapshot).filter(({ length }) => length > 0)
+    const placements = findPlacesForObjects({ ...edit, near: neighbors }, overlays, snapshot).filter(
+      ({ length }) => length > 0,
+    )
     const needsBase = placements.some(edits => edits.some(isInBase)) && cluster.areAllAlternativesDenied()
     return placements
       .map(edits => ({
@@ -97,17 +101,21 @@ const hasNamedTargets = ({ settings }: Snapshot): boolean => settings.targets !=
  * values files.
  */
 function createBaseTest(object: KubernetesObject, overlays: readonly Kustomization[], snapshot: Snapshot) {
-  const top = overlays.at(-1)
-  const isNamed = hasNamedTargets(snapshot)
-  if (!top) {
+  const outermostOverlay = overlays.at(-1)
+  const hasConfiguredTargets = hasNamedTargets(snapshot)
+  if (!outermostOverlay) {
     const layers = installedChartOf(object)?.release.values ?? []
-    const valuesFiles = isNamed ? layers.flatMap(layer => ('file' in layer ? layer.file.path : [])) : []
+    const valuesFiles = hasConfiguredTargets ? layers.flatMap(layer => ('file' in layer ? layer.file.path : [])) : []
     return ({ uri }: FileEdit) => valuesFiles.length > 0 && !valuesFiles.includes(resolvePath(uri))
   }
-  const nested = overlays.filter(
-    ({ folder }) => isNamed && folder !== top.folder && folder.startsWith(toFolderPrefix(top.folder)),
+  const nestedBases = overlays.filter(
+    ({ folder }) =>
+      hasConfiguredTargets &&
+      folder !== outermostOverlay.folder &&
+      folder.startsWith(toFolderPrefix(outermostOverlay.folder)),
   )
-  return ({ uri }: FileEdit) => !isInFolder(uri, top.folder) || nested.some(({ folder }) => isInFolder(uri, folder))
+  return ({ uri }: FileEdit) =>
+    !isInFolder(uri, outermostOverlay.folder) || nestedBases.some(({ folder }) => isInFolder(uri, folder))
 }
 
 /**
@@ -126,24 +134,25 @@ const hasObject = ({ resources }: Target, object: KubernetesObject): boolean =>
  * belongs to another application, and removing that application would also delete the new objects.
  */
 function findNeighborGroups(
-  { near, account }: NewObjects,
+  { near: relatedObjects, account }: NewObjects,
   cluster: AskedCluster,
   snapshot: Snapshot,
 ): KubernetesObject[][] {
   const isWritable = ({ uri }: KubernetesObject) => snapshot.files.has(uri)
-  const { candidate, selected } = cluster
-  const installers = near.flatMap(object => installedChartOf(object)?.inlineValues?.object ?? [])
+  const { candidate, selected: selectedTargets } = cluster
+  // An installer is the HelmRelease or Argo CD Application that installs a chart.
+  const installers = relatedObjects.flatMap(object => installedChartOf(object)?.inlineValues?.object ?? [])
   const installer = installers[0] ?? (account && installerOfAccount(account, candidate.targets))
   // A human user belongs to no application, so the new objects go into the selected overlay or folder.
-  const isOutsideOfSelection = !near.some(object => selected.some(target => hasObject(target, object)))
-  const inSelection = selected
+  const isOutsideOfSelection = !relatedObjects.some(object => selectedTargets.some(target => hasObject(target, object)))
+  const neighborsInSelection = selectedTargets
     .filter(target => !isEntryPoint(target))
     .flatMap(appliedObjects)
     .filter(isWritable)
     .slice(0, 1)
   return [
-    isOutsideOfSelection && !account ? inSelection : [],
-    near.filter(isWritable),
+    isOutsideOfSelection && !account ? neighborsInSelection : [],
+    relatedObjects.filter(isWritable),
     installer && isWritable(installer) ? [installer] : [],
   ]
 }
@@ -191,14 +200,14 @@ function findIncludingKustomizations(
     inputsByKustomization
       .get(kustomization)
       ?.some(file => typeof file === 'object' && 'uri' in file && file.uri === uri)
-  const above = kustomizations.filter(includesFile)
+  const includingKustomizations = kustomizations.filter(includesFile)
   // An entry point can apply a base through several overlays. Overlays that set a different namespace build a different
   // copy of the object.
   const namespaceOf = (kustomization: Kustomization) => createReader(kustomization.object.root, []).text('namespace')
   const { namespace } = readObjectName(object)
   const isNamespaceFromOverlay =
-    namespace !== '' && above.some(kustomization => namespaceOf(kustomization) === namespace)
-  return above
+    namespace !== '' && includingKustomizations.some(kustomization => namespaceOf(kustomization) === namespace)
+  return includingKustomizations
     .filter(kustomization => !isNamespaceFromOverlay || ['', namespace].includes(namespaceOf(kustomization)))
     .toSorted((a, b) => (inputsByKustomization.get(a)?.length ?? 0) - (inputsByKustomization.get(b)?.length ?? 0))
 }

@@ -34,10 +34,10 @@ export function addsCallerToChart(candidateEdit: CandidateEdit, { sides = [] }: 
   if (!ingress || candidateEdit.correction) return false
   return candidateEdit.edits.some(edit => {
     const objects = objectsOfEdit(edit)
-    const installed = objects[0] && installedChartOf(objects[0])
+    const installedChart = objects[0] && installedChartOf(objects[0])
     // If an Application or HelmRelease in the repository installs the chart, that counts as its only installation.
-    if (!installed || installed.inlineValues || hasPeerInChart(ingress, installed)) return false
-    if (ingress.selectedEnd && !isFromChart(ingress.selectedEnd, installed)) return false
+    if (!installedChart || installedChart.inlineValues || hasPeerInChart(ingress, installedChart)) return false
+    if (ingress.selectedEnd && !isFromChart(ingress.selectedEnd, installedChart)) return false
     return ingress.peer.type === 'address'
       ? ingress.peer.hasIp
       : !objects.some(object => hasNamespaceSelector(object, snapshot))

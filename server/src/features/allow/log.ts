@@ -53,11 +53,11 @@ export function* logRequest(
   options: ExplainOptions = {},
 ): Task<Allowance> {
   const text = snapshot.files.get(uri)?.text() ?? ''
-  const written = findPolicyInText({ uri, text }, document, snapshot)
-  const sent = requests.flatMap(request =>
+  const writtenPolicy = findPolicyInText({ uri, text }, document, snapshot)
+  const sentRequests = requests.flatMap(request =>
     'verb' in request && !request.isOptional ? (request.sentAs ?? request) : [],
   )
-  if (!written || sent.length === 0) {
+  if (!writtenPolicy || sentRequests.length === 0) {
     const reason = 'No audit policy in this document applies to it'
     return {
       edits: [],
@@ -65,12 +65,12 @@ export function* logRequest(
       remaining: requests.map(request => ({ request: formatRequestTitle(request), reason })),
     }
   }
-  const original = withServerVersion(written, () => snapshot.written().policies)
-  const version = resolveVersionRange(options.kubernetesVersion, original.object).to
-  const goal = { snapshot, original, level, version, requests: sent }
+  const originalPolicy = withServerVersion(writtenPolicy, () => snapshot.written().policies)
+  const version = resolveVersionRange(options.kubernetesVersion, originalPolicy.object).to
+  const goal = { snapshot, original: originalPolicy, level, version, requests: sentRequests }
   const remaining: Allowance['remaining'] = []
-  let policy: EditedPolicy = { text, object: original.object, titles: [], alsoOpens: joinDiffs([]) }
-  for (const request of sent) {
+  let policy: EditedPolicy = { text, object: originalPolicy.object, titles: [], alsoOpens: joinDiffs([]) }
+  for (const request of sentRequests) {
     const editedOrReason = yield* editLevel(policy, request, goal)
     if (typeof editedOrReason === 'string')
       remaining.push({ request: formatRequestTitle(request), reason: editedOrReason })
@@ -96,15 +96,18 @@ const findPolicyInText = (
  */
 function* editLevel(policy: EditedPolicy, request: ApiRequest, goal: LogGoal): Task<EditedPolicy | string> {
   const plans = planLevelEdits(policy.object, request, goal.level, goal.version)
+  // The request already has the desired level.
   if (plans === undefined) return policy
   const refusal = explainRefusal(request, 'typed')
   if (refusal !== undefined) return refusal
   if (typeof plans === 'string') return plans
-  const proved = (yield* mapTask(plans, plan => verifyPlan(plan, policy, request, goal))).flat()
+  const verifiedPolicies = (yield* mapTask(plans, plan => verifyPlan(plan, policy, request, goal))).flat()
   // Changing a rule can affect far more requests than its diff lists, so it only wins over adding a rule if it has no
   // side effects.
-  const exact = proved.find(({ alsoOpens }) => alsoOpens.audit.length + alsoOpens.notCompared.length === 0)
-  return exact ?? proved.at(-1) ?? 'The rules cannot be edited safely'
+  const policyWithoutSideEffects = verifiedPolicies.find(
+    ({ alsoOpens }) => alsoOpens.audit.length + alsoOpens.notCompared.length === 0,
+  )
+  return policyWithoutSideEffects ?? verifiedPolicies.at(-1) ?? 'The rules cannot be edited safely'
 }
 
 /**

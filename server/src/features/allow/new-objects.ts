@@ -30,44 +30,49 @@ type Value = { [key: string]: Json }
  * a new file. The new file goes into a kustomization that includes the neighbor, or else into the neighbor's folder.
  */
 export function findPlacesForObjects(
-  { values, near }: NewObjects,
+  { values: newObjects, near: neighbors }: NewObjects,
   overlays: readonly Kustomization[],
   snapshot: Snapshot,
 ): FileEdit[][] {
-  const [first] = near
-  if (!first || snapshot.files.get(first.uri)?.outputOf) return []
-  const getsNamespace = first.rendered || overlays.some(({ object }) => fieldOf(object.root, 'namespace'))
-  const placed = values.map(value => (getsNamespace ? withoutUnknownValues(value) : asWrittenNextTo(first, value)))
-  const inOverlays = overlays.map(({ object }) => {
+  const [firstNeighbor] = neighbors
+  if (!firstNeighbor || snapshot.files.get(firstNeighbor.uri)?.outputOf) return []
+  const getsNamespace = firstNeighbor.rendered || overlays.some(({ object }) => fieldOf(object.root, 'namespace'))
+  const newFileObjects = newObjects.map(value =>
+    getsNamespace ? withoutUnknownValues(value) : asWrittenNextTo(firstNeighbor, value),
+  )
+  const overlayPlacements = overlays.map(({ object }) => {
     const prefix = createReader(object.root, []).text('namePrefix') ?? ''
-    const written = placed.map(value => withoutAddedLabels(withoutPrefix(value, prefix), first) as Value)
-    const file = newFile(written, object.uri, first, snapshot)
+    const objectsToWrite = newFileObjects.map(
+      value => withoutAddedLabels(withoutPrefix(value, prefix), firstNeighbor) as Value,
+    )
+    const file = newFile(objectsToWrite, object.uri, firstNeighbor, snapshot)
     const name = file.uri.slice(file.uri.lastIndexOf('/') + 1)
     const change: Change = fieldOf(object.root, 'resources')
       ? { op: 'append', path: ['resources'], value: name }
       : { op: 'insert', path: [], key: 'resources', value: [name] }
-    const listed = placeEditsInFile(
+    const resourceListEdits = placeEditsInFile(
       object.uri,
       findDocumentOffset(object, object, snapshot),
       editsForChanges(object.document, [change]),
     )
-    return listed.length > 0 ? [file, ...listed] : []
+    return resourceListEdits.length > 0 ? [file, ...resourceListEdits] : []
   })
-  if (first.rendered) return [addObjectsToTemplate(values, near, snapshot), ...inOverlays]
-  const beside = near
+  if (firstNeighbor.rendered) return [addObjectsToTemplate(newObjects, neighbors, snapshot), ...overlayPlacements]
+  const sameFilePlacements = neighbors
     .filter(({ rendered, path }) => !rendered && path.length === 0)
     .map(object => {
-      const written = values.map(value => withSubjectsAsWritten(asWrittenNextTo(object, value), object))
+      const objectsToWrite = newObjects.map(value => withSubjectsAsWritten(asWrittenNextTo(object, value), object))
       // "kubectl apply -n" rejects a file that names another namespace.
-      const isOpen = snapshot.files.get(object.uri)?.objects().some(dependsOnTargetNamespace)
-      const isForeign = ({ metadata }: NewObject) =>
+      const needsNamespaceFlag = snapshot.files.get(object.uri)?.objects().some(dependsOnTargetNamespace)
+      const isInOtherNamespace = ({ metadata }: NewObject) =>
         'namespace' in metadata && metadata.namespace !== readObjectName(object).namespace
-      if (isOpen && (written as NewObject[]).some(isForeign)) return []
-      const edits = addDocumentsAfter(object.document, written)
+      if (needsNamespaceFlag && (objectsToWrite as NewObject[]).some(isInOtherNamespace)) return []
+      const edits = addDocumentsAfter(object.document, objectsToWrite)
       return placeEditsInFile(object.uri, findDocumentOffset(object, object, snapshot), edits)
     })
-  const inNewFile = overlays.length > 0 ? inOverlays : [[newFile(placed, first.uri, first, snapshot)]]
-  return [beside.find(({ length }) => length > 0) ?? [], ...inNewFile]
+  const newFilePlacements =
+    overlays.length > 0 ? overlayPlacements : [[newFile(newFileObjects, firstNeighbor.uri, firstNeighbor, snapshot)]]
+  return [sameFilePlacements.find(({ length }) => length > 0) ?? [], ...newFilePlacements]
 }
 
 /**
@@ -75,15 +80,15 @@ export function findPlacesForObjects(
  * apiVersion is preferred, because a chart can have one toggle for all RBAC objects.
  */
 function addObjectsToTemplate(
-  values: readonly NewObject[],
-  near: readonly KubernetesObject[],
+  newObjects: readonly NewObject[],
+  neighbors: readonly KubernetesObject[],
   snapshot: Snapshot,
 ): FileEdit[] {
-  const installed = installedChartOf(near[0] as KubernetesObject)
-  if (!installed || values.some(value => isInstallationSpecific(value, near, installed))) return []
-  const ofChart = near.filter(object => installedChartOf(object) === installed)
-  const similar = ofChart.filter(({ apiVersion }) => apiVersion === values[0]?.apiVersion)
-  const keys = (similar.length > 0 ? similar : ofChart).map(neighbor => ({
+  const installedChart = installedChartOf(neighbors[0] as KubernetesObject)
+  if (!installedChart || newObjects.some(value => isInstallationSpecific(value, neighbors, installedChart))) return []
+  const chartNeighbors = neighbors.filter(object => installedChartOf(object) === installedChart)
+  const sameApiNeighbors = chartNeighbors.filter(({ apiVersion }) => apiVersion === newObjects[0]?.apiVersion)
+  const keys = (sameApiNeighbors.length > 0 ? sameApiNeighbors : chartNeighbors).map(neighbor => ({
     neighbor,
     key: findKeyInTemplate(neighbor, [...neighbor.path, 'metadata'], snapshot),
   }))
@@ -91,11 +96,16 @@ function addObjectsToTemplate(
     (a, b) => Number(isInRangeLoop(a.key)) - Number(isInRangeLoop(b.key)),
   )) {
     if (!key || neighbor.path.length > 0 || findEnclosingBlocks(key).some(block => block.startsWith('define'))) continue
-    const { hide, reveal } = createReleaseNameMask(ofChart, isInRangeLoop(key) ? { ...key, offset: 0 } : key, snapshot)
-    const hidden = values.map(value => hide(asWrittenNextTo(neighbor, value), []) as Value)
-    if (!isInRangeLoop(key)) return [reveal(insertAfterTemplateKey(key, -1, linesOf(hidden, neighbor)))]
-    const { uri } = newFile(values, key.uri, neighbor, snapshot)
-    return [reveal({ ...newFile(hidden, key.uri, neighbor, snapshot), uri })]
+    const { hide, reveal } = createReleaseNameMask(
+      chartNeighbors,
+      isInRangeLoop(key) ? { ...key, offset: 0 } : key,
+      snapshot,
+    )
+    const maskedObjects = newObjects.map(value => hide(asWrittenNextTo(neighbor, value), []) as Value)
+    // Column -1 inserts after the neighbor's document. A loop would repeat the objects, so they then get a new file.
+    if (!isInRangeLoop(key)) return [reveal(insertAfterTemplateKey(key, -1, linesOf(maskedObjects, neighbor)))]
+    const { uri } = newFile(newObjects, key.uri, neighbor, snapshot)
+    return [reveal({ ...newFile(maskedObjects, key.uri, neighbor, snapshot), uri })]
   }
   return []
 }

@@ -17,6 +17,7 @@ import { formatVerdict } from '../query/verdict.ts'
 import { findAskedCluster } from './question.ts'
 import type { Search, VerifiedEdit } from './verified-edit.ts'
 
+/** Returns the warnings and manual steps to print with an edit, such as running controller-gen. */
 export function* adviseAfterEdit(edit: VerifiedEdit, otherCopies: readonly string[], search: Search): Task<string[]> {
   const objectEdits = edit.candidateEdits.flatMap(candidateEdit => candidateEdit.edits)
   return [
@@ -90,12 +91,12 @@ export function* listAssumptions(
   const answers = yield* mapTask(requests, request =>
     answerRequest(request, snapshot, { ...options, auditPolicies: [] }),
   )
-  const described = yield* mapTask(answers.flat(), answer => answer.about())
+  const provenances = yield* mapTask(answers.flat(), answer => answer.about())
   // These notes explain why an allowed connection can still fail, for example because the source cannot reach DNS.
   const notes = answers
     .flat()
     .flatMap(answer =>
       answer.kind === 'network-policy' && answer.outcome.allowed === true ? formatVerdict(answer).reasonNotes : [],
     )
-  return [...new Set([...notes, ...described.flatMap(about => formatTargetLines({ ...about, targets: [] }))])]
+  return [...new Set([...notes, ...provenances.flatMap(about => formatTargetLines({ ...about, targets: [] }))])]
 }

@@ -23,7 +23,7 @@ export const PREFERENCES = [
   'object at fault',
   'list for users',
   'new object',
-  'unusual',
+  'no preference',
 ] as const
 
 export type Preference = (typeof PREFERENCES)[number]
@@ -46,9 +46,9 @@ export interface ProposedEdit {
    * The number of candidate edits that hard-code an installation-specific peer in a chart, or change only one overlay
    * for a denial in the base.
    */
-  misfits: number
+  poorPlacements: number
   /** How many candidate edits are written in a base, where an overlay would be better. */
-  inBases: number
+  baseEditCount: number
   /** The approximate number of added lines. */
   lines: number
 }
@@ -68,28 +68,41 @@ export interface Proposal {
   edits(): Iterable<ProposedEdit>
 }
 
-/** Returns proposals that edit or add objects directly, most preferred first. They build on the `earlier` edit. */
+/**
+ * Returns proposals that edit or add objects directly, most preferred first. They build on the `earlier` edit.
+ * With `isExact` (--exact), no kind of edit is preferred, so the edit that opens the least ranks first.
+ */
 export function proposeObjectEdits(context: DenialContext, earlier: ProposedEdit, isExact: boolean): Proposal[] {
-  const { denial, cluster } = context
-  const candidateEdits = listCandidateEdits(denial, isExact).filter(
-    candidateEdit => !widensNewClusterRole(candidateEdit, denial, earlier.candidateEdits),
-  )
-  const proposals = candidateEdits.map((candidateEdit): Proposal => {
-    const preference = isExact ? 'unusual' : preferenceOfCandidateEdit(candidateEdit)
-    const start = withCandidateEdit(earlier, candidateEdit, preference, denial)
-    const isMisfit = ({ edits, missesOtherOverlays }: Placement) =>
-      (missesOtherOverlays === true && !isExact) ||
-      (edits.some(({ uri }) => earlier.snapshot.project().charts.isOfChart(resolvePath(uri))) &&
-        addsCallerToChart(candidateEdit, denial, earlier.snapshot))
-    function* edits() {
-      const placements = cluster.hasPlace ? findPlacements(candidateEdit.edits, earlier.snapshot, cluster) : []
-      for (const placement of placements)
-        yield { ...withFileEdits(start, placement), misfits: start.misfits + Number(isMisfit(placement)) }
-      if (hasOnlyNewObjects(candidateEdit)) yield withPrintedObjects(start, candidateEdit)
-    }
-    return { candidateEdit, preference, edits }
-  })
-  return proposals.sort(comparePreferences)
+  const { denial } = context
+  return listCandidateEdits(denial, isExact)
+    .filter(candidateEdit => !widensNewClusterRole(candidateEdit, denial, earlier.candidateEdits))
+    .map((candidateEdit): Proposal => {
+      const preference = isExact ? 'no preference' : preferenceOfCandidateEdit(candidateEdit)
+      const baseEdit = withCandidateEdit(earlier, candidateEdit, preference, denial)
+      return { candidateEdit, preference, edits: () => writeInEachPlace(candidateEdit, baseEdit, context, isExact) }
+    })
+    .sort(comparePreferences)
+}
+
+/**
+ * Applies a candidate edit in each file that can take it, such as the base or an overlay's patch. As a fallback, new
+ * objects are printed for the user instead of written.
+ */
+function* writeInEachPlace(
+  candidateEdit: CandidateEdit,
+  baseEdit: ProposedEdit,
+  { denial, cluster }: DenialContext,
+  isExact: boolean,
+): Iterable<ProposedEdit> {
+  const { snapshot } = baseEdit
+  const placements = cluster.canEditFiles ? findPlacements(candidateEdit.edits, snapshot, cluster) : []
+  for (const placement of placements) {
+    const fixesOnlyOneOverlay = placement.missesOtherOverlays === true && !isExact
+    const isInChart = placement.edits.some(({ uri }) => snapshot.project().charts.isOfChart(resolvePath(uri)))
+    const isPoorPlacement = fixesOnlyOneOverlay || (isInChart && addsCallerToChart(candidateEdit, denial, snapshot))
+    yield { ...withFileEdits(baseEdit, placement), poorPlacements: baseEdit.poorPlacements + Number(isPoorPlacement) }
+  }
+  if (hasOnlyNewObjects(candidateEdit)) yield withPrintedObjects(baseEdit, candidateEdit)
 }
 
 /**
@@ -105,7 +118,7 @@ export function* proposeValuesEdits(
   const candidateEdits = listCandidateEdits(denial, isExact).filter(({ correction }) => !correction)
   const inValues = yield* proposeValues({ ...denial, candidateEdits }, listPolicyKinds(id), earlier.snapshot, omissions)
   const proposals = inValues.map(values => {
-    const preference = isExact ? 'unusual' : preferenceOfValues(values, { ...denial, candidateEdits })
+    const preference = isExact ? 'no preference' : preferenceOfValues(values, { ...denial, candidateEdits })
     const start = withCandidateEdit(earlier, values.candidateEdit, preference, denial)
     return { ...values, preference, edits: () => [withFileEdits(start, { edits: values.fileEdits, isInBase: false })] }
   })
@@ -120,19 +133,20 @@ export const comparePreferences = (a: { preference: Preference }, b: { preferenc
  * only add the requested access.
  */
 const listCandidateEdits = ({ candidateEdits }: Denial, isExact: boolean): CandidateEdit[] =>
-  candidateEdits.filter(({ isUsual, correction }) => !(isExact && (isUsual || correction)))
+  candidateEdits.filter(({ isConventional, correction }) => !(isExact && (isConventional || correction)))
 
 export const hasOnlyNewObjects = ({ edits }: CandidateEdit): boolean => edits.every(edit => 'values' in edit)
 
 function preferenceOfCandidateEdit(candidateEdit: CandidateEdit): Preference {
   if (candidateEdit.correction) return 'correction'
-  if (!candidateEdit.isUsual) return 'unusual'
+  if (!candidateEdit.isConventional) return 'no preference'
   return hasOnlyNewObjects(candidateEdit) ? 'new object' : 'object at fault'
 }
 
 function preferenceOfValues({ ofObject, isDefault, installed }: ValuesCandidateEdit, denial: Denial): Preference {
   if (!ofObject) return 'toggle'
-  if (!ofObject.isUsual && denial.candidateEdits.some(({ isUsual }) => isUsual)) return 'unusual'
+  if (!ofObject.isConventional && denial.candidateEdits.some(({ isConventional }) => isConventional))
+    return 'no preference'
   // Chart authors reserve lists of extra rules for the chart's users.
   return isDefault && isInternalToChart(denial, installed) ? 'list for users' : 'list'
 }
@@ -166,7 +180,7 @@ function withFileEdits(edit: ProposedEdit, { edits, isInBase }: Placement): Prop
     ...edit,
     snapshot: snapshot.withFiles(files),
     texts: new Map([...edit.texts, ...texts]),
-    inBases: edit.inBases + Number(isInBase),
+    baseEditCount: edit.baseEditCount + Number(isInBase),
     lines: edit.lines + edits.reduce((sum, { newText }) => sum + countLines(newText), 0),
   }
 }

@@ -80,7 +80,7 @@ export interface AskedCluster {
    * False if the files have no objects relevant to the requests, or lack their service account. New objects are then
    * only printed.
    */
-  hasPlace: boolean
+  canEditFiles: boolean
   /** True if other clusters have the same service account or connection endpoints. */
   hasAlternatives: boolean
   /** Checks whether there are alternative clusters and all of them deny the question. */
@@ -103,7 +103,7 @@ function createDenialQuery(question: Question, options: ExplainOptions): Snapsho
     isSame: (a, b) => a?.key === b?.key,
     weightOf: denial => Number(denial !== undefined),
     decidingObjects: denial => (denial ? listBlamedObjects(denial) : []),
-    wordFor: denial => (denial ? 'denied' : 'allowed'),
+    verdictWordOf: denial => (denial ? 'denied' : 'allowed'),
     isObserved: 'wasDenied' in request && request.wasDenied ? denial => denial !== undefined : undefined,
   }
 }
@@ -161,7 +161,7 @@ function toAskedCluster(
     selected: selection.selected,
     hasAlternatives,
     areAllAlternativesDenied: () => hasAlternatives && selection.clusters.every(isDeniedIn),
-    hasPlace: !selection.isEmpty && accounts.every(account => isAccountOf(candidate, account)),
+    canEditFiles: !selection.isEmpty && accounts.every(account => isAccountOf(candidate, account)),
     findDenial: () =>
       askForDenial(context.admittedIn(candidate).accepted.appliedTo(namespace), question, options, snapshot),
     listRejected: () => context.admittedIn(candidate).rejected,
@@ -174,25 +174,31 @@ const isAccountOf = ({ targets }: ChosenCluster, account: Participant): boolean 
   targets.some(target => hasParticipant(target, account) || mayHaveParticipant(target, account))
 
 /**
- * Finds the cluster that best matches the question's copy in a possibly edited snapshot. The `printed` documents are
- * added as if they were applied.
+ * Rebuilds the cluster that denied a question (`question.copy`) from possibly edited files. Edits recreate all charts
+ * and overlays, so the cluster is recognized by their paths. `printedDocuments` are new objects that fit into no file;
+ * they count as applied.
  */
 export function* findAskedCluster(
-  { snapshot, printed }: { snapshot: Snapshot; printed: readonly string[] },
+  { snapshot, printed: printedDocuments }: { snapshot: Snapshot; printed: readonly string[] },
   question: Question,
   options: ExplainOptions,
 ): Task<AskedCluster> {
   const { copy } = question
-  const prepared = yield* prepareQuestion(snapshot, question, options)
-  const { selection } = prepared
+  const preparedQuestion = yield* prepareQuestion(snapshot, question, options)
+  const { selection } = preparedQuestion
   const clusters = copy?.isFallback ? [...(yield* selection.fallbacks()), ...selection.clusters] : selection.clusters
-  const overlap = ({ targets }: ChosenCluster) => targets.filter(({ path }) => copy?.paths.has(path)).length
-  const chosen = clusters.reduce((best, next) => (overlap(next) > overlap(best) ? next : best))
-  const toggles = copy?.toggleTitle === undefined ? [] : yield* togglesIn(chosen, question, snapshot)
-  const { targets, parts } = toggles.find(({ title }) => title === copy?.toggleTitle)?.cluster ?? chosen
-  const applied = printed.length > 0 ? [targetOfDocuments(printed)] : []
-  const { namespace, hasPlace } = toAskedCluster(prepared, chosen)
-  return { ...toAskedCluster(prepared, joinTargets(snapshot, [...targets, ...applied], parts), namespace), hasPlace }
+  const countSharedPaths = ({ targets }: ChosenCluster) => targets.filter(({ path }) => copy?.paths.has(path)).length
+  const closestCluster = clusters.reduce((best, next) =>
+    countSharedPaths(next) > countSharedPaths(best) ? next : best,
+  )
+  const toggles = copy?.toggleTitle === undefined ? [] : yield* togglesIn(closestCluster, question, snapshot)
+  const { targets, parts } = toggles.find(({ title }) => title === copy?.toggleTitle)?.cluster ?? closestCluster
+  const printedTargets = printedDocuments.length > 0 ? [targetOfDocuments(printedDocuments)] : []
+  const { namespace, canEditFiles } = toAskedCluster(preparedQuestion, closestCluster)
+  return {
+    ...toAskedCluster(preparedQuestion, joinTargets(snapshot, [...targets, ...printedTargets], parts), namespace),
+    canEditFiles,
+  }
 }
 
 function targetOfDocuments(documents: readonly string[]): Target {
@@ -204,41 +210,49 @@ function* togglesIn(cluster: ChosenCluster, question: Question, snapshot: Snapsh
   return (yield* findDisabledParts(snapshot, cluster, listPolicyKinds(findQuestionAnalyzer(question).id))).toggles
 }
 
-/** Finds the clusters that deny a question, most likely first. */
+/** Finds the alternative installations that deny the requests, such as the overlays dev and prod, most likely first. */
 export function* findDenyingCopies(snapshot: Snapshot, question: Question, options: ExplainOptions): Task<Copy[]> {
-  const prepared = yield* prepareQuestion(snapshot, question, options)
-  const { selection, context } = prepared
-  const denying = yield* flatMapTask(yield* selectClusters(context, selection), cluster => {
+  const preparedQuestion = yield* prepareQuestion(snapshot, question, options)
+  const { selection, context } = preparedQuestion
+  const denyingCopies = yield* flatMapTask(yield* selectClusters(context, selection), cluster => {
     const isFallback = !selection.clusters.includes(cluster)
-    return toDenyingCopy(toAskedCluster(prepared, cluster), snapshot, question).map(copy => ({ ...copy, isFallback }))
+    return toDenyingCopy(toAskedCluster(preparedQuestion, cluster), snapshot, question).map(copy => ({
+      ...copy,
+      isFallback,
+    }))
   })
-  if (denying.length > 0 || findQuestionAnalyzer(question).id !== 'network-policy') return rankCopies(denying)
+  if (denyingCopies.length > 0 || findQuestionAnalyzer(question).id !== 'network-policy')
+    return rankCopies(denyingCopies)
 
   // A user who asks for an edit has seen a denial, so assume that a policy that is disabled in the files is enabled in
   // the real cluster.
-  const enabled = yield* mapTask(selection.clusters, function* (chosen) {
-    const { namespace } = toAskedCluster(prepared, chosen)
-    const copies = (yield* togglesIn(chosen, question, snapshot)).flatMap(({ title, cluster }) =>
-      toDenyingCopy(toAskedCluster(prepared, cluster, namespace), snapshot, question).map(copy => ({
+  const copiesWithPolicyEnabled = yield* mapTask(selection.clusters, function* (selectedCluster) {
+    const { namespace } = toAskedCluster(preparedQuestion, selectedCluster)
+    const copies = (yield* togglesIn(selectedCluster, question, snapshot)).flatMap(({ title, cluster }) =>
+      toDenyingCopy(toAskedCluster(preparedQuestion, cluster, namespace), snapshot, question).map(copy => ({
         ...copy,
         toggleTitle: title,
       })),
     )
     return copies.slice(0, 1)
   })
-  return rankCopies(enabled.flat())
+  return rankCopies(copiesWithPolicyEnabled.flat())
 }
 
 /** Describes a denying cluster as a `Copy`. Returns [] if the cluster allows the requests. */
-function toDenyingCopy({ candidate, findDenial }: AskedCluster, { nameOf }: Snapshot, question: Question): Copy[] {
+function toDenyingCopy(
+  { candidate: cluster, findDenial }: AskedCluster,
+  { nameOf }: Snapshot,
+  question: Question,
+): Copy[] {
   const denial = findDenial()
   if (!denial) return []
-  const paths = candidate.targets.map(({ path }) => path)
-  const home = findSourcePaths(listBlamedObjects(denial), candidate).find(path => paths.includes(path))
-  const isBound = (participant: Participant) => candidate.targets.some(target => bindsAccount(target, participant))
+  const paths = cluster.targets.map(({ path }) => path)
+  const denyingTargetPath = findSourcePaths(listBlamedObjects(denial), cluster).find(path => paths.includes(path))
+  const isBound = (participant: Participant) => cluster.targets.some(target => bindsAccount(target, participant))
   return [
     {
-      name: nameOf(home ?? paths[0] ?? ''),
+      name: nameOf(denyingTargetPath ?? paths[0] ?? ''),
       paths: new Set(paths),
       hasObjectAtFault: denial.candidateEdits.some(({ edits }) => edits.some(edit => 'object' in edit)),
       bindsAccount: listParticipants(question.requests[0]).some(isBound),
@@ -273,8 +287,8 @@ function rankCopies(copies: readonly Copy[]): Copy[] {
 }
 
 /**
- * Returns the names of the targets that still deny a question in an edited snapshot. Checks the selected clusters and
- * the copies that target selection omitted.
+ * Returns the names of the charts, overlays and folders that still deny the requests after an edit. Unless the user
+ * selected some explicitly, this includes those that the query skipped as duplicates of another installation.
  */
 export function* findOtherDenyingTargets(
   snapshot: Snapshot,

@@ -11,7 +11,7 @@ const CRITERIA: readonly ((edit: VerifiedEdit) => number)[] = [
   // 1. The edit corrects a mistake.
   ({ preference }) => Number(preference !== 'correction'),
   // 2. It fits the repository and introduces no `check` warning.
-  ({ misfits, hasNewWarning }) => misfits + Number(hasNewWarning),
+  ({ poorPlacements, hasNewWarning }) => poorPlacements + Number(hasNewWarning),
   // 3. It is the kind of edit that a maintainer would write.
   ({ preference }) => PREFERENCES.indexOf(preference),
   // 4. It has fewer side effects. For an edit of the denying object, only effects that its title does not state count.
@@ -19,7 +19,7 @@ const CRITERIA: readonly ((edit: VerifiedEdit) => number)[] = [
   // 5. It is written into a file, and not only printed.
   ({ printed }) => printed.length,
   // 6. It changes the queried overlay rather than its base.
-  ({ inBases }) => inBases,
+  ({ baseEditCount }) => baseEditCount,
   // 7. It is shorter. Edits of the denying object keep the analyzer's order.
   ({ preference, lines }) => (preference === 'object at fault' ? 0 : lines),
 ]
@@ -63,6 +63,9 @@ const listPermissionKeys = ({ subject, namespace, rule }: PermissionChange): str
 
 const withoutSubresource = (resource: string): string => resource.replace(/(?<=.)\/.*/, '')
 
+/**
+ * Checks whether a changed permission stays within the user, namespace and resources of the requests, with any verbs.
+ */
 function isOnRequestedResources({ subject, namespace, rule }: PermissionChange, requests: readonly Request[]): boolean {
   const isRequested = (resource: string) =>
     requests.some(

@@ -19,30 +19,37 @@ import { findEnclosingBlocks, findKeyInTemplate, type TemplateKey } from './temp
  * replaces release-specific values with placeholders, and `reveal` replaces the placeholders in the printed text with
  * the expressions.
  */
-export function createReleaseNameMask(neighbors: readonly KubernetesObject[], at: TemplateKey, snapshot: Snapshot) {
-  const installed = installedChartOf(neighbors[0] as KubernetesObject) as InstalledChart
-  const parts: string[] = []
-  const createPlaceholder = (part: string) => `template-part-${parts.push(part) - 1}`
-  const toWord = (text: string, keys: Path): string => {
-    const copied = hasRootScope(at)
+export function createReleaseNameMask(
+  neighbors: readonly KubernetesObject[],
+  insertionKey: TemplateKey,
+  snapshot: Snapshot,
+) {
+  const installedChart = installedChartOf(neighbors[0] as KubernetesObject) as InstalledChart
+  const expressions: string[] = []
+  const createPlaceholder = (part: string) => `template-part-${expressions.push(part) - 1}`
+  const hideString = (text: string, keys: Path): string => {
+    const neighborExpression = hasRootScope(insertionKey)
       ? neighbors.map(neighbor => findNeighborExpression(text, keys, neighbor, snapshot)).find(Boolean)
       : undefined
-    const part = copied ?? withReleaseExpressions(text, String(keys.at(-1)), installed, hasRootScope(at) ? '' : '$')
+    const part =
+      neighborExpression ??
+      withReleaseExpressions(text, String(keys.at(-1)), installedChart, hasRootScope(insertionKey) ? '' : '$')
     if (part !== text) return createPlaceholder(part)
     // Escape a name that happens to look like a placeholder.
     return text.includes('template-part-') ? createPlaceholder(JSON.stringify(text)) : text
   }
   const hideScalar = (scalar: Json, keys: Path): Json => {
     const isIngressPort = keys.includes('ingress') && keys.at(-1) === 'port'
-    const expression = isIngressPort && hasRootScope(at) ? findPortExpression(scalar, neighbors, snapshot) : undefined
+    const expression =
+      isIngressPort && hasRootScope(insertionKey) ? findPortExpression(scalar, neighbors, snapshot) : undefined
     if (expression) return createPlaceholder(expression)
-    return typeof scalar === 'string' ? toWord(scalar, keys) : scalar
+    return typeof scalar === 'string' ? hideString(scalar, keys) : scalar
   }
   return {
     hide: (value: Json, path: Path): Json => mapScalars(value, hideScalar, path),
     reveal: (edit: FileEdit): FileEdit => ({
       ...edit,
-      newText: edit.newText.replace(/["']?template-part-(\d+)["']?/g, (word, i) => parts[i] ?? word),
+      newText: edit.newText.replace(/["']?template-part-(\d+)["']?/g, (word, i) => expressions[i] ?? word),
     }),
   }
 }
@@ -61,6 +68,7 @@ function findNeighborExpression(
 ): string | undefined {
   const isAccount = keys[0] === 'subjects' && neighbor.kind === 'ServiceAccount'
   const path = isAccount ? ['metadata', ...keys.slice(1)] : keys.flatMap(key => (key === 'subjects' ? [key, 0] : key))
+  // The keys are joined with commas. This matches a subject's name, and any nested "namespace" field.
   const node = /^subjects,name|,namespace$/.test(`${keys}`) ? nodeAt(neighbor.root, path) : undefined
   return node?.type === 'scalar' && node.value === text ? readExpression(neighbor, path, snapshot) : undefined
 }
@@ -114,9 +122,12 @@ function withReleaseExpressions(text: string, key: string, installed: InstalledC
   const withName = (newName: string) => `-${text}-`.replaceAll(`-${name}-`, `-${newName}-`).slice(1, -1)
   // The result is written without quotes, so it must have no character that means something in YAML.
   if (withName('') === text || !/^\w[\w.:/-]*(?<!:)$/.test(text)) return text
-  const lines = linesOfOtherRelease(installed)
-  const isNewName = (key === 'name' || key === 'resourceNames') && !lines.has(`name: ${text}`)
-  return isNewName || lines.has(`${key}: ${withName(`${name}0`)}`) ? withName(`{{ ${root}.Release.Name }}`) : text
+  // The chart's output for the release name plus "0". A value that changes there really comes from the release name.
+  const renamedReleaseLines = linesOfOtherRelease(installed)
+  const isNewName = (key === 'name' || key === 'resourceNames') && !renamedReleaseLines.has(`name: ${text}`)
+  return isNewName || renamedReleaseLines.has(`${key}: ${withName(`${name}0`)}`)
+    ? withName(`{{ ${root}.Release.Name }}`)
+    : text
 }
 
 /**

@@ -47,38 +47,41 @@ const hasBetterKind = (proposal: Pick<Proposal, 'preference'>, edits: readonly V
 
 /** Verifies the proposals that edit or add objects directly, in order of preference. */
 function* verifyObjectEdits(removal: Removal): Task<EditsByTitle> {
-  const { context, earlier, search } = removal
-  const byTitle: EditsByTitle = new Map()
-  for (const proposal of proposeObjectEdits(context, earlier, search.options.exact ?? false)) {
-    const verified = [...byTitle.values()]
-    if (earlier !== search.start && verified.some(edit => isUnbeatable(edit, earlier))) break
-    if (proposal.preference === 'new object' && hasBetterKind(proposal, verified)) continue
-    const best = yield* verifyPlaces(proposal, byTitle, removal)
-    if (best) byTitle.set(proposal.candidateEdit.title, best)
+  const { context, earlier: earlierEdit, search } = removal
+  const editsByTitle: EditsByTitle = new Map()
+  for (const proposal of proposeObjectEdits(context, earlierEdit, search.options.exact ?? false)) {
+    const verifiedEdits = [...editsByTitle.values()]
+    // Alternatives are only offered for the first denial. For later denials, the best edit is enough.
+    if (earlierEdit !== search.start && verifiedEdits.some(edit => isUnbeatable(edit, earlierEdit))) break
+    if (proposal.preference === 'new object' && hasBetterKind(proposal, verifiedEdits)) continue
+    const bestEdit = yield* verifyPlaces(proposal, editsByTitle, removal)
+    if (bestEdit) editsByTitle.set(proposal.candidateEdit.title, bestEdit)
   }
-  return byTitle
+  return editsByTitle
 }
 
 /**
- * Verifies a proposal's placements, and returns the best edit with the proposal's title. Further placements are only
- * tried while the proposal can still rank first.
+ * Tries the places where a proposed edit can be written, such as the overlay or its base, and returns the best edit
+ * that works. Further places are only tried while the proposal can still rank first.
  */
 function* verifyPlaces(proposal: Proposal, byTitle: EditsByTitle, removal: Removal): Task<VerifiedEdit | undefined> {
-  const { context, earlier, search } = removal
-  const fits = ({ misfits }: VerifiedEdit) => misfits === earlier.misfits
-  const alternatives = [...byTitle.values()].filter(edit => edit.preference !== 'correction' && fits(edit))
-  const hasExactAlternative = proposal.preference === 'unusual' && alternatives.some(edit => isExact(edit, earlier))
+  const { context, earlier: earlierEdit, search } = removal
+  const isWellPlaced = ({ poorPlacements }: VerifiedEdit) => poorPlacements === earlierEdit.poorPlacements
+  const alternatives = [...byTitle.values()].filter(edit => edit.preference !== 'correction' && isWellPlaced(edit))
+  const hasExactAlternative =
+    proposal.preference === 'no preference' && alternatives.some(edit => isExact(edit, earlierEdit))
   const isGoodEnough = (edit: VerifiedEdit) =>
-    hasBetterKind(proposal, alternatives) || edit.preference === 'object at fault' || isExact(edit, earlier)
-  let best = byTitle.get(proposal.candidateEdit.title)
-  for (const proposed of proposal.edits()) {
-    if (best && fits(best) && isGoodEnough(best)) break
+    hasBetterKind(proposal, alternatives) || edit.preference === 'object at fault' || isExact(edit, earlierEdit)
+  let bestEdit = byTitle.get(proposal.candidateEdit.title)
+  for (const proposedEdit of proposal.edits()) {
+    if (bestEdit && isWellPlaced(bestEdit) && isGoodEnough(bestEdit)) break
     // Objects are only printed if no file is a good place for them.
-    if (proposed.printed !== earlier.printed && ((best && fits(best)) || hasExactAlternative)) break
-    const verified = yield* verifyEdit(proposed, context, search)
-    if (verified && (!best || compareEdits(verified, best) < 0)) best = verified
+    if (proposedEdit.printed !== earlierEdit.printed && ((bestEdit && isWellPlaced(bestEdit)) || hasExactAlternative))
+      break
+    const verifiedEdit = yield* verifyEdit(proposedEdit, context, search)
+    if (verifiedEdit && (!bestEdit || compareEdits(verifiedEdit, bestEdit) < 0)) bestEdit = verifiedEdit
   }
-  return best
+  return bestEdit
 }
 
 /** Checks whether an edit is fully written to files and has no more side effects than the earlier edit. */
@@ -86,26 +89,31 @@ const isExact = (edit: VerifiedEdit, earlier: VerifiedEdit): boolean =>
   edit.printed === earlier.printed && countOpenings(edit.alsoOpens) <= countOpenings(earlier.alsoOpens)
 
 const isUnbeatable = (edit: VerifiedEdit, earlier: VerifiedEdit): boolean =>
-  edit.misfits === earlier.misfits &&
-  (edit.preference !== 'unusual' || (isExact(edit, earlier) && edit.inBases === earlier.inBases))
+  edit.poorPlacements === earlier.poorPlacements &&
+  (edit.preference !== 'no preference' || (isExact(edit, earlier) && edit.baseEditCount === earlier.baseEditCount))
 
 /**
  * Verifies the proposals that edit chart values. An edit that grants too much is still offered, but is demoted to
  * "unusual".
  */
-function* verifyValuesEdits(removal: Removal, ofObjects: EditsByTitle): Task<VerifiedEdit[]> {
-  const { context, earlier, search } = removal
-  const byTitle: EditsByTitle = new Map()
-  for (const proposal of yield* proposeValuesEdits(context, earlier, search.options.exact ?? false, search.omissions)) {
-    if (earlier !== search.start && [...byTitle.values()].some(edit => isUnbeatable(edit, earlier))) break
-    const verified = yield* verifyPlaces(proposal, byTitle, removal)
-    if (!verified) continue
-    const isTooWide = opensTooMuch(verified, proposal, ofObjects, context)
-    const preference = isTooWide ? 'unusual' : verified.preference
-    const misfits = verified.misfits + Number(belongsInTemplate(proposal, ofObjects, context))
-    byTitle.set(proposal.candidateEdit.title, { ...verified, preference, misfits })
+function* verifyValuesEdits(removal: Removal, objectEdits: EditsByTitle): Task<VerifiedEdit[]> {
+  const { context, earlier: earlierEdit, search } = removal
+  const editsByTitle: EditsByTitle = new Map()
+  for (const proposal of yield* proposeValuesEdits(
+    context,
+    earlierEdit,
+    search.options.exact ?? false,
+    search.omissions,
+  )) {
+    if (earlierEdit !== search.start && [...editsByTitle.values()].some(edit => isUnbeatable(edit, earlierEdit))) break
+    const verifiedEdit = yield* verifyPlaces(proposal, editsByTitle, removal)
+    if (!verifiedEdit) continue
+    const isTooWide = opensTooMuch(verifiedEdit, proposal, objectEdits, context)
+    const preference = isTooWide ? 'no preference' : verifiedEdit.preference
+    const poorPlacements = verifiedEdit.poorPlacements + Number(belongsInTemplate(proposal, objectEdits, context))
+    editsByTitle.set(proposal.candidateEdit.title, { ...verifiedEdit, preference, poorPlacements })
   }
-  return [...byTitle.values()]
+  return [...editsByTitle.values()]
 }
 
 /**
@@ -124,22 +132,22 @@ function belongsInTemplate(
 }
 
 /**
- * Checks whether a values edit grants more than necessary. A list edit is compared with the equivalent object edit, and
- * a toggle with the best edit of an existing object. If there is no equivalent edit, as in a downloaded chart, a list
- * edit must have no effects beyond its title.
+ * Checks whether an edit of Helm values grants more than necessary. A new item in a list such as rbac.extraRules is
+ * compared with the same edit made directly in the object or, if that is impossible, must do no more than its title
+ * says. A toggle such as rbac.create=true is compared with the best edit of an existing object.
  */
 function opensTooMuch(
   edit: VerifiedEdit,
-  { ofObject }: ValuesCandidateEdit,
-  ofObjects: EditsByTitle,
+  { ofObject: equivalentObjectEdit }: ValuesCandidateEdit,
+  objectEdits: EditsByTitle,
   context: DenialContext,
 ): boolean {
   const { requests } = context.denial
-  if (ofObject) {
-    const sameEdit = ofObjects.get(ofObject.title)
+  if (equivalentObjectEdit) {
+    const sameEdit = objectEdits.get(equivalentObjectEdit.title)
     return sameEdit ? opensMoreThan(edit, sameEdit, requests) : countOpenings(findUnstatedEffects(edit)) > 0
   }
-  const [bestChange] = [...ofObjects.values()]
+  const [bestChange] = [...objectEdits.values()]
     .filter(({ candidateEdits }) => !candidateEdits.slice(-1).every(hasOnlyNewObjects))
     .sort(compareEdits)
   return isSweeping(edit) || (bestChange !== undefined && opensMoreThan(edit, bestChange, requests))

@@ -22,23 +22,23 @@ export interface SearchResult {
  * restarts without that request.
  */
 export function* searchEdits(search: Search): Task<SearchResult> {
-  const { edits, reasons, edited } = yield* removeAllDenials(search)
-  const [best = search.start, ...others] = edits
-  const deniedAfterBest = yield* findRemainingDenials(best, search, { reasons, edited })
-  const denied = new Map([...reasons, ...deniedAfterBest])
-  if (![...edited].some(request => denied.has(request))) {
-    const working = yield* mapTask(others, function* (edit) {
-      const deniedAfterEdit = yield* findRemainingDenials(edit, search, { reasons, edited })
+  const { edits, reasons, edited: editedRequests } = yield* removeAllDenials(search)
+  const [bestEdit = search.start, ...alternativeEdits] = edits
+  const deniedAfterBest = yield* findRemainingDenials(bestEdit, search, { reasons, edited: editedRequests })
+  const deniedRequests = new Map([...reasons, ...deniedAfterBest])
+  if (![...editedRequests].some(request => deniedRequests.has(request))) {
+    const workingAlternatives = yield* mapTask(alternativeEdits, function* (edit) {
+      const deniedAfterEdit = yield* findRemainingDenials(edit, search, { reasons, edited: editedRequests })
       return deniedAfterEdit.size > deniedAfterBest.size ? [] : [edit]
     })
-    return { edits: [...edits.slice(0, 1), ...working.flat()], denied }
+    return { edits: [...edits.slice(0, 1), ...workingAlternatives.flat()], denied: deniedRequests }
   }
   // Do not grant partial access for a request that stays denied for another reason.
   const questions = search.questions.flatMap(
-    question => withoutRequests(question, request => denied.has(request)) ?? [],
+    question => withoutRequests(question, request => deniedRequests.has(request)) ?? [],
   )
-  const rest = yield* searchEdits({ ...search, questions })
-  return { edits: rest.edits, denied: new Map([...denied, ...rest.denied]) }
+  const retryResult = yield* searchEdits({ ...search, questions })
+  return { edits: retryResult.edits, denied: new Map([...deniedRequests, ...retryResult.denied]) }
 }
 
 function withoutRequests(question: Question, isLeftOut: (request: Request) => boolean): Question | undefined {
@@ -60,16 +60,16 @@ function* removeAllDenials(search: Search): Task<Progress & { edits: VerifiedEdi
   const { start, questions, options } = search
   const progress: Progress = { reasons: new Map(), edited: new Set() }
   let edits: VerifiedEdit[] = []
-  for (const whole of questions.filter(({ copy }) => copy)) {
+  for (const deniedQuestion of questions.filter(({ copy }) => copy)) {
     renewBudget(start.snapshot)
-    for (let question: Question | undefined = whole; question; ) {
-      const current = edits[0] ?? start
-      const cluster = yield* findAskedCluster(current, question, options)
+    for (let question: Question | undefined = deniedQuestion; question; ) {
+      const currentEdit = edits[0] ?? start
+      const cluster = yield* findAskedCluster(currentEdit, question, options)
       const denial = cluster.findDenial()
       if (!denial) break
-      const verified = yield* removeDenial({ denial, cluster, question }, current, search)
-      if (verified.length > 0) {
-        edits = current === start ? verified : verified.slice(0, 1)
+      const verifiedEdits = yield* removeDenial({ denial, cluster, question }, currentEdit, search)
+      if (verifiedEdits.length > 0) {
+        edits = currentEdit === start ? verifiedEdits : verifiedEdits.slice(0, 1)
         for (const request of denial.requests) progress.edited.add(request)
         continue
       }
@@ -103,38 +103,42 @@ function* dropIncompleteAlternatives(
  * Returns the requests that are still denied after an edit, with the verdict of `explain`. For an edited request, a
  * verdict that depends on a gap (an unread source) counts as allowed.
  */
-function* findRemainingDenials(edit: VerifiedEdit, { questions, options }: Search, { reasons, edited }: Progress) {
-  const denied = new Map<Request, string>()
+function* findRemainingDenials(
+  edit: VerifiedEdit,
+  { questions, options }: Search,
+  { reasons, edited: editedRequests }: Progress,
+) {
+  const verdictsByRequest = new Map<Request, string>()
   for (const question of questions) {
     for (const request of question.requests.filter(candidate => !reasons.has(candidate))) {
-      const alone: Question = { ...question, requests: [request] }
-      const isDenied = (yield* findAskedCluster(edit, alone, options)).findDenial() !== undefined
+      const singleRequestQuestion: Question = { ...question, requests: [request] }
+      const isDenied = (yield* findAskedCluster(edit, singleRequestQuestion, options)).findDenial() !== undefined
       // `explain` does not see printed objects or disabled resources.
       if (edit.printed.length > 0 && !isDenied) continue
-      const verdict = yield* verdictUnlessAllowed(request, edit.snapshot, edited.has(request), options)
-      if (verdict !== undefined || isDenied) denied.set(request, verdict ?? 'No file can take the edit')
+      const verdict = yield* verdictUnlessAllowed(request, edit.snapshot, editedRequests.has(request), options)
+      if (verdict !== undefined || isDenied) verdictsByRequest.set(request, verdict ?? 'No file can take the edit')
     }
   }
-  return denied
+  return verdictsByRequest
 }
 
 /**
  * Returns the verdict of `explain` if the request is not allowed, and otherwise undefined. After an edit, "depends"
- * counts as allowed, because no edit can remove a gap.
+ * counts as allowed, because no edit can remove the doubt about a source that could not be read.
  */
 export function* verdictUnlessAllowed(
   request: Request,
   snapshot: Snapshot,
-  isEdited: boolean,
+  isAfterEdit: boolean,
   options: ExplainOptions,
 ): Task<string | undefined> {
   // A pasted error describes the cluster before the edit, so it is no longer evidence of a denial.
-  const asked = 'wasDenied' in request && isEdited ? { ...request, wasDenied: false } : request
-  const answers = yield* answerRequest(asked, snapshot, { ...options, auditPolicies: [] })
+  const evaluatedRequest = 'wasDenied' in request && isAfterEdit ? { ...request, wasDenied: false } : request
+  const answers = yield* answerRequest(evaluatedRequest, snapshot, { ...options, auditPolicies: [] })
   if (answers.length === 0) return 'The files have no objects that decide it'
-  const denying = answers.findLast(({ outcome }) => {
+  const denyingAnswer = answers.findLast(({ outcome }) => {
     const result = 'published' in outcome ? outcome.published : 'allowed' in outcome && outcome.allowed
-    return result === false || (result === 'depends' && !isEdited)
+    return result === false || (result === 'depends' && !isAfterEdit)
   })
-  return denying && formatVerdict(denying).verdict
+  return denyingAnswer && formatVerdict(denyingAnswer).verdict
 }

@@ -113,17 +113,21 @@ export const isInRangeLoop = (key: TemplateKey | undefined): boolean =>
  * Actions on lines after the item's content do not count.
  */
 export function hasLogicInItem(list: TemplateKey, key: TemplateKey): boolean {
-  const value = list.text.slice(list.offset, linesOfValue(list, findColumnInText(list.text, list.offset)).end)
-  const starts = Array.from(value.matchAll(new RegExp(`^${/^ *-/m.exec(value)?.[0]}\\s`, 'gm')), ({ index }) => index)
-  const at = key.offset - list.offset
-  const lines = value
+  const listText = list.text.slice(list.offset, linesOfValue(list, findColumnInText(list.text, list.offset)).end)
+  // An item starts at each dash that is indented like the first dash.
+  const itemStarts = Array.from(
+    listText.matchAll(new RegExp(`^${/^ *-/m.exec(listText)?.[0]}\\s`, 'gm')),
+    ({ index }) => index,
+  )
+  const keyOffset = key.offset - list.offset
+  const itemLines = listText
     .slice(
-      starts.findLast(start => start <= at),
-      starts.find(start => start > at),
+      itemStarts.findLast(start => start <= keyOffset),
+      itemStarts.find(start => start > keyOffset),
     )
     .split('\n')
-  const last = lines.findLastIndex(line => stripNonOutputActions(line).trim() !== '')
-  return lines.slice(0, last + 1).some(line => line.includes('{{'))
+  const lastContentLine = itemLines.findLastIndex(line => stripNonOutputActions(line).trim() !== '')
+  return itemLines.slice(0, lastContentLine + 1).some(line => line.includes('{{'))
 }
 
 /** Inserts lines after the key's value or, if `column` is -1, after its document. */

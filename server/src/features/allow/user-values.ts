@@ -33,21 +33,21 @@ export interface ValuesPlace {
  */
 export function findValuesPlace(installed: InstalledChart, snapshot: Snapshot): ValuesPlace | undefined {
   const { chart, release, inlineValues } = installed
-  const inFile = (path: string | undefined, isDefault: boolean): ValuesPlace | undefined => {
+  const placeInFile = (path: string | undefined, isDefault: boolean): ValuesPlace | undefined => {
     const file = path === undefined ? undefined : snapshot.project().fileAt(path)
     return file && snapshot.files.has(file.uri) ? { file, path: [], document: 0, isDefault } : undefined
   }
-  const inline = inlineValues && inlinePlace(inlineValues, snapshot)
+  const inlineValuesPlace = inlineValues && inlinePlace(inlineValues, snapshot)
   const hasInline = release.values.some(layer => 'root' in layer)
   const files = release.values.flatMap(layer => ('file' in layer ? layer.file : []))
-  if (hasInline && inline) return inline
+  if (hasInline && inlineValuesPlace) return inlineValuesPlace
   return (
-    inFile(files.at(-1)?.path, false) ??
-    inFile(
+    placeInFile(files.at(-1)?.path, false) ??
+    placeInFile(
       release.defaults?.at(-1)?.path ?? `${toFolderPrefix(chart.folder)}values.yaml`,
       inlineValues === undefined,
     ) ??
-    inline
+    inlineValuesPlace
   )
 }
 
@@ -92,12 +92,12 @@ function changesAt(root: Node, start: Path, values: readonly ValueChange[]): Cha
     const node = nodeAt(root, path)
     return node?.type === 'mapping' && node.entries.length > 0
   }
-  const placed = values.map(change => {
+  const placedChanges = values.map(change => {
     const path = [...start, ...change.keys]
     const depth = path.findLastIndex((_, length) => hasEntries(path.slice(0, length)))
     return { path: path.slice(0, depth + 1), change: { ...change, keys: path.slice(depth + 1).map(String) } }
   })
-  return [...groupBy(placed, ({ path }) => JSON.stringify(path)).values()].flatMap(([first, ...rest]) =>
+  return [...groupBy(placedChanges, ({ path }) => JSON.stringify(path)).values()].flatMap(([first, ...rest]) =>
     first ? changesOfEntry(root, first.path, [first.change, ...rest.map(({ change }) => change)]) : [],
   )
 }

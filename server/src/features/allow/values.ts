@@ -56,16 +56,16 @@ export function* proposeValues(
  * lists of extra rules. Release-specific items are never added to the chart's own values.yaml.
  */
 function* editsForChart(
-  installed: InstalledChart,
+  installedChart: InstalledChart,
   { candidateEdits, isPromising = () => true }: Denial,
   kinds: readonly string[],
   snapshot: Snapshot,
   omissions: Set<string>,
 ): Task<ValuesCandidateEdit[]> {
-  const place = findValuesPlace(installed, snapshot)
+  const place = findValuesPlace(installedChart, snapshot)
   if (!place) return []
-  const search = searchInTemplates(installed, kinds)
-  const where = snapshot.nameOf(place.file.path)
+  const search = searchInTemplates(installedChart, kinds)
+  const valuesFileName = snapshot.nameOf(place.file.path)
   const toValuesCandidateEdit = (
     candidateEdit: CandidateEdit,
     values: readonly ValueChange[],
@@ -75,30 +75,30 @@ function* editsForChart(
     fileEdits: writeValues(place, values),
     ofObject,
     isDefault: place.isDefault,
-    installed,
+    installed: installedChart,
   })
 
-  const { toggles, isCut } = yield* findToggleValues(search, isPromising)
-  if (isCut) omissions.add(`${formatCutSearch(installed.chart)}.`)
-  const inValues = toggles.map(values =>
+  const { toggles, isCut: isSearchIncomplete } = yield* findToggleValues(search, isPromising)
+  if (isSearchIncomplete) omissions.add(`${formatCutSearch(installedChart.chart)}.`)
+  const valuesEdits = toggles.map(values =>
     toValuesCandidateEdit(
-      { title: `Set ${listAnd(values.map(formatToggle))} in ${where}`, edits: [], isUsual: true },
+      { title: `Set ${listAnd(values.map(formatToggle))} in ${valuesFileName}`, edits: [], isConventional: true },
       values,
     ),
   )
   for (const candidateEdit of candidateEdits) {
     const isNewObject = candidateEdit.edits.some(edit => 'values' in edit)
-    for (const exactItems of listItemsToSupply(installed, candidateEdit)) {
-      const items = place.isDefault ? exactItems.map(item => withoutReleaseLabels(item, installed)) : exactItems
+    for (const exactItems of listItemsToSupply(installedChart, candidateEdit)) {
+      const items = place.isDefault ? exactItems.map(item => withoutReleaseLabels(item, installedChart)) : exactItems
       const isPeerList = candidateEdit.edits.some(edit => 'object' in edit && edit.addedPeers === exactItems)
-      if (place.isDefault && namesRelease(items, installed)) continue
+      if (place.isDefault && namesRelease(items, installedChart)) continue
       for (const values of yield* findListChanges(search, items, isNewObject ? toggles : [])) {
-        const title = `${candidateEdit.title} with ${listAnd(values.map(formatPath))} in ${where}`
-        inValues.push({ ...toValuesCandidateEdit({ ...candidateEdit, title }, values, candidateEdit), isPeerList })
+        const title = `${candidateEdit.title} with ${listAnd(values.map(formatPath))} in ${valuesFileName}`
+        valuesEdits.push({ ...toValuesCandidateEdit({ ...candidateEdit, title }, values, candidateEdit), isPeerList })
       }
     }
   }
-  return inValues.filter(({ fileEdits }) => fileEdits.length > 0)
+  return valuesEdits.filter(({ fileEdits }) => fileEdits.length > 0)
 }
 
 /**
@@ -117,18 +117,23 @@ function* findListChanges(
 }
 
 /**
- * Returns the alternative sets of items that a values list could supply to implement a candidate edit: whole items for
- * one list of a chart's object, only the peers of such an item, or the items of new objects.
+ * Returns what to add to a Helm values list, such as extraIngress, to get the effect of a direct edit. Each result is
+ * one alternative: the whole added rules, or only their peers. Returns [] unless the edit extends a single list of this
+ * chart's objects, or adds new objects next to them.
  */
 function listItemsToSupply(
-  installed: InstalledChart,
-  { edits: [edit, ...further] }: CandidateEdit,
+  installedChart: InstalledChart,
+  { edits: [edit, ...otherEdits] }: CandidateEdit,
 ): (readonly Json[])[] {
-  if (!edit || further.length > 0 || !objectsOfEdit(edit).some(object => installedChartOf(object) === installed))
+  if (
+    !edit ||
+    otherEdits.length > 0 ||
+    !objectsOfEdit(edit).some(object => installedChartOf(object) === installedChart)
+  )
     return []
   if ('values' in edit) return edit.items ? [edit.items] : []
-  const [first, ...rest] = edit.changes
-  if (!first || rest.some(({ path }) => path.join() !== first.path.join())) return []
+  const [firstChange, ...otherChanges] = edit.changes
+  if (!firstChange || otherChanges.some(({ path }) => path.join() !== firstChange.path.join())) return []
   return [edit.changes.flatMap(itemsAddedBy), edit.addedPeers ?? []].filter(
     items => items.length > 0 && items.every(item => typeof item === 'object'),
   )

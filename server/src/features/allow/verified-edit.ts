@@ -48,9 +48,9 @@ export const createEmptyEdit = (snapshot: Snapshot): VerifiedEdit => ({
   printed: [],
   candidateEdits: [],
   senders: [],
-  preference: 'unusual',
-  misfits: 0,
-  inBases: 0,
+  preference: 'no preference',
+  poorPlacements: 0,
+  baseEditCount: 0,
   lines: 0,
   hasNewWarning: false,
   alsoOpens: joinDiffs([]),
@@ -62,26 +62,36 @@ export const createEmptyEdit = (snapshot: Snapshot): VerifiedEdit => ({
  * undefined otherwise.
  */
 export function* verifyEdit(
-  proposed: ProposedEdit,
+  proposedEdit: ProposedEdit,
   context: DenialContext,
   search: Search,
 ): Task<VerifiedEdit | undefined> {
   const { start, questions, options, isPasted } = search
-  const cluster = yield* findAskedCluster(proposed, context.question, options)
+  const cluster = yield* findAskedCluster(proposedEdit, context.question, options)
   if (countFaults(cluster) > countFaults(context.cluster)) return undefined
   if (cluster.findDenial()?.key === context.denial.key) return undefined
-  if (proposed.preference === 'correction' && changesOtherKinds(context, cluster)) return undefined
-  const { enabled, inAsked, complete } = yield* findSideEffects(start, proposed, questions, options)
-  const verified = { ...proposed, alsoOpens: enabled, findAllChanges: complete, hasNewWarning: false }
-  if (isPasted && enabled.permissions.some(isForEveryone)) return undefined
-  if (removesExistingAccess(verified)) return undefined
-  const isShared = proposed.preference === 'object at fault' && grantsToOthers(inAsked, proposed)
+  if (proposedEdit.preference === 'correction' && changesOtherKinds(context, cluster)) return undefined
+  const {
+    enabled: sideEffects,
+    inQueriedClusters,
+    complete,
+  } = yield* findSideEffects(start, proposedEdit, questions, options)
+  const verifiedEdit = { ...proposedEdit, alsoOpens: sideEffects, findAllChanges: complete, hasNewWarning: false }
+  if (isPasted && sideEffects.permissions.some(isForEveryone)) return undefined
+  if (removesExistingAccess(verifiedEdit)) return undefined
+  const affectsOtherSubjects =
+    proposedEdit.preference === 'object at fault' && grantsToOthers(inQueriedClusters, proposedEdit)
   // Only network policy edits are checked. A dangerous RBAC permission can cause a warning, but the edit's title
   // already reports it.
-  const isChecked = context.denial.sides !== undefined && !options.exact
+  const needsLintCheck = context.denial.sides !== undefined && !options.exact
   const hasNewWarning =
-    isChecked && (yield* addsWarning(start.snapshot, proposed.snapshot, [...proposed.texts.keys()], options))
-  return { ...verified, hasNewWarning, preference: isShared ? 'unusual' : verified.preference }
+    needsLintCheck &&
+    (yield* addsWarning(start.snapshot, proposedEdit.snapshot, [...proposedEdit.texts.keys()], options))
+  return {
+    ...verifiedEdit,
+    hasNewWarning,
+    preference: affectsOtherSubjects ? 'no preference' : verifiedEdit.preference,
+  }
 }
 
 /**
@@ -129,32 +139,42 @@ function removesExistingAccess(edit: VerifiedEdit): boolean {
 /** Returns the side effects that the titles of the candidate edits do not mention. */
 export const findUnstatedEffects = ({ alsoOpens, candidateEdits }: VerifiedEdit): Diff => ({
   ...alsoOpens,
-  permissions: alsoOpens.permissions.filter(entry => !candidateEdits.some(({ isStated }) => isStated?.(entry))),
+  permissions: alsoOpens.permissions.filter(
+    entry => !candidateEdits.some(({ isPermissionInTitle }) => isPermissionInTitle?.(entry)),
+  ),
   connections: alsoOpens.connections.filter(
-    entry => !candidateEdits.some(({ isConnectionStated }) => isConnectionStated?.(entry)),
+    entry => !candidateEdits.some(({ isConnectionInTitle }) => isConnectionInTitle?.(entry)),
   ),
 })
 
-/** Computes an edit's changes other than the requests, both in the queried clusters and in all other targets. */
+/**
+ * Computes what an edit changes besides allowing the requests, in all charts, overlays and folders. "Not compared"
+ * entries that are located in unedited files are dropped.
+ */
 function* findSideEffects(
   before: ProposedEdit,
   after: ProposedEdit,
   questions: readonly Question[],
   options: ExplainOptions,
 ): Task<EditDiff> {
-  const asked = yield* listAskedClusterPairs(before, after, questions, options)
-  const except = questions.flatMap(({ requests }) => requests)
+  const queriedPairs = yield* listAskedClusterPairs(before, after, questions, options)
+  const intendedRequests = questions.flatMap(({ requests }) => requests)
   const settings = { ...options, target: undefined, openFile: undefined }
-  const diff = yield* diffEdit({ before: before.snapshot, after: after.snapshot }, asked, except, settings)
-  const withOwnGaps = (changes: Diff): Diff => ({
+  const diff = yield* diffEdit(
+    { before: before.snapshot, after: after.snapshot },
+    queriedPairs,
+    intendedRequests,
+    settings,
+  )
+  const dropUnrelatedOmissions = (changes: Diff): Diff => ({
     ...changes,
     notCompared: changes.notCompared.filter(({ location }) => !location || after.texts.has(location.uri)),
   })
   return {
     ...diff,
-    enabled: withOwnGaps(diff.enabled),
+    enabled: dropUnrelatedOmissions(diff.enabled),
     *complete() {
-      return withOwnGaps(yield* diff.complete())
+      return dropUnrelatedOmissions(yield* diff.complete())
     },
   }
 }
@@ -167,9 +187,9 @@ function* listAskedClusterPairs(
   options: ExplainOptions,
 ) {
   const pairs = yield* mapTask(questions, function* (question): Task<ClusterPair> {
-    const old = yield* findAskedCluster(before, question, options)
-    const { candidate, namespace } = yield* findAskedCluster(after, question, options)
-    return { before: old.candidate.targets, after: candidate.targets, parts: candidate.parts, namespace }
+    const oldCluster = yield* findAskedCluster(before, question, options)
+    const { candidate: newCluster, namespace } = yield* findAskedCluster(after, question, options)
+    return { before: oldCluster.candidate.targets, after: newCluster.targets, parts: newCluster.parts, namespace }
   })
   return distinctBy(pairs, ({ namespace, parts, after: targets }) =>
     JSON.stringify([namespace, parts, targets.map(({ path, assumptions }) => [path, assumptions])]),

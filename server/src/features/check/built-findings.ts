@@ -50,13 +50,14 @@ export interface BuiltSettings extends CheckOptions {
  */
 export function* checkBuiltObjects(
   document: YamlDocument,
-  built: readonly BuiltObject[],
+  builtObjects: readonly BuiltObject[],
   settings: BuiltSettings,
 ): Task<SourceFinding[]> {
-  const byObject = groupBy(built, ({ object }) => `${object.uri} ${object.index} ${object.path}`)
+  const buildsByObject = groupBy(builtObjects, ({ object }) => `${object.uri} ${object.index} ${object.path}`)
   const findings: SourceFinding[] = []
-  for (const builds of byObject.values()) {
-    const each = yield* mapTask(builds, function* (build) {
+  for (const builds of buildsByObject.values()) {
+    const reportsByBuild = yield* mapTask(builds, function* (build) {
+      // Only an object's first build counts toward the limit on problems per document.
       const policy = build === builds[0] ? settings.snapshot.reader.policyOf(build.object) : undefined
       if (policy && settings.limit.isReached()) return []
       const reports = yield* checkBuild(build, settings)
@@ -69,7 +70,7 @@ export function* checkBuiltObjects(
         .filter(({ object }) => object.outer === document)
         .map(report => ({ ...report, build }))
     })
-    const reportsOfBuilds = each.flat()
+    const reportsOfBuilds = reportsByBuild.flat()
     for (const report of builds[0]?.overlay === undefined
       ? reportsOfBuilds
       : mergeOverlayFindings(reportsOfBuilds, builds, settings.snapshot))
@@ -79,41 +80,41 @@ export function* checkBuiltObjects(
 }
 
 /**
- * Checks one built object in two passes. The first pass finds problems within the object's own target. The second adds
- * the targets that can share its cluster and keeps only the findings that persist, so an object that another target
- * provides is not reported as missing.
+ * Checks an object that Helm or kustomize may have built, in two passes. The first sees only the object's own chart,
+ * overlay or folder. The second adds everything that can be installed next to it, and keeps the findings that persist.
+ * So a Role that another chart provides is not reported as missing.
  */
 function* checkBuild(build: BuiltObject, settings: BuiltSettings): Task<AnalyzerFinding[]> {
   const { snapshot, lookUp, namespace } = settings
   const object = placeInNamespace(build.object, namespace)
-  const ofWorkload = yield* checkBuiltWorkload(object, build, settings)
+  const workloadFindings = yield* checkBuiltWorkload(object, build, settings)
   const analyzer = snapshot.reader.policyOf(build.object)?.analyzer
-  if (!analyzer?.storage) return ofWorkload
+  if (!analyzer?.storage) return workloadFindings
   // The baseline is not built with kustomize, so it is only compared with objects outside overlays.
   const findOld = build.overlay === undefined ? settings.findOld : undefined
-  let hasLookedUp = false
-  const findIn = (cluster: () => Cluster): AnalyzerFinding[] =>
+  let hasReadOtherObjects = false
+  const checkInCluster = (cluster: () => Cluster): AnalyzerFinding[] =>
     checkPolicy({ object, analyzer }, settings, {
       findOld,
       isEnabledForCheck: Boolean(build.release?.toggles.length),
       cluster:
         lookUp &&
         (() => {
-          hasLookedUp = true
+          hasReadOtherObjects = true
           return lookUp(withAdmitted(cluster(), build.object, analyzer, settings))
         }),
     })
   if (lookUp) yield* validatePolicies(build.targetCluster(), analyzer, resolveServerSettings(settings))
-  const inOwnCluster = findIn(build.targetCluster)
-  if (!inOwnCluster.some(({ finding }) => applyConfiguredSeverity(finding, settings).length > 0))
-    return [...inOwnCluster, ...ofWorkload]
-  const places = new Set(inOwnCluster.map(identifyFindingPlace))
-  const wider = hasLookedUp ? yield* build.withCharts() : undefined
-  const confirmed =
-    wider && wider !== build.targetCluster()
-      ? findIn(() => wider).filter(report => places.has(identifyFindingPlace(report)))
-      : inOwnCluster
-  return [...withWrittenNames(confirmed, build, settings), ...ofWorkload]
+  const firstPassFindings = checkInCluster(build.targetCluster)
+  if (!firstPassFindings.some(({ finding }) => applyConfiguredSeverity(finding, settings).length > 0))
+    return [...firstPassFindings, ...workloadFindings]
+  const places = new Set(firstPassFindings.map(identifyFindingPlace))
+  const widerCluster = hasReadOtherObjects ? yield* build.withCharts() : undefined
+  const confirmedFindings =
+    widerCluster && widerCluster !== build.targetCluster()
+      ? checkInCluster(() => widerCluster).filter(report => places.has(identifyFindingPlace(report)))
+      : firstPassFindings
+  return [...withWrittenNames(confirmedFindings, build, settings), ...workloadFindings]
 }
 
 /** Checks a workload in its shared cluster. A permission is only missing if no chart of the repository grants it either. */
@@ -123,13 +124,13 @@ function* checkBuiltWorkload(
   settings: BuiltSettings,
 ): Task<AnalyzerFinding[]> {
   const { lookUp } = settings
-  const findIn = (cluster: () => Cluster) =>
+  const checkInCluster = (cluster: () => Cluster) =>
     checkWorkload(object, settings, { cluster: lookUp && (() => lookUp(cluster())) })
-  const reports = findIn(build.shared)
+  const reports = checkInCluster(build.shared)
   if (!reports.some(({ finding }) => finding.missingRequests)) return reports
-  const wider = yield* build.withCharts()
-  const confirmed = new Set(findIn(() => wider).map(identifyFindingPlace))
-  return reports.filter(report => !report.finding.missingRequests || confirmed.has(identifyFindingPlace(report)))
+  const widerCluster = yield* build.withCharts()
+  const confirmedPlaces = new Set(checkInCluster(() => widerCluster).map(identifyFindingPlace))
+  return reports.filter(report => !report.finding.missingRequests || confirmedPlaces.has(identifyFindingPlace(report)))
 }
 
 /**
@@ -146,15 +147,18 @@ function withAdmitted(cluster: Cluster, object: KubernetesObject, analyzer: Anal
  * names in the files. Rechecks the object as written and substitutes the matching findings.
  */
 function withWrittenNames(reports: AnalyzerFinding[], build: BuiltObject, settings: BuiltSettings): AnalyzerFinding[] {
-  const written = build.overlay === undefined || build.object.rendered ? undefined : settings.writtenOf(build.object)
-  if (!written || readObjectName(written.object).name === readObjectName(build.object).name) return reports
+  const sourcePolicy =
+    build.overlay === undefined || build.object.rendered ? undefined : settings.writtenOf(build.object)
+  if (!sourcePolicy || readObjectName(sourcePolicy.object).name === readObjectName(build.object).name) return reports
   const { lookUp, snapshot } = settings
-  const asWritten = checkPolicy(written, settings, { cluster: lookUp && (() => lookUp(snapshot.written())) })
-  const byPlace = groupBy(asWritten, identifyFindingPlace)
+  const sourceReports = checkPolicy(sourcePolicy, settings, { cluster: lookUp && (() => lookUp(snapshot.written())) })
+  const byPlace = groupBy(sourceReports, identifyFindingPlace)
   return reports.map(report => {
     const isPatched = findWrittenPlace(build.object, report.finding.at).object !== build.object
-    const same = isPatched ? undefined : byPlace.get(identifyFindingPlace(report))?.shift()
-    return same && (!build.object.patches?.length || same.finding.severity === report.finding.severity) ? same : report
+    const sourceReport = isPatched ? undefined : byPlace.get(identifyFindingPlace(report))?.shift()
+    return sourceReport && (!build.object.patches?.length || sourceReport.finding.severity === report.finding.severity)
+      ? sourceReport
+      : report
   })
 }
 
@@ -162,18 +166,24 @@ function withWrittenNames(reports: AnalyzerFinding[], build: BuiltObject, settin
  * Maps a finding from a built object to the file, patch or template in which the field is written. Keeps only the fixes
  * that apply to unpatched fields in the object's own file.
  */
-function toSourceFinding(report: AnalyzerFinding, built: KubernetesObject): SourceFinding {
+function toSourceFinding(report: AnalyzerFinding, builtObject: KubernetesObject): SourceFinding {
   const { finding } = report
   if (finding.object) return { ...report, object: finding.object }
-  const isMoved = (object: KubernetesObject | undefined) => object?.patches ?? object?.rendered
-  if (!isMoved(built) && !finding.related?.some(({ object }) => isMoved(object))) return { ...report, object: built }
-  const { object, at } = findWrittenPlace(built, finding.at)
+  const isPatchedOrRendered = (object: KubernetesObject | undefined) => object?.patches ?? object?.rendered
+  if (!isPatchedOrRendered(builtObject) && !finding.related?.some(({ object }) => isPatchedOrRendered(object)))
+    return { ...report, object: builtObject }
+  const { object, at } = findWrittenPlace(builtObject, finding.at)
   const related = finding.related?.map(relatedPlace => {
-    const source = findWrittenPlace(relatedPlace.object ?? built, relatedPlace.at)
+    const source = findWrittenPlace(relatedPlace.object ?? builtObject, relatedPlace.at)
     return { at: source.at, message: relatedPlace.message, ...(source.object !== object && { object: source.object }) }
   })
-  const fixes = object === built ? finding.fixes?.filter(fix => isInFile(fix, built)) : []
-  return { ...report, object, isRendered: built.rendered !== undefined, finding: { ...finding, at, related, fixes } }
+  const fixes = object === builtObject ? finding.fixes?.filter(fix => isInFile(fix, builtObject)) : []
+  return {
+    ...report,
+    object,
+    isRendered: builtObject.rendered !== undefined,
+    finding: { ...finding, at, related, fixes },
+  }
 }
 
 /** Checks whether a fix only changes values that no patch has written or moved. */
@@ -198,26 +208,26 @@ function mergeOverlayFindings(
   snapshot: Snapshot,
 ): SourceFinding[] {
   const overlayNames = [...new Set(builds.map(({ overlay }) => snapshot.nameOf(overlay ?? '')))]
-  const formatNames = (names: readonly string[]) => joinShortList(names, 'and', name => name)
+  const formatNames = (affectedOverlays: readonly string[]) => joinShortList(affectedOverlays, 'and', name => name)
   return [...groupBy(reports, report => `${identifyFindingPlace(report)} ${report.finding.severity}`).values()].flatMap(
     sameReports => {
-      const byBuild = [...groupBy(sameReports, ({ build }) => build).values()]
-      const names = [...new Set(sameReports.map(({ build }) => snapshot.nameOf(build.overlay ?? '')))]
-      const others = overlayNames.filter(name => !names.includes(name))
-      const note = others.length > 0 ? ` In ${formatNames(names)}, but not in ${formatNames(others)}.` : ''
-      const isUnknown = sameReports.every(({ build }) => build.object.changedBy !== undefined)
-      return (byBuild[0] ?? []).map(({ build, ...report }, i) => {
+      const reportsByBuild = [...groupBy(sameReports, ({ build }) => build).values()]
+      const affectedOverlays = [...new Set(sameReports.map(({ build }) => snapshot.nameOf(build.overlay ?? '')))]
+      const others = overlayNames.filter(name => !affectedOverlays.includes(name))
+      const note = others.length > 0 ? ` In ${formatNames(affectedOverlays)}, but not in ${formatNames(others)}.` : ''
+      const hasUnknownChange = sameReports.every(({ build }) => build.object.changedBy !== undefined)
+      return (reportsByBuild[0] ?? []).map(({ build, ...report }, i) => {
         const isCommon = (fix: FixPlan) =>
-          byBuild.every(others =>
+          reportsByBuild.every(others =>
             others[i]?.finding.fixes?.some(otherFix => JSON.stringify(otherFix) === JSON.stringify(fix)),
           )
         const { message, fixes } = report.finding
         const finding = {
           ...report.finding,
           message: message + note,
-          fixes: byBuild.length > 1 ? fixes?.filter(isCommon) : fixes,
+          fixes: reportsByBuild.length > 1 ? fixes?.filter(isCommon) : fixes,
         }
-        return { ...report, finding: isUnknown ? withUnknownChange(finding) : finding }
+        return { ...report, finding: hasUnknownChange ? withUnknownChange(finding) : finding }
       })
     },
   )

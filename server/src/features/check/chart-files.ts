@@ -26,11 +26,15 @@ export function isMissingInMergedFile(report: SourceFinding, file: SourceFile, {
  */
 export function withConditionNote(
   report: SourceFinding,
-  printed: readonly SourceFinding[],
+  renderedReports: readonly SourceFinding[],
   file: SourceFile,
 ): SourceFinding {
   const { finding, object } = report
-  if (!finding.apiServer || printed.some(twin => identifyLine(twin) === identifyLine(report))) return report
+  if (
+    !finding.apiServer ||
+    renderedReports.some(renderedReport => identifyLine(renderedReport) === identifyLine(report))
+  )
+    return report
   const blocks = createBranchFinder(
     object.document.text,
     findDocumentBranches(file).get(object.outer) ?? [],

@@ -15,5 +15,5 @@ export interface CheckSettings extends CheckOptions {
   /** Finds an object's previous version. Defaults to a lookup in `baseline`. */
   findOld?: FindOld | undefined
   /** Called if the problems depend on other documents. */
-  onLookUp?: () => void
+  onCrossDocumentRead?: () => void
 }

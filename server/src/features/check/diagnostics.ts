@@ -52,26 +52,28 @@ const ALL_FILES: FileFilter = { isChecked: () => true, isNamed: () => false }
 /** Returns the problems of the snapshot's files that pass the filter, in file order. */
 export function checkSnapshot(
   wholeSnapshot: Snapshot,
-  given: CheckOptions = {},
-  { isChecked, isNamed } = ALL_FILES,
+  rawOptions: CheckOptions = {},
+  { isChecked, isNamed: isNamedByUser } = ALL_FILES,
 ): Problem[] {
-  const snapshot = snapshotForTarget(wholeSnapshot, given)
-  const options = keepValidOptions(given)
+  const snapshot = snapshotForTarget(wholeSnapshot, rawOptions)
+  const options = keepValidOptions(rawOptions)
   const files = [...snapshot.files.values()].filter(isChecked)
   const settings = { ...options, snapshot, findOld: createBaseline(options.baseline) }
   const checkFile = (file: SourceFile) => {
     const problems = listCheckedDocuments(file, options).flatMap(document =>
       checkDocument(file.uri, document, settings),
     )
-    return isNamed(file) ? problems : problems.map(problem => lowerInUnusedFile(problem, snapshot))
+    return isNamedByUser(file) ? problems : problems.map(problem => lowerInUnusedFile(problem, snapshot))
   }
   return [
     ...files
       .slice(0, 1)
       .flatMap(({ uri }) =>
-        findOptionProblems(uri, given, findUnknownDefinitions(snapshot.project(), snapshot.settings.targets)).flatMap(
-          problem => applyConfiguredSeverity(problem, options),
-        ),
+        findOptionProblems(
+          uri,
+          rawOptions,
+          findUnknownDefinitions(snapshot.project(), snapshot.settings.targets),
+        ).flatMap(problem => applyConfiguredSeverity(problem, options)),
       ),
     ...files.flatMap(checkFile),
     ...problemsInGoFiles(files, snapshot, options),
@@ -100,36 +102,36 @@ function listCheckedDocuments(file: SourceFile, { as }: CheckOptions): readonly 
 
 /** Returns the problems of one document, after applying disable comments and configured severities. */
 export function* checkDocumentTask(uri: string, document: StreamDocument, settings: CheckSettings): Task<Problem[]> {
-  const { snapshot, isIncomplete, onLookUp, ...options } = settings
+  const { snapshot, isIncomplete, onCrossDocumentRead, ...options } = settings
   if (snapshot?.project().isAssertion(resolvePath(uri))) return []
-  const written = supportedObjects(uri, document, { ...options, findKustomizeUse: snapshot?.findKustomizeUse })
+  const writtenPolicies = supportedObjects(uri, document, { ...options, findKustomizeUse: snapshot?.findKustomizeUse })
   const listPolicies = () => snapshot?.written().policies ?? []
-  const supported = written.map(policy => withStrictMode(withServerVersion(policy, listPolicies), listPolicies))
+  const policies = writtenPolicies.map(policy => withStrictMode(withServerVersion(policy, listPolicies), listPolicies))
   // Run all rules if the document has a disable comment. Otherwise a comment for a disabled rule would be reported as
   // unused.
   const hasDisableComment = document.document.comments.some(({ text }) => text.includes('whichrule-disable'))
   const isRuleOff = hasDisableComment ? undefined : (ruleId: string) => isProblemDisabled({ rule: ruleId }, options)
-  const findings = yield* collectFindings(uri, document, supported, { ...settings, isRuleOff })
-  const { kept, notes } = applyDisableComments(document, findings)
-  const known = isIncomplete ? undefined : snapshot
-  const expectations = yield* checkExpectations(uri, document, supported, { ...options, snapshot: known })
-  const inComments = [
+  const findings = yield* collectFindings(uri, document, policies, { ...settings, isRuleOff })
+  const { kept: keptFindings, notes } = applyDisableComments(document, findings)
+  const completeSnapshot = isIncomplete ? undefined : snapshot
+  const expectations = yield* checkExpectations(uri, document, policies, { ...options, snapshot: completeSnapshot })
+  const commentFindings = [
     ...locateTextFindings(uri, document, 'comment', notes),
     ...expectations.flatMap(expectation => locateFindings(expectation.host, 'comment', expectation.findings)),
   ]
   // Severities are applied last, so that a comment for a rule that is disabled does not count as unused.
-  const reports = [...kept, ...inComments].flatMap(report =>
+  const reports = [...keptFindings, ...commentFindings].flatMap(report =>
     applyConfiguredSeverity(report.finding, options).map(finding =>
       finding === report.finding ? report : { ...report, finding },
     ),
   )
   const findRisks = createRiskFinder(document, options, () => problems)
-  const accepted: ChooseFixes = fixes =>
+  const chooseAcceptedFix: ChooseFixes = fixes =>
     findFirstAcceptedFix(fixes, ({ edits }) =>
       checkDocument(uri, applyEditsToDocument(document, edits), { ...settings, isIncomplete: true }),
     )
   const problems = yield* flatMapTask(removeDuplicateFindings(reports), report => [
-    toProblem(report, findRisks, report.finding.rule === 'yaml/syntax' ? accepted : fixes => fixes),
+    toProblem(report, findRisks, report.finding.rule === 'yaml/syntax' ? chooseAcceptedFix : fixes => fixes),
   ])
   return problems
 }
@@ -145,21 +147,21 @@ export const checkDocument = (...asked: Parameters<typeof checkDocumentTask>): P
 function* collectFindings(
   uri: string,
   document: StreamDocument,
-  supported: readonly SupportedObject[],
+  policies: readonly SupportedObject[],
   settings: CheckSettings,
 ): Task<LocatedFinding[]> {
-  const host = supported.find(({ object }) => object.outerPath.length === 0)
-  const syntaxProblems = textFindings(document, settings, host?.analyzer)
-  const syntaxErrors = host
-    ? locateFindings(host.object, host.analyzer.id, syntaxProblems)
+  const topLevelPolicy = policies.find(({ object }) => object.outerPath.length === 0)
+  const syntaxProblems = textFindings(document, settings, topLevelPolicy?.analyzer)
+  const syntaxErrors = topLevelPolicy
+    ? locateFindings(topLevelPolicy.object, topLevelPolicy.analyzer.id, syntaxProblems)
     : locateTextFindings(uri, document, 'yaml', syntaxProblems)
   // With a duplicate key, the object is a mix of several objects, so further findings would only be follow-on errors.
   if (syntaxProblems.some(({ rule }) => rule === 'yaml/duplicate-key')) return syntaxErrors
-  const embeddedErrors = supported.flatMap(({ object, analyzer }) =>
+  const embeddedErrors = policies.flatMap(({ object, analyzer }) =>
     object.outerPath.length > 0 ? locateFindings(object, analyzer.id, syntaxFindings(object.document)) : [],
   )
   const finderOf = memoize(createRangeFinder)
-  const reports = (yield* checkObjectsOfDocument(uri, document, supported, settings)).map(
+  const reports = (yield* checkObjectsOfDocument(uri, document, policies, settings)).map(
     ({ object, analyzer, finding, versions }) => {
       const toRange = finderOf(object)
       return { object, kind: analyzer.id, finding, range: toRange(finding.at), toRange, versions }
@@ -171,15 +173,15 @@ function* collectFindings(
     [...syntaxErrors, ...embeddedErrors.filter(report => report.object.document === object.document)].every(report =>
       isBefore(range.end, report.range.start),
     )
-  const { snapshot, isIncomplete, as, onLookUp } = settings
-  const isFirst = document.index === 0 && snapshot && !isIncomplete && !as
-  const ofFile = isFirst ? namedPolicyFindings(uri, supported, snapshot, onLookUp) : []
-  const ofObjects = yield* withMarkers(reports.filter(isReadable), uri, document, settings)
+  const { snapshot, isIncomplete, as: forcedKind, onCrossDocumentRead } = settings
+  const needsFileChecks = document.index === 0 && snapshot && !isIncomplete && !forcedKind
+  const fileFindings = needsFileChecks ? namedPolicyFindings(uri, policies, snapshot, onCrossDocumentRead) : []
+  const objectFindings = yield* withMarkers(reports.filter(isReadable), uri, document, settings)
   return [
     ...syntaxErrors,
-    ...locateTextFindings(uri, document, 'audit-policy', ofFile),
+    ...locateTextFindings(uri, document, 'audit-policy', fileFindings),
     ...embeddedErrors,
-    ...ofObjects,
+    ...objectFindings,
   ]
 }
 
@@ -191,18 +193,18 @@ function* withMarkers(
   findings: readonly LocatedFinding[],
   uri: string,
   document: StreamDocument,
-  { snapshot, isIncomplete, onLookUp, ...options }: CheckSettings,
+  { snapshot, isIncomplete, onCrossDocumentRead, ...options }: CheckSettings,
 ): Task<readonly LocatedFinding[]> {
   if (!snapshot || isIncomplete || snapshot.memo(listMarkers).length === 0) return findings
-  if (document.document.text.includes('Role')) onLookUp?.()
-  const isOfMarker = ({ object, finding }: LocatedFinding) =>
+  if (document.document.text.includes('Role')) onCrossDocumentRead?.()
+  const isReportedAtMarker = ({ object, finding }: LocatedFinding) =>
     DEAD_ENTRY_RULES.includes(finding.rule) &&
     finding.severity === 'warning' &&
     markerLinksAt(object, finding.at.path, snapshot).length > 0
-  const added = yield* findingsFromMarkers(uri, document, snapshot, options)
+  const markerFindings = yield* findingsFromMarkers(uri, document, snapshot, options)
   return [
-    ...findings.filter(located => !isOfMarker(located)),
-    ...added.flatMap(({ object, finding }) => locateFindings(object, 'rbac', [finding])),
+    ...findings.filter(located => !isReportedAtMarker(located)),
+    ...markerFindings.flatMap(({ object, finding }) => locateFindings(object, 'rbac', [finding])),
   ]
 }
 

@@ -47,13 +47,13 @@ export function* checkObjectsOfDocument(
   policies: readonly SupportedObject[],
   settings: CheckSettings,
 ): Task<SourceFinding[]> {
-  const { snapshot, isIncomplete, onLookUp, findOld = createBaseline(settings.baseline) } = settings
+  const { snapshot, isIncomplete, onCrossDocumentRead, findOld = createBaseline(settings.baseline) } = settings
   const source = snapshot?.sourceDocument(uri, document.document)
-  const built = snapshot && source ? yield* findBuiltObjects(snapshot, source, settings) : []
+  const builtObjects = snapshot && source ? yield* findBuiltObjects(snapshot, source, settings) : []
   const file = snapshot?.files.get(uri)
   const chartFile = file && snapshot?.project().charts.isOfChart(file.path) ? file : undefined
   // Editing the values or an overlay can change these problems, even if the template currently renders nothing.
-  if (chartFile || built.some(({ overlay }) => overlay !== undefined)) onLookUp?.()
+  if (chartFile || builtObjects.some(({ overlay }) => overlay !== undefined)) onCrossDocumentRead?.()
 
   const lookUp = snapshot && !isIncomplete ? (cluster: Cluster) => lookUpCluster(cluster, settings) : undefined
   const limit = createProblemLimit(settings)
@@ -65,11 +65,11 @@ export function* checkObjectsOfDocument(
     lookUp,
     writtenOf: createWrittenFinder(policies, document),
   }
-  const builtFindings = builtSettings ? yield* checkBuiltObjects(document.document, built, builtSettings) : []
+  const builtFindings = builtSettings ? yield* checkBuiltObjects(document.document, builtObjects, builtSettings) : []
 
-  const buildsByPath = indexBuilds(built, document)
+  const buildsByPath = indexBuilds(builtObjects, document)
   const writtenCluster = snapshot && lookUp && (() => lookUp(snapshot.written()))
-  const { reports, superseded } = yield* checkAsWritten(policies, {
+  const { reports, superseded: supersededKeys } = yield* checkAsWritten(policies, {
     settings,
     findOld,
     limit,
@@ -80,19 +80,19 @@ export function* checkObjectsOfDocument(
   const textFindings = [
     ...reports.filter(report => !(chartFile && isForOtherVersions(report, chartFile))),
     ...builtFindings.filter(
-      report => !report.isRendered && (superseded.size === 0 || !superseded.has(identifyFindingPlace(report))),
+      report => !report.isRendered && (supersededKeys.size === 0 || !supersededKeys.has(identifyFindingPlace(report))),
     ),
     ...(buildsByPath.size === 0 ? checkUnbuiltWorkloads(uri, document, settings) : []),
   ]
     .filter(report => !(snapshot && file && isMissingInMergedFile(report, file, snapshot)))
     .map(report => (chartFile ? withConditionNote(report, renderedFindings, chartFile) : report))
 
-  const rendered = built.filter(({ object }) => object.rendered)
-  if (!builtSettings || rendered.length === 0) return textFindings
+  const renderedObjects = builtObjects.filter(({ object }) => object.rendered)
+  if (!builtSettings || renderedObjects.length === 0) return textFindings
   // Check the rendered objects again without their cluster, to see which findings other objects resolve or change.
-  const withoutCluster = { ...builtSettings, lookUp: undefined, limit: createProblemLimit(settings) }
+  const standaloneSettings = { ...builtSettings, lookUp: undefined, limit: createProblemLimit(settings) }
   const standaloneFindings =
-    textFindings.length === 0 ? [] : yield* checkBuiltObjects(document.document, rendered, withoutCluster)
+    textFindings.length === 0 ? [] : yield* checkBuiltObjects(document.document, renderedObjects, standaloneSettings)
   return mergeRenderedFindings(textFindings, renderedFindings, standaloneFindings)
 }
 
@@ -100,8 +100,8 @@ export function* checkObjectsOfDocument(
  * Returns the cluster for a rule and records the dependency, so that the editor rechecks the document when other
  * objects change.
  */
-function lookUpCluster(cluster: Cluster, { onLookUp, namespace }: CheckSettings): Cluster {
-  onLookUp?.()
+function lookUpCluster(cluster: Cluster, { onCrossDocumentRead, namespace }: CheckSettings): Cluster {
+  onCrossDocumentRead?.()
   return namespace === undefined ? cluster : cluster.appliedTo(namespace)
 }
 
@@ -129,18 +129,21 @@ function* checkAsWritten(policies: readonly SupportedObject[], check: DocumentCh
   const superseded = new Set<string>()
   const reports = yield* flatMapTask(policies, (policy): SourceFinding[] => {
     const { object, analyzer } = policy
-    const isStored = analyzer.storage !== undefined && object.outerPath.length === 0
-    const build = isStored ? buildsByPath.get(object.path.join()) : undefined
-    const atObject = (findings: readonly AnalyzerFinding[]) => findings.map(report => ({ ...report, object }))
+    const isApiObject = analyzer.storage !== undefined && object.outerPath.length === 0
+    const build = isApiObject ? buildsByPath.get(object.path.join()) : undefined
+    const attachObject = (findings: readonly AnalyzerFinding[]) => findings.map(report => ({ ...report, object }))
     if (!build) {
       // An API object without a build is a patch or a template, so it belongs to no cluster.
-      const cluster = isStored ? undefined : writtenCluster
-      return limit.isReached() ? [] : atObject(limit.add(policy, checkPolicy(policy, settings, { cluster, findOld })))
+      const cluster = isApiObject ? undefined : writtenCluster
+      return limit.isReached()
+        ? []
+        : attachObject(limit.add(policy, checkPolicy(policy, settings, { cluster, findOld })))
     }
+    // `checkBuiltObjects` checks this object, but does not compare an overlay's objects with their previous version.
     if (build.overlay === undefined || !findOld(object, analyzer)) return []
-    const { added, removed } = compareWithBaseline(policy, check)
-    for (const place of removed) superseded.add(place)
-    return atObject(added)
+    const { added: addedFindings, removed: removedPlaces } = compareWithBaseline(policy, check)
+    for (const place of removedPlaces) superseded.add(place)
+    return attachObject(addedFindings)
   })
   // A patch is also checked as part of the patched object. Prefer the findings in the patch itself, because only those
   // have fixes.

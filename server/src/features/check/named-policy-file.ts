@@ -24,30 +24,30 @@ export function namedPolicyFindings(
   uri: string,
   supported: readonly SupportedObject[],
   snapshot: Snapshot,
-  onLookUp?: () => void,
+  onCrossDocumentRead?: () => void,
 ): Finding[] {
   const file = snapshot.files.get(uri)
   const documents = file?.stream().documents ?? []
   const fault = describePolicyFileError(documents, supported.some(isWholePolicy))
   if (!file || fault === undefined) return []
-  onLookUp?.()
+  onCrossDocumentRead?.()
   if (!snapshot.project().isPlain(file.path) || !snapshot.memo(mentionsPolicyFlag)) return []
   const { policies } = snapshot.written()
-  const servers = policies.flatMap(({ analyzer, object }) =>
+  const apiServerUris = policies.flatMap(({ analyzer, object }) =>
     analyzer.auditSetup?.readsAsPolicy(object, uri) ? object.uri : [],
   )
-  const isOtherPolicy = (policy: SupportedObject) =>
+  const mayBeMeantInstead = (policy: SupportedObject) =>
     policy.object.uri !== uri &&
-    (servers.includes(policy.object.uri)
+    (apiServerUris.includes(policy.object.uri)
       ? policy.analyzer.id === 'audit-policy'
       : isWholePolicy(policy) && nameOf(policy.object.uri) === nameOf(uri))
-  if (servers[0] === undefined || policies.some(isOtherPolicy)) return []
+  if (apiServerUris[0] === undefined || policies.some(mayBeMeantInstead)) return []
   const { start = 0, end = 0 } = documents[0]?.document.root ?? {}
   return [
     {
       rule: 'apiserver/decode',
       severity: 'error',
-      message: `kube-apiserver does not start: ${nameOf(servers[0])} names this file as the audit policy, but ${fault}.`,
+      message: `kube-apiserver does not start: ${nameOf(apiServerUris[0])} names this file as the audit policy, but ${fault}.`,
       at: { path: [], part: 'value', span: { start, end } },
       apiServer: { type: 'Decode', path: '', stage: 'decode', fatal: true },
     },

@@ -49,7 +49,9 @@ export function checkPolicy(
 ): AnalyzerFinding[] {
   const { kubernetesVersion, snapshot, isRuleOff } = options
   const { gates, bucketPermission } = resolveServerSettings(options)
-  if (object.isStored && analyzer.storage?.isDefault?.(object, resolveVersionRange(kubernetesVersion).to)) return []
+  // Skip the built-in objects of a live cluster, such as the default ClusterRoles.
+  if (object.isFromLiveCluster && analyzer.storage?.isDefault?.(object, resolveVersionRange(kubernetesVersion).to))
+    return []
   const context: Omit<CheckContext, 'version'> = {
     gates,
     isRuleOff,

@@ -25,12 +25,12 @@ const isKind = (as: string): boolean => analyzers.some(({ id }) => id === as)
 
 /** Reports invalid options at the start of the first file. */
 export function findOptionProblems(uri: string, options: CheckOptions, unknownFolders: readonly string[]): Problem[] {
-  const { kubernetesVersion, as } = options
-  const version = kubernetesVersion === undefined || parseVersionRange(String(kubernetesVersion))
-  const note = version ? describeNewerVersion(String(kubernetesVersion)) : undefined
+  const { kubernetesVersion, as: forcedKind } = options
+  const isVersionValid = kubernetesVersion === undefined || parseVersionRange(String(kubernetesVersion))
+  const note = isVersionValid ? describeNewerVersion(String(kubernetesVersion)) : undefined
   return [
     ...(note ? [toProblem(uri, note, 'config/newer-version')] : []),
-    ...(version ? [] : [toProblem(uri, versionProblem(String(kubernetesVersion)))]),
+    ...(isVersionValid ? [] : [toProblem(uri, versionProblem(String(kubernetesVersion)))]),
     ...[options.presets ?? []]
       .flat()
       .flatMap(name => (isPreset(name) ? [] : toProblem(uri, describeUnknownPreset(name).message))),
@@ -38,9 +38,9 @@ export function findOptionProblems(uri: string, options: CheckOptions, unknownFo
       toProblem(uri, `The target "${folder}" has no kustomization or chart in these files.`),
     ),
     ...Object.entries(options.rules ?? {}).flatMap(([id, setting]) => ruleProblem(uri, id, setting)),
-    ...(as === undefined || isKind(as)
+    ...(forcedKind === undefined || isKind(forcedKind)
       ? []
-      : [toProblem(uri, `Unknown value "${as}" of the option "as". Use "audit-policy", or omit the option.`)]),
+      : [toProblem(uri, `Unknown value "${forcedKind}" of the option "as". Use "audit-policy", or omit the option.`)]),
   ]
 }
 

@@ -24,18 +24,18 @@ import type { SourceFinding } from './object-findings.ts'
  */
 export function withRenderingNote(finding: Finding, { object, release }: BuiltObject): Finding {
   const { toggles = [], hasDefaultValues } = release ?? {}
-  const isUnset = finding.apiServer && hasDefaultValues && hasEmptyOutput(object, finding)
+  const isCausedByUnsetValue = finding.apiServer && hasDefaultValues && hasEmptyOutput(object, finding)
   const notes = [
-    ...(isUnset ? ['A value is empty here unless the user of the chart sets it.'] : []),
+    ...(isCausedByUnsetValue ? ['A value is empty here unless the user of the chart sets it.'] : []),
     ...(toggles.length > 0 ? [`Checked with ${joinShortList(toggles, 'and', argument => argument)}.`] : []),
   ]
   // Helm accepts duplicate keys. kustomize does not, and Flux passes Helm's output through kustomize.
-  const isRepeated = finding.rule === 'yaml/duplicate-key'
+  const isDuplicateKey = finding.rule === 'yaml/duplicate-key'
   // The chart may expect other values to be set together with the toggles.
-  const isUnsure = finding.severity === 'error' && (isRepeated || toggles.length > 0)
-  const noted = { ...finding, message: [finding.message, ...notes].join(' ') }
-  if (isUnset) return { ...noted, severity: 'information' }
-  return isUnsure ? { ...noted, severity: 'warning' } : noted
+  const isUncertainError = finding.severity === 'error' && (isDuplicateKey || toggles.length > 0)
+  const findingWithNotes = { ...finding, message: [finding.message, ...notes].join(' ') }
+  if (isCausedByUnsetValue) return { ...findingWithNotes, severity: 'information' }
+  return isUncertainError ? { ...findingWithNotes, severity: 'warning' } : findingWithNotes
 }
 
 /**
@@ -52,13 +52,16 @@ function hasEmptyOutput({ document, rendered }: KubernetesObject, { at }: Findin
   // A missing field is reported at the first line of its mapping.
   const { start, end } = at.span ?? spanOfPlace(document.root, atValue(at.path))
   return Array.from(document.text.slice(start, end).matchAll(/\S.*/g)).some(({ index }) => {
-    const written = rendered?.sourceOf({ start: start + index, end: start + index + 1 })
-    const line = written ? getLineText(written.object.document, written.span.start) : ''
-    const literal = findTemplateParts(line).reduceRight(
+    const source = rendered?.sourceOf({ start: start + index, end: start + index + 1 })
+    const templateLine = source ? getLineText(source.object.document, source.span.start) : ''
+    const lineWithoutActions = findTemplateParts(templateLine).reduceRight(
       (rest, part) => rest.slice(0, part.start) + rest.slice(part.end),
-      line,
+      templateLine,
     )
-    return literal !== line && withoutBlanks(literal) === withoutBlanks(getLineText(document, start + index))
+    return (
+      lineWithoutActions !== templateLine &&
+      withoutBlanks(lineWithoutActions) === withoutBlanks(getLineText(document, start + index))
+    )
   })
 }
 
@@ -97,32 +100,43 @@ export const identifyLine = (report: SourceFinding): string =>
   `${report.finding.rule} ${report.object.outerPath} ${lineAt(lineStarts(report.object.document), findStartOffset(report))}`
 
 /**
- * Merges the findings in a template's text (`written`) with those in its output (`printed`). `alone` has the findings
- * of the output without other objects. If the other objects resolve or change such a finding, the matching finding in
- * the text is dropped or changed as well.
+ * Merges the findings in a Helm template's text with those in its output. `isolatedReports` come from checking the
+ * output without other objects. If the other objects resolve or change such a finding, the matching finding in the text
+ * is dropped or changed as well.
  */
 export function mergeRenderedFindings(
-  written: readonly SourceFinding[],
-  printed: readonly SourceFinding[],
-  alone: readonly SourceFinding[],
+  templateReports: readonly SourceFinding[],
+  renderedReports: readonly SourceFinding[],
+  isolatedReports: readonly SourceFinding[],
 ): SourceFinding[] {
-  const [byLine, aloneByLine] = [groupBy(printed, identifyLine), groupBy(alone, identifyLine)]
-  const merged = written.flatMap(report => {
-    const find = (reportsByLine: typeof byLine) => {
-      const same = reportsByLine.get(identifyLine(report)) ?? []
-      return same.find(otherReport => findStartOffset(otherReport) === findStartOffset(report)) ?? same[0]
+  const [renderedByLine, isolatedByLine] = [
+    groupBy(renderedReports, identifyLine),
+    groupBy(isolatedReports, identifyLine),
+  ]
+  const mergedReports = templateReports.flatMap(report => {
+    const find = (reportsByLine: typeof renderedByLine) => {
+      const matchingReports = reportsByLine.get(identifyLine(report)) ?? []
+      return (
+        matchingReports.find(otherReport => findStartOffset(otherReport) === findStartOffset(report)) ??
+        matchingReports[0]
+      )
     }
-    const [inCluster, inIsolation] = [find(byLine)?.finding, find(aloneByLine)?.finding]
-    if (!inIsolation || (inCluster?.message === inIsolation.message && inCluster.severity === inIsolation.severity))
+    const [clusterFinding, isolatedFinding] = [find(renderedByLine)?.finding, find(isolatedByLine)?.finding]
+    if (
+      !isolatedFinding ||
+      (clusterFinding?.message === isolatedFinding.message && clusterFinding.severity === isolatedFinding.severity)
+    )
       return report
     // Only findings in the template text have fixes.
-    return inCluster ? { ...report, finding: { ...inCluster, at: report.finding.at, fixes: report.finding.fixes } } : []
+    return clusterFinding
+      ? { ...report, finding: { ...clusterFinding, at: report.finding.at, fixes: report.finding.fixes } }
+      : []
   })
-  const lines = new Set(written.map(identifyLine))
+  const lines = new Set(templateReports.map(identifyLine))
   // Deduplicate, because several objects can include the same named template.
-  const others = groupBy(
-    printed.filter(report => !lines.has(identifyLine(report))),
+  const outputOnlyReports = groupBy(
+    renderedReports.filter(report => !lines.has(identifyLine(report))),
     report => `${findStartOffset(report)} ${report.finding.message}`,
   )
-  return [...merged, ...[...others.values()].flatMap(same => same.slice(0, 1))]
+  return [...mergedReports, ...[...outputOnlyReports.values()].flatMap(matchingReports => matchingReports.slice(0, 1))]
 }

@@ -49,25 +49,25 @@ function createRenderingTest(object: KubernetesObject, check: CheckAlone): (find
   const branchAt = createBranchFinder(object.document.text, [])
   const findingKeys = (variant: KubernetesObject | undefined) =>
     new Set(variant && check(variant).map(finding => identifyFinding(finding, variant)))
-  const withAll = once(() => findingKeys(object))
-  const withBranches = memoize((json: string) => {
-    const chosen: Branch[] = JSON.parse(json)
+  const keysWithAllBranches = once(() => findingKeys(object))
+  const keysWithBranches = memoize((json: string) => {
+    const chosenBranches: Branch[] = JSON.parse(json)
     return findingKeys(
-      keepTakenBranches(object, branch => !chosen.some(chosenBranch => excludes(chosenBranch, branch))),
+      keepTakenBranches(object, branch => !chosenBranches.some(chosenBranch => excludes(chosenBranch, branch))),
     )
   })
   function addCompatibleBranches(firstBranch: Branch, others: readonly Branch[]): Branch[] {
-    const compatible = [firstBranch]
+    const compatibleBranches = [firstBranch]
     for (const branch of others)
-      if (!compatible.some(otherBranch => excludes(branch, otherBranch))) compatible.push(branch)
-    return compatible
+      if (!compatibleBranches.some(otherBranch => excludes(branch, otherBranch))) compatibleBranches.push(branch)
+    return compatibleBranches
   }
   return finding => {
     const key = identifyFinding(finding, object)
     const findingBranch = branchAt(findStartOffset(finding, object))
     const isFound = (order: readonly Branch[]) =>
-      withBranches(JSON.stringify(addCompatibleBranches(findingBranch, order))).has(key)
-    return !withAll().has(key) || isFound(branches) || isFound(branches.toReversed())
+      keysWithBranches(JSON.stringify(addCompatibleBranches(findingBranch, order))).has(key)
+    return !keysWithAllBranches().has(key) || isFound(branches) || isFound(branches.toReversed())
   }
 }
 

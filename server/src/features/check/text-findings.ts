@@ -16,18 +16,18 @@ import { reportNotAMapping, syntaxFindings } from './syntax.ts'
  * object, if any. Documents that are unrelated to the supported kinds get no findings.
  */
 export function textFindings(place: StreamDocument, options: CheckOptions, analyzer: Analyzer | undefined): Finding[] {
-  const hasSupported = analyzer !== undefined
-  const forced = isForcedAuditPolicy(place, options)
-  if (hasSupported || forced || (mentionsSupportedGroup(place) && !isInComment(place))) {
+  const hasSupportedObject = analyzer !== undefined
+  const mustBeAuditPolicy = isForcedAuditPolicy(place, options)
+  if (hasSupportedObject || mustBeAuditPolicy || (mentionsSupportedGroup(place) && !isInComment(place))) {
     const findings = syntaxFindings(place.document)
     if (findings.length > 0) return findings
   }
-  if (forced) return hasSupported ? [] : [reportNotAMapping(place.document)]
+  if (mustBeAuditPolicy) return hasSupportedObject ? [] : [reportNotAMapping(place.document)]
   // kube-apiserver only reads the first document of an audit policy, so a separator would not help there.
-  const mayHaveSeveral = hasSupported
+  const mayHaveSeveralObjects = hasSupportedObject
     ? analyzer.id !== 'audit-policy'
     : hasWordsOfSupportedObject(searchedTextOf(place.document), analyzers)
-  return mayHaveSeveral ? missingSeparatorFindings(place.document) : []
+  return mayHaveSeveralObjects ? missingSeparatorFindings(place.document) : []
 }
 
 /**

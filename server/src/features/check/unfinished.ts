@@ -31,24 +31,33 @@ export function* findFinishedProblems(
   const item = findEnclosingItem(lines, line) ?? entry
   // At the end of the document, more text can follow at any column. Otherwise it can only follow inside of the item.
   const nextLine = findNextLine(lines, entry)
-  const openColumn = nextLine === undefined ? 0 : CLOSED
-  const openColumnInItem = nextLine === undefined ? 0 : indentOf(nextLine) + 1
+  const continuationColumn = nextLine === undefined ? 0 : CLOSED
+  const continuationColumnInItem = nextLine === undefined ? 0 : indentOf(nextLine) + 1
 
   const isIn = ({ range: { start } }: Problem, block: Lines) => isLineIn(start.line, block)
-  const inItem = problems.filter(problem => isIn(problem, item) && !isIn(problem, entry))
-  const elsewhere = problems.filter(problem => !isIn(problem, item))
-  const kept = new Set([
-    ...(yield* keepPersistentProblems(inItem, () => removeBlock(lines, entry, openColumnInItem), check)),
-    ...(yield* keepPersistentProblems(elsewhere, () => removeBlock(lines, item, openColumn), check)),
+  const problemsInItem = problems.filter(problem => isIn(problem, item) && !isIn(problem, entry))
+  const problemsElsewhere = problems.filter(problem => !isIn(problem, item))
+  const keptProblems = new Set([
+    ...(yield* keepPersistentProblems(
+      problemsInItem,
+      () => removeBlock(lines, entry, continuationColumnInItem),
+      check,
+    )),
+    ...(yield* keepPersistentProblems(problemsElsewhere, () => removeBlock(lines, item, continuationColumn), check)),
   ])
 
   // `check` cannot reproduce cross-file problems. Keep those, except on the keys that enclose the line, such as a
   // selector.
-  const enclosing = new Set(listEnclosingLines(lines, line))
-  const rest = elsewhere.filter(problem => !kept.has(problem) && !enclosing.has(problem.range.start.line))
-  const ofTextAlone = new Set(rest.length > 0 ? (yield* check(text)).map(problem => identifyProblem(problem)) : [])
-  for (const problem of rest) if (!ofTextAlone.has(identifyProblem(problem))) kept.add(problem)
-  return problems.filter(problem => kept.has(problem))
+  const enclosingLines = new Set(listEnclosingLines(lines, line))
+  const unreproducedProblems = problemsElsewhere.filter(
+    problem => !keptProblems.has(problem) && !enclosingLines.has(problem.range.start.line),
+  )
+  const singleFileKeys = new Set(
+    unreproducedProblems.length > 0 ? (yield* check(text)).map(problem => identifyProblem(problem)) : [],
+  )
+  for (const problem of unreproducedProblems)
+    if (!singleFileKeys.has(identifyProblem(problem))) keptProblems.add(problem)
+  return problems.filter(problem => keptProblems.has(problem))
 }
 
 /** A text with the lines of `block` emptied, and `addedCount` placeholder lines inserted after the block. */

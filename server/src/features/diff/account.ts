@@ -34,28 +34,28 @@ export const describeUnread = ({ uri, reason }: UnreadChange): NotCompared => ({
 })
 
 /**
- * Finds the changed files that no comparison covered, so that the diff never reports "No change" for them. `compared`
- * has the targets of all compared clusters. If the user selected a `target`, being outside those targets is not
- * reported.
+ * Finds the changed files that no comparison covered, so that the diff never reports "No change" for them: invalid
+ * YAML, files that may have been misread, and files outside all compared charts, overlays and folders. The last group
+ * is skipped if the user limited the diff to one `target`.
  */
 export function findUnaccountedFiles(
   snapshots: Versions<Snapshot>,
-  compared: Versions<readonly Target[]>,
+  comparedTargets: Versions<readonly Target[]>,
   { target, unreadChanges = [] }: { target?: unknown; unreadChanges?: readonly UnreadChange[] },
 ): NotCompared[] {
-  const isSelection = target !== undefined
+  const hasSelectedTarget = target !== undefined
   const { nameOf } = snapshots.after
-  const invalid = findChangedFiles(snapshots, 'after').filter(file => isInvalidManifest(file, snapshots))
-  const unapplied = VERSIONS.flatMap(version =>
+  const invalidFiles = findChangedFiles(snapshots, 'after').filter(file => isInvalidManifest(file, snapshots))
+  const unappliedFiles = VERSIONS.flatMap(version =>
     findChangedFiles(snapshots, version).filter(
       file =>
-        !isSelection &&
-        !compared[version].some(({ files }) => files.has(file.path)) &&
+        !hasSelectedTarget &&
+        !comparedTargets[version].some(({ files }) => files.has(file.path)) &&
         hasChangedObject(file, version, snapshots),
     ),
   )
   return [
-    ...invalid.map(({ path }) => ({
+    ...invalidFiles.map(({ path }) => ({
       target: nameOf(path),
       reason: `${nameOf(path)}, which is invalid YAML`,
       isError: true as const,
@@ -65,7 +65,7 @@ export function findUnaccountedFiles(
       const reason = isListed ? undefined : findReadingFault(file, snapshots.after)
       return reason === undefined ? [] : describeUnread({ uri: nameOf(file.path), reason })
     }),
-    ...unapplied.map(({ path }) =>
+    ...unappliedFiles.map(({ path }) =>
       describeUnread({ uri: nameOf(path), reason: 'is part of no target that is compared' }),
     ),
   ]
@@ -83,15 +83,15 @@ function findReadingFault(file: SourceFile, snapshot: Snapshot): string | undefi
   if (charts.isOfChart(file.path) || !isManifestFileName(file.path)) return undefined
   if (file.text().length > INPUT_LIMITS.changedFileLength && file.objects().length === 0)
     return 'is too large to be parsed'
-  const isRead = (object: KubernetesObject) => snapshot.reader.policyOf(object) || isReadByAnswers(object, snapshot)
+  const isRelevant = (object: KubernetesObject) => snapshot.reader.policyOf(object) || isReadByAnswers(object, snapshot)
   const readDocuments = new Set(file.objects().map(({ outer }) => outer))
-  const isHidden = ({ outer, kind = '', apiVersion = '', implied }: KubernetesObject) =>
+  const isMissedByPrefilter = ({ outer, kind = '', apiVersion = '', implied }: KubernetesObject) =>
     !readDocuments.has(outer) || (!implied && ![kind, apiVersion].every(word => outer.text.includes(word)))
-  const hidden = file
+  const missedObject = file
     .documents()
     .flatMap(({ uri, document }) => objectsOfDocument(uri, document))
-    .find(object => object.outerPath.length === 0 && isRead(object) && isHidden(object))
-  return hidden && `has ${formatKindAndName(hidden)} in a form that is not read`
+    .find(object => object.outerPath.length === 0 && isRelevant(object) && isMissedByPrefilter(object))
+  return missedObject && `has ${formatKindAndName(missedObject)} in a form that is not read`
 }
 
 /**

@@ -31,7 +31,7 @@ export interface ChangedGap {
   reason: string
   cause: Cause | undefined
   /** The version in which the gap hides objects that the other version may have. */
-  hidesIn?: Version | undefined
+  hidesObjectsIn?: Version | undefined
   /** The namespace of the hidden objects, if known. */
   namespace?: string | undefined
   isError?: boolean
@@ -39,7 +39,7 @@ export interface ChangedGap {
   dependency?: string
   passesDanger?: boolean
   /** True if both versions have the HelmRelease, Application or kustomization that causes the gap. */
-  isOfKeptSource?: boolean
+  isSourceInBothVersions?: boolean
 }
 
 /** The gaps of a version that have the same id. An Application can have several remote charts. */
@@ -51,7 +51,7 @@ interface SameGaps {
   target: Target
 }
 
-/** Finds the gaps that exist in only one version, or whose source has changed. */
+/** Finds the gaps (sources that could not be read, such as remote charts) that were added, removed or changed. */
 export function findChangedGaps(
   snapshots: Versions<Snapshot>,
   pair: Versions<readonly Target[]>,
@@ -72,7 +72,7 @@ interface Comparison {
   changes: ObjectChanges
 }
 
-/** Builds the "not compared" entry for a changed gap, including whether a download would resolve it. */
+/** Builds the "not compared" entry for a changed source that could not be read, and says if a download would help. */
 function describeGap(
   version: Version,
   { first: gap, target }: SameGaps,
@@ -89,19 +89,22 @@ function describeGap(
   }
 }
 
-/** Describes a gap that exists in only one version. It is marked as an error if the change breaks a build. */
-function describeOneSidedGap(version: Version, same: SameGaps, comparison: Comparison): ChangedGap {
-  const { cause, object } = same.first
-  const [template, remote] = [failedTemplateOf(same.first), remoteSourceOf(same.first)]
+/**
+ * Describes an unreadable source, such as a remote chart or a failing template, that exists only before or only after
+ * the change. A new build failure is an error. A source that only existed before passes `--fail-on danger`.
+ */
+function describeOneSidedGap(version: Version, gapGroup: SameGaps, comparison: Comparison): ChangedGap {
+  const { cause, object } = gapGroup.first
+  const [template, remoteSource] = [failedTemplateOf(gapGroup.first), remoteSourceOf(gapGroup.first)]
   // A missing dependency can be the only reason why a template fails, and that is not the change's fault.
-  const lacksDependency = template !== undefined && same.target.gaps.some(gap => gap.cause.type === 'dependency')
-  const isFailure = isBuildError(same.first) || cause.type === 'missing'
-  const hidesObjects = isFailure || cause.type === 'dependency' || remote !== undefined
-  const details = remote?.type === 'chart' ? `: version ${formatVersions(same.inputs ?? [])}` : ''
+  const lacksDependency = template !== undefined && gapGroup.target.gaps.some(gap => gap.cause.type === 'dependency')
+  const isFailure = isBuildError(gapGroup.first) || cause.type === 'missing'
+  const hidesObjects = isFailure || cause.type === 'dependency' || remoteSource !== undefined
+  const details = remoteSource?.type === 'chart' ? `: version ${formatVersions(gapGroup.inputs ?? [])}` : ''
   return {
-    ...describeGap(version, same, details, comparison),
-    ...(hidesObjects && { hidesIn: version, namespace: isFailure ? undefined : destinationOf(same.first) }),
-    isOfKeptSource:
+    ...describeGap(version, gapGroup, details, comparison),
+    ...(hidesObjects && { hidesObjectsIn: version, namespace: isFailure ? undefined : destinationOf(gapGroup.first) }),
+    isSourceInBothVersions:
       !object || isKustomization(object.uri) || comparison.changes.counterpart(version, object) !== undefined,
     isError: isFailure && !lacksDependency && version === 'after',
     passesDanger: version === 'before',
@@ -127,13 +130,15 @@ function compareGaps(before: SameGaps, after: SameGaps, comparison: Comparison):
   return [
     {
       ...describeGap('after', after, `: ${details}`, comparison),
-      hidesIn: 'after',
+      hidesObjectsIn: 'after',
       namespace: destinationOf(after.first),
     },
   ]
 }
 
-/** Groups one version's gaps by ID, and collects their inputs for comparison with the other version. */
+/**
+ * Groups the unreadable sources by ID, and collects what can still be compared: chart versions, values and templates.
+ */
 function groupGapsById(targets: readonly Target[], snapshot: Snapshot): Map<string, SameGaps> {
   const gaps = targets.flatMap(target =>
     [...new Set([...target.gaps, ...listAllGaps(target, snapshot, object => isReadByAnswers(object, snapshot))])].map(
@@ -142,10 +147,10 @@ function groupGapsById(targets: readonly Target[], snapshot: Snapshot): Map<stri
   )
   const byId = new Map<string, SameGaps>()
   for (const { gap, target } of gaps) {
-    const same = byId.get(gap.id) ?? { first: gap, inputs: gap.inputs && [], templates: [], target }
-    same.inputs?.push(...(gap.inputs ?? []))
-    same.templates.push(failedTemplateOf(gap))
-    byId.set(gap.id, same)
+    const gapGroup = byId.get(gap.id) ?? { first: gap, inputs: gap.inputs && [], templates: [], target }
+    gapGroup.inputs?.push(...(gap.inputs ?? []))
+    gapGroup.templates.push(failedTemplateOf(gap))
+    byId.set(gap.id, gapGroup)
   }
   return byId
 }
@@ -171,12 +176,12 @@ function hasChangedSource(
 function describeInputs(before: readonly GapInput[], after: readonly GapInput[]): string | undefined {
   const keys = findChangedInputKeys(before, after)
   if (keys.length === 0) return undefined
-  const [old, current] = [formatVersions(before), formatVersions(after)]
-  const hasNewVersion = old !== current
-  const others = keys.filter(key => key !== VERSION || !hasNewVersion).map(key => key || 'values')
+  const [oldVersions, newVersions] = [formatVersions(before), formatVersions(after)]
+  const hasNewVersion = oldVersions !== newVersions
+  const otherKeys = keys.filter(key => key !== VERSION || !hasNewVersion).map(key => key || 'values')
   return [
-    ...(hasNewVersion ? [`version ${old} → ${current}`] : []),
-    ...(others.length > 0 ? [`${formatShortList(others, unquoted)} changed`] : []),
+    ...(hasNewVersion ? [`version ${oldVersions} → ${newVersions}`] : []),
+    ...(otherKeys.length > 0 ? [`${formatShortList(otherKeys, unquoted)} changed`] : []),
   ].join('; ')
 }
 
@@ -213,23 +218,28 @@ export function isOfHalfDownloadedChart(
   if (!snapshot.project().fileAt(resolvePath(object.uri))?.download || changes.counterpart(version, object))
     return false
   return gaps.some(
-    ({ hidesIn, needsDownload, isOfKeptSource }) =>
-      needsDownload && isOfKeptSource && hidesIn === otherVersion(version),
+    ({ hidesObjectsIn, needsDownload, isSourceInBothVersions }) =>
+      needsDownload && isSourceInBothVersions && hidesObjectsIn === otherVersion(version),
   )
 }
 
-/** Marks an entry as uncertain if its object exists in only one version, and a gap in the other version may hide it. */
+/**
+ * Marks a diff entry as uncertain if its object may only seem added or removed. For example, a Role seems removed if
+ * its template no longer renders. A cluster-scoped object (namespace '') can come from a source for any namespace.
+ */
 export function withBuildFailures<Entry extends DiffEntry>(
   entry: Entry,
   cause: Cause,
   gaps: readonly ChangedGap[],
   changes: ObjectChanges,
 ): Entry {
-  const place = readObjectName(cause.object).namespace
-  const hiding = gaps.filter(
-    ({ target, hidesIn, namespace = place }) =>
-      target === entry.target && hidesIn === otherVersion(cause.version) && ['', namespace].includes(place),
+  const objectNamespace = readObjectName(cause.object).namespace
+  const hidingGaps = gaps.filter(
+    ({ target, hidesObjectsIn, namespace = objectNamespace }) =>
+      target === entry.target &&
+      hidesObjectsIn === otherVersion(cause.version) &&
+      ['', namespace].includes(objectNamespace),
   )
-  if (hiding.length === 0 || changes.counterpart(cause.version, cause.object)) return entry
-  return { ...entry, dependsOn: [...new Set([...hiding.map(({ reason }) => reason), ...(entry.dependsOn ?? [])])] }
+  if (hidingGaps.length === 0 || changes.counterpart(cause.version, cause.object)) return entry
+  return { ...entry, dependsOn: [...new Set([...hidingGaps.map(({ reason }) => reason), ...(entry.dependsOn ?? [])])] }
 }

@@ -34,16 +34,21 @@ export function findChangedAddresses(
   snapshot: Snapshot,
 ): ChangedObjectReason[] {
   const addressesOf = (object: KubernetesObject) => object.memo(listSourceAddresses)
-  const changed = objects.after.filter(object => addressesOf(object).length > 0 && changes.isChanged('after', object))
-  if (changed.length === 0) return []
-  const usedBefore = objects.before.flatMap(addressesOf)
-  const inGaps = listGapSourceValues(targets)
-  return changed.flatMap(object => {
+  const changedObjects = objects.after.filter(
+    object => addressesOf(object).length > 0 && changes.isChanged('after', object),
+  )
+  if (changedObjects.length === 0) return []
+  const oldAddresses = objects.before.flatMap(addressesOf)
+  const unreadSourceValues = listGapSourceValues(targets)
+  return changedObjects.flatMap(object => {
     const counterpart = changes.counterpart('after', object)
-    const known = counterpart ? addressesOf(counterpart) : usedBefore
+    const knownAddresses = counterpart ? addressesOf(counterpart) : oldAddresses
     return addressesOf(object)
       .filter(source => counterpart !== undefined || !source.isReference)
-      .filter(source => isUnseen(source, known, snapshot) && !inGaps.some(values => hasAddress(values, source)))
+      .filter(
+        source =>
+          isUnseen(source, knownAddresses, snapshot) && !unreadSourceValues.some(values => hasAddress(values, source)),
+      )
       .map(source => ({ object, reason: `the new source of ${formatKindAndName(object)}: ${formatAddress(source)}` }))
   })
 }
@@ -81,12 +86,15 @@ const formatAddress = ({ address, revision }: SourceAddress): string =>
   `${hideCredentials(address)}${revision === '' ? '' : ` at ${revision}`}`
 
 /**
- * Finds new remote URLs in kustomizations and changed chart dependencies that are not already `listed` as gaps. They
- * have no gap because they were downloaded, or because a local chart substitutes for them.
+ * Finds new remote URLs in kustomizations, and changed chart dependencies. Sources that could not be read are already
+ * in `reportedEntries`; this adds those that were downloaded, or for which a local chart substitutes.
  */
-export function findChangedRemotes(snapshots: Versions<Snapshot>, listed: readonly NotCompared[]): NotCompared[] {
+export function findChangedRemotes(
+  snapshots: Versions<Snapshot>,
+  reportedEntries: readonly NotCompared[],
+): NotCompared[] {
   const { nameOf } = snapshots.after
-  const isListed = (name: string) => listed.some(({ dependency }) => dependency === name)
+  const isListed = (name: string) => reportedEntries.some(({ dependency }) => dependency === name)
   return findChangedFiles(snapshots, 'after').flatMap(({ path }) => {
     const folder = resolvePath(path, '..')
     const reasons = [
@@ -110,9 +118,9 @@ function listNewUrls(path: string, { before, after }: Versions<Snapshot>): strin
   const folder = resolvePath(path, '..')
   const kustomization = after.project().kustomizationAt(folder)
   if (!kustomization || resolvePath(kustomization.object.uri) !== path) return []
-  const earlier = before.project().kustomizationAt(folder)
-  const earlierOnes = earlier ? [earlier] : listKustomizations(before)
-  const knownUrls = new Set(earlierOnes.flatMap(listRemotes).map(({ url }) => url))
+  const oldKustomization = before.project().kustomizationAt(folder)
+  const oldKustomizations = oldKustomization ? [oldKustomization] : listKustomizations(before)
+  const knownUrls = new Set(oldKustomizations.flatMap(listRemotes).map(({ url }) => url))
   return listRemotes(kustomization)
     .filter(({ url, remote }) => !knownUrls.has(url) && after.project().downloads.folderOf(remote) !== undefined)
     .map(({ url }) => url)
@@ -143,10 +151,10 @@ function listNewDependencies(folder: string, { before, after }: Versions<Snapsho
   const earlierCharts = oldChart
     ? [oldChart]
     : [...before.project().charts.folders].flatMap(path => before.project().charts.at(path) ?? [])
-  const earlier = earlierCharts.flatMap(listRemoteDependencies)
-  return (chart ? listRemoteDependencies(chart) : []).filter(({ name, version, url, isAtHand }) => {
-    const withServer = earlier.filter(dependency => dependency.url === url)
-    const isSame = withServer.some(dependency => dependency.name === name && dependency.version === version)
-    return withServer.length === 0 || !(isSame || isAtHand)
+  const oldDependencies = earlierCharts.flatMap(listRemoteDependencies)
+  return (chart ? listRemoteDependencies(chart) : []).filter(({ name, version, url, isVendoredOrDownloaded }) => {
+    const sameUrlDependencies = oldDependencies.filter(dependency => dependency.url === url)
+    const isSame = sameUrlDependencies.some(dependency => dependency.name === name && dependency.version === version)
+    return sameUrlDependencies.length === 0 || !(isSame || isVendoredOrDownloaded)
   })
 }

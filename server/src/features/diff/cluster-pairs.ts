@@ -24,38 +24,38 @@ export interface ClusterPair extends Versions<readonly Target[]>, Partial<Pick<C
 type Sets = readonly (readonly Target[])[]
 
 /**
- * Pairs each cluster before the change with its counterpart after the change. Every selected target is in at least one
- * pair.
+ * Pairs each cluster (charts, overlays and folders that are installed together) before the change with its counterpart
+ * after the change. Every selected chart, overlay or folder is in at least one pair.
  */
 export function* pairClusters(
   snapshots: Versions<Snapshot>,
   options: ExplainOptions,
 ): Task<Versions<readonly Target[]>[]> {
-  const sets = {
+  const clusters = {
     before: yield* listClustersOfVersion('before', snapshots, options),
     after: yield* listClustersOfVersion('after', snapshots, options),
   }
-  const byPath = mapVersions(version => new Map(sets[version].flat().map(target => [keyOf(target), target])))
-  const counterparts = (version: Version, set: readonly Target[]) =>
-    set.flatMap(target => byPath[otherVersion(version)].get(keyOf(target)) ?? [])
+  const byPath = mapVersions(version => new Map(clusters[version].flat().map(target => [keyOf(target), target])))
+  const counterparts = (version: Version, cluster: readonly Target[]) =>
+    cluster.flatMap(target => byPath[otherVersion(version)].get(keyOf(target)) ?? [])
   const isRemoved = (target: Target) => !byPath.after.has(keyOf(target))
-  const withRemoved = sets.before.filter(set => set.some(isRemoved))
+  const clustersWithRemovals = clusters.before.filter(cluster => cluster.some(isRemoved))
   // Match removed targets by similarity, because objects can move between folders and folders can be renamed.
-  const pairs = sets.after.map(after => {
-    const like = withRemoved.length > 0 ? mostSimilar(after, sets.before) : []
-    return { before: [...counterparts('after', after), ...like.filter(isRemoved)], after }
+  const pairs = clusters.after.map(after => {
+    const similarOldCluster = clustersWithRemovals.length > 0 ? mostSimilar(after, clusters.before) : []
+    return { before: [...counterparts('after', after), ...similarOldCluster.filter(isRemoved)], after }
   })
-  const paired = new Set(pairs.flatMap(({ before }) => before))
-  const left = withRemoved.filter(set => set.some(target => !paired.has(target)))
-  const merged = findMergedClusters(sets.before, pairs)
-  const further = [...new Set([...left, ...merged])]
-  return [...pairs, ...further.map(before => ({ before, after: counterparts('before', before) }))]
+  const pairedTargets = new Set(pairs.flatMap(({ before }) => before))
+  const unpairedClusters = clustersWithRemovals.filter(cluster => cluster.some(target => !pairedTargets.has(target)))
+  const mergedClusters = findMergedClusters(clusters.before, pairs)
+  const extraClusters = [...new Set([...unpairedClusters, ...mergedClusters])]
+  return [...pairs, ...extraClusters.map(before => ({ before, after: counterparts('before', before) }))]
 }
 
 /**
- * Finds old clusters that need an extra comparison because the change merged them. If a change resolves a conflict
- * between two alternative targets, they share a cluster afterwards. On the "before" side of that pair, one target's
- * objects would shadow the other's, so the changed target's original cluster is also compared.
+ * Finds old clusters that need an extra comparison because the change merged them. For example, two overlays defined
+ * the same Role, and can be installed together now that one renames it. On the "before" side of that pair, one Role
+ * would shadow the other, so the changed overlay's original cluster is also compared.
  */
 function findMergedClusters(oldClusters: Sets, pairs: readonly ClusterPair[]): Sets {
   const changes = pairs.flatMap(({ before, after }) => {
@@ -91,16 +91,20 @@ function mostSimilar(set: readonly Target[], sets: Sets): readonly Target[] {
 function* listClustersOfVersion(version: Version, snapshots: Versions<Snapshot>, options: ExplainOptions): Task<Sets> {
   const snapshot = snapshots[version]
   const { charts, grouped } = yield* snapshot.targets()
-  if (options.target !== undefined || charts.some(({ isNamed }) => isNamed)) {
-    const { clusters, selected } = yield* selectTargets(snapshot, { participants: [] }, options)
+  if (options.target !== undefined || charts.some(({ isNamed: isConfigured }) => isConfigured)) {
+    const { clusters, selected: selectedTargets } = yield* selectTargets(snapshot, { participants: [] }, options)
     const groups = clusters.map(({ targets }) => targets)
     if (options.target === undefined) return groups
     // A selected chart forms its own cluster, just like a discovered chart.
-    return selected.some(isChart) || selected.length === 0 ? selected.map(target => [target]) : groups
+    return selectedTargets.some(isChart) || selectedTargets.length === 0
+      ? selectedTargets.map(target => [target])
+      : groups
   }
-  const others = (yield* snapshots[otherVersion(version)].targets()).charts
-  const changed = charts.filter(chart => !others.some(otherChart => hasSameFiles(chart, otherChart, snapshots)))
-  const releases = yield* mapTask(changed, chart => chart.deploy(toReleaseOptions(options)))
+  const otherVersionCharts = (yield* snapshots[otherVersion(version)].targets()).charts
+  const changedCharts = charts.filter(
+    chart => !otherVersionCharts.some(otherChart => hasSameFiles(chart, otherChart, snapshots)),
+  )
+  const releases = yield* mapTask(changedCharts, chart => chart.deploy(toReleaseOptions(options)))
   return [...(yield* grouped()).groups.filter(group => group.some(isEnabled)), ...releases.map(release => [release])]
 }
 

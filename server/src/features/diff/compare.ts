@@ -31,7 +31,7 @@ import type { ClusterPair } from './cluster-pairs.ts'
 import { type ChangedLine, findHiddenChanges } from './hidden-changes.ts'
 import { markOptInEffects, printsInventedLabel } from './invented-values.ts'
 import { findJoinedPairs } from './joined-pairs.ts'
-import { createLocator, createPlacer } from './locate.ts'
+import { createClusterLocator, createLocator } from './locate.ts'
 import { joinDiffs, keepNewEntries } from './merge.ts'
 import { findChangedCopies } from './repeated-objects.ts'
 import type { DiffSettings } from './settings.ts'
@@ -42,33 +42,33 @@ import { findUnusedDeployerFields } from './unused-fields.ts'
 export type ClusterDiff = Partial<Diff> & { rejectedCount: number }
 
 /**
- * Compares one cluster before and after, with each analyzer whose objects changed. Changes inside gaps are listed as
- * not compared, and a changed object that kube-apiserver rejects gets a note.
+ * Compares one cluster before and after, with each analyzer whose objects changed. Changes to unreadable sources (gaps)
+ * are listed as not compared, and a changed object that kube-apiserver rejects gets a note.
  */
 export function* diffCluster(
   snapshots: Versions<Snapshot>,
   pair: ClusterPair,
   settings: DiffSettings,
 ): Task<ClusterDiff> {
-  const candidates = mapVersions(version => joinTargets(snapshots[version], pair[version], pair.parts ?? []))
+  const clusters = mapVersions(version => joinTargets(snapshots[version], pair[version], pair.parts ?? []))
   const { target } = settings
   const givenNamespace =
     pair.namespace ?? settings.namespace ?? (typeof target === 'object' ? target.namespace : undefined)
   const namespace = givenNamespace ?? [...pair.after, ...pair.before].find(isChart)?.namespace ?? FILES_NAMESPACE
   const objects = mapVersions(version =>
-    Array.from(candidates[version].sources.keys(), object => placeInNamespace(object, namespace)),
+    Array.from(clusters[version].sources.keys(), object => placeInNamespace(object, namespace)),
   )
   const changes = createObjectChanges(objects)
-  const compared = yield* mapTask(affectedAnalyzers(candidates, snapshots.after), analyzer =>
-    compareWithAnalyzer(analyzer, candidates, { ...settings, namespace }, { changes, except: pair.except ?? [] }),
+  const analyzerResults = yield* mapTask(affectedAnalyzers(clusters, snapshots.after), analyzer =>
+    compareWithAnalyzer(analyzer, clusters, { ...settings, namespace }, { changes, except: pair.except ?? [] }),
   )
-  const drafts: DiffDraft[] = compared.map(({ draft }) => draft)
-  const { toEntry, targetOf, locationOf, assumptions } = createPlacer(snapshots, candidates, settings)
+  const drafts: DiffDraft[] = analyzerResults.map(({ draft }) => draft)
+  const { toEntry, targetOf, locationOf, assumptions } = createClusterLocator(snapshots, clusters, settings)
   const gaps = findChangedGaps(snapshots, pair, changes)
-  const ofAnalyzers = drafts
+  const analyzerOmissions = drafts
     .flatMap(draft => draft.notCompared ?? [])
     .map(omission => ({ ...omission, target: targetOf(omission.cause.object) }))
-  const unevaluated = [
+  const unevaluatedChanges = [
     ...findChangedAddresses(objects, changes, pair.after, snapshots.after),
     ...findUnusedDeployerFields(objects.after, changes),
     ...findChangedCopies(pair, snapshots.after),
@@ -79,7 +79,7 @@ export function* diffCluster(
   }))
   const isHidden = ({ causes: [cause] }: Pick<EntryDraft<unknown>, 'causes'>) =>
     isOfHalfDownloadedChart(cause, gaps, changes, snapshots[cause.version])
-  const place = <Entry>(entries: readonly EntryDraft<Entry>[]) =>
+  const toLocatedEntries = <Entry>(entries: readonly EntryDraft<Entry>[]) =>
     entries
       .filter(draft => !isHidden(draft))
       .map(draft => withBuildFailures(toEntry(draft), draft.causes[0], gaps, changes))
@@ -90,13 +90,15 @@ export function* diffCluster(
   )
   const reportedGaps = hidesEntries ? gaps.map(gap => ({ ...gap, passesDanger: false })) : gaps
   return {
-    permissions: place(drafts.flatMap(draft => draft.permissions ?? [])),
-    connections: place(drafts.flatMap(draft => draft.connections ?? [])),
-    drivers: place(drafts.flatMap(draft => draft.drivers ?? [])),
-    notCompared: [...ofAnalyzers, ...reportedGaps, ...unevaluated].map(gap => toNotCompared(gap, locationOf)),
+    permissions: toLocatedEntries(drafts.flatMap(draft => draft.permissions ?? [])),
+    connections: toLocatedEntries(drafts.flatMap(draft => draft.connections ?? [])),
+    drivers: toLocatedEntries(drafts.flatMap(draft => draft.drivers ?? [])),
+    notCompared: [...analyzerOmissions, ...reportedGaps, ...unevaluatedChanges].map(gap =>
+      toNotCompared(gap, locationOf),
+    ),
     assumptions: assumptions(),
-    rejectedCount: compared.flatMap(({ rejected }) => rejected).length,
-    notes: compared
+    rejectedCount: analyzerResults.flatMap(({ rejected }) => rejected).length,
+    notes: analyzerResults
       .flatMap(({ rejected }) =>
         rejected.filter(object => changes.isChanged('after', placeInNamespace(object, namespace))),
       )
@@ -151,69 +153,73 @@ function affectedAnalyzers(clusters: Versions<ChosenCluster>, { reader }: Snapsh
  */
 function* compareWithAnalyzer(
   analyzer: Analyzer,
-  candidates: Versions<ChosenCluster>,
+  clusters: Versions<ChosenCluster>,
   settings: DiffSettings & { namespace: string },
   common: Pick<Compared, 'changes' | 'except'>,
 ) {
   if (!analyzer.questions.diff || !analyzer.storage) return { draft: {}, rejected: [] }
   const { namespace } = settings
   const server = resolveServerSettings(settings)
-  for (const version of VERSIONS) yield* validatePolicies(candidates[version].read(), analyzer, server)
-  const stored = mapVersions(version => admittedPolicies(candidates[version].read(), analyzer, server))
+  for (const version of VERSIONS) yield* validatePolicies(clusters[version].read(), analyzer, server)
+  const admissionResults = mapVersions(version => admittedPolicies(clusters[version].read(), analyzer, server))
   yield
   const versions = mapVersions(version => {
-    const cluster = stored[version].accepted.appliedTo(namespace)
+    const cluster = admissionResults[version].accepted.appliedTo(namespace)
     return { objects: cluster.memo(policyObjects), context: { ...server, cluster: cluster.manifests } }
   })
-  return { draft: yield* analyzer.questions.diff({ ...versions, ...common }), rejected: stored.after.rejected }
+  return {
+    draft: yield* analyzer.questions.diff({ ...versions, ...common }),
+    rejected: admissionResults.after.rejected,
+  }
 }
 
 /**
- * Extends a cluster's `plain` diff with the changes in disabled templates and files, by comparing again with them
- * enabled.
+ * Extends a diff with the changes in disabled templates and files, by comparing again with values such as
+ * networkPolicy.enabled=true. Those values are guessed, so if they break the chart or put an invented label into a
+ * policy, the changed line is listed as not compared.
  */
 export function* addDisabledChanges(
   snapshots: Versions<Snapshot>,
   pair: ClusterPair,
-  plain: ClusterDiff,
+  defaultDiff: ClusterDiff,
   settings: DiffSettings,
 ): Task<Diff> {
-  const diffs: Partial<Diff>[] = [plain]
-  const { toggled, notCompared } = yield* findHiddenChanges(snapshots, pair)
-  const broken: ChangedLine[] = []
-  for (const { place, variant, condition, ...toggledPair } of toggled) {
+  const diffs: Partial<Diff>[] = [defaultDiff]
+  const { toggled: toggledPairs, notCompared } = yield* findHiddenChanges(snapshots, pair)
+  const uncomparedLines: ChangedLine[] = []
+  for (const { place: changedLine, variant, condition, ...toggledPair } of toggledPairs) {
     const diff = yield* diffWithJoined(snapshots, { ...pair, ...toggledPair }, settings)
-    const isBroken = place !== undefined && isBrokenByValues(diff, plain)
+    const isBroken = changedLine !== undefined && isBrokenByValues(diff, defaultDiff)
     const hasInventedLabel =
       variant !== undefined && printsInventedLabel([...toggledPair.before, ...toggledPair.after], variant)
-    if (place && (isBroken || hasInventedLabel)) broken.push(place)
+    if (changedLine && (isBroken || hasInventedLabel)) uncomparedLines.push(changedLine)
     if (isBroken) continue
-    const usable = joinDiffs([{ ...diff, ...(hasInventedLabel && { connections: [] }) }])
-    const effects = joinDiffs([keepNewEntries(usable, joinDiffs(diffs), [condition])])
+    const usableDiff = joinDiffs([{ ...diff, ...(hasInventedLabel && { connections: [] }) }])
+    const effects = joinDiffs([keepNewEntries(usableDiff, joinDiffs(diffs), [condition])])
     diffs.push(variant ? yield* markOptInEffects(effects, variant, snapshots.after) : effects)
   }
-  const firstOfEachFile = distinctBy(broken, ({ path }) => path)
+  const firstOfEachFile = distinctBy(uncomparedLines, ({ path }) => path)
   return joinDiffs([...diffs, { notCompared: [...notCompared, ...firstOfEachFile.map(asNotCompared)] }])
 }
 
 /**
- * Compares a cluster alone, and again together with the other targets that its changes affect. Those targets may not be
- * deployed, so they can add entries but never remove any.
+ * Compares a cluster alone, and again with the other charts and overlays that its changes affect, such as a chart whose
+ * pods a changed policy selects. Those may not be deployed, so they can add entries but never remove any.
  */
 export function* diffWithJoined(
   snapshots: Versions<Snapshot>,
   pair: ClusterPair,
   settings: DiffSettings,
 ): Task<ClusterDiff> {
-  const alone = yield* diffCluster(snapshots, pair, settings)
-  let diff = joinDiffs([alone])
+  const isolatedDiff = yield* diffCluster(snapshots, pair, settings)
+  let diff = joinDiffs([isolatedDiff])
   for (const joinedPair of settings.target === undefined ? yield* findJoinedPairs(snapshots, pair, settings) : []) {
-    const joined = joinDiffs([yield* diffCluster(snapshots, joinedPair, settings)])
+    const joinedDiff = joinDiffs([yield* diffCluster(snapshots, joinedPair, settings)])
     // A note such as "no binding in these files grants it" may no longer be true.
-    const notes = diff.notes.filter(note => joined.notes.includes(note))
-    diff = joinDiffs([{ ...diff, notes }, keepNewEntries(joined, diff, [])])
+    const notes = diff.notes.filter(note => joinedDiff.notes.includes(note))
+    diff = joinDiffs([{ ...diff, notes }, keepNewEntries(joinedDiff, diff, [])])
   }
-  return { ...diff, rejectedCount: alone.rejectedCount }
+  return { ...diff, rejectedCount: isolatedDiff.rejectedCount }
 }
 
 /**
@@ -248,6 +254,7 @@ export function* diffStandalone(
       cluster: EMPTY_CLUSTER,
     },
   }))
+  // These policies have no name, so a constant identity pairs the two versions.
   const changes = createObjectChanges(objects, () => '')
   const { audit = [], notCompared = [] } = analyzer.questions.diff
     ? yield* analyzer.questions.diff({ ...versions, changes, except })

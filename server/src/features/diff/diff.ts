@@ -39,23 +39,23 @@ export function* diffSnapshots(given: Versions<Snapshot>, settings: DiffSettings
 /** Compares each cluster of these files that has a changed target, and accounts for every other changed file. */
 export function* diffEverything(snapshots: Versions<Snapshot>, settings: DiffSettings): Task<Diff> {
   const { nameOf } = snapshots.after
-  const isSelection = settings.target !== undefined
+  const hasSelectedTarget = settings.target !== undefined
   const plan = yield* planDiff(snapshots, settings)
-  const ofClusters = yield* (yield* comparePlan(snapshots, plan, settings)).complete()
-  const ofFiles = [
-    ...findChangedRemotes(snapshots, ofClusters.notCompared),
+  const clusterDiff = yield* (yield* comparePlan(snapshots, plan, settings)).complete()
+  const fileOmissions = [
+    ...findChangedRemotes(snapshots, clusterDiff.notCompared),
     ...findUnusedKustomizationFields(snapshots),
   ]
   const isSelected = ({ target }: NotCompared) =>
-    !isSelection ||
+    !hasSelectedTarget ||
     plan.covered.after.some(({ files }) => [...files].some(path => nameOf(resolvePath(path, '..')) === target))
-  const standalone = pairStandalonePolicies(snapshots, plan.pairs, settings)
+  const standalonePairs = pairStandalonePolicies(snapshots, plan.pairs, settings)
   return joinDiffs([
-    ofClusters,
-    ...(yield* mapTask(standalone, pair => diffStandalone(pair, settings))),
-    { notCompared: [...ofFiles.filter(isSelected), ...findUnaccountedFiles(snapshots, plan.covered, settings)] },
-    { notes: describeOutdatedCopies(ofClusters.permissions, plan.covered.after, snapshots.after) },
-    { notes: isSelection ? [] : yield* describeUndeployedChanges(snapshots) },
+    clusterDiff,
+    ...(yield* mapTask(standalonePairs, pair => diffStandalone(pair, settings))),
+    { notCompared: [...fileOmissions.filter(isSelected), ...findUnaccountedFiles(snapshots, plan.covered, settings)] },
+    { notes: describeOutdatedCopies(clusterDiff.permissions, plan.covered.after, snapshots.after) },
+    { notes: hasSelectedTarget ? [] : yield* describeUndeployedChanges(snapshots) },
   ])
 }
 
@@ -64,62 +64,73 @@ export interface EditDiff {
   /** The changes with the chart values as configured. */
   enabled: Diff
   /** The part of `enabled` in the clusters of the requests. */
-  inAsked: Diff
+  inQueriedClusters: Diff
   /** Also the changes in disabled templates and with other values files. It can take seconds, so it is computed on demand. */
   complete(): Task<Diff>
 }
 
 /**
- * Compares the files before and after an edit. `except` has the requests that the edit is meant to allow, and `asked`
- * has the clusters that target selection chose for them.
+ * Computes the side effects of an edit: its diff without the requests that it is meant to allow. `queriedPairs` has the
+ * clusters in which those requests were evaluated, before and after the edit.
  */
 export function* diffEdit(
   snapshots: Versions<Snapshot>,
-  asked: readonly ClusterPair[],
-  except: readonly Request[],
+  queriedPairs: readonly ClusterPair[],
+  intendedRequests: readonly Request[],
   settings: DiffSettings,
 ): Task<EditDiff> {
-  const plan = withAskedPairs(yield* planDiff(snapshots, settings), asked)
-  const withExcept = (pairs: readonly ClusterPair[]) => pairs.map(pair => ({ ...pair, except }))
-  const { enabled, complete } = yield* comparePlan(
+  const plan = withAskedPairs(yield* planDiff(snapshots, settings), queriedPairs)
+  const ignoreIntendedRequests = (pairs: readonly ClusterPair[]) =>
+    pairs.map(pair => ({ ...pair, except: intendedRequests }))
+  const { enabled: diffsByPair, complete } = yield* comparePlan(
     snapshots,
-    { ...plan, changed: withExcept(plan.changed), pairs: withExcept(plan.pairs) },
+    { ...plan, changed: ignoreIntendedRequests(plan.changed), pairs: ignoreIntendedRequests(plan.pairs) },
     settings,
   )
-  const isAsked = plan.pairs.map(pair => asked.includes(pair))
-  return { enabled: joinDiffs(enabled), inAsked: joinDiffs(enabled.filter((_, i) => isAsked[i])), complete }
-}
-
-/** Compares the pairs of a plan. `enabled` has one diff for each pair, and `complete` adds the changes that the defaults hide. */
-function* comparePlan(snapshots: Versions<Snapshot>, { pairs, changed }: DiffPlan, settings: DiffSettings) {
-  const compared = yield* mapTask(pairs, function* (pair) {
-    return { pair, diff: yield* diffWithJoined(snapshots, pair, settings) }
-  })
-  function* complete(): Task<Diff> {
-    const known = joinDiffs(
-      yield* mapTask(compared, ({ pair, diff }) => addDisabledChanges(snapshots, pair, diff, settings)),
-    )
-    const ofValuesFiles =
-      settings.target === undefined ? yield* diffWithValuesFiles(snapshots, changed, known, settings) : {}
-    return withoutRepeatedOptIns(joinDiffs([known, ofValuesFiles]))
+  const isQueriedByIndex = plan.pairs.map(pair => queriedPairs.includes(pair))
+  return {
+    enabled: joinDiffs(diffsByPair),
+    inQueriedClusters: joinDiffs(diffsByPair.filter((_, i) => isQueriedByIndex[i])),
+    complete,
   }
-  return { enabled: compared.map(({ diff }) => diff), complete }
 }
 
 /**
- * Diffs the changed charts with each of their unchanged values files, and returns the entries that are not already in
- * `known`.
+ * Compares each cluster before and after. `enabled` has one diff per cluster, with the chart values as configured.
+ * `complete` also tries disabled templates and the charts' other values files.
+ */
+function* comparePlan(
+  snapshots: Versions<Snapshot>,
+  { pairs, changed: changedPairs }: DiffPlan,
+  settings: DiffSettings,
+) {
+  const comparisons = yield* mapTask(pairs, function* (pair) {
+    return { pair, diff: yield* diffWithJoined(snapshots, pair, settings) }
+  })
+  function* complete(): Task<Diff> {
+    const mainDiff = joinDiffs(
+      yield* mapTask(comparisons, ({ pair, diff }) => addDisabledChanges(snapshots, pair, diff, settings)),
+    )
+    const valuesFilesDiff =
+      settings.target === undefined ? yield* diffWithValuesFiles(snapshots, changedPairs, mainDiff, settings) : {}
+    return withoutRepeatedOptIns(joinDiffs([mainDiff, valuesFilesDiff]))
+  }
+  return { enabled: comparisons.map(({ diff }) => diff), complete }
+}
+
+/**
+ * Diffs the changed charts with each of their unchanged values files, and returns the entries that `mainDiff` lacks.
  */
 function* diffWithValuesFiles(
   snapshots: Versions<Snapshot>,
-  changed: readonly ClusterPair[],
-  known: Diff,
+  changedPairs: readonly ClusterPair[],
+  mainDiff: Diff,
   settings: DiffSettings,
 ): Task<Partial<Diff>> {
-  const added: Partial<Diff>[] = []
-  for (const pair of yield* pairUnchangedValuesFiles(snapshots, changed, settings)) {
+  const extraDiffs: Partial<Diff>[] = []
+  for (const pair of yield* pairUnchangedValuesFiles(snapshots, changedPairs, settings)) {
     const diff = joinDiffs([yield* diffCluster(snapshots, pair, settings)])
-    added.push(keepNewEntries(diff, joinDiffs([known, ...added]), []))
+    extraDiffs.push(keepNewEntries(diff, joinDiffs([mainDiff, ...extraDiffs]), []))
   }
-  return joinDiffs(added)
+  return joinDiffs(extraDiffs)
 }

@@ -48,7 +48,7 @@ export interface HiddenChanges {
  * parts of kustomizations. They are returned as further clusters to compare, with those parts enabled.
  */
 export function* findHiddenChanges(snapshots: Versions<Snapshot>, pair: ClusterPair): Task<HiddenChanges> {
-  const ofCharts = yield* mapTask(pair.after.filter(isChart), after =>
+  const chartChanges = yield* mapTask(pair.after.filter(isChart), after =>
     findChangesBehindValues(snapshots, {
       before: pair.before
         .filter(isChart)
@@ -57,8 +57,8 @@ export function* findHiddenChanges(snapshots: Versions<Snapshot>, pair: ClusterP
     }),
   )
   return {
-    toggled: [...ofCharts.flatMap(({ toggled }) => toggled), ...withOptionalParts(snapshots, pair)],
-    notCompared: ofCharts.flatMap(({ notCompared }) => notCompared),
+    toggled: [...chartChanges.flatMap(({ toggled }) => toggled), ...withOptionalParts(snapshots, pair)],
+    notCompared: chartChanges.flatMap(({ notCompared }) => notCompared),
   }
 }
 
@@ -80,10 +80,13 @@ function* findChangesBehindValues(snapshots: Versions<Snapshot>, charts: ChartVa
     path: nameOf(file.path),
     line: findFirstLine(file.text(), statement),
   })
-  const toggled = yield* mapTask(mergeVariants(coverages.flatMap(({ renderings }) => renderings)), function* (values) {
-    const pair = yield* renderVariant(snapshots, charts, values)
-    return { ...pair, place: values.targetStatements[0] && toChangedLine(values.targetStatements[0]) }
-  })
+  const renderedPairs = yield* mapTask(
+    mergeVariants(coverages.flatMap(({ renderings }) => renderings)),
+    function* (values) {
+      const pair = yield* renderVariant(snapshots, charts, values)
+      return { ...pair, place: values.targetStatements[0] && toChangedLine(values.targetStatements[0]) }
+    },
+  )
   const missed = listFirstMissOfEachFile(coverages).map(({ targetStatement, cause }): NotCompared => {
     const { path, line } = toChangedLine(targetStatement)
     return {
@@ -97,7 +100,7 @@ function* findChangesBehindValues(snapshots: Versions<Snapshot>, charts: ChartVa
   const dependencies = describeChangedDependencies(charts).map(
     (changed): NotCompared => ({ target, ...changed, needsDownload: true }),
   )
-  return { toggled, notCompared: [...missed, ...dependencies] }
+  return { toggled: renderedPairs, notCompared: [...missed, ...dependencies] }
 }
 
 const MISS_REASONS: Record<MissCause, string> = {
@@ -155,8 +158,8 @@ function findFirstLine(text: string, { start, end }: Span): number {
 }
 
 /**
- * Lists a chart's disabled remote dependencies that are new or have a new version. A disabled dependency is not a gap,
- * but anyone who enables it gets the new version, so it is reported as not compared.
+ * Lists a chart's disabled remote dependencies that are new or have a new version. They do not affect the default
+ * output, but anyone who enables them gets the new version, so they are reported as not compared.
  */
 function describeChangedDependencies({
   before,
@@ -165,11 +168,11 @@ function describeChangedDependencies({
   before: ChartTarget | undefined
   after: ChartTarget
 }): { dependency: string; reason: string }[] {
-  const known = new Set(
+  const knownSourceKeys = new Set(
     [...(before?.chart.missingSources ?? []), ...after.gaps.flatMap(gap => remoteSourceOf(gap) ?? [])].map(keyOfSource),
   )
   return after.chart.missingSources
-    .filter(source => !known.has(keyOfSource(source)))
+    .filter(source => !knownSourceKeys.has(keyOfSource(source)))
     .map(({ name, version }) => ({
       dependency: name,
       reason: `the dependency ${name} ${version} of chart ${after.chart.name}, which is disabled and not in these files`,

@@ -31,19 +31,21 @@ export interface ChartVariant {
 }
 
 /**
- * Marks the effects of invented values as opt-in, so that they pass `--fail-on danger`. Effects are not marked if files
- * in the repository set all the values, or if an existing toggle now enables something dangerous.
+ * Marks diff entries as opt-in if they only occur with Helm values that were invented to reach a changed line, such as
+ * debug.enabled=true. Opt-in entries pass `--fail-on danger`. Entries are not marked if files in the repository set all
+ * the values, or if an existing value now enables something dangerous.
  */
 export function* markOptInEffects(effects: Diff, variant: ChartVariant, snapshot: Snapshot): Task<Diff> {
   const entries = [...effects.permissions, ...effects.connections, ...effects.drivers]
   if (entries.length + effects.notCompared.length === 0) return effects
-  const { set, assignments, enablesTarget } = variant.values
-  const invented = assignments.filter(assignment => !isSetInFiles(assignment, snapshot)).map(formatAssignment)
-  if (invented.length === 0) return effects
+  const { set: setArguments, assignments, enablesTarget } = variant.values
+  const inventedValues = assignments.filter(assignment => !isSetInFiles(assignment, snapshot)).map(formatAssignment)
+  if (inventedValues.length === 0) return effects
 
   const enablesDanger = enablesTarget && entries.some(({ danger }) => danger !== undefined)
-  const affectsUsers = enablesDanger && (yield* areReadByBothVersions(invented, variant))
-  const mark = <Entry extends DiffEntry>(entry: Entry): Entry => (affectsUsers ? entry : { ...entry, optInValues: set })
+  const affectsExistingUsers = enablesDanger && (yield* areReadByBothVersions(inventedValues, variant))
+  const mark = <Entry extends DiffEntry>(entry: Entry): Entry =>
+    affectsExistingUsers ? entry : { ...entry, optInValues: setArguments }
   return {
     ...effects,
     permissions: effects.permissions.map(mark),
@@ -57,14 +59,14 @@ export function* markOptInEffects(effects: Diff, variant: ChartVariant, snapshot
  * Checks whether both chart versions use every invented value. A version uses a value if omitting it changes the
  * output.
  */
-function* areReadByBothVersions(invented: readonly string[], { charts, values }: ChartVariant): Task<boolean> {
+function* areReadByBothVersions(inventedValues: readonly string[], { charts, values }: ChartVariant): Task<boolean> {
   if (!charts.before) return false
   for (const chart of [charts.before, charts.after]) {
     const output = joinOutput(yield* chart.withValues(values.set))
-    const withoutOne = yield* mapTask(invented, omitted =>
+    const releasesLackingOneValue = yield* mapTask(inventedValues, omitted =>
       chart.withValues(values.set.filter(value => value !== omitted)),
     )
-    if (withoutOne.some(release => joinOutput(release) === output)) return false
+    if (releasesLackingOneValue.some(release => joinOutput(release) === output)) return false
   }
   return true
 }

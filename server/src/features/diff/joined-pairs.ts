@@ -24,37 +24,45 @@ import { findRelated } from '../../workspace/target-selection/related.ts'
 import type { ClusterPair } from './cluster-pairs.ts'
 
 /**
- * Extends a pair with the other targets that are relevant to its changes. Targets that conflict with each other go into
- * separate pairs.
+ * Extends both versions of a cluster with the other charts and overlays that its changes affect, such as a chart whose
+ * pods a changed policy selects. Those that cannot be installed together go into separate pairs.
  */
 export function* findJoinedPairs(
   snapshots: Versions<Snapshot>,
   pair: ClusterPair,
   options: ExplainOptions,
 ): Task<ClusterPair[]> {
-  const changed = listChangedObjects(pair)
-  if (listKindsForChanges(changed).length === 0) return []
-  const { built, releases, test } = yield* findRelatedToChanges(snapshots.after, pair, changed, options)
+  const changedObjects = listChangedObjects(pair)
+  if (listKindsForChanges(changedObjects).length === 0) return []
+  const {
+    built: builtTargets,
+    releases,
+    test,
+  } = yield* findRelatedToChanges(snapshots.after, pair, changedObjects, options)
   if (!test) return []
-  const { isRead } = test
+  const { isRead: isRelevant } = test
   const joinedPairs: ClusterPair[] = []
-  let left = [...built, ...releases]
-  while (left.length > 0) {
-    const search = { definitionsOf: createDefinitionLister(isRead), mostSets: 1 }
-    const [set = []] = (yield* findCompatibleSets([...pair.after, ...left], search)).sets
-    const added = without(set, pair.after)
-    if (added.length === 0) break
+  let remainingTargets = [...builtTargets, ...releases]
+  while (remainingTargets.length > 0) {
+    const search = { definitionsOf: createDefinitionLister(isRelevant), maxSets: 1 }
+    const [compatibleTargets = []] = (yield* findCompatibleSets([...pair.after, ...remainingTargets], search)).sets
+    const addedTargets = without(compatibleTargets, pair.after)
+    if (addedTargets.length === 0) break
     const namespace =
       pair.namespace ??
       options.namespace ??
-      findWrittenNamespace(listObjects(added).filter(({ object, target }) => isRead(object, target)))
-    const placed = {
+      findWrittenNamespace(listObjects(addedTargets).filter(({ object, target }) => isRelevant(object, target)))
+    const pairInNamespace = {
       before: yield* placeCharts(pair.before, namespace),
       after: yield* placeCharts(pair.after, namespace),
     }
-    const addedBefore = yield* findCounterparts(snapshots.before, added, options)
-    joinedPairs.push({ ...pair, before: [...placed.before, ...addedBefore], after: [...placed.after, ...added] })
-    left = without(left, added)
+    const oldAddedTargets = yield* findCounterparts(snapshots.before, addedTargets, options)
+    joinedPairs.push({
+      ...pair,
+      before: [...pairInNamespace.before, ...oldAddedTargets],
+      after: [...pairInNamespace.after, ...addedTargets],
+    })
+    remainingTargets = without(remainingTargets, addedTargets)
   }
   return joinedPairs
 }
@@ -86,11 +94,13 @@ function listChangedObjects(pair: ClusterPair): DeployedObject[] {
 function* findRelatedToChanges(
   snapshot: Snapshot,
   pair: ClusterPair,
-  changed: readonly DeployedObject[],
+  changedObjects: readonly DeployedObject[],
   options: ExplainOptions,
 ) {
   const { built, charts } = yield* snapshot.targets()
   const entryPoints = pair.after.filter(isEntryPoint)
+  // A Flux or Argo CD installation (entry point) lists all that it deploys. Another folder only joins it to bind an
+  // otherwise unbound service account, because a script often applies such a binding.
   const canJoin = (target: Target) =>
     entryPoints.length === 0 ||
     listDeclaredParticipants(target).some(({ type, namespace, name }) =>
@@ -99,11 +109,11 @@ function* findRelatedToChanges(
   return yield* findRelated({
     charts: charts.filter(({ chart }) => !pair.after.some(release => isChart(release) && release.chart === chart)),
     built: without(built, pair.after).filter(target => isEnabled(target) && !isEntryPoint(target)),
-    kinds: listKindsForChanges(changed),
-    participants: [{ type: 'pods', namespace: findWrittenNamespace(changed) }],
+    kinds: listKindsForChanges(changedObjects),
+    participants: [{ type: 'pods', namespace: findWrittenNamespace(changedObjects) }],
     releaseOptions: toReleaseOptions(options),
     createTest(candidates) {
-      const isRead = createChangeTest(changed, [...pair.after, ...candidates])
+      const isRead = createChangeTest(changedObjects, [...pair.after, ...candidates])
       const isRelated = (target: Target) =>
         appliedObjects(target).some(object => isRead(object, target)) && canJoin(target)
       return { isRead, isRelated }

@@ -16,27 +16,27 @@ import { displayText } from '../../yaml/placeholder.ts'
 import type { DiffSettings } from './settings.ts'
 
 /**
- * Creates functions that add target names and source ranges to draft entries. `assumptions` covers the targets that
- * have been used so far.
+ * Creates functions that give a diff entry its source range and the name of its chart, overlay or folder. Call
+ * `assumptions` last: it only covers the objects that `targetOf` has seen.
  */
-export function createPlacer(
+export function createClusterLocator(
   snapshots: Versions<Snapshot>,
-  candidates: Versions<ChosenCluster>,
+  clusters: Versions<ChosenCluster>,
   settings: DiffSettings,
 ) {
-  const paths = new Set<string>()
-  const causes = new Set<KubernetesObject>()
+  const seenTargetPaths = new Set<string>()
+  const seenObjects = new Set<KubernetesObject>()
   const targetOf = memoize((object: KubernetesObject) => {
-    for (const origin of findOriginObjects([object], candidates.after)) causes.add(origin)
-    const [path = candidates.after.targets[0]?.path ?? ''] = VERSIONS.toReversed().flatMap(version =>
-      findSourcePaths([object], candidates[version]),
+    for (const origin of findOriginObjects([object], clusters.after)) seenObjects.add(origin)
+    const [path = clusters.after.targets[0]?.path ?? ''] = VERSIONS.toReversed().flatMap(version =>
+      findSourcePaths([object], clusters[version]),
     )
-    paths.add(path)
+    seenTargetPaths.add(path)
     return snapshots.after.nameOf(path)
   })
   const assumptions = () =>
-    candidates.after.targets.flatMap(target =>
-      paths.has(target.path) ? collectAssumptions(target, object => causes.has(object)) : [],
+    clusters.after.targets.flatMap(target =>
+      seenTargetPaths.has(target.path) ? collectAssumptions(target, object => seenObjects.has(object)) : [],
     )
   return { ...createLocator(targetOf, settings), targetOf, assumptions }
 }

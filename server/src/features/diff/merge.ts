@@ -37,30 +37,32 @@ function serializeEffect(entry: DiffEntry | ConnectionChange): string {
 const listEntries = (diff: Diff): DiffEntry[] => [...diff.permissions, ...diff.connections, ...diff.drivers]
 
 /**
- * Returns the entries of `diff` that are not in `known`, marked as depending on `conditions`. A known entry that passes
- * the danger check never hides an entry that fails it. `withoutRepeatedOptIns` removes the resulting duplicates at the
- * end.
+ * Returns the entries of `diff` that are not in `knownDiff`, marked as depending on `conditions`. A known entry that is
+ * exempt from `--fail-on danger` never hides an entry that is not. `withoutRepeatedOptIns` removes the resulting
+ * duplicates at the end.
  */
-export function keepNewEntries(diff: Diff, known: Diff, conditions: readonly string[]): Partial<Diff> {
+export function keepNewEntries(diff: Diff, knownDiff: Diff, conditions: readonly string[]): Partial<Diff> {
   const notCompared = diff.notCompared.filter(
     ({ reason, passesDanger }) =>
-      !known.notCompared.some(listed => listed.reason === reason && (passesDanger || !listed.passesDanger)),
+      !knownDiff.notCompared.some(
+        knownEntry => knownEntry.reason === reason && (passesDanger || !knownEntry.passesDanger),
+      ),
   )
   const knownEffects = new Set(
-    listEntries(known)
+    listEntries(knownDiff)
       .filter(({ optInValues }) => !optInValues)
       .map(serializeEffect),
   )
-  const added = <Entry extends DiffEntry>(entries: readonly Entry[]) =>
+  const filterNewEntries = <Entry extends DiffEntry>(entries: readonly Entry[]) =>
     entries
       .filter(entry => !knownEffects.has(serializeEffect(entry)))
       .map(entry =>
         conditions.length > 0 ? { ...entry, dependsOn: [...conditions, ...(entry.dependsOn ?? [])] } : entry,
       )
   return {
-    permissions: added(diff.permissions),
-    connections: added(diff.connections),
-    drivers: added(diff.drivers),
+    permissions: filterNewEntries(diff.permissions),
+    connections: filterNewEntries(diff.connections),
+    drivers: filterNewEntries(diff.drivers),
     notCompared,
   }
 }

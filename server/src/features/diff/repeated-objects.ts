@@ -16,13 +16,13 @@ import type { ChangedObjectReason } from './changed-sources.ts'
 
 /** Finds objects with conflicting definitions in one target, where at least one definition is new or changed. */
 export function findChangedCopies(pair: Versions<readonly Target[]>, snapshot: Snapshot): ChangedObjectReason[] {
-  const changed = pair.after.filter(target => !pair.before.includes(target))
-  const repeated = changed.flatMap(target =>
+  const changedTargets = pair.after.filter(target => !pair.before.includes(target))
+  const conflicts = changedTargets.flatMap(target =>
     [...groupCopies([target], snapshot)].filter(([, copies]) => differFromEachOther(copies)),
   )
-  const earlier = repeated.length > 0 ? groupCopies(pair.before, snapshot) : undefined
-  return repeated.flatMap(([title, copies]) => {
-    const earlierCopies = earlier?.get(title) ?? []
+  const oldCopiesByTitle = conflicts.length > 0 ? groupCopies(pair.before, snapshot) : undefined
+  return conflicts.flatMap(([title, copies]) => {
+    const earlierCopies = oldCopiesByTitle?.get(title) ?? []
     const isUnchanged = (copy: KubernetesObject) => earlierCopies.some(({ root }) => isSameNode(root, copy.root))
     const object = copies.find(copy => !isUnchanged(copy))
     return object ? { object, reason: `${title}, which is defined more than once` } : []

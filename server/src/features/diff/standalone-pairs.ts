@@ -39,23 +39,23 @@ export function pairStandalonePolicies(
   clusters: readonly Versions<readonly Target[]>[],
   options: DiffOptions,
 ): StandalonePair[] {
-  const unpaired = mapVersions(version => {
+  const unpairedPolicies = mapVersions(version => {
     const targets = [...new Set(clusters.flatMap(pair => pair[version]))]
     return new Set(listChangeablePolicies(version, targets, snapshots, options))
   })
   const pairs: StandalonePair[] = []
   for (const keyOf of PAIRING_KEYS) {
-    const candidates = groupBy([...unpaired.before], keyOf)
-    for (const policy of [...unpaired.after]) {
-      const old = candidates.get(keyOf(policy))?.shift()
-      if (!old) continue
-      unpaired.before.delete(old)
-      unpaired.after.delete(policy)
-      pairs.push({ ...policy, before: old.object, after: policy.object })
+    const candidates = groupBy([...unpairedPolicies.before], keyOf)
+    for (const policy of [...unpairedPolicies.after]) {
+      const oldPolicy = candidates.get(keyOf(policy))?.shift()
+      if (!oldPolicy) continue
+      unpairedPolicies.before.delete(oldPolicy)
+      unpairedPolicies.after.delete(policy)
+      pairs.push({ ...policy, before: oldPolicy.object, after: policy.object })
     }
   }
-  const added = Array.from(unpaired.after, policy => ({ ...policy, after: policy.object }))
-  const removed = Array.from(unpaired.before, policy => ({ ...policy, before: policy.object }))
+  const added = Array.from(unpairedPolicies.after, policy => ({ ...policy, after: policy.object }))
+  const removed = Array.from(unpairedPolicies.before, policy => ({ ...policy, before: policy.object }))
   return [...pairs, ...added, ...removed]
 }
 

@@ -110,11 +110,11 @@ export function findUnusedDeployerFields(
   changes: ObjectChanges,
 ): ChangedObjectReason[] {
   return objects.flatMap(object => {
-    const known = DEPLOYER_FIELDS[isFluxSource(object) ? 'source' : (deployerKindOf(object) ?? '')]
-    if (!known || !changes.isChanged('after', object)) return []
+    const knownFields = DEPLOYER_FIELDS[isFluxSource(object) ? 'source' : (deployerKindOf(object) ?? '')]
+    if (!knownFields || !changes.isChanged('after', object)) return []
     const counterpart = changes.counterpart('after', object)
     const specs = { before: counterpart && specOf(counterpart), after: specOf(object) }
-    const fields = findChangedUnknownFields(specs, counterpart ? known : [...known, ...LIMITING_FIELDS])
+    const fields = findChangedUnknownFields(specs, counterpart ? knownFields : [...knownFields, ...LIMITING_FIELDS])
     return fields.length > 0 ? { object, reason: describeFields(fields, formatKindAndName(object)) } : []
   })
 }

@@ -59,11 +59,11 @@ function* listEarlierUses(files: readonly SourceFile[], { before, after }: Versi
 /** Returns a pair for each combination of a changed chart and one of its unchanged, unreferenced values files. */
 export function* pairUnchangedValuesFiles(
   snapshots: Versions<Snapshot>,
-  changed: readonly ClusterPair[],
+  changedPairs: readonly ClusterPair[],
   options: ExplainOptions,
 ): Task<ClusterPair[]> {
   const { after } = snapshots
-  const changedCharts = changed.flatMap(pair => pair.after.filter(isChart)).map(({ chart }) => chart)
+  const changedCharts = changedPairs.flatMap(pair => pair.after.filter(isChart)).map(({ chart }) => chart)
   if (changedCharts.length === 0) return []
   const { charts } = yield* after.targets()
   const files = [...after.files.values()]
@@ -75,11 +75,11 @@ export function* pairUnchangedValuesFiles(
   )
   return yield* mapTask(uses, function* (use) {
     // Use the same release name and namespace as the chart's main pair, so that the entries can be deduplicated.
-    const isOfUse = (target: Target) => isChart(target) && target.chart.folder === use.folder
-    const pair = changed.find(({ after }) => after.some(isOfUse))
-    const { release, namespace } = pair?.after.filter(isChart).find(isOfUse) ?? {}
-    const named = pair?.except ? { release, namespace } : {}
-    return { ...(yield* pairUse(use, snapshots, options, named)), except: pair?.except ?? [] }
+    const isSameChart = (target: Target) => isChart(target) && target.chart.folder === use.folder
+    const pair = changedPairs.find(({ after }) => after.some(isSameChart))
+    const { release, namespace } = pair?.after.filter(isChart).find(isSameChart) ?? {}
+    const releaseIdentity = pair?.except ? { release, namespace } : {}
+    return { ...(yield* pairUse(use, snapshots, options, releaseIdentity)), except: pair?.except ?? [] }
   })
 }
 
@@ -110,14 +110,20 @@ function* pairUse(
   { file, folder }: ValuesUse,
   snapshots: Versions<Snapshot>,
   options: ExplainOptions,
-  named: Pick<ReleaseOptions, 'release' | 'namespace'> = {},
+  releaseIdentity: Pick<ReleaseOptions, 'release' | 'namespace'> = {},
 ): Task<ClusterPair> {
   const deploy = function* (version: Version) {
     const project = snapshots[version].project()
-    const place = (path: string) => (version === 'after' ? path : findPathInOtherVersion(path, 'after', snapshots))
-    const values = [project.fileAt(place(file.path))?.uri ?? []].flat()
-    const chart = findInstallableChart({ name: file.path, helm: place(folder), values }, true, project, createReuse())
-    return chart ? [yield* chart.deploy({ ...toReleaseOptions(options), ...named })] : []
+    const pathInVersion = (path: string) =>
+      version === 'after' ? path : findPathInOtherVersion(path, 'after', snapshots)
+    const values = [project.fileAt(pathInVersion(file.path))?.uri ?? []].flat()
+    const chart = findInstallableChart(
+      { name: file.path, helm: pathInVersion(folder), values },
+      true,
+      project,
+      createReuse(),
+    )
+    return chart ? [yield* chart.deploy({ ...toReleaseOptions(options), ...releaseIdentity })] : []
   }
   return { before: yield* deploy('before'), after: yield* deploy('after') }
 }
@@ -132,11 +138,14 @@ function findChartsForValuesFile(
   { project }: Snapshot,
 ): Chart[] {
   for (const folder of listAncestorFolders(file.path)) {
-    const around = project().charts.at(folder)
-    const below = installable.map(({ chart }) => chart).filter(chart => isInsideFolder(chart.folder, folder))
-    const reading = (around ? [around] : below).filter(chart => isValuesFileOf(chart, file, project()))
-    const best = Math.max(...reading.map(chart => findShareOfKeys(chart, file)))
-    if (around || reading.length > 0) return reading.filter(chart => findShareOfKeys(chart, file) === best)
+    const enclosingChart = project().charts.at(folder)
+    const nestedCharts = installable.map(({ chart }) => chart).filter(chart => isInsideFolder(chart.folder, folder))
+    const matchingCharts = (enclosingChart ? [enclosingChart] : nestedCharts).filter(chart =>
+      isValuesFileOf(chart, file, project()),
+    )
+    const largestShare = Math.max(...matchingCharts.map(chart => findShareOfKeys(chart, file)))
+    if (enclosingChart || matchingCharts.length > 0)
+      return matchingCharts.filter(chart => findShareOfKeys(chart, file) === largestShare)
   }
   return []
 }

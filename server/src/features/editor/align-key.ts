@@ -21,18 +21,18 @@ export function alignKey(
   const { document } = place
   const end = offsetAt(place, position)
   const start = document.text.lastIndexOf('\n', end - 1) + 1
-  const [, before, key] = /^( +(?:- +)?)(\w+):$/.exec(document.text.slice(start, end)) ?? []
-  if (before === undefined || key === undefined) return undefined
+  const [, oldPrefix, key] = /^( +(?:- +)?)(\w+):$/.exec(document.text.slice(start, end)) ?? []
+  if (oldPrefix === undefined || key === undefined) return undefined
   const withoutColon = { ...place, document: parseEditedDocument(document, { start: end - 1, end, newText: '' }) }
-  const typed = { line: position.line, character: position.character - 1 }
-  const completion = completeInDocument(uri, withoutColon, typed, options).find(
+  const keyEnd = { line: position.line, character: position.character - 1 }
+  const completion = completeInDocument(uri, withoutColon, keyEnd, options).find(
     ({ label }) => labelWithoutDash(label) === key,
   )
   if (!completion) return undefined
-  const after =
-    before.slice(0, completion.range.start.character) + completion.newText.slice(0, completion.newText.indexOf(key))
+  const newPrefix =
+    oldPrefix.slice(0, completion.range.start.character) + completion.newText.slice(0, completion.newText.indexOf(key))
   // Never add or remove a dash, because the mistake could be in the key instead.
-  if (after === before || after.includes('-') !== before.includes('-')) return undefined
+  if (newPrefix === oldPrefix || newPrefix.includes('-') !== oldPrefix.includes('-')) return undefined
   const at = (character: number): Position => ({ line: position.line, character })
-  return { range: { start: at(0), end: at(before.length) }, newText: after }
+  return { range: { start: at(0), end: at(oldPrefix.length) }, newText: newPrefix }
 }

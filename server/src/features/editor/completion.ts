@@ -34,11 +34,11 @@ export function completeInDocument(
   const inComment = commentCompletions(uri, place, position, options)
   if (inComment) return inComment
   if (isEnded(place, position)) return []
-  const before = beforeTyping(place, position)
-  const fitting = (completions: Completion[]) => keepValidCompletions(place, before, completions)
+  const baselineDocument = beforeTyping(place, position)
+  const keepValid = (completions: Completion[]) => keepValidCompletions(place, baselineDocument, completions)
   const completionsByLabel = new Map<string, Completion>()
   for (const cursor of findCursors(uri, place, position)) {
-    for (const completion of fitting(completeAtCursor(cursor, options))) {
+    for (const completion of keepValid(completeAtCursor(cursor, options))) {
       // The first interpretation wins, so a key that continues an item is not offered again for a new item.
       const word = labelWithoutDash(completion.label)
       if (!completionsByLabel.has(word)) completionsByLabel.set(word, completion)
@@ -46,7 +46,7 @@ export function completeInDocument(
   }
   return [
     ...completionsByLabel.values(),
-    ...fitting(newObjectCompletions(place, position, completionsByLabel.size > 0)),
+    ...keepValid(newObjectCompletions(place, position, completionsByLabel.size > 0)),
   ]
 }
 
@@ -79,15 +79,15 @@ const countSyntaxErrors = ({ problems, guessedFrom }: YamlDocument): number =>
  */
 function keepValidCompletions(
   place: StreamDocument,
-  before: YamlDocument,
+  baselineDocument: YamlDocument,
   completions: readonly Completion[],
 ): Completion[] {
-  const known = new Map<string, boolean>()
+  const validityByShape = new Map<string, boolean>()
   return completions.filter(completion => {
-    const form = getSyntaxShape(completion)
-    const isFitting = known.get(form) ?? staysReadable(before, applyCompletion(place, completion))
-    known.set(form, isFitting)
-    return isFitting
+    const shape = getSyntaxShape(completion)
+    const isValid = validityByShape.get(shape) ?? staysReadable(baselineDocument, applyCompletion(place, completion))
+    validityByShape.set(shape, isValid)
+    return isValid
   })
 }
 

@@ -59,14 +59,14 @@ function foldsOf(document: YamlDocument, root: Node | undefined, toLines: ToLine
  */
 function spansIn(root: Node | undefined): Span[] {
   const spans: Span[] = []
-  const open: Node[] = root ? [root] : []
-  for (let node = open.pop(); node; node = open.pop()) {
+  const stack: Node[] = root ? [root] : []
+  for (let node = stack.pop(); node; node = stack.pop()) {
     const children = isCollection(node) ? childrenOf(node) : []
     for (const child of children) {
       const { value } = child
       if (value.type === 'scalar' && value.style === 'plain') continue
       spans.push(child)
-      if (value.type !== 'scalar') open.push(value)
+      if (value.type !== 'scalar') stack.push(value)
     }
   }
   return spans

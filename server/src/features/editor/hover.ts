@@ -27,18 +27,18 @@ export function hoverAt(
   position: Position,
   options: FeatureOptions = {},
 ): Hover | undefined {
-  const atCursor = findPolicyAt(uri, stream, position)
-  const spot = atCursor && spotAt(atCursor.object.document.root, atCursor.offset)
-  const isInObject = atCursor && spot && startsWith(spot.path, atCursor.object.path)
-  const inString = isInObject && spot.part === 'value' ? stringHover(atCursor, spot.path, options) : undefined
-  if (inString) return inString.hover
-  const printed = atCursor?.object.embedding ? undefined : renderedHover(stream, position, options)
-  if (printed || !isInObject) return printed
-  const range = atCursor.object.toRange(spot.span)
+  const policy = findPolicyAt(uri, stream, position)
+  const spot = policy && spotAt(policy.object.document.root, policy.offset)
+  const isInObject = policy && spot && startsWith(spot.path, policy.object.path)
+  const embeddedResult = isInObject && spot.part === 'value' ? stringHover(policy, spot.path, options) : undefined
+  if (embeddedResult) return embeddedResult.hover
+  const helmOutputHover = policy?.object.embedding ? undefined : renderedHover(stream, position, options)
+  if (helmOutputHover || !isInObject) return helmOutputHover
+  const range = policy.object.toRange(spot.span)
   // The indentation of an embedded text is not part of it.
   if (position.line === range.start.line && position.character < range.start.character) return undefined
-  const markdown = markdownFor(atCursor, spot, options)
-  const links = markerLinksAt(atCursor.object, spot.path, options.snapshot)
+  const markdown = markdownFor(policy, spot, options)
+  const links = markerLinksAt(policy.object, spot.path, options.snapshot)
   const parts = [
     markdown ?? [],
     links.length > 0 ? `Generated from ${formatShortList(links.map(linkTo), unquoted)}.` : [],

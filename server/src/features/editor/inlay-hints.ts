@@ -24,15 +24,16 @@ export function* findInlayHints(
   range: Range,
   options: FeatureOptions = {},
 ): Task<InlayHintData[]> {
-  const isAsked = ({ line }: Position): boolean => range.start.line <= line && line <= range.end.line
+  const isInRange = ({ line }: Position): boolean => range.start.line <= line && line <= range.end.line
   const hints: InlayHintData[] = []
   // Limit the number of queries, because some editors request the hints for the whole file after each change.
-  let left: number = INPUT_LIMITS.requestComments
+  let remainingQueries: number = INPUT_LIMITS.requestComments
   for (const document of documentsInRange(stream, range)) {
-    const answered = left < 0 ? [] : yield* answerComments(uri, document, options, isAsked, left)
-    left -= answered.length
-    const ofObjects = objectHints(uri, document, options).filter(({ position }) => isAsked(position))
-    for (const hint of [...answered, ...ofObjects]) hints.push(hint)
+    const answerHints =
+      remainingQueries < 0 ? [] : yield* answerComments(uri, document, options, isInRange, remainingQueries)
+    remainingQueries -= answerHints.length
+    const fieldHints = objectHints(uri, document, options).filter(({ position }) => isInRange(position))
+    for (const hint of [...answerHints, ...fieldHints]) hints.push(hint)
     yield
   }
   return hints
@@ -45,21 +46,21 @@ export function* findInlayHints(
 function objectHints(uri: string, document: StreamDocument, options: FeatureOptions): InlayHintData[] {
   const { deployed } = options
   const context = createCheckContext(options)
-  const hintsOf = ({ analyzer, object }: SupportedObject, lines: number): InlayHintData[] =>
+  const hintsOf = ({ analyzer, object }: SupportedObject, lineOffset: number): InlayHintData[] =>
     analyzer.editing.hints(object, context).flatMap(({ at, label, tooltip }) => {
       const source = object.rendered ? findWrittenPlace(object, at) : { object, at }
       if (source.object.outer !== document.document) return []
       const { line, character } = endOf(source)
-      return { position: { line: line + lines, character }, label, ...(tooltip !== undefined && { tooltip }) }
+      return { position: { line: line + lineOffset, character }, label, ...(tooltip !== undefined && { tooltip }) }
     })
-  const rendered = deployed ? filterPolicies(deployed, findObjectsFromDocument(deployed, document.document)) : []
-  const renderedHints = rendered
+  const builtPolicies = deployed ? filterPolicies(deployed, findObjectsFromDocument(deployed, document.document)) : []
+  const renderedHints = builtPolicies
     .filter(({ object }) => object.rendered)
     .flatMap(policy => hintsOf(policy, document.line))
-  const isPrinted = ({ object }: SupportedObject) =>
-    !object.embedding && rendered.some(policy => policy.object.rendered && policy.object.outer === object.outer)
+  const hasRenderedVersion = ({ object }: SupportedObject) =>
+    !object.embedding && builtPolicies.some(policy => policy.object.rendered && policy.object.outer === object.outer)
   return [
-    ...supportedObjects(uri, document).flatMap(policy => (isPrinted(policy) ? [] : hintsOf(policy, 0))),
+    ...supportedObjects(uri, document).flatMap(policy => (hasRenderedVersion(policy) ? [] : hintsOf(policy, 0))),
     ...new Map(renderedHints.map(hint => [JSON.stringify(hint), hint])).values(),
   ]
 }

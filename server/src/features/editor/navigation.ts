@@ -27,39 +27,41 @@ export interface Navigation {
 
 /**
  * Resolves the definitions and references for a position, which is relative to the document's first line. With
- * `deployed`, that target's built objects are searched instead of the objects as written.
+ * `openTarget`, the output of that chart or overlay is searched instead of the objects as written.
  */
 export function navigationAt(
   snapshot: Snapshot,
-  outer: YamlDocument,
+  sourceDocument: YamlDocument,
   position: Position,
-  deployed?: OpenTarget,
+  openTarget?: OpenTarget,
 ): Navigation {
-  const { policies: objects, manifests: cluster } = deployed?.cluster() ?? snapshot.written()
-  const allObjects = deployed?.objects() ?? snapshot.writtenObjects()
+  const { policies: objects, manifests: cluster } = openTarget?.cluster() ?? snapshot.written()
+  const allObjects = openTarget?.objects() ?? snapshot.writtenObjects()
   const referencesOf = (object: KubernetesObject) =>
     objectsByAnalyzer(objects).flatMap(
       ({ analyzer, objects: policies }) => analyzer.relations?.references(object, policies, cluster) ?? [],
     )
   const isAtCursor = ({ object, at }: ObjectPlace) => {
     const source = nodeAt(object.document.root, at.path) && findWrittenPlace(object, at)
-    return source?.object.outer === outer && contains(rangeOfPlace(source.object, source.at), position)
+    return source?.object.outer === sourceDocument && contains(rangeOfPlace(source.object, source.at), position)
   }
-  const enclosing = allObjects.filter(
-    object => object.outer === outer && contains(object.toRange(object.root), position),
+  const enclosingObjects = allObjects.filter(
+    object => object.outer === sourceDocument && contains(object.toRange(object.root), position),
   )
-  const origin = (deployed ? findObjectsFromDocument(deployed, outer) : enclosing)
+  const referenceAtCursor = (openTarget ? findObjectsFromDocument(openTarget, sourceDocument) : enclosingObjects)
     .flatMap(referencesOf)
     .find(isAtCursor)
-  const referencedObjects = origin ? allObjects.filter(origin.leadsTo) : enclosing.slice(-1)
+  const referencedObjects = referenceAtCursor
+    ? allObjects.filter(referenceAtCursor.leadsTo)
+    : enclosingObjects.slice(-1)
   const definitions = referencedObjects.map(object => ({
     object,
     at: atValue([...object.path, ...(fieldOf(object.root, 'metadata') ? ['metadata', 'name'] : ['kind'])]),
   }))
   return {
-    origin,
+    origin: referenceAtCursor,
     definitions,
-    word: origin ?? definitions.find(isAtCursor),
+    word: referenceAtCursor ?? definitions.find(isAtCursor),
     references: uri =>
       allObjects
         .filter(object => object.uri === (uri ?? object.uri))

@@ -39,18 +39,21 @@ export function prepareRenaming(
   if (object.kind === 'ServiceAccount' && name === 'default')
     return { problem: 'Pods use "default" without naming it.' }
   const usages = references()
-  const twins = objects.filter(
+  const namesakes = objects.filter(
     otherObject =>
       otherObject !== object &&
       RENAMABLE_KINDS.includes(otherObject.kind ?? '') &&
       readObjectName(otherObject).name === name,
   )
-  const twin = twins.find(namesake => usages.some(({ leadsTo }) => leadsTo(namesake)))
-  if (twin) return { problem: `${fileName(twin.uri)} has another ${twin.kind} "${name}" that may be meant.` }
+  const ambiguousObject = namesakes.find(namesake => usages.some(({ leadsTo }) => leadsTo(namesake)))
+  if (ambiguousObject)
+    return {
+      problem: `${fileName(ambiguousObject.uri)} has another ${ambiguousObject.kind} "${name}" that may be meant.`,
+    }
   const places = [...definitions, ...usages]
-  const unclear = places.find(isShared)?.object ?? findUnclearDocument(object, snapshot)
-  if (unclear || hasPlaceholder(name))
-    return { problem: `${fileName((unclear ?? object).uri)} uses the name in a way that cannot be renamed safely.` }
+  const unsafeUsage = places.find(isShared)?.object ?? findUnclearDocument(object, snapshot)
+  if (unsafeUsage || hasPlaceholder(name))
+    return { problem: `${fileName((unsafeUsage ?? object).uri)} uses the name in a way that cannot be renamed safely.` }
   return { object, name, places }
 }
 

@@ -40,23 +40,31 @@ export function listDocumentSymbols(
  */
 function outlineDocument(
   document: StreamDocument,
-  supported: readonly SupportedObject[],
+  policies: readonly SupportedObject[],
   context: CheckContext,
 ): DocumentSymbolData[] {
-  if (supported.length === 0) return []
-  const whole = supported.find(({ object }) => isWhole(object))
-  const embedded = supported
+  if (policies.length === 0) return []
+  const topLevelPolicy = policies.find(({ object }) => isWhole(object))
+  const embeddedSymbols = policies
     .filter(({ object }) => !isWhole(object))
     .map(policy => embeddedSymbol(document, policy, context))
-  if (whole) {
-    const symbol = objectSymbol(whole, context)
-    return [{ ...symbol, children: [...symbol.children, ...embedded] }]
+  if (topLevelPolicy) {
+    const symbol = objectSymbol(topLevelPolicy, context)
+    return [{ ...symbol, children: [...symbol.children, ...embeddedSymbols] }]
   }
   const host = deref(document.document.root)
   const name = host?.type === 'mapping' ? nameOf(host) : ''
-  if (!host || name === '') return embedded
+  if (!host || name === '') return embeddedSymbols
   const range = rangeOfSpan(document, host)
-  return [{ name, kind: 'object', range, selectionRange: { start: range.start, end: range.start }, children: embedded }]
+  return [
+    {
+      name,
+      kind: 'object',
+      range,
+      selectionRange: { start: range.start, end: range.start },
+      children: embeddedSymbols,
+    },
+  ]
 }
 
 const isWhole = ({ path, outerPath }: KubernetesObject): boolean => path.length + outerPath.length === 0

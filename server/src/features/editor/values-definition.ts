@@ -40,17 +40,22 @@ export function valuesReferenceAt({ text, lineStarts }: YamlDocument, { line, ch
 export function findValuesDefinitions({ snapshot, objects }: OpenTarget, uri: string, keys: string[]): ObjectPlace[] {
   const project = snapshot.project()
   const path = resolvePath(uri)
-  const around = [...project.charts.folders].filter(chartFolder => path.startsWith(toFolderPrefix(chartFolder)))
-  const [folder = ''] = around.sort((a, b) => b.length - a.length)
+  const enclosingChartFolders = [...project.charts.folders].filter(chartFolder =>
+    path.startsWith(toFolderPrefix(chartFolder)),
+  )
+  const [folder = ''] = enclosingChartFolders.sort((a, b) => b.length - a.length)
   const releases = [...new Set(objects().flatMap(object => installedChartOf(object) ?? []))]
-  const stacks = releases.map(release => layersOf(release, folder, keys)).filter(layers => layers.length > 0)
-  const alone = [{ values: { file: { path: `${toFolderPrefix(folder)}values.yaml` } }, keys }]
-  return (stacks.length > 0 ? stacks : [alone]).flatMap(layers => {
+  const layersByRelease = releases.map(release => layersOf(release, folder, keys)).filter(layers => layers.length > 0)
+  const defaultLayers = [{ values: { file: { path: `${toFolderPrefix(folder)}values.yaml` } }, keys }]
+  return (layersByRelease.length > 0 ? layersByRelease : [defaultLayers]).flatMap(layers => {
     const entries = layers.flatMap(layer => entryIn(layer, project) ?? [])
-    const fewest = Math.min(...entries.map(({ missing }) => missing))
-    const best = entries.filter(({ missing }) => missing === fewest && missing < keys.length)
-    const replacing = best.findIndex(({ isMapping }) => !isMapping)
-    return best.slice(0, replacing < 0 ? undefined : Math.max(replacing, 1)).map(({ place }) => place)
+    const fewestMissingKeys = Math.min(...entries.map(({ missing }) => missing))
+    const closestEntries = entries.filter(({ missing }) => missing === fewestMissingKeys && missing < keys.length)
+    // Helm only merges mappings. A scalar or list wins if it comes first, and otherwise ends the merge.
+    const firstNonMappingIndex = closestEntries.findIndex(({ isMapping }) => !isMapping)
+    return closestEntries
+      .slice(0, firstNonMappingIndex < 0 ? undefined : Math.max(firstNonMappingIndex, 1))
+      .map(({ place }) => place)
   })
 }
 
@@ -69,17 +74,21 @@ function layersOf({ chart, release }: InstalledChart, folder: string, keys: stri
     const values = { file: { path: `${toFolderPrefix(loaded.folder)}values.yaml` } }
     if (loaded.folder === folder) return [{ values, keys }]
     for (const subchart of loaded.subcharts) {
-      const inner = descend(subchart)
+      const subchartLayers = descend(subchart)
       const key = loaded.dependencies.find(({ name }) => name === subchart.name)?.key ?? subchart.name
       const isShared = keys[0] === 'global' || subchart.isLibrary
-      if (inner[0]) return [{ values, keys: isShared ? inner[0].keys : [key, ...inner[0].keys] }, ...inner]
+      if (subchartLayers[0])
+        return [
+          { values, keys: isShared ? subchartLayers[0].keys : [key, ...subchartLayers[0].keys] },
+          ...subchartLayers,
+        ]
     }
     return []
   }
-  const [top, ...inner] = descend(chart.loaded)
-  if (!top) return []
-  const given = [...(release.defaults?.map(file => ({ file })) ?? [top.values]), ...release.values]
-  return [...given.reverse().map(values => ({ values, keys: top.keys })), ...inner]
+  const [rootLayer, ...subchartLayers] = descend(chart.loaded)
+  if (!rootLayer) return []
+  const rootValueSources = [...(release.defaults?.map(file => ({ file })) ?? [rootLayer.values]), ...release.values]
+  return [...rootValueSources.reverse().map(values => ({ values, keys: rootLayer.keys })), ...subchartLayers]
 }
 
 /**
@@ -88,15 +97,16 @@ function layersOf({ chart, release }: InstalledChart, folder: string, keys: stri
  */
 function entryIn({ values, keys }: Layer, { fileAt }: Project) {
   const file = 'file' in values ? fileAt(values.file.path) : undefined
-  const at = file?.stream().documents.findLast(({ document }) => document.root)
-  const root = 'root' in values ? values.root : at?.document.root
+  const valuesDocument = file?.stream().documents.findLast(({ document }) => document.root)
+  const root = 'root' in values ? values.root : valuesDocument?.document.root
   const path = keys.slice(0, keys.findLastIndex((_, i) => nodeAt(root, keys.slice(0, i + 1))) + 1)
   if (path.length === 0) return undefined
   const { start, end } = spanOfPlace(root, atKey(path))
-  const inFile = file && at && { file, start: start + at.offset, end: end + at.offset }
-  const origin = 'root' in values ? values.originOf(path) : inFile
-  const written = origin && findWrittenSpan(origin, fileAt)
-  if (!written) return undefined
-  const place: ObjectPlace = { object: written.object, at: { ...atKey([]), span: written.span } }
+  const fileSpan = file &&
+    valuesDocument && { file, start: start + valuesDocument.offset, end: end + valuesDocument.offset }
+  const origin = 'root' in values ? values.originOf(path) : fileSpan
+  const source = origin && findWrittenSpan(origin, fileAt)
+  if (!source) return undefined
+  const place: ObjectPlace = { object: source.object, at: { ...atKey([]), span: source.span } }
   return { place, missing: keys.length - path.length, isMapping: deref(nodeAt(root, path))?.type === 'mapping' }
 }

@@ -24,18 +24,18 @@ export type MapOffset = (offset: number) => number[]
 /** Creates an accumulator for the non-overlapping edits of several fixes to one text. */
 export function createEditedText(text: string): EditedText {
   const lineStarts = lineStartsOf(text)
-  const taken: OffsetEdit[] = []
+  const acceptedEdits: OffsetEdit[] = []
   const toOffsets = ({ range, newText }: TextEdit): OffsetEdit => {
     const offset = ({ line, character }: Position) => (lineStarts[line] ?? text.length) + character
     return { start: offset(range.start), end: offset(range.end), newText }
   }
   return {
-    fits: edits => edits.map(toOffsets).every(edit => isFree(taken, edit)),
+    fits: edits => edits.map(toOffsets).every(edit => isFree(acceptedEdits, edit)),
     add(edits) {
-      for (const edit of edits.map(toOffsets)) taken.splice(insertionIndex(taken, edit), 0, edit)
+      for (const edit of edits.map(toOffsets)) acceptedEdits.splice(insertionIndex(acceptedEdits, edit), 0, edit)
     },
-    result: () => apply(text, taken),
-    moves: () => createOffsetMapper(taken),
+    result: () => apply(text, acceptedEdits),
+    moves: () => createOffsetMapper(acceptedEdits),
   }
 }
 
@@ -63,15 +63,18 @@ export function applyFixes(texts: ReadonlyMap<string, string>, fixes: readonly F
   }
 }
 
-function createOffsetMapper(sorted: readonly OffsetEdit[]): MapOffset {
+/** Maps offsets to the edited text. If text was inserted exactly at an offset, both ends of that text are returned. */
+function createOffsetMapper(sortedEdits: readonly OffsetEdit[]): MapOffset {
   /** How far the text after each edit moved. */
   const shifts: number[] = []
-  for (const { start, end, newText } of sorted) shifts.push((shifts.at(-1) ?? 0) + newText.length - (end - start))
+  for (const { start, end, newText } of sortedEdits) shifts.push((shifts.at(-1) ?? 0) + newText.length - (end - start))
   return offset => {
-    const place = insertionIndex(sorted, { start: offset, end: offset, newText: '' })
-    const before = offset + (shifts[place - 1] ?? 0)
-    const inserted = sorted[place]
-    return inserted?.start === offset && inserted.end === offset ? [before, before + inserted.newText.length] : [before]
+    const editIndex = insertionIndex(sortedEdits, { start: offset, end: offset, newText: '' })
+    const shiftedOffset = offset + (shifts[editIndex - 1] ?? 0)
+    const nextEdit = sortedEdits[editIndex]
+    return nextEdit?.start === offset && nextEdit.end === offset
+      ? [shiftedOffset, shiftedOffset + nextEdit.newText.length]
+      : [shiftedOffset]
   }
 }
 

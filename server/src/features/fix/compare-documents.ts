@@ -21,25 +21,26 @@ export function createDocumentComparison(
   before: StreamDocument,
   options: CheckOptions,
 ): (text: string) => LocatedRisk[] {
-  const everywhere = { first: before.line, last: before.line + before.document.lineStarts.length }
-  const objects = supportedObjects('', before, options)
-  const parts = templateOf(before)
+  const allLines = { first: before.line, last: before.line + before.document.lineStarts.length }
+  const oldPolicies = supportedObjects('', before, options)
+  const templateActions = templateOf(before)
   return text => {
-    const [after, ...more] = isForcedAuditPolicy(before, options)
+    const [after, ...extraDocuments] = isForcedAuditPolicy(before, options)
       ? [parseFirstDocument(text)]
       : parseStream(text).documents
-    if (!after || more.length > 0) return [{ would: 'add or remove objects', lines: everywhere }]
-    if (templateOf(after) !== parts) return [{ would: 'depend on a template', lines: everywhere }]
-    const changed = supportedObjects('', { ...after, index: before.index }, options)
-    const isSame =
-      objects.length === changed.length && objects.every(({ analyzer }, i) => analyzer === changed[i]?.analyzer)
-    if (!isSame) return [{ would: 'add or remove objects', lines: everywhere }]
-    return objects.flatMap((old, i) => {
-      const now = changed[i]
-      if (now === undefined || isUntouched(old.object, now.object)) return []
+    if (!after || extraDocuments.length > 0) return [{ would: 'add or remove objects', lines: allLines }]
+    if (templateOf(after) !== templateActions) return [{ would: 'depend on a template', lines: allLines }]
+    const newPolicies = supportedObjects('', { ...after, index: before.index }, options)
+    const hasSameKinds =
+      oldPolicies.length === newPolicies.length &&
+      oldPolicies.every(({ analyzer }, i) => analyzer === newPolicies[i]?.analyzer)
+    if (!hasSameKinds) return [{ would: 'add or remove objects', lines: allLines }]
+    return oldPolicies.flatMap((oldPolicy, i) => {
+      const newPolicy = newPolicies[i]
+      if (newPolicy === undefined || isUntouched(oldPolicy.object, newPolicy.object)) return []
       // With a syntax error, kube-apiserver rejects the whole document, so there is no old behavior to compare.
       const isBroken = before.document.problems.length > 0
-      return isBroken ? correctionRisks(old.object, now.object) : risksOf(old, now, options)
+      return isBroken ? correctionRisks(oldPolicy.object, newPolicy.object) : risksOf(oldPolicy, newPolicy, options)
     })
   }
 }

@@ -19,20 +19,20 @@ export const isRootCause = ({ tags }: Problem): boolean => !tags?.includes('cons
  * fix can invalidate another.
  */
 export function chooseNextFixes(problems: readonly Problem[], wantedFixes: (problem: Problem) => Fix[]): Fix[] {
-  const rounds = new Map<string, string>()
+  const activeRuleByDocument = new Map<string, string>()
   const fixes = problems.filter(isServerProblem).flatMap(problem => {
-    const wanted = wantedFixes(problem)
-    if (wanted.length > 0 || problem.severity === 'error') rounds.set(documentKey(problem), SERVER)
-    return wanted
+    const problemFixes = wantedFixes(problem)
+    if (problemFixes.length > 0 || problem.severity === 'error') activeRuleByDocument.set(documentKey(problem), SERVER)
+    return problemFixes
   })
   for (const problem of problems) {
     const key = documentKey(problem)
-    const round = rounds.get(key) ?? problem.rule
-    // Computing fixes takes time, so only those of the current round are computed.
-    if (isServerProblem(problem) || round !== problem.rule) continue
-    const wanted = wantedFixes(problem)
-    if (wanted.length > 0) rounds.set(key, round)
-    fixes.push(...wanted)
+    const activeRule = activeRuleByDocument.get(key) ?? problem.rule
+    // Computing fixes takes time, so only those of the document's active rule are computed.
+    if (isServerProblem(problem) || activeRule !== problem.rule) continue
+    const problemFixes = wantedFixes(problem)
+    if (problemFixes.length > 0) activeRuleByDocument.set(key, activeRule)
+    fixes.push(...problemFixes)
   }
   return fixes
 }

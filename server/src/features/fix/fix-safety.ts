@@ -46,53 +46,57 @@ export function withFixSafety({ title, preferred, edits }: ProposedFix, findRisk
  */
 function findRisksOnce(document: StreamDocument, fixes: readonly Fix[], options: CheckOptions): FixRisks {
   const byEdits = new Map<string, Fix>()
-  const firsts = fixes.map(fix => {
+  const representatives = fixes.map(fix => {
     const key = JSON.stringify(fix.edits)
-    const first = byEdits.get(key) ?? fix
-    byEdits.set(key, first)
-    return first
+    const representative = byEdits.get(key) ?? fix
+    byEdits.set(key, representative)
+    return representative
   })
   const verdicts = findFixRisks(document, [...byEdits.values()], options)
   return new Map(
     fixes.flatMap((fix, i) => {
-      const first = firsts[i] ?? fix
-      return verdicts.has(first) ? [[fix, verdicts.get(first)] as const] : []
+      const representative = representatives[i] ?? fix
+      return verdicts.has(representative) ? [[fix, verdicts.get(representative)] as const] : []
     }),
   )
 }
 
 /**
  * Finds the risk of each fix without reparsing the document per fix. Applies all fixes at once, and if the result is
- * not safe, bisects the fixes near the affected lines.
+ * not safe, bisects the fixes near the affected lines. A safe fix maps to undefined.
  */
 function findFixRisks(document: StreamDocument, fixes: readonly Fix[], options: CheckOptions): FixRisks {
   const verdicts = new Map<Fix, FixRisk | undefined>()
   if (fixes.length === 0) return verdicts
   const risksOf = createDocumentComparison(document, options)
-  let safe: Fix[] = []
+  let safeFixes: Fix[] = []
   let rounds = 0
-  for (let open = [...fixes]; open.length > 0; open = open.filter(fix => !verdicts.has(fix))) {
-    let { text, applied } = applyTo(document, safe, open)
+  for (
+    let undecidedFixes = [...fixes];
+    undecidedFixes.length > 0;
+    undecidedFixes = undecidedFixes.filter(fix => !verdicts.has(fix))
+  ) {
+    let { text, applied: appliedFixes } = applyTo(document, safeFixes, undecidedFixes)
     // A fix that overlaps a safe one is evaluated without it.
-    if (applied.length === 0) {
-      safe = []
-      ;({ text, applied } = applyTo(document, safe, open))
+    if (appliedFixes.length === 0) {
+      safeFixes = []
+      ;({ text, applied: appliedFixes } = applyTo(document, safeFixes, undecidedFixes))
     }
     for (;;) {
       if (++rounds > INPUT_LIMITS.fixRounds) {
-        for (const fix of open) verdicts.set(fix, 'take too long to check')
+        for (const fix of undecidedFixes) verdicts.set(fix, 'take too long to check')
         return verdicts
       }
       const risks = risksOf(text)
-      const [first] = risks
-      if (first === undefined) {
-        for (const fix of applied) verdicts.set(fix, undefined)
-        safe = [...safe, ...applied]
+      const [firstRisk] = risks
+      if (firstRisk === undefined) {
+        for (const fix of appliedFixes) verdicts.set(fix, undefined)
+        safeFixes = [...safeFixes, ...appliedFixes]
         break
       }
-      const fewer = withoutRisky(applied, risks, verdicts)
-      if (fewer.length === 0) break
-      ;({ text, applied } = applyTo(document, safe, fewer))
+      const fixesToRetry = withoutRisky(appliedFixes, risks, verdicts)
+      if (fixesToRetry.length === 0) break
+      ;({ text, applied: appliedFixes } = applyTo(document, safeFixes, fixesToRetry))
     }
   }
   return verdicts
@@ -114,19 +118,23 @@ function applyTo(place: StreamDocument, safe: readonly Fix[], others: readonly F
  * Performs one bisection step and returns the fixes to try again. If only one fix is near a risk, the risk is recorded
  * for it in `verdicts`. Of several suspects, the first half is kept.
  */
-function withoutRisky(tried: readonly Fix[], risks: readonly LocatedRisk[], verdicts: Map<Fix, FixRisk | undefined>) {
-  const dropped = new Set<Fix>()
-  const byLine = [...tried].sort((a, b) => firstLine(a) - firstLine(b))
-  for (const { would, lines } of risks) {
-    const inside = fixesIn(byLine, lines.first, lines.last)
+function withoutRisky(
+  triedFixes: readonly Fix[],
+  risks: readonly LocatedRisk[],
+  verdicts: Map<Fix, FixRisk | undefined>,
+) {
+  const droppedFixes = new Set<Fix>()
+  const byLine = [...triedFixes].sort((a, b) => firstLine(a) - firstLine(b))
+  for (const { would: risk, lines } of risks) {
+    const fixesInRange = fixesIn(byLine, lines.first, lines.last)
     // An insertion before or after a rule only touches its edge.
-    const near = inside.length > 0 ? inside : fixesIn(byLine, lines.first - 1, lines.last + 1)
-    const suspects = near.length > 0 ? near : tried
-    const [only] = suspects
-    if (only && suspects.length === 1) verdicts.set(only, would)
-    for (const fix of suspects.slice(suspects.length >> 1)) dropped.add(fix)
+    const nearbyFixes = fixesInRange.length > 0 ? fixesInRange : fixesIn(byLine, lines.first - 1, lines.last + 1)
+    const suspects = nearbyFixes.length > 0 ? nearbyFixes : triedFixes
+    const [firstSuspect] = suspects
+    if (firstSuspect && suspects.length === 1) verdicts.set(firstSuspect, risk)
+    for (const fix of suspects.slice(suspects.length >> 1)) droppedFixes.add(fix)
   }
-  return tried.filter(fix => !dropped.has(fix))
+  return triedFixes.filter(fix => !droppedFixes.has(fix))
 }
 
 const firstLine = ({ edits }: Fix): number => edits[0]?.range.start.line ?? 0

@@ -41,23 +41,23 @@ export function* fixTask(
   { isWritable = () => true, isShown = () => true, unsafe = false }: FixSettings = {},
 ): Task<FixedTexts> {
   const state: FixedTexts = { texts: [...texts], problems: check([...texts]), fixed: new Map(), rejected: [] }
-  const pending = createPendingFixes()
-  const owners = new Map<Fix, Problem>()
+  const tracker = createPendingFixes()
+  const problemByFix = new Map<Fix, Problem>()
   const isWanted = (fix: Fix) =>
     (unsafe ? fix.preferred : fix.safe) &&
     fix.edits.every(({ uri }) => isWritable(uri) && !state.rejected.includes(uri))
   for (let pass = 0; pass < INPUT_LIMITS.fixRounds; pass++) {
-    const known = pending.find(state.problems, textsByUri(state.texts))
+    const pendingProblems = tracker.find(state.problems, textsByUri(state.texts))
     const fixes = chooseNextFixes(state.problems, problem => {
-      const wanted =
-        known.has(problem) && isRootCause(problem) && isShown(problem) ? problem.fixes.filter(isWanted) : []
-      for (const fix of wanted) owners.set(fix, problem)
-      return wanted
+      const wantedFixes =
+        pendingProblems.has(problem) && isRootCause(problem) && isShown(problem) ? problem.fixes.filter(isWanted) : []
+      for (const fix of wantedFixes) problemByFix.set(fix, problem)
+      return wantedFixes
     })
     if (fixes.length === 0) break
     const { applied, moves, isChanged } = yield* fixOnce(state, fixes, check)
-    pending.next(
-      applied.flatMap(fix => owners.get(fix) ?? []),
+    tracker.next(
+      applied.flatMap(fix => problemByFix.get(fix) ?? []),
       moves,
     )
     if (!isChanged) break
@@ -81,24 +81,24 @@ interface Pass {
  */
 function* fixOnce(state: FixedTexts, fixes: readonly Fix[], check: Check): Task<Pass> {
   const before = textsByUri(state.texts)
-  let tried = fixes
+  let fixesToTry = fixes
   for (;;) {
-    const { applied, texts: after, moves } = applyFixes(before, tried)
-    const next = state.texts.map(({ uri, text }) => ({ uri, text: after.get(uri) ?? text }))
-    const problems = check(next)
+    const { applied, texts: after, moves } = applyFixes(before, fixesToTry)
+    const newTexts = state.texts.map(({ uri, text }) => ({ uri, text: after.get(uri) ?? text }))
+    const problems = check(newTexts)
     yield
-    const broken = findWorsenedFiles(state.problems, problems)
-    if (broken.size === 0) {
-      accept(state, applied, next, problems)
-      return { applied, moves, isChanged: next.some(({ uri, text }) => before.get(uri) !== text) }
+    const worsenedUris = findWorsenedFiles(state.problems, problems)
+    if (worsenedUris.size === 0) {
+      accept(state, applied, newTexts, problems)
+      return { applied, moves, isChanged: newTexts.some(({ uri, text }) => before.get(uri) !== text) }
     }
-    const fewer = withFirstHalf(applied, broken)
-    if (fewer.length === applied.length) {
+    const fixesToRetry = withFirstHalf(applied, worsenedUris)
+    if (fixesToRetry.length === applied.length) {
       // A single fix makes this file worse: leave the file out, and let the next pass fix the others.
-      state.rejected.push(...broken)
+      state.rejected.push(...worsenedUris)
       return { applied: [], moves: new Map(), isChanged: true }
     }
-    tried = fewer
+    fixesToTry = fixesToRetry
   }
 }
 

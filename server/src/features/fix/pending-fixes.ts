@@ -29,19 +29,20 @@ export interface PendingFixes {
  * are left alone.
  */
 export function createPendingFixes(): PendingFixes {
-  let items: ProblemToFix[] | undefined
-  let pending = new Map<Problem, ProblemToFix>()
+  let unfixedItems: ProblemToFix[] | undefined
+  let itemByProblem = new Map<Problem, ProblemToFix>()
   return {
     find(problems, texts) {
-      const now = itemsOf(problems, texts)
-      pending = items === undefined ? now : match(now, items)
-      items ??= [...now.values()]
-      return new Set(pending.keys())
+      const currentItems = itemsOf(problems, texts)
+      // The first call records the original problems.
+      itemByProblem = unfixedItems === undefined ? currentItems : match(currentItems, unfixedItems)
+      unfixedItems ??= [...currentItems.values()]
+      return new Set(itemByProblem.keys())
     },
-    next(fixed, moves) {
-      const done = new Set(fixed.map(problem => pending.get(problem)))
-      items = items
-        ?.filter(item => !done.has(item))
+    next(fixedProblems, moves) {
+      const fixedItems = new Set(fixedProblems.map(problem => itemByProblem.get(problem)))
+      unfixedItems = unfixedItems
+        ?.filter(item => !fixedItems.has(item))
         .map(item => ({ ...item, starts: item.starts.flatMap(start => moves.get(item.uri)?.(start) ?? [start]) }))
     },
   }
@@ -63,20 +64,22 @@ function match(
   problems: ReadonlyMap<Problem, ProblemToFix>,
   items: readonly ProblemToFix[],
 ): Map<Problem, ProblemToFix> {
-  const open = new Map<string, ProblemToFix[]>()
+  const itemsByKey = new Map<string, ProblemToFix[]>()
   for (const item of items) {
     for (const key of keysOf(item)) {
-      const known = open.get(key)
-      if (known) known.push(item)
-      else open.set(key, [item])
+      const sameKeyItems = itemsByKey.get(key)
+      if (sameKeyItems) sameKeyItems.push(item)
+      else itemsByKey.set(key, [item])
     }
   }
-  const taken = new Set<ProblemToFix>()
+  const matchedItems = new Set<ProblemToFix>()
   const stillPending = new Map<Problem, ProblemToFix>()
-  for (const [problem, now] of problems) {
-    const item = keysOf(now).flatMap(key => open.get(key)?.find(pendingProblem => !taken.has(pendingProblem)) ?? [])[0]
+  for (const [problem, currentItem] of problems) {
+    const item = keysOf(currentItem).flatMap(
+      key => itemsByKey.get(key)?.find(pendingProblem => !matchedItems.has(pendingProblem)) ?? [],
+    )[0]
     if (!item) continue
-    taken.add(item)
+    matchedItems.add(item)
     stillPending.set(problem, item)
   }
   return stillPending

@@ -30,16 +30,18 @@ export interface ChartCopy {
  */
 const MIN_GRANTED_SHARE = 0.5
 
-/** Finds, for each generated role, the chart that grants most of its permissions. */
+/** Finds, for each role that controller-gen generates, the chart that grants most of its permissions. */
 export function* findChartCopies(snapshot: Snapshot, options: CheckOptions): Task<ChartCopy[]> {
   const generatedRoles = snapshot.memo(listGeneratedRoles)
   const releases = generatedRoles.length > 0 ? yield* renderChartsWithRoles(snapshot, options) : []
-  return generatedRoles.flatMap(generated => {
-    const wanted = permissionsOfRole(generated)
-    const countIn = (release: ChartTarget) => wanted.filter(createChartTest(release)).length
-    const [release] = releases.toSorted((a, b) => countIn(b) - countIn(a) || compareChartVersions(b.chart, a.chart))
-    return release && countIn(release) >= MIN_GRANTED_SHARE * wanted.length
-      ? { generated, release, roles: boundRoles(release) }
+  return generatedRoles.flatMap(generatedRole => {
+    const permissions = permissionsOfRole(generatedRole)
+    const countGranted = (release: ChartTarget) => permissions.filter(createChartTest(release)).length
+    const [release] = releases.toSorted(
+      (a, b) => countGranted(b) - countGranted(a) || compareChartVersions(b.chart, a.chart),
+    )
+    return release && countGranted(release) >= MIN_GRANTED_SHARE * permissions.length
+      ? { generated: generatedRole, release, roles: boundRoles(release) }
       : []
   })
 }
@@ -81,27 +83,28 @@ export const createChartTest = memoizeByObject((release: ChartTarget) =>
 
 /** Finds the generated role's permissions that no chart in the repository grants, even with its toggles enabled. */
 export function* findMissingInCharts(
-  { generated }: ChartCopy,
+  { generated: generatedRole }: ChartCopy,
   snapshot: Snapshot,
   options: CheckOptions,
 ): Task<GrantedRule[]> {
   const releases = yield* renderChartsWithRoles(snapshot, options)
   const withoutGranted = (permissions: readonly GrantedRule[], release: ChartTarget) =>
     permissions.filter(permission => !createChartTest(release)(permission))
-  let missing = releases.reduce(withoutGranted, permissionsOfRole(generated))
+  let missingPermissions = releases.reduce(withoutGranted, permissionsOfRole(generatedRole))
   for (const release of releases) {
-    if (missing.length === 0) break
-    const { renderings, unreached } = yield* release.coverKinds(ROLES_AND_BINDINGS)
+    if (missingPermissions.length === 0) break
+    const { renderings, unreached: unreachedStatements } = yield* release.coverKinds(ROLES_AND_BINDINGS)
     for (const { set } of renderings)
-      if (missing.length > 0) missing = withoutGranted(missing, yield* release.withValues(set))
+      if (missingPermissions.length > 0)
+        missingPermissions = withoutGranted(missingPermissions, yield* release.withValues(set))
     // Template code that could not be enabled or rendered may still grant the permission.
     const unknownTexts = [
-      ...unreached.map(({ file, statement }) => file.text().slice(statement.start, statement.end)),
+      ...unreachedStatements.map(({ file, statement }) => file.text().slice(statement.start, statement.end)),
       ...release.gaps.flatMap(gap => failedTemplateOf(gap) ?? []),
     ]
-    missing = missing.filter(
+    missingPermissions = missingPermissions.filter(
       ({ resources = [] }) => !unknownTexts.some(text => resources.some(name => text.includes(name))),
     )
   }
-  return missing
+  return missingPermissions
 }

@@ -51,17 +51,19 @@ export function findRecorderProblems(snapshot: Snapshot, options: CheckOptions):
   const calls = listFirstCalls(snapshot)
   if (calls.length === 0) return []
   const markers = snapshot.memo(listMarkers).filter(({ marker }) => isEffectiveMarker(marker))
-  const unmarked = withoutGranted(RECORDER_REQUIREMENTS, rulesOfMarkers(markers))
-  if (unmarked.length === 0) return []
+  const requirementsWithoutMarker = withoutGranted(RECORDER_REQUIREMENTS, rulesOfMarkers(markers))
+  if (requirementsWithoutMarker.length === 0) return []
 
-  const { roles, missing } = runSync(compareWithRoles(unmarked, snapshot, options))
+  const { roles, missing: missingRequirements } = runSync(
+    compareWithRoles(requirementsWithoutMarker, snapshot, options),
+  )
   // Without markers and roles, the operator gets its permissions elsewhere.
-  if (missing.length === 0 || markers.length + roles.length === 0) return []
+  if (missingRequirements.length === 0 || markers.length + roles.length === 0) return []
   return calls.map(call => {
-    const rules = joinGrantedRules(missing.map(({ rule }) => rule))
+    const rules = joinGrantedRules(missingRequirements.map(({ rule }) => rule))
     const edits =
       markers.length > 0 ? editMarkerAndRole(rules, call, markers, snapshot) : editBestRole(rules, roles, snapshot)
-    return toProblem(call, missing, toFixes(rules, edits, snapshot))
+    return toProblem(call, missingRequirements, toFixes(rules, edits, snapshot))
   })
 }
 
@@ -96,15 +98,15 @@ function withoutGranted(requirements: readonly Requirement[], rules: readonly Gr
 function* compareWithRoles(requirements: readonly Requirement[], snapshot: Snapshot, options: CheckOptions) {
   const { built, charts, includedCharts } = yield* snapshot.targets()
   const releases = yield* mapTask([...charts, ...includedCharts], chart => chart.deploy(toReleaseOptions(options)))
-  const withOtherValues = yield* mapTask(releases.filter(mentionsEventsGroup), renderDisabledRules)
-  const granted = [...built, ...releases].flatMap(listRolesOfWorkloads)
-  const roles = granted.flatMap(({ role, rules }) =>
+  const optionalRules = yield* mapTask(releases.filter(mentionsEventsGroup), renderDisabledRules)
+  const boundRoles = [...built, ...releases].flatMap(listRolesOfWorkloads)
+  const roles = boundRoles.flatMap(({ role, rules }) =>
     [role, ...rules.map(({ from }) => from)].flatMap(source => source ?? []),
   )
-  const isUnknown =
-    granted.some(({ complete }) => !complete) || withOtherValues.some(({ hasUnknownRule }) => hasUnknownRule)
-  const rules = [...granted.flatMap(listRules), ...withOtherValues.flatMap(({ rules }) => rules)]
-  return { roles: [...new Set(roles)], missing: isUnknown ? [] : withoutGranted(requirements, rules) }
+  const mayGrantMore =
+    boundRoles.some(({ complete }) => !complete) || optionalRules.some(({ hasUnknownRule }) => hasUnknownRule)
+  const rules = [...boundRoles.flatMap(listRules), ...optionalRules.flatMap(({ rules }) => rules)]
+  return { roles: [...new Set(roles)], missing: mayGrantMore ? [] : withoutGranted(requirements, rules) }
 }
 
 const listRules = ({ rules }: GrantedRole): GrantedRule[] => rules.map(({ rule }) => rule)

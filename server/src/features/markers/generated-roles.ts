@@ -42,20 +42,20 @@ export const listMarkers = ({ files, nameOf }: Snapshot): LocatedMarker[] =>
 
 /** The roles that controller-gen generates, each with its markers. Call it through `snapshot.memo`. */
 export function listGeneratedRoles(snapshot: Snapshot): GeneratedRole[] {
-  const effective = snapshot.memo(listMarkers).filter(({ marker }) => isEffectiveMarker(marker))
-  if (effective.length === 0) return []
-  const byFile = groupBy(effective, ({ file, marker }) => JSON.stringify([file.path, marker.role]))
+  const effectiveMarkers = snapshot.memo(listMarkers).filter(({ marker }) => isEffectiveMarker(marker))
+  if (effectiveMarkers.length === 0) return []
+  const byFile = groupBy(effectiveMarkers, ({ file, marker }) => JSON.stringify([file.path, marker.role]))
   const markerFiles = Array.from(byFile.values(), markers => ({ markers, rules: rulesOfMarkers(markers) }))
   const files = [...snapshot.files.values()].toSorted((a, b) => a.path.length - b.path.length)
   const runsGenerator = once(() => files.some(file => /controller-(?:gen|tools)\b/.test(file.text())))
   const candidates = files
     .flatMap(rolesOfFile)
     .filter(({ hasGeneratorLayout }) => hasGeneratorLayout || runsGenerator())
-  const generated = Array.from(matchRolesToMarkerFiles(candidates, markerFiles), ([{ role }, related]) => ({
+  const generatedRoles = Array.from(matchRolesToMarkerFiles(candidates, markerFiles), ([{ role }, matchedFiles]) => ({
     role,
-    markers: related.flatMap(({ markers }) => markers),
+    markers: matchedFiles.flatMap(({ markers }) => markers),
   }))
-  return generated.map(role => withWholePackages(role, generated, effective))
+  return generatedRoles.map(role => withWholePackages(role, generatedRoles, effectiveMarkers))
 }
 
 /**
@@ -63,17 +63,19 @@ export function listGeneratedRoles(snapshot: Snapshot): GeneratedRole[] {
  * covers a new controller whose permissions are not in the role yet.
  */
 function withWholePackages(
-  generated: GeneratedRole,
+  generatedRole: GeneratedRole,
   roles: readonly GeneratedRole[],
-  effective: readonly LocatedMarker[],
+  effectiveMarkers: readonly LocatedMarker[],
 ): GeneratedRole {
   const packageOf = ({ file, marker }: LocatedMarker) => JSON.stringify([resolvePath(file.uri, '..'), marker.role])
-  const shared = new Set(
-    roles.flatMap(alternative => (alternative === generated ? [] : alternative.markers.map(packageOf))),
+  const packagesOfOtherRoles = new Set(
+    roles.flatMap(otherRole => (otherRole === generatedRole ? [] : otherRole.markers.map(packageOf))),
   )
-  const packages = new Set(generated.markers.map(packageOf).filter(name => !shared.has(name)))
-  const markers = effective.filter(located => generated.markers.includes(located) || packages.has(packageOf(located)))
-  return { ...generated, markers }
+  const packages = new Set(generatedRole.markers.map(packageOf).filter(name => !packagesOfOtherRoles.has(name)))
+  const markers = effectiveMarkers.filter(
+    located => generatedRole.markers.includes(located) || packages.has(packageOf(located)),
+  )
+  return { ...generatedRole, markers }
 }
 
 export const rulesOfMarkers = (markers: readonly LocatedMarker[]): GrantedRule[] =>

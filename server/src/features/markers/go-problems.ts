@@ -91,26 +91,28 @@ interface LocatedMistake {
  */
 function findMistakes(snapshot: Snapshot, options: CheckOptions): LocatedMistake[] {
   const markers = snapshot.memo(listMarkers)
-  const effective = markers.filter(({ marker }) => isEffectiveMarker(marker))
-  const isGranted = createGrantTest(rulesOfMarkers(effective))
+  const effectiveMarkers = markers.filter(({ marker }) => isEffectiveMarker(marker))
+  const isGranted = createGrantTest(rulesOfMarkers(effectiveMarkers))
   const { definitions } = snapshot.written().manifests
-  const isNamed = ({ group, resource }: Definition) =>
-    rulesOfMarkers(effective).some(rule => rule.apiGroups?.includes(group) && rule.resources?.includes(resource))
+  const hasMarkerForResource = ({ group, resource }: Definition) =>
+    rulesOfMarkers(effectiveMarkers).some(rule => rule.apiGroups?.includes(group) && rule.resources?.includes(resource))
   const mistakeOf = ({ marker, file }: LocatedMarker) => {
     if (isReadByGenerator(marker))
-      return findArgumentMistake(marker) ?? findWrongCustomGroup(marker, definitions, isNamed)
+      return findArgumentMistake(marker) ?? findWrongCustomGroup(marker, definitions, hasMarkerForResource)
     // An ignored marker is harmless if other markers grant the same permissions.
     const permissions = splitGrantedRule(marker.rule)
     return permissions.length > 0 && permissions.every(isGranted)
       ? undefined
       : explainIgnoredMarker(marker, file.text())
   }
-  const inSyntax = markers.flatMap(located => {
+  const syntaxMistakes = markers.flatMap(located => {
     const mistake = mistakeOf(located)
     return mistake ? { located, mistake } : []
   })
-  const wellFormed = effective.filter(located => !inSyntax.some(mistake => mistake.located === located))
-  return [...inSyntax, ...findDeadEntries(wellFormed, snapshot, options)]
+  const wellFormedMarkers = effectiveMarkers.filter(
+    located => !syntaxMistakes.some(mistake => mistake.located === located),
+  )
+  return [...syntaxMistakes, ...findDeadEntries(wellFormedMarkers, snapshot, options)]
 }
 
 /** Finds marker entries that match no request, by building a synthetic ClusterRole from the markers and checking it. */

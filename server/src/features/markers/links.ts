@@ -28,13 +28,13 @@ export interface MarkerLink {
  */
 export function markerLinksAt(object: KubernetesObject, path: Path, snapshot: Snapshot | undefined): MarkerLink[] {
   const [field, ruleIndex, list, itemIndex] = path.slice(object.path.length)
-  const generated = snapshot && field === 'rules' ? findGeneratedRole(object, snapshot) : undefined
-  const rule = generated && indexRbac([object]).roles[0]?.model.rules[Number(ruleIndex)]
-  if (!snapshot || !generated || !rule) return []
+  const generatedRole = snapshot && field === 'rules' ? findGeneratedRole(object, snapshot) : undefined
+  const rule = generatedRole && indexRbac([object]).roles[0]?.model.rules[Number(ruleIndex)]
+  if (!snapshot || !generatedRole || !rule) return []
   const listName = Object.values(LIST_ARGUMENTS).find(name => name === list)
   const item = listName && rule[listName][Number(itemIndex)]
-  const wanted: GrantedRule = listName && item !== undefined ? { ...rule, [listName]: [item] } : rule
-  return findMarkersForRule(wanted, generated).map(located => ({
+  const narrowedRule: GrantedRule = listName && item !== undefined ? { ...rule, [listName]: [item] } : rule
+  return findMarkersForRule(narrowedRule, generatedRole).map(located => ({
     uri: located.file.uri,
     range: rangeInFile(located.file, located.marker),
     place: formatMarkerPlace(located, snapshot),
@@ -56,6 +56,7 @@ export function markerSteps(
   const resources = createReader(object.root, []).structs('rules')[Number(rulePath.at(-1))]?.texts('resources') ?? []
   const index = resources.indexOf([request.resource, request.subresource].filter(Boolean).join('/'))
   if (index < 0 && step.result === 'no-match') return []
+  // The index -1 points to no item, which links the markers of the whole rule.
   return markerLinksAt(object, [...rulePath, 'resources', index], snapshot).map(({ uri, range, place }) => ({
     ...{ role: 'note', label: 'Marker', result: 'not-reached', path: '' },
     reason: `generated from ${place}`,

@@ -65,19 +65,19 @@ export function* adviseOnMarkers(
     'object' in edit && edit.addedRules ? { object: edit.object, rules: edit.addedRules } : [],
   )
   if (extensions.length === 0) return []
-  const copies = yield* findChartCopies(snapshot, options)
+  const chartCopies = yield* findChartCopies(snapshot, options)
   const notes = extensions.flatMap(({ object, rules }) => {
-    const generated = findGeneratedRole(object, snapshot)
-    if (!generated)
-      return copies
+    const generatedRole = findGeneratedRole(object, snapshot)
+    if (!generatedRole)
+      return chartCopies
         .filter(copy => isInChartOf(copy, object))
         .flatMap(copy => printMarkers(rules, copy.generated, snapshot))
-    const lacking = copies.filter(
-      copy => copy.generated === generated && !splitGrantedRules(rules).every(createChartTest(copy.release)),
+    const outdatedCopies = chartCopies.filter(
+      copy => copy.generated === generatedRole && !splitGrantedRules(rules).every(createChartTest(copy.release)),
     )
     return [
-      `${generated.role.title} is generated from markers. ${RUN_GENERATOR}.`,
-      ...lacking.map(
+      `${generatedRole.role.title} is generated from markers. ${RUN_GENERATOR}.`,
+      ...outdatedCopies.map(
         ({ release }) => `The chart ${snapshot.nameOf(release.path)} has a copy of this role, which is not changed.`,
       ),
     ]

@@ -37,23 +37,26 @@ export interface RoleFinding {
   finding: Finding
 }
 
-/** The findings that markers cause in one document of a file. */
+/**
+ * Compares a document with the kubebuilder RBAC markers. Reports rules of a generated role that have no marker, and a
+ * chart that grants less than the generated role.
+ */
 export function* findingsFromMarkers(
   uri: string,
   document: StreamDocument,
   snapshot: Snapshot,
   options: CheckOptions,
 ): Task<RoleFinding[]> {
-  const generated = snapshot.memo(listGeneratedRoles)
-  const inRole = generated
+  const generatedRoles = snapshot.memo(listGeneratedRoles)
+  const roleFindings = generatedRoles
     .filter(({ role }) => role.object.outer === document.document)
     .flatMap(({ role }) => findUnmarkedRules(role, snapshot))
-  if (generated.length === 0 || !snapshot.project().charts.isOfChart(resolvePath(uri))) return inRole
+  if (generatedRoles.length === 0 || !snapshot.project().charts.isOfChart(resolvePath(uri))) return roleFindings
   const host = createTextObject(uri, document)
   const drifts = (yield* snapshot.memo(createDriftFinder)(options)).filter(
     drift => drift.document === document.document,
   )
-  return [...inRole, ...drifts.map(({ finding }) => ({ object: host, finding }))]
+  return [...roleFindings, ...drifts.map(({ finding }) => ({ object: host, finding }))]
 }
 
 /**
@@ -113,28 +116,31 @@ function describeDrift(
   snapshot: Snapshot,
 ): Drift[] {
   const isInGenerated = createGrantTest(generated.role.model.rules.map(withoutResourceNames))
-  const sharedBy = ({ model }: IndexedRole) =>
+  const countSharedPermissions = ({ model }: IndexedRole) =>
     splitGrantedRules(model.rules.map(withoutResourceNames)).filter(isInGenerated).length
-  const [role] = roles.toSorted((a, b) => sharedBy(b) - sharedBy(a))
+  const [role] = roles.toSorted((a, b) => countSharedPermissions(b) - countSharedPermissions(a))
   if (!role || missing.length === 0) return []
-  const ways = listRoleExtensions(role, joinGrantedRules(missing)).map(changes =>
+  const alternativeEdits = listRoleExtensions(role, joinGrantedRules(missing)).map(changes =>
     writeChanges(role.object, changes, snapshot),
   )
-  const edits = ways.find(({ length }) => length > 0) ?? []
+  const edits = alternativeEdits.find(({ length }) => length > 0) ?? []
   const { object, at } = findWrittenPlace(role.object, atKey([...role.model.path, 'rules']))
   const place = placeInDocument(edits, snapshot) ?? { document: object.outer, span: at.span, edits: [] }
-  const what = summarizePermissions(missing)
+  const permissionsText = summarizePermissions(missing)
   const origin = snapshot.nameOf(resolvePath(generated.role.object.uri))
   const finding: Finding = {
     rule: 'rbac/chart-lacks-permission',
     severity: 'warning',
-    message: `Chart ${release.chart.name} does not grant ${what}, which the operator has in ${origin}. Its users get a 403.`,
+    message: `Chart ${release.chart.name} does not grant ${permissionsText}, which the operator has in ${origin}. Its users get a 403.`,
     at: {
       path: [],
       part: 'value',
       span: (place.document === object.outer ? at.span : place.span) ?? { start: 0, end: 0 },
     },
-    fixes: place.edits.length > 0 ? [{ title: `Add ${what}`, preferred: true, changes: [], edits: place.edits }] : [],
+    fixes:
+      place.edits.length > 0
+        ? [{ title: `Add ${permissionsText}`, preferred: true, changes: [], edits: place.edits }]
+        : [],
   }
   return [{ document: place.document, finding }]
 }

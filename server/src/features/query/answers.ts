@@ -58,16 +58,16 @@ export function findAnsweringAnalyzers(request: Request): AnalyzerId[] {
  * within the selected targets.
  */
 export function* answerRequest(request: Request, snapshot: Snapshot, options: AnswerOptions): Task<DeployedAnswer[]> {
-  const asked = (options.asked ?? analyzers).filter(
+  const applicableAnalyzers = (options.asked ?? analyzers).filter(
     ({ id }) => findAnsweringAnalyzers(request).includes(id) && !snapshot.memo(findStoredCluster)?.lacks.includes(id),
   )
-  const answersByAnalyzer = yield* mapTask(asked, analyzer =>
+  const answersByAnalyzer = yield* mapTask(applicableAnalyzers, analyzer =>
     (analyzer.relations ? askTargets : askAuditPolicies)(request, analyzer, snapshot, options),
   )
   // If an audit policy answers and the files have no RBAC objects, omit the uninformative RBAC denial.
   const isAudited = answersByAnalyzer.some(([first]) => first?.kind === 'audit-policy')
   const hasObjects = (analyzer: Analyzer) => snapshot.written().deployed(analyzer).objects.length > 0
-  const answers = asked.flatMap((analyzer, i) =>
+  const answers = applicableAnalyzers.flatMap((analyzer, i) =>
     isAudited && analyzer.relations && !hasObjects(analyzer) ? [] : (answersByAnalyzer[i] ?? []),
   )
   // A user who pastes a 403 wants to know why it was denied, so the audit level comes last.
@@ -76,40 +76,42 @@ export function* answerRequest(request: Request, snapshot: Snapshot, options: An
 }
 
 /**
- * Returns one analyzer's answer for the targets selected for the request. A pasted denial is evidence that overrides
- * gaps (unread sources). If no target matches, there is no verdict. Otherwise, gaps and alternatives that disagree turn
- * the answer into "depends".
+ * Returns one analyzer's answer from the charts, overlays and folders that match the request. If none matches, there is
+ * no verdict. Unreadable sources, and overlays that disagree, turn the answer into "depends". A pasted denial
+ * (`matchesObservation`) is evidence that overrides unreadable sources.
  */
 function* askTargets(request: Request, analyzer: Analyzer, snapshot: Snapshot, options: AnswerOptions) {
   const question = createQuestion(request, analyzer, options)
   const answer = yield* askSnapshot(snapshot, question, options)
   const { rejected } = answer
-  const about = function* () {
-    const described = yield* answer.provenance()
-    const inferred = 'from' in request ? (request.assumption ?? []) : []
-    return { ...described, assumptions: [inferred, described.assumptions].flat() }
+  const describeProvenance = function* () {
+    const provenance = yield* answer.provenance()
+    const requestAssumptions = 'from' in request ? (request.assumption ?? []) : []
+    return { ...provenance, assumptions: [requestAssumptions, provenance.assumptions].flat() }
   }
   const value =
     answer.value.length > 0 ? answer.value : yield* answerWithoutObjects(request, analyzer, snapshot, answer, options)
-  const withAbout = (drafts: readonly ExplanationDraft[]) => drafts.map(draft => ({ ...draft, about }))
+  const withProvenance = (drafts: readonly ExplanationDraft[]) =>
+    drafts.map(draft => ({ ...draft, about: describeProvenance }))
   const noteRejection = (drafts: ExplanationDraft[]) => (rejected ? withRejection(drafts, rejected) : drafts)
-  if (question.isObserved) return withAbout(noteRejection(value).map(draft => withEvidence(draft, answer, snapshot)))
+  if (question.isObserved)
+    return withProvenance(noteRejection(value).map(draft => withEvidence(draft, answer, snapshot)))
   if (answer.hasNoTarget && !question.isFinal?.(value))
-    return withAbout(value.map(draft => withoutVerdict(draft, question.participants, answer, snapshot)))
-  const shown = [{ ...answer, value }, ...('volume' in request ? answer.alternatives : [])]
-  const drafts = shown.flatMap(({ value, conditions }) => value.map(draft => withConditions(draft, conditions)))
-  const { wordFor } = question
-  const named = drafts.map(draft => ({
+    return withProvenance(value.map(draft => withoutVerdict(draft, question.participants, answer, snapshot)))
+  const shownAnswers = [{ ...answer, value }, ...('volume' in request ? answer.alternatives : [])]
+  const drafts = shownAnswers.flatMap(({ value, conditions }) => value.map(draft => withConditions(draft, conditions)))
+  const { verdictWordOf } = question
+  const draftsWithReasons = drafts.map(draft => ({
     ...draft,
-    reason: () => (wordFor && describeAlternatives(answer.byName(), wordFor)) ?? draft.reason(),
+    reason: () => (verdictWordOf && describeAlternatives(answer.byName(), verdictWordOf)) ?? draft.reason(),
   }))
-  return withAbout(noteRejection(named))
+  return withProvenance(noteRejection(draftsWithReasons))
 }
 
 /**
- * Returns a fallback answer when the selected cluster has no policy of the analyzer's kind, and there are gaps or no
- * matching target. It evaluates the files as written. If there are charts, the policy details are removed, because
- * unrendered templates are unreliable.
+ * Returns a fallback answer from the files as written. It is used when the selected cluster has no policy of the
+ * analyzer's kind, and either a source could not be read or no chart or overlay matches the request. If there are
+ * charts, the policy details are removed, because unrendered templates are unreliable.
  */
 function* answerWithoutObjects(
   request: Request,
@@ -119,8 +121,8 @@ function* answerWithoutObjects(
   options: AnswerOptions,
 ): Task<ExplanationDraft[]> {
   if (conditions.length === 0 && !hasNoTarget) return []
-  const written = yield* askWritten(request, analyzer, snapshot.memo(writtenPolicies)(analyzer), options)
-  return snapshot.project().charts.folders.size > 0 ? written.flatMap(withoutPolicies) : written
+  const drafts = yield* askWritten(request, analyzer, snapshot.memo(writtenPolicies)(analyzer), options)
+  return snapshot.project().charts.folders.size > 0 ? drafts.flatMap(withoutPolicies) : drafts
 }
 
 /**
@@ -157,7 +159,7 @@ function createQuestion(
   const resultOf = ([first]: ExplanationDraft[]) => readAllowedOutcome(first) ?? isAllowedByDefault
   return {
     ...common,
-    wordFor: ([first]) => (first ? formatAnswer(first) : defaultWord),
+    verdictWordOf: ([first]) => (first ? formatAnswer(first) : defaultWord),
     isSame: (a, b) => resultOf(a) === resultOf(b) && serializeAllowedPorts(a[0]) === serializeAllowedPorts(b[0]),
     weightOf: answers =>
       answers.length === 0 ? 0 : 1 + [isAllowedByDefault, 'depends', !isAllowedByDefault].indexOf(resultOf(answers)),
@@ -194,12 +196,12 @@ function* askAuditPolicies(request: Request, analyzer: Analyzer, snapshot: Snaps
   const cluster = auditPolicies ? clusterWith(auditPolicies)(snapshot) : snapshot.memo(writtenPolicies)(analyzer)
   const sentAs = 'verb' in request ? request.sentAs : undefined
   return (yield* askWritten(sentAs ?? request, analyzer, cluster, options)).map((answer): DeployedAnswer => {
-    const added = once(() =>
+    const getDestinationSteps = once(() =>
       analyzers.flatMap(otherAnalyzer => traceAuditDestinations(otherAnalyzer, answer, snapshot)),
     )
     return {
       ...answer,
-      trace: () => [...answer.trace(), ...added()],
+      trace: () => [...answer.trace(), ...getDestinationSteps()],
       about: () => completedTask(emptyProvenance()),
     }
   })

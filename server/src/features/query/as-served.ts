@@ -127,15 +127,19 @@ const listSyntaxRejections = (uri: string, at: StreamDocument): Rejection[] =>
       }))
     : []
 
+/** Returns a policy as kube-apiserver would store it, with defaults, or the reasons why it is rejected. */
 function serveObject(policy: SupportedObject, context: CheckContext): (ServedObject | Rejection)[] {
   const { object, analyzer } = policy
   if (!analyzer.storage || !hasKnownFields(policy)) return []
   if (object.document.template) return [rejectionOf(object, atEntry(object.path), TEMPLATE)]
-  const stored = analyzer.storage.applyDefaults(object, context) ?? serveLeniently(policy, context)
-  if (Array.isArray(stored)) return stored.map(({ at, message }) => rejectionOf(object, at, message))
+  const storedOrErrors = analyzer.storage.applyDefaults(object, context) ?? serveLeniently(policy, context)
+  if (Array.isArray(storedOrErrors)) return storedOrErrors.map(({ at, message }) => rejectionOf(object, at, message))
   const { apiVersion, kind: name } = object
   return [
-    { object: { apiVersion, kind: name, ...stored }, differences: differencesOf(policy, stored, context.version) },
+    {
+      object: { apiVersion, kind: name, ...storedOrErrors },
+      differences: differencesOf(policy, storedOrErrors, context.version),
+    },
   ]
 }
 
@@ -149,12 +153,13 @@ function serveLeniently(
   { object, analyzer }: SupportedObject,
   context: CheckContext,
 ): Record<string, unknown> | Finding[] {
-  const fatal = analyzer.check(object, context).filter(({ apiServer }) => apiServer?.fatal)
+  const fatalFindings = analyzer.check(object, context).filter(({ apiServer }) => apiServer?.fatal)
   const schema = schemaOfKind(analyzer.id, context.version, analyzer.detection.schemaVariant?.(object))
-  if (!schema || fatal.length === 0 || fatal.some(({ apiServer }) => apiServer?.stage !== 'strict')) return fatal
+  if (!schema || fatalFindings.length === 0 || fatalFindings.some(({ apiServer }) => apiServer?.stage !== 'strict'))
+    return fatalFindings
   const text = JSON.stringify(toDecodedJson(object.root, schema))
-  const known = parseStream(text).documents.flatMap(document => supportedObjects(object.uri, document))
-  return (known[0] && analyzer.storage?.applyDefaults(known[0].object, context)) ?? fatal
+  const prunedPolicies = parseStream(text).documents.flatMap(document => supportedObjects(object.uri, document))
+  return (prunedPolicies[0] && analyzer.storage?.applyDefaults(prunedPolicies[0].object, context)) ?? fatalFindings
 }
 
 /** Lists the fields that the API server adds, changes or removes, each with a reason. */

@@ -15,21 +15,24 @@ export interface CommandAnswers<E> {
 
 /**
  * Moves audit answers from a request that is only an authorization check to the HTTP request that triggers it
- * (`sentAs`). The authorization check is dropped if it has no other answers.
+ * (`sentAs`). The authorization check is dropped if it has no other answers. `main` is the index of the command's main
+ * request, and is adjusted to the new list.
  */
 export function moveAuditToSentRequests<E extends { kind: AnalyzerId }>(
-  answered: readonly RequestAnswers<E>[],
+  requestAnswers: readonly RequestAnswers<E>[],
   main = 0,
 ): CommandAnswers<E> {
-  const parts = answered.map((answer): RequestAnswers<E>[] => {
+  const parts = requestAnswers.map((answer): RequestAnswers<E>[] => {
     const { request, explanations } = answer
-    const sent = 'verb' in request ? request.sentAs : undefined
-    const audited = explanations.filter(({ kind }) => kind === 'audit-policy')
-    if (!sent || audited.length === 0) return [answer]
-    const isListed = answered.some(listed => formatRequestTitle(listed.request) === formatRequestTitle(sent))
+    const httpRequest = 'verb' in request ? request.sentAs : undefined
+    const auditExplanations = explanations.filter(({ kind }) => kind === 'audit-policy')
+    if (!httpRequest || auditExplanations.length === 0) return [answer]
+    const isListed = requestAnswers.some(
+      listed => formatRequestTitle(listed.request) === formatRequestTitle(httpRequest),
+    )
     return [
-      { request, explanations: explanations.filter(explanation => !audited.includes(explanation)) },
-      { request: sent, explanations: isListed ? [] : audited },
+      { request, explanations: explanations.filter(explanation => !auditExplanations.includes(explanation)) },
+      { request: httpRequest, explanations: isListed ? [] : auditExplanations },
     ].filter(part => part.explanations.length > 0)
   })
   return { answers: parts.flat(), main: parts.slice(0, main).flat().length }

@@ -9,8 +9,8 @@ import { hasParticipant } from '../../workspace/target-selection/query.ts'
 import { findAnsweringAnalyzers } from './answers.ts'
 
 /**
- * Returns the folders of the charts that contain a participant of the requests. Returns all charts if there is only one
- * chart or no request.
+ * Returns the folders of the charts that contain a service account, user, group or pod that the requests name. Returns
+ * all charts if there is only one chart or no request.
  */
 export function* findConcernedCharts(
   requests: readonly Request[],

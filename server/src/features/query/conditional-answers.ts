@@ -27,27 +27,27 @@ export const listDependsOn = (conditions: readonly Condition[], ofEvaluator: rea
 ]
 
 /**
- * Turns an answer into "depends" if there are conditions that can change it. The original verdict is kept as the likely
- * result.
+ * Turns an answer into "depends" if conditions can change it, and keeps the original verdict as the likely result. A
+ * condition either has a `holdsIf` text ("these files are applied to prod"), or is reported as a gap (missing input).
  */
 export function withConditions(answer: ExplanationDraft, conditions: readonly Condition[]): ExplanationDraft {
   if (conditions.length === 0 || answer.kind === 'audit-policy') return answer
   const dependsOn = listDependsOn(conditions, answer.outcome.dependsOn)
   const reason = () => {
-    const definite = answer.reason()
+    const originalReason = answer.reason()
     return {
-      ...definite,
+      ...originalReason,
       ...(chooseVerdictWord(answer).word !== 'Depends' && { likely: formatAnswer(answer) }),
-      conditions: [...conditions.flatMap(({ holdsIf }) => holdsIf ?? []), ...(definite.conditions ?? [])],
+      conditions: [...conditions.flatMap(({ holdsIf }) => holdsIf ?? []), ...(originalReason.conditions ?? [])],
       gaps: conditions.flatMap(({ holdsIf, reason }) => (holdsIf === undefined ? reason : [])),
     }
   }
   if (answer.kind === 'csi-driver')
     return { ...answer, reason, outcome: { ...answer.outcome, published: 'depends', dependsOn } }
-  const changed = { allowed: 'depends' as const, dependsOn }
+  const dependsOutcome = { allowed: 'depends' as const, dependsOn }
   return answer.kind === 'rbac'
-    ? { ...answer, reason, outcome: { ...answer.outcome, ...changed } }
-    : { ...answer, reason, outcome: { ...answer.outcome, ...changed } }
+    ? { ...answer, reason, outcome: { ...answer.outcome, ...dependsOutcome } }
+    : { ...answer, reason, outcome: { ...answer.outcome, ...dependsOutcome } }
 }
 
 /**
@@ -56,20 +56,22 @@ export function withConditions(answer: ExplanationDraft, conditions: readonly Co
  */
 export function describeAlternatives<T>(
   values: readonly NamedValue<T>[],
-  wordFor: (value: T) => string,
+  formatVerdictWord: (value: T) => string,
 ): Reason | undefined {
-  const byWord = groupBy(values, ({ value, isDefinite }) => (isDefinite ? wordFor(value) : 'depends'))
-  const sentences = (most: number) =>
-    Array.from(byWord, ([word, same]) => {
-      const names = same.flatMap(namedValue => namedValue.names)
-      const place = names.length > most ? `${names.length} targets` : joinShortList(names, 'and', titleOfTarget)
+  const valuesByVerdict = groupBy(values, ({ value, isDefinite }) =>
+    isDefinite ? formatVerdictWord(value) : 'depends',
+  )
+  const formatSentences = (maxNames: number) =>
+    Array.from(valuesByVerdict, ([word, agreeingValues]) => {
+      const names = agreeingValues.flatMap(namedValue => namedValue.names)
+      const place = names.length > maxNames ? `${names.length} targets` : joinShortList(names, 'and', titleOfTarget)
       return `${capitalize(word)} in ${place || 'the others'}`
     }).join('. ')
-  if (byWord.size < 2) return undefined
-  const [complete, short] = [sentences(Infinity), sentences(1)]
-  return complete.length <= DISPLAY_LIMITS.reason || complete === short
-    ? { text: complete }
-    : { text: short, notes: [complete] }
+  if (valuesByVerdict.size < 2) return undefined
+  const [fullText, shortText] = [formatSentences(Infinity), formatSentences(1)]
+  return fullText.length <= DISPLAY_LIMITS.reason || fullText === shortText
+    ? { text: fullText }
+    : { text: shortText, notes: [fullText] }
 }
 
 /** Formats kind and name, such as "NetworkPolicy db". */
@@ -78,15 +80,20 @@ const titleOf = (object: KubernetesObject): string => `${object.kind} ${readObje
 export const describeRejection = (object: KubernetesObject): string => `kube-apiserver rejects ${titleOf(object)}`
 
 /**
- * Adds a note and a trace step about a relevant object that kube-apiserver rejects. `value` has the answers that would
- * result if the object were accepted.
+ * Adds a note and a trace step about an object that was ignored because kube-apiserver rejects it. Either the object
+ * would change the verdict, or (`isVerdictUnaffected`) it would only bind the request's user or select its pod. Empty
+ * `answers` mean that no valid policy is left, so the Kubernetes default applies.
  */
 export function withRejection(
   answers: readonly ExplanationDraft[],
-  { object, value, isSame }: { object: KubernetesObject; value: readonly ExplanationDraft[]; isSame?: boolean },
+  {
+    object,
+    value: answersIfAccepted,
+    isSame: isVerdictUnaffected,
+  }: { object: KubernetesObject; value: readonly ExplanationDraft[]; isSame?: boolean },
 ): ExplanationDraft[] {
-  const isOwnBinding = isSame === true && isBindingObject(object)
-  const note: StepDraft = isOwnBinding
+  const isBindingOfUser = isVerdictUnaffected === true && isBindingObject(object)
+  const rejectionStep: StepDraft = isBindingOfUser
     ? {
         role: 'policy',
         label: titleOf(object),
@@ -99,17 +106,17 @@ export function withRejection(
     : {
         label: titleOf(object),
         result: 'not-reached',
-        reason: `would ${isSame ? 'select the pod' : 'change the answer'}, but kube-apiserver rejects it`,
+        reason: `would ${isVerdictUnaffected ? 'select the pod' : 'change the answer'}, but kube-apiserver rejects it`,
         at: atValue(object.path),
         object,
       }
-  return (answers.length > 0 ? answers : value.flatMap(withoutPolicies)).map(answer => ({
+  return (answers.length > 0 ? answers : answersIfAccepted.flatMap(withoutPolicies)).map(answer => ({
     ...answer,
     reason: () =>
-      isOwnBinding && answer.trace().length === 0
-        ? describeOnlyBinding(object, value)
+      isBindingOfUser && answer.trace().length === 0
+        ? describeOnlyBinding(object, answersIfAccepted)
         : withNotes(answer.reason(), describeRejection(object)),
-    trace: () => [note, ...answer.trace()],
+    trace: () => [rejectionStep, ...answer.trace()],
   }))
 }
 
@@ -127,14 +134,19 @@ const describeOnlyBinding = (binding: KubernetesObject, asIfAccepted: readonly E
  * policies are rejected or cannot be built.
  */
 export function withoutPolicies({ kind, object }: ExplanationDraft): ExplanationDraft[] {
-  const common = { object, trace: () => [] }
+  const sharedFields = { object, trace: () => [] }
   if (kind === 'rbac')
     return [
-      { ...common, kind, reason: () => ({ text: 'No binding grants it' }), outcome: { allowed: false, dependsOn: [] } },
+      {
+        ...sharedFields,
+        kind,
+        reason: () => ({ text: 'No binding grants it' }),
+        outcome: { allowed: false, dependsOn: [] },
+      },
     ]
   if (kind !== 'network-policy') return []
-  const open = { egress: 'allowed', ingress: 'allowed' } as const
-  const outcome = { allowed: true, dependsOn: [], ...open, byPolicies: [], assumes: [] }
+  const allowedDirections = { egress: 'allowed', ingress: 'allowed' } as const
+  const outcome = { allowed: true, dependsOn: [], ...allowedDirections, byPolicies: [], assumes: [] }
   const reason = () => ({ text: 'No policy selects the pods' })
-  return [{ ...common, kind, reason, outcome: { ...outcome, defaultAllow: ['egress', 'ingress'] } }]
+  return [{ ...sharedFields, kind, reason, outcome: { ...outcome, defaultAllow: ['egress', 'ingress'] } }]
 }

@@ -47,9 +47,12 @@ const policiesIn = (file: SourceText): KubernetesObject[] =>
     .flatMap(({ uri, document }) => supportedObjects(uri, document))
     .flatMap(({ analyzer, object }) => (analyzer.id === 'audit-policy' ? [object] : []))
 
-/** Like `coverage`, for already parsed policies. Only the first policy is evaluated. */
+/**
+ * Computes the levels at which an audit policy logs security-relevant operations, such as reading a Secret. Only the
+ * first policy is evaluated. Returns undefined if there is none, or if kube-apiserver rejects it.
+ */
 export function computeCoverage(
-  [object, ...others]: readonly KubernetesObject[],
+  [object, ...otherPolicies]: readonly KubernetesObject[],
   { kubernetesVersion, operations: customOperations = {} }: CoverageOptions,
 ): Coverage | undefined {
   if (!object) return undefined
@@ -57,7 +60,7 @@ export function computeCoverage(
   const policy = readAcceptedAuditPolicy(object, version)
   if (!policy) return undefined
   const templatedRules = findTemplatedRules(object, version)
-  const hasOtherPolicies = others.length > 0
+  const hasOtherPolicies = otherPolicies.length > 0
   return {
     ...evaluateCoverage(policy, version, customOperations),
     dependsOn: [
@@ -80,27 +83,27 @@ function evaluateCoverage(
   customOperations: CustomOperations,
 ): Pick<Coverage, 'operations' | 'exceptions'> {
   const evaluate = compileAuditRules(policy, version)
-  const record = (
+  const evaluateRow = (
     { id, title, group }: Pick<Operation, 'id' | 'title' | 'group'>,
     { text, request }: Pick<TypicalRequest, 'text' | 'request'>,
   ): RecordedRequest => {
     const outcome = buildAuditOutcome(evaluate(request), request)
     return { id, title, group, request: text, ...toRecording(outcome), contains: contentOf(outcome) }
   }
-  const typical = listAuditOperations().flatMap(operation =>
-    operation.requests.map(request => record(operation, request)),
+  const typicalRows = listAuditOperations().flatMap(operation =>
+    operation.requests.map(request => evaluateRow(operation, request)),
   )
-  const varied = listAuditOperations()
-    .flatMap(operation => listOperationVariations(operation).map(request => record(operation, request)))
-    .filter(({ id, level }) => !typical.some(request => request.id === id && request.level === level))
-  const shown = new Set([...typical, ...varied].map(({ id, rule }) => `${id} ${rule}`))
-  const droppedInScopes = findDroppedInScopes(policy, version)
-    .flatMap(({ dropped }) => dropped.map(({ operation, request }) => record(operation, request)))
-    .filter(({ id, rule }) => !shown.has(`${id} ${rule}`))
-  const further = requestsOf(customOperations).map(({ title, text, request }) =>
-    record({ id: title, title, group: CUSTOM_GROUP_TITLE }, { text, request: normalizeRequest(request) }),
+  const rowsWithOtherLevel = listAuditOperations()
+    .flatMap(operation => listOperationVariations(operation).map(request => evaluateRow(operation, request)))
+    .filter(({ id, level }) => !typicalRows.some(request => request.id === id && request.level === level))
+  const listedRuleKeys = new Set([...typicalRows, ...rowsWithOtherLevel].map(({ id, rule }) => `${id} ${rule}`))
+  const droppedRows = findDroppedInScopes(policy, version)
+    .flatMap(({ dropped }) => dropped.map(({ operation, request }) => evaluateRow(operation, request)))
+    .filter(({ id, rule }) => !listedRuleKeys.has(`${id} ${rule}`))
+  const customRows = requestsOf(customOperations).map(({ title, text, request }) =>
+    evaluateRow({ id: title, title, group: CUSTOM_GROUP_TITLE }, { text, request: normalizeRequest(request) }),
   )
-  return { operations: [...typical, ...further], exceptions: [...varied, ...droppedInScopes] }
+  return { operations: [...typicalRows, ...customRows], exceptions: [...rowsWithOtherLevel, ...droppedRows] }
 }
 
 type CustomOperations = NonNullable<CoverageOptions['operations']>

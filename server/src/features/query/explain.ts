@@ -104,27 +104,27 @@ type FurtherSteps = (object: KubernetesObject, step: StepDraft) => TraceStep[]
 /** Turns an answer into its public form, in which objects and paths are replaced by files and ranges. */
 function toExplanation(
   answer: DeployedAnswer,
-  about: AnswerProvenance,
+  provenance: AnswerProvenance,
   locate: Locate,
   furtherSteps: FurtherSteps,
 ): Explanation {
-  const known = new Map<KubernetesObject, ObjectWithRanges>()
-  const locatedOf = (built: KubernetesObject): ObjectWithRanges => {
-    const before = known.get(built)
-    if (before) return before
-    const object = locate(built)
-    const located = { object, rangeOf: createRangeFinder(object) }
-    known.set(built, located)
-    return located
+  const locatedObjects = new Map<KubernetesObject, ObjectWithRanges>()
+  const locateWithCache = (builtObject: KubernetesObject): ObjectWithRanges => {
+    const cachedObject = locatedObjects.get(builtObject)
+    if (cachedObject) return cachedObject
+    const object = locate(builtObject)
+    const locatedObject = { object, rangeOf: createRangeFinder(object) }
+    locatedObjects.set(builtObject, locatedObject)
+    return locatedObject
   }
   const { object, trace, reason: _, about: __, ...result } = answer
-  const steps = trace().map(step => toStep(object, step, locatedOf, furtherSteps))
+  const steps = trace().map(step => toStep(object, step, locateWithCache, furtherSteps))
   return {
     ...result,
-    ...about,
+    ...provenance,
     ...formatVerdict(answer),
     uri: object.uri,
-    document: locatedOf(object).object.index,
+    document: locateWithCache(object).object.index,
     trace: steps,
   }
 }
@@ -136,26 +136,26 @@ interface ObjectWithRanges {
 
 /** Converts a draft step to a public `TraceStep` with its source range. A step about a whole object becomes a note. */
 function toStep(
-  around: KubernetesObject,
+  parentObject: KubernetesObject,
   step: StepDraft,
-  locatedOf: (object: KubernetesObject) => ObjectWithRanges,
-  furtherSteps: FurtherSteps,
+  locateObject: (object: KubernetesObject) => ObjectWithRanges,
+  listExtraSteps: FurtherSteps,
 ): TraceStep {
-  const { role = 'condition', label, result, reason, at, steps, object = around, ...details } = step
-  const written = findWrittenPlace(object, at)
-  const below = [
-    ...(steps ?? []).map(inner => toStep(object, inner, locatedOf, furtherSteps)),
-    ...furtherSteps(object, step),
+  const { role = 'condition', label, result, reason, at, steps, object = parentObject, ...details } = step
+  const sourcePlace = findWrittenPlace(object, at)
+  const childSteps = [
+    ...(steps ?? []).map(childStep => toStep(object, childStep, locateObject, listExtraSteps)),
+    ...listExtraSteps(object, step),
   ]
   return {
     role: at.path.length <= object.path.length && !at.span ? 'note' : role,
     label,
     result,
     reason,
-    uri: written.object.uri,
-    range: locatedOf(written.object).rangeOf(written.at),
+    uri: sourcePlace.object.uri,
+    range: locateObject(sourcePlace.object).rangeOf(sourcePlace.at),
     path: formatPlace(object.outerPath, at),
     ...details,
-    ...((steps || below.length > 0) && { steps: below }),
+    ...((steps || childSteps.length > 0) && { steps: childSteps }),
   }
 }

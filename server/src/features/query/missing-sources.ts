@@ -13,16 +13,21 @@ import { isEnabled, isEntryPoint } from '../../workspace/target.ts'
 /**
  * Lists the remote sources that `whichrule download` has to fetch. Once downloaded, they can reference further sources.
  */
-export function* findMissingSources(snapshot: Snapshot, { target: name }: ExplainOptions = {}): Task<RemoteSource[]> {
-  const { built, charts } = yield* snapshot.targets()
-  const isAsked = ({ path }: { path: string }) => typeof name !== 'string' || snapshot.nameOf(path) === name
-  const isWanted = name === undefined ? createAppliedTest(built) : () => true
+export function* findMissingSources(
+  snapshot: Snapshot,
+  { target: requestedTarget }: ExplainOptions = {},
+): Task<RemoteSource[]> {
+  const { built: builtTargets, charts } = yield* snapshot.targets()
+  const isRequestedTarget = ({ path }: { path: string }) =>
+    typeof requestedTarget !== 'string' || snapshot.nameOf(path) === requestedTarget
+  // A gap is a source that could not be read. Unless the user names a target, those that nothing deploys are skipped.
+  const isGapNeeded = requestedTarget === undefined ? createAppliedTest(builtTargets) : () => true
   const sources = [
-    ...built
-      .filter(isAsked)
-      .flatMap(target => target.gaps.filter(gap => isWanted(gap, target)))
+    ...builtTargets
+      .filter(isRequestedTarget)
+      .flatMap(target => target.gaps.filter(gap => isGapNeeded(gap, target)))
       .flatMap(gap => remoteSourceOf(gap) ?? []),
-    ...charts.filter(isAsked).flatMap(({ chart }) => chart.missingSources),
+    ...charts.filter(isRequestedTarget).flatMap(({ chart }) => chart.missingSources),
   ]
   return distinctBy(sources, keyOfSource)
 }

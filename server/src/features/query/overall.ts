@@ -21,18 +21,19 @@ export interface Overall {
 type CommandAnswers = readonly { request: Request; explanations: readonly (Explanation | ExplanationDraft)[] }[]
 
 /**
- * Returns the overall verdict for a kubectl command with several requests. `main` is the index of its primary request.
+ * Returns the overall RBAC verdict for a kubectl command, such as "Allowed: all 3 requests", and the index of the
+ * deciding request. There is no summary text if fewer than two requests have a verdict.
  */
-export function summarizeCommand(answers: CommandAnswers, main = 0): Overall {
+export function summarizeCommand(answers: CommandAnswers, mainIndex = 0): Overall {
   const verdicts = answers.map(listRbacVerdicts)
-  if (verdicts.filter(({ length }) => length > 0).length < 2) return { deciding: main }
-  const { deciding, failure, condition } = decideCommand(answers, main)
+  if (verdicts.filter(({ length }) => length > 0).length < 2) return { deciding: mainIndex }
+  const { deciding, failure, condition } = decideCommand(answers, mainIndex)
   if (failure) return { deciding, text: formatFailure(failure, condition), ...(condition && { condition }) }
-  const dispensable = verdicts.findIndex(words => words.some(word => word !== 'Allowed'))
-  const request = answers[dispensable]?.request
+  const optionalRequestIndex = verdicts.findIndex(words => words.some(word => word !== 'Allowed'))
+  const request = answers[optionalRequestIndex]?.request
   return request
-    ? { deciding: main, text: `Allowed: the command also works without ${formatRequestTitle(request)}` }
-    : { deciding: main, text: `Allowed: all ${answers.length} requests` }
+    ? { deciding: mainIndex, text: `Allowed: the command also works without ${formatRequestTitle(request)}` }
+    : { deciding: mainIndex, text: `Allowed: all ${answers.length} requests` }
 }
 
 /**
@@ -62,21 +63,22 @@ interface Decision {
 }
 
 /**
- * Finds the request that decides a command. A command fails if any required request is denied. A certain failure takes
- * precedence over a conditional failure.
+ * Finds the request that makes a kubectl command fail, or else returns `mainIndex`. Some requests are only sent in one
+ * state (`onlyIf`): "apply" patches an existing object, and creates a missing one. A denial is certain, and takes
+ * precedence, if its request is always sent or if both states are denied.
  */
-export function decideCommand(answers: CommandAnswers, main = 0): Decision {
-  const denied = listFailures(answers, 'Denied')
-  const certain = denied.find(failure => !failure.request.onlyIf || findFailureInOtherState(failure, denied))
-  const failures = [...denied, ...listFailures(answers, 'Depends')]
-  const first = certain ?? failures[0]
-  if (!first) return { deciding: main }
-  const otherFailure = findFailureInOtherState(first, failures)
-  const isAlways = otherFailure?.verdict === first.verdict
+export function decideCommand(answers: CommandAnswers, mainIndex = 0): Decision {
+  const denials = listFailures(answers, 'Denied')
+  const certainDenial = denials.find(failure => !failure.request.onlyIf || findFailureInOtherState(failure, denials))
+  const failures = [...denials, ...listFailures(answers, 'Depends')]
+  const firstFailure = certainDenial ?? failures[0]
+  if (!firstFailure) return { deciding: mainIndex }
+  const otherFailure = findFailureInOtherState(firstFailure, failures)
+  const failsInBothStates = otherFailure?.verdict === firstFailure.verdict
   // Prefer the failure of a post-authorization check, because granting the missing verb would only run into that check
   // next.
-  const failure = isAlways && otherFailure.check && !first.check ? otherFailure : first
-  return { deciding: failure.index, failure, ...(!isAlways && { condition: first.request.onlyIf }) }
+  const failure = failsInBothStates && otherFailure.check && !firstFailure.check ? otherFailure : firstFailure
+  return { deciding: failure.index, failure, ...(!failsInBothStates && { condition: firstFailure.request.onlyIf }) }
 }
 
 const listFailures = (answers: CommandAnswers, verdict: VerdictWord): Failure[] =>

@@ -33,9 +33,13 @@ type Settings = ExplainOptions & { locate?: Locate }
 
 /** Lists a user's permissions, each with the source location of the rule that grants it. */
 export function* listPermissions(who: Who, snapshot: Snapshot, settings: Settings): Task<Permissions> {
-  const { user, doubt } = findMeantUser(who.user, snapshotForTarget(snapshot, settings), settings.namespace)
+  const { user, doubt: ambiguityNote } = findMeantUser(
+    who.user,
+    snapshotForTarget(snapshot, settings),
+    settings.namespace,
+  )
   const groups = groupsOfUser(user, who.groups)
-  if (doubt)
+  if (ambiguityNote)
     return {
       user,
       groups,
@@ -43,14 +47,14 @@ export function* listPermissions(who: Who, snapshot: Snapshot, settings: Setting
       byDefault: [],
       dependsOn: [`which account ${user} is`],
       ...emptyProvenance(),
-      notes: [doubt],
+      notes: [ambiguityNote],
     }
-  const { rows, ...rest } = yield* findWidestList(
+  const { rows, ...rest } = yield* queryMergedList(
     snapshot,
     settings,
     listParticipants({ verb: '', user }),
-    (rbac, ...given) => {
-      const draft = rbac.questions.permissions?.(...given, { user, groups })
+    (rbac, ...policiesAndContext) => {
+      const draft = rbac.questions.permissions?.(...policiesAndContext, { user, groups })
       return draft && { ...draft, rows: draft.permissions }
     },
   )
@@ -61,7 +65,7 @@ export function* listPermissions(who: Who, snapshot: Snapshot, settings: Setting
 export function* listHolders(request: ApiRequest, snapshot: Snapshot, settings: Settings): Task<Holders> {
   const namespace = request.namespace?.replace(ANY_NAMESPACE, '')
   const participants: Participant[] = [{ type: 'namespace', namespace, isClusterWide: !request.namespace }]
-  const { rows, ...rest } = yield* findWidestList(snapshot, settings, participants, (rbac, ...given) => {
+  const { rows, ...rest } = yield* queryMergedList(snapshot, settings, participants, (rbac, ...given) => {
     const draft = rbac.questions.holders?.(...given, request)
     return draft && { ...draft, rows: draft.holders }
   })
@@ -104,10 +108,10 @@ type AskList<R extends Row, Default> = (
 ) => List<R, Default> | undefined
 
 /**
- * Runs a list query and merges the results of alternative clusters: first the longest list, then the rows that only
- * other clusters have.
+ * Lists a user's permissions, or the holders of a permission, across alternative clusters such as a dev and a prod
+ * overlay. The longest list comes first, followed by the rows that only other clusters have.
  */
-function* findWidestList<R extends Row, Default>(
+function* queryMergedList<R extends Row, Default>(
   snapshot: Snapshot,
   settings: Settings,
   participants: readonly Participant[],
@@ -120,7 +124,7 @@ function* findWidestList<R extends Row, Default>(
     answer.value.rows,
     answer.alternatives.flatMap(({ value }) => value.rows),
   )
-  const about = yield* answer.provenance()
+  const provenance = yield* answer.provenance()
   return {
     rows: withTargets(rows, answer.byName()).map(createRangeAdder(locate)),
     byDefault,
@@ -128,8 +132,8 @@ function* findWidestList<R extends Row, Default>(
       ...(answer.hasNoTarget && snapshot.files.size > 0 ? [NOT_IN_FILES] : []),
       ...dependsOn,
     ]),
-    ...about,
-    notes: [...notes, ...about.notes],
+    ...provenance,
+    notes: [...notes, ...provenance.notes],
   }
 }
 
@@ -191,20 +195,20 @@ interface FingerprintedList<R extends Row, Default> extends List<R, Default> {
 }
 
 /**
- * Adds two lazy fingerprints to a cluster's list, so that alternatives with the same result are shown once. The
- * fingerprints ignore the caveat that the files specify no namespace.
+ * Adds two lazy fingerprints to a list, so that overlays with the same result are shown once: `grants` covers the rows'
+ * content, and `places` their source locations. Both ignore the caveat that the files specify no namespace.
  */
 function withFingerprints<R extends Row, Default>(
   list: List<R, Default>,
   namespace: string,
 ): FingerprintedList<R, Default> {
   const { rows, dependsOn } = list
-  const unknown = dependsOn.filter(reason => reason !== FILES_NAMESPACE_REASON)
+  const caveats = dependsOn.filter(reason => reason !== FILES_NAMESPACE_REASON)
   return {
     ...list,
     namespace,
-    grants: once(() => [...rows.map(serializeRow), ...unknown].sort().join()),
-    places: once(() => JSON.stringify([rows.map(({ object, at }) => [object.uri, object.index, at]), unknown.length])),
+    grants: once(() => [...rows.map(serializeRow), ...caveats].sort().join()),
+    places: once(() => JSON.stringify([rows.map(({ object, at }) => [object.uri, object.index, at]), caveats.length])),
   }
 }
 

@@ -14,8 +14,8 @@ export function parseScope(text: string): { namespace?: string; kind?: string; n
 }
 
 /**
- * Resolves a scope to a workload filter. A name without a namespace is first looked up in the namespace that the files
- * are applied to, and otherwise matches in all namespaces.
+ * Converts a text such as "shop/web" or "web" to a workload filter; undefined matches all workloads. A name without a
+ * namespace is first looked up in the namespace that the files are applied to, and otherwise matches in all namespaces.
  */
 export function resolveReachScope(
   text: string | undefined,
@@ -23,11 +23,11 @@ export function resolveReachScope(
 ): Omit<ReachScope, 'mostConnections'> {
   if (text === undefined) return { title: '', isIn: () => true }
   const { namespace, kind, name } = parseScope(text)
-  const isNamed = (workload: Pick<Workload, 'kind' | 'name'>) =>
+  const matchesKindAndName = (workload: Pick<Workload, 'kind' | 'name'>) =>
     workload.name === (name ?? workload.name) && workload.kind === (kind ?? workload.kind)
-  const home = namespace ?? cluster.workloadsIn(cluster.namespace).find(isNamed)?.namespace
+  const scopeNamespace = namespace ?? cluster.workloadsIn(cluster.namespace).find(matchesKindAndName)?.namespace
   return {
     title: name === undefined ? (namespace ?? '') : text,
-    isIn: workload => isNamed(workload) && workload.namespace === (home ?? workload.namespace),
+    isIn: workload => matchesKindAndName(workload) && workload.namespace === (scopeNamespace ?? workload.namespace),
   }
 }

@@ -34,12 +34,6 @@ export function listWorkloads(given: Snapshot, options: ExplainOptions): readonl
   return distinctBy(workloads, ({ kind, namespace, name }) => `${kind} ${namespace}/${name}`)
 }
 
-/**
- * The connection limit for human-readable output. Computing this many takes a few seconds, and no one reads a longer
- * list.
- */
-export const MAX_LISTED_CONNECTIONS = 100_000
-
 interface ReachSettings extends ReachOptions {
   locate?: Locate
   /** The maximum number of connections to compute. Default: unlimited. */
@@ -68,8 +62,8 @@ export function* listConnections(snapshot: Snapshot, settings: ReachSettings): T
 }
 
 /**
- * Builds a query that only performs target selection, and returns the cluster as its answer. Two clusters are equal if
- * they have the same policies, workloads and Services.
+ * Builds an `askSnapshot` query that evaluates nothing, and only picks the cluster (such as the dev or the prod
+ * overlay) with the most policies, workloads and Services.
  */
 function createClusterQuery(analyzer: Analyzer, participants: readonly Participant[]): SnapshotQuery<Cluster> {
   const objectsIn = (cluster: Cluster) => cluster.memo(collectNetworkObjects)
@@ -106,15 +100,15 @@ const EMPTY_REACH: Reach = {
   leftOut: 0,
 }
 
-/** Converts places to ranges. Walks the tree of each object only once. */
+/** Replaces the object and field path of each workload, policy and rule with a file URI and a text range. */
 function withRanges(reach: ReachDraft, locate: Locate): Reach {
-  const locatedOf = memoize((built: KubernetesObject) => {
+  const locateWithCache = memoize((built: KubernetesObject) => {
     const object = locate(built)
     return { uri: object.uri, document: object.index, rangeOf: createRangeFinder(object) }
   })
   const locationOf = (built: Pick<ReachDraft['policies'][number], 'object' | 'at'>) => {
     const { object, at } = findWrittenPlace(built.object, built.at)
-    const { rangeOf, ...place } = locatedOf(object)
+    const { rangeOf, ...place } = locateWithCache(object)
     return { ...place, range: rangeOf(at) }
   }
   return {

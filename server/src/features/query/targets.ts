@@ -38,9 +38,12 @@ export function listAllGaps(
     const kustomization = project().kustomizationAt(folder)
     return kustomization && listInputsOfUnknownChanges(kustomization, project())
   })
-  const values = new Set(listUnknownValues(gaps))
-  const changes = resources.flatMap(({ object, optional }): Gap | [] =>
-    object.changedBy !== undefined && !values.has(object.changedBy) && optional === undefined && isRelevant(object)
+  const unknownValues = new Set(listUnknownValues(gaps))
+  const unknownChangeGaps = resources.flatMap(({ object, optional: disabledPart }): Gap | [] =>
+    object.changedBy !== undefined &&
+    !unknownValues.has(object.changedBy) &&
+    disabledPart === undefined &&
+    isRelevant(object)
       ? {
           id: `changes ${object.changedBy} ${object.kind} ${readObjectName(object).name}`,
           reason: `the changes that ${formatFolderTitle(object.changedBy)} makes to ${object.kind} ${readObjectName(object).name}`,
@@ -50,7 +53,7 @@ export function listAllGaps(
         }
       : [],
   )
-  return [...new Map([...gaps, ...changes].map(gap => [gap.id, gap])).values()]
+  return [...new Map([...gaps, ...unknownChangeGaps].map(gap => [gap.id, gap])).values()]
 }
 
 /** The rows of "whichrule targets". Folders without Kubernetes objects are left out. */
@@ -58,13 +61,15 @@ export function* listTargets(snapshot: Snapshot, options: ExplainOptions): Task<
   return (yield* loadAllTargets(snapshot, options)).flatMap(target => {
     const { source, path, resources } = target
     const gaps = listAllGaps(target, snapshot)
-    const objects = resources.filter(({ object, optional }) => object.kind !== undefined && optional === undefined)
-    if (source === 'files' && objects.length + gaps.length === 0) return []
+    const enabledObjects = resources.filter(
+      ({ object, optional: disabledPart }) => object.kind !== undefined && disabledPart === undefined,
+    )
+    if (source === 'files' && enabledObjects.length + gaps.length === 0) return []
     return {
       name: snapshot.nameOf(path),
       source,
       path,
-      objects: objects.length,
+      objects: enabledObjects.length,
       assumptions: collectAssumptions(target),
       gaps: gaps.map(({ reason }) => reason),
       ...(gaps.some(canBeDownloaded) && { needsDownload: true as const }),

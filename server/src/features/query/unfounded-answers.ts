@@ -20,8 +20,8 @@ export const NOT_IN_FILES = 'objects that are not in these files'
 type Answered = Pick<SnapshotAnswer<unknown>, 'gaps' | 'conditions' | 'hasNoTarget'>
 
 /**
- * Replaces a verdict with "depends" and the reason "These files have nothing about…". `draft` is the answer for all
- * targets combined, from which only the "Did you mean" suggestion is shown.
+ * Replaces a verdict with "depends" for a request whose service account, user or pods are in none of the files. Of the
+ * original explanation in `draft`, only the "Did you mean" suggestion is kept.
  */
 export function withoutVerdict(
   draft: ExplanationDraft,
@@ -38,14 +38,18 @@ export function withoutVerdict(
       suggestion,
     }
   }
-  const open = {
+  const dependsOutcome = {
     allowed: 'depends' as const,
     dependsOn: [NOT_IN_FILES, ...reasonsOf(gaps).slice(0, DISPLAY_LIMITS.names)],
   }
-  const common = { reason, trace: () => [] }
-  if (draft.kind === 'rbac') return { ...draft, ...common, outcome: open }
+  const sharedFields = { reason, trace: () => [] }
+  if (draft.kind === 'rbac') return { ...draft, ...sharedFields, outcome: dependsOutcome }
   const sides = { egress: 'depends', ingress: 'depends' } as const
-  return { ...draft, ...common, outcome: { ...open, ...sides, byPolicies: [], defaultAllow: [], assumes: [] } }
+  return {
+    ...draft,
+    ...sharedFields,
+    outcome: { ...dependsOutcome, ...sides, byPolicies: [], defaultAllow: [], assumes: [] },
+  }
 }
 
 function titlesOf(participants: readonly Participant[]): string[] {
@@ -83,35 +87,39 @@ const EVIDENCE = {
 }
 
 /**
- * Reconciles an answer with a pasted denial. If the files allow the request, notes that the cluster must differ from
- * them. Otherwise the verdict is a definite denial, and gaps (unread sources) become notes, since they evidently did
- * not allow the request.
+ * Adjusts an answer if the user has pasted proof of a denial, such as a "Forbidden" error. If the files allow the
+ * request, a note says that the cluster must differ from them. Otherwise "depends" becomes "denied", and the sources
+ * that could not be read (gaps) become notes.
  */
-export function withEvidence(draft: ExplanationDraft, answered: Answered, snapshot: Snapshot): ExplanationDraft {
+export function withEvidence(draft: ExplanationDraft, queryResult: Answered, snapshot: Snapshot): ExplanationDraft {
   if (draft.kind !== 'rbac' && draft.kind !== 'network-policy') return draft
-  const { gaps, conditions, hasNoTarget } = answered
-  const words = EVIDENCE[draft.kind]
+  const { gaps, conditions, hasNoTarget } = queryResult
+  const phrases = EVIDENCE[draft.kind]
   // Without a target, a connection is only allowed because no file has a policy for it.
   if (draft.outcome.allowed === true && (draft.kind === 'rbac' || !hasNoTarget)) {
     const causes =
       gaps.length > 0
         ? [`The cause can be in ${formatShortList(reasonsOf(gaps), unquoted)}`]
         : ['They may not be applied yet']
-    const notes = [`But ${words.event}, so the cluster must differ from these files`, ...causes]
+    const notes = [`But ${phrases.event}, so the cluster must differ from these files`, ...causes]
     return { ...draft, reason: () => withNotes(draft.reason(), ...notes), clusterDifference: notes }
   }
   const notes = [
     ...conditions.map(formatUnchecked),
-    ...(hasNoTarget ? [`These files have nothing about ${words.about}`, ...describeUnreadToolFiles(snapshot)] : []),
+    ...(hasNoTarget ? [`These files have nothing about ${phrases.about}`, ...describeUnreadToolFiles(snapshot)] : []),
   ]
   const reason = (): Reason => {
     if (draft.outcome.allowed === false) return withNotes(draft.reason(), ...notes)
     const { text, notes: reasonNotes = [], suggestion } = draft.reason()
-    return { text: `${words.source} shows it, and ${words.open}`, notes: [text, ...reasonNotes, ...notes], suggestion }
+    return {
+      text: `${phrases.source} shows it, and ${phrases.open}`,
+      notes: [text, ...reasonNotes, ...notes],
+      suggestion,
+    }
   }
-  const denied = { allowed: false, dependsOn: [] }
-  if (draft.kind === 'rbac') return { ...draft, reason, outcome: { ...draft.outcome, ...denied } }
-  return { ...draft, reason, outcome: { ...draft.outcome, ...denied } }
+  const deniedOutcome = { allowed: false, dependsOn: [] }
+  if (draft.kind === 'rbac') return { ...draft, reason, outcome: { ...draft.outcome, ...deniedOutcome } }
+  return { ...draft, reason, outcome: { ...draft.outcome, ...deniedOutcome } }
 }
 
 /** Formats an unknown that a pasted denial makes irrelevant: "4 remote sources were not checked". */

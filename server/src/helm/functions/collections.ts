@@ -65,6 +65,7 @@ function dict(values: readonly Value[]): Dict {
   return made
 }
 
+/** Implements Sprig's `dig KEY... DEFAULT MAP`, which returns DEFAULT if one of the nested keys is missing. */
 function dig(args: readonly Value[]): Value {
   let value = args.at(-1) ?? null
   if (args.length < 3) failRendering('dig needs at least three arguments')

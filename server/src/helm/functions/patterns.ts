@@ -5,6 +5,10 @@ import { findPatternMatches, isValidGoPattern, type Match, quotePattern } from '
 import { createStringList, NIL_LIST } from '../value.ts'
 import { defineFunction, type Functions, requireKnown } from './signature.ts'
 
+/**
+ * Replaces all matches of a Go regular expression. A text with a placeholder (an unknown value) becomes entirely
+ * unknown.
+ */
 function replaceMatches(pattern: string, text: string, replacement: (match: Match) => string): string {
   if (hasPlaceholder(text)) return PLACEHOLDER.repeat(text.length)
   let [result, at] = ['', 0]
@@ -33,16 +37,17 @@ function findAll(pattern: string, text: string, count: number): string[] {
   return count === 0 ? [] : matches
 }
 
-function splitAtMatches(pattern: string, text: string, count: number): string[] {
-  if (count === 0) return []
+/** Implements Go's Regexp.Split. A negative `maxParts` means no limit. */
+function splitAtMatches(pattern: string, text: string, maxParts: number): string[] {
+  if (maxParts === 0) return []
   const parts: string[] = []
-  let [at, last] = [0, 0]
+  let [partStart, lastMatchStart] = [0, 0]
   for (const { start, end } of findPatternMatches(pattern, requireKnown(text))) {
-    if (parts.length === count - 1) break
-    if (end > 0) parts.push(text.slice(at, start))
-    ;[at, last] = [end, start]
+    if (parts.length === maxParts - 1) break
+    if (end > 0) parts.push(text.slice(partStart, start))
+    ;[partStart, lastMatchStart] = [end, start]
   }
-  return last < text.length || text === '' ? [...parts, text.slice(at)] : parts
+  return lastMatchStart < text.length || text === '' ? [...parts, text.slice(partStart)] : parts
 }
 
 export const PATTERN_FUNCTIONS: Functions = {

@@ -86,22 +86,24 @@ function spendSize(value: Result): void {
  * Calls a template function: checks and converts its arguments, charges the budget, and carries source locations over
  * to a string result.
  */
-export function invokeFunction(name: string, { signature, run }: TemplateFunction, given: readonly Result[]): Result {
+export function invokeFunction(name: string, { signature, run }: TemplateFunction, rawArgs: readonly Result[]): Result {
+  // A signature has one letter of `PARAMETERS` per parameter: "sa*" is a string, and then any number of values.
   const isVariadic = signature.endsWith('*')
-  const fixed = isVariadic ? signature.length - 2 : signature.length
-  if (isVariadic ? given.length < fixed : given.length !== fixed)
+  const fixedCount = isVariadic ? signature.length - 2 : signature.length
+  if (isVariadic ? rawArgs.length < fixedCount : rawArgs.length !== fixedCount)
     failRendering(
-      `wrong number of arguments for ${name}: expected ${isVariadic ? 'at least ' : ''}${fixed}, got ${given.length}`,
+      `wrong number of arguments for ${name}: expected ${isVariadic ? 'at least ' : ''}${fixedCount}, got ${rawArgs.length}`,
     )
-  if (/[nf]/.test(signature) && given.map(toPlainValue).some(isUnknownValue)) return PLACEHOLDER
-  const args = given.map((arg, i) => {
+  // "n" and "f" are numbers. Arithmetic on an unknown value, such as a random number, has an unknown result.
+  if (/[nf]/.test(signature) && rawArgs.map(toPlainValue).some(isUnknownValue)) return PLACEHOLDER
+  const args = rawArgs.map((arg, i) => {
     const value = toPlainValue(arg)
     spendSize(value)
-    return PARAMETERS[signature[Math.min(i, fixed)] as Letter](value, name, arg)
+    return PARAMETERS[signature[Math.min(i, fixedCount)] as Letter](value, name, arg)
   })
-  const result = isVariadic ? run(...args.slice(0, fixed), args.slice(fixed)) : run(...args)
+  const result = isVariadic ? run(...args.slice(0, fixedCount), args.slice(fixedCount)) : run(...args)
   spendSize(result)
-  if (typeof result !== 'string' || !given.some(isTraced)) return result
-  const inputs = given.filter(isTraced)
+  if (typeof result !== 'string' || !rawArgs.some(isTraced)) return result
+  const inputs = rawArgs.filter(isTraced)
   return inputs.find(({ text }) => text === result) ?? deriveTraced(result, inputs)
 }

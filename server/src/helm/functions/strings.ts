@@ -74,21 +74,22 @@ function wordsOf(text: string): string[] {
   return text.split(/[_ -]|(?<=[a-z])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])/)
 }
 
+/** Implements Sprig's `wrap`. Lines only break at spaces, so a long word can exceed `width`. */
 function wrap(width: number, text: string): string {
   const lines: string[] = []
-  let at = 0
-  while (text.length - at > Math.max(width, 1)) {
-    if (text[at] === ' ') {
-      at++
+  let lineStart = 0
+  while (text.length - lineStart > Math.max(width, 1)) {
+    if (text[lineStart] === ' ') {
+      lineStart++
       continue
     }
-    const before = text.lastIndexOf(' ', at + width)
-    const end = before >= at ? before : text.indexOf(' ', at + width)
+    const lastFittingSpace = text.lastIndexOf(' ', lineStart + width)
+    const end = lastFittingSpace >= lineStart ? lastFittingSpace : text.indexOf(' ', lineStart + width)
     if (end < 0) break
-    lines.push(text.slice(at, end))
-    at = end + 1
+    lines.push(text.slice(lineStart, end))
+    lineStart = end + 1
   }
-  return [...lines, text.slice(at)].join('\n')
+  return [...lines, text.slice(lineStart)].join('\n')
 }
 
 function cleanPath(path: string): string {

@@ -65,6 +65,7 @@ interface Frame extends Environment {
   hasText?: boolean
 }
 
+/** Runs a Go template with `dot` as "." and "$", and returns its output with a source map. */
 export function executeTemplate({ body, source }: Template, dot: Result, environment: Environment): Traced {
   const { find, onRead, tracer, depth, isCondition } = environment
   if (depth > INPUT_LIMITS.chart.depth)
@@ -106,6 +107,9 @@ function tpl(frame: Frame, text: string, source: Source, dot: Result): Traced {
 
 type Jump = 'break' | 'continue' | undefined
 
+/**
+ * Runs statements until one signals "break" or "continue", and returns that signal. Adds a source location to errors.
+ */
 function runAll(frame: Frame, statements: readonly Statement[], dot: Result): Jump {
   spendSteps(1 + statements.length)
   for (const statement of statements) {
@@ -132,6 +136,7 @@ function print(frame: Frame, span: Statement, result: Result): undefined {
   frame.text += text
 }
 
+/** Runs one Go template statement. Returns "break" or "continue" for the enclosing range, or else undefined. */
 function run(frame: Frame, statement: Statement, dot: Result): Jump {
   switch (statement.type) {
     case 'text':
@@ -139,6 +144,7 @@ function run(frame: Frame, statement: Statement, dot: Result): Jump {
       return print(frame, statement, statement.text)
     case 'action': {
       const result = evaluatePipeline(frame, statement.pipeline, dot)
+      // An action that sets variables, such as {{ $x := 1 }}, prints nothing.
       return statement.pipeline.slots.length > 0 ? undefined : print(frame, statement, result)
     }
     case 'template': {
@@ -147,10 +153,10 @@ function run(frame: Frame, statement: Statement, dot: Result): Jump {
     }
     case 'if':
     case 'with': {
-      const outer = frame.isCondition
+      const wasInCondition = frame.isCondition
       frame.isCondition ||= statement.type === 'if'
       const result = evaluatePipeline(frame, statement.pipeline, dot)
-      frame.isCondition = outer
+      frame.isCondition = wasInCondition
       const branch = isTruthy(toPlainValue(result)) ? 'body' : 'otherwise'
       frame.tracer?.onBranch(statement, branch)
       if (branch === 'otherwise') return runAll(frame, statement.otherwise, dot)
@@ -181,6 +187,7 @@ function runRange(frame: Frame, control: Control, dot: Result): Jump {
   frame.tracer?.onBranch(control, entries.length > 0 ? 'body' : 'otherwise')
   spendSteps(entries.length * (1 + pipeline.slots.length / 16))
   for (const entry of entries) {
+    // An entry is [key, value]. `range $k, $v :=` binds both, and `range $v :=` only the value.
     for (const [i, slot] of pipeline.slots.entries()) frame.variables[slot] = entry[i + 2 - pipeline.slots.length]
     if (runAll(frame, body, entry[1]) === 'break') break
   }
@@ -207,10 +214,11 @@ function evaluateOperand(frame: Frame, head: Operand, dot: Result): Result {
   return head.value ?? undefined
 }
 
-function evaluateCommand(frame: Frame, { head, args }: Command, dot: Result, piped: readonly Result[]): Result {
+/** Evaluates one stage of a pipeline, such as `.Files.Get "a"`. `pipedArgs` has the previous stage's result, if any. */
+function evaluateCommand(frame: Frame, { head, args }: Command, dot: Result, pipedArgs: readonly Result[]): Result {
   const { fields } = head
   spendSteps(1 + args.length + fields.length)
-  if (head.type === 'function' && fields.length === 0) return callFunction(frame, head.name, args, dot, piped)
+  if (head.type === 'function' && fields.length === 0) return callFunction(frame, head.name, args, dot, pipedArgs)
   if (head.type === 'dot') frame.tracer?.onDot?.()
   if (head.type === 'variable') frame.tracer?.onVariable?.(frame.variables, head.slot)
   let result = dot
@@ -219,11 +227,12 @@ function evaluateCommand(frame: Frame, { head, args }: Command, dot: Result, pip
     result = head.slot < 0 ? failRendering('undefined variable') : frame.variables[head.slot]
   else if (head.type === 'pipeline') result = evaluatePipeline(frame, head.pipeline, dot)
   else if (head.type === 'function') result = callFunction(frame, head.name, [], dot, [])
-  const given = args.length + piped.length > 0 ? [...args.map(arg => evaluateOperand(frame, arg, dot)), ...piped] : []
-  if (fields.length === 0 && given.length > 0)
+  const methodArgs =
+    args.length + pipedArgs.length > 0 ? [...args.map(arg => evaluateOperand(frame, arg, dot)), ...pipedArgs] : []
+  if (fields.length === 0 && methodArgs.length > 0)
     failRendering('cannot give an argument to something that is not a function')
   for (let i = 0; i < fields.length && result !== undefined; i++)
-    result = readField(frame, toPlainValue(result), fields[i] as string, i === fields.length - 1 ? given : [])
+    result = readField(frame, toPlainValue(result), fields[i] as string, i === fields.length - 1 ? methodArgs : [])
   return result
 }
 
@@ -239,12 +248,16 @@ function readField(frame: Frame, receiver: Value, name: string, args: readonly R
   return receiver.get(name)?.value ?? (receiver.type === 'map[string]string' ? '' : null)
 }
 
+/**
+ * Calls a template function. `and` and `or` short-circuit. `include` and `tpl` are defined here, because they need the
+ * frame; their signature "sr" means a string, and any value with its source map.
+ */
 function callFunction(
   frame: Frame,
   name: string,
   args: readonly Operand[],
   dot: Result,
-  piped: readonly Result[],
+  pipedArgs: readonly Result[],
 ): Result {
   if (name === 'and' || name === 'or') {
     let result: Result
@@ -252,26 +265,26 @@ function callFunction(
       result = evaluateOperand(frame, arg, dot)
       if (isTruthy(toPlainValue(result)) === (name === 'or')) return result
     }
-    return piped.length > 0 ? piped[0] : result
+    return pipedArgs.length > 0 ? pipedArgs[0] : result
   }
-  const given = args.map(arg => evaluateOperand(frame, arg, dot))
-  given.push(...piped)
-  frame.tracer?.onCall?.(name, given.map(toPlainValue))
+  const argValues = args.map(arg => evaluateOperand(frame, arg, dot))
+  argValues.push(...pipedArgs)
+  frame.tracer?.onCall?.(name, argValues.map(toPlainValue))
   if (name === 'include')
     return invokeFunction(
       name,
       defineFunction('sr', (template, data) => include(frame, template, data)),
-      given,
+      argValues,
     )
-  const source = isTraced(given[0]) ? given[0] : NOWHERE
+  const source = isTraced(argValues[0]) ? argValues[0] : NOWHERE
   if (name === 'tpl')
     return invokeFunction(
       name,
       defineFunction('sr', (text, data) => tpl(frame, text, source, data)),
-      given,
+      argValues,
     )
-  if (frame.onRead) reportKeys(frame, name, given.map(toPlainValue))
-  return invokeFunction(name, FUNCTIONS.get(name) ?? failAsUnsupported(`the function "${name}"`), given)
+  if (frame.onRead) reportKeys(frame, name, argValues.map(toPlainValue))
+  return invokeFunction(name, FUNCTIONS.get(name) ?? failAsUnsupported(`the function "${name}"`), argValues)
 }
 
 /** Reports the map lookups of `index`, `get` and `dig` to `onRead`. */

@@ -104,13 +104,14 @@ function parseOperand(parser: Parser): Operand {
   return operand
 }
 
+/** Parses a pipeline such as `$x := f 1 | g`. `slots` are the indexes of the variables that it declares or assigns. */
 function parsePipeline(parser: Parser): Pipeline {
-  const names: string[] = []
+  const variableNames: string[] = []
   if (peek(parser)?.[0] === '$' && [':=', '=', ','].includes(peek(parser, 1) ?? '')) {
-    do names.push(next(parser))
+    do variableNames.push(next(parser))
     while (accept(parser, ','))
   }
-  const isAssignment = names.length > 0 && next(parser) === '='
+  const isAssignment = variableNames.length > 0 && next(parser) === '='
   const commands: Command[] = []
   const isAtEnd = () => parser.tokens.length === 0 || peek(parser) === ')'
   do {
@@ -118,7 +119,7 @@ function parsePipeline(parser: Parser): Pipeline {
     while (!isAtEnd() && peek(parser) !== '|') command.args.push(parseOperand(parser))
     commands.push(command)
   } while (accept(parser, '|') && !isAtEnd())
-  return { slots: names.map(name => (isAssignment ? slotOf : declare)(parser, name)), isAssignment, commands }
+  return { slots: variableNames.map(name => (isAssignment ? slotOf : declare)(parser, name)), isAssignment, commands }
 }
 
 function parseLastPipeline(parser: Parser): Pipeline {
@@ -127,8 +128,9 @@ function parseLastPipeline(parser: Parser): Pipeline {
   return pipeline
 }
 
+/** Parses an if, with or range block after its keyword. An "else if" or "else with" becomes a nested block. */
 function parseControl(parser: Parser, type: Control['type'], { start, end }: Span): Control {
-  const scope = parser.variables.length
+  const outerVariableCount = parser.variables.length
   const pipeline = parseLastPipeline(parser)
   if (type === 'range') parser.loops++
   const { body, closer } = parseList(parser, ['end', 'else'])
@@ -137,7 +139,7 @@ function parseControl(parser: Parser, type: Control['type'], { start, end }: Spa
   if (closer?.word === 'else' && type !== 'range' && accept(parser, type))
     otherwise = [parseControl(parser, type, closer)]
   else if (closer?.word === 'else') otherwise = parseList(parser, ['end']).body
-  parser.variables.length = scope
+  parser.variables.length = outerVariableCount
   return { type, start, end, pipeline, body, otherwise }
 }
 
@@ -158,6 +160,7 @@ function parseDefinition(parser: Parser, name: string): void {
   else if (!isBlankTemplate(body)) failRendering(`multiple definition of template "${name}"`)
 }
 
+/** Parses one {{ … }} action, with its block if it has one. A "define" is only registered, and returns undefined. */
 function parseAction(parser: Parser, { start, end }: Span): Statement | undefined {
   const type = peek(parser)
   if (type === 'if' || type === 'with' || type === 'range') {
@@ -182,7 +185,7 @@ function parseList(
 ): { body: Statement[]; closer?: Span & { word: string } } {
   expectEnd(parser)
   const body: Statement[] = []
-  const scope = parser.variables.length
+  const outerVariableCount = parser.variables.length
   for (let part = parser.parts.next().value; part; part = parser.parts.next().value) {
     const { start, end, tokens } = part
     parser.tokens = tokens?.reverse() ?? []
@@ -190,7 +193,7 @@ function parseList(
     if (word === 'end' || word === 'else') {
       if (!closers.includes(next(parser))) failRendering(`unexpected {{${word}}}`)
       if (word === 'end') expectEnd(parser)
-      parser.variables.length = scope
+      parser.variables.length = outerVariableCount
       return { body, closer: { start, end, word } }
     }
     const statement = tokens

@@ -25,7 +25,7 @@ function closerAt(text: string, at: number): number {
   return isSpace(text[at]) && text.startsWith('-}}', at + 1) ? 4 : 0
 }
 
-/** Returns the offset of the closing delimiter. */
+/** Appends the tokens inside one {{ … }} to `tokens`, and returns the offset of the closing delimiter. */
 function scanAction(text: string, start: number, tokens: Token[]): number {
   if (text.startsWith('/*', start)) {
     const end = text.indexOf('*/', start + 2)
@@ -46,24 +46,28 @@ function scanAction(text: string, start: number, tokens: Token[]): number {
   return tokens.length > 0 ? at : failRendering('missing value for command')
 }
 
-/** Comments and trimmed spaces are left out. `position` is kept at the current action, for errors. */
+/**
+ * Splits a Go template into literal text and tokenized {{ … }} actions, without comments and trimmed whitespace.
+ * `position` is updated to the current action, so that the caller can locate an error.
+ */
 export function* scanTemplate(text: string, position: Span): Generator<Part, undefined> {
   for (let at = text.startsWith('\ufeff') ? 1 : 0; at < text.length; ) {
     const actionStart = text.indexOf('{{', at)
     const start = actionStart < 0 ? text.length : actionStart
-    const isTrimmed = text[start + 2] === '-' && isSpace(text[start + 3])
+    const trimsLeft = text[start + 2] === '-' && isSpace(text[start + 3])
     let end = start
-    while (isTrimmed && end > at && isSpace(text[end - 1])) end--
+    while (trimsLeft && end > at && isSpace(text[end - 1])) end--
     if (end > at) yield { start: at, end }
     if (actionStart < 0) return
     position.start = start
     position.end = start + 2
     const tokens: Token[] = []
-    const close = scanAction(text, start + (isTrimmed ? 4 : 2), tokens)
-    const closer = closerAt(text, close)
-    at = position.end = close + closer
+    const closerStart = scanAction(text, start + (trimsLeft ? 4 : 2), tokens)
+    const closerLength = closerAt(text, closerStart)
+    at = position.end = closerStart + closerLength
     if (tokens.length > 0) yield { start, end: at, tokens }
-    while (closer === 4 && isSpace(text[at])) at++
+    // The four-character closer " -}}" trims the whitespace after it.
+    while (closerLength === 4 && isSpace(text[at])) at++
   }
 }
 

@@ -58,8 +58,8 @@ async function listFilesToCheck(
     for (const file of workspace.current(group).snapshot.files.values()) {
       if (token.isCancellationRequested) throw requestCancelledError()
       // A values file also belongs to each group that names it, but it is only checked once, in its own group.
-      const isWanted = workspace.isChecked(file.uri) && workspace.groupNameOf(file.uri) === group
-      if (isWanted && !(await scopes.settingsFor(file.uri)).isDisabled) files.push(file)
+      const isCheckedInThisGroup = workspace.isChecked(file.uri) && workspace.groupNameOf(file.uri) === group
+      if (isCheckedInThisGroup && !(await scopes.settingsFor(file.uri)).isDisabled) files.push(file)
     }
   }
   return files
@@ -95,15 +95,15 @@ function countProblems(diagnosticsPerFile: readonly Diagnostic[][]) {
 }
 
 /**
- * Lists the targets that could only be built in part. The user has to know that their missing objects were not
- * checked.
+ * Lists the charts and overlays with gaps: sources that could not be read, such as a remote base. The user has to know
+ * that their objects were not checked. A group is the files that share a .whichrule.yaml.
  */
 async function listIncompleteTargets(
   { workspace, scopes }: Session,
   groups: readonly string[],
   token: CancellationToken,
 ): Promise<CheckWorkspaceResult['incomplete']> {
-  const incomplete: CheckWorkspaceResult['incomplete'] = []
+  const incompleteTargets: CheckWorkspaceResult['incomplete'] = []
   for (const group of groups) {
     const { options, settings } = await scopes.settingsFor(group)
     if (settings.enable === false) continue
@@ -112,8 +112,8 @@ async function listIncompleteTargets(
     if (!targets) throw requestCancelledError()
     for (const { name, gaps, source } of targets) {
       // The gaps of plain files are the files that were not read, which the result already lists.
-      if (gaps.length > 0 && source !== 'files') incomplete.push({ name, gaps })
+      if (gaps.length > 0 && source !== 'files') incompleteTargets.push({ name, gaps })
     }
   }
-  return incomplete
+  return incompleteTargets
 }

@@ -94,7 +94,7 @@ const isDownloaded = (uri: string, snapshot: Snapshot): boolean =>
 export function* withoutUnfinishedProblems(
   uri: string,
   streamDocument: StreamDocument,
-  { options, old, snapshot }: FileContext,
+  { options, old: findBaselineObject, snapshot }: FileContext,
   typedLine: number,
   problems: Problem[],
 ): Task<Problem[]> {
@@ -102,7 +102,7 @@ export function* withoutUnfinishedProblems(
   if (format === 'json' || isConfigurationUri(uri)) return problems
   // Variants of the text are checked without the related files. These include the current text, whose object would look
   // like a duplicate of the variant's.
-  const fileContext = { options, old, snapshot, isIncomplete: true }
+  const fileContext = { options, old: findBaselineObject, snapshot, isIncomplete: true }
   const checkVariant = (variant: string) =>
     findProblems(uri, { ...streamDocument, document: parseDocument(variant, { templates: true, format }) }, fileContext)
   return yield* findFinishedProblems(text, typedLine, problems, checkVariant)
@@ -123,10 +123,16 @@ function* findProblems(
   uri: string,
   streamDocument: StreamDocument,
   { options, old, snapshot, isIncomplete }: Pick<FileContext, 'options'> & Partial<FileContext>,
-  onLookUp?: () => void,
+  onCrossDocumentRead?: () => void,
 ): Task<Problem[]> {
   if (!isConfigurationUri(uri))
-    return yield* checkDocumentTask(uri, streamDocument, { ...options, snapshot, isIncomplete, findOld: old, onLookUp })
+    return yield* checkDocumentTask(uri, streamDocument, {
+      ...options,
+      snapshot,
+      isIncomplete,
+      findOld: old,
+      onCrossDocumentRead,
+    })
   return streamDocument.index === 0 ? readConfig({ uri, text: streamDocument.document.text }, ruleIds).problems : []
 }
 
@@ -137,29 +143,35 @@ export interface LookupSources {
   converter: Converter
 }
 
-/** Creates the context of a file from its related files as they are now. */
+/**
+ * Collects the inputs, besides its own text, that are needed to check a file or answer an editor request about it: the
+ * options, a snapshot of the other files (to find a binding's Role, for example), and the file's baseline version
+ * (`old`). `layout` and `revision` only serve to invalidate cached results. `locate` converts ranges in another YAML
+ * document to editor positions, for a diagnostic's related information.
+ */
 export function createFileContext(
   { workspace, selections, baselines, converter }: LookupSources,
   uri: string,
   options: CheckOptions,
 ): FileContext {
-  const { snapshot: workspaceSnapshot, isRead } = workspace.current(uri)
+  const { snapshot: workspaceSnapshot, isRead: areAllFilesRead } = workspace.current(uri)
+  // If the user has selected values for this file's chart, the chart is rendered with them.
   const snapshot = snapshotWithTarget(selections.selectionFor(uri)?.selection, workspaceSnapshot, uri)
-  const { grouped } = runSync(snapshot.targets())
-  const { layout } = runSync(grouped())
+  const { grouped: groupTargetsIntoClusters } = runSync(snapshot.targets())
+  const { layout: groupingCacheKey } = runSync(groupTargetsIntoClusters())
   return {
     options: optionsWithApiServerVersion(uri, snapshot, options),
     snapshot,
-    isIncomplete: !isRead,
-    layout,
+    isIncomplete: !areAllFilesRead,
+    layout: groupingCacheKey,
     old: baselines.find(uri, options),
-    revision: isRead ? snapshot.revisions.latest : REVISION_WHILE_READING,
-    locate(uri, outer) {
+    revision: areAllFilesRead ? snapshot.revisions.latest : REVISION_WHILE_READING,
+    locate(uri, yamlDocument) {
       if (isDownloaded(uri, snapshot)) return { toClient: range => range }
-      const streamDocument = findDocumentOfObject({ uri, outer }, snapshot)
+      const streamDocument = findDocumentOfObject({ uri, outer: yamlDocument }, snapshot)
       return (
         streamDocument && {
-          toClient: range => moveRange(converter.toClient(streamOfDocument(outer), range), streamDocument.line),
+          toClient: range => moveRange(converter.toClient(streamOfDocument(yamlDocument), range), streamDocument.line),
         }
       )
     },
@@ -167,8 +179,8 @@ export function createFileContext(
 }
 
 /**
- * Creates the context for a request that must not wait for a build. It uses the last built snapshot, and is marked
- * incomplete.
+ * Like `createFileContext`, for a request that cannot wait until charts and overlays are built again. It uses the last
+ * built snapshot, and is marked incomplete.
  */
 export function fileContextWithoutBuild(
   { workspace }: LookupSources,

@@ -10,11 +10,11 @@ export function limitDiagnostics(diagnostics: Diagnostic[]): Diagnostic[] {
   const mostSevere = diagnostics
     .toSorted((a, b) => severityRank(a) - severityRank(b))
     .slice(0, DISPLAY_LIMITS.entries - 1)
-  const shown = new Set(mostSevere)
-  const firstHidden = diagnostics.find(diagnostic => !shown.has(diagnostic))
+  const keptDiagnostics = new Set(mostSevere)
+  const firstHidden = diagnostics.find(diagnostic => !keptDiagnostics.has(diagnostic))
   const message = `${diagnostics.length - mostSevere.length} more problems are not shown here. "whichrule check" lists all of them.`
   return [
-    ...diagnostics.filter(diagnostic => shown.has(diagnostic)),
+    ...diagnostics.filter(diagnostic => keptDiagnostics.has(diagnostic)),
     ...(firstHidden
       ? [{ range: firstHidden.range, severity: DiagnosticSeverity.Information, source: firstHidden.source, message }]
       : []),

@@ -48,15 +48,15 @@ export const moveDiagnostics = (
  */
 function moveRelatedInformation(
   { location, message }: DiagnosticRelatedInformation,
-  related: Related | undefined,
-  lines: number,
+  relatedPlace: Related | undefined,
+  lineOffset: number,
   locate: Locate,
 ): DiagnosticRelatedInformation[] {
   const { uri } = location
-  const document = related && findRelatedDocument(related)
-  if (!related || !document) return [{ location: { uri, range: moveRange(location.range, lines) }, message }]
+  const document = relatedPlace && findRelatedDocument(relatedPlace)
+  if (!relatedPlace || !document) return [{ location: { uri, range: moveRange(location.range, lineOffset) }, message }]
   const converter = locate(uri, document)
-  return converter ? [{ location: { uri, range: converter.toClient(related.range) }, message }] : []
+  return converter ? [{ location: { uri, range: converter.toClient(relatedPlace.range) }, message }] : []
 }
 
 /** The other documents that problems refer to. Some of their places move when these documents do. */

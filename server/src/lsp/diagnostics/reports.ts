@@ -62,11 +62,14 @@ export function createDiagnosticReports(client: Client, sources: Sources): Repor
 
   /** Creates a report. It reuses the previous ID if the diagnostics are unchanged. */
   function toReport({ uri, version }: OpenDocument, checked: readonly DocumentDiagnostics[]): Report {
-    const lists = listVisible(checked)
-    const last = lastReports.get(uri)
-    const id = last && areSameDiagnostics(listVisible(last.checked), lists) ? last.id : String(++lastId)
+    const visibleDiagnostics = listVisible(checked)
+    const lastReport = lastReports.get(uri)
+    const id =
+      lastReport && areSameDiagnostics(listVisible(lastReport.checked), visibleDiagnostics)
+        ? lastReport.id
+        : String(++lastId)
     lastReports.set(uri, { id, checked })
-    return { version, id, items: limitDiagnostics(lists.flat()) }
+    return { version, id, items: limitDiagnostics(visibleDiagnostics.flat()) }
   }
 
   /** The state that decides how a file is checked. A running check is outdated when any part of it changes. */
@@ -80,8 +83,13 @@ export function createDiagnosticReports(client: Client, sources: Sources): Repor
   async function check(document: OpenDocument, options: CheckOptions, isStale: () => boolean) {
     const { revision, typedLine, isKeystroke } = readState(document)
     const mustStop = () => {
-      const now = readState(document)
-      return isStale() || now.revision !== revision || now.typedLine !== typedLine || now.isKeystroke !== isKeystroke
+      const currentState = readState(document)
+      return (
+        isStale() ||
+        currentState.revision !== revision ||
+        currentState.typedLine !== typedLine ||
+        currentState.isKeystroke !== isKeystroke
+      )
     }
     const input = { document, options, typedLine, previous: lastReports.get(document.uri)?.checked ?? [] }
     if (!isKeystroke && !(await sources.workspace.whenBuilt(document.uri, mustStop))) return undefined
@@ -127,39 +135,41 @@ function createFileChecks(sources: Sources) {
     checker: Checker,
     fileContext: FileContext,
   ): Task<DocumentDiagnostics> {
-    const checked = yield* checker.getTask(uri, streamDocument, fileContext)
-    const diagnostics = toFileDiagnostics(checked, streamDocument.line, fileContext)
+    const checkResult = yield* checker.getTask(uri, streamDocument, fileContext)
+    const diagnostics = toFileDiagnostics(checkResult, streamDocument.line, fileContext)
     if (typedLine === undefined || documentAtLine(stream(), typedLine)?.document !== streamDocument.document)
       return { streamDocument, visible: diagnostics, heldBack: [] }
     const line = typedLine - streamDocument.line
-    const finished = new Set(yield* withoutUnfinishedProblems(uri, streamDocument, fileContext, line, checked.problems))
-    const isFinished = checked.problems.map(problem => finished.has(problem))
+    const problemsToShow = new Set(
+      yield* withoutUnfinishedProblems(uri, streamDocument, fileContext, line, checkResult.problems),
+    )
+    const isVisibleByIndex = checkResult.problems.map(problem => problemsToShow.has(problem))
     return {
       streamDocument,
-      visible: diagnostics.filter((_, index) => isFinished[index]),
-      heldBack: diagnostics.filter((_, index) => !isFinished[index]),
+      visible: diagnostics.filter((_, index) => isVisibleByIndex[index]),
+      heldBack: diagnostics.filter((_, index) => !isVisibleByIndex[index]),
     }
   }
 
   function checkAfterKeystroke(input: CheckInput): Task<DocumentDiagnostics[]> {
-    const { document, options, previous } = input
+    const { document, options, previous: previousResults } = input
     const fileContext = fileContextWithoutBuild(sources, document.uri, options)
-    return updateAfterKeystroke(previous, document.stream().documents, {
+    return updateAfterKeystroke(previousResults, document.stream().documents, {
       now: streamDocument => checkDocument(input, streamDocument, standaloneChecker, fileContext),
       *before(streamDocument) {
-        const checked = yield* standaloneChecker.getTask(document.uri, streamDocument, fileContext)
-        return toFileDiagnostics(checked, streamDocument.line, fileContext)
+        const checkResult = yield* standaloneChecker.getTask(document.uri, streamDocument, fileContext)
+        return toFileDiagnostics(checkResult, streamDocument.line, fileContext)
       },
     })
   }
 
   function* checkWithRelatedFiles(input: CheckInput): Task<DocumentDiagnostics[]> {
-    const { document, options, typedLine, previous } = input
+    const { document, options, typedLine, previous: previousResults } = input
     const fileContext = createFileContext(sources, document.uri, options)
-    const checked = yield* mapTask(document.stream().documents, streamDocument =>
+    const checkResult = yield* mapTask(document.stream().documents, streamDocument =>
       checkDocument(input, streamDocument, sources.checker, fileContext),
     )
-    return typedLine === undefined ? checked : keepVisible(previous, checked)
+    return typedLine === undefined ? checkResult : keepVisible(previousResults, checkResult)
   }
 
   return { checkAfterKeystroke, checkWithRelatedFiles }

@@ -23,42 +23,64 @@ export interface StandaloneCheck {
   now(streamDocument: StreamDocument): Task<DocumentDiagnostics>
 }
 
-/** Updates the previous report after a keystroke. Only the edited documents are checked, and the others are moved. */
+/**
+ * Updates a file's diagnostics after a keystroke. Only the edited YAML documents are checked, without the other files,
+ * and the false positives of that quick check are removed. Diagnostics on unedited lines move with their lines.
+ * `heldBack` diagnostics are hidden until the user has finished typing the line.
+ */
 export function* updateAfterKeystroke(
-  previous: readonly DocumentDiagnostics[],
+  previousResults: readonly DocumentDiagnostics[],
   documents: readonly StreamDocument[],
   check: StandaloneCheck,
 ): Task<DocumentDiagnostics[]> {
-  const { previousByDocument, replaced, edited, follow } = compareDocuments(previous, documents)
-  const stillVisible = replaced.flatMap(({ visible }) => visible).flatMap(follow)
-  const falsePositives = (yield* mapTask(replaced, old => findFalsePositives(old, check))).flat().flatMap(follow)
+  const {
+    previousByDocument,
+    replaced: outdatedResults,
+    edited: editedDocuments,
+    follow: moveToNewLine,
+  } = compareDocuments(previousResults, documents)
+  const survivingDiagnostics = outdatedResults.flatMap(({ visible }) => visible).flatMap(moveToNewLine)
+  const falsePositives = (yield* mapTask(outdatedResults, outdatedResult => findFalsePositives(outdatedResult, check)))
+    .flat()
+    .flatMap(moveToNewLine)
   return yield* mapTask(documents, function* (streamDocument) {
-    const unchanged = previousByDocument.get(streamDocument.document)
-    if (unchanged) return moveDocument(unchanged, streamDocument)
-    const kept = stillVisible.filter(
-      ({ range }) => edited.findLast(({ line }) => line <= range.start.line) === streamDocument,
+    const reusableResult = previousByDocument.get(streamDocument.document)
+    if (reusableResult) return moveDocument(reusableResult, streamDocument)
+    const keptDiagnostics = survivingDiagnostics.filter(
+      ({ range }) => editedDocuments.findLast(({ line }) => line <= range.start.line) === streamDocument,
     )
     const { visible, heldBack } = yield* check.now(streamDocument)
-    const known = [...kept, ...falsePositives]
-    return { streamDocument, visible: [...kept, ...subtract(visible, known)], heldBack: subtract(heldBack, known) }
+    const diagnosticsToSkip = [...keptDiagnostics, ...falsePositives]
+    return {
+      streamDocument,
+      visible: [...keptDiagnostics, ...subtract(visible, diagnosticsToSkip)],
+      heldBack: subtract(heldBack, diagnosticsToSkip),
+    }
   })
 }
 
-/** Corrects the result of a full check, so that it does not hold back a diagnostic that is already visible. */
+/**
+ * Moves the diagnostics that the user already sees from `heldBack` (hidden while a line is being typed) to `visible`,
+ * so that they do not flicker.
+ */
 export function keepVisible(
-  previous: readonly DocumentDiagnostics[],
-  current: readonly DocumentDiagnostics[],
+  previousResults: readonly DocumentDiagnostics[],
+  currentResults: readonly DocumentDiagnostics[],
 ): DocumentDiagnostics[] {
-  const documents = current.map(({ streamDocument }) => streamDocument)
-  const { previousByDocument, replaced, follow } = compareDocuments(previous, documents)
-  return current.map(checked => {
-    const { streamDocument, visible, heldBack } = checked
-    if (heldBack.length === 0) return checked
-    const unchanged = previousByDocument.get(streamDocument.document)
-    const wasVisible = unchanged
-      ? moveDocument(unchanged, streamDocument).visible
-      : replaced.flatMap(old => old.visible).flatMap(follow)
-    const stillHeldBack = subtract(heldBack, wasVisible)
+  const documents = currentResults.map(({ streamDocument }) => streamDocument)
+  const {
+    previousByDocument,
+    replaced: outdatedResults,
+    follow: moveToNewLine,
+  } = compareDocuments(previousResults, documents)
+  return currentResults.map(result => {
+    const { streamDocument, visible, heldBack } = result
+    if (heldBack.length === 0) return result
+    const previousResult = previousByDocument.get(streamDocument.document)
+    const previouslyVisibleDiagnostics = previousResult
+      ? moveDocument(previousResult, streamDocument).visible
+      : outdatedResults.flatMap(outdatedResult => outdatedResult.visible).flatMap(moveToNewLine)
+    const stillHeldBack = subtract(heldBack, previouslyVisibleDiagnostics)
     return { streamDocument, visible: [...visible, ...subtract(heldBack, stillHeldBack)], heldBack: stillHeldBack }
   })
 }

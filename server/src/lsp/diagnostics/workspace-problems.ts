@@ -82,6 +82,7 @@ export function createWorkspaceProblems(connection: Connection, sources: Sources
   return {
     check,
     update() {
+      // There is nothing to update until the user has run the first workspace check.
       if (!lastCheck) return
       for (const { uri } of documents.all())
         if (!sentJsonByUri.has(uri) && workspace.isChecked(uri)) sentJsonByUri.set(uri, NO_DIAGNOSTICS)
@@ -108,14 +109,14 @@ async function findDiagnostics(
   const file = (await workspace.whenRead(uri)).files.get(uri)
   if (isDisabled || !file || !workspace.isChecked(uri) || isLargeData(file)) return []
   const fileContext = createFileContext(sources, uri, options)
-  const checking = mapTask(file.stream().documents, function* (streamDocument) {
-    const checked = yield* checker.getTask(uri, streamDocument, fileContext)
-    const lowered = checked.problems.map(problem => findLoweredSeverity(problem, fileContext.snapshot))
-    return moveDiagnostics(checked, streamDocument.line, fileContext.locate).map((diagnostic, index) =>
-      withLoweredSeverity(diagnostic, lowered[index]),
+  const checkTask = mapTask(file.stream().documents, function* (streamDocument) {
+    const checkResult = yield* checker.getTask(uri, streamDocument, fileContext)
+    const loweredSeverities = checkResult.problems.map(problem => findLoweredSeverity(problem, fileContext.snapshot))
+    return moveDiagnostics(checkResult, streamDocument.line, fileContext.locate).map((diagnostic, index) =>
+      withLoweredSeverity(diagnostic, loweredSeverities[index]),
     )
   })
-  const diagnosticsPerDocument = await runCancellable(checking, isStale)
+  const diagnosticsPerDocument = await runCancellable(checkTask, isStale)
   return diagnosticsPerDocument?.flat().filter(({ severity }) => severity !== DiagnosticSeverity.Hint)
 }
 

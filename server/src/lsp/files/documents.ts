@@ -41,7 +41,7 @@ interface EditableDocument extends OpenDocument {
  * Creates the store for the files that are open in the editor. It applies the client's edits, and tracks the line that
  * the user is typing on.
  */
-export function createOpenDocuments({ units }: Pick<Converter, 'units'>): OpenDocuments {
+export function createOpenDocuments({ units: toUtf16Column }: Pick<Converter, 'units'>): OpenDocuments {
   const open = new Map<string, EditableDocument>()
   const typing = createTyping()
   let lastRevision = 0
@@ -62,7 +62,7 @@ export function createOpenDocuments({ units }: Pick<Converter, 'units'>): OpenDo
     get: uri => open.get(uri),
     all: () => [...open.values()],
     open(uri, version, text) {
-      const document = { uri, version, revision: ++lastRevision, ...createEditableText(text, units) }
+      const document = { uri, version, revision: ++lastRevision, ...createEditableText(text, toUtf16Column) }
       open.set(uri, document)
       // VS Code starts the server while the first line of a new file is being typed.
       if (version > 1 && !/[\r\n]/.test(text)) pressKey(document, 0)

@@ -32,11 +32,13 @@ export interface FileGroup {
 }
 
 /**
- * Creates the group for the files that share a configuration. `configurationUri` is where the configuration is, or
- * would be.
+ * Creates the store for the files that share a .whichrule.yaml, and are analyzed together. `put` queues a change, and
+ * `snapshot` applies the queued changes. `configurationUri` is where the configuration is, or would be.
  */
 export function createFileGroup(configurationUri: string, configuration: ConfigurationFile | undefined): FileGroup {
-  const definitions = readTargetDefinitions(configuration).filter(({ context }) => context === undefined)
+  const definitions = readTargetDefinitions(configuration).filter(
+    ({ context: kubectlContext }) => kubectlContext === undefined,
+  )
   const settings = {
     root: resolvePath(configurationUri, '..'),
     targets: definitions.length > 0 ? definitions : undefined,
@@ -65,9 +67,9 @@ export function createFileGroup(configurationUri: string, configuration: Configu
         snapshot = createSnapshot([...snapshot.files.values()], { ...settings, kubernetesVersion, findDownload })
       if (findDownload && findDownload !== snapshot.settings.findDownload)
         snapshot = snapshot.withDownloads(findDownload)
-      const included = [...pendingChanges].filter(([uri]) => isIncluded(uri))
-      if (included.length > 0) snapshot = snapshot.withFiles(included)
-      for (const [uri] of included) pendingChanges.delete(uri)
+      const changesToApply = [...pendingChanges].filter(([uri]) => isIncluded(uri))
+      if (changesToApply.length > 0) snapshot = snapshot.withFiles(changesToApply)
+      for (const [uri] of changesToApply) pendingChanges.delete(uri)
       return snapshot
     },
   }

@@ -80,13 +80,13 @@ export function createLimitedFileLister(
     const goUris = new Set(listedUris.filter(uri => isOnlyForMarkers(uri, listedCharts)))
     const vendorIndexUris = listedUris.filter(isGoVendorIndex)
     const countedUris = listedUris.filter(uri => !goUris.has(uri) && !isGoVendorIndex(uri))
-    const isCut = countedUris.length > INPUT_LIMITS.workspaceFiles
-    if (isCut) notices.warnOnce(TOO_MANY)
+    const hasTooManyFiles = countedUris.length > INPUT_LIMITS.workspaceFiles
+    if (hasTooManyFiles) notices.warnOnce(TOO_MANY)
     const uris = countedUris.slice(0, INPUT_LIMITS.workspaceFiles)
     const charts = findChartFolders(uris)
     const read = createLimitedReader(source, charts, notices)
     const configurationFor = areFilesFromClient ? await readConfigurations(folders, uris, source.read) : undefined
-    return { uris, goUris, vendorIndexUris, isCut, charts, read, configurationFor }
+    return { uris, goUris, vendorIndexUris, isCut: hasTooManyFiles, charts, read, configurationFor }
   }
 }
 
@@ -142,7 +142,8 @@ export const isOnlyForMarkers = (uri: string, charts: ChartFolders): boolean =>
 
 /**
  * Classifies a file as a manifest, data or irrelevant, which decides whether its text is kept and which size limit
- * applies. Data is only read by charts, kustomizations and the search for markers.
+ * applies. Data is only read by charts, kustomizations and the search for kubebuilder markers. The last argument of
+ * `savedFile` selects the objects to parse; 'if named' means only if a kustomization includes the file.
  */
 export function toSourceFile(
   uri: string,

@@ -159,9 +159,9 @@ export function createFileStore(
    * from them.
    */
   function putInGroups(uri: string, file: SourceFile | undefined): void {
-    const kept = file && withoutObjectsIfIgnored(file)
-    groupOf(uri).put(uri, belongsInGroup(uri) ? kept : undefined)
-    for (const group of groupsWithValuesFile(uri)) group.put(uri, kept)
+    const storedFile = file && withoutObjectsIfIgnored(file)
+    groupOf(uri).put(uri, belongsInGroup(uri) ? storedFile : undefined)
+    for (const group of groupsWithValuesFile(uri)) group.put(uri, storedFile)
     if (isKustomization(uri) && !hasOwnGroup(uri)) kustomizeFiles.putKustomization(uri, groupOf(uri).fileAt(uri))
     if (file && isGoFile(uri) && mayMatterInGo(file.text())) markerFiles.add(uri)
     else markerFiles.delete(uri)
@@ -189,8 +189,8 @@ export function createFileStore(
       unreadGoFiles.add(uri)
       return false
     }
-    const saved = await files.read(uri)
-    const file = saved && mayMatterInGo(saved.text()) ? saved : undefined
+    const fileOnDisk = await files.read(uri)
+    const file = fileOnDisk && mayMatterInGo(fileOnDisk.text()) ? fileOnDisk : undefined
     if (file?.text() === fileAt(uri)?.text()) return false
     putInGroups(uri, file)
     return true
@@ -221,21 +221,21 @@ export function createFileStore(
   async function readManifest(uri: string): Promise<boolean> {
     const use = useOf(uri)
     const file = use.isValues || (canAffectResults(uri) && belongsInGroup(uri)) ? await files.read(uri, use) : undefined
-    const previous = fileAt(uri)
+    const previousFile = fileAt(uri)
     hasRoles ||= mayHaveRole(file?.text() ?? '')
     if (documents.get(uri)) {
       // The editor's text wins over the saved one. If the open file was left out so far, a chart or a target may
       // need it now, so the next `sync` adds it.
-      if (!previous) syncedRevisions.delete(uri)
+      if (!previousFile) syncedRevisions.delete(uri)
       return false
     }
     const isChanged =
-      previous?.text() !== file?.text() ||
-      previous?.bytes !== file?.bytes ||
-      previous?.unreadReason !== file?.unreadReason ||
+      previousFile?.text() !== file?.text() ||
+      previousFile?.bytes !== file?.bytes ||
+      previousFile?.unreadReason !== file?.unreadReason ||
       // A chart's file has the same text as before when a kustomization begins to name it.
-      (use.isForKustomize === true && previous?.objects().length !== file?.objects().length)
-    putInGroups(uri, isChanged ? file : previous)
+      (use.isForKustomize === true && previousFile?.objects().length !== file?.objects().length)
+    putInGroups(uri, isChanged ? file : previousFile)
     // The objects are parsed now, between pauses. Parsing those of all files at once would block the first request.
     if (!file?.isForHelm) fileAt(uri)?.objects()
     return isChanged
@@ -284,11 +284,11 @@ export function createFileStore(
     read: uri => (isOnlyForMarkers(uri, files.charts) ? readGoFile(uri) : readManifest(uri)),
     markerFiles: () => [...markerFiles],
     files: () => files,
-    setFiles(listed) {
-      files = listed
-      for (const uri of listed.goUris) unreadGoFiles.add(uri)
+    setFiles(listing) {
+      files = listing
+      for (const uri of listing.goUris) unreadGoFiles.add(uri)
       // The client's configurations are only known now, so the open files can belong to other groups.
-      if (listed.configurationFor) {
+      if (listing.configurationFor) {
         groups.clear()
         syncedRevisions.clear()
       }

@@ -19,14 +19,17 @@ export interface KustomizeFiles {
   takeChanges(): string[]
 }
 
-/** Creates an empty tracker. It ignores references that `canRead` rejects. */
+/**
+ * Tracks the extra files that must be read because a kustomization references them. `takeChanges` returns the URIs that
+ * were added or removed since its last call. References that `canRead` rejects are ignored.
+ */
 export function createKustomizeFiles(canRead: (uri: string) => boolean): KustomizeFiles {
   const kustomizations = new Map<string, SourceFile>()
-  let namedUris = new Set<string>()
+  let referencedUris = new Set<string>()
   let isStale = false
   const hasKustomization = (folder: string) => KUSTOMIZATION_FILES.some(name => kustomizations.has(`${folder}/${name}`))
   return {
-    has: uri => namedUris.has(uri),
+    has: uri => referencedUris.has(uri),
     putKustomization(uri, file) {
       isStale ||= file !== kustomizations.get(uri)
       if (file) kustomizations.set(uri, file)
@@ -35,10 +38,10 @@ export function createKustomizeFiles(canRead: (uri: string) => boolean): Kustomi
     takeChanges() {
       if (!isStale) return []
       isStale = false
-      const earlierUris = namedUris
+      const earlierUris = referencedUris
       const inputUris = [...kustomizations.values()].flatMap(listOtherInputUris)
-      namedUris = new Set(inputUris.filter(uri => !hasKustomization(uri) && canRead(uri)))
-      return [...earlierUris, ...namedUris].filter(uri => earlierUris.has(uri) !== namedUris.has(uri))
+      referencedUris = new Set(inputUris.filter(uri => !hasKustomization(uri) && canRead(uri)))
+      return [...earlierUris, ...referencedUris].filter(uri => earlierUris.has(uri) !== referencedUris.has(uri))
     },
   }
 }

@@ -26,31 +26,34 @@ const PAUSE_MS = 300
 /** The longest time after a keystroke for which anything is held back. */
 const FINISH_MS = 1_000
 
+/**
+ * Debounces keystrokes in two stages: typing is paused after `PAUSE_MS` without a key, and finished after `FINISH_MS`.
+ */
 export function createTyping(): Typing {
-  const pause = createDelay()
-  const end = createDelay()
+  const pauseDelay = createDelay()
+  const finishDelay = createDelay()
 
   function finish(): void {
     // Both delays end before any listener runs, so that no listener sees a pause that still holds diagnostics back.
-    for (const listener of [...pause.end(), ...end.end()]) listener()
+    for (const listener of [...pauseDelay.end(), ...finishDelay.end()]) listener()
   }
 
   return {
-    isActive: pause.isRunning,
-    isFinished: () => !end.isRunning(),
+    isActive: pauseDelay.isRunning,
+    isFinished: () => !finishDelay.isRunning(),
     pressKey(hasSyntaxError) {
       // A YAML key without its colon is a syntax error. A full check would make the document's results flicker, so it
       // is postponed until typing is finished.
-      pause.restart(PAUSE_MS, () => {
-        if (!hasSyntaxError()) for (const listener of pause.end()) listener()
+      pauseDelay.restart(PAUSE_MS, () => {
+        if (!hasSyntaxError()) for (const listener of pauseDelay.end()) listener()
       })
-      end.restart(FINISH_MS, finish)
+      finishDelay.restart(FINISH_MS, finish)
     },
     finish,
-    whenPaused: pause.whenEnded,
-    whenFinished: end.whenEnded,
-    onPause: pause.onEnd,
-    onFinished: end.onEnd,
+    whenPaused: pauseDelay.whenEnded,
+    whenFinished: finishDelay.whenEnded,
+    onPause: pauseDelay.onEnd,
+    onFinished: finishDelay.onEnd,
   }
 }
 

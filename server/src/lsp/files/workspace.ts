@@ -88,7 +88,13 @@ interface Reading {
  * Creates the workspace, which reads the folders' files in the background and builds their targets on demand. It
  * has no folders until the first `restart`.
  */
-export function watchWorkspace({ host, list, documents, progress, downloadCache }: WorkspaceSource): Workspace {
+export function watchWorkspace({
+  host,
+  list: listFiles,
+  documents,
+  progress,
+  downloadCache,
+}: WorkspaceSource): Workspace {
   const { typing } = documents
   const readListeners: (() => void)[] = []
   const notifyRead = () => {
@@ -112,8 +118,8 @@ export function watchWorkspace({ host, list, documents, progress, downloadCache 
     const reading = currentReading
     const closedUris = reading.store.sync()
     if (closedUris.length > 0) void readAgain(closedUris)
-    const namedUris = reading.isRead ? takeChangedKustomizeFiles(reading) : []
-    if (namedUris.length > 0) reading.done = reading.done?.then(() => readAgain(namedUris))
+    const referencedUris = reading.isRead ? takeChangedKustomizeFiles(reading) : []
+    if (referencedUris.length > 0) reading.done = reading.done?.then(() => readAgain(referencedUris))
   }
 
   /** Returns the files that have to be read because kustomizations have changed, and tells the listeners of them. */
@@ -140,8 +146,8 @@ export function watchWorkspace({ host, list, documents, progress, downloadCache 
   function* build(uri: string): Task<true> {
     for (;;) {
       const snapshot = takeSnapshot(uri)
-      const { grouped } = yield* snapshot.targets()
-      yield* grouped()
+      const { grouped: groupTargetsIntoClusters } = yield* snapshot.targets()
+      yield* groupTargetsIntoClusters()
       // After the first build, all objects are parsed here, with pauses. Otherwise the first hover would have to parse
       // them.
       if (!currentReading.store.groupOf(uri).lastBuilt) yield* preloadWritten(snapshot)
@@ -175,7 +181,7 @@ export function watchWorkspace({ host, list, documents, progress, downloadCache 
     const newCharts = uris.filter(uri => isChartYaml(uri) && !reading.store.files().charts.chartUris.has(uri))
     if (newCharts.length > 0) {
       // A chart needs all files in its folder, and the last listing left out those that are not manifests.
-      const files = await list?.(reading.store.folders)
+      const files = await listFiles?.(reading.store.folders)
       const hasNewChart = newCharts.some(uri => files?.charts.chartUris.has(uri))
       if (reading === currentReading && hasNewChart) return restart(reading.store.folders, true)
     }
@@ -191,7 +197,7 @@ export function watchWorkspace({ host, list, documents, progress, downloadCache 
     const reading = currentReading
     // The reading that is under way has just listed the folders.
     if (!reading.isRead) return
-    const files = await list?.(reading.store.folders)
+    const files = await listFiles?.(reading.store.folders)
     if (files && reading === currentReading)
       await readAgain([...new Set([...reading.store.uris(), ...files.uris, ...files.goUris])])
   }
@@ -235,7 +241,7 @@ export function watchWorkspace({ host, list, documents, progress, downloadCache 
     host.setFolders?.(folders)
     const reading = createReading(folders, hasAnsweredEarly)
     currentReading = reading
-    reading.listed = list?.(folders).then(files => {
+    reading.listed = listFiles?.(folders).then(files => {
       reading.store.setFiles(files)
       if (reading === currentReading) for (const listener of listListeners) listener(files)
     })

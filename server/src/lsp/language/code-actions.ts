@@ -53,14 +53,14 @@ interface ActionData {
 export function* handleCodeActions(text: OpenText, params: CodeActionParams): Task<CodeAction[]> {
   const range = readRangeParam(params)
   const actions: CodeAction[] = []
-  for (const pending of yield* listActions(text, range, readKindFilter(params))) {
-    const { title, kind, located, preferred } = pending
-    const effect = yield* describeEffect(text, pending, range)
+  for (const pendingAction of yield* listActions(text, range, readKindFilter(params))) {
+    const { title, kind, located: locatedProblem, preferred } = pendingAction
+    const effect = yield* describeEffect(text, pendingAction, range)
     if (!effect) continue
     actions.push({
       title,
       kind,
-      ...(located && { diagnostics: [located.diagnostic] }),
+      ...(locatedProblem && { diagnostics: [locatedProblem.diagnostic] }),
       ...(preferred && { isPreferred: true }),
       ...effect,
     })
@@ -88,10 +88,10 @@ export function* resolveCodeAction(text: OpenText, action: CodeAction): Task<Cod
   const data = readActionData(action)
   if (data?.revision !== text.document.revision) return action
   const pendingActions = yield* listActions(text, data.range, kind => kind === action.kind)
-  const pending = pendingActions.find(
-    ({ title, located }) => title === action.title && located?.problem.rule === data.rule,
+  const pendingAction = pendingActions.find(
+    ({ title, located: locatedProblem }) => title === action.title && locatedProblem?.problem.rule === data.rule,
   )
-  const edit = pending && (yield* computeEdit(text, pending))
+  const edit = pendingAction && (yield* computeEdit(text, pendingAction))
   if (edit instanceof Error) throw edit
   return edit ? { ...action, edit } : action
 }
@@ -149,11 +149,11 @@ const listRefactorings = ({ uri, stream, features }: OpenText, { start }: Range)
 
 function* listQuickFixes(text: OpenText, range: Range): Task<PendingAction[]> {
   const problems = (yield* findProblemsInRange(text, range)).slice(0, DISPLAY_LIMITS.rows)
-  const fixes = problems.flatMap(located => [
-    ...offerToMeetExpectation(text, located),
-    ...offerRuleFixes(located),
-    ...offerPermissionFix(text, located),
-    ...offerExplanation(text, located),
+  const fixes = problems.flatMap(locatedProblem => [
+    ...offerToMeetExpectation(text, locatedProblem),
+    ...offerRuleFixes(locatedProblem),
+    ...offerPermissionFix(text, locatedProblem),
+    ...offerExplanation(text, locatedProblem),
   ])
   // An editor applies the preferred fix with one key, so only the first one keeps that mark.
   const firstPreferred = fixes.findIndex(({ preferred }) => preferred)
@@ -197,18 +197,19 @@ function offerExplanation({ session, uri }: OpenText, located: LocatedProblem): 
  * Offers to change the policies so that an "expect" comment holds. The extension previews the edit, because it can be
  * dangerous. Other clients get the best edit directly.
  */
-function offerToMeetExpectation(text: OpenText, located: LocatedProblem): PendingAction[] {
-  const { problem, streamDocument } = located
+function offerToMeetExpectation(text: OpenText, locatedProblem: LocatedProblem): PendingAction[] {
+  const { problem, streamDocument } = locatedProblem
   const { request, range } = problem
+  // Only the problem of an unmet "# expect:" comment has a request.
   if (request === undefined) return []
   // The problem's range is the comment's expected result, such as "allowed" or "Metadata".
   const line = streamLineText(text.stream, streamDocument.line + range.start.line)
-  const expected = line.slice(range.start.character, range.end.character)
-  const level = AUDIT_LEVELS.find(auditLevel => auditLevel === expected)
-  if (!level && expected !== 'allowed' && expected !== 'mounted') return []
+  const expectedAnswer = line.slice(range.start.character, range.end.character)
+  const level = AUDIT_LEVELS.find(auditLevel => auditLevel === expectedAnswer)
+  if (!level && expectedAnswer !== 'allowed' && expectedAnswer !== 'mounted') return []
   const title = level ? `Log this request at level ${level}` : 'Allow this request'
   const question = { uri: text.uri, request, document: streamDocument.index }
-  const action = createQuickFix(title, located)
+  const action = createQuickFix(title, locatedProblem)
   if (!text.session.hasCommands) return [{ ...action, search: () => findBestAllowEdit(text, { ...question, level }) }]
   const command = { title, command: 'whichrule.meetExpectation', arguments: level ? [question, level] : [question] }
   return [{ ...action, command }]
@@ -225,15 +226,15 @@ const toFileEdit = ({ range, newText }: TextEdit, { streamDocument }: LocatedPro
  * rejects the object, because the comment would only hide that.
  */
 function offerSuppressions(problems: readonly LocatedProblem[]): PendingAction[] {
-  const offered = new Set<string>()
-  return problems.flatMap(located => {
-    const edit = createSuppressionEdit(located)
-    const { rule, tags, apiServer } = located.problem
-    const key = `${rule} ${located.diagnostic.range.start.line}`
-    if (!edit || offered.has(key) || tags?.includes('consequence') || apiServer?.fatal) return []
-    offered.add(key)
-    const edits = () => flatMapTask([edit], commentEdit => [toFileEdit(commentEdit, located)])
-    return [{ ...createQuickFix(`Disable ${rule} for this line`, located), edits }]
+  const offeredKeys = new Set<string>()
+  return problems.flatMap(locatedProblem => {
+    const edit = createSuppressionEdit(locatedProblem)
+    const { rule, tags, apiServer } = locatedProblem.problem
+    const key = `${rule} ${locatedProblem.diagnostic.range.start.line}`
+    if (!edit || offeredKeys.has(key) || tags?.includes('consequence') || apiServer?.fatal) return []
+    offeredKeys.add(key)
+    const edits = () => flatMapTask([edit], commentEdit => [toFileEdit(commentEdit, locatedProblem)])
+    return [{ ...createQuickFix(`Disable ${rule} for this line`, locatedProblem), edits }]
   })
 }
 

@@ -64,19 +64,19 @@ export const uriOfCodeLens = (lens: unknown): string | undefined =>
 export function* resolveCodeLens(text: OpenText, lens: CodeLens): Task<CodeLens> {
   const { uri } = text
   const { start } = readRangeParam(lens)
-  const { shows, isChanged } = isObject(lens.data) ? lens.data : {}
-  const explain = { title: 'Explain match', command: 'whichrule.explain', arguments: [uri, start] }
-  if (shows === 'explain') return { ...lens, command: explain }
+  const { shows: lensKind, isChanged: hasChangeLens } = isObject(lens.data) ? lens.data : {}
+  const explainCommand = { title: 'Explain match', command: 'whichrule.explain', arguments: [uri, start] }
+  if (lensKind === 'explain') return { ...lens, command: explainCommand }
   const wholeSummary = yield* summarizePolicyAt(text, text.session.converter.position(text.stream, start))
   const { lensTitles } = DISPLAY_LIMITS
   const summary =
-    wholeSummary && truncate(wholeSummary, isChanged ? lensTitles.summaryNextToChange : lensTitles.summary)
-  if (shows === 'bindings') {
+    wholeSummary && truncate(wholeSummary, hasChangeLens ? lensTitles.summaryNextToChange : lensTitles.summary)
+  if (lensKind === 'bindings') {
     const command = { title: summary ?? 'Show bindings', command: 'whichrule.showBindings', arguments: [uri, start] }
     return { ...lens, command }
   }
   const showCoverage = { title: 'Show coverage', command: 'whichrule.showCoverage', arguments: [uri] }
-  const command = shows === 'coverage' ? showCoverage : explain
+  const command = lensKind === 'coverage' ? showCoverage : explainCommand
   return { ...lens, command: { ...command, title: summary ?? command.title, tooltip: command.title } }
 }
 
@@ -93,9 +93,10 @@ function* summarizePolicyAt(text: OpenText, position: Position): Task<string | u
   if (!policy) return undefined
   const options = { ...features, operations: scope.settings.operations }
   const refersToObjects = policy.analyzer.relations && !policy.object.embedding
-  const deployed = refersToObjects ? yield* findTargetForLens(text) : undefined
+  const builtTarget = refersToObjects ? yield* findTargetForLens(text) : undefined
   const streamDocument = documentAt(stream, position)
-  if (deployed && streamDocument) return summarizeRenderedPolicy(streamDocument, position, { ...options, deployed })
+  if (builtTarget && streamDocument)
+    return summarizeRenderedPolicy(streamDocument, position, { ...options, deployed: builtTarget })
   return summarizePolicy(policy, options)
 }
 

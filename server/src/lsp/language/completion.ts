@@ -44,14 +44,14 @@ export function handleCompletion(text: OpenText, params: unknown): CompletionLis
   // The client filters a list itself. One that is too long to send has to be filtered here.
   const isTooLong = completions.length > DISPLAY_LIMITS.entries
   const line = streamLineText(stream, position.line)
-  const shown = [...completions.entries()]
+  const entriesToSend = [...completions.entries()]
     .filter(([, completion]) => !isTooLong || containsTypedText(completion, line, position))
     .slice(0, DISPLAY_LIMITS.entries)
-  const items = shown.map(([index, completion]) =>
+  const items = entriesToSend.map(([index, completion]) =>
     toCompletionItem(text, completion, { uri, revision: document.revision, position: clientPosition, index }),
   )
   // For an incomplete list, the client asks again after each character. That also closes the list when a value is complete.
-  const hasValues = shown.some(([, completion]) => completion.kind === 'value')
+  const hasValues = entriesToSend.some(([, completion]) => completion.kind === 'value')
   return { isIncomplete: isTooLong || hasValues, items }
 }
 

@@ -11,8 +11,8 @@ export function* handleInlayHints(text: OpenText, params: unknown): Task<InlayHi
   const { converter } = session
   const range = converter.range(stream, readRangeParam(params))
   if (scope.settings.inlayHints === false) return []
-  const deployed = yield* openChartTarget(text)
-  const hints = yield* findInlayHints(uri, stream, range, { ...features, deployed })
+  const renderedChart = yield* openChartTarget(text)
+  const hints = yield* findInlayHints(uri, stream, range, { ...features, deployed: renderedChart })
   return hints.map(({ position, label, tooltip }) => ({
     position: converter.toClientPosition(stream, position),
     label,

@@ -48,12 +48,12 @@ const NOT_DENIED = 'Nothing in the files denies the request.'
 
 /** Converts the engine's result to the protocol's. `nothingToDo` is the message if no edit is needed. */
 function toAllowResult(
-  { edits, remaining, advice = [] }: Allowance,
+  { edits, remaining: unresolvedRequests, advice = [] }: Allowance,
   snapshot: Snapshot,
   encoding: PositionEncoding,
   nothingToDo: string,
 ): AllowResult {
-  const reasons = remaining.map(({ request, reason }) => `No edit for ${request}. ${withPeriod(reason)}`)
+  const reasons = unresolvedRequests.map(({ request, reason }) => `No edit for ${request}. ${withPeriod(reason)}`)
   return {
     edits: edits.map((edit, index) => ({
       title: edit.title,
@@ -61,8 +61,8 @@ function toAllowResult(
       advice: [...reasons, ...(index === 0 ? advice : (edit.advice ?? []))],
       objects:
         edit.objects && formatEditTitleComment(edit) + formatSideEffectsComment(edit) + formatObjectsToApply(edit),
-      files: edit.files.map(({ uri, text: after }) =>
-        toEditedFile(uri, snapshot.files.get(uri)?.text(), after, encoding),
+      files: edit.files.map(({ uri, text: newText }) =>
+        toEditedFile(uri, snapshot.files.get(uri)?.text(), newText, encoding),
       ),
     })),
     reason: edits.length > 0 ? undefined : [...reasons, ...advice].join(' ') || nothingToDo,
@@ -126,6 +126,7 @@ function toBestWorkspaceEdit(
   { edits, reason }: AllowResult,
   { session: { client, documents } }: OpenText,
 ): WorkspaceEdit | Error {
+  // A file without `before` is new. An edit with `objects` has YAML that the user must apply manually.
   const canApply = ({ before }: EditedFile) => before !== undefined || client.createsFiles
   const files = edits.find(({ objects, files }) => !objects && files.every(canApply))?.files
   if (!files)

@@ -7,7 +7,10 @@ import type { LogResult } from '../protocol.ts'
 import type { OpenText } from '../session.ts'
 import { findFirstAuditPolicy } from './coverage.ts'
 
-/** Answers whichrule/auditLog. */
+/**
+ * Answers whichrule/auditLog: replays log files against the open audit policy, and reports the volume per rule. Returns
+ * null without a valid policy, or if the host cannot read logs.
+ */
 export async function handleAuditLog(
   text: OpenText,
   { files }: { files: unknown },

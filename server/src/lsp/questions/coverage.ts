@@ -15,7 +15,7 @@ const listAuditPolicies = ({ uri, stream }: OpenText): KubernetesObject[] =>
     .flatMap(streamDocument => supportedObjects(uri, streamDocument))
     .flatMap(({ analyzer, object }) => (analyzer.id === 'audit-policy' ? [object] : []))
 
-/** Answers whichrule/coverage. */
+/** Answers whichrule/coverage: the level at which the file's audit policy logs each security-relevant operation. */
 export function handleCoverage(text: OpenText): CoverageResult | null {
   const policies = listAuditPolicies(text)
   const [policy] = policies

@@ -26,8 +26,8 @@ export const handleWalkthroughDiff = (session: Session, token: CancellationToken
   diffFiles(session, isWalkthroughUri, token)
 
 /**
- * Compares each group with its baseline if `isCompared` accepts one of its baseline files, and merges the results.
- * Returns null if the client has sent no baseline.
+ * Compares the workspace with its baseline, the earlier file versions that the client has sent; null if there is none.
+ * Files that share a .whichrule.yaml are compared as a group, if `isCompared` accepts one of their baseline files.
  */
 async function diffFiles(
   session: Session,
@@ -88,15 +88,15 @@ const ONLY_SELECTED = 'Only the selected target is compared.'
  * Returns the group's files as they are in the baseline. The snapshot is reused between edits, so that it is not
  * built again at each pause in typing.
  */
-function getBaselineSnapshot(session: Session, group: string, after: Snapshot): Snapshot {
-  const files = listBaselineFiles(session, group, after)
+function getBaselineSnapshot(session: Session, group: string, currentSnapshot: Snapshot): Snapshot {
+  const files = listBaselineFiles(session, group, currentSnapshot)
   const { baselineSnapshots } = session.memo(createDiffCache)
-  const cached = baselineSnapshots.get(group)
-  const isCurrent =
-    cached?.settings === after.settings &&
-    cached.files.size === files.length &&
-    files.every(file => isSameFile(file, cached.files.get(file.uri)))
-  const snapshot = isCurrent ? cached : withAllFiles(after, files)
+  const cachedSnapshot = baselineSnapshots.get(group)
+  const isCacheValid =
+    cachedSnapshot?.settings === currentSnapshot.settings &&
+    cachedSnapshot.files.size === files.length &&
+    files.every(file => isSameFile(file, cachedSnapshot.files.get(file.uri)))
+  const snapshot = isCacheValid ? cachedSnapshot : withAllFiles(currentSnapshot, files)
   baselineSnapshots.set(group, snapshot)
   return snapshot
 }

@@ -81,14 +81,14 @@ async function findMissingInGroup(
   token: CancellationToken,
 ): Promise<RemoteSource[]> {
   const { options } = await scopes.settingsFor(group)
-  const current = await workspace.whenRead(group)
+  const workspaceSnapshot = await workspace.whenRead(group)
   const { selection } = selections.selectionFor(group) ?? {}
-  const target = targetOptionForFiles(selection, current)
-  const snapshot = current.withDownloads(findDownload)
-  const missing: RemoteSource[] = []
+  const target = targetOptionForFiles(selection, workspaceSnapshot)
+  const snapshot = workspaceSnapshot.withDownloads(findDownload)
+  const missingSources: RemoteSource[] = []
   for (const variant of new Set([snapshot, snapshotForTarget(snapshot, { target })])) {
     const sources = await runCancellable(findMissingSources(variant, options), () => token.isCancellationRequested)
-    missing.push(...(sources ?? []))
+    missingSources.push(...(sources ?? []))
   }
-  return missing
+  return missingSources
 }

@@ -116,14 +116,14 @@ function* listExampleRequests(
   // If no object depends on others, the target is not needed.
   if (standaloneObjects.length > 0 && standaloneObjects.length === fileObjects.length)
     return yield* requestExamplesTask(standaloneObjects, { ...options, snapshot })
-  const deployed = yield* targetWithNames(snapshot, options)
-  const deployedPolicies = canDifferWhenDeployed(uri, snapshot, deployed)
-    ? findDeployedPolicies(deployed, documents, policy => canReplaceFileObjects(policy, fileObjects, params))
+  const builtTarget = yield* targetWithNames(snapshot, options)
+  const deployedPolicies = canDifferWhenDeployed(uri, snapshot, builtTarget)
+    ? findDeployedPolicies(builtTarget, documents, policy => canReplaceFileObjects(policy, fileObjects, params))
     : []
   const objects = deployedPolicies.length > 0 ? [...standaloneObjects, ...deployedPolicies] : fileObjects
   // Without an object of the requested kind, there are no examples.
   if (objects.length === 0 && readOptionalTextParam(params, 'kind') !== undefined) return []
-  return yield* requestExamplesTask(objects, { ...options, snapshot, deployed })
+  return yield* requestExamplesTask(objects, { ...options, snapshot, deployed: builtTarget })
 }
 
 /**

@@ -14,28 +14,28 @@ import type { OpenText, Session } from '../session.ts'
 import { waitInWorkQueue } from '../turn.ts'
 
 /**
- * Returns a function that checks the Go files again, and sends what has changed. This also applies to clients that request
- * diagnostics, because they only ask about the files that they send.
+ * Returns a function that checks the kubebuilder RBAC markers in Go files again, and publishes the changed diagnostics.
+ * They are also pushed to clients that pull diagnostics, because those never ask about Go files.
  */
 export function createMarkerPublisher(connection: Connection, session: Session): () => void {
   let sentDiagnostics = new Map<string, Diagnostic[]>()
   let lastCheck = Promise.resolve()
-  let isWaiting = false
+  let isCheckQueued = false
 
   async function publish(): Promise<void> {
-    isWaiting = false
-    const current = await findGoFileDiagnostics(session)
-    for (const uri of new Set([...sentDiagnostics.keys(), ...current.keys()])) {
-      const diagnostics = current.get(uri) ?? []
+    isCheckQueued = false
+    const currentDiagnostics = await findGoFileDiagnostics(session)
+    for (const uri of new Set([...sentDiagnostics.keys(), ...currentDiagnostics.keys()])) {
+      const diagnostics = currentDiagnostics.get(uri) ?? []
       if (JSON.stringify(diagnostics) === JSON.stringify(sentDiagnostics.get(uri))) continue
       await connection.sendNotification(PublishDiagnosticsNotification.type, { uri, diagnostics })
     }
-    sentDiagnostics = current
+    sentDiagnostics = currentDiagnostics
   }
 
   return () => {
-    if (isWaiting) return
-    isWaiting = true
+    if (isCheckQueued) return
+    isCheckQueued = true
     lastCheck = lastCheck.then(publish).catch(error => connection.console.error(String(error)))
   }
 }
@@ -64,7 +64,7 @@ async function findProblemsInGroup({ workspace, scopes }: Session, group: string
   return settings.enable === false ? [] : goFileProblems(await workspace.whenRead(group), options)
 }
 
-/** Answers whichrule/markerFixes. */
+/** Answers whichrule/markerFixes with the quick fixes for the kubebuilder RBAC markers in a line range of a Go file. */
 export function handleMarkerFixes({ uri, fileContext: { snapshot }, options }: OpenText, params: unknown): MarkerFix[] {
   const { start, end } = readRangeParam(params)
   const toEditedFiles = ({ edits }: Fix) =>

@@ -12,15 +12,15 @@ import type { ReachOverview, ReachOverviewRow, ReachPair } from '../protocol.ts'
 
 /** Builds the same connection overview as the command line, and adds an explain request to each pair. */
 export function toReachOverview(reach: Reach): ReachOverview {
-  const { sections, denied } = buildOverview(reach)
-  const missingRows = sections.reduce((sum, { rows }) => sum + Math.max(rows.length - DISPLAY_LIMITS.entries, 0), 0)
+  const { sections, denied: deniedSummary } = buildOverview(reach)
+  const omittedRowCount = sections.reduce((sum, { rows }) => sum + Math.max(rows.length - DISPLAY_LIMITS.entries, 0), 0)
   return {
     title: formatReachTitle(reach),
     sections: sections.map(({ title, rows }) => ({
       title,
       rows: rows.slice(0, DISPLAY_LIMITS.entries).map(row => toRow(reach, row)),
     })),
-    denied: missingRows > 0 ? describeMissingRows(missingRows) : denied,
+    denied: omittedRowCount > 0 ? describeMissingRows(omittedRowCount) : deniedSummary,
     ...splitPageNotes(reach, reachListNotes(reach)),
   }
 }
@@ -28,13 +28,16 @@ export function toReachOverview(reach: Reach): ReachOverview {
 const describeMissingRows = (count: number): string =>
   `This list leaves out ${formatQuantity(count, 'row')}. Focus on a namespace or a workload to see the rest.`
 
+/**
+ * Converts a row of the connection overview for the client, with a limited number of example source-destination pairs.
+ */
 function toRow(reach: Reach, { connections, ...row }: OverviewRow): ReachOverviewRow {
   // A workload and its own pods are a poor example for a row.
-  const ordered = [
+  const orderedConnections = [
     ...connections.filter(({ from, to }) => from !== to),
     ...connections.filter(({ from, to }) => from === to),
   ]
-  const pairs = ordered.slice(0, DISPLAY_LIMITS.rows).map(connection => toPair(reach, connection))
+  const pairs = orderedConnections.slice(0, DISPLAY_LIMITS.rows).map(connection => toPair(reach, connection))
   return {
     ...row,
     sign: OVERVIEW_SIGNS[row.type],

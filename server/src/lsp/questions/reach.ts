@@ -2,7 +2,7 @@ import type { Reach } from '../../api/reach.ts'
 import type { Range } from '../../api/text.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import type { Task } from '../../base/task.ts'
-import { listConnections, MAX_LISTED_CONNECTIONS } from '../../features/query/reach.ts'
+import { listConnections } from '../../features/query/reach.ts'
 import type { EndpointGroup, WorkloadConnections } from '../../output/connections/lists.ts'
 import { formatReachTitle, reachNotes, splitPageNotes } from '../../output/connections/picture/notes.ts'
 import { buildReachPicture } from '../../output/connections/picture/picture.ts'
@@ -33,7 +33,7 @@ function* answerReach({ snapshot, options }: QueryContext, { session }: OpenText
     ...options,
     workload,
     locate: object => relocateObject(object, snapshot, session.converter),
-    mostConnections: MAX_LISTED_CONNECTIONS,
+    mostConnections: DISPLAY_LIMITS.listedConnections,
   })
   return fitsInPicture(reach) ? toPicture(reach, params) : toReachOverview(reach)
 }

@@ -64,19 +64,19 @@ export function registerTargetRequests(
  * selection overtakes it.
  */
 function createSelectHandler({ selections }: Session, onSelected: () => void) {
-  let latestSelection: AbortController | undefined
+  let latestController: AbortController | undefined
   return async (params: { selection: unknown }, token: CancellationToken): Promise<SelectResult> => {
     const uri = readUriParam(params)
     const selectedTarget = params.selection ? readSelectionParam(params) : undefined
     // The latest selection wins, even if an earlier one finishes later.
-    latestSelection?.abort()
-    const selection = new AbortController()
-    latestSelection = selection
-    token.onCancellationRequested(() => selection.abort())
+    latestController?.abort()
+    const controller = new AbortController()
+    latestController = controller
+    token.onCancellationRequested(() => controller.abort())
     try {
-      await selections.select(uri, selectedTarget, selection.signal)
+      await selections.select(uri, selectedTarget, controller.signal)
     } catch (error) {
-      if (selection.signal.aborted) return null
+      if (controller.signal.aborted) return null
       return { problem: error instanceof Error ? error.message : String(error) }
     }
     onSelected()
@@ -105,30 +105,30 @@ function readSelectionParam(params: unknown): SelectedTarget {
 }
 
 /**
- * Describes what the answers in a file are about: the selected live cluster or target, or else the file's own
- * targets. Plain files are not listed as a target.
+ * Tells the editor which live cluster, chart or overlay the answers in a file are based on: the user's selection, or
+ * else those that contain the file. Folders of plain files are omitted. `gaps` are sources that could not be read.
  */
 function* describeCurrentTarget({ session, uri }: OpenText, { snapshot, options }: QueryContext): Task<CurrentTarget> {
-  const { selection, cluster } = session.selections.selectionFor(uri) ?? {}
-  const common = { configuration: session.workspace.groupNameOf(uri), isSelected: selection !== undefined }
-  if (cluster) {
+  const { selection, cluster: liveCluster } = session.selections.selectionFor(uri) ?? {}
+  const sharedFields = { configuration: session.workspace.groupNameOf(uri), isSelected: selection !== undefined }
+  if (liveCluster) {
     const names = [selection?.name ?? `cluster ${selection?.context}`]
-    const gaps = [...cluster.unread, ...(cluster.cluster?.gaps ?? []).map(({ reason }) => reason)]
-    return { ...common, names, selection, assumptions: [], gaps, objectsUri: cluster.uri }
+    const gaps = [...liveCluster.unread, ...(liveCluster.cluster?.gaps ?? []).map(({ reason }) => reason)]
+    return { ...sharedFields, names, selection, assumptions: [], gaps, objectsUri: liveCluster.uri }
   }
-  const chosen = (yield* openTarget(snapshot, options)).chosen.filter(({ source }) => source !== 'files')
+  const activeTargets = (yield* openTarget(snapshot, options)).chosen.filter(({ source }) => source !== 'files')
   // A selection only applies while its target still exists in the files.
   const isSelected = options.target !== undefined
-  const onlyTarget = chosen.length === 1 ? chosen[0] : undefined
-  const configured = onlyTarget && snapshot.settings.targets?.find(({ name }) => name === onlyTarget.path)
-  const detected = onlyTarget && toSelectedTarget(onlyTarget)
+  const onlyTarget = activeTargets.length === 1 ? activeTargets[0] : undefined
+  const configuredDefinition = onlyTarget && snapshot.settings.targets?.find(({ name }) => name === onlyTarget.path)
+  const detectedDefinition = onlyTarget && toSelectedTarget(onlyTarget)
   return {
-    ...common,
+    ...sharedFields,
     isSelected,
-    names: chosen.map(({ path }) => formatTitle(path, snapshot)),
-    selection: configured ?? (isSelected ? selection : detected),
-    assumptions: [...new Set(chosen.flatMap(({ assumptions }) => assumptions))],
-    gaps: [...new Set(chosen.flatMap(({ gaps }) => gaps.map(({ reason }) => reason)))],
+    names: activeTargets.map(({ path }) => formatTitle(path, snapshot)),
+    selection: configuredDefinition ?? (isSelected ? selection : detectedDefinition),
+    assumptions: [...new Set(activeTargets.flatMap(({ assumptions }) => assumptions))],
+    gaps: [...new Set(activeTargets.flatMap(({ gaps }) => gaps.map(({ reason }) => reason)))],
   }
 }
 
@@ -175,12 +175,12 @@ function listConfiguredOffers({ session, uri }: OpenText, snapshot: Snapshot, wi
  * usually hides them, but they are offered here, so that the user can save more.
  */
 function* listDetectedOffers(snapshot: Snapshot): Task<TargetOffer[]> {
-  const unconfigured = snapshot.settings.targets ? snapshot.withDefinitions(undefined) : snapshot
-  const { built, charts } = yield* unconfigured.targets()
-  const builtOffers = yield* flatMapTask(built, ({ source, path }): TargetOffer[] => {
+  const snapshotWithoutConfig = snapshot.settings.targets ? snapshot.withDefinitions(undefined) : snapshot
+  const { built: builtTargets, charts } = yield* snapshotWithoutConfig.targets()
+  const builtOffers = yield* flatMapTask(builtTargets, ({ source, path }): TargetOffer[] => {
     if (source === 'files' || source === 'output') return []
     // A kustomize Component cannot be deployed on its own.
-    if (unconfigured.project().kustomizationAt(path)?.isComponent) return []
+    if (snapshotWithoutConfig.project().kustomizationAt(path)?.isComponent) return []
     return [{ source, title: formatTitle(path, snapshot), selection: { kustomize: path } }]
   })
   const chartOffers = charts.map(

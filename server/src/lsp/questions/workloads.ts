@@ -23,13 +23,13 @@ export const handleWorkloads = async (text: OpenText, params: unknown): Promise<
  * namespace at the cursor, if they are in these lists.
  */
 function* listWorkloads({ snapshot, options }: QueryContext, text: OpenText, params: unknown): Task<WorkloadsResult> {
-  const deployed = yield* targetWithNames(snapshot, options)
-  const workloads = deployed.cluster().manifests.appliedTo(options.namespace ?? FILES_NAMESPACE).workloads
+  const builtTarget = yield* targetWithNames(snapshot, options)
+  const workloads = builtTarget.cluster().manifests.appliedTo(options.namespace ?? FILES_NAMESPACE).workloads
   // Only real names are offered. FILES_NAMESPACE is the substitute for a namespace that the files do not name.
   const namespaces = [...new Set(workloads.map(({ namespace }) => namespace))]
     .filter(namespace => namespace !== FILES_NAMESPACE && !hasPlaceholder(namespace))
     .sort()
-  const object = findObjectAtCursor(text, deployed, params)
+  const object = findObjectAtCursor(text, builtTarget, params)
   const { namespace, workload } = findWorkloadScopes(object, options.namespace)
   const addresses = workloads.map(formatWorkloadAddress).sort()
   return {

@@ -11,20 +11,21 @@ export const emptyBodySizes = (): BodySizes => ({
  * Event in k8s.io/apiserver pkg/apis/audit/v1/types.go. A body that contains the same keys makes the sizes inexact.
  */
 export function addBodySizes(sizes: BodySizes, line: string): void {
-  const next = line.lastIndexOf(',"requestReceivedTimestamp":')
-  const end = next < 0 ? line.length - 1 : next
-  const startOf = (key: string, otherwise: number) => {
+  const timestampStart = line.lastIndexOf(',"requestReceivedTimestamp":')
+  const end = timestampStart < 0 ? line.length - 1 : timestampStart
+  const startOf = (key: string, fallback: number) => {
     const at = line.indexOf(key)
-    return at < 0 ? otherwise : at
+    return at < 0 ? fallback : at
   }
-  const response = startOf(',"responseObject":', end)
-  const request = startOf(',"requestObject":', response)
-  addBody(sizes.request, line.slice(request, response))
-  addBody(sizes.response, line.slice(response, end))
+  const responseStart = startOf(',"responseObject":', end)
+  const requestStart = startOf(',"requestObject":', responseStart)
+  addBody(sizes.request, line.slice(requestStart, responseStart))
+  addBody(sizes.response, line.slice(responseStart, end))
 }
 
 const MANAGED_FIELDS = '"managedFields":[{'
 
+/** Adds the length of a JSON body to `size.all`, and the length of its managedFields lists to `size.managedFields`. */
 function addBody(size: BodySizes['request'], body: string): void {
   size.all += body.length
   for (let start = body.indexOf(MANAGED_FIELDS); start >= 0; ) {

@@ -18,29 +18,30 @@ export type EventCounts = Map<string, LogVolume & { bodies?: BodySizes }>
 const OTHER_NAME = '/'
 
 /**
- * Counts the events in a chunk of complete lines. `names` are the policy's resourceNames; all other names are counted
- * together.
+ * Counts the audit events in a chunk of complete lines, keyed by the JSON of their level, stage and request. `names`
+ * are the policy's resourceNames; all other names are counted together.
  */
 export function countEvents(lines: Uint8Array, names: ReadonlySet<string>): EventCounts {
   // Latin-1 is the fastest decoding. Only the few result keys are decoded as UTF-8, at the end.
   const text = Buffer.from(lines.buffer, lines.byteOffset, lines.length).toString('latin1')
   const counts: EventCounts = new Map()
-  for (let start = 0, end = 0, next = 0; start < text.length; start = end + 1) {
+  for (let start = 0, end = 0, nextEventStart = 0; start < text.length; start = end + 1) {
     end = text.indexOf('\n', start)
     if (end < 0) end = text.length
-    if (next >= 0 && next <= start) next = text.indexOf(BEGINNING, start + 1)
+    if (nextEventStart >= 0 && nextEventStart <= start) nextEventStart = text.indexOf(BEGINNING, start + 1)
     // If another event starts within the line, the first event was truncated.
-    const isWhole = (next < 0 || next > end) && text[end - 1] === '}'
-    const event = (isWhole && readQuickly(text, start, names)) || readSlowly(text.slice(start, end), names)
-    if (event === undefined) continue
-    const count = counts.get(event) ?? { events: 0, bytes: 0 }
-    if (count.events++ === 0) counts.set(event, count)
+    const isCompleteEvent = (nextEventStart < 0 || nextEventStart > end) && text[end - 1] === '}'
+    const eventKey = (isCompleteEvent && readQuickly(text, start, names)) || readSlowly(text.slice(start, end), names)
+    if (eventKey === undefined) continue
+    const count = counts.get(eventKey) ?? { events: 0, bytes: 0 }
+    if (count.events++ === 0) counts.set(eventKey, count)
     count.bytes += end + 1 - start
-    if (!event.startsWith('{"level":"Request')) continue
+    // Only the levels Request and RequestResponse have bodies.
+    if (!eventKey.startsWith('{"level":"Request')) continue
     count.bodies ??= emptyBodySizes()
     addBodySizes(count.bodies, text.slice(start, end))
   }
-  return new Map(Array.from(counts, ([event, count]) => [fromBytes(event), count]))
+  return new Map(Array.from(counts, ([eventKey, count]) => [fromBytes(eventKey), count]))
 }
 
 const fromBytes = (text: string): string => Buffer.from(text, 'latin1').toString()
@@ -87,12 +88,12 @@ function readQuickly(text: string, start: number, names: ReadonlySet<string>): s
   if (resource === undefined && path.includes('%')) return undefined
   // The namespace in objectRef can be from the body, which the policy did not see.
   if (namespace && !path.includes('/namespaces/')) return undefined
-  const who = user === '' && groups === '' ? 'null' : `"${user}","groups":[${groups}]`
-  const what =
+  const userJson = user === '' && groups === '' ? 'null' : `"${user}","groups":[${groups}]`
+  const resourceOrPathJson =
     resource === undefined
       ? `"path":"${path}"`
       : `"resource":"${resource}","subresource":"${subresource ?? ''}","apiGroup":"${apiGroup ?? ''}","namespace":"${namespace ?? ''}","name":"${nameIn(names, name)}"`
-  return `{"level":"${level}","stage":"${stage}","request":{"user":${who},"verb":"${verb}",${what}}}`
+  return `{"level":"${level}","stage":"${stage}","request":{"user":${userJson},"verb":"${verb}",${resourceOrPathJson}}}`
 }
 
 /**
@@ -109,8 +110,8 @@ function readSlowly(line: string, names: ReadonlySet<string>): string | undefine
     if (event.kind !== 'Event' || !event.apiVersion.startsWith('audit.k8s.io/') || 'misread' in request) return ''
     const { labels, actingAs, path, ...rest } = request
     const requestTarget = request.resource === undefined ? { path } : { name: nameIn(names, request.name) }
-    const known = { level: event.level, stage: event.stage, request: { ...rest, ...requestTarget } }
-    return Buffer.from(JSON.stringify(known)).toString('latin1')
+    const keyFields = { level: event.level, stage: event.stage, request: { ...rest, ...requestTarget } }
+    return Buffer.from(JSON.stringify(keyFields)).toString('latin1')
   } catch {
     return ''
   }

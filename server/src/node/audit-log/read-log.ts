@@ -52,6 +52,10 @@ async function* partsOf(files: ReadonlySet<string>, { open, fail, isCanceled }: 
   }
 }
 
+/**
+ * Counts the events in log chunks with one worker thread per core. The workers share the `parts` iterator, so each
+ * chunk is counted once. `names` are the audit policy's resourceNames.
+ */
 async function countOnAllCores(
   parts: AsyncIterable<Uint8Array>,
   names: readonly string[],
@@ -82,6 +86,7 @@ export async function* readCompleteLines(stream: AsyncIterable<Uint8Array>): Asy
   try {
     for await (const chunk of unzipped(stream)) {
       size += chunk.length
+      // 0 means that buffering continues, because there is too little data or no line break yet.
       const end = findPartEnd(chunk, size)
       if (end === 0) pendingChunks.push(chunk)
       else {
@@ -109,18 +114,18 @@ const LINE_FEED = 10
 /** Decompresses a stream if it starts with the gzip magic bytes. Standard input has no file extension to go by. */
 async function* unzipped(stream: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   const iterator = stream[Symbol.asyncIterator]()
-  const { value: first, done } = await iterator.next()
+  const { value: firstChunk, done } = await iterator.next()
   if (done) return
-  const whole = async function* () {
+  const replayStream = async function* () {
     try {
-      yield first
+      yield firstChunk
       yield* { [Symbol.asyncIterator]: () => iterator }
     } finally {
       await iterator.return?.()
     }
   }
-  if (first[0] !== 0x1f || first[1] !== 0x8b) yield* whole()
-  else yield* gunzipped(whole())
+  if (firstChunk[0] !== 0x1f || firstChunk[1] !== 0x8b) yield* replayStream()
+  else yield* gunzipped(replayStream())
 }
 
 /** Decompresses a gzip stream. Unlike `pipe`, this also yields the data before an error. */
@@ -128,17 +133,17 @@ async function* gunzipped(stream: AsyncIterable<Uint8Array>): AsyncGenerator<Uin
   const gunzip = createGunzip({ chunkSize: 1_000_000 })
   let chunks: Uint8Array[] = []
   gunzip.on('data', chunk => chunks.push(chunk))
-  const failed = new Promise<Error>(resolve => gunzip.on('error', resolve))
-  const after = async function* (step: (done: () => void) => void) {
-    const error = await Promise.race([failed, new Promise<undefined>(resolve => step(() => resolve(undefined)))])
-    const ready = chunks
+  const errorPromise = new Promise<Error>(resolve => gunzip.on('error', resolve))
+  const runAndDrain = async function* (step: (done: () => void) => void) {
+    const error = await Promise.race([errorPromise, new Promise<undefined>(resolve => step(() => resolve(undefined)))])
+    const outputChunks = chunks
     chunks = []
-    yield* ready
+    yield* outputChunks
     if (error) throw error
   }
   for await (const chunk of stream) {
     for (let at = 0; at < chunk.length; at += PACKED_PART)
-      yield* after(done => gunzip.write(chunk.subarray(at, at + PACKED_PART), done))
+      yield* runAndDrain(done => gunzip.write(chunk.subarray(at, at + PACKED_PART), done))
   }
-  yield* after(done => gunzip.on('end', done).end())
+  yield* runAndDrain(done => gunzip.on('end', done).end())
 }

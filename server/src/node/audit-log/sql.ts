@@ -86,14 +86,18 @@ function levelOf(policy: AuditPolicy, rule: AuditRule, { text }: Dialect): strin
 
 /** Translates a rule to a SQL condition. Mirrors audit-policy/evaluate/conditions.ts. */
 function conditionOf(rule: AuditRule, version: Minor, dialect: Dialect): string {
-  const { text, sharesOne } = dialect
+  const { text: quoteString, sharesOne: arraysOverlapFunction } = dialect
   const conditions = [
-    ...sqlIn('user_name', rule.users, text),
-    ...(rule.userGroups.length > 0 ? [`${sharesOne}(user_groups, [${rule.userGroups.map(text).join(', ')}])`] : []),
-    ...sqlIn('verb', rule.verbs, text),
+    ...sqlIn('user_name', rule.users, quoteString),
+    ...(rule.userGroups.length > 0
+      ? [`${arraysOverlapFunction}(user_groups, [${rule.userGroups.map(quoteString).join(', ')}])`]
+      : []),
+    ...sqlIn('verb', rule.verbs, quoteString),
     ...(isResourceRule(rule) ? ["resource <> ''"] : []),
-    ...sqlIn('namespace', rule.namespaces, text),
-    ...(rule.resources.length > 0 ? [anyOf(rule.resources.map(entry => entryCondition(entry, version, text)))] : []),
+    ...sqlIn('namespace', rule.namespaces, quoteString),
+    ...(rule.resources.length > 0
+      ? [anyOf(rule.resources.map(entry => entryCondition(entry, version, quoteString)))]
+      : []),
     ...(isUrlRule(rule) ? ["resource = ''", anyOf(rule.nonResourceURLs.map(url => urlCondition(url, dialect)))] : []),
   ]
   return conditions.join(' AND ') || 'true'

@@ -11,23 +11,23 @@ import { byBytesDescending, NODES, type Origin, originOfRequest, type Source } f
 const SMALLEST_SHARE = 0.01
 
 /**
- * Suggests `level: None` rules for the largest sources of routine events. No suggestion drops an operation from the
- * coverage table or from the user's configuration, for any user.
+ * Suggests `level: None` rules for the largest sources of routine events. A source is a combination of user, verb and
+ * resource. No suggestion drops a security-relevant operation or one of `configuredRequests`, for any user.
  */
 export function suggestAuditRules(
-  logged: readonly Source[],
-  bytes: number,
-  ownRequests: readonly ApiRequest[],
+  loggedSources: readonly Source[],
+  totalBytes: number,
+  configuredRequests: readonly ApiRequest[],
 ): LogSuggestion[] {
-  const kept = [
+  const protectedRequests = [
     ...listAuditOperations()
       .flatMap(listEquivalentRequests)
       .map(({ request }) => toApiRequest(request)),
-    ...ownRequests,
+    ...configuredRequests,
   ]
-  const requestTargets = new Set(kept.map(request => targetOf(originOfRequest(request))))
-  const routine = logged.filter(source => isRoutine(source) && !requestTargets.has(targetOf(source)))
-  const groups = groupBy(routine, ({ user, apiGroup, resource, subresource, path }) =>
+  const protectedTargets = new Set(protectedRequests.map(request => targetOf(originOfRequest(request))))
+  const droppableSources = loggedSources.filter(source => isRoutine(source) && !protectedTargets.has(targetOf(source)))
+  const groups = groupBy(droppableSources, ({ user, apiGroup, resource, subresource, path }) =>
     JSON.stringify([user, apiGroup, resource, subresource, path]),
   )
   return [...groups.values()]
@@ -36,7 +36,7 @@ export function suggestAuditRules(
       events: sum(sources.map(source => source.events)),
       bytes: sum(sources.map(source => source.bytes)),
     }))
-    .filter(suggestion => suggestion.bytes >= bytes * SMALLEST_SHARE)
+    .filter(suggestion => suggestion.bytes >= totalBytes * SMALLEST_SHARE)
     .sort(byBytesDescending)
 }
 

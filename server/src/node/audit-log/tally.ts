@@ -31,37 +31,39 @@ interface Counters {
 }
 
 /** Adds up the events of a log by the rules of a policy. The memory that it needs does not depend on the length of the log. */
-export function createLogTally({ policy, version, ownRequests = [] }: AcceptedPolicy) {
+export function createLogTally({ policy, version, ownRequests: configuredRequests = [] }: AcceptedPolicy) {
   const evaluate = compileAuditPolicy(policy, version)
   const totals: Totals = { ...emptyVolume(), unread: 0, predictedBytes: 0, higherLevel: emptyVolume(), rows: new Map() }
-  const known = new Map<string, Counters>()
+  const countersByEvent = new Map<string, Counters>()
   return {
     /** The object names that the policy mentions. */
     names: policy.rules.flatMap(({ resources }) => resources.flatMap(({ resourceNames }) => resourceNames)),
     add(counts: EventCounts): void {
-      for (const [text, { events, bytes, bodies }] of counts) {
+      for (const [eventKey, { events, bytes, bodies }] of counts) {
         const {
           volumes,
-          logged,
-          growth = 0,
-        } = entryOf(known, text, (): Counters => {
-          const event = parseLoggedEvent(text)
+          logged: loggingOutcome,
+          growth: levelNameLengthChange = 0,
+        } = entryOf(countersByEvent, eventKey, (): Counters => {
+          const event = parseLoggedEvent(eventKey)
           return event ? countsFor(event, evaluate, totals) : { volumes: [] }
         })
-        if (logged) totals.predictedBytes += bytes + events * growth - (bodies ? removedBytes(bodies, logged) : 0)
+        if (loggingOutcome)
+          totals.predictedBytes +=
+            bytes + events * levelNameLengthChange - (bodies ? removedBytes(bodies, loggingOutcome) : 0)
         if (volumes.length === 0) totals.unread += events
         for (const volume of volumes) {
           volume.events += events
           volume.bytes += bytes
         }
       }
-      if (known.size > INPUT_LIMITS.auditLog.differentEvents) {
-        known.clear()
+      if (countersByEvent.size > INPUT_LIMITS.auditLog.differentEvents) {
+        countersByEvent.clear()
         forgetSmallSources(totals)
         totals.areSourcesEstimated = true
       }
     },
-    result: () => resultOf(totals, policy, ownRequests),
+    result: () => resultOf(totals, policy, configuredRequests),
   }
 }
 
@@ -74,8 +76,16 @@ function parseLoggedEvent(text: string): LoggedEvent | undefined {
   }
 }
 
-/** Evaluates the policy for an event, and finds or creates the counters for its rule and source. */
-function countsFor({ level: before, stage, request }: LoggedEvent, evaluate: Evaluate, totals: Totals): Counters {
+/**
+ * Evaluates the policy for a logged event, and returns the counters to add it to: the total, its rule, and its source
+ * (user, verb and resource). `logged` is only set if the policy keeps the event. `growth` is the size change from the
+ * new level's name.
+ */
+function countsFor(
+  { level: originalLevel, stage, request }: LoggedEvent,
+  evaluate: Evaluate,
+  totals: Totals,
+): Counters {
   const outcome = evaluate(request)
   const { level, ruleIndex: rule, omitStages } = outcome
   const isStageOmitted = level !== 'None' && omitStages.includes(stage)
@@ -87,8 +97,9 @@ function countsFor({ level: before, stage, request }: LoggedEvent, evaluate: Eva
   const source = entryOf(row.sources, JSON.stringify(origin), () => ({ ...origin, ...emptyVolume() }))
   const volumes: LogVolume[] = [totals, row, source]
   if (!isLoggedSource(row)) return { volumes }
-  if (LEVELS.indexOf(level) > LEVELS.indexOf(before) && canHaveBody(outcome, stage)) volumes.push(totals.higherLevel)
-  return { volumes, logged: outcome, growth: level.length - before.length }
+  if (LEVELS.indexOf(level) > LEVELS.indexOf(originalLevel) && canHaveBody(outcome, stage))
+    volumes.push(totals.higherLevel)
+  return { volumes, logged: outcome, growth: level.length - originalLevel.length }
 }
 
 /** Any request can fail, and then has a response body. */
@@ -111,20 +122,27 @@ function forgetSmallSources({ bytes: totalBytes, rows }: Totals): void {
   }
 }
 
-function resultOf({ rows, ...totals }: Totals, policy: AuditPolicy, ownRequests: readonly ApiRequest[]): LogCoverage {
-  const sorted = [...rows.values()].sort(byBytesDescending)
-  const matched = new Set(sorted.map(({ rule }) => rule))
-  const logged = sorted.filter(isLoggedSource).flatMap(({ sources }) => [...sources.values()])
+/**
+ * Builds the report on an audit log: the volume per rule, the rules that match no event, and suggestions to log less.
+ */
+function resultOf(
+  { rows, ...totals }: Totals,
+  policy: AuditPolicy,
+  configuredRequests: readonly ApiRequest[],
+): LogCoverage {
+  const rowsBySize = [...rows.values()].sort(byBytesDescending)
+  const matchedRules = new Set(rowsBySize.map(({ rule }) => rule))
+  const loggedSources = rowsBySize.filter(isLoggedSource).flatMap(({ sources }) => [...sources.values()])
   return {
     ...totals,
-    rules: sorted.map(({ sources, ...row }) => ({
+    rules: rowsBySize.map(({ sources, ...row }) => ({
       ...row,
       sources: [...sources.values()].sort(byBytesDescending).slice(0, DISPLAY_LIMITS.items).map(describeLogSource),
     })),
     unused: policy.rules
-      .filter(({ index, level }) => level !== 'None' && !matched.has(index))
+      .filter(({ index, level }) => level !== 'None' && !matchedRules.has(index))
       .map(({ index }) => index),
-    suggestions: suggestAuditRules(logged, totals.bytes, ownRequests),
+    suggestions: suggestAuditRules(loggedSources, totals.bytes, configuredRequests),
   }
 }
 

@@ -66,21 +66,29 @@ function notesOn(log: LogCoverage): string[] {
   return [...(log.events > 0 ? notesOnEvents(log) : []), ...(log.unread > 0 ? [damaged] : [])]
 }
 
-function notesOnEvents({ rules, unused, predictedBytes, higherLevel, ...totals }: LogCoverage): string[] {
-  const dropped = { events: 0, bytes: 0 }
+/** Describes in sentences how the policy would change the size of an existing audit log. */
+function notesOnEvents({
+  rules,
+  unused: unusedRules,
+  predictedBytes,
+  higherLevel: higherLevelVolume,
+  ...totals
+}: LogCoverage): string[] {
+  const droppedVolume = { events: 0, bytes: 0 }
   for (const row of rules.filter(row => !isLoggedSource(row))) {
-    dropped.events += row.events
-    dropped.bytes += row.bytes
+    droppedVolume.events += row.events
+    droppedVolume.bytes += row.bytes
   }
-  const isLowerBound = higherLevel.events > 0
-  const saved = `${isLowerBound ? 'at most ' : ''}${percent(totals.bytes - predictedBytes, totals.bytes)}`
+  const isLowerBound = higherLevelVolume.events > 0
+  const savingsText = `${isLowerBound ? 'at most ' : ''}${percent(totals.bytes - predictedBytes, totals.bytes)}`
   return [
-    predictedBytes !== totals.bytes || dropped.events > 0
-      ? `With this policy, the log would have ${isLowerBound ? 'at least' : 'about'} ${sizeOf(predictedBytes)}${predictedBytes < totals.bytes ? `, which is ${saved} less` : ''}.`
+    predictedBytes !== totals.bytes || droppedVolume.events > 0
+      ? `With this policy, the log would have ${isLowerBound ? 'at least' : 'about'} ${sizeOf(predictedBytes)}${predictedBytes < totals.bytes ? `, which is ${savingsText} less` : ''}.`
       : 'This policy would drop nothing of the log.',
-    dropped.events > 0 && `It would drop ${volume(dropped)}.`,
-    isLowerBound && `It would log ${volume(higherLevel)} at a higher level, which can need more space.`,
-    unused.length > 0 && `No event matches ${unused.length === 1 ? 'rule' : 'rules'} ${formatIndexRanges(unused)}.`,
+    droppedVolume.events > 0 && `It would drop ${volume(droppedVolume)}.`,
+    isLowerBound && `It would log ${volume(higherLevelVolume)} at a higher level, which can need more space.`,
+    unusedRules.length > 0 &&
+      `No event matches ${unusedRules.length === 1 ? 'rule' : 'rules'} ${formatIndexRanges(unusedRules)}.`,
     totals.areSourcesEstimated === true &&
       'The log has so many different events that the sizes of sources are lower bounds.',
     'Requests and stages that were not logged at that time are unknown.',

@@ -71,17 +71,19 @@ export async function downloadRemoteSources(options: DownloadOptions): Promise<D
   const triedKeys = new Set<string>()
   const budget = createDownloadBudget(options.totalBytes)
   for (let round = 0; !options.signal?.aborted; round++) {
-    const untried = await listMissingSources(options, triedKeys)
-    if (untried.length === 0) break
-    const room = round < LIMITS.rounds ? LIMITS.sources - triedKeys.size : 0
-    const batch = untried.slice(0, room)
+    const untriedSources = await listMissingSources(options, triedKeys)
+    if (untriedSources.length === 0) break
+    const remainingQuota = round < LIMITS.rounds ? LIMITS.sources - triedKeys.size : 0
+    const batch = untriedSources.slice(0, remainingQuota)
     for (const source of batch) triedKeys.add(keyOfSource(source))
     await runUninterrupted(interruption => {
       const signal = AbortSignal.any([interruption, options.signal ?? interruption])
       return downloadBatch(batch, result, { ...options, signal, budget })
     })
-    if (batch.length === untried.length) continue
-    result.failed = result.failed.concat(untried.slice(room).map(source => ({ source, reason: OVER_LIMIT })))
+    if (batch.length === untriedSources.length) continue
+    result.failed = result.failed.concat(
+      untriedSources.slice(remainingQuota).map(source => ({ source, reason: OVER_LIMIT })),
+    )
     break
   }
   return result

@@ -42,8 +42,8 @@ export function selectLinks(entries: readonly TreeEntry[]): TreeEntry[] {
 }
 
 /**
- * Returns the files that a build can read. It throws if they cannot be stored, or if a manifest or a file of a chart is a
- * broken link. The source then stays a gap, instead of looking complete.
+ * Selects the files of a downloaded repository that Helm or kustomize can read. Throws if they cannot be stored, or if
+ * a manifest or chart file is a broken link, so that a partial download does not look complete.
  */
 export function selectFilesForBuilds(files: readonly TreeFile[], brokenLinks: readonly string[] = []): TreeFile[] {
   const chartFiles = files.filter(({ path }) => posix.basename(path) === CHART_FILE)

@@ -32,28 +32,29 @@ export interface UserPaths {
 }
 
 /**
- * Creates the check that a path stays inside the boundary, which is the Git work tree. Without Git, the boundary is the
- * current folder if that contains the user's path, and otherwise that path itself.
+ * Creates a check that returns an error if a path, with links resolved, leaves the Git work tree around its origin.
+ * Without Git, the boundary is the current folder if that contains the path that the user passed, and otherwise that
+ * path.
  */
-export function createPathCheck(tree: FileTree, { cwd, named }: UserPaths): CheckPath {
+export function createPathCheck(tree: FileTree, { cwd, named: userPaths }: UserPaths): CheckPath {
   const workTreeAround = createWorkTreeFinder()
   const realFolder = memoize((folder: string) => realPathOf(tree, folder))
-  const outermostFirst = named.toSorted((a, b) => a.length - b.length)
+  const pathsOutermostFirst = userPaths.toSorted((a, b) => a.length - b.length)
 
   function boundaryWithoutGit(origin: string): string {
-    const place = realFolder(outermostFirst.find(path => isPathWithin(path, origin)) ?? origin)
-    return cwd !== undefined && isPathWithin(realFolder(cwd), place) ? realFolder(cwd) : place
+    const userFolder = realFolder(pathsOutermostFirst.find(path => isPathWithin(path, origin)) ?? origin)
+    return cwd !== undefined && isPathWithin(realFolder(cwd), userFolder) ? realFolder(cwd) : userFolder
   }
 
-  return (path, given) => {
-    const origin = given ?? (named.includes(path) ? path : dirname(path))
+  return (path, explicitOrigin) => {
+    const origin = explicitOrigin ?? (userPaths.includes(path) ? path : dirname(path))
     const workTree = workTreeAround(origin)
     const boundary = workTree === undefined ? boundaryWithoutGit(origin) : realFolder(workTree)
-    const real = realPathOf(tree, path)
+    const realPath = realPathOf(tree, path)
     // In CI, .git/config can contain the token of the job.
-    const isOfGit = relative(boundary, real).toLowerCase().split(sep).includes('.git')
-    if (isPathWithin(boundary, real) && !isOfGit) return undefined
-    return new OutsideError(real !== path, workTree !== undefined)
+    const isInGitFolder = relative(boundary, realPath).toLowerCase().split(sep).includes('.git')
+    if (isPathWithin(boundary, realPath) && !isInGitFolder) return undefined
+    return new OutsideError(realPath !== path, workTree !== undefined)
   }
 }
 

@@ -31,7 +31,8 @@ export interface ChartReader {
 }
 
 /**
- * Creates a caching reader. `onUnread` is called for each file that is skipped, or that is needed and cannot be read.
+ * Creates a reader that loads Helm charts lazily, and caches their files. Charts in sibling folders can stand in for
+ * missing dependencies. `onUnread` is called for each file that is skipped, or that is needed and cannot be read.
  */
 export function createChartReader(
   tree: FileTree,
@@ -55,28 +56,28 @@ export function createChartReader(
     return unreadFile(uri, describeSystemError(problem))
   }
   const filesIn = memoize((folder: string): SourceFile[] => {
-    const top = resolve(cwd, folder)
-    return listFilesBelow(tree, top, checkPath).map(({ path, problem }) => {
-      const uri = posix.join(folder, withForwardSlashes(relativePathBelow(top, path)))
+    const absoluteFolder = resolve(cwd, folder)
+    return listFilesBelow(tree, absoluteFolder, checkPath).map(({ path, problem }) => {
+      const uri = posix.join(folder, withForwardSlashes(relativePathBelow(absoluteFolder, path)))
       return problem === undefined ? fileAt(uri) : skip(uri, problem)
     })
   })
 
   function load(folder: string) {
-    const at = (uri: string) => {
+    const findAllowedFile = (uri: string) => {
       if (!isFileAt(tree, resolve(cwd, uri))) return undefined
       const problem = checkPath(resolve(cwd, uri), resolve(cwd, folder))
       if (problem) onUnread(uri, problem)
       return problem ? undefined : fileAt(uri)
     }
     // Sibling folders outside of the repository are skipped without a warning, because nothing references them.
-    const neighbors = once(() =>
+    const listSiblingCharts = once(() =>
       foldersNextTo(tree, folder, cwd)
         .filter(neighbor => !checkPath(resolve(cwd, neighbor), resolve(cwd, folder)))
-        .flatMap(neighbor => at(posix.join(neighbor, CHART_FILE)) ?? []),
+        .flatMap(neighbor => findAllowedFile(posix.join(neighbor, CHART_FILE)) ?? []),
     )
-    const charts = once(() => [...filesIn(folder).filter(({ path }) => isChartFile(path)), ...neighbors()])
-    const chart = loadHelmChart(folder, { at, below: filesIn, charts, budget })
+    const charts = once(() => [...filesIn(folder).filter(({ path }) => isChartFile(path)), ...listSiblingCharts()])
+    const chart = loadHelmChart(folder, { at: findAllowedFile, below: filesIn, charts, budget })
     // The loader returns the objects that it was given.
     return chart && { chart, files: chart.files as SourceFile[] }
   }

@@ -38,15 +38,16 @@ export function createConfigFinder(
   checkPath: CheckPath,
   tree = DISK,
 ): (file: Configured) => ConfigFile | undefined {
-  const known = new Map<string, ConfigFile | undefined>()
+  const configByFolder = new Map<string, ConfigFile | undefined>()
   const read = (path: string): ConfigFile | undefined => {
     const uri = () => withForwardSlashes(relative(cwd, path))
-    const checkOwn = (named: string) => checkPath(resolve(dirname(path), named), dirname(path))
+    const checkPathFromConfig = (referencedPath: string) =>
+      checkPath(resolve(dirname(path), referencedPath), dirname(path))
     try {
       if (!tree.typeAt(path)) return undefined
-      const outside = checkOwn(path)
-      if (outside) throw outside
-      return { ...readConfigFile(tree, path, uri()), checkPath: checkOwn }
+      const outsideError = checkPathFromConfig(path)
+      if (outsideError) throw outsideError
+      return { ...readConfigFile(tree, path, uri()), checkPath: checkPathFromConfig }
     } catch (error) {
       report(`${uri()} cannot be read: ${describeSystemError(error)}.`)
       return {
@@ -56,15 +57,15 @@ export function createConfigFinder(
         problems: [],
         isComplete: false,
         ignores: () => false,
-        checkPath: checkOwn,
+        checkPath: checkPathFromConfig,
       }
     }
   }
   const find = (folder: string): ConfigFile | undefined => {
-    if (known.has(folder)) return known.get(folder)
-    const above = dirname(folder)
-    const configFile = read(join(folder, CONFIG_FILE)) ?? (above === folder ? undefined : find(above))
-    known.set(folder, configFile)
+    if (configByFolder.has(folder)) return configByFolder.get(folder)
+    const parentFolder = dirname(folder)
+    const configFile = read(join(folder, CONFIG_FILE)) ?? (parentFolder === folder ? undefined : find(parentFolder))
+    configByFolder.set(folder, configFile)
     return configFile
   }
   return ({ path }) => find(path === undefined ? resolve(cwd) : dirname(path))

@@ -40,13 +40,13 @@ export function readRegularFile(path: string, limit: number): Buffer {
     let length = 0
     for (;;) {
       const chunk = Buffer.allocUnsafe(length > size ? 64 * 1024 : size + 1 - length)
-      const read = readSync(descriptor, chunk)
-      length += read
+      const bytesRead = readSync(descriptor, chunk)
+      length += bytesRead
       if (length > limit) throw new TooLargeError(limit)
       // There was room for one more byte, so a first read of the expected size has reached the end.
-      if (chunks.length === 0 && read === size) return chunk.subarray(0, read)
-      if (read === 0) return Buffer.concat(chunks)
-      chunks.push(chunk.subarray(0, read))
+      if (chunks.length === 0 && bytesRead === size) return chunk.subarray(0, bytesRead)
+      if (bytesRead === 0) return Buffer.concat(chunks)
+      chunks.push(chunk.subarray(0, bytesRead))
     }
   } finally {
     closeSync(descriptor)

@@ -78,37 +78,52 @@ export async function readCluster(
   const apiResources = parseApiResourcesTable(
     await kubectl('api-resources', '--no-headers').catch(recoverPartialOutput),
   )
-  const served = apiResources.filter(
+  const servedResources = apiResources.filter(
     ({ isBuiltIn, kind }) => !question.onlyPolicies || (isBuiltIn && POLICY_KINDS.test(kind)),
   )
-  const needed = RESOURCES.flatMap(([users, names]) => {
-    const analyzers = users.filter(analyzer => question.analyzers?.includes(analyzer) ?? true)
+  const neededResources = RESOURCES.flatMap(([dependentAnalyzers, names]) => {
+    const analyzers = dependentAnalyzers.filter(analyzer => question.analyzers?.includes(analyzer) ?? true)
     const resourceNames = analyzers.length > 0 ? names.split(/\s+/) : []
     return resourceNames.flatMap(name =>
-      served.filter(servedResource => servedResource.name === name).map(resource => ({ ...resource, analyzers })),
+      servedResources
+        .filter(servedResource => servedResource.name === name)
+        .map(resource => ({ ...resource, analyzers })),
     )
   })
-  const [version, current] = await Promise.all([
+  const [version, contextNamespace] = await Promise.all([
     readVersion(kubectl),
     kubectl('config', 'view', '--minify', '--output=jsonpath={..namespace}'),
   ])
-  const tried = [
-    ...new Set([...(question.namespaces ?? []), current || 'default'].flatMap(namespace => namespace || [])),
+  const fallbackNamespaces = [
+    ...new Set([...(question.namespaces ?? []), contextNamespace || 'default'].flatMap(namespace => namespace || [])),
   ]
-  const lists = await readLists(needed, tried, kubectl)
+  const lists = await readLists(neededResources, fallbackNamespaces, kubectl)
   // No answer can do without the namespaced resources of Kubernetes itself.
-  const failed = lists.flatMap(({ objects, resource }) => (!objects && isEssential(resource) ? resource : []))
-  const lacks = needed.flatMap(resource => (failed.includes(resource) ? resource.analyzers : []))
-  const where = lists.find(({ namespace }) => namespace)?.namespace ?? listOr(tried)
-  const unread = failed[0] ? [`Its user cannot list ${listAnd(failed.map(pluralKind))} in namespace ${where}.`] : []
-  if (failed[0] && needed.every(({ analyzers }) => analyzers.every(analyzer => lacks.includes(analyzer))))
-    throw new RenderError('the objects for this question cannot be read.', unread[0])
+  const forbiddenResources = lists.flatMap(({ objects, resource }) =>
+    !objects && isEssential(resource) ? resource : [],
+  )
+  const blockedAnalyzers = neededResources.flatMap(resource =>
+    forbiddenResources.includes(resource) ? resource.analyzers : [],
+  )
+  const namespaceText = lists.find(({ namespace }) => namespace)?.namespace ?? listOr(fallbackNamespaces)
+  const failureMessages = forbiddenResources[0]
+    ? [`Its user cannot list ${listAnd(forbiddenResources.map(pluralKind))} in namespace ${namespaceText}.`]
+    : []
+  if (
+    forbiddenResources[0] &&
+    neededResources.every(({ analyzers }) => analyzers.every(analyzer => blockedAnalyzers.includes(analyzer)))
+  )
+    throw new RenderError('the objects for this question cannot be read.', failureMessages[0])
   const { text, places } = printObjectsAsList([
     ...lists.flatMap(({ objects = [] }) => objects),
-    ...definitionsFromDiscovery(served),
+    ...definitionsFromDiscovery(servedResources),
   ])
   const gaps = gapsOf(lists, context)
-  return { text, unread, cluster: { context, namespace: current || undefined, version, lacks, places, gaps } }
+  return {
+    text,
+    unread: failureMessages,
+    cluster: { context, namespace: contextNamespace || undefined, version, lacks: blockedAnalyzers, places, gaps },
+  }
 }
 
 const isEssential = ({ namespaced, isBuiltIn }: ServedResource): boolean => namespaced && isBuiltIn
@@ -160,11 +175,11 @@ interface List {
  * single namespace.
  */
 async function readLists(
-  needed: readonly ServedResource[],
+  resources: readonly ServedResource[],
   namespaces: readonly string[],
   kubectl: Kubectl,
 ): Promise<List[]> {
-  const get = (...args: string[]) =>
+  const getUnlessForbidden = (...args: string[]) =>
     kubectl('get', ...args, '--output=json').then(
       output => parseOutput<StoredObject & { items?: StoredObject[] }>(output),
       (error: unknown) => {
@@ -172,49 +187,61 @@ async function readLists(
         throw error
       },
     )
-  const combinedList = await get(needed.map(({ name }) => name).join(), '--all-namespaces')
+  const combinedList = await getUnlessForbidden(resources.map(({ name }) => name).join(), '--all-namespaces')
   if (combinedList)
-    return needed.map(resource => ({
+    return resources.map(resource => ({
       resource,
       objects: combinedList.items?.filter(object => isOf(resource, object)) ?? [],
     }))
-  const whole: List[] = await Promise.all(
-    needed.map(async resource => ({ resource, objects: (await get(resource.name, '--all-namespaces'))?.items })),
+  const clusterWideLists: List[] = await Promise.all(
+    resources.map(async resource => ({
+      resource,
+      objects: (await getUnlessForbidden(resource.name, '--all-namespaces'))?.items,
+    })),
   )
-  const readIn = async (namespace: string, list: List): Promise<List> => {
+  const retryInNamespace = async (namespace: string, list: List): Promise<List> => {
     const { resource, objects } = list
     // A role in a namespace can allow to get the Namespace itself.
     const args = resource.namespaced ? [resource.name, `--namespace=${namespace}`] : [`namespaces/${namespace}`]
-    const namespaceResult = !objects && (resource.namespaced || resource.name === 'namespaces') && (await get(...args))
+    const namespaceResult =
+      !objects && (resource.namespaced || resource.name === 'namespaces') && (await getUnlessForbidden(...args))
     return namespaceResult ? { resource, objects: namespaceResult.items ?? [namespaceResult], namespace } : list
   }
   for (const namespace of namespaces) {
-    const lists = await Promise.all(whole.map(list => readIn(namespace, list)))
+    const lists = await Promise.all(clusterWideLists.map(list => retryInNamespace(namespace, list)))
     if (lists.some(list => list.namespace !== undefined)) return lists
   }
-  return whole
+  return clusterWideLists
 }
 
 const isOf = ({ apiVersion, kind }: ServedResource, object: StoredObject): boolean =>
   object.kind === kind && object.apiVersion?.replace(/[^/]*$/, '') === apiVersion.replace(/[^/]*$/, '')
 
-/** Creates gaps for the resources that could not be listed, or only in one namespace. */
+/**
+ * Describes the parts of a live cluster that are unknown (gaps), because the user cannot list a resource, or can only
+ * list it in one namespace. Each gap names the kinds that it affects.
+ */
 function gapsOf(lists: readonly List[], context: string): StoredCluster['gaps'] {
-  const partial = lists.filter(({ namespace }) => namespace !== undefined)
-  const outside = partial[0]?.namespace
-  const missing = lists.filter(({ objects }) => !objects).map(({ resource }) => resource)
+  const singleNamespaceLists = lists.filter(({ namespace }) => namespace !== undefined)
+  const listedNamespace = singleNamespaceLists[0]?.namespace
+  const forbiddenResources = lists.filter(({ objects }) => !objects).map(({ resource }) => resource)
   // The labels of other namespaces are unknown like those of any Namespace that is not in the files.
-  const kinds = partial.flatMap(({ resource: { kind } }) => (kind === 'Namespace' ? [] : kind))
-  const [singular, plural] = [`object outside of namespace ${outside}`, `objects outside of namespace ${outside}`]
+  const kinds = singleNamespaceLists.flatMap(({ resource: { kind } }) => (kind === 'Namespace' ? [] : kind))
+  const [singular, plural] = [
+    `object outside of namespace ${listedNamespace}`,
+    `objects outside of namespace ${listedNamespace}`,
+  ]
   return [
-    ...missing.map(resource =>
+    ...forbiddenResources.map(resource =>
       createUnlistedGap(
         { context, singular: resource.kind, plural: pluralKind(resource) },
         // Like the labels of a Namespace, the policy of a network plugin can change any answer about a connection.
         [!resource.isBuiltIn && resource.kind.endsWith('NetworkPolicy') ? 'Namespace' : resource.kind],
       ),
     ),
-    ...(outside === undefined ? [] : [createUnlistedGap({ context, singular, plural }, kinds, outside)]),
+    ...(listedNamespace === undefined
+      ? []
+      : [createUnlistedGap({ context, singular, plural }, kinds, listedNamespace)]),
   ]
 }
 

@@ -52,6 +52,9 @@ function formatWorkload(reach: Reach, nameObject?: NameObject): string[] {
   return groups.map(group => formatConnectionLists(listsFor(group), nameObject))
 }
 
+/**
+ * Formats a group of equivalent workloads for the terminal: their names, then their outgoing and incoming connections.
+ */
 function formatConnectionLists(
   { members, reaches, isReachedBy }: WorkloadConnections,
   nameObject?: NameObject,

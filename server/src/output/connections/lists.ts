@@ -28,15 +28,15 @@ export function createConnectionLists(reach: Reach): {
   listsFor(group: number[]): WorkloadConnections
 } {
   const namespaceSizes = sizesOf(reach)
-  const wordsFor = memoize((direction: 'from' | 'to') =>
-    memoize((verdict: number) => endpointGroup(reach, verdict, direction)),
+  const getVerdictFormatter = memoize((direction: 'from' | 'to') =>
+    memoize((verdictIndex: number) => endpointGroup(reach, verdictIndex, direction)),
   )
   return {
     groups: groupsInScope(reach),
-    listsFor: numbers => ({
-      members: numbers.flatMap(i => reachWorkloadAt(reach, i) ?? []),
-      reaches: buildRows(reach, numbers, 'to', namespaceSizes, wordsFor('to')),
-      isReachedBy: buildRows(reach, numbers, 'from', namespaceSizes, wordsFor('from')),
+    listsFor: workloadIndexes => ({
+      members: workloadIndexes.flatMap(i => reachWorkloadAt(reach, i) ?? []),
+      reaches: buildRows(reach, workloadIndexes, 'to', namespaceSizes, getVerdictFormatter('to')),
+      isReachedBy: buildRows(reach, workloadIndexes, 'from', namespaceSizes, getVerdictFormatter('from')),
     }),
   }
 }
@@ -61,38 +61,38 @@ export function reachWorkloadAt({ ends }: Reach, i: number): ReachWorkload | und
 const canHaveSeveralPods = (reach: Reach, i: number): boolean => reachWorkloadAt(reach, i)?.kind !== 'Pod'
 
 /**
- * Builds the rows for one direction of a workload group, merging peers with the same ports and reason. Allowed rows
- * come first, then undecided rows, then denied rows.
+ * Lists the outgoing ('to') or incoming ('from') connections of equivalent workloads, which the first one represents.
+ * Peers with the same ports and reason share a row. Allowed rows come first, then undecided rows, then denied rows.
  */
 function buildRows(
   reach: Reach,
-  members: readonly number[],
+  workloadIndexes: readonly number[],
   direction: 'from' | 'to',
   namespaceSizes: Sizes,
-  wordsOf: (verdict: number) => VerdictWords,
+  describeVerdict: (verdict: number) => VerdictWords,
 ): EndpointGroup[] {
-  const [firstMember = 0] = members
-  const lists = new Map<string, { words: VerdictWords; titles: string[]; ends: number[] }>()
-  const listOf = memoize((number: number) => {
-    const words = wordsOf(number)
+  const [firstMember = 0] = workloadIndexes
+  const rowsByKey = new Map<string, { words: VerdictWords; titles: string[]; ends: number[] }>()
+  const rowForVerdict = memoize((verdictIndex: number) => {
+    const words = describeVerdict(verdictIndex)
     const key = `${words.ports}\n${words.reason}`
-    const list = lists.get(key) ?? { words, ends: [], titles: [] }
-    lists.set(key, list)
-    return list
+    const row = rowsByKey.get(key) ?? { words, ends: [], titles: [] }
+    rowsByKey.set(key, row)
+    return row
   })
-  for (const j of reach.ends.keys()) {
-    const verdict = direction === 'to' ? reach.matrix[firstMember]?.[j] : reach.matrix[j]?.[firstMember]
-    if (verdict !== undefined && (j !== firstMember || canHaveSeveralPods(reach, firstMember)))
-      listOf(verdict).ends.push(j)
+  for (const peerIndex of reach.ends.keys()) {
+    const verdict = direction === 'to' ? reach.matrix[firstMember]?.[peerIndex] : reach.matrix[peerIndex]?.[firstMember]
+    if (verdict !== undefined && (peerIndex !== firstMember || canHaveSeveralPods(reach, firstMember)))
+      rowForVerdict(verdict).ends.push(peerIndex)
   }
   for (const { title, verdict } of reachWorkloadAt(reach, firstMember)?.outside[direction] ?? [])
-    listOf(verdict).titles.push(title)
-  return Array.from(lists.values(), ({ ends, titles, words: { allowed, ports, reason, parts } }) => ({
+    rowForVerdict(verdict).titles.push(title)
+  return Array.from(rowsByKey.values(), ({ ends, titles, words: { allowed, ports, reason, parts } }) => ({
     allowed,
     ports,
     reason,
     parts,
-    titles: [...titlesOf(reach, ends, members, namespaceSizes), ...titles],
+    titles: [...titlesOf(reach, ends, workloadIndexes, namespaceSizes), ...titles],
   })).sort((a, b) => ORDER.indexOf(a.allowed) - ORDER.indexOf(b.allowed))
 }
 
@@ -107,29 +107,37 @@ function endpointGroup(reach: Reach, number: number, direction: 'from' | 'to'): 
 const ORDER: readonly ReachVerdict['allowed'][] = ['all', 'some', 'depends', 'none']
 
 /**
- * Returns display names for the ends in `wanted`. A complete namespace with more than two workloads collapses to
- * "everything in db".
+ * Returns display names for the peers of a group of workloads. Both are given as indexes into `reach.ends`. A complete
+ * namespace with more than two workloads collapses to "everything in db".
  */
-function titlesOf(reach: Reach, wanted: Iterable<number>, members: readonly number[], namespaceSizes: Sizes): string[] {
-  const [firstMember = 0, ...alike] = members
+function titlesOf(
+  reach: Reach,
+  peerIndexes: Iterable<number>,
+  workloadIndexes: readonly number[],
+  namespaceSizes: Sizes,
+): string[] {
+  const [firstMember = 0, ...otherMembers] = workloadIndexes
   const titlesByNamespace = new Map<string, string[]>()
-  const others: string[] = []
-  for (const i of wanted) {
+  const otherPodTitles: string[] = []
+  for (const i of peerIndexes) {
     const end = reach.ends[i]
-    if (end?.type === 'others') others.push(end.title)
+    if (end?.type === 'others') otherPodTitles.push(end.title)
     if (end?.type !== 'workload') continue
     const titles = titlesByNamespace.get(end.namespace) ?? []
     if (titles.length === 0) titlesByNamespace.set(end.namespace, titles)
-    titles.push(i === firstMember && alike.length === 0 ? 'its own pods' : end.title)
+    titles.push(i === firstMember && otherMembers.length === 0 ? 'its own pods' : end.title)
   }
-  const itself = canHaveSeveralPods(reach, firstMember) ? undefined : reachWorkloadAt(reach, firstMember)?.namespace
-  const named = Array.from(titlesByNamespace, ([namespace, titles]) => {
-    const workloadCount = (namespaceSizes.get(namespace) ?? 0) - (namespace === itself ? 1 : 0)
+  // A single pod is never its own peer, so its namespace is complete without it.
+  const singlePodNamespace = canHaveSeveralPods(reach, firstMember)
+    ? undefined
+    : reachWorkloadAt(reach, firstMember)?.namespace
+  const workloadTitles = Array.from(titlesByNamespace, ([namespace, titles]) => {
+    const workloadCount = (namespaceSizes.get(namespace) ?? 0) - (namespace === singlePodNamespace ? 1 : 0)
     return titles.length === workloadCount && workloadCount > 2 && namespace !== ''
       ? [`everything in ${namespace}`]
       : titles
   })
-  return [...named.flat(), ...others]
+  return [...workloadTitles.flat(), ...otherPodTitles]
 }
 
 /** How many workloads each namespace has. */

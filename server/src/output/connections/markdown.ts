@@ -11,12 +11,12 @@ const NO_LISTS: ShortLists = { lists: [], notes: [] }
 
 /** A table of allowed connections, or lists if it would be too wide or the scope is one workload. */
 export function formatReachMarkdown(reach: Reach): string {
-  const lines = tableHeadings(reach)
-  const isTable = reach.inScope > 1 && lines.length <= DISPLAY_LIMITS.columns
-  const { lists, notes: missing } = isTable ? NO_LISTS : shortenLists(reach)
-  const facts = reachListNotes(reach)
-  const notes = [...missing, ...facts].map(note => `- ${escapeMarkdown(note)}`)
-  const body = isTable ? [matrixTable(reach, lines)] : lists.map(listTables)
+  const headings = tableHeadings(reach)
+  const isTable = reach.inScope > 1 && headings.length <= DISPLAY_LIMITS.columns
+  const { lists, notes: truncationNotes } = isTable ? NO_LISTS : shortenLists(reach)
+  const generalNotes = reachListNotes(reach)
+  const notes = [...truncationNotes, ...generalNotes].map(note => `- ${escapeMarkdown(note)}`)
+  const body = isTable ? [matrixTable(reach, headings)] : lists.map(listTables)
   const parts = [
     `## ${escapeMarkdown(formatReachTitle(reach))}`,
     ...body,
@@ -25,11 +25,11 @@ export function formatReachMarkdown(reach: Reach): string {
   return `${parts.join('\n\n')}\n`
 }
 
-function matrixTable(reach: Reach, lines: readonly HeadingCell[]): string {
-  const head = ['from ↓ to →', ...lines.map(({ title }) => escapeMarkdown(title))]
-  const rows = lines.map(from => [
+function matrixTable(reach: Reach, headings: readonly HeadingCell[]): string {
+  const head = ['from ↓ to →', ...headings.map(({ title }) => escapeMarkdown(title))]
+  const rows = headings.map(from => [
     `**${escapeMarkdown(from.title)}**`,
-    ...lines.map(to =>
+    ...headings.map(to =>
       fieldsAt(reach, from, to)
         .map(field => fieldText(reach, field))
         .join('<br>'),
@@ -76,17 +76,24 @@ interface CellLine {
   verdict: ReachVerdict
 }
 
-/** Workloads in the scope, then those outside it that policies treat differently from other pods, then all others. */
+/**
+ * Lists the row and column headings of the connection matrix: the workloads that the user asked about (the scope),
+ * other workloads that policies treat differently from arbitrary pods, all remaining pods, and IP addresses.
+ */
 function tableHeadings(reach: Reach): HeadingCell[] {
-  const actors = buildDiagramNodes(reach)
-  const rest = actors.at(-1)
-  const scopedActors = actors.filter(({ inScope }) => inScope)
-  const around = actors.filter(
-    actor => !actor.inScope && actor !== rest && !(rest && isLike(reach, scopedActors, actor, rest)),
+  const nodes = buildDiagramNodes(reach)
+  const otherPodsNode = nodes.at(-1)
+  const nodesInScope = nodes.filter(({ inScope }) => inScope)
+  const distinctOutsideNodes = nodes.filter(
+    actor =>
+      !actor.inScope &&
+      actor !== otherPodsNode &&
+      !(otherPodsNode && isLike(reach, nodesInScope, actor, otherPodsNode)),
   )
-  const named = [...scopedActors, ...around].map(actor => ({ title: actor.title, actor }))
-  const others = rest && !rest.inScope ? [{ title: rest.title, actor: rest }] : []
-  return [...named, ...others, { title: 'addresses', actor: undefined }]
+  const workloadHeadings = [...nodesInScope, ...distinctOutsideNodes].map(actor => ({ title: actor.title, actor }))
+  const otherPodsHeadings =
+    otherPodsNode && !otherPodsNode.inScope ? [{ title: otherPodsNode.title, actor: otherPodsNode }] : []
+  return [...workloadHeadings, ...otherPodsHeadings, { title: 'addresses', actor: undefined }]
 }
 
 /** Whether both have the same results with everything in the scope. */

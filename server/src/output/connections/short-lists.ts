@@ -9,16 +9,19 @@ export interface ShortLists {
   notes: string[]
 }
 
+/**
+ * Truncates each workload's lists of sources and destinations for display, with a note that counts the omitted rows.
+ */
 export function shortenLists(reach: Reach): ShortLists {
   const { groups, listsFor } = createConnectionLists(reach)
-  let missing = 0
+  let omittedRowCount = 0
   const lists = groups.map(group => {
     const { members, reaches, isReachedBy } = listsFor(group)
-    missing += missingIn(reaches) + missingIn(isReachedBy)
+    omittedRowCount += missingIn(reaches) + missingIn(isReachedBy)
     return { members, reaches: shortened(reaches), isReachedBy: shortened(isReachedBy) }
   })
-  const note = `${missing} more rows are not shown: whichrule reach --format json has all of them.`
-  return { lists, notes: missing > 0 ? [note] : [] }
+  const note = `${omittedRowCount} more rows are not shown: whichrule reach --format json has all of them.`
+  return { lists, notes: omittedRowCount > 0 ? [note] : [] }
 }
 
 const shortened = (rows: readonly EndpointGroup[]): EndpointGroup[] =>

@@ -60,15 +60,18 @@ export function verdictReasonParts(
   preferredSide?: 'egress' | 'ingress',
 ): ReasonPart[] {
   const { allowed, ports, egress, ingress } = verdict
-  const open = allowed === 'depends' ? listVerdictDependencies(verdict) : []
-  if (open.length === 0) return ruleReasonParts(reach, verdict, preferredSide)
-  const unread = [egress, ingress].find(side => side.allowed === 'depends' && side.dependsOn)
-  if (unread) return [{ text: `${unread.dependsOn}, which is not evaluated` }]
-  const written: ReachVerdict = { ...verdict, allowed: allowedAsWritten(verdict) }
-  const allows = ports.length === 0 ? '' : `${formatAllowedPorts(written)}, `
+  const unknownInputs = allowed === 'depends' ? listVerdictDependencies(verdict) : []
+  if (unknownInputs.length === 0) return ruleReasonParts(reach, verdict, preferredSide)
+  const unevaluatedSide = [egress, ingress].find(side => side.allowed === 'depends' && side.dependsOn)
+  if (unevaluatedSide) return [{ text: `${unevaluatedSide.dependsOn}, which is not evaluated` }]
+  // Names the unknown inputs, such as template values, and then explains what the policies allow without them.
+  const verdictAsWritten: ReachVerdict = { ...verdict, allowed: allowedAsWritten(verdict) }
+  const portsPrefix = ports.length === 0 ? '' : `${formatAllowedPorts(verdictAsWritten)}, `
   return [
-    { text: `${open.join(' and ')}; ${hasOtherKinds(reach) ? '' : 'NetworkPolicies '}as written: ${allows}` },
-    ...ruleReasonParts(reach, written, preferredSide),
+    {
+      text: `${unknownInputs.join(' and ')}; ${hasOtherKinds(reach) ? '' : 'NetworkPolicies '}as written: ${portsPrefix}`,
+    },
+    ...ruleReasonParts(reach, verdictAsWritten, preferredSide),
   ]
 }
 
@@ -84,6 +87,10 @@ export const listVerdictDependencies = ({ egress, ingress }: ReachVerdict): stri
   ...new Set([egress, ingress].flatMap(side => side.dependsOn ?? [])),
 ]
 
+/**
+ * Names the rules that allow a connection, or the policies that deny it. The caller handles unknown inputs, so
+ * "depends" can only be caused by hostNetwork here.
+ */
 function ruleReasonParts(
   reach: Reach,
   verdict: ReachVerdict,
@@ -91,14 +98,14 @@ function ruleReasonParts(
 ): ReasonPart[] {
   const { allowed, egress, ingress } = verdict
   if (allowed === 'depends') return [{ text: 'hostNetwork' }]
-  if (allowed === 'none') return denial(reach, verdict, preferredSide)
+  if (allowed === 'none') return describeDeniedConnection(reach, verdict, preferredSide)
   if (egress.why === 'loopback' || ingress.why === 'loopback') return [{ text: 'a pod can always reach itself' }]
   const rules = numbersOfAllowingRules(reach, verdict).map(rule => ({ text: formatReachRuleTitle(reach, rule), rule }))
   if (rules.length > 0) return fewParts(rules)
-  const denying = namesOf(reach, [
+  const denyingPolicyNames = namesOf(reach, [
     ...new Set([egress, ingress].flatMap(side => (side.allowed === 'some' ? side.policies : []))),
   ])
-  if (denying.length > 0) return [{ text: 'the others are denied by ' }, ...denying]
+  if (denyingPolicyNames.length > 0) return [{ text: 'the others are denied by ' }, ...denyingPolicyNames]
   return [
     {
       text: [egress, ingress].some(({ why }) => why === 'policies' || why === 'node-local')
@@ -108,16 +115,20 @@ function ruleReasonParts(
   ]
 }
 
-function denial(
+/**
+ * Explains which policies deny a connection at egress and at ingress. If `preferredSide` denies it, only that side is
+ * named.
+ */
+function describeDeniedConnection(
   reach: Reach,
   { egress, ingress }: ReachVerdict,
   preferredSide: 'egress' | 'ingress' | undefined,
 ): ReasonPart[] {
-  const leaving = deniedBy(reach, egress, 'at egress')
-  const arriving = deniedBy(reach, ingress, 'at ingress')
-  const sides = [leaving, arriving].filter(parts => parts.length > 0)
-  const preferredParts = preferredSide ? { egress: leaving, ingress: arriving }[preferredSide] : []
-  const [first, second] = preferredParts.length > 0 ? [preferredParts] : sides
+  const egressParts = deniedBy(reach, egress, 'at egress')
+  const ingressParts = deniedBy(reach, ingress, 'at ingress')
+  const denyingSides = [egressParts, ingressParts].filter(parts => parts.length > 0)
+  const preferredParts = preferredSide ? { egress: egressParts, ingress: ingressParts }[preferredSide] : []
+  const [first, second] = preferredParts.length > 0 ? [preferredParts] : denyingSides
   if (!first) return [{ text: 'egress and ingress allow different ports' }]
   return [{ text: 'denied ' }, ...first, ...(second ? [{ text: ', ' }, ...second] : [])]
 }

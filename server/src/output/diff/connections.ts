@@ -38,18 +38,22 @@ function linesOf(entries: readonly ConnectionChange[]): DraftLine[] {
   ]
 }
 
+/**
+ * Builds a "+" line for a connection's newly opened ports, and a "-" line for its newly closed ports. The "-" line
+ * omits the ports if all were closed.
+ */
 function portLines(entry: ConnectionChange): DraftLine[] {
-  const { from, to, side, before, after, dependsOn } = entry
+  const { from, to, side, before: closedPorts, after: openedPorts, dependsOn } = entry
   const peer = side === 'egress' ? `to ${to.name}` : `from ${from.name}`
-  const closed = invertPortRanges(before).length > 0 ? `${peer} on ${portsInShort(before)}` : peer
+  const closedText = invertPortRanges(closedPorts).length > 0 ? `${peer} on ${portsInShort(closedPorts)}` : peer
   const lines: DraftLine[] = []
-  if (after.length > 0)
-    lines.push({ ...draftDiffLine('+', `${peer} on ${portsInShort(after)}`, entry), counts: 'opened' })
+  if (openedPorts.length > 0)
+    lines.push({ ...draftDiffLine('+', `${peer} on ${portsInShort(openedPorts)}`, entry), counts: 'opened' })
   // An uncertain line already starts with "may lose". The entry's danger is omitted, because it only applies to opened
   // ports.
-  if (before.length > 0)
+  if (closedPorts.length > 0)
     lines.push({
-      ...draftDiffLine('-', dependsOn ? closed : `no longer ${closed}`, dependsOn ? { dependsOn } : {}),
+      ...draftDiffLine('-', dependsOn ? closedText : `no longer ${closedText}`, dependsOn ? { dependsOn } : {}),
       counts: 'closed',
     })
   return lines
@@ -97,6 +101,7 @@ function isolationLines(entries: readonly ConnectionChange[]): DraftLine[] {
   if (entries.length === 0) return []
   const sides = sidesOf(entries)
   const allowedOn = (side: Side) => entries.flatMap(entry => (entry.side === side && entry.isolation?.allowed) || [])
+  // A gap is a source that could not be read, such as a remote chart. These gaps may allow more connections.
   const allowingGaps = distinct(entries.flatMap(({ isolation }) => isolation?.dependsOn ?? []))
   // The remaining gaps concern the policy itself, such as a value that enables it.
   const conditions = distinct(entries.flatMap(({ dependsOn = [] }) => dependsOn)).filter(

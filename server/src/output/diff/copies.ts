@@ -22,7 +22,7 @@ export function joinCopiedBlocks(blocks: readonly DraftBlock[]): DraftBlock[] {
       location && diffLocationKey(location),
       lines.map(({ sign, danger, text, counts }) => [sign, danger, counts, text.split(' ').length]),
     ])
-  return [...groupBy(blocks, keyOf).values()].flatMap(similar => groupAlike(copiesOf(similar)).map(joinAlike))
+  return [...groupBy(blocks, keyOf).values()].flatMap(similar => groupAlike(copiesOf(similar)).map(mergeCopies))
 }
 
 function copiesOf(blocks: readonly DraftBlock[]): Copy[] {
@@ -73,14 +73,18 @@ const areAlike = (a: Copy, b: Copy): boolean =>
     line.every(({ text, pattern }, k) => text === b.words[i]?.[k]?.text || pattern === b.words[i]?.[k]?.pattern),
   )
 
-function joinAlike(copies: readonly Copy[]): DraftBlock {
-  const [{ block: first, words }] = copies as [Copy]
-  const lines = first.lines.map((line, i): DraftLine => {
-    const shown = words[i]?.map(({ text, pattern }, k) =>
-      copies.every(copy => copy.words[i]?.[k]?.text === text) ? text : pattern,
+/**
+ * Merges the diff blocks for renamed copies of one object. A word that differs between the copies is replaced by its
+ * pattern: "dev/web" and "prod/web" become a word with "<namespace>".
+ */
+function mergeCopies(copies: readonly Copy[]): DraftBlock {
+  const [{ block: firstBlock, words }] = copies as [Copy]
+  const lines = firstBlock.lines.map((line, lineIndex): DraftLine => {
+    const mergedWords = words[lineIndex]?.map(({ text, pattern }, wordIndex) =>
+      copies.every(copy => copy.words[lineIndex]?.[wordIndex]?.text === text) ? text : pattern,
     )
-    const dependsOn = distinct(copies.flatMap(({ block }) => block.lines[i]?.dependsOn ?? []))
-    return { ...line, text: shown?.join(' ') ?? line.text, ...(dependsOn.length > 0 && { dependsOn }) }
+    const dependsOn = distinct(copies.flatMap(({ block }) => block.lines[lineIndex]?.dependsOn ?? []))
+    return { ...line, text: mergedWords?.join(' ') ?? line.text, ...(dependsOn.length > 0 && { dependsOn }) }
   })
   return joinDiffBlocks(
     copies.map(({ block }) => block),

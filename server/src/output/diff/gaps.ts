@@ -3,7 +3,10 @@ import { groupBy } from '../../base/group-by.ts'
 import type { Block, DraftBlock } from './blocks.ts'
 import type { DraftLine } from './lines.ts'
 
-/** Adds the "depends on …" notes. `blocks` must be in display order, because later notes refer to earlier ones. */
+/**
+ * Adds "depends on …" to the diff lines that a gap (a source that could not be read) makes uncertain. `blocks` must be
+ * in display order, because later notes refer to earlier ones.
+ */
 export function addGapNotesToBlocks(blocks: readonly DraftBlock[]): Block[] {
   const referTo = createReferences(blocks.filter(({ isAboutConnections }) => isAboutConnections))
   return blocks.map(({ isAboutConnections, lines, ...block }) => ({
@@ -26,15 +29,18 @@ function gapToState(lines: readonly DraftLine[], index: number): string | undefi
   return gap === above?.dependsOn?.[0] && moreGapsOf(line) === moreGapsOf(above) ? undefined : gap
 }
 
-/** Returns a function that abbreviates repeated gaps: "gap 1: the chart of …" the first time, and then "gap 1". */
+/**
+ * Returns a function that abbreviates repeated mentions of an unreadable source: "gap 1: the chart of …" the first
+ * time, and then "gap 1".
+ */
 function createReferences(blocks: readonly DraftBlock[]): (gap: string) => string {
   const uses = blocks.flatMap(({ lines }) => lines.flatMap((_, i) => gapToState(lines, i) ?? []))
   const usesByGap = groupBy(uses, gap => gap)
   const labels = new Map<string, string>()
   return gap => {
     if (usesByGap.get(gap)?.length === 1) return gap
-    const known = labels.get(gap)
-    if (known) return known
+    const existingLabel = labels.get(gap)
+    if (existingLabel) return existingLabel
     const label = `gap ${labels.size + 1}`
     labels.set(gap, label)
     return `${label}: ${gap}`

@@ -96,41 +96,42 @@ export const filterDiff = (diff: Diff, passes: (entry: DiffEntry) => boolean): D
  * and a connection is one report line. Equal changes in several targets count once. `optInCount` is the number of
  * opt-in features whose entries were removed from the diff.
  */
-export function formatDiffTotals(given: Diff, optInCount = 0): string {
-  const seen = new Set<string>()
-  const diff = filterDiff(given, ({ target, location, relatedLocations, ...rest }) => {
+export function formatDiffTotals(fullDiff: Diff, optInCount = 0): string {
+  const seenKeys = new Set<string>()
+  const deduplicatedDiff = filterDiff(fullDiff, ({ target, location, relatedLocations, ...rest }) => {
     const key = JSON.stringify([rest, location.uri])
-    return !seen.has(key) && seen.add(key).size > 0
+    return !seenKeys.has(key) && seenKeys.add(key).size > 0
   })
-  const { permissions, audit, drivers } = diff
-  const connections = draftConnectionBlocks(given.connections).flatMap(({ lines }) => lines)
-  const sum = (changes: readonly PermissionChange[]) =>
+  const { permissions, audit, drivers } = deduplicatedDiff
+  const connectionLines = draftConnectionBlocks(fullDiff.connections).flatMap(({ lines }) => lines)
+  const sumPermissions = (changes: readonly PermissionChange[]) =>
     changes.reduce((total, { rule }) => total + (countPermissions(rule) || 1), 0)
-  const [gained, lost] = (['gained', 'lost'] as const).map(change =>
-    sum(permissions.filter(permission => permission.change === change)),
+  const [gainedCount, lostCount] = (['gained', 'lost'] as const).map(change =>
+    sumPermissions(permissions.filter(permission => permission.change === change)),
   )
   const subjects = distinct(permissions.map(({ subject }) => formatSubjectName(subject)))
-  const whose = subjects.length > 2 ? formatQuantity(subjects.length, 'subject') : formatShortList(subjects, unquoted)
+  const subjectsText =
+    subjects.length > 2 ? formatQuantity(subjects.length, 'subject') : formatShortList(subjects, unquoted)
   const count = <T>(items: readonly T[], passes: (item: T) => unknown) => items.filter(passes).length
-  const linesThatCount = (total: DraftLine['counts']) => count(connections, ({ counts }) => counts === total)
-  const [isolated, deselected] = [linesThatCount('isolated'), linesThatCount('deselected')]
-  const maybeDangerous = sum(permissions.filter(({ isDangerUnknown }) => isDangerUnknown))
-  const dangerous =
-    sum(permissions.filter(({ danger, isDangerUnknown }) => danger && !isDangerUnknown)) +
-    count([...connections, ...audit, ...drivers], change => change.danger)
+  const countLines = (total: DraftLine['counts']) => count(connectionLines, ({ counts }) => counts === total)
+  const [isolatedCount, deselectedCount] = [countLines('isolated'), countLines('deselected')]
+  const maybeDangerousCount = sumPermissions(permissions.filter(({ isDangerUnknown }) => isDangerUnknown))
+  const dangerousCount =
+    sumPermissions(permissions.filter(({ danger, isDangerUnknown }) => danger && !isDangerUnknown)) +
+    count([...connectionLines, ...audit, ...drivers], change => change.danger)
   const parts = [
-    permissions.length > 0 && `${signed('permission', gained, lost)} for ${whose}`,
-    signed('connection', linesThatCount('opened'), linesThatCount('closed')),
-    signed('workload', linesThatCount('added'), linesThatCount('removed')),
-    isolated > 0 && `${isolated} newly isolated`,
-    deselected > 0 && `${deselected} no longer isolated`,
+    permissions.length > 0 && `${signed('permission', gainedCount, lostCount)} for ${subjectsText}`,
+    signed('connection', countLines('opened'), countLines('closed')),
+    signed('workload', countLines('added'), countLines('removed')),
+    isolatedCount > 0 && `${isolatedCount} newly isolated`,
+    deselectedCount > 0 && `${deselectedCount} no longer isolated`,
     audit.length > 0 && `${formatQuantity(audit.length, 'change')} of the audit log`,
     drivers.length > 0 && `${formatQuantity(drivers.length, 'change')} of mounts`,
-    dangerous > 0 && `${dangerous} dangerous`,
-    maybeDangerous > 0 && `${maybeDangerous} may be dangerous`,
-    [...permissions, ...connections, ...audit, ...drivers].some(({ dependsOn }) => dependsOn) && 'partly uncertain',
+    dangerousCount > 0 && `${dangerousCount} dangerous`,
+    maybeDangerousCount > 0 && `${maybeDangerousCount} may be dangerous`,
+    [...permissions, ...connectionLines, ...audit, ...drivers].some(({ dependsOn }) => dependsOn) && 'partly uncertain',
     optInCount > 0 && formatQuantity(optInCount, 'opt-in feature'),
-    given.notCompared.length > 0 && `${countNotCompared(given.notCompared)} not compared`,
+    fullDiff.notCompared.length > 0 && `${countNotCompared(fullDiff.notCompared)} not compared`,
   ]
   return parts.filter(Boolean).join(', ') || 'No change in permissions, connections, audit rules or mounts'
 }

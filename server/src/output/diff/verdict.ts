@@ -23,16 +23,20 @@ export interface Verdict {
   reasons: FailureReason[]
 }
 
+/**
+ * Returns the exit status of a diff with its reasons: 2 for invalid input, 1 for failing changes or for sources that
+ * could not be compared, and otherwise 0.
+ */
 export function decideVerdict(diff: Diff, options: VerdictOptions): Verdict {
-  const invalid = diff.notCompared.filter(({ isError }) => isError)
+  const invalidInputs = diff.notCompared.filter(({ isError }) => isError)
   const level = options.failOn ?? 'change'
   const candidates: FailureReason[] = [
-    { kind: 'invalid', causes: invalid },
+    { kind: 'invalid', causes: invalidInputs },
     { kind: level, causes: FAILING_ENTRIES[level](diff) },
     { kind: 'not-compared', causes: diff.notCompared.filter(item => !item.isError && failsUncompared(item, options)) },
   ]
   const reasons = candidates.filter(({ causes }) => causes.length > 0)
-  if (invalid.length > 0) return { status: 2, reasons }
+  if (invalidInputs.length > 0) return { status: 2, reasons }
   return { status: reasons.length > 0 ? 1 : 0, reasons }
 }
 

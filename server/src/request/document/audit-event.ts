@@ -26,9 +26,9 @@ export function readAuditEventRequest(event: JsonObject): ApiRequest | Misread {
   const eventObject = isRequestMapping(event.objectRef)
     ? readEventObject(event.objectRef, verb, uri)
     : { isResourceRequest: false }
-  const acting = readObjectField(event, 'impersonatedUser')
-  const name = readTextField(acting, 'username')
-  const actingAs = name === '' ? {} : { actingAs: { name, groups: readTextListField(acting, 'groups') } }
+  const impersonatedUser = readObjectField(event, 'impersonatedUser')
+  const name = readTextField(impersonatedUser, 'username')
+  const actingAs = name === '' ? {} : { actingAs: { name, groups: readTextListField(impersonatedUser, 'groups') } }
   const wasDenied = readTextField(readObjectField(event, 'annotations'), 'authorization.k8s.io/decision') === 'forbid'
   const outcome = { ...(wasDenied && { wasDenied }), ...(!wasDenied && hasPassed(event) && { wasAllowed: true }) }
   return { ...user, ...actingAs, verb, path, ...eventObject, ...(labels && { labels }), ...outcome }
@@ -64,23 +64,23 @@ type EventObject = Pick<
  * pkg/audit/request.go).
  */
 function readEventObject(ref: JsonObject, verb: string, uri: string): EventObject {
-  const written = {
+  const refFields = {
     apiGroup: readTextField(ref, 'apiGroup'),
     apiVersion: readTextField(ref, 'apiVersion'),
     resource: readTextField(ref, 'resource'),
     subresource: readTextField(ref, 'subresource'),
   }
-  const info = parseRequestInfo(METHODS.get(verb) ?? 'GET', uri)
-  const agrees =
-    !('error' in info) &&
-    info.verb === verb &&
-    info.resource === written.resource &&
-    info.subresource === written.subresource &&
-    info.apiGroup === written.apiGroup
-  const { namespace, name } = agrees
-    ? info
+  const urlInfo = parseRequestInfo(METHODS.get(verb) ?? 'GET', uri)
+  const urlMatchesRef =
+    !('error' in urlInfo) &&
+    urlInfo.verb === verb &&
+    urlInfo.resource === refFields.resource &&
+    urlInfo.subresource === refFields.subresource &&
+    urlInfo.apiGroup === refFields.apiGroup
+  const { namespace, name } = urlMatchesRef
+    ? urlInfo
     : { namespace: readTextField(ref, 'namespace'), name: readTextField(ref, 'name') }
-  return { isResourceRequest: true, ...written, namespace, name }
+  return { isResourceRequest: true, ...refFields, namespace, name }
 }
 
 const METHODS: ReadonlyMap<string, string> = new Map([

@@ -69,15 +69,15 @@ function mountOf(fields: JsonObject): Mount | Misread {
 function findInvalidField(
   fields: JsonObject,
   types: ReadonlyMap<string, FieldType>,
-  needed: string[],
+  requiredNames: string[],
 ): Misread | undefined {
   for (const [name, value] of Object.entries(fields)) {
     const type = types.get(name)
     if (!type) return misreadKey([name], unknownField(name, types))
     if (!type.holds(value)) return misreadValue([name], `"${name}" must be ${type.what}.`)
   }
-  const missing = needed.find(name => !(name in fields))
-  return missing === undefined ? undefined : misreadKey([], `The request has no "${missing}".`)
+  const missingName = requiredNames.find(name => !(name in fields))
+  return missingName === undefined ? undefined : misreadKey([], `The request has no "${missingName}".`)
 }
 
 function unknownField(name: string, types: ReadonlyMap<string, FieldType>): string {

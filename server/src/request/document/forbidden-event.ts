@@ -20,17 +20,17 @@ import { type JsonObject, type Misread, readObjectField, readTextField } from '.
  * message describes. Audit policies are still evaluated on the recorded request.
  */
 export function requestToAnswerForEvent(event: JsonObject): ApiRequest | Misread {
-  const sent = readAuditEventRequest(event)
+  const recordedRequest = readAuditEventRequest(event)
   const status = readObjectField(event, 'responseStatus')
-  if ('misread' in sent || sent.wasDenied || status.code !== 403) return sent
+  if ('misread' in recordedRequest || recordedRequest.wasDenied || status.code !== 403) return recordedRequest
   const message = readTextField(status, 'message')
-  const [denied] = parseForbiddenErrors([message])
-  if (denied) return withSender(denied, sent)
+  const [deniedRequest] = parseForbiddenErrors([message])
+  if (deniedRequest) return withSender(deniedRequest, recordedRequest)
   const [escalation] = parseEscalationErrors(message, '')
-  if (escalation) return { ...sent, body: escalation.body }
+  if (escalation) return { ...recordedRequest, body: escalation.body }
   // If the event has the object's labels, the label webhook's decision can be evaluated.
-  if (LABEL_WEBHOOK.test(message) && sent.labels) return sent
-  return { ...sent, rejection: describeUnusableError(message)?.problem.message ?? NOT_UNDERSTOOD }
+  if (LABEL_WEBHOOK.test(message) && recordedRequest.labels) return recordedRequest
+  return { ...recordedRequest, rejection: describeUnusableError(message)?.problem.message ?? NOT_UNDERSTOOD }
 }
 
 /** A webhook controls its message, so the message is not trusted to choose which user an edit grants permissions to. */

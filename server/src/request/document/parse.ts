@@ -45,6 +45,10 @@ function readDocument(text: string, offset: number): { requests: Request[] } | R
   return requestProblem(offset + spanOfPlace(root, at).start, message)
 }
 
+/**
+ * Converts a parsed document to one request, or to one per item of a list such as an EventList. A `misread` result is
+ * an error with the path of the invalid field.
+ */
 function readValue(value: unknown): { requests: Request[] } | Misread {
   if (!isRequestMapping(value))
     return misreadKey([], `A request must be a mapping, or a line such as ${EXAMPLES.verb}.`)

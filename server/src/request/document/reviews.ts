@@ -72,7 +72,7 @@ export function readAdmissionReviewRequest(review: JsonObject): ApiRequest | Mis
     ? request.requestResource
     : readObjectField(request, 'resource')
   const subresource = readTextField(request, 'requestSubResource') || readTextField(request, 'subResource')
-  const nameless = verb === 'create' && subresource === ''
+  const isNameOnlyInBody = verb === 'create' && subresource === ''
   return {
     user: readTextField(user, 'username'),
     groups: readTextListField(user, 'groups'),
@@ -82,8 +82,8 @@ export function readAdmissionReviewRequest(review: JsonObject): ApiRequest | Mis
     apiVersion: readTextField(resource, 'version'),
     resource: readTextField(resource, 'resource'),
     subresource,
-    namespace: reviewedNamespace(request, resource, nameless),
-    name: nameless ? '' : readTextField(request, 'name'),
+    namespace: reviewedNamespace(request, resource, isNameOnlyInBody),
+    name: isNameOnlyInBody ? '' : readTextField(request, 'name'),
     kind: readTextField(readObjectField(request, 'kind'), 'kind'),
     ...labelsOf(request, verb),
   }

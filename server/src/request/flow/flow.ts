@@ -46,6 +46,10 @@ const toWord = (text: string): Word => ({ text, offset: 0, quoted: false })
 
 const ENTITIES: readonly Entity[] = ['host', 'remote-node', 'ingress']
 
+/**
+ * Converts an endpoint of a Hubble flow to a connection's source or destination. A pod name loses its generated suffix,
+ * so that it matches the workload in the files.
+ */
 function endOf({ name, identities, podLabels }: FlowEnd): End | Rejected {
   if (identities.includes('kube-apiserver')) return { podName: 'kube-apiserver' }
   const end = parseConnectionEnd(toWord(name))

@@ -12,7 +12,10 @@ import type { Flow, FlowEnd } from './flow.ts'
 /** The drop reasons for default deny and for an explicit deny rule. Old versions report only the numeric codes. */
 const POLICY_REASONS: readonly unknown[] = ['POLICY_DENIED', 'POLICY_DENY', 133, 181]
 
-/** Reads a flow, or returns undefined if the value is not one. Old versions do not wrap the fields in "flow". */
+/**
+ * Reads a flow from Hubble's JSON output, or returns undefined if the value is not one. Old versions do not wrap the
+ * fields in "flow".
+ */
 export function readJsonFlow(value: JsonObject): Flow | undefined {
   const flow = isRequestMapping(value.flow) ? value.flow : value
   if (!('verdict' in flow && 'source' in flow && 'destination' in flow)) return undefined

@@ -19,53 +19,57 @@ import { type CommandLine, requestsAfterNotFound, requestsOfSteps, type SentRequ
 
 /**
  * Returns the API requests that a kubectl command sends, excluding discovery. For "kubectl auth can-i", returns the
- * request that it asks about. `words` start after "kubectl". The sender is --user, or the default user. `current` is
- * the namespace to use if -n is absent.
+ * request that it asks about. `words` start after "kubectl". The sender is --user, or the default user.
  */
 export function parseKubectlLine(
   line: string,
   words: readonly Word[],
   files: RequestFiles | undefined,
-  current: string,
+  defaultNamespace: string,
   version: Minor,
 ): ParsedRequest {
   const commandWords = untilPipe(words)
-  const end = commandWords.length < words.length ? (words[commandWords.length]?.offset ?? line.length) : line.length
-  const leading = countLeadingFlags(commandWords, GLOBAL_FLAGS, end)
-  if (typeof leading !== 'number') return leading
-  const commandMatch = findCommand(commandWords.slice(leading), end)
+  const endOffset =
+    commandWords.length < words.length ? (words[commandWords.length]?.offset ?? line.length) : line.length
+  const leadingFlagCount = countLeadingFlags(commandWords, GLOBAL_FLAGS, endOffset)
+  if (typeof leadingFlagCount !== 'number') return leadingFlagCount
+  const commandMatch = findCommand(commandWords.slice(leadingFlagCount), endOffset)
   if ('problem' in commandMatch) return commandMatch
-  const { name, count } = commandMatch
+  const { name, count: nameWordCount } = commandMatch
   const args = parseFlags(
-    [...commandWords.slice(0, leading), ...commandWords.slice(leading + count)],
+    [...commandWords.slice(0, leadingFlagCount), ...commandWords.slice(leadingFlagCount + nameWordCount)],
     flagsOfKubectlCommand(name),
-    end,
+    endOffset,
   )
   if ('problem' in args) return args
   const user = flagValue(args, '--user')
   const sender = user === undefined ? defaultUser() : createUser(user)
-  const namespace = isBooleanFlagOn(args, '--all-namespaces') ? '' : (flagValue(args, '--namespace') ?? current)
-  const sending = { user: sender, namespace, args, version }
+  const namespace = isBooleanFlagOn(args, '--all-namespaces')
+    ? ''
+    : (flagValue(args, '--namespace') ?? defaultNamespace)
+  const commandLine = { user: sender, namespace, args, version }
   if (name === 'auth can-i' && !isBooleanFlagOn(args, '--list')) {
-    const asked = parseCanI(line, args, end, sender, current, files?.resource)
-    const [review] = requestsOfSteps(ACCESS_REVIEW, undefined, sending)
-    if ('problem' in asked || !review) return asked
-    const sentAs = impersonating(review.request, sending)
+    const canIResult = parseCanI(line, args, endOffset, sender, defaultNamespace, files?.resource)
+    const [review] = requestsOfSteps(ACCESS_REVIEW, undefined, commandLine)
+    if ('problem' in canIResult || !review) return canIResult
+    const sentAs = impersonating(review.request, commandLine)
     const groups = sentAs.actingAs?.groups
     return {
-      requests: asked.requests.map(request => ({
+      requests: canIResult.requests.map(request => ({
         ...request,
         ...('groups' in request && groups && { groups }),
         sentAs,
       })),
     }
   }
-  const sent = rawRequest(name, sending, end) ?? listCommandRequests(name, sending, end, files)
-  if ('problem' in sent) return sent
-  const sentRequests = sent.map(sentRequest => ({
+  const commandRequests =
+    rawRequest(name, commandLine, endOffset) ?? listCommandRequests(name, commandLine, endOffset, files)
+  if ('problem' in commandRequests) return commandRequests
+  const sentRequests = commandRequests.map(sentRequest => ({
     ...sentRequest,
-    request: impersonating(sentRequest.request, sending),
+    request: impersonating(sentRequest.request, commandLine),
   }))
+  // Requests that kubectl only sends after a 404 are returned separately.
   const afterNotFound = withoutRepetition(sentRequests.filter(sentRequest => sentRequest.isAfterNotFound)).requests
   return {
     ...withoutRepetition(sentRequests.filter(sentRequest => !sentRequest.isAfterNotFound)),
@@ -83,26 +87,28 @@ function untilPipe(words: readonly Word[]): Word[] {
 
 const NAMES: ReadonlySet<string> = new Set([COMMANDS, SILENT, ALIASES].flatMap(Object.keys))
 
-/** The name of the command, and the number of its words. */
-function findCommand(words: readonly Word[], end: number): { name: string; count: number } | Rejected {
+/**
+ * Finds the kubectl command in the first one or two words ("get", "auth can-i"). `count` is the number of its words.
+ */
+function findCommand(words: readonly Word[], endOffset: number): { name: string; count: number } | Rejected {
   const [first, second] = words
-  if (!first) return requestProblem(end, `Enter a kubectl command, for example ${EXAMPLES.kubectl}.`)
-  const two = `${first.text} ${second?.text ?? ''}`
-  if (NAMES.has(two)) return { name: ALIASES[two] ?? two, count: 2 }
+  if (!first) return requestProblem(endOffset, `Enter a kubectl command, for example ${EXAMPLES.kubectl}.`)
+  const twoWordName = `${first.text} ${second?.text ?? ''}`
+  if (NAMES.has(twoWordName)) return { name: ALIASES[twoWordName] ?? twoWordName, count: 2 }
   if (NAMES.has(first.text)) return { name: first.text, count: 1 }
   const subcommands = [...NAMES].filter(name => name.startsWith(`${first.text} `))
   const unknownWord = subcommands.length > 0 && second ? second : first
-  const guess = findNearestWord(unknownWord === second ? two : first.text, NAMES) ?? subcommands[0]
+  const guess = findNearestWord(unknownWord === second ? twoWordName : first.text, NAMES) ?? subcommands[0]
   const hint = guess === undefined ? 'Example: kubectl get pods.' : `Did you mean "kubectl ${guess}"?`
   return requestProblem(
     unknownWord.offset,
-    `"kubectl ${unknownWord === second ? two : first.text}" is not supported. ${hint}`,
+    `"kubectl ${unknownWord === second ? twoWordName : first.text}" is not supported. ${hint}`,
   )
 }
 
 const RAW_METHODS: Readonly<Record<string, string>> = { get: 'GET', create: 'POST', replace: 'PUT', delete: 'DELETE' }
 
-/** "kubectl get --raw /healthz" */
+/** Builds the request for a command such as "kubectl get --raw /healthz"; undefined if --raw does not apply. */
 function rawRequest(command: string, { args, user }: CommandLine, end: number): SentRequest[] | Rejected | undefined {
   const url = args.flags.get('--raw')?.at(-1)
   const method = RAW_METHODS[command]
@@ -122,35 +128,41 @@ function rawRequest(command: string, { args, user }: CommandLine, end: number): 
 function listCommandRequests(
   name: string,
   line: CommandLine,
-  end: number,
+  endOffset: number,
   files: RequestFiles | undefined,
 ): SentRequest[] | Rejected {
-  const nothing = `kubectl ${name} sends no requests`
+  const noRequestsMessage = `kubectl ${name} sends no requests`
   const command = COMMANDS[name]
-  if (!command) return requestProblem(end, `${nothing}: ${SILENT[name]}.`)
-  const objects = command.names === 'nothing' ? [undefined] : parseKubectlObjects(name, command, line.args, end, files)
+  if (!command) return requestProblem(endOffset, `${noRequestsMessage}: ${SILENT[name]}.`)
+  // A command that takes no objects runs its steps once, with undefined as the object.
+  const objects =
+    command.names === 'nothing' ? [undefined] : parseKubectlObjects(name, command, line.args, endOffset, files)
   if ('problem' in objects) return objects
-  const unknown = objects.find(object => object?.isUnknown)?.resource
-  if (unknown !== undefined) {
-    const at = line.args.positional.find(({ text }) => text.includes(unknown))?.offset ?? end
-    return requestProblem(at, describeUngroupedResource(unknown))
+  const unknownResource = objects.find(object => object?.isUnknown)?.resource
+  if (unknownResource !== undefined) {
+    const errorOffset = line.args.positional.find(({ text }) => text.includes(unknownResource))?.offset ?? endOffset
+    return requestProblem(errorOffset, describeUngroupedResource(unknownResource))
   }
   if (objects.some(object => object?.many) && !canSelect(command, line.args)) {
-    return requestProblem(end, `kubectl ${name} needs a name: TYPE/NAME.`)
+    return requestProblem(endOffset, `kubectl ${name} needs a name: TYPE/NAME.`)
   }
   const steps = stepsOf(command, line.args)
-  const isDry = isGiven(line.args, '--dry-run=client')
-  const sent = objects.flatMap(object => {
-    const about = object && applyFieldSelectorName(object, line.args)
-    const requests = steps.flatMap(byType => requestsOfSteps(stepsFor(byType, about), about, line))
-    const write = isDry ? requests.findIndex(({ request }) => WRITES.has(request.verb)) : -1
-    const requestsWithBodies = (write < 0 ? requests : requests.slice(0, write)).map(sentRequest => ({
-      ...sentRequest,
-      request: withRequestBody(sentRequest.request, command, about, line.args, files),
-    }))
-    return [...requestsWithBodies, ...requestsAfterNotFound(command, requestsWithBodies, about, line)]
+  const isClientDryRun = isGiven(line.args, '--dry-run=client')
+  const sentRequests = objects.flatMap(object => {
+    const commandObject = object && applyFieldSelectorName(object, line.args)
+    const requests = steps.flatMap(stepsByType =>
+      requestsOfSteps(stepsFor(stepsByType, commandObject), commandObject, line),
+    )
+    const firstWriteIndex = isClientDryRun ? requests.findIndex(({ request }) => WRITES.has(request.verb)) : -1
+    const requestsWithBodies = (firstWriteIndex < 0 ? requests : requests.slice(0, firstWriteIndex)).map(
+      sentRequest => ({
+        ...sentRequest,
+        request: withRequestBody(sentRequest.request, command, commandObject, line.args, files),
+      }),
+    )
+    return [...requestsWithBodies, ...requestsAfterNotFound(command, requestsWithBodies, commandObject, line)]
   })
-  return sent.length > 0 ? sent : requestProblem(end, `${nothing} with these flags.`)
+  return sentRequests.length > 0 ? sentRequests : requestProblem(endOffset, `${noRequestsMessage} with these flags.`)
 }
 
 const canSelect = ({ selects }: KubectlCommand, { flags }: Arguments): boolean =>

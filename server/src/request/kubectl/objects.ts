@@ -93,30 +93,36 @@ const singleObject = (namedTarget: ResolvedResource, name: string): LineObject =
 const manyOf = (namedTarget: ResolvedResource): LineObject => ({ ...namedTarget, name: '', many: true })
 
 /**
- * Resolves the objects that a kubectl command operates on, from -f, -k or its positional arguments. `words` is the
- * command's name, and `end` is the offset for errors about missing arguments.
+ * Resolves the objects that a kubectl command operates on, from -f, -k or its positional arguments. Missing arguments
+ * are reported at `endOffset`.
  */
 export function parseKubectlObjects(
-  words: string,
+  commandName: string,
   command: KubectlCommand,
   args: Arguments,
-  end: number,
-  known?: RequestFiles,
+  endOffset: number,
+  workspaceFiles?: RequestFiles,
 ): LineObject[] | Rejected {
-  const files = args.flags.get('--filename')
+  const fileArguments = args.flags.get('--filename')
   // The folder's files are not looked up for -k, because kustomize's output differs from them.
-  const built = args.flags.get('--kustomize')
-  const { names, of, named } = command
-  if (files && names !== 'nothing') return resolveFileObjects(args.positional, files, known)
-  if (built && names !== 'nothing')
-    return resolveFileObjects(args.positional, built, known && { ...known, objectsAt: () => undefined })
-  if (names === 'files') return requestProblem(end, `kubectl ${words} needs a file: -f FILE.`)
-  if (names === 'new object') return parseCreatedType(args.positional, end, known?.resource)
-  if (words === 'cp') return parseCopyPod(args.positional, end)
-  const objects = args.positional.slice(0, named).filter(word => named === 1 || !isChange(word))
-  return of === undefined
-    ? parseTypeAndNames(objects, end, words, known?.resource)
-    : readObjectNames(objects, of, known?.resource)
+  const kustomizeFolders = args.flags.get('--kustomize')
+  const { names: argumentKind, of: defaultType, named: objectWordsEnd } = command
+  if (fileArguments && argumentKind !== 'nothing')
+    return resolveFileObjects(args.positional, fileArguments, workspaceFiles)
+  if (kustomizeFolders && argumentKind !== 'nothing')
+    return resolveFileObjects(
+      args.positional,
+      kustomizeFolders,
+      workspaceFiles && { ...workspaceFiles, objectsAt: () => undefined },
+    )
+  if (argumentKind === 'files') return requestProblem(endOffset, `kubectl ${commandName} needs a file: -f FILE.`)
+  if (argumentKind === 'new object') return parseCreatedType(args.positional, endOffset, workspaceFiles?.resource)
+  if (commandName === 'cp') return parseCopyPod(args.positional, endOffset)
+  // The objects are in the first argument (1), in all but the last (-1), or in all arguments (undefined).
+  const objectWords = args.positional.slice(0, objectWordsEnd).filter(word => objectWordsEnd === 1 || !isChange(word))
+  return defaultType === undefined
+    ? parseTypeAndNames(objectWords, endOffset, commandName, workspaceFiles?.resource)
+    : readObjectNames(objectWords, defaultType, workspaceFiles?.resource)
 }
 
 /** "app=web", "app-" (removes a label), "key=value:NoSchedule": the changes of label, annotate, taint and set. */
@@ -125,18 +131,18 @@ const isChange = ({ text }: Word): boolean => /=|-$|:(?:PreferNoSchedule|NoSched
 /** Parses the standard argument forms: "TYPE/NAME …", "TYPE[,TYPE] [NAME …]" and "all". */
 function parseTypeAndNames(
   words: readonly Word[],
-  end: number,
+  endOffset: number,
   command: string,
   find: FindResource | undefined,
 ): LineObject[] | Rejected {
-  const [first, ...more] = words
-  if (!first) return requestProblem(end, `A resource is missing. Example: kubectl ${command} pods.`)
+  const [first, ...nameWords] = words
+  if (!first) return requestProblem(endOffset, `A resource is missing. Example: kubectl ${command} pods.`)
   if (first.text.includes('/')) return parseQualifiedNames(words, find)
   const types = first.text.split(',').flatMap(type => (type === 'all' ? ALL : [type]))
-  const namedTargets = types.filter(type => type !== '').map(type => resolveResourceName(type, find))
-  if (namedTargets.length * more.length > INPUT_LIMITS.commandObjects) return requestProblem(first.offset, TOO_MANY)
-  return namedTargets.flatMap(namedTarget =>
-    more.length === 0 ? [manyOf(namedTarget)] : more.map(({ text }) => singleObject(namedTarget, text)),
+  const resources = types.filter(type => type !== '').map(type => resolveResourceName(type, find))
+  if (resources.length * nameWords.length > INPUT_LIMITS.commandObjects) return requestProblem(first.offset, TOO_MANY)
+  return resources.flatMap(resource =>
+    nameWords.length === 0 ? [manyOf(resource)] : nameWords.map(({ text }) => singleObject(resource, text)),
   )
 }
 
@@ -199,15 +205,15 @@ function parseCopyPod(words: readonly Word[], end: number): LineObject[] | Rejec
  * file, the type is guessed from its name ("web-deployment.yaml").
  */
 function resolveFileObjects(
-  beside: readonly Word[],
+  positionalWords: readonly Word[],
   files: readonly Word[],
-  known: RequestFiles | undefined,
+  workspaceFiles: RequestFiles | undefined,
 ): LineObject[] | Rejected {
-  const names = beside.filter(word => !isChange(word))
-  if (names.length > 0) return parseQualifiedNames(names, known?.resource)
+  const names = positionalWords.filter(word => !isChange(word))
+  if (names.length > 0) return parseQualifiedNames(names, workspaceFiles?.resource)
   const objects: LineObject[] = []
   for (const file of files) {
-    const fileObjects = known?.objectsAt(file.text)
+    const fileObjects = workspaceFiles?.objectsAt(file.text)
     const type = fileObjects?.length ? undefined : typeInFileName(file.text)
     if (fileObjects?.length) objects.push(...fileObjects.map(ofFile))
     else if (type) objects.push(singleObject(resolveResourceName(type), ''))

@@ -24,69 +24,82 @@ export interface SentRequest {
 }
 
 /**
- * Expands the `RequestSteps` notation into requests, in order. `about` is the object that the command operates on, if
- * any.
+ * Expands steps such as "get ., *patch ./scale" into requests, in order. "." is `commandObject`. "*" marks the main
+ * request, "?" a request that may be denied, and "!" an extra authorization check for the previous request. See
+ * `RequestSteps` for the full notation.
  */
-export function requestsOfSteps(steps: RequestSteps, about: LineObject | undefined, line: CommandLine): SentRequest[] {
-  const sent: SentRequest[] = []
+export function requestsOfSteps(
+  steps: RequestSteps,
+  commandObject: LineObject | undefined,
+  line: CommandLine,
+): SentRequest[] {
+  const sentRequests: SentRequest[] = []
   for (const step of steps.split(', ')) {
-    const [, marks = '', words = '', bound, minor, onlyIf] = STEP.exec(step) ?? []
-    if (bound && line.version < Number(minor) !== (bound === 'before')) continue
-    const request = requestOf(words.split(' '), about, line, !marks.includes('!'))
+    const [, marks = '', words = '', versionBound, minor, onlyIf] = STEP.exec(step) ?? []
+    // Skips a step whose "(before 1.35)" or "(since 1.31)" excludes this kubectl version.
+    if (versionBound && line.version < Number(minor) !== (versionBound === 'before')) continue
+    const request = requestOf(words.split(' '), commandObject, line, !marks.includes('!'))
     if (!request) continue
-    const sentAs = marks.includes('!') && sent.at(-1)?.request
+    const sentAs = marks.includes('!') && sentRequests.at(-1)?.request
     const details = {
       ...(marks.includes('?') && { isOptional: true }),
       ...(onlyIf && { onlyIf }),
       ...(sentAs && { sentAs }),
     }
-    sent.push({ request: { ...request, ...details }, isMain: marks.includes('*') })
+    sentRequests.push({ request: { ...request, ...details }, isMain: marks.includes('*') })
   }
-  return sent
+  return sentRequests
 }
 
 /** Returns the extra requests that kubectl sends if getting the object returns 404. */
 export function requestsAfterNotFound(
-  { afterNotFound = NAMESPACE_CHECK }: KubectlCommand,
-  sent: readonly SentRequest[],
-  about: LineObject | undefined,
+  { afterNotFound: notFoundSteps = NAMESPACE_CHECK }: KubectlCommand,
+  sentRequests: readonly SentRequest[],
+  commandObject: LineObject | undefined,
   line: CommandLine,
 ): SentRequest[] {
-  const getsObject = sent.some(
+  const getsObject = sentRequests.some(
     ({ request }) =>
-      request.verb === 'get' && request.resource === about?.resource && !request.subresource && !request.isOptional,
+      request.verb === 'get' &&
+      request.resource === commandObject?.resource &&
+      !request.subresource &&
+      !request.isOptional,
   )
-  if (!getsObject || about?.many || afterNotFound === '') return []
-  return requestsOfSteps(afterNotFound, about, line).map(sentRequest => ({ ...sentRequest, isAfterNotFound: true }))
+  if (!getsObject || commandObject?.many || notFoundSteps === '') return []
+  return requestsOfSteps(notFoundSteps, commandObject, line).map(sentRequest => ({
+    ...sentRequest,
+    isAfterNotFound: true,
+  }))
 }
 
 const STEP = /^([*?!]*)(.*?)(?: \((?:(before|since) 1\.(\d+)|if (.*))\))?$/
 
 /**
- * Builds the request for one step, or returns undefined if the step does not apply. `isSent` is false for "!" steps,
- * which are only authorized.
+ * Builds the request for one step, such as ["list", "pods", "-A"], or returns undefined if the step does not apply.
+ * `isSent` is false for a step that kube-apiserver only authorizes, as part of another request.
  */
 function requestOf(
   step: string[],
-  about: LineObject | undefined,
+  commandObject: LineObject | undefined,
   line: CommandLine,
   isSent: boolean,
 ): ApiRequest | undefined {
-  const [word = '', what = '', ...modifiers] = step
-  const usual = verbFor(word, about)
-  if (usual === undefined) return undefined
-  const place = requestNamespace(modifiers, about, line)
-  if (what === '..' && (place === '' || place === 'default')) return undefined
+  const [verbWord = '', resourceWord = '', ...modifiers] = step
+  const stepVerb = verbFor(verbWord, commandObject)
+  if (stepVerb === undefined) return undefined
+  const stepNamespace = requestNamespace(modifiers, commandObject, line)
+  // ".." is the object's Namespace. It is not requested for "default", or if there is no namespace.
+  if (resourceWord === '..' && (stepNamespace === '' || stepNamespace === 'default')) return undefined
   const requestTarget =
-    what === '..'
-      ? { ...parseKubectlObject(`namespaces/${place}`), subresource: '' }
-      : commandTarget(what, modifiers, about, line)
+    resourceWord === '..'
+      ? { ...parseKubectlObject(`namespaces/${stepNamespace}`), subresource: '' }
+      : commandTarget(resourceWord, modifiers, commandObject, line)
   const { apiGroup, resource, subresource, labels } = requestTarget
   const webSocketSince = WEB_SOCKET_SINCE.get(subresource)
-  const verb = usual === 'get' && webSocketSince && line.version < webSocketSince ? 'create' : usual
+  const verb = stepVerb === 'get' && webSocketSince && line.version < webSocketSince ? 'create' : stepVerb
   // The name of a new object is only in the body.
   const name = isSent && verb === 'create' && subresource === '' ? '' : requestTarget.name
-  const namespace = namespaceFor(requestTarget, verb, name, place)
+  const namespace = namespaceFor(requestTarget, verb, name, stepNamespace)
   return {
     ...{ ...line.user, isResourceRequest: true, verb, apiGroup, resource, subresource, namespace, name },
     ...(modifiers.includes('-A') && verb !== 'list' && { hasUnknownNamespace: true }),
@@ -116,35 +129,42 @@ function verbFor(word: string, about: LineObject | undefined): string | undefine
 
 type CommandTarget = Pick<LineObject, 'name' | 'labels'> & ResolvedResource & { subresource: string }
 
-/** Resolves the resource part of a step, such as ".", "./scale", "pods" or "--from", to a resource and a name. */
+/**
+ * Resolves the resource part of a step to a resource and a name: "." is `commandObject`, "./scale" its subresource,
+ * ".*" all objects of its type, "--from" the object in that flag, and "pods" another resource.
+ */
 function commandTarget(
-  what: string,
+  resourceWord: string,
   modifiers: readonly string[],
-  about: LineObject | undefined,
+  commandObject: LineObject | undefined,
   { args }: CommandLine,
 ): CommandTarget {
-  if (what.startsWith('--')) return { ...parseKubectlObject(flagValue(args, what) ?? ''), subresource: '' }
-  const [plural = '', subresource = ''] = what.split('/')
-  if (plural === '.*' && about) return { ...about, name: '', subresource: '' }
-  if (plural === '.' && about) {
-    return { ...about, subresource: subresource || (flagValue(args, '--subresource') ?? '') }
+  if (resourceWord.startsWith('--'))
+    return { ...parseKubectlObject(flagValue(args, resourceWord) ?? ''), subresource: '' }
+  const [plural = '', subresource = ''] = resourceWord.split('/')
+  if (plural === '.*' && commandObject) return { ...commandObject, name: '', subresource: '' }
+  if (plural === '.' && commandObject) {
+    return { ...commandObject, subresource: subresource || (flagValue(args, '--subresource') ?? '') }
   }
-  const flag = modifiers.find(word => word.startsWith('--'))
-  const isNamed = flag !== undefined || modifiers.includes('.')
-  const name = (flag && flagValue(args, flag)) ?? (isNamed ? about?.name : '')
+  const nameFlag = modifiers.find(word => word.startsWith('--'))
+  const isNamed = nameFlag !== undefined || modifiers.includes('.')
+  const name = (nameFlag && flagValue(args, nameFlag)) ?? (isNamed ? commandObject?.name : '')
   return { ...resolveResourceName(plural), subresource, name: name ?? '' }
 }
 
-/** Resolves the namespace that a step uses if its resource is namespaced. */
+/**
+ * Resolves the namespace that a step uses if its resource is namespaced. The modifier "-A" means all namespaces (""),
+ * "in NAME" a fixed namespace, and "-n" the command line's. The default is the object's namespace.
+ */
 function requestNamespace(
   modifiers: readonly string[],
-  about: LineObject | undefined,
+  commandObject: LineObject | undefined,
   { namespace }: CommandLine,
 ): string {
   if (modifiers.includes('-A')) return ''
   if (modifiers.includes('in')) return modifiers.at(-1) ?? ''
-  return about && !modifiers.includes('-n')
-    ? namespaceFor(about, 'get', about.name, about.namespace ?? namespace)
+  return commandObject && !modifiers.includes('-n')
+    ? namespaceFor(commandObject, 'get', commandObject.name, commandObject.namespace ?? namespace)
     : namespace
 }
 

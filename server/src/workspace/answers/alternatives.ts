@@ -22,12 +22,12 @@ const objectsByDocument = memoizeByObject(({ sources }: ChosenCluster) => groupB
  */
 export const findOriginObjects = (objects: readonly KubernetesObject[], cluster: ChosenCluster): KubernetesObject[] =>
   objects.flatMap(object =>
-    (objectsByDocument(cluster).get(object.outer) ?? []).filter(built => {
-      const [writtenName, builtName] = [readObjectName(object), readObjectName(built)]
+    (objectsByDocument(cluster).get(object.outer) ?? []).filter(clusterObject => {
+      const [evaluatedName, originalName] = [readObjectName(object), readObjectName(clusterObject)]
       return (
-        isSameObject(built, object) &&
-        writtenName.name === builtName.name &&
-        ['', writtenName.namespace].includes(builtName.namespace)
+        isSameObject(clusterObject, object) &&
+        evaluatedName.name === originalName.name &&
+        ['', evaluatedName.namespace].includes(originalName.namespace)
       )
     }),
   )
@@ -37,14 +37,15 @@ export const findSourcePaths = (objects: readonly KubernetesObject[], cluster: C
   findOriginObjects(objects, cluster).flatMap(origin => cluster.sources.get(origin) ?? [])
 
 /**
- * Returns the condition that distinguishes `cluster` from `otherCluster`, such as "overlays/prod is applied". It names
- * a differing release name first, then the source of a deciding object, then any source that only one cluster has.
+ * Returns the condition that tells two alternative installations apart, such as "overlays/prod is applied". It prefers
+ * a differing Helm release name, then the chart or overlay with the role or policy that decided the answer, then any
+ * chart or overlay that only one of them has.
  */
 export function describeDifference(
   snapshot: Snapshot,
   cluster: ChosenCluster,
   otherCluster: ChosenCluster,
-  deciding: readonly KubernetesObject[],
+  decidingObjects: readonly KubernetesObject[],
 ): Condition {
   const otherReleases = otherCluster.targets.filter(isChart)
   const release = cluster.targets
@@ -55,12 +56,21 @@ export function describeDifference(
     return { reason: title, holdsIf: `${title} is ${release.release}` }
   }
   const onlyIn = (a: ChosenCluster, b: ChosenCluster) => [...a.sources].filter(([object]) => !b.sources.has(object))
-  const [more, fewer] = [onlyIn(cluster, otherCluster), onlyIn(otherCluster, cluster)]
-  const decisive = findOriginObjects(deciding, cluster).find(object => !otherCluster.sources.has(object))
-  const title = titleOfTarget(
-    snapshot.nameOf((decisive && cluster.sources.get(decisive)) ?? [...more, ...fewer][0]?.[1] ?? ''),
+  const [extraSources, missingSources] = [onlyIn(cluster, otherCluster), onlyIn(otherCluster, cluster)]
+  const decidingExtraObject = findOriginObjects(decidingObjects, cluster).find(
+    object => !otherCluster.sources.has(object),
   )
-  return { reason: `whether ${title} is applied`, holdsIf: `${title} is ${more.length > 0 ? '' : 'not '}applied` }
+  const title = titleOfTarget(
+    snapshot.nameOf(
+      (decidingExtraObject && cluster.sources.get(decidingExtraObject)) ??
+        [...extraSources, ...missingSources][0]?.[1] ??
+        '',
+    ),
+  )
+  return {
+    reason: `whether ${title} is applied`,
+    holdsIf: `${title} is ${extraSources.length > 0 ? '' : 'not '}applied`,
+  }
 }
 
 export interface NamedValue<T> {
@@ -71,56 +81,65 @@ export interface NamedValue<T> {
 }
 
 /**
- * Lists the distinct results of the clusters, each with the names of the targets that produce it. Returns an empty list
- * if the clusters agree, or if the names would be ambiguous.
+ * Groups the answers of alternative installations, and labels each distinct answer with the charts or overlays that
+ * produce it: allowed in overlays/dev, denied in overlays/prod. Returns an empty list if all answers agree, or if the
+ * labels would be ambiguous.
  */
 export function groupValuesByTarget<T>(
   snapshot: Snapshot,
-  asked: readonly ChosenCluster[],
+  evaluatedClusters: readonly ChosenCluster[],
   { byCluster, alternatives }: ComparedAnswer<T>,
   { participants, isSame, decidingObjects }: ClusterQuery<T> & { participants: readonly Participant[] },
 ): NamedValue<T>[] {
   if (alternatives.length === 0) return []
-  const values: NamedValue<T>[] = []
+  const groups: NamedValue<T>[] = []
   const occurrences = groupBy(
-    asked.flatMap(({ targets }) => targets),
+    evaluatedClusters.flatMap(({ targets }) => targets),
     target => target,
   )
   for (const [i, { value, conditions }] of byCluster.entries()) {
-    const cluster = asked[i] as ChosenCluster
-    const distinctive = cluster.targets.filter(target => occurrences.get(target)?.length !== asked.length)
-    const identifying = findIdentifyingTargets(
-      distinctive,
+    const cluster = evaluatedClusters[i] as ChosenCluster
+    const unsharedTargets = cluster.targets.filter(
+      target => occurrences.get(target)?.length !== evaluatedClusters.length,
+    )
+    const labelTargets = findIdentifyingTargets(
+      unsharedTargets,
       findSourcePaths(decidingObjects(value), cluster),
       participants,
     )
     const isDefinite = conditions.length === 0
-    const same = values.find(known => known.isDefinite === isDefinite && isSame(known.value, value))
-    const names = [...new Set([...(same?.names ?? []), ...identifying.map(({ path }) => snapshot.nameOf(path))])]
-    if (same) same.names = names
-    else values.push({ value, isDefinite, names })
+    const matchingGroup = groups.find(group => group.isDefinite === isDefinite && isSame(group.value, value))
+    const names = [
+      ...new Set([...(matchingGroup?.names ?? []), ...labelTargets.map(({ path }) => snapshot.nameOf(path))]),
+    ]
+    if (matchingGroup) matchingGroup.names = names
+    else groups.push({ value, isDefinite, names })
   }
   // If alternatives combine independently, one target can contribute to several results, so its name would mislead.
-  const allNames = values.flatMap(({ names }) => names)
-  const isClear =
-    new Set(allNames).size === allNames.length && values.filter(({ names }) => names.length === 0).length < 2
-  return isClear ? values.sort(byFirstName) : []
+  const allNames = groups.flatMap(({ names }) => names)
+  const areNamesUnambiguous =
+    new Set(allNames).size === allNames.length && groups.filter(({ names }) => names.length === 0).length < 2
+  return areNamesUnambiguous ? groups.sort(byFirstName) : []
 }
 
 /**
- * Picks the targets that identify a cluster to the user: targets that contain a deciding object or a participant.
- * `distinctive` lists the cluster's targets that are not shared by all clusters.
+ * Picks the charts or overlays whose names label an answer, as in "denied in web/prod". A candidate qualifies if it
+ * contains the role or policy that decided the answer, or a service account or pod that the query names. For a query
+ * about the web pod, [web/prod, logging/prod] gives [web/prod].
  */
 function findIdentifyingTargets(
-  distinctive: readonly Target[],
-  decidingPaths: readonly string[],
-  participants: readonly Participant[],
+  candidates: readonly Target[],
+  pathsWithDecidingPolicy: readonly string[],
+  queriedAccountsAndPods: readonly Participant[],
 ): readonly Target[] {
-  if (distinctive.length === 1) return distinctive
-  const withParticipant = participants
+  // The caller omits the charts and overlays that all answers share, so a single candidate is the only possible label.
+  if (candidates.length === 1) return candidates
+  const candidatesWithAccountOrPod = queriedAccountsAndPods
     .filter(isNamedParticipant)
-    .flatMap(participant => targetsContaining(participant, distinctive))
-  return distinctive.filter(target => decidingPaths.includes(target.path) || withParticipant.includes(target))
+    .flatMap(accountOrPod => targetsContaining(accountOrPod, candidates))
+  return candidates.filter(
+    candidate => pathsWithDecidingPolicy.includes(candidate.path) || candidatesWithAccountOrPod.includes(candidate),
+  )
 }
 
 /** Sorts values by their first target name. Values without a name come last. */

@@ -43,45 +43,50 @@ export interface SnapshotAnswer<T> extends ComparedAnswer<T> {
 }
 
 /**
- * Answers a query from all files. Selects the relevant clusters, evaluates each, and adds the sources of uncertainty:
- * alternatives that disagree, template conditions, and gaps. The provenance is computed lazily, because it needs
- * further evaluations.
+ * Answers a query from all files. Evaluates each relevant cluster, such as the dev and the prod overlay, and adds the
+ * conditions that make the answer "depends": clusters that disagree, branches of unrendered templates, and gaps
+ * (sources that could not be read). The provenance is computed lazily, because it needs further evaluations.
  */
 export function* askSnapshot<T>(
-  given: Snapshot,
+  baseSnapshot: Snapshot,
   query: SnapshotQuery<T>,
   options: ExplainOptions,
 ): Task<SnapshotAnswer<T>> {
-  const snapshot = snapshotForTarget(given, options)
+  const snapshot = snapshotForTarget(baseSnapshot, options)
   const { selection, context } = yield* prepareQuery(snapshot, query, options)
-  const asked = yield* selectClusters(context, selection)
-  const answer = yield* context.ask(asked)
-  const gapsByCluster = findGapConditions({ ...selection, clusters: asked }, answer, query)
-  const answersWithGaps = answer.byCluster.map((ofCluster, i) => ({
-    ...ofCluster,
-    conditions: [...ofCluster.conditions, ...(gapsByCluster[i] ?? [])],
+  const evaluatedClusters = yield* selectClusters(context, selection)
+  const answer = yield* context.ask(evaluatedClusters)
+  const gapsByCluster = findGapConditions({ ...selection, clusters: evaluatedClusters }, answer, query)
+  const answersWithGaps = answer.byCluster.map((clusterAnswer, i) => ({
+    ...clusterAnswer,
+    conditions: [...clusterAnswer.conditions, ...(gapsByCluster[i] ?? [])],
   }))
-  const byName = once(() => groupValuesByTarget(snapshot, asked, { ...answer, byCluster: answersWithGaps }, query))
+  const byName = once(() =>
+    groupValuesByTarget(snapshot, evaluatedClusters, { ...answer, byCluster: answersWithGaps }, query),
+  )
   // One gap is enough to make the answer "depends". Prefer a gap of the shown cluster.
   const namedGaps = [gapsByCluster[answer.shownIndex] ?? [], ...gapsByCluster].flat().slice(0, 1)
-  const ofTemplates = yield* findTemplateConditions(context, asked, answer)
-  const allGaps = asked.flatMap(({ targets }) => targets.flatMap(target => target.gaps))
+  const templateConditions = yield* findTemplateConditions(context, evaluatedClusters, answer)
+  const allGaps = evaluatedClusters.flatMap(({ targets }) => targets.flatMap(target => target.gaps))
   const hasNoVerdict = selection.isEmpty && !query.isFinal?.(answer.value)
-  const shown = asked[answer.shownIndex] as ChosenCluster
-  const outcome = { selection, asked, shown, answer, gapsByCluster, namedGaps, byName }
+  const shownCluster = evaluatedClusters[answer.shownIndex] as ChosenCluster
+  const outcome = { selection, evaluatedClusters, shownCluster, answer, gapsByCluster, namedGaps, byName }
   return {
     ...answer,
-    conditions: [...answer.conditions, ...ofTemplates, ...namedGaps],
-    shownConditions: [...(answersWithGaps[answer.shownIndex]?.conditions ?? []), ...ofTemplates],
-    rejected: yield* findRejected(context, asked, answer),
+    conditions: [...answer.conditions, ...templateConditions, ...namedGaps],
+    shownConditions: [...(answersWithGaps[answer.shownIndex]?.conditions ?? []), ...templateConditions],
+    rejected: yield* findRejectedPolicy(context, evaluatedClusters, answer),
     hasNoTarget: selection.isEmpty,
     gaps: allGaps.filter(({ scope }) => canScopeHold(scope, { kinds: listPolicyKinds(query.analyzer.id) })),
     byName,
     *provenance() {
-      const about = hasNoVerdict
-        ? describeAbsence(context, shown, allGaps)
+      const baseProvenance = hasNoVerdict
+        ? describeAbsence(context, shownCluster, allGaps)
         : yield* describeProvenance(context, outcome, options)
-      return { ...about, notes: [...about.notes, ...(yield* describeCutSearches(context, shown, options))] }
+      return {
+        ...baseProvenance,
+        notes: [...baseProvenance.notes, ...(yield* describeCutSearches(context, shownCluster, options))],
+      }
     },
   }
 }
@@ -101,34 +106,35 @@ export function* selectClusters<T>(
   { query, ask }: QueryContext<T>,
   selection: TargetSelection,
 ): Task<readonly ChosenCluster[]> {
-  const { isObserved, wordFor } = query
-  if (!isObserved) return selection.clusters
+  const { isObserved: matchesObservation, verdictWordOf: formatVerdict } = query
+  if (!matchesObservation) return selection.clusters
   const keepAgreeing = function* (clusters: readonly ChosenCluster[], agrees: (value: T) => boolean) {
     const answers = clusters.length > 0 ? (yield* ask(clusters)).byCluster : []
     return clusters.filter((_, i) => answers[i]?.values.some(agrees))
   }
-  const agreeing = yield* keepAgreeing(selection.clusters, isObserved)
-  if (agreeing.length > 0) return agreeing
-  const fallbacks = yield* keepAgreeing(yield* selection.fallbacks(), value => wordFor?.(value) === 'denied')
+  const agreeingClusters = yield* keepAgreeing(selection.clusters, matchesObservation)
+  if (agreeingClusters.length > 0) return agreeingClusters
+  const fallbacks = yield* keepAgreeing(yield* selection.fallbacks(), value => formatVerdict?.(value) === 'denied')
   return fallbacks.length > 0 ? fallbacks : selection.clusters
 }
 
 /**
- * Builds the provenance for a query that no target is relevant to. Unread files get a note only for a list, because the
- * answer to a request already names them in its reason.
+ * Builds the notes for a query that no chart, overlay or folder is relevant to, for example because its service account
+ * is only in a disabled file. Unread files get a note only for a list of permissions or connections, because the answer
+ * to a request already names them in its reason.
  */
 function describeAbsence<T>(
   { snapshot, query }: QueryContext<T>,
   { targets }: ChosenCluster,
   gaps: readonly Gap[],
 ): AnswerProvenance {
-  const parts = query.participants.flatMap(participant =>
+  const disabledPaths = query.participants.flatMap(participant =>
     targets.flatMap(target => findPartsWithParticipant(target, participant)),
   )
-  const disabled = formatShortList([...new Set(parts.map(snapshot.nameOf))], unquoted)
+  const disabledNames = formatShortList([...new Set(disabledPaths.map(snapshot.nameOf))], unquoted)
   const notes = [
     ...(query.request ? [] : describeUnreadToolFiles(snapshot)),
-    ...(parts.length > 0 ? [`Only what is disabled has it: ${disabled}`] : []),
+    ...(disabledPaths.length > 0 ? [`Only what is disabled has it: ${disabledNames}`] : []),
   ]
   return { ...emptyProvenance(), notes, ...(gaps.some(canBeDownloaded) && { needsDownload: true }) }
 }
@@ -149,63 +155,68 @@ function* describeProvenance<T>(
   options: ExplainOptions,
 ): Task<AnswerProvenance> {
   const { snapshot, query } = context
-  const { asked, answer, gapsByCluster, namedGaps, byName } = outcome
-  const clusters = asked.map((cluster, i) => ({
+  const { evaluatedClusters, answer, gapsByCluster, namedGaps, byName } = outcome
+  const clusters = evaluatedClusters.map((cluster, i) => ({
     cluster,
     deciding: query.decidingObjects((answer.byCluster[i] ?? answer).value),
     namespaces: options.namespace === undefined ? context.namespacesFor(cluster) : [],
   }))
-  const { targets, ...described } = yield* describeTargets(snapshot, clusters, query.participants)
-  const names = [...new Set([...targets, ...byName().flatMap(value => value.names)])].sort()
+  const { targets, ...targetDetails } = yield* describeTargets(snapshot, clusters, query.participants)
+  const targetNames = [...new Set([...targets, ...byName().flatMap(value => value.names)])].sort()
   // The answer to a request shows only a gap's condition, so add the cause as a note. A list already shows the cause.
-  const causes = query.request ? namedGaps.flatMap(({ note }) => (note ? capitalize(note) : [])) : []
-  const isDenied = query.connectionOf?.(answer.value)?.allowed === false && !query.isObserved
+  const gapCauses = query.request ? namedGaps.flatMap(({ note }) => (note ? capitalize(note) : [])) : []
+  const isUnobservedDenial = query.connectionOf?.(answer.value)?.allowed === false && !query.isObserved
   const toggleNotes = yield* describeToggles(context, outcome)
   const toggles = toggleNotes.flatMap(({ values }) => values ?? [])
-  const leftOut = yield* describeLeftOut(context, outcome)
+  const omissions = yield* describeLeftOut(context, outcome)
   const needsDownload = gapsByCluster.flat().some(gap => gap.needsDownload)
   return {
-    targets: names,
-    ...described,
+    targets: targetNames,
+    ...targetDetails,
     notes: [
-      ...causes,
+      ...gapCauses,
       ...describeRejectedBuilds(context, outcome),
-      ...(isDenied ? yield* describeAuditMode(snapshot, outcome.shown) : []),
+      ...(isUnobservedDenial ? yield* describeAuditMode(snapshot, outcome.shownCluster) : []),
       ...toggleNotes.map(({ text }) => text),
-      ...leftOut.notes,
+      ...omissions.notes,
     ],
-    ...(leftOut.notShown.length > 0 && { notShown: leftOut.notShown }),
+    ...(omissions.notShown.length > 0 && { notShown: omissions.notShown }),
     ...(toggles.length > 0 && { toggles }),
     ...(needsDownload && { needsDownload }),
   }
 }
 
 /**
- * Finds a rejected policy that is worth mentioning, by evaluating the query again as if kube-apiserver accepted every
- * policy.
+ * Finds an invalid policy that may explain the answer, by evaluating the query again as if kube-apiserver accepted
+ * every policy. Returns the policy and that hypothetical result. If the result is unchanged (`isSame`), a policy only
+ * counts if it isolates a pod of the denied connection, or binds the denied user.
  */
-function* findRejected<T>(
+function* findRejectedPolicy<T>(
   { query, admittedIn, ask }: QueryContext<T>,
-  asked: readonly ChosenCluster[],
+  clusters: readonly ChosenCluster[],
   answer: ComparedAnswer<T>,
 ) {
-  const rejected = asked.flatMap(cluster => admittedIn(cluster).rejected)
-  const [first] = rejected
-  if (!first) return undefined
-  const { value } = yield* ask(asked, cluster => admittedIn(cluster).asIfAccepted)
+  const rejectedPolicies = clusters.flatMap(cluster => admittedIn(cluster).rejected)
+  const [firstRejectedPolicy] = rejectedPolicies
+  if (!firstRejectedPolicy) return undefined
+  const { value } = yield* ask(clusters, cluster => admittedIn(cluster).asIfAccepted)
   if (query.isSame(value, answer.value)) {
     // The result is the same, but the mistake that makes a policy invalid can also be why it does not allow the
     // request.
     const { allowed, byPolicies = [] } = query.connectionOf?.(value) ?? {}
-    const denying = byPolicies.filter(({ effect }) => allowed === false && effect === 'isolate')
-    const isolates = (policy: KubernetesObject) => denying.some(decision => isNameOf(decision.policy, policy))
+    const isolatingDecisions = byPolicies.filter(({ effect }) => allowed === false && effect === 'isolate')
+    const isolates = (policy: KubernetesObject) =>
+      isolatingDecisions.some(decision => isNameOf(decision.policy, policy))
     const bindsUser = query.isFinal?.(value) ? () => false : createBindingTest({ participants: query.participants })
-    const object = rejected.find(policy => isolates(policy) || (query.request && bindsUser(policy)))
+    const object = rejectedPolicies.find(policy => isolates(policy) || (query.request && bindsUser(policy)))
     return object && { object, value, isSame: true }
   }
-  const deciding = query.decidingObjects(value)
+  const decidingPolicies = query.decidingObjects(value)
   return {
-    object: rejected.find(rejectedObject => deciding.some(same => isSameObject(same, rejectedObject))) ?? first,
+    object:
+      rejectedPolicies.find(rejectedObject =>
+        decidingPolicies.some(decidingPolicy => isSameObject(decidingPolicy, rejectedObject)),
+      ) ?? firstRejectedPolicy,
     value,
   }
 }
@@ -215,22 +226,28 @@ function isNameOf(policy: string, object: KubernetesObject): boolean {
   return policy === name || policy.endsWith(`${namespace}/${name}`)
 }
 
-/** Returns a condition if the answer depends on the conditional branches of an unrendered template, such as Jinja. */
+/**
+ * Returns a condition if the answer depends on the "if" branches of an unrendered template, such as Jinja. `answer` was
+ * computed with all branches present, so this evaluates the query again with all of them removed.
+ */
 function* findTemplateConditions<T>(
   context: QueryContext<T>,
-  asked: readonly ChosenCluster[],
+  clusters: readonly ChosenCluster[],
   answer: ComparedAnswer<T>,
 ): Task<Condition[]> {
   const { snapshot, query, admittedIn, ask } = context
-  const restOf = (cluster: ChosenCluster) => withoutConditions(admittedIn(cluster).accepted, snapshot)
-  const rests = asked.flatMap(cluster => restOf(cluster) ?? [])
+  const removeBranches = (cluster: ChosenCluster) => withoutConditions(admittedIn(cluster).accepted, snapshot)
+  const reducedClusters = clusters.flatMap(cluster => removeBranches(cluster) ?? [])
   // Answers about volume mounts report templates themselves.
-  if (rests.length === 0 || query.analyzer.id === 'csi-driver') return []
-  const { value } = yield* ask(asked, cluster => restOf(cluster)?.cluster ?? admittedIn(cluster).accepted)
+  if (reducedClusters.length === 0 || query.analyzer.id === 'csi-driver') return []
+  const { value } = yield* ask(clusters, cluster => removeBranches(cluster)?.cluster ?? admittedIn(cluster).accepted)
   // Comparing all branches with no branches is not enough: one branch can isolate a pod while another allows the
   // connection.
-  const isMixed = ({ branches, changed }: (typeof rests)[number]) =>
-    branches > 1 && query.decidingObjects(answer.value).some(({ outer }) => changed.has(outer))
-  const canDiffer = query.analyzer.id === 'network-policy' && rests.some(isMixed)
+  const canBranchesInteract = ({
+    branches: branchCount,
+    changed: changedDocuments,
+  }: (typeof reducedClusters)[number]) =>
+    branchCount > 1 && query.decidingObjects(answer.value).some(({ outer: document }) => changedDocuments.has(document))
+  const canDiffer = query.analyzer.id === 'network-policy' && reducedClusters.some(canBranchesInteract)
   return canDiffer || !query.isSame(value, answer.value) ? [WITH_CONDITIONS] : []
 }

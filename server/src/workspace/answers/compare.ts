@@ -57,15 +57,19 @@ export function* askInNamespaces<T>(
   query: ClusterQuery<T>,
 ): Task<Answer<T>> {
   const values = yield* mapTask(namespaces, namespace => query.ask(cluster.appliedTo(namespace)))
-  const last = values.at(-1) as T
-  const index = values.findIndex(value => value !== last && !query.isSame(value, last))
-  if (index < 0) {
+  const fallbackValue = values.at(-1) as T
+  const differingIndex = values.findIndex(value => value !== fallbackValue && !query.isSame(value, fallbackValue))
+  if (differingIndex < 0) {
     // The verdicts agree. Prefer a result decided by a policy, because its reason is more useful.
-    const decided = values.length > 1 ? values.find(value => query.decidingObjects(value).length > 0) : undefined
-    return { value: decided ?? (values[0] as T), conditions: [], values }
+    const policyDecidedValue =
+      values.length > 1 ? values.find(value => query.decidingObjects(value).length > 0) : undefined
+    return { value: policyDecidedValue ?? (values[0] as T), conditions: [], values }
   }
-  const condition = { reason: FILES_NAMESPACE_REASON, holdsIf: `these files are applied to ${namespaces[index]}` }
-  return { value: values[index] as T, conditions: [condition], values }
+  const condition = {
+    reason: FILES_NAMESPACE_REASON,
+    holdsIf: `these files are applied to ${namespaces[differingIndex]}`,
+  }
+  return { value: values[differingIndex] as T, conditions: [condition], values }
 }
 
 /**
@@ -84,17 +88,18 @@ export function compareClusters<T>(
     if (otherIndex < 0) return answer
     return { ...answer, conditions: [describeCluster(answers.indexOf(answer), otherIndex), ...answer.conditions] }
   }
-  const [shown] = answers.toSorted(
+  const [shownAnswer] = answers.toSorted(
     (a, b) => query.weightOf(b.value) - query.weightOf(a.value) || Number(isDefinite(b)) - Number(isDefinite(a)),
   ) as [Answer<T>]
-  const distinct = [shown]
-  for (const answer of answers) if (!distinct.some(known => isSame(known, answer))) distinct.push(answer)
+  const distinctAnswers = [shownAnswer]
+  for (const answer of answers)
+    if (!distinctAnswers.some(earlierAnswer => isSame(earlierAnswer, answer))) distinctAnswers.push(answer)
   return {
-    ...withClusterCondition(shown),
+    ...withClusterCondition(shownAnswer),
     values: answers.flatMap(answer => answer.values),
     byCluster: answers,
-    shownIndex: answers.indexOf(shown),
-    alternatives: distinct.slice(1).map(withClusterCondition),
+    shownIndex: answers.indexOf(shownAnswer),
+    alternatives: distinctAnswers.slice(1).map(withClusterCondition),
   }
 }
 

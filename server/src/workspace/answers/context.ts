@@ -31,7 +31,7 @@ export interface SnapshotQuery<T> extends ClusterQuery<T> {
    */
   denyingObjects?(value: T): readonly KubernetesObject[]
   /** Formats a result as one word: "denied". If absent, disabled resources and omitted targets are not tried. */
-  wordFor?(value: T): string
+  verdictWordOf?(value: T): string
   /**
    * Checks whether a result agrees with an observed request, such as a pasted 403. Used to filter alternative clusters.
    */

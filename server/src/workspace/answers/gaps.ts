@@ -66,7 +66,10 @@ interface GapQuery<T>
   connectionOf?(value: T): ConnectionOutcome | undefined
 }
 
-/** Returns, for each cluster, the conditions for the gaps and unknown changes that can affect its answer. */
+/**
+ * Returns, for each cluster, the "depends on" conditions for missing information that can affect its answer: sources
+ * that could not be read (gaps), and objects that were changed in an unknown way, as by an unsupported patch.
+ */
 export function findGapConditions<T>(
   { clusters, isComplete }: Pick<TargetSelection, 'clusters' | 'isComplete'>,
   answer: ComparedAnswer<T>,
@@ -78,12 +81,14 @@ export function findGapConditions<T>(
     const connection = connectionOf?.(value)
     const participantsInCluster = participants.filter(({ name }) => !connection?.hosts?.includes(name ?? ''))
     const query = { analyzer: analyzer.id, participants: participantsInCluster, request, connection }
-    const uncertain = findUncertainObjects(cluster, query).filter(object => canApplyTo(object, request))
-    // Additional objects cannot change a final answer, but an unknown change to a deciding object can.
-    if (isFinal?.(value)) return describeGap(uncertain.length > 0 ? values.flatMap(decidingObjects) : [], undefined)
+    const uncertainObjects = findUncertainObjects(cluster, query).filter(object => canApplyTo(object, request))
+    // Additional objects cannot change a final answer, such as "allowed" in RBAC, but an unknown change to a deciding
+    // object can.
+    if (isFinal?.(value))
+      return describeGap(uncertainObjects.length > 0 ? values.flatMap(decidingObjects) : [], undefined)
     return describeUnknowns(
       cluster,
-      withoutCoveredPolicies(uncertain, cluster, query.analyzer, () => values.flatMap(decidingObjects)),
+      withoutCoveredPolicies(uncertainObjects, cluster, query.analyzer, () => values.flatMap(decidingObjects)),
       query,
     )
   })
@@ -95,35 +100,42 @@ export function findGapConditions<T>(
  * downloading a chart would make an answer less certain.
  */
 function withoutCoveredPolicies(
-  uncertain: readonly KubernetesObject[],
+  uncertainObjects: readonly KubernetesObject[],
   cluster: ChosenCluster,
   analyzer: AnalyzerId,
-  listDeciding: () => readonly KubernetesObject[],
+  listDecidingObjects: () => readonly KubernetesObject[],
 ): readonly KubernetesObject[] {
-  if (uncertain.length === 0) return uncertain
+  if (uncertainObjects.length === 0) return uncertainObjects
   const gaps = cluster.targets.flatMap(target => target.gaps)
-  const deciding = findOriginObjects(listDeciding(), cluster)
+  const decidingObjects = findOriginObjects(listDecidingObjects(), cluster)
   const isCovered = (object: KubernetesObject) => {
     const { namespace } = readObjectName(object)
     const isInGap = (gap: Gap) =>
       listUnknownValues([gap]).includes(object.changedBy ?? '') && destinationOf(gap) === namespace
-    return listPolicyKinds(analyzer).includes(object.kind ?? '') && !deciding.includes(object) && gaps.some(isInGap)
+    return (
+      listPolicyKinds(analyzer).includes(object.kind ?? '') && !decidingObjects.includes(object) && gaps.some(isInGap)
+    )
   }
-  return uncertain.filter(object => !isCovered(object))
+  return uncertainObjects.filter(object => !isCovered(object))
 }
 
-/** Summarizes a cluster's uncertain objects and relevant gaps in at most one condition. */
+/**
+ * Summarizes a cluster's unreadable sources (gaps) and objects with unknown changes in at most one "depends on"
+ * condition.
+ */
 function describeUnknowns(
   { targets }: ChosenCluster,
-  uncertain: readonly KubernetesObject[],
+  uncertainObjects: readonly KubernetesObject[],
   query: QueryWithOutcome,
 ): Condition[] {
   const gaps = findRelevantGaps(targets, listPolicyKinds(query.analyzer), query)
-  const unlisted = listUnlistedKinds(gaps)
-  if (uncertain.length === 0 && gaps.length > 0 && unlisted.length === gaps.length) return [describeUnlisted(unlisted)]
+  const unlistedKinds = listUnlistedKinds(gaps)
+  // Use a specific message if the only unknowns are kinds that the user may not list in a running cluster.
+  if (uncertainObjects.length === 0 && gaps.length > 0 && unlistedKinds.length === gaps.length)
+    return [describeUnlisted(unlistedKinds)]
   // An object that is only uncertain because of missing values is covered by the gap for these values.
   const missingValues = new Set(targets.flatMap(target => listUnknownValues(target.gaps)))
-  const relevantObjects = uncertain.filter(
+  const relevantObjects = uncertainObjects.filter(
     object =>
       !missingValues.has(object.changedBy ?? '') || (gaps.length === 0 && isNearParticipants(object, targets, query)),
   )

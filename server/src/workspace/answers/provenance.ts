@@ -33,23 +33,30 @@ interface ClusterUse {
  */
 export function* describeTargets(
   snapshot: Snapshot,
-  uses: readonly ClusterUse[],
+  evaluatedClusters: readonly ClusterUse[],
   participants: readonly Participant[],
 ): Task<Omit<AnswerProvenance, 'notes'>> {
-  const { built, charts } = yield* snapshot.targets()
-  const hasOnlyPlainFiles = charts.length === 0 && built.every(({ source }) => source === 'files')
-  const isAsWritten = hasOnlyPlainFiles && uses.length === 1 && !uses.some(({ cluster }) => hasRepeatedObject(cluster))
-  const concerned = uses.flatMap(use => findConcernedTargets(use, participants))
+  const { built: builtTargets, charts } = yield* snapshot.targets()
+  const hasOnlyPlainFiles = charts.length === 0 && builtTargets.every(({ source }) => source === 'files')
+  const isTargetObvious =
+    hasOnlyPlainFiles &&
+    evaluatedClusters.length === 1 &&
+    !evaluatedClusters.some(({ cluster }) => hasRepeatedObject(cluster))
+  const concernedTargets = evaluatedClusters.flatMap(evaluatedCluster =>
+    findConcernedTargets(evaluatedCluster, participants),
+  )
   const assumptions = [
-    ...uses.flatMap(use => listAssumptionsOfObjects(use, participants)),
-    ...uses.flatMap(use => listClusterAssumptions(use, participants, snapshot)),
+    ...evaluatedClusters.flatMap(evaluatedCluster => listAssumptionsOfObjects(evaluatedCluster, participants)),
+    ...evaluatedClusters.flatMap(evaluatedCluster => listClusterAssumptions(evaluatedCluster, participants, snapshot)),
   ]
-  const { context } = (concerned.every(({ source }) => source === 'output') && snapshot.memo(findStoredCluster)) || {}
-  const setValues = [...new Set(concerned.filter(isChart).flatMap(({ set }) => set))]
+  // If the objects were read from a running cluster, name its kubectl context.
+  const { context } =
+    (concernedTargets.every(({ source }) => source === 'output') && snapshot.memo(findStoredCluster)) || {}
+  const setValues = [...new Set(concernedTargets.filter(isChart).flatMap(({ set }) => set))]
   return {
     ...(setValues.length > 0 && { setValues }),
     ...(context !== undefined && { context }),
-    targets: isAsWritten ? [] : concerned.map(({ path }) => snapshot.nameOf(path)),
+    targets: isTargetObvious ? [] : concernedTargets.map(({ path }) => snapshot.nameOf(path)),
     assumptions: [...new Set(assumptions)],
   }
 }
@@ -58,19 +65,24 @@ const hasRepeatedObject = ({ targets }: ChosenCluster): boolean =>
   targets.length > 1 && targets.some(createRepetitionTest(targets))
 
 /**
- * Finds the targets that contain a participant or a deciding object. Falls back to the cluster's only built target, or
- * to its only target.
+ * Finds the charts, overlays and folders that contain a user or pod of the query, or an object that decided the answer.
+ * Falls back to the cluster's only target that is not plain files, or to its only target.
  */
-function findConcernedTargets({ cluster, deciding }: ClusterUse, participants: readonly Participant[]): Target[] {
+function findConcernedTargets(
+  { cluster, deciding: decidingObjects }: ClusterUse,
+  participants: readonly Participant[],
+): Target[] {
   const { targets } = cluster
-  const paths = new Set(findSourcePaths(deciding, cluster))
-  const withParticipant = participants
+  const decidingPaths = new Set(findSourcePaths(decidingObjects, cluster))
+  const participantTargets = participants
     .filter(participant => isNamedParticipant(participant) || participant.type === 'pods')
     .flatMap(participant => targetsContaining(participant, targets))
-  const concerned = targets.filter(target => paths.has(target.path) || withParticipant.includes(target))
-  if (concerned.length > 0) return concerned
-  const built = targets.filter(({ source }) => source !== 'files')
-  return [built, targets].find(({ length }) => length === 1)?.slice() ?? []
+  const concernedTargets = targets.filter(
+    target => decidingPaths.has(target.path) || participantTargets.includes(target),
+  )
+  if (concernedTargets.length > 0) return concernedTargets
+  const toolBuiltTargets = targets.filter(({ source }) => source !== 'files')
+  return [toolBuiltTargets, targets].find(({ length }) => length === 1)?.slice() ?? []
 }
 
 /** Lists the assumptions made to build the deciding objects and the objects that declare a participant. */
@@ -90,21 +102,23 @@ function listAssumptionsOfObjects(use: ClusterUse, participants: readonly Partic
  * used such an object.
  */
 function listClusterAssumptions(
-  { cluster, deciding, namespaces }: ClusterUse,
+  { cluster, deciding: decidingObjects, namespaces }: ClusterUse,
   participants: readonly Participant[],
   { nameOf }: Snapshot,
 ): string[] {
-  const [namespace = FILES_NAMESPACE, ...others] = namespaces
+  const [namespace = FILES_NAMESPACE, ...otherNamespaces] = namespaces
   const matches = participants.flatMap(participant =>
     cluster.targets.flatMap(target => findMatches(participant, target)),
   )
   const usesAssumedNamespace =
     matches.some(match => match.namespace === '' && ['account', 'pods'].includes(match.type)) ||
-    findOriginObjects(deciding, cluster).some(dependsOnTargetNamespace)
-  const isNamespaceFromQuery = namespace !== FILES_NAMESPACE && others.length === 0 && usesAssumedNamespace
+    findOriginObjects(decidingObjects, cluster).some(dependsOnTargetNamespace)
+  const isNamespaceFromQuery = namespace !== FILES_NAMESPACE && otherNamespaces.length === 0 && usesAssumedNamespace
   return [
     ...cluster.parts.map(part => `${nameOf(part)} is applied`),
-    ...deciding.flatMap(({ document, uri }) => (document.template ? `${nameOf(resolvePath(uri))} as written` : [])),
+    ...decidingObjects.flatMap(({ document, uri }) =>
+      document.template ? `${nameOf(resolvePath(uri))} as written` : [],
+    ),
     ...(isNamespaceFromQuery ? [`namespace ${namespace}`] : []),
   ]
 }

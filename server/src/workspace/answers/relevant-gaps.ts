@@ -22,8 +22,8 @@ export interface QueryWithOutcome {
 }
 
 /**
- * Finds the gaps that can change an answer. `kinds` lists the kinds that the query reads. Gaps whose object name is
- * part of a participant's name are the likely cause, so they come first.
+ * Finds the unreadable sources (gaps) that can change an answer. `kinds` lists the kinds that the query reads. Likely
+ * causes come first, such as the HelmRelease "redis" for a query about the pod "redis-master".
  */
 export function findRelevantGaps(targets: readonly Target[], kinds: readonly string[], query: QueryWithOutcome): Gap[] {
   const { analyzer, participants } = query
@@ -42,9 +42,10 @@ export function findRelevantGaps(targets: readonly Target[], kinds: readonly str
         .flatMap(({ type, namespace }) => (type === 'pods' && namespace !== '' ? namespace : [])),
   }
   const gaps = READS[analyzer]?.findDecidingGaps(candidates, question) ?? candidates
-  const isLikely = ({ object }: Gap) =>
+  // Every name contains the empty string, so "/" stands in for a missing name.
+  const isLikelyCause = ({ object }: Gap) =>
     object && participants.some(({ name }) => name?.includes(readObjectName(object).name || '/'))
-  return [...gaps.filter(isLikely), ...gaps.filter(gap => !isLikely(gap))]
+  return [...gaps.filter(isLikelyCause), ...gaps.filter(gap => !isLikelyCause(gap))]
 }
 
 /**
@@ -77,11 +78,11 @@ function listPossibleNamespaces(participant: Participant, targets: readonly Targ
  * chart dependency only matters for such participants, or if the query names no participant.
  */
 function canHaveParticipant(gap: Gap, participants: readonly Participant[], targets: readonly Target[]): boolean {
-  const named = participants.filter(isNamedParticipant)
+  const namedParticipants = participants.filter(isNamedParticipant)
   const isUnknown = (participant: Participant) => targets.every(target => findMatches(participant, target).length === 0)
   return (
-    named.length === 0 ||
-    named.some(
+    namedParticipants.length === 0 ||
+    namedParticipants.some(
       participant =>
         ['account', 'pods'].includes(participant.type) &&
         canScopeHold(gap.scope, { namespaces: [participant.namespace ?? ''] }) &&
@@ -91,9 +92,9 @@ function canHaveParticipant(gap: Gap, participants: readonly Participant[], targ
 }
 
 /**
- * Returns the targets' gaps, resolving the scope of each gap whose namespace the files do not specify. A participant
- * that no target defines must come from somewhere, so such gaps then cover all namespaces. Otherwise a gap keeps the
- * namespaces of nearby objects, or only counts if its target contains a participant.
+ * Returns the targets' unreadable sources (gaps), guessing the namespaces of those that specify none. If a service
+ * account or pod of the query is defined nowhere, any such gap may hold it, so they cover all namespaces. Otherwise a
+ * gap keeps the namespaces of nearby objects, or only counts if its target contains one of the participants.
  */
 function resolveGapScopes(targets: readonly Target[], participants: readonly Participant[]): Gap[] {
   const targetsByParticipant = participants
@@ -107,7 +108,9 @@ function resolveGapScopes(targets: readonly Target[], participants: readonly Par
       if (type === 'destination' || type === 'all') return gap
       if (!areParticipantsKnown) return inAllNamespaces(gap)
       if (type === 'nearby') return gap
-      return targetsByParticipant.some(containing => containing.includes(target)) ? inAllNamespaces(gap) : []
+      return targetsByParticipant.some(participantTargets => participantTargets.includes(target))
+        ? inAllNamespaces(gap)
+        : []
     }),
   )
 }

@@ -14,15 +14,15 @@ import { findMatches, listParticipants } from '../target-selection/participants.
  * query about shop/web implies "shop" if the files define web without a namespace.
  */
 export function findTargetNamespaces(
-  chosen: ChosenCluster,
+  chosenCluster: ChosenCluster,
   participants: readonly Participant[],
   queryNamespaces: readonly string[],
 ): string[] {
-  const cluster = chosen.read()
-  if (!hasObjectWithoutNamespace(cluster)) return [chosen.targets.find(isChart)?.namespace ?? FILES_NAMESPACE]
+  const cluster = chosenCluster.read()
+  if (!hasObjectWithoutNamespace(cluster)) return [chosenCluster.targets.find(isChart)?.namespace ?? FILES_NAMESPACE]
 
-  const implied = participants.flatMap(participant => findImpliedNamespace(participant, chosen) ?? [])
-  if (implied.length > 0) return [...new Set(implied)]
+  const impliedNamespaces = participants.flatMap(participant => findImpliedNamespace(participant, chosenCluster) ?? [])
+  if (impliedNamespaces.length > 0) return [...new Set(impliedNamespaces)]
 
   // Every cluster has kube-system, so one end there does not imply that these files are applied there.
   const outsideKubeSystem = queryNamespaces.filter(name => name !== 'kube-system')

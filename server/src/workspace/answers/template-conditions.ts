@@ -34,17 +34,18 @@ export const withoutConditions = (cluster: Cluster, snapshot: Snapshot): Uncondi
   cluster.memo(createConditionRemover)(snapshot)
 
 /**
- * Implements `withoutConditions`, cached per snapshot. If the answer differs in the reduced cluster, it depends on the
- * template's conditions.
+ * Creates a function, cached per snapshot, that removes everything inside the "if" branches of unrendered templates
+ * from a cluster's policies. It returns undefined if there are no branches. An empty `Branch` means unconditional.
  */
 const createConditionRemover = ({ policies, manifests }: Cluster) =>
   memoizeByObject(({ files }: Snapshot): Unconditional | undefined => {
     const keepBranches = (object: KubernetesObject, isTaken: (branch: Branch) => boolean) => {
       const file = object.rendered ? undefined : files.get(object.uri)
-      const before = (file && findDocumentBranches(file).get(object.outer)) ?? []
-      if (object.document.template) return keepTakenBranches(object, isTaken, before)
-      return isTaken(before) ? object : undefined
+      const enclosingBranch = (file && findDocumentBranches(file).get(object.outer)) ?? []
+      if (object.document.template) return keepTakenBranches(object, isTaken, enclosingBranch)
+      return isTaken(enclosingBranch) ? object : undefined
     }
+    // The first pass keeps everything, and only counts the branches.
     const branches = new Set<string>()
     const recordBranch = (branch: Branch) => {
       if (branch.length > 0) branches.add(branch.join())
@@ -52,17 +53,17 @@ const createConditionRemover = ({ policies, manifests }: Cluster) =>
     }
     for (const { object } of policies) keepBranches(object, recordBranch)
     if (branches.size === 0) return undefined
-    const reduced = policies.map(({ object, analyzer }) => ({
+    const reducedPolicies = policies.map(({ object, analyzer }) => ({
       object,
       analyzer,
       rest: keepBranches(object, ({ length }) => length === 0),
     }))
     return {
       cluster: createCluster(
-        reduced.flatMap(({ rest, analyzer }) => (rest ? { object: rest, analyzer } : [])),
+        reducedPolicies.flatMap(({ rest, analyzer }) => (rest ? { object: rest, analyzer } : [])),
         manifests,
       ),
-      changed: new Set(reduced.flatMap(({ object, rest }) => (object === rest ? [] : object.outer))),
+      changed: new Set(reducedPolicies.flatMap(({ object, rest }) => (object === rest ? [] : object.outer))),
       branches: branches.size,
     }
   })

@@ -32,47 +32,58 @@ interface Toggles {
   untried: number
 }
 
-/** Finds the optional parts and templates that are disabled, and that add objects of these kinds. */
+/**
+ * Returns variants of a cluster (toggles) that each enable one source of objects of these kinds: a file or component
+ * that kustomizations omit (`optional`), or a chart template that prints nothing (`silent`). Both lists are capped.
+ */
 export function* findDisabledParts(
   snapshot: Snapshot,
-  { targets: asked, parts }: ChosenCluster,
+  { targets: clusterTargets, parts: enabledPaths }: ChosenCluster,
   kinds: readonly string[],
 ): Task<Toggles> {
   const { built } = yield* snapshot.targets()
-  const components = built.filter(target => !isEnabled(target) && !isEntryPoint(target))
-  const targets = [...new Set([...asked, ...components])]
+  const unusedComponents = built.filter(target => !isEnabled(target) && !isEntryPoint(target))
+  const targets = [...new Set([...clusterTargets, ...unusedComponents])]
   const optional = new Set(
     targets.flatMap(({ resources }) =>
       resources.flatMap(({ object, optional }) =>
-        optional !== undefined && !parts.includes(optional) && kinds.includes(object.kind ?? '') ? optional : [],
+        optional !== undefined && !enabledPaths.includes(optional) && kinds.includes(object.kind ?? '') ? optional : [],
       ),
     ),
   )
-  const templates = targets
+  const disabledTemplates = targets
     .filter(isChart)
     .flatMap(chart => chart.silent.map(template => ({ chart, template })))
     .filter(({ template }) => canPrintKind(template, kinds))
   const toggles: Toggle[] = [...optional].slice(0, INPUT_LIMITS.alternatives).map(part => ({
     title: snapshot.nameOf(part),
-    cluster: joinTargets(snapshot, targets, [...parts, part]),
+    cluster: joinTargets(snapshot, targets, [...enabledPaths, part]),
   }))
-  for (const { chart, template } of templates.slice(0, INPUT_LIMITS.alternatives)) {
-    const changed = yield* chart.withTemplate(template)
-    const title = changed?.set.join(' and ')
-    if (!changed || title === undefined || changed.target.gaps.length > chart.gaps.length) continue
-    if (toggles.some(known => known.title === title)) continue
-    const others = targets.map(target => (target === chart ? changed.target : target))
-    const values = { target: chart.path, set: changed.set }
-    toggles.push({ title, cluster: joinTargets(snapshot, others, parts), values })
+  for (const { chart, template } of disabledTemplates.slice(0, INPUT_LIMITS.alternatives)) {
+    const enabledRelease = yield* chart.withTemplate(template)
+    const title = enabledRelease?.set.join(' and ')
+    // Skip the template if no values enable it, or if they make more of the chart unreadable.
+    if (!enabledRelease || title === undefined || enabledRelease.target.gaps.length > chart.gaps.length) continue
+    if (toggles.some(toggle => toggle.title === title)) continue
+    const toggledTargets = targets.map(target => (target === chart ? enabledRelease.target : target))
+    const values = { target: chart.path, set: enabledRelease.set }
+    toggles.push({ title, cluster: joinTargets(snapshot, toggledTargets, enabledPaths), values })
   }
-  const over = (count: number) => Math.max(count - INPUT_LIMITS.alternatives, 0)
+  const countOverLimit = (count: number) => Math.max(count - INPUT_LIMITS.alternatives, 0)
   const title = joinShortList([...optional], 'and', snapshot.nameOf)
-  const together =
-    optional.size > 1 ? { title, cluster: joinTargets(snapshot, targets, [...parts, ...optional]) } : undefined
-  return { toggles, together, untried: over(optional.size) + over(templates.length) }
+  const allFilesToggle =
+    optional.size > 1 ? { title, cluster: joinTargets(snapshot, targets, [...enabledPaths, ...optional]) } : undefined
+  return {
+    toggles,
+    together: allFilesToggle,
+    untried: countOverLimit(optional.size) + countOverLimit(disabledTemplates.length),
+  }
 }
 
-/** Finds the chart values that add a rule, peer or port to these rendered policies. */
+/**
+ * Finds the --set arguments that add a rule, peer or port to these rendered policies, and returns a variant of the
+ * cluster for each, up to a limit. Skips arguments that make more of the chart unreadable.
+ */
 export function* findDisabledRules(
   snapshot: Snapshot,
   { targets, parts }: ChosenCluster,
@@ -82,13 +93,13 @@ export function* findDisabledRules(
   const toggles: Toggle[] = []
   for (const chart of targets.filter(isChart)) {
     const templates = chart.chart.files.filter(({ path }) => paths.has(path))
-    const sets = templates.length > 0 ? (yield* chart.findItemToggles(templates)).toggles : []
-    for (const set of sets.filter(({ length }) => length > 0).slice(0, INPUT_LIMITS.alternatives)) {
-      const changed = yield* chart.withValues(set)
-      if (changed.gaps.length > chart.gaps.length) continue
-      const others = targets.map(target => (target === chart ? changed : target))
+    const setArgumentLists = templates.length > 0 ? (yield* chart.findItemToggles(templates)).toggles : []
+    for (const set of setArgumentLists.filter(({ length }) => length > 0).slice(0, INPUT_LIMITS.alternatives)) {
+      const toggledRelease = yield* chart.withValues(set)
+      if (toggledRelease.gaps.length > chart.gaps.length) continue
+      const toggledTargets = targets.map(target => (target === chart ? toggledRelease : target))
       const values = { target: chart.path, set }
-      toggles.push({ title: set.join(' and '), cluster: joinTargets(snapshot, others, parts), values })
+      toggles.push({ title: set.join(' and '), cluster: joinTargets(snapshot, toggledTargets, parts), values })
     }
   }
   return toggles

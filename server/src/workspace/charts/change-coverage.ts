@@ -48,35 +48,36 @@ const PLAIN_UPGRADE: ReleaseVariant = {
 }
 
 /**
- * Finds renderings that execute the statements that differ from another version of the chart. `gaps` comes from
- * rendering the release without additional values.
+ * Finds values under which a chart executes its changed template statements, so that a diff also sees changes behind a
+ * disabled "if". `missed` lists the statements that could not be covered, with the cause. `counterpartOf` returns the
+ * other version of a file, and `gaps` has the failures of rendering without additional values.
  */
 export function* coverChanges(
   { chart, release, gaps }: { chart: Chart; release: Release; gaps: readonly Gap[] },
   counterpartOf: CounterpartOf,
 ): Task<ChangeCoverage> {
-  const changed = findChangedStatements(chart, counterpartOf)
-  if (!changed) return { renderings: [], missed: [] }
-  const needsUpgrade = listUpgradeReads(changed).length > 0
-  const install = yield* coverRelease(changed, chart, release)
-  const upgrades = yield* mapTask(needsUpgrade ? [{ ...release, isUpgrade: true }] : [], upgrade =>
-    coverRelease(changed, chart, upgrade),
+  const changedStatements = findChangedStatements(chart, counterpartOf)
+  if (!changedStatements) return { renderings: [], missed: [] }
+  const needsUpgrade = listUpgradeReads(changedStatements).length > 0
+  const installCoverage = yield* coverRelease(changedStatements, chart, release)
+  const upgradeCoverages = yield* mapTask(needsUpgrade ? [{ ...release, isUpgrade: true }] : [], upgrade =>
+    coverRelease(changedStatements, chart, upgrade),
   )
-  const coverages = [install, ...upgrades]
-  const unreached = install.unreached.filter(targetStatement =>
-    upgrades.every(({ unreached }) => unreached.includes(targetStatement)),
+  const coverages = [installCoverage, ...upgradeCoverages]
+  const unreached = installCoverage.unreached.filter(targetStatement =>
+    upgradeCoverages.every(({ unreached }) => unreached.includes(targetStatement)),
   )
-  const ofCluster = [
+  const clusterDependentStatements = [
     ...coverages.flatMap(({ decidedByCluster }) => decidedByCluster),
-    ...listStatementsBeyondValues(changed, unreached),
+    ...listStatementsBeyondValues(changedStatements, unreached),
   ]
   const failedTemplates = new Set(gaps.map(failedTemplateOf))
   const isInFailedTemplate = (targetStatement: PlacedStatement) =>
-    listAccessSites(targetStatement, changed.graph).some(({ file }) => failedTemplates.has(file.text()))
+    listAccessSites(targetStatement, changedStatements.graph).some(({ file }) => failedTemplates.has(file.text()))
   return {
     renderings: [...(needsUpgrade ? [PLAIN_UPGRADE] : []), ...coverages.flatMap(({ renderings }) => renderings)],
     missed: [
-      ...ofCluster.map(targetStatement => ({ targetStatement, cause: 'cluster' as const })),
+      ...clusterDependentStatements.map(targetStatement => ({ targetStatement, cause: 'cluster' as const })),
       ...unreached.map(targetStatement => ({
         targetStatement,
         cause: isInFailedTemplate(targetStatement) ? ('failure' as const) : ('values' as const),

@@ -74,20 +74,20 @@ function needsAllOutcomes(targetStatement: PlacedStatement, { graph, edited }: C
 }
 
 /** Lists the statements that the renderings for a diff must execute. */
-export function listCoverageGoals(changed: ChangedStatements): CoverageGoal[] {
-  const { graph } = changed
-  const targetStatements = listRelevantStatements(changed)
+export function listCoverageGoals(changedStatements: ChangedStatements): CoverageGoal[] {
+  const { graph } = changedStatements
+  const targetStatements = listRelevantStatements(changedStatements)
   // Also cover each kind that the template can print. A new rule can be harmless in a Role, but dangerous if a value
   // turns it into a ClusterRole.
-  const inPolicies = targetStatements.filter(targetStatement => isInPolicy(targetStatement, graph))
-  const templates = new Set(inPolicies.flatMap(targetStatement => [...graph.pathTo(targetStatement).templates]))
-  const choosingKind = [...templates].flatMap(template => statementsChoosingKind(template, graph))
+  const policyStatements = targetStatements.filter(targetStatement => isInPolicy(targetStatement, graph))
+  const templates = new Set(policyStatements.flatMap(targetStatement => [...graph.pathTo(targetStatement).templates]))
+  const kindStatements = [...templates].flatMap(template => statementsChoosingKind(template, graph))
   return [
     ...targetStatements.map(targetStatement => ({
       targetStatement,
-      needsBothBranches: needsAllOutcomes(targetStatement, changed),
+      needsBothBranches: needsAllOutcomes(targetStatement, changedStatements),
     })),
-    ...choosingKind.map(targetStatement => ({ targetStatement, needsBothBranches: true, isOptional: true })),
+    ...kindStatements.map(targetStatement => ({ targetStatement, needsBothBranches: true, isOptional: true })),
   ]
 }
 
@@ -106,21 +106,21 @@ export function listUpgradeReads(changed: ChangedStatements): PlacedStatement[] 
  * cluster or the release. `unreached` lists the statements for which no values were found.
  */
 export function listStatementsBeyondValues(
-  changed: ChangedStatements,
+  changedStatements: ChangedStatements,
   unreached: readonly PlacedStatement[],
 ): PlacedStatement[] {
-  const { graph } = changed
-  const comparingName = listRelevantStatements(changed).filter(
+  const { graph } = changedStatements
+  const releaseComparisons = listRelevantStatements(changedStatements).filter(
     targetStatement =>
-      needsAllOutcomes(targetStatement, changed) &&
+      needsAllOutcomes(targetStatement, changedStatements) &&
       isInPolicy(targetStatement, graph) &&
       comparesRelease(targetStatement),
   )
-  const guarded = unreached.filter(
+  const clusterGuardedStatements = unreached.filter(
     targetStatement =>
       listAccessSites(targetStatement, graph).length > 0 && isBehindClusterCondition(targetStatement, graph),
   )
-  return [...comparingName, ...guarded]
+  return [...releaseComparisons, ...clusterGuardedStatements]
 }
 
 /** Lists the call sites at which a statement prints part of a policy, or an identity field of a workload. */
@@ -147,30 +147,31 @@ const comparesRelease = ({ statement }: PlacedStatement): boolean =>
  * search.
  */
 export function* findPlacesDecidedByCluster(
-  changed: ChangedStatements,
+  changedStatements: ChangedStatements,
   chart: Chart,
   release: Release,
   { renderings }: Coverage,
 ): Task<PlacedStatement[]> {
-  const { graph, edited, reading } = changed
+  const { graph, edited, reading } = changedStatements
   if (edited.size + reading.length === 0) return []
-  const written = unwrapStatements(new Set(graph.statements))
+  const chartStatements = unwrapStatements(new Set(graph.statements))
   const changes = {
     edited: unwrapStatements(edited),
     reading: unwrapStatements(new Set(reading)),
-    renderedBothWays: unwrapStatements(new Set(listUpgradeReads(changed))),
-    isWritten: (statement: Statement) => written.has(statement),
+    renderedBothWays: unwrapStatements(new Set(listUpgradeReads(changedStatements))),
+    isWritten: (statement: Statement) => chartStatements.has(statement),
   }
   const results = yield* mapTask([[], ...renderings.map(({ set }) => set)], set => {
     const values = [...release.values, ...set.map(argument => ({ set: argument }))]
     return findUndecidedStatements(chart.loaded, { ...release, values }, changes, chart.budget)
   })
-  if (results.includes(undefined)) return listRelevantStatements(changed)
+  // If a rendering gives no result, assume that every relevant statement depends on the cluster.
+  if (results.includes(undefined)) return listRelevantStatements(changedStatements)
   return graph.statements.filter(
-    placed =>
-      placed.definition === undefined &&
-      results.some(undecided => undecided?.has(placed.statement)) &&
-      canDecideAccess(placed),
+    placedStatement =>
+      placedStatement.definition === undefined &&
+      results.some(undecidedStatements => undecidedStatements?.has(placedStatement.statement)) &&
+      canDecideAccess(placedStatement),
   )
 }
 
@@ -184,13 +185,16 @@ const IDENTITY_FIELDS = ['kind', 'namespace', 'labels', 'selector', 'serviceAcco
  * Checks whether a template statement, including its branches, prints part of a policy or an identity field of a
  * workload.
  */
-function canDecideAccess(placed: PlacedStatement): boolean {
-  const { file, statement } = placed
+function canDecideAccess(placedStatement: PlacedStatement): boolean {
+  const { file, statement } = placedStatement
   const span = { start: statement.start, end: findEnd(statement) }
   const text = file.text()
-  const next = text.indexOf('\n---', span.end)
-  const documents = text.slice(text.lastIndexOf('\n---', span.start) + 1, next < 0 ? text.length : next)
-  const content = canStartDocument(placed) ? 'policy' : classifyText(documents)
+  const nextSeparator = text.indexOf('\n---', span.end)
+  const enclosingDocuments = text.slice(
+    text.lastIndexOf('\n---', span.start) + 1,
+    nextSeparator < 0 ? text.length : nextSeparator,
+  )
+  const content = canStartDocument(placedStatement) ? 'policy' : classifyText(enclosingDocuments)
   if (content === 'nothing' || file.path.endsWith('NOTES.txt')) return false
   const fields = listFieldsAt(file, span)
   // A condition that prints nothing still counts, because it can end a loop or set a variable.
@@ -301,34 +305,38 @@ const unwrapStatements = memoizeByObject(
 )
 
 /**
- * Finds the statements that may read one of these values, given as dotted paths. Also matches relative paths, because a
- * template only names the end of a path inside "with" or after a variable.
+ * Finds the template statements that may read one of these values, given as dotted paths. For "rbac.create", these use
+ * ".Values.rbac.create" or ".Values.rbac", or the relative ".create" in a file that has "with .Values.rbac".
  */
 function statementsReading(keys: readonly string[], graph: CallGraph): PlacedStatement[] {
   // Also try each key without its first segment, because a subchart's values are nested under its name.
-  const changed = new Set(keys.flatMap(key => [key, key.replace(/^[^.]*\./, '')]))
-  const restsByPrefix = groupBy(
-    [...changed].flatMap(key =>
+  const changedKeys = new Set(keys.flatMap(key => [key, key.replace(/^[^.]*\./, '')]))
+  const suffixesByPrefix = groupBy(
+    [...changedKeys].flatMap(key =>
       listKeyPrefixes(key.split('.')).map(prefix => ({ prefix, rest: key.slice(prefix.length + 1) })),
     ),
     ({ prefix }) => prefix,
   )
   const fieldsIn = ({ statement }: PlacedStatement) => listOperands(statement).map(({ fields }) => fields)
-  const valuesIn = (placed: PlacedStatement) =>
-    fieldsIn(placed).flatMap(fields => (fields.includes('Values') ? [fields.slice(fields.indexOf('Values') + 1)] : []))
+  const listValuesPaths = (placedStatement: PlacedStatement) =>
+    fieldsIn(placedStatement).flatMap(fields =>
+      fields.includes('Values') ? [fields.slice(fields.indexOf('Values') + 1)] : [],
+    )
   const isChanged = (path: readonly string[]) =>
-    restsByPrefix.has(path.join('.')) || listKeyPrefixes(path).some(prefix => changed.has(prefix))
+    suffixesByPrefix.has(path.join('.')) || listKeyPrefixes(path).some(prefix => changedKeys.has(prefix))
 
-  const direct = graph.statements.filter(placed => valuesIn(placed).some(isChanged))
-  const indirect = [...groupBy(direct, ({ file }) => file)].flatMap(([file, readers]) => {
-    const paths = new Set(readers.flatMap(valuesIn).map(path => path.join('.')))
-    const rests = [...paths].flatMap(path => restsByPrefix.get(path) ?? [])
-    const relative = new Set(rests.flatMap(({ rest }) => listKeyPrefixes(rest.split('.'))))
+  const directReaders = graph.statements.filter(placedStatement => listValuesPaths(placedStatement).some(isChanged))
+  const relativeReaders = [...groupBy(directReaders, ({ file }) => file)].flatMap(([file, readers]) => {
+    const paths = new Set(readers.flatMap(listValuesPaths).map(path => path.join('.')))
+    const suffixes = [...paths].flatMap(path => suffixesByPrefix.get(path) ?? [])
+    const relativePaths = new Set(suffixes.flatMap(({ rest }) => listKeyPrefixes(rest.split('.'))))
     return graph
       .statementsIn(file)
-      .filter(placed => fieldsIn(placed).some(fields => fields.length > 0 && relative.has(fields.join('.'))))
+      .filter(placedStatement =>
+        fieldsIn(placedStatement).some(fields => fields.length > 0 && relativePaths.has(fields.join('.'))),
+      )
   })
-  return [...direct, ...indirect]
+  return [...directReaders, ...relativeReaders]
 }
 
 /** Turns ["a", "b"] into ["a", "a.b"]. */

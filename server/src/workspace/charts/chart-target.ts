@@ -106,8 +106,8 @@ export interface InstallableChart {
 const RELEASES_KEPT = 16
 
 /**
- * Loads the chart that a definition names, or returns undefined if the folder has no chart. The result is cached until
- * the chart's files change.
+ * Loads the chart that a definition names, or returns undefined if the folder has no chart. `isNamed` is true if the
+ * user configured the chart, and false if it was discovered. The result is cached until the chart's files change.
  */
 export function findInstallableChart(
   definition: TargetDefinition,
@@ -186,24 +186,27 @@ function toRelease({ chart, definition, valuesFiles }: ChartInputs, releaseOptio
  */
 function* deployRelease(inputs: ChartInputs, releaseOptions: ReleaseOptions, base?: Installation): Task<ChartTarget> {
   const { chart, definition, path, valuesFiles, files } = inputs
-  const { set: added = [] } = releaseOptions
-  const set = [...(definition.set ?? []), ...added]
-  const knownFiles = valuesFiles.filter(file => typeof file !== 'string')
+  const { set: extraSetArguments = [] } = releaseOptions
+  const set = [...(definition.set ?? []), ...extraSetArguments]
+  // A missing values file is represented by its path, and is reported in `gaps`.
+  const existingValuesFiles = valuesFiles.filter(file => typeof file !== 'string')
   const release = toRelease(inputs, releaseOptions)
   const { name, namespace } = release
-  const built = yield* installRelease(chart, release, filePath => files.get(filePath), {
+  const installation = yield* installRelease(chart, release, filePath => files.get(filePath), {
     base,
     onlyKinds: releaseOptions.onlyKinds,
   })
   const variants = memoize((setAsJson: string) =>
-    onceTask(() => deployRelease(inputs, { ...releaseOptions, set: [...added, ...JSON.parse(setAsJson)] }, built)),
+    onceTask(() =>
+      deployRelease(inputs, { ...releaseOptions, set: [...extraSetArguments, ...JSON.parse(setAsJson)] }, installation),
+    ),
   )
   return {
-    ...built,
-    ...createValueSearches(chart, release, further => variants(JSON.stringify(further))()),
+    ...installation,
+    ...createValueSearches(chart, release, furtherArguments => variants(JSON.stringify(furtherArguments))()),
     inNamespace: otherNamespace => deployRelease(inputs, { ...releaseOptions, namespace: otherNamespace }),
-    asUpgrade: onceTask(() => deployRelease(inputs, { ...releaseOptions, isUpgrade: true }, built)),
-    coverChanges: counterpartOf => coverChanges({ chart, release, gaps: built.gaps }, counterpartOf),
+    asUpgrade: onceTask(() => deployRelease(inputs, { ...releaseOptions, isUpgrade: true }, installation)),
+    coverChanges: counterpartOf => coverChanges({ chart, release, gaps: installation.gaps }, counterpartOf),
     source: 'chart',
     path,
     files: new Set(files.keys()),
@@ -214,16 +217,16 @@ function* deployRelease(inputs: ChartInputs, releaseOptions: ReleaseOptions, bas
     hasOwnNamespace: definition.namespace !== undefined,
     gaps: [
       ...valuesFiles.flatMap(file => (typeof file === 'string' ? createValuesGap(file, chart) : [])),
-      ...built.gaps,
+      ...installation.gaps,
     ],
     assumptions: [
       describeRelease(
         chart,
-        knownFiles.map(file => file.path),
+        existingValuesFiles.map(file => file.path),
         set,
         release,
       ),
-      ...built.assumptions,
+      ...installation.assumptions,
     ],
   }
 }

@@ -13,7 +13,7 @@ export interface RemoteDependency {
    * True if a matching version is in charts/ or was downloaded. A chart with the same name elsewhere in the project
    * does not count.
    */
-  isAtHand: boolean
+  isVendoredOrDownloaded: boolean
 }
 
 export const listRemoteDependencies = ({ loaded }: Chart): RemoteDependency[] =>
@@ -21,7 +21,7 @@ export const listRemoteDependencies = ({ loaded }: Chart): RemoteDependency[] =>
     name,
     version,
     url: repository,
-    isAtHand: loaded.subcharts.some(
+    isVendoredOrDownloaded: loaded.subcharts.some(
       subchart => subchart.name === name && !subchart.isBorrowed && hasMatchingVersion(subchart, version || '*'),
     ),
   }))

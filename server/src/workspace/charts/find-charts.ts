@@ -46,9 +46,12 @@ export function relativePath(folder: string, path: string): string {
 export function findCharts(files: ReadonlyMap<string, SourceFile>, downloads: Downloads, reuse: Reuse): Charts {
   const chartFiles = [...files.values()].filter(({ path }) => isChartFile(path))
   const paths = chartFiles.length > 0 ? [...files.keys()] : []
-  const { folders, isOfChart, pathsBelow, loaded } = reuse('paths of charts', [...paths, ...chartFiles], () =>
-    indexChartPaths(paths),
-  )
+  const {
+    folders,
+    isOfChart,
+    pathsBelow,
+    loaded: chartCache,
+  } = reuse('paths of charts', [...paths, ...chartFiles], () => indexChartPaths(paths))
   const budget = renewSharedBudget(files, downloads, reuse)
   const source: ChartFiles = {
     budget,
@@ -58,11 +61,12 @@ export function findCharts(files: ReadonlyMap<string, SourceFile>, downloads: Do
     downloaded: downloads.folderOf,
   }
   const load = memoize((folder: string) => {
-    const previous = loaded.get(folder)
-    if (previous?.budget === budget && previous.files.every(file => source.at(file.path) === file)) return previous
-    const fresh = loadHelmChart(folder, source)
-    const chart = fresh && reuse(`chart ${folder}`, [budget, ...fresh.files], () => fresh)
-    loaded.set(folder, chart)
+    const cachedChart = chartCache.get(folder)
+    if (cachedChart?.budget === budget && cachedChart.files.every(file => source.at(file.path) === file))
+      return cachedChart
+    const reloadedChart = loadHelmChart(folder, source)
+    const chart = reloadedChart && reuse(`chart ${folder}`, [budget, ...reloadedChart.files], () => reloadedChart)
+    chartCache.set(folder, chart)
     return chart
   })
   return {
@@ -108,13 +112,14 @@ function countBytes(file: SourceFile): number {
  */
 function indexChartPaths(paths: readonly string[]) {
   const folders = new Set(paths.filter(isChartFile).map(path => resolvePath(path, '..')))
-  const around = (path: string) => ['', ...listPathPrefixes(path)].filter(folder => folders.has(folder))
+  const listEnclosingCharts = (path: string) => ['', ...listPathPrefixes(path)].filter(folder => folders.has(folder))
   return {
     folders,
     loaded: new Map<string, Chart | undefined>(),
     isOfChart: memoize(
       (path: string) =>
-        folders.size > 0 && around(path).some(folder => OF_CHART.test(path.slice(toFolderPrefix(folder).length))),
+        folders.size > 0 &&
+        listEnclosingCharts(path).some(folder => OF_CHART.test(path.slice(toFolderPrefix(folder).length))),
     ),
     pathsBelow: memoize((folder: string) => {
       const prefix = toFolderPrefix(folder)

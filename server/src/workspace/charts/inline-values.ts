@@ -18,11 +18,11 @@ export function readInlineValues(
 ): ValuesLayer {
   return {
     root,
-    originOf(below) {
-      const { object: written, at } = findWrittenPlace(object, atValue([...path, ...below]))
-      const file = fileAt(resolvePath(written.uri))
-      const offset = file?.stream().documents.find(({ document }) => document === written.outer)?.offset
-      const { start, end } = at.span ?? spanOfPlace(written.outer.root, at)
+    originOf(valuePath) {
+      const { object: sourceObject, at } = findWrittenPlace(object, atValue([...path, ...valuePath]))
+      const file = fileAt(resolvePath(sourceObject.uri))
+      const offset = file?.stream().documents.find(({ document }) => document === sourceObject.outer)?.offset
+      const { start, end } = at.span ?? spanOfPlace(sourceObject.outer.root, at)
       return file && offset !== undefined ? { file, start: offset + start, end: offset + end } : undefined
     },
   }

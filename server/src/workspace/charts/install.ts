@@ -89,16 +89,19 @@ export function* installRelease(
   const { inlineValues, onlyKinds } = settings
   const skips = onlyKinds && ((file: ChartFile) => !mayAffectKinds(file, onlyKinds))
   const rendering = yield* renderChart(chart, { ...release, ...(skips && { skips }) })
-  const installed = { chart, release, inlineValues }
-  const printed = yield* flatMapTask(rendering.outputs, output => [parseOutput(output, installed, fileAt, settings)])
-  const unparsed = printed.find(output => !output.objects)
+  const installedChart = { chart, release, inlineValues }
+  const parsedOutputs = yield* flatMapTask(rendering.outputs, output => [
+    parseOutput(output, installedChart, fileAt, settings),
+  ])
+  const overBudgetOutput = parsedOutputs.find(output => !output.objects)
   const renderingGaps = [...rendering.gaps]
-  if (unparsed) renderingGaps.push({ origin: unparsed.origin, reason: OVER_BUDGET.output, cause: 'unsupported' })
-  const objects = printed.flatMap(output => output.objects ?? [])
+  if (overBudgetOutput)
+    renderingGaps.push({ origin: overBudgetOutput.origin, reason: OVER_BUDGET.output, cause: 'unsupported' })
+  const objects = parsedOutputs.flatMap(output => output.objects ?? [])
   const hasFailure = rendering.gaps.some(({ cause }) => cause === 'failure')
   return {
-    resources: printed.flatMap(({ resources }) => resources),
-    printed: groupBy(printed, ({ origin }) => origin.file),
+    resources: parsedOutputs.flatMap(({ resources }) => resources),
+    printed: groupBy(parsedOutputs, ({ origin }) => origin.file),
     gaps: [
       ...renderingGaps.map(gap => toGap(gap, chart, release)),
       ...objects.flatMap(object => findSyntaxGap(object, chart, fileAt) ?? []),
@@ -106,7 +109,7 @@ export function* installRelease(
     ],
     assumptions: listRenderingAssumptions(rendering, release),
     absentApis: findAbsentApis(rendering, release, file => canPrintKind(file, API_DEPENDENT_KINDS) || hasFailure),
-    findSkippedApis: memoize(group => findDefinedApis(printed, group)),
+    findSkippedApis: memoize(group => findDefinedApis(parsedOutputs, group)),
     silent: rendering.silent,
   }
 }
@@ -117,20 +120,20 @@ export function* installRelease(
  */
 function parseOutput(
   output: Output,
-  installed: InstalledChart,
+  installedChart: InstalledChart,
   fileAt: FileAt,
   { base, keepsNamespaces, onlyKinds }: InstallSettings,
 ): PrintedObjects {
-  const unchanged = base?.printed.get(output.origin.file)?.find(({ text }) => text === output.text)
-  if (unchanged) return unchanged
-  const { budget } = installed.chart
+  const cachedOutput = base?.printed.get(output.origin.file)?.find(({ text }) => text === output.text)
+  if (cachedOutput) return cachedOutput
+  const { budget } = installedChart.chart
   const objects = onlyKinds
     ? readObjectsOfKinds(output, onlyKinds, budget)
     : readRenderedObjects(output, fileAt, budget)
-  for (const { rendered } of objects ?? []) if (rendered) installedCharts.set(rendered, installed)
-  const valid = (objects ?? []).filter(({ document }) => document.problems.length === 0)
-  const resources = valid.map(object => ({
-    ...toResource(keepsNamespaces ? object : inDefaultNamespace(object, installed.release.namespace)),
+  for (const { rendered } of objects ?? []) if (rendered) installedCharts.set(rendered, installedChart)
+  const validObjects = (objects ?? []).filter(({ document }) => document.problems.length === 0)
+  const resources = validObjects.map(object => ({
+    ...toResource(keepsNamespaces ? object : inDefaultNamespace(object, installedChart.release.namespace)),
     ...(!isInstalledByHelm(object) && { optional: output.origin.file.path }),
   }))
   return { origin: output.origin, text: output.text, objects, resources }
@@ -146,10 +149,10 @@ function findSyntaxGap(
   fileAt: FileAt,
 ): Gap | undefined {
   const [problem] = document.problems
-  const written = problem && rendered?.sourceOf(problem)
-  if (!written) return undefined
-  const line = written.object.toRange(written.span).start.line + 1
-  const place = `${toPathInChart(fileAt(written.object.uri)?.path ?? written.object.uri, chart)}:${line}`
+  const templateSource = problem && rendered?.sourceOf(problem)
+  if (!templateSource) return undefined
+  const line = templateSource.object.toRange(templateSource.span).start.line + 1
+  const place = `${toPathInChart(fileAt(templateSource.object.uri)?.path ?? templateSource.object.uri, chart)}:${line}`
   return {
     id: `invalid ${chart.name} ${toPathInChart(resolvePath(uri), chart)} ${problem.message}`,
     reason: `${place} of chart ${chart.name}, which prints invalid YAML (${problem.message})`,
@@ -204,7 +207,10 @@ const toPathInChart = (path: string, { folder }: Chart): string =>
 const formatOrigin = ({ file, start }: Origin, chart: Chart): string =>
   `${toPathInChart(file.path, chart)}:${lineAt(lineStartsOf(file.text()), start) + 1}`
 
-/** Converts a missing dependency or a failed template into a gap. */
+/**
+ * Converts a missing dependency or a failed template into a gap: a record that some objects are unknown. `scope` limits
+ * their namespaces and kinds, and a diff compares `inputs` to tell whether they may have changed.
+ */
 function toGap(
   { origin, reason, template, dependency, remote, printsNothing }: RenderingGap,
   chart: Chart,
@@ -223,10 +229,10 @@ function toGap(
         ...valuesOfDependency(dependency, chart, release),
       ],
     }
-  const failed = template === undefined ? `chart ${chart.name}, which` : `a template of chart ${chart.name} that`
+  const failedSubject = template === undefined ? `chart ${chart.name}, which` : `a template of chart ${chart.name} that`
   const templateKinds = template === undefined ? undefined : findTemplateKinds(template)
   const kinds = printsNothing ? [] : templateKinds
-  const fullReason = `${failed} cannot be rendered (${place}: ${reason})`
+  const fullReason = `${failedSubject} cannot be rendered (${place}: ${reason})`
   const id = `template ${chart.name} ${toPathInChart(origin.file.path, chart)} ${reason}`
   if (Object.values(OVER_BUDGET).includes(reason))
     return { id, reason: fullReason, cause: { type: 'limit' }, scope: { ...IN_ALL_NAMESPACES, kinds } }

@@ -33,13 +33,15 @@ export function readRenderedObjects(
     .map(({ start, end }) => ({ start, text: output.text.slice(start, end) }))
     .filter(({ text }) => isWhole || mayMatter(text, output.origin.file))
   if (!documents.every(({ text }) => budget.charge('output', estimateValues(text)))) return undefined
-  const earlier = lastDocuments.get(output.origin.file)
-  const parsed = new Map(documents.map(({ text }) => [text, earlier?.get(text) ?? parseDocument(text)]))
-  lastDocuments.set(output.origin.file, parsed)
+  const cachedDocuments = lastDocuments.get(output.origin.file)
+  const documentsByText = new Map(
+    documents.map(({ text }) => [text, cachedDocuments?.get(text) ?? parseDocument(text)]),
+  )
+  lastDocuments.set(output.origin.file, documentsByText)
   return documents.flatMap(({ start, text }) => {
-    const toWritten = (span: Span) =>
+    const toSourceSpan = (span: Span) =>
       findWrittenSpan(output.originOf({ start: start + span.start, end: start + span.end }), fileAt)
-    return readDocumentObjects(parsed.get(text) as YamlDocument, toWritten, output.origin, fileAt)
+    return readDocumentObjects(documentsByText.get(text) as YamlDocument, toSourceSpan, output.origin, fileAt)
   })
 }
 
@@ -95,24 +97,25 @@ type ToWritten = (span: Span) => WrittenSpan | undefined
  */
 function readDocumentObjects(
   document: YamlDocument,
-  toWritten: ToWritten,
+  toSourceSpan: ToWritten,
   template: Origin,
   fileAt: FileAt,
 ): KubernetesObject[] {
   const { text } = document
-  const whole = { start: 0, end: text.length }
-  const writtenLines = once(() => splitIntoLines(text, whole).flatMap(line => toWritten(line) ?? []))
-  const [first] = splitIntoLines(text, document.root ?? whole)
-  const head = (first && toWritten(first)) ?? findWrittenSpan(template, fileAt)
-  if (!head) return []
-  const { uri, index, outer } = head.object
+  const wholeSpan = { start: 0, end: text.length }
+  const sourceLines = once(() => splitIntoLines(text, wholeSpan).flatMap(line => toSourceSpan(line) ?? []))
+  const [firstLine] = splitIntoLines(text, document.root ?? wholeSpan)
+  const firstLineSource = (firstLine && toSourceSpan(firstLine)) ?? findWrittenSpan(template, fileAt)
+  if (!firstLineSource) return []
+  const { uri, index, outer } = firstLineSource.object
   const rendered = {
-    documents: once(() => new Set([outer, ...writtenLines().map(({ object }) => object.outer)])),
-    sourceOf: (span: Span) => joinSpans(splitIntoLines(text, span).flatMap(line => toWritten(line) ?? [])) ?? head,
+    documents: once(() => new Set([outer, ...sourceLines().map(({ object }) => object.outer)])),
+    sourceOf: (span: Span) =>
+      joinSpans(splitIntoLines(text, span).flatMap(line => toSourceSpan(line) ?? [])) ?? firstLineSource,
   }
   const toRange = (span: Span) => {
-    const written = rendered.sourceOf(span)
-    return head.object.toRange((written.object.outer === outer ? written : head).span)
+    const source = rendered.sourceOf(span)
+    return firstLineSource.object.toRange((source.object.outer === outer ? source : firstLineSource).span)
   }
   return listPrintedObjects(uri, document, index).map(object =>
     createKubernetesObject({ ...object, outer, rendered, toRange }),

@@ -63,22 +63,26 @@ const analyzeLines = memoizeByObject((template: ChartFile) => {
 })
 
 /**
- * Determines the field of each line. A line with only template logic gets the field of the next line that prints
- * something.
+ * Determines the workload field that each template line belongs to, such as "labels" or "image", from its indentation.
+ * Wrapper keys such as "spec" give undefined. A line with only template logic gets the field of the next line that
+ * prints something.
  */
 function findFields(lines: readonly string[]): (string | undefined)[] {
   const fields: (string | undefined)[] = []
   /** The stack of enclosing keys. `field` is the outermost key that is not in `KEYS_ABOVE_POD_FIELDS`. */
-  const open: { depth: number; field: string | undefined }[] = []
-  for (const [number, line] of lines.entries()) {
+  const enclosingKeys: { depth: number; field: string | undefined }[] = []
+  for (const [lineIndex, line] of lines.entries()) {
     if (CODE_LINE.test(line)) continue
     const [, indent = '', key] = /^([ -]*)(?:([\w./-]+):(?:\s|$))?/.exec(line) ?? []
     // List items can have the same indentation as their parent key.
     const depth = key === undefined ? Number(/indent (\d+)/.exec(line)?.[1] ?? indent.length) + 1 : indent.length
-    const around = key === undefined ? open.findLast(outer => outer.depth < depth) : popToDepth(open, depth)
-    const field = around?.field ?? (key === undefined || KEYS_ABOVE_POD_FIELDS.test(key) ? undefined : key)
-    if (key !== undefined) open.push({ depth, field })
-    while (fields.length <= number) fields.push(field)
+    const parentKey =
+      key === undefined
+        ? enclosingKeys.findLast(enclosingKey => enclosingKey.depth < depth)
+        : popToDepth(enclosingKeys, depth)
+    const field = parentKey?.field ?? (key === undefined || KEYS_ABOVE_POD_FIELDS.test(key) ? undefined : key)
+    if (key !== undefined) enclosingKeys.push({ depth, field })
+    while (fields.length <= lineIndex) fields.push(field)
   }
   return fields
 }

@@ -35,19 +35,22 @@ interface ApplicationSetContext extends Reading {
  */
 export function readApplicationSet(object: KubernetesObject, reading: Reading): Application[] {
   const spec = readSpec(object)
-  const set = { object, isGo: spec.bool('goTemplate') === true, assumptions: new Set<string>(), ...reading }
+  const applicationSet = { object, isGo: spec.bool('goTemplate') === true, assumptions: new Set<string>(), ...reading }
   return spec.items('generators').flatMap(({ node }, index): Application | Application[] => {
     const applicationsOrError = attemptWithBudget(reading.budget, () => {
       if (spec.given('templatePatch')) failRendering('templatePatch is not supported')
-      return generateParameters(node, set).flatMap(parameters =>
-        readArgoApplication(fillInTemplate(parameters, set), reading),
+      return generateParameters(node, applicationSet).flatMap(parameters =>
+        readArgoApplication(fillInTemplate(parameters, applicationSet), reading),
       )
     })
-    if (applicationsOrError instanceof RenderError) return toGeneratorGap(set, index, applicationsOrError)
-    return applicationsOrError.map(application => ({ ...application, assumptions: [...set.assumptions] }))
+    if (applicationsOrError instanceof RenderError) return toGeneratorGap(applicationSet, index, applicationsOrError)
+    return applicationsOrError.map(application => ({ ...application, assumptions: [...applicationSet.assumptions] }))
   })
 }
 
+/**
+ * Creates a placeholder application for the generator at `index`, which failed, to record that its objects are unknown.
+ */
 function toGeneratorGap({ object, budget }: ApplicationSetContext, index: number, error: RenderError): Application {
   const title = formatDeployerTitle(object)
   const cause = budget.steps < 0 ? 'too many to follow' : error.message
@@ -62,46 +65,57 @@ function toGeneratorGap({ object, budget }: ApplicationSetContext, index: number
 }
 
 /** Renders the ApplicationSet's template into an Application, for one set of parameters. */
-function fillInTemplate(parameters: Dict, set: ApplicationSetContext) {
-  const { object } = set
-  const texts: string[] = []
+function fillInTemplate(parameters: Dict, applicationSet: ApplicationSetContext) {
+  const { object } = applicationSet
+  const renderedTexts: string[] = []
   spendSteps(INPUT_LIMITS.chart.steps / INPUT_LIMITS.applications / 2)
   const template = nodeAt(object.root, ['spec', 'template']) ?? failRendering('it has no template')
-  const value = substituteParameters(template, parameters, set, texts)
-  const withEntry = (outer: Node | undefined, old: Node | undefined, value: Node) =>
-    outer?.type === 'mapping'
-      ? { ...outer, entries: outer.entries.map(entry => (entry.value === old ? { ...entry, value } : entry)) }
+  const value = substituteParameters(template, parameters, applicationSet, renderedTexts)
+  const replaceChild = (mapping: Node | undefined, oldValue: Node | undefined, value: Node) =>
+    mapping?.type === 'mapping'
+      ? { ...mapping, entries: mapping.entries.map(entry => (entry.value === oldValue ? { ...entry, value } : entry)) }
       : failRendering('it has no template')
   const spec = nodeAt(object.root, ['spec'])
-  const filled = createKubernetesObject({
+  const renderedObject = createKubernetesObject({
     ...object,
-    root: withEntry(object.root, spec, withEntry(spec, template, value)),
+    root: replaceChild(object.root, spec, replaceChild(spec, template, value)),
   })
-  const specTemplate = structAt(readSpec(filled), 'template')
+  const specTemplate = structAt(readSpec(renderedObject), 'template')
   const name = structAt(specTemplate, 'metadata').text('name')
-  return { object: filled, name, spec: structAt(specTemplate, 'spec'), inputs: [object, JSON.stringify(texts)] }
+  return {
+    object: renderedObject,
+    name,
+    spec: structAt(specTemplate, 'spec'),
+    inputs: [object, JSON.stringify(renderedTexts)],
+  }
 }
 
 /**
  * Substitutes parameters in a node of the template. Argo CD renders each string as a separate template. The rendered
  * strings are appended to `texts`, which serves as a cache key.
  */
-function substituteParameters(node: Node, parameters: Dict, set: ApplicationSetContext, texts: string[] = []): Node {
-  const { isGo } = set
-  const flat = new Map(isGo ? [] : flattenParameters(parameters, ''))
-  return replaceScalars(node, old => {
+function substituteParameters(
+  node: Node,
+  parameters: Dict,
+  applicationSet: ApplicationSetContext,
+  texts: string[] = [],
+): Node {
+  const { isGo: isGoTemplate } = applicationSet
+  const flatParameters = new Map(isGoTemplate ? [] : flattenParameters(parameters, ''))
+  return replaceScalars(node, scalar => {
     spendSteps(10)
-    if (!old.text.includes('{{')) return old
-    const text = isGo
-      ? runGoTemplate(old.text, parameters)
-      : old.text.replace(/\{\{([^{}]*)\}\}/g, (placeholder, name: string) => {
-          spendCharacters(flat.get(name.trim())?.length ?? 0)
-          return flat.get(name.trim()) ?? placeholder
+    if (!scalar.text.includes('{{')) return scalar
+    const text = isGoTemplate
+      ? runGoTemplate(scalar.text, parameters)
+      : scalar.text.replace(/\{\{([^{}]*)\}\}/g, (placeholder, name: string) => {
+          spendCharacters(flatParameters.get(name.trim())?.length ?? 0)
+          return flatParameters.get(name.trim()) ?? placeholder
         })
-    if (set.assumptions.size > 0 && /<no value>|\{\{ *metadata\./.test(text))
+    // An assumption means that the "clusters" generator made up a cluster, whose real metadata is unknown.
+    if (applicationSet.assumptions.size > 0 && /<no value>|\{\{ *metadata\./.test(text))
       failRendering('it needs a label or an annotation of a cluster')
     texts.push(text)
-    return createScalarNode(text, old)
+    return createScalarNode(text, scalar)
   })
 }
 
@@ -122,7 +136,7 @@ function flattenParameters(value: Value, name: string): [string, string][] {
 }
 
 /** Runs a generator, and returns one set of parameters per Application. */
-function generateParameters(node: Node, set: ApplicationSetContext): Dict[] {
+function generateParameters(node: Node, applicationSet: ApplicationSetContext): Dict[] {
   const generator = createReader(node, [])
   const keys = (nodeToHelmValue(node, () => NOWHERE) as Dict | null)?.keys?.() ?? []
   const [kind = 'empty'] = [...keys].filter(key => key !== 'selector')
@@ -131,24 +145,27 @@ function generateParameters(node: Node, set: ApplicationSetContext): Dict[] {
     failRendering(`the generator "${kind}" cannot be computed from these files`)
   if (generator.given('selector') || settings.given('elementsYaml') || !structAt(settings, 'template', 'spec').empty)
     failRendering('a selector, template or elementsYaml of a generator is not supported')
-  if (kind === 'git') return generateFromGit(settings, set)
-  if (kind === 'clusters') return [assumeCluster(settings, set)]
-  if (kind === 'merge') return mergeGenerators(settings, set)
+  if (kind === 'git') return generateFromGit(settings, applicationSet)
+  if (kind === 'clusters') return [assumeCluster(settings, applicationSet)]
+  if (kind === 'merge') return mergeGenerators(settings, applicationSet)
   if (kind === 'list')
     return settings.items('elements').flatMap(element => filterDicts(nodeToHelmValue(element.node, () => NOWHERE)))
-  return generateMatrix(settings, set)
+  return generateMatrix(settings, applicationSet)
 }
 
 /** Runs the "matrix" generator, which returns every combination of the parameters of two generators. */
-function generateMatrix(matrix: StructReader, set: ApplicationSetContext): Dict[] {
+function generateMatrix(matrix: StructReader, applicationSet: ApplicationSetContext): Dict[] {
   const [first, second] = matrix.items('generators')
   if (!first || !second) failRendering('a matrix needs two generators')
   // The second generator can use the parameters of the first.
-  return generateParameters(first.node, set).flatMap(outer => {
-    const isPlain = createReader(second.node, []).given('list') && !set.isGo
-    const inner = generateParameters(isPlain ? second.node : substituteParameters(second.node, outer, set), set)
-    spendSteps(100 * inner.length)
-    return inner.map(parameters => mergeValueLayers(parameters, outer))
+  return generateParameters(first.node, applicationSet).flatMap(firstParameters => {
+    const skipsSubstitution = createReader(second.node, []).given('list') && !applicationSet.isGo
+    const secondParameterSets = generateParameters(
+      skipsSubstitution ? second.node : substituteParameters(second.node, firstParameters, applicationSet),
+      applicationSet,
+    )
+    spendSteps(100 * secondParameterSets.length)
+    return secondParameterSets.map(parameters => mergeValueLayers(parameters, firstParameters))
   })
 }
 
@@ -211,28 +228,33 @@ function generateFromGit(git: StructReader, set: ApplicationSetContext): Dict[] 
  * The folders or files that the patterns of a Git generator match. The paths are sorted, and relative to the root of
  * the repository.
  */
-function findGitPaths(git: StructReader, isFiles: boolean, { object, repository, project }: ApplicationSetContext) {
-  const items = git.structs(isFiles ? 'files' : 'directories')
+function findGitPaths(
+  git: StructReader,
+  matchesFiles: boolean,
+  { object, repository, project }: ApplicationSetContext,
+) {
+  const items = git.structs(matchesFiles ? 'files' : 'directories')
   const toGlob = (item: StructReader) => joinPath('', item.text('path'))
-  const included = items.filter(item => !item.bool('exclude')).map(toGlob)
-  const excluded = items.filter(item => item.bool('exclude')).map(toGlob)
+  const includeGlobs = items.filter(item => !item.bool('exclude')).map(toGlob)
+  const excludeGlobs = items.filter(item => item.bool('exclude')).map(toGlob)
   const root =
-    repository.rootOf(object, git.text('repoURL'), included[0] ?? '') ??
+    repository.rootOf(object, git.text('repoURL'), includeGlobs[0] ?? '') ??
     failRendering('its repository is not in these files')
 
-  const candidates = [...new Set(included.map(glob => joinPath(root, literalPathPart(glob))))]
+  const candidates = [...new Set(includeGlobs.map(glob => joinPath(root, literalPathPart(glob))))]
+  // The loop also visits the children that it appends, so it lists all descendants.
   for (const path of candidates) for (const child of repository.list(path) ?? []) candidates.push(child)
   spendSteps(candidates.length)
 
   // For files, "*" also matches "/", as in "git ls-files". Hidden folders never match.
   const matchesAny = (globs: readonly string[], path: string) =>
-    globs.some(glob => matchesGlob(isFiles ? glob.replace(/\*\*\/|\*+/g, '**') : glob.replace(/\*+/g, '*'), path))
+    globs.some(glob => matchesGlob(matchesFiles ? glob.replace(/\*\*\/|\*+/g, '**') : glob.replace(/\*+/g, '*'), path))
   const paths = [...new Set(candidates)]
-    .filter(path => (isFiles ? project.has(path) : repository.list(path)))
+    .filter(path => (matchesFiles ? project.has(path) : repository.list(path)))
     .map(path => path.slice(toFolderPrefix(root).length))
-    .filter(path => isFiles || !/(?:^|\/)\./.test(path))
-    .filter(path => matchesAny(included, path) && !matchesAny(excluded, path))
-  if (paths.length === 0) failRendering(`${included[0] ?? 'its path'} is not in these files`)
+    .filter(path => matchesFiles || !/(?:^|\/)\./.test(path))
+    .filter(path => matchesAny(includeGlobs, path) && !matchesAny(excludeGlobs, path))
+  if (paths.length === 0) failRendering(`${includeGlobs[0] ?? 'its path'} is not in these files`)
   return { root, paths: paths.sort() }
 }
 

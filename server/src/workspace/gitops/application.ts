@@ -132,24 +132,32 @@ export function buildEditedKustomization(
   edit: Edit,
   { project, build, reuse }: Context,
 ): Task<Applied> {
-  const written = project.kustomizationAt(folder)
+  const originalKustomization = project.kustomizationAt(folder)
   const { object, patches, resources = [] } = edit
-  const edited = reuse('kustomization', [written, folder, ...edit.inputs, ...resources], (): Kustomization => {
-    const kustomization = written ?? { ...emptyKustomization(folder, object), resources }
-    return {
-      ...kustomization,
-      namespace: edit.namespace || kustomization.namespace,
-      prefix: edit.prefix || kustomization.prefix,
-      suffix: edit.suffix || kustomization.suffix,
-      labels: [...kustomization.labels, ...edit.labels],
-      components: [...new Set([...kustomization.components, ...edit.components])],
-      edit: { object, patches, reuse },
-    }
-  })
-  const inputs = project.filesFor(edited)
+  const editedKustomization = reuse(
+    'kustomization',
+    [originalKustomization, folder, ...edit.inputs, ...resources],
+    (): Kustomization => {
+      const kustomization = originalKustomization ?? { ...emptyKustomization(folder, object), resources }
+      return {
+        ...kustomization,
+        namespace: edit.namespace || kustomization.namespace,
+        prefix: edit.prefix || kustomization.prefix,
+        suffix: edit.suffix || kustomization.suffix,
+        labels: [...kustomization.labels, ...edit.labels],
+        components: [...new Set([...kustomization.components, ...edit.components])],
+        edit: { object, patches, reuse },
+      }
+    },
+  )
+  const inputs = project.filesFor(editedKustomization)
   return reuse('build', inputs, () =>
     onceTask(function* () {
-      return { ...(yield* build(edited)), files: listInputPaths(inputs.slice(written ? 0 : 1)) }
+      // The first input is the kustomization itself, which is not a file if it was generated.
+      return {
+        ...(yield* build(editedKustomization)),
+        files: listInputPaths(inputs.slice(originalKustomization ? 0 : 1)),
+      }
     }),
   )()
 }
@@ -171,7 +179,9 @@ interface ChartSettings extends Omit<Release, 'kubernetesVersion'> {
 }
 
 /**
- * Renders the chart of a HelmRelease or an Application. Values that are missing become gaps, and make each object uncertain.
+ * Renders the chart of a HelmRelease or an Application. A values source that cannot be read, such as an encrypted
+ * Secret, is recorded as a gap and makes every object uncertain. If it only sets one value, a placeholder is rendered
+ * instead.
  */
 export function installChart(chart: Chart, settings: ChartSettings, context: Context): Task<Applied> {
   const { project, kubernetesVersion, apis = [], reuse } = context
@@ -179,16 +189,16 @@ export function installChart(chart: Chart, settings: ChartSettings, context: Con
     object,
     valuesPath,
     title,
-    unknown,
-    unknownTexts = [],
+    unknown: unreadSources,
+    unknownTexts: placeholderSources = [],
     unknownInputs = [],
     assumed = [],
     inputs,
     ...release
   } = settings
-  const layers = release.values.flatMap(layer => ('file' in layer ? layer.file : []))
-  const files: ChartFile[] = [...chart.files, ...(release.defaults ?? []), ...layers]
-  return reuse('chart', [chart, ...files, ...inputs, ...unknown, ...apis], () =>
+  const valuesFiles = release.values.flatMap(layer => ('file' in layer ? layer.file : []))
+  const files: ChartFile[] = [...chart.files, ...(release.defaults ?? []), ...valuesFiles]
+  return reuse('chart', [chart, ...files, ...inputs, ...unreadSources, ...apis], () =>
     onceTask(function* (): Task<Applied> {
       const { resources, gaps, assumptions, absentApis, findSkippedApis } = yield* installRelease(
         chart,
@@ -196,24 +206,28 @@ export function installChart(chart: Chart, settings: ChartSettings, context: Con
         project.fileAt,
         { inlineValues: { object, path: valuesPath } },
       )
-      const [first] = unknown
+      const [firstUnreadSource] = unreadSources
       const toValuesGap = (source: string, scope: GapScope): Gap => ({
         id: `values ${title} ${source}`,
         reason: `the values of ${title} from ${source.replaceAll(PLACEHOLDER, '…')}`,
-        cause: { type: 'values', title: first ?? source },
+        cause: { type: 'values', title: firstUnreadSource ?? source },
         scope,
         inputs: [...unknownInputs, ...inputsOfValues(release.values)],
       })
       // A placeholder cannot add objects. But if it ends up in a policy, a diff needs a gap to compare its source.
-      const printedTexts = unknownTexts.length > 0 && resources.some(isPolicyWithPlaceholder) ? unknownTexts : []
-      const missing = [
-        ...unknown.map(source => toValuesGap(source, scopeOfDestination(release.namespace))),
-        ...printedTexts.map(source => toValuesGap(source, { ...IN_TARGET, kinds: [] })),
+      const placeholderSourcesInPolicies =
+        placeholderSources.length > 0 && resources.some(isPolicyWithPlaceholder) ? placeholderSources : []
+      const valuesGaps = [
+        ...unreadSources.map(source => toValuesGap(source, scopeOfDestination(release.namespace))),
+        ...placeholderSourcesInPolicies.map(source => toValuesGap(source, { ...IN_TARGET, kinds: [] })),
       ]
-      const marked = first === undefined ? resources : resources.map(resource => withUnknownChange(resource, first))
+      const markedResources =
+        firstUnreadSource === undefined
+          ? resources
+          : resources.map(resource => withUnknownChange(resource, firstUnreadSource))
       return {
-        resources: marked.map(resource => withAssumptions(resource, [...assumptions, ...assumed])),
-        gaps: [...missing, ...gaps].map(gap => placeNear({ ...gap, object }, [release.namespace])),
+        resources: markedResources.map(resource => withAssumptions(resource, [...assumptions, ...assumed])),
+        gaps: [...valuesGaps, ...gaps].map(gap => placeNear({ ...gap, object }, [release.namespace])),
         files: files.map(({ path }) => path),
         releases: [{ absentApis, findSkippedApis }],
       }

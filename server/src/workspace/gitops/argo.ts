@@ -68,22 +68,22 @@ export function readArgoApplication(
 ): Application[] {
   const { object, name, spec } = application
   const title = formatApplicationTitle('Application', { namespace: readObjectName(object).namespace, name })
-  const common = { object, title, cluster: readDestinationCluster(spec) }
+  const commonFields = { object, title, cluster: readDestinationCluster(spec) }
   // A source with only "ref" provides values files, but no objects.
   const sources = listSources(spec)
     .filter(source => !source.given('ref') || source.given('path') || source.given('chart'))
     .map(source => ({ source, content: findSourceContent(source, application, { repository, project }) }))
   const gaps = sources.flatMap(({ source, content }, i) =>
-    'reason' in content ? toSourceGap({ ...common, title: `${title} ${i}` }, content, source, application) : [],
+    'reason' in content ? toSourceGap({ ...commonFields, title: `${title} ${i}` }, content, source, application) : [],
   )
   const knownSources = sources.flatMap(({ source, content }) => ('reason' in content ? [] : { source, ...content }))
   if (knownSources.length === 0) return gaps
 
   const apply = (context: Context) => applySources(knownSources, application, context)
-  const local = knownSources.find(({ isDownloaded }) => !isDownloaded)
-  if (!local) return [{ ...common, isDownloaded: true, apply }, ...gaps]
-  const root = repository.rootOf(object, local.source.text('repoURL'), local.source.text('path'))
-  return [{ ...common, folder: local.folder, root, apply }, ...gaps]
+  const localSource = knownSources.find(({ isDownloaded }) => !isDownloaded)
+  if (!localSource) return [{ ...commonFields, isDownloaded: true, apply }, ...gaps]
+  const root = repository.rootOf(object, localSource.source.text('repoURL'), localSource.source.text('path'))
+  return [{ ...commonFields, folder: localSource.folder, root, apply }, ...gaps]
 }
 
 /**
@@ -125,21 +125,23 @@ interface KnownSource {
 
 /** Builds each source of an Application, and puts objects without a namespace into its destination, as Argo CD does. */
 function* applySources(sources: readonly KnownSource[], application: ArgoApplication, context: Context): Task<Applied> {
-  const parts = yield* mapTask(sources.entries(), ([i, { source, folder, downloaded }]) => {
-    const ofSource = { ...context, reuse: context.reuse(`source ${i}`, [], createReuse) }
-    return downloaded
-      ? installChart(downloaded, readRelease(source, folder, application, ofSource), ofSource)
-      : buildSource(source, folder, application, ofSource)
+  const sourceBuilds = yield* mapTask(sources.entries(), ([i, { source, folder, downloaded: downloadedChart }]) => {
+    const sourceContext = { ...context, reuse: context.reuse(`source ${i}`, [], createReuse) }
+    return downloadedChart
+      ? installChart(downloadedChart, readRelease(source, folder, application, sourceContext), sourceContext)
+      : buildSource(source, folder, application, sourceContext)
   })
   const namespace = readDestinationNamespace(application)
   const placeInDestination = context.reuse('namespace', [namespace], () =>
     memoizeByObject((resource: Resource) => {
-      const literal = substituteVariables(resource, undefined)
-      return namespace === '' ? literal : withRoot(literal, inDefaultNamespace(literal.object, namespace).root)
+      const substitutedResource = substituteVariables(resource, undefined)
+      return namespace === ''
+        ? substitutedResource
+        : withRoot(substitutedResource, inDefaultNamespace(substitutedResource.object, namespace).root)
     }),
   )
-  return context.reuse('sources', [placeInDestination, ...parts], () =>
-    mergeSources(parts, placeInDestination, namespace),
+  return context.reuse('sources', [placeInDestination, ...sourceBuilds], () =>
+    mergeSources(sourceBuilds, placeInDestination, namespace),
   )
 }
 
@@ -203,7 +205,7 @@ function findSourceFolder(
   })
   if (folder === undefined || !files)
     return gap(
-      repository.lackOf(object, path),
+      repository.describeMissingPath(object, path),
       root === undefined ? { type: 'remote', source: remote } : { type: 'failure' },
     )
   if (source.given('plugin')) return gap('a plugin builds them')
@@ -218,21 +220,25 @@ function findSourceFolder(
 }
 
 /** Joins the objects of an Application's sources. If several sources have an object, the last one wins. */
-function mergeSources(parts: readonly Applied[], change: (resource: Resource) => Resource, namespace: string) {
-  const resourcesBySource = parts.map(({ resources }) => resources.map(change))
+function mergeSources(
+  sourceBuilds: readonly Applied[],
+  placeInDestination: (resource: Resource) => Resource,
+  namespace: string,
+) {
+  const resourcesBySource = sourceBuilds.map(({ resources }) => resources.map(placeInDestination))
   const keyOf = ({ object, optional }: Resource) => `${object.memo(formatDeployerTitle)} ${optional}`
-  const last = new Map(
+  const lastSourceIndexByKey = new Map(
     resourcesBySource.flatMap((resources, i) => resources.map(resource => [keyOf(resource), i] as const)),
   )
   return {
     resources: resourcesBySource.flatMap((resources, i) =>
-      resources.filter(resource => last.get(keyOf(resource)) === i),
+      resources.filter(resource => lastSourceIndexByKey.get(keyOf(resource)) === i),
     ),
-    gaps: parts.flatMap(({ gaps }) => gaps.map(gap => placeNear(gap, [namespace]))),
-    files: parts.flatMap(({ files }) => files),
-    excluded: parts.flatMap(({ excluded = [] }) => excluded),
-    releases: parts.flatMap(({ releases = [] }) => releases),
-    assumptions: parts.flatMap(({ assumptions = [] }) => assumptions),
+    gaps: sourceBuilds.flatMap(({ gaps }) => gaps.map(gap => placeNear(gap, [namespace]))),
+    files: sourceBuilds.flatMap(({ files }) => files),
+    excluded: sourceBuilds.flatMap(({ excluded = [] }) => excluded),
+    releases: sourceBuilds.flatMap(({ releases = [] }) => releases),
+    assumptions: sourceBuilds.flatMap(({ assumptions = [] }) => assumptions),
   }
 }
 
@@ -263,17 +269,18 @@ const readOverride = memoizeByObject(({ text }: SourceFile) => {
 function* buildSource(source: StructReader, folder: string, application: ArgoApplication, context: Context) {
   const { object, name, inputs } = application
   const { project, reuse } = context
-  const unknown = findOverrideFiles(folder, name, context).find(file => !readOverride(file).isKnown)
-  if (unknown) {
-    const reason = `the objects of Application ${name} (${unknown.path.slice(toFolderPrefix(folder).length)} changes them)`
+  // An .argocd-source file overrides the source's settings. If it cannot be evaluated, all objects are unknown.
+  const unsupportedOverride = findOverrideFiles(folder, name, context).find(file => !readOverride(file).isKnown)
+  if (unsupportedOverride) {
+    const reason = `the objects of Application ${name} (${unsupportedOverride.path.slice(toFolderPrefix(folder).length)} changes them)`
     return reuse(
       'override',
-      [unknown, object],
+      [unsupportedOverride, object],
       (): Applied => ({
         resources: [],
         gaps: [
           {
-            id: `override ${unknown.path} ${formatDeployerTitle(object)}`,
+            id: `override ${unsupportedOverride.path} ${formatDeployerTitle(object)}`,
             reason,
             cause: { type: 'unsupported' },
             scope: IN_TARGET,
@@ -288,13 +295,13 @@ function* buildSource(source: StructReader, folder: string, application: ArgoApp
   if (chart) return yield* installChart(chart, readRelease(source, folder, application, context), context)
   if (!project.kustomizationAt(folder)) return readDirectory(structAt(source, 'directory'), folder, context)
   const settings = structAt(source, 'kustomize')
-  const added = [...settings.textMap('commonLabels')]
-  const to = readLabelScope(settings)
+  const commonLabels = [...settings.textMap('commonLabels')]
+  const labelScope = readLabelScope(settings)
   const edit = {
     namespace: settings.text('namespace'),
     prefix: settings.text('namePrefix'),
     suffix: settings.text('nameSuffix'),
-    labels: added.length > 0 ? [{ to, added, folder } as const] : [],
+    labels: commonLabels.length > 0 ? [{ to: labelScope, added: commonLabels, folder } as const] : [],
     components: settings.texts('components').map(component => joinPath(folder, component)),
   }
   return yield* buildEditedKustomization(folder, { ...edit, patches: settings, object, inputs }, context)
@@ -333,24 +340,24 @@ function readDirectory(settings: StructReader, folder: string, { project, reposi
 
 /**
  * Reads the release settings of a Helm source. As in Argo CD, parameters override inline values, which override values
- * files.
+ * files. `unknown` lists the paths of values that could not be read, and `inputs` are cache dependencies.
  */
 function readRelease(source: StructReader, folder: string, application: ArgoApplication, context: Context) {
   const { object, name, inputs } = application
   const helm = structAt(source, 'helm')
   const files = helm
     .texts('valueFiles')
-    .flatMap(written => findValuesFile(written, { source, folder }, application, context))
+    .flatMap(valuesFilePath => findValuesFile(valuesFilePath, { source, folder }, application, context))
   const key = helm.given('valuesObject') ? 'valuesObject' : 'values'
   const path = [...helm.path, key]
   const inlineValues =
     key === 'values' ? parseDocument(helm.text(key)).root : nodeAt(object.root, path.slice(object.path.length))
   const overrides = findOverrideFiles(folder, name, context)
-  const withParameters = overrides.flatMap(file => readOverride(file).helm ?? []).at(-1) ?? helm
+  const parameterSource = overrides.flatMap(file => readOverride(file).helm ?? []).at(-1) ?? helm
   const values: ValuesLayer[] = [
     ...files.flatMap(file => (typeof file === 'string' ? [] : { file })),
     ...(inlineValues ? [readInlineValues(object, path, inlineValues, context.project)] : []),
-    ...withParameters.structs('parameters').map(toSetArgument),
+    ...parameterSource.structs('parameters').map(toSetArgument),
   ]
   const fileParameters = helm.items('fileParameters').map(({ node }) => createReader(node, []).text('path'))
   return {
@@ -371,27 +378,32 @@ function readRelease(source: StructReader, folder: string, application: ArgoAppl
  * applies.
  */
 function findValuesFile(
-  written: string,
+  writtenPath: string,
   { source, folder }: Pick<KnownSource, 'source' | 'folder'>,
   { object, spec }: ArgoApplication,
   { project, repository }: Context,
 ): (SourceFile | string)[] {
-  const [, ref, path = written] = /^(?:\$([^/]*))?\/(.*)/.exec(written) ?? []
-  const referred = ref === undefined ? source : listSources(spec).find(candidate => candidate.text('ref') === ref)
+  const [, ref, path = writtenPath] = /^(?:\$([^/]*))?\/(.*)/.exec(writtenPath) ?? []
+  const referencedSource =
+    ref === undefined ? source : listSources(spec).find(candidate => candidate.text('ref') === ref)
   const repositoryRoot =
-    referred &&
-    (repository.rootOf(object, referred.text('repoURL'), referred.text('path') || resolvePath(path, '..')) ??
-      project.downloads.folderOf(referred.given('chart') ? undefined : readArgoRepository(referred)))
-  const start = path === written || referred?.given('chart') ? folder : repositoryRoot
-  const file = start === undefined ? undefined : project.fileAt(joinPath(start, path))
+    referencedSource &&
+    (repository.rootOf(
+      object,
+      referencedSource.text('repoURL'),
+      referencedSource.text('path') || resolvePath(path, '..'),
+    ) ??
+      project.downloads.folderOf(referencedSource.given('chart') ? undefined : readArgoRepository(referencedSource)))
+  const baseFolder = path === writtenPath || referencedSource?.given('chart') ? folder : repositoryRoot
+  const file = baseFolder === undefined ? undefined : project.fileAt(joinPath(baseFolder, path))
   if (file) return [file]
-  const canBeIgnored = start !== undefined && !written.includes('://')
-  return canBeIgnored && structAt(source, 'helm').bool('ignoreMissingValueFiles') ? [] : [written]
+  const canBeIgnored = baseFolder !== undefined && !writtenPath.includes('://')
+  return canBeIgnored && structAt(source, 'helm').bool('ignoreMissingValueFiles') ? [] : [writtenPath]
 }
 
 /**
- * Lists the inputs that a diff compares for a source that is a gap. They include values files, which can change while
- * the Application stays the same.
+ * Lists the settings of an Argo CD source that could not be read, which a diff compares in place of its objects. They
+ * include values files, which can change while the Application stays the same.
  */
 function inputsOfSource(source: StructReader, application: ArgoApplication, context: Context): GapInput[] {
   const { name, namespace, values, unknown } = readRelease(source, NO_FOLDER, application, context)

@@ -60,20 +60,23 @@ interface Grouping {
 }
 
 /**
- * Decides which entries run in the same cluster. Entries are only combined within one repository, because a workspace
- * can contain several. Entries whose files an Application excludes are returned as unused.
+ * Decides which entries run in the same cluster. An entry is a file, folder or chart with Flux or Argo CD applications,
+ * plus everything that they deploy. Entries are only combined within one repository (`root`), because a workspace can
+ * contain several. Entries whose files an Application excludes are returned as unused.
  */
 export function* groupEntries(entries: readonly Entry[]): Task<Grouping> {
-  const excluded = new Set(entries.flatMap(({ parts }) => parts.flatMap(({ applied }) => applied.excluded ?? [])))
+  const excludedPaths = new Set(entries.flatMap(({ parts }) => parts.flatMap(({ applied }) => applied.excluded ?? [])))
   // A root Application often excludes its own file from the folder that it applies, so only a leaf counts as retired.
-  const isRetired = ({ start, isLeaf }: Entry) => isLeaf && start.files.every(path => excluded.has(path))
+  const isRetired = ({ start, isLeaf }: Entry) => isLeaf && start.files.every(path => excludedPaths.has(path))
   const activeEntries = entries.filter(entry => !isRetired(entry))
   const foreignGroups = activeEntries.filter(({ root, isFlux }) => root === undefined && !isFlux).map(toGroup)
   const byRepository = groupBy(
     activeEntries.filter(({ root }) => root !== undefined),
     ({ root }) => root,
   )
-  const groupings = yield* mapTask(byRepository.values(), inRepository => groupRepository(inRepository, foreignGroups))
+  const groupings = yield* mapTask(byRepository.values(), repositoryEntries =>
+    groupRepository(repositoryEntries, foreignGroups),
+  )
   return {
     groups: groupings.flatMap(({ groups }) => groups),
     unused: [...groupings.flatMap(({ unused }) => unused), ...entries.filter(isRetired).map(toGroup)],
@@ -81,29 +84,35 @@ export function* groupEntries(entries: readonly Entry[]): Task<Grouping> {
 }
 
 /**
- * Groups the entries of one repository into clusters. `foreignGroups` only point to other repositories, so they
- * contribute nothing but gaps.
+ * Groups one repository's top-level Flux and Argo CD applications (entries) into clusters. An entry that is known to be
+ * a whole cluster absorbs the loose entries that do not conflict with it, and the rest form clusters of their own.
+ * `foreignGroups` only point to other repositories, so their objects are unknown.
  */
 function* groupRepository(entries: readonly Entry[], foreignGroups: readonly Group[]): Task<Grouping> {
-  const clusters = entries.filter(({ isCluster }) => isCluster)
-  const unused = entries.filter(entry => isUnused(entry, entries, clusters))
-  const looseEntries = entries.filter(entry => !entry.isCluster && !unused.includes(entry))
+  const wholeClusterEntries = entries.filter(({ isCluster }) => isCluster)
+  const unusedEntries = entries.filter(entry => isUnused(entry, entries, wholeClusterEntries))
+  const looseEntries = entries.filter(entry => !entry.isCluster && !unusedEntries.includes(entry))
   const looseGroups = yield* mergeByFolder(looseEntries.map(toGroup))
+  // A Flux cluster has a single root, while Argo CD Applications can be added one by one.
   const joinableGroups = looseGroups.filter(group => !group.entries.every(({ isFlux }) => isFlux))
-  const clusterGroups = yield* mapTask(clusters, cluster => withCompatibleGroups(toGroup(cluster), joinableGroups))
+  const clusterGroups = yield* mapTask(wholeClusterEntries, cluster =>
+    withCompatibleGroups(toGroup(cluster), joinableGroups),
+  )
   const isInCluster = ({ entries: [firstEntry] }: Group) =>
     clusterGroups.some(group => firstEntry && group.entries.includes(firstEntry))
   // With an app of apps, an unreached foreign application is likely a leftover. Keep it only if it is an ApplicationSet
   // that cannot be expanded.
   const findForeignGroups = (group: Group) =>
     foreignGroups.filter(
-      foreign => clusters.length === 0 && (group.entries.every(({ isLeaf }) => isLeaf) || hasUnknownGenerator(foreign)),
+      foreignGroup =>
+        wholeClusterEntries.length === 0 &&
+        (group.entries.every(({ isLeaf }) => isLeaf) || hasUnknownGenerator(foreignGroup)),
     )
-  const furtherGroups = yield* mapTask(
+  const standaloneGroups = yield* mapTask(
     looseGroups.filter(group => !isInCluster(group)),
     group => withCompatibleGroups(group, findForeignGroups(group)),
   )
-  return { groups: [...clusterGroups, ...furtherGroups], unused: unused.map(toGroup) }
+  return { groups: [...clusterGroups, ...standaloneGroups], unused: unusedEntries.map(toGroup) }
 }
 
 /**
@@ -132,7 +141,7 @@ function* findCompatibleGroups(groups: readonly Group[], most: number): Task<Gro
     path: group.path,
     resources: group.entries.flatMap(({ parts }) => parts.flatMap(listPartResources)),
   }))
-  return (yield* findCompatibleSets(units, { mostSets: most })).sets.map(set => set.map(({ group }) => group))
+  return (yield* findCompatibleSets(units, { maxSets: most })).sets.map(set => set.map(({ group }) => group))
 }
 
 const countParts = ({ entries }: Group): number => entries.reduce((sum, { parts }) => sum + parts.length, 0)
@@ -154,19 +163,21 @@ function* withCompatibleGroups(group: Group, others: readonly Group[]): Task<Gro
 function* mergeByFolder(groups: readonly Group[], depth = 0): Task<Group[]> {
   const [first] = groups
   if (!first || groups.length === 1) return [...groups]
-  const below = groupBy(groups, group => group.path.split('/')[depth] ?? group)
-  const parts = (yield* mapTask(below.values(), subgroups => mergeByFolder(subgroups, depth + 1))).flat()
-  if (below.size === 1) return parts
-  const sets = yield* findCompatibleGroups(parts, parts.length)
-  const unnamed = new Set(parts)
-  return sets.flatMap(set => {
+  const groupsBySubfolder = groupBy(groups, group => group.path.split('/')[depth] ?? group)
+  const mergedSubgroups = (yield* mapTask(groupsBySubfolder.values(), subgroups =>
+    mergeByFolder(subgroups, depth + 1),
+  )).flat()
+  if (groupsBySubfolder.size === 1) return mergedSubgroups
+  const compatibleSets = yield* findCompatibleGroups(mergedSubgroups, mergedSubgroups.length)
+  const unassignedGroups = new Set(mergedSubgroups)
+  return compatibleSets.flatMap(set => {
     // Name a set after the largest group that distinguishes it from the other sets, or after the folder if it is the
     // only set.
-    const added = set.filter(group => unnamed.delete(group))
-    const distinguishing = added.filter(group => !sets.every(otherSet => otherSet.includes(group)))
-    const largest = findLargest(distinguishing.length > 0 ? distinguishing : added)
+    const newGroups = set.filter(group => unassignedGroups.delete(group))
+    const distinguishingGroups = newGroups.filter(group => !compatibleSets.every(otherSet => otherSet.includes(group)))
+    const largestGroup = findLargest(distinguishingGroups.length > 0 ? distinguishingGroups : newGroups)
     const folder = first.path.split('/').slice(0, depth).join('/')
-    const isWhole = sets.length === 1 && folder !== largest?.entries[0]?.root
-    return largest ? { path: isWhole ? folder : largest.path, entries: listEntries(set) } : []
+    const coversFolder = compatibleSets.length === 1 && folder !== largestGroup?.entries[0]?.root
+    return largestGroup ? { path: coversFolder ? folder : largestGroup.path, entries: listEntries(set) } : []
   })
 }

@@ -72,8 +72,9 @@ export function* findEntryPoints(written: Project, settings: EntrySettings, reus
 }
 
 /**
- * Follows each start, and returns the outermost entries. A start is dropped if another entry reaches its files, unless
- * the user configured it.
+ * Expands the Flux and Argo CD applications of each possible bootstrap location (start), and returns the outermost
+ * results. A start is dropped if another start deploys its files, as an app of apps does, unless the user configured
+ * it.
  */
 function* followOutermostStarts(starts: readonly Start[], tools: Tools, reuse: Reuse): Task<Entry[]> {
   const reaches = (entry: Entry, start: Start) =>
@@ -89,41 +90,45 @@ function* followOutermostStarts(starts: readonly Start[], tools: Tools, reuse: R
 }
 
 /**
- * Summarizes the parts that a start applies, the first of which is the start itself. Returns undefined if there is no
- * enabled Kustomization or Application.
+ * Summarizes what Flux or Argo CD deploys from a bootstrap file, folder or chart (`start`). Each part holds the objects
+ * of one application. A start that deploys itself and other applications, as flux-system does, is a whole cluster.
+ * Returns undefined if there is no enabled Kustomization or Application.
  */
-function toEntry(start: Start, [first, ...others]: readonly Part[]): Entry | undefined {
-  const active = others.filter(
+function toEntry(start: Start, [startPart, ...applicationParts]: readonly Part[]): Entry | undefined {
+  const enabledParts = applicationParts.filter(
     ({ application, optional }) =>
       optional === undefined && application && ENTRY_KINDS.test(application.object.kind ?? ''),
   )
-  if (!first || active.length === 0) return undefined
-  const followed = active.filter(({ application }) => application?.folder !== undefined)
+  if (!startPart || enabledParts.length === 0) return undefined
+  const partsWithFolder = enabledParts.filter(({ application }) => application?.folder !== undefined)
   const appliesItself = ({ applied, application, depth }: Part) =>
     depth === 1 &&
     applied.resources.some(
       resource => resource.optional === undefined && resource.object.outer === application?.object.outer,
     )
-  const selfApplication = followed.find(appliesItself)?.application
-  const further = followed.filter(({ application }) => application?.object.outer !== selfApplication?.object.outer)
+  const selfApplication = partsWithFolder.find(appliesItself)?.application
+  const partsBesidesSelf = partsWithFolder.filter(
+    ({ application }) => application?.object.outer !== selfApplication?.object.outer,
+  )
   const { definition } = start
   return {
     start,
     path: definition ? (definition.name ?? start.path) : (selfApplication?.folder ?? start.path),
-    parts: [first, ...others],
-    reached: new Set(others.flatMap(({ applied }) => applied.files)),
-    root: followed[0]?.application?.root ?? start.root,
-    isCluster: definition ? followed.length > 0 : selfApplication !== undefined && further.length > 0,
-    isLeaf: further.every(({ depth }) => depth === 1),
-    isFlux: active.every(({ application }) => !application?.object.kind?.startsWith('Application')),
+    parts: [startPart, ...applicationParts],
+    reached: new Set(applicationParts.flatMap(({ applied }) => applied.files)),
+    root: partsWithFolder[0]?.application?.root ?? start.root,
+    isCluster: definition ? partsWithFolder.length > 0 : selfApplication !== undefined && partsBesidesSelf.length > 0,
+    isLeaf: partsBesidesSelf.every(({ depth }) => depth === 1),
+    isFlux: enabledParts.every(({ application }) => !application?.object.kind?.startsWith('Application')),
   }
 }
 
 const ENTRY_KINDS = /^(?:Kustomization|FluxInstance|Application)/
 
 /**
- * Creates one target per destination cluster of a group. If all applications have the same destination, it counts as
- * the entry point's own cluster. `names` tracks the target names already in use.
+ * Creates one target per cluster that a group of applications deploys to, with a name such as "apps@prod". The
+ * destination "" is the cluster that runs Flux or Argo CD, which is also assumed if all applications have the same
+ * destination. `names` tracks the names already in use, and `optional` is set on disabled applications.
  */
 function* toTargets(
   { path, entries }: Group,
@@ -134,20 +139,22 @@ function* toTargets(
   const destinations = new Set(
     parts.flatMap(({ application, cluster, optional }) => (application && optional === undefined ? cluster : [])),
   )
-  const clusters = groupBy(parts, ({ cluster }) =>
+  const partsByDestination = groupBy(parts, ({ cluster }) =>
     destinations.size === 1 && destinations.has(cluster) ? '' : cluster,
   )
   // Create no target for the cluster that runs Flux or Argo CD if it would only contain the start.
-  if (destinations.size > 1 && !destinations.has('')) clusters.delete('')
+  if (destinations.size > 1 && !destinations.has('')) partsByDestination.delete('')
   const namespace = entries[0]?.start.definition?.namespace
-  const isTop = entries.some(({ root, start }) => root === path && !start.definition)
-  const base = isTop || names.has(path) ? (entries[0]?.start.files[0] ?? path) : path
-  names.add(base)
+  const isRepositoryRoot = entries.some(({ root, start }) => root === path && !start.definition)
+  const baseName = isRepositoryRoot || names.has(path) ? (entries[0]?.start.files[0] ?? path) : path
+  names.add(baseName)
   const isCluster = entries.some(entry => entry.isCluster)
-  const activeClusters = [...clusters].filter(([, parts]) => parts.some(({ optional }) => optional === undefined))
-  return yield* mapTask(activeClusters, function* ([cluster, firstParts]) {
-    const parts = yield* withApisOfCluster(firstParts)
-    const name = cluster === '' ? base : `${base || '.'}@${cluster}`
+  const activeClusters = [...partsByDestination].filter(([, parts]) =>
+    parts.some(({ optional }) => optional === undefined),
+  )
+  return yield* mapTask(activeClusters, function* ([cluster, initialParts]) {
+    const parts = yield* withApisOfCluster(initialParts)
+    const name = cluster === '' ? baseName : `${baseName || '.'}@${cluster}`
     const inputs = parts.flatMap(({ applied, optional, assumptions }) => [applied, optional, assumptions.join()])
     return reuse(`cluster ${name}`, [...inputs, isDisabled, isCluster], (): Target => {
       const target = joinParts(name, parts, namespace)
@@ -157,29 +164,38 @@ function* toTargets(
 }
 
 /**
- * Merges the objects of a cluster's applications into one target. If an application reapplies an object of the start,
- * possibly with patches, the application's version wins.
+ * Merges the objects of a cluster's Flux or Argo CD applications into one target. A part without an application holds
+ * the bootstrap objects. If an application reapplies one of them, possibly with patches, the application's version
+ * wins.
  */
-function joinParts(path: string, parts: readonly Part[], namespace: string | undefined): Target {
-  const applied = parts.flatMap(part => (part.application ? listPartResources(part) : []))
-  const documents = new Set(applied.flatMap(({ object, optional }) => (optional === undefined ? object.outer : [])))
-  const first = parts.flatMap(part => (part.application ? [] : part.applied.resources))
-  const seen = new Set<string>()
+function joinParts(path: string, clusterParts: readonly Part[], namespace: string | undefined): Target {
+  const applied = clusterParts.flatMap(part => (part.application ? listPartResources(part) : []))
+  const reappliedDocuments = new Set(
+    applied.flatMap(({ object, optional }) => (optional === undefined ? object.outer : [])),
+  )
+  const bootstrapResources = clusterParts.flatMap(part => (part.application ? [] : part.applied.resources))
+  const seenKeys = new Set<string>()
   // Remove duplicates, because several applications can apply the same document.
-  const resources = [...first.filter(({ object }) => !documents.has(object.outer)), ...applied].filter(resource => {
+  const resources = [
+    ...bootstrapResources.filter(({ object }) => !reappliedDocuments.has(object.outer)),
+    ...applied,
+  ].filter(resource => {
     const key = resource.object.memo(identifyInCluster) && `${resource.optional} ${identifyWrittenObject(resource)}`
-    return !key || (!seen.has(key) && seen.add(key))
+    return !key || (!seenKeys.has(key) && seenKeys.add(key))
   })
-  const active = parts.filter(({ optional }) => optional === undefined)
-  const placed = (resource: Resource) => withRoot(resource, inDefaultNamespace(resource.object, namespace ?? '').root)
+  const enabledParts = clusterParts.filter(({ optional }) => optional === undefined)
+  const withDefaultNamespace = (resource: Resource) =>
+    withRoot(resource, inDefaultNamespace(resource.object, namespace ?? '').root)
   return {
     source: 'entry point',
     path,
-    tools: [...new Set(parts.flatMap(({ application }) => (application ? nameGitOpsTool(application.object) : [])))],
-    resources: namespace === undefined ? resources : resources.map(placed),
-    gaps: active.flatMap(({ applied }) => applied.gaps),
-    files: new Set(parts.flatMap(({ applied }) => applied.files)),
-    assumptions: [...new Set(active.flatMap(({ applied }) => applied.assumptions ?? []))],
+    tools: [
+      ...new Set(clusterParts.flatMap(({ application }) => (application ? nameGitOpsTool(application.object) : []))),
+    ],
+    resources: namespace === undefined ? resources : resources.map(withDefaultNamespace),
+    gaps: enabledParts.flatMap(({ applied }) => applied.gaps),
+    files: new Set(clusterParts.flatMap(({ applied }) => applied.files)),
+    assumptions: [...new Set(enabledParts.flatMap(({ applied }) => applied.assumptions ?? []))],
   }
 }
 

@@ -60,7 +60,7 @@ function readKustomizationSpec(
   repository: Repository,
 ): Application {
   const path = spec.text('path')
-  const withoutFolder = (cause: GapCause, detail = repository.lackOf(object, path)) =>
+  const toUnreadApplication = (cause: GapCause, detail = repository.describeMissingPath(object, path)) =>
     toGapApplication(describeKustomization(object, spec), {
       id: `objects ${formatDeployerTitle(object)} ${detail}`,
       reason: `the objects of ${formatDeployerTitle(object)} (${detail})`,
@@ -68,24 +68,28 @@ function readKustomizationSpec(
       scope: scopeOfInstallation(spec.text('targetNamespace'), object),
       inputs: listGapInputs(object, spec, source, repository),
     })
-  const inSource = (artifact: Artifact) =>
+  const readIfFolderExists = (artifact: Artifact) =>
     repository.list(joinPath(artifact.root, path)) ? toFolderApplication(object, spec, artifact) : undefined
 
   const root = repository.rootOf(object, source, path)
-  if (root !== undefined) return inSource({ root }) ?? withoutFolder({ type: 'failure' })
-  if (typeof source === 'string') return withoutFolder({ type: 'remote' })
+  if (root !== undefined) return readIfFolderExists({ root }) ?? toUnreadApplication({ type: 'failure' })
+  if (typeof source === 'string') return toUnreadApplication({ type: 'remote' })
   const reference = readSourceReference(source, object)
   const resolve = ({ find, project }: Context): Application => {
     const gitRepository = find(reference.key) ?? repository.fluxSourceFor(reference)
     const remote = readGitRepository(gitRepository)
     const downloadRoot = project.downloads.folderOf(remote)
-    if (downloadRoot === undefined) return withoutFolder({ type: 'remote', source: remote })
-    const application = inSource({ root: downloadRoot, gitRepository })
+    if (downloadRoot === undefined) return toUnreadApplication({ type: 'remote', source: remote })
+    const application = readIfFolderExists({ root: downloadRoot, gitRepository })
     return application
       ? { ...application, isDownloaded: true }
-      : withoutFolder({ type: 'failure' }, `its source has no ${path}`)
+      : toUnreadApplication({ type: 'failure' }, `its source has no ${path}`)
   }
-  return { ...withoutFolder({ type: 'remote' }), needs: [reference.key, ...listVariableSources(object, spec)], resolve }
+  return {
+    ...toUnreadApplication({ type: 'remote' }),
+    needs: [reference.key, ...listVariableSources(object, spec)],
+    resolve,
+  }
 }
 
 /** The files of a source. `gitRepository` is set if they were downloaded. */
@@ -124,7 +128,9 @@ function toFolderApplication(object: KubernetesObject, spec: StructReader, artif
   }
 }
 
-/** Lists the inputs that a diff compares for a Kustomization whose folder is unavailable. */
+/**
+ * Lists the settings of a Flux Kustomization whose folder is unavailable. A diff compares them in place of its objects.
+ */
 function listGapInputs(
   object: KubernetesObject,
   spec: StructReader,
@@ -185,18 +191,20 @@ const SCHEDULING_FIELDS = [
  * changed.
  */
 export function withVariables(
-  built: Applied,
+  build: Applied,
   variables: Variables | undefined,
   { reuse }: Pick<Context, 'reuse'>,
 ): Task<Applied> {
-  const change = reuse('variables', [variables && JSON.stringify([...variables.values]), variables?.isComplete], () =>
-    memoizeByObject((resource: Resource) => substituteVariables(resource, variables)),
+  const substituteInResource = reuse(
+    'variables',
+    [variables && JSON.stringify([...variables.values]), variables?.isComplete],
+    () => memoizeByObject((resource: Resource) => substituteVariables(resource, variables)),
   )
   const substitute = function* (): Task<Applied> {
-    const resources = yield* flatMapTask(built.resources, resource => [change(resource)])
-    return { ...built, resources, generated: built.generated?.map(change) }
+    const resources = yield* flatMapTask(build.resources, resource => [substituteInResource(resource)])
+    return { ...build, resources, generated: build.generated?.map(substituteInResource) }
   }
-  return reuse('substituted', [built, change], () => onceTask(substitute))()
+  return reuse('substituted', [build, substituteInResource], () => onceTask(substitute))()
 }
 
 /**

@@ -71,26 +71,31 @@ const ORDER = {
  */
 export function* followApplications(start: Applied, tools: Tools, reuse: Reuse): Task<Part[]> {
   const search: Search = { tools, reuse, parts: [], pending: [], objectsByTitle: new Map() }
-  const done = new Set<string>()
+  const visitedIds = new Set<string>()
   yield* addPart(search, { applied: start, cluster: '', depth: 0, assumptions: [] })
   while (search.pending.length > 0) {
     const { rank, applications } = takeNextApplications(search)
-    const fresh = distinctBy(applications, identifyApplication).filter(
-      pending => !done.has(identifyApplication(pending)),
+    const newApplications = distinctBy(applications, identifyApplication).filter(
+      pendingApplication => !visitedIds.has(identifyApplication(pendingApplication)),
     )
-    for (const pending of fresh) done.add(identifyApplication(pending))
+    for (const pendingApplication of newApplications) visitedIds.add(identifyApplication(pendingApplication))
+    // These applications may read variables from a ConfigMap or Secret in their own folder, so register those first.
     if (rank === ORDER.appliesStart || rank === ORDER.mayProvideItself)
-      for (const pending of fresh) yield* registerOwnData(search, pending)
-    for (const pending of fresh) {
-      const context = createContext(search, pending)
-      const applied = yield* applyApplication(pending, context, tools)
+      for (const pendingApplication of newApplications) yield* registerOwnData(search, pendingApplication)
+    for (const pendingApplication of newApplications) {
+      const context = createContext(search, pendingApplication)
+      const applied = yield* applyApplication(pendingApplication, context, tools)
       const applyWithApis = (apis: readonly string[]) =>
-        applyApplication(pending, { ...context, apis, reuse: context.reuse('with APIs', [], createReuse) }, tools)
+        applyApplication(
+          pendingApplication,
+          { ...context, apis, reuse: context.reuse('with APIs', [], createReuse) },
+          tools,
+        )
       yield* addPart(search, {
-        ...pending,
+        ...pendingApplication,
         applied,
         applyWithApis,
-        cluster: pending.application.cluster || pending.cluster,
+        cluster: pendingApplication.application.cluster || pendingApplication.cluster,
       })
       yield
     }
@@ -107,11 +112,16 @@ const createContext = ({ tools, reuse, objectsByTitle }: Search, pending: Pendin
   find: title => findGeneratedObject(pending.parent, title) ?? objectsByTitle.get(`${pending.cluster} ${title}`),
 })
 
-/** Records a part, and queues the applications among its objects. */
+/**
+ * Records the objects that one application deploys (a part). Indexes its ConfigMaps, Secrets and Flux sources for later
+ * applications, and queues its nested applications. `optional` is set on disabled objects.
+ */
 function* addPart(search: Search, part: Part): Task<void> {
   search.parts.push(part)
   const { applied, cluster, depth } = part
-  for (const { object, optional = part.optional, assumptions: ofObject = [] } of withGeneratedObjects(applied)) {
+  for (const { object, optional = part.optional, assumptions: objectAssumptions = [] } of withGeneratedObjects(
+    applied,
+  )) {
     if ((isConfigMapOrSecret(object) || isFluxSource(object)) && optional === undefined)
       search.objectsByTitle.set(`${cluster} ${formatDeployerTitle(object)}`, object)
     const applications = readApplications(object, search.tools)
@@ -122,7 +132,7 @@ function* addPart(search: Search, part: Part): Task<void> {
         pending => pending.depth > 1 || pending.application.object.outer !== object.outer,
       )
     for (const application of applications) {
-      const assumptions = [...part.assumptions, ...ofObject, ...(application.assumptions ?? [])]
+      const assumptions = [...part.assumptions, ...objectAssumptions, ...(application.assumptions ?? [])]
       search.pending.push({ application, cluster, optional, depth: depth + 1, assumptions, parent: applied })
     }
     yield

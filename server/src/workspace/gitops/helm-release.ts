@@ -33,6 +33,7 @@ import { findDestinationCluster, formatValuesSourceTitle, readConfigData } from 
 import { readSpec, structAt } from './kinds.ts'
 import { joinPath } from './repository.ts'
 
+/** Reads a Flux HelmRelease, using the chart in this repository if there is one, and a remote chart otherwise. */
 export function readHelmRelease(object: KubernetesObject, { repository, project }: Reading): Application {
   const template = structAt(readSpec(object), 'chart', 'spec')
   const [path, source] = [template.text('chart'), structAt(template, 'sourceRef')]
@@ -190,7 +191,9 @@ function findValuesFiles({ root, template }: ReleaseChart, project: Project) {
 
 /**
  * Layers the values of a HelmRelease as Flux does. `sources` has the object for each item of "valuesFrom". An item with
- * "targetPath" wins over the inline values.
+ * "targetPath" (a `set` layer) wins over the inline values. Unreadable items are listed in `unknownTexts` if a
+ * placeholder can stand in for their single value, in `assumed` if they are optional and absent, and otherwise in
+ * `unknown`.
  */
 function readReleaseValues(
   object: KubernetesObject,

@@ -133,10 +133,12 @@ const INSTALLER_KINDS = ['Kustomization', 'HelmRelease', 'ResourceSet']
 function readResourceSet(object: KubernetesObject): Application[] {
   const spec = readSpec(object)
   const template = spec.text('resourcesTemplate')
-  const ofTemplate = template === '' ? [] : (findTemplateKinds(template) ?? INSTALLER_KINDS)
-  const written = [...spec.structs('resources').map(resource => resource.text('kind')), ...ofTemplate]
-  const isInstaller = (kind: string) => INSTALLER_KINDS.includes(kind) || !/^\w+$/.test(kind)
-  const kinds = written.some(isInstaller) ? POLICY_KINDS : POLICY_KINDS.filter(kind => written.includes(kind))
+  const templateKinds = template === '' ? [] : (findTemplateKinds(template) ?? INSTALLER_KINDS)
+  const declaredKinds = [...spec.structs('resources').map(resource => resource.text('kind')), ...templateKinds]
+  const canInstallAnyKind = (kind: string) => INSTALLER_KINDS.includes(kind) || !/^\w+$/.test(kind)
+  const kinds = declaredKinds.some(canInstallAnyKind)
+    ? POLICY_KINDS
+    : POLICY_KINDS.filter(kind => declaredKinds.includes(kind))
   const title = formatDeployerTitle(object)
   const gap: Gap = {
     id: `objects ${title}`,
@@ -155,9 +157,13 @@ function scopeOfResources(resources: readonly StructReader[]): GapScope {
       resource =>
         structAt(resource, 'spec').text('targetNamespace') || structAt(resource, 'metadata').text('namespace'),
     )
-  const [namespace = '', ...others] = new Set(namespaces)
-  const canMove = resources.some(resource => ['Kustomization', 'ResourceSet'].includes(resource.text('kind')))
-  return others.length > 0 || canMove ? IN_ALL_NAMESPACES : scopeOfDestination(namespace, IN_ALL_NAMESPACES)
+  const [namespace = '', ...otherNamespaces] = new Set(namespaces)
+  const canInstallElsewhere = resources.some(resource =>
+    ['Kustomization', 'ResourceSet'].includes(resource.text('kind')),
+  )
+  return otherNamespaces.length > 0 || canInstallElsewhere
+    ? IN_ALL_NAMESPACES
+    : scopeOfDestination(namespace, IN_ALL_NAMESPACES)
 }
 
 /**
@@ -178,7 +184,10 @@ function readKyvernoRules(object: KubernetesObject): Application[] {
     })
 }
 
-/** The gap for one "generate" rule of Kyverno. Returns undefined if it generates no kind that an answer reads. */
+/**
+ * Records the kinds and namespaces of the unknown objects that a Kyverno "generate" rule can create. Returns undefined
+ * if it generates no role, binding or policy.
+ */
 function readGenerationGap(generation: StructReader, policy: KubernetesObject, title: string): Gap | undefined {
   const clonedKinds = structAt(generation, 'cloneList')
     .texts('kinds')

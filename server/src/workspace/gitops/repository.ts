@@ -30,7 +30,7 @@ export interface Repository {
    */
   rootOf(object: KubernetesObject, source: Source, path: string): string | undefined
   /** Explains why an application's path cannot be followed, for the reason of a gap. */
-  lackOf(object: KubernetesObject, path: string): string
+  describeMissingPath(object: KubernetesObject, path: string): string
   /** Checks whether an application outside this folder points to the folder or one of its ancestors. */
   isTarget(folder: string): boolean
   /**
@@ -67,19 +67,20 @@ function listSourcePaths(object: KubernetesObject): { source: Source; path: stri
   if (kind === 'Kustomization') return [{ source: structAt(spec, 'sourceRef'), path: spec.text('path') }]
   const sync = structAt(spec, 'sync')
   if (kind === 'FluxInstance') return sync.given('path') ? [{ source: sync.text('url'), path: sync.text('path') }] : []
-  const generated = readSpec(object)
+  const generatorPaths = readSpec(object)
     .structs('generators')
     .flatMap(withNestedGenerators)
     .map(generator => structAt(generator, 'git'))
     .flatMap(git =>
       git.structs('directories').map(directory => ({ source: git.text('repoURL'), path: directory.text('path') })),
     )
-  const written = (kind ? [structAt(spec, 'source'), ...spec.structs('sources')] : []).flatMap(sourceReference =>
-    sourceReference.given('path')
-      ? { source: sourceReference.text('repoURL'), path: sourceReference.text('path') }
-      : [],
+  const applicationPaths = (kind ? [structAt(spec, 'source'), ...spec.structs('sources')] : []).flatMap(
+    sourceReference =>
+      sourceReference.given('path')
+        ? { source: sourceReference.text('repoURL'), path: sourceReference.text('path') }
+        : [],
   )
-  return [...written, ...generated, ...listValuesFolders(kind ? spec.structs('sources') : [])]
+  return [...applicationPaths, ...generatorPaths, ...listValuesFolders(kind ? spec.structs('sources') : [])]
 }
 
 /**
@@ -115,10 +116,14 @@ const hasSource = memoizeByObject(
 )
 
 /**
- * Determines which Flux and Argo CD sources point to these files. `printed` lists the applications rendered by charts.
- * The result is cached until a path, an entry point or a source changes.
+ * Determines which Flux and Argo CD sources point to these files. `renderedApplications` come from charts. The result
+ * is cached until a path, an entry point or a source changes.
  */
-export function findRepository(project: Project, printed: readonly KubernetesObject[], reuse: Reuse): Repository {
+export function findRepository(
+  project: Project,
+  renderedApplications: readonly KubernetesObject[],
+  reuse: Reuse,
+): Repository {
   const paths = project.files.map(({ path }) => path)
   const sources = project.files.flatMap(file =>
     !project.charts.isOfChart(file.path) && hasSource(file) ? file.path : [],
@@ -127,7 +132,7 @@ export function findRepository(project: Project, printed: readonly KubernetesObj
     .flatMap(project.resourcesAt)
     .map(({ object }) => object)
     .filter(({ kind }) => kind !== 'HelmRelease')
-    .concat(printed)
+    .concat(renderedApplications)
   return reuse('repository', [project.downloads, ...paths, ...objects], () =>
     readRepository(paths, objects, project.downloads),
   )
@@ -151,8 +156,9 @@ interface PathUse {
 type FindRoots = (file: string, path: string) => string[]
 
 /**
- * Works out which Git sources of Flux and Argo CD are this repository, and which folder is their root. Nothing in the
- * files states that, so it is a heuristic: the paths that applications use vote for the folders in which they exist.
+ * Guesses which Git sources of Flux and Argo CD are this repository, and which folder is their root, because no file
+ * states that. Each path that an application uses votes for the folders in which it exists: "apps/shop" votes for the
+ * root "infra" if infra/apps/shop exists.
  */
 function readRepository(
   paths: readonly string[],
@@ -185,7 +191,7 @@ function readRepository(
         rootsOfPath.length > 0 ? rootsOfPath : listAncestorFolders(file).filter(root => countVotes(root) > 0)
       return roots.filter(root => canHaveRoot(sourceId, root)).sort((a, b) => countVotes(b) - countVotes(a))[0]
     },
-    lackOf: ({ uri }, path) =>
+    describeMissingPath: ({ uri }, path) =>
       path !== '' && findRoots(resolvePath(uri), path).length > 0
         ? 'its source seems to be another repository'
         : `${path || 'its source'} is not in these files`,
@@ -251,8 +257,8 @@ function listWildcardUses(objects: readonly KubernetesObject[], identifySource: 
 const isGitUrl = (sourceId: string): boolean => sourceId.startsWith('git ')
 
 /**
- * Decides which sources can be local, from the paths that exist here. The files can be those of several repositories,
- * each with its own root.
+ * Decides which Git sources can be local. Each use is a path that an application reads from a source, with the local
+ * folders (`roots`) below which that path exists. The files can belong to several repositories, each with its own root.
  */
 function weighEvidence(uses: readonly PathUse[]) {
   const usesBySource = groupBy(uses, ({ sourceId }) => sourceId)
@@ -282,7 +288,8 @@ function weighEvidence(uses: readonly PathUse[]) {
 }
 
 /**
- * Finds the Git URLs that most likely refer to a root folder. Returns undefined if no URL has a path that exists there.
+ * Finds the Git URLs that most likely refer to a local root folder. A URL is proved if an application deploys its own
+ * file from that URL. Returns undefined if no URL has a path that exists below the root.
  */
 function findUrlsOfRoot(
   root: string,

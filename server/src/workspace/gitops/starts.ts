@@ -42,26 +42,28 @@ export interface Start {
  */
 export function findStarts(tools: Tools, definitions: readonly TargetDefinition[] | undefined): Start[] {
   const { project, repository } = tools
-  const candidates = new Set(project.entryFiles())
-  const startAt = (path: string, taken: readonly string[]): Start => ({
+  const applicationFiles = new Set(project.entryFiles())
+  const startAt = (path: string, buildPaths: readonly string[]): Start => ({
     path,
-    files: taken.flatMap(takenPath => listIncludedPaths(takenPath, project)).filter(file => candidates.has(file)),
+    files: buildPaths
+      .flatMap(buildPath => listIncludedPaths(buildPath, project))
+      .filter(file => applicationFiles.has(file)),
     isLeftOut: project.isLeftOut(path),
-    build: reuse => buildStartPaths(taken, tools, reuse),
+    build: reuse => buildStartPaths(buildPaths, tools, reuse),
   })
   if (definitions)
     return definitions.flatMap(definition => {
       if (definition.kustomize === undefined) return []
       const folder = folderPath(definition.kustomize)
-      const taken = project.kustomizationAt(folder) ? [folder] : listManifestsBelow(folder, project, repository)
-      const start = startAt(folder, taken)
+      const buildPaths = project.kustomizationAt(folder) ? [folder] : listManifestsBelow(folder, project, repository)
+      const start = startAt(folder, buildPaths)
       return start.files.length > 0 ? { ...start, definition } : []
     })
-  const folders = new Set(Array.from(candidates, path => resolvePath(path, '..')))
-  const plain = groupBy(project.plainFiles, path => path.slice(0, Math.max(path.lastIndexOf('/'), 0)))
+  const folders = new Set(Array.from(applicationFiles, path => resolvePath(path, '..')))
+  const plainFilesByFolder = groupBy(project.plainFiles, path => path.slice(0, Math.max(path.lastIndexOf('/'), 0)))
   const starts = [
     ...project.overlays.flatMap(({ folder, isComponent }) => (isComponent ? [] : startAt(folder, [folder]))),
-    ...[...plain].flatMap(([folder, files]) =>
+    ...[...plainFilesByFolder].flatMap(([folder, files]) =>
       folders.has(folder)
         ? groupPlainFiles(folder, files, project).map(group =>
             startAt(group.files.length === files.length ? folder : group.path, group.files),
@@ -69,8 +71,9 @@ export function findStarts(tools: Tools, definitions: readonly TargetDefinition[
         : [],
     ),
     // The root application is often next to a kustomization, and is applied by hand.
-    ...[...candidates].filter(project.isLeftOut).map(path => startAt(path, [path])),
+    ...[...applicationFiles].filter(project.isLeftOut).map(path => startAt(path, [path])),
   ].filter(({ files }) => files.length > 0)
+  // Paths that no application points to come first, and files that a kustomization omits come last.
   const rankOf = ({ path, isLeftOut }: Start) => (isLeftOut ? 2 : Number(repository.isTarget(path)))
   return starts.sort((a, b) => rankOf(a) - rankOf(b) || a.path.length - b.path.length)
 }
@@ -120,7 +123,7 @@ function* buildStartPaths(paths: readonly string[], { project, build }: Tools, r
     const kustomization = project.kustomizationAt(path)
     return kustomization ? project.filesFor(kustomization) : (project.fileAt(path) ?? path)
   })
-  const started = yield* reuse('start', inputs, () =>
+  const bootstrapBuild = yield* reuse('start', inputs, () =>
     onceTask(function* (): Task<Applied> {
       const builds = yield* mapTask(paths, function* (path): Task<Build> {
         const kustomization = project.kustomizationAt(path)
@@ -137,5 +140,5 @@ function* buildStartPaths(paths: readonly string[], { project, build }: Tools, r
       }
     }),
   )()
-  return withPlacedGaps(yield* withVariables(started, undefined, { reuse }))
+  return withPlacedGaps(yield* withVariables(bootstrapBuild, undefined, { reuse }))
 }

@@ -25,19 +25,19 @@ export interface Variables {
 }
 
 /**
- * Evaluates "${name…}". `rest` is the modifier after the name, such as ":-default". Modifiers with patterns are
- * unsupported and yield a placeholder.
+ * Applies the shell-style modifier of "${name…}" to the variable's value: ":-default", "^^", ",,", ":offset:length" or
+ * "/old/new". Modifiers with patterns are unsupported and yield a placeholder.
  */
-function expand(value: string, rest: string): string {
-  const [, fallback] = DEFAULT.exec(rest) ?? []
-  if (rest === '' || fallback !== undefined) return value || (fallback ?? '')
+function expand(value: string, modifier: string): string {
+  const [, fallback] = DEFAULT.exec(modifier) ?? []
+  if (modifier === '' || fallback !== undefined) return value || (fallback ?? '')
   if (hasPlaceholder(value)) return PLACEHOLDER
-  if (rest === '^^' || rest === ',,') return rest === '^^' ? value.toUpperCase() : value.toLowerCase()
-  const [, start, length] = /^:(\d+)(?::(\d+))?$/.exec(rest) ?? []
+  if (modifier === '^^' || modifier === ',,') return modifier === '^^' ? value.toUpperCase() : value.toLowerCase()
+  const [, start, length] = /^:(\d+)(?::(\d+))?$/.exec(modifier) ?? []
   if (start !== undefined) return value.slice(Number(start)).slice(0, Number(length ?? value.length))
-  const [, everyMatch, old, text = ''] = /^\/(\/?)([^/\\#%]+)\/([^/\\]*)$/.exec(rest) ?? []
-  if (old === undefined || value.length * text.length > INPUT_LIMITS.substitutedLength) return PLACEHOLDER
-  return everyMatch ? value.replaceAll(old, () => text) : value.replace(old, () => text)
+  const [, everyMatch, searchText, replacement = ''] = /^\/(\/?)([^/\\#%]+)\/([^/\\]*)$/.exec(modifier) ?? []
+  if (searchText === undefined || value.length * replacement.length > INPUT_LIMITS.substitutedLength) return PLACEHOLDER
+  return everyMatch ? value.replaceAll(searchText, () => replacement) : value.replace(searchText, () => replacement)
 }
 
 /** Matches "$$" or "${name…}". A default can contain nested variables. */
@@ -53,14 +53,18 @@ interface Usage {
 
 const DEFAULT = /^:?[-=](.*)$/s
 
+/**
+ * Replaces each "${name}" as Flux does, and "$$" with "$". An unset variable is empty if all variables are known
+ * (`isComplete`), and otherwise becomes its default or a placeholder. `usage.length` is the remaining character budget.
+ */
 function substituteText(text: string, variables: Variables | undefined, usage: Usage): string {
-  return text.replace(VARIABLE, (_, name: string | undefined, rest: string) => {
+  return text.replace(VARIABLE, (_, name: string | undefined, modifier: string) => {
     if (name === undefined) return '$'
-    const known = variables?.values.get(name) ?? (variables?.isComplete ? '' : undefined)
-    const takesDefault = variables !== undefined && known === undefined && DEFAULT.test(rest)
+    const knownValue = variables?.values.get(name) ?? (variables?.isComplete ? '' : undefined)
+    const takesDefault = variables !== undefined && knownValue === undefined && DEFAULT.test(modifier)
     if (takesDefault) usage.defaulted.add(name)
-    const value = known ?? (takesDefault ? '' : PLACEHOLDER)
-    const result = expand(value, substituteText(rest, variables, usage))
+    const value = knownValue ?? (takesDefault ? '' : PLACEHOLDER)
+    const result = expand(value, substituteText(modifier, variables, usage))
     usage.length -= result.length
     return usage.length < 0 ? PLACEHOLDER : result
   })
@@ -94,28 +98,31 @@ const SUBSTITUTE_ANNOTATION = 'kustomize.toolkit.fluxcd.io/substitute'
  */
 export function substituteVariables(resource: Resource, variables: Variables | undefined): Resource {
   const { object } = resource
-  const mark = variables ? '$' : '${'
-  if (!canHaveVariables(resource, mark)) return resource
+  const variablePrefix = variables ? '$' : '${'
+  if (!canHaveVariables(resource, variablePrefix)) return resource
   // The variables in an application are for the objects that it applies, and are substituted there.
   if (!variables && (object.rendered || deployerKindOf(object))) return resource
-  const written: PatchedValue[] = []
+  const substitutedValues: PatchedValue[] = []
   const usage: Usage = { length: INPUT_LIMITS.substitutedLength, defaulted: new Set() }
-  let isKnown = true
-  const root = replaceScalars(object.root, (old, pathOf) => {
-    if (!old.text.includes(mark)) return old
-    const text = substituteText(old.text, variables, usage)
-    if (text === old.text) return old
-    isKnown &&= !hasPlaceholder(text)
+  let areAllValuesKnown = true
+  const root = replaceScalars(object.root, (scalar, pathOf) => {
+    if (!scalar.text.includes(variablePrefix)) return scalar
+    const text = substituteText(scalar.text, variables, usage)
+    if (text === scalar.text) return scalar
+    areAllValuesKnown &&= !hasPlaceholder(text)
     // The value counts as patched, so that no fix overwrites the variable.
-    if (!hasPlaceholder(text)) written.push({ path: pathOf(), object, at: [...object.path, ...pathOf()] })
-    return toNode(text, old)
+    if (!hasPlaceholder(text)) substitutedValues.push({ path: pathOf(), object, at: [...object.path, ...pathOf()] })
+    return toNode(text, scalar)
   })
-  const patches = written.length > 0 ? [...(object.patches ?? []), ...written] : undefined
+  const patches = substitutedValues.length > 0 ? [...(object.patches ?? []), ...substitutedValues] : undefined
   const defaults = Array.from(usage.defaulted, name => `the default of the variable ${name}`)
-  const changed = withAssumptions(withRoot(resource, root, patches), defaults)
-  if (isKnown || object.rendered || deployerKindOf(object)) return changed
+  const substitutedResource = withAssumptions(withRoot(resource, root, patches), defaults)
+  if (areAllValuesKnown || object.rendered || deployerKindOf(object)) return substitutedResource
   // Restore the document with placeholders, so that rules treat the object as incomplete.
-  return { ...changed, object: createKubernetesObject({ ...changed.object, document: object.outer }) }
+  return {
+    ...substitutedResource,
+    object: createKubernetesObject({ ...substitutedResource.object, document: object.outer }),
+  }
 }
 
 /**

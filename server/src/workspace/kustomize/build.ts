@@ -102,25 +102,25 @@ function* listPatches(kustomization: Kustomization, key: string, project: Projec
  */
 function readChanges(kustomization: Kustomization, project: Project, transformers: BuiltTransformers): Changes {
   let hasUnreadPatch = false
-  const stepsOf = (changes: Record<string, typeof applyPatch>) =>
-    Object.entries(changes).flatMap(([key, apply]) =>
+  const stepsOf = (appliersByField: Record<string, typeof applyPatch>) =>
+    Object.entries(appliersByField).flatMap(([key, apply]) =>
       Array.from(listPatches(kustomization, key, project, key === 'transformers' ? transformers : undefined), patch => {
         hasUnreadPatch ||= patch.isUnread === true && !patch.item.given('target')
         return (resource: Resource) => apply(resource, patch, kustomization.folder)
       }),
     )
   const images = listImageChanges(kustomization)
-  const first = [
+  const stepsBeforeReplacements = [
     ...stepsOf(BEFORE_NAMES),
     (resource: Resource) => renameResource(resource, kustomization),
     ...stepsOf(AFTER_NAMES),
     (resource: Resource) => withChangedImages(resource, images),
   ]
-  const last = stepsOf(AFTER_REPLACEMENTS)
+  const stepsAfterReplacements = stepsOf(AFTER_REPLACEMENTS)
   return {
-    first: { steps: first, results: new WeakMap() },
+    first: { steps: stepsBeforeReplacements, results: new WeakMap() },
     replacements: [...listPatches(kustomization, 'replacements', project)],
-    last: { steps: last, results: new WeakMap() },
+    last: { steps: stepsAfterReplacements, results: new WeakMap() },
     mergePatches: ['patchesStrategicMerge', 'patches'].flatMap(key => [...listPatches(kustomization, key, project)]),
     hasUnreadPatch,
   }
@@ -147,11 +147,11 @@ function findMissingTarget(
   folder: string,
 ): string | undefined {
   if (patches.every(patch => findMissingPatchTarget(patch, resources) === undefined)) return undefined
-  let changed = resources
+  let patchedResources = resources
   for (const patch of patches) {
-    const missing = findMissingPatchTarget(patch, changed)
-    if (missing !== undefined) return missing
-    changed = changed.flatMap(resource => applyPatch(resource, patch, folder) ?? [])
+    const missingObject = findMissingPatchTarget(patch, patchedResources)
+    if (missingObject !== undefined) return missingObject
+    patchedResources = patchedResources.flatMap(resource => applyPatch(resource, patch, folder) ?? [])
   }
   return undefined
 }
@@ -163,18 +163,20 @@ function findMissingTarget(
 function findFailures(
   kustomization: Kustomization,
   { resources, gaps }: Build,
-  after: readonly Resource[],
+  patchedResources: readonly Resource[],
   mergePatches: readonly Patch[],
 ): Gap[] {
-  const missing = gaps.length > 0 ? undefined : findMissingTarget(mergePatches, resources, kustomization.folder)
+  const missingObject = gaps.length > 0 ? undefined : findMissingTarget(mergePatches, resources, kustomization.folder)
   // Skip objects with unknown changes, which may have been renamed.
-  const applied = after.filter(({ optional, object }) => optional === undefined && object.changedBy === undefined)
-  const repeated = [...groupBy(applied, identifyInBuild)].flatMap(([identity, [first, second]]) =>
+  const comparableResources = patchedResources.filter(
+    ({ optional, object }) => optional === undefined && object.changedBy === undefined,
+  )
+  const duplicateTitles = [...groupBy(comparableResources, identifyInBuild)].flatMap(([identity, [first, second]]) =>
     identity !== undefined && first && second ? `${first.object.kind} ${readObjectName(first.object).name}` : [],
   )
   const causes = [
-    ...(missing === undefined ? [] : [`a patch is for ${missing}, which it does not have`]),
-    ...repeated.map(title => `it has ${title} twice`),
+    ...(missingObject === undefined ? [] : [`a patch is for ${missingObject}, which it does not have`]),
+    ...duplicateTitles.map(title => `it has ${title} twice`),
   ]
   const { folder } = kustomization
   return causes
@@ -259,8 +261,8 @@ function inputsOfChanges(kustomization: Kustomization, { fileAt }: Project): Gap
 }
 
 /**
- * Lists all inputs that can influence a kustomization's unknown changes. "images" and "replicas" only count if
- * "configurations" can point them at other fields.
+ * Lists the fields and files that a diff compares if a kustomization changes objects in a way that cannot be computed.
+ * "images" and "replicas" only count if "configurations" can point them at other fields.
  */
 export function listInputsOfUnknownChanges(kustomization: Kustomization, { fileAt }: Project): GapInput[] {
   const keys = createReader(kustomization.object.root, []).keys()
@@ -323,11 +325,12 @@ interface Inclusion {
 }
 
 /**
- * Adds a kustomization's resources to `before`, and applies its components and changes to all of them. `before` is
- * empty unless the kustomization is a component.
+ * Adds a kustomization's resources to `parentBuild`, and applies its components and changes to all of them.
+ * `parentBuild` is empty unless the kustomization is a component. A cycle, a syntax error or an exhausted budget
+ * (`builder.room`) is recorded as a gap, meaning that objects are unknown.
  */
 function* buildOnTop(
-  before: Build,
+  parentBuild: Build,
   kustomization: Kustomization,
   { parents, isAlone }: Inclusion,
   builder: Builder,
@@ -335,22 +338,25 @@ function* buildOnTop(
   const { project } = builder
   const title = formatFolderTitle(kustomization.folder)
   if (parents.includes(kustomization.folder))
-    return withGap(before, createGapForSource(`${title} (which takes in itself)`, { type: 'unsupported' }))
+    return withGap(parentBuild, createGapForSource(`${title} (which takes in itself)`, { type: 'unsupported' }))
   const syntaxError = findSyntaxError(kustomization, project)
-  if (syntaxError) return withGap(before, syntaxError)
+  if (syntaxError) return withGap(parentBuild, syntaxError)
 
   const chain = [...parents, kustomization.folder]
   const isWithinLimits = parents.length <= INPUT_LIMITS.kustomizationDepth && --builder.room >= 0
-  let accumulated = isWithinLimits ? yield* accumulateResources(before, kustomization, chain, builder) : undefined
-  if (!accumulated)
-    return withGap(before, createGapForSource(`${title} (too large to build)`, { type: 'limit' }, IN_ALL_NAMESPACES))
+  let build = isWithinLimits ? yield* accumulateResources(parentBuild, kustomization, chain, builder) : undefined
+  if (!build)
+    return withGap(
+      parentBuild,
+      createGapForSource(`${title} (too large to build)`, { type: 'limit' }, IN_ALL_NAMESPACES),
+    )
   for (const path of kustomization.components) {
     const component = project.kustomizationAt(path)
-    accumulated = component
-      ? yield* buildOnTop(accumulated, component, { parents: chain, isAlone: false }, builder)
-      : withGap(accumulated, createMissingGap(path))
+    build = component
+      ? yield* buildOnTop(build, component, { parents: chain, isAlone: false }, builder)
+      : withGap(build, createMissingGap(path))
   }
-  return yield* applyChanges(accumulated, kustomization, { parents: chain, isAlone }, builder)
+  return yield* applyChanges(build, kustomization, { parents: chain, isAlone }, builder)
 }
 
 /** Builds the items of "transformers" that are kustomizations. A folder with a gap is left out, and counts as unread. */
@@ -359,17 +365,17 @@ function* buildTransformers(
   chain: readonly string[],
   builder: Builder,
 ): Task<BuiltTransformers> {
-  const built = new Map<string, readonly KubernetesObject[]>()
+  const objectsByFolder = new Map<string, readonly KubernetesObject[]>()
   for (const path of kustomization.patches) {
-    const inner = builder.project.kustomizationAt(path)
-    const build = inner && (yield* buildOnce(inner, chain, builder))
+    const transformerKustomization = builder.project.kustomizationAt(path)
+    const build = transformerKustomization && (yield* buildOnce(transformerKustomization, chain, builder))
     if (!build || build.gaps.length > 0 || build.unreadPatchIn !== undefined) continue
-    built.set(
+    objectsByFolder.set(
       path,
       build.resources.flatMap(({ object, optional }) => (optional === undefined ? object : [])),
     )
   }
-  return built
+  return objectsByFolder
 }
 
 /**
@@ -377,9 +383,9 @@ function* buildTransformers(
  * undefined if they exceed the build limits.
  */
 function* accumulateResources(
-  before: Build,
+  parentBuild: Build,
   kustomization: Kustomization,
-  chain: readonly string[],
+  parentFolders: readonly string[],
   builder: Builder,
 ): Task<Build | undefined> {
   const { project, kubernetesVersion, reuse } = builder
@@ -387,17 +393,18 @@ function* accumulateResources(
     ? yield* inflateCharts(kustomization, project, kubernetesVersion, kustomization.edit?.reuse ?? reuse)
     : []
   const bases = [
-    before,
-    ...(yield* mapTask(kustomization.resources, path => includePath(path, chain, builder))),
+    parentBuild,
+    ...(yield* mapTask(kustomization.resources, path => includePath(path, parentFolders, builder))),
     ...kustomization.remote.map(gap => includeRemote(gap, project)),
     ...charts,
   ]
-  const optional = yield* mapTask(project.optionalFor(kustomization), function* (path) {
-    return (yield* includePath(path, chain, builder)).resources.map(resource => markAsOptional(resource, path))
+  // Also build the files that the kustomization omits or comments out, so that a query can try enabling them.
+  const disabledResources = yield* mapTask(project.optionalFor(kustomization), function* (path) {
+    return (yield* includePath(path, parentFolders, builder)).resources.map(resource => markAsOptional(resource, path))
   })
-  const resourceLists = [...bases.map(base => base.resources), ...optional]
+  const resourceLists = [...bases.map(base => base.resources), ...disabledResources]
   builder.room -= resourceLists.reduce((sum, { length }) => sum + length, 0)
-  if (before.resources.some(({ names }) => names.length > INPUT_LIMITS.renamings)) builder.room = -1
+  if (parentBuild.resources.some(({ names }) => names.length > INPUT_LIMITS.renamings)) builder.room = -1
   if (builder.room < 0) return undefined
   return {
     resources: withGeneratedResources(resourceLists.flat(), kustomization, project.fileAt),
@@ -427,7 +434,7 @@ function includeRemote(gap: Gap, project: Project): Build {
  * the build, unless this is a component that is built alone.
  */
 function* applyChanges(
-  before: Build,
+  inputBuild: Build,
   kustomization: Kustomization,
   { parents, isAlone }: Inclusion,
   builder: Builder,
@@ -442,15 +449,15 @@ function* applyChanges(
   const changes = (kustomization.edit?.reuse ?? reuse)(`changes ${kustomization.folder}`, inputs, () =>
     readChanges(kustomization, project, transformers),
   )
-  const patched = yield* runStage(changes.first, before.resources)
-  const replaced = changes.replacements.reduce(
+  const patchedResources = yield* runStage(changes.first, inputBuild.resources)
+  const replacedResources = changes.replacements.reduce(
     (current, patch) => applyReplacements(current, patch, kustomization.folder),
-    patched,
+    patchedResources,
   )
-  const resources = yield* runStage(changes.last, replaced)
-  const failures = findFailures(kustomization, before, resources, isAlone ? [] : changes.mergePatches)
-  const gaps = changeGaps([...before.gaps, ...failures], kustomization, project)
-  return { ...before, resources, gaps, ...(changes.hasUnreadPatch && { unreadPatchIn: kustomization.folder }) }
+  const resources = yield* runStage(changes.last, replacedResources)
+  const failures = findFailures(kustomization, inputBuild, resources, isAlone ? [] : changes.mergePatches)
+  const gaps = changeGaps([...inputBuild.gaps, ...failures], kustomization, project)
+  return { ...inputBuild, resources, gaps, ...(changes.hasUnreadPatch && { unreadPatchIn: kustomization.folder }) }
 }
 
 /**

@@ -11,9 +11,12 @@ import { resolvePath } from './kustomization.ts'
 import { applyKustomizeUse, type FindKustomizeUse, type KustomizeUse } from './kustomize-use.ts'
 import { withAddedLabels } from './labels.ts'
 
-/** Creates a lookup for the settings, such as the namespace, that all overlays that include a file agree on. */
-export function findKustomizeUses(project: Project, { built }: Targets): FindKustomizeUse {
-  const inclusions = built.flatMap(({ source, resources }) => {
+/**
+ * Creates a lookup from a file's URI to the namespace and labels that all overlays including the file agree on. The
+ * namespace is "" if they disagree. The lookup returns undefined for a file that no kustomization includes.
+ */
+export function findKustomizeUses(project: Project, { built: builtTargets }: Targets): FindKustomizeUse {
+  const inclusions = builtTargets.flatMap(({ source, resources }) => {
     if (source === 'files') return []
     const written = resources.flatMap(({ object, names }) =>
       object.kind === 'ServiceAccount' ? names.slice(0, 1) : [],
@@ -31,12 +34,13 @@ export function findKustomizeUses(project: Project, { built }: Targets): FindKus
   const inclusionsByFile = groupBy(inclusions, ({ uri }) => uri)
   return memoize(uri => {
     const inclusions = inclusionsByFile.get(uri) ?? []
-    if (inclusions.length === 0 && !project.isTaken(resolvePath(uri))) return undefined
-    const [first = '', ...others] = new Set(inclusions.map(inclusion => inclusion.namespace))
+    if (inclusions.length === 0 && !project.isIncluded(resolvePath(uri))) return undefined
+    const [firstNamespace = '', ...otherNamespaces] = new Set(inclusions.map(inclusion => inclusion.namespace))
     return {
       isPatch: project.isPatch(resolvePath(uri)),
-      namespace: others.length === 0 ? first : '',
-      labels: inclusions[0]?.labels.filter(added => inclusions.every(({ labels }) => labels.includes(added))) ?? [],
+      namespace: otherNamespaces.length === 0 ? firstNamespace : '',
+      labels:
+        inclusions[0]?.labels.filter(labelSet => inclusions.every(({ labels }) => labels.includes(labelSet))) ?? [],
       accounts: [...new Set(inclusions.map(inclusion => inclusion.accounts))],
     }
   })

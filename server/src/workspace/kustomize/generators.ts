@@ -55,10 +55,10 @@ export function withGeneratedResources(
       resources.push(withData(createEmptyResource(generator, kustomization), generator, fileAt))
       continue
     }
-    const isMeant = ({ name, namespace }: ObjectName) =>
+    const matchesGenerator = ({ name, namespace }: ObjectName) =>
       name === item.text('name') && (namespace || 'default') === (item.text('namespace') || 'default')
     for (const [i, resource] of resources.entries())
-      if (resource.object.kind === kind && resource.names.some(isMeant))
+      if (resource.object.kind === kind && resource.names.some(matchesGenerator))
         resources[i] = withData(resource, generator, fileAt)
   }
   return resources
@@ -74,11 +74,13 @@ function createEmptyResource({ item, kind, hash }: DataGenerator, { object }: Ku
 function withData(resource: Resource, generator: DataGenerator, fileAt: FileAt): Resource {
   const { object } = resource
   const field = generator.kind === 'Secret' ? 'stringData' : 'data'
-  const kept = generator.item.text('behavior') === 'merge' ? createReader(object.root, []).textMap(field) : []
-  const data = new Map([...kept, ...readData(generator, fileAt)])
+  const inheritedData = generator.item.text('behavior') === 'merge' ? createReader(object.root, []).textMap(field) : []
+  const data = new Map([...inheritedData, ...readData(generator, fileAt)])
   const origins = generator.files.flatMap(({ key, path }) => {
-    const [first] = fileAt(path)?.documents() ?? []
-    return first ? { path: [field, key], object: createTextObject(first.uri, first.document), at: [] } : []
+    const [firstDocument] = fileAt(path)?.documents() ?? []
+    return firstDocument
+      ? { path: [field, key], object: createTextObject(firstDocument.uri, firstDocument.document), at: [] }
+      : []
   })
   const root = changeFieldAt(object.root, [field], () => withTextFields(undefined, [...data]))
   return withRoot(resource, root, [...(object.patches ?? []), ...origins])

@@ -86,22 +86,28 @@ export function inflateCharts(
 }
 
 /**
- * Makes the gap for an item of "helmCharts". A diff compares the version, the other fields and the values of a chart
- * that cannot be rendered.
+ * Creates a gap, the record that some objects are unknown, for a "helmCharts" item that cannot be rendered. Answers
+ * that these objects could change then say "depends on the chart redis", followed by `detail`.
  */
 function createChartGap(
-  item: StructReader,
+  chartItem: StructReader,
   { detail, cause }: { detail: string; cause: GapCause },
   values: readonly ValuesLayer[],
-  object: KubernetesObject,
+  kustomizationObject: KubernetesObject,
 ): Gap {
-  const otherKeys = item.keys().filter(key => key !== 'version' && key !== 'valuesInline')
+  // `whichrule diff` cannot compare unknown objects, so it compares the `inputs` that determine them: the chart
+  // version, the values (which include "valuesInline"), and the item's remaining fields.
+  const remainingFields = chartItem.keys().filter(key => key !== 'version' && key !== 'valuesInline')
   return {
-    ...createGapForSource(`the chart ${item.text('name')}${detail}`, cause, scopeOfDestination(item.text('namespace'))),
-    object,
+    ...createGapForSource(
+      `the chart ${chartItem.text('name')}${detail}`,
+      cause,
+      scopeOfDestination(chartItem.text('namespace')),
+    ),
+    object: kustomizationObject,
     inputs: [
-      versionInput(item.text('version')),
-      ...fieldInputs(object, item.path, otherKeys),
+      versionInput(chartItem.text('version')),
+      ...fieldInputs(kustomizationObject, chartItem.path, remainingFields),
       ...inputsOfValues(values),
     ],
   }

@@ -77,30 +77,30 @@ export function readKustomization({ uri, document }: SourceDocument): Kustomizat
  */
 export function toKustomization(object: KubernetesObject): Kustomization {
   const { uri, document } = object
-  const written = asRecord(nodeToValue(object.root))
+  const rawFields = asRecord(nodeToValue(object.root))
   // kustomize ignores the case of keys.
   const fields = new Map(
-    Object.entries(written)
+    Object.entries(rawFields)
       .reverse()
       .map(([key, value]) => [key.toLowerCase(), value]),
   )
   const field = (key: string) => fields.get(key.toLowerCase())
   const listPaths = (keys: readonly string[]) => [...new Set(keys.flatMap(key => readLocalPaths(field(key), uri)))]
-  const commented = document.comments.flatMap(({ text }) => /^# *- +([\w./-]+) *$/.exec(text)?.[1] ?? [])
+  const commentedOutPaths = document.comments.flatMap(({ text }) => /^# *- +([\w./-]+) *$/.exec(text)?.[1] ?? [])
   return {
     folder: resolvePath(uri, '..'),
     namespace: asText(field('namespace')),
     prefix: asText(field('namePrefix')),
     suffix: asText(field('nameSuffix')),
-    labels: readLabels(written, object),
+    labels: readLabels(rawFields, object),
     annotations: toPairs(field('commonAnnotations')),
     hasVars: asList(field('vars')).length > 0,
     resources: listPaths(['resources', 'bases']),
     components: listPaths(['components']),
-    commented: commented.map(path => resolvePath(uri, `../${path}`)),
+    commented: commentedOutPaths.map(path => resolvePath(uri, `../${path}`)),
     patches: listPaths(PATCHES),
-    remote: listRemoteGaps(field, written.generators, object),
-    isComponent: written.kind === 'Component',
+    remote: listRemoteGaps(field, rawFields.generators, object),
+    isComponent: rawFields.kind === 'Component',
     object,
   }
 }
@@ -166,11 +166,15 @@ export const PATCHES = [
   'configurations',
 ]
 
-/** Reads "labels" and "commonLabels", in the order in which kustomize adds them. */
-function readLabels(written: Record<string, unknown>, object: KubernetesObject): AddedLabels[] {
-  const keyOf = (field: string) => Object.keys(written).find(key => key.toLowerCase() === field.toLowerCase()) ?? field
+/**
+ * Reads "labels" and "commonLabels", in the order in which kustomize adds them. Labels that also go into selectors come
+ * with `sparingSelectors`: the edits to kustomization.yaml with which a fix keeps them out of selectors.
+ */
+function readLabels(rawFields: Record<string, unknown>, object: KubernetesObject): AddedLabels[] {
+  const keyOf = (field: string) =>
+    Object.keys(rawFields).find(key => key.toLowerCase() === field.toLowerCase()) ?? field
   const [listKey, commonKey] = [keyOf('labels'), keyOf('commonLabels')]
-  const listed = asList(written[listKey]).map((item, index): AddedLabels => {
+  const labelSets = asList(rawFields[listKey]).map((item, index): AddedLabels => {
     const { pairs, includeSelectors, includeTemplates } = asRecord(item)
     if (includeSelectors !== true)
       return { to: includeTemplates === true ? 'templates' : 'objects', added: toPairs(pairs) }
@@ -181,15 +185,19 @@ function readLabels(written: Record<string, unknown>, object: KubernetesObject):
       source: { object, path: [listKey, index, 'pairs'], sparingSelectors },
     }
   })
-  const added = toPairs(written[commonKey])
-  const item = { pairs: Object.fromEntries(added) }
+  const commonPairs = toPairs(rawFields[commonKey])
+  const item = { pairs: Object.fromEntries(commonPairs) }
   const addition: Change =
-    listKey in written
+    listKey in rawFields
       ? { op: 'append', path: [listKey], value: item }
       : { op: 'insert', path: [], key: listKey, value: [item] }
   const sparingSelectors: Change[] = [{ op: 'remove', path: [commonKey] }, addition]
-  const common: AddedLabels = { to: 'selectors', added, source: { object, path: [commonKey], sparingSelectors } }
-  return [...listed, common].filter(labels => labels.added.length > 0)
+  const commonLabelSet: AddedLabels = {
+    to: 'selectors',
+    added: commonPairs,
+    source: { object, path: [commonKey], sparingSelectors },
+  }
+  return [...labelSets, commonLabelSet].filter(labels => labels.added.length > 0)
 }
 
 const toPairs = (pairs: unknown) => Object.entries(asRecord(pairs)).map(([key, value]) => [key, asText(value)] as const)

@@ -51,12 +51,12 @@ const maskDummyName = replaceTexts(name => (/[^a-z\d.:-]/.test(name) ? PLACEHOLD
  */
 function inNamespace(object: KubernetesObject, { namespace, accounts }: KustomizeUse): MappingNode {
   const { root, kind } = namespace === '' ? object : inTargetNamespace(object, namespace)
-  const unknown = kind === 'ClusterRoleBinding' ? PLACEHOLDER : ''
-  return replaceSubjectAccounts(root, ({ namespace: written, name }) => {
+  const fallbackNamespace = kind === 'ClusterRoleBinding' ? PLACEHOLDER : ''
+  return replaceSubjectAccounts(root, ({ namespace: subjectNamespace, name }) => {
     const isMoved =
-      written === '' ||
+      subjectNamespace === '' ||
       name === 'default' ||
-      accounts.some(definedAccounts => definedAccounts.has(`${written}/${name}`))
-    return isMoved ? { name, namespace: namespace || written || unknown } : undefined
+      accounts.some(definedAccounts => definedAccounts.has(`${subjectNamespace}/${name}`))
+    return isMoved ? { name, namespace: namespace || subjectNamespace || fallbackNamespace } : undefined
   })
 }

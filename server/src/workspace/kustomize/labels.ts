@@ -26,23 +26,23 @@ export function withAddedLabels(
   kind: string | undefined,
   labels: readonly AddedLabels[],
 ): MappingNode {
-  let changed = root
-  for (const place of LABELS) {
-    const applicable = labels.filter(({ to }) => LEVELS.indexOf(place.of) <= LEVELS.indexOf(to))
-    if (applicable.length === 0 || ('kind' in place && place.kind !== kind)) continue
-    if (place.of === 'templates')
-      changed = changeFieldAt(changed, place.at.split('.').slice(0, -1), metadata =>
+  let labeledRoot = root
+  for (const labelField of LABELS) {
+    const labelSets = labels.filter(({ to }) => LEVELS.indexOf(labelField.of) <= LEVELS.indexOf(to))
+    if (labelSets.length === 0 || ('kind' in labelField && labelField.kind !== kind)) continue
+    if (labelField.of === 'templates')
+      labeledRoot = changeFieldAt(labeledRoot, labelField.at.split('.').slice(0, -1), metadata =>
         metadata?.type === 'mapping' ? metadata : withTextFields(undefined, []),
       )
-    changed = changeFieldAt(changed, place.at.split('.'), old => {
-      const isEmpty = old === undefined || (old.type === 'scalar' && old.value === null)
-      if (isEmpty && 'onlyIfPresent' in place) return old
-      const added = applicable.flatMap(labelSet => labelSet.added)
-      if (isEmpty) return withTextFields(undefined, added)
-      return old.type === 'mapping' ? withTextFields(old, added) : old
+    labeledRoot = changeFieldAt(labeledRoot, labelField.at.split('.'), oldLabels => {
+      const isEmpty = oldLabels === undefined || (oldLabels.type === 'scalar' && oldLabels.value === null)
+      if (isEmpty && 'onlyIfPresent' in labelField) return oldLabels
+      const newLabels = labelSets.flatMap(labelSet => labelSet.added)
+      if (isEmpty) return withTextFields(undefined, newLabels)
+      return oldLabels.type === 'mapping' ? withTextFields(oldLabels, newLabels) : oldLabels
     })
   }
-  return changed
+  return labeledRoot
 }
 
 export const withMetadata = (root: MappingNode, key: string, added: AddedLabels['added']): MappingNode =>

@@ -47,10 +47,10 @@ function mergeNodes(old: Node | undefined, patch: Node, path: Path, merge: Merge
  * Merges a mapping of a strategic merge patch into the old one. null and "$patch: delete" remove a field, and "$patch:
  * replace" drops the old mapping. The fields that identify the object are not changed.
  */
-function mergeMappings(old: Node | undefined, patch: MappingNode, path: Path, merge: Merge): MappingNode {
-  const isMerged = old?.type === 'mapping' && (path.length === 0 || readPatchDirective(patch) !== 'replace')
+function mergeMappings(oldNode: Node | undefined, patch: MappingNode, path: Path, merge: Merge): MappingNode {
+  const isMerged = oldNode?.type === 'mapping' && (path.length === 0 || readPatchDirective(patch) !== 'replace')
   if (!isMerged) merge.written.push(path)
-  const entries = new Map(isMerged ? fieldsOf(old).all.map(({ key, entry }) => [key, entry]) : [])
+  const entries = new Map(isMerged ? fieldsOf(oldNode).all.map(({ key, entry }) => [key, entry]) : [])
   for (const { key, entry } of fieldsOf(patch).all) {
     const value = deref(entry.value)
     if (!value || key.startsWith('$') || IDENTITY.includes([...path, key].join('.'))) continue
@@ -58,7 +58,7 @@ function mergeMappings(old: Node | undefined, patch: MappingNode, path: Path, me
     if (isDeleted) entries.delete(key)
     else entries.set(key, { ...entry, value: mergeNodes(deref(entries.get(key)?.value), value, [...path, key], merge) })
   }
-  return { ...(isMerged ? old : patch), entries: [...entries.values()] }
+  return { ...(isMerged ? oldNode : patch), entries: [...entries.values()] }
 }
 
 function mergeLists(old: Node | undefined, patch: SequenceNode, path: Path, merge: Merge): SequenceNode {
@@ -76,24 +76,26 @@ function mergeLists(old: Node | undefined, patch: SequenceNode, path: Path, merg
  * not name.
  */
 function mergeItemsByKey(
-  old: SequenceNode,
+  oldList: SequenceNode,
   patch: SequenceNode,
   { path, mergeKey }: { path: Path; mergeKey: string },
   merge: Merge,
 ): SequenceNode {
   const identifyItem = (node: Node | undefined) => (node?.type === 'mapping' && textOfField(node, mergeKey)) || node
-  const oldItems = new Map(old.items.map(item => [identifyItem(deref(item.value)), item]))
+  const oldItems = new Map(oldList.items.map(item => [identifyItem(deref(item.value)), item]))
   // Ports use the protocol as a second merge key. If only some ports set it, kustomize drops changes or ports.
-  const protocols = new Set([...old.items, ...patch.items].map(({ value }) => createReader(value, []).text('protocol')))
-  if (protocols.size > 1 || oldItems.size < old.items.length) merge.isPredictable = false
+  const protocols = new Set(
+    [...oldList.items, ...patch.items].map(({ value }) => createReader(value, []).text('protocol')),
+  )
+  if (protocols.size > 1 || oldItems.size < oldList.items.length) merge.isPredictable = false
   const patchedItems = patch.items.flatMap((item, i) => {
     const value = deref(item.value)
-    const before = deref(oldItems.get(identifyItem(value))?.value)
+    const oldValue = deref(oldItems.get(identifyItem(value))?.value)
     oldItems.delete(identifyItem(value))
     if (!value || readPatchDirective(value) === 'delete') return []
-    return { ...item, value: mergeNodes(before, value, [...path, i], merge) }
+    return { ...item, value: mergeNodes(oldValue, value, [...path, i], merge) }
   })
-  return { ...old, items: [...patchedItems, ...oldItems.values()] }
+  return { ...oldList, items: [...patchedItems, ...oldItems.values()] }
 }
 
 /**

@@ -20,26 +20,32 @@ const KINDS_WITHOUT_PREFIX = ['CustomResourceDefinition', 'APIService', 'Namespa
 export function renameResource(resource: Resource, kustomization: Kustomization): Resource {
   const { folder, prefix, suffix, labels, annotations } = kustomization
   const { kind = '' } = resource.object
+  // "" keeps the namespace. For objects from "helmCharts", kustomize passes the namespace to Helm instead.
   const namespace = resource.isInflated ? '' : kustomization.namespace
-  const moved = namespace === '' ? resource.object.root : moveToNamespace(resource.object, namespace)
-  const renamed =
+  const movedRoot = namespace === '' ? resource.object.root : moveToNamespace(resource.object, namespace)
+  const renamedRoot =
     prefix + suffix === '' || KINDS_WITHOUT_PREFIX.includes(kind)
-      ? moved
+      ? movedRoot
       : changeFieldAt(
-          moved,
+          movedRoot,
           ['metadata', 'name'],
           replaceTexts(name => prefix + name + suffix),
         )
-  const labeled = withRoot(resource, withMetadata(withAddedLabels(renamed, kind, labels), 'annotations', annotations))
+  const labeledResource = withRoot(
+    resource,
+    withMetadata(withAddedLabels(renamedRoot, kind, labels), 'annotations', annotations),
+  )
   const allLabels = [...resource.labels, ...labels]
   // Rules and edits have to know which labels are not in the file.
   const isUpToDate = labels.length === 0 && resource.object.addedLabels !== undefined
-  const noted = isUpToDate
-    ? labeled
-    : { ...labeled, object: createKubernetesObject({ ...labeled.object, addedLabels: allLabels }) }
-  const changed = overridesLabelsInPart(resource.labels, labels) ? withUnknownChange(noted, folder) : noted
+  const resourceWithLabelRecord = isUpToDate
+    ? labeledResource
+    : { ...labeledResource, object: createKubernetesObject({ ...labeledResource.object, addedLabels: allLabels }) }
+  const finalResource = overridesLabelsInPart(resource.labels, labels)
+    ? withUnknownChange(resourceWithLabelRecord, folder)
+    : resourceWithLabelRecord
   return {
-    ...(namespace === '' ? changed : withRenameRecorded(resource, changed)),
+    ...(namespace === '' ? finalResource : withRenameRecorded(resource, finalResource)),
     prefixes: resource.prefixes + (prefix && `/${prefix}`),
     suffixes: resource.suffixes + (suffix && `/${suffix}`),
     namespace: namespace || resource.namespace,
@@ -65,12 +71,14 @@ export function replaceSubjectAccounts(
   change: (account: ObjectName) => ObjectName | undefined,
   kind: 'ServiceAccount' | 'any' = 'ServiceAccount',
 ): MappingNode {
-  const subject: FieldChange = node => {
+  const changeSubject: FieldChange = node => {
     if (node?.type !== 'mapping' || (kind !== 'any' && textOfField(node, 'kind') !== kind)) return node
-    const written = { namespace: textOfField(node, 'namespace'), name: textOfField(node, 'name') }
-    const { namespace, name } = change(written) ?? written
-    const named = name === written.name ? node : withTextAt(node, ['name'], name)
-    return namespace === '' || namespace === written.namespace ? named : withTextAt(named, ['namespace'], namespace)
+    const oldAccount = { namespace: textOfField(node, 'namespace'), name: textOfField(node, 'name') }
+    const { namespace, name } = change(oldAccount) ?? oldAccount
+    const renamedSubject = name === oldAccount.name ? node : withTextAt(node, ['name'], name)
+    return namespace === '' || namespace === oldAccount.namespace
+      ? renamedSubject
+      : withTextAt(renamedSubject, ['namespace'], namespace)
   }
-  return changeFieldAt(root, ['subjects'], changeEachItem(subject))
+  return changeFieldAt(root, ['subjects'], changeEachItem(changeSubject))
 }

@@ -17,15 +17,18 @@ import { type Build, type Resource, withRoot, withUnknownChange } from './resour
  */
 export function finishBuild(build: Build, folder: string, reuse: Reuse): Build {
   const { hasVars } = build
-  const named = build.resources.map(withHash)
-  const finish = reuse(`output ${folder}`, [serializeRenamings(named), hasVars], () => {
-    const withReferences = createReferenceUpdater(named, folder)
+  const hashedResources = build.resources.map(withHash)
+  const finish = reuse(`output ${folder}`, [serializeRenamings(hashedResources), hasVars], () => {
+    const withReferences = createReferenceUpdater(hashedResources, folder)
     return memoizeByObject((resource: Resource) => {
-      const updated = withReferences(resource)
-      return hasVars && mayUseVar(updated) ? withUnknownChange(updated, folder) : updated
+      const updatedResource = withReferences(resource)
+      return hasVars && mayUseVar(updatedResource) ? withUnknownChange(updatedResource, folder) : updatedResource
     })
   })
-  const resources = named.filter(resource => resource.hash === undefined && !resource.object.memo(isLocal)).map(finish)
+  // Only generated ConfigMaps and Secrets have a `hash`. They are returned separately.
+  const resources = hashedResources
+    .filter(resource => resource.hash === undefined && !resource.object.memo(isLocal))
+    .map(finish)
   return { ...build, resources, generated: build.resources.filter(resource => resource.hash !== undefined) }
 }
 

@@ -19,25 +19,25 @@ export function isPatchTarget(
   if (matchesPattern(patchTarget.text('kind'), [object.kind ?? '']) === false) return false
   const [version = '', group = ''] = (object.apiVersion ?? '').split('/').reverse()
   // kustomize compares a target with the original and the current name, and not with those in between.
-  const selectable = byAnyName ? names : [...names.slice(0, 1), ...names.slice(-1)]
+  const selectableNames = byAnyName ? names : [...names.slice(0, 1), ...names.slice(-1)]
   const metadata = createReader(object.root, []).struct('metadata')
-  const answers = [
+  const fieldMatches = [
     matchesPattern(patchTarget.text('kind'), [object.kind ?? '']),
     matchesPattern(patchTarget.text('group'), [group]),
     matchesPattern(patchTarget.text('version'), [version]),
     matchesPattern(
       patchTarget.text('name'),
-      selectable.map(id => id.name),
+      selectableNames.map(id => id.name),
     ),
     matchesPattern(
       patchTarget.text('namespace'),
-      selectable.map(id => (isNamespaced(object) ? id.namespace || 'default' : '_non_namespaceable_')),
+      selectableNames.map(id => (isNamespaced(object) ? id.namespace || 'default' : '_non_namespaceable_')),
     ),
     matchesSelector(patchTarget.text('labelSelector'), metadata?.textMap('labels')),
     matchesSelector(patchTarget.text('annotationSelector'), metadata?.textMap('annotations')),
   ]
-  if (answers.includes(false)) return false
-  return answers.includes(undefined) ? undefined : true
+  if (fieldMatches.includes(false)) return false
+  return fieldMatches.includes(undefined) ? undefined : true
 }
 
 /** Whether the regular expression of a patch target matches one of the texts as a whole; undefined if it is invalid. */

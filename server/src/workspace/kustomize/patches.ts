@@ -54,9 +54,9 @@ export function* readPatches(
     const item = createReader(node, path)
     const text = node.type === 'scalar' ? node.text : item.text('patch') || item.text('path')
     const isInline = /[:\n]/.test(text)
-    const built = isInline ? undefined : project.builtAt?.(resolvePath(object.uri, `../${text}`))
-    if (built) {
-      for (const builtObject of built) yield { root: builtObject.root, item, object: builtObject, at: [] }
+    const builtObjects = isInline ? undefined : project.builtAt?.(resolvePath(object.uri, `../${text}`))
+    if (builtObjects) {
+      for (const builtObject of builtObjects) yield { root: builtObject.root, item, object: builtObject, at: [] }
       continue
     }
     const documents = isInline ? parseInlinePatch(text, object, path) : readPatchFile(text, object, project)
@@ -108,7 +108,10 @@ export const withWordsAsStrings = memoizeByObject((root: MappingNode) =>
   replaceScalars(root, node => (isOldBoolean(node) ? { ...node, value: node.text } : node)),
 )
 
-/** Applies a strategic merge patch or JSON patch to a resource. Returns undefined if the patch deletes the resource. */
+/**
+ * Applies a strategic merge patch or JSON patch to a resource. Returns undefined if the patch deletes the resource. If
+ * the patch or its target cannot be evaluated, marks the resource as changed in an unknown way by `folder`.
+ */
 export function applyPatch(resource: Resource, patch: Patch, folder: string): Resource | undefined {
   const { root, item } = patch
   const patchTarget = item.struct('target')
@@ -119,10 +122,10 @@ export function applyPatch(resource: Resource, patch: Patch, folder: string): Re
     return applyOperations(resource, root, patch) ?? withUnknownChange(resource, folder)
   const isMerge = isSelected && root?.type === 'mapping' && readPatchDirective(root) === ''
   if (!isMerge) return withUnknownChange(resource, folder)
-  const merged = applyMergePatch(resource.object.root, withWordsAsStrings(root))
-  if (!merged) return withUnknownChange(resource, folder)
-  const values = merged.written.map(path => ({ path, object: patch.object, at: [...patch.at, ...path] }))
-  return withPatchedValues(resource, withIdentityOf(root, merged.root, structAt(item, 'options')), values)
+  const mergeResult = applyMergePatch(resource.object.root, withWordsAsStrings(root))
+  if (!mergeResult) return withUnknownChange(resource, folder)
+  const valueOrigins = mergeResult.written.map(path => ({ path, object: patch.object, at: [...patch.at, ...path] }))
+  return withPatchedValues(resource, withIdentityOf(root, mergeResult.root, structAt(item, 'options')), valueOrigins)
 }
 
 /** Copies the patch's kind and name to the object, if allowKindChange or allowNameChange is set. */
@@ -176,7 +179,7 @@ function isNamedBy(patch: Node | undefined, { object, names }: Resource): boolea
 /** Applies a JSON patch, and records where each value is written. undefined if an operation fails on a field that matters. */
 function applyOperations(resource: Resource, { items }: SequenceNode, { object, at }: Patch): Resource | undefined {
   let { root } = resource.object
-  let values = resource.object.patches ?? []
+  let valueOrigins = resource.object.patches ?? []
   for (const [i, item] of items.entries()) {
     const operation = deref(item.value)
     if (operation?.type !== 'mapping') return undefined
@@ -188,25 +191,32 @@ function applyOperations(resource: Resource, { items }: SequenceNode, { object, 
     if (!result && !canFieldMatter(resource, textOfField(operation, 'path'))) continue
     if (!result) return undefined
     root = result.root
-    values = recordOrigins(resource, values, result, { path: result.written, object, at: [...at, i, 'value'] })
+    valueOrigins = recordOrigins(resource, valueOrigins, result, {
+      path: result.written,
+      object,
+      at: [...at, i, 'value'],
+    })
   }
-  return withRenameRecorded(resource, withRoot(resource, root, values))
+  return withRenameRecorded(resource, withRoot(resource, root, valueOrigins))
 }
 
-/** Adds the origin of a written value, and those of the list items that it has moved. A later origin replaces an earlier one. */
+/**
+ * Updates an object's source map after a JSON patch operation. Each origin maps a field path to the place where its
+ * value is written. Adds the new value and the list items that shifted, replacing earlier origins for the same paths.
+ */
 function recordOrigins(
   { object }: Resource,
   origins: readonly PatchedValue[],
   { moved }: PatchResult,
-  written: PatchedValue,
+  newOrigin: PatchedValue,
 ): PatchedValue[] {
-  const before = { ...object, patches: origins }
-  const ofMovedItems = moved.map(({ from, to }) => {
-    const source = findWrittenPlace(before, atValue([...before.path, ...from]))
-    return { path: to, object: source.object === before ? object : source.object, at: source.at.path }
+  const objectBeforeOperation = { ...object, patches: origins }
+  const movedItemOrigins = moved.map(({ from, to }) => {
+    const source = findWrittenPlace(objectBeforeOperation, atValue([...objectBeforeOperation.path, ...from]))
+    return { path: to, object: source.object === objectBeforeOperation ? object : source.object, at: source.at.path }
   })
-  const replacedPaths = new Set([written, ...ofMovedItems].map(({ path }) => path.join('/')))
-  return [...origins.filter(({ path }) => !replacedPaths.has(path.join('/'))), written, ...ofMovedItems]
+  const replacedPaths = new Set([newOrigin, ...movedItemOrigins].map(({ path }) => path.join('/')))
+  return [...origins.filter(({ path }) => !replacedPaths.has(path.join('/'))), newOrigin, ...movedItemOrigins]
 }
 
 const withPatchedValues = (resource: Resource, root: MappingNode, values: readonly PatchedValue[]): Resource =>

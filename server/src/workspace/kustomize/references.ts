@@ -108,23 +108,25 @@ function findReferencedObjects(
   { referrer, subjectNamespaces }: { referrer: Resource; subjectNamespaces: ReadonlySet<string | undefined> },
   { targetsByName, moves }: Renamings,
 ): KubernetesObject[] {
-  const home = findNamespace(referrer)
+  const referrerNamespace = findNamespace(referrer)
   const isVisible = (referencedResource: Resource) =>
-    home === CLUSTER ||
-    [home, CLUSTER].includes(findNamespace(referencedResource)) ||
+    referrerNamespace === CLUSTER ||
+    [referrerNamespace, CLUSTER].includes(findNamespace(referencedResource)) ||
     (referencedResource.object.kind === 'ServiceAccount' &&
       subjectNamespaces.has(readObjectName(referencedResource.object).namespace))
-  const visible = (targetsByName.get(`${kind} ${name}`) ?? []).map(({ resource }) => resource).filter(isVisible)
+  const visibleResources = (targetsByName.get(`${kind} ${name}`) ?? [])
+    .map(({ resource }) => resource)
+    .filter(isVisible)
   // Match the reference's namespace against original namespaces if any object started there, and otherwise against
   // final namespaces.
-  const isWritten =
-    moves.has(`${namespace} ${home}`) ||
-    visible.some(referencedResource => findFirstNamespace(referencedResource) === namespace)
-  const namespaceOfTarget = isWritten ? findFirstNamespace : findNamespace
-  const inNamespace = visible.filter(
+  const isOriginalNamespace =
+    moves.has(`${namespace} ${referrerNamespace}`) ||
+    visibleResources.some(referencedResource => findFirstNamespace(referencedResource) === namespace)
+  const namespaceOfTarget = isOriginalNamespace ? findFirstNamespace : findNamespace
+  const candidates = visibleResources.filter(
     referencedResource => namespace === '' || namespaceOfTarget(referencedResource) === namespace,
   )
-  return findClosestCandidates(referrer, inNamespace).map(referencedResource => referencedResource.object)
+  return findClosestCandidates(referrer, candidates).map(referencedResource => referencedResource.object)
 }
 
 /** Represents the namespace of cluster-scoped objects. */

@@ -22,14 +22,14 @@ export function applyReplacements(resources: readonly Resource[], patch: Patch, 
   const { root } = patch
   if (!root) return resources.map(resource => withUnknownChange(resource, folder))
   const replacements = root.type === 'sequence' ? root.items.map(({ value }) => value) : [root]
-  return replacements.reduce((before, node) => {
-    const value = readSource(createReader(node, []), before)
-    const results = getResultCache(node)(value?.key ?? '')
-    return before.map(resource => {
-      const changed =
-        results.get(resource) ?? replaceTargets(resource, createReader(node, []), value?.node, { patch, folder })
-      results.set(resource, changed)
-      return changed
+  return replacements.reduce((currentResources, node) => {
+    const value = readSource(createReader(node, []), currentResources)
+    const resultCache = getResultCache(node)(value?.key ?? '')
+    return currentResources.map(resource => {
+      const replacedResource =
+        resultCache.get(resource) ?? replaceTargets(resource, createReader(node, []), value?.node, { patch, folder })
+      resultCache.set(resource, replacedResource)
+      return replacedResource
     })
   }, resources)
 }
@@ -45,13 +45,14 @@ function readSource(
   replacement: StructReader,
   resources: readonly Resource[],
 ): { node: Node; key: string } | undefined {
-  const given = replacement.optionalText('sourceValue')
-  if (given !== undefined) return { node: createScalarNode(given), key: JSON.stringify(given) }
+  const literalValue = replacement.optionalText('sourceValue')
+  if (literalValue !== undefined) return { node: createScalarNode(literalValue), key: JSON.stringify(literalValue) }
   const source = structAt(replacement, 'source')
-  const [match, ...others] = resources.filter(
+  const [match, ...otherMatches] = resources.filter(
     resource => resource.optional === undefined && matchesSource(resource, source),
   )
-  if (!match || others.length > 0 || match.object.kind === 'Secret' || !isFinalObject(match.object)) return undefined
+  if (!match || otherMatches.length > 0 || match.object.kind === 'Secret' || !isFinalObject(match.object))
+    return undefined
   const field = fieldAt(match.object.root, splitPath(source.text('fieldPath') || 'metadata.name'))
   const node = field && partOfField(field, structAt(source, 'options'))
   return node && { node, key: JSON.stringify(nodeToValue(node)) }
@@ -127,20 +128,22 @@ function replaceTargets(
   value: Node | undefined,
   origin: Origin,
 ): Resource {
-  let changed = resource
+  let currentResource = resource
   for (const patchTarget of replacement.structs('targets')) {
-    const isSelected = isSelectedBy(patchTarget, changed)
+    const isSelected = isSelectedBy(patchTarget, currentResource)
     if (isSelected === false) continue
     const paths = patchTarget.given('fieldPaths') ? patchTarget.texts('fieldPaths') : ['metadata.name']
     for (const path of paths) {
-      const written =
+      const updatedResource =
         isSelected && value
-          ? withField(changed, splitPath(path), value, structAt(patchTarget, 'options'), origin)
+          ? withField(currentResource, splitPath(path), value, structAt(patchTarget, 'options'), origin)
           : undefined
-      changed = written ?? (canFieldMatter(changed, path) ? withUnknownChange(changed, origin.folder) : changed)
+      currentResource =
+        updatedResource ??
+        (canFieldMatter(currentResource, path) ? withUnknownChange(currentResource, origin.folder) : currentResource)
     }
   }
-  return changed
+  return currentResource
 }
 
 /**

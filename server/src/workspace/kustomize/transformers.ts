@@ -37,14 +37,14 @@ export function applyTransformer(resource: Resource, { root }: Patch, folder: st
       specs.map(spec => spec.text('path')),
       folder,
     )
-  const key = METADATA_TRANSFORMERS.get(kind)
-  if (key === undefined) return withUnknownChange(resource, folder)
-  const isOfMetadata = (spec: StructReader) => spec.text('path') === `metadata/${key}`
-  if (specs.some(spec => !isOfMetadata(spec) && canFieldMatter(resource, spec.text('path'))))
+  const metadataKey = METADATA_TRANSFORMERS.get(kind)
+  if (metadataKey === undefined) return withUnknownChange(resource, folder)
+  const targetsMetadata = (spec: StructReader) => spec.text('path') === `metadata/${metadataKey}`
+  if (specs.some(spec => !targetsMetadata(spec) && canFieldMatter(resource, spec.text('path'))))
     return withUnknownChange(resource, folder)
-  const exists = createReader(resource.object.root, []).struct('metadata')?.given(key)
-  if (!specs.some(spec => isOfMetadata(spec) && (exists || spec.bool('create')))) return resource
-  return withRoot(resource, withMetadata(resource.object.root, key, [...transformer.textMap(key)]))
+  const hasMetadataField = createReader(resource.object.root, []).struct('metadata')?.given(metadataKey)
+  if (!specs.some(spec => targetsMetadata(spec) && (hasMetadataField || spec.bool('create')))) return resource
+  return withRoot(resource, withMetadata(resource.object.root, metadataKey, [...transformer.textMap(metadataKey)]))
 }
 
 const FIELD_LISTS = [

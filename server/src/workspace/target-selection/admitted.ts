@@ -48,19 +48,24 @@ const createStore = ({ deployed, manifests, anyPolicy }: Cluster) =>
         )
       // Answers about volume mounts report a rejected CSIDriver themselves.
       const isRejected = (object: KubernetesObject) =>
-        analyzer.id !== 'csi-driver' && !object.isStored && object.memo(createRejectionTest)(analyzer)(settings)
+        analyzer.id !== 'csi-driver' &&
+        !object.isFromLiveCluster &&
+        object.memo(createRejectionTest)(analyzer)(settings)
       const rejected = objects.filter(isRejected)
       const asIfAccepted = clusterOf(latestObjects(objects))
-      const valid =
+      const storedObjects =
         rejected.length > 0
           ? latestObjects(objects.filter(object => !isRejected(object)))
           : asIfAccepted.policies.map(({ object }) => object)
-      const isValid = new Set(valid)
-      const validNames = new Set(rejected.length > 0 ? valid.map(object => object.memo(identityInFile)) : [])
-      const leftOut = new Set(objects.filter(object => !isValid.has(object)))
-      const inEffect = (object: KubernetesObject) => {
-        if (isValid.has(object)) return [object]
-        return isRejected(object) && !validNames.has(object.memo(identityInFile) ?? '')
+      const storedSet = new Set(storedObjects)
+      const storedIdentities = new Set(
+        rejected.length > 0 ? storedObjects.map(object => object.memo(identityInFile)) : [],
+      )
+      const leftOut = new Set(objects.filter(object => !storedSet.has(object)))
+      // A rejected role without a valid duplicate becomes an empty role, because a missing role would count as unknown.
+      const toEffectiveObjects = (object: KubernetesObject) => {
+        if (storedSet.has(object)) return [object]
+        return isRejected(object) && !storedIdentities.has(object.memo(identityInFile) ?? '')
           ? object.memo(withoutEffect)
           : []
       }
@@ -68,7 +73,7 @@ const createStore = ({ deployed, manifests, anyPolicy }: Cluster) =>
         asIfAccepted,
         rejected,
         leftOut,
-        accepted: rejected.length > 0 ? clusterOf(objects.flatMap(inEffect)) : asIfAccepted,
+        accepted: rejected.length > 0 ? clusterOf(objects.flatMap(toEffectiveObjects)) : asIfAccepted,
       }
     }),
   )
@@ -108,14 +113,14 @@ function withoutEffect(object: KubernetesObject): KubernetesObject[] {
  * for the same role, because kube-apiserver rejects changes to roleRef.
  */
 function latestObjects(objects: readonly KubernetesObject[]): KubernetesObject[] {
-  const last = new Map<string | undefined, KubernetesObject>()
+  const latestByIdentity = new Map<string | undefined, KubernetesObject>()
   for (const object of objects) {
     const identity = object.memo(identityInFile)
-    const stored = identity === undefined ? undefined : last.get(identity)
-    if (!stored || roleRefOf(stored) === roleRefOf(object)) last.set(identity, object)
+    const earlierObject = identity === undefined ? undefined : latestByIdentity.get(identity)
+    if (!earlierObject || roleRefOf(earlierObject) === roleRefOf(object)) latestByIdentity.set(identity, object)
   }
   return objects.filter(
-    object => object.memo(identityInFile) === undefined || last.get(object.memo(identityInFile)) === object,
+    object => object.memo(identityInFile) === undefined || latestByIdentity.get(object.memo(identityInFile)) === object,
   )
 }
 
@@ -150,7 +155,7 @@ const createValidation = (cluster: Cluster) =>
     memoize((settings: string) =>
       onceTask(function* () {
         for (const [i, object] of cluster.deployed(analyzer).objects.entries()) {
-          if (!object.isStored) object.memo(createRejectionTest)(analyzer)(settings)
+          if (!object.isFromLiveCluster) object.memo(createRejectionTest)(analyzer)(settings)
           if (i % 20 === 19) yield
         }
         cluster.memo(createStore)(analyzer)(settings)

@@ -64,9 +64,12 @@ function listUses(object: KubernetesObject): AccountUse[] {
  * Finds the bindings of the service accounts that changed workloads and token Secrets use. A chart can be installed in
  * any namespace, so its accounts match by name alone.
  */
-function findBindingsOfAccounts(changed: readonly DeployedObject[], targets: readonly Target[]): Set<KubernetesObject> {
+function findBindingsOfAccounts(
+  changedObjects: readonly DeployedObject[],
+  targets: readonly Target[],
+): Set<KubernetesObject> {
   const accounts = new Set(
-    changed.flatMap(({ object, target }) =>
+    changedObjects.flatMap(({ object, target }) =>
       listUses(object).map(({ namespace, account }) =>
         account !== 'default' && isAssumedNamespace(namespace, target) ? account : `${namespace}/${account}`,
       ),
@@ -99,14 +102,15 @@ function createRbacChangeTest(changed: readonly KubernetesObject[], targets: rea
  * Creates a predicate that matches the workloads and Namespaces that a changed policy refers to. It also matches
  * policies that refer to a changed workload or Namespace, or to pods that a changed policy selects.
  */
-function createNetworkChangeTest(changed: readonly DeployedObject[]): (candidate: DeployedObject) => boolean {
-  const policies = changed.filter(({ object }) => isNetworkPolicy(object))
+function createNetworkChangeTest(changedObjects: readonly DeployedObject[]): (candidate: DeployedObject) => boolean {
+  const policies = changedObjects.filter(({ object }) => isNetworkPolicy(object))
   const selectedPods = policies.flatMap(policy =>
     listWorkloads(policy.target).filter(workload => canSelect(policy, workload)),
   )
-  const affected = [...changed.filter(({ object }) => isSelectable(object)), ...new Set(selectedPods)]
+  const affectedObjects = [...changedObjects.filter(({ object }) => isSelectable(object)), ...new Set(selectedPods)]
   return candidate => {
-    if (isNetworkPolicy(candidate.object)) return affected.some(selectable => refersTo(candidate, selectable))
+    if (isNetworkPolicy(candidate.object))
+      return affectedObjects.some(affectedObject => refersTo(candidate, affectedObject))
     return isSelectable(candidate.object) && policies.some(policy => refersTo(policy, candidate))
   }
 }

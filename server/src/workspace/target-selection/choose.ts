@@ -10,23 +10,25 @@ import { canSelectEnd, describeEnd, isInNamespace, listNetworkPolicies } from '.
 import { hasAnyParticipant, isAboutEverything, mayHaveParticipant, type Query } from './query.ts'
 
 /**
- * Returns the first non-empty list among: the targets that the user selected, the targets that have or may have a
- * participant, and the targets with a role or policy that can decide the query. If all are empty, the query gets no
- * verdict.
+ * Picks the charts, overlays and folders that a query is about. Takes those that the user selected, or else those that
+ * may define its user or pods, or else those with a role or policy that can decide it, preferably in its namespaces. If
+ * the result is empty, the query gets no verdict.
  */
-export function chooseTargets(listed: ListedTargets, query: Query): readonly Target[] {
-  if (listed.selected.length > 0) return listed.selected
-  const targets = listed.targets.filter(isEnabled)
-  const withParticipant = targets.filter(
+export function chooseTargets(candidates: ListedTargets, query: Query): readonly Target[] {
+  if (candidates.selected.length > 0) return candidates.selected
+  const targets = candidates.targets.filter(isEnabled)
+  const participantTargets = targets.filter(
     target =>
       hasAnyParticipant(target, query) ||
       query.participants.some(participant => mayHaveParticipant(target, participant)),
   )
-  if (withParticipant.length > 0) return withParticipant
-  const isOpen = ({ files }: Target) => files.has(listed.openFile ?? '')
-  const deciding = targets.filter(target => canDecide(target, query))
-  const nearby = deciding.filter(target => isOpen(target) || !isOnlyInOtherNamespaces(target, query))
-  return nearby.length > 0 ? nearby : deciding
+  if (participantTargets.length > 0) return participantTargets
+  const hasOpenFile = ({ files }: Target) => files.has(candidates.openFile ?? '')
+  const policyTargets = targets.filter(target => canDecide(target, query))
+  const nearbyPolicyTargets = policyTargets.filter(
+    target => hasOpenFile(target) || !isOnlyInOtherNamespaces(target, query),
+  )
+  return nearbyPolicyTargets.length > 0 ? nearbyPolicyTargets : policyTargets
 }
 
 /**

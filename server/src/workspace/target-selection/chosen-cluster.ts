@@ -64,21 +64,22 @@ function createClusterStore(_: Snapshot) {
 }
 
 /**
- * Maps each object of the targets to its source path. Among duplicates the first target wins, and optional parts have
- * the lowest precedence. Duplicate Namespaces are all kept, because their labels are merged.
+ * Maps each object to the path of the chart, overlay or folder that provides it. A disabled object only counts if its
+ * `optional` path is in `enabledPaths`, and then has the lowest precedence. Among duplicates the first target wins, but
+ * Namespaces are all kept, because their labels are merged.
  */
-function mapObjectsToSources(targets: readonly Target[], parts: readonly string[]): ChosenCluster['sources'] {
+function mapObjectsToSources(targets: readonly Target[], enabledPaths: readonly string[]): ChosenCluster['sources'] {
   const sources = new Map<KubernetesObject, string>()
-  const owners = new Map<string | undefined, string>()
+  const sourcesByIdentity = new Map<string | undefined, string>()
   const add = ({ object }: Resource, source: string) => {
     const identity = object.kind === 'Namespace' ? undefined : object.memo(identifyInCluster)
-    if (identity !== undefined && (owners.get(identity) ?? source) !== source) return
-    owners.set(identity, source)
+    if (identity !== undefined && (sourcesByIdentity.get(identity) ?? source) !== source) return
+    sourcesByIdentity.set(identity, source)
     sources.set(object, source)
   }
   for (const { resources, path } of targets)
     for (const resource of resources) if (resource.optional === undefined) add(resource, path)
-  for (const resource of parts.length > 0 ? targets.flatMap(({ resources }) => resources) : [])
-    if (resource.optional !== undefined && parts.includes(resource.optional)) add(resource, resource.optional)
+  for (const resource of enabledPaths.length > 0 ? targets.flatMap(({ resources }) => resources) : [])
+    if (resource.optional !== undefined && enabledPaths.includes(resource.optional)) add(resource, resource.optional)
   return sources
 }

@@ -55,52 +55,59 @@ export interface TargetSelection {
   fallbacks(): Task<ChosenCluster[]>
 }
 
-/** Runs the five steps described at the top of this file. Each `yield` lets the language server handle other work. */
-export function* selectTargets(snapshot: Snapshot, asked: Query, options: ExplainOptions): Task<TargetSelection> {
-  const listed = yield* listWithOpenFile(snapshot, asked, options)
-  const query = withAddressesResolved(asked, listed.targets)
-  const chosen = chooseTargets(listed, query)
+/**
+ * Decides which charts, overlays and folders a query is evaluated against, and groups them into alternative clusters,
+ * such as dev and prod. The top of this file has an example. Each `yield` lets the language server handle other work.
+ */
+export function* selectTargets(
+  snapshot: Snapshot,
+  originalQuery: Query,
+  options: ExplainOptions,
+): Task<TargetSelection> {
+  const candidates = yield* listWithOpenFile(snapshot, originalQuery, options)
+  const query = withAddressesResolved(originalQuery, candidates.targets)
+  const chosenTargets = chooseTargets(candidates, query)
   yield
-  const ranking = rankTargets(listed, chosen, query)
+  const ranking = rankTargets(candidates, chosenTargets, query)
   yield
   const { groups, isComplete } = yield* groupTargets(ranking, query)
-  const compared = findGroupsToCompare(groups, query)
+  const groupsToCompare = findGroupsToCompare(groups, query)
   yield
 
-  const [first] = compared
-  const enabled = listed.targets.filter(isEnabled)
-  const searchNextTo = (shown: TargetGroup) => {
-    const unasked = first ? without(listed.targets, [...shown, ...compared.flat()]) : []
-    return { unasked, shown, ranking, query }
+  const [firstGroup] = groupsToCompare
+  const enabledTargets = candidates.targets.filter(isEnabled)
+  const createLeftOutSearch = (shown: TargetGroup) => {
+    const unevaluatedTargets = firstGroup ? without(candidates.targets, [...shown, ...groupsToCompare.flat()]) : []
+    return { unasked: unevaluatedTargets, shown, ranking, query }
   }
   return {
-    clusters: (first ? compared : [enabled]).map(group => joinGroup(snapshot, group)),
-    isEmpty: first === undefined,
+    clusters: (firstGroup ? groupsToCompare : [enabledTargets]).map(group => joinGroup(snapshot, group)),
+    isEmpty: firstGroup === undefined,
     isComplete,
-    selected: listed.selected,
-    entryPoints: enabled.filter(isEntryPoint),
-    leftOut: shown => findLeftOut(searchNextTo(shown.targets)),
+    selected: candidates.selected,
+    entryPoints: enabledTargets.filter(isEntryPoint),
+    leftOut: shown => findLeftOut(createLeftOutSearch(shown.targets)),
     *fallbacks() {
-      if (!first || listed.selected.length > 0) return []
-      return (yield* findFallbackGroups(searchNextTo(first))).map(group => joinGroup(snapshot, group))
+      if (!firstGroup || candidates.selected.length > 0) return []
+      return (yield* findFallbackGroups(createLeftOutSearch(firstGroup))).map(group => joinGroup(snapshot, group))
     },
   }
 }
 
 /**
- * Runs step 1. The service account in a pasted error decides which files are meant, so the open file is ignored if its
- * target lacks that account and another target has it.
+ * Lists the candidate charts, overlays and folders for a query. The service account in a pasted error decides which
+ * files are meant, so the editor's open file is ignored if its target lacks that account and another target has it.
  */
 function* listWithOpenFile(snapshot: Snapshot, query: Query, options: ExplainOptions): Task<ListedTargets> {
-  const listed = yield* listTargetsFor(snapshot, query, options)
-  const { openFile } = listed
-  const isPasted = query.request && 'wasDenied' in query.request && query.request.wasDenied
+  const candidates = yield* listTargetsFor(snapshot, query, options)
+  const { openFile } = candidates
+  const isPastedError = query.request && 'wasDenied' in query.request && query.request.wasDenied
   const account = query.participants.find(({ type }) => type === 'account')
-  if (openFile === undefined || !isPasted || !account) return listed
+  if (openFile === undefined || !isPastedError || !account) return candidates
   const hasAccount = (target: Target) => hasParticipant(target, account)
-  if (listed.targets.some(target => target.files.has(openFile) && hasAccount(target))) return listed
-  const withoutOpenFile = yield* listTargetsFor(snapshot, query, { ...options, openFile: undefined })
-  return withoutOpenFile.targets.some(hasAccount) ? withoutOpenFile : listed
+  if (candidates.targets.some(target => target.files.has(openFile) && hasAccount(target))) return candidates
+  const candidatesIgnoringOpenFile = yield* listTargetsFor(snapshot, query, { ...options, openFile: undefined })
+  return candidatesIgnoringOpenFile.targets.some(hasAccount) ? candidatesIgnoringOpenFile : candidates
 }
 
 /** Builds the cluster for a group, with the optional parts that step 1 enabled. */
@@ -112,8 +119,8 @@ export const joinGroup = (snapshot: Snapshot, group: TargetGroup): ChosenCluster
   )
 
 /**
- * Runs step 5: keeps the groups that have the most participants. For example, an overlay with both ends of a connection
- * wins over an overlay with one end. Ties are broken by the participants that gaps may contain.
+ * Keeps the candidate clusters that define the most of the query's users and pods. For example, an overlay with both
+ * ends of a connection wins over an overlay with one end. Ties are broken by what unreadable sources may define.
  */
 function findGroupsToCompare(groups: readonly TargetGroup[], query: Query): TargetGroup[] {
   const participants = query.participants.filter(isNamedParticipant)
@@ -121,15 +128,15 @@ function findGroupsToCompare(groups: readonly TargetGroup[], query: Query): Targ
     participants.filter(participant => group.some(target => has(target, participant))).length
   const keepMost = (candidates: readonly TargetGroup[], has: ParticipantTest) => {
     const counts = candidates.map(group => countParticipants(group, has))
-    const most = Math.max(...counts)
-    return candidates.filter((_, i) => counts[i] === most)
+    const maxCount = Math.max(...counts)
+    return candidates.filter((_, i) => counts[i] === maxCount)
   }
   const canHave: ParticipantTest = (target, participant) =>
     hasParticipant(target, participant) || mayHaveParticipant(target, participant)
-  const best = keepMost(keepMost(groups, hasParticipant), canHave)
+  const bestGroups = keepMost(keepMost(groups, hasParticipant), canHave)
   // A group without a binding is still evaluated, because the missing binding can be the bug. Sort it last, so that it
   // is not shown or edited first.
-  return best.sort((a, b) => countParticipants(b, bindsAccount) - countParticipants(a, bindsAccount))
+  return bestGroups.sort((a, b) => countParticipants(b, bindsAccount) - countParticipants(a, bindsAccount))
 }
 
 type ParticipantTest = (target: Target, participant: Participant) => boolean

@@ -67,16 +67,20 @@ export const createDefinitionLister = (isRead: ReadTest): ListDefinitions =>
     target.source === 'files' ? listDefinitions(target, object => isRead(object, target)) : listAllDefinitions(target),
   )
 
-function listDefinitions({ path, resources }: Definer, counts: (object: KubernetesObject) => boolean): Definitions {
-  const applied = resources.filter(({ optional }) => optional === undefined)
-  const boundAccounts = new Set(applied.flatMap(({ object }) => object.memo(listBoundAccounts)))
+/**
+ * Collects the conflict keys of a chart, overlay or folder. Two targets cannot share a cluster if they have different
+ * values for the same key, as when both define the Role shop/reader.
+ */
+function listDefinitions({ path, resources }: Definer, isRelevant: (object: KubernetesObject) => boolean): Definitions {
+  const enabledResources = resources.filter(({ optional }) => optional === undefined)
+  const boundAccounts = new Set(enabledResources.flatMap(({ object }) => object.memo(listBoundAccounts)))
   // A ServiceAccount only conflicts if both targets also bind it. That indicates two installations, even if the
   // bindings have different names.
   const isUnboundAccount = (object: KubernetesObject) =>
     object.kind === 'ServiceAccount' && !boundAccounts.has(readObjectName(object).name)
   return new Map(
-    applied
-      .filter(({ object }) => !isUnboundAccount(object) && counts(object))
+    enabledResources
+      .filter(({ object }) => !isUnboundAccount(object) && isRelevant(object))
       .flatMap(resource => defineResource(resource, path)),
   )
 }
@@ -87,7 +91,10 @@ function listBoundAccounts({ kind, root }: KubernetesObject): string[] {
   return subjects.filter(subject => subject.text('kind') === 'ServiceAccount').map(subject => subject.text('name'))
 }
 
-/** Returns the conflict keys and values of one resource (see `Definitions`). `path` is the path of its target. */
+/**
+ * Returns the conflict keys of one resource. Two targets conflict if they have different values for a key. The value is
+ * usually the target's `path`, so even identical copies of an object conflict.
+ */
 function defineResource({ object, names }: Resource, path: string): [key: string, value: string][] {
   const identity = object.memo(identifyInCluster)
   if (identity === undefined) return accountsOfOperator(object).map(account => [`ServiceAccount ${account}`, path])
@@ -130,14 +137,14 @@ export function createRepetitionTest(
   originals: readonly Target[],
   definitionsOf: ListDefinitions = listAllDefinitions,
 ): (target: Target) => boolean {
-  const defined = groupBy(
+  const definitionsByKey = groupBy(
     originals.flatMap(original => [...definitionsOf(original)]),
     ([key]) => key,
   )
   return target =>
     [...definitionsOf(target)].some(
       ([key, value]) =>
-        !key.startsWith(NAMESPACE_LABEL) && defined.get(key)?.some(([, otherValue]) => otherValue !== value),
+        !key.startsWith(NAMESPACE_LABEL) && definitionsByKey.get(key)?.some(([, otherValue]) => otherValue !== value),
     )
 }
 
@@ -169,7 +176,7 @@ interface Search<T> {
   /** Default: every object counts. */
   definitionsOf?: ListDefinitions<T>
   /** Default: as many as fit into memory. */
-  mostSets?: number
+  maxSets?: number
 }
 
 /**
@@ -181,28 +188,28 @@ export function* findCompatibleSets<T extends Definer>(
   search: Search<T> = {},
 ): Task<CompatibleSets<T>> {
   if (targets.length < 2) return { sets: [[...targets]], isComplete: true }
-  const { isRelevant = () => false, definitionsOf = listAllDefinitions, mostSets = mostSetsFor(targets) } = search
+  const { isRelevant = () => false, definitionsOf = listAllDefinitions, maxSets = mostSetsFor(targets) } = search
   const definitions = withParallelFolders(
     new Map(yield* flatMapTask(targets, target => [[target, definitionsOf(target)] as const])),
   )
-  const mostCombinations = Math.min(mostSets, INPUT_LIMITS.clusters)
-  const combinations = yield* findAllSets(targets.filter(isRelevant), definitions, mostCombinations)
-  const left = new Set(targets)
+  const maxCombinations = Math.min(maxSets, INPUT_LIMITS.clusters)
+  const combinations = yield* findAllSets(targets.filter(isRelevant), definitions, maxCombinations)
+  const unassignedTargets = new Set(targets)
   const sets: T[][] = []
-  const addSet = (first: Iterable<T>) => {
-    const set = takeCompatible([...first, ...targets], definitions)
-    for (const target of set) left.delete(target)
+  const addSet = (seedTargets: Iterable<T>) => {
+    const set = takeCompatible([...seedTargets, ...targets], definitions)
+    for (const target of set) unassignedTargets.delete(target)
     sets.push(targets.filter(target => set.has(target)))
   }
   for (const combination of combinations.sets.filter(({ length }) => length > 0)) {
     addSet(combination)
     yield
   }
-  while (left.size > 0 && sets.length < mostSets) {
-    addSet(left)
+  while (unassignedTargets.size > 0 && sets.length < maxSets) {
+    addSet(unassignedTargets)
     yield
   }
-  return { sets, isComplete: combinations.isComplete && left.size === 0 }
+  return { sets, isComplete: combinations.isComplete && unassignedTargets.size === 0 }
 }
 
 const mostSetsFor = (targets: readonly Definer[]): number =>
@@ -210,40 +217,44 @@ const mostSetsFor = (targets: readonly Definer[]): number =>
 
 /** Greedily picks each target that does not conflict with a target picked earlier. */
 function takeCompatible<T>(targets: readonly T[], definitions: ReadonlyMap<T, Definitions>): Set<T> {
-  const defined = new Map<string, string>()
-  const taken = new Set<T>()
+  const valuesByKey = new Map<string, string>()
+  const pickedTargets = new Set<T>()
   for (const target of new Set(targets)) {
     const pairs = [...(definitions.get(target) ?? [])]
-    if (pairs.some(([key, value]) => (defined.get(key) ?? value) !== value)) continue
-    for (const [key, value] of pairs) defined.set(key, value)
-    taken.add(target)
+    if (pairs.some(([key, value]) => (valuesByKey.get(key) ?? value) !== value)) continue
+    for (const [key, value] of pairs) valuesByKey.set(key, value)
+    pickedTargets.add(target)
   }
-  return taken
+  return pickedTargets
 }
 
 /** Enumerates the maximal independent sets of the conflict graph, using the Bron-Kerbosch algorithm with pivoting. */
 function* findAllSets<T>(
   targets: readonly T[],
   definitions: ReadonlyMap<T, Definitions>,
-  most: number,
+  maxSets: number,
 ): Task<CompatibleSets<T>> {
   const conflicts = findConflicts(targets, definitions)
   const haveConflict = (a: T, b: T) => conflicts.get(a)?.has(b) === true
   const sets: T[][] = []
   // Also limit the steps, because dead ends take time without producing a set.
-  let steps = most * most
+  let remainingSteps = maxSets * maxSets
 
-  function* extend(taken: readonly T[], open: readonly T[], tried: readonly T[]): Task<boolean> {
-    const [pivot] = [...tried, ...open]
-    if (pivot === undefined) return sets.push([...taken]) <= most
-    if (--steps < 0) return false
+  // Returns false if a limit stopped the search.
+  function* extend(currentSet: readonly T[], candidates: readonly T[], excludedTargets: readonly T[]): Task<boolean> {
+    const [pivot] = [...excludedTargets, ...candidates]
+    if (pivot === undefined) return sets.push([...currentSet]) <= maxSets
+    if (--remainingSteps < 0) return false
     yield
-    const done: T[] = []
-    for (const target of open.filter(candidate => candidate === pivot || haveConflict(candidate, pivot))) {
+    const visitedTargets: T[] = []
+    for (const target of candidates.filter(candidate => candidate === pivot || haveConflict(candidate, pivot))) {
       const fits = (candidate: T) => candidate !== target && !haveConflict(candidate, target)
-      const next = open.filter(candidate => fits(candidate) && !done.includes(candidate))
-      if (!(yield* extend([...taken, target], next, [...tried, ...done].filter(fits)))) return false
-      done.push(target)
+      const nextCandidates = candidates.filter(candidate => fits(candidate) && !visitedTargets.includes(candidate))
+      if (
+        !(yield* extend([...currentSet, target], nextCandidates, [...excludedTargets, ...visitedTargets].filter(fits)))
+      )
+        return false
+      visitedTargets.push(target)
     }
     return true
   }
@@ -253,7 +264,7 @@ function* findAllSets<T>(
     targets.filter(target => conflicts.has(target)),
     [],
   )
-  return { sets: sets.slice(0, most), isComplete }
+  return { sets: sets.slice(0, maxSets), isComplete }
 }
 
 /** Builds the conflict graph as an adjacency map. Targets without conflicts are omitted. */
@@ -265,9 +276,9 @@ function findConflicts<T>(targets: readonly T[], definitions: ReadonlyMap<T, Def
   for (const sameKey of groupBy(allDefinitions, ({ key }) => key).values()) {
     if (sameKey.every(({ value }) => value === sameKey[0]?.value)) continue
     for (const { target, value } of sameKey) {
-      const known = conflicts.get(target) ?? new Set()
-      for (const definition of sameKey) if (definition.value !== value) known.add(definition.target)
-      conflicts.set(target, known)
+      const conflictingTargets = conflicts.get(target) ?? new Set()
+      for (const definition of sameKey) if (definition.value !== value) conflictingTargets.add(definition.target)
+      conflicts.set(target, conflictingTargets)
     }
   }
   return conflicts
@@ -281,21 +292,23 @@ function findConflicts<T>(targets: readonly T[], definitions: ReadonlyMap<T, Def
 function withParallelFolders<T extends Definer>(definitions: ReadonlyMap<T, Definitions>): ReadonlyMap<T, Definitions> {
   const firstDefinitions = new Map<string, { target: T; value: string }>()
   // Maps each folder to the first folder of its mutually exclusive set.
-  const firstParallels = new Map<string, string>()
+  const representatives = new Map<string, string>()
   for (const [target, pairs] of definitions) {
     for (const [key, value] of pairs) {
-      const first = firstDefinitions.get(key) ?? { target, value }
-      firstDefinitions.set(key, first)
-      const [earlier, later] = first.value === value ? [] : findDivergingFolders(first.target.path, target.path)
-      if (earlier === undefined || later === undefined) continue
-      const firstParallel = firstParallels.get(earlier) ?? firstParallels.get(later) ?? earlier
-      for (const folder of [earlier, later]) if (!firstParallels.has(folder)) firstParallels.set(folder, firstParallel)
+      const firstDefinition = firstDefinitions.get(key) ?? { target, value }
+      firstDefinitions.set(key, firstDefinition)
+      const [earlierFolder, laterFolder] =
+        firstDefinition.value === value ? [] : findDivergingFolders(firstDefinition.target.path, target.path)
+      if (earlierFolder === undefined || laterFolder === undefined) continue
+      const representative = representatives.get(earlierFolder) ?? representatives.get(laterFolder) ?? earlierFolder
+      for (const folder of [earlierFolder, laterFolder])
+        if (!representatives.has(folder)) representatives.set(folder, representative)
     }
   }
-  if (firstParallels.size === 0) return definitions
+  if (representatives.size === 0) return definitions
   const defineFolders = ({ path }: T) =>
     listPathPrefixes(path).flatMap(folder =>
-      firstParallels.has(folder) ? [[`folder ${firstParallels.get(folder)}`, folder] as const] : [],
+      representatives.has(folder) ? [[`folder ${representatives.get(folder)}`, folder] as const] : [],
     )
   return new Map(Array.from(definitions, ([target, pairs]) => [target, new Map([...pairs, ...defineFolders(target)])]))
 }

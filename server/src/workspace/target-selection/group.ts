@@ -37,18 +37,26 @@ function joinEntryPoints(groups: readonly TargetGroup[], entryPoints: readonly T
 const includesAny = (group: TargetGroup, targets: readonly Target[]): boolean =>
   targets.some(target => group.includes(target))
 
-/** Groups the winners that are not entry points, together with the other targets that are relevant to the query. */
-function* groupRest({ winners, others, required, joinedEntryPoints }: Ranking, query: Query): Task<Grouping> {
-  const isRest = (target: Target) => !isEntryPoint(target)
-  const chosen = winners.filter(isRest)
-  if (chosen.length === 0) return { groups: [], isComplete: true }
-  const isRead = createReadTest([...joinedEntryPoints, ...chosen, ...others], query)
+/**
+ * Groups the chosen charts, overlays and folders that Flux or Argo CD does not deploy into clusters without conflicts.
+ * Other targets join them if the query reads one of their objects, such as a shared ClusterRole.
+ */
+function* groupRest(
+  { winners, others: otherTargets, required: openFileTargets, joinedEntryPoints }: Ranking,
+  query: Query,
+): Task<Grouping> {
+  const isOutsideGitOps = (target: Target) => !isEntryPoint(target)
+  const chosenTargets = winners.filter(isOutsideGitOps)
+  if (chosenTargets.length === 0) return { groups: [], isComplete: true }
+  const isRead = createReadTest([...joinedEntryPoints, ...chosenTargets, ...otherTargets], query)
   const isRelevant = createRelevanceTest(query, isRead)
-  // The earlier target wins a conflict, so list required and chosen targets first.
-  const targets = [...new Set([...required.filter(isRest), ...chosen, ...others.filter(isRelevant)])]
+  // The earlier target wins a conflict, so list the targets with the open file and the chosen targets first.
+  const targets = [
+    ...new Set([...openFileTargets.filter(isOutsideGitOps), ...chosenTargets, ...otherTargets.filter(isRelevant)]),
+  ]
   const { sets, isComplete } = yield* findCompatibleSets(targets, {
     definitionsOf: createDefinitionLister(isRead),
-    // For a list, it is enough that each target is in one cluster.
+    // A request tries every combination. For a list, it is enough that each target is in one cluster.
     ...(query.request && { isRelevant }),
   })
   return { groups: sets, isComplete }

@@ -14,53 +14,57 @@ import { type DeclaredParticipant, findMatches, listDeclaredParticipants } from 
 import { isAccountOrPods, type Query } from './query.ts'
 
 /**
- * Lists an included kustomization as its own target if it defines the query's service account or workload in the
- * query's namespace, and no including target has an account or workload there. It then replaces the including targets.
+ * Replaces overlays with their base if only the base matches the query. For example, the query names the service
+ * account shop/web, the base defines it, and the overlays that include the base move everything out of the namespace
+ * shop.
  */
 export function* withIncludedKustomizations(
   snapshot: Snapshot,
-  built: readonly Target[],
+  builtTargets: readonly Target[],
   { participants }: Query,
 ): Task<readonly Target[]> {
-  let listed = built
+  let targets = builtTargets
   for (const participant of participants.filter(participant => isAccountOrPods(participant) && participant.namespace)) {
-    const uncovered = yield* findHiddenKustomizations(snapshot, listed, participant)
-    const isReplaced = (target: Target) => uncovered.some(inner => includes(target, inner))
-    if (uncovered.length > 0) listed = [...listed.filter(target => !isReplaced(target)), ...uncovered]
+    const hiddenBases = yield* findHiddenKustomizations(snapshot, targets, participant)
+    const isReplaced = (target: Target) => hiddenBases.some(base => includes(target, base))
+    if (hiddenBases.length > 0) targets = [...targets.filter(target => !isReplaced(target)), ...hiddenBases]
   }
-  return listed
+  return targets
 }
 
 /**
- * Finds the outermost included kustomizations that define a participant that the including overlays move to another
- * namespace.
+ * Finds the outermost bases that define a service account or pod in the queried namespace, while the overlays that
+ * include them move it elsewhere.
  */
 function* findHiddenKustomizations(
   snapshot: Snapshot,
-  built: readonly Target[],
+  builtTargets: readonly Target[],
   participant: Participant,
 ): Task<Target[]> {
   const project = snapshot.project()
+  // A binding's subject (`isBound`) and a Service (`selector`) only refer to accounts and pods, and do not define them.
   const isInNamespace = ({ namespace, isBound, selector }: DeclaredParticipant) =>
     namespace === participant.namespace && !isBound && !selector
-  const enabled = built.filter(isEnabled)
-  const keeping = enabled.filter(target => isEntryPoint(target) || listDeclaredParticipants(target).some(isInNamespace))
-  const overlays = enabled.filter(target => target.source === 'kustomization' && !keeping.includes(target))
+  const enabledTargets = builtTargets.filter(isEnabled)
+  const targetsToKeep = enabledTargets.filter(
+    target => isEntryPoint(target) || listDeclaredParticipants(target).some(isInNamespace),
+  )
+  const overlays = enabledTargets.filter(target => target.source === 'kustomization' && !targetsToKeep.includes(target))
   const paths = new Set(overlays.flatMap(({ files }) => [...files].filter(isKustomization)))
   const candidates = [...paths]
-    .filter(path => !keeping.some(({ files }) => files.has(path)))
+    .filter(path => !targetsToKeep.some(({ files }) => files.has(path)))
     .flatMap(path => project.kustomizationAt(resolvePath(path, '..')) ?? [])
     .filter(
-      inner =>
-        project.isTaken(inner.folder) &&
-        !inner.isComponent &&
-        mentionsNamespace(inner, participant.namespace ?? '', project),
+      base =>
+        project.isIncluded(base.folder) &&
+        !base.isComponent &&
+        mentionsNamespace(base, participant.namespace ?? '', project),
     )
   const { buildIncluded } = yield* snapshot.targets()
-  const defining = (yield* mapTask(candidates, buildIncluded)).filter(inner =>
-    findMatches(participant, inner).some(isInNamespace),
+  const definingBases = (yield* mapTask(candidates, buildIncluded)).filter(base =>
+    findMatches(participant, base).some(isInNamespace),
   )
-  return defining.filter(inner => !defining.some(outer => outer !== inner && includes(outer, inner)))
+  return definingBases.filter(base => !definingBases.some(otherBase => otherBase !== base && includes(otherBase, base)))
 }
 
 const includes = (outer: Target, inner: Target): boolean =>

@@ -35,30 +35,37 @@ export interface LeftOutSearch {
   query: Query
 }
 
-/** Finds the omitted targets that have, or may have, a participant or an object that the query reads. */
+/**
+ * Finds the unevaluated charts, overlays and folders that could change the answer, because they may define a user, pod
+ * or policy that the query reads. Each comes with a hypothetical cluster (`group`): a copy, such as a generated
+ * install.yaml, replaces the shown targets if it can, and anything else joins them.
+ */
 export function findLeftOut(search: LeftOutSearch): LeftOut[] {
-  const { unasked, shown, query } = search
-  if (unasked.length === 0) return []
-  const isRead = createReadTest([...shown, ...unasked], query)
+  const { unasked: unevaluatedTargets, shown: shownTargets, query } = search
+  if (unevaluatedTargets.length === 0) return []
+  const isRead = createReadTest([...shownTargets, ...unevaluatedTargets], query)
   const isRelevant = createRelevanceTest(query, isRead)
-  const hasConflict = createRepetitionTest(shown, createDefinitionLister(isRead))
-  const repeatsAnyObject = createRepetitionTest(shown)
-  const mayHaveAny = (target: Target) => query.participants.some(participant => mayHaveParticipant(target, participant))
-  return unasked
-    .filter(target => isRelevant(target) || (isEntryPoint(target) && mayHaveAny(target)))
+  const hasConflict = createRepetitionTest(shownTargets, createDefinitionLister(isRead))
+  const repeatsAnyObject = createRepetitionTest(shownTargets)
+  const mayHaveQueryParticipant = (target: Target) =>
+    query.participants.some(participant => mayHaveParticipant(target, participant))
+  return unevaluatedTargets
+    .filter(target => isRelevant(target) || (isEntryPoint(target) && mayHaveQueryParticipant(target)))
     .map(target => {
-      const hasAny = hasAnyParticipant(target, query)
-      const isCopy = hasAny && repeatsAnyObject(target)
+      const hasQueryParticipant = hasAnyParticipant(target, query)
+      const isCopy = hasQueryParticipant && repeatsAnyObject(target)
       // The same application in another namespace has roles with the same names. Put it last, so that it does not
       // replace the shown cluster's roles.
-      const isOtherInstallation = !hasAny && hasConflict(target) && hasOwnParticipants(target)
-      const joined = isOtherInstallation ? [...shown, target] : [target, ...shown]
+      const isOtherInstallation = !hasQueryParticipant && hasConflict(target) && hasOwnParticipants(target)
+      const combinedGroup = isOtherInstallation ? [...shownTargets, target] : [target, ...shownTargets]
       return {
         target,
         isCopy,
         *group() {
-          const alone = isCopy ? yield* groupAlone(target, search) : undefined
-          return alone && hasSameParticipants(alone, shown, query) ? alone : joined
+          const replacementGroup = isCopy ? yield* groupAlone(target, search) : undefined
+          return replacementGroup && hasSameParticipants(replacementGroup, shownTargets, query)
+            ? replacementGroup
+            : combinedGroup
         },
       }
     })
@@ -85,13 +92,13 @@ function hasSameParticipants(group: TargetGroup, shown: TargetGroup, query: Quer
  * if they could deny only because they are incomplete: they lack the account's binding, or have a gap.
  */
 export function* findFallbackGroups(search: LeftOutSearch): Task<TargetGroup[]> {
-  const { shown, query } = search
+  const { shown: shownTargets, query } = search
   if (readsAllObjects(query)) return []
   const kinds = listPolicyKinds(query.analyzer)
   const candidates = findLeftOut(search)
-    .filter(({ isCopy }) => !(isCopy && shown.some(isEntryPoint)))
+    .filter(({ isCopy }) => !(isCopy && shownTargets.some(isEntryPoint)))
     .filter(({ target }) => !target.gaps.some(({ scope }) => canScopeHold(scope, { kinds })))
     .slice(0, INPUT_LIMITS.alternatives)
   const groups = yield* mapTask(candidates, ({ group }) => group())
-  return groups.filter(group => hasSameParticipants(group, shown, query, bindsAccount))
+  return groups.filter(group => hasSameParticipants(group, shownTargets, query, bindsAccount))
 }

@@ -30,23 +30,25 @@ export interface ListedTargets {
 export function* listTargetsFor(snapshot: Snapshot, query: Query, options: ExplainOptions): Task<ListedTargets> {
   const { charts, includedCharts, ...withoutCharts } = yield* snapshot.targets()
   const openFile = options.openFile === undefined ? undefined : resolvePath(options.openFile)
-  const outermost = withoutCharts.built.map(target =>
+  const topLevelTargets = withoutCharts.built.map(target =>
     openFile !== undefined && target.files.has(openFile) ? withOpenFile(target)(openFile) : target,
   )
   yield* preloadObjects(withoutCharts.built)
   const isSelected = createSelectionTest(snapshot, options)
   const selectedCharts = charts.filter(chart => isSelected({ source: 'chart', path: chart.path, files: chart.files }))
   const openCharts = charts.filter(chart => openFile !== undefined && isFileOfChart(chart, openFile))
-  const hasSelection = selectedCharts.length > 0 || outermost.some(isSelected)
-  const built = hasSelection ? outermost : yield* withIncludedKustomizations(snapshot, outermost, query)
+  const hasSelection = selectedCharts.length > 0 || topLevelTargets.some(isSelected)
+  const builtTargets = hasSelection
+    ? topLevelTargets
+    : yield* withIncludedKustomizations(snapshot, topLevelTargets, query)
   const releaseOptions = toReleaseOptions(options)
   const releases = yield* renderChartsFor(query, releaseOptions, {
     charts: selectedCharts.length > 0 ? selectedCharts : charts,
-    built,
+    built: builtTargets,
     needed: [...selectedCharts, ...openCharts],
-    isNarrowed: hasSelection || built.some(({ files }) => openFile !== undefined && files.has(openFile)),
+    isNarrowed: hasSelection || builtTargets.some(({ files }) => openFile !== undefined && files.has(openFile)),
   })
-  const targets = [...built, ...(yield* mapTask(releases, release => withOpenTemplate(release, openFile)))]
+  const targets = [...builtTargets, ...(yield* mapTask(releases, release => withOpenTemplate(release, openFile)))]
   if (hasSelection) return { targets, selected: targets.filter(isSelected), openFile }
   const search = { targets, includedCharts, releaseOptions, nameOf: snapshot.nameOf }
   return { targets: yield* withMissingAccount(query, search), selected: [], openFile }

@@ -31,13 +31,13 @@ export function* withMissingAccount(query: Query, search: AccountSearch): Task<r
   if (!account) return targets
   const hasAccount = (target: Target) => hasParticipant(target, account)
   const canHaveAccount = (target: Target) => hasAccount(target) || mayHaveParticipant(target, account)
-  const withAccount = targets.filter(isEnabled).filter(canHaveAccount)
-  if (withAccount.length > 0) return withoutBundles(targets, withAccount, account)
-  const replaceIfFound = (change: (target: Target) => Target) =>
+  const accountTargets = targets.filter(isEnabled).filter(canHaveAccount)
+  if (accountTargets.length > 0) return withoutBundles(targets, accountTargets, account)
+  const changeIfAccountAppears = (change: (target: Target) => Target) =>
     targets.map(target => [change(target)].find(hasAccount) ?? target)
 
-  const enabled = replaceIfFound(target => enableAccount(target, account, nameOf))
-  if (enabled.some(hasAccount)) return enabled
+  const targetsAfterEnabling = changeIfAccountAppears(target => enableAccount(target, account, nameOf))
+  if (targetsAfterEnabling.some(hasAccount)) return targetsAfterEnabling
   // Require the chart's name in the account's name, because any chart would match any account with a suitable release
   // name.
   const namedCharts = includedCharts.filter(({ chart }) => account.name?.includes(chart.name))
@@ -46,7 +46,7 @@ export function* withMissingAccount(query: Query, search: AccountSearch): Task<r
   )
   if (releases.length > 0) return [...targets, ...releases]
   const wasDenied = query.request && 'wasDenied' in query.request && query.request.wasDenied
-  return wasDenied ? replaceIfFound(target => moveToAccount(target, account)) : targets
+  return wasDenied ? changeIfAccountAppears(target => moveToAccount(target, account)) : targets
 }
 
 /**
@@ -55,14 +55,14 @@ export function* withMissingAccount(query: Query, search: AccountSearch): Task<r
  */
 function withoutBundles(
   targets: readonly Target[],
-  withAccount: readonly Target[],
+  accountTargets: readonly Target[],
   account: Participant,
 ): readonly Target[] {
   const hasOwnAccount = (target: Target) => findMatches(account, target).some(({ isOfBundle }) => !isOfBundle)
   const isBundle = (target: Target) => findMatches(account, target).length > 0 && !hasOwnAccount(target)
-  if (!withAccount.every(isBundle)) return targets
-  const moved = targets.map(target => [moveToAccount(target, account)].find(hasOwnAccount) ?? target)
-  return moved.filter(isEnabled).some(hasOwnAccount) ? moved.filter(target => !isBundle(target)) : targets
+  if (!accountTargets.every(isBundle)) return targets
+  const movedTargets = targets.map(target => [moveToAccount(target, account)].find(hasOwnAccount) ?? target)
+  return movedTargets.filter(isEnabled).some(hasOwnAccount) ? movedTargets.filter(target => !isBundle(target)) : targets
 }
 
 /** Enables an unused application, or the optional parts that have the account. */
@@ -95,13 +95,13 @@ function moveToAccount(target: Target, account: Participant): Target {
   const definitions = findMatchesInAnyNamespace(account, target).filter(
     ({ isBound, isOfBundle }) => !isBound && !isOfBundle,
   )
-  const [from, ...further] = new Set(definitions.map(({ namespace }) => namespace))
-  if (from === undefined || further.length > 0) return target
-  const to = account.namespace
+  const [oldNamespace, ...otherNamespaces] = new Set(definitions.map(({ namespace }) => namespace))
+  if (oldNamespace === undefined || otherNamespaces.length > 0) return target
+  const newNamespace = account.namespace
   return {
     ...target,
-    resources: target.resources.map(resource => moveResource(resource, from, to)),
-    assumptions: [...target.assumptions, `namespace ${to} in place of ${from}`],
+    resources: target.resources.map(resource => moveResource(resource, oldNamespace, newNamespace)),
+    assumptions: [...target.assumptions, `namespace ${newNamespace} in place of ${oldNamespace}`],
   }
 }
 

@@ -34,8 +34,8 @@ export function listParticipants(request: Request): Participant[] {
     name.startsWith('system:') ? [] : [{ type: 'group', name }],
   )
   const isPerson = !users.some(({ type }) => type === 'account')
-  const place: Participant[] = isPerson ? [{ type: 'namespace', namespace: request.namespace }] : []
-  return [...place, ...users, ...groups]
+  const namespaceParticipants: Participant[] = isPerson ? [{ type: 'namespace', namespace: request.namespace }] : []
+  return [...namespaceParticipants, ...users, ...groups]
 }
 
 function participantOfUser(name: string): Participant {
@@ -97,16 +97,16 @@ export function readDeclaredParticipants(object: KubernetesObject): DeclaredPart
   if (object.kind === 'ServiceAccount') return [{ type: 'account', namespace, name }]
   if (object.kind === 'Service')
     return [{ type: 'pods', namespace, name, selector: readSpec(object).textMap('selector') }]
-  const ofOperator = accountsOfOperator(object).map(
+  const operatorAccounts = accountsOfOperator(object).map(
     (account): DeclaredParticipant => ({ type: 'account', namespace: '', name: account, isOfBundle: true }),
   )
-  const ofWorkloads = getClusterPart(object).workloads.flatMap((workload): DeclaredParticipant[] => {
+  const workloadParticipants = getClusterPart(object).workloads.flatMap((workload): DeclaredParticipant[] => {
     const pods: DeclaredParticipant = { type: 'pods', kind: workload.kind, labels: workload.labels, namespace, name }
     const account = readPodTexts(workload).serviceAccountName
     // Every namespace has a "default" account, so that name identifies no account unless the namespace is known.
     return account === 'default' && namespace === '' ? [pods] : [pods, { type: 'account', namespace, name: account }]
   })
-  return [...ofOperator, ...ofWorkloads]
+  return [...operatorAccounts, ...workloadParticipants]
 }
 
 function readBindingSubject(subject: StructReader, namespace: string): DeclaredParticipant {
@@ -134,22 +134,25 @@ export const listPossibleNames = ({ type, name }: Participant): string[] =>
     ? []
     : [name, ...(type === 'pods' ? [-1, -2].map(end => name.split('-').slice(0, end).join('-')) : [])].filter(Boolean)
 
-/** Finds a target's declarations that match a participant's name or labels, ignoring the namespace. */
+/**
+ * Finds where a chart, overlay or folder declares a user, service account or pod, by name or else by labels, ignoring
+ * the namespace. Without an exact match, a pod name such as "web-5d9c-x2k" matches its workload "web".
+ */
 export function findMatchesInAnyNamespace(participant: Participant, target: Target): readonly DeclaredParticipant[] {
   const { type, name } = participant
   if (name !== undefined) {
-    const [same = [], ...shorter] = listPossibleNames(participant).map(
+    const [exactMatches = [], ...prefixMatches] = listPossibleNames(participant).map(
       name => participantsByName(target).get(`${type} ${name}`) ?? [],
     )
-    return same.length > 0
-      ? same
-      : shorter.flat().filter(({ kind, ...declared }) => kind && isPodNameOf(name, { kind, ...declared }))
+    return exactMatches.length > 0
+      ? exactMatches
+      : prefixMatches.flat().filter(({ kind, ...declaration }) => kind && isPodNameOf(name, { kind, ...declaration }))
   }
   const labels = Object.entries(participant.labels ?? {})
   return labels.length === 0
     ? []
-    : listDeclaredParticipants(target).filter(declared =>
-        labels.every(([key, value]) => declared.labels?.get(key) === value),
+    : listDeclaredParticipants(target).filter(declaration =>
+        labels.every(([key, value]) => declaration.labels?.get(key) === value),
       )
 }
 

@@ -28,8 +28,8 @@ export interface EndPods {
  * it selects.
  */
 export function describeEnd(participant: Participant, targets: readonly Target[]): EndPods {
-  const containing = targets.filter(target => findMatches(participant, target).length > 0)
-  const matches = containing.flatMap(target => findMatches(participant, target))
+  const containingTargets = targets.filter(target => findMatches(participant, target).length > 0)
+  const matches = containingTargets.flatMap(target => findMatches(participant, target))
   const namespaces =
     participant.namespace === undefined ? matches.map(({ namespace }) => namespace) : [participant.namespace]
   const workloads = matches.some(({ labels }) => labels)
@@ -40,7 +40,7 @@ export function describeEnd(participant: Participant, targets: readonly Target[]
     labels: participant.labels
       ? [new Map(Object.entries(participant.labels))]
       : workloads.flatMap(({ labels }) => (labels ? [labels] : [])),
-    targets: containing,
+    targets: containingTargets,
   }
 }
 

@@ -33,21 +33,33 @@ export interface Ranking {
  * a kustomization or chart, older chart versions, and inputs of OLM bundles. Targets that contain the open file take
  * precedence.
  */
-export function rankTargets(listed: ListedTargets, chosen: readonly Target[], query: Query): Ranking {
-  const joinable = listed.targets.filter(target => isEnabled(target) && !isEntryPoint(target))
-  const others = without(joinable, chosen)
-  if (listed.selected.length > 0) return { winners: chosen, others, required: [], joinedEntryPoints: [] }
+export function rankTargets(candidates: ListedTargets, chosenTargets: readonly Target[], query: Query): Ranking {
+  const nonGitOpsTargets = candidates.targets.filter(target => isEnabled(target) && !isEntryPoint(target))
+  const otherTargets = without(nonGitOpsTargets, chosenTargets)
+  if (candidates.selected.length > 0)
+    return { winners: chosenTargets, others: otherTargets, required: [], joinedEntryPoints: [] }
 
-  const hasOpenFile = ({ files }: Target) => files.has(listed.openFile ?? '')
+  const hasOpenFile = ({ files }: Target) => files.has(candidates.openFile ?? '')
   // Plain files never lose to other plain files. If there is no other source, skip the relevance search unless it can
   // find the open file.
-  const canOthersMatter = joinable.some(({ source }) => source !== 'files') || others.some(hasOpenFile)
-  const concerned = canOthersMatter ? [...chosen, ...findRelevant(others, chosen, query)] : chosen
-  const required = concerned.filter(hasOpenFile)
-  const { losers, joinedEntryPoints = [] } = compareSources(chosen, required, query)
-  const copies = [...findPlainCopies(concerned), ...findOlderCharts(concerned), ...findBundleInputs(chosen, query)]
-  const allLosers = [...losers, ...without(copies, required)]
-  return { winners: without(chosen, allLosers), others: without(others, allLosers), required, joinedEntryPoints }
+  const canOthersMatter = nonGitOpsTargets.some(({ source }) => source !== 'files') || otherTargets.some(hasOpenFile)
+  const relevantTargets = canOthersMatter
+    ? [...chosenTargets, ...findRelevant(otherTargets, chosenTargets, query)]
+    : chosenTargets
+  const openFileTargets = relevantTargets.filter(hasOpenFile)
+  const { losers, joinedEntryPoints = [] } = compareSources(chosenTargets, openFileTargets, query)
+  const copies = [
+    ...findPlainCopies(relevantTargets),
+    ...findOlderCharts(relevantTargets),
+    ...findBundleInputs(chosenTargets, query),
+  ]
+  const allLosers = [...losers, ...without(copies, openFileTargets)]
+  return {
+    winners: without(chosenTargets, allLosers),
+    others: without(otherTargets, allLosers),
+    required: openFileTargets,
+    joinedEntryPoints,
+  }
 }
 
 /** Filters `others` to the targets that contribute to an answer about the chosen targets. */
@@ -62,29 +74,36 @@ export function without(targets: readonly Target[], excluded: readonly Target[])
 }
 
 /**
- * Decides whether the entry points or the other chosen targets lose. Flux and Argo CD define what really runs, so the
- * other targets lose unless they have the open file, or a participant or binding that the entry points lack.
+ * Decides which targets to drop (`losers`) if a query matches both Flux or Argo CD installations (entry points) and
+ * other charts, overlays or folders. Entry points define what really runs, so the other targets lose unless they have
+ * the editor's open file, or a user, pod or binding that the entry points lack.
  */
 function compareSources(
-  chosen: readonly Target[],
-  required: readonly Target[],
+  chosenTargets: readonly Target[],
+  openFileTargets: readonly Target[],
   { analyzer, participants, request }: Query,
 ): { losers: readonly Target[]; joinedEntryPoints?: readonly Target[] } {
-  const entryPoints = chosen.filter(isEntryPoint)
-  const rest = without(chosen, entryPoints)
-  if (entryPoints.length === 0 || rest.length === 0) return { losers: [] }
-  if (required.length > 0) return { losers: required.some(isEntryPoint) ? rest : entryPoints }
+  const entryPoints = chosenTargets.filter(isEntryPoint)
+  const nonGitOpsTargets = without(chosenTargets, entryPoints)
+  if (entryPoints.length === 0 || nonGitOpsTargets.length === 0) return { losers: [] }
+  if (openFileTargets.length > 0) return { losers: openFileTargets.some(isEntryPoint) ? nonGitOpsTargets : entryPoints }
 
-  const copies = rest.filter(createRepetitionTest(entryPoints))
+  const copies = nonGitOpsTargets.filter(createRepetitionTest(entryPoints))
   const isListOfAllConnections = analyzer === 'network-policy' && request === undefined && participants.length === 0
   if (isListOfAllConnections) return { losers: copies }
-  const additions = without(rest, copies)
+  const additions = without(nonGitOpsTargets, copies)
+  // A script may apply the binding for an entry point's service account. The entry point is then only evaluated
+  // together with the target that has the binding.
   const account = participants.find(participant => isOnlyBoundIn(additions, entryPoints, participant))
   if (account) {
     const joinedEntryPoints = entryPoints.filter(entryPoint => hasParticipant(entryPoint, account))
     return { losers: [...entryPoints, ...copies], joinedEntryPoints }
   }
-  return { losers: participants.some(participant => isOnlyKnownIn(rest, entryPoints, participant)) ? [] : rest }
+  return {
+    losers: participants.some(participant => isOnlyKnownIn(nonGitOpsTargets, entryPoints, participant))
+      ? []
+      : nonGitOpsTargets,
+  }
 }
 
 /**

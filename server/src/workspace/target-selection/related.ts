@@ -29,8 +29,8 @@ interface Related<Test> {
 }
 
 /**
- * Finds the related targets and charts. To save time, a chart is tested with only its objects of `kinds`, and is fully
- * rendered only if it is related.
+ * Filters built targets and charts with the predicate from `search.createTest`. To save time, a chart is tested with
+ * only its objects of `search.kinds`, and is fully rendered only if it passes.
  */
 export function* findRelated<Test extends { isRelated(candidate: Target): boolean }>(
   search: RelatedSearch<Test>,

@@ -45,28 +45,30 @@ export function* chooseReleases(
   charts: readonly InstallableChart[],
   participants: readonly Participant[],
   releaseOptions: ReleaseOptions,
-  isKnown: (participant: Participant) => boolean,
+  isDefinedElsewhere: (participant: Participant) => boolean,
 ): Task<ChartTarget[]> {
-  const named = participants.filter(isNamedParticipant)
+  const namedParticipants = participants.filter(isNamedParticipant)
   const defaultReleases = yield* mapTask(charts, chart => deployForParticipants(chart, participants, releaseOptions))
-  const missing = named
-    .filter(participant => canBeNamedAfterRelease(participant) && !isKnown(participant))
+  const missingParticipants = namedParticipants
+    .filter(participant => canBeNamedAfterRelease(participant) && !isDefinedElsewhere(participant))
     .filter(participant => !defaultReleases.some(release => hasParticipant(release, participant)))
-  if (missing.length === 0) return defaultReleases
+  if (missingParticipants.length === 0) return defaultReleases
 
   // An end that other files define is outside the chart, so it does not name the release.
-  const inCharts = participants.filter(participant => !isKnown(participant))
-  const inferredReleases = yield* mapTask(charts, chart => chooseRelease(chart, inCharts, releaseOptions))
-  const bestReleases = findBestReleases(inferredReleases, missing, named)
+  const chartParticipants = participants.filter(participant => !isDefinedElsewhere(participant))
+  const inferredReleases = yield* mapTask(charts, chart => chooseRelease(chart, chartParticipants, releaseOptions))
+  const bestReleases = findBestReleases(inferredReleases, missingParticipants, namedParticipants)
   const releases = defaultReleases.map((defaultRelease, i) => {
-    const inferred = inferredReleases[i] ?? defaultRelease
+    const inferredRelease = inferredReleases[i] ?? defaultRelease
     // A chart that already has one participant can still get its release name from another participant's labels.
-    return bestReleases.includes(inferred) || countParticipants(defaultRelease, named) > 0 ? inferred : defaultRelease
+    return bestReleases.includes(inferredRelease) || countParticipants(defaultRelease, namedParticipants) > 0
+      ? inferredRelease
+      : defaultRelease
   })
 
   const alternatives = yield* mapTask(bestReleases, release => {
     const chart = charts[inferredReleases.indexOf(release)] as InstallableChart
-    return findAlternativeRelease(chart, release, { missing, participants }, releaseOptions)
+    return findAlternativeRelease(chart, release, { missing: missingParticipants, participants }, releaseOptions)
   })
   return [...releases, ...alternatives.flat()]
 }
@@ -74,15 +76,17 @@ export function* chooseReleases(
 /** Among the releases that have a missing participant, keeps those with the most participants and then the shortest name. */
 function findBestReleases(
   releases: readonly ChartTarget[],
-  missing: readonly Participant[],
+  missingParticipants: readonly Participant[],
   participants: readonly Participant[],
 ): ChartTarget[] {
   const score = (release: ChartTarget) => countParticipants(release, participants)
-  const ranked = releases
-    .filter(release => countParticipants(release, missing) > 0)
+  const rankedReleases = releases
+    .filter(release => countParticipants(release, missingParticipants) > 0)
     .sort((a, b) => score(b) - score(a) || a.release.length - b.release.length)
-  const [best] = ranked
-  return ranked.filter(candidate => candidate.release === best?.release && score(candidate) === score(best))
+  const [bestRelease] = rankedReleases
+  return rankedReleases.filter(
+    candidate => candidate.release === bestRelease?.release && score(candidate) === score(bestRelease),
+  )
 }
 
 /**
@@ -96,14 +100,14 @@ function* findAlternativeRelease(
   { missing, participants }: { missing: readonly Participant[]; participants: readonly Participant[] },
   releaseOptions: ReleaseOptions,
 ): Task<ChartTarget[]> {
-  const inRelease = missing.find(participant => hasParticipant(release, participant))
+  const matchedEnd = missing.find(participant => hasParticipant(release, participant))
   const otherEnd = missing.find(participant => !hasParticipant(release, participant))
-  if (!inRelease || !otherEnd) return []
+  if (!matchedEnd || !otherEnd) return []
   const probe = yield* chart.deploy({ ...releaseOptions, release: PROBE, namespace: undefined })
-  if (readReleaseNames(inRelease, probe, hasAddedPart).includes(release.release)) return []
+  if (readReleaseNames(matchedEnd, probe, hasAddedPart).includes(release.release)) return []
   const alternative = yield* findNamedRelease(
     chart,
-    participants.filter(participant => participant !== inRelease),
+    participants.filter(participant => participant !== matchedEnd),
     releaseOptions,
   )
   const isNamedByOther = alternative.release !== release.release && hasParticipant(alternative, otherEnd)
@@ -114,44 +118,59 @@ function* findAlternativeRelease(
 const hasAddedPart = (probed: string): boolean => probed !== PROBE
 
 /**
- * Finds the release name and values with which a chart has the most participants. For example, the account "vault-csi"
- * can belong to a disabled component of the chart vault, or be the main account of a release named "vault-csi". The
- * shorter release name wins.
+ * Guesses the release name and --set arguments with which a chart defines the query's service accounts and pods
+ * (participants). A name that contains "CHART-" may belong to a component that is off by default: "vault-csi" can come
+ * from the release "vault" with csi.enabled=true, or from a release named "vault-csi". The release that defines the
+ * most participants wins, and then the shorter release name.
  */
 export function* chooseRelease(
   chart: InstallableChart,
   participants: readonly Participant[],
   releaseOptions: ReleaseOptions,
 ): Task<ChartTarget> {
-  const { withDefaultValues, components, kinds, toggles } = yield* searchToggles(chart, participants, releaseOptions)
-  const compare = (a: ChartTarget, b: ChartTarget, counted = participants) =>
-    countParticipants(b, counted) - countParticipants(a, counted) || a.release.length - b.release.length
-  const enabled = yield* mapTask(toggles, function* (set) {
-    // Most toggles enable unrelated components. Rule them out cheaply by rendering only the templates of these kinds.
-    const trial = yield* findNamedRelease(chart, participants, { ...releaseOptions, set, onlyKinds: kinds })
-    const isBetter = countParticipants(trial, components) > 0 && compare(trial, withDefaultValues, components) < 0
-    return isBetter ? yield* findNamedRelease(chart, participants, { ...releaseOptions, set }) : []
+  const {
+    withDefaultValues: defaultValuesRelease,
+    components: componentParticipants,
+    kinds,
+    toggles: setArgumentLists,
+  } = yield* searchToggles(chart, participants, releaseOptions)
+  const compareBestFirst = (a: ChartTarget, b: ChartTarget, countedParticipants = participants) =>
+    countParticipants(b, countedParticipants) - countParticipants(a, countedParticipants) ||
+    a.release.length - b.release.length
+  const toggledReleases = yield* mapTask(setArgumentLists, function* (setArguments) {
+    // Most arguments enable unrelated components. Rule them out cheaply by rendering only ServiceAccounts or workloads.
+    const partialRelease = yield* findNamedRelease(chart, participants, {
+      ...releaseOptions,
+      set: setArguments,
+      onlyKinds: kinds,
+    })
+    const isBetter =
+      countParticipants(partialRelease, componentParticipants) > 0 &&
+      compareBestFirst(partialRelease, defaultValuesRelease, componentParticipants) < 0
+    return isBetter ? yield* findNamedRelease(chart, participants, { ...releaseOptions, set: setArguments }) : []
   })
-  const [best = withDefaultValues] = [withDefaultValues, ...enabled.flat()]
-    .filter(release => countParticipants(release, components) > 0)
-    .sort(compare)
-  return best
+  // Only releases that define a participant named like a component compete. If there is none, keep the default values.
+  const [bestRelease = defaultValuesRelease] = [defaultValuesRelease, ...toggledReleases.flat()]
+    .filter(release => countParticipants(release, componentParticipants) > 0)
+    .sort(compareBestFirst)
+  return bestRelease
 }
 
 /**
- * Finds the participants that are named like components of the chart ("vault-csi"). If the default values do not
- * produce such a participant, also searches for toggles that may enable it.
+ * Finds the query's service accounts and pods that are named like components of the chart ("vault-csi" for vault). If
+ * the default values do not produce one, or only under a release name such as "vault-csi", also searches for --set
+ * arguments (`toggles`) that may enable it. `isCut` is true if that search stopped early.
  */
 function* searchToggles(chart: InstallableChart, participants: readonly Participant[], releaseOptions: ReleaseOptions) {
   const withDefaultValues = yield* findNamedRelease(chart, participants, releaseOptions)
   const components = participants.filter(participant => isNamedLikeComponent(participant, chart))
-  const isNamedLikeRelease = withDefaultValues.release.includes(`${chart.chart.name}-`)
-  const unexplained = components.find(
-    participant => isNamedLikeRelease || !hasParticipant(withDefaultValues, participant),
+  const isReleaseNamedLikeComponent = withDefaultValues.release.includes(`${chart.chart.name}-`)
+  const participantToEnable = components.find(
+    participant => isReleaseNamedLikeComponent || !hasParticipant(withDefaultValues, participant),
   )
-  const kinds = unexplained?.type === 'account' ? ACCOUNT_KINDS : WORKLOAD_KINDS
+  const kinds = participantToEnable?.type === 'account' ? ACCOUNT_KINDS : WORKLOAD_KINDS
   const { release, namespace } = withDefaultValues
-  const result = unexplained
+  const result = participantToEnable
     ? yield* chart.findToggles({ ...releaseOptions, release, namespace }, kinds)
     : { toggles: [], isCut: false }
   return { ...result, withDefaultValues, components, kinds }
@@ -186,44 +205,50 @@ function* findNamedRelease(
   participants: readonly Participant[],
   releaseOptions: ReleaseOptions,
 ): Task<ChartTarget> {
-  const byDefault = yield* deployForParticipants(chart, participants, releaseOptions)
-  const named = participants.filter(canBeNamedAfterRelease)
-  const defaultCount = countParticipants(byDefault, named)
-  if (chart.definition.release !== undefined || defaultCount === named.length) return byDefault
+  const defaultRelease = yield* deployForParticipants(chart, participants, releaseOptions)
+  const namedParticipants = participants.filter(canBeNamedAfterRelease)
+  const defaultCount = countParticipants(defaultRelease, namedParticipants)
+  if (chart.definition.release !== undefined || defaultCount === namedParticipants.length) return defaultRelease
+  // Rendering with a marker name reveals where the chart prints the release name.
   const probe = yield* chart.deploy({ ...releaseOptions, release: PROBE, namespace: undefined })
-  const missing = named.filter(participant => !hasParticipant(byDefault, participant))
-  let withLabel: ChartTarget | undefined
-  for (const name of listReleaseNames(named, byDefault, probe)) {
+  const missingParticipants = namedParticipants.filter(participant => !hasParticipant(defaultRelease, participant))
+  let labelMatchedRelease: ChartTarget | undefined
+  for (const name of listReleaseNames(namedParticipants, defaultRelease, probe)) {
     const release = yield* deployForParticipants(chart, participants, { ...releaseOptions, release: name })
-    const count = countParticipants(release, named)
+    const count = countParticipants(release, namedParticipants)
     if (count > defaultCount) return release
-    if (count === defaultCount && missing.some(participant => hasReleaseLabel(release, participant, probe)))
-      withLabel ??= release
+    if (count === defaultCount && missingParticipants.some(participant => hasReleaseLabel(release, participant, probe)))
+      labelMatchedRelease ??= release
   }
-  return withLabel ?? byDefault
+  return labelMatchedRelease ?? defaultRelease
 }
 
 /**
- * Lists the candidate release names in order of precedence: names implied by both participants, names to which the
- * chart adds a part, and then the rest. Within each group, shorter names come first.
+ * Lists the release names that the query's service accounts or pods imply, best first: names implied by both ends of a
+ * connection, names that the chart extends ("blog" for blog-redis), and then the rest. Within each group, shorter names
+ * come first. `probe` is the chart rendered with a marker as its release name.
  */
-function listReleaseNames(participants: readonly Participant[], byDefault: ChartTarget, probe: ChartTarget): string[] {
+function listReleaseNames(
+  participants: readonly Participant[],
+  defaultRelease: ChartTarget,
+  probe: ChartTarget,
+): string[] {
   const namesByParticipant = new Map(
     participants.map(participant => [participant, readReleaseNames(participant, probe)]),
   )
-  const byLength = (names: readonly string[]) => names.toSorted((a, b) => a.length - b.length)
-  const [ofFirst = [], ofSecond = []] = namesByParticipant.values()
-  const ofBoth = ofFirst.filter(name => ofSecond.includes(name))
+  const sortByLength = (names: readonly string[]) => names.toSorted((a, b) => a.length - b.length)
+  const [firstNames = [], secondNames = []] = namesByParticipant.values()
+  const sharedNames = firstNames.filter(name => secondNames.includes(name))
   // If one participant only exists under the default release name, a name implied by the other participant would lose
   // that match.
   const needsDefaultName = (participant: Participant) =>
-    hasParticipant(byDefault, participant) && findMatchesInAnyNamespace(participant, probe).length === 0
+    hasParticipant(defaultRelease, participant) && findMatchesInAnyNamespace(participant, probe).length === 0
   const namingParticipants = participants.some(needsDefaultName)
     ? []
-    : participants.filter(participant => !isMisspelled(participant, byDefault))
-  const ofOne = namingParticipants.flatMap(participant => namesByParticipant.get(participant) ?? [])
-  const withAddedPart = namingParticipants.flatMap(participant => readReleaseNames(participant, probe, hasAddedPart))
-  return [...new Set([ofBoth, withAddedPart, ofOne].flatMap(byLength))]
+    : participants.filter(participant => !isMisspelled(participant, defaultRelease))
+  const individualNames = namingParticipants.flatMap(participant => namesByParticipant.get(participant) ?? [])
+  const affixedNames = namingParticipants.flatMap(participant => readReleaseNames(participant, probe, hasAddedPart))
+  return [...new Set([sharedNames, affixedNames, individualNames].flatMap(sortByLength))]
 }
 
 /**
@@ -240,32 +265,35 @@ function isMisspelled({ name }: Participant, byDefault: ChartTarget): boolean {
 }
 
 /**
- * Lists the release names under which an object of the chart would have the participant's name or one of its labels.
+ * Lists the release names under which the chart would produce the name or a label of a service account or pod. `probe`
+ * is the chart rendered with the marker name `PROBE`. If it has "PROBE-redis", the pod "blog-redis" gives "blog".
  */
 function readReleaseNames(
   participant: Participant,
   probe: ChartTarget,
-  isCounted = (_probed: string) => true,
+  acceptsProbeText = (_probeText: string) => true,
 ): string[] {
   const { chart } = probe
   // The fullname helper from "helm create" omits the chart name if the release name already contains it.
-  const readNames = (text: string, probed: string) => [
-    ...readReleaseName(text, probed),
+  const readNames = (text: string, probeText: string) => [
+    ...readReleaseName(text, probeText),
     ...[chart.name, ...chart.dependencies].flatMap(name =>
-      readReleaseName(text, probed.replace(`${PROBE}-${name}`, PROBE)).filter(release =>
+      readReleaseName(text, probeText.replace(`${PROBE}-${name}`, PROBE)).filter(release =>
         `-${release}-`.includes(`-${name}-`),
       ),
     ),
   ]
   const declarations = listDeclaredParticipants(probe).filter(({ type }) => type === participant.type)
   const byName = listPossibleNames(participant).flatMap(name =>
-    declarations.filter(declared => isCounted(declared.name)).flatMap(declared => readNames(name, declared.name)),
+    declarations
+      .filter(declaration => acceptsProbeText(declaration.name))
+      .flatMap(declaration => readNames(name, declaration.name)),
   )
   const byLabel = Object.entries(participant.labels ?? {}).flatMap(([key, value]) =>
     declarations
-      .map(declared => declared.labels?.get(key) ?? '')
-      .filter(isCounted)
-      .flatMap(probed => readNames(value, probed)),
+      .map(declaration => declaration.labels?.get(key) ?? '')
+      .filter(acceptsProbeText)
+      .flatMap(probeText => readNames(value, probeText)),
   )
   return [...new Set([...byName, ...byLabel])]
 }
@@ -308,22 +336,22 @@ export function* deployForParticipants(
     participant => participant.namespace && (isAccountOrPods(participant) || isPerson),
   )?.namespace
   const release = yield* chart.deploy({ ...releaseOptions, namespace })
-  const inChart = participants
+  const chartParticipants = participants
     .filter(isAccountOrPods)
     .filter(
       participant =>
         findMatchesInAnyNamespace(participant, release).length > 0 || isSelectedByLabels(participant, release),
     )
-  if (inChart.length > 0)
+  if (chartParticipants.length > 0)
     return yield* chart.deploy({
       ...releaseOptions,
-      namespace: inChart.find(participant => participant.namespace)?.namespace,
+      namespace: chartParticipants.find(participant => participant.namespace)?.namespace,
     })
   if (namespace === undefined || !hasNetworkPolicyIn(namespace, release)) return release
   // A chart that prints a policy for each tenant is not installed into a tenant's namespace.
-  const elsewhere = inOtherNamespace(chart, participants, releaseOptions)
-  const policies = yield* chart.deploy({ ...elsewhere, onlyKinds: listPolicyKinds('network-policy') })
-  return hasNetworkPolicyIn(namespace, policies) ? yield* chart.deploy(elsewhere) : release
+  const otherNamespaceOptions = inOtherNamespace(chart, participants, releaseOptions)
+  const policies = yield* chart.deploy({ ...otherNamespaceOptions, onlyKinds: listPolicyKinds('network-policy') })
+  return hasNetworkPolicyIn(namespace, policies) ? yield* chart.deploy(otherNamespaceOptions) : release
 }
 
 const hasNetworkPolicyIn = (namespace: string, release: ChartTarget): boolean =>

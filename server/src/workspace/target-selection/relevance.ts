@@ -77,13 +77,13 @@ function createRbacTest(targets: readonly Target[], query: Query): ReadTest {
   const bindings = targets.flatMap(listBindings).filter(isBindingForUser)
   const apiRequest = request && 'verb' in request ? request : undefined
   const roleNames = [...bindings.map(readRoleName), apiRequest?.body?.roleRef?.name ?? []].flat()
-  const isGranted = createRoleTest(roleNames, targets.flatMap(listAggregatedRoles))
+  const isBoundRole = createRoleTest(roleNames, targets.flatMap(listAggregatedRoles))
   const namesInRequest = [apiRequest?.name, apiRequest?.body?.name].filter(Boolean)
   // A write to a role, or to an object that the label-permission webhook guards, is checked against the stored object.
-  const isWritten = (object: KubernetesObject) =>
+  const isRequestObject = (object: KubernetesObject) =>
     namesInRequest.includes(readObjectName(object).name) &&
     (ROLES_AND_BINDINGS.includes(object.kind ?? '') || object.apiVersion?.includes('.') === true)
-  return object => isWritten(object) || isGranted(object) || isBindingForUser(object)
+  return object => isRequestObject(object) || isBoundRole(object) || isBindingForUser(object)
 }
 
 /**
@@ -93,17 +93,17 @@ function createRbacTest(targets: readonly Target[], query: Query): ReadTest {
 export function createBindingTest({ participants, request }: Query): (object: KubernetesObject) => boolean {
   const groups = new Set(listParticipantGroups(participants, request))
   const hasUnknownGroups = request !== undefined && 'verb' in request && request.hasUnknownGroups === true
-  const matchesUser = (declared: DeclaredParticipant) => {
-    if (declared.type === 'group' && (hasUnknownGroups || groups.has(declared.name))) return true
+  const matchesUser = (subject: DeclaredParticipant) => {
+    if (subject.type === 'group' && (hasUnknownGroups || groups.has(subject.name))) return true
     return (
       participants.some(
         ({ type, name, namespace = ANYWHERE }) =>
-          type === declared.type &&
+          type === subject.type &&
           name !== undefined &&
-          canBecomeText(declared.name, name) &&
-          canBeSameNamespace(declared.namespace, namespace),
+          canBecomeText(subject.name, name) &&
+          canBeSameNamespace(subject.namespace, namespace),
       ) ||
-      (declared.type === 'group' && hasPlaceholder(declared.name))
+      (subject.type === 'group' && hasPlaceholder(subject.name))
     )
   }
   return object => isBindingObject(object) && object.memo(readDeclaredParticipants).some(matchesUser)
@@ -124,11 +124,11 @@ function createConnectionTest(targets: readonly Target[], participants: readonly
   )
   const policies = targets.flatMap(target => listSelectingPolicies(target))
   const referredKinds = policies.flatMap(listReferredKinds)
-  const labelsEnd = (namespace: KubernetesObject) =>
+  const isLabeledEndNamespace = (namespace: KubernetesObject) =>
     readLabelKeys(namespace).length > 0 &&
     ends.some(({ namespaces }) => namespaces.some(name => canBeSameNamespace(name, readObjectName(namespace).name)))
   return (object, target) => {
-    if (object.kind === 'Namespace') return labelsEnd(object)
+    if (object.kind === 'Namespace') return isLabeledEndNamespace(object)
     return referredKinds.includes(object.kind ?? '') || listSelectingPolicies(target).includes(object)
   }
 }

@@ -49,12 +49,12 @@ export function* renderChartsFor(
 ): Task<ChartTarget[]> {
   const { charts, needed } = search
   if (charts.length === 0) return []
-  const built = search.built.filter(isEnabled)
-  const participants = query.participants.map(participant => withKnownNamespace(participant, built))
+  const builtTargets = search.built.filter(isEnabled)
+  const participants = query.participants.map(participant => withKnownNamespace(participant, builtTargets))
 
   const neededCharts = charts.filter(chart => needed.includes(chart))
   const neededReleases = yield* mapTask(neededCharts, chart => chooseRelease(chart, participants, releaseOptions))
-  const knownTargets = [...built, ...neededReleases]
+  const knownTargets = [...builtTargets, ...neededReleases]
   const isFound = (participant: Participant) => knownTargets.some(target => mayDefineParticipant(target, participant))
   const render = (batch: readonly InstallableChart[]) => chooseReleases(batch, participants, releaseOptions, isFound)
 
@@ -65,8 +65,13 @@ export function* renderChartsFor(
   const targets = [...knownTargets, ...likelyReleases]
   if (needsAllCharts(query, targets, search)) return [...neededReleases, ...(yield* render(otherCharts))]
   const remainingCharts = otherCharts.filter(chart => !likelyCharts.includes(chart))
-  const relevant = yield* findRelevantReleases(remainingCharts, targets, { ...query, participants }, releaseOptions)
-  return [...neededReleases, ...likelyReleases, ...relevant]
+  const relevantReleases = yield* findRelevantReleases(
+    remainingCharts,
+    targets,
+    { ...query, participants },
+    releaseOptions,
+  )
+  return [...neededReleases, ...likelyReleases, ...relevantReleases]
 }
 
 /** Checks whether a target defines a participant, or is an entry point whose unread sources may define it. */
@@ -95,12 +100,14 @@ function* findRelevantReleases(
  * namespace.
  */
 function createReleaseTest(query: Query, isRead: ReadTest): (release: Target) => boolean {
-  const isOutsideRelease: ReadTest = (object, release) =>
+  const hasFixedScope: ReadTest = (object, release) =>
     !isNamespaced(object) || findDeployedNamespace(object, release) !== ANYWHERE
+  // A query that reads every object of a kind would match most charts. It only counts objects that are cluster-scoped
+  // or have a namespace that is known without guessing.
   const readsByKind = readsAllObjects(query) || query.analyzer === 'csi-driver'
   const isRelevant = createRelevanceTest(
     query,
-    (object, release) => isRead(object, release) && (!readsByKind || isOutsideRelease(object, release)),
+    (object, release) => isRead(object, release) && (!readsByKind || hasFixedScope(object, release)),
   )
   return release =>
     isRelevant(release) ||
@@ -119,13 +126,26 @@ function withKnownNamespace(participant: Participant, built: readonly Target[]):
   return further.length === 0 ? { ...participant, namespace } : participant
 }
 
-/** Checks whether all charts must be rendered, because a participant is still missing or nothing narrows the query. */
-function needsAllCharts(query: Query, targets: readonly Target[], { needed, isNarrowed }: ChartSearch): boolean {
-  const hasAny = targets.some(target => hasAnyParticipant(target, query))
+/**
+ * Checks whether all charts must be rendered: a service account or pod of the query is not in `targets` yet, or neither
+ * the query, the user's selection nor the open file hints at which charts matter.
+ */
+function needsAllCharts(
+  query: Query,
+  targets: readonly Target[],
+  { needed: selectedOrOpenCharts, isNarrowed }: ChartSearch,
+): boolean {
+  const isAnyParticipantFound = targets.some(target => hasAnyParticipant(target, query))
   if (isAboutEverything(query) && !query.participants.some(canBeNamedAfterRelease)) {
-    // A list needs the charts even if they lose to an entry point, because it names them as not shown.
+    // A list of permissions or connections needs the charts even if Flux or Argo CD takes precedence, because it names
+    // them as not shown.
     const isList = query.analyzer !== undefined && query.request === undefined
-    return !hasAny && !isNarrowed && needed.length === 0 && (isList || !targets.some(isEntryPoint))
+    return (
+      !isAnyParticipantFound &&
+      !isNarrowed &&
+      selectedOrOpenCharts.length === 0 &&
+      (isList || !targets.some(isEntryPoint))
+    )
   }
   const isMissing = (participant: Participant) =>
     !targets.some(
@@ -135,7 +155,7 @@ function needsAllCharts(query: Query, targets: readonly Target[], { needed, isNa
   // Once one participant is found, do not search for pods in kube-system, which every cluster has, or for pods given
   // only by labels.
   const canBeAbsent = ({ namespace, name }: Participant) =>
-    hasAny && (namespace === 'kube-system' || name === undefined)
+    isAnyParticipantFound && (namespace === 'kube-system' || name === undefined)
   return query.participants
     .filter(canBeNamedAfterRelease)
     .some(participant => isMissing(participant) && !canBeAbsent(participant))

@@ -81,16 +81,16 @@ export function canonicalPath(root: Node, path: Path): Path {
 }
 
 /** Finds the path to an entry or item by its offset; undefined if it is inside a complex key. */
-function pathTo(root: Node, wanted: Child): Path | undefined {
+function pathTo(root: Node, targetChild: Child): Path | undefined {
   const path: (string | number)[] = []
   for (let node = root; isCollection(node); ) {
     const children = childrenOf(node)
-    const index = findLastIndexBefore(children, wanted.start)
+    const index = findLastIndexBefore(children, targetChild.start)
     const child = children[index]
     if (!child) break
     if (!isEntry(child)) path.push(index)
     else if (!isMergeKey(child.key)) path.push(keyName(child.key))
-    if (child === wanted) return path
+    if (child === targetChild) return path
     node = child.value
   }
   return undefined

@@ -29,22 +29,26 @@ export function addToBlock(
   return placeInBlock(document, into, index, body.join(detectLineEnding(document.text)))
 }
 
-/** Like addToBlock, for a `body` whose lines already have their indentation. */
+/**
+ * Inserts already indented text into a block collection, before child `index` or at the end. Returns undefined if the
+ * layout is too unusual to edit.
+ */
 export function placeInBlock(
   document: YamlDocument,
-  into: Collection,
+  collection: Collection,
   index: number,
   body: string,
 ): SpanEdit[] | undefined {
   const { text } = document
-  const { length } = childrenOf(into)
-  if (!hasRegularLayout(text, into, Math.min(index, length - 1))) return undefined
+  const { length } = childrenOf(collection)
+  if (!hasRegularLayout(text, collection, Math.min(index, length - 1))) return undefined
   const eol = detectLineEnding(text)
-  const blank = isSpaced(document, into) ? eol : ''
-  if (index >= length) return [insertion(findChildLines(document, into, length - 1).end, eol + blank + body)]
-  const unit = findChildLines(document, into, index)
-  if (!unit.inline) return [insertion(unit.start, body + eol + blank)]
-  return [insertion(unit.head, body.slice(unit.column) + eol + blank + ' '.repeat(unit.column))]
+  const blankLine = isSpaced(document, collection) ? eol : ''
+  if (index >= length) return [insertion(findChildLines(document, collection, length - 1).end, eol + blankLine + body)]
+  const nextChild = findChildLines(document, collection, index)
+  if (!nextChild.inline) return [insertion(nextChild.start, body + eol + blankLine)]
+  // The next child shares its line with a dash ("- name: web"). The new child takes its place and pushes it down.
+  return [insertion(nextChild.head, body.slice(nextChild.column) + eol + blankLine + ' '.repeat(nextChild.column))]
 }
 
 /** Removes one of several children from a block collection, with its comments. */
@@ -62,20 +66,25 @@ export function removeFromBlock(document: YamlDocument, from: Collection, index:
  * Returns the range to delete for a child. If a blank line or the end of the text follows, the range includes the blank
  * lines above the child (below, for the first child), so that no double spacing remains.
  */
-function withBlanks(document: YamlDocument, from: Collection, index: number, unit: ChildLines): [number, number] {
+function withBlanks(
+  document: YamlDocument,
+  collection: Collection,
+  index: number,
+  childLines: ChildLines,
+): [number, number] {
   const { text } = document
-  let { start, end } = unit
-  const below = afterBreak(text, end)
-  if (below < text.length && !isBlankLine(text, below)) return [start, end]
+  let { start, end } = childLines
+  const nextLineStart = afterBreak(text, end)
+  if (nextLineStart < text.length && !isBlankLine(text, nextLineStart)) return [start, end]
   if (index === 0) {
-    for (let line = below; line < text.length && isBlankLine(text, line); line = afterBreak(text, end))
+    for (let line = nextLineStart; line < text.length && isBlankLine(text, line); line = afterBreak(text, end))
       end = skipBlanks(text, line)
-    return afterBreak(text, end) < text.length ? [start, end] : [start, unit.end]
+    return afterBreak(text, end) < text.length ? [start, end] : [start, childLines.end]
   }
-  const floor = earliestChildStart(document, from, index)
+  const earliestStart = earliestChildStart(document, collection, index)
   for (
     let line = lineAbove(text, start);
-    line !== undefined && line > floor && isBlankLine(text, line);
+    line !== undefined && line > earliestStart && isBlankLine(text, line);
     line = lineAbove(text, start)
   ) {
     start = line

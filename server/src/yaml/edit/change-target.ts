@@ -23,13 +23,13 @@ export const isEntry = (child: Child): child is Entry => 'key' in child
 export function findChangeTarget(root: Node | undefined, path: Path): ChangeTarget | undefined {
   let node = root
   let changeTarget: ChangeTarget | undefined
-  const above: Collection[] = []
+  const ancestors: Collection[] = []
   for (const step of path) {
     const collection = deref(node)
     const child = collection && childAt(collection, step)
     if (!child) return undefined
-    above.push(child.parent)
-    changeTarget = { ...child, above: [...above] }
+    ancestors.push(child.parent)
+    changeTarget = { ...child, above: [...ancestors] }
     node = child.value
   }
   return changeTarget

@@ -39,18 +39,26 @@ function diffMaps(path: Path, from: JsonMap, to: JsonMap): Change[] {
 
 /** Keeps the common items at both ends of the lists. The items between are changed, added or removed one by one. */
 function diffLists(path: Path, from: Json[], to: Json[]): Change[] {
-  const shorter = Math.min(from.length, to.length)
-  let head = 0
-  while (head < shorter && isSameJson(from[head] ?? null, to[head] ?? null)) head++
-  let tail = 0
-  while (tail < shorter - head && isSameJson(from.at(-1 - tail) ?? null, to.at(-1 - tail) ?? null)) tail++
-  const old = from.slice(head, from.length - tail)
-  const fresh = to.slice(head, to.length - tail)
-  const both = Math.min(old.length, fresh.length)
-  const index = tail > 0 ? { index: head + old.length } : {}
+  const minLength = Math.min(from.length, to.length)
+  let prefixLength = 0
+  while (prefixLength < minLength && isSameJson(from[prefixLength] ?? null, to[prefixLength] ?? null)) prefixLength++
+  let suffixLength = 0
+  while (
+    suffixLength < minLength - prefixLength &&
+    isSameJson(from.at(-1 - suffixLength) ?? null, to.at(-1 - suffixLength) ?? null)
+  )
+    suffixLength++
+  const oldItems = from.slice(prefixLength, from.length - suffixLength)
+  const newItems = to.slice(prefixLength, to.length - suffixLength)
+  const replacedCount = Math.min(oldItems.length, newItems.length)
+  const insertPosition = suffixLength > 0 ? { index: prefixLength + oldItems.length } : {}
   return [
-    ...fresh.slice(0, both).map((value, i): Change => ({ op: 'set', path: [...path, head + i], value })),
-    ...fresh.slice(both).map((value): Change => ({ op: 'append', path, value, ...index })),
-    ...old.slice(both).map((_, i): Change => ({ op: 'remove', path: [...path, head + both + i] })),
+    ...newItems
+      .slice(0, replacedCount)
+      .map((value, i): Change => ({ op: 'set', path: [...path, prefixLength + i], value })),
+    ...newItems.slice(replacedCount).map((value): Change => ({ op: 'append', path, value, ...insertPosition })),
+    ...oldItems
+      .slice(replacedCount)
+      .map((_, i): Change => ({ op: 'remove', path: [...path, prefixLength + replacedCount + i] })),
   ]
 }

@@ -37,37 +37,38 @@ export function cutOutChangedItem(document: YamlDocument, changes: readonly Chan
   if (!path || changeTarget?.parent.type !== 'sequence' || changeTarget.parent.flow || document.template)
     return undefined
   if ([...walkNodes(changeTarget.value)].some(node => node.anchor || node.type === 'alias')) return undefined
-  const unit = findChildLines(document, changeTarget.parent, changeTarget.index)
-  if (unit.inline) return undefined
-  const text = document.text.slice(unit.start, afterBreak(document.text, unit.end))
+  const itemLines = findChildLines(document, changeTarget.parent, changeTarget.index)
+  if (itemLines.inline) return undefined
+  const text = document.text.slice(itemLines.start, afterBreak(document.text, itemLines.end))
   // A single line without a break would not show the line ending of the text.
   if (lineEnd(text, 0) === text.length) return undefined
   const part = parseDocument(text, { format: document.format })
   if (part.problems.length > 0 || part.root?.type !== 'sequence' || part.root.items.length !== 1) return undefined
-  const inside = (fullPath: Path): Path => [0, ...fullPath.slice(path.length)]
+  const toPathInPart = (fullPath: Path): Path => [0, ...fullPath.slice(path.length)]
   return {
     part: { ...part, around: { text: document.text, above: changeTarget.above } },
-    offset: unit.start,
+    offset: itemLines.start,
     changes: changes.map(change =>
       change.op === 'moveEntry' || change.op === 'join'
-        ? { ...change, path: inside(change.path), to: inside(change.to) }
-        : { ...change, path: inside(change.path) },
+        ? { ...change, path: toPathInPart(change.path), to: toPathInPart(change.to) }
+        : { ...change, path: toPathInPart(change.path) },
     ),
   }
 }
 
 /** Returns the path of the innermost list item that contains all collections affected by the changes. */
 function commonItem(changes: readonly Change[]): Path | undefined {
-  const [first, ...others] = changes.flatMap(collectionsOf)
-  if (!first) return undefined
-  let length = first.length
-  for (const path of others) {
-    let same = 0
-    while (same < Math.min(length, path.length) && path[same] === first[same]) same++
-    length = same
+  const [firstPath, ...otherPaths] = changes.flatMap(collectionsOf)
+  if (!firstPath) return undefined
+  let prefixLength = firstPath.length
+  for (const path of otherPaths) {
+    let matchingSteps = 0
+    while (matchingSteps < Math.min(prefixLength, path.length) && path[matchingSteps] === firstPath[matchingSteps])
+      matchingSteps++
+    prefixLength = matchingSteps
   }
-  const last = first.slice(0, length).findLastIndex(step => typeof step === 'number')
-  return last < 0 ? undefined : first.slice(0, last + 1)
+  const lastIndexStep = firstPath.slice(0, prefixLength).findLastIndex(step => typeof step === 'number')
+  return lastIndexStep < 0 ? undefined : firstPath.slice(0, lastIndexStep + 1)
 }
 
 function collectionsOf(change: Change): Path[] {

@@ -45,16 +45,18 @@ function addToEmpty(text: string, into: Collection, body: string): SpanEdit[] {
   return [{ span: inside, newText: body }]
 }
 
+/** Inserts into a flow collection before child `index`, on a separate line if that child starts its line. */
 function addBefore(
   document: YamlDocument,
-  into: Collection,
+  collection: Collection,
   index: number,
   lines: TextLines,
   style: DocumentStyle,
 ): SpanEdit[] {
-  const unit = findChildLines(document, into, index)
-  if (unit.inline) return [insertion(unit.head, `${oneLine(lines)},${gapIn(document, into) ?? style.space()}`)]
-  return [insertion(unit.start, `${indentAll(lines, unit.column).join(style.break)},${style.break}`)]
+  const nextChild = findChildLines(document, collection, index)
+  if (nextChild.inline)
+    return [insertion(nextChild.head, `${oneLine(lines)},${gapIn(document, collection) ?? style.space()}`)]
+  return [insertion(nextChild.start, `${indentAll(lines, nextChild.column).join(style.break)},${style.break}`)]
 }
 
 /** Appends a child to a non-empty flow collection, on its own line if the last child has its own line. */
@@ -79,29 +81,36 @@ function addAfter(document: YamlDocument, into: Collection, lines: TextLines, st
  */
 export function removeFromFlow(
   document: YamlDocument,
-  from: Collection,
+  collection: Collection,
   index: number,
   count: number,
 ): SpanEdit[] | undefined {
   const { text } = document
-  const children = childrenOf(from)
+  const children = childrenOf(collection)
   const child = children[index]
   if (!child) return undefined
-  const end = endOfItem(document, from, index + count - 1)
-  if (!hasBrackets(text, from))
+  const end = endOfItem(document, collection, index + count - 1)
+  // A single pair in a flow sequence, as in [a: 1], is a mapping without braces.
+  if (!hasBrackets(text, collection))
     return children.length === count ? [{ span: { start: child.start, end }, newText: '{}' }] : undefined
-  const comma = commaAfter(text, end)
-  const stop = comma === undefined ? end : comma + 1
-  if (children.length === count) return removeOnly(text, from, child.start, stop)
-  const edits = isAlone(text, child.start, stop)
-    ? [deletion(...wholeLines(text, findChildLines(document, from, index).start, lineEnd(text, stop)))]
+  const trailingComma = commaAfter(text, end)
+  const removalEnd = trailingComma === undefined ? end : trailingComma + 1
+  if (children.length === count) return removeOnly(text, collection, child.start, removalEnd)
+  const wholeLineEdits = isAlone(text, child.start, removalEnd)
+    ? [deletion(...wholeLines(text, findChildLines(document, collection, index).start, lineEnd(text, removalEnd)))]
     : undefined
-  if (comma !== undefined)
-    return edits ?? [deletion(...includeAdjacentSpaces(text, child.start, stop, index + count === children.length))]
-  const before = commaAfter(text, endOfItem(document, from, index - 1))
-  if (before === undefined) return undefined
-  if (!edits && text.slice(before + 1, child.start).trim() === '') return [deletion(before, stop)]
-  return [deletion(before, before + 1), ...(edits ?? [deletion(child.start, stop)])]
+  if (trailingComma !== undefined)
+    return (
+      wholeLineEdits ?? [
+        deletion(...includeAdjacentSpaces(text, child.start, removalEnd, index + count === children.length)),
+      ]
+    )
+  // No comma follows the last child, so the comma before it is removed instead.
+  const precedingComma = commaAfter(text, endOfItem(document, collection, index - 1))
+  if (precedingComma === undefined) return undefined
+  if (!wholeLineEdits && text.slice(precedingComma + 1, child.start).trim() === '')
+    return [deletion(precedingComma, removalEnd)]
+  return [deletion(precedingComma, precedingComma + 1), ...(wholeLineEdits ?? [deletion(child.start, removalEnd)])]
 }
 
 function removeOnly(text: string, from: Collection, start: number, stop: number): SpanEdit[] {

@@ -2,28 +2,29 @@ import type { Change } from '../change.ts'
 import type { Path } from '../path.ts'
 
 /**
- * Rebases the paths and indexes of `change` onto the already applied change `done`, because a plan's paths refer to the
- * original document. If `done` removed the node, returns undefined for a removal (nothing is left to do) and 'lost' for
- * any other change.
+ * Adjusts the paths and indexes of `change`, which refer to the document before `appliedChange`: after rules[0] is
+ * removed, rules[2] becomes rules[1]. If the node itself was removed, returns undefined for a removal (nothing is left
+ * to do) and 'lost' for any other change.
  */
-export function rebaseChange(change: Change, done: Change): Change | undefined | 'lost' {
-  if (done.op === 'split') return rebaseOntoSplit(change, done.path)
-  const path = rebasePath(change.path, done)
+export function rebaseChange(change: Change, appliedChange: Change): Change | undefined | 'lost' {
+  if (appliedChange.op === 'split') return rebaseOntoSplit(change, appliedChange.path)
+  const path = rebasePath(change.path, appliedChange)
   if (!path) return change.op === 'remove' ? undefined : 'lost'
   switch (change.op) {
     case 'append':
       return change.index === undefined
         ? { ...change, path }
-        : { ...change, path, index: rebaseIndex(change.path, change.index, done) }
+        : { ...change, path, index: rebaseIndex(change.path, change.index, appliedChange) }
     case 'move':
-      return { ...change, path, before: rebaseIndex(change.path.slice(0, -1), change.before, done) }
+      return { ...change, path, before: rebaseIndex(change.path.slice(0, -1), change.before, appliedChange) }
     case 'moveEntry':
     case 'join': {
-      const to = rebasePath(change.to, done)
+      const to = rebasePath(change.to, appliedChange)
       return to ? { ...change, path, to } : 'lost'
     }
     case 'insert': {
-      const before = change.before === undefined ? undefined : rebasePath([...change.path, change.before], done)?.at(-1)
+      const before =
+        change.before === undefined ? undefined : rebasePath([...change.path, change.before], appliedChange)?.at(-1)
       return { ...change, path, before: typeof before === 'string' ? before : undefined }
     }
     default:
@@ -42,34 +43,41 @@ function rebaseOntoSplit(change: Change, entry: Path): Change | undefined | 'los
   return { ...followed, path: [...list, index, ...change.path.slice(entry.length - 1)] }
 }
 
-/** Returns where the node at `path` is after `done`; undefined if `done` removed the node. */
-function rebasePath(path: Path, done: Change): Path | undefined {
-  const at = done.op === 'append' || done.op === 'insert' ? done.path.length : done.path.length - 1
-  const isBeside = at < path.length && startsWith(path, done.path.slice(0, at))
-  const isInside = isBeside && startsWith(path, done.path)
-  const step = path[at]
-  if (done.op === 'remove' && isInside) return undefined
-  if (done.op === 'rename' && isInside) return [...path.slice(0, at), done.to, ...path.slice(at + 1)]
-  if (done.op === 'join' && isInside) {
-    const to = rebasePath(done.to, { op: 'remove', path: done.path })
-    return to && [...to, ...path.slice(at + 1)]
+/** Returns where the node at `path` is after `appliedChange`; undefined if the node was removed. */
+function rebasePath(path: Path, appliedChange: Change): Path | undefined {
+  // The depth of the changed collection. The path of an append or insert names it; other paths name one of its
+  // children.
+  const depth =
+    appliedChange.op === 'append' || appliedChange.op === 'insert'
+      ? appliedChange.path.length
+      : appliedChange.path.length - 1
+  const isInChangedCollection = depth < path.length && startsWith(path, appliedChange.path.slice(0, depth))
+  const isInChangedNode = isInChangedCollection && startsWith(path, appliedChange.path)
+  const step = path[depth]
+  if (appliedChange.op === 'remove' && isInChangedNode) return undefined
+  if (appliedChange.op === 'rename' && isInChangedNode)
+    return [...path.slice(0, depth), appliedChange.to, ...path.slice(depth + 1)]
+  if (appliedChange.op === 'join' && isInChangedNode) {
+    const to = rebasePath(appliedChange.to, { op: 'remove', path: appliedChange.path })
+    return to && [...to, ...path.slice(depth + 1)]
   }
-  if (done.op === 'moveEntry' && isInside) return [...done.to, ...path.slice(at)]
-  if (!isBeside || typeof step !== 'number') return path
-  return [...path.slice(0, at), newIndex(step, done), ...path.slice(at + 1)]
+  if (appliedChange.op === 'moveEntry' && isInChangedNode) return [...appliedChange.to, ...path.slice(depth)]
+  if (!isInChangedCollection || typeof step !== 'number') return path
+  return [...path.slice(0, depth), newIndex(step, appliedChange), ...path.slice(depth + 1)]
 }
 
-/** Returns an item's new index after `done` added, removed or moved an item of the same list. */
-function newIndex(index: number, done: Change): number {
-  const changedIndex = done.path.at(-1)
-  if (done.op === 'append') return done.index !== undefined && index >= done.index ? index + 1 : index
+/** Returns an item's new index after `appliedChange` added, removed or moved an item of the same list. */
+function newIndex(index: number, appliedChange: Change): number {
+  const changedIndex = appliedChange.path.at(-1)
+  if (appliedChange.op === 'append')
+    return appliedChange.index !== undefined && index >= appliedChange.index ? index + 1 : index
   if (typeof changedIndex !== 'number') return index
-  if (done.op === 'remove' || done.op === 'join') return index > changedIndex ? index - 1 : index
-  if (done.op !== 'move') return index
-  const to = done.before > changedIndex ? done.before - 1 : done.before
-  if (index === changedIndex) return to
-  const without = index > changedIndex ? index - 1 : index
-  return without >= to ? without + 1 : without
+  if (appliedChange.op === 'remove' || appliedChange.op === 'join') return index > changedIndex ? index - 1 : index
+  if (appliedChange.op !== 'move') return index
+  const destinationIndex = appliedChange.before > changedIndex ? appliedChange.before - 1 : appliedChange.before
+  if (index === changedIndex) return destinationIndex
+  const indexAfterRemoval = index > changedIndex ? index - 1 : index
+  return indexAfterRemoval >= destinationIndex ? indexAfterRemoval + 1 : indexAfterRemoval
 }
 
 /** Rebases an insertion point in the sequence at `path`, so that it stays before the same item. */

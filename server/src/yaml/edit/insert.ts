@@ -12,15 +12,17 @@ import { detectStyleAround } from './style.ts'
 
 /** Adds `key: value` to the mapping at `path`, or replaces a null. Does nothing if the key already has a value. */
 export function insertEntry(document: YamlDocument, change: Extract<Change, { op: 'insert' }>): SpanEdit[] | undefined {
-  const { path, key, value, before } = change
+  const { path, key, value, before: beforeKey } = change
   const collection = collectionAt(document.root, path)
   if (collection?.node.type !== 'mapping') return undefined
-  const { node, above } = collection
-  const there = findChangeTarget(document.root, [...path, key])
-  if (there)
-    return there.parent === node && isNull(there.value) ? replaceValue(document, [...path, key], value) : undefined
-  const style = detectStyleAround(document, node, lastKeyOf(path), above)
-  const index = before === undefined ? node.entries.length : indexOf(document, node, path, before)
+  const { node, above: ancestors } = collection
+  const existingEntry = findChangeTarget(document.root, [...path, key])
+  if (existingEntry)
+    return existingEntry.parent === node && isNull(existingEntry.value)
+      ? replaceValue(document, [...path, key], value)
+      : undefined
+  const style = detectStyleAround(document, node, lastKeyOf(path), ancestors)
+  const index = beforeKey === undefined ? node.entries.length : indexOf(document, node, path, beforeKey)
   return node.flow
     ? addToFlow(document, node, index, renderFlowEntry(key, value, style), style)
     : addToBlock(document, node, index, renderBlockEntry(key, value, style))

@@ -20,21 +20,26 @@ import { findChildLines } from './unit.ts'
 export function joinItem(document: YamlDocument, path: Path, to: Path): EditStep | undefined {
   const { root } = document
   const item = findChangeTarget(root, path)
-  const into = collectionAt(root, to)?.node
-  if (!root || item?.parent.type !== 'sequence' || item.value.type !== 'mapping' || into?.type !== 'mapping')
+  const destination = collectionAt(root, to)?.node
+  if (!root || item?.parent.type !== 'sequence' || item.value.type !== 'mapping' || destination?.type !== 'mapping')
     return undefined
   const { value } = item
   const nodes = value.entries.flatMap(entry => [entry.key, entry.value])
+  // `open` means that a template may add or omit entries.
   if (value.open || value.anchor || value.tag || value.entries.length === 0) return undefined
-  if (value.entries.some(({ key }) => isMergeKey(key)) || [...walkNodes(value)].includes(into)) return undefined
-  if (!canMoveSubtrees(root, nodes, into.end)) return undefined
-  const taken = removeCollidingEntries(document, value, to)
-  if (taken === undefined) return undefined
-  if (taken.length > 0) return { edits: [], next: [...taken, { op: 'join', path, to }] }
-  const isRewritten = value.flow || into.flow
-  if (isRewritten && document.comments.some(({ start }) => start >= value.start && start < value.end)) return undefined
-  const isAlone = !findChildLines(document, item.parent, item.index).inline
-  return isAlone && !isRewritten ? joinBlock(document, item, into, path) : joinEach(document, item, value, path, to)
+  if (value.entries.some(({ key }) => isMergeKey(key)) || [...walkNodes(value)].includes(destination)) return undefined
+  if (!canMoveSubtrees(root, nodes, destination.end)) return undefined
+  const collisionRemovals = removeCollidingEntries(document, value, to)
+  if (collisionRemovals === undefined) return undefined
+  // Removes the colliding entries first, and then retries.
+  if (collisionRemovals.length > 0) return { edits: [], next: [...collisionRemovals, { op: 'join', path, to }] }
+  const needsReserializing = value.flow || destination.flow
+  if (needsReserializing && document.comments.some(({ start }) => start >= value.start && start < value.end))
+    return undefined
+  const startsOwnLine = !findChildLines(document, item.parent, item.index).inline
+  return startsOwnLine && !needsReserializing
+    ? joinBlock(document, item, destination, path)
+    : joinEach(document, item, value, path, to)
 }
 
 /** Returns changes that remove the colliding keys from the mapping at `to`; undefined if any has a non-empty value. */
@@ -51,23 +56,31 @@ function removeCollidingEntries({ root }: YamlDocument, { entries }: MappingNode
  * Joins two block mappings by copying the item's lines, reindented and without the dash. Comments above the dash are
  * copied with them.
  */
-function joinBlock(document: YamlDocument, item: ChangeTarget, into: MappingNode, path: Path): EditStep | undefined {
+function joinBlock(
+  document: YamlDocument,
+  item: ChangeTarget,
+  destination: MappingNode,
+  path: Path,
+): EditStep | undefined {
   const { text } = document
-  const unit = findChildLines(document, item.parent, item.index)
-  const first = into.entries[0]
+  const itemLines = findChildLines(document, item.parent, item.index)
+  const firstDestinationEntry = destination.entries[0]
   const firstItemEntry = item.value.type === 'mapping' ? item.value.entries[0] : undefined
-  if (!first || !firstItemEntry) return undefined
-  const [from, column] = [columnOfOffset(text, firstItemEntry.start), columnOfOffset(text, first.start)]
-  const pad = ' '.repeat(column)
-  const above = text.slice(unit.start, lineStart(text, unit.head)).replaceAll(/^[ \t]+/gm, pad)
+  if (!firstDestinationEntry || !firstItemEntry) return undefined
+  const [sourceColumn, destinationColumn] = [
+    columnOfOffset(text, firstItemEntry.start),
+    columnOfOffset(text, firstDestinationEntry.start),
+  ]
+  const pad = ' '.repeat(destinationColumn)
+  const leadingComments = text.slice(itemLines.start, lineStart(text, itemLines.head)).replaceAll(/^[ \t]+/gm, pad)
   // There can only be comments between the dash and a first key on its own line.
-  const behindDash = text.slice(unit.head + 1, firstItemEntry.start).split(/\r\n|\n|\r/)
-  const comments = behindDash.map(line => line.trim()).filter(line => line !== '')
-  const lines = text.slice(firstItemEntry.start, unit.end).split(/\r\n|\n|\r/)
-  const shifted = lines.map((line, i) => (i === 0 ? pad + line : shift(line, from, pad)))
+  const linesAfterDash = text.slice(itemLines.head + 1, firstItemEntry.start).split(/\r\n|\n|\r/)
+  const comments = linesAfterDash.map(line => line.trim()).filter(line => line !== '')
+  const lines = text.slice(firstItemEntry.start, itemLines.end).split(/\r\n|\n|\r/)
+  const reindentedLines = lines.map((line, i) => (i === 0 ? pad + line : shift(line, sourceColumn, pad)))
   const eol = detectLineEnding(text)
-  const body = above + [...comments.map(comment => pad + comment), ...shifted].join(eol)
-  const edits = placeInBlock(document, into, into.entries.length, body)
+  const body = leadingComments + [...comments.map(comment => pad + comment), ...reindentedLines].join(eol)
+  const edits = placeInBlock(document, destination, destination.entries.length, body)
   return edits && { edits, next: [{ op: 'remove', path }] }
 }
 
@@ -82,7 +95,7 @@ function joinEach(
   path: Path,
   to: Path,
 ): EditStep | undefined {
-  const edits = commentsAbove(document, item, value, to)
+  const edits = copyItemComments(document, item, value, to)
   if (!edits) return undefined
   const moves = value.entries.map(({ key }): Change => ({ op: 'moveEntry', path: [...path, keyName(key)], to }))
   return { edits, next: [...moves, { op: 'remove', path }] }
@@ -92,20 +105,26 @@ function joinEach(
  * Returns an edit that copies the comments around `item` to above the node at `to`; undefined if the layout does not
  * allow that.
  */
-function commentsAbove(
+function copyItemComments(
   document: YamlDocument,
   item: ChangeTarget,
   value: MappingNode,
   to: Path,
 ): SpanEdit[] | undefined {
   const { text, root, comments } = document
-  const unit = findChildLines(document, item.parent, item.index)
-  const isAround = (at: number) => (at >= unit.start && at < value.start) || (at >= value.end && at < unit.end)
-  const around = item.parent.flow && unit.inline ? [] : comments.filter(({ start }) => isAround(start))
-  if (around.length === 0) return []
+  const itemLines = findChildLines(document, item.parent, item.index)
+  const isAround = (at: number) =>
+    (at >= itemLines.start && at < value.start) || (at >= value.end && at < itemLines.end)
+  const itemComments = item.parent.flow && itemLines.inline ? [] : comments.filter(({ start }) => isAround(start))
+  if (itemComments.length === 0) return []
   const changeTarget = findChangeTarget(root, to)
-  const place = changeTarget && findChildLines(document, changeTarget.parent, changeTarget.index)
-  if (!place || place.inline || changeTarget.parent.flow || item.parent.flow) return undefined
-  const pad = ' '.repeat(place.column)
-  return [insertion(place.start, around.map(comment => pad + comment.text + detectLineEnding(text)).join(''))]
+  const destinationLines = changeTarget && findChildLines(document, changeTarget.parent, changeTarget.index)
+  if (!destinationLines || destinationLines.inline || changeTarget.parent.flow || item.parent.flow) return undefined
+  const pad = ' '.repeat(destinationLines.column)
+  return [
+    insertion(
+      destinationLines.start,
+      itemComments.map(comment => pad + comment.text + detectLineEnding(text)).join(''),
+    ),
+  ]
 }

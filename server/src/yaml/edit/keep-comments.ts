@@ -8,17 +8,17 @@ import type { SpanEdit } from './span-edit.ts'
  */
 export function keepComments({ text, comments }: YamlDocument, edits: readonly SpanEdit[]): SpanEdit[] {
   if (comments.length === 0) return [...edits]
-  const written = edits.map(({ newText }) => newText).join('\n')
-  const kept: SpanEdit[] = []
+  const insertedText = edits.map(({ newText }) => newText).join('\n')
+  const adjustedEdits: SpanEdit[] = []
   for (const edit of edits) {
     const isLost = ({ start, end }: Comment) =>
-      edit.span.start <= start && end <= edit.span.end && !written.includes(text.slice(start, end))
-    const lost = comments.filter(isLost).map(({ start, end }) => text.slice(start, end))
-    if (lost.length === 0) kept.push(edit)
-    else if (lineEnd(text, edit.span.start) === edit.span.start) kept.push(afterLine(text, edit, lost))
-    else kept.push(aboveLine(text, edit, lost, kept))
+      edit.span.start <= start && end <= edit.span.end && !insertedText.includes(text.slice(start, end))
+    const lostComments = comments.filter(isLost).map(({ start, end }) => text.slice(start, end))
+    if (lostComments.length === 0) adjustedEdits.push(edit)
+    else if (lineEnd(text, edit.span.start) === edit.span.start) adjustedEdits.push(afterLine(text, edit, lostComments))
+    else adjustedEdits.push(aboveLine(text, edit, lostComments, adjustedEdits))
   }
-  return kept
+  return adjustedEdits
 }
 
 /** Reinserts the comments below the current line, for an edit that begins at the end of that line. */
@@ -28,21 +28,25 @@ function afterLine(text: string, { span, newText }: SpanEdit, comments: readonly
 }
 
 /**
- * Reinserts the comments above the edit's first line. Earlier edits on that line are popped from `earlier` and merged
- * into the result, to avoid overlaps.
+ * Reinserts the comments above the edit's first line. Edits on that line are popped from `earlierEdits` and merged into
+ * the result, to avoid overlaps.
  */
-function aboveLine(text: string, edit: SpanEdit, comments: readonly string[], earlier: SpanEdit[]): SpanEdit {
+function aboveLine(text: string, edit: SpanEdit, comments: readonly string[], earlierEdits: SpanEdit[]): SpanEdit {
   const start = lineStart(text, edit.span.start)
-  let joined = edit
-  for (let last = earlier.at(-1); last && last.span.end > start; last = earlier.at(-1)) {
-    earlier.pop()
-    const between = text.slice(last.span.end, joined.span.start)
-    joined = {
-      span: { start: last.span.start, end: joined.span.end },
-      newText: last.newText + between + joined.newText,
+  let mergedEdit = edit
+  for (
+    let previousEdit = earlierEdits.at(-1);
+    previousEdit && previousEdit.span.end > start;
+    previousEdit = earlierEdits.at(-1)
+  ) {
+    earlierEdits.pop()
+    const between = text.slice(previousEdit.span.end, mergedEdit.span.start)
+    mergedEdit = {
+      span: { start: previousEdit.span.start, end: mergedEdit.span.end },
+      newText: previousEdit.newText + between + mergedEdit.newText,
     }
   }
-  const { span, newText } = joined
+  const { span, newText } = mergedEdit
   const indent = ' '.repeat(indentOfLine(text, start))
   const lines = comments.map(comment => indent + comment + detectLineEnding(text)).join('')
   if (span.start <= start) return { span, newText: lines + newText }

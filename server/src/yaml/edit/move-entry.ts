@@ -17,26 +17,35 @@ import { contentEnd, findChildLines } from './unit.ts'
 export function moveEntry(document: YamlDocument, path: Path, to: Path): EditStep | undefined {
   const { root } = document
   const changeTarget = findChangeTarget(root, path)
-  const into = collectionAt(root, to)?.node
+  const destination = collectionAt(root, to)?.node
   const key = path.at(-1)
-  if (!root || !changeTarget || !isEntry(changeTarget.child) || into?.type !== 'mapping' || typeof key !== 'string')
+  if (
+    !root ||
+    !changeTarget ||
+    !isEntry(changeTarget.child) ||
+    destination?.type !== 'mapping' ||
+    typeof key !== 'string'
+  )
     return undefined
   const { parent, child } = changeTarget
-  if (into === parent) return { edits: [], next: [] }
-  const inside = [changeTarget.child.key, child.value]
-  if ([...walkNodes(child.value)].includes(into) || !canMoveSubtrees(root, inside, into.end)) return undefined
-  const taken = findChangeTarget(root, [...to, key])
-  if (taken) {
-    const isEmpty = isCollection(taken.value) ? childrenOf(taken.value).length === 0 : nodeToValue(taken.value) === null
-    const again: Change[] = [
+  if (destination === parent) return { edits: [], next: [] }
+  const movedNodes = [changeTarget.child.key, child.value]
+  if ([...walkNodes(child.value)].includes(destination) || !canMoveSubtrees(root, movedNodes, destination.end))
+    return undefined
+  const collidingEntry = findChangeTarget(root, [...to, key])
+  if (collidingEntry) {
+    const isEmpty = isCollection(collidingEntry.value)
+      ? childrenOf(collidingEntry.value).length === 0
+      : nodeToValue(collidingEntry.value) === null
+    const removeAndRetry: Change[] = [
       { op: 'remove', path: [...to, key] },
       { op: 'moveEntry', path, to },
     ]
-    return isEmpty ? { edits: [], next: again } : undefined
+    return isEmpty ? { edits: [], next: removeAndRetry } : undefined
   }
-  return parent.flow || into.flow
+  return parent.flow || destination.flow
     ? rewrite(document, changeTarget, path, to, key)
-    : copy(document, changeTarget, path, into)
+    : copy(document, changeTarget, path, destination)
 }
 
 /** Moves an entry between block mappings by copying its reindented source lines. */
@@ -44,16 +53,17 @@ function copy(
   document: YamlDocument,
   { parent, index }: ChangeTarget,
   path: Path,
-  into: Collection,
+  destination: Collection,
 ): EditStep | undefined {
   const { text } = document
-  const unit = findChildLines(document, parent, index)
-  const first = childrenOf(into)[0]
+  const entryLines = findChildLines(document, parent, index)
+  const first = childrenOf(destination)[0]
   if (!first) return undefined
   const column = columnOfOffset(text, first.start)
-  const raw = (unit.inline ? ' '.repeat(unit.column) : '') + text.slice(unit.start, unit.end)
-  const lines = raw.split(/\r\n|\n|\r/).map(line => shifted(line, unit.column, column))
-  const edits = placeInBlock(document, into, childrenOf(into).length, lines.join(detectLineEnding(text)))
+  const entryText =
+    (entryLines.inline ? ' '.repeat(entryLines.column) : '') + text.slice(entryLines.start, entryLines.end)
+  const lines = entryText.split(/\r\n|\n|\r/).map(line => shifted(line, entryLines.column, column))
+  const edits = placeInBlock(document, destination, childrenOf(destination).length, lines.join(detectLineEnding(text)))
   return edits && { edits, next: [{ op: 'remove', path }] }
 }
 
@@ -73,8 +83,8 @@ function rewrite(
   to: Path,
   key: string,
 ): EditStep | undefined {
-  const unit = findChildLines(document, parent, index)
-  const span = parent.flow && unit.inline ? { start: child.start, end: contentEnd(document, child) } : unit
+  const entryLines = findChildLines(document, parent, index)
+  const span = parent.flow && entryLines.inline ? { start: child.start, end: contentEnd(document, child) } : entryLines
   if (document.comments.some(comment => comment.start >= span.start && comment.start < span.end)) return undefined
   if ([...walkNodes(child.value)].some(node => node.anchor || node.tag || node.type === 'alias')) return undefined
   const value = nodeToValue(child.value) as Json

@@ -14,12 +14,19 @@ export function moveItem(document: YamlDocument, path: Path, before: number): Sp
   const changeTarget = findChangeTarget(root, path)
   if (!root || changeTarget?.parent.type !== 'sequence') return undefined
   const { parent, index, value } = changeTarget
-  const to = Math.min(before, parent.items.length)
-  if (to === index || to === index + 1) return []
-  const passed = parent.items.slice(Math.min(to, index + 1), Math.max(to, index)).map(item => item.value)
-  const offset = to < index ? (parent.items[to]?.start ?? parent.start) : (parent.items[to - 1]?.end ?? parent.end)
-  if (!canMoveSubtrees(root, [value], offset) || passed.length === 0) return undefined
-  return parent.flow ? moveInFlow(document, parent, index, to) : moveInBlock(document, parent, index, to)
+  const destinationIndex = Math.min(before, parent.items.length)
+  if (destinationIndex === index || destinationIndex === index + 1) return []
+  const skippedItems = parent.items
+    .slice(Math.min(destinationIndex, index + 1), Math.max(destinationIndex, index))
+    .map(item => item.value)
+  const destinationOffset =
+    destinationIndex < index
+      ? (parent.items[destinationIndex]?.start ?? parent.start)
+      : (parent.items[destinationIndex - 1]?.end ?? parent.end)
+  if (!canMoveSubtrees(root, [value], destinationOffset) || skippedItems.length === 0) return undefined
+  return parent.flow
+    ? moveInFlow(document, parent, index, destinationIndex)
+    : moveInBlock(document, parent, index, destinationIndex)
 }
 
 function moveInBlock(document: YamlDocument, parent: SequenceNode, index: number, to: number): SpanEdit[] | undefined {
@@ -31,15 +38,20 @@ function moveInBlock(document: YamlDocument, parent: SequenceNode, index: number
   return placed && removed && [...placed, ...removed]
 }
 
-/** Exchanges the items' texts. Commas and comments stay in place. */
+/**
+ * Moves item `index` of a flow sequence before item `to`, by exchanging the items' texts. Commas and comments stay in
+ * place.
+ */
 function moveInFlow(document: YamlDocument, parent: SequenceNode, index: number, to: number): SpanEdit[] | undefined {
   if (!hasBrackets(document.text, parent)) return undefined
   const spans = parent.items.map(item => ({ start: item.start, end: contentEnd(document, item) }))
   const order = spans.map((_, i) => i).filter(i => i !== index)
   order.splice(to > index ? to - 1 : to, 0, index)
-  return order.flatMap((from, at) => {
-    const span = spans[at]
-    const source = spans[from]
-    return span && source && from !== at ? [{ span, newText: document.text.slice(source.start, source.end) }] : []
+  return order.flatMap((oldIndex, newIndex) => {
+    const span = spans[newIndex]
+    const source = spans[oldIndex]
+    return span && source && oldIndex !== newIndex
+      ? [{ span, newText: document.text.slice(source.start, source.end) }]
+      : []
   })
 }

@@ -13,13 +13,13 @@ import { detectStyleAround } from './style.ts'
  */
 export function addDocumentsAfter(document: YamlDocument, values: readonly { [key: string]: Json }[]): SpanEdit[] {
   const { text, root, format, problems, unread, guessedFrom } = document
-  const isCertain = problems.length === 0 && !unread && guessedFrom === undefined
-  if (format === 'json' || !isCertain || !isCollection(root)) return []
+  const isFullyParsed = problems.length === 0 && !unread && guessedFrom === undefined
+  if (format === 'json' || !isFullyParsed || !isCollection(root)) return []
   if (hasPlaceholder(JSON.stringify(values))) return []
   const style = detectStyleAround(document, root, '', [])
   const lines = values.flatMap(value => ['---', ...printObject(value, style, root.flow)])
   const eol = detectLineEnding(text)
-  const isEnded = /[\r\n]$/.test(text)
+  const endsWithNewline = /[\r\n]$/.test(text)
   const body = lines.join(eol)
-  return [insertion(text.length, isEnded ? body + eol : eol + body)]
+  return [insertion(text.length, endsWithNewline ? body + eol : eol + body)]
 }

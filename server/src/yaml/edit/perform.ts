@@ -61,20 +61,24 @@ export function performChange(document: YamlDocument, change: Change): EditStep 
  */
 const MAX_SEPARATE_CHANGES = 20
 
+/**
+ * Sets the value at `path`. A collection with few differences is changed child by child in follow-up steps, which
+ * preserves its formatting. Returns undefined if the old value is missing or contains template code.
+ */
 function performSet(document: YamlDocument, path: Path, value: Json): EditStep | undefined {
-  const old = valueNodeAt(document.root, path)
-  if (!old) return undefined
-  const from = nodeToValue(old) as Json
-  if (isSameJson(from, value)) return finalStep([])
-  if (document.template && hasTemplatePart(document.text.slice(old.start, old.end))) return undefined
-  const next = isOwnText(old) ? changesBetweenValues(path, from, value) : undefined
-  return next && next.length <= MAX_SEPARATE_CHANGES
-    ? { edits: [], next }
+  const oldNode = valueNodeAt(document.root, path)
+  if (!oldNode) return undefined
+  const oldValue = nodeToValue(oldNode) as Json
+  if (isSameJson(oldValue, value)) return finalStep([])
+  if (document.template && hasTemplatePart(document.text.slice(oldNode.start, oldNode.end))) return undefined
+  const childChanges = hasOnlyLiteralChildren(oldNode) ? changesBetweenValues(path, oldValue, value) : undefined
+  return childChanges && childChanges.length <= MAX_SEPARATE_CHANGES
+    ? { edits: [], next: childChanges }
     : finalStep(replaceValue(document, path, value))
 }
 
 /** A collection that contains all of its entries itself: no merge key or template adds any. */
-const isOwnText = (node: Node): boolean =>
+const hasOnlyLiteralChildren = (node: Node): boolean =>
   isCollection(node) && !node.open && !(node.type === 'mapping' && node.entries.some(entry => isMergeKey(entry.key)))
 
 /**
@@ -93,17 +97,21 @@ function performRemove(document: YamlDocument, path: Path): EditStep | undefined
  * then gets the style of its neighbors instead of keeping `[]` or `{}`. Returns undefined in all other cases.
  */
 function fillEmptyCollection(document: YamlDocument, path: Path, value: Json): EditStep | undefined {
-  const old = valueNodeAt(document.root, path)
+  const oldNode = valueNodeAt(document.root, path)
   const key = path.at(-1)
-  if (!old) {
-    const holder = valueNodeAt(document.root, path.slice(0, -1))
-    if (holder === undefined || typeof key !== 'string') return undefined
+  if (!oldNode) {
+    const parentNode = valueNodeAt(document.root, path.slice(0, -1))
+    if (parentNode === undefined || typeof key !== 'string') return undefined
     return { edits: [], next: [{ op: 'insert', path: path.slice(0, -1), key, value }] }
   }
   const isInFlow = document.format === 'json' || findChangeTarget(document.root, path)?.parent.flow
   const isEmpty =
-    isCollection(old) && old.flow && childrenOf(old).length === 0 && !isInFlow && old.type === typeOf(value)
-  const isNull = old.type === 'scalar' && old.value === null
+    isCollection(oldNode) &&
+    oldNode.flow &&
+    childrenOf(oldNode).length === 0 &&
+    !isInFlow &&
+    oldNode.type === typeOf(value)
+  const isNull = oldNode.type === 'scalar' && oldNode.value === null
   return isEmpty || isNull ? finalStep(replaceValue(document, path, value)) : undefined
 }
 
@@ -130,25 +138,25 @@ function editEmbeddedText(
  * Renames the key at `path` and keeps its quotes. Returns undefined if the new key already exists, or if the old key
  * has a duplicate, which would then take effect.
  */
-function rename(document: YamlDocument, path: Path, to: string): SpanEdit[] | undefined {
+function rename(document: YamlDocument, path: Path, newKey: string): SpanEdit[] | undefined {
   const { root } = document
   const changeTarget = findChangeTarget(root, path)
   if (!changeTarget || !isEntry(changeTarget.child) || changeTarget.child.key.type !== 'scalar') return undefined
-  if (path.at(-1) === to) return []
+  if (path.at(-1) === newKey) return []
   const { key } = changeTarget.child
   const isSpecialKey =
     key.anchor !== undefined || hasPlaceholder(key.text) || (key.tag !== undefined && key.tag !== '!!str')
-  if (isSpecialKey || key.start === key.end || findChangeTarget(root, [...path.slice(0, -1), to])) return undefined
+  if (isSpecialKey || key.start === key.end || findChangeTarget(root, [...path.slice(0, -1), newKey])) return undefined
   if (
     changeTarget.parent.type === 'mapping' &&
     changeTarget.parent.entries.some(otherEntry => isSameKey(otherEntry.key, key))
   )
     return undefined
-  const wanted = key.style === 'single' || key.style === 'double' ? key.style : 'plain'
+  const quoteStyle = key.style === 'single' || key.style === 'double' ? key.style : 'plain'
   return [
     {
       span: { start: key.start, end: key.end },
-      newText: formatScalar(to, document.format === 'json' ? 'double' : wanted, changeTarget.parent.flow),
+      newText: formatScalar(newKey, document.format === 'json' ? 'double' : quoteStyle, changeTarget.parent.flow),
     },
   ]
 }

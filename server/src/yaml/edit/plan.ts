@@ -19,31 +19,35 @@ export interface EditedDocument {
   pieces: Pieces
 }
 
-/** Applies the changes one after the other, each to the result of the previous ones. */
+/**
+ * Applies the changes in order, and adjusts the paths of the pending changes after each. Consecutive removals from one
+ * list are batched for speed. Returns undefined if a change fails, or if an earlier change removed its node ('lost').
+ */
 export function applyChanges(draft: EditedDocument, changes: readonly Change[]): EditedDocument | undefined {
-  let current: EditedDocument | undefined = draft
-  let waiting = changes
-  while (current) {
-    const [first, ...rest]: readonly Change[] = waiting
-    if (!first) return current
-    const items = itemsToRemove(current, waiting)
-    const without: EditedDocument | undefined = items.length > 1 ? removeTogether(current, items) : undefined
-    if (without) {
-      current = without
-      waiting = waiting.slice(items.length)
+  let currentDraft: EditedDocument | undefined = draft
+  let pendingChanges = changes
+  while (currentDraft) {
+    const [first, ...rest]: readonly Change[] = pendingChanges
+    if (!first) return currentDraft
+    const removals = itemsToRemove(currentDraft, pendingChanges)
+    const draftAfterRemovals: EditedDocument | undefined =
+      removals.length > 1 ? removeTogether(currentDraft, removals) : undefined
+    if (draftAfterRemovals) {
+      currentDraft = draftAfterRemovals
+      pendingChanges = pendingChanges.slice(removals.length)
       // Rebases from the last item backward, so that the earlier indexes stay valid.
-      for (const item of items.toReversed()) {
-        const next = waiting.map(waitingChange => rebaseChange(waitingChange, item))
-        if (next.includes('lost')) return undefined
-        waiting = next.filter(rebasedChange => typeof rebasedChange === 'object')
+      for (const removal of removals.toReversed()) {
+        const rebasedChanges = pendingChanges.map(pendingChange => rebaseChange(pendingChange, removal))
+        if (rebasedChanges.includes('lost')) return undefined
+        pendingChanges = rebasedChanges.filter(rebasedChange => typeof rebasedChange === 'object')
       }
       continue
     }
-    const change = resolveMoveToEnd(current.document(), first)
-    current = applyOneChange(current, change)
-    const next = rest.map(waitingChange => rebaseChange(waitingChange, change))
-    if (next.includes('lost')) return undefined
-    waiting = next.filter(rebasedChange => typeof rebasedChange === 'object')
+    const change = resolveMoveToEnd(currentDraft.document(), first)
+    currentDraft = applyOneChange(currentDraft, change)
+    const rebasedChanges = rest.map(pendingChange => rebaseChange(pendingChange, change))
+    if (rebasedChanges.includes('lost')) return undefined
+    pendingChanges = rebasedChanges.filter(rebasedChange => typeof rebasedChange === 'object')
   }
   return undefined
 }
@@ -52,19 +56,19 @@ export function applyChanges(draft: EditedDocument, changes: readonly Change[]):
 function itemsToRemove(draft: EditedDocument, changes: readonly Change[]): readonly Change[] {
   const [first] = changes
   if (first?.op !== 'remove' || changes[1]?.op !== 'remove') return []
-  const list = first.path.slice(0, -1)
+  const listPath = first.path.slice(0, -1)
   if (findChangeTarget(draft.document().root, first.path)?.parent.type !== 'sequence') return []
-  let before = 0
+  let previousIndex = 0
   const end = changes.findIndex(({ op, path }) => {
     const index = path.at(-1)
-    const isNext =
+    const continuesBatch =
       op === 'remove' &&
       typeof index === 'number' &&
-      index > before &&
+      index > previousIndex &&
       path.length === first.path.length &&
-      list.every((step, i) => path[i] === step)
-    if (isNext) before = index
-    return !isNext
+      listPath.every((step, i) => path[i] === step)
+    if (continuesBatch) previousIndex = index
+    return !continuesBatch
   })
   return end < 0 ? changes : changes.slice(0, end)
 }
@@ -72,10 +76,10 @@ function itemsToRemove(draft: EditedDocument, changes: readonly Change[]): reado
 /**
  * Removes several items with a single reparse. Returns undefined if their edits overlap or an item cannot be removed.
  */
-function removeTogether(draft: EditedDocument, items: readonly Change[]): EditedDocument | undefined {
+function removeTogether(draft: EditedDocument, removals: readonly Change[]): EditedDocument | undefined {
   const document = draft.document()
   const edits: SpanEdit[] = []
-  for (const { path, count } of runsOf(document, items)) {
+  for (const { path, count } of runsOf(document, removals)) {
     const removalEdits = removeChild(document, path, count)
     if (!removalEdits || !canApplyEdits(document, removalEdits)) return undefined
     edits.push(...removalEdits)

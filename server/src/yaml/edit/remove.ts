@@ -16,10 +16,11 @@ export function removeChild(document: YamlDocument, path: Path, count = 1): Span
   if (!changeTarget || !document.root) return undefined
   const { parent, index } = changeTarget
   const children = childrenOf(parent).slice(index, index + count)
-  const inside: Node[] = children.flatMap(child => (isEntry(child) ? [child.key, child.value] : [child.value]))
-  if (!canRemoveSubtrees(document.root, inside)) return undefined
+  const removedNodes: Node[] = children.flatMap(child => (isEntry(child) ? [child.key, child.value] : [child.value]))
+  if (!canRemoveSubtrees(document.root, removedNodes)) return undefined
   if (parent.flow) return removeFromFlow(document, parent, index, count)
   if (childrenOf(parent).length > 1) return removeFromBlock(document, parent, index)
+  // A template may add children, which could not follow `{}` or `[]`.
   if (parent.open) return undefined
   return replaceBlock(document, holderOfTarget(changeTarget), parent, {
     head: parent.type === 'mapping' ? '{}' : '[]',

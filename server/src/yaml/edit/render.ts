@@ -44,14 +44,14 @@ function scalarLayout(value: Json, key: string, isItem: boolean, style: Document
 /** Empty collections, and lists of scalars if the document has them in brackets. */
 const fitsInBrackets = (value: object, key: string, style: DocumentStyle): boolean => {
   const children: Json[] = Object.values(value)
-  return children.length === 0 || (Array.isArray(value) && style.bracketsOf(key) && !children.some(isJsonCollection))
+  return children.length === 0 || (Array.isArray(value) && style.usesFlowList(key) && !children.some(isJsonCollection))
 }
 
 /** The same style, but with collections on one line. */
 export const withOneLineStyle = (style: DocumentStyle): DocumentStyle => ({
   ...style,
-  tallMaps: () => false,
-  tallLists: () => false,
+  multilineMaps: () => false,
+  multilineLists: () => false,
 })
 
 const inBrackets = (value: Json, key: string, isItem: boolean, style: DocumentStyle): string =>
@@ -77,23 +77,26 @@ export function renderBlockItem(value: Json, key: string, style: DocumentStyle):
   return [`-${' '.repeat(style.gap() - 1)}${head}`, ...body]
 }
 
-/** A value inside a flow collection, or a flow collection itself. */
+/**
+ * Renders a value in flow style, such as [get, list]. `key` selects the quoting style: it is the value's own key, or
+ * with `isItem`, the key of the list that contains the value.
+ */
 export function renderFlow(value: Json, key: string, isItem: boolean, style: DocumentStyle): TextLines {
   if (!isJsonCollection(value)) return [scalarText(value, key, isItem, style, true)]
-  const isMultiline = isList(value) ? style.tallLists() && value.some(isJsonCollection) : style.tallMaps()
-  const inner = isMultiline ? style : withOneLineStyle(style)
+  const isMultiline = isList(value) ? style.multilineLists() && value.some(isJsonCollection) : style.multilineMaps()
+  const childStyle = isMultiline ? style : withOneLineStyle(style)
   return isList(value)
     ? joinInBrackets(
         '[',
         ']',
-        value.map(item => renderFlow(item, key, true, inner)),
+        value.map(item => renderFlow(item, key, true, childStyle)),
         isMultiline,
         style,
       )
     : joinInBrackets(
         '{',
         '}',
-        Object.entries(value).map(([name, entryValue]) => renderFlowEntry(name, entryValue, inner)),
+        Object.entries(value).map(([name, entryValue]) => renderFlowEntry(name, entryValue, childStyle)),
         isMultiline,
         style,
       )

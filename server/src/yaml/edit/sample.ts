@@ -14,8 +14,8 @@ export interface Sample {
   dash?: number
   gap?: number
   space?: string
-  tallMaps?: boolean
-  tallLists?: boolean
+  multilineMaps?: boolean
+  multilineLists?: boolean
   keys?: Quote
   items: Map<string, Quote>
   values: Map<string, Quote>
@@ -35,29 +35,30 @@ interface Seen {
 }
 
 /**
- * Samples the formatting of `near` and then of its ancestors, so that the nearest example of each style property wins.
- * `key` is the key that `near` appears under, as its value or as a list item.
+ * Samples the formatting of `collection` and then of its ancestors, so that the nearest example of each style property
+ * wins. `key` is the key that `collection` appears under. `outerDocument` is set if the text was cut out of a larger
+ * document.
  */
 export function sampleStyleAround(
-  { text, around }: DocumentPart,
-  near: Collection,
+  { text, around: outerDocument }: DocumentPart,
+  collection: Collection,
   key: string,
-  above: readonly Collection[],
+  ancestors: readonly Collection[],
 ): Sample {
   const sample: Sample = { items: new Map(), values: new Map(), brackets: new Map() }
-  const walked = new Set<Node>()
-  let left = MAX_SAMPLED_NODES
-  const places = [
-    ...(around?.above ?? []).map(node => ({ node, text: around?.text ?? '' })),
-    ...[...above, near].map(node => ({ node, text })),
+  const visitedNodes = new Set<Node>()
+  let nodeBudget = MAX_SAMPLED_NODES
+  const searchRoots = [
+    ...(outerDocument?.above ?? []).map(node => ({ node, text: outerDocument?.text ?? '' })),
+    ...[...ancestors, collection].map(node => ({ node, text })),
   ]
-  for (const { node, text } of places.reverse()) {
-    const stack: Seen[] = [{ node, key: node === near ? key : '', isItem: false, holder: undefined }]
-    for (let next = stack.pop(); next && left-- > 0; next = stack.pop()) {
+  for (const { node, text } of searchRoots.reverse()) {
+    const stack: Seen[] = [{ node, key: node === collection ? key : '', isItem: false, holder: undefined }]
+    for (let next = stack.pop(); next && nodeBudget-- > 0; next = stack.pop()) {
       sampleNode(text, next, sample)
-      if (walked.has(next.node)) continue
-      walked.add(next.node)
-      stack.push(...below(next, left))
+      if (visitedNodes.has(next.node)) continue
+      visitedNodes.add(next.node)
+      stack.push(...below(next, nodeBudget))
     }
   }
   return sample
@@ -91,17 +92,20 @@ function sampleScalar(node: ScalarNode, { key, isItem, holder }: Seen, sample: S
   recordIfFirst(isItem ? sample.items : sample.values, key, quoteIn(node))
 }
 
-function sampleFlow(text: string, node: Collection, first: Child, sample: Sample): void {
+/**
+ * Records a flow collection's line breaks, indentation and space after colons in `sample`, unless they are already set.
+ */
+function sampleFlow(text: string, node: Collection, firstChild: Child, sample: Sample): void {
   // Avoids searching for the line start, which is slow if the whole file is one line.
-  const ownLine = /[\r\n]/.test(text.slice(node.start, first.start))
-  if (node.type === 'mapping') sample.tallMaps ??= ownLine
-  else if (node.items.some(item => isCollection(item.value))) sample.tallLists ??= ownLine
-  if (ownLine && sample.step === undefined) {
-    const step = columnOfOffset(text, first.start) - indentOfLine(text, lineStart(text, node.start))
-    if (step > 0) sample.step = step
+  const isMultiline = /[\r\n]/.test(text.slice(node.start, firstChild.start))
+  if (node.type === 'mapping') sample.multilineMaps ??= isMultiline
+  else if (node.items.some(item => isCollection(item.value))) sample.multilineLists ??= isMultiline
+  if (isMultiline && sample.step === undefined) {
+    const indentWidth = columnOfOffset(text, firstChild.start) - indentOfLine(text, lineStart(text, node.start))
+    if (indentWidth > 0) sample.step = indentWidth
   }
-  if (isEntry(first) && first.value.start > first.key.end) {
-    sample.space ??= text[first.value.start - 1] === ':' ? '' : ' '
+  if (isEntry(firstChild) && firstChild.value.start > firstChild.key.end) {
+    sample.space ??= text[firstChild.value.start - 1] === ':' ? '' : ' '
   }
 }
 

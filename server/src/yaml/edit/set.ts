@@ -30,8 +30,9 @@ import { nodeEnd } from './unit.ts'
 /** Replaces the value at `path`, in the old value's style if possible. */
 export function replaceValue(document: YamlDocument, path: Path, value: Json): SpanEdit[] | undefined {
   const { root } = document
-  const old = valueNodeAt(root, path)
-  if (!root || !old || !canRemoveSubtrees(root, old.type === typeOf(value) ? nodesIn(old) : [old])) return undefined
+  const oldNode = valueNodeAt(root, path)
+  if (!root || !oldNode || !canRemoveSubtrees(root, oldNode.type === typeOf(value) ? nodesIn(oldNode) : [oldNode]))
+    return undefined
   if (path.length === 0) return setRoot(document, root, value)
   const changeTarget = findChangeTarget(root, path)
   if (!changeTarget) return undefined
@@ -39,7 +40,7 @@ export function replaceValue(document: YamlDocument, path: Path, value: Json): S
   const isItem = !isEntry(changeTarget.child)
   if (changeTarget.parent.flow)
     return setInFlow(document, changeTarget, renderFlow(value, lastKeyOf(path), isItem, style))
-  const staysFlow = isJsonCollection(value) && isCollection(old) && old.flow && childrenOf(old).length > 0
+  const staysFlow = isJsonCollection(value) && isCollection(oldNode) && oldNode.flow && childrenOf(oldNode).length > 0
   const layout = staysFlow
     ? {
         head: renderFlow(value, lastKeyOf(path), isItem, withOneLineStyle(style)).join(''),
@@ -69,36 +70,39 @@ const nodesIn = (node: Node): Node[] =>
  */
 function styleFor(
   document: YamlDocument,
-  { parent, above, child, value: old }: ChangeTarget,
+  { parent, above: ancestors, child, value: oldNode }: ChangeTarget,
   holderKey: string,
 ): DocumentStyle {
-  const style = detectStyleAround(document, parent, holderKey, above)
+  const style = detectStyleAround(document, parent, holderKey, ancestors)
   const { text } = document
-  const isBeside = !isEntry(child) && old.start > child.start + 1 && lineStart(text, old.start) <= child.start
+  const isOnDashLine =
+    !isEntry(child) && oldNode.start > child.start + 1 && lineStart(text, oldNode.start) <= child.start
   return {
     ...style,
-    gap: isBeside ? () => old.start - child.start : style.gap,
+    gap: isOnDashLine ? () => oldNode.start - child.start : style.gap,
     quoteOf: (key, isItem) => {
-      if (old.type !== 'scalar' || style.json) return style.quoteOf(key, isItem)
-      if (old.style === 'single' || old.style === 'double') return old.style
-      return typeof old.value === 'string' ? 'plain' : style.quoteOf(key, isItem)
+      if (oldNode.type !== 'scalar' || style.json) return style.quoteOf(key, isItem)
+      if (oldNode.style === 'single' || oldNode.style === 'double') return oldNode.style
+      return typeof oldNode.value === 'string' ? 'plain' : style.quoteOf(key, isItem)
     },
-    bracketsOf: key => (old.type === 'sequence' && old.items.length > 0 ? old.flow : style.bracketsOf(key)),
+    usesFlowList: key =>
+      oldNode.type === 'sequence' && oldNode.items.length > 0 ? oldNode.flow : style.usesFlowList(key),
   }
 }
 
+/** Replaces a value in a flow collection. An omitted value, as in {a} or {a:}, is inserted, with a colon if needed. */
 function setInFlow(
   document: YamlDocument,
-  { child, value: old }: ChangeTarget,
+  { child, value: oldNode }: ChangeTarget,
   lines: TextLines,
 ): SpanEdit[] | undefined {
   const { text } = document
   const pad = indentOfLine(text, lineStart(text, child.start))
   const newText = lines.join(detectLineEnding(text) + ' '.repeat(pad))
-  if (!hasNoText(old)) return [inPlaceOf(document, child, newText)]
-  const colon = isEntry(child) ? offsetAfterColon(text, child.key) : undefined
-  if (!isEntry(child) || old.tag || old.anchor) return undefined
-  return [insertion(colon ?? child.key.end, colon === undefined ? `: ${newText}` : ` ${newText}`)]
+  if (!hasNoText(oldNode)) return [inPlaceOf(document, child, newText)]
+  const afterColon = isEntry(child) ? offsetAfterColon(text, child.key) : undefined
+  if (!isEntry(child) || oldNode.tag || oldNode.anchor) return undefined
+  return [insertion(afterColon ?? child.key.end, afterColon === undefined ? `: ${newText}` : ` ${newText}`)]
 }
 
 /** Returns an edit that replaces a child's value and tag. The anchor is kept for the aliases that refer to it. */
@@ -112,27 +116,36 @@ function inPlaceOf(document: YamlDocument, child: Child, newText: string): SpanE
   return { span: { start: valueStart(document.text, child), end }, newText: anchor + newText + after }
 }
 
+/**
+ * Replaces a value in a block collection. `layout.head` goes after the colon or dash, and `layout.body` on the lines
+ * below.
+ */
 function setInBlock(
   document: YamlDocument,
-  { child, value: old }: ChangeTarget,
+  { child, value: oldNode }: ChangeTarget,
   layout: BlockLayout,
   style: DocumentStyle,
 ): SpanEdit[] | undefined {
   const { text } = document
   const eol = detectLineEnding(text)
   const body = indentAll(layout.body, columnOfOffset(text, child.start))
-  const at = offsetAfterHead(text, child)
-  if (at === undefined || (old.tag && (isBlockCollection(old) || hasNoText(old)))) return undefined
-  const blanks = isEntry(child) ? 1 : style.gap() - 1
-  if (isBlockCollection(old)) return replaceBlock(document, child, old, { head: layout.head, body, gap: blanks })
-  const below = (offset: number) => (body.length > 0 ? [insertion(lineEnd(text, offset), eol + body.join(eol))] : [])
-  if (hasNoText(old)) {
-    return [...(layout.head === '' ? [] : [insertion(at, ' '.repeat(blanks) + layout.head)]), ...below(at)]
+  const headOffset = offsetAfterHead(text, child)
+  if (headOffset === undefined || (oldNode.tag && (isBlockCollection(oldNode) || hasNoText(oldNode)))) return undefined
+  const spaceCount = isEntry(child) ? 1 : style.gap() - 1
+  if (isBlockCollection(oldNode))
+    return replaceBlock(document, child, oldNode, { head: layout.head, body, gap: spaceCount })
+  const insertBodyBelow = (offset: number) =>
+    body.length > 0 ? [insertion(lineEnd(text, offset), eol + body.join(eol))] : []
+  if (hasNoText(oldNode)) {
+    return [
+      ...(layout.head === '' ? [] : [insertion(headOffset, ' '.repeat(spaceCount) + layout.head)]),
+      ...insertBodyBelow(headOffset),
+    ]
   }
   const edit = inPlaceOf(document, child, layout.head)
   // A key whose value is now below it ends with its colon, or with its anchor.
-  const start = layout.head === '' ? Math.min(at, edit.span.start) : edit.span.start
-  return [{ ...edit, span: { ...edit.span, start } }, ...below(edit.span.end)]
+  const start = layout.head === '' ? Math.min(headOffset, edit.span.start) : edit.span.start
+  return [{ ...edit, span: { ...edit.span, start } }, ...insertBodyBelow(edit.span.end)]
 }
 
 /** Replaces the whole document. Comments above and below it stay. */
@@ -140,11 +153,11 @@ function setRoot(document: YamlDocument, root: Node, value: Json): SpanEdit[] | 
   if (root.type === 'alias' || root.tag || root.anchor) return undefined
   const style = isCollection(root) ? detectStyleAround(document, root, '', []) : undefined
   if (!style) return undefined
-  const lines =
+  const blockLines =
     isJsonCollection(value) && !style.json && !(isCollection(root) && root.flow && childrenOf(root).length > 0)
       ? renderBlock(value, '', style)
       : []
-  const body = lines.length > 0 ? lines : renderFlow(value, '', false, style)
+  const body = blockLines.length > 0 ? blockLines : renderFlow(value, '', false, style)
   if (isBlockCollection(root))
     return replaceBlock(document, undefined, root, { head: body[0] ?? '', body: body.slice(1) })
   return [{ span: { start: root.start, end: root.end }, newText: body.join(style.break) }]

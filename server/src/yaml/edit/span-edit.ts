@@ -9,28 +9,31 @@ export interface SpanEdit {
 /** A piece table for a text that is being edited: spans of the original text, with inserted strings between them. */
 export type Pieces = readonly (Span | string)[]
 
-/** Edits the text that `pieces` represent; undefined if two edits overlap or one exceeds the end. */
+/**
+ * Applies edits to a piece table (spans of the original text, and inserted strings). Returns undefined if two edits
+ * overlap or one exceeds the end.
+ */
 export function rewritePieces(pieces: Pieces, edits: readonly SpanEdit[]): Pieces | undefined {
-  const out: (Span | string)[] = []
-  const rest = [...pieces].reverse()
-  let at = 0
+  const newPieces: (Span | string)[] = []
+  const remainingPieces = [...pieces].reverse()
+  let position = 0
   /** Moves to `offset` in the edited text, and keeps or drops the text before it. */
   const advance = (offset: number, keep: boolean): boolean => {
-    while (at < offset) {
-      const piece = rest.pop()
+    while (position < offset) {
+      const piece = remainingPieces.pop()
       if (piece === undefined) return false
-      const [head, tail] = split(piece, offset - at)
-      if (tail !== undefined) rest.push(tail)
-      if (keep) out.push(head)
-      at += lengthOf(head)
+      const [head, tail] = split(piece, offset - position)
+      if (tail !== undefined) remainingPieces.push(tail)
+      if (keep) newPieces.push(head)
+      position += lengthOf(head)
     }
     return true
   }
   for (const { span, newText } of inOrder(edits)) {
-    if (span.start < at || !advance(span.start, true) || !advance(span.end, false)) return undefined
-    out.push(newText)
+    if (span.start < position || !advance(span.start, true) || !advance(span.end, false)) return undefined
+    newPieces.push(newText)
   }
-  return [...out, ...rest.reverse()]
+  return [...newPieces, ...remainingPieces.reverse()]
 }
 
 const inOrder = (edits: readonly SpanEdit[]): SpanEdit[] =>
@@ -51,20 +54,21 @@ function split(piece: Span | string, length: number): [Span | string, (Span | st
 /** Converts a piece table to sorted, non-adjacent edits of the original text. */
 export function piecesToEdits(text: string, pieces: Pieces): SpanEdit[] {
   const edits: SpanEdit[] = []
-  let end = 0
+  let keptTextEnd = 0
   let newText = ''
-  const close = (start: number) => {
-    if (newText !== text.slice(end, start)) edits.push({ span: { start: end, end: start }, newText })
+  const flushEdit = (nextKeptStart: number) => {
+    if (newText !== text.slice(keptTextEnd, nextKeptStart))
+      edits.push({ span: { start: keptTextEnd, end: nextKeptStart }, newText })
     newText = ''
   }
   for (const piece of pieces) {
     if (typeof piece === 'string') newText += piece
     else if (piece.end > piece.start) {
-      if (piece.start > end || newText !== '') close(piece.start)
-      end = piece.end
+      if (piece.start > keptTextEnd || newText !== '') flushEdit(piece.start)
+      keptTextEnd = piece.end
     }
   }
-  if (end < text.length || newText !== '') close(text.length)
+  if (keptTextEnd < text.length || newText !== '') flushEdit(text.length)
   return edits
 }
 

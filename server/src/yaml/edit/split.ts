@@ -13,8 +13,8 @@ import { detectStyleAround } from './style.ts'
 import { contentEnd, findChildLines } from './unit.ts'
 
 /**
- * Copies an entry with its comments to a new item after the one that contains it. Removing the original is a later
- * step.
+ * Copies a mapping entry with its comments to a new list item: [{a: 1, b: 2}] becomes [{a: 1}, {b: 2}] once the
+ * follow-up step has removed the original.
  */
 export function splitItem(document: YamlDocument, path: Path): EditStep | undefined {
   const { root } = document
@@ -64,17 +64,20 @@ function addBraced(
 /** Wraps an entry's source text in braces, preserving its line breaks; undefined if a comment would be lost. */
 function bracedLines(document: YamlDocument, { parent, index }: ChangeTarget, entry: Entry): TextLines | undefined {
   const { text, comments } = document
-  const unit = findChildLines(document, parent, index)
+  const entryLines = findChildLines(document, parent, index)
   const end = contentEnd(document, entry)
   const isOutside = (at: number) => at < entry.start || at >= end
-  if (!unit.inline && comments.some(({ start }) => start >= unit.start && start < unit.end && isOutside(start)))
+  if (
+    !entryLines.inline &&
+    comments.some(({ start }) => start >= entryLines.start && start < entryLines.end && isOutside(start))
+  )
     return undefined
   const entryIndent = indentOfLine(text, lineStart(text, entry.start))
   const lines = text
     .slice(entry.start, end)
     .split(/\r\n|\n|\r/)
     .map((line, i) => (i === 0 ? line : line.slice(Math.min(entryIndent, indentOfLine(line, 0)))))
-  if (unit.inline) return `{${lines.join('\n')}}`.split('\n')
-  const step = Math.max(unit.column - indentOfLine(text, lineStart(text, parent.start)), 0)
-  return ['{', ...indentAll(lines, step), '}']
+  if (entryLines.inline) return `{${lines.join('\n')}}`.split('\n')
+  const indentWidth = Math.max(entryLines.column - indentOfLine(text, lineStart(text, parent.start)), 0)
+  return ['{', ...indentAll(lines, indentWidth), '}']
 }

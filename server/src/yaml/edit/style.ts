@@ -19,13 +19,13 @@ export interface DocumentStyle {
   /** The space after commas and colons in flow collections. */
   space(): string
   /** Flow mappings, and flow sequences that contain collections, have several lines. */
-  tallMaps(): boolean
-  tallLists(): boolean
+  multilineMaps(): boolean
+  multilineLists(): boolean
   keys(): Quote
   /** The quotes of a string after a key. For an item, the key of its sequence. */
   quoteOf(key: string, isItem: boolean): Quote
   /** Lists of scalars after a key are in brackets. */
-  bracketsOf(key: string): boolean
+  usesFlowList(key: string): boolean
 }
 
 /**
@@ -42,6 +42,10 @@ export function detectStyleAround(
   return document.format === 'json' ? jsonStyle(document, sample) : yamlStyle(document, sample)
 }
 
+/**
+ * Returns the formatting for new YAML, as lazily sampled from the document, with defaults. In the sample's maps, the
+ * key "" holds the fallback for all other keys.
+ */
 function yamlStyle({ text }: YamlDocument, sample: () => Sample): DocumentStyle {
   return {
     json: false,
@@ -50,14 +54,14 @@ function yamlStyle({ text }: YamlDocument, sample: () => Sample): DocumentStyle 
     step: () => sample().step ?? 2,
     dash: () => sample().dash ?? sample().step ?? 2,
     gap: () => sample().gap ?? 2,
-    tallMaps: () => sample().tallMaps ?? false,
-    tallLists: () => sample().tallLists ?? false,
+    multilineMaps: () => sample().multilineMaps ?? false,
+    multilineLists: () => sample().multilineLists ?? false,
     keys: () => sample().keys ?? 'plain',
     quoteOf(key, isItem) {
-      const seen = isItem ? sample().items : sample().values
-      return seen.get(key) ?? seen.get('') ?? 'plain'
+      const quotesByKey = isItem ? sample().items : sample().values
+      return quotesByKey.get(key) ?? quotesByKey.get('') ?? 'plain'
     },
-    bracketsOf: key => sample().brackets.get(key) ?? sample().brackets.get('') ?? true,
+    usesFlowList: key => sample().brackets.get(key) ?? sample().brackets.get('') ?? true,
   }
 }
 
@@ -67,5 +71,5 @@ const jsonStyle = (document: YamlDocument, sample: () => Sample): DocumentStyle 
   space: () => sample().space ?? ' ',
   keys: () => 'double',
   quoteOf: () => 'double',
-  bracketsOf: () => true,
+  usesFlowList: () => true,
 })

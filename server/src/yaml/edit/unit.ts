@@ -30,6 +30,10 @@ export interface ChildLines {
   inline: boolean
 }
 
+/**
+ * Returns the text range of an entry or item, including its comments. `head` is where the child itself starts, and
+ * `inline` means that other text, such as a dash, precedes it on its line.
+ */
 export function findChildLines(document: YamlDocument, collection: Collection, index: number): ChildLines {
   const { text } = document
   const child = childrenOf(collection)[index] as Child
@@ -69,17 +73,17 @@ function startWithComments(text: string, start: number, column: number, floor: n
  * them.
  */
 function endWithComments(text: string, end: number, column: number): number {
-  let last = end
-  let at = end
+  let extendedEnd = end
+  let previousLineEnd = end
   for (;;) {
-    const line = afterBreak(text, at)
-    if (line === at) return last
-    const first = skipBlanks(text, line)
-    const stop = lineEnd(text, first)
-    const isComment = text[first] === '#' && first - line > column
-    if (isComment) last = stop
-    else if (first !== stop) return last
-    at = stop
+    const lineOffset = afterBreak(text, previousLineEnd)
+    if (lineOffset === previousLineEnd) return extendedEnd
+    const contentStart = skipBlanks(text, lineOffset)
+    const currentLineEnd = lineEnd(text, contentStart)
+    const isComment = text[contentStart] === '#' && contentStart - lineOffset > column
+    if (isComment) extendedEnd = currentLineEnd
+    else if (contentStart !== currentLineEnd) return extendedEnd
+    previousLineEnd = currentLineEnd
   }
 }
 

@@ -29,12 +29,16 @@ const leading = (text: string, line: TextLine): number => {
   return at - line.start
 }
 
-/** Maps the text of a literal or folded scalar to offsets in `host`; undefined if its lines cannot be identified. */
+/**
+ * Maps the text of a literal or folded scalar to offsets in the YAML source `host`; undefined if its lines cannot be
+ * identified.
+ */
 export function mapBlockScalarText(host: string, node: ScalarNode): ScalarText | undefined {
   const [header, ...lines] = linesBetween(host, node.start, node.end)
-  const first = lines.find(line => line.start + leading(host, line) < line.end)
-  if (!header || !first) return undefined
-  const indent = leading(host, first) - (/^\n*( *)/.exec(node.text)?.[1]?.length ?? 0)
+  const firstContentLine = lines.find(line => line.start + leading(host, line) < line.end)
+  if (!header || !firstContentLine) return undefined
+  // Leading spaces that are part of the scalar's value do not count as indentation.
+  const indent = leading(host, firstContentLine) - (/^\n*( *)/.exec(node.text)?.[1]?.length ?? 0)
   if (indent < 1) return undefined
   const text =
     node.style === 'literal'
@@ -71,7 +75,10 @@ function literalRuns(host: string, lines: TextLine[], indent: number, text: stri
   })
 }
 
-/** Finds each line in the folded text. Between lines there is a space or line breaks, however they were folded. */
+/**
+ * Maps each source line of a folded (">") scalar to its offset in the decoded `text`, skipping the spaces and line
+ * breaks that folding put between lines. `host` is the YAML source. Returns undefined if a line is not found.
+ */
 function foldedRuns(host: string, lines: TextLine[], indent: number, text: string): Run[] | undefined {
   const runs: Run[] = []
   let at = 0

@@ -39,23 +39,26 @@ function quotedEdit(node: ScalarNode, scalar: ScalarText, { span, newText }: Spa
   return newText.includes('\n') ? undefined : { span: spanInHost, newText: newText.replaceAll("'", "''") }
 }
 
-/** Converts an edit inside a block scalar to a host edit. Whole lines are added or removed with their indentation. */
+/**
+ * Converts an edit of a block scalar's decoded text to an edit of the YAML source `host`. Whole lines are added or
+ * removed with their indentation.
+ */
 function blockEdit(host: string, scalar: ScalarText, indent: number, { span, newText }: SpanEdit): SpanEdit {
   const { text } = scalar
-  const fromLineStart = startsLine(text, span.start)
-  const toLineStart = startsLine(text, span.end)
-  const endsLine = newText === '' ? fromLineStart : newText.endsWith('\n')
-  const isWholeLine = fromLineStart && (toLineStart || newText !== '')
+  const startsAtLineStart = startsLine(text, span.start)
+  const endsAtLineStart = startsLine(text, span.end)
+  const endsLine = newText === '' ? startsAtLineStart : newText.endsWith('\n')
+  const isWholeLine = startsAtLineStart && (endsAtLineStart || newText !== '')
   const pad = ' '.repeat(indent)
   const lines = newText.split('\n').map((line, i) => (line === '' || (i === 0 && !isWholeLine) ? line : pad + line))
   const start = hostStart(scalar, span.start)
-  const end = toLineStart ? hostStart(scalar, span.end) : hostEnd(scalar, span.end)
+  const end = endsAtLineStart ? hostStart(scalar, span.end) : hostEnd(scalar, span.end)
   return {
     span: {
       start: isWholeLine ? lineStart(host, start) : start,
-      end: toLineStart && endsLine ? lineStart(host, end) : Math.max(start, end),
+      end: endsAtLineStart && endsLine ? lineStart(host, end) : Math.max(start, end),
     },
-    newText: lines.join(detectLineEnding(host)) + (!toLineStart && newText.endsWith('\n') ? pad : ''),
+    newText: lines.join(detectLineEnding(host)) + (!endsAtLineStart && newText.endsWith('\n') ? pad : ''),
   }
 }
 
@@ -74,17 +77,18 @@ function reparseEditedScalar(
   edits: readonly SpanEdit[],
 ): string | undefined {
   const end = Math.max(endOfScalar(host.text, node), hostEnd(scalar, scalar.text.length))
-  const inside = edits.map(({ span, newText }) => ({
+  const relativeEdits = edits.map(({ span, newText }) => ({
     span: { start: span.start - node.start, end: span.end - node.start },
     newText,
   }))
-  const before = host.text.slice(node.start, end)
-  const raw = applySpanEdits(before, inside)
+  const oldSource = host.text.slice(node.start, end)
+  const newSource = applySpanEdits(oldSource, relativeEdits)
   // The text that follows in the document would become part of the block's last line.
-  if (ENDS_LINE.test(before) && !ENDS_LINE.test(raw) && end < host.text.length) return undefined
-  if (scalar.indent === undefined) return mapFlowScalarText(raw, { ...node, start: 0, end: raw.length })?.text
+  if (ENDS_LINE.test(oldSource) && !ENDS_LINE.test(newSource) && end < host.text.length) return undefined
+  if (scalar.indent === undefined)
+    return mapFlowScalarText(newSource, { ...node, start: 0, end: newSource.length })?.text
   // The scalar is reparsed under a key in column 0, so its indentation indicator has to become absolute.
-  const reindentedText = raw.replace(/^(.[-+]?)[1-9]/, `$1${scalar.indent}`)
+  const reindentedText = newSource.replace(/^(.[-+]?)[1-9]/, `$1${scalar.indent}`)
   const { root } = parseDocument(`x: ${reindentedText}`)
   const value = root?.type === 'mapping' && root.entries.length === 1 ? root.entries[0]?.value : undefined
   return value?.type === 'scalar' && value.style === node.style ? value.text : undefined

@@ -25,31 +25,31 @@ interface Piece {
 }
 
 /**
- * Decodes a quoted or plain scalar and maps its text to offsets in `host`; undefined for an escape that neither YAML
- * nor JSON supports.
+ * Decodes a quoted or plain scalar, and maps its text to offsets in the YAML source `host`. Consecutive unescaped
+ * characters share one run of the map. Returns undefined for an escape that neither YAML nor JSON supports.
  */
 export function mapFlowScalarText(host: string, { style, start, end }: ScalarNode): ScalarText | undefined {
   const pieceAt = pieceReaderFor(style)
-  const quote = style === 'plain' ? 0 : 1
-  const stop = end - quote
+  const quoteLength = style === 'plain' ? 0 : 1
+  const contentEnd = end - quoteLength
   const runs: Run[] = []
   let text = ''
-  let isOpen = false
-  for (let at = start + quote; at < stop; ) {
-    const piece = foldPiece(host, at, stop) ?? pieceAt(host, at, stop)
+  let canExtendRun = false
+  for (let at = start + quoteLength; at < contentEnd; ) {
+    const piece = foldPiece(host, at, contentEnd) ?? pieceAt(host, at, contentEnd)
     if (!piece) return undefined
-    const last = runs.at(-1)
-    if (isOpen && piece.verbatim && last?.host.end === at) last.host.end = piece.end
+    const lastRun = runs.at(-1)
+    if (canExtendRun && piece.verbatim && lastRun?.host.end === at) lastRun.host.end = piece.end
     else if (piece.text !== '') runs.push({ at: text.length, host: { start: at, end: piece.end } })
-    isOpen = piece.text === '' ? false : piece.verbatim
+    canExtendRun = piece.text === '' ? false : piece.verbatim
     text += piece.text
     at = piece.end
   }
   return { text, runs }
 }
 
-function pieceReaderFor(style: ScalarNode['style']): typeof doublePiece {
-  if (style === 'double') return doublePiece
+function pieceReaderFor(style: ScalarNode['style']): typeof readDoubleQuotedPiece {
+  if (style === 'double') return readDoubleQuotedPiece
   return style === 'single' ? singlePiece : verbatim
 }
 
@@ -83,16 +83,17 @@ function verbatim(host: string, at: number, stop: number): Piece {
 
 const isBlank = (char: string | undefined): boolean => char === ' ' || char === '\t'
 
-function doublePiece(host: string, at: number, stop: number): Piece | undefined {
-  if (host[at] !== '\\') return verbatim(host, at, stop)
-  const char = host.charAt(at + 1)
+/** Decodes the literal text or escape sequence at `at` in a double-quoted scalar; undefined for an invalid escape. */
+function readDoubleQuotedPiece(source: string, at: number, stop: number): Piece | undefined {
+  if (source[at] !== '\\') return verbatim(source, at, stop)
+  const char = source.charAt(at + 1)
   const unescapedCharacter = ESCAPES.get(char)
   if (unescapedCharacter !== undefined) return { text: unescapedCharacter, end: at + 2, verbatim: false }
-  const digits = DIGITS.get(char)
-  if (digits === undefined) return joinedLine(host, at + 1)
-  const code = Number.parseInt(host.slice(at + 2, at + 2 + digits), 16)
+  const hexDigitCount = DIGITS.get(char)
+  if (hexDigitCount === undefined) return joinedLine(source, at + 1)
+  const code = Number.parseInt(source.slice(at + 2, at + 2 + hexDigitCount), 16)
   if (!(code >= 0 && code <= 0x10ffff)) return undefined
-  return { text: String.fromCodePoint(code), end: at + 2 + digits, verbatim: false }
+  return { text: String.fromCodePoint(code), end: at + 2 + hexDigitCount, verbatim: false }
 }
 
 /** Skips an escaped line break and the next line's indentation, which produce no text. */

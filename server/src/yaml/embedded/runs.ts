@@ -54,16 +54,19 @@ export function hostSpan(scalar: ScalarText, span: Span): Span {
   return { start, end: span.end > span.start ? hostEnd(scalar, span.end) : start }
 }
 
-/** Converts a host offset to an offset in the scalar's text; undefined outside of the scalar. */
-export function offsetInScalar({ runs, text }: ScalarText, host: number): number | undefined {
+/**
+ * Converts an offset in the YAML source to an offset in the scalar's decoded text; undefined outside of the scalar.
+ * Each run maps a source span (`host`) to a decoded offset (`at`).
+ */
+export function offsetInScalar({ runs, text }: ScalarText, sourceOffset: number): number | undefined {
   let low = 0
   let high = runs.length
   while (low < high) {
     const middle = (low + high) >> 1
-    if ((runs[middle] as Run).host.start <= host) low = middle + 1
+    if ((runs[middle] as Run).host.start <= sourceOffset) low = middle + 1
     else high = middle
   }
   const run = runs[low - 1]
-  if (run === undefined || (host > run.host.end && low === runs.length)) return undefined
-  return Math.min(run.at + host - run.host.start, runs[low]?.at ?? text.length)
+  if (run === undefined || (sourceOffset > run.host.end && low === runs.length)) return undefined
+  return Math.min(run.at + sourceOffset - run.host.start, runs[low]?.at ?? text.length)
 }

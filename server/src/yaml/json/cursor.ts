@@ -40,14 +40,17 @@ function endOfComment(text: string, start: number): number {
   return end < 0 ? text.length : end + 2
 }
 
-/** Skips white space, and comments, which Go rejects. */
-export function skipJsonSpace(c: JsonCursor, where: string): void {
+/**
+ * Skips white space and comments. Comments are also reported, because Go rejects them; `errorContext` ends that
+ * message.
+ */
+export function skipJsonSpace(c: JsonCursor, errorContext: string): void {
   const { text } = c
   for (;;) {
     while (isSpace(text.charCodeAt(c.pos))) c.pos++
     const next = text[c.pos + 1]
     if (text[c.pos] !== '#' && !(text[c.pos] === '/' && (next === '/' || next === '*'))) return
-    reportUnexpectedCharacter(c, where)
+    reportUnexpectedCharacter(c, errorContext)
     const start = c.pos
     c.pos = endOfComment(text, start)
     c.comments.push({ start, end: c.pos, text: text.slice(start, c.pos) })

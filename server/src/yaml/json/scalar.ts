@@ -28,11 +28,11 @@ function scanQuoted(c: JsonCursor): ScalarNode {
 }
 
 /** A word: a literal, a number, or text that is not valid in JSON, which is read as a string. */
-function scanWord(c: JsonCursor, where: string): ScalarNode {
+function scanWord(c: JsonCursor, errorContext: string): ScalarNode {
   const start = c.pos
-  const next = /[\s,:[\]{}"']/g
-  next.lastIndex = start + 1
-  c.pos = next.exec(c.text)?.index ?? c.text.length
+  const delimiter = /[\s,:[\]{}"']/g
+  delimiter.lastIndex = start + 1
+  c.pos = delimiter.exec(c.text)?.index ?? c.text.length
   const text = c.text.slice(start, c.pos)
   const literal = LITERALS.get(text)
   if (literal !== undefined) return node(start, c.pos, 'plain', text, literal)
@@ -42,7 +42,7 @@ function scanWord(c: JsonCursor, where: string): ScalarNode {
   else
     reportJsonError(
       c,
-      `invalid character '${String.fromCodePoint(text.codePointAt(0) as number)}' ${where}`,
+      `invalid character '${String.fromCodePoint(text.codePointAt(0) as number)}' ${errorContext}`,
       start,
       c.pos,
     )

@@ -38,14 +38,14 @@ function scanUnicode(c: JsonCursor): string {
 function scanEscape(c: JsonCursor): string {
   const name = c.text[c.pos + 1] ?? ''
   if (name === 'u') return scanUnicode(c)
-  const simple = ESCAPES[name]
-  if (simple === undefined) {
+  const unescapedCharacter = ESCAPES[name]
+  if (unescapedCharacter === undefined) {
     reportJsonError(c, `invalid character '${name}' in string escape code`, c.pos, c.pos + 2)
     c.pos++
     return '\\'
   }
   c.pos += 2
-  return simple
+  return unescapedCharacter
 }
 
 /** A string in quotes. Without a closing quote, it ends with the line. */

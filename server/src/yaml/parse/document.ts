@@ -75,13 +75,13 @@ const DEFAULT_TAGS: readonly (readonly [string, string])[] = [
 
 /** Reads the directives before "---" (parserc.go, yaml_parser_process_directives). */
 function parseDirectives(p: Parser): void {
-  let versioned = false
+  let hasVersionDirective = false
   for (;;) {
     const token = peekToken(p.scanner)
     if (token.kind === VERSION_DIRECTIVE) {
-      if (versioned) reportErrorAtToken(p.scanner, 'found duplicate %YAML directive', token)
+      if (hasVersionDirective) reportErrorAtToken(p.scanner, 'found duplicate %YAML directive', token)
       if (token.text !== '1.1') reportErrorAtToken(p.scanner, 'found incompatible YAML document', token)
-      versioned = true
+      hasVersionDirective = true
     } else if (token.kind === TAG_DIRECTIVE) {
       if (p.tags.has(token.text)) reportErrorAtToken(p.scanner, 'found duplicate %TAG directive', token)
       p.tags.set(token.text, token.suffix)

@@ -39,9 +39,9 @@ function endFlow(p: Parser, token: Token): void {
 }
 
 /** flow_sequence ::= "[" (entry ",")* entry? "]"; an entry may be a single pair. */
-export function parseFlowSequenceEntry(p: Parser, first: boolean): void {
+export function parseFlowSequenceEntry(p: Parser, isFirstEntry: boolean): void {
   let token = peekToken(p.scanner)
-  if (!first && token.kind !== FLOW_SEQUENCE_END) token = takeComma(p, token, ']')
+  if (!isFirstEntry && token.kind !== FLOW_SEQUENCE_END) token = takeComma(p, token, ']')
   if (token.kind === FLOW_SEQUENCE_END || endsFlow(p, token)) {
     endFlow(p, token)
     return
@@ -58,6 +58,7 @@ export function parseFlowSequenceEntry(p: Parser, first: boolean): void {
   parseNode(p, 'flow')
 }
 
+/** Parses the key of a pair in a flow sequence, as in [a: 1]. A missing key becomes null. */
 export function parseFlowSequencePairKey(p: Parser): void {
   const token = peekToken(p.scanner)
   if (token.kind !== VALUE && token.kind !== FLOW_ENTRY && token.kind !== FLOW_SEQUENCE_END) {
@@ -71,12 +72,16 @@ export function parseFlowSequencePairKey(p: Parser): void {
   addNull(p.builder, -1, undefined)
 }
 
+/**
+ * Parses the value of a pair in a flow sequence, as in [a: 1]. A missing value becomes a null after the colon, or after
+ * the key (offset -1).
+ */
 export function parseFlowSequencePairValue(p: Parser): void {
   let token = peekToken(p.scanner)
-  let at = -1
+  let nullOffset = -1
   if (token.kind === VALUE) {
     takeToken(p.scanner)
-    at = token.end
+    nullOffset = token.end
     token = peekToken(p.scanner)
     if (token.kind !== FLOW_ENTRY && token.kind !== FLOW_SEQUENCE_END) {
       p.states.push(FLOW_SEQUENCE_PAIR_END)
@@ -85,7 +90,7 @@ export function parseFlowSequencePairValue(p: Parser): void {
     }
   }
   p.state = FLOW_SEQUENCE_PAIR_END
-  addNull(p.builder, at, undefined)
+  addNull(p.builder, nullOffset, undefined)
 }
 
 export function parseFlowSequencePairEnd(p: Parser): void {
@@ -95,9 +100,9 @@ export function parseFlowSequencePairEnd(p: Parser): void {
 }
 
 /** flow_mapping ::= "{" (entry ",")* entry? "}"; an entry without ":" has no value. */
-export function parseFlowMappingKey(p: Parser, first: boolean): void {
+export function parseFlowMappingKey(p: Parser, isFirstEntry: boolean): void {
   let token = peekToken(p.scanner)
-  if (!first && token.kind !== FLOW_MAPPING_END) token = takeComma(p, token, '}')
+  if (!isFirstEntry && token.kind !== FLOW_MAPPING_END) token = takeComma(p, token, '}')
   if (token.kind === FLOW_MAPPING_END || endsFlow(p, token)) {
     endFlow(p, token)
     return
@@ -119,12 +124,16 @@ export function parseFlowMappingKey(p: Parser, first: boolean): void {
   parseNode(p, 'flow')
 }
 
-export function parseFlowMappingValue(p: Parser, empty: boolean): void {
+/**
+ * Parses a value in a flow mapping. A missing value becomes a null after the colon, or after the key (offset -1), as in
+ * {a}.
+ */
+export function parseFlowMappingValue(p: Parser, isKeyOnly: boolean): void {
   const token = peekToken(p.scanner)
-  let at = -1
-  if (!empty && token.kind === VALUE) {
+  let nullOffset = -1
+  if (!isKeyOnly && token.kind === VALUE) {
     takeToken(p.scanner)
-    at = token.end
+    nullOffset = token.end
     const { kind } = peekToken(p.scanner)
     if (kind !== FLOW_ENTRY && kind !== FLOW_MAPPING_END) {
       p.states.push(FLOW_MAPPING_KEY_STATE)
@@ -133,5 +142,5 @@ export function parseFlowMappingValue(p: Parser, empty: boolean): void {
     }
   }
   p.state = FLOW_MAPPING_KEY_STATE
-  addNull(p.builder, at, undefined)
+  addNull(p.builder, nullOffset, undefined)
 }

@@ -28,9 +28,9 @@ export function parseProperties(p: Parser): Properties | undefined {
   if (first.kind !== ANCHOR && first.kind !== TAG) return undefined
   takeToken(p.scanner)
   const second = peekToken(p.scanner)
-  const both = second.kind === (first.kind === ANCHOR ? TAG : ANCHOR)
-  if (both) takeToken(p.scanner)
-  const secondProperty = both ? second : undefined
+  const hasAnchorAndTag = second.kind === (first.kind === ANCHOR ? TAG : ANCHOR)
+  if (hasAnchorAndTag) takeToken(p.scanner)
+  const secondProperty = hasAnchorAndTag ? second : undefined
   const anchor = first.kind === ANCHOR ? first : secondProperty
   const tag = first.kind === TAG ? first : secondProperty
   // Like go-yaml, examines the next token before the tag.
@@ -40,6 +40,6 @@ export function parseProperties(p: Parser): Properties | undefined {
     tag: tag && p.scanner.text.slice(tag.start, tag.end),
     uri: tag ? resolveHandle(p, tag) : '',
     start: first.start,
-    end: both ? second.end : first.end,
+    end: hasAnchorAndTag ? second.end : first.end,
   }
 }

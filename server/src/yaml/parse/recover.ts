@@ -77,6 +77,7 @@ export function recoverSequence(p: Parser, token: Token): void {
   }
   p.states.push(BLOCK_SEQUENCE_ENTRY)
   p.state = BLOCK_MAPPING_KEY
+  // A mapping without a start token gets no end token either, which `loose` records.
   const frame = innermostCollection(p.builder)
   if (token.kind === BLOCK_MAPPING_START) takeToken(p.scanner)
   else if (frame) frame.loose = true

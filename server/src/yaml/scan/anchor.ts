@@ -36,7 +36,7 @@ export function scanAnchor(s: Scanner, kind: number): Token {
     s.pos = start
     return scanPlainScalar(s)
   }
-  const scanned = makeToken(s, kind, start, s.pos)
-  scanned.text = s.text.slice(start + 1, s.pos)
-  return scanned
+  const token = makeToken(s, kind, start, s.pos)
+  token.text = s.text.slice(start + 1, s.pos)
+  return token
 }

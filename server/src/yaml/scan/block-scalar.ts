@@ -30,6 +30,9 @@ function scanIncrement(s: Scanner, header: Header): void {
   s.pos++
 }
 
+/**
+ * Reads a block scalar's header, such as "|2-". The indentation digit and the chomping sign can come in either order.
+ */
 function scanHeader(s: Scanner): Header {
   const header = { keep: false, strip: false, increment: 0 }
   s.pos++
@@ -70,15 +73,18 @@ function scanTemplateLine(s: Scanner, body: Body): number {
   return codeAt(s, s.pos)
 }
 
-/** Skips indentation and empty lines. The first line with content determines the indentation. */
+/**
+ * Skips indentation and empty lines in a block scalar, and collects their line breaks in `body`. If `body.indent` is 0
+ * (not known yet), the first line with content determines it.
+ */
 function scanBreaks(s: Scanner, body: Body): void {
-  let deepest = 0
+  let maxColumn = 0
   for (;;) {
     let code = codeAt(s, s.pos)
     while (code === SPACE && (body.indent === 0 || s.pos - s.lineStart < body.indent)) code = codeAt(s, ++s.pos)
     const column = s.pos - s.lineStart
     if (isAtTemplateLine(s)) code = scanTemplateLine(s, body)
-    else if (column > deepest) deepest = column
+    else if (column > maxColumn) maxColumn = column
     if (code === TAB && (body.indent === 0 || column < body.indent)) {
       reportScanError(s, 'found a tab character where an indentation space is expected')
       s.pos = endOfLine(s, s.pos)
@@ -89,11 +95,11 @@ function scanBreaks(s: Scanner, body: Body): void {
     body.breaks += breakText(code)
     skipBreak(s)
   }
-  if (body.indent === 0) body.indent = Math.max(deepest, s.indent + 1, 1)
+  if (body.indent === 0) body.indent = Math.max(maxColumn, s.indent + 1, 1)
 }
 
 /** A literal or folded scalar (scannerc.go, yaml_parser_scan_block_scalar). */
-export function scanBlockScalar(s: Scanner, literal: boolean): Token {
+export function scanBlockScalar(s: Scanner, isLiteral: boolean): Token {
   const start = s.pos
   const header = scanHeader(s)
   let end = s.pos
@@ -103,17 +109,17 @@ export function scanBlockScalar(s: Scanner, literal: boolean): Token {
   scanBreaks(s, body)
   let text = ''
   let lastBreak = ''
-  let blankBefore = false
+  let wasIndented = false
   while (s.pos - s.lineStart === body.indent && s.pos < s.end) {
     const from = s.pos
-    const blank = isSpaceOrTab(codeAt(s, from))
-    const folds = !literal && !blankBefore && !blank && lastBreak === '\n'
-    if (!folds) text += lastBreak
+    const isIndented = isSpaceOrTab(codeAt(s, from))
+    const foldsLineBreak = !isLiteral && !wasIndented && !isIndented && lastBreak === '\n'
+    if (!foldsLineBreak) text += lastBreak
     else if (body.breaks === '') text += ' '
     text += body.breaks
     body.breaks = ''
     body.placeholder = false
-    blankBefore = blank
+    wasIndented = isIndented
     let pos = from
     let code = codeAt(s, pos)
     while (!isBreakOrEnd(code)) code = codeAt(s, ++pos)
@@ -126,8 +132,15 @@ export function scanBlockScalar(s: Scanner, literal: boolean): Token {
     }
     scanBreaks(s, body)
   }
+  // `placeholder` means that a template writes one of the trailing lines, so they must not be chomped.
   if (!header.strip || body.placeholder) text += lastBreak
-  const keep = header.keep || body.placeholder
-  if (keep) text += body.breaks
-  return makeScalarToken(s, text, literal ? 'literal' : 'folded', start, keep ? Math.max(end, body.breaksEnd) : end)
+  const keepsTrailingBreaks = header.keep || body.placeholder
+  if (keepsTrailingBreaks) text += body.breaks
+  return makeScalarToken(
+    s,
+    text,
+    isLiteral ? 'literal' : 'folded',
+    start,
+    keepsTrailingBreaks ? Math.max(end, body.breaksEnd) : end,
+  )
 }

@@ -47,14 +47,14 @@ function scanTagPrefix(s: Scanner, scanned: Token): void {
 /** "%YAML 1.1" or "%TAG !x! prefix". */
 export function scanDirective(s: Scanner): Token {
   const start = s.pos++
-  const problems = s.problems.length
+  const previousProblemCount = s.problems.length
   const name = scanName(s)
-  const scanned = makeToken(s, name === 'YAML' ? VERSION_DIRECTIVE : TAG_DIRECTIVE, start, start)
-  if (name === 'YAML') scanned.text = scanVersion(s)
-  else if (name === 'TAG') scanTagPrefix(s, scanned)
+  const token = makeToken(s, name === 'YAML' ? VERSION_DIRECTIVE : TAG_DIRECTIVE, start, start)
+  if (name === 'YAML') token.text = scanVersion(s)
+  else if (name === 'TAG') scanTagPrefix(s, token)
   else reportErrorAt(s, 'found unknown directive name', start, s.pos)
-  scanned.end = s.pos
-  if (s.problems.length > problems) s.pos = endOfLine(s, start)
+  token.end = s.pos
+  if (s.problems.length > previousProblemCount) s.pos = endOfLine(s, start)
   finishLine(s)
-  return scanned
+  return token
 }

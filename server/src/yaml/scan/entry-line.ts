@@ -20,20 +20,20 @@ const MAX_COLUMN = 1000
 
 /** The end of a key at `at`, before its ":"; -1 if there is no key with ": " on this line. */
 function endOfKey(s: Scanner, at: number): number {
-  const quote = codeAt(s, at)
+  const firstCode = codeAt(s, at)
   let pos = at
-  if (quote === DOUBLE_QUOTE || quote === SINGLE_QUOTE) {
-    for (pos++; codeAt(s, pos) !== quote; pos++) {
+  if (firstCode === DOUBLE_QUOTE || firstCode === SINGLE_QUOTE) {
+    for (pos++; codeAt(s, pos) !== firstCode; pos++) {
       if (isBreakOrEnd(codeAt(s, pos))) return -1
-      if (quote === DOUBLE_QUOTE && codeAt(s, pos) === BACKSLASH && !isBreakOrEnd(codeAt(s, pos + 1))) pos++
+      if (firstCode === DOUBLE_QUOTE && codeAt(s, pos) === BACKSLASH && !isBreakOrEnd(codeAt(s, pos + 1))) pos++
     }
     for (pos++; isSpaceOrTab(codeAt(s, pos)); pos++);
     return codeAt(s, pos) === COLON && isBlankOrEnd(codeAt(s, pos + 1)) ? pos : -1
   }
-  for (let code = quote; !isBreakOrEnd(code); code = codeAt(s, ++pos)) {
+  for (let code = firstCode; !isBreakOrEnd(code); code = codeAt(s, ++pos)) {
     if (code === COLON && isBlankOrEnd(codeAt(s, pos + 1))) return pos > at ? pos : -1
-    const ends = endsFlowPlain(code) && code !== QUESTION
-    if (ends || code === DOUBLE_QUOTE || (code === HASH && isSpaceOrTab(codeAt(s, pos - 1)))) return -1
+    const isFlowDelimiter = endsFlowPlain(code) && code !== QUESTION
+    if (isFlowDelimiter || code === DOUBLE_QUOTE || (code === HASH && isSpaceOrTab(codeAt(s, pos - 1)))) return -1
   }
   return -1
 }

@@ -28,10 +28,10 @@ const HEX_LENGTHS: Readonly<Record<string, number>> = { x: 2, u: 4, U: 8 }
 /** Reads an escape. The position is after its backslash. */
 export function scanEscape(s: Scanner): string {
   const name = s.text.charAt(s.pos)
-  const simple = ESCAPES[name]
-  if (simple !== undefined) {
+  const unescapedCharacter = ESCAPES[name]
+  if (unescapedCharacter !== undefined) {
     s.pos++
-    return simple
+    return unescapedCharacter
   }
   const length = HEX_LENGTHS[name]
   if (length === undefined) {

@@ -25,13 +25,17 @@ export function fetchKey(s: Scanner): void {
   pushIndicator(s, KEY, 1)
 }
 
+/**
+ * Queues the token for ":". A simple key (one without "?") is only recognized at its colon, so its KEY token, and the
+ * start of a new block mapping if needed, are inserted earlier in the queue.
+ */
 export function fetchValue(s: Scanner): void {
   const key = s.keys[s.flowLevel] as SimpleKey
   if (isValidSimpleKey(s, key)) {
-    const at = key.tokenNumber - s.parsed
+    const queueIndex = key.tokenNumber - s.parsed
     forgetToken(s, key.tokenNumber)
-    insertToken(s, at, makeToken(s, KEY, key.start, key.start))
-    rollIndent(s, key.column, at, BLOCK_MAPPING_START, key.start)
+    insertToken(s, queueIndex, makeToken(s, KEY, key.start, key.start))
+    rollIndent(s, key.column, queueIndex, BLOCK_MAPPING_START, key.start)
     key.possible = false
     s.simpleKeyAllowed = false
   } else {

@@ -40,28 +40,29 @@ export const isFlowCutOff = (s: Scanner): boolean => s.pos >= s.end || isAtDocum
 /** Reports each unclosed bracket, and inserts its closing token after the last token. */
 export function closeFlows(s: Scanner): void {
   while (s.flowLevel > 0) {
-    const { opened } = s.keys[s.flowLevel] as SimpleKey
-    const list = codeAt(s, opened) === OPEN_BRACKET
-    reportErrorAt(s, `did not find expected ',' or '${list ? ']' : '}'}'`, opened, opened + 1)
+    const { opened: bracketOffset } = s.keys[s.flowLevel] as SimpleKey
+    const isSequence = codeAt(s, bracketOffset) === OPEN_BRACKET
+    reportErrorAt(s, `did not find expected ',' or '${isSequence ? ']' : '}'}'`, bracketOffset, bracketOffset + 1)
     removeSimpleKey(s)
     leaveFlow(s)
     const { end } = s.queue[s.queue.length - 1] ?? { end: s.pos }
-    s.queue.push(makeToken(s, list ? FLOW_SEQUENCE_END : FLOW_MAPPING_END, end, end))
+    s.queue.push(makeToken(s, isSequence ? FLOW_SEQUENCE_END : FLOW_MAPPING_END, end, end))
   }
   s.simpleKeyAllowed = true
 }
 
+/** Enters a "[" or "{". Each nesting level has one record for a possible key, which is reused to avoid allocations. */
 function enterFlow(s: Scanner): void {
   s.flowLevel++
   const tokenNumber = s.parsed + s.queue.length - s.head
-  const spare = s.keys[s.flowLevel]
-  if (spare === undefined)
+  const reusableKey = s.keys[s.flowLevel]
+  if (reusableKey === undefined)
     s.keys.push({ possible: false, required: false, tokenNumber, start: s.pos, line: 0, column: 0, opened: s.pos })
   else {
-    spare.possible = false
-    spare.required = false
-    spare.tokenNumber = tokenNumber
-    spare.opened = s.pos
+    reusableKey.possible = false
+    reusableKey.required = false
+    reusableKey.tokenNumber = tokenNumber
+    reusableKey.opened = s.pos
   }
   if (s.flowLevel > MAX_DEPTH) stopScanning(s, `exceeded max depth of ${MAX_DEPTH}`)
 }

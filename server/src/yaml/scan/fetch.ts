@@ -117,15 +117,15 @@ export function fetchToken(s: Scanner): void {
 
 function fetchIndicator(s: Scanner, code: number): void {
   const inFlow = s.flowLevel > 0
-  const alone = isBlankOrEnd(codeAt(s, s.pos + 1))
+  const isFollowedByBlank = isBlankOrEnd(codeAt(s, s.pos + 1))
   if (code === OPEN_BRACKET) fetchFlowStart(s, FLOW_SEQUENCE_START)
   else if (code === OPEN_BRACE) fetchFlowStart(s, FLOW_MAPPING_START)
   else if (code === CLOSE_BRACKET) fetchFlowEnd(s, FLOW_SEQUENCE_END)
   else if (code === CLOSE_BRACE) fetchFlowEnd(s, FLOW_MAPPING_END)
   else if (code === COMMA) fetchFlowEntry(s)
-  else if (code === DASH && alone) fetchBlockEntry(s)
-  else if (code === QUESTION && (inFlow || alone)) fetchKey(s)
-  else if (code === COLON && (inFlow || alone)) fetchValue(s)
+  else if (code === DASH && isFollowedByBlank) fetchBlockEntry(s)
+  else if (code === QUESTION && (inFlow || isFollowedByBlank)) fetchKey(s)
+  else if (code === COLON && (inFlow || isFollowedByBlank)) fetchValue(s)
   else if (code === ASTERISK) fetchKeyable(s, scanAliasToken)
   else if (code === AMPERSAND) fetchKeyable(s, scanAnchorToken)
   else if (code === EXCLAMATION) fetchKeyable(s, scanTag)

@@ -37,8 +37,8 @@ function endOfWords(s: Scanner): number {
 
 /** Skips the breaks between two lines of a plain scalar; returns the folded text. */
 function scanGap(s: Scanner, indent: number): string {
-  const first = breakText(codeAt(s, s.pos))
-  let rest = ''
+  const firstBreak = breakText(codeAt(s, s.pos))
+  let furtherBreaks = ''
   skipBreak(s)
   for (;;) {
     const code = codeAt(s, s.pos)
@@ -47,9 +47,9 @@ function scanGap(s: Scanner, indent: number): string {
         reportScanError(s, 'found a tab character that violates indentation')
       s.pos++
     } else if (isBlankOrBreak(code)) {
-      rest += breakText(code)
+      furtherBreaks += breakText(code)
       skipBreak(s)
-    } else return foldBreaks(first, rest)
+    } else return foldBreaks(firstBreak, furtherBreaks)
   }
 }
 
@@ -72,26 +72,26 @@ export function scanPlainScalar(s: Scanner): Token {
   let text = ''
   let lineStart = start
   let end = start
-  let gap = ''
+  let foldedBreaks = ''
   for (;;) {
-    const from = s.pos
-    const to = endOfWords(s)
-    if (to > from) {
-      if (gap !== '') {
-        text += s.text.slice(lineStart, end) + gap
-        lineStart = from
-        gap = ''
+    const wordsStart = s.pos
+    const wordsEnd = endOfWords(s)
+    if (wordsEnd > wordsStart) {
+      if (foldedBreaks !== '') {
+        text += s.text.slice(lineStart, end) + foldedBreaks
+        lineStart = wordsStart
+        foldedBreaks = ''
       }
-      end = to
+      end = wordsEnd
     }
     if (!isBlankOrBreak(codeAt(s, s.pos))) break
-    gap = scanGap(s, indent)
+    foldedBreaks = scanGap(s, indent)
     if (s.flowLevel === 0 && s.pos - s.lineStart < indent) break
     if (isAtDocumentMarker(s) || codeAt(s, s.pos) === HASH || isAtTemplateLine(s)) break
     if (s.tolerant && isCutOff(s, start)) break
   }
   // A scalar that ended at a line break can be followed by a key.
-  if (gap !== '') s.simpleKeyAllowed = true
+  if (foldedBreaks !== '') s.simpleKeyAllowed = true
   return makeScalarToken(
     s,
     text === '' ? s.text.slice(start, end) : text + s.text.slice(lineStart, end),

@@ -10,14 +10,14 @@ import type { Token } from './token.ts'
  * Reads up to the next white space or closing quote, and returns the text. After `\` at the end of a line, the position
  * is after the line break.
  */
-function scanWord(s: Scanner, single: boolean): string {
+function scanWord(s: Scanner, isSingleQuoted: boolean): string {
   let word = ''
   let from = s.pos
   let pos = from
   for (;;) {
     const code = codeAt(s, pos)
     if (isBlankOrEnd(code)) break
-    if (single) {
+    if (isSingleQuoted) {
       if (code === SINGLE_QUOTE) {
         if (codeAt(s, pos + 1) !== SINGLE_QUOTE) break
         word += s.text.slice(from, pos + 1)
@@ -42,12 +42,12 @@ function scanWord(s: Scanner, single: boolean): string {
   return from === pos ? word : word + s.text.slice(from, pos)
 }
 
-/** Reads the white space between two words; `broken`: a `\` has already ended the line. */
-function scanSpace(s: Scanner, broken: boolean): string {
+/** Reads the white space between two words of a quoted scalar, and returns it with its line breaks folded. */
+function scanSpace(s: Scanner, isAfterEscapedBreak: boolean): string {
   const from = s.pos
-  let first = ''
-  let rest = ''
-  let atLineStart = broken
+  let firstBreak = ''
+  let furtherBreaks = ''
+  let atLineStart = isAfterEscapedBreak
   let code = codeAt(s, s.pos)
   let end = from
   for (;;) {
@@ -55,15 +55,15 @@ function scanSpace(s: Scanner, broken: boolean): string {
       s.pos++
       if (!atLineStart) end = s.pos
     } else if (isBreak(code)) {
-      if (atLineStart) rest += breakText(code)
-      else first = breakText(code)
+      if (atLineStart) furtherBreaks += breakText(code)
+      else firstBreak = breakText(code)
       atLineStart = true
       skipBreak(s)
     } else break
     code = codeAt(s, s.pos)
   }
   if (!atLineStart) return s.text.slice(from, end)
-  return first === '' ? rest : foldBreaks(first, rest)
+  return firstBreak === '' ? furtherBreaks : foldBreaks(firstBreak, furtherBreaks)
 }
 
 /** Whether the scalar has to be treated as not closed. */
@@ -77,13 +77,13 @@ function isCutOff(s: Scanner, start: number): boolean {
 }
 
 /** A scalar in single or double quotes (scannerc.go, yaml_parser_scan_flow_scalar). */
-export function scanQuotedScalar(s: Scanner, single: boolean): Token {
+export function scanQuotedScalar(s: Scanner, isSingleQuoted: boolean): Token {
   const start = s.pos++
-  const quote = single ? SINGLE_QUOTE : DOUBLE_QUOTE
+  const quote = isSingleQuoted ? SINGLE_QUOTE : DOUBLE_QUOTE
   let text = ''
   while (!isCutOff(s, start)) {
     const line = s.line
-    text += scanWord(s, single)
+    text += scanWord(s, isSingleQuoted)
     if (codeAt(s, s.pos) === quote) {
       s.pos++
       break
@@ -91,5 +91,5 @@ export function scanQuotedScalar(s: Scanner, single: boolean): Token {
     if (s.tolerant && isCutOff(s, start)) break
     text += scanSpace(s, s.line !== line)
   }
-  return makeScalarToken(s, text, single ? 'single' : 'double', start, s.pos)
+  return makeScalarToken(s, text, isSingleQuoted ? 'single' : 'double', start, s.pos)
 }

@@ -32,7 +32,10 @@ export function isValidSimpleKey(s: Scanner, key: SimpleKey): boolean {
   return true
 }
 
-/** Remembers that a key may start here. Returns the level for the next token, or -1. */
+/**
+ * Records that the next token may turn out to be a key, if a ":" follows. Returns the flow nesting level of the record,
+ * or -1 if no key can start here.
+ */
 export function saveSimpleKey(s: Scanner): number {
   if (!s.simpleKeyAllowed) return -1
   removeSimpleKey(s)

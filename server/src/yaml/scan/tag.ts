@@ -16,7 +16,9 @@ export function scanTagHandle(s: Scanner, directive: boolean): string {
   return s.text.slice(start, s.pos)
 }
 
-/** The rest of a tag after the part in `head`. */
+/**
+ * Reads a tag's URI and decodes its % escapes. `head` is the part that was already consumed, including its "!", or "".
+ */
 export function scanTagUri(s: Scanner, head: string): string {
   let uri = head.slice(1)
   let hasUri = head !== ''
@@ -102,8 +104,8 @@ export function scanTag(s: Scanner): Token {
     reportScanError(s, 'did not find expected whitespace or line break')
     while (!isBlankOrEnd(codeAt(s, s.pos))) s.pos++
   }
-  const scanned = makeToken(s, TAG, start, s.pos)
-  scanned.text = handle
-  scanned.suffix = suffix
-  return scanned
+  const token = makeToken(s, TAG, start, s.pos)
+  token.text = handle
+  token.suffix = suffix
+  return token
 }

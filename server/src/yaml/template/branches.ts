@@ -17,17 +17,18 @@ const readCode = (part: string): string =>
     .trim()
 
 /**
- * Returns a function that looks up the template branch at an offset. `before` is the branch that is still open at the
- * end of the previous document.
+ * Returns a function that lists the template conditions around an offset, outermost first: ["if .Values.a"], or ["if
+ * .Values.a\nelse"] in its else branch. `initialBranch` is still open at the end of the previous document.
  */
-export function createBranchFinder(text: string, before: Branch): (offset: number) => Branch {
-  const open = [...before]
-  const changes = [{ start: 0, branch: before }]
+export function createBranchFinder(text: string, initialBranch: Branch): (offset: number) => Branch {
+  const conditionStack = [...initialBranch]
+  const changes = [{ start: 0, branch: initialBranch }]
   for (const { kind, start, end } of findTemplateParts(text)) {
     if (kind === 'output' || kind === 'silent') continue
-    const ended = kind === 'open' ? '' : (open.pop() ?? '')
-    if (kind !== 'close') open.push((ended && `${ended}\n`) + readCode(text.slice(start, end)))
-    changes.push({ start, branch: open.slice(0, MAX_DEPTH) })
+    const endedCondition = kind === 'open' ? '' : (conditionStack.pop() ?? '')
+    if (kind !== 'close')
+      conditionStack.push((endedCondition && `${endedCondition}\n`) + readCode(text.slice(start, end)))
+    changes.push({ start, branch: conditionStack.slice(0, MAX_DEPTH) })
   }
-  return offset => changes[findLastIndexBefore(changes, offset)]?.branch ?? before
+  return offset => changes[findLastIndexBefore(changes, offset)]?.branch ?? initialBranch
 }

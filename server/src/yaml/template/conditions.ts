@@ -12,16 +12,18 @@ export interface TemplateCondition {
   text: string
 }
 
-/** The conditions around a place in the text, starting with the innermost. */
+/**
+ * Lists the template blocks around an offset, innermost first. In an else branch, the text is "{{ if .a }} {{ else }}".
+ */
 export function conditionsAround(text: string, offset: number): TemplateCondition[] {
-  const open: TemplatePart[][] = []
+  const blockStack: TemplatePart[][] = []
   for (const part of findTemplateParts(text)) {
     if (part.start >= offset) break
-    if (part.kind === 'open') open.push([part])
-    else if (part.kind === 'close') open.pop()
-    else if (part.kind === 'middle') open.at(-1)?.push(part)
+    if (part.kind === 'open') blockStack.push([part])
+    else if (part.kind === 'close') blockStack.pop()
+    else if (part.kind === 'middle') blockStack.at(-1)?.push(part)
   }
-  return open.reverse().map(parts => ({
+  return blockStack.reverse().map(parts => ({
     start: parts[0]?.start ?? 0,
     end: parts.at(-1)?.end ?? 0,
     text: parts.map(({ start, end }) => text.slice(start, end)).join(' '),

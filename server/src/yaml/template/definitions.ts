@@ -11,11 +11,12 @@ const MAY_DEFINE = /\{\{-?\s*define\s/
 export function findDefinitionBounds(text: string): number[] {
   if (!MAY_DEFINE.test(text)) return []
   const bounds: number[] = []
-  const open: TemplatePart[] = []
+  const blockStack: TemplatePart[] = []
   for (const part of findTemplateParts(text)) {
-    if (part.kind === 'open') open.push(part)
-    const opening = part.kind === 'close' ? open.pop() : undefined
-    if (opening && open.length === 0 && isDefinition(text, opening)) bounds.push(...linesOf(text, opening, part))
+    if (part.kind === 'open') blockStack.push(part)
+    const openingPart = part.kind === 'close' ? blockStack.pop() : undefined
+    if (openingPart && blockStack.length === 0 && isDefinition(text, openingPart))
+      bounds.push(...linesOf(text, openingPart, part))
   }
   return bounds.filter((at, i) => text.slice(bounds[i - 1] ?? 0, at).trim() !== '' && text.slice(at).trim() !== '')
 }

@@ -122,12 +122,15 @@ function findStart(text: string, from: number): RegExpExecArray | undefined {
 /** A cheap prefilter, because most texts have no template parts. */
 const MARKS = /\{[{%#]|[$\ue000]|<\/?#|\[\[|%s\b|: [@%#]|(?:name|cidr|port): \{|namespace: ["']?[a-z\d-]{0,63}[_<@%#({]/
 
-/** The template parts of a text, in order. Parts that are not closed are text. */
+/**
+ * Finds the template syntax in a text, such as "{{ … }}", "{% … %}" and variables, in order. An unclosed bracket counts
+ * as plain text.
+ */
 export function findTemplateParts(text: string): TemplatePart[] {
   const parts: TemplatePart[] = []
   if (!MARKS.test(text)) return parts
-  /** The second characters of brackets that are not closed from here on. */
-  const unclosed = new Set<string>()
+  /** Remembers the brackets that have no closing delimiter ("%" for "{%"), to avoid searching for it again. */
+  const unclosedBrackets = new Set<string>()
   let match = findStart(text, 0)
   while (match) {
     const start = match.index
@@ -137,9 +140,9 @@ export function findTemplateParts(text: string): TemplatePart[] {
     else if (match.groups?.placeholder) parts.push({ start, end: start + match[0].length, ...OUTPUT })
     else if (text[start] === '<') parts.push(directiveAt(match[0], start))
     else if (match[0] === PLACEHOLDER) parts.push(placeholdersAt(text, start))
-    else if (isOpening(text, start) && !unclosed.has(text[start + 1] as string)) {
+    else if (isOpening(text, start) && !unclosedBrackets.has(text[start + 1] as string)) {
       const end = endOfPart(text, start)
-      if (end < 0) unclosed.add(text[start + 1] as string)
+      if (end < 0) unclosedBrackets.add(text[start + 1] as string)
       else parts.push(partAt(text, start, end))
     }
     match = findStart(text, Math.max(start + match[0].length, parts.at(-1)?.end ?? 0))
@@ -183,8 +186,8 @@ function endOfCode(text: string, from: number, closing: string): number {
     else if (character === '{') depth++
     else if (character === '}' && depth > 0) depth--
   }
-  const plain = text.indexOf(closing, from)
-  return plain < 0 ? -1 : plain + closing.length
+  const fallbackIndex = text.indexOf(closing, from)
+  return fallbackIndex < 0 ? -1 : fallbackIndex + closing.length
 }
 
 function offsetAfter(text: string, closing: string, from: number): number {
@@ -194,16 +197,16 @@ function offsetAfter(text: string, closing: string, from: number): number {
 
 const GO_COMMENT = /^\{\{-?\s*\/\*/
 
-/** The end of the part that starts at `start`, with one of the three opening brackets. */
+/** Returns the offset after the "{{ … }}", "{% … %}" or "{# … #}" at `start`; -1 if it is not closed. */
 function endOfPart(text: string, start: number): number {
   const bracket = text[start + 1]
   if (bracket === '#') return offsetAfter(text, '#}', start + 2)
   if (bracket === '%') return endOfCode(text, start + 2, '%}')
   if (GO_COMMENT.test(text.slice(start, start + 8))) {
-    const comment = offsetAfter(text, '*/', start)
-    return comment < 0 ? -1 : offsetAfter(text, '}}', comment)
+    const commentEnd = offsetAfter(text, '*/', start)
+    return commentEnd < 0 ? -1 : offsetAfter(text, '}}', commentEnd)
   }
-  const triple = text[start + 2] === '{'
-  const end = endOfCode(text, start + (triple ? 3 : 2), '}}')
-  return triple && end > 0 && text[end] === '}' ? end + 1 : end
+  const hasTripleBrace = text[start + 2] === '{'
+  const end = endOfCode(text, start + (hasTripleBrace ? 3 : 2), '}}')
+  return hasTripleBrace && end > 0 && text[end] === '}' ? end + 1 : end
 }

@@ -54,6 +54,7 @@ interface PartGroup {
   end: number
 }
 
+/** Groups template parts that only spaces or tabs separate, as in "{{ a }} {{ b }}". */
 function adjacentParts(text: string, parts: readonly TemplatePart[]): PartGroup[] {
   const groups: PartGroup[] = []
   for (const part of parts) {
@@ -66,19 +67,27 @@ function adjacentParts(text: string, parts: readonly TemplatePart[]): PartGroup[
   return groups
 }
 
-/** Whether the group represents whole lines, not a part of a scalar. */
+/**
+ * Checks whether adjacent template parts render whole lines, as in "labels: {{ toYaml . | nindent 4 }}", and not a part
+ * of a scalar, as in "name: {{ .name }}". They must end their line, and be alone on it or follow a colon or list dash.
+ */
 function standsForWholeLines(text: string, { parts, start, end }: PartGroup, lineStart: number): boolean {
-  const next = skipBlanks(text, end)
-  if (!isLineEnd(text[next]) && text[next] !== '#') return false
-  let last = start - 1
-  while (last >= lineStart && isBlank(text[last])) last--
-  if (last < lineStart) return true
-  const newLine = parts.some(part => part.newLine) || parts.every(part => part.kind !== 'output')
-  const glued = last === start - 1
-  if (text[last] === ':') {
-    if (glued) return newLine
-  } else if (text[last] !== '-' || glued || (last > lineStart && !isBlank(text[last - 1]))) return false
-  return newLine || deeperEntryFollows(text, next, skipBlanks(text, lineStart) - lineStart)
+  const nextOffset = skipBlanks(text, end)
+  if (!isLineEnd(text[nextOffset]) && text[nextOffset] !== '#') return false
+  let previousOffset = start - 1
+  while (previousOffset >= lineStart && isBlank(text[previousOffset])) previousOffset--
+  if (previousOffset < lineStart) return true
+  const addsNothingToLine = parts.some(part => part.newLine) || parts.every(part => part.kind !== 'output')
+  const hasNoSpaceBefore = previousOffset === start - 1
+  if (text[previousOffset] === ':') {
+    if (hasNoSpaceBefore) return addsNothingToLine
+  } else if (
+    text[previousOffset] !== '-' ||
+    hasNoSpaceBefore ||
+    (previousOffset > lineStart && !isBlank(text[previousOffset - 1]))
+  )
+    return false
+  return addsNothingToLine || deeperEntryFollows(text, nextOffset, skipBlanks(text, lineStart) - lineStart)
 }
 
 /**
@@ -91,19 +100,19 @@ function maskAsKey(
   { parts: [part, otherPart], start, end }: PartGroup,
   lineStart: number,
 ): string | undefined {
-  const spaces = (part?.indent ?? -1) - (start - lineStart)
-  if (!part || otherPart || spaces < 0 || spaces + 2 > end - start || skipBlanks(text, lineStart) < start)
+  const paddingWidth = (part?.indent ?? -1) - (start - lineStart)
+  if (!part || otherPart || paddingWidth < 0 || paddingWidth + 2 > end - start || skipBlanks(text, lineStart) < start)
     return undefined
-  const before =
+  const previousLine =
     text
       .slice(Math.max(0, lineStart - MAX_LINE), lineStart)
       .split('\n')
       .at(-2) ?? ''
   const isKey =
-    /^( *)\w+: +[\w"'{]/.exec(before)?.[1]?.length === part.indent &&
-    !/indent\b/.test(before) &&
+    /^( *)\w+: +[\w"'{]/.exec(previousLine)?.[1]?.length === part.indent &&
+    !/indent\b/.test(previousLine) &&
     deeperEntryFollows(text, end, part.indent)
-  return isKey ? `${' '.repeat(spaces)}${PLACEHOLDER.repeat(end - start - spaces - 1)}:` : undefined
+  return isKey ? `${' '.repeat(paddingWidth)}${PLACEHOLDER.repeat(end - start - paddingWidth - 1)}:` : undefined
 }
 
 function markOf(part: TemplatePart, ofLines: boolean): string {
@@ -111,25 +120,31 @@ function markOf(part: TemplatePart, ofLines: boolean): string {
   return part.kind === 'output' ? OUTPUT_LINE : CONTROL_LINE
 }
 
-/** Replaces each part by marks of the same length. */
+/**
+ * Replaces each template part with filler characters of the same length, so that the text can be parsed as YAML with
+ * unchanged offsets. `lines` lists the parts that render whole lines, which the scanner skips.
+ */
 export function maskTemplateParts(text: string, parts: readonly TemplatePart[]): Masked {
   const lines: LinePart[] = []
-  let masked = ''
-  let reached = 0
+  let maskedText = ''
+  let copiedUpTo = 0
   let lineStart = 0
   for (const group of adjacentParts(text, parts)) {
-    const between = text.slice(reached, group.start)
-    const lineBreak = Math.max(between.lastIndexOf('\n'), between.lastIndexOf('\r'))
-    if (lineBreak >= 0) lineStart = reached + lineBreak + 1
-    const ofLines = standsForWholeLines(text, group, lineStart)
-    const key = ofLines ? maskAsKey(text, group, lineStart) : undefined
+    const textBetween = text.slice(copiedUpTo, group.start)
+    const lineBreak = Math.max(textBetween.lastIndexOf('\n'), textBetween.lastIndexOf('\r'))
+    if (lineBreak >= 0) lineStart = copiedUpTo + lineBreak + 1
+    const rendersWholeLines = standsForWholeLines(text, group, lineStart)
+    const keyMask = rendersWholeLines ? maskAsKey(text, group, lineStart) : undefined
     for (const part of group.parts) {
-      const glued = ofLines && text[part.start - 1] === ':' ? ' ' : ''
-      const marks = key ?? glued + markOf(part, ofLines).repeat(part.end - part.start - glued.length)
-      masked += text.slice(reached, part.start) + marks
-      reached = part.end
-      if (ofLines && !key) lines.push({ ...part, column: part.indent < 0 ? group.start - lineStart : part.indent })
+      const spaceAfterColon = rendersWholeLines && text[part.start - 1] === ':' ? ' ' : ''
+      const filler =
+        keyMask ??
+        spaceAfterColon + markOf(part, rendersWholeLines).repeat(part.end - part.start - spaceAfterColon.length)
+      maskedText += text.slice(copiedUpTo, part.start) + filler
+      copiedUpTo = part.end
+      if (rendersWholeLines && !keyMask)
+        lines.push({ ...part, column: part.indent < 0 ? group.start - lineStart : part.indent })
     }
   }
-  return { text: masked + text.slice(reached), parts, lines }
+  return { text: maskedText + text.slice(copiedUpTo), parts, lines }
 }

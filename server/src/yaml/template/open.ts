@@ -57,7 +57,7 @@ function holdsPlaceholders({ node }: CollectionRange, lines: readonly LinePart[]
  * lines.
  */
 function fillMissing({ node, limit }: CollectionRange, lines: readonly LinePart[], columnAt: ColumnAt): LinePart[] {
-  const filled: LinePart[] = []
+  const valueLines: LinePart[] = []
   const children = childrenOf(node)
   children.forEach((child, i) => {
     if (!isMissing(child.value)) return
@@ -66,10 +66,10 @@ function fillMissing({ node, limit }: CollectionRange, lines: readonly LinePart[
       if (line.kind !== 'output' || line.column < column) continue
       child.value.text = PLACEHOLDER
       child.value.value = PLACEHOLDER
-      filled.push(line)
+      valueLines.push(line)
     }
   })
-  return filled
+  return valueLines
 }
 
 /** The template lines that write to block scalars among the children. */
@@ -92,20 +92,20 @@ function placesIn({ node, limit }: CollectionRange, regions: Regions): Collectio
 }
 
 /**
- * Marks list items as open if their trailing entries are shared. When "if" and "else" each start an item, the entries
+ * Marks list items that may have more entries than were parsed. When "if" and "else" each start an item, the entries
  * after "end" belong to both, but the parser attaches them only to the last item.
  */
 function openAlternativeItems({ node }: CollectionRange, regions: Regions): void {
   if (node.type !== 'sequence') return
-  // A branch has a higher id than those around it.
-  let outer = Number.POSITIVE_INFINITY
+  // The branch that contains the shared entries, or Infinity if there are none. A nested branch has a higher id.
+  let sharedBranchId = Number.POSITIVE_INFINITY
   for (const { start, value } of [...node.items].reverse()) {
-    const { id } = regions.at(start)
-    if (id <= outer) outer = Number.POSITIVE_INFINITY
+    const { id: itemBranchId } = regions.at(start)
+    if (itemBranchId <= sharedBranchId) sharedBranchId = Number.POSITIVE_INFINITY
     if (value.type !== 'mapping') continue
-    if (id > outer) markOutput({ node: value })
-    const end = regions.at(value.entries.at(-1)?.start ?? start).id
-    if (end < id) outer = end
+    if (itemBranchId > sharedBranchId) markOutput({ node: value })
+    const lastEntryBranchId = regions.at(value.entries.at(-1)?.start ?? start).id
+    if (lastEntryBranchId < itemBranchId) sharedBranchId = lastEntryBranchId
   }
 }
 
@@ -118,62 +118,66 @@ function markOutput({ node }: Pick<CollectionRange, 'node'>): void {
 const MAX_STEPS = 1_000_000
 
 /**
- * Marks the collections that each template output line may extend: any collection in the line's column, and the nearest
- * enclosing collection.
+ * Marks the collections that a line such as "{{ toYaml .rules | nindent 2 }}" may extend: any collection in its output
+ * column, and the nearest enclosing collection. The latter is skipped for `valueLines`, which supply a missing value.
  */
 function openForLines(
-  places: readonly CollectionRange[],
+  collections: readonly CollectionRange[],
   lines: readonly LinePart[],
-  filled: Set<LinePart>,
+  valueLines: Set<LinePart>,
   columnAt: ColumnAt,
 ) {
-  const nearest = new Map<LinePart, { place: CollectionRange; column: number }>()
+  const nearestByLine = new Map<LinePart, { place: CollectionRange; column: number }>()
   let steps = 0
-  for (const place of places) {
-    if (place.node.flow) continue
-    const column = columnAt(childrenOf(place.node)[0]?.start ?? place.node.start)
-    for (const line of linesIn(lines, place.from, place.limit)) {
+  for (const collection of collections) {
+    if (collection.node.flow) continue
+    const column = columnAt(childrenOf(collection.node)[0]?.start ?? collection.node.start)
+    for (const line of linesIn(lines, collection.from, collection.limit)) {
       if (++steps > MAX_STEPS) {
-        markOutput(place)
+        markOutput(collection)
         break
       }
       if (line.kind !== 'output') continue
-      if (column === line.column) markOutput(place)
-      if (filled.has(line)) continue
-      const known = nearest.get(line)
-      if (known === undefined || (column > known.column && column <= line.column)) nearest.set(line, { place, column })
+      if (column === line.column) markOutput(collection)
+      if (valueLines.has(line)) continue
+      const nearestSoFar = nearestByLine.get(line)
+      if (nearestSoFar === undefined || (column > nearestSoFar.column && column <= line.column))
+        nearestByLine.set(line, { place: collection, column })
     }
   }
-  for (const { place } of nearest.values()) markOutput(place)
+  for (const { place: collection } of nearestByLine.values()) markOutput(collection)
 }
 
-/** Marks the collections of a new tree that template parts can extend. `lineStarts` are those of the masked text. */
+/**
+ * Sets `open` on the mappings and lists in which a template may add or omit children. `lineStarts` refer to the masked
+ * text.
+ */
 export function markOpenCollections(
   root: Node | undefined,
   { text, parts, lines }: Masked,
   lineStarts: readonly number[],
 ): void {
-  const top = deref(root)
-  if (top === undefined || !isCollection(top)) return
+  const rootNode = deref(root)
+  if (rootNode === undefined || !isCollection(rootNode)) return
   const columnAt: ColumnAt = offset => offset - (lineStarts[lineAt(lineStarts, offset)] ?? 0)
   const regions = pairTemplateRegions(parts)
-  const places: CollectionRange[] = []
-  const filled = new Set<LinePart>()
-  const scalars = new Set<LinePart>()
-  const waiting: CollectionRange[] = [{ node: top, from: 0, limit: text.length, branch: 0, root: true }]
-  for (let place = waiting.pop(); place; place = waiting.pop()) {
-    places.push(place)
-    if (isConditional(place, regions)) place.node.open = true
-    openAlternativeItems(place, regions)
-    if (holdsPlaceholders(place, lines)) markOutput(place)
-    for (const line of fillMissing(place, lines, columnAt)) filled.add(line)
-    for (const line of linesOfScalars(place, lines)) scalars.add(line)
-    for (const inner of placesIn(place, regions)) waiting.push(inner)
+  const collections: CollectionRange[] = []
+  const valueLines = new Set<LinePart>()
+  const scalarLines = new Set<LinePart>()
+  const pendingCollections: CollectionRange[] = [{ node: rootNode, from: 0, limit: text.length, branch: 0, root: true }]
+  for (let collection = pendingCollections.pop(); collection; collection = pendingCollections.pop()) {
+    collections.push(collection)
+    if (isConditional(collection, regions)) collection.node.open = true
+    openAlternativeItems(collection, regions)
+    if (holdsPlaceholders(collection, lines)) markOutput(collection)
+    for (const line of fillMissing(collection, lines, columnAt)) valueLines.add(line)
+    for (const line of linesOfScalars(collection, lines)) scalarLines.add(line)
+    for (const childCollection of placesIn(collection, regions)) pendingCollections.push(childCollection)
   }
   openForLines(
-    places,
-    lines.filter(line => !scalars.has(line)),
-    filled,
+    collections,
+    lines.filter(line => !scalarLines.has(line)),
+    valueLines,
     columnAt,
   )
 }

@@ -17,9 +17,9 @@ interface Piece {
 }
 
 /**
- * Returns, for each template branch in a list, the indexes of the items that are rendered when that branch is taken and
- * other conditions are false. Each result stops at the first template output, because the items from there on are
- * unknown.
+ * Lists the variants of a templated list as item indexes, one per branch, with other conditions assumed false. If the
+ * second of three items is in an "if", the result is [[0, 2], [0, 1, 2]]. A variant stops at the first template output,
+ * such as toYaml, because the items from there on are unknown.
  */
 export function plainItemLists(text: string, { key, value }: Entry): number[][] {
   if (value.type !== 'sequence') return []
@@ -28,16 +28,20 @@ export function plainItemLists(text: string, { key, value }: Entry): number[][] 
   const conditions = [...new Set(branches.flat())]
   if (Math.max(branches.length, conditions.length) > INPUT_LIMITS.alternatives) return []
   const excludes = createExclusionTest()
-  const lists = branches.map(taken => {
-    const assumed = assumeOthersFalse(taken, conditions, excludes)
-    const printed = new Set(
-      branches.filter(branch => !assumed.some(otherBranch => excludes(otherBranch, branch))).map(String),
+  const lists = branches.map(takenBranch => {
+    const assumedBranches = assumeOthersFalse(takenBranch, conditions, excludes)
+    const renderedBranchKeys = new Set(
+      branches.filter(branch => !assumedBranches.some(otherBranch => excludes(otherBranch, branch))).map(String),
     )
-    return indexesBeforeOutput(pieces.filter(({ branch }) => printed.has(branch.join())))
+    return indexesBeforeOutput(pieces.filter(({ branch }) => renderedBranchKeys.has(branch.join())))
   })
   return [...new Map(lists.map(list => [list.join(), list])).values()]
 }
 
+/**
+ * Lists the items of a list and the template outputs between them in text order, each with its enclosing conditions.
+ * Only items have an `index`.
+ */
 function piecesIn(text: string, from: number, items: readonly Item[]): Piece[] {
   const branchAt = createBranchFinder(text, [])
   const isInItem = (offset: number) => offset < (items[findLastIndexBefore(items, offset)]?.end ?? 0)
@@ -52,20 +56,20 @@ function piecesIn(text: string, from: number, items: readonly Item[]): Piece[] {
 }
 
 /**
- * Returns `taken` plus the negation of every condition that can be assumed false without contradicting the earlier
- * assumptions.
+ * Returns `takenBranch` plus the negation of every condition that can be assumed false without contradicting the
+ * earlier assumptions. The negation of "if .a" is written "if .a\nelse".
  */
 function assumeOthersFalse(
-  taken: Branch,
+  takenBranch: Branch,
   conditions: readonly string[],
   excludes: (a: Branch, b: Branch) => boolean,
 ): Branch[] {
-  const assumed = [taken]
+  const assumedBranches = [takenBranch]
   for (const condition of conditions.filter(text => !text.endsWith('\nelse'))) {
-    const opposite = [`${condition}\nelse`]
-    if (!assumed.some(branch => excludes(branch, opposite))) assumed.push(opposite)
+    const elseBranch = [`${condition}\nelse`]
+    if (!assumedBranches.some(branch => excludes(branch, elseBranch))) assumedBranches.push(elseBranch)
   }
-  return assumed
+  return assumedBranches
 }
 
 function indexesBeforeOutput(pieces: readonly Piece[]): number[] {

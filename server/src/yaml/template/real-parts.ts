@@ -11,19 +11,22 @@ import { findBareVariables, mayHaveBareVariables } from './bare-variables.ts'
 import { findTemplateParts, OUTPUT } from './find-parts.ts'
 import type { TemplatePart } from './part.ts'
 
-/** The template parts of a whole document. None if it is plain YAML. */
+/**
+ * Finds a document's template parts. In valid YAML, it drops false matches, such as "{#" in one string and "#}" in
+ * another, and returns [] if all parts are inside comments.
+ */
 export function findRealTemplateParts(text: string): TemplatePart[] {
   const parts = findTemplateParts(text)
-  const plain = parts.length > 0 || mayHaveBareVariables(text) ? readValidYaml(text) : undefined
-  if (!plain) return parts
-  const { root, comments } = plain
-  const texts = [...leavesOf(root), ...comments].sort((a, b) => a.start - b.start)
-  const harmless = withVariables(
-    parts.filter(part => !hidesContent(part, texts)),
+  const validYaml = parts.length > 0 || mayHaveBareVariables(text) ? readValidYaml(text) : undefined
+  if (!validYaml) return parts
+  const { root, comments } = validYaml
+  const scalarsAndComments = [...leavesOf(root), ...comments].sort((a, b) => a.start - b.start)
+  const realParts = withVariables(
+    parts.filter(part => !hidesContent(part, scalarsAndComments)),
     findBareVariables(text, root),
   )
   // A part that starts with the "#" is a value that ytt or a script fills in.
-  return harmless.every(({ start }) => endOfLast(comments, start - 1) > start) ? [] : harmless
+  return realParts.every(({ start }) => endOfLast(comments, start - 1) > start) ? [] : realParts
 }
 
 /** Adds the variables that are not in a part yet, and keeps the order. */

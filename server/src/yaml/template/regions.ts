@@ -14,28 +14,28 @@ export interface Regions {
 }
 
 /**
- * Pairs the parts that start, divide and end conditions and loops. Without its other half, a part extends to the end of
- * the text.
+ * Matches each "if" or "range" with its "else" and "end", and returns a lookup for the innermost branch at an offset.
+ * Each branch has a unique id; 0 means outside of all branches. An unclosed branch extends to the end of the text.
  */
 export function pairTemplateRegions(parts: readonly TemplatePart[]): Regions {
   const regions: Region[] = [{ start: 0, id: 0, loop: false }]
-  const open: Region[] = []
-  let ids = 0
-  let settled = 0
+  const branchStack: Region[] = []
+  let lastId = 0
+  let renumberedCount = 0
   for (const { start, end, kind, loop } of parts) {
     if (kind === 'output' || kind === 'silent') continue
     // Ends a branch from a previous document, which contains everything before it.
-    if (kind !== 'open' && open.length === 0) {
-      for (; settled < regions.length; settled++)
-        if (regions[settled]?.id === 0) (regions[settled] as Region).id = ++ids
+    if (kind !== 'open' && branchStack.length === 0) {
+      for (; renumberedCount < regions.length; renumberedCount++)
+        if (regions[renumberedCount]?.id === 0) (regions[renumberedCount] as Region).id = ++lastId
     }
-    const ended = kind === 'open' ? undefined : open.pop()
+    const endedBranch = kind === 'open' ? undefined : branchStack.pop()
     if (kind === 'close') {
-      const outer = open[open.length - 1]
-      regions.push({ start: end, id: outer?.id ?? 0, loop: outer?.loop ?? false })
+      const enclosingBranch = branchStack[branchStack.length - 1]
+      regions.push({ start: end, id: enclosingBranch?.id ?? 0, loop: enclosingBranch?.loop ?? false })
     } else {
-      const region = { start, id: ++ids, loop: loop || (ended?.loop ?? false) }
-      open.push(region)
+      const region = { start, id: ++lastId, loop: loop || (endedBranch?.loop ?? false) }
+      branchStack.push(region)
       regions.push(region)
     }
   }

@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict'
 import { it } from 'vitest'
 import type { Reach, ReachOptions } from '../../../../server/src/api/reach.ts'
+import { DISPLAY_LIMITS } from '../../../../server/src/base/limits.ts'
 import { runSync } from '../../../../server/src/base/task.ts'
-import { listConnections, MAX_LISTED_CONNECTIONS } from '../../../../server/src/features/query/reach.ts'
+import { listConnections } from '../../../../server/src/features/query/reach.ts'
 import { formatReach } from '../../../../server/src/output/connections/formats.ts'
 import { snapshotOfTexts } from '../../../support/snapshot.ts'
 
@@ -27,7 +28,7 @@ const text = Array.from({ length: COUNT }, (_, i) => podWithPolicy(i)).join('---
 const snapshot = snapshotOfTexts([{ uri: 'shop.yaml', text }])
 const ask = (options: ReachOptions, mostConnections: number) =>
   runSync(listConnections(snapshot, { ...options, mostConnections }))
-const all = ask({}, MAX_LISTED_CONNECTIONS)
+const all = ask({}, DISPLAY_LIMITS.listedConnections)
 
 it('Denied pairs neither leave workloads out nor make the answer large', () => {
   assert.deepEqual([all.inScope, all.leftOut], [COUNT, 0])
@@ -43,7 +44,7 @@ it('One workload has the same results, with the policies that deny', () => {
     const row = matrix[ends.findIndex(({ title }) => title === 'shop/p5')] ?? []
     return new Map(row.slice(0, COUNT).map((verdict, i) => [ends[i]?.title, verdicts[verdict]?.allowed]))
   }
-  const one = ask({ workload: 'shop/p5' }, MAX_LISTED_CONNECTIONS)
+  const one = ask({ workload: 'shop/p5' }, DISPLAY_LIMITS.listedConnections)
   assert.deepEqual(rowIn(one), rowIn(all))
   assert.match(formatReach(one, 'text'), /shop\/p7 +\(denied at ingress by shop\/p7\)/)
   assert.doesNotMatch(formatReach(one, 'text'), /Choose a workload/)

@@ -17,7 +17,7 @@ export const repeatedEntryCheck = defineListCheck({
     for (const list of repeatable()) {
       const { path, items, of } = list
       // All items that one pattern covers are one problem.
-      const causes = groupBy(repetitions(list), ({ index, by }) => by ?? index)
+      const causes = groupBy(findRedundantItems(list), ({ index, by }) => by ?? index)
       for (const repeats of causes.values()) {
         const { index, first, by } = repeats[0] as Repetition
         const item = items[index] ?? ''
@@ -58,19 +58,23 @@ interface Repetition {
   by?: string
 }
 
-function repetitions({ items, incomplete, patternsFor }: Repeatable): Repetition[] {
+/**
+ * Finds the list items that duplicate an earlier item, or that a wildcard in the list already covers. In each result,
+ * `first` is the index of that earlier item or wildcard.
+ */
+function findRedundantItems({ items, incomplete, patternsFor }: Repeatable): Repetition[] {
   if (items.length < 2) return []
-  const numbers = new Map<string, number>()
+  const firstIndexByItem = new Map<string, number>()
   items.forEach((item, index) => {
-    if (!numbers.has(item)) numbers.set(item, index)
+    if (!firstIndexByItem.has(item)) firstIndexByItem.set(item, index)
   })
   return items.flatMap((item, index): Repetition[] => {
     if (hasPlaceholder(item) || (incomplete && item === '')) return []
-    const same = numbers.get(item)
-    if (same !== undefined && same !== index) return [{ index, first: same }]
-    for (const by of patternsFor?.(item) ?? []) {
-      const first = numbers.get(by)
-      if (first !== undefined && first !== index) return [{ index, first, by }]
+    const firstOccurrence = firstIndexByItem.get(item)
+    if (firstOccurrence !== undefined && firstOccurrence !== index) return [{ index, first: firstOccurrence }]
+    for (const coveringPattern of patternsFor?.(item) ?? []) {
+      const first = firstIndexByItem.get(coveringPattern)
+      if (first !== undefined && first !== index) return [{ index, first, by: coveringPattern }]
     }
     return []
   })

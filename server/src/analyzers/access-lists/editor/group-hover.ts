@@ -19,20 +19,21 @@ export function apiGroupHover(group: string, version: Minor, form: ListForm): st
   return joinParagraphs(title, formatContents(group, version, form))
 }
 
+/** Returns the hover text for an API group: its resources, or why it has none. */
 function formatContents(group: string, version: Minor, { anyGroupSince }: ListForm): string {
   if (group === '*') {
-    const since = anyGroupSince > 0 ? ` Kubernetes versions before ${formatMinor(anyGroupSince)} reject it.` : ''
-    return `All API groups, including those of custom resources.${since}`
+    const versionNote = anyGroupSince > 0 ? ` Kubernetes versions before ${formatMinor(anyGroupSince)} reject it.` : ''
+    return `All API groups, including those of custom resources.${versionNote}`
   }
-  const gone = groupRemovedIn(group)
-  if (gone !== undefined && gone <= version) {
-    return `This group was removed in Kubernetes ${formatMinor(gone)}.${formatMoved(group)}`
+  const removalVersion = groupRemovedIn(group)
+  if (removalVersion !== undefined && removalVersion <= version) {
+    return `This group was removed in Kubernetes ${formatMinor(removalVersion)}.${formatMoved(group)}`
   }
-  const first = group === '' ? 'Only this group: `""` does not mean all groups. ' : ''
-  if (isBuiltInGroup(group) || isExtraGroup(group)) return `${first}${formatResources(group, version)}`
+  const coreGroupNote = group === '' ? 'Only this group: `""` does not mean all groups. ' : ''
+  if (isBuiltInGroup(group) || isExtraGroup(group)) return `${coreGroupNote}${formatResources(group, version)}`
   if (isOpenGroup(group)) return 'Its resources are created dynamically.'
-  const what = describeRequestlessGroup(group)
-  if (what !== undefined) return `There are no requests for this group: ${escapeMarkdown(what)}.`
+  const groupPurpose = describeRequestlessGroup(group)
+  if (groupPurpose !== undefined) return `There are no requests for this group: ${escapeMarkdown(groupPurpose)}.`
   if (group.includes('/')) return 'There is no such group: leave out the version.'
   const suggestion = suggestApiGroup(group)
   if (suggestion !== undefined)
@@ -47,12 +48,13 @@ export function apiGroupSuggestion(
   form: ListForm,
   resources: readonly string[] = [],
 ): ValueSuggestion {
-  const has = resources.length > 0 ? [`has ${formatShortList(resources, unquoted)}`] : []
-  const custom = has.length === 0 && !isBuiltInGroup(value) ? ['custom resources'] : []
-  const words = value === '*' ? ['any group'] : [...(value === '' ? ['the core group'] : custom), ...has]
+  const resourceDetails = resources.length > 0 ? [`has ${formatShortList(resources, unquoted)}`] : []
+  const customGroupDetails = resourceDetails.length === 0 && !isBuiltInGroup(value) ? ['custom resources'] : []
+  const details =
+    value === '*' ? ['any group'] : [...(value === '' ? ['the core group'] : customGroupDetails), ...resourceDetails]
   return {
     value,
-    ...(words.length > 0 && { detail: words.join(', ') }),
+    ...(details.length > 0 && { detail: details.join(', ') }),
     documentation: () => apiGroupHover(value, version, form),
   }
 }

@@ -6,7 +6,11 @@ import { AGGREGATED_GROUPS } from '../evaluate/evaluate.ts'
 import { listBoxValues, type MatchBox, type Part, type RequestKind } from './boxes.ts'
 import type { RequestSpace, SearchState } from './distinct-requests.ts'
 
-/** Creates the search space of all requests that kube-apiserver can derive from an HTTP method and a URL. */
+/**
+ * Describes how to enumerate all requests that kube-apiserver can derive from an HTTP method and a URL. The search
+ * assigns the attributes in the order of `parts`, and `contains` rejects impossible values. `keyOf` keeps apart
+ * requests that match the same rules but can log different events or take different values later.
+ */
 export const createFullRequestSpace = (kind: RequestKind): RequestSpace => ({
   start: {
     ...{ user: undefined, groups: [], verb: '', resourceRequest: kind === 'resource', path: '' },
@@ -61,20 +65,22 @@ function hasUrl(request: RequestAttributes): boolean {
 }
 
 /**
- * Yields copies of the current request with `part` set: first to each `preferred` value, then to one value of each
- * equivalence class.
+ * Yields copies of the current request with one attribute, such as the verb, set: first to each `preferred` value, then
+ * to each further value that the audit rules can tell apart.
  */
-export function* generateRequestChoices(part: Part, state: SearchState, preferred: readonly string[] = []) {
+export function* generateRequestChoices(attribute: Part, state: SearchState, preferred: readonly string[] = []) {
   const { request } = state
-  if (part === 'groups') return yield* withGroups(state)
-  const choose = (value: string) =>
-    part === 'user' ? { ...request, user: value, groups: impliedGroups(value) } : { ...request, [part]: value }
-  const first = new Set(preferred)
-  for (const value of first) yield choose(value)
-  for (const value of new Set(listCandidateValues(part, state.alive.flat(), request)))
-    if (!first.has(value)) yield choose(value)
+  if (attribute === 'groups') return yield* generateGroupVariants(state)
+  const withValue = (value: string) =>
+    attribute === 'user'
+      ? { ...request, user: value, groups: impliedGroups(value) }
+      : { ...request, [attribute]: value }
+  const preferredValues = new Set(preferred)
+  for (const value of preferredValues) yield withValue(value)
+  for (const value of new Set(listCandidateValues(attribute, state.alive.flat(), request)))
+    if (!preferredValues.has(value)) yield withValue(value)
   // The request without a user represents failed authentication.
-  if (part === 'user') yield request
+  if (attribute === 'user') yield request
 }
 
 /**
@@ -82,34 +88,34 @@ export function* generateRequestChoices(part: Part, state: SearchState, preferre
  * (such as exec), and an unlisted value that represents all others.
  */
 function listCandidateValues(
-  part: Exclude<Part, 'groups'>,
-  boxes: readonly MatchBox[],
+  attribute: Exclude<Part, 'groups'>,
+  flatRules: readonly MatchBox[],
   request: RequestAttributes,
 ): string[] {
-  const listed = listBoxValues(boxes, part)
-  const taken = new Set(listed)
-  const unlistedLike = (example: string) => makeUnlistedValue(example, taken)
-  switch (part) {
+  const listedValues = listBoxValues(flatRules, attribute)
+  const takenValues = new Set(listedValues)
+  const unlistedLike = (example: string) => makeUnlistedValue(example, takenValues)
+  switch (attribute) {
     case 'user':
-      return [unlistedLike('alice'), ...usersWithGroups(boxes).map(unlistedLike), ...listed, ANONYMOUS]
+      return [unlistedLike('alice'), ...usersWithGroups(flatRules).map(unlistedLike), ...listedValues, ANONYMOUS]
     case 'apiGroup':
-      return [...listed, unlistedLike('example.com')]
+      return [...listedValues, unlistedLike('example.com')]
     case 'resource':
-      return [...listed, unlistedLike('widgets')]
+      return [...listedValues, unlistedLike('widgets')]
     case 'subresource':
-      return ['', ...listed, 'exec', unlistedLike('status')]
+      return ['', ...listedValues, 'exec', unlistedLike('status')]
     case 'verb':
       return request.resourceRequest ? VERBS : METHODS
     case 'namespace':
       return [
-        ...listed,
+        ...listedValues,
         unlistedLike('elsewhere'),
-        ...(isNamespaceRequest(request) ? ['', ...listBoxValues(boxes, 'name')] : []),
+        ...(isNamespaceRequest(request) ? ['', ...listBoxValues(flatRules, 'name')] : []),
       ]
     case 'name':
-      return ['', ...listed, unlistedLike('other'), request.namespace]
+      return ['', ...listedValues, unlistedLike('other'), request.namespace]
     case 'path':
-      return [...listed, '/*', '/debug/pprof/*'].flatMap(url => samplePathsOfPattern(url, taken))
+      return [...listedValues, '/*', '/debug/pprof/*'].flatMap(url => samplePathsOfPattern(url, takenValues))
   }
 }
 
@@ -131,40 +137,45 @@ export function samplePathsOfPattern(url: string, taken: ReadonlySet<string> = n
 }
 
 /** Returns sample users whose names imply groups: service accounts, a node and a bootstrap token. */
-function usersWithGroups(boxes: readonly MatchBox[]): string[] {
-  const namespaces = listBoxValues(boxes, 'groups').flatMap(
+function usersWithGroups(flatRules: readonly MatchBox[]): string[] {
+  const namespaces = listBoxValues(flatRules, 'groups').flatMap(
     group => /^system:serviceaccounts:(.+)$/.exec(group)?.[1] ?? [],
   )
-  const accounts = [...namespaces, makeUnlistedValue('shop', new Set(namespaces))]
+  const accountNamespaces = [...namespaces, makeUnlistedValue('shop', new Set(namespaces))]
   return [
-    ...accounts.map(name => `system:serviceaccount:${name}:default`),
+    ...accountNamespaces.map(name => `system:serviceaccount:${name}:default`),
     'system:node:node-1',
     'system:bootstrap:abcdef',
   ]
 }
 
 /**
- * Yields the request, then variants whose user has extra groups. One extra group per policy is enough: the deciding
- * rule needs only one, and removing the others cannot make an earlier rule match. Service accounts and nodes get extra
- * groups only if a rule lists them as users.
+ * Yields the request, then copies whose user is also in groups that the still matching audit rules list: alice, then
+ * alice in "developers". One extra group per policy is enough, because a rule needs only one of its userGroups.
  */
-function* withGroups({ request, alive, wanted }: SearchState): Generator<RequestAttributes> {
+function* generateGroupVariants({
+  request,
+  alive: rulesByPolicy,
+  wanted: rulesOfInterest,
+}: SearchState): Generator<RequestAttributes> {
   yield request
-  const isPerson = request.groups[0] === AUTHENTICATED
-  if (!isPerson && !alive.flat().some(({ user }) => user)) return
-  const groupsIn = (boxes: readonly MatchBox[]) => {
-    const withUser = boxes.filter(({ user }) => user)
+  // Service accounts and nodes have their own group first. They get extra groups only if a rule lists them as users.
+  const isHumanUser = request.groups[0] === AUTHENTICATED
+  if (!isHumanUser && !rulesByPolicy.flat().some(({ user }) => user)) return
+  const listExtraGroups = (flatRules: readonly MatchBox[]) => {
+    const rulesWithUsers = flatRules.filter(({ user }) => user)
     // An implied group, such as system:nodes, is added to other users only if a rule lists both the user and the group.
     const groups = [
-      ...listBoxValues(boxes, 'groups').filter(group => !isImpliedGroup(group)),
-      ...listBoxValues(withUser, 'groups'),
+      ...listBoxValues(flatRules, 'groups').filter(group => !isImpliedGroup(group)),
+      ...listBoxValues(rulesWithUsers, 'groups'),
     ]
     return [...new Set(groups)].filter(group => !request.groups.includes(group))
   }
-  const listedGroups = groupsIn(alive.flat())
-  const adding = (...groups: string[]) => ({ ...request, groups: [...groups, ...request.groups] })
-  for (const group of listedGroups) yield adding(group)
-  if (alive.length < 2) return
-  for (const group of groupsIn(wanted))
-    for (const otherGroup of listedGroups) if (otherGroup !== group) yield adding(group, otherGroup)
+  const listedGroups = listExtraGroups(rulesByPolicy.flat())
+  const withExtraGroups = (...groups: string[]) => ({ ...request, groups: [...groups, ...request.groups] })
+  for (const group of listedGroups) yield withExtraGroups(group)
+  // Pairs of groups only matter when two policies are compared, whose deciding rules may need different groups.
+  if (rulesByPolicy.length < 2) return
+  for (const group of listExtraGroups(rulesOfInterest))
+    for (const otherGroup of listedGroups) if (otherGroup !== group) yield withExtraGroups(group, otherGroup)
 }

@@ -34,18 +34,18 @@ export function findOutcomeChanges(
   version: Minor,
 ): OutcomeChange[] | undefined {
   const policies = [before, after] as const
-  const changed = changedRules(policies)
+  const editedRules = changedRules(policies)
   const changes = new Map<string, OutcomeChange>()
   const visitor: RequestVisitor = {
-    isWanted: rule => changed.has(rule),
+    isWanted: rule => editedRules.has(rule),
     visit(request, rules) {
       const change = changeOf(policies, request, rules)
       if (change && !changes.has(pairOf(change))) changes.set(pairOf(change), change)
     },
   }
   const isComplete = KINDS.every(kind => {
-    const boxes = policies.map(({ rules }) => buildMatchBoxes(rules, kind, version))
-    return visitDistinctRequests(boxes, createFullRequestSpace(kind), visitor)
+    const flatRulesByPolicy = policies.map(({ rules }) => buildMatchBoxes(rules, kind, version))
+    return visitDistinctRequests(flatRulesByPolicy, createFullRequestSpace(kind), visitor)
   })
   return isComplete ? [...changes.values()] : undefined
 }
@@ -59,18 +59,18 @@ export function withTypicalExamples(
   policies: Policies,
   version: Minor,
 ): OutcomeChange[] {
-  const open = new Map(changes.map(change => [pairOf(change), change]))
+  const pendingChanges = new Map(changes.map(change => [pairOf(change), change]))
   const typicalChanges: OutcomeChange[] = []
-  const changed = changedRules(policies)
-  const rulesOfOpen = () => new Set([...open.values()].flatMap(({ rules }) => rules))
-  let wanted = rulesOfOpen()
+  const editedRules = changedRules(policies)
+  const collectPendingRules = () => new Set([...pendingChanges.values()].flatMap(({ rules }) => rules))
+  let pendingRules = collectPendingRules()
   const visitor: RequestVisitor = {
-    isWanted: rule => changed.has(rule) && wanted.has(rule),
+    isWanted: rule => editedRules.has(rule) && pendingRules.has(rule),
     visit(request, rules) {
       const change = changeOf(policies, request, rules)
-      if (!change || !open.delete(pairOf(change))) return
+      if (!change || !pendingChanges.delete(pairOf(change))) return
       typicalChanges.push(change)
-      wanted = rulesOfOpen()
+      pendingRules = collectPendingRules()
     },
   }
   for (const { request } of listAuditOperations().flatMap(({ requests }) => requests)) {
@@ -78,10 +78,10 @@ export function withTypicalExamples(
     visitor.visit(request, rules)
   }
   for (const kind of KINDS) {
-    const boxes = policies.map(({ rules }) => buildMatchBoxes(rules, kind, version))
-    visitDistinctRequests(boxes, createCommonRequestSpace(kind, version), visitor)
+    const flatRulesByPolicy = policies.map(({ rules }) => buildMatchBoxes(rules, kind, version))
+    visitDistinctRequests(flatRulesByPolicy, createCommonRequestSpace(kind, version), visitor)
   }
-  return [...typicalChanges, ...open.values()].sort((a, b) => lossOf(b) - lossOf(a))
+  return [...typicalChanges, ...pendingChanges.values()].sort((a, b) => lossOf(b) - lossOf(a))
 }
 
 /**
@@ -91,17 +91,17 @@ export function withTypicalExamples(
 function changedRules([before, after]: Policies): ReadonlySet<AuditRule | undefined> {
   const textsOf = (policy: AuditPolicy) =>
     policy.rules.map(rule => JSON.stringify([policy.omitStages, policy.omitManagedFields, serializeAuditRule(rule)]))
-  const [old, now] = [textsOf(before), textsOf(after)]
-  const changed = new Set<AuditRule | undefined>([...before.rules, ...after.rules])
-  let next = 0
-  for (const [i, text] of old.entries()) {
-    const at = now.indexOf(text, next)
-    if (at < 0) continue
-    changed.delete(before.rules[i])
-    changed.delete(after.rules[at])
-    next = at + 1
+  const [oldTexts, newTexts] = [textsOf(before), textsOf(after)]
+  const unpairedRules = new Set<AuditRule | undefined>([...before.rules, ...after.rules])
+  let searchStart = 0
+  for (const [oldIndex, text] of oldTexts.entries()) {
+    const newIndex = newTexts.indexOf(text, searchStart)
+    if (newIndex < 0) continue
+    unpairedRules.delete(before.rules[oldIndex])
+    unpairedRules.delete(after.rules[newIndex])
+    searchStart = newIndex + 1
   }
-  return changed
+  return unpairedRules
 }
 
 export const serializeAuditRule = (rule: AuditRule): string =>
@@ -138,16 +138,16 @@ export function describeOutcomeDetail({ before, after }: OutcomeChange): string 
 }
 
 /** Checks whether both outcomes log the same events. omitManagedFields only matters if an object's body is logged. */
-function isSameRecord({ before: a, after: b, request }: OutcomeChange): boolean {
-  const [events = [], others = []] = [a.events, b.events]
-  if (events.length === 0 && others.length === 0) return true
+function isSameRecord({ before: oldOutcome, after: newOutcome, request }: OutcomeChange): boolean {
+  const [oldEvents = [], newEvents = []] = [oldOutcome.events, newOutcome.events]
+  if (oldEvents.length === 0 && newEvents.length === 0) return true
   const hasBody =
     request.resourceRequest &&
     request.user !== undefined &&
-    events.some(event => event.requestObject || event.responseObject)
+    oldEvents.some(event => event.requestObject || event.responseObject)
   return (
-    a.level === b.level &&
-    JSON.stringify(events) === JSON.stringify(others) &&
-    (!hasBody || a.omitManagedFields === b.omitManagedFields)
+    oldOutcome.level === newOutcome.level &&
+    JSON.stringify(oldEvents) === JSON.stringify(newEvents) &&
+    (!hasBody || oldOutcome.omitManagedFields === newOutcome.omitManagedFields)
   )
 }

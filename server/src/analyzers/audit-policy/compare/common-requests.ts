@@ -13,6 +13,10 @@ import { listBoxValues, type Part, type RequestKind } from './boxes.ts'
 import type { RequestSpace, SearchState } from './distinct-requests.ts'
 import { NO_NAMES, type OwnNames } from './own-names.ts'
 
+/**
+ * Restricts the search for example requests to those that real clients send. For each attribute (`part`), it first
+ * tries the values that the rules list, then familiar values such as the users and namespaces in `clusterNames`.
+ */
 export function createCommonRequestSpace(
   kind: RequestKind,
   version: Minor,
@@ -54,22 +58,24 @@ function ownValues(part: Part, { wanted }: SearchState): string[] {
 
 /** Returns familiar values for an attribute that fit the attributes chosen so far, best example first. */
 function listCommonValues(
-  part: Part,
-  { request, alive }: SearchState,
+  attribute: Part,
+  { request, alive: rulesByPolicy }: SearchState,
   version: Minor,
   clusterNames: OwnNames,
 ): readonly string[] {
   const { apiGroup, resource, verb, namespace } = request
-  switch (part) {
+  switch (attribute) {
     case 'user':
       return [...clusterNames.users, ...USERS]
     case 'apiGroup':
       return GROUPS
     case 'resource': {
-      const served = resourcesInGroup(apiGroup).flatMap(apiResource =>
+      const servedResources = resourcesInGroup(apiGroup).flatMap(apiResource =>
         isServedAt(apiResource, version) ? [apiResource.resource] : [],
       )
-      return served.length === 0 ? ['widgets'] : [...RESOURCES.filter(name => served.includes(name)), ...served]
+      return servedResources.length === 0
+        ? ['widgets']
+        : [...RESOURCES.filter(name => servedResources.includes(name)), ...servedResources]
     }
     case 'subresource': {
       const subresources = [...(findResourceInGroup(apiGroup, resource)?.subresources.values() ?? [])]
@@ -79,14 +85,14 @@ function listCommonValues(
       return [
         ...clusterNames.namespaces,
         ...NAMESPACES,
-        ...(isNamespaceRequest(request) ? listBoxValues(alive.flat(), 'name') : []),
+        ...(isNamespaceRequest(request) ? listBoxValues(rulesByPolicy.flat(), 'name') : []),
         '',
       ]
     case 'name':
       if (isNamespaceRequest(request)) return [namespace]
       return verb === 'list' || verb === 'watch' ? [''] : [NAMES.get(resource) ?? 'web']
     default:
-      return part === 'path' ? PATHS : []
+      return attribute === 'path' ? PATHS : []
   }
 }
 
@@ -113,15 +119,18 @@ const isPlain = (part: Part, request: RequestAttributes): boolean =>
 
 const isPlainValue = (value: string | undefined): boolean => value !== undefined && !value.includes('*')
 
-/** Whether clients send such a request. Unknown custom resources are assumed to be namespaced, with all verbs. */
-function isRealisticRequest(part: Part, request: RequestAttributes): boolean {
+/**
+ * Checks whether real clients send this value of `attribute`, given the attributes chosen before it: a request for
+ * nodes has no namespace, for example. Unknown custom resources are assumed to be namespaced, with all verbs.
+ */
+function isRealisticRequest(attribute: Part, request: RequestAttributes): boolean {
   const { apiGroup, resource, subresource, verb, namespace, name } = request
   if (!request.resourceRequest) return true
-  const known = findResourceInGroup(apiGroup, resource)
-  const requestTarget = subresource === '' ? known : known?.subresources.get(subresource)
+  const apiResource = findResourceInGroup(apiGroup, resource)
+  const requestTarget = subresource === '' ? apiResource : apiResource?.subresources.get(subresource)
   const isList = subresource === '' && (verb === 'list' || verb === 'watch')
   const isNameless = subresource === '' && (verb === 'create' || verb === 'deletecollection')
-  switch (part) {
+  switch (attribute) {
     case 'resource':
     case 'subresource':
       return requestTarget !== undefined || !isBuiltInGroup(apiGroup)
@@ -130,7 +139,7 @@ function isRealisticRequest(part: Part, request: RequestAttributes): boolean {
     case 'namespace':
       // In a request for a single Namespace object, the namespace equals the object's name.
       if (isNamespaceRequest(request)) return (namespace === '') === (isList || isNameless)
-      return known?.namespaced === false ? namespace === '' : namespace !== '' || isList
+      return apiResource?.namespaced === false ? namespace === '' : namespace !== '' || isList
     case 'name':
       if (isNamespaceRequest(request) && namespace !== '') return name === namespace
       return name !== '' || isList || isNameless

@@ -65,18 +65,22 @@ const splitByName = (rule: AuditRule): AuditRule[] =>
     rule[list].map(name => ({ ...rule, [list]: [name] })),
   )
 
-/** The requests whose events now contain a credential and did not before. */
-function findNewLeaks(policies: Policies, written: AuditPolicy, version: Minor): RatedChange[] | undefined {
-  const { leaks, isComplete } = findCredentialLeaks(written, version)
+/**
+ * Finds the requests whose events now contain a credential and did not before. `policies` are the old and new policy,
+ * with extra rules that hide requests excluded from the diff; `newPolicy` lacks these rules. Returns undefined if the
+ * search reaches its limit.
+ */
+function findNewLeaks(policies: Policies, newPolicy: AuditPolicy, version: Minor): RatedChange[] | undefined {
+  const { leaks, isComplete } = findCredentialLeaks(newPolicy, version)
   if (!isComplete) return undefined
   const newLeaks: RatedChange[] = []
-  for (const [credential, ofCredential] of groupBy(leaks.flat().filter(isCertainLeak), leak => leak.credential)) {
-    const { group, resource, subresource, inRequest, inResponse, what } = credential
-    const leakingRules = new Set(ofCredential.map(({ rule }) => rule))
+  for (const [credential, credentialLeaks] of groupBy(leaks.flat().filter(isCertainLeak), leak => leak.credential)) {
+    const { group, resource, subresource, inRequest, inResponse, what: credentialDescription } = credential
+    const leakingRules = new Set(credentialLeaks.map(({ rule }) => rule))
     const visit = (request: RequestAttributes, rules: OutcomeChange['rules']) => {
       const change = changeOf(policies, request, rules)
       if (change && findLeakedCredential(request, change.after) && !findLeakedCredential(request, change.before))
-        newLeaks.push({ ...change, danger: `reveal ${what} to everyone who reads the audit log` })
+        newLeaks.push({ ...change, danger: `reveal ${credentialDescription} to everyone who reads the audit log` })
     }
     for (const verb of new Set([...inRequest, ...inResponse])) {
       const action = { apiGroup: group, resource, subresource, verb }

@@ -17,6 +17,10 @@ import { readAuditPolicy } from '../read.ts'
 import { describeOutcomeDetail, findOutcomeChanges, type OutcomeChange, withTypicalExamples } from './changes.ts'
 import { markAuditDangers, UNLOGGED_DANGER } from './dangers.ts'
 
+/**
+ * Compares two versions of an audit policy, and returns example requests that are logged differently, each with the
+ * edits that cause the difference. A missing policy counts as having no rules. Requests in `except` are ignored.
+ */
 export function diffAuditPolicies({ changes, except, ...compared }: Compared): DiffDraft {
   const objects = mapVersions(version => compared[version].objects[0])
   const version = objects.after ? 'after' : 'before'
@@ -24,35 +28,39 @@ export function diffAuditPolicies({ changes, except, ...compared }: Compared): D
   const isTemplate = VERSIONS.some(side => objects[side]?.document.template)
   const isSameText = objects.before?.document.text === objects.after?.document.text
   if (!object || (isTemplate ? isSameText : !changes.isChanged(version, object))) return {}
-  const whole: Suspect = { version, object, path: object.path }
-  const gap = (reason: string) => ({ notCompared: [{ reason, cause: changes.causes([whole])[0] }] })
-  const template = isTemplate && gap('the template code of an audit policy')
+  const wholePolicy: Suspect = { version, object, path: object.path }
+  const reportNotCompared = (reason: string) => ({ notCompared: [{ reason, cause: changes.causes([wholePolicy])[0] }] })
+  const templateNotice = isTemplate && reportNotCompared('the template code of an audit policy')
   const [before, after] = VERSIONS.map(side =>
     objects[side]
       ? readAcceptedAuditPolicy(objects[side], minor)
       : readAuditPolicy({ ...object.root, entries: [] }, NO_FILE),
   )
-  if (!before || !after) return template || gap(`an audit policy that kube-apiserver ${after ? 'rejected' : 'rejects'}`)
+  if (!before || !after)
+    return templateNotice || reportNotCompared(`an audit policy that kube-apiserver ${after ? 'rejected' : 'rejects'}`)
   // Excepted requests are masked by prepending rules with level None. Failed logins cannot be masked, because no rule
   // can match only them.
-  const excepted = except.flatMap(request =>
+  const maskingRules = except.flatMap(request =>
     'verb' in request && request.user !== null ? buildExactAuditRule(request, 'None') : [],
   )
-  const masked = (policy: AuditPolicy) => ({ ...policy, rules: [...excepted, ...policy.rules] })
-  const policies = [masked(before), masked(after)] as const
+  const withMaskingRules = (policy: AuditPolicy) => ({ ...policy, rules: [...maskingRules, ...policy.rules] })
+  const policies = [withMaskingRules(before), withMaskingRules(after)] as const
   const differences = findOutcomeChanges(...policies, minor)
-  const rated =
+  const changesWithDangers =
     differences && markAuditDangers(withTypicalExamples(differences, policies, minor), policies, after, minor)
-  if (!rated) return gap('an audit policy that is too different to find all requests that are logged differently')
-  const suspects = (paths: readonly (Suspect['path'] | undefined)[]) =>
+  if (!changesWithDangers)
+    return reportNotCompared('an audit policy that is too different to find all requests that are logged differently')
+  const locateInVersions = (paths: readonly (Suspect['path'] | undefined)[]) =>
     VERSIONS.flatMap((side, i) =>
       objects[side] && paths[i] ? { version: side, object: objects[side], path: paths[i] } : [],
     )
-  const settings = ['omitStages', 'omitManagedFields'].flatMap(key =>
-    suspects([before, after].map(policy => [...policy.path, key])).reverse(),
+  const settingLocations = ['omitStages', 'omitManagedFields'].flatMap(key =>
+    locateInVersions([before, after].map(policy => [...policy.path, key])).reverse(),
   )
-  const audit = rated.map(change => {
-    const [first = whole, ...others] = suspects(change.rules.map(rule => rule?.path)).reverse()
+  const audit = changesWithDangers.map(change => {
+    const [likeliestCause = wholePolicy, ...otherCauses] = locateInVersions(
+      change.rules.map(rule => rule?.path),
+    ).reverse()
     const detail = describeOutcomeDetail(change)
     const danger = objects.after ? change.danger : UNLOGGED_DANGER
     return {
@@ -62,10 +70,10 @@ export function diffAuditPolicies({ changes, except, ...compared }: Compared): D
       ...(danger && { danger }),
       ...(detail && { detail }),
       ...(isTemplate && { dependsOn: [FILLED_IN.on] }),
-      causes: changes.causes([first, ...others, ...settings]),
+      causes: changes.causes([likeliestCause, ...otherCauses, ...settingLocations]),
     }
   })
-  return { audit, ...template }
+  return { audit, ...templateNotice }
 }
 
 const NO_FILE = { path: [], document: 0, kindLeftOut: false, isPart: false, complete: true }

@@ -44,8 +44,9 @@ export interface RequestVisitor {
 const CHOICE_COST = 15
 
 /**
- * Visits one request of each equivalence class that a wanted rule decides in at least one policy. Returns false if the
- * search reaches its limit before visiting all classes.
+ * Visits one example of each kind of request that the audit policies can tell apart, if a rule that passes `isWanted`
+ * decides it. A box is a rule flattened to one set of values per request attribute (`part`). The depth-first search
+ * assigns one attribute at a time, and drops the boxes that stop matching. Returns false if it reaches its limit.
  */
 export function visitDistinctRequests(
   policies: readonly (readonly MatchBox[])[],
@@ -53,32 +54,33 @@ export function visitDistinctRequests(
   { isWanted, visit }: RequestVisitor,
 ): boolean {
   const isWantedBox = (box: MatchBox) => isWanted(box.rule)
-  const numbers = new Map(policies.flat().map((box, number) => [box, number]))
-  const seen = new Set<string>()
+  const boxIds = new Map(policies.flat().map((box, number) => [box, number]))
+  const visitedStates = new Set<string>()
   let comparisons = 0
 
-  function search(depth: number, request: RequestAttributes, alive: SearchState['alive']): boolean {
-    const wanted = alive.flatMap(boxes => boxes.filter(isWantedBox))
-    if (wanted.length === 0) return true
-    const [part, ...later] = space.parts.slice(depth)
+  function search(depth: number, request: RequestAttributes, boxesByPolicy: SearchState['alive']): boolean {
+    const wantedBoxes = boxesByPolicy.flatMap(boxes => boxes.filter(isWantedBox))
+    if (wantedBoxes.length === 0) return true
+    const [part, ...laterParts] = space.parts.slice(depth)
     if (part === undefined) {
-      const rules = alive.map(([first]) => first?.rule)
+      const rules = boxesByPolicy.map(([first]) => first?.rule)
       visit(request, rules)
       return true
     }
-    for (const next of space.choices(part, { request, alive, wanted })) {
+    for (const nextRequest of space.choices(part, { request, alive: boxesByPolicy, wanted: wantedBoxes })) {
       if (comparisons > INPUT_LIMITS.auditComparisons) return false
-      const isOfInterest = wanted.some(box => boxMatchesPart(box, part, next) && isWantedBox(box))
-      comparisons += CHOICE_COST + (isOfInterest ? alive.reduce((sum, { length }) => sum + length, 0) : wanted.length)
-      if (!isOfInterest || !space.contains(part, next)) continue
-      const left = alive.map(boxes => remainingBoxes(boxes, part, later, next))
+      const isOfInterest = wantedBoxes.some(box => boxMatchesPart(box, part, nextRequest) && isWantedBox(box))
+      comparisons +=
+        CHOICE_COST + (isOfInterest ? boxesByPolicy.reduce((sum, { length }) => sum + length, 0) : wantedBoxes.length)
+      if (!isOfInterest || !space.contains(part, nextRequest)) continue
+      const nextBoxesByPolicy = boxesByPolicy.map(boxes => remainingBoxes(boxes, part, laterParts, nextRequest))
       // The possible groups depend on the user.
-      const requestKey = part === 'user' ? next.user : space.keyOf(next)
-      const key = JSON.stringify([depth, requestKey, left.map(boxes => boxes.map(box => numbers.get(box)))])
-      if (seen.has(key)) continue
-      seen.add(key)
-      if (!search(depth + 1, next, left)) return false
-      if (!wanted.some(isWantedBox)) break
+      const requestKey = part === 'user' ? nextRequest.user : space.keyOf(nextRequest)
+      const key = JSON.stringify([depth, requestKey, nextBoxesByPolicy.map(boxes => boxes.map(box => boxIds.get(box)))])
+      if (visitedStates.has(key)) continue
+      visitedStates.add(key)
+      if (!search(depth + 1, nextRequest, nextBoxesByPolicy)) return false
+      if (!wantedBoxes.some(isWantedBox)) break
     }
     return true
   }

@@ -30,21 +30,21 @@ export function findRuleExample(
   const rule = policy.rules[ruleIndex]
   const rules = policy.rules.slice(0, ruleIndex + 1)
   if (rule === undefined || policy.incomplete || rules.some(hasTemplatedConditions)) return { isComplete: true }
-  const resources = createCommonRequestSpace('resource', version, clusterNames)
+  const resourceSpace = createCommonRequestSpace('resource', version, clusterNames)
   // Unless the rule names subresources, any plain resource is a better example than pods/attach.
   const namesSubresource = rule.resources.some(entry => entry.resources.some(pattern => pattern.includes('/')))
-  const plain: RequestSpace = {
-    ...resources,
-    contains: (part, request) => request.subresource === '' && resources.contains(part, request),
+  const spaceWithoutSubresources: RequestSpace = {
+    ...resourceSpace,
+    contains: (part, request) => request.subresource === '' && resourceSpace.contains(part, request),
   }
-  for (const space of [
-    ...(namesSubresource ? [] : [plain]),
-    resources,
+  for (const searchSpace of [
+    ...(namesSubresource ? [] : [spaceWithoutSubresources]),
+    resourceSpace,
     createCommonRequestSpace('url', version, clusterNames),
   ]) {
-    const kind = space.start.resourceRequest ? 'resource' : 'url'
-    const boxes = buildMatchBoxes(rules, kind, version)
-    const { requests, isComplete } = findExamples(boxes, space, new Set([rule]))
+    const kind = searchSpace.start.resourceRequest ? 'resource' : 'url'
+    const flatRules = buildMatchBoxes(rules, kind, version)
+    const { requests, isComplete } = findExamples(flatRules, searchSpace, new Set([rule]))
     const request = requests.get(rule)
     if (request) return { request: toApiRequest(request), isComplete: true }
     if (!isComplete) return { isComplete }
@@ -58,19 +58,25 @@ type Action = Pick<RequestAttributes, (typeof ACTION)[number]>
 const ACTION = ['apiGroup', 'resource', 'subresource', 'verb'] as const
 
 /**
- * Finds, for each `asked` rule, an authenticated request for the action that the rule decides. Earlier rules take
- * precedence even if they are not in `asked`.
+ * Finds, for each of `rulesOfInterest`, an example request for which it is the first matching rule. `action` fixes the
+ * verb and resource, such as "get secrets"; the search varies the authenticated user, groups, namespace and name. A
+ * partly templated or unreadable policy has no examples.
  */
 export function findActionExamples(
   policy: AuditPolicy,
   action: Action,
   version: Minor,
-  asked: ReadonlySet<AuditRule>,
+  rulesOfInterest: ReadonlySet<AuditRule>,
 ): Examples {
-  const rules = policy.incomplete ? [] : policy.rules.filter(rule => mayMatchResource(rule, action, version))
-  const last = rules.findLastIndex(rule => asked.has(rule))
-  const space = createActionSpace(action, version)
-  return findExamples(buildActionBoxes(rules.slice(0, last + 1), space, version), space, asked)
+  const rulesForResource = policy.incomplete ? [] : policy.rules.filter(rule => mayMatchResource(rule, action, version))
+  // Earlier rules stay in the search because they can match first. Later rules cannot affect the result.
+  const lastRelevantIndex = rulesForResource.findLastIndex(rule => rulesOfInterest.has(rule))
+  const possibleRequests = defineRequestsForAction(action, version)
+  return findExamples(
+    flattenRulesForAction(rulesForResource.slice(0, lastRelevantIndex + 1), possibleRequests, version),
+    possibleRequests,
+    rulesOfInterest,
+  )
 }
 
 /**
@@ -83,12 +89,12 @@ export function visitActionRequests(
   version: Minor,
   visitor: RequestVisitor,
 ): boolean {
-  const space = createActionSpace(action, version)
-  const boxes = ruleLists.map(rules => buildActionBoxes(rules, space, version))
+  const space = defineRequestsForAction(action, version)
+  const boxes = ruleLists.map(rules => flattenRulesForAction(rules, space, version))
   return visitDistinctRequests(boxes, space, visitor)
 }
 
-function createActionSpace(action: Action, version: Minor): RequestSpace {
+function defineRequestsForAction(action: Action, version: Minor): RequestSpace {
   const common = createCommonRequestSpace('resource', version)
   return {
     ...common,
@@ -98,7 +104,7 @@ function createActionSpace(action: Action, version: Minor): RequestSpace {
   }
 }
 
-const buildActionBoxes = (rules: readonly AuditRule[], { start }: RequestSpace, version: Minor): MatchBox[] =>
+const flattenRulesForAction = (rules: readonly AuditRule[], { start }: RequestSpace, version: Minor): MatchBox[] =>
   buildMatchBoxes(rules, 'resource', version).filter(box => ACTION.every(part => boxMatchesPart(box, part, start)))
 
 /**
@@ -114,12 +120,16 @@ function mayMatchResource(rule: AuditRule, { apiGroup, resource, subresource }: 
   )
 }
 
-function findExamples(boxes: readonly MatchBox[], space: RequestSpace, asked: ReadonlySet<AuditRule>): Examples {
+function findExamples(
+  flatRules: readonly MatchBox[],
+  possibleRequests: RequestSpace,
+  rulesOfInterest: ReadonlySet<AuditRule>,
+): Examples {
   const requests = new Map<AuditRule, RequestAttributes>()
-  const isWanted = (rule: AuditRule) => asked.has(rule) && !requests.has(rule)
-  const isComplete = visitDistinctRequests([boxes], space, {
+  const isWanted = (rule: AuditRule) => rulesOfInterest.has(rule) && !requests.has(rule)
+  const isComplete = visitDistinctRequests([flatRules], possibleRequests, {
     isWanted,
     visit: (request, [rule]) => rule && requests.set(rule, request),
   })
-  return { requests, isComplete: isComplete || ![...asked].some(isWanted) }
+  return { requests, isComplete: isComplete || ![...rulesOfInterest].some(isWanted) }
 }

@@ -12,7 +12,7 @@ import { verbsOfAuditRule } from './verbs-of.ts'
  */
 export function auditRuleCovers(a: AuditRule, b: AuditRule, version: Minor): boolean {
   if (a.incomplete) return false
-  if (isBare(a)) return true
+  if (matchesEveryRequest(a)) return true
   if (b.incomplete || !textsCover(a.users, b.users) || !textsCover(a.userGroups, b.userGroups)) return false
   const resourceVerbs = isUrlRule(b) ? [] : verbsOfAuditRule('resource', b)
   const urlVerbs = isResourceRule(b) ? [] : verbsOfAuditRule('url', b)
@@ -24,7 +24,7 @@ export function auditRuleCovers(a: AuditRule, b: AuditRule, version: Minor): boo
 }
 
 /** No condition at all: matches every request. */
-const isBare = (rule: AuditRule): boolean =>
+const matchesEveryRequest = (rule: AuditRule): boolean =>
   rule.users.length + rule.userGroups.length + rule.verbs.length + rule.nonResourceURLs.length === 0 &&
   !isResourceRule(rule)
 
@@ -60,12 +60,12 @@ function textsCover(a: readonly string[], b: readonly string[]): boolean {
 const urlsCover = (a: readonly string[], b: readonly string[]): boolean => b.every(createUrlCoverageTest(a))
 
 /**
- * Returns a predicate that checks whether the URL patterns in `a` cover a given pattern. It indexes `a` once instead of
- * scanning it on each call.
+ * Returns a predicate that checks whether `patterns` match every path that a given URL pattern matches: "/api*" covers
+ * "/apis*". It indexes `patterns` once instead of scanning them on each call.
  */
-export function createUrlCoverageTest(a: readonly string[]): (url: string) => boolean {
-  const paths = new Set(a)
-  const prefixes = new Set(a.flatMap(url => urlPatternPrefix(url) ?? []))
+export function createUrlCoverageTest(patterns: readonly string[]): (url: string) => boolean {
+  const paths = new Set(patterns)
+  const prefixes = new Set(patterns.flatMap(url => urlPatternPrefix(url) ?? []))
   const lengths = [...new Set([...prefixes].map(prefix => prefix.length))]
   const hasPrefixOf = (text: string) =>
     lengths.some(length => length <= text.length && prefixes.has(text.slice(0, length)))

@@ -50,6 +50,10 @@ function urlTarget({ nonResourceURLs: [url] }: AuditRule): KnownAttributes {
   return { path: prefix === undefined ? url : prefix + UNHEARD_OF }
 }
 
+/**
+ * Picks a resource, namespace and name that the rule matches. Where the rule accepts any value, it uses a made-up value
+ * that other rules are unlikely to list. Returns undefined if no entry of `resources` can match.
+ */
 function resourceTarget(rule: AuditRule, version: Minor): KnownAttributes | undefined {
   const namespace = rule.namespaces[0] ?? UNHEARD_OF
   if (rule.resources.length === 0) {

@@ -20,16 +20,16 @@ const isCreatedByUpdate = ({ apiGroup, resource }: RequestAttributes): boolean =
 /** Lists other actions with the same effect: "patch pods example -n shop" for "create pods -n shop". */
 export function listEquivalentActions(action: string, request: RequestAttributes): string[] {
   const { verb, apiGroup, resource, subresource, namespace, name } = request
-  const known = findResourceInGroup(apiGroup, resource)
-  const served = (subresource === '' ? known : known?.subresources.get(subresource))?.verbs ?? []
+  const apiResource = findResourceInGroup(apiGroup, resource)
+  const supportedVerbs = (subresource === '' ? apiResource : apiResource?.subresources.get(subresource))?.verbs ?? []
   // Creating a subresource such as exec or token stores no object, so no other verb is equivalent.
   if (verb === 'create' && subresource !== '') return []
   const [, requestTarget] = action.split(' ')
-  const scope = known?.namespaced ? ` -n ${namespace}` : ''
+  const namespaceFlag = apiResource?.namespaced ? ` -n ${namespace}` : ''
   return [...(SAME_EFFECT[verb] ?? []), ...(verb === 'create' && isCreatedByUpdate(request) ? ['update'] : [])]
-    .filter(otherVerb => served.includes(otherVerb))
+    .filter(otherVerb => supportedVerbs.includes(otherVerb))
     .map(
       otherVerb =>
-        `${otherVerb} ${requestTarget}${otherVerb === 'deletecollection' ? '' : ` ${name || 'example'}`}${scope}`,
+        `${otherVerb} ${requestTarget}${otherVerb === 'deletecollection' ? '' : ` ${name || 'example'}`}${namespaceFlag}`,
     )
 }

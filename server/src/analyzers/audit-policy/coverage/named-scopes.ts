@@ -71,23 +71,29 @@ const actionsInOneNamespace = once(() =>
 )
 
 /**
- * Returns the sample requests of a human user, with the scope's user and namespace substituted. Only the user flags are
- * parsed, because a file can have thousands of scopes.
+ * Rewrites the built-in sample requests of a human user for another user ("--as bob") and, if given, another namespace.
+ * The samples are not parsed again, because this can run for thousands of rules.
  */
 export function listScopeRequests({
-  flags,
+  flags: userFlags,
   namespace,
 }: NamedScope): { operation: Operation; request: TypicalRequest }[] {
-  const [sample] = parseTypicalRequest('list pods', 'person', flags)
+  const [sample] = parseTypicalRequest('list pods', 'person', userFlags)
   if (!sample) return []
   const { user, groups } = sample.request
   return (namespace ? actionsInOneNamespace() : actionsOfPerson()).map(typicalAction => {
-    const moved = typicalAction.words.length > 1 ? namespace : undefined
-    const action = moved ? typicalAction.words.join(moved) : typicalAction.action
-    const request = { ...typicalAction.request, user, groups, namespace: moved ?? typicalAction.request.namespace }
+    // `words` is the request's text split at its namespace, so a single item means that it names no namespace.
+    const newNamespace = typicalAction.words.length > 1 ? namespace : undefined
+    const action = newNamespace ? typicalAction.words.join(newNamespace) : typicalAction.action
+    const request = {
+      ...typicalAction.request,
+      user,
+      groups,
+      namespace: newNamespace ?? typicalAction.request.namespace,
+    }
     return {
       operation: typicalAction.operation,
-      request: { text: `${action} ${flags}`, action, sender: 'person', request },
+      request: { text: `${action} ${userFlags}`, action, sender: 'person', request },
     }
   })
 }

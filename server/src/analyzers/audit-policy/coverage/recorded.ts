@@ -41,17 +41,17 @@ const isCatchAll = (rule: AuditRule): boolean => CONDITIONS.every(({ name }) => 
  */
 const isMistaken = (rule: AuditRule | undefined, last: number): boolean =>
   rule !== undefined &&
-  (rule.level !== 'None' || rule.losesCondition === true || (rule.index < last && isCatchAll(rule)))
+  (rule.level !== 'None' || rule.hasMisspelledKey === true || (rule.index < last && isCatchAll(rule)))
 
 /** Finds important requests that the policy does not log, grouped by the index of the deciding rule. */
 export function findBlindSpots(policy: AuditPolicy, version: Minor) {
   const logsAll = policy.rules.some(isCatchAll) && policy.rules.every(({ level }) => level !== 'None')
-  const missing = (logsAll ? [] : recordedOperations(policy, version)).filter(
+  const unloggedOperations = (logsAll ? [] : recordedOperations(policy, version)).filter(
     ({ operation, outcome: { level, ruleIndex } }) =>
       operation.isBlindSpot && level === 'None' && !isMistaken(policy.rules[ruleIndex], policy.rules.length - 1),
   )
   return groupBy(
-    missing.filter(({ outcome }) => isCertain(policy, outcome)),
+    unloggedOperations.filter(({ outcome }) => isCertain(policy, outcome)),
     ({ outcome }) => outcome.ruleIndex,
   )
 }
@@ -61,23 +61,26 @@ export function findDroppedInScopes(policy: AuditPolicy, version: Minor) {
   return findNamedScopes(policy.rules).map(scope => {
     const { rule } = scope
     const outcome = outcomeOfAuditRule(policy, rule)
-    const matching = isCertain(policy, outcome)
+    const matchingRequests = isCertain(policy, outcome)
       ? listScopeRequests(scope).filter(({ request }) => auditRuleMatches(rule, request.request, version))
       : []
     // Most earlier rules are for other senders or namespaces, so they are not compared with each request.
-    const [sample] = matching
-    const namespaces = new Set(matching.map(({ request }) => request.request.namespace))
-    const alternatives = policy.rules.filter(
+    const [sample] = matchingRequests
+    const namespaces = new Set(matchingRequests.map(({ request }) => request.request.namespace))
+    const earlierRules = policy.rules.filter(
       earlierRule =>
         sample !== undefined &&
         earlierRule.index < rule.index &&
         senderMatches(earlierRule, sample.request.request) &&
         (earlierRule.namespaces.length === 0 || earlierRule.namespaces.some(name => namespaces.has(name))),
     )
-    const dropped = matching.filter(
-      ({ request }) => !alternatives.some(alternative => auditRuleMatches(alternative, request.request, version)),
+    const droppedRequests = matchingRequests.filter(
+      ({ request }) => !earlierRules.some(precedingRule => auditRuleMatches(precedingRule, request.request, version)),
     )
-    return { ...scope, dropped: dropped.map((scopeRequest): RecordedOperation => ({ ...scopeRequest, outcome })) }
+    return {
+      ...scope,
+      dropped: droppedRequests.map((scopeRequest): RecordedOperation => ({ ...scopeRequest, outcome })),
+    }
   })
 }
 

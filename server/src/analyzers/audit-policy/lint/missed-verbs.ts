@@ -20,28 +20,32 @@ function betterKnownVerb({ verb, subresource }: RequestAttributes): string | und
 }
 
 /**
- * Returns a fix that adds the missing verbs to the rules that already log an equivalent verb. Empty unless that covers
- * all `missing` requests.
+ * Returns a fix that adds verbs to the rules that already log an equivalent verb, such as deletecollection next to
+ * delete. Empty unless that covers all `unloggedRequests`. A negative `ruleIndex` means that no rule matches.
  */
-export function missedVerbFixes(policy: AuditPolicy, missing: readonly RecordedOperation[], version: Minor): FixPlan[] {
-  if (!missing.every(({ request }) => betterKnownVerb(request.request))) return []
+export function missedVerbFixes(
+  policy: AuditPolicy,
+  unloggedRequests: readonly RecordedOperation[],
+  version: Minor,
+): FixPlan[] {
+  if (!unloggedRequests.every(({ request }) => betterKnownVerb(request.request))) return []
   const evaluate = compileAuditPolicy(policy, version)
-  const additions = missing.flatMap(({ request: { request }, outcome }) => {
+  const additions = unloggedRequests.flatMap(({ request: { request }, outcome }) => {
     const verb = betterKnownVerb(request)
     const { level, ruleIndex } = verb === undefined ? outcome : evaluate(toApiRequest({ ...request, verb }))
     const rule = policy.rules[ruleIndex]
-    const isBefore = outcome.ruleIndex < 0 || ruleIndex < outcome.ruleIndex
-    return rule && isBefore && level !== 'None' ? [{ rule, verb: request.verb }] : []
+    const precedesDroppingRule = outcome.ruleIndex < 0 || ruleIndex < outcome.ruleIndex
+    return rule && precedesDroppingRule && level !== 'None' ? [{ rule, verb: request.verb }] : []
   })
-  if (additions.length < missing.length) return []
-  const added = [...groupBy(additions, ({ rule }) => rule)].map(([rule, ruleAdditions]) => ({
+  if (additions.length < unloggedRequests.length) return []
+  const verbsByRule = [...groupBy(additions, ({ rule }) => rule)].map(([rule, ruleAdditions]) => ({
     rule,
     verbs: [...new Set(ruleAdditions.map(({ verb }) => verb))],
   }))
   return [
     {
-      title: `Add ${listAnd(added.map(({ rule, verbs }) => `${listAnd(verbs)} to rule ${rule.index + 1}`))}`,
-      changes: added.flatMap(({ rule, verbs }) =>
+      title: `Add ${listAnd(verbsByRule.map(({ rule, verbs }) => `${listAnd(verbs)} to rule ${rule.index + 1}`))}`,
+      changes: verbsByRule.flatMap(({ rule, verbs }) =>
         verbs.map(value => ({ op: 'append' as const, path: [...rule.path, 'verbs'], value })),
       ),
     },

@@ -28,17 +28,17 @@ export interface UnsentVerb extends VerbMistake {
  */
 export function* findUnsentVerbs(rule: AuditRule): Generator<UnsentVerb> {
   const kind = requestKindOfAuditRule(rule)
-  const isVoid = (verb: string) => !hasPlaceholder(verb) && !isRequestVerb(verb, kind)
-  if (!rule.verbs.some(isVoid)) return
-  const dead = !rule.incomplete && rule.verbs.every(isVoid)
-  const listed = new Set(rule.verbs)
-  const taken = new Set<string>()
+  const isInvalid = (verb: string) => !hasPlaceholder(verb) && !isRequestVerb(verb, kind)
+  if (!rule.verbs.some(isInvalid)) return
+  const areAllInvalid = !rule.incomplete && rule.verbs.every(isInvalid)
+  const listedVerbs = new Set(rule.verbs)
+  const suggestedVerbs = new Set<string>()
   for (const [index, verb] of rule.verbs.entries()) {
-    if (!isVoid(verb)) continue
+    if (!isInvalid(verb)) continue
     const mistake = diagnoseVerbMistake(verb, kind)
-    const instead = mistake.verbs.filter(word => !listed.has(word))
-    const repeats = instead.some(word => taken.has(word))
-    for (const word of instead) taken.add(word)
-    yield { ...mistake, index, verb, instead, repeats, dead }
+    const replacements = mistake.verbs.filter(word => !listedVerbs.has(word))
+    const repeatsSuggestion = replacements.some(word => suggestedVerbs.has(word))
+    for (const word of replacements) suggestedVerbs.add(word)
+    yield { ...mistake, index, verb, instead: replacements, repeats: repeatsSuggestion, dead: areAllInvalid }
   }
 }

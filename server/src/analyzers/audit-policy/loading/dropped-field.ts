@@ -51,12 +51,12 @@ export function droppedFieldFinding(root: MappingNode, policy: AuditPolicy, path
   const suggestion = guessIntendedField(owner, key)
   const effect = describeConsequence(owner, suggestion.field)
   const advice = formatAdvice(suggestion)
-  const full = [...policy.path, ...path]
+  const documentPath = [...policy.path, ...path]
   return {
     rule: 'apiserver/unknown-field',
     severity: 'error',
     message: `kube-apiserver ignores "${key}"${effect && `, so ${effect}`}.${advice}`,
-    at: atKey(full),
+    at: atKey(documentPath),
     apiServer: {
       type: 'UnknownField',
       path: formatPath(path),
@@ -64,7 +64,7 @@ export function droppedFieldFinding(root: MappingNode, policy: AuditPolicy, path
       message: `unknown field "${formatPath(path)}"`,
       fatal: false,
     },
-    fixes: fixesFor(root, policy, owner, full, suggestion),
+    fixes: fixesFor(root, policy, owner, documentPath, suggestion),
   }
 }
 
@@ -113,19 +113,22 @@ function pick(key: string, fields: readonly string[]): string | undefined {
  * Describes the effect of ignoring the key, such as "this rule matches every user". Returns "" if there is no further
  * effect.
  */
-function describeConsequence(owner: Owner, field: string | undefined): string {
-  if (owner.in === 'policy') return field === 'rules' ? 'the policy has no rules' : ''
+function describeConsequence(owner: Owner, intendedField: string | undefined): string {
+  if (owner.in === 'policy') return intendedField === 'rules' ? 'the policy has no rules' : ''
   if (owner.in === 'metadata') return ''
   const { rule } = owner
-  const wider = field && field in WIDER && isListEmpty(rule, field) ? `matches ${WIDER[field]}` : undefined
+  const ruleEffect =
+    intendedField && intendedField in WIDER && isListEmpty(rule, intendedField)
+      ? `matches ${WIDER[intendedField]}`
+      : undefined
   if (owner.in === 'entry' && owner.entry.resources.length === 0) {
     const { group } = owner.entry
-    const covered = `this entry matches every resource of ${group === '' ? 'the core group' : `group "${group}"`}`
-    return wider ? `${covered}, and the rule ${wider}` : covered
+    const entryEffect = `this entry matches every resource of ${group === '' ? 'the core group' : `group "${group}"`}`
+    return ruleEffect ? `${entryEffect}, and the rule ${ruleEffect}` : entryEffect
   }
-  if (field === 'level') return 'the rule has no level'
-  if (wider) return `this rule ${wider}`
-  if (!field && isBare(rule)) return `rule ${rule.index + 1} matches every request`
+  if (intendedField === 'level') return 'the rule has no level'
+  if (ruleEffect) return `this rule ${ruleEffect}`
+  if (!intendedField && hasNoConditions(rule)) return `rule ${rule.index + 1} matches every request`
   return ''
 }
 
@@ -134,7 +137,7 @@ function isListEmpty(rule: AuditRule, field: string): boolean {
   return Array.isArray(value) && value.length === 0
 }
 
-const isBare = (rule: AuditRule): boolean => Object.keys(WIDER).every(field => isListEmpty(rule, field))
+const hasNoConditions = (rule: AuditRule): boolean => Object.keys(WIDER).every(field => isListEmpty(rule, field))
 
 /** Returns fixes for an unknown key: rename it, move it up to the rule, or remove it. */
 function fixesFor(
@@ -142,35 +145,39 @@ function fixesFor(
   policy: AuditPolicy,
   owner: Owner,
   path: Path,
-  { field, misplaced }: Meaning,
+  { field: intendedField, misplaced }: Meaning,
 ): FixPlan[] {
-  if (!field || owner.in === 'metadata') return [removal(path)]
+  if (!intendedField || owner.in === 'metadata') return [removal(path)]
   if (!misplaced) {
-    const written = nodeAt(root, path.slice(policy.path.length))
+    const valueNode = nodeAt(root, path.slice(policy.path.length))
     const rename: FixPlan = {
-      title: `Rename to "${field}"`,
+      title: `Rename to "${intendedField}"`,
       preferred: true,
-      changes: [{ op: 'rename', path, to: field }],
+      changes: [{ op: 'rename', path, to: intendedField }],
     }
-    return [...adaptRenameFix(rename, written, FIELDS[owner.in]?.[field]), removal(path)]
+    return [...adaptRenameFix(rename, valueNode, FIELDS[owner.in]?.[intendedField]), removal(path)]
   }
   if (owner.in !== 'entry') return [removal(path)]
   const { rule } = owner
   const entry = deref(nodeAt(root, path.slice(policy.path.length, -1)))
   // An entry that is left empty would cover the whole core group.
-  const isLast = entry?.type === 'mapping' && entry.entries.length === 1
-  const emptied = rule.resources.length === 1 ? [...rule.path, 'resources'] : owner.entry.path
-  const cleanUp: Change[] = isLast ? [{ op: 'remove', path: emptied }] : []
+  const isOnlyKey = entry?.type === 'mapping' && entry.entries.length === 1
+  const emptiedPath = rule.resources.length === 1 ? [...rule.path, 'resources'] : owner.entry.path
+  const cleanUp: Change[] = isOnlyKey ? [{ op: 'remove', path: emptiedPath }] : []
   const key = String(path.at(-1))
-  if (key === field) {
+  if (key === intendedField) {
     const changes: Change[] = [{ op: 'moveEntry', path, to: rule.path }, ...cleanUp]
-    return [{ title: `Move "${field}" up to the rule`, preferred: isListEmpty(rule, field), changes }, removal(path)]
+    return [
+      { title: `Move "${intendedField}" up to the rule`, preferred: isListEmpty(rule, intendedField), changes },
+      removal(path),
+    ]
   }
   const value = entry?.type === 'mapping' ? deref(fieldOf(entry, key)?.value) : undefined
-  if (!isListEmpty(rule, field) || value?.type !== 'scalar' || typeof value.value !== 'string') return [removal(path)]
-  const insertion: Change = { op: 'insert', path: rule.path, key: field, value: [value.value] }
-  const changes = [insertion, ...(isLast ? cleanUp : [{ op: 'remove' as const, path }])]
-  return [{ title: `Move "${key}" up to the rule as "${field}"`, preferred: true, changes }, removal(path)]
+  if (!isListEmpty(rule, intendedField) || value?.type !== 'scalar' || typeof value.value !== 'string')
+    return [removal(path)]
+  const insertion: Change = { op: 'insert', path: rule.path, key: intendedField, value: [value.value] }
+  const changes = [insertion, ...(isOnlyKey ? cleanUp : [{ op: 'remove' as const, path }])]
+  return [{ title: `Move "${key}" up to the rule as "${intendedField}"`, preferred: true, changes }, removal(path)]
 }
 
 const removal = (path: Path): FixPlan => ({

@@ -18,21 +18,22 @@ import type { FileValidation } from './validate-file.ts'
 /** The problems that kube-apiserver has with a policy, one finding for each cause. */
 export function auditPolicyFindings(object: KubernetesObject, analysis: FileValidation): Finding[] {
   const { policy, header, kindGiven, rulesGiven, structure, errors } = analysis
-  const empty = policy.rules.length === 0 && !policy.incomplete
-  const wrongTypes = new Set<string>()
-  for (const { type, path } of structure) if (type === 'Decode') wrongTypes.add(formatPath([...object.path, ...path]))
-  const top = fieldsOf(object.root)
-  const ofValues = [
-    ...structure.slice(0, MAX_FINDINGS).map(problem => structureFinding(object, policy, top, problem)),
+  const hasNoRules = policy.rules.length === 0 && !policy.incomplete
+  const wrongTypePaths = new Set<string>()
+  for (const { type, path } of structure)
+    if (type === 'Decode') wrongTypePaths.add(formatPath([...object.path, ...path]))
+  const rootFields = fieldsOf(object.root)
+  const fieldFindings = [
+    ...structure.slice(0, MAX_FINDINGS).map(problem => structureFinding(object, policy, rootFields, problem)),
     ...errors
-      .filter(({ at }) => wrongTypes.size === 0 || !wrongTypes.has(formatPath(at.path)))
+      .filter(({ at }) => wrongTypePaths.size === 0 || !wrongTypePaths.has(formatPath(at.path)))
       .slice(0, MAX_FINDINGS)
       .map(auditErrorToFinding),
   ]
   return [
     ...(header ? [auditHeaderFinding(header, object.path, kindGiven)] : []),
-    ...dropFindingsOnBrokenLines(object, ofValues),
-    ...(empty ? [emptyPolicyFinding(object.path, rulesGiven)] : []),
+    ...dropFindingsOnBrokenLines(object, fieldFindings),
+    ...(hasNoRules ? [emptyPolicyFinding(object.path, rulesGiven)] : []),
     ...(policy.kindLeftOut && !policy.incomplete ? [missingKindFinding(object.path)] : []),
   ]
 }
@@ -40,7 +41,7 @@ export function auditPolicyFindings(object: KubernetesObject, analysis: FileVali
 function structureFinding(
   object: KubernetesObject,
   policy: AuditPolicy,
-  top: Fields,
+  rootFields: Fields,
   problem: StructureProblem,
 ): Finding {
   switch (problem.type) {
@@ -52,7 +53,7 @@ function structureFinding(
     }
     case 'UnknownField':
       return (
-        (problem.path.length === 1 && wrappedRules(policy, top, String(problem.path[0]))) ||
+        (problem.path.length === 1 && wrappedRules(policy, rootFields, String(problem.path[0]))) ||
         droppedFieldFinding(object.root, policy, problem.path)
       )
     case 'DuplicateField':
@@ -72,14 +73,14 @@ function dropFindingsOnBrokenLines({ document, toRange }: KubernetesObject, find
  * Reports rules that are nested under an unknown key, as in `spec: {rules: [...]}`. Returns undefined for any other
  * unknown key.
  */
-function wrappedRules({ path, rules }: AuditPolicy, top: Fields, key: string): Finding | undefined {
-  const wrapper = deref(top.get(key)?.value)
+function wrappedRules({ path, rules }: AuditPolicy, rootFields: Fields, key: string): Finding | undefined {
+  const wrapper = deref(rootFields.get(key)?.value)
   if (wrapper?.type !== 'mapping' || rules.length > 0) return undefined
   const fields = fieldsOf(wrapper)
   if (fields.get('rules') === undefined) return undefined
   const at = [...path, key]
   const isMovable = fields.all.every(
-    field => Object.hasOwn(policyFields, field.key) && !field.merged && !top.get(field.key),
+    field => Object.hasOwn(policyFields, field.key) && !field.merged && !rootFields.get(field.key),
   )
   const moves = fields.all.map((field): Change => ({ op: 'moveEntry', path: [...at, field.key], to: path }))
   return {

@@ -64,15 +64,15 @@ function unknownVersion(warnings: string[]): Loaded {
  * kube-apiserver decodes into the internal type, which ignores `rules`.
  */
 function decodeRejection({ header, structure, policy }: FileValidation): Loaded | undefined {
-  const finding = header && auditHeaderFinding(header, policy.path, true)
-  if (finding?.apiServer?.stage === 'decode') {
+  const headerFinding = header && auditHeaderFinding(header, policy.path, true)
+  if (headerFinding?.apiServer?.stage === 'decode') {
     return rejected('decode', [
-      { path: '', message: `failed decoding: ${finding.apiServer.message ?? finding.message}` },
+      { path: '', message: `failed decoding: ${headerFinding.apiServer.message ?? headerFinding.message}` },
     ])
   }
-  const wrong = structure.find(({ type }) => type === 'Decode')
-  if (!wrong || (finding && wrong.path[0] === 'rules')) return undefined
-  return rejected('decode', [{ path: '', message: `failed decoding: wrong type at ${formatPath(wrong.path)}` }])
+  const typeError = structure.find(({ type }) => type === 'Decode')
+  if (!typeError || (headerFinding && typeError.path[0] === 'rules')) return undefined
+  return rejected('decode', [{ path: '', message: `failed decoding: wrong type at ${formatPath(typeError.path)}` }])
 }
 
 function laterRejection({ header, errors, policy }: FileValidation, warnings: string[]): Loaded | undefined {
@@ -112,9 +112,12 @@ function duplicateWarnings({ document }: KubernetesObject, duplicates: Structure
   return [`yaml: unmarshal errors:\n${lines.join('\n')}`]
 }
 
-/** Without apiVersion, the internal Go struct is decoded, in which only the fields of ObjectMeta have JSON names. */
+/**
+ * Lists the top-level keys that kube-apiserver reports as unknown if apiVersion is missing. It then decodes into the
+ * internal Go struct, whose own fields have no JSON tags and so are capitalized.
+ */
 function unknownToInternal({ root }: KubernetesObject): string[] {
-  const known = [
+  const knownKeys = [
     'apiVersion',
     'kind',
     'Rules',
@@ -125,5 +128,5 @@ function unknownToInternal({ root }: KubernetesObject): string[] {
     'labels',
     'annotations',
   ]
-  return root.entries.flatMap(({ key }) => (key.type === 'scalar' && !known.includes(key.text) ? [key.text] : []))
+  return root.entries.flatMap(({ key }) => (key.type === 'scalar' && !knownKeys.includes(key.text) ? [key.text] : []))
 }

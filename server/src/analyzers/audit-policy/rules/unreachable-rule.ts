@@ -47,7 +47,7 @@ resources:
       const by = policy.rules[first ?? -1]
       const dead = indices.flatMap(index => policy.rules[index] ?? [])
       // A misspelled key widened the rule, and is reported separately.
-      if (!by || by.losesCondition) continue
+      if (!by || by.hasMisspelledKey) continue
       // A rule with equivalent conditions is not moved up, because it would shadow `by` in turn.
       const movable = new Set(dead.filter(rule => !recordsSame(rule, by) && !auditRuleCovers(rule, by, version)))
       const isMoved = movable.size > 0 && !hidesOthers(movable, dead, policy, version)

@@ -97,7 +97,22 @@ function methodsForObjects(rule: AuditRule): [number, string, string][] {
   return methodVerbs.filter(([, , instead]) => !named.has(instead))
 }
 
-function fixes(rule: AuditRule, { index, verb, why, verbs, instead, repeats, dead }: UnsentVerb): FixPlan[] {
+/**
+ * Returns the fix for a verb that no request has: replace it with the intended verbs, or remove it. Audit policies have
+ * no wildcard verb, so the fix for "*" removes the whole list.
+ */
+function fixes(
+  rule: AuditRule,
+  {
+    index,
+    verb,
+    why,
+    verbs: intendedVerbs,
+    instead: replacements,
+    repeats: repeatsSuggestion,
+    dead: areAllInvalid,
+  }: UnsentVerb,
+): FixPlan[] {
   const list = { path: [...rule.path, 'verbs'], items: rule.verbs }
   if (why === 'wildcard') {
     const { matches, isSuggested } = describeRuleWithoutCondition(rule, 'verbs')
@@ -105,9 +120,11 @@ function fixes(rule: AuditRule, { index, verb, why, verbs, instead, repeats, dea
     const preferred = rule.verbs.length === 1 && isSuggested
     return [{ title, preferred, changes: [{ op: 'remove', path: list.path }] }]
   }
-  if (dead && verbs.length === 0) return []
+  // Removing every verb would make the rule match all verbs.
+  if (areAllInvalid && intendedVerbs.length === 0) return []
   const request = why === 'object-verb' ? 'non-resource request' : 'request'
-  const title = instead.length > 0 ? `Change to ${quotedAnd(instead)}` : `Remove "${verb}" (no ${request} has it)`
+  const title =
+    replacements.length > 0 ? `Change to ${quotedAnd(replacements)}` : `Remove "${verb}" (no ${request} has it)`
   // If two fixes write the same verb, only the first is preferred; the other is computed again after it.
-  return [{ title, preferred: !repeats, changes: replaceListItem(list, index, instead) }]
+  return [{ title, preferred: !repeatsSuggestion, changes: replaceListItem(list, index, replacements) }]
 }

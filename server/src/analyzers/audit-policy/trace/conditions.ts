@@ -34,9 +34,10 @@ function matchOf(name: ConditionName, rule: AuditRule, request: RequestAttribute
 function textMatches(name: Exclude<ConditionName, 'resources'>, text: string, request: RequestAttributes): boolean {
   if (name === 'userGroups') return request.groups.includes(text)
   if (name === 'nonResourceURLs') return urlPatternMatches(text, request.path)
-  return text === had(name, request)
+  return text === getRequestValue(name, request)
 }
 
+/** Locates the `resources` entry and pattern that match the request. An entry with only a group has no pattern. */
 function resourceMatch(rule: AuditRule, request: RequestAttributes, version: Minor): PlacedMatch {
   const { resource, subresource, name } = request
   const entry = rule.resources.find(resourceEntry => resourceEntryMatches(resourceEntry, request, version))
@@ -50,6 +51,10 @@ function resourceMatch(rule: AuditRule, request: RequestAttributes, version: Min
   return { at: index < 0 ? entry.path : [...entry.path, 'resources', index], matched }
 }
 
+/**
+ * Explains why a condition of the rule, such as `verbs`, does not match: the values that the rule lists (`wanted`) and
+ * the request's value (`had`).
+ */
 function failureOf(
   name: ConditionName,
   rule: AuditRule,
@@ -59,12 +64,12 @@ function failureOf(
   const at = [...rule.path, name]
   if (isScopeMismatch(name, request)) return { at, cause: scopeCause(request) }
   if (name === 'resources') return findResourcesFailure(rule, request, version)
-  const wanted = rule[name]
+  const listedValues = rule[name]
   if (name === 'userGroups' || name === 'users') {
-    if (request.user === undefined) return { at, cause: { type: 'no-user', wanted } }
-    if (name === 'userGroups') return { at, cause: { type: 'none-listed', wanted, had: request.groups } }
+    if (request.user === undefined) return { at, cause: { type: 'no-user', wanted: listedValues } }
+    if (name === 'userGroups') return { at, cause: { type: 'none-listed', wanted: listedValues, had: request.groups } }
   }
-  return { at, cause: { type: 'not-listed', wanted, had: had(name, request) } }
+  return { at, cause: { type: 'not-listed', wanted: listedValues, had: getRequestValue(name, request) } }
 }
 
 function scopeCause({ resourceRequest, resource, subresource, path }: RequestAttributes): FailureCause {
@@ -73,7 +78,7 @@ function scopeCause({ resourceRequest, resource, subresource, path }: RequestAtt
 }
 
 /** The value of the request that a condition compares. */
-function had(name: ConditionName, request: RequestAttributes): string {
+function getRequestValue(name: ConditionName, request: RequestAttributes): string {
   switch (name) {
     case 'users':
       return request.user ?? ''

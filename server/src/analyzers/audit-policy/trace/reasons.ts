@@ -11,7 +11,10 @@ export function formatConditionFailure(failed: Failed): string {
 export const failedConditionLabel = ({ condition, cause }: Failed): string =>
   cause.type === 'name' ? 'resourceNames' : condition
 
-/** "get is not among create, update" */
+/**
+ * Formats why a rule's condition does not match: "get is not among create, update". `cause.had` is the request's value,
+ * and `cause.wanted` has the rule's values.
+ */
 export function formatFailureCause({ answer, cause, condition }: Failed): string {
   if (hasConditions(answer)) return 'depends on template values'
   switch (cause.type) {

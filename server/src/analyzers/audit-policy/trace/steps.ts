@@ -24,8 +24,8 @@ export function buildUnmatchedRuleStep(rule: AuditRule, request: RequestAttribut
   const answer = evaluateAuditRule(rule, request, version)
   const evaluations = evaluateAuditConditions(rule, request, version)
   const failures = evaluations.filter(isFailed)
-  const failed = failures.find(failure => failure.answer === false) ?? failures[0]
-  if (failed === undefined || (hasConditions(answer) && rule.incomplete)) {
+  const mainFailure = failures.find(failure => failure.answer === false) ?? failures[0]
+  if (mainFailure === undefined || (hasConditions(answer) && rule.incomplete)) {
     return {
       role: 'rule',
       label,
@@ -38,9 +38,9 @@ export function buildUnmatchedRuleStep(rule: AuditRule, request: RequestAttribut
     role: 'rule',
     label,
     result: truthToStepResult(answer),
-    reason: formatConditionFailure(failed),
-    brief: formatFailureCause(failed),
-    at: atValue(failed.at),
+    reason: formatConditionFailure(mainFailure),
+    brief: formatFailureCause(mainFailure),
+    at: atValue(mainFailure.at),
   }
   if (!isNearMiss(failures, evaluations, request)) return step
   const steps = evaluations.length > 1 ? { steps: evaluations.map(conditionStep) } : {}
@@ -54,15 +54,15 @@ export function buildDecidingRuleStep(
   request: RequestAttributes,
   version: Minor,
 ): StepDraft {
-  const conditions = evaluateAuditConditions(rule, request, version).map(conditionStep)
-  const written = levelOfAuditRule(rule) === undefined ? [] : [writesStep(rule, outcome, request, version)]
+  const conditionSteps = evaluateAuditConditions(rule, request, version).map(conditionStep)
+  const eventSteps = levelOfAuditRule(rule) === undefined ? [] : [writesStep(rule, outcome, request, version)]
   return {
     role: 'rule',
     label: ruleLabel(rule),
     result: 'match',
     reason: formatLevel(rule),
     at: atEntry(rule.path),
-    steps: [...conditions, ...written],
+    steps: [...conditionSteps, ...eventSteps],
   }
 }
 
@@ -123,11 +123,11 @@ function isNearMiss(
   results: readonly ConditionResult[],
   request: RequestAttributes,
 ): boolean {
-  const [only, ...others] = failures
-  if (only?.answer !== false || others.length > 0 || isScopeMismatch(only.condition, request)) return false
+  const [failure, ...otherFailures] = failures
+  if (failure?.answer !== false || otherFailures.length > 0 || isScopeMismatch(failure.condition, request)) return false
   // A rule for other resources or URLs is about something else, even if its verbs and users match.
-  const isTarget = only.condition === 'resources' || only.condition === 'nonResourceURLs'
-  return isNear(only) || (results.length > 1 && !isTarget)
+  const failsOnResourceOrUrl = failure.condition === 'resources' || failure.condition === 'nonResourceURLs'
+  return isNear(failure) || (results.length > 1 && !failsOnResourceOrUrl)
 }
 
 /** Only the subresource, the group or the name of the resource differs, or the end of the URL. */

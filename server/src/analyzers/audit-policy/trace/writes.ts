@@ -5,7 +5,10 @@ import type { RequestAttributes } from '../../../request/normalize.ts'
 /** kube-apiserver drops an event whose body is not JSON. Kubernetes 1.37 converts the patch (kubernetes/kubernetes#139419). */
 const losesYamlPatches = (version: Minor): boolean => version < 37
 
-/** "RequestReceived, ResponseComplete; request body in ResponseComplete if it succeeds" */
+/**
+ * Describes the stages and bodies that are logged for a request: "RequestReceived, ResponseComplete; request body in
+ * ResponseComplete if it succeeds".
+ */
 export function formatAuditEvents(
   { level, events = [] }: AuditOutcome,
   { user, verb }: RequestAttributes,
@@ -15,13 +18,13 @@ export function formatAuditEvents(
   const stages = events.map(({ stage }) => stage)
   const hasRequestBody = events.some(({ requestObject }) => requestObject)
   // A denied request has no request body, and each request that fails has a Status as its response body.
-  const canDiffer = hasRequestBody || (level === 'RequestResponse' && stages.at(-1) !== 'RequestReceived')
-  const condition = canDiffer && user !== undefined ? ' if it succeeds' : ''
+  const dependsOnSuccess = hasRequestBody || (level === 'RequestResponse' && stages.at(-1) !== 'RequestReceived')
+  const condition = dependsOnSuccess && user !== undefined ? ' if it succeeds' : ''
   const canBeLost =
     losesYamlPatches(version) && hasRequestBody && verb === 'patch' && !stages.includes('RequestReceived')
-  const loss = canBeLost ? ' (a patch in YAML can leave no event)' : ''
-  const option = hasRequestBody && verb.startsWith('delete') ? ' (the request body is optional)' : ''
-  return `${stages.join(', ')}; ${formatBodies(events)}${condition}${loss}${option}`
+  const lossNote = canBeLost ? ' (a patch in YAML can leave no event)' : ''
+  const optionalBodyNote = hasRequestBody && verb.startsWith('delete') ? ' (the request body is optional)' : ''
+  return `${stages.join(', ')}; ${formatBodies(events)}${condition}${lossNote}${optionalBodyNote}`
 }
 
 function formatBodies(events: readonly AuditEvent[]): string {

@@ -38,25 +38,26 @@ function maySupportInline({ root, path }: KubernetesObject): boolean {
 }
 
 /**
- * Finds the workloads that run a driver, by looking for the driver's name in them. As a fallback, uses DaemonSets with
- * a node-driver-registrar in the same file, then in the same target, provided that no other CSIDriver is there.
+ * Finds the workloads that run a CSI driver, by looking for the driver's name in them. As a fallback, uses DaemonSets
+ * with a node-driver-registrar in the same file, then in the same chart or overlay (`areTogether`), provided that no
+ * other CSIDriver is there.
  */
 export function findDriverPlugins(
   object: KubernetesObject,
-  { plugins, objects }: DriverContext,
+  { plugins, objects: driverObjects }: DriverContext,
   areTogether: AreTogether = areInOneFile,
 ): readonly Plugin[] {
   const name = readDriverName(object)
-  const named = hasPlaceholder(name) || name === '' ? [] : plugins.of(name)
+  const pluginsWithName = hasPlaceholder(name) || name === '' ? [] : plugins.of(name)
   const registrarsWith = (isNear: AreTogether): Plugin[] => {
-    const near = plugins.registrars.filter(({ workload }) => isNear(object, workload.object))
-    return near.length > 0 &&
-      objects.every(driverObject => isSameObject(driverObject, object) || !isNear(object, driverObject))
-      ? near
+    const nearbyRegistrars = plugins.registrars.filter(({ workload }) => isNear(object, workload.object))
+    return nearbyRegistrars.length > 0 &&
+      driverObjects.every(driverObject => isSameObject(driverObject, object) || !isNear(object, driverObject))
+      ? nearbyRegistrars
       : []
   }
   return (
-    [named, registrarsWith(areInOneFile), registrarsWith(areTogether)].find(
+    [pluginsWithName, registrarsWith(areInOneFile), registrarsWith(areTogether)].find(
       matchingPlugins => matchingPlugins.length > 0,
     ) ?? []
   )

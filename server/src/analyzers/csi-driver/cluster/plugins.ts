@@ -24,6 +24,10 @@ export interface Plugins {
   registrars: readonly Plugin[]
 }
 
+/**
+ * Indexes workloads by the CSI driver names that their pod specs mention. Also collects the names that appear as a
+ * kubelet plugin directory (`registered`), and the DaemonSets with a node-driver-registrar.
+ */
 export function indexCsiPlugins({ workloads }: ManifestCluster): Plugins {
   const byName = new Map<string, Plugin[]>()
   const registered = new Set<string>()
@@ -35,9 +39,9 @@ export function indexCsiPlugins({ workloads }: ManifestCluster): Plugins {
       const directory = directoryIn(text)
       if (directory !== undefined) registered.add(directory)
       for (const name of new Set([...(directory === undefined ? [] : [directory]), ...namesIn(text)])) {
-        const known = byName.get(name)
-        if (!known) byName.set(name, [{ workload, texts, path }])
-        else if (known.at(-1)?.workload !== workload) known.push({ workload, texts, path })
+        const pluginsWithName = byName.get(name)
+        if (!pluginsWithName) byName.set(name, [{ workload, texts, path }])
+        else if (pluginsWithName.at(-1)?.workload !== workload) pluginsWithName.push({ workload, texts, path })
       }
     }
     const registrar = workload.kind === 'DaemonSet' && texts.containers.find(isRegistrar)

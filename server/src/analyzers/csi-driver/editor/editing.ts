@@ -100,15 +100,15 @@ function summary(object: KubernetesObject, context: CheckContext): string | unde
 
 /** Returns inlay hints for empty audiences and for fields that kube-apiserver drops. */
 function hints(object: KubernetesObject, context: CheckContext): Hint[] {
-  const { driver, cleared } = readDriverWithDefaults(object, context)
+  const { driver, cleared: droppedFields } = readDriverWithDefaults(object, context)
   return [
     ...driver.tokenRequests
-      .filter(({ audience, incomplete: open }) => audience === '' || (audience === undefined && !open))
+      .filter(({ audience, incomplete: isIncomplete }) => audience === '' || (audience === undefined && !isIncomplete))
       .map(({ audience, path }) => ({
         at: audience === '' ? atValue([...path, 'audience']) : atEntry(path),
         label: 'the API server',
       })),
-    ...[...cleared]
+    ...[...droppedFields]
       .filter(field => driver.given.has(field))
       .map(field => ({
         at: atKey(driverFieldPath(driver, field)),

@@ -10,6 +10,7 @@ export interface Effect {
   words: string
 }
 
+/** Describes what a CSIDriver's settings do, each with the spec fields involved. `stored` has the defaults applied. */
 export function listDriverEffects({ stored }: DriverOf, version: Minor): Effect[] {
   const modes = stored.volumeLifecycleModes
   const hasClaims = modes.includes('Persistent')
@@ -57,10 +58,10 @@ function formatTokens({ stored }: Stored, version: Minor): string {
     const name = request.audience === '' ? 'the API server' : request.audience
     return `${name} (${tokenLifetimeSeconds(request)} seconds)`
   })
-  const who = `The driver gets tokens of the pod's service account for ${joinShortList(audiences, 'and', text => text)}`
-  if (inSecrets !== true) return `${who}, in volume_context.`
-  const rest = version < 38 ? `; kubelets before ${READS_SWITCH} still pass them in volume_context` : ''
-  return `${who}, in secrets${rest}.`
+  const sentenceStart = `The driver gets tokens of the pod's service account for ${joinShortList(audiences, 'and', text => text)}`
+  if (inSecrets !== true) return `${sentenceStart}, in volume_context.`
+  const oldKubeletNote = version < 38 ? `; kubelets before ${READS_SWITCH} still pass them in volume_context` : ''
+  return `${sentenceStart}, in secrets${oldKubeletNote}.`
 }
 
 function formatRepublish({ stored }: Stored): string {

@@ -37,12 +37,12 @@ function driverHover(object: KubernetesObject, context: CheckContext): string {
   const { name } = resolvedDriver.driver.metadata
   const title = `**CSIDriver${name === '' ? '' : ` ${escapeMarkdown(quoteIfNeeded(name))}`}**`
   const effects = listDriverEffects(resolvedDriver, context.version).map(({ words }) => `- ${escapeMarkdown(words)}`)
-  const open = object.document.template ? 'A template may add or change fields' : 'Part of it cannot be read'
+  const incompleteNote = object.document.template ? 'A template may add or change fields' : 'Part of it cannot be read'
   return joinParagraphs(
     title,
     effects.join('\n'),
-    escapeMarkdown(formatAround(object, context)),
-    resolvedDriver.driver.incomplete ? `${open}. This is what is written here.` : '',
+    escapeMarkdown(formatDriverUsage(object, context)),
+    resolvedDriver.driver.incomplete ? `${incompleteNote}. This is what is written here.` : '',
   )
 }
 
@@ -97,14 +97,16 @@ function minutes(seconds: number): string {
 const counted = (count: number, unit: string): string => `${count} ${unit}${count === 1 ? '' : 's'}`
 
 /** "In these files: run by DaemonSet vault-csi-node; used by Pod shop/web." "" if nothing is known. */
-function formatAround(object: KubernetesObject, { deployed }: CheckContext): string {
+function formatDriverUsage(object: KubernetesObject, { deployed }: CheckContext): string {
   const clusterContext = deployed?.().memo(createDriverContext)
   if (!clusterContext) return ''
-  const run = findDriverPlugins(object, clusterContext).map(({ workload }) => `${workload.kind} ${workload.name}`)
-  const used = (clusterContext.uses.get(readDriverName(object)) ?? []).map(({ title }) => title)
+  const pluginTitles = findDriverPlugins(object, clusterContext).map(
+    ({ workload }) => `${workload.kind} ${workload.name}`,
+  )
+  const consumerTitles = (clusterContext.uses.get(readDriverName(object)) ?? []).map(({ title }) => title)
   const parts = [
-    ...(run.length > 0 ? [`run by ${formatShortList([...new Set(run)], unquoted)}`] : []),
-    ...(used.length > 0 ? [`used by ${formatShortList([...new Set(used)], unquoted)}`] : []),
+    ...(pluginTitles.length > 0 ? [`run by ${formatShortList([...new Set(pluginTitles)], unquoted)}`] : []),
+    ...(consumerTitles.length > 0 ? [`used by ${formatShortList([...new Set(consumerTitles)], unquoted)}`] : []),
   ]
   return parts.length > 0 ? `In these files: ${parts.join('; ')}.` : ''
 }

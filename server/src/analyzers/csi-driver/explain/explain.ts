@@ -52,20 +52,24 @@ function explanationsOf(
   return flatMapTask(objects, object => [explanationOf(facts, object)])
 }
 
+/**
+ * Simulates creating the CSIDriver `object` and mounting the volume. `object` is undefined if the files have no
+ * CSIDriver for the volume.
+ */
 function explanationOf(facts: MountFacts, object: KubernetesObject | undefined): ExplanationDraft {
   const admission = object ? admitDriver(object, facts.versions) : { ...NOTHING_TAKEN, stored: undefined }
   const mountPreview = admission.accepted ? previewMount(admission.stored, facts) : undefined
   const table = buildMountVersionTable(object, facts)
-  const shown = { object, facts, taken: admission, preview: mountPreview, table }
+  const simulation = { object, facts, taken: admission, preview: mountPreview, table }
   return {
     kind: 'csi-driver',
     object: object ?? facts.volume.at?.object ?? missingDriver(),
-    reason: () => buildMountReason(shown),
+    reason: () => buildMountReason(simulation),
     outcome: {
       ...toMountOutcome(admission, mountPreview, facts),
       versions: table.map(({ apiserver, kubelet, says }) => ({ apiserver, kubelet, says })),
     },
-    trace: () => buildMountTrace(shown),
+    trace: () => buildMountTrace(simulation),
   }
 }
 

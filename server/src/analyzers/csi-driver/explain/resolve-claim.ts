@@ -20,29 +20,29 @@ export function resolveClaimedVolume(
 ): VolumeFacts | Unresolved {
   const { storage } = cluster
   const name = claimNameOfVolume(volume, pod.name)
-  const claim = `${pod.namespace}/${name}`
-  const written = storage.claims.find(
+  const claimKey = `${pod.namespace}/${name}`
+  const declaredClaim = storage.claims.find(
     volumeClaim => volumeClaim.namespace === pod.namespace && volumeClaim.name === name,
   )
-  const spec = written?.spec ?? (volume.source === 'template' ? volume.spec : undefined)
-  const bound =
-    storage.volumes.find(persistentVolume => persistentVolume.claim === claim) ??
+  const spec = declaredClaim?.spec ?? (volume.source === 'template' ? volume.spec : undefined)
+  const boundVolume =
+    storage.volumes.find(persistentVolume => persistentVolume.claim === claimKey) ??
     storage.volumes.find(
       persistentVolume => spec !== undefined && spec.volumeName !== '' && persistentVolume.name === spec.volumeName,
     )
-  if (bound) return boundFacts(volume, bound)
+  if (boundVolume) return boundFacts(volume, boundVolume)
   if (!spec)
     return {
-      problem: words => missingClaim(claim, storage, words),
-      missing: `PersistentVolumeClaim ${quoteIfNeeded(claim)}`,
+      problem: words => missingClaim(claimKey, storage, words),
+      missing: `PersistentVolumeClaim ${quoteIfNeeded(claimKey)}`,
       at,
     }
-  const claimAt = written ? { object: written.object, place: atEntry(written.spec.path) } : at
+  const claimAt = declaredClaim ? { object: declaredClaim.object, place: atEntry(declaredClaim.spec.path) } : at
   const storageClass = findClassOfClaim(spec, storage)
   if (!storageClass)
     return {
-      problem: words => missingClass(claim, spec, storage, words),
-      missing: `the PersistentVolume or StorageClass of ${quoteIfNeeded(claim)}`,
+      problem: words => formatMissingClass(claimKey, spec, storage, words),
+      missing: `the PersistentVolume or StorageClass of ${quoteIfNeeded(claimKey)}`,
       at: claimAt,
     }
   return withDefaultFsType(provisionedFacts(volume, spec, storageClass), cluster)
@@ -54,25 +54,25 @@ function withDefaultFsType(volume: VolumeFacts, cluster: ManifestCluster): Volum
   return fsType === undefined ? volume : { ...volume, fsType, hasProvisionerFsType: true }
 }
 
-function boundFacts({ name, readOnly }: ClaimedVolume, bound: PersistentVolume): VolumeFacts | Unresolved {
-  const { csi, object } = bound
+function boundFacts({ name, readOnly }: ClaimedVolume, boundVolume: PersistentVolume): VolumeFacts | Unresolved {
+  const { csi, object } = boundVolume
   if (!csi) {
     const problem = () =>
-      `PersistentVolume ${quoteIfNeeded(bound.name)} is not a CSI volume, so no CSI driver mounts it.`
+      `PersistentVolume ${quoteIfNeeded(boundVolume.name)} is not a CSI volume, so no CSI driver mounts it.`
     return { problem, at: { object, place: atEntry(object.path) } }
   }
   return {
     driver: csi.driver,
     name,
     inline: false,
-    pvName: bound.name,
+    pvName: boundVolume.name,
     handle: csi.handle,
     fsType: csi.fsType,
-    accessModes: bound.accessModes,
-    isBlock: bound.isBlock,
+    accessModes: boundVolume.accessModes,
+    isBlock: boundVolume.isBlock,
     readOnly,
     attributes: csi.attributes,
-    mountOptions: bound.mountOptions,
+    mountOptions: boundVolume.mountOptions,
     secret: csi.secret === '' ? undefined : { name: csi.secret, data: new Map() },
     dynamic: false,
     at: { object, place: atEntry(csi.path) },
@@ -118,20 +118,20 @@ function missingClaim(claim: string, { claims }: Storage, { Source, has }: Sourc
   return `${Source} ${has} no claim ${quoteIfNeeded(claim)}, nor a PersistentVolume bound to it.${rest}`
 }
 
-function missingClass(
+function formatMissingClass(
   claim: string,
   { className }: ClaimSpec,
   { classes }: Storage,
-  { source, has }: SourceWords,
+  { source, has: hasOrHave }: SourceWords,
 ): string {
   if (className === undefined)
-    return `Claim ${quoteIfNeeded(claim)} has no storage class, and ${source} ${has} no default StorageClass.`
+    return `Claim ${quoteIfNeeded(claim)} has no storage class, and ${source} ${hasOrHave} no default StorageClass.`
   if (className === '')
-    return `Claim ${quoteIfNeeded(claim)} has storageClassName "", and ${source} ${has} no PersistentVolume bound to it.`
-  const near = findNearestWord(
+    return `Claim ${quoteIfNeeded(claim)} has storageClassName "", and ${source} ${hasOrHave} no PersistentVolume bound to it.`
+  const nearestName = findNearestWord(
     className,
     classes.map(({ name }) => name),
   )
-  const rest = near === undefined ? '' : ` Did you mean ${quoteIfNeeded(near)}?`
-  return `Claim ${quoteIfNeeded(claim)} uses the storage class ${quoteIfNeeded(className)}, which is not in ${source}.${rest}`
+  const suggestion = nearestName === undefined ? '' : ` Did you mean ${quoteIfNeeded(nearestName)}?`
+  return `Claim ${quoteIfNeeded(claim)} uses the storage class ${quoteIfNeeded(className)}, which is not in ${source}.${suggestion}`
 }

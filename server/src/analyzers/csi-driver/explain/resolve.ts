@@ -22,17 +22,17 @@ export function resolveMount(mount: Mount, { cluster, version, gates }: ExplainC
   const pod = findWorkloadOfPod(cluster.workloadsIn(namespace), name)
   if (!pod)
     return {
-      problem: ({ source }) => missingPod(namespace, name, cluster, source),
+      problem: ({ source }) => formatMissingPod(namespace, name, cluster, source),
       missing: `pod ${quoteIfNeeded(`${namespace}/${name}`)}`,
     }
   const storage = readPodStorage(pod.workload)
   const volume = storage.volumes.find(podVolume => podVolume.name === mount.volume.name)
   if (!volume) return missingVolume(mount, storage)
-  const named = pod.isWholeWorkload ? { ...mount, pod: { ...mount.pod, name: podOf(pod.workload) } } : mount
-  const facts = volumeFacts(volume, storage, named, cluster)
+  const mountWithPodName = pod.isWholeWorkload ? { ...mount, pod: { ...mount.pod, name: podOf(pod.workload) } } : mount
+  const facts = volumeFacts(volume, storage, mountWithPodName, cluster)
   if ('problem' in facts) return facts
   return {
-    pod: podFacts(named, storage),
+    pod: podFacts(mountWithPodName, storage),
     volume: facts,
     versions: resolveMountVersions(mount, version, gates),
     selinux: mount.node?.selinux,
@@ -50,16 +50,18 @@ function podOf({ kind, name, object }: Workload): string {
   return `${name}-${ordinals?.integer('start') ?? 0}`
 }
 
-function missingPod(namespace: string, name: string, cluster: ManifestCluster, source: string): string {
-  const asked = `${namespace}/${name}`
+function formatMissingPod(namespace: string, name: string, cluster: ManifestCluster, source: string): string {
+  const requestedPod = `${namespace}/${name}`
   const names = cluster.workloads.map(podTitle)
   const namesake = cluster.workloads.find(workload => workload.name === name)
-  const near = findNearestWord(asked, names) ?? (namesake && podTitle(namesake))
-  if (near !== undefined)
-    return `There is no pod ${quoteIfNeeded(asked)} in ${source}. Did you mean ${quoteIfNeeded(near)}?`
-  const withVolumes = cluster.workloads.filter(workload => readPodStorage(workload).volumes.length > 0).map(podTitle)
-  const rest = withVolumes.length > 0 ? ` Pods with volumes: ${formatShortList(withVolumes)}.` : ''
-  return `There is no pod ${quoteIfNeeded(asked)} in ${source}.${rest}`
+  const similarPod = findNearestWord(requestedPod, names) ?? (namesake && podTitle(namesake))
+  if (similarPod !== undefined)
+    return `There is no pod ${quoteIfNeeded(requestedPod)} in ${source}. Did you mean ${quoteIfNeeded(similarPod)}?`
+  const podsWithVolumes = cluster.workloads
+    .filter(workload => readPodStorage(workload).volumes.length > 0)
+    .map(podTitle)
+  const hint = podsWithVolumes.length > 0 ? ` Pods with volumes: ${formatShortList(podsWithVolumes)}.` : ''
+  return `There is no pod ${quoteIfNeeded(requestedPod)} in ${source}.${hint}`
 }
 
 const podTitle = ({ namespace, name }: Workload): string => `${namespace}/${name}`

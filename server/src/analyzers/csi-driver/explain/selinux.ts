@@ -32,10 +32,17 @@ export function resolveSeLinuxMount(driver: StoredDriver | undefined, facts: Mou
   return { option: `context="${labelOf(facts.pod.seLinuxOptions ?? new Map())}"`, why }
 }
 
-function reasonOf(driver: StoredDriver | undefined, { pod, volume, versions, selinux }: MountFacts): SeLinuxReason {
+/**
+ * Returns the first reason why the kubelet does not pass the pod's SELinux label as a mount option, or "mounted" if it
+ * does.
+ */
+function reasonOf(
+  driver: StoredDriver | undefined,
+  { pod, volume, versions, selinux: nodeHasSeLinux }: MountFacts,
+): SeLinuxReason {
   const { kubelet, kubeletGates } = versions
   if (volume.isBlock) return 'block'
-  if (selinux === false) return 'node-off'
+  if (nodeHasSeLinux === false) return 'node-off'
   if (volume.inline) return 'inline'
   if (!isGateEnabled('SELinuxMountReadWriteOncePod', kubelet, kubeletGates)) return 'gate-off'
   if (driver?.seLinuxMount !== true) return 'driver'
@@ -44,7 +51,7 @@ function reasonOf(driver: StoredDriver | undefined, { pod, volume, versions, sel
   if (knowsPolicy && pod.seLinuxChangePolicy === 'Recursive') return 'recursive'
   const isOncePod = volume.accessModes.length === 1 && volume.accessModes[0] === 'ReadWriteOncePod'
   if (!isOncePod && !isGateEnabled('SELinuxMount', kubelet, kubeletGates)) return 'access-modes'
-  return selinux === undefined ? 'node-unknown' : 'mounted'
+  return nodeHasSeLinux === undefined ? 'node-unknown' : 'mounted'
 }
 
 /** Builds the SELinux file label from the pod's user and level, and the standard role and type for container files. */

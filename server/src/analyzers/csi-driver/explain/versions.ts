@@ -22,16 +22,20 @@ const SKEW = 3
  */
 export function buildMountVersionTable(object: KubernetesObject | undefined, facts: MountFacts): VersionRow[] {
   const answers = answersOf(object, facts)
-  const says = (apiserver: Minor, kubelet: Minor): string => answers.get(apiserver)?.get(kubelet) ?? ''
-  const servers = spans((a, b) => minors(OLDEST, a).every(kubelet => says(a, kubelet) === says(b, kubelet)))
-  const kubelets = spans((a, b) => minors(b, NEWEST).every(apiserver => says(apiserver, a) === says(apiserver, b)))
-  if (servers.length === 1 && kubelets.length === 1) return []
-  return servers.flatMap(server => {
-    const lowest = Math.max(OLDEST, server.from - SKEW)
-    const cells = kubelets
-      .map(kubelet => ({ from: Math.max(kubelet.from, lowest), to: Math.min(kubelet.to, server.to) }))
+  const summaryAt = (apiserver: Minor, kubelet: Minor): string => answers.get(apiserver)?.get(kubelet) ?? ''
+  const serverRanges = spans((a, b) =>
+    minors(OLDEST, a).every(kubelet => summaryAt(a, kubelet) === summaryAt(b, kubelet)),
+  )
+  const kubeletRanges = spans((a, b) =>
+    minors(b, NEWEST).every(apiserver => summaryAt(apiserver, a) === summaryAt(apiserver, b)),
+  )
+  if (serverRanges.length === 1 && kubeletRanges.length === 1) return []
+  return serverRanges.flatMap(server => {
+    const oldestKubelet = Math.max(OLDEST, server.from - SKEW)
+    const cells = kubeletRanges
+      .map(kubelet => ({ from: Math.max(kubelet.from, oldestKubelet), to: Math.min(kubelet.to, server.to) }))
       .filter(({ from, to }) => from <= to)
-      .map(kubelet => ({ kubelet, says: says(server.to, kubelet.from) }))
+      .map(kubelet => ({ kubelet, says: summaryAt(server.to, kubelet.from) }))
     return mergeAdjacentCells(cells).map(cell => ({
       apiserver: formatVersions(server),
       kubelet: formatVersions(cell.kubelet),
@@ -54,13 +58,13 @@ function answersOf(object: KubernetesObject | undefined, facts: MountFacts): Map
       aspects: aspectsOf(admission, { ...facts, versions: { ...versions, kubelet } }),
     }))
   })
-  const first = cells[0]?.aspects ?? []
-  const varies = first.map((aspect, i) => cells.some(({ aspects }) => aspects[i] !== aspect))
+  const firstAspects = cells[0]?.aspects ?? []
+  const varies = firstAspects.map((aspect, i) => cells.some(({ aspects }) => aspects[i] !== aspect))
   const answers = new Map<Minor, Map<Minor, string>>()
   for (const { apiserver, kubelet, aspects } of cells) {
-    const says = aspects.filter((aspect, i) => varies[i] && aspect !== '').join('; ') || 'no field is dropped'
+    const summary = aspects.filter((aspect, i) => varies[i] && aspect !== '').join('; ') || 'no field is dropped'
     const row = answers.get(apiserver) ?? new Map<Minor, string>()
-    answers.set(apiserver, row.set(kubelet, says))
+    answers.set(apiserver, row.set(kubelet, summary))
   }
   return answers
 }
@@ -70,14 +74,15 @@ function answersOf(object: KubernetesObject | undefined, facts: MountFacts): Map
  * by position.
  */
 function aspectsOf(admission: AdmissionResult | undefined, facts: MountFacts): string[] {
-  const names = (admission?.dropped ?? []).map(path => path.replace('spec.', '')).sort()
-  const dropped = names.length > 0 ? `${names.join(', ')} ${names.length > 1 ? 'are' : 'is'} dropped` : ''
-  const api = admission?.accepted === false ? 'the CSIDriver is rejected' : dropped
+  const droppedFields = (admission?.dropped ?? []).map(path => path.replace('spec.', '')).sort()
+  const droppedText =
+    droppedFields.length > 0 ? `${droppedFields.join(', ')} ${droppedFields.length > 1 ? 'are' : 'is'} dropped` : ''
+  const admissionText = admission?.accepted === false ? 'the CSIDriver is rejected' : droppedText
   const mounted = admission?.accepted === false ? undefined : previewMount(admission?.stored, facts).mounted
-  if (!mounted) return [api, 'not mounted', '', '', '']
+  if (!mounted) return [admissionText, 'not mounted', '', '', '']
   const { tokens } = mounted.handover
   return [
-    api,
+    admissionText,
     '',
     tokens ? `tokens in ${tokens.way}` : 'no tokens',
     mounted.fsGroup.by === 'none' ? 'fsGroup not applied' : `fsGroup by the ${mounted.fsGroup.by}`,
@@ -102,10 +107,10 @@ function mergeAdjacentCells(
   cells: readonly { kubelet: VersionRange; says: string }[],
 ): { kubelet: VersionRange; says: string }[] {
   const mergedCells: { kubelet: VersionRange; says: string }[] = []
-  for (const { kubelet, says } of cells) {
+  for (const { kubelet, says: summary } of cells) {
     const last = mergedCells.at(-1)
-    if (last?.says === says) last.kubelet = { from: last.kubelet.from, to: kubelet.to }
-    else mergedCells.push({ kubelet, says })
+    if (last?.says === summary) last.kubelet = { from: last.kubelet.from, to: kubelet.to }
+    else mergedCells.push({ kubelet, says: summary })
   }
   return mergedCells
 }

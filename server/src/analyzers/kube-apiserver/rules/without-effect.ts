@@ -33,11 +33,16 @@ export default defineRule<ServerContext>()({
 
 const ROTATION = ['audit-log-maxage', 'audit-log-maxbackup', 'audit-log-maxsize', 'audit-log-compress']
 
+/**
+ * Returns a phrase that says why an audit flag has no effect, such as "without --audit-log-path" for audit-log-maxage.
+ * Returns undefined if it may have an effect.
+ */
 function whyUnused(name: string, context: ServerContext, version: Minor): string | undefined {
-  const [prefix, backend] = Object.entries(BACKENDS).find(([prefix]) => name.startsWith(prefix)) ?? []
-  if (prefix === undefined || backend === undefined || name === backend || context.server.incomplete) return undefined
-  if (!isServerFlagSet(context, backend)) return `without --${backend}`
-  if (ROTATION.includes(name) && flagValueOrDefault(context, backend, version) === '-') return 'on standard output'
+  const [prefix, enablingFlag] = Object.entries(BACKENDS).find(([prefix]) => name.startsWith(prefix)) ?? []
+  if (prefix === undefined || enablingFlag === undefined || name === enablingFlag || context.server.incomplete)
+    return undefined
+  if (!isServerFlagSet(context, enablingFlag)) return `without --${enablingFlag}`
+  if (ROTATION.includes(name) && flagValueOrDefault(context, enablingFlag, version) === '-') return 'on standard output'
   const mode = flagValueOrDefault(context, `${prefix}mode`, version)
   const isForBatches = name.startsWith(`${prefix}batch-`) && !name.endsWith('initial-backoff')
   if (isForBatches && mode !== 'batch' && !hasPlaceholder(mode)) return `in mode "${mode}"`

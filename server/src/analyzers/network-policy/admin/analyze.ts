@@ -35,20 +35,20 @@ const VALIDATORS = { ClusterNetworkPolicy, AdminNetworkPolicy, BaselineAdminNetw
 export function analyzeAdminPolicy(object: KubernetesObject, { version }: CheckContext): Finding[] {
   const kind = adminKindOf(object)
   const schema = schemaOfKind('network-policy', version, kind)
-  const structure = findStructureProblems(object.root, VALIDATORS[kind], schema)
+  const structureProblems = findStructureProblems(object.root, VALIDATORS[kind], schema)
   const isReadable = object.document.problems.length === 0
   const metadata = readObjectMeta(createReader(object.root, object.path))
   const metadataErrors = validateObjectMeta(metadata, { name: subdomainName, namespaced: false, version })
-  const invalid = [
+  const validationFindings = [
     ...metadataErrors.map(error => objectMetaFinding(error, kind)),
     ...constraintFindings(object, schema, RULES),
   ]
   return [
     ...typeHeaderFindings(object, { apiVersion: intendedApiVersion(object), kinds: [kind], former: {} }),
-    ...structure
+    ...structureProblems
       .flatMap(problem => structureFindings(object, problem, schema, findMisplacedAdminKey))
       .map(finding => withPortFix(object, finding)),
-    ...(isReadable ? invalid.filter(createDecodableFilter(structure, object)) : []),
+    ...(isReadable ? validationFindings.filter(createDecodableFilter(structureProblems, object)) : []),
   ]
 }
 

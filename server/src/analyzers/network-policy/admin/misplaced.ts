@@ -35,26 +35,26 @@ function findMisplacedInPeer(object: KubernetesObject, path: Path, key: string):
     return { advice: 'Only egress rules can match addresses, with "networks".', fixes: [] }
   if (key !== 'namespaceSelector' && key !== 'podSelector') return undefined
   const parent = path.slice(0, -1)
-  const at = [...object.path, ...parent]
+  const peerPath = [...object.path, ...parent]
   const has = (field: string) => !isFieldUnset(object, path, field)
   if (has('pods')) return undefined
   if (!has('podSelector')) {
-    const changes: Change[] = [{ op: 'rename', path: [...at, key], to: 'namespaces' }]
+    const changes: Change[] = [{ op: 'rename', path: [...peerPath, key], to: 'namespaces' }]
     const fixes = has('namespaces') ? [] : [{ title: 'Rename to "namespaces"', preferred: true, changes }]
     return { advice: 'Use "namespaces".', fixes }
   }
   // In a NetworkPolicy, a podSelector alone means the policy's own namespace.
-  const written = ['namespaceSelector', 'podSelector'].filter(has)
+  const selectorKeys = ['namespaceSelector', 'podSelector'].filter(has)
   const value = {
     namespaceSelector: {},
-    ...Object.fromEntries(written.map(field => [field, jsonAtPath(object, [...parent, field])])),
+    ...Object.fromEntries(selectorKeys.map(field => [field, jsonAtPath(object, [...parent, field])])),
   }
   const fix: FixPlan = {
     title: `Move into "pods"${has('namespaceSelector') ? '' : ' (in all namespaces)'}`,
     preferred: key === 'namespaceSelector',
     changes: [
-      ...written.map((field): Change => ({ op: 'remove', path: [...at, field] })),
-      { op: 'insert', path: at, key: 'pods', value },
+      ...selectorKeys.map((field): Change => ({ op: 'remove', path: [...peerPath, field] })),
+      { op: 'insert', path: peerPath, key: 'pods', value },
     ],
   }
   return { advice: 'It belongs in "pods".', fixes: has('namespaces') || canDifferFromText(object) ? [] : [fix] }

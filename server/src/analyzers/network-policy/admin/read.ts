@@ -20,32 +20,41 @@ import {
 
 type Nodes = ManifestCluster['nodes']
 
+/**
+ * Reads a cluster-wide admin policy into the NetworkPolicy model. `extension` has the fields that a NetworkPolicy
+ * lacks. Its `when` makes a policy without a subject select no pods, unless a template may fill in the subject.
+ */
 export function readAdminPolicy({ root, path, kind, document }: KubernetesObject, nodes: Nodes): NetworkPolicy {
   const object = createReader(root, path)
   const spec = object.struct('spec') ?? createReader(undefined, [...path, 'spec'])
   const subject = spec.struct('subject') ?? createReader(undefined, [...spec.path, 'subject'])
-  const pods = readPods(subject)
+  const subjectSelectors = readPods(subject)
   const [ingress = [], egress = []] = (['Ingress', 'Egress'] as const).map(direction =>
     spec.structs(direction.toLowerCase()).map((rule, index) => readRule(rule, direction, index, nodes)),
   )
   const isBaseline = kind === 'BaselineAdminNetworkPolicy' || spec.text('tier') === 'Baseline'
   const priority = spec.int32('priority')
-  const open = document.problems.length > 0 || object.incomplete() || spec.incomplete()
+  const mayHaveMoreRules = document.problems.length > 0 || object.incomplete() || spec.incomplete()
   return {
     path,
     metadata: readObjectMeta(object),
-    podSelector: pods?.podSelector ?? createEmptySelector(subject.path),
+    podSelector: subjectSelectors?.podSelector ?? createEmptySelector(subject.path),
     podSelectorGiven: true,
     policyTypes: [],
     ingress,
     egress,
-    open,
-    incomplete: open || !pods || [...Object.values(pods), ...ingress, ...egress].some(part => part.incomplete),
+    open: mayHaveMoreRules,
+    incomplete:
+      mayHaveMoreRules ||
+      !subjectSelectors ||
+      [...Object.values(subjectSelectors), ...ingress, ...egress].some(part => part.incomplete),
     extension: {
       tier: isBaseline ? 'Baseline' : 'Admin',
       priority,
-      namespaceSelector: pods?.namespaceSelector,
-      when: pods !== undefined || (subject.incomplete() || spec.incomplete() ? dependsOnTemplate(false) : false),
+      namespaceSelector: subjectSelectors?.namespaceSelector,
+      when:
+        subjectSelectors !== undefined ||
+        (subject.incomplete() || spec.incomplete() ? dependsOnTemplate(false) : false),
       isolates: [],
     },
   }
@@ -57,10 +66,10 @@ export function readAdminPolicy({ root, path, kind, document }: KubernetesObject
  */
 function readPods(reader: StructReader): Record<'podSelector' | 'namespaceSelector', LabelSelector> | undefined {
   const [pods, namespaces] = [reader.struct('pods'), reader.struct('namespaces')]
-  const written = pods ?? namespaces
-  if (!written) return undefined
+  const selectorField = pods ?? namespaces
+  if (!selectorField) return undefined
   const read = (selector: StructReader | undefined) =>
-    selector ? readLabelSelector(selector) : createEmptySelector(written.path, pods?.incomplete())
+    selector ? readLabelSelector(selector) : createEmptySelector(selectorField.path, pods?.incomplete())
   return {
     podSelector: read(pods?.struct('podSelector')),
     namespaceSelector: read(pods ? pods.struct('namespaceSelector') : namespaces),
@@ -69,43 +78,60 @@ function readPods(reader: StructReader): Record<'podSelector' | 'namespaceSelect
 
 const ACTIONS: Readonly<Record<string, Action>> = { Accept: 'Accept', Allow: 'Accept', Deny: 'Deny', Pass: 'Pass' }
 
+/**
+ * Reads one rule of an admin policy. A rule with an invalid action never matches (`when` is false). A templated action
+ * counts as a Deny that may match.
+ */
 function readRule(reader: StructReader, direction: Direction, index: number, nodes: Nodes): NetworkPolicyRule {
-  const [written, name] = [reader.text('action'), reader.text('name')]
-  const action = Object.hasOwn(ACTIONS, written) ? ACTIONS[written] : undefined
-  const listed = reader.structs(direction === 'Ingress' ? 'from' : 'to')
-  const peers = listed.flatMap((peer, i) => readPeers(peer, i, action, nodes))
+  const [actionText, name] = [reader.text('action'), reader.text('name')]
+  const action = Object.hasOwn(ACTIONS, actionText) ? ACTIONS[actionText] : undefined
+  const peerReaders = reader.structs(direction === 'Ingress' ? 'from' : 'to')
+  const peers = peerReaders.flatMap((peer, i) => readPeers(peer, i, action, nodes))
   const ports = [...reader.structs('protocols').map(readProtocol), ...reader.structs('ports').map(readPort)]
-  const open = reader.incomplete()
+  const mayHaveMoreItems = reader.incomplete()
   return {
-    ...{ direction, index, path: reader.path, peers, peersGiven: true, ports, portsGiven: ports.length > 0, open },
-    incomplete: open || [...peers, ...ports].some(part => part.incomplete),
-    ...(action ? { action } : { action: 'Deny', when: hasPlaceholder(written) && dependsOnTemplate(false) }),
+    ...{
+      direction,
+      index,
+      path: reader.path,
+      peers,
+      peersGiven: true,
+      ports,
+      portsGiven: ports.length > 0,
+      open: mayHaveMoreItems,
+    },
+    incomplete: mayHaveMoreItems || [...peers, ...ports].some(part => part.incomplete),
+    ...(action ? { action } : { action: 'Deny', when: hasPlaceholder(actionText) && dependsOnTemplate(false) }),
     ...(name !== '' && { label: `rule ${index + 1} ${quoteValue(name)}` }),
-    noMatch: peers.length === 0 && !open ? 'has no peers' : undefined,
+    noMatch: peers.length === 0 && !mayHaveMoreItems ? 'has no peers' : undefined,
   }
 }
 
 /** Reads one item of `from` or `to`. Each network and each domain name becomes a separate peer. */
 function readPeers(reader: StructReader, index: number, action: Action | undefined, nodes: Nodes): Peer[] {
   const at = (key: string, i: number) => ({ index, path: [...reader.path, key, i] })
-  const [pods, ofNodes] = [readPods(reader), reader.struct('nodes')]
+  const [pods, nodeSelector] = [readPods(reader), reader.struct('nodes')]
   const networks = reader.texts('networks').map((cidr, i) => {
     const place = at('networks', i)
     return createPeer({ ...place, ipBlock: { path: place.path, cidr, except: [], incomplete: hasPlaceholder(cidr) } })
   })
-  const domains = reader.texts('domainNames').map((written, i) =>
+  const domains = reader.texts('domainNames').map((domainName, i) =>
     createPeer({
       ...at('domainNames', i),
       // The wildcard matches one or more labels.
-      target: { type: 'domain', written, pattern: written.startsWith('*.') ? `*${written}` : written },
+      target: {
+        type: 'domain',
+        written: domainName,
+        pattern: domainName.startsWith('*.') ? `*${domainName}` : domainName,
+      },
       when: action === 'Accept' || holdsOnlyIf('the network plugin', `the plugin supports domainNames with ${action}`),
     }),
   )
   const peerBase = { index, path: reader.path, incomplete: reader.incomplete() }
   if (pods) return [createPeer({ ...peerBase, ...pods })]
-  if (ofNodes) return [createPeer({ ...peerBase, target: nodesTarget(readLabelSelector(ofNodes), nodes) })]
-  const listed = [...networks, ...domains]
-  return listed.length === 0 || peerBase.incomplete ? [...listed, createPeer(peerBase)] : listed
+  if (nodeSelector) return [createPeer({ ...peerBase, target: nodesTarget(readLabelSelector(nodeSelector), nodes) })]
+  const addressPeers = [...networks, ...domains]
+  return addressPeers.length === 0 || peerBase.incomplete ? [...addressPeers, createPeer(peerBase)] : addressPeers
 }
 
 function nodesTarget(selector: LabelSelector, nodes: Nodes): NonNullable<Peer['target']> {

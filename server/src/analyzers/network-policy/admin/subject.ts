@@ -7,7 +7,7 @@ import { isOtherPolicy, type PolicyContext } from '../policy-context.ts'
 export const findCheckedPolicy = (context: PolicyContext): IndexedPolicy | undefined =>
   context.policy.incomplete || !isFinalObject(context.object)
     ? undefined
-    : context.index.ofOtherKinds.find(indexed => !isOtherPolicy(context, indexed))
+    : context.index.adminAndCiliumPolicies.find(indexed => !isOtherPolicy(context, indexed))
 
 export const policySelectorAsPeer = ({ path, podSelector, extension }: NetworkPolicy): Peer =>
   createPeer({ index: 0, path, podSelector, namespaceSelector: extension?.namespaceSelector })

@@ -38,20 +38,23 @@ export function formatRequestWithLabels(
   return `No file shows the labels of ${listAnd(titles)}. Name the pods by their labels, as in "${request}"`
 }
 
+/**
+ * Returns a copy of the connection with guessed labels on the client (side "egress"), the server ("ingress"), or both.
+ */
 function withSuggestedLabels(
-  needed: NeededConnection,
+  connection: NeededConnection,
   sides: readonly TrafficSide[],
   evaluator: Evaluator,
 ): NeededConnection {
-  const suggested = { ...needed }
+  const labeledConnection = { ...connection }
   for (const side of sides) {
-    const pod = needed[ENDS[side].selectedEnd]
+    const pod = connection[ENDS[side].selectedEnd]
     if (pod.type === 'address') continue
     const labels = suggestLabels(pod, evaluator)
     const title = formatNamespacedName(pod.namespace, `(${formatLabels(labels)})`)
-    suggested[ENDS[side].selectedEnd] = { ...pod, title, labels, unknown: false }
+    labeledConnection[ENDS[side].selectedEnd] = { ...pod, title, labels, unknown: false }
   }
-  return suggested
+  return labeledConnection
 }
 
 /**

@@ -17,24 +17,25 @@ import type { DenyingSide } from './sides.ts'
 import type { EditContext } from './writer.ts'
 
 /**
- * Lists candidate edits that correct a mistake, such as a label typo, on at least one side. A side without a mistake
- * needs an addition instead, so the result is then empty unless `canAdd` is set.
+ * Lists edits that allow a connection by correcting a mistake, such as a label typo. `sides` are the client's egress,
+ * the server's ingress, or both. A side without a mistake needs an added port, peer or rule, so the result is then
+ * empty unless `canAdd` is set.
  */
 export function listCorrectingCandidateEdits(
-  needed: NeededConnection,
+  connection: NeededConnection,
   sides: readonly DenyingSide[],
   context: EditContext,
   canAdd: boolean,
 ): CandidateEdit[] {
   const correctionsOfSides = sides.map(side => findSideCorrection(side, context))
   const corrections = correctionsOfSides.flatMap(correction => correction ?? [])
-  const otherSides = sides.filter((_, index) => !correctionsOfSides[index])
-  if (corrections.length === 0 || (otherSides.length > 0 && !canAdd)) return []
+  const uncorrectedSides = sides.filter((_, index) => !correctionsOfSides[index])
+  if (corrections.length === 0 || (uncorrectedSides.length > 0 && !canAdd)) return []
   const additions =
-    otherSides.length > 0
+    uncorrectedSides.length > 0
       ? joinSides(
-          needed,
-          otherSides.map(side => listExactEdits(side, context)),
+          connection,
+          uncorrectedSides.map(side => listExactEdits(side, context)),
         )
       : [undefined]
   return additions.map(addition => ({
@@ -66,34 +67,41 @@ export function listCandidateEditsInLists(
 
 /** Lists the candidate edits that allow the connection by adding a port, peer, rule or policy on each denying side. */
 export function listConnectionCandidateEdits(
-  needed: NeededConnection,
+  connection: NeededConnection,
   sides: readonly DenyingSide[],
   context: EditContext,
 ): CandidateEdit[] {
-  if (sides.some(({ peer }) => lacksLabels(peer))) return usualCandidateEdits(needed, sides, context)
+  if (sides.some(({ peer }) => lacksLabels(peer))) return listPreferredEdits(connection, sides, context)
   const editsOfSides = sides.map(side => listSideEdits(side, context))
-  const narrowCandidateEdits = joinSides(needed, editsOfSides)
-  // A dns rule opens more than the request, but no narrower edit works. So the edits are offered both with and without
-  // `isUsual`.
+  const narrowCandidateEdits = joinSides(connection, editsOfSides)
+  // A dns rule opens more than the request, but no narrower edit works. So the edits are also offered as ordinary
+  // edits, which remain if the user asks for an exact edit.
   if (context.evaluator.index.isCilium && sides.some(side => writeDnsLookupRules(side, context).length > 0))
-    return [...usualCandidateEdits(needed, sides, context), ...narrowCandidateEdits]
+    return [...listPreferredEdits(connection, sides, context), ...narrowCandidateEdits]
   return narrowCandidateEdits
 }
 
-/** Lists candidate edits that also allow DNS. The DNS rule goes next to the new egress rule, if there is one. */
+/**
+ * Lists alternative policy edits that allow a denied connection and also the client's blocked DNS lookups.
+ * `denyingSides` are the client's egress, the server's ingress, or both. `dnsEgress.selectedEnd` is the client.
+ */
 export function listCandidateEditsWithDns(
-  needed: NeededConnection,
-  sides: readonly DenyingSide[],
-  dns: DenyingSide,
+  connection: NeededConnection,
+  denyingSides: readonly DenyingSide[],
+  dnsEgress: DenyingSide,
   context: EditContext,
 ): CandidateEdit[] {
-  if (!sides.some(({ side }) => side === 'egress'))
-    return usualCandidateEdits(needed, sides, context).map(candidateEdit => withDnsEdit(candidateEdit, dns, context))
-  const sidesWithDns = sides.map(side => ({ ...side, addsDns: side.side === 'egress' }))
-  return usualCandidateEdits(needed, sidesWithDns, context).map(candidateEdit => ({
+  // If only ingress denies the connection, DNS needs a separate edit of the client's policies.
+  if (!denyingSides.some(({ side }) => side === 'egress'))
+    return listPreferredEdits(connection, denyingSides, context).map(candidateEdit =>
+      withDnsEdit(candidateEdit, dnsEgress, context),
+    )
+  // The DNS rule goes next to the new egress rule. The title mentions it, so it is not reported as a side effect.
+  const sidesWithDns = denyingSides.map(side => ({ ...side, addsDns: side.side === 'egress' }))
+  return listPreferredEdits(connection, sidesWithDns, context).map(candidateEdit => ({
     ...candidateEdit,
-    title: `${candidateEdit.title}. Also allow DNS for ${dns.selectedEnd.title}`,
-    isConnectionStated: onlyOpensDns,
+    title: `${candidateEdit.title}. Also allow DNS for ${dnsEgress.selectedEnd.title}`,
+    isConnectionInTitle: onlyOpensDns,
   }))
 }
 
@@ -104,7 +112,7 @@ export function withDnsEdit(candidateEdit: CandidateEdit, dns: DenyingSide, cont
     ...candidateEdit,
     title: `${candidateEdit.title}. Also allow DNS for ${dns.selectedEnd.title} in ${formatPlaces(dnsEdits)}`,
     edits: [...candidateEdit.edits, ...dnsEdits.map(({ edit }) => edit)],
-    isConnectionStated: onlyOpensDns,
+    isConnectionInTitle: onlyOpensDns,
   }
 }
 
@@ -112,16 +120,16 @@ const onlyOpensDns = ({ side, before, after, workload }: ConnectionChange): bool
   side === 'egress' && !workload && before.length === 0 && after.every(({ first, last }) => first === 53 && last === 53)
 
 /**
- * Lists candidate edits marked `isUsual`. These are not ranked by how much they open, so none may open more than its
+ * Lists candidate edits marked `isConventional`. These are not ranked by how much they open, so none may open more than its
  * title says.
  */
-function usualCandidateEdits(
+function listPreferredEdits(
   needed: NeededConnection,
   sides: readonly DenyingSide[],
   context: EditContext,
 ): CandidateEdit[] {
   const editsOfSides = sides.map(side => listExactEdits(side, context))
-  return joinSides(needed, editsOfSides).map(candidateEdit => ({ ...candidateEdit, isUsual: true }))
+  return joinSides(needed, editsOfSides).map(candidateEdit => ({ ...candidateEdit, isConventional: true }))
 }
 
 /**

@@ -30,13 +30,13 @@ export const dialedDnsName = ({ side, peer }: DenyingSide): string | undefined =
  * policy's selectors. Returns undefined if the address is unknown, so that only a rule for all peers can match.
  */
 export function writeCiliumPeers(
-  denying: DenyingSide,
+  denyingSide: DenyingSide,
   homeNamespace: string | undefined,
   cluster: ManifestCluster,
 ): PeerList | undefined {
-  const { side, peer } = denying
+  const { side, peer } = denyingSide
   const listOf = (name: string, items: Json[]): PeerList => ({ key: ENDS[side].peer + name, items })
-  const matchName = dialedDnsName(denying)
+  const matchName = dialedDnsName(denyingSide)
   if (matchName !== undefined) return listOf('FQDNs', [{ matchName }])
   const entities = entitiesOf(peer)
   if (entities.length > 0) return listOf('Entities', entities)

@@ -23,14 +23,18 @@ import { writePodSelector } from './selectors.ts'
 import type { DenyingSide } from './sides.ts'
 import { type EditContext, isOnlyForPeer, isOnlyForPorts, type PolicyWriter } from './writer.ts'
 
-export function createCiliumWriter(denying: DenyingSide, context: EditContext): PolicyWriter {
-  const { side, selectedEnd, ports, mayBeApart, addsDns } = denying
-  const lookupRules = writeDnsLookupRules(denying, context)
-  const lacksOnlyLookup = lookupRules.length > 0 && hasRuleForName(denying, context)
+/**
+ * Creates the functions that allow a denied ingress or egress in Cilium's syntax: by adding ports or a peer to a rule,
+ * by adding a rule, or with a new policy. `lookupRules` are the dns rules that a toFQDNs peer still needs.
+ */
+export function createCiliumWriter(denyingSide: DenyingSide, context: EditContext): PolicyWriter {
+  const { side, selectedEnd: selectedPod, ports, mayDifferInNamespace, addsDns } = denyingSide
+  const lookupRules = writeDnsLookupRules(denyingSide, context)
+  const lacksOnlyLookup = lookupRules.length > 0 && hasRuleForName(denyingSide, context)
 
   function peersIn(namespace: string): PeerList | undefined {
-    const homeNamespace = namespace === CLUSTER_WIDE || mayBeApart ? undefined : selectedEnd.namespace
-    return writeCiliumPeers(denying, homeNamespace, context.cluster)
+    const homeNamespace = namespace === CLUSTER_WIDE || mayDifferInNamespace ? undefined : selectedPod.namespace
+    return writeCiliumPeers(denyingSide, homeNamespace, context.cluster)
   }
 
   function newRulesIn(namespace: string): Json[] {
@@ -51,7 +55,7 @@ export function createCiliumWriter(denying: DenyingSide, context: EditContext): 
     kind: 'CiliumNetworkPolicy',
     addPorts: indexed =>
       extendableRules(indexed)
-        .filter(rule => isOnlyForPeer(rule, indexed, denying) && !hasNamePattern(rule))
+        .filter(rule => isOnlyForPeer(rule, indexed, denyingSide) && !hasNamePattern(rule))
         .map(rule => appendAll([...rule.path, 'toPorts', 0, 'ports'], ports.map(writeCiliumPort))),
     addPeer: indexed =>
       extendableRules(indexed)
@@ -60,7 +64,7 @@ export function createCiliumWriter(denying: DenyingSide, context: EditContext): 
     addRule: indexed => addCiliumRules(indexed, side, newRulesIn(indexed.namespace)),
     writeSpec: pods => ({
       endpointSelector: writePodSelector(withoutDroppedLabels(pods)),
-      [side]: newRulesIn(selectedEnd.namespace),
+      [side]: newRulesIn(selectedPod.namespace),
     }),
   }
 }
@@ -106,11 +110,11 @@ export function addCiliumRules(
  * Writes the dns rule that a toFQDNs peer needs, unless an existing dns rule covers the name. toFQDNs only matches
  * addresses that Cilium has learned through a dns rule.
  */
-export function writeDnsLookupRules(denying: DenyingSide, context: EditContext): Json[] {
-  const name = dialedDnsName(denying)
+export function writeDnsLookupRules(denyingSide: DenyingSide, context: EditContext): Json[] {
+  const name = dialedDnsName(denyingSide)
   if (name === undefined) return []
   const patterns = context.evaluator
-    .policies('egress', denying.selectedEnd)
+    .policies('egress', denyingSide.selectedEnd)
     .flatMap(({ indexed, selects }) => (selects === true ? dnsLookupsOfPolicy(indexed) : []))
   if (patterns.some(pattern => matchDomainPattern(pattern, name) === true)) return []
   // The first dns rule of a pod blocks every lookup that it does not match.

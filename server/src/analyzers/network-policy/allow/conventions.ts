@@ -57,7 +57,7 @@ function chooseLabelsLike(
   selectors: readonly LabelSelector[],
   pod: PodEndpoint,
   cluster: ManifestCluster,
-  required: Labels = new Map(),
+  requiredLabels: Labels = new Map(),
 ): PodChoice {
   const isSuitable = ({ matchLabels, matchExpressions, incomplete }: LabelSelector) =>
     !incomplete &&
@@ -65,29 +65,32 @@ function chooseLabelsLike(
     matchLabels.size > 0 &&
     !hasVersionLabel(matchLabels) &&
     hasAllLabels(pod.labels, matchLabels) &&
-    hasAllLabels(matchLabels, required) &&
+    hasAllLabels(matchLabels, requiredLabels) &&
     cluster
       .workloadsIn(pod.namespace)
       .every(workload => workload === pod.workload || !hasAllLabels(workload.labels, matchLabels))
   const selector = isWholeWorkload(pod) ? selectors.find(isSuitable) : undefined
-  return selector ? { labels: selector.matchLabels, absentKeys: [] } : choosePodLabels(pod, cluster, required)
+  return selector ? { labels: selector.matchLabels, absentKeys: [] } : choosePodLabels(pod, cluster, requiredLabels)
 }
 
-/** Writes the ports of a new rule: by name if the neighbors use the name, and without TCP if they all omit it. */
-export function writePortsLikeNeighbors(denying: DenyingSide, context: EditContext): Json[] {
-  const neighbors =
-    listNeighbors(denying, context)
+/**
+ * Writes the ports of a new rule in the style of nearby policies: by name if they use that name, and without "protocol:
+ * TCP" if they all omit it.
+ */
+export function writePortsLikeNeighbors(denyingSide: DenyingSide, context: EditContext): Json[] {
+  const existingPorts =
+    listNeighbors(denyingSide, context)
       .map(listWrittenPorts)
       .find(({ length }) => length > 0) ?? []
-  const tcpPorts = neighbors.filter(port => protocolOfPort(port) === 'TCP')
+  const tcpPorts = existingPorts.filter(port => protocolOfPort(port) === 'TCP')
   const omitsTcp =
     tcpPorts.length > 0 &&
     tcpPorts.every(({ protocol }) => protocol === undefined) &&
-    denying.ports.every(({ protocol }) => protocol === 'TCP')
-  return denying.ports.map(needed => {
-    const name = findPortName(needed, denying)
-    const port = name && neighbors.some(neighbor => neighbor.port === name) ? name : needed.port
-    return { ...(!omitsTcp && { protocol: needed.protocol }), port }
+    denyingSide.ports.every(({ protocol }) => protocol === 'TCP')
+  return denyingSide.ports.map(neededPort => {
+    const name = findPortName(neededPort, denyingSide)
+    const port = name && existingPorts.some(existingPort => existingPort.port === name) ? name : neededPort.port
+    return { ...(!omitsTcp && { protocol: neededPort.protocol }), port }
   })
 }
 

@@ -32,23 +32,23 @@ export interface SideCorrection extends SideEdit {
  * Finds a correction to a rule, or else to a policy's podSelector, after which one end's policies allow the connection.
  */
 export function findSideCorrection(
-  denying: DenyingSide,
+  denyingSide: DenyingSide,
   { evaluator, cluster }: EditContext,
 ): SideCorrection | undefined {
   const context = createContextOfEvaluator(evaluator, cluster)
-  const { side, selectedEnd } = denying
-  const selecting = evaluator
-    .policies(side, selectedEnd)
+  const { side, selectedEnd: selectedPod } = denyingSide
+  const selectingPolicies = evaluator
+    .policies(side, selectedPod)
     .flatMap(({ indexed, selects }) => (selects === true ? indexed : []))
-  const inCluster = ({ policy, object }: IndexedPolicy) => ({ ...context, policy, object })
-  for (const indexed of selecting) {
-    const correction = correctRule(denying, indexed, inCluster(indexed))
+  const contextForPolicy = ({ policy, object }: IndexedPolicy) => ({ ...context, policy, object })
+  for (const indexed of selectingPolicies) {
+    const correction = correctRule(denyingSide, indexed, contextForPolicy(indexed))
     if (correction) return correction
   }
-  for (const indexed of evaluator.index.inNamespace(selectedEnd.namespace)) {
-    const correction = selecting.includes(indexed)
+  for (const indexed of evaluator.index.inNamespace(selectedPod.namespace)) {
+    const correction = selectingPolicies.includes(indexed)
       ? undefined
-      : correctPolicySelector(denying, indexed, inCluster(indexed))
+      : correctPolicySelector(denyingSide, indexed, contextForPolicy(indexed))
     if (correction) return correction
   }
   return undefined
@@ -59,15 +59,15 @@ export function findSideCorrection(
  * or ports.
  */
 function correctRule(
-  denying: DenyingSide,
+  denyingSide: DenyingSide,
   indexed: IndexedPolicy,
   context: PolicyInCluster,
 ): SideCorrection | undefined {
-  const { side, selectedEnd, peer, ports } = denying
-  const ends = { otherEnd: peer, destination: side === 'egress' ? peer : selectedEnd }
+  const { side, selectedEnd: selectedPod, peer, ports } = denyingSide
+  const ends = { otherEnd: peer, destination: side === 'egress' ? peer : selectedPod }
   const corrections = indexed.policy[side]
     .flatMap(rule => ports.map(port => findRuleCorrections(rule, { ...ends, port }, context)))
-    .find(ofRule => haveEvidence(ofRule, ['warning', 'connection']))
+    .find(ruleCorrections => haveEvidence(ruleCorrections, ['warning', 'connection']))
   if (!corrections) return undefined
   const place = `NetworkPolicy ${indexed.title}`
   return {
@@ -75,7 +75,9 @@ function correctRule(
     title: `Change ${listAnd(corrections.map(({ written, meant }) => `${written} to ${meant}`))} in ${place}`,
     reason: corrections.map(describeMistake).join('. '),
     edit: { object: indexed.object, changes: corrections.map(({ change }) => change) },
-    mayClose: closed => isWithUnseenPods(closed) || corrections.some(correction => closesOnlyPort(closed, correction)),
+    mayClose: closedConnection =>
+      isWithUnseenPods(closedConnection) ||
+      corrections.some(correction => closesOnlyPort(closedConnection, correction)),
   }
 }
 

@@ -27,6 +27,7 @@ import type { DenyingSide } from './sides.ts'
 import { ENDS, findDenyingSides } from './sides.ts'
 import type { EditContext } from './writer.ts'
 
+/** Finds the first requested connection that network policies deny, with the edits that could allow it. */
 export function findConnectionDenial(
   objects: readonly KubernetesObject[],
   context: ExplainContext,
@@ -35,15 +36,15 @@ export function findConnectionDenial(
   const { cluster } = context
   const evaluator = createEvaluatorForObjects(objects, context)
   const places = indexPolicyPlaces(objects, object => readNetworkPolicyObject(object, context))
-  for (const needed of listNeededConnections(requests, cluster, places)) {
+  for (const connection of listNeededConnections(requests, cluster, places)) {
     // Skip a misspelled name: the answer already suggests the correction, and a typo must not open a whole namespace.
-    if (findUnknownEnds(needed.request, needed, cluster).some(({ isMistake }) => isMistake)) continue
-    const denial = findDenial(needed, { evaluator, cluster })
+    if (findUnknownEnds(connection.request, connection, cluster).some(({ isMistake }) => isMistake)) continue
+    const denial = findDenial(connection, { evaluator, cluster })
     if (denial)
       return {
-        key: JSON.stringify(needed.request),
-        requests: [needed.request],
-        sides: findDenyingSides(needed, evaluator).map(toDeniedSide),
+        key: JSON.stringify(connection.request),
+        requests: [connection.request],
+        sides: findDenyingSides(connection, evaluator).map(toDeniedSide),
         ...denial,
       }
   }
@@ -51,38 +52,40 @@ export function findConnectionDenial(
 }
 
 /**
- * Collects the candidate edits for one connection, corrections first. Returns undefined if no side denies the
- * connection.
+ * Collects the edits that could allow one connection, typo corrections first. `reason` is shown if no edit works.
+ * Returns undefined if neither the client's egress nor the server's ingress denies the connection.
  */
 function findDenial(
-  needed: NeededConnection,
+  connection: NeededConnection,
   context: EditContext,
 ): Pick<Denial, 'candidateEdits' | 'reason'> | undefined {
   const { evaluator } = context
-  const sides = findDenyingSides(needed, evaluator)
-  const refusal = describeDenyingRule(sides, ['Admin', 'NetworkPolicy']) ?? whySelectedEndIsUnknown(needed, evaluator)
+  const denyingSides = findDenyingSides(connection, evaluator)
+  const refusal =
+    describeDenyingRule(denyingSides, ['Admin', 'NetworkPolicy']) ?? whySelectedEndIsUnknown(connection, evaluator)
   if (refusal !== undefined) return { candidateEdits: [], reason: refusal }
-  if (sides.length === 0) return undefined
-  const missingFact = whyRuleIsUnwritable(needed, sides)
-  const dns = findMissingDns(needed, sides, context)
-  const corrections = listCorrectingCandidateEdits(needed, sides, context, missingFact === undefined).map(
+  if (denyingSides.length === 0) return undefined
+  const missingFact = whyRuleIsUnwritable(connection, denyingSides)
+  const blockedDnsEgress = findMissingDns(connection, denyingSides, context)
+  const corrections = listCorrectingCandidateEdits(connection, denyingSides, context, missingFact === undefined).map(
     candidateEdit =>
-      dns && !editsPolicyWithDns(candidateEdit, dns, context)
-        ? withDnsEdit(candidateEdit, dns, context)
+      blockedDnsEgress && !editsPolicyWithDns(candidateEdit, blockedDnsEgress, context)
+        ? withDnsEdit(candidateEdit, blockedDnsEgress, context)
         : candidateEdit,
   )
   if (missingFact !== undefined) return { candidateEdits: corrections, reason: missingFact }
   // Without the labels of a peer, there is no exact edit.
-  const unlabeledSides = SIDES.filter(side => lacksLabels(needed[ENDS[side].selectedEnd]))
-  const whyInexact = unlabeledSides.length > 0 ? formatRequestWithLabels(needed, unlabeledSides, evaluator) : undefined
+  const unlabeledSides = SIDES.filter(side => lacksLabels(connection[ENDS[side].selectedEnd]))
+  const whyInexact =
+    unlabeledSides.length > 0 ? formatRequestWithLabels(connection, unlabeledSides, evaluator) : undefined
   return {
     candidateEdits: [
       ...corrections,
-      ...(dns ? listCandidateEditsWithDns(needed, sides, dns, context) : []),
-      ...listConnectionCandidateEdits(needed, sides, context),
-      ...listCandidateEditsInLists(needed, sides, context),
+      ...(blockedDnsEgress ? listCandidateEditsWithDns(connection, denyingSides, blockedDnsEgress, context) : []),
+      ...listConnectionCandidateEdits(connection, denyingSides, context),
+      ...listCandidateEditsInLists(connection, denyingSides, context),
     ],
-    reason: describeDenyingRule(sides, ['Baseline']) ?? whyInexact,
+    reason: describeDenyingRule(denyingSides, ['Baseline']) ?? whyInexact,
   }
 }
 

@@ -13,24 +13,28 @@ import { hasAllLabels, lacksLabels, type PodChoice, writePodSelector, writeSingl
 import { type DenyingSide, ENDS } from './sides.ts'
 import { type EditContext, isOnlyForPeer, isOnlyForPorts, type PolicyWriter } from './writer.ts'
 
-export function createKubernetesWriter(denying: DenyingSide, context: EditContext): PolicyWriter {
-  const { side, selectedEnd, ports, addsDns } = denying
+/**
+ * Creates the functions that allow a denied ingress or egress in NetworkPolicy syntax: by adding ports or a peer to a
+ * rule, by adding a rule, or with a new policy. `addPorts` and `addPeer` return one alternative per suitable rule.
+ */
+export function createKubernetesWriter(denyingSide: DenyingSide, context: EditContext): PolicyWriter {
+  const { side, selectedEnd: selectedPod, ports, addsDns } = denyingSide
   const direction = directionOfSide(side)
   const isolatingObjects = context.evaluator
-    .policies(side, selectedEnd)
+    .policies(side, selectedPod)
     .flatMap(({ indexed, isolates }) => (isolates ? indexed.object : []))
-  const addedLabels = new Map(isolatingObjects.flatMap(object => [...labelsAddedToSelectors(object)]))
-  const peer = writePeer(denying, context, addedLabels)
-  const writtenPorts = writePortsLikeNeighbors(denying, context)
+  const kustomizeLabels = new Map(isolatingObjects.flatMap(object => [...labelsAddedToSelectors(object)]))
+  const peer = writePeer(denyingSide, context, kustomizeLabels)
+  const writtenPorts = writePortsLikeNeighbors(denyingSide, context)
   const newRule = { ...(peer && { [ENDS[side].peer]: [peer] }), ports: writtenPorts }
-  const newRules = addsDns ? [newRule, buildDnsRule(addedLabels)] : [newRule]
+  const newRules = addsDns ? [newRule, buildDnsRule(kustomizeLabels)] : [newRule]
   return {
     apiVersion: 'networking.k8s.io/v1',
     kind: 'NetworkPolicy',
     peers: peer && !addsDns ? [peer] : [],
     addPorts: indexed =>
       rulesForDirection(indexed.policy, direction)
-        .filter(rule => isOnlyForPeer(rule, indexed, denying))
+        .filter(rule => isOnlyForPeer(rule, indexed, denyingSide))
         .map(rule => writtenPorts.map(value => ({ op: 'append', path: [...rule.path, 'ports'], value }))),
     addPeer: ({ policy }) =>
       rulesForDirection(policy, direction)
@@ -46,11 +50,11 @@ export function createKubernetesWriter(denying: DenyingSide, context: EditContex
  * match.
  */
 function writePeer(denying: DenyingSide, context: EditContext, addedLabels: Labels): Json | undefined {
-  const { selectedEnd, peer, mayBeApart } = denying
+  const { selectedEnd, peer, mayDifferInNamespace } = denying
   if (peer.type === 'address') return peer.ip && { ipBlock: { cidr: writeSingleAddressCidr(peer.ip) } }
   if (peer.hostNetwork) return undefined
   const podSelector = writePeerSelector(peer, choosePeerLabels(peer, denying, context), addedLabels)
-  if (peer.namespace === selectedEnd.namespace && !mayBeApart) return { podSelector }
+  if (peer.namespace === selectedEnd.namespace && !mayDifferInNamespace) return { podSelector }
   const namespaceSelector = { matchLabels: { [NAMESPACE_NAME_LABEL]: peer.namespace } }
   return lacksLabels(peer) ? { namespaceSelector } : { namespaceSelector, podSelector }
 }

@@ -15,19 +15,24 @@ import type { SideEdit } from './side-edits.ts'
 import type { DenyingSide } from './sides.ts'
 import type { EditContext } from './writer.ts'
 
-/** Returns the edit for the first suitable rule in the NetworkPolicies that isolate the selected end. */
-export function findListedPeerEdit(denying: DenyingSide, context: EditContext): SideEdit | undefined {
-  const { side, selectedEnd, peer, ports } = denying
-  if (peer.type === 'address' || peer.hostNetwork || peer.isNamespaceUnknown !== selectedEnd.isNamespaceUnknown)
+/**
+ * Finds a NetworkPolicy rule that already opens the needed ports to a list of pods or namespaces, and returns an edit
+ * that adds the denied peer to that list. Cilium and admin policies (`extension`) are skipped.
+ */
+export function findListedPeerEdit(denyingSide: DenyingSide, context: EditContext): SideEdit | undefined {
+  const { side, selectedEnd: selectedPod, peer, ports } = denyingSide
+  if (peer.type === 'address' || peer.hostNetwork || peer.isNamespaceUnknown !== selectedPod.isNamespaceUnknown)
     return undefined
   const hasPorts = (rule: NetworkPolicyRule) =>
-    ports.every(({ protocol, port }) => opensPort(rule, protocol, port, side === 'egress' ? peer : selectedEnd))
-  const pods = choosePeerLabels(peer, denying, context)
-  for (const { indexed, selects } of context.evaluator.policies(side, selectedEnd)) {
+    ports.every(({ protocol, port }) => opensPort(rule, protocol, port, side === 'egress' ? peer : selectedPod))
+  const peerLabels = choosePeerLabels(peer, denyingSide, context)
+  for (const { indexed, selects } of context.evaluator.policies(side, selectedPod)) {
     if (selects !== true || indexed.policy.extension) continue
     for (const rule of indexed.policy[side].filter(hasPorts)) {
       const change =
-        peer.namespace === selectedEnd.namespace ? addPods(rule, peer, pods) : addNamespace(rule, peer, pods)
+        peer.namespace === selectedPod.namespace
+          ? addPods(rule, peer, peerLabels)
+          : addNamespace(rule, peer, peerLabels)
       const place = `the list of ${side} ${networkRuleLabel(rule)} of NetworkPolicy ${indexed.title}`
       if (change) return { place, edit: { object: indexed.object, changes: [change] } }
     }
@@ -56,21 +61,21 @@ function addPods(rule: NetworkPolicyRule, pod: PodEndpoint, pods: PodChoice): Ch
  * Adds the pod's namespace to a rule that lists namespaces, either in the values of an "In" expression or as separate
  * peers.
  */
-function addNamespace(rule: NetworkPolicyRule, pod: PodEndpoint, pods: PodChoice): Change | undefined {
+function addNamespace(rule: NetworkPolicyRule, pod: PodEndpoint, podLabels: PodChoice): Change | undefined {
   const admitsPod = ({ podSelector }: Peer) => !podSelector || selectsLabels(podSelector, pod.labels)
-  const [inValues] = rule.peers
+  const [expressionChange] = rule.peers
     .filter(admitsPod)
     .flatMap(({ namespaceSelector }) => addToValues(namespaceSelector, pod.namespaceLabels) ?? [])
-  const namedPeers = rule.peers.filter(({ namespaceSelector }) =>
+  const namespacePeers = rule.peers.filter(({ namespaceSelector }) =>
     namespaceSelector?.matchLabels.has(NAMESPACE_NAME_LABEL),
   )
-  if (inValues || !isList(namedPeers)) return inValues
+  if (expressionChange || !isList(namespacePeers)) return expressionChange
   const namespaceSelector = { matchLabels: { [NAMESPACE_NAME_LABEL]: pod.namespace } }
-  const listsWholeNamespaces = namedPeers.every(({ podSelector }) => !podSelector || selectsAll(podSelector))
-  if (listsWholeNamespaces || lacksLabels(pod)) return appendPeer(rule, namedPeers, { namespaceSelector })
-  return appendPeer(rule, namedPeers, {
+  const listsWholeNamespaces = namespacePeers.every(({ podSelector }) => !podSelector || selectsAll(podSelector))
+  if (listsWholeNamespaces || lacksLabels(pod)) return appendPeer(rule, namespacePeers, { namespaceSelector })
+  return appendPeer(rule, namespacePeers, {
     namespaceSelector,
-    podSelector: writePodSelector(pods),
+    podSelector: writePodSelector(podLabels),
   })
 }
 

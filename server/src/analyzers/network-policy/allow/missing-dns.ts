@@ -14,15 +14,15 @@ import type { DenyingSide } from './sides.ts'
 import type { EditContext } from './writer.ts'
 
 /**
- * Returns the client's egress to the cluster DNS as a further denying side, if DNS is denied and the connection needs
- * it.
+ * Checks whether the client needs DNS for this connection but cannot reach the cluster DNS. If so, returns that blocked
+ * egress, so that an edit can allow it too.
  */
 export function findMissingDns(
-  needed: NeededConnection,
+  connection: NeededConnection,
   sides: readonly DenyingSide[],
   context: EditContext,
 ): DenyingSide | undefined {
-  const { from, ports } = needed
+  const { from, ports } = connection
   if (from.type === 'address' || lacksLabels(from) || ports.some(({ port }) => port === 53)) return undefined
   const clusterContext = createContextOfEvaluator(context.evaluator, context.cluster)
   if (mayReachDns(from, 'UDP', clusterContext) || isDecidedElsewhere(from, 'Egress', clusterContext)) return undefined
@@ -32,9 +32,10 @@ export function findMissingDns(
   const egress = sides.find(({ side }) => side === 'egress')
   // The edit for a name in toFQDNs already has a dns rule.
   if (egress && context.evaluator.index.isCilium && writeDnsLookupRules(egress, context).length > 0) return undefined
-  const isNeeded = needed.isByName || isCalledInSettings(needed, context) || (egress && causesWarning(egress, context))
+  const isNeeded =
+    connection.isByName || isCalledInSettings(connection, context) || (egress && causesWarning(egress, context))
   if (!isNeeded) return undefined
-  const dns = { peer: DNS_POD, ports: DNS_PORTS, denials: [], isPeerNamespaceGiven: true, mayBeApart: false }
+  const dns = { peer: DNS_POD, ports: DNS_PORTS, denials: [], isPeerNamespaceGiven: true, mayDifferInNamespace: false }
   return { side: 'egress', selectedEnd: from, ...dns }
 }
 

@@ -31,7 +31,10 @@ export const DNS_PORTS: NeededPort[] = [
 
 export const formatNeededPort = ({ protocol, port }: NeededPort): string => `${protocol} ${port}`
 
-/** Resolves the ends and ports of the requested connections, in the most likely namespace. */
+/**
+ * Resolves each connection request to its client, server and pod ports; a Service's port becomes its targetPort. A name
+ * without a namespace is looked up in the most likely namespace. Port 0 means that the request has no port.
+ */
 export const listNeededConnections = (
   requests: readonly Request[],
   cluster: ManifestCluster,
@@ -42,9 +45,9 @@ export const listNeededConnections = (
     const connection = suggestConnections(request, cluster, places)[0]?.connection ?? request
     const { protocol = 'TCP', port = 0 } = connection
     const { from, to } = resolveEndpoints({ ...connection, protocol, port }, cluster)
-    const portsOfPods = dialedPorts(connection, to, cluster).map(dialed => {
-      const seen = resolveEndpoints({ ...connection, ...dialed }, cluster).connection
-      return { protocol: seen.protocol, port: seen.port }
+    const portsOfPods = dialedPorts(connection, to, cluster).map(dialedPort => {
+      const connectionAtPod = resolveEndpoints({ ...connection, ...dialedPort }, cluster).connection
+      return { protocol: connectionAtPod.protocol, port: connectionAtPod.port }
     })
     const ports = [...new Map(portsOfPods.map(podPort => [formatNeededPort(podPort), podPort])).values()]
     return { request, from, to, ports, isByName: namesServiceOrHost(connection, cluster) }
@@ -63,14 +66,14 @@ function namesServiceOrHost(connection: Connection, cluster: ManifestCluster): b
 function dialedPorts(connection: Connection, to: Endpoint, cluster: ManifestCluster): NeededPort[] {
   const { protocol, port = 0 } = connection
   if (port === 53 && to.type === 'pod' && isDnsWorkload(to)) return DNS_PORTS
-  const dialed = { protocol: protocol ?? 'TCP', port }
-  if (port === 0 ? isApiServer(to) : dialsApiService(to, dialed)) return apiServerPorts(cluster)
-  if (port > 0) return [dialed]
+  const requestedPort = { protocol: protocol ?? 'TCP', port }
+  if (port === 0 ? isApiServer(to) : dialsApiService(to, requestedPort)) return apiServerPorts(cluster)
+  if (port > 0) return [requestedPort]
   const { service } = resolveDestination(connection, cluster)
   const declaredPorts = service?.ports ?? (to.type === 'pod' ? to.ports : [])
   return declaredPorts
-    .filter(declared => protocol === undefined || declared.protocol === protocol)
-    .map(declared => ({ protocol: declared.protocol as Protocol, port: declared.port }))
+    .filter(declaredPort => protocol === undefined || declaredPort.protocol === protocol)
+    .map(declaredPort => ({ protocol: declaredPort.protocol as Protocol, port: declaredPort.port }))
 }
 
 /**

@@ -32,41 +32,41 @@ export interface SideEdit {
 }
 
 /**
- * Lists the alternative edits for one side, ordered from the shortest change to a new policy. An existing policy is
- * only changed if it selects no other workload.
+ * Lists alternative edits that allow a pod's denied ingress or egress, from the shortest change to a new policy. An
+ * existing policy is only changed if it is dedicated to the pod, meaning that it selects no other workload.
  */
-export function listSideEdits(denying: DenyingSide, context: EditContext): SideEdit[] {
-  const { side, selectedEnd } = denying
+export function listSideEdits(denyingSide: DenyingSide, context: EditContext): SideEdit[] {
+  const { side, selectedEnd: selectedPod } = denyingSide
   const { evaluator, cluster } = context
   const isolatingPolicies = filterSelectingAsWritten(
-    evaluator.policies(side, selectedEnd).filter(({ isolates }) => isolates),
+    evaluator.policies(side, selectedPod).filter(({ isolates }) => isolates),
   )
-  const isCiliumRequired = evaluator.index.isCilium && needsCiliumRule(denying)
+  const isCiliumRequired = evaluator.index.isCilium && needsCiliumRule(denyingSide)
   const prefersCilium = isCiliumRequired || isolatingPolicies.some(isCiliumPolicy)
   // The pod is already isolated, so a policy of Cilium for its other direction can also get the rule.
   const ciliumPolicies = prefersCilium
-    ? filterSelectingAsWritten(selectPolicies(selectedEnd, evaluator.index)).filter(isCiliumPolicy)
+    ? filterSelectingAsWritten(selectPolicies(selectedPod, evaluator.index)).filter(isCiliumPolicy)
     : []
   const policies = [...new Set([...isolatingPolicies, ...ciliumPolicies])]
-  const dedicatedPolicies = policies.filter(policy => isDedicated(policy, selectedEnd, cluster))
+  const dedicatedPolicies = policies.filter(policy => isDedicated(policy, selectedPod, cluster))
 
-  const ciliumWriter = createCiliumWriter(denying, context)
-  const kubernetesWriter = createKubernetesWriter(denying, context)
-  const generalPolicies = listGeneralPolicies(dedicatedPolicies, isolatingPolicies, denying)
-  const changedPolicies = dedicatedPolicies
+  const ciliumWriter = createCiliumWriter(denyingSide, context)
+  const kubernetesWriter = createKubernetesWriter(denyingSide, context)
+  const policiesForNewPeers = listGeneralPolicies(dedicatedPolicies, isolatingPolicies, denyingSide)
+  const existingPolicyEdits = dedicatedPolicies
     .filter(policy => isCiliumPolicy(policy) || !isCiliumRequired)
     .flatMap(policy => {
-      const edits = changePolicy(policy, isCiliumPolicy(policy) ? ciliumWriter : kubernetesWriter, denying)
-      return generalPolicies.includes(policy) ? edits : edits.filter(({ reusesPeer }) => reusesPeer)
+      const edits = changePolicy(policy, isCiliumPolicy(policy) ? ciliumWriter : kubernetesWriter, denyingSide)
+      return policiesForNewPeers.includes(policy) ? edits : edits.filter(({ reusesPeer }) => reusesPeer)
     })
 
   const { apiVersion, kind, writeSpec } = prefersCilium ? ciliumWriter : kubernetesWriter
-  const metadata = { name: nameNewPolicy(denying, context), namespace: selectedEnd.namespace }
-  const spec = writeSpec(chooseSelectedLabels(selectedEnd, context, labelsOfIsolatedPods(isolatingPolicies)))
-  const near = listPlacementAnchors(selectedEnd, [...new Set([...dedicatedPolicies, ...policies])], cluster)
+  const metadata = { name: nameNewPolicy(denyingSide, context), namespace: selectedPod.namespace }
+  const spec = writeSpec(chooseSelectedLabels(selectedPod, context, labelsOfIsolatedPods(isolatingPolicies)))
+  const neighborObjects = listPlacementAnchors(selectedPod, [...new Set([...dedicatedPolicies, ...policies])], cluster)
   return [
-    ...changedPolicies,
-    { place: `a new ${kind}`, edit: { values: [{ apiVersion, kind, metadata, spec }], near } },
+    ...existingPolicyEdits,
+    { place: `a new ${kind}`, edit: { values: [{ apiVersion, kind, metadata, spec }], near: neighborObjects } },
   ]
 }
 
@@ -89,19 +89,23 @@ function isDedicated(indexed: IndexedPolicy, pod: PodEndpoint, cluster: Manifest
 }
 
 /**
- * Returns the dedicated policies that can take a rule for another peer. If the author's convention is one policy per
- * rule, there are none. A DNS-only policy is reserved for DNS, unless no other policy isolates the pod.
+ * Returns the `dedicatedPolicies` (those that select only this workload) that can take a rule for another peer. If the
+ * author's convention is one policy per rule, there are none. A DNS-only policy is reserved for DNS, unless no other
+ * policy isolates the pod.
  */
 function listGeneralPolicies(
-  dedicated: readonly IndexedPolicy[],
-  isolating: readonly IndexedPolicy[],
+  dedicatedPolicies: readonly IndexedPolicy[],
+  isolatingPolicies: readonly IndexedPolicy[],
   { side, ports }: DenyingSide,
 ): readonly IndexedPolicy[] {
-  const withRules = dedicated.filter(({ policy }) => policy[side].length > 0)
+  const policiesWithRules = dedicatedPolicies.filter(({ policy }) => policy[side].length > 0)
   const isForDns = ({ policy }: IndexedPolicy) => side === 'egress' && policy.egress.every(isOnlyForDns)
-  if (ports.some(({ port }) => port === 53) && withRules.some(isForDns)) return withRules.filter(isForDns)
-  if (withRules.length > 1 && withRules.every(({ policy }) => policy[side].length === 1)) return []
-  return isolating.length > 1 && withRules.some(isForDns) ? withRules.filter(policy => !isForDns(policy)) : dedicated
+  if (ports.some(({ port }) => port === 53) && policiesWithRules.some(isForDns))
+    return policiesWithRules.filter(isForDns)
+  if (policiesWithRules.length > 1 && policiesWithRules.every(({ policy }) => policy[side].length === 1)) return []
+  return isolatingPolicies.length > 1 && policiesWithRules.some(isForDns)
+    ? policiesWithRules.filter(policy => !isForDns(policy))
+    : dedicatedPolicies
 }
 
 const isOnlyForDns = (rule: NetworkPolicyRule): boolean =>

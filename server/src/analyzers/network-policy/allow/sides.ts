@@ -22,7 +22,7 @@ export interface DenyingSide {
    * Whether the ends may be deployed to different namespaces: the peer is in no file, and the request gives a namespace
    * only for the peer.
    */
-  mayBeApart: boolean
+  mayDifferInNamespace: boolean
   /** The edit for this egress also gets a rule for the cluster DNS. */
   addsDns?: boolean
 }
@@ -41,25 +41,32 @@ export function findDenyingSides(needed: NeededConnection, evaluator: Evaluator)
 }
 
 /**
- * Evaluates one side of a connection. Returns the denied ports and the reasons, or undefined if the side allows all
- * needed ports.
+ * Evaluates the client's egress or the server's ingress for a connection. Returns the denied ports and the reasons, or
+ * undefined if all needed ports are allowed. `selectedEnd` is the pod whose policies are evaluated.
  */
-function findDenyingSide(side: TrafficSide, needed: NeededConnection, evaluator: Evaluator): DenyingSide | undefined {
-  const ends = ENDS[side]
-  const [selectedEnd, peer] = [needed[ends.selectedEnd], needed[ends.peer]]
+function findDenyingSide(
+  side: TrafficSide,
+  connection: NeededConnection,
+  evaluator: Evaluator,
+): DenyingSide | undefined {
+  const endKeys = ENDS[side]
+  const [selectedEnd, peer] = [connection[endKeys.selectedEnd], connection[endKeys.peer]]
   if (selectedEnd.type === 'address') return undefined
-  const decision = evaluator.side(side, needed.from, needed.to)
+  const decision = evaluator.side(side, connection.from, connection.to)
   const allowedRanges = allowedPortsAsWritten(decision)
-  const ports = needed.ports.filter(port => !allowedRanges.some(range => includesPort(range, port)))
-  if (ports.length === 0 && allowedRanges.length > 0) return undefined
+  const deniedPorts = connection.ports.filter(port => !allowedRanges.some(range => includesPort(range, port)))
+  if (deniedPorts.length === 0 && allowedRanges.length > 0) return undefined
   const deniedRanges = unionOfPorts(
-    ports.map(({ protocol, port }) => ({ protocol, first: port, last: port, reasons: [] })),
+    deniedPorts.map(({ protocol, port }) => ({ protocol, first: port, last: port, reasons: [] })),
   )
   const denials = listDenialReasons(decision, subtractPorts(EVERY_PORT, deniedRanges))
-  const isPeerNamespaceGiven = hasNamespace(needed.request[ends.peer])
-  const mayBeApart =
-    peer.type === 'pod' && !peer.workload && isPeerNamespaceGiven && !hasNamespace(needed.request[ends.selectedEnd])
-  return { side, selectedEnd, peer, ports, denials, isPeerNamespaceGiven, mayBeApart }
+  const isPeerNamespaceGiven = hasNamespace(connection.request[endKeys.peer])
+  const mayDifferInNamespace =
+    peer.type === 'pod' &&
+    !peer.workload &&
+    isPeerNamespaceGiven &&
+    !hasNamespace(connection.request[endKeys.selectedEnd])
+  return { side, selectedEnd, peer, ports: deniedPorts, denials, isPeerNamespaceGiven, mayDifferInNamespace }
 }
 
 const hasNamespace = (end: End): boolean => 'namespace' in end && !!end.namespace

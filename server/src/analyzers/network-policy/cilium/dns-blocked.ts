@@ -18,7 +18,9 @@ export default defineCheck<PolicyContext>()({
   },
   check(context, { report }) {
     if (!isFinalObject(context.object)) return
-    for (const checkedPolicy of context.index.ofOtherKinds.filter(indexed => !isOtherPolicy(context, indexed))) {
+    for (const checkedPolicy of context.index.adminAndCiliumPolicies.filter(
+      indexed => !isOtherPolicy(context, indexed),
+    )) {
       const rule =
         checkedPolicy.policy.egress.find(needsNames) ??
         checkedPolicy.policy.egress.find(

@@ -46,19 +46,25 @@ export interface EndpointSelector {
   when: Truth
 }
 
-export function splitEndpointSelector(written: LabelSelector): EndpointSelector {
-  const ofCluster = mapSelectorKeys(written, key => (key === CLUSTER_KEY ? key : undefined))
-  const ofEntity = mapSelectorKeys(written, key =>
+/**
+ * Splits a Cilium endpoint selector by its keys into pod labels, namespace labels, a reserved entity ("reserved:host"),
+ * and a condition on the cluster's name (`when`).
+ */
+export function splitEndpointSelector(selector: LabelSelector): EndpointSelector {
+  const clusterSelector = mapSelectorKeys(selector, key => (key === CLUSTER_KEY ? key : undefined))
+  const entitySelector = mapSelectorKeys(selector, key =>
     key.startsWith('reserved:') ? key.slice('reserved:'.length) : undefined,
   )
-  const entity = listRequirements(ofEntity).find(({ operator }) => operator === 'In' || operator === 'Exists')?.key
-  const namespaceSelector = mapSelectorKeys(written, namespaceKeyOf)
-  const isOwn = (key: string) => key !== CLUSTER_KEY && namespaceKeyOf(key) === undefined
+  const entity = listRequirements(entitySelector).find(
+    ({ operator }) => operator === 'In' || operator === 'Exists',
+  )?.key
+  const namespaceSelector = mapSelectorKeys(selector, namespaceKeyOf)
+  const isPodLabel = (key: string) => key !== CLUSTER_KEY && namespaceKeyOf(key) === undefined
   return {
-    podSelector: mapSelectorKeys(written, key => (isOwn(key) ? key : undefined)),
+    podSelector: mapSelectorKeys(selector, key => (isPodLabel(key) ? key : undefined)),
     namespaceSelector: listRequirements(namespaceSelector).length > 0 ? namespaceSelector : undefined,
     entity,
-    when: allHold(listRequirements(ofCluster).map(matchClusterName)),
+    when: allHold(listRequirements(clusterSelector).map(matchClusterName)),
   }
 }
 
@@ -89,8 +95,8 @@ function mapSelectorKeys(selector: LabelSelector, rename: (key: string) => strin
     const key = rename(withoutSource(requirement.key))
     return key === undefined ? [] : { ...requirement, key }
   })
-  for (const [written, value] of selector.matchLabels) {
-    const key = rename(withoutSource(written))
+  for (const [originalKey, value] of selector.matchLabels) {
+    const key = rename(withoutSource(originalKey))
     if (key === undefined) continue
     if (matchLabels.has(key)) matchExpressions.push({ ...createEqualsRequirement(key, value), path: selector.path })
     else matchLabels.set(key, value)

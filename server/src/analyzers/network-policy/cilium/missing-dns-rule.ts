@@ -82,7 +82,7 @@ const areOnlyForDns = (ports: readonly PolicyPort[]): boolean =>
 /** Adds a CiliumNetworkPolicy for the pods of a NetworkPolicy, which cannot have a dns rule. */
 function addCiliumPolicyFix({ policy, index }: PolicyContext): FixPlan {
   const { name: policyName, namespace } = policy.metadata
-  const isTaken = (name: string) => index.ofOtherKinds.some(indexed => indexed.policy.metadata.name === name)
+  const isTaken = (name: string) => index.adminAndCiliumPolicies.some(indexed => indexed.policy.metadata.name === name)
   return {
     title: 'Add a CiliumNetworkPolicy with a dns rule (toFQDNs then allows connections)',
     changes: [],

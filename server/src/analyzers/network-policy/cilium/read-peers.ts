@@ -102,14 +102,18 @@ function readEndpoints(item: StructReader, place: Place, { isClusterWide }: Rule
  * gives a conditional match.
  */
 function readCidrSet(item: StructReader, place: Place, { cluster }: RuleContext): Peer[] {
-  const [name, ofGroups, except] = [item.text('cidrGroupRef'), item.struct('cidrGroupSelector'), item.texts('except')]
-  if (name === '' && !ofGroups) return [block(place, item.text('cidr'), except, item.incomplete())]
-  const selector = ofGroups && readLabelSelector(ofGroups)
+  const [name, groupSelectorField, except] = [
+    item.text('cidrGroupRef'),
+    item.struct('cidrGroupSelector'),
+    item.texts('except'),
+  ]
+  if (name === '' && !groupSelectorField) return [block(place, item.text('cidr'), except, item.incomplete())]
+  const selector = groupSelectorField && readLabelSelector(groupSelectorField)
   const groups = cluster.cidrGroups.filter(cidrGroup =>
     selector ? selectsLabels(selector, cidrGroup.labels) : cidrGroup.name === name,
   )
-  const known = groups.flatMap(({ cidrs, incomplete }) => cidrs.map(cidr => block(place, cidr, except, incomplete)))
-  if (groups.length > 0) return known.length > 0 ? known : [entity(place, 'none')]
+  const cidrPeers = groups.flatMap(({ cidrs, incomplete }) => cidrs.map(cidr => block(place, cidr, except, incomplete)))
+  if (groups.length > 0) return cidrPeers.length > 0 ? cidrPeers : [entity(place, 'none')]
   const title = selector ? 'a selected CiliumCIDRGroup' : `CiliumCIDRGroup ${displayText(name)}`
   return [entity(place, 'world', holdsOnlyIf(`${title}, which is not in these files`, `${title} has the address`))]
 }
@@ -123,15 +127,17 @@ function readServices(item: StructReader, place: Place, { cluster, isDeny }: Rul
   const [name = '', namespace = ''] = ['serviceName', 'namespace'].map(key => reference?.text(key))
   const labels = reference?.struct('selector')
   const selector = labels && readLabelSelector(labels)
-  const isMeant = (service: Service) =>
+  const isReferenced = (service: Service) =>
     (namespace === '' || service.namespace === namespace) &&
     (selector ? selectsLabels(selector, service.metadata.labels) : service.name === name)
-  const matchingServices = cluster.services.filter(isMeant)
+  const matchingServices = cluster.services.filter(isReferenced)
   const title = selector ? 'a selected Service' : `Service ${displayText(namespace ? `${namespace}/${name}` : name)}`
-  const unknown = entity(place, 'all', holdsOnlyIf(`the addresses of ${title}`, `${title} leads to it`))
+  const unresolvedPeer = entity(place, 'all', holdsOnlyIf(`the addresses of ${title}`, `${title} leads to it`))
   const when = !isDeny || holdsOnlyIf('the version of Cilium', 'Cilium applies toServices in egressDeny', true)
-  const peers = matchingServices.map(service => (service.selector.size > 0 ? podsOf(service, place, when) : unknown))
-  return peers.length > 0 ? peers : [unknown]
+  const peers = matchingServices.map(service =>
+    service.selector.size > 0 ? podsOf(service, place, when) : unresolvedPeer,
+  )
+  return peers.length > 0 ? peers : [unresolvedPeer]
 }
 
 function podsOf({ namespace, selector, incomplete }: Service, place: Place, when: Truth): Peer {

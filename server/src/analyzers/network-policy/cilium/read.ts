@@ -20,18 +20,22 @@ import { findCiliumRejection, parseCiliumPort, SECTIONS } from './rejections.ts'
 
 type Context = Omit<RuleContext, 'isDeny'>
 
-/** One policy for `spec`, and one for each item of `specs`. */
+/**
+ * Reads a Cilium policy object into one policy for `spec` and one for each item of `specs`. If Cilium rejects any of
+ * them, all get that `rejection`.
+ */
 export function readCiliumPolicies(object: KubernetesObject, cluster: Context['cluster']): NetworkPolicy[] {
   const objectReader = createReader(object.root, object.path)
-  const written = [...[objectReader.struct('spec') ?? []].flat(), ...objectReader.structs('specs')]
+  const declaredSpecs = [...[objectReader.struct('spec') ?? []].flat(), ...objectReader.structs('specs')]
   const isClusterWide = object.kind === 'CiliumClusterwideNetworkPolicy'
   const metadata = readObjectMeta(objectReader)
-  const isOpen = object.document.problems.length > 0 || objectReader.incomplete()
-  const specs = written.length === 0 && isOpen ? [createReader(undefined, [...object.path, 'spec'])] : written
-  const policies = specs.map(spec => readSpec(spec, { cluster, isClusterWide }, isOpen))
+  const isPartlyUnknown = object.document.problems.length > 0 || objectReader.incomplete()
+  const specs =
+    declaredSpecs.length === 0 && isPartlyUnknown ? [createReader(undefined, [...object.path, 'spec'])] : declaredSpecs
+  const policies = specs.map(spec => readSpec(spec, { cluster, isClusterWide }, isPartlyUnknown))
   const isComplete = policies.every(({ incomplete }) => !incomplete)
-  const unreadable = canDifferFromText(object) ? undefined : 'a field has the wrong type'
-  const rejection = isComplete ? specs.map(spec => findCiliumRejection(spec, isClusterWide)).find(Boolean) : unreadable
+  const typeError = canDifferFromText(object) ? undefined : 'a field has the wrong type'
+  const rejection = isComplete ? specs.map(spec => findCiliumRejection(spec, isClusterWide)).find(Boolean) : typeError
   return policies.map(policy => ({
     ...policy,
     path: object.path,
@@ -44,31 +48,35 @@ export function readCiliumPolicies(object: KubernetesObject, cluster: Context['c
  * Reads one spec into the NetworkPolicy model. A direction is isolated if it has rules, unless enableDefaultDeny
  * disables that.
  */
-function readSpec(spec: StructReader, context: Context, isOpen: boolean) {
-  const [written, ofNodes] = [spec.struct('endpointSelector'), spec.struct('nodeSelector')]
-  const selector = written ? readLabelSelector(written) : createEmptySelector((ofNodes ?? spec).path)
-  const selectedEnd = splitEndpointSelector(context.isClusterWide ? selector : withoutOverwritten(selector))
+function readSpec(spec: StructReader, context: Context, isPartlyUnknown: boolean) {
+  const [endpointSelector, nodeSelector] = [spec.struct('endpointSelector'), spec.struct('nodeSelector')]
+  const selector = endpointSelector
+    ? readLabelSelector(endpointSelector)
+    : createEmptySelector((nodeSelector ?? spec).path)
+  const selectorParts = splitEndpointSelector(context.isClusterWide ? selector : withoutOverwritten(selector))
   const rules = SECTIONS.flatMap(section =>
     spec.structs(section.key).flatMap((rule, index) => readRules(rule, index, section, context)),
   )
   const inDirection = (direction: Direction) => rules.filter(rule => rule.direction === direction)
-  const exempt = spec.struct('enableDefaultDeny')
-  const isolates = (['Ingress', 'Egress'] as const).filter(
-    direction => inDirection(direction).length > 0 && exempt?.bool(direction.toLowerCase()) !== false,
+  const defaultDeny = spec.struct('enableDefaultDeny')
+  const isolatedDirections = (['Ingress', 'Egress'] as const).filter(
+    direction => inDirection(direction).length > 0 && defaultDeny?.bool(direction.toLowerCase()) !== false,
   )
-  const open = isOpen || spec.incomplete()
+  const mayHaveMoreRules = isPartlyUnknown || spec.incomplete()
   const selectsPods =
-    selectedEnd.entity === undefined && !ofNodes && (written !== undefined || !isOpen || dependsOnTemplate(false))
+    selectorParts.entity === undefined &&
+    !nodeSelector &&
+    (endpointSelector !== undefined || !isPartlyUnknown || dependsOnTemplate(false))
   return {
-    ...{ podSelector: selectedEnd.podSelector, podSelectorGiven: true, policyTypes: [] },
-    ...{ ingress: inDirection('Ingress'), egress: inDirection('Egress'), open },
-    incomplete: open || selector.incomplete || rules.some(rule => rule.incomplete),
+    ...{ podSelector: selectorParts.podSelector, podSelectorGiven: true, policyTypes: [] },
+    ...{ ingress: inDirection('Ingress'), egress: inDirection('Egress'), open: mayHaveMoreRules },
+    incomplete: mayHaveMoreRules || selector.incomplete || rules.some(rule => rule.incomplete),
     extension: {
       tier: 'NetworkPolicy' as const,
-      namespaceSelector: selectedEnd.namespaceSelector,
-      when: allHold([selectedEnd.when, selectsPods]),
-      isolates,
-      isForNodes: ofNodes !== undefined,
+      namespaceSelector: selectorParts.namespaceSelector,
+      when: allHold([selectorParts.when, selectsPods]),
+      isolates: isolatedDirections,
+      isForNodes: nodeSelector !== undefined,
     },
   }
 }
@@ -89,35 +97,44 @@ function readRules(
   { direction, prefix, isDeny }: (typeof SECTIONS)[number],
   context: Context,
 ): NetworkPolicyRule[] {
-  const lists = Object.entries(PEER_LISTS).map(([name, { read, isNoneIfEmpty }]) => {
+  const peerLists = Object.entries(PEER_LISTS).map(([name, { read, isNoneIfEmpty }]) => {
     const peers = read(reader, prefix + name, { ...context, isDeny })
     return { peers, isNone: isNoneIfEmpty && peers.length === 0 && reader.given(prefix + name) }
   })
-  const [peers, groups] = [lists.flatMap(peerList => peerList.peers), reader.structs('toPorts')]
-  const ports = groups.flatMap(group => group.structs('ports')).map(readPort)
-  const lookups = groups.flatMap(group => group.struct('rules')?.structs('dns') ?? []).map(readFqdnPattern)
-  const failures = [
-    lists.some(({ isNone }) => isNone) && 'has an empty list of peers',
+  const [peers, portGroups] = [peerLists.flatMap(peerList => peerList.peers), reader.structs('toPorts')]
+  const ports = portGroups.flatMap(group => group.structs('ports')).map(readPort)
+  const lookups = portGroups.flatMap(group => group.struct('rules')?.structs('dns') ?? []).map(readFqdnPattern)
+  const noMatchReasons = [
+    peerLists.some(({ isNone }) => isNone) && 'has an empty list of peers',
     reader.items('icmps').length > 0 && 'is for ICMP',
-    groups.length > 0 && ports.length === 0 && 'has an empty list of ports',
-    peers.length + groups.length === 0 && 'has no peers and no ports',
+    portGroups.length > 0 && ports.length === 0 && 'has an empty list of ports',
+    peers.length + portGroups.length === 0 && 'has no peers and no ports',
   ]
-  const known = [...[...Object.keys(PEER_LISTS), 'Requires'].map(name => prefix + name), ...OTHER_FIELDS]
-  const unknown = reader.keys().find(key => !known.includes(key))
+  const knownKeys = [...[...Object.keys(PEER_LISTS), 'Requires'].map(name => prefix + name), ...OTHER_FIELDS]
+  const unknownKey = reader.keys().find(key => !knownKeys.includes(key))
   const hasRequires = reader.items(`${prefix}Requires`).length > 0
   const hasNamedRange = ports.some(({ port, endPort }) => typeof port === 'string' && endPort !== undefined)
-  const open = [reader, ...groups].some(partReader => partReader.incomplete())
+  const mayHaveMoreItems = [reader, ...portGroups].some(partReader => partReader.incomplete())
   const rule: NetworkPolicyRule = {
-    ...{ direction, index, path: reader.path, peers, peersGiven: true, ports, portsGiven: groups.length > 0, open },
-    incomplete: open || [...peers, ...ports].some(part => part.incomplete),
+    ...{
+      direction,
+      index,
+      path: reader.path,
+      peers,
+      peersGiven: true,
+      ports,
+      portsGiven: portGroups.length > 0,
+      open: mayHaveMoreItems,
+    },
+    incomplete: mayHaveMoreItems || [...peers, ...ports].some(part => part.incomplete),
     ...(isDeny && { action: 'Deny', label: `deny rule ${index + 1}` }),
-    noMatch: unknown === undefined ? failures.find(failure => failure !== false) : undefined,
+    noMatch: unknownKey === undefined ? noMatchReasons.find(failure => failure !== false) : undefined,
     when: allHold([
       needsAuthentication(reader),
-      unknown === undefined ||
-        holdsOnlyIf(`the unknown field ${quoteValue(unknown)}`, `${quoteValue(unknown)} matches`),
+      unknownKey === undefined ||
+        holdsOnlyIf(`the unknown field ${quoteValue(unknownKey)}`, `${quoteValue(unknownKey)} matches`),
     ]),
-    filters: groups.flatMap(group => PROXY_FIELDS.flatMap(key => (group.given(key) ? [[...group.path, key]] : []))),
+    filters: portGroups.flatMap(group => PROXY_FIELDS.flatMap(key => (group.given(key) ? [[...group.path, key]] : []))),
     lookups,
   }
   return [
@@ -154,15 +171,15 @@ const createNamedRangeRule = (rule: NetworkPolicyRule): NetworkPolicyRule => ({
 
 /** Port 0 is every port. An endPort that is not above the port is ignored. */
 function readPort(item: StructReader, index: number): PolicyPort {
-  const [written, last] = [item.text('port'), item.int32('endPort') ?? 0]
+  const [portText, lastPort] = [item.text('port'), item.int32('endPort') ?? 0]
   const protocol = item.text('protocol').toUpperCase() || 'ANY'
-  const number = parseCiliumPort(written)
+  const number = parseCiliumPort(portText)
   return {
     index,
     path: item.path,
     protocol,
-    port: number === 0 ? undefined : (number ?? written.toLowerCase()),
-    endPort: number !== 0 && last > (number ?? 0) ? last : undefined,
+    port: number === 0 ? undefined : (number ?? portText.toLowerCase()),
+    endPort: number !== 0 && lastPort > (number ?? 0) ? lastPort : undefined,
     incomplete: item.incomplete(),
     isAnyProtocol: protocol === 'ANY',
   }

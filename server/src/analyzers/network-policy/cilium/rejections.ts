@@ -27,6 +27,7 @@ export function findCiliumRejection(spec: StructReader, isClusterWide: boolean):
   return rules.map(({ rule, prefix }) => rejectionOfRule(rule, prefix)).find(Boolean)
 }
 
+/** Returns why Cilium rejects a rule, if it does. `prefix` is "from" for ingress and "to" for egress. */
 function rejectionOfRule(rule: StructReader, prefix: string): string | undefined {
   const has = (key: string) => rule.items(key).length > 0
   const [first, second] = Object.keys(PEER_LISTS)

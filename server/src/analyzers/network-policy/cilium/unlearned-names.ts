@@ -50,18 +50,21 @@ function getUnlearnedNames(context: ClusterContext): UnlearnedNames[] {
   return cache.unlearnedNames
 }
 
-/** Lists the policies with toFQDNs for which no selected pod can have a dns rule from any policy. */
+/**
+ * Lists the Cilium policies whose toFQDNs cannot match. Cilium only learns a name's addresses through a dns rule, and
+ * no policy gives any of the selected pods such a rule.
+ */
 function listUnlearnedNames(context: ClusterContext): UnlearnedNames[] {
-  const policies = context.index.ofOtherKinds.filter(
+  const policies = context.index.adminAndCiliumPolicies.filter(
     ({ api, policy }) => api === 'cilium' && !policy.extension?.rejection,
   )
-  const learningPolicies = policies.filter(mayHaveDnsRule)
+  const dnsPolicies = policies.filter(mayHaveDnsRule)
   return policies.flatMap(indexed => {
     const rule = indexed.policy.egress.find(hasNamesAsPeers)
-    if (!rule || learningPolicies.includes(indexed)) return []
+    if (!rule || dnsPolicies.includes(indexed)) return []
     const pods = listSelectedPods(indexed, context)
-    const mayLearn = (pod: PodEndpoint) => learningPolicies.some(learning => maySelect(learning, pod, indexed))
-    if (pods.length === 0 || pods.some(mayLearn)) return []
+    const mayHaveDnsPolicy = (pod: PodEndpoint) => dnsPolicies.some(dnsPolicy => maySelect(dnsPolicy, pod, indexed))
+    if (pods.length === 0 || pods.some(mayHaveDnsPolicy)) return []
     return [{ indexed, rule, portRules: listPortRules(pods, context) }]
   })
 }

@@ -76,17 +76,21 @@ export const haveEvidence = (corrections: readonly RuleCorrection[], accepted: r
 const listPeerCorrections = (rule: NetworkPolicyRule, context: PolicyInCluster): RuleCorrection[] =>
   rule.peers.flatMap(peer => correctPeer(peer, diagnosePeer(peer, rule, context), rule) ?? [])
 
+/**
+ * Lists replacements for ports of the rule that were probably intended to be the connection's port, such as a Service
+ * port in place of its targetPort, a wrong name, or a mistyped number.
+ */
 function listPortCorrections(
   rule: NetworkPolicyRule,
   { destination, port }: SideOfConnection,
   context: PolicyInCluster,
 ): RuleCorrection[] {
   if (destination.type === 'address') return []
-  const wanted = { ...port, pod: destination }
+  const requestedPort = { ...port, pod: destination }
   const replacements = [
-    ...diagnosePorts(rule, context).map(mistake => replaceDiagnosedPort(mistake, wanted, context)),
-    findWrongPortName(rule, wanted, context),
-    findMistypedPortNumber(rule, wanted, context),
+    ...diagnosePorts(rule, context).map(mistake => replaceDiagnosedPort(mistake, requestedPort, context)),
+    findWrongPortName(rule, requestedPort, context),
+    findMistypedPortNumber(rule, requestedPort, context),
   ]
   return replacements.flatMap(replacement => (replacement ? correctPort(replacement, rule) : []))
 }
@@ -118,6 +122,10 @@ const correctPort = ({ port, meant, evidence }: PortReplacement, rule: NetworkPo
   evidence,
 })
 
+/**
+ * Turns a label typo in a peer's selector into a correction. `corrected` is the rule with only the repaired peer, for
+ * testing whether it then matches. Returns undefined for other mistakes.
+ */
 function correctPeer(
   peer: Peer,
   mistake: PeerMistake | undefined,

@@ -42,11 +42,15 @@ export function isSingleTypo({ written, meant }: LabelTypo): boolean {
 export function findLabelTypo(selector: LabelSelector, candidates: Iterable<Labels>): LabelTypo | undefined {
   let firstTypo: LabelTypo | undefined
   for (const labels of candidates) {
-    for (const written of selector.matchLabels) {
-      const [key, value] = written
+    for (const selectorLabel of selector.matchLabels) {
+      const [key, value] = selectorLabel
       if (labels.get(key) === value || !meetsOtherConditions(selector, key, labels)) continue
-      const meant = findSimilarLabel(written, labels)
-      const typo = meant && { at: [...selector.path, 'matchLabels', key], written, meant }
+      const intendedLabel = findSimilarLabel(selectorLabel, labels)
+      const typo = intendedLabel && {
+        at: [...selector.path, 'matchLabels', key],
+        written: selectorLabel,
+        meant: intendedLabel,
+      }
       if (typo && isSingleTypo(typo)) return typo
       firstTypo ??= typo
     }

@@ -42,16 +42,17 @@ export function diagnosePodSelector(
   context: ClusterContext,
 ): PodSelectorMistake | undefined {
   const { cluster, lookup } = context
-  const inhabited = namespaces.filter(name => cluster.workloadsIn(name).length > 0)
-  const cronJobMistake = findCronJobName(selector, inhabited, context)
+  const populatedNamespaces = namespaces.filter(name => cluster.workloadsIn(name).length > 0)
+  const cronJobMistake = findCronJobName(selector, populatedNamespaces, context)
   if (cronJobMistake) return cronJobMistake
-  if (inhabited.length === 0 || !matchesNoWorkload(selector, inhabited, context)) return undefined
-  const owner = inhabited.flatMap(name => lookup.owners(name, selector)).find(({ kind }) => kind !== 'Pod')
+  if (populatedNamespaces.length === 0 || !matchesNoWorkload(selector, populatedNamespaces, context)) return undefined
+  // The selector may match the labels of a workload object, such as a Deployment, instead of its pod template.
+  const owner = populatedNamespaces.flatMap(name => lookup.owners(name, selector)).find(({ kind }) => kind !== 'Pod')
   if (owner) return { type: 'owner', workload: owner }
   // Do not guess a typo if an unread source may have pods with similar labels. The check above is safe, because such
   // pods hardly have another workload's labels.
-  if (inhabited.some(name => mayBeInGap(cluster, WORKLOAD_KINDS, name))) return undefined
-  const typo = findLabelTypo(selector, listPodLabels(inhabited, context))
+  if (populatedNamespaces.some(name => mayBeInGap(cluster, WORKLOAD_KINDS, name))) return undefined
+  const typo = findLabelTypo(selector, listPodLabels(populatedNamespaces, context))
   return typo && { type: 'pod-typo', typo, isCertain: isSingleTypo(typo) }
 }
 

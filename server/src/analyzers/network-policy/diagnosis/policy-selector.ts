@@ -70,13 +70,17 @@ export function findMissedNamesake(context: PolicyInCluster): Workload | undefin
   if (hasUnknownChanges(object) || !hasValidLabels(podSelector)) return undefined
   if (!matchesNoWorkload(podSelector, [namespace], context)) return undefined
   const workloads = cluster.workloadsIn(namespace).filter(workload => !isFragment(workload))
-  const isOpen = (workload: Workload) => !hasUnknownChanges(workload.object) && !hasPolicyOfItsOwn(workload, context)
-  const withSameName = workloads.filter(workload => workload.name === metadata.name)
+  const lacksPolicy = (workload: Workload) =>
+    !hasUnknownChanges(workload.object) && !hasPolicyOfItsOwn(workload, context)
+  const sameNameWorkloads = workloads.filter(workload => workload.name === metadata.name)
   // An unread source may have the selected pods, so only accept a workload of the same name that is deployed with the
   // policy.
   if (mayBeInGap(cluster, WORKLOAD_KINDS, namespace))
-    return withSameName.find(workload => areTogether(object, workload.object) && isOpen(workload))
-  return withSameName.find(isOpen) ?? workloads.find(workload => asksForName(podSelector, workload) && isOpen(workload))
+    return sameNameWorkloads.find(workload => areTogether(object, workload.object) && lacksPolicy(workload))
+  return (
+    sameNameWorkloads.find(lacksPolicy) ??
+    workloads.find(workload => asksForName(podSelector, workload) && lacksPolicy(workload))
+  )
 }
 
 /**

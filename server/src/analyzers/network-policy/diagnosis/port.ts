@@ -118,22 +118,29 @@ function isServed(port: PolicyPort, { pods, exposedPorts }: Destinations): boole
   )
 }
 
-/** Detects a rule that lists a Service's port, although policies see the targetPort. */
+/**
+ * Detects a rule that lists a Service's port, although policies see the targetPort. The type is "spare" if the rule
+ * also allows the targetPort.
+ */
 function findServicePort(
   port: PolicyPort,
   { rule, exposedPorts }: Destinations,
   context: PolicyInCluster,
 ): PortMistake | undefined {
   const protocol = protocolOfPort(port)
-  const meant = exposedPorts.find(
+  const intendedPort = exposedPorts.find(
     ({ servicePort }) => servicePort.port === port.port && servicePort.protocol === protocol,
   )
-  if (!meant) return undefined
-  const type = opensPort(rule, protocol, meant.number) ? 'spare' : 'service'
-  return { type, port, meant, isCertain: !selectsWholeNamespace(rule, context) }
+  if (!intendedPort) return undefined
+  const type = opensPort(rule, protocol, intendedPort.number) ? 'spare' : 'service'
+  return { type, port, meant: intendedPort, isCertain: !selectsWholeNamespace(rule, context) }
 }
 
-/** Detects the mistakes "typo" and "closed". Returns undefined if a workload's configuration mentions the number. */
+/**
+ * Finds the Service targetPort that a rule's port number was probably intended to be: a blocked port that is one edit
+ * away ("typo", 8008 for 8080), or a port of a pod whose exposed ports are all blocked ("closed"). Returns undefined if
+ * a workload's configuration mentions the rule's number.
+ */
 function findWrongNumber(
   port: PolicyPort,
   destinations: Destinations,
@@ -143,15 +150,16 @@ function findWrongNumber(
   const candidates = exposedPorts.filter(({ servicePort }) => servicePort.protocol === protocolOfPort(port))
   const isOneEditAway = ({ number }: ExposedPort) => editDistance(`${port.port}`, `${number}`, 1) !== undefined
   if (candidates.length === 0 || !namesKnownPods(destinations, context)) return undefined
-  const typo = candidates.find(
-    exposed =>
-      isOneEditAway(exposed) &&
-      !isOpenedByOtherPolicy(exposed, rule, context) &&
-      isClosedToPeers(exposed, rule, context),
+  const similarPort = candidates.find(
+    exposedPort =>
+      isOneEditAway(exposedPort) &&
+      !isOpenedByOtherPolicy(exposedPort, rule, context) &&
+      isClosedToPeers(exposedPort, rule, context),
   )
-  const meant = typo ?? candidates.find(({ pod }) => rule.direction === 'Ingress' && admitsNobody(pod, context))
-  if (!meant || pods.some(pod => mentionsNumber(pod, `${port.port}`, context))) return undefined
-  return { type: typo ? 'typo' : 'closed', port, meant, isCertain: true }
+  const intendedPort =
+    similarPort ?? candidates.find(({ pod }) => rule.direction === 'Ingress' && admitsNobody(pod, context))
+  if (!intendedPort || pods.some(pod => mentionsNumber(pod, `${port.port}`, context))) return undefined
+  return { type: similarPort ? 'typo' : 'closed', port, meant: intendedPort, isCertain: true }
 }
 
 /** Whether the rule selects its destinations by label, and the files have all of them and their policies. */

@@ -37,36 +37,40 @@ export interface PortReplacement {
  */
 export function findWrongPortName(
   rule: NetworkPolicyRule,
-  wanted: WantedPort,
+  wantedPort: WantedPort,
   context: PolicyInCluster,
 ): PortReplacement | undefined {
-  const declared = findDeclaredPort(wanted)
-  if (!declared) return undefined
+  const containerPort = findDeclaredPort(wantedPort)
+  if (!containerPort) return undefined
   const unknownNames = listNamedPortsOfRule(rule, context).filter(
-    ({ port, name, ports }) => protocolOfPort(port) === wanted.protocol && !ports.some(known => known.name === name),
+    ({ port, name, ports }) =>
+      protocolOfPort(port) === wantedPort.protocol && !ports.some(knownPort => knownPort.name === name),
   )
-  const isOnlyCandidate = rule.ports.length === 1 && !isListedInPolicy(rule, wanted, context)
-  const misnamed = unknownNames.find(
-    ({ name }) => isOnlyCandidate || findNearestWord(name, [declared.name]) !== undefined,
+  const isOnlyCandidate = rule.ports.length === 1 && !isListedInPolicy(rule, wantedPort, context)
+  const misnamedPort = unknownNames.find(
+    ({ name }) => isOnlyCandidate || findNearestWord(name, [containerPort.name]) !== undefined,
   )
-  const meant = isPortName(declared.name) ? declared.name : declared.port
-  return misnamed && { port: misnamed.port, meant, evidence: misnamed.wide ? 'weak' : 'warning' }
+  const replacement = isPortName(containerPort.name) ? containerPort.name : containerPort.port
+  return (
+    misnamedPort && { port: misnamedPort.port, meant: replacement, evidence: misnamedPort.wide ? 'weak' : 'warning' }
+  )
 }
 
 /** Finds a port number that no destination serves, and that is one edit away from the wanted port, which is served. */
 export function findMistypedPortNumber(
   rule: NetworkPolicyRule,
-  wanted: WantedPort,
+  wantedPort: WantedPort,
   context: PolicyInCluster,
 ): PortReplacement | undefined {
   const isSimilar = (port: PolicyPort) =>
-    protocolOfPort(port) === wanted.protocol && editDistance(`${port.port}`, `${wanted.port}`, 1) !== undefined
-  if (!rule.ports.some(isSimilar) || !isServedByPod(wanted, context)) return undefined
+    protocolOfPort(port) === wantedPort.protocol && editDistance(`${port.port}`, `${wantedPort.port}`, 1) !== undefined
+  if (!rule.ports.some(isSimilar) || !isServedByPod(wantedPort, context)) return undefined
   const pods = destinationsOfRule(rule, context)
   const port = listUnservedPorts(rule, context).find(
-    unserved => isSimilar(unserved) && !pods.some(pod => isConfiguredWith(pod, `${unserved.port}`, context)),
+    unservedPort =>
+      isSimilar(unservedPort) && !pods.some(pod => isConfiguredWith(pod, `${unservedPort.port}`, context)),
   )
-  return port && { port, meant: wanted.port, evidence: 'connection' }
+  return port && { port, meant: wantedPort.port, evidence: 'connection' }
 }
 
 /** Whether a container declares the port, or a Service sends to it. */

@@ -64,34 +64,48 @@ export function decideBothSides(pod: Endpoint, side: TrafficSide, peer: Endpoint
 }
 
 /**
- * Lists the pod classes and address groups that `pod` can reach (egress) or be reached by (ingress), with the allowed
- * ports.
+ * Lists the peers that `pod` can reach (egress) or be reached by (ingress), with the allowed ports. Pods or addresses
+ * that the policies treat alike count as one peer. `gap` describes unknown facts that the verdict depends on.
  */
-export function listPeerLinks(pod: PodEndpoint, side: TrafficSide, { version, ends, evaluator }: View): Link[] {
+export function listPeerLinks(
+  pod: PodEndpoint,
+  side: TrafficSide,
+  { version, ends: podClasses, evaluator }: View,
+): Link[] {
   const linkTo = (peer: Endpoint, members: Link['members'], addresses: Link['addresses']): Link => {
-    const sides = decideBothSides(pod, side, peer, evaluator)
+    const decisions = decideBothSides(pod, side, peer, evaluator)
     return {
       peer,
       members,
       addresses,
-      ...allowedBy(sides.egress)(sides.ingress),
-      gap: describeSideDependency(sides[side]),
+      ...allowedBy(decisions.egress)(decisions.ingress),
+      gap: describeSideDependency(decisions[side]),
     }
   }
   return [
-    ...ends.map(end => linkTo(end[version], end.members, [])),
+    ...podClasses.map(podClass => linkTo(podClass[version], podClass.members, [])),
     ...groupAddressesByRules(evaluator.policies(side, pod), side).map(group => linkTo(group.example, [], [group])),
   ].filter(({ ports }) => ports.length > 0)
 }
 
+/**
+ * Merges the peers that have the same allowed ports and depend on the same unknown facts, and gives them short names
+ * such as "every pod in shop".
+ */
 export function groupAllowedPeers(links: readonly Link[], namer: PodNamer): AllowedPeers[] {
-  return [...groupBy(links, ({ portsKey, gap }) => `${portsKey} ${gap}`).values()].flatMap(alike => {
-    const [{ ports, gap }] = alike as [Link]
-    const addresses = alike.flatMap(link => link.addresses)
-    const names = [
-      ...namer.namesOf(alike.flatMap(({ members }) => members)),
-      ...(addresses.length > 0 ? [nameAddressGroups(addresses)] : []),
-    ]
-    return names.map(peerName => ({ ...peerName, ports, ...(gap !== undefined && { dependsOn: [gap] }) }))
-  })
+  return [...groupBy(links, ({ portsKey, gap: unknownFacts }) => `${portsKey} ${unknownFacts}`).values()].flatMap(
+    similarLinks => {
+      const [{ ports, gap: unknownFacts }] = similarLinks as [Link]
+      const addresses = similarLinks.flatMap(link => link.addresses)
+      const names = [
+        ...namer.namesOf(similarLinks.flatMap(({ members }) => members)),
+        ...(addresses.length > 0 ? [nameAddressGroups(addresses)] : []),
+      ]
+      return names.map(peerName => ({
+        ...peerName,
+        ports,
+        ...(unknownFacts !== undefined && { dependsOn: [unknownFacts] }),
+      }))
+    },
+  )
 }

@@ -17,24 +17,39 @@ import { findChangedRows } from './rows.ts'
 import { createInfluences } from './suspects.ts'
 import { listWorkloadChanges } from './workload-changes.ts'
 
+/**
+ * Lists the connections that a change opens or closes, apart from the intended connections in `except`. Pods that the
+ * policies treat alike are compared once, as a class. An added or removed workload gets a single entry.
+ */
 export function* diffConnections({ changes, except, ...compared }: Compared): Task<DiffDraft> {
   const versions = mapVersions(version => networkVersion(compared[version]))
   const { objects, context } = compared.before
   const places = indexPolicyPlaces(objects, object => readNetworkPolicyObject(object, context))
-  const wanted = listNeededConnections(except, context.cluster, places)
-  const comparison = { ...versions, changes, influences: createInfluences(versions, changes), wanted }
-  const ends = buildEndClasses(
+  const intendedConnections = listNeededConnections(except, context.cluster, places)
+  const comparison = {
+    ...versions,
+    changes,
+    influences: createInfluences(versions, changes),
+    wanted: intendedConnections,
+  }
+  const podClasses = buildEndClasses(
     comparison,
-    wanted.flatMap(({ from, to }) => [from, to]),
+    intendedConnections.flatMap(({ from, to }) => [from, to]),
   )
   const removedNamespaces = findRemovedNamespaces(versions)
-  const kept = listKeptEnds(ends, removedNamespaces, versions)
-  const views = createVersionViews(ends, versions)
+  const classesInBothVersions = listKeptEnds(podClasses, removedNamespaces, versions)
+  const views = createVersionViews(podClasses, versions)
   const { gapsOf, notes } = createGapFinder(versions.after.cluster.gaps)
-  const rows = yield* findChangedRows(kept, comparison)
+  const portChanges = yield* findChangedRows(classesInBothVersions, comparison)
   const connections = [
-    ...(yield* mergeRowsIntoEntries(rows, { ...comparison, kept, views, gapsOf, removedNamespaces })),
-    ...(yield* flatMapTask(ends, end => listWorkloadChanges(end, views, changes))),
+    ...(yield* mergeRowsIntoEntries(portChanges, {
+      ...comparison,
+      kept: classesInBothVersions,
+      views,
+      gapsOf,
+      removedNamespaces,
+    })),
+    ...(yield* flatMapTask(podClasses, podClass => listWorkloadChanges(podClass, views, changes))),
   ]
   return { connections, notCompared: listUncomparedPolicies(versions, changes), notes: notes() }
 }

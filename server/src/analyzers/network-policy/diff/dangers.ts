@@ -56,20 +56,26 @@ const DANGERS: readonly Danger[] = [
   { sides: ['ingress'], text: 'be reached by every pod', findRows: findEveryPodRows },
 ]
 
-/** Maps each dangerous row to the text of its danger. */
+/**
+ * Maps each dangerous connection change (row) to what the pods can now do, such as "reach the internet". The changes of
+ * one group of pods in one direction are judged together. `change.after` has the newly opened ports.
+ */
 export function* findDangers(rows: readonly RowWithAddresses[], context: DangerContext): Task<Map<Row, string>> {
   const dangerousRows = yield* flatMapTask(
     [...groupBy(rows, ({ selectedEnd }) => selectedEnd)],
-    ([selectedEnd, ofSelectedEnd]) =>
+    ([selectedEnd, rowsOfPods]) =>
       SIDES.flatMap(side => {
-        const ofSide = ofSelectedEnd.filter(({ change }) => change.side === side)
-        const opening = ofSide.filter(({ change }) => change.after.length > 0)
-        if (!opening[0] || !isExistingSelectedEnd(opening[0], context)) return []
+        const rowsOfDirection = rowsOfPods.filter(({ change }) => change.side === side)
+        const openingRows = rowsOfDirection.filter(({ change }) => change.after.length > 0)
+        if (!openingRows[0] || !isExistingSelectedEnd(openingRows[0], context)) return []
         return DANGERS.filter(({ sides }) => sides.includes(side)).flatMap(({ text, findRows }) =>
-          findRows({ selectedEnd, side, rows: ofSide, opening }, context).map(row => [row, text] as const),
+          findRows({ selectedEnd, side, rows: rowsOfDirection, opening: openingRows }, context).map(
+            row => [row, text] as const,
+          ),
         )
       }),
   )
+  // A Map keeps the last value of a key, so reversing gives precedence to the first danger.
   return new Map(dangerousRows.toReversed())
 }
 
@@ -98,19 +104,22 @@ function isOnlyInTemplates(row: Row, context: DangerContext): boolean {
 }
 
 /**
- * Checks whether the selected end is only inferred from a new selector, and its earlier policies no longer isolate it.
- * That danger is already reported for the baseline's pods, so the new selector must not add a duplicate.
+ * Checks whether the changed pods are only placeholders for a newly written selector, and none of their earlier
+ * policies still isolates them. That danger is already reported for the old version's pods, so it would be a duplicate.
  */
 function isNamedAfterLosingPolicies(row: Row, context: DangerContext): boolean {
-  const { inNamespace, ofOtherKinds } = context.before.evaluator.index
-  const isNewlyNamed = row.selectedEnd.members.every(
-    ({ namedBy }) => namedBy && !inNamespace(namedBy.namespace).includes(namedBy) && !ofOtherKinds.includes(namedBy),
+  const { inNamespace, adminAndCiliumPolicies } = context.before.evaluator.index
+  const isFromNewSelector = row.selectedEnd.members.every(
+    ({ namedBy: sourcePolicy }) =>
+      sourcePolicy &&
+      !inNamespace(sourcePolicy.namespace).includes(sourcePolicy) &&
+      !adminAndCiliumPolicies.includes(sourcePolicy),
   )
-  if (!isNewlyNamed) return false
-  const remaining = new Set(isolatingIn('after', row, context).map(({ object }) => object))
+  if (!isFromNewSelector) return false
+  const stillIsolatingObjects = new Set(isolatingIn('after', row, context).map(({ object }) => object))
   return !isolatingIn('before', row, context).some(({ object }) => {
     const counterpart = context.changes.counterpart('before', object)
-    return counterpart !== undefined && remaining.has(counterpart)
+    return counterpart !== undefined && stillIsolatingObjects.has(counterpart)
   })
 }
 
@@ -135,35 +144,48 @@ const HAS_CONNECTION: Record<TrafficSide, (ports: PortSet<unknown>) => boolean> 
 }
 
 /**
- * Finds the rows that connect the selected end with the internet for the first time, or for the first time on all
- * ports.
+ * Finds the connection changes (rows) that connect a group of pods with the internet for the first time, or for the
+ * first time on all ports. A row's `groups` are the address ranges that it affects.
  */
 function findInternetRows(changes: SideChanges, context: DangerContext): readonly Row[] {
   const candidates = changes.opening.filter(({ groups }) => groups.length > 0)
   if (candidates.length === 0) return []
-  const addresses = listAddressPorts(changes, context)
-  const isNew = [HAS_CONNECTION[changes.side], ...ALL_PORTS_TESTS].some(test => {
-    const covers = mapVersions(version =>
-      coversInternet(addresses.filter(ports => test(ports[version])).map(({ group }) => group)),
+  const portsByAddressGroup = listAddressPorts(changes, context)
+  const isNew = [HAS_CONNECTION[changes.side], ...ALL_PORTS_TESTS].some(hasPorts => {
+    const isInternetAllowed = mapVersions(version =>
+      coversInternet(portsByAddressGroup.filter(ports => hasPorts(ports[version])).map(({ group }) => group)),
     )
-    return covers.after && !covers.before
+    return isInternetAllowed.after && !isInternetAllowed.before
   })
   return isNew ? preferRows(candidates, ({ groups }) => coversInternet(groups)) : []
 }
 
-/** Lists the allowed ports of each address group. The rows override the policies as written, so uncertain changes count. */
+/**
+ * Lists the ports that a group of pods allows in the old and new version, for each group of external addresses that its
+ * policies treat alike. Example: 10.0.0.0/8 with 443 before, and 80 and 443 after.
+ */
 function listAddressPorts(
-  { selectedEnd, side, rows }: SideChanges,
+  { selectedEnd: podVersions, side: direction, rows: connectionChanges }: SideChanges,
   context: DangerContext,
 ): (Versions<PortSet<unknown>> & { group: AddressGroup })[] {
-  const changeByGroup = new Map(rows.flatMap(({ groups, change }) => groups.map(group => [groupKey(group), change])))
-  const policies = VERSIONS.flatMap(version => context[version].evaluator.policies(side, selectedEnd[version]))
-  return groupOutsideAddresses(policies, side, context).map(group => {
+  const changeByGroup = new Map(
+    connectionChanges.flatMap(({ groups, change }) => groups.map(group => [groupKey(group), change])),
+  )
+  const policies = VERSIONS.flatMap(version => context[version].evaluator.policies(direction, podVersions[version]))
+  return groupOutsideAddresses(policies, direction, context).map(group => {
     const change = changeByGroup.get(groupKey(group))
-    const [closed, opened] = [toPortSet(change?.before ?? []), toPortSet(change?.after ?? [])]
-    const decision = decideBothSides(selectedEnd.before, side, group.example, context.before.evaluator)[side]
-    const before = subtractPorts(allowedPortsAsWritten(decision), opened)
-    return { group, before, after: unionOfPorts([...subtractPorts(before, closed), ...opened]) }
+    // A change is a delta: it has the ports that are allowed only before, and those allowed only after.
+    const [closedPorts, openedPorts] = [toPortSet(change?.before ?? []), toPortSet(change?.after ?? [])]
+    const oldDecision = decideBothSides(podVersions.before, direction, group.example, context.before.evaluator)[
+      direction
+    ]
+    // The delta overrides the evaluated policies, so that a port that only might have been opened also counts as new.
+    const oldAllowedPorts = subtractPorts(allowedPortsAsWritten(oldDecision), openedPorts)
+    return {
+      group,
+      before: oldAllowedPorts,
+      after: unionOfPorts([...subtractPorts(oldAllowedPorts, closedPorts), ...openedPorts]),
+    }
   })
 }
 
@@ -194,18 +216,21 @@ function findMetadataRows({ opening }: SideChanges): readonly Row[] {
 }
 
 /**
- * Finds the rows that open an isolated end to every pod: on all ports, or on a port that was restricted to some pods.
+ * Finds the connection changes (rows) that let every pod reach previously isolated pods: on all ports, or on a port
+ * that was restricted to some clients. Prefers the changes whose client is the placeholder for all other pods.
  */
-function findEveryPodRows({ selectedEnd, opening }: SideChanges, context: DangerContext): readonly Row[] {
-  const candidates = opening.filter(({ pods }) => pods.length > 0)
+function findEveryPodRows({ selectedEnd, opening: openingRows }: SideChanges, context: DangerContext): readonly Row[] {
+  const candidates = openingRows.filter(({ pods }) => pods.length > 0)
   if (!candidates[0] || isolatingIn('before', candidates[0], context).length === 0) return []
-  const admitted = mapVersions(version => listAdmittedPorts(selectedEnd, version, context))
-  const forEveryPod = mapVersions(version => admitted[version].reduce(intersectPorts, EVERY_PORT))
-  const gained = subtractPorts(forEveryPod.after, forEveryPod.before)
-  const isOnAllPorts = ALL_PORTS_TESTS.some(test => test(forEveryPod.after) && !test(forEveryPod.before))
-  const dangerous = isOnAllPorts ? gained : intersectPorts(gained, unionOfPorts(admitted.before.flat()))
+  const portsPerClient = mapVersions(version => listAdmittedPorts(selectedEnd, version, context))
+  const portsOpenToAll = mapVersions(version => portsPerClient[version].reduce(intersectPorts, EVERY_PORT))
+  const gainedPorts = subtractPorts(portsOpenToAll.after, portsOpenToAll.before)
+  const isOnAllPorts = ALL_PORTS_TESTS.some(test => test(portsOpenToAll.after) && !test(portsOpenToAll.before))
+  const dangerousPorts = isOnAllPorts
+    ? gainedPorts
+    : intersectPorts(gainedPorts, unionOfPorts(portsPerClient.before.flat()))
   return preferRows(
-    candidates.filter(({ change }) => intersectPorts(toPortSet(change.after), dangerous).length > 0),
+    candidates.filter(({ change }) => intersectPorts(toPortSet(change.after), dangerousPorts).length > 0),
     ({ pods }) => pods.some(({ members }) => members.some(({ pod }) => pod.representsOthers)),
   )
 }

@@ -21,28 +21,32 @@ export interface PodNamer {
  */
 export function createPodNamer(everyMember: readonly Member[]): PodNamer {
   // A pod with hostNetwork counts as its node, so it is not an exception to "every pod".
-  const podNetwork = everyMember.filter(({ pod }) => !pod.hostNetwork)
-  const byNamespace = groupBy(podNetwork, ({ pod }) => pod.namespace)
-  const partsOf = (members: readonly Member[], canExclude: boolean): PeerName[] =>
-    [...groupBy(members, ({ pod }) => pod.namespace)].flatMap(([namespace, present]) => {
-      const missing = without(byNamespace.get(namespace) ?? [], present)
-      const isWhole =
-        namespace !== '' && present.some(isWithoutLabels) && missing.length <= (canExclude ? present.length - 1 : 0)
-      if (!isWhole) return titlesOf(present).map(name => ({ name }))
+  const podNetworkMembers = everyMember.filter(({ pod }) => !pod.hostNetwork)
+  const byNamespace = groupBy(podNetworkMembers, ({ pod }) => pod.namespace)
+  const nameByNamespace = (members: readonly Member[], allowsExceptions: boolean): PeerName[] =>
+    [...groupBy(members, ({ pod }) => pod.namespace)].flatMap(([namespace, includedPods]) => {
+      const exclusions = without(byNamespace.get(namespace) ?? [], includedPods)
+      // The placeholder without labels represents the namespace's unknown pods. The namespace "" is any other
+      // namespace.
+      const canNameWholeNamespace =
+        namespace !== '' &&
+        includedPods.some(isWithoutLabels) &&
+        exclusions.length <= (allowsExceptions ? includedPods.length - 1 : 0)
+      if (!canNameWholeNamespace) return titlesOf(includedPods).map(name => ({ name }))
       return withExceptions(
-        `${canExclude ? 'every pod' : 'those'} in ${formatPodNamespace(namespace)}`,
-        titlesOf(missing),
+        `${allowsExceptions ? 'every pod' : 'those'} in ${formatPodNamespace(namespace)}`,
+        titlesOf(exclusions),
       )
     })
   const namesOf: PodNamer['namesOf'] = members => {
-    const parts = partsOf(members, true)
+    const parts = nameByNamespace(members, true)
     if (!members.some(({ pod }) => pod.representsOthers)) return parts
-    const missing = partsOf(without(podNetwork, members), false)
-    return missing.length <= parts.length
+    const exclusions = nameByNamespace(without(podNetworkMembers, members), false)
+    return exclusions.length <= parts.length
       ? [
           withExceptions(
             'every pod',
-            missing.map(({ name }) => name),
+            exclusions.map(({ name }) => name),
           ),
         ]
       : parts
@@ -86,6 +90,10 @@ export function nameAddressGroups(groups: readonly AddressGroup[]): PeerName {
   return { name: endOfAddressGroups(groups).name, ...(hasException && { hasException }) }
 }
 
+/**
+ * Describes address groups as the source or destination of a diff entry, with their merged IP ranges and their names,
+ * such as DNS names.
+ */
 export function endOfAddressGroups(groups: readonly AddressGroup[]): ConnectionEnd {
   const ranges = joinIpRanges(groups.flatMap(group => group.ranges))
   const names = groups.flatMap(({ example }) => example.title || [])

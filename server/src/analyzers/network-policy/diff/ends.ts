@@ -39,42 +39,50 @@ export interface EndClass extends Versions<PodEndpoint> {
 }
 
 /**
- * Groups the workloads and placeholder pods of both versions into classes. Each added, removed or changed workload gets
- * its own class, and so do the ends in `asked`.
+ * Groups pods that the policies of both versions treat alike into classes, so that the diff evaluates each class once.
+ * Includes placeholders for pods that are in no file. Added, removed and changed workloads and `requestedEnds` get
+ * their own classes. `suspects` are the edited fields that may explain a changed connection.
  */
-export function buildEndClasses(versions: Versions<NetworkVersion>, asked: readonly Endpoint[]): EndClass[] {
+export function buildEndClasses(versions: Versions<NetworkVersion>, requestedEnds: readonly Endpoint[]): EndClass[] {
   const workloads = mapVersions(version => podsByTitle(versions[version].cluster))
-  const paired = [...new Set([...workloads.after.keys(), ...workloads.before.keys()])].map(title => {
+  const workloadPods = [...new Set([...workloads.after.keys(), ...workloads.before.keys()])].map(title => {
     const [before, after] = [workloads.before.get(title), workloads.after.get(title)]
     const pod = (after ?? before) as PodEndpoint
     const member: Member = { title, pod, ...(!(before && after) && { onlyIn: after ? 'after' : 'before' }) }
     return { member, before: before ?? pod, after: pod }
   })
-  const unseen = listUnseenPods(versions, [...workloads.before.values(), ...workloads.after.values()]).map(standIn => ({
-    member: { ...standIn, title: standIn.pod.title } as Member,
-    ...mapVersions(version => withClusterLabels(withUnselectedAccount(standIn.pod), versions[version].cluster)),
-  }))
-  const podVersions = [...paired, ...unseen]
+  const placeholderPods = listUnseenPods(versions, [...workloads.before.values(), ...workloads.after.values()]).map(
+    placeholder => ({
+      member: { ...placeholder, title: placeholder.pod.title } as Member,
+      ...mapVersions(version => withClusterLabels(withUnselectedAccount(placeholder.pod), versions[version].cluster)),
+    }),
+  )
+  const podVersions = [...workloadPods, ...placeholderPods]
   const pods = mapVersions(version => podVersions.map(versionedPod => versionedPod[version]))
   const distinctions = mapVersions(version => findPodDistinctions(pods[version], versions[version].evaluator.index))
   const classes = mapVersions(version => classifyPods(pods[version], distinctions[version]))
-  const ends = podVersions.map(({ member, before, after }, i) => {
+  const keyedPods = podVersions.map(({ member, before, after }, i) => {
     const isChanged =
       before !== after &&
       VERSIONS.some(version => distinctions[version].key(before) !== distinctions[version].key(after))
-    const numbers = VERSIONS.map(version => classes[version][i]?.number)
+    const classIds = VERSIONS.map(version => classes[version][i]?.number)
     return {
       i,
       member,
       isChanged,
-      key: `${numbers} ${asked.map(end => isRequestedEnd(end, after))} ${member.onlyIn} ${isChanged || member.onlyIn ? member.title : ''}`,
+      key: `${classIds} ${requestedEnds.map(end => isRequestedEnd(end, after))} ${member.onlyIn} ${isChanged || member.onlyIn ? member.title : ''}`,
     }
   })
-  return Array.from(groupBy(ends, ({ key }) => key).values(), same => {
-    const [{ i, member, isChanged }] = same as [(typeof same)[number]]
+  return Array.from(groupBy(keyedPods, ({ key }) => key).values(), equivalentPods => {
+    const [{ i, member, isChanged }] = equivalentPods as [(typeof equivalentPods)[number]]
     const classPods = mapVersions(version => classes[version][i]?.pod as PodEndpoint)
     const suspects = [...(isChanged ? podSuspects(classPods) : []), ...namespaceSuspects(classPods, versions)]
-    return { ...classPods, members: same.map(classifiedEnd => classifiedEnd.member), onlyIn: member.onlyIn, suspects }
+    return {
+      ...classPods,
+      members: equivalentPods.map(classifiedEnd => classifiedEnd.member),
+      onlyIn: member.onlyIn,
+      suspects,
+    }
   })
 }
 
@@ -85,23 +93,23 @@ function podsByTitle(cluster: ManifestCluster): Map<string, PodEndpoint> {
 
 /** Creates placeholders for pods that are in no file: the cluster DNS, pods that selectors name, and all other pods. */
 function listUnseenPods(versions: Versions<NetworkVersion>, workloads: readonly PodEndpoint[]): UnseenPod[] {
-  const both = VERSIONS.map(version => versions[version])
-  const known = [
+  const bothVersions = VERSIONS.map(version => versions[version])
+  const knownPods = [
     ...workloads,
     ...(workloads.some(({ workload }) => isDnsWorkload(workload as Workload)) ? [] : [DNS_POD]),
   ]
   const namespaces = [
     ...workloads.map(({ namespace }) => namespace),
-    ...both.flatMap(({ namespaces, cluster }) => [...namespaces, ...cluster.namespaces.keys()]),
+    ...bothVersions.flatMap(({ namespaces, cluster }) => [...namespaces, ...cluster.namespaces.keys()]),
   ]
-  // The baseline comes first, so `namedBy` is one of its policies if both versions have a selector.
-  const policies = both.flatMap(({ namespaces, evaluator }) => [
+  // The baseline comes first, so `sourcePolicy` is one of its policies if both versions have a selector.
+  const policies = bothVersions.flatMap(({ namespaces, evaluator }) => [
     ...namespaces.flatMap(evaluator.index.inNamespace),
-    ...evaluator.index.ofOtherKinds,
+    ...evaluator.index.adminAndCiliumPolicies,
   ])
   return [
-    ...known.slice(workloads.length).map(pod => ({ pod })),
-    ...createUnseenPods(known, namespaces, policies),
+    ...knownPods.slice(workloads.length).map(pod => ({ pod })),
+    ...createUnseenPods(knownPods, namespaces, policies),
     { pod: { ...OTHER_POD, portsKnown: true } },
   ]
 }
@@ -120,16 +128,16 @@ const withClusterLabels = (pod: PodEndpoint, cluster: ManifestCluster): PodEndpo
 function podSuspects({ before, after: { workload, labels, ports } }: Versions<PodEndpoint>): Suspect[] {
   if (!workload) return []
   const { object, podPath } = workload
-  const spec = [...podPath.slice(0, -1), 'spec']
-  const port = ports.find(
-    newPort => !before.ports.some(old => areModelsEqual({ ...old, path: [] }, { ...newPort, path: [] })),
+  const specPath = [...podPath.slice(0, -1), 'spec']
+  const changedPort = ports.find(
+    newPort => !before.ports.some(oldPort => areModelsEqual({ ...oldPort, path: [] }, { ...newPort, path: [] })),
   )
   const paths = [
-    ...(workload.hostNetwork === before.hostNetwork ? [] : [[...spec, 'hostNetwork']]),
-    ...(port ? [port.path] : []),
+    ...(workload.hostNetwork === before.hostNetwork ? [] : [[...specPath, 'hostNetwork']]),
+    ...(changedPort ? [changedPort.path] : []),
     ...(areModelsEqual([...labels], [...before.labels]) ? [] : [[...podPath, 'labels']]),
-    [...spec, 'serviceAccountName'],
-    spec,
+    [...specPath, 'serviceAccountName'],
+    specPath,
   ]
   return paths.map(path => ({ version: 'after', object, path }))
 }

@@ -43,18 +43,22 @@ interface JoinedRow extends ExplainedRow {
 
 type NumberOf = (item: object | undefined) => number
 
-/** Merges rows in two passes: first the peers of each selected end, then the selected ends that have the same peers. */
+/**
+ * Merges connection changes (rows) into the entries of the diff. A row has the pods whose policies changed
+ * (`selectedEnd`), their peers, and the changed ports. Rows with equal ports and causes merge in two passes: "a to x"
+ * and "a to y" become "a to x and y", which then merges with "b to x and y".
+ */
 export function* mergeRowsIntoEntries(rows: readonly Row[], context: Context): Task<Entry[]> {
-  const numbers = new Map<object | undefined, number>(context.kept.map((end, i) => [end, i]))
-  const numberOf: NumberOf = item => getOrAdd(numbers, item, numbers.size)
-  const explained = explainRows(rows, context, numberOf)
+  const ids = new Map<object | undefined, number>(context.kept.map((end, i) => [end, i]))
+  const idOf: NumberOf = item => getOrAdd(ids, item, ids.size)
+  const explainedRows = explainRows(rows, context, idOf)
   const isolations = yield* groupIsolatedPods(
-    explained.filter(({ isFromIsolation }) => isFromIsolation),
+    explainedRows.filter(({ isFromIsolation }) => isFromIsolation),
     context.views,
   )
   const changeKey = memoize((row: ExplainedRow) => {
     const { change, causeNumber, dependsOn, pods, isIncidental, isDeselected } = row
-    const isolation = numberOf(isolations.get(row))
+    const isolation = idOf(isolations.get(row))
     return JSON.stringify([
       portsKey(change),
       causeNumber,
@@ -65,28 +69,31 @@ export function* mergeRowsIntoEntries(rows: readonly Row[], context: Context): T
       isolation,
     ])
   })
-  const bySelectedEnd = groupBy(explained, row => `${changeKey(row)} ${numberOf(row.selectedEnd)}`)
-  const joined = Array.from(bySelectedEnd.values(), alike => {
-    const [first] = alike as [ExplainedRow]
-    const pods = alike.flatMap(row => row.pods).sort((a, b) => numberOf(a) - numberOf(b))
-    const groups = alike.flatMap(({ addresses }) => addresses ?? [])
-    const outside = groups.length > 0 ? endOfAddressGroups(groups) : undefined
-    const key = `${changeKey(first)} ${JSON.stringify(outside ?? pods.map(numberOf))}`
-    return { ...first, pods, groups, outside, isolated: isolations.get(first), key }
+  const bySelectedEnd = groupBy(explainedRows, row => `${changeKey(row)} ${idOf(row.selectedEnd)}`)
+  const rowsWithMergedPeers = Array.from(bySelectedEnd.values(), similarRows => {
+    const [first] = similarRows as [ExplainedRow]
+    const pods = similarRows.flatMap(row => row.pods).sort((a, b) => idOf(a) - idOf(b))
+    const groups = similarRows.flatMap(({ addresses }) => addresses ?? [])
+    const externalPeer = groups.length > 0 ? endOfAddressGroups(groups) : undefined
+    const key = `${changeKey(first)} ${JSON.stringify(externalPeer ?? pods.map(idOf))}`
+    return { ...first, pods, groups, outside: externalPeer, isolated: isolations.get(first), key }
   })
   const namer = createPodNamer(context.kept.flatMap(({ members }) => members))
-  const dangers = yield* findDangers(joined, context)
-  const rated = joined.map(row => ({ ...row, danger: dangers.get(row) }))
-  const byEntry = groupBy(rated, ({ key, danger }) => `${key} ${danger}`)
-  return [...byEntry.values()].flatMap(alike => entryOf(alike, namer, context) ?? [])
+  const dangers = yield* findDangers(rowsWithMergedPeers, context)
+  const rowsWithDangers = rowsWithMergedPeers.map(row => ({ ...row, danger: dangers.get(row) }))
+  const byEntry = groupBy(rowsWithDangers, ({ key, danger }) => `${key} ${danger}`)
+  return [...byEntry.values()].flatMap(similarRows => entryOf(similarRows, namer, context) ?? [])
 }
 
 const portsKey = memoizeByObject(({ side, before, after }: PortChange) => JSON.stringify([side, before, after]))
 
 /**
- * Annotates each row with its causes and the unknowns that it depends on. Drops rows that have no cause in the files.
+ * Annotates each connection change (row) with the edits that cause it and the unknown facts that it depends on. A
+ * suspect is a field that may be the cause; rows without any are dropped. A row is incidental if it only repeats a
+ * wider change for hostNetwork peers.
  */
-function explainRows(rows: readonly Row[], context: Context, numberOf: NumberOf): ExplainedRow[] {
+function explainRows(rows: readonly Row[], context: Context, idOf: NumberOf): ExplainedRow[] {
+  // Finds indirect causes, such as an edited Service that a rule refers to. `undefined` adds those for all rules.
   const influencesOn = memoize(({ differences }: PortChange) =>
     VERSIONS.toReversed().flatMap(version =>
       [...differences.flatMap(({ reasons }) => reasons[version].map(({ rule }) => rule)), undefined].flatMap(
@@ -97,29 +104,29 @@ function explainRows(rows: readonly Row[], context: Context, numberOf: NumberOf)
   const bySelectedEnd = groupBy(rows, ({ selectedEnd }) => selectedEnd)
   return rows.flatMap(row => {
     const { change, selectedEnd, pods } = row
-    const [suspect, ...more] = [
+    const [suspect, ...otherSuspects] = [
       ...change.suspects,
       ...selectedEnd.suspects,
       ...(pods[0]?.suspects ?? []),
       ...influencesOn(change),
     ]
     if (!suspect) return []
-    const causes = context.changes.causes([suspect, ...more])
+    const causes = context.changes.causes([suspect, ...otherSuspects])
     const isFromIsolation = followsFromIsolation(row, context)
     return {
       ...row,
       causes,
-      causeNumber: numberOf(causes[0]),
+      causeNumber: idOf(causes[0]),
       dependsOn: [...new Set([...change.dependsOn, ...context.gapsOf(row)])],
       isFromIsolation,
       isDeselected: isDeselected(row, context),
       isIncidental:
-        isUpToPlugin(row) && (isFromIsolation || isLikeNeighbors(row, bySelectedEnd.get(selectedEnd) ?? [])),
+        isPluginDependent(row) && (isFromIsolation || isLikeNeighbors(row, bySelectedEnd.get(selectedEnd) ?? [])),
     }
   })
 }
 
-const isUpToPlugin = ({ change, pods }: Row): boolean =>
+const isPluginDependent = ({ change, pods }: Row): boolean =>
   change.dependsOn.length > 0 && pods.length > 0 && pods.every(({ after }) => after.hostNetwork)
 
 /** Checks whether unlabeled pods in the namespaces of the row's peers have the same port change. */
@@ -133,15 +140,30 @@ function isLikeNeighbors({ change, pods }: Row, rowsOfSelectedEnd: readonly Row[
   return pods.every(({ members }) => members.every(({ pod }) => namespaces.has(pod.namespace)))
 }
 
-/** Builds one entry from rows that differ only in their selected ends. */
+/**
+ * Builds one diff entry from connection changes (rows) that differ only in the pods that the policies select.
+ * `change.before` has the closed ports, and `change.after` the opened ports.
+ */
 function entryOf(rows: readonly JoinedRow[], namer: PodNamer, context: Context): Entry | undefined {
-  const [{ change, causes, dependsOn, pods, danger, outside, selectedEnd, isolated, isDeselected, isIncidental }] =
-    rows as [JoinedRow]
+  const [
+    {
+      change,
+      causes,
+      dependsOn,
+      pods,
+      danger,
+      outside: externalPeer,
+      selectedEnd,
+      isolated: isolatedPods,
+      isDeselected,
+      isIncidental,
+    },
+  ] = rows as [JoinedRow]
   const [members, peers] = [rows.flatMap(row => row.selectedEnd.members), pods.flatMap(end => end.members)]
   // A pod always reaches itself.
   if (members.length * peers.length === 1 && members[0] === peers[0] && members[0]?.pod.podName !== undefined)
     return undefined
-  const [selectedPodEnd, peerEnd] = [namer.endOf(members), outside ?? namer.endOf(peers)]
+  const [selectedPodEnd, peerEnd] = [namer.endOf(members), externalPeer ?? namer.endOf(peers)]
   const [from, to] = change.side === 'egress' ? [selectedPodEnd, peerEnd] : [peerEnd, selectedPodEnd]
   const [clients, servers] = change.side === 'egress' ? [members, peers] : [peers, members]
   const brokenCalls = listBrokenCalls(clients, servers, change.before, context.after.cluster)
@@ -152,9 +174,9 @@ function entryOf(rows: readonly JoinedRow[], namer: PodNamer, context: Context):
     before: change.before,
     after: change.after,
     causes,
-    // The entries of one isolation stay in one target.
-    owner: (isolated?.selectedEnd ?? selectedEnd).after.workload?.object,
-    ...(isolated && { isolation: isolated.isolation }),
+    // All entries about the same newly isolated pods share an owner, so they are listed under one chart or overlay.
+    owner: (isolatedPods?.selectedEnd ?? selectedEnd).after.workload?.object,
+    ...(isolatedPods && { isolation: isolatedPods.isolation }),
     ...(isDeselected && { isDeselected }),
     ...(isIncidental && { isIncidental }),
     ...(dependsOn.length > 0 && { dependsOn: [...dependsOn] }),

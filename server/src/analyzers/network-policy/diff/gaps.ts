@@ -20,6 +20,11 @@ export interface GapFinder {
   notes(): string[]
 }
 
+/**
+ * Creates a lookup for the unread sources (gaps), such as remote charts, whose NetworkPolicies could cancel a
+ * connection change. A self-contained chart is assumed to select only its own pods; `notes` reports that assumption if
+ * it was used.
+ */
 export function createGapFinder(clusterGaps: readonly Gap[]): GapFinder {
   // A missing dependency of a chart only has policies for its own pods.
   const gaps = clusterGaps.filter(({ cause }) => cause.type !== 'dependency')
@@ -28,7 +33,7 @@ export function createGapFinder(clusterGaps: readonly Gap[]): GapFinder {
       ? []
       : gaps.filter(({ scope }) => canScopeHold(scope, { kinds: ['NetworkPolicy'], namespaces: [namespace] })),
   )
-  const gapsAround = memoizeByObject(({ members }: EndClass) => [
+  const gapsOfPodClass = memoizeByObject(({ members }: EndClass) => [
     ...new Set(members.flatMap(({ pod }) => gapsIn(pod.namespace))),
   ])
   const chartsOfMembers = memoizeByObject(({ members }: EndClass) =>
@@ -37,14 +42,14 @@ export function createGapFinder(clusterGaps: readonly Gap[]): GapFinder {
   let hasDismissedChart = false
 
   function gapsOfEnds(ends: readonly EndClass[], arePeers: boolean): Gap[] {
-    const nearby = new Set(ends.flatMap(gapsAround))
-    if (nearby.size === 0) return []
+    const gapsInNamespaces = new Set(ends.flatMap(gapsOfPodClass))
+    if (gapsInNamespaces.size === 0) return []
     const chartLists = ends.flatMap(chartsOfMembers)
     // A chart that isolates a few of the peers does not undo a change for "every pod".
     const charts = new Set(arePeers && chartLists.some(list => list.length === 0) ? [] : chartLists.flat())
-    const decisive = [...nearby].filter(gap => !isSelfContained(gap) || charts.has(gap))
-    hasDismissedChart ||= decisive.length < nearby.size
-    return decisive
+    const relevantGaps = [...gapsInNamespaces].filter(gap => !isSelfContained(gap) || charts.has(gap))
+    hasDismissedChart ||= relevantGaps.length < gapsInNamespaces.size
+    return relevantGaps
   }
 
   return {

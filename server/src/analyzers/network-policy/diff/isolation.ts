@@ -47,24 +47,24 @@ export const isDeselected = (row: Row, comparison: Comparison): boolean =>
   isolatingIn('after', row, comparison).length === 0
 
 /**
- * Checks whether the row's selected end is only inferred from a selector, and all its earlier policies now isolate
- * other pods instead.
+ * Checks whether a connection only changed because policies now select other pods, as when "app: wbe" becomes "app:
+ * web". The affected pods must be placeholders inferred from a selector, not workloads in the files.
  */
 export function losesPoliciesToOtherPods(row: Row, comparison: Comparison): boolean {
   const { selectedEnd, change } = row
   if (!selectedEnd.members.every(({ selects, pod }) => selects && pod.labels.size > 0)) return false
-  const remaining = isolatingIn('after', row, comparison)
-  const { inNamespace, ofOtherKinds } = comparison.after.evaluator.index
-  const stillIsolates = ({ object, namespace }: IndexedPolicy) =>
-    [...inNamespace(namespace), ...ofOtherKinds].some(
+  const currentPolicies = isolatingIn('after', row, comparison)
+  const { inNamespace, adminAndCiliumPolicies } = comparison.after.evaluator.index
+  const isolatesOtherPods = ({ object, namespace }: IndexedPolicy) =>
+    [...inNamespace(namespace), ...adminAndCiliumPolicies].some(
       indexed =>
         indexed.object === comparison.changes.counterpart('before', object) &&
-        !remaining.some(policy => policy.object === indexed.object) &&
+        !currentPolicies.some(policy => policy.object === indexed.object) &&
         hasOtherSelector(indexed, comparison) &&
         appliesToDirection(indexed, directionOfSide(change.side)) === true,
     )
-  const policies = isolatingIn('before', row, comparison)
-  return policies.length > 0 && policies.every(stillIsolates)
+  const formerPolicies = isolatingIn('before', row, comparison)
+  return formerPolicies.length > 0 && formerPolicies.every(isolatesOtherPods)
 }
 
 const hasOtherSelector = ({ object, policy }: IndexedPolicy, { changes }: Comparison): boolean =>
@@ -84,26 +84,26 @@ export interface IsolatedPods {
 }
 
 /**
- * Maps each row to a summary of its newly isolated pods and the peers that remain allowed. Pods with the same cause and
- * the same peers share a summary.
+ * Maps each connection change (row) to a summary of its newly isolated pods and the peers that remain allowed. Pods
+ * with the same cause and the same peers share a summary.
  */
 export function* groupIsolatedPods(rows: readonly IsolatedRow[], views: Views): Task<Map<Row, IsolatedPods>> {
   const rowLists = [...groupBy(rows, ({ selectedEnd }) => selectedEnd).values()].flatMap(rowsOfSelectedEnd => [
     ...groupBy(rowsOfSelectedEnd, ({ change, causeNumber }) => `${change.side} ${causeNumber}`).values(),
   ])
-  const plans = yield* flatMapTask(rowLists, list => {
+  const summaries = yield* flatMapTask(rowLists, list => {
     const [{ selectedEnd, change, causeNumber }] = list as [IsolatedRow]
     const allowed = groupAllowedPeers(listPeerLinks(selectedEnd.after, change.side, views.after()), views.after().namer)
     return [{ selectedEnd, list, allowed, key: JSON.stringify([change.side, causeNumber, allowed]) }]
   })
   const results = new Map<Row, IsolatedPods>()
-  for (const alike of groupBy(plans, ({ key }) => key).values()) {
-    const [{ selectedEnd, allowed }] = alike as [(typeof alike)[number]]
-    const covered = alike.flatMap(({ list }) => list)
-    const { name } = views.after().namer.endOf(alike.flatMap(plan => plan.selectedEnd.members))
-    const dependsOn = [...new Set(covered.flatMap(row => (row.isIncidental ? [] : row.dependsOn)))]
+  for (const equalSummaries of groupBy(summaries, ({ key }) => key).values()) {
+    const [{ selectedEnd, allowed }] = equalSummaries as [(typeof equalSummaries)[number]]
+    const summarizedRows = equalSummaries.flatMap(({ list }) => list)
+    const { name } = views.after().namer.endOf(equalSummaries.flatMap(summary => summary.selectedEnd.members))
+    const dependsOn = [...new Set(summarizedRows.flatMap(row => (row.isIncidental ? [] : row.dependsOn)))]
     const result = { selectedEnd, isolation: { name, allowed, ...(dependsOn.length > 0 && { dependsOn }) } }
-    for (const row of covered) results.set(row, result)
+    for (const row of summarizedRows) results.set(row, result)
   }
   return results
 }

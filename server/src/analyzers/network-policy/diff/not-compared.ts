@@ -7,28 +7,38 @@ import { hasLearnedNames } from '../evaluate/selection.ts'
 import { allPolicyRules } from '../parts.ts'
 import type { NetworkVersion } from './ends.ts'
 
+/**
+ * Lists the policy changes that a diff of connections cannot show: policies of unsupported engines, Cilium policies
+ * that have no effect, and layer 7 rules.
+ */
 export function listUncomparedPolicies(
   versions: Versions<NetworkVersion>,
   changes: ObjectChanges,
 ): DiffDraft['notCompared'] {
   return VERSIONS.flatMap(version => {
-    const { others, ofOtherKinds, lookups } = versions[version].evaluator.index
-    const at = (reason: string | false, object: KubernetesObject, path = object.path) =>
+    const {
+      others: unsupportedPolicies,
+      adminAndCiliumPolicies: ciliumAndAdminPolicies,
+      lookups,
+    } = versions[version].evaluator.index
+    const reportAt = (reason: string | false, object: KubernetesObject, path = object.path) =>
       reason ? [{ reason, cause: changes.causes([{ version, object, path }])[0] }] : []
     const isNewOrGone = (object: KubernetesObject) => !changes.counterpart(version, object)
-    const unread = others.filter(({ object }) =>
+    const changedUnsupportedPolicies = unsupportedPolicies.filter(({ object }) =>
       version === 'after' ? changes.isChanged(version, object) : isNewOrGone(object),
     )
-    const changed = ofOtherKinds.filter(({ object }) => changes.isChanged(version, object))
-    const filtersOf = ({ object, policy, title }: IndexedPolicy) =>
+    const changedPolicies = ciliumAndAdminPolicies.filter(({ object }) => changes.isChanged(version, object))
+    const reportLayer7Changes = ({ object, policy, title }: IndexedPolicy) =>
       allPolicyRules(policy)
         .flatMap(({ filters = [] }) => (isNewOrGone(object) ? [] : filters))
         .filter(path => changes.differs({ version, object, path }))
-        .flatMap(path => at(`the layer 7 rules of ${title}`, object, path))
+        .flatMap(path => reportAt(`the layer 7 rules of ${title}`, object, path))
     return [
-      ...unread.flatMap(({ title, object }) => at(title, object)),
-      ...changed.flatMap(indexed => at(version === 'after' && describeMissingEffect(indexed, lookups), indexed.object)),
-      ...changed.flatMap(filtersOf),
+      ...changedUnsupportedPolicies.flatMap(({ title, object }) => reportAt(title, object)),
+      ...changedPolicies.flatMap(indexed =>
+        reportAt(version === 'after' && describeMissingEffect(indexed, lookups), indexed.object),
+      ),
+      ...changedPolicies.flatMap(reportLayer7Changes),
     ]
   })
 }

@@ -8,6 +8,10 @@ import { OTHER_NODES, OWN_NODE } from '../reach/named-ends.ts'
 import type { NetworkVersion } from './ends.ts'
 import { changesNetworkPlugin } from './suspects.ts'
 
+/**
+ * Partitions the peers that are not pods into groups that the policies treat alike. A change to or from Cilium needs
+ * special handling, because the same rules then match different addresses.
+ */
 export function groupOutsideAddresses(
   policies: readonly SelectedPolicy[],
   side: TrafficSide,
@@ -16,8 +20,12 @@ export function groupOutsideAddresses(
   if (!changesNetworkPlugin(versions)) return groupAddressesByRules(policies, side)
   const rules = policies.flatMap(({ indexed }) => allPolicyRules(indexed.policy))
   // With Cilium, no ipBlock matches kube-apiserver or nodes, so they need their own groups.
-  const more = rules.some(({ peers }) => peers.some(({ ipBlock }) => ipBlock)) ? [API_SERVER, OTHER_NODES] : []
+  const extraEndpoints = rules.some(({ peers }) => peers.some(({ ipBlock }) => ipBlock))
+    ? [API_SERVER, OTHER_NODES]
+    : []
   // With either plugin, only a deny rule can block traffic from the pod's own node.
-  const isExempt = side === 'ingress' && !rules.some(({ action }) => action === 'Deny')
-  return groupAddressesByRules(policies, side, more).filter(({ example }) => !isExempt || example !== OWN_NODE)
+  const isOwnNodeAlwaysAllowed = side === 'ingress' && !rules.some(({ action }) => action === 'Deny')
+  return groupAddressesByRules(policies, side, extraEndpoints).filter(
+    ({ example }) => !isOwnNodeAlwaysAllowed || example !== OWN_NODE,
+  )
 }

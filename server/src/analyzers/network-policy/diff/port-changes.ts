@@ -77,44 +77,53 @@ export const findPortChange = (
 const SIDES = ['ingress', 'egress'] as const
 
 /**
- * Computes the opened and closed ports, and which side and rules cause the change. `portsOf` defines which ports count
- * as allowed.
+ * Compares one connection in two versions. Returns the closed ports (`before`), the opened ports (`after`) and the
+ * responsible rules, or undefined if nothing changes. `portsOf` defines which ports count as allowed. `openSides` are
+ * the directions in which an unknown policy could cancel the change.
  */
 function compare(decisions: Decisions, portsOf: typeof allowedPortsAsWritten): PortChange | undefined {
-  const allowed = mapVersions(version =>
+  const allowedPorts = mapVersions(version =>
     intersectPorts(portsOf(decisions.egress[version]), portsOf(decisions.ingress[version])),
   )
-  if (allowed.before.length + allowed.after.length === 0) return undefined
-  const only = mapVersions(version => subtractPorts(allowed[version], allowed[otherVersion(version)]))
-  const differing = VERSIONS.toReversed().flatMap(version =>
+  if (allowedPorts.before.length + allowedPorts.after.length === 0) return undefined
+  const portsOnlyIn = mapVersions(version => subtractPorts(allowedPorts[version], allowedPorts[otherVersion(version)]))
+  const sideChanges = VERSIONS.toReversed().flatMap(version =>
     SIDES.flatMap(side => {
-      const [open, shut] = [decisions[side][version], decisions[side][otherVersion(version)]]
-      const ports = subtractPorts(portsOf(open), subtractPorts(EVERY_PORT, subtractPorts(only[version], portsOf(shut))))
-      return ports.length > 0 ? { version, side, ports, shut } : []
+      const [allowingDecision, denyingDecision] = [decisions[side][version], decisions[side][otherVersion(version)]]
+      // The changed ports that this side denies in the other version. Subtracting the complement is an intersection.
+      const ports = subtractPorts(
+        portsOf(allowingDecision),
+        subtractPorts(EVERY_PORT, subtractPorts(portsOnlyIn[version], portsOf(denyingDecision))),
+      )
+      return ports.length > 0 ? { version, side, ports, shut: denyingDecision } : []
     }),
   )
-  const [first] = differing
-  if (!first) return undefined
-  const changed = unionOfPorts([...only.before, ...only.after])
+  const [mainChange] = sideChanges
+  if (!mainChange) return undefined
+  const changedPorts = unionOfPorts([...portsOnlyIn.before, ...portsOnlyIn.after])
   const uncertainDecisions = SIDES.flatMap(side => VERSIONS.map(version => decisions[side][version])).filter(
-    decision => intersectPorts(uncertainPorts(decision), changed).length > 0,
+    decision => intersectPorts(uncertainPorts(decision), changedPorts).length > 0,
   )
-  const differences = differing.map(({ version, ports, shut }) => differenceIn(version, ports, shut))
+  const differences = sideChanges.map(({ version, ports, shut: denyingDecision }) =>
+    differenceIn(version, ports, denyingDecision),
+  )
   return {
-    before: joinPortRanges(only.before),
-    after: joinPortRanges(only.after),
-    side: first.side,
+    before: joinPortRanges(portsOnlyIn.before),
+    after: joinPortRanges(portsOnlyIn.after),
+    side: mainChange.side,
     differences,
     suspects: differences.flatMap(listChangeSuspects),
     dependsOn: [
       ...new Set(
-        uncertainDecisions.flatMap(decision => describeSideDependency(decision) ?? decision.gaps.map(({ on }) => on)),
+        uncertainDecisions.flatMap(
+          decision => describeSideDependency(decision) ?? decision.unknownConditions.map(({ on }) => on),
+        ),
       ),
     ],
     openSides: SIDES.filter(
       side =>
-        (only.after.length > 0 && decisions[side].after.why === 'unselected') ||
-        differing.some(difference => difference.version === 'before' && difference.side === side),
+        (portsOnlyIn.after.length > 0 && decisions[side].after.why === 'unselected') ||
+        sideChanges.some(difference => difference.version === 'before' && difference.side === side),
     ),
   }
 }

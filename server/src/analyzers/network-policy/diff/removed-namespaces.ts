@@ -17,18 +17,21 @@ const listOccupiedNamespaces = ({ workloads, gaps }: ManifestCluster): Set<strin
   new Set([...workloads.map(({ namespace }) => namespace), ...gaps.flatMap(gap => destinationOf(gap) ?? [])])
 
 /**
- * Lists the ends that both versions have. A removed namespace is only left out if it has no policies left and its removed
- * workloads have entries. Otherwise a change of its policies would give "No change".
+ * Lists the groups of pods that exist in both versions. Placeholder pods of a removed namespace are only left out if it
+ * has no policies left and had workloads, whose removal the diff reports. Otherwise a change of its policies would give
+ * "No change".
  */
 export function listKeptEnds(
-  ends: readonly EndClass[],
+  podClasses: readonly EndClass[],
   removedNamespaces: ReadonlySet<string>,
   { before, after }: Versions<NetworkVersion>,
 ): EndClass[] {
-  const omitted = new Set(
+  const omittedNamespaces = new Set(
     before.cluster.workloads
       .map(({ namespace }) => namespace)
       .filter(name => removedNamespaces.has(name) && !after.namespaces.includes(name)),
   )
-  return ends.filter(({ onlyIn, members }) => !onlyIn && !members.every(({ pod }) => omitted.has(pod.namespace)))
+  return podClasses.filter(
+    ({ onlyIn, members }) => !onlyIn && !members.every(({ pod }) => omittedNamespaces.has(pod.namespace)),
+  )
 }

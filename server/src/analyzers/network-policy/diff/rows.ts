@@ -64,10 +64,10 @@ type End = Versions<Endpoint> & { members: readonly { pod: Endpoint }[] }
 
 function changeBetween(from: End, to: End, comparison: Comparison): PortChange | undefined {
   const change = findPortChange(decide('egress', from, to, comparison), decide('ingress', from, to, comparison))
-  return withoutWanted(change, from, to, comparison)
+  return withoutIntendedPorts(change, from, to, comparison)
 }
 
-function withoutWanted(change: PortChange | undefined, from: End, to: End, comparison: Comparison) {
+function withoutIntendedPorts(change: PortChange | undefined, from: End, to: End, comparison: Comparison) {
   if (!change || comparison.wanted.length === 0) return change
   const is = (end: Endpoint, { members: [first] }: End) => first !== undefined && isRequestedEnd(end, first.pod)
   const ports = comparison.wanted.flatMap(need => (is(need.from, from) && is(need.to, to) ? need.ports : []))
@@ -75,46 +75,52 @@ function withoutWanted(change: PortChange | undefined, from: End, to: End, compa
 }
 
 /**
- * Finds the changed connections between pod classes. Only pairs with a `touched` end, whose pods or policies changed,
- * are evaluated.
+ * Finds the changed connections between classes of equivalent pods. Only pairs with one of `editedClasses`, whose pods
+ * or policies changed, are evaluated. Each row has the class whose policies cause a port change (`selectedEnd`), and
+ * the peers that share this change.
  */
 function* findRowsBetweenPods(
-  ends: readonly EndClass[],
-  touched: ReadonlySet<EndClass>,
+  podClasses: readonly EndClass[],
+  editedClasses: ReadonlySet<EndClass>,
   comparison: Comparison,
 ): Task<Row[]> {
   const rows: Row[] = []
-  const rowsOf = memoize((selectedEnd: EndClass) =>
+  const getOrAddRow = memoize((selectedEnd: EndClass) =>
     memoize((change: PortChange) => {
       const row: Row = { selectedEnd, change, pods: [] }
       rows.push(row)
       return row
     }),
   )
-  // The touched ends come first, because the others are only compared with these.
-  const ordered = [...touched, ...ends.filter(end => !touched.has(end))]
-  const pods = mapVersions(version => ordered.map(end => end[version]))
+  // The edited classes come first, because the others are only compared with these.
+  const orderedClasses = [...editedClasses, ...podClasses.filter(podClass => !editedClasses.has(podClass))]
+  const pods = mapVersions(version => orderedClasses.map(podClass => podClass[version]))
   // Evaluating one pod's policies against all peers in a batch is several times faster than switching policies for each
   // pair.
   const decisionsOf = (side: TrafficSide, selectedEnd: EndClass) =>
     mapVersions(version => {
       const [{ evaluator }, pod] = [comparison[version], selectedEnd[version]]
       return pods[version]
-        .slice(0, touched.has(selectedEnd) ? undefined : touched.size)
+        .slice(0, editedClasses.has(selectedEnd) ? undefined : editedClasses.size)
         .map(peer => (side === 'egress' ? evaluator.side(side, pod, peer) : evaluator.side(side, peer, pod)))
     })
-  const at = ({ before, after }: Versions<SideDecision[]>, i: number) =>
-    ({ before: before[i], after: after[i] }) as Versions<SideDecision>
-  const columns = yield* flatMapTask(ordered, to => [{ to, ingress: decisionsOf('ingress', to) }])
-  for (const [i, from] of ordered.entries()) {
+  const decisionsAt = ({ before, after }: Versions<SideDecision[]>, fromIndex: number) =>
+    ({ before: before[fromIndex], after: after[fromIndex] }) as Versions<SideDecision>
+  const destinations = yield* flatMapTask(orderedClasses, to => [{ to, ingress: decisionsOf('ingress', to) }])
+  for (const [fromIndex, from] of orderedClasses.entries()) {
     const egress = decisionsOf('egress', from)
-    for (const [k, { to, ingress }] of columns.slice(0, egress.after.length).entries()) {
-      const change = withoutWanted(findPortChange(at(egress, k), at(ingress, i)), from, to, comparison)
+    for (const [toIndex, { to, ingress }] of destinations.slice(0, egress.after.length).entries()) {
+      const change = withoutIntendedPorts(
+        findPortChange(decisionsAt(egress, toIndex), decisionsAt(ingress, fromIndex)),
+        from,
+        to,
+        comparison,
+      )
       if (!change) continue
       const [selectedEnd, peer] = change.side === 'egress' ? [from, to] : [to, from]
       // A peer that changed itself is a separate cause, so it gets its own row.
       if (peer.suspects.length > 0) rows.push({ selectedEnd, change, pods: [peer] })
-      else rowsOf(selectedEnd)(change).pods.push(peer)
+      else getOrAddRow(selectedEnd)(change).pods.push(peer)
     }
     yield
   }

@@ -27,22 +27,30 @@ export interface Difference {
 }
 
 /**
- * Lists the deciding rules, then the fields that scope their policies, then the isolating policies. The new version
- * comes first, so its rule is blamed if only the order changed.
+ * Lists the fields that may have caused a port change, most likely first: the deciding rules, the fields that scope
+ * their policies, then the isolating policies. The new version comes first, so its rule is blamed if only the order
+ * changed.
  */
-export function listChangeSuspects({ open, reasons, isolating }: Difference): Suspect[] {
-  const at = (version: Version, { object }: IndexedPolicy, paths: readonly Path[]) =>
+export function listChangeSuspects({
+  open: allowingVersion,
+  reasons,
+  isolating: isolatingPolicies,
+}: Difference): Suspect[] {
+  const toSuspects = (version: Version, { object }: IndexedPolicy, paths: readonly Path[]) =>
     paths.map(path => ({ version, object, path }))
-  const ofReasons = (pathsOf: (reason: Reason) => Path[]) =>
+  const suspectsOfReasons = (pathsOf: (reason: Reason) => Path[]) =>
     VERSIONS.toReversed().flatMap(version =>
-      reasons[version].flatMap(reason => at(version, reason.indexed, pathsOf(reason))),
+      reasons[version].flatMap(reason => toSuspects(version, reason.indexed, pathsOf(reason))),
     )
-  const isAdded = reasons[open].some(({ indexed }) => indexed.tier === 'NetworkPolicy')
+  const isAllowedByNetworkPolicy = reasons[allowingVersion].some(({ indexed }) => indexed.tier === 'NetworkPolicy')
   return [
-    ...ofReasons(({ rule }) => (rule ? [rule.path] : [])),
-    ...ofReasons(({ indexed }) => scopeOf(indexed)),
-    ...(isAdded ? [] : isolating).flatMap(({ indexed }) =>
-      at(otherVersion(open), indexed, [...scopeOf(indexed), indexed.policy.podSelector.path.slice(0, -1)]),
+    ...suspectsOfReasons(({ rule }) => (rule ? [rule.path] : [])),
+    ...suspectsOfReasons(({ indexed }) => scopeOf(indexed)),
+    ...(isAllowedByNetworkPolicy ? [] : isolatingPolicies).flatMap(({ indexed }) =>
+      toSuspects(otherVersion(allowingVersion), indexed, [
+        ...scopeOf(indexed),
+        indexed.policy.podSelector.path.slice(0, -1),
+      ]),
     ),
   ]
 }
@@ -63,16 +71,21 @@ function scopeOf({ policy: { path, podSelector, extension }, api }: IndexedPolic
  */
 export type Influences = Versions<(rule: NetworkPolicyRule | undefined) => Suspect[]>
 
+/**
+ * Creates, for each version, a lookup of the edits elsewhere that can change what a rule matches: Services, Nodes or
+ * CiliumCIDRGroups that it refers to, dns rules for its domain names, and a switch to or from Cilium. Without a rule,
+ * the lookup returns only that switch.
+ */
 export function createInfluences(versions: Versions<NetworkVersion>, changes: ObjectChanges): Influences {
-  const cilium = VERSIONS.toReversed().flatMap(version =>
-    versions[version].evaluator.index.ofOtherKinds.flatMap(indexed =>
+  const ciliumPolicies = VERSIONS.toReversed().flatMap(version =>
+    versions[version].evaluator.index.adminAndCiliumPolicies.flatMap(indexed =>
       indexed.api === 'cilium' ? { ...indexed, version } : [],
     ),
   )
-  const ofPlugin = changesNetworkPlugin(versions)
-    ? cilium.slice(0, 1).map(({ version, object }) => ({ version, object, path: [...object.path, 'kind'] }))
+  const pluginSwitchFields = changesNetworkPlugin(versions)
+    ? ciliumPolicies.slice(0, 1).map(({ version, object }) => ({ version, object, path: [...object.path, 'kind'] }))
     : []
-  const ofLookups = cilium.flatMap(({ version, object, policy }) =>
+  const dnsRuleFields = ciliumPolicies.flatMap(({ version, object, policy }) =>
     policy.egress.flatMap(({ lookups, path }) => (lookups?.length ? { version, object, path } : [])),
   )
   return mapVersions(version =>
@@ -81,8 +94,8 @@ export function createInfluences(versions: Versions<NetworkVersion>, changes: Ob
       const sources = peers.flatMap(peer => sourcesOf(peer, versions[version].cluster))
       return [
         ...sources.map(({ object, path }) => ({ version, object, path: [...object.path, ...path] })),
-        ...(peers.some(({ target }) => target?.type === 'domain') ? ofLookups : []),
-        ...ofPlugin,
+        ...(peers.some(({ target }) => target?.type === 'domain') ? dnsRuleFields : []),
+        ...pluginSwitchFields,
       ].filter(influence => changes.isChanged(influence.version, influence.object))
     }),
   )
@@ -97,17 +110,17 @@ export const changesNetworkPlugin = ({ before, after }: Versions<NetworkVersion>
 
 /** Returns the fields of the Nodes, Services or CiliumCIDRGroups that a peer was resolved from. */
 function sourcesOf({ path, podSelector, ipBlock, target }: Peer, { services, cidrGroups, nodes }: ManifestCluster) {
-  const within = (sources: readonly Pick<Suspect, 'object'>[], ...paths: Path[]) =>
+  const listFieldsAndLabels = (sources: readonly Pick<Suspect, 'object'>[], ...paths: Path[]) =>
     sources.flatMap(({ object }) => [...paths, ['metadata', 'labels']].map(path => ({ object, path })))
-  if (target?.type === 'nodes') return within(nodes, ['status', 'addresses'])
+  if (target?.type === 'nodes') return listFieldsAndLabels(nodes, ['status', 'addresses'])
   if (path.at(-2) === 'toServices')
-    return within(
+    return listFieldsAndLabels(
       services.filter(({ selector }) => selector === podSelector?.matchLabels),
       ['spec', 'selector'],
     )
   return (String(path.at(-2)).endsWith('CIDRSet') ? cidrGroups : []).flatMap(group =>
     group.cidrs.flatMap((cidr, i) =>
-      ipBlock?.cidr.startsWith(cidr) ? within([group], ['spec', 'externalCIDRs', i]) : [],
+      ipBlock?.cidr.startsWith(cidr) ? listFieldsAndLabels([group], ['spec', 'externalCIDRs', i]) : [],
     ),
   )
 }

@@ -17,13 +17,16 @@ export interface UnseenPod {
   namedBy?: IndexedPolicy
 }
 
-/** One pod for each selector that no known pod matches, and one without labels for each namespace. */
+/**
+ * Creates placeholders for pods that are in no file: one for each selector that no known pod matches, and one without
+ * labels for each namespace. The namespace "" means that a selector names no specific namespace.
+ */
 export function createUnseenPods(
-  known: readonly PodEndpoint[],
+  knownPods: readonly PodEndpoint[],
   namespaces: Iterable<string>,
   policies: readonly IndexedPolicy[],
 ): UnseenPod[] {
-  const [podsByKey, tried, allNamespaces] = [new Map<string, UnseenPod>(), new Set<string>(), new Set(namespaces)]
+  const [podsByKey, visitedKeys, allNamespaces] = [new Map<string, UnseenPod>(), new Set<string>(), new Set(namespaces)]
   for (const indexed of policies) {
     const { policy, namespace, api } = indexed
     for (const peer of [
@@ -31,14 +34,14 @@ export function createUnseenPods(
       ...allPolicyRules(policy).flatMap(({ peers }) => peers),
     ].flatMap(splitPeerByValue)) {
       const pod = createPodForPeer(peer, namespace)
-      if (!pod || tried.has(pod.key)) continue
-      tried.add(pod.key)
+      if (!pod || visitedKeys.has(pod.key)) continue
+      visitedKeys.add(pod.key)
       allNamespaces.add(pod.namespace)
       const matches = (endpoint: PodEndpoint) => holdsAsWritten(matchPeer(peer, endpoint, { namespace, api }))
       if (pod.labels.size === 0 && (pod.namespace !== '' || pod.namespaceLabels.size === 0)) continue
       // A selector that requires no namespace label also matches in unknown namespaces, so it always gets a
       // placeholder.
-      if (matches(pod) && (pod.namespaceLabels.size === 0 || !known.some(matches)))
+      if (matches(pod) && (pod.namespaceLabels.size === 0 || !knownPods.some(matches)))
         podsByKey.set(pod.title, { pod, selects: matches, namedBy: indexed })
     }
   }

@@ -13,21 +13,27 @@ import { isWithoutLabels } from './end-names.ts'
 import type { EndClass } from './ends.ts'
 import { isolatingPoliciesAsWritten } from './isolation.ts'
 
+/**
+ * Returns one diff entry for an added or removed workload, with the peers that it reaches and is reached by. Returns []
+ * if the pods exist in both versions.
+ */
 export function listWorkloadChanges(
-  end: EndClass,
+  podClass: EndClass,
   views: Views,
   changes: ObjectChanges,
 ): EntryDraft<ConnectionChange>[] {
   const {
     onlyIn: version,
     members: [member],
-  } = end
+  } = podClass
   const workload = member?.pod.workload
   if (!version || !workload) return []
-  const [pod, view] = [end[version], views[version]()]
+  const [pod, view] = [podClass[version], views[version]()]
   const links = { egress: listPeerLinks(pod, 'egress', view), ingress: listPeerLinks(pod, 'ingress', view) }
   const isolatedSides = SIDES.filter(side => isolatingPoliciesAsWritten(pod, side, view.evaluator).length > 0)
-  const dependsOn = [...new Set(SIDES.flatMap(side => links[side].flatMap(({ gap }) => gap ?? [])))]
+  const dependsOn = [
+    ...new Set(SIDES.flatMap(side => links[side].flatMap(({ gap: unknownFacts }) => unknownFacts ?? []))),
+  ]
   return [
     {
       from: { name: member.title, workloads: [member.title] },
@@ -48,16 +54,16 @@ export function listWorkloadChanges(
   ]
 }
 
-/** Whether a peer's side allows the pod more than a pod without labels in the same namespace. */
+/** Checks whether a peer's policies allow `pod` more ports than they allow an unlabeled pod in the same namespace. */
 function isFavoredByPeer(pod: PodEndpoint, side: TrafficSide, links: readonly Link[], view: View): boolean {
-  const neighbors = view.ends.find(({ members }) =>
+  const unlabeledPods = view.ends.find(({ members }) =>
     members.some(member => isWithoutLabels(member) && member.pod.namespace === pod.namespace),
   )
   const peerSide = side === 'egress' ? 'ingress' : 'egress'
   const portsFor = (end: Endpoint, peer: Endpoint) =>
     allowedPortsAsWritten(decideBothSides(end, side, peer, view.evaluator)[peerSide])
   return links.some(({ peer }) => {
-    const usual = neighbors ? portsFor(neighbors[view.version], peer) : []
-    return subtractPorts(portsFor(pod, peer), usual).length > 0
+    const unlabeledPodPorts = unlabeledPods ? portsFor(unlabeledPods[view.version], peer) : []
+    return subtractPorts(portsFor(pod, peer), unlabeledPodPorts).length > 0
   })
 }

@@ -32,8 +32,8 @@ export function formatDirection(context: PolicyContext, direction: Direction): s
   if (!isolatesDirection(policy, direction)) return titled(direction, formatUnrestricted(context, direction))
   const rules = rulesForDirection(policy, direction)
   if (rules.length === 0) return titled(direction, NOTHING[direction])
-  const open = rules.find(allowsAllTraffic)
-  if (open) return titled(direction, `${EVERYTHING[direction]} (rule ${open.index + 1}).`)
+  const allowAllRule = rules.find(allowsAllTraffic)
+  if (allowAllRule) return titled(direction, `${EVERYTHING[direction]} (rule ${allowAllRule.index + 1}).`)
   const lines = numberFirstItems(rules, rule => `${rule.index + 1}. ${escapeMarkdown(ruleLine(rule, context))}`, 'rule')
   return joinParagraphs(titled(direction, SOMETHING[direction]), lines)
 }

@@ -20,21 +20,24 @@ export function describePodMatches(selector: LabelSelector, context: PolicyConte
   return formatWorkloads(workloads, [namespace], context, shortWorkloadTitle)
 }
 
-/** Workloads that at least one of the peers selects. */
+/**
+ * Formats the workloads that at least one of the peers selects, for a hover. Returns undefined if no peer has a
+ * selector, or if a template makes the result uncertain.
+ */
 export function describePeerMatches(allPeers: readonly Peer[], context: PolicyContext): FormattedMatches {
-  const peers = allPeers.filter(
+  const selectorPeers = allPeers.filter(
     ({ podSelector, namespaceSelector, ipBlock }) => !ipBlock && (podSelector || namespaceSelector),
   )
   if (
-    peers.length === 0 ||
-    peers.some(({ incomplete }) => incomplete) ||
+    selectorPeers.length === 0 ||
+    selectorPeers.some(({ incomplete }) => incomplete) ||
     hasPlaceholder(namespaceOfPolicy(context.policy))
   )
     return undefined
-  const workloads = [...new Set(peers.flatMap(peer => podsMatchingPeer(peer, context)))]
-  const namespaces = peers.flatMap(peer => namespacesOfPeer(peer, context))
-  const isHere = peers.every(({ namespaceSelector }) => !namespaceSelector)
-  return formatWorkloads(workloads, namespaces, context, isHere ? shortWorkloadTitle : workloadTitle)
+  const workloads = [...new Set(selectorPeers.flatMap(peer => podsMatchingPeer(peer, context)))]
+  const namespaces = selectorPeers.flatMap(peer => namespacesOfPeer(peer, context))
+  const isPolicyNamespaceOnly = selectorPeers.every(({ namespaceSelector }) => !namespaceSelector)
+  return formatWorkloads(workloads, namespaces, context, isPolicyNamespaceOnly ? shortWorkloadTitle : workloadTitle)
 }
 
 function formatWorkloads(
@@ -48,7 +51,10 @@ function formatWorkloads(
   return namespaces.some(lookup.hasIncomplete) ? undefined : formatMatchesInFiles(['no workload'])
 }
 
-/** Namespaces that are defined in the files or have workloads there. */
+/**
+ * Formats the known namespaces that a selector matches, for a hover. A namespace is known if the files define it or
+ * have workloads in it. Returns undefined if none is known, or if a template makes the result uncertain.
+ */
 export function describeNamespaceMatches(
   selector: LabelSelector,
   { cluster, lookup }: PolicyContext,

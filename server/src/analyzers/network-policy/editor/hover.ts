@@ -48,15 +48,21 @@ function typesHover([index]: Path, context: PolicyContext): HoverText {
   return direction && directionHover(context, [direction])
 }
 
-function sectionHover(direction: Direction, [index, list, at, ...rest]: Path, context: PolicyContext): HoverText {
-  if (index === undefined) return directionHover(context, [direction])
-  const rule = rulesForDirection(context.policy, direction)[Number(index)]
+/** Returns the hover for a path below `spec.ingress` or `spec.egress`, such as [0, 'from', 1, 'podSelector']. */
+function sectionHover(
+  direction: Direction,
+  [ruleIndex, listKey, itemIndex, ...rest]: Path,
+  context: PolicyContext,
+): HoverText {
+  if (ruleIndex === undefined) return directionHover(context, [direction])
+  const rule = rulesForDirection(context.policy, direction)[Number(ruleIndex)]
   if (!rule) return undefined
-  if (list === undefined) return ruleHover(rule, context)
-  if (list === 'ports') return at === undefined ? portsHover(rule) : portAt(Number(at), rest, rule, context)
-  if (list !== (direction === 'Ingress' ? 'from' : 'to')) return undefined
-  if (at === undefined) return peersHover(rule, context)
-  const peer = rule.peers[Number(at)]
+  if (listKey === undefined) return ruleHover(rule, context)
+  if (listKey === 'ports')
+    return itemIndex === undefined ? portsHover(rule) : portAt(Number(itemIndex), rest, rule, context)
+  if (listKey !== (direction === 'Ingress' ? 'from' : 'to')) return undefined
+  if (itemIndex === undefined) return peersHover(rule, context)
+  const peer = rule.peers[Number(itemIndex)]
   return peer && peerPartHover(rest, peer, rule, context)
 }
 
@@ -103,14 +109,14 @@ function ruleHover(rule: NetworkPolicyRule, context: PolicyContext): string {
 function formatAllowed(rule: NetworkPolicyRule, { policy }: PolicyContext): string {
   const { direction } = rule
   if (allowsAllTraffic(rule)) {
-    const forGood = isolatesDirection(policy, direction) ? ', and no other NetworkPolicy can block that' : ''
-    return `${capitalize(EVERYTHING[direction])}${forGood}.`
+    const noOverrideClause = isolatesDirection(policy, direction) ? ', and no other NetworkPolicy can block that' : ''
+    return `${capitalize(EVERYTHING[direction])}${noOverrideClause}.`
   }
   const peers = formatPeers(rule, policy, ANYWHERE[direction])
-  const who = direction === 'Ingress' && rule.peers.length > 1 ? `${peers},` : peers
+  const peersPhrase = direction === 'Ingress' && rule.peers.length > 1 ? `${peers},` : peers
   return direction === 'Ingress'
-    ? `${capitalize(who)} can connect to the selected pods: ${formatRulePorts(rule)}.`
-    : `The selected pods can connect to ${who}: ${formatRulePorts(rule)}.`
+    ? `${capitalize(peersPhrase)} can connect to the selected pods: ${formatRulePorts(rule)}.`
+    : `The selected pods can connect to ${peersPhrase}: ${formatRulePorts(rule)}.`
 }
 
 const ANYWHERE: Readonly<Record<Direction, string>> = {

@@ -32,17 +32,20 @@ const selectedEnds = ({ podSelector }: NetworkPolicy): Outline => ({
   children: [],
 })
 
+/**
+ * Builds the outline entry "Ingress" or "Egress". A direction that is isolated gets an entry even without a section.
+ */
 function sectionOf(direction: Direction, context: PolicyContext): Outline[] {
   const { policy } = context
-  const isGiven = hasDirectionSection(context, direction)
-  if (!isGiven && !isolatesDirection(policy, direction)) return []
-  const path = isGiven ? sectionPath(policy, direction) : typeAt(direction, context)
+  const hasSection = hasDirectionSection(context, direction)
+  if (!hasSection && !isolatesDirection(policy, direction)) return []
+  const path = hasSection ? sectionPath(policy, direction) : typeAt(direction, context)
   return [
     {
       name: direction,
       detail: effectOf(direction, context),
       at: atEntry(path),
-      selection: isGiven ? atKey(path) : atValue(path),
+      selection: hasSection ? atKey(path) : atValue(path),
       children: rulesForDirection(policy, direction).map(rule => ruleIn(rule, policy)),
     },
   ]

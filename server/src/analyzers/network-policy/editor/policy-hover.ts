@@ -52,6 +52,7 @@ function formatOthers(context: PolicyContext): string {
   )
 }
 
+/** Lists the other policies that select any of this policy's pods. Empty if the document is checked alone. */
 function listOverlappingPolicyTitles(context: PolicyContext): string[] {
   const { policy, hasDeployed } = context
   if (!hasDeployed || policy.podSelector.incomplete) return []

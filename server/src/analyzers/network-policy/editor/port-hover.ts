@@ -50,21 +50,24 @@ function portFound(port: PolicyPort, rule: NetworkPolicyRule, context: PolicyCon
   if (port.incomplete || rule.incomplete || port.port === undefined || port.endPort !== undefined) return undefined
   const pods = destinationsOfRule(rule, context)
   const title = rule.direction === 'Ingress' ? shortWorkloadTitle : workloadTitle
-  return typeof port.port === 'string' ? numbersFound(port, pods, title) : namesFound(port, pods, title)
+  return typeof port.port === 'string' ? describeNamedPortNumbers(port, pods, title) : namesFound(port, pods, title)
 }
 
 type Title = (pod: Workload) => string
 
-/** "In these files: port 8080 in Deployment web, port 9090 in Deployment api." */
-function numbersFound(port: PolicyPort, pods: readonly Workload[], title: Title): string | undefined {
+/**
+ * Describes which numbers a named port resolves to: "In these files: port 8080 in Deployment web, port 9090 in
+ * Deployment api."
+ */
+function describeNamedPortNumbers(port: PolicyPort, pods: readonly Workload[], formatTitle: Title): string | undefined {
   if (pods.length === 0) return undefined
-  const known = pods.flatMap(pod => {
+  const portPhrases = pods.flatMap(pod => {
     const numbers = portsOf(pod, port).flatMap(containerPort =>
       containerPort.name === port.port ? [String(containerPort.port)] : [],
     )
-    return numbers.length > 0 ? [`port ${formatShortList([...new Set(numbers)])} in ${title(pod)}`] : []
+    return numbers.length > 0 ? [`port ${formatShortList([...new Set(numbers)])} in ${formatTitle(pod)}`] : []
   })
-  if (known.length > 0) return formatMatchesInFiles(known)
+  if (portPhrases.length > 0) return formatMatchesInFiles(portPhrases)
   if (pods.some(({ incomplete }) => incomplete)) return undefined
   return formatMatchesInFiles([`no ${quoteIfNeeded(protocolOfPort(port))} port with this name`])
 }

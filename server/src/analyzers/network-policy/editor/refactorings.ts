@@ -16,15 +16,16 @@ import { readNetworkPolicyObject } from '../policy-of.ts'
 /** Lists the refactorings at `path`. Refactorings of the whole policy are not offered inside its rules. */
 export const listNetworkRefactorings: Editing['refactorings'] = (object, path, context) => {
   const policy = readNetworkPolicyObject(object, context)
-  const [first, second] = path.slice(object.path.length)
-  const isHead = first !== 'spec' || second === undefined || second === 'podSelector' || second === 'policyTypes'
-  const isAtTypes = isHead || isSection(path.slice(object.path.length))
+  const [topLevelKey, specKey] = path.slice(object.path.length)
+  const isOutsideRules =
+    topLevelKey !== 'spec' || specKey === undefined || specKey === 'podSelector' || specKey === 'policyTypes'
+  const canOfferPolicyTypes = isOutsideRules || isSection(path.slice(object.path.length))
   const policyContext = createPolicyContext(object, policy, context)
   return [
     ...peerRefactorings(policy, path),
-    ...(isAtTypes ? policyTypesRefactoring(policyContext) : []),
-    ...(isHead || second === 'egress' ? dnsRefactoring(policyContext) : []),
-    ...(isHead ? defaultDenyRefactoring(policyContext, context) : []),
+    ...(canOfferPolicyTypes ? policyTypesRefactoring(policyContext) : []),
+    ...(isOutsideRules || specKey === 'egress' ? dnsRefactoring(policyContext) : []),
+    ...(isOutsideRules ? defaultDenyRefactoring(policyContext, context) : []),
   ]
 }
 
@@ -61,6 +62,7 @@ function defaultDenyRefactoring(policyContext: PolicyContext, context: CheckCont
     direction => isolatesDirection(policy, direction) && !isDenied(policyContext, direction),
   )
   const name = NAMES[policyTypes.join()]
+  // There is no name if `policyTypes` is empty, which means that no direction needs a default deny.
   if (name === undefined || isTaken(name, policyContext, context)) return []
   const { namespace } = policy.metadata
   const traffic = BLOCKED[policyTypes.join()]
@@ -126,12 +128,12 @@ function splitPeerRefactoring(
 function policyTypesRefactoring(context: PolicyContext): Refactoring[] {
   const { policy, object } = context
   if (policy.incomplete || policy.policyTypes.length > 0) return []
-  const spec = policySpecPath(policy)
+  const specPath = policySpecPath(policy)
   const value = effectivePolicyTypes(policy)
   const title = `Add policyTypes: [${value.join(', ')}]`
-  const isGiven = createReader(object.root, policy.path).struct('spec')?.given('policyTypes')
-  if (isGiven) return [{ title, changes: [{ op: 'set', path: [...spec, 'policyTypes'], value }] }]
-  const section = DIRECTIONS.find(direction => hasDirectionSection(context, direction))
-  const before = section && SECTIONS[section]
-  return [{ title, changes: [{ op: 'insert', path: spec, key: 'policyTypes', value, ...(before && { before }) }] }]
+  const hasEmptyPolicyTypes = createReader(object.root, policy.path).struct('spec')?.given('policyTypes')
+  if (hasEmptyPolicyTypes) return [{ title, changes: [{ op: 'set', path: [...specPath, 'policyTypes'], value }] }]
+  const firstDirection = DIRECTIONS.find(direction => hasDirectionSection(context, direction))
+  const before = firstDirection && SECTIONS[firstDirection]
+  return [{ title, changes: [{ op: 'insert', path: specPath, key: 'policyTypes', value, ...(before && { before }) }] }]
 }

@@ -48,17 +48,19 @@ export function peerNamespacesHover(
   if (!namespaceSelector) return undefined
   const requirement = conditionAt(namespaceSelector, rest)
   if (requirement) {
-    const isName = requirement.key === NAMESPACE_NAME_LABEL
-    const name = isName ? 'Every namespace has this label; its value is the name of the namespace.' : undefined
+    const isNameLabel = requirement.key === NAMESPACE_NAME_LABEL
+    const nameLabelNote = isNameLabel
+      ? 'Every namespace has this label; its value is the name of the namespace.'
+      : undefined
     return joinParagraphs(
       formatWithMatches(
         describeLabelCondition(requirement),
         describeNamespaceMatches(toSingleConditionSelector(requirement), context),
       ),
-      name,
+      nameLabelNote,
     )
   }
-  const pods = podSelector
+  const podsSentence = podSelector
     ? `Together with the podSelector: ${formatPodSelector(podSelector)} in these namespaces (AND).`
     : 'No podSelector: all pods in these namespaces.'
   return joinParagraphs(
@@ -67,7 +69,7 @@ export function peerNamespacesHover(
       `${capitalize(formatNamespaceSelector(namespaceSelector))}.`,
       describeNamespaceMatches(namespaceSelector, context),
     ),
-    formatWithMatches(pods, describePeerMatches([peer], context)),
+    formatWithMatches(podsSentence, describePeerMatches([peer], context)),
   )
 }
 

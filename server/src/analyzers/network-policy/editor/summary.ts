@@ -11,10 +11,10 @@ export const summarizeNetworkPolicy: Editing['summary'] = (object, context) => {
   const policy = readNetworkPolicyObject(object, context)
   const { podSelector } = policy
   if (podSelector.incomplete || selectsAll(podSelector)) return undefined
-  const selected = selectedWorkloads(createPolicyContext(object, policy, context)).map(({ name }) => name)
-  const names = joinShortList(
-    [...new Set(selected)].filter(name => name !== '' && !hasPlaceholder(name)),
+  const workloadNames = selectedWorkloads(createPolicyContext(object, policy, context)).map(({ name }) => name)
+  const namesText = joinShortList(
+    [...new Set(workloadNames)].filter(name => name !== '' && !hasPlaceholder(name)),
     'and',
   )
-  return names === '' ? undefined : `Selects ${names}`
+  return namesText === '' ? undefined : `Selects ${namesText}`
 }

@@ -6,18 +6,18 @@ import { matchLocations, WORLD } from './locations.ts'
 const normalize = (name: string): string => (name.endsWith('.') ? name.slice(0, -1) : name).toLowerCase()
 
 /**
- * "*" is any part of one label, a leading "**." is one or more labels, and "*" alone is every name
- * (pkg/fqdn/matchpattern/matchpattern.go in Cilium 1.20).
+ * Matches a DNS name against a pattern. "*" is any part of one label, a leading "**." is one or more labels, and "*"
+ * alone is every name (pkg/fqdn/matchpattern/matchpattern.go in Cilium 1.20).
  */
-export function matchDomainPattern(written: string, name: string): Truth {
-  if (hasPlaceholder(written)) return IF_FILLED_IN
-  const pattern = normalize(written)
+export function matchDomainPattern(rawPattern: string, name: string): Truth {
+  if (hasPlaceholder(rawPattern)) return IF_FILLED_IN
+  const pattern = normalize(rawPattern)
   if (pattern === '*' || pattern === '**') return true
-  const [wanted = [], labels = []] = [pattern, normalize(name)].map(text => text.split('.').reverse())
-  const hasAnyDepth = wanted.at(-1) === '**'
+  const [patternLabels = [], nameLabels = []] = [pattern, normalize(name)].map(text => text.split('.').reverse())
+  const hasAnyDepth = patternLabels.at(-1) === '**'
   return (
-    (hasAnyDepth ? labels.length >= wanted.length : labels.length === wanted.length) &&
-    wanted.every((label, i) => canBecomeText(label.replaceAll('*', PLACEHOLDER), labels[i] ?? ''))
+    (hasAnyDepth ? nameLabels.length >= patternLabels.length : nameLabels.length === patternLabels.length) &&
+    patternLabels.every((label, i) => canBecomeText(label.replaceAll('*', PLACEHOLDER), nameLabels[i] ?? ''))
   )
 }
 

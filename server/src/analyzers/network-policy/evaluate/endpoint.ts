@@ -77,11 +77,11 @@ export const isLoopback = (end: Endpoint): boolean => end.type === 'address' && 
 
 /** A pod that has exactly these labels and ports. */
 export const createPodEndpoint = (
-  known: Pick<PodEndpoint, 'namespace' | 'namespaceLabels' | 'labels' | 'ports'>,
+  podFields: Pick<PodEndpoint, 'namespace' | 'namespaceLabels' | 'labels' | 'ports'>,
 ): PodEndpoint => ({
   type: 'pod',
-  title: known.namespace === FILES_NAMESPACE ? 'the pods' : known.namespace,
-  isNamespaceUnknown: known.namespace === FILES_NAMESPACE,
+  title: podFields.namespace === FILES_NAMESPACE ? 'the pods' : podFields.namespace,
+  isNamespaceUnknown: podFields.namespace === FILES_NAMESPACE,
   portsKnown: true,
   podIPs: [],
   serviceIPs: [],
@@ -91,7 +91,7 @@ export const createPodEndpoint = (
   workload: undefined,
   unknown: false,
   incomplete: false,
-  ...known,
+  ...podFields,
 })
 
 export const labeledNamespaceOfPod = (pod: PodEndpoint): Labeled => ({

@@ -27,7 +27,7 @@ import {
   decideSide,
   dependencyOnEngine,
   findDecisionBasis,
-  findSideGaps,
+  findUnknownConditions,
   type SideDecision,
   type SidePolicies,
 } from './side-decision.ts'
@@ -56,10 +56,15 @@ interface PreparedSide extends SidePolicies {
   engine: SideDecision['engine']
 }
 
+/**
+ * Creates the evaluator that decides which ports are allowed between two endpoints. A connection has two sides: the
+ * source's egress and the destination's ingress. `selectedEnd` is the endpoint whose policies apply on a side.
+ * Decisions are cached, because many pairs of pods share them.
+ */
 export function createEvaluator(index: PolicyIndex): Evaluator {
-  let count = 0
+  let nextEndpointNumber = 0
   const prepare = memoizeByObject(
-    (end: Endpoint): PreparedEndpoint => ({ end, number: count++, portsKey: portsKeyOf(end), sides: {} }),
+    (end: Endpoint): PreparedEndpoint => ({ end, number: nextEndpointNumber++, portsKey: portsKeyOf(end), sides: {} }),
   )
   const prepareSide = createSides(index)
   const sideFor = (side: TrafficSide, selectedEnd: PreparedEndpoint): PreparedSide => {
@@ -73,44 +78,53 @@ export function createEvaluator(index: PolicyIndex): Evaluator {
     const destination = prepare(to)
     const selectedEnd = side === 'egress' ? prepare(from) : destination
     const peer = side === 'egress' ? destination : prepare(from)
-    const prepared = sideFor(side, selectedEnd)
-    if (!index.isCilium || selectedEnd.end.type === 'address' || prepared.policies.length === 0)
-      return decide(prepared, selectedEnd.end, peer.end, prepared.set(peer, destination))
-    return decideLocated(side, prepared, selectedEnd.end, peerAsSeenFrom(selectedEnd.end, peer.end, side), destination)
+    const sidePolicies = sideFor(side, selectedEnd)
+    if (!index.isCilium || selectedEnd.end.type === 'address' || sidePolicies.policies.length === 0)
+      return decide(sidePolicies, selectedEnd.end, peer.end, sidePolicies.set(peer, destination))
+    return decideLocated(
+      side,
+      sidePolicies,
+      selectedEnd.end,
+      peerAsSeenFrom(selectedEnd.end, peer.end, side),
+      destination,
+    )
   }
 
-  function decide(prepared: PreparedSide, selectedEnd: Endpoint, peer: Endpoint, byPolicies: PolicyDecision) {
-    const why = findDecisionBasis(selectedEnd, peer, prepared)
-    const engine = why === 'loopback' ? undefined : prepared.engine
-    const gaps = engine ? dependencyOnEngine(engine) : findSideGaps(why, selectedEnd, peer)
-    const key = gaps.length === 0 ? why : `${why}${keyOfTruth(gaps)}`
-    const known = decisionsFor(byPolicies)
-    return known.get(key) ?? getOrAdd(known, key, decideSide({ why, byPolicies, engine, gaps }))
+  function decide(sidePolicies: PreparedSide, selectedEnd: Endpoint, peer: Endpoint, byPolicies: PolicyDecision) {
+    const why = findDecisionBasis(selectedEnd, peer, sidePolicies)
+    const engine = why === 'loopback' ? undefined : sidePolicies.engine
+    const unknownConditions = engine ? dependencyOnEngine(engine) : findUnknownConditions(why, selectedEnd, peer)
+    const key = unknownConditions.length === 0 ? why : `${why}${keyOfTruth(unknownConditions)}`
+    const decisionCache = decisionsFor(byPolicies)
+    return (
+      decisionCache.get(key) ?? getOrAdd(decisionCache, key, decideSide({ why, byPolicies, engine, unknownConditions }))
+    )
   }
 
   /**
-   * Evaluates a side with Cilium, where the peer's location matters. If several locations are possible, their decisions
-   * are combined.
+   * Evaluates a side with Cilium, where the peer's location matters, such as the pod's own node or a remote node. If
+   * several locations are possible, their decisions are combined.
    */
   function decideLocated(
     side: TrafficSide,
-    prepared: PreparedSide,
+    sidePolicies: PreparedSide,
     selectedEnd: Endpoint,
     peer: Endpoint,
     destination: NumberedEndpoint,
   ) {
-    const at = (end: Endpoint) => decide(prepared, selectedEnd, end, prepared.set(prepare(end), destination))
-    const decision = at(peer)
+    const decideForPeer = (end: Endpoint) =>
+      decide(sidePolicies, selectedEnd, end, sidePolicies.set(prepare(end), destination))
+    const decision = decideForPeer(peer)
     if (decision.engine || locationsOfEndpoint(peer).length === 1) return decision
-    const [known, key] = [decisionsFor(decision.byPolicies), `${side} ${decision.why} ${prepare(peer).number}`]
+    const [decisionCache, key] = [decisionsFor(decision.byPolicies), `${side} ${decision.why} ${prepare(peer).number}`]
     return (
-      known.get(key) ??
+      decisionCache.get(key) ??
       getOrAdd(
-        known,
+        decisionCache,
         key,
         combineLocations(
           decision,
-          splitByLocation(peer).map(end => ({ end, ...at(end) })),
+          splitByLocation(peer).map(end => ({ end, ...decideForPeer(end) })),
         ),
       )
     )
@@ -132,8 +146,8 @@ export function createEvaluator(index: PolicyIndex): Evaluator {
  * `PolicySet`, and sets share each policy's `Matcher`.
  */
 function createSides(index: PolicyIndex): (side: TrafficSide, end: Endpoint) => PreparedSide {
-  let count = 0
-  const numberOf = memoize((_: IndexedPolicy) => count++)
+  let nextPolicyNumber = 0
+  const numberOf = memoize((_: IndexedPolicy) => nextPolicyNumber++)
   const policyKey = ({ indexed, selects, lookups }: SelectedPolicy) =>
     `${numberOf(indexed)}${keyOfTruth(selects)}${lookups ? JSON.stringify(lookups.ofPod) : ''}`
   const matchers = new Map<string, Matcher>()
@@ -145,17 +159,23 @@ function createSides(index: PolicyIndex): (side: TrafficSide, end: Endpoint) => 
       const key = `${side} ${namespace} ${policyKey(policy)}`
       return matchers.get(key) ?? getOrAdd(matchers, key, createPolicyMatcher(policy, side, namespace))
     }
-    const create = () => ({
+    const createSet = () => ({
       policies,
       set: createPolicySet(policies, policies.map(matcherOf)),
     })
     const key = policies.length === 0 ? '' : `${side} ${namespace} ${policies.map(policyKey)}`
     // Pods with hostNetwork share an address, so a plugin may apply the policy for one of them to another.
-    const applied =
+    const applicablePolicies =
       end.type === 'pod' && end.hostNetwork ? index.inNamespace(namespace) : policies.map(selected => selected.indexed)
-    const isUpToPlugin = applied.some(({ api }) => api === 'kubernetes')
-    const shared = sets.get(key) ?? getOrAdd(sets, key, create())
-    return { side, engine: findUnevaluatedPolicy(end, index, side), isUpToPlugin, isCilium: index.isCilium, ...shared }
+    const isPluginDependent = applicablePolicies.some(({ api }) => api === 'kubernetes')
+    const cachedSet = sets.get(key) ?? getOrAdd(sets, key, createSet())
+    return {
+      side,
+      engine: findUnevaluatedPolicy(end, index, side),
+      isPluginDependent,
+      isCilium: index.isCilium,
+      ...cachedSet,
+    }
   }
 }
 

@@ -38,16 +38,20 @@ export function matchPeers(rule: NetworkPolicyRule, end: Endpoint, context: Peer
   return rule.when === undefined || matches === false ? matches : allHold([matches, rule.when])
 }
 
+/**
+ * Checks whether any peer of a rule matches the endpoint. An empty list matches everything. The result is conditional
+ * if it could change when a template adds peers.
+ */
 function matchList({ peers, open }: NetworkPolicyRule, end: Endpoint, context: PeerContext): Truth {
-  const mayGrow = open && context.isTemplate === true
-  if (peers.length === 0) return !mayGrow || dependsOnTemplate(true)
+  const canTemplateAddPeers = open && context.isTemplate === true
+  if (peers.length === 0) return !canTemplateAddPeers || dependsOnTemplate(true)
   let matches: Truth = false
   for (const peer of peers) {
-    const next = matchPeer(peer, end, context)
-    if (next === true) return true
-    if (next !== false) matches = anyHolds([matches, next])
+    const peerMatch = matchPeer(peer, end, context)
+    if (peerMatch === true) return true
+    if (peerMatch !== false) matches = anyHolds([matches, peerMatch])
   }
-  return mayGrow ? anyHolds([matches, [FILLED_IN]]) : matches
+  return canTemplateAddPeers ? anyHolds([matches, [FILLED_IN]]) : matches
 }
 
 /** The only function that decides whether a peer matches an endpoint. */
@@ -110,11 +114,13 @@ function matchNetwork(block: IPBlock, end: Endpoint, { isTemplate = false, api }
 
 /**
  * Matches an ipBlock against an endpoint's addresses. A pod with an unknown address is assumed not to match, unless it
- * has `mayMatchIpBlocks`.
+ * has `mayMatchIpBlocks`. `isIncomplete` means that a template can change the block, so a match is only conditional.
  */
 function matchBlock(block: IPBlock, end: Endpoint, isIncomplete: boolean): Truth {
   if (!parseIpBlock(block).cidr) return isIncomplete && [FILLED_IN]
+  // Most network plugins never match the cluster IP of kube-apiserver.
   if (isApiServer(end) && isOnlyApiServiceIp(block)) return false
+  // The address is unknown, so only a block that contains every possible address certainly matches.
   if (end.type === 'address' ? end.unknown : end.mayMatchIpBlocks) {
     if (end.type === 'address' ? hasAllIpv4(block) : hasAllPodAddresses(block))
       return !isIncomplete || dependsOnTemplate(true)

@@ -50,7 +50,7 @@ export interface PolicyIndex {
   /** The NetworkPolicies of a namespace. */
   inNamespace(namespace: string): readonly IndexedPolicy[]
   /** Administrator policies by priority, and Cilium's policies. */
-  ofOtherKinds: readonly IndexedPolicy[]
+  adminAndCiliumPolicies: readonly IndexedPolicy[]
   /** The policies of all kinds that can apply to the pods of a namespace. */
   around(namespace: string): readonly IndexedPolicy[]
   /** A prefilter of `around`, in the same order: omits policies that certainly do not select the pod. */
@@ -75,16 +75,19 @@ export function policiesByNamespace(
   return key => [...(groups.get(key) ?? []), ...(key === OTHER_KINDS || hasPlaceholder(key) ? [] : open)]
 }
 
-/** Builds the policy index. The NetworkPolicies of a namespace are read lazily. */
+/**
+ * Indexes a cluster's policies by namespace and selector. `objectsIn` returns the NetworkPolicies of a namespace, which
+ * are read lazily, or the admin and Cilium policies for the key OTHER_KINDS.
+ */
 export function indexPolicies(
   objectsIn: (key: string) => readonly KubernetesObject[],
   read: (object: KubernetesObject) => NetworkPolicy,
   cluster: ManifestCluster = EMPTY_CLUSTER,
 ): PolicyIndex {
-  const ofOtherKinds = objectsIn(OTHER_KINDS)
+  const adminAndCiliumPolicies = objectsIn(OTHER_KINDS)
     .flatMap(cluster.memo(otherKindsIn))
     .sort((a, b) => priorityOfPolicy(a) - priorityOfPolicy(b))
-  const isCilium = ofOtherKinds.some(({ api }) => api === 'cilium')
+  const isCilium = adminAndCiliumPolicies.some(({ api }) => api === 'cilium')
   const api = isCilium ? 'cilium' : 'kubernetes'
   const inNamespace = memoize((namespace: string) =>
     // An unknown namespace is "", which collides with the key OTHER_KINDS.
@@ -92,23 +95,23 @@ export function indexPolicies(
       ? []
       : objectsIn(namespace).map((object, number) => toIndexed(object, read(object), api, number)),
   )
-  const othersIn = memoize((podNamespace: string) =>
-    ofOtherKinds.filter(
+  const adminAndCiliumPoliciesFor = memoize((podNamespace: string) =>
+    adminAndCiliumPolicies.filter(
       ({ namespace }) => namespace === CLUSTER_WIDE || namespace === podNamespace || hasPlaceholder(namespace),
     ),
   )
-  const bySelector = memoize((namespace: string) => indexBySelector(inNamespace(namespace), knownLabels))
-  const around = memoize((namespace: string) => [...inNamespace(namespace), ...othersIn(namespace)])
-  const effective = ofOtherKinds.filter(({ policy }) => policy.extension?.rejection === undefined)
+  const selectorIndexFor = memoize((namespace: string) => indexBySelector(inNamespace(namespace), knownLabels))
+  const around = memoize((namespace: string) => [...inNamespace(namespace), ...adminAndCiliumPoliciesFor(namespace)])
+  const acceptedPolicies = adminAndCiliumPolicies.filter(({ policy }) => policy.extension?.rejection === undefined)
   return {
-    ...{ others: cluster.otherPolicies, inNamespace, ofOtherKinds, around, isCilium },
-    lookups: [...new Set(effective.flatMap(dnsLookupsOfPolicy))],
+    ...{ others: cluster.otherPolicies, inNamespace, adminAndCiliumPolicies, around, isCilium },
+    lookups: [...new Set(acceptedPolicies.flatMap(dnsLookupsOfPolicy))],
     candidates: pod =>
       mayHaveOtherLabels(pod)
         ? around(pod.namespace)
-        : bySelector(pod.namespace)(pod.labels)
+        : selectorIndexFor(pod.namespace)(pod.labels)
             .toSorted((a, b) => a.number - b.number)
-            .concat(othersIn(pod.namespace)),
+            .concat(adminAndCiliumPoliciesFor(pod.namespace)),
   }
 }
 

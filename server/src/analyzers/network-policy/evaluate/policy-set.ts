@@ -41,26 +41,32 @@ const NO_MATCHES: Matches = { key: '', reasons: [] }
 /** Returns the rules of one policy that match a peer, for a fixed side and namespace. */
 export type Matcher = (peer: NumberedEndpoint) => Matches
 
-export function createPolicyMatcher(selected: SelectedPolicy, side: TrafficSide, namespace: string): Matcher {
-  const { policy } = selected.indexed
-  const context = createPeerContext(selected, namespace)
+/**
+ * Returns a cached function that lists the policy's rules whose peers match an endpoint, ignoring ports. Endpoints that
+ * match the same rules get the same result object.
+ */
+export function createPolicyMatcher(selectedPolicy: SelectedPolicy, side: TrafficSide, namespace: string): Matcher {
+  const { policy } = selectedPolicy.indexed
+  const context = createPeerContext(selectedPolicy, namespace)
   const rules = rulesForDirection(policy, directionOfSide(side))
-  const actions = listTemplatedActions(selected)
-  const added = actions.map((action): Reason => ({ ...selected, rule: undefined, action, matches: [FILLED_IN] }))
-  const distinct = new Map<string, Matches>()
+  const actions = listTemplatedActions(selectedPolicy)
+  const templatedReasons = actions.map(
+    (action): Reason => ({ ...selectedPolicy, rule: undefined, action, matches: [FILLED_IN] }),
+  )
+  const internedMatches = new Map<string, Matches>()
   return cacheByEndpoint(({ end }) => {
     let reasons: Reason[] | undefined
     for (const rule of rules) {
       const matches = matchPeers(rule, end, context)
       if (matches === false) continue
       reasons ??= []
-      reasons.push({ ...selected, rule, action: actionOfRule(rule), matches })
+      reasons.push({ ...selectedPolicy, rule, action: actionOfRule(rule), matches })
     }
-    if (!reasons && added.length === 0) return NO_MATCHES
+    if (!reasons && templatedReasons.length === 0) return NO_MATCHES
     // A rule that a template adds could come first, which only matters if the rules are ordered.
-    reasons = policy.extension ? [...added, ...(reasons ?? [])] : [...(reasons ?? []), ...added]
+    reasons = policy.extension ? [...templatedReasons, ...(reasons ?? [])] : [...(reasons ?? []), ...templatedReasons]
     const key = reasons.map(({ rule, matches }) => `${rule && rules.indexOf(rule)}${keyOfTruth(matches)}`).join()
-    return getOrAdd(distinct, key, { key: `${distinct.size}`, reasons })
+    return getOrAdd(internedMatches, key, { key: `${internedMatches.size}`, reasons })
   })
 }
 
@@ -72,14 +78,14 @@ function listTemplatedActions({ indexed: { policy, isTemplate } }: SelectedPolic
 
 /** Combines the matchers, one per policy, into a `PolicySet` that caches decisions by the set of matching rules. */
 export function createPolicySet(policies: readonly SelectedPolicy[], matchers: readonly Matcher[]): PolicySet {
-  const distinct = new Map<string, (destination: NumberedEndpoint) => PolicyDecision>()
+  const decidersByMatches = new Map<string, (destination: NumberedEndpoint) => PolicyDecision>()
   const decisionsFor = cacheByEndpoint(peer => {
     let key = ''
     matchers.forEach((matcher, i) => {
       const matches = matcher(peer)
       if (matches !== NO_MATCHES) key += `${i}:${matches.key} `
     })
-    return distinct.get(key) ?? getOrAdd(distinct, key, createDecisions(policies, matchers, peer))
+    return decidersByMatches.get(key) ?? getOrAdd(decidersByMatches, key, createDecisions(policies, matchers, peer))
   })
   return (peer, destination) => decisionsFor(peer)(destination)
 }
@@ -90,16 +96,16 @@ export function createPolicySet(policies: readonly SelectedPolicy[], matchers: r
  */
 function createDecisions(policies: readonly SelectedPolicy[], matchers: readonly Matcher[], peer: NumberedEndpoint) {
   const reasons = matchers.flatMap(matcher => matcher(peer).reasons)
-  const hasNames = reasons.some(({ rule }) => rule?.ports.some(({ port }) => typeof port === 'string'))
-  const known = new Map<string, PolicyDecision>()
+  const hasNamedPorts = reasons.some(({ rule }) => rule?.ports.some(({ port }) => typeof port === 'string'))
+  const decisionCache = new Map<string, PolicyDecision>()
   return ({ end, portsKey }: NumberedEndpoint): PolicyDecision => {
-    const key = hasNames || (end.type === 'pod' && end.targetPort !== undefined) ? portsKey : ''
-    const cachedDecision = known.get(key)
+    const key = hasNamedPorts || (end.type === 'pod' && end.targetPort !== undefined) ? portsKey : ''
+    const cachedDecision = decisionCache.get(key)
     if (cachedDecision) return cachedDecision
     const input = { policies, matched: reasons.flatMap(reason => portsFor(reason, end)) }
     const { mayAllow, mayDeny, delegated } = decideTieredPolicies(input)
     const asWritten = once(() => (isCertain(input) ? mayAllow : decideTieredPolicies(resolveAsWritten(input)).mayAllow))
-    return getOrAdd(known, key, { policies, mayAllow, mayDeny, delegated, asWritten })
+    return getOrAdd(decisionCache, key, { policies, mayAllow, mayDeny, delegated, asWritten })
   }
 }
 

@@ -35,22 +35,26 @@ export const includesPort = ({ protocol, first, last }: PortRange<unknown>, aske
 export const reasonsAtPort = <Reason>(ranges: readonly PortRange<Reason>[], port: Port): Reason[] =>
   ranges.flatMap(range => (includesPort(range, port) ? range.reasons : []))
 
-/** The ports of all ranges, which may overlap. Each port has the reasons of its ranges, in their order. */
+/**
+ * Merges overlapping port ranges with a sweep line, keeping the reasons in input order. For example, 80-90 (A) and
+ * 85-95 (B) become 80-84 (A), 85-90 (A, B) and 91-95 (B).
+ */
 export function unionOfPorts<Reason>(ranges: readonly PortRange<Reason>[]): PortSet<Reason> {
   const set: PortRange<Reason>[] = []
   for (const protocol of PROTOCOLS) {
     const protocolRanges = ranges.filter(range => range.protocol === protocol)
     const bounds = protocolRanges.flatMap(({ first, last }, i) => [first, last + 1].map(at => ({ at, i })))
     bounds.sort((a, b) => a.at - b.at)
-    const open = new Set<number>()
+    const activeRangeIndexes = new Set<number>()
     bounds.forEach(({ at, i }, position) => {
-      if (!open.delete(i)) open.add(i)
-      const next = bounds[position + 1]?.at ?? at
-      if (next === at || open.size === 0) return
+      // A range's first bound activates it, and its second bound deactivates it.
+      if (!activeRangeIndexes.delete(i)) activeRangeIndexes.add(i)
+      const nextBound = bounds[position + 1]?.at ?? at
+      if (nextBound === at || activeRangeIndexes.size === 0) return
       const reasons = new Set(
-        [...open].sort((a, b) => a - b).flatMap(rangeIndex => protocolRanges[rangeIndex]?.reasons ?? []),
+        [...activeRangeIndexes].sort((a, b) => a - b).flatMap(rangeIndex => protocolRanges[rangeIndex]?.reasons ?? []),
       )
-      append(set, { protocol, first: at, last: next - 1, reasons: [...reasons] })
+      append(set, { protocol, first: at, last: nextBound - 1, reasons: [...reasons] })
     })
   }
   return set
@@ -62,10 +66,11 @@ export function intersectPorts<A, B>(a: PortSet<A>, b: PortSet<B>): PortSet<A | 
   for (let i = 0, j = 0, rangeA = a[0], rangeB = b[0]; rangeA && rangeB; rangeA = a[i], rangeB = b[j]) {
     const first = Math.max(rangeA.first, rangeB.first)
     const last = Math.min(rangeA.last, rangeB.last)
-    const order = PROTOCOLS.indexOf(rangeA.protocol) - PROTOCOLS.indexOf(rangeB.protocol)
-    if (order === 0 && first <= last)
+    const protocolOrder = PROTOCOLS.indexOf(rangeA.protocol) - PROTOCOLS.indexOf(rangeB.protocol)
+    if (protocolOrder === 0 && first <= last)
       append(set, { protocol: rangeA.protocol, first, last, reasons: [...rangeA.reasons, ...rangeB.reasons] })
-    if ((order || rangeA.last - rangeB.last) < 0) i++
+    // Both sets are sorted by protocol and port, so advance past the range that ends first.
+    if ((protocolOrder || rangeA.last - rangeB.last) < 0) i++
     else j++
   }
   return set

@@ -26,13 +26,17 @@ export function resolvePolicyPort(item: PolicyPort, destination: Endpoint, isTem
     return PROTOCOLS.flatMap(protocol =>
       resolvePolicyPort({ ...item, protocol, isAnyProtocol: false }, destination, isTemplate),
     )
-  const protocol = PROTOCOLS.find(known => known === protocolOfPort(item))
-  const written = (when: Truth) => (protocol ? writtenPorts(item, protocol, destination, when) : [])
-  if (isTemplate && item.incomplete) return [...written(dependsOnTemplate(true)), ...everyPort([FILLED_IN])]
-  const doubt = matchUnknownPort(item, destination)
-  if (!protocol || !doubt) return written(true)
-  const asWritten = doubt === true ? [] : written(doubt.map(condition => ({ ...condition, isAsWritten: true })))
-  return [...asWritten, { protocol, first: LOWEST, last: HIGHEST, reasons: [doubt] }]
+  const protocol = PROTOCOLS.find(validProtocol => validProtocol === protocolOfPort(item))
+  const literalPortsIf = (when: Truth) => (protocol ? writtenPorts(item, protocol, destination, when) : [])
+  if (isTemplate && item.incomplete) return [...literalPortsIf(dependsOnTemplate(true)), ...everyPort([FILLED_IN])]
+  const unknownPortMatch = matchUnknownPort(item, destination)
+  if (!protocol || !unknownPortMatch) return literalPortsIf(true)
+  // The destination's real port is unknown, so the item may match any requested port.
+  const literalPorts =
+    unknownPortMatch === true
+      ? []
+      : literalPortsIf(unknownPortMatch.map(condition => ({ ...condition, isAsWritten: true })))
+  return [...literalPorts, { protocol, first: LOWEST, last: HIGHEST, reasons: [unknownPortMatch] }]
 }
 
 /** Resolves a port item literally, ignoring templates and unknown ports. Each range gets the condition `when`. */
@@ -60,17 +64,17 @@ function writtenPorts(
  * Returns the condition under which the item matches the requested port if the destination's targetPort or port names
  * are unknown. Returns false if they are known.
  */
-function matchUnknownPort({ port, endPort }: PolicyPort, pods: Endpoint): Truth {
-  if (port === undefined || pods.type === 'address') return false
-  const { title, targetPort } = pods
+function matchUnknownPort({ port, endPort }: PolicyPort, destination: Endpoint): Truth {
+  if (port === undefined || destination.type === 'address') return false
+  const { title, targetPort } = destination
   if (targetPort !== undefined) {
     const on = `the targetPort of ${title}`
     return port === targetPort || [{ on, holds: () => `${on} is ${port}${endPort === undefined ? '' : `-${endPort}`}` }]
   }
   if (typeof port === 'number') return false
-  if (pods.incomplete) return [FILLED_IN]
-  const isUnknown = pods.unknown && !pods.portsKnown
-  return isUnknown && [{ on: `the ports of ${title}`, holds: () => `the port is named ${port} on ${title}` }]
+  if (destination.incomplete) return [FILLED_IN]
+  const arePortNamesUnknown = destination.unknown && !destination.portsKnown
+  return arePortNamesUnknown && [{ on: `the ports of ${title}`, holds: () => `the port is named ${port} on ${title}` }]
 }
 
 /** An address has no named ports. */

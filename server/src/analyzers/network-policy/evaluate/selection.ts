@@ -37,14 +37,16 @@ export function selectPolicies(pod: PodEndpoint, index: PolicyIndex, side?: Traf
   const selected: SelectedPolicy[] = []
   for (const indexed of index.candidates(pod)) {
     const { extension } = indexed.policy
-    const applies = extension?.rejection === undefined && (!side || appliesToDirection(indexed, directionOfSide(side)))
-    const isSelectedEnd = applies !== false && matchPolicySelector(indexed, pod)
-    if (isSelectedEnd === false) continue
-    const isolating =
+    const directionMatch =
+      extension?.rejection === undefined && (!side || appliesToDirection(indexed, directionOfSide(side)))
+    const selectorMatch = directionMatch !== false && matchPolicySelector(indexed, pod)
+    if (selectorMatch === false) continue
+    const isIsolating =
       !extension || !side || isolatesDirection(indexed.policy, directionOfSide(side)) || mayIsolate(indexed)
-    selected.push({ indexed, selects: allHold([isSelectedEnd, applies]), isolates: isolating })
+    selected.push({ indexed, selects: allHold([selectorMatch, directionMatch]), isolates: isIsolating })
   }
-  if (index.ofOtherKinds.length === 0) return selected
+  if (index.adminAndCiliumPolicies.length === 0) return selected
+  // Cilium learns the addresses for toFQDNs through dns rules, which can be in other policies.
   const lookups = { ofPod: selected.flatMap(({ indexed }) => dnsLookupsOfPolicy(indexed)), ofAllPods: index.lookups }
   return selected
     .map(selected => (side === 'egress' && hasLearnedNames(selected.indexed) ? { ...selected, lookups } : selected))
@@ -109,5 +111,5 @@ export function findUnevaluatedPolicy(
     indexed.policy.extension?.isForNodes &&
     !indexed.policy.extension.rejection &&
     appliesToDirection(indexed, directionOfSide(side)) !== false
-  return index.others.find(isForEnd) ?? (isNodeEndpoint(end) ? index.ofOtherKinds.find(isForNode) : undefined)
+  return index.others.find(isForEnd) ?? (isNodeEndpoint(end) ? index.adminAndCiliumPolicies.find(isForNode) : undefined)
 }

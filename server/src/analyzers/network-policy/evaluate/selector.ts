@@ -31,41 +31,45 @@ export interface Labeled {
  * Matches a selector against partly known labels. Returns a boolean if unknown labels and templates cannot change the
  * result, and otherwise the conditions for a match.
  */
-export function matchSelector(selector: LabelSelector, labeled: Labeled, isTemplate = false): Truth {
+export function matchSelector(selector: LabelSelector, podOrNamespace: Labeled, isTemplate = false): Truth {
   // Fast path: most pairs of a pod and a selector fail on a known label.
   for (const [key, value] of selector.matchLabels) {
-    const had = labeled.labels.get(key)
-    if (had === undefined || had === value || hasPlaceholder(had) || hasPlaceholder(value)) break
-    if (!labeled.openKeys?.includes(key)) return false
+    const actualValue = podOrNamespace.labels.get(key)
+    if (actualValue === undefined || actualValue === value || hasPlaceholder(actualValue) || hasPlaceholder(value))
+      break
+    if (!podOrNamespace.openKeys?.includes(key)) return false
   }
-  const needed: SelectorRequirement[] = []
-  let isFilledIn = isTemplate && selector.incomplete
+  const undecidedRequirements: SelectorRequirement[] = []
+  let isTemplateDependent = isTemplate && selector.incomplete
   for (const condition of conditionsOf(selector)) {
-    const had = labeled.labels.get(condition.key)
-    const isOpenLabel = had === undefined && (labeled.unknown || labeled.incomplete)
+    const actualValue = podOrNamespace.labels.get(condition.key)
+    const mayHaveLabel = actualValue === undefined && (podOrNamespace.unknown || podOrNamespace.incomplete)
     if (
-      (had !== undefined && hasPlaceholder(had)) ||
+      (actualValue !== undefined && hasPlaceholder(actualValue)) ||
       condition.values.some(hasPlaceholder) ||
       (isTemplate && condition.incomplete)
     )
-      isFilledIn = true
-    else if (labeled.openKeys?.includes(condition.key)) {
-      const remaining = narrowRequirement(condition, labeled.numberedLabels?.get(condition.key))
-      if (remaining === false) return false
-      if (remaining !== true) needed.push(remaining)
-    } else if (isOpenLabel && labeled.unknown) needed.push(condition)
-    else if (isOpenLabel) isFilledIn = true
-    else if (!meetsRequirement(labeled.labels, condition)) return false
+      isTemplateDependent = true
+    else if (podOrNamespace.openKeys?.includes(condition.key)) {
+      const narrowedRequirement = narrowRequirement(condition, podOrNamespace.numberedLabels?.get(condition.key))
+      if (narrowedRequirement === false) return false
+      if (narrowedRequirement !== true) undecidedRequirements.push(narrowedRequirement)
+    } else if (mayHaveLabel && podOrNamespace.unknown) undecidedRequirements.push(condition)
+    else if (mayHaveLabel) isTemplateDependent = true
+    else if (!meetsRequirement(podOrNamespace.labels, condition)) return false
   }
-  if (needed.length === 0 && !isFilledIn) return true
-  const isAsWritten = selectsLabels(selector, labeled.labels)
+  if (undecidedRequirements.length === 0 && !isTemplateDependent) return true
+  const isAsWritten = selectsLabels(selector, podOrNamespace.labels)
   return [
-    ...(needed.length > 0 ? [conditionOn(labeled, needed, isAsWritten)] : []),
-    ...(isFilledIn ? dependsOnTemplate(isAsWritten) : []),
+    ...(undecidedRequirements.length > 0 ? [conditionOn(podOrNamespace, undecidedRequirements, isAsWritten)] : []),
+    ...(isTemplateDependent ? dependsOnTemplate(isAsWritten) : []),
   ]
 }
 
-/** Decides a requirement on an open label if the prefix of its value is enough. Otherwise returns the undecided part. */
+/**
+ * Narrows a requirement on a label whose value is `prefix` plus an unknown number, such as a StatefulSet's pod name.
+ * With "db-", `In [db-0, web]` becomes `In [db-0]`, and `In [web]` is false. Without a prefix, nothing is known.
+ */
 function narrowRequirement(
   requirement: SelectorRequirement,
   prefix: string | undefined,

@@ -15,7 +15,7 @@ export interface SideDecision extends PortDecision {
   /** A policy that is not evaluated, and that can change the result for every port. */
   engine: { title: string } | undefined
   /** Unknown facts that the result depends on, apart from the policies' conditions. These are not unread sources. */
-  gaps: readonly Condition[]
+  unknownConditions: readonly Condition[]
 }
 
 /** The policies of one end for one direction. */
@@ -23,7 +23,7 @@ export interface SidePolicies {
   side: TrafficSide
   policies: readonly SelectedPolicy[]
   /** A NetworkPolicy may apply to the end, and the network plugin is unknown. */
-  isUpToPlugin: boolean
+  isPluginDependent: boolean
   isCilium: boolean
 }
 
@@ -33,13 +33,13 @@ export function findDecisionBasis(
   peer: Endpoint,
   sidePolicies: SidePolicies,
 ): SideDecision['why'] {
-  const { policies, isUpToPlugin } = sidePolicies
+  const { policies, isPluginDependent } = sidePolicies
   if (selectedEnd.type === 'address') return 'address'
   if (isLoopback(peer)) return 'loopback'
-  if (selectedEnd.hostNetwork && isUpToPlugin) return 'host-network'
+  if (selectedEnd.hostNetwork && isPluginDependent) return 'host-network'
   if (policies.length === 0) return 'unselected'
   if (isExemptNode(selectedEnd, peer, sidePolicies)) return 'node-local'
-  if (peer.type === 'pod' && peer.hostNetwork && isUpToPlugin) return 'host-network-peer'
+  if (peer.type === 'pod' && peer.hostNetwork && isPluginDependent) return 'host-network-peer'
   return isSamePod(selectedEnd, peer) && !selectedEnd.unknown ? 'loopback' : 'policies'
 }
 
@@ -53,20 +53,22 @@ function isExemptNode(pod: PodEndpoint, peer: Endpoint, { side, isCilium }: Side
 }
 
 /**
- * Merges the decisions for each possible location of the peer. Rules for different locations can together allow a port
- * that no single rule certainly allows.
+ * Merges the decisions for each possible location of the peer, such as the pod's own node or a remote node. Rules for
+ * different locations can together allow a port that no single rule certainly allows.
  */
 export function combineLocations(
   decision: SideDecision,
-  cases: readonly (SideDecision & { end: Endpoint })[],
+  locationDecisions: readonly (SideDecision & { end: Endpoint })[],
 ): SideDecision {
-  const combined = combineCases(cases)
-  const isolated = cases.filter(({ why }) => why !== 'node-local').map(({ end }) => end)
-  const [isolatedPeer] = isolated.length < cases.length && uncertainPorts(combined).length > 0 ? isolated : []
-  const gaps = isolatedPeer
-    ? [...decision.gaps, ...locationCondition(isolatedPeer, isolated.flatMap(locationsOfEndpoint))]
-    : decision.gaps
-  return { ...decision, ...combined, gaps }
+  const combinedPorts = combineCases(locationDecisions)
+  // The pod's own node is exempt from isolation. If the peer may be there, uncertain ports depend on its location.
+  const nonExemptPeers = locationDecisions.filter(({ why }) => why !== 'node-local').map(({ end }) => end)
+  const [nonExemptPeer] =
+    nonExemptPeers.length < locationDecisions.length && uncertainPorts(combinedPorts).length > 0 ? nonExemptPeers : []
+  const unknownConditions = nonExemptPeer
+    ? [...decision.unknownConditions, ...locationCondition(nonExemptPeer, nonExemptPeers.flatMap(locationsOfEndpoint))]
+    : decision.unknownConditions
+  return { ...decision, ...combinedPorts, unknownConditions }
 }
 
 /** The same pod by name: replicas of a workload are different pods. */
@@ -87,7 +89,11 @@ const mayUseHostNetwork = (end: Endpoint): boolean => end.type === 'pod' && end.
  * Lists the unknown facts about the ends that the verdict depends on: how the plugin treats hostNetwork, whether a
  * template enables hostNetwork, and whether an unknown name is one pod or has replicas.
  */
-export function findSideGaps(why: SideDecision['why'], selectedEnd: Endpoint, peer: Endpoint): readonly Condition[] {
+export function findUnknownConditions(
+  why: SideDecision['why'],
+  selectedEnd: Endpoint,
+  peer: Endpoint,
+): readonly Condition[] {
   if (why === 'host-network' || why === 'host-network-peer') {
     const { title } = why === 'host-network' ? selectedEnd : peer
     return [{ on: `the network plugin, because ${title} uses hostNetwork`, holds: () => '' }]
@@ -111,19 +117,21 @@ export function findSideGaps(why: SideDecision['why'], selectedEnd: Endpoint, pe
  * `mayAllow` and `mayDeny`.
  */
 export function decideSide(side: Omit<SideDecision, keyof PortDecision>): SideDecision {
-  const { why, byPolicies, engine, gaps } = side
+  const { why, byPolicies, engine, unknownConditions } = side
   const { mayAllow, mayDeny, delegated } = byPolicies
-  const widen = (set: PortDecision['mayAllow'], ports: PortSet<unknown> = EVERY_PORT) =>
+  const addPorts = (set: PortDecision['mayAllow'], ports: PortSet<unknown> = EVERY_PORT) =>
     unionOfPorts([...set, ...ports.map(range => ({ ...range, reasons: [] }))])
-  if (engine) return { ...side, mayAllow: widen(mayAllow), mayDeny: widen(mayDeny) }
+  // A policy that is not evaluated, such as another engine's, could allow or deny any port.
+  if (engine) return { ...side, mayAllow: addPorts(mayAllow), mayDeny: addPorts(mayDeny) }
   if (why === 'host-network' || why === 'host-network-peer')
-    return { ...side, mayAllow: widen(mayAllow, delegated), mayDeny: widen(mayDeny, delegated) }
+    return { ...side, mayAllow: addPorts(mayAllow, delegated), mayDeny: addPorts(mayDeny, delegated) }
   if (why === 'loopback') return { ...side, mayAllow: EVERY_PORT, mayDeny: [] }
   if (why === 'node-local') {
     // The pod is not isolated from its node, but a rule can still deny the traffic.
-    const has = (action: string) => mayDeny.filter(({ reasons }) => reasons.some(reason => reason.action === action))
-    return { ...side, mayAllow: widen(mayAllow, has('Isolate')), mayDeny: has('Deny') }
+    const portsDeniedBy = (action: string) =>
+      mayDeny.filter(({ reasons }) => reasons.some(reason => reason.action === action))
+    return { ...side, mayAllow: addPorts(mayAllow, portsDeniedBy('Isolate')), mayDeny: portsDeniedBy('Deny') }
   }
-  // The remaining gaps can only undo a denial.
-  return { ...side, mayAllow: gaps.length > 0 ? widen(mayAllow) : mayAllow, mayDeny }
+  // The remaining unknown facts (`unknownConditions`), such as whether a template enables hostNetwork, can only undo a denial.
+  return { ...side, mayAllow: unknownConditions.length > 0 ? addPorts(mayAllow) : mayAllow, mayDeny }
 }

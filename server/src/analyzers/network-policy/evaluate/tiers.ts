@@ -55,17 +55,27 @@ const isolatedBy = (policy: SelectedPolicy, decided: readonly Match[]): PortSet<
  * pod is isolated, and otherwise passed on.
  */
 function decideInAnyOrder({ policies, matched }: TierInput): TierDecision {
-  const [certain, denying] = [matched.filter(isCertain), matched.filter(hasAction('Deny'))]
-  const mayAllow = without(unionOfPorts(matched.filter(hasAction('Accept'))), denying.filter(isCertain))
-  const isolating = policies.find(({ selects, isolates }) => isolates && selects === true)
-  if (isolating)
-    return { mayAllow, mayDeny: unionOfPorts([...denying, ...isolatedBy(isolating, certain)]), mayPass: [] }
-  // Each policy may be the only one that selects the pod.
-  const ofPolicy = groupBy(matched.filter(isMatching), policyOf)
-  const isolated = policies.flatMap(selected =>
-    selected.isolates ? isolatedBy(selected, [...certain, ...(ofPolicy.get(selected.indexed) ?? [])]) : [],
+  const [certainMatches, denyMatches] = [matched.filter(isCertain), matched.filter(hasAction('Deny'))]
+  const mayAllow = without(unionOfPorts(matched.filter(hasAction('Accept'))), denyMatches.filter(isCertain))
+  const isolatingPolicy = policies.find(({ selects, isolates }) => isolates && selects === true)
+  if (isolatingPolicy)
+    return {
+      mayAllow,
+      mayDeny: unionOfPorts([...denyMatches, ...isolatedBy(isolatingPolicy, certainMatches)]),
+      mayPass: [],
+    }
+  // No isolating policy certainly selects the pod, so consider each as the only one that does.
+  const matchesByPolicy = groupBy(matched.filter(isMatching), policyOf)
+  const isolatedPorts = policies.flatMap(selectedPolicy =>
+    selectedPolicy.isolates
+      ? isolatedBy(selectedPolicy, [...certainMatches, ...(matchesByPolicy.get(selectedPolicy.indexed) ?? [])])
+      : [],
   )
-  return { mayAllow, mayDeny: unionOfPorts([...denying, ...isolated]), mayPass: without(EVERY_PORT, certain) }
+  return {
+    mayAllow,
+    mayDeny: unionOfPorts([...denyMatches, ...isolatedPorts]),
+    mayPass: without(EVERY_PORT, certainMatches),
+  }
 }
 
 /**
@@ -74,17 +84,19 @@ function decideInAnyOrder({ policies, matched }: TierInput): TierDecision {
  */
 function decideInOrder({ matched }: TierInput): TierDecision {
   const decidingMatches: Match[] = []
-  let open = EVERY_PORT
-  for (const level of groupBy(matched, match => priorityOfPolicy(policyOf(match))).values()) {
-    const first = [...groupBy(level, policyOf).values()].flatMap(policyMatches => firstMatches(policyMatches, open))
-    decidingMatches.push(...first.flatMap(match => withTies(match, first)))
-    open = without(open, first.filter(isCertain))
+  let undecidedPorts = EVERY_PORT
+  for (const samePriorityMatches of groupBy(matched, match => priorityOfPolicy(policyOf(match))).values()) {
+    const earliestMatches = [...groupBy(samePriorityMatches, policyOf).values()].flatMap(policyMatches =>
+      firstMatches(policyMatches, undecidedPorts),
+    )
+    decidingMatches.push(...earliestMatches.flatMap(match => withTies(match, earliestMatches)))
+    undecidedPorts = without(undecidedPorts, earliestMatches.filter(isCertain))
   }
-  const ports = (action: Action) => decidingMatches.filter(hasAction(action))
+  const portsWithAction = (action: Action) => decidingMatches.filter(hasAction(action))
   return {
-    mayAllow: unionOfPorts(ports('Accept')),
-    mayDeny: unionOfPorts(ports('Deny')),
-    mayPass: unionOfPorts([...ports('Pass'), ...open]),
+    mayAllow: unionOfPorts(portsWithAction('Accept')),
+    mayDeny: unionOfPorts(portsWithAction('Deny')),
+    mayPass: unionOfPorts([...portsWithAction('Pass'), ...undecidedPorts]),
   }
 }
 
@@ -115,21 +127,21 @@ function withTies(match: Match, level: readonly Match[]): PortSet<Reason> {
   )
 }
 
-/** Adds a condition to the admin policies' reasons for the ports in `part`. The set of ports is unchanged. */
+/** Makes the matches of admin policies conditional for `affectedPorts`. The set of ports is unchanged. */
 function withCondition(
   ports: PortSet<Reason>,
-  part: PortSet<unknown>,
+  affectedPorts: PortSet<unknown>,
   conditionOf: (policy: IndexedPolicy) => readonly Condition[],
 ): PortSet<Reason> {
-  const weaken = memoize((reason: Reason) =>
+  const addCondition = memoize((reason: Reason) =>
     reason.indexed.api === 'admin'
       ? { ...reason, matches: allHold([reason.matches, conditionOf(reason.indexed)]) }
       : reason,
   )
-  const others = subtractPorts(ports, part)
+  const unaffectedPorts = subtractPorts(ports, affectedPorts)
   return unionOfPorts([
-    ...others,
-    ...subtractPorts(ports, others).map(range => ({ ...range, reasons: range.reasons.map(weaken) })),
+    ...unaffectedPorts,
+    ...subtractPorts(ports, unaffectedPorts).map(range => ({ ...range, reasons: range.reasons.map(addCondition) })),
   ])
 }
 
@@ -157,18 +169,21 @@ function decideByTiers(input: TierInput): TieredDecision {
       delegated: EVERY_PORT,
     }
   }
-  const cases: PortDecision[] = []
-  let passed: PortSet<Reason> = EVERY_PORT
-  let delegated = passed
+  const tierDecisions: PortDecision[] = []
+  let passedPorts: PortSet<Reason> = EVERY_PORT
+  let delegated = passedPorts
   for (const tier of TIERS) {
     const tierInput = filterTierInput(input, policy => policy.tier === tier)
     if (tierInput.policies.length === 0) continue
     const { mayAllow, mayDeny, mayPass } = DECIDE[tier](tierInput)
-    cases.push({ mayAllow: intersectPorts(passed, mayAllow), mayDeny: intersectPorts(passed, mayDeny) })
-    passed = intersectPorts(passed, mayPass)
-    if (tier === 'Admin') delegated = passed
+    tierDecisions.push({
+      mayAllow: intersectPorts(passedPorts, mayAllow),
+      mayDeny: intersectPorts(passedPorts, mayDeny),
+    })
+    passedPorts = intersectPorts(passedPorts, mayPass)
+    if (tier === 'Admin') delegated = passedPorts
   }
-  return { ...combineCases([...cases, { mayAllow: passed, mayDeny: [] }]), delegated }
+  return { ...combineCases([...tierDecisions, { mayAllow: passedPorts, mayDeny: [] }]), delegated }
 }
 
 /**
@@ -185,14 +200,18 @@ const versionOf = ({ api, object }: IndexedPolicy) =>
 export function decideTieredPolicies(input: TierInput): TieredDecision {
   const versions = new Set(input.policies.flatMap(({ indexed }) => versionOf(indexed) ?? []))
   if (versions.size < 2) return decideByTiers(input)
-  const cases = Array.from(versions, version =>
+  const versionDecisions = Array.from(versions, version =>
     decideByTiers(filterTierInput(input, indexed => (versionOf(indexed) ?? version) === version)),
   )
-  const both = combineCases(cases)
-  const weaken = (ports: PortSet<Reason>) =>
-    withCondition(ports, uncertainPorts(both), ({ object }) =>
+  const mergedDecision = combineCases(versionDecisions)
+  const addVersionCondition = (ports: PortSet<Reason>) =>
+    withCondition(ports, uncertainPorts(mergedDecision), ({ object }) =>
       holdsOnlyIf('the API version that the network plugin implements', `the plugin implements ${object.kind}`, true),
     )
-  const delegated = unionOfPorts(cases.flatMap(decision => decision.delegated))
-  return { mayAllow: weaken(both.mayAllow), mayDeny: weaken(both.mayDeny), delegated }
+  const delegated = unionOfPorts(versionDecisions.flatMap(decision => decision.delegated))
+  return {
+    mayAllow: addVersionCondition(mergedDecision.mayAllow),
+    mayDeny: addVersionCondition(mergedDecision.mayDeny),
+    delegated,
+  }
 }

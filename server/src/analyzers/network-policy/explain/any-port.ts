@@ -27,74 +27,78 @@ interface Decided {
   allowed: Ports
   uncertain: Ports
   /** Ports that at least one side may allow. They are the most informative examples of a denial. */
-  halfOpen: Ports
+  allowedByEitherSide: Ports
   /** The same rules decide about all ports that are allowed, or one side denies all. */
   isUniform: boolean
 }
 
 /**
- * Evaluates all ports, and returns the evaluation of an example port with notes about the others. The example is
- * preferably an allowed port that the destination declares.
+ * Answers a request without a port, such as "can web reach db?". Evaluates all ports, and returns the evaluation of an
+ * example port with notes about the others. The example is preferably an allowed port that the destination declares.
  */
 export function evaluateAnyPort(
-  asked: Connection,
+  request: Connection,
   evaluator: Evaluator,
   cluster: ManifestCluster,
   adjustPod?: AdjustPod,
 ): EvaluatedConnection {
-  const { end, service } = resolveDestination(asked, cluster)
-  const protocolPorts = EVERY_PORT.filter(({ protocol }) => protocol === (asked.protocol ?? protocol))
+  const { end, service } = resolveDestination(request, cluster)
+  const protocolPorts = EVERY_PORT.filter(({ protocol }) => protocol === (request.protocol ?? protocol))
   const servicePorts = isApiServer(end) ? apiServerPorts(cluster) : service?.ports
-  const declared = intersectPorts(protocolPorts, toSet(servicePorts ?? (end.type === 'pod' ? end.ports : [])))
+  const declaredPorts = intersectPorts(protocolPorts, toSet(servicePorts ?? (end.type === 'pod' ? end.ports : [])))
   const resolveAt = (protocol: Required<Connection>['protocol'], port: number) =>
-    resolveEndpoints({ ...asked, protocol, port }, cluster, adjustPod)
+    resolveEndpoints({ ...request, protocol, port }, cluster, adjustPod)
   const evaluateAt = ({ protocol, first }: PortRange<unknown>) =>
     evaluateResolvedConnection(resolveAt(protocol, first), evaluator, cluster)
   // A Service only forwards its own ports, each to another port of the pods.
-  const isForwarded = servicePorts !== undefined && declared.length > 0
-  const candidates = isForwarded ? declared : protocolPorts
-  const decided = isForwarded
-    ? decideEach(declared, evaluateAt)
+  const isForwarded = servicePorts !== undefined && declaredPorts.length > 0
+  const candidatePorts = isForwarded ? declaredPorts : protocolPorts
+  const portVerdicts = isForwarded
+    ? decideEach(declaredPorts, evaluateAt)
     : decideAll(resolveAt('TCP', 0), protocolPorts, evaluator)
-  const example = pickExamplePort(decided, candidates, declared)
-  const evaluated = evaluateAt(example)
-  const ports = describePorts(decided, candidates, example, evaluated)
-  return { ...evaluated, outcome: { ...evaluated.outcome, ports: joinPortRanges(decided.allowed) }, ports }
+  const example = pickExamplePort(portVerdicts, candidatePorts, declaredPorts)
+  const exampleEvaluation = evaluateAt(example)
+  const ports = describePorts(portVerdicts, candidatePorts, example, exampleEvaluation)
+  return {
+    ...exampleEvaluation,
+    outcome: { ...exampleEvaluation.outcome, ports: joinPortRanges(portVerdicts.allowed) },
+    ports,
+  }
 }
 
 /** Picks the range whose first port is explained: from the most permissive class of ports, and declared if possible. */
 function pickExamplePort(
-  { allowed, uncertain, halfOpen }: Decided,
+  { allowed, uncertain, allowedByEitherSide }: Decided,
   candidates: Ports,
   declared: Ports,
 ): PortRange<unknown> {
-  const preferred = [allowed, uncertain, halfOpen].find(set => set.length > 0) ?? candidates
+  const preferred = [allowed, uncertain, allowedByEitherSide].find(set => set.length > 0) ?? candidates
   return (intersectPorts(declared, preferred)[0] ?? preferred[0]) as PortRange<unknown>
 }
 
 /** Names the ports that the answer is about, with notes about the ports that the example does not represent. */
 function describePorts(
   { allowed, uncertain, isUniform }: Decided,
-  candidates: Ports,
+  candidatePorts: Ports,
   example: PortRange<unknown>,
   { outcome }: EvaluatedConnection,
 ): { words: string; notes: string[] } {
-  const shown = [allowed, uncertain].find(set => set.length > 0) ?? candidates
+  const reportedPorts = [allowed, uncertain].find(set => set.length > 0) ?? candidatePorts
   const exampleText = formatPortRanges([{ ...example, last: example.first }])
-  const shownText = formatPortRanges(shown)
-  const isRepresentative = shownText === exampleText || (isUniform && outcome.allowed !== 'depends')
-  const isAnswerOpen = allowed.length === 0 && uncertain.length > 0
+  const reportedText = formatPortRanges(reportedPorts)
+  const isRepresentative = reportedText === exampleText || (isUniform && outcome.allowed !== 'depends')
+  const isAnswerUncertain = allowed.length === 0 && uncertain.length > 0
   const notes: string[] = []
-  if (isAnswerOpen) {
+  if (isAnswerUncertain) {
     if (!isRepresentative)
-      notes.push(`The answer is also open for ${hasEveryPort(shown) ? 'all other ports' : shownText}`)
-    if (subtractPorts(candidates, shown).length > 0) notes.push('Other ports are denied')
+      notes.push(`The answer is also open for ${hasEveryPort(reportedPorts) ? 'all other ports' : reportedText}`)
+    if (subtractPorts(candidatePorts, reportedPorts).length > 0) notes.push('Other ports are denied')
     return { words: exampleText, notes }
   }
   if (uncertain.length > 0) notes.push(`The answer is open for ${formatPortRanges(uncertain)}`)
-  if (allowed.length === 0 && !hasEveryPort(shown)) notes.push(`The answer is for ${shownText}`)
+  if (allowed.length === 0 && !hasEveryPort(reportedPorts)) notes.push(`The answer is for ${reportedText}`)
   if (!isRepresentative) notes.push(`The reason is for ${exampleText}, as an example`)
-  return { words: shownText, notes }
+  return { words: reportedText, notes }
 }
 
 /** Converts single ports to a port set. Each port gets a distinct reason, so that adjacent ports are not merged. */
@@ -113,25 +117,32 @@ const toSet = (ports: readonly { protocol: string; port: number }[]): Ports =>
 function decideEach(ports: Ports, evaluateAt: (port: PortRange<unknown>) => EvaluatedConnection): Decided {
   const answers = ports.map(port => evaluateAt(port).outcome.allowed)
   const where = (answer: boolean | 'depends') => ports.filter((_, i) => answers[i] === answer)
-  return { allowed: where(true), uncertain: where('depends'), halfOpen: [], isUniform: false }
+  return { allowed: where(true), uncertain: where('depends'), allowedByEitherSide: [], isUniform: false }
 }
 
 /** Classifies all `ports` with a single evaluation, for a destination whose ports no Service remaps. */
 function decideAll({ from, to }: ResolvedConnection, ports: Ports, evaluator: Evaluator): Decided {
-  const direct = evaluator.connection(from, to)
-  const asSent = <Reason>(set: PortSet<Reason>) => (isTunneled(from, to) ? applyMeshTunnel(set) : set)
-  const decision = { mayAllow: asSent(direct.mayAllow), mayDeny: asSent(direct.mayDeny) }
-  const sides = [direct.egress, direct.ingress].map(({ mayAllow }) => intersectPorts(ports, asSent(mayAllow)))
+  const directDecision = evaluator.connection(from, to)
+  const applyTunnelIfMeshed = <Reason>(set: PortSet<Reason>) => (isTunneled(from, to) ? applyMeshTunnel(set) : set)
+  const decision = {
+    mayAllow: applyTunnelIfMeshed(directDecision.mayAllow),
+    mayDeny: applyTunnelIfMeshed(directDecision.mayDeny),
+  }
+  const allowedPortsBySide = [directDecision.egress, directDecision.ingress].map(({ mayAllow }) =>
+    intersectPorts(ports, applyTunnelIfMeshed(mayAllow)),
+  )
   const allowed = intersectPorts(ports, subtractPorts(decision.mayAllow, decision.mayDeny))
   const rulesOf = ({ reasons }: (typeof decision.mayAllow)[number]) => reasons.map(({ rule }) => rule)
-  const [first = [], ...others] = decision.mayAllow.map(rulesOf)
+  const [firstRangeRules = [], ...otherRangeRules] = decision.mayAllow.map(rulesOf)
   return {
     allowed,
     uncertain: intersectPorts(ports, uncertainPorts(decision)),
-    halfOpen: unionOfPorts(sides.flat()),
+    allowedByEitherSide: unionOfPorts(allowedPortsBySide.flat()),
     isUniform:
       allowed.length > 0
-        ? others.every(rules => rules.length === first.length && rules.every(rule => first.includes(rule)))
-        : sides.some(({ length }) => length === 0),
+        ? otherRangeRules.every(
+            rules => rules.length === firstRangeRules.length && rules.every(rule => firstRangeRules.includes(rule)),
+          )
+        : allowedPortsBySide.some(({ length }) => length === 0),
   }
 }

@@ -59,19 +59,22 @@ const restsOnMesh = ({ side, selectedEnd, otherEnd: peer, port, why }: SideResul
   port.protocol === TUNNEL.protocol &&
   (side === 'ingress' ? isInAmbientMesh(selectedEnd) && peer.type === 'pod' : isTunneled(selectedEnd, peer))
 
-/** Whether the answer would change if ipBlocks matched pods differently. */
+/**
+ * Checks whether the verdict relies on how ipBlocks match pods. Either a rule with the opposite action failed to match
+ * because the pod's IP is unknown, or only ipBlocks allow the pod.
+ */
 function restsOnPodIp(side: SideResult): boolean {
   if (side.why !== 'policies' && side.why !== 'unmatched') return false
-  const isAnyFitting = (test: (rule: NetworkPolicyRuleResult) => boolean) =>
+  const hasRuleForPort = (test: (rule: NetworkPolicyRuleResult) => boolean) =>
     side.policies.some(({ rules }) => rules.some(rule => rule.isReached && rule.portMatches !== false && test(rule)))
-  const same = side.verdict === 'denied' ? 'Deny' : 'Accept'
-  const isMissed = ({ rule, peers }: NetworkPolicyRuleResult) =>
-    actionOfRule(rule) !== same && peers.some(({ cause }) => cause.type === 'no-pod-ip')
-  if (isAnyFitting(isMissed)) return true
+  const verdictAction = side.verdict === 'denied' ? 'Deny' : 'Accept'
+  const couldFlipVerdict = ({ rule, peers }: NetworkPolicyRuleResult) =>
+    actionOfRule(rule) !== verdictAction && peers.some(({ cause }) => cause.type === 'no-pod-ip')
+  if (hasRuleForPort(couldFlipVerdict)) return true
   if (side.verdict === 'denied' || side.policies.some(({ indexed }) => indexed.api !== 'kubernetes')) return false
-  const hasOther = ({ peers }: NetworkPolicyRuleResult) =>
+  const matchesWithoutPodIp = ({ peers }: NetworkPolicyRuleResult) =>
     peers.length === 0 || peers.some(({ matches, onPodIp }) => matches !== false && !onPodIp)
-  return !isAnyFitting(hasOther)
+  return !hasRuleForPort(matchesWithoutPodIp)
 }
 
 /** The address is that of the pod's own node, or the answer would change if it were another address of that node. */

@@ -85,10 +85,13 @@ function misspellsOtherEnd({ peer, cause }: PeerResult, { otherEnd }: SideResult
   return !!findLabelTypo(peer.namespaceSelector, [otherEnd.namespaceLabels])
 }
 
-/** Classifies the repair that a near miss needs, and finds the peer that nearly matches. */
-function chooseRepair(placed: PlacedRule, side: SideResult): Pick<ClosestRule, 'nearPeer'> & { repair: Repair } {
-  const { evaluation } = placed
-  const { policy, object } = placed.policy.indexed
+/**
+ * Classifies the change that would make a nearly matching rule allow the connection: correcting a mistake such as a
+ * typo, or changing its ports or peers. Also returns the peer that nearly matches.
+ */
+function chooseRepair(ruleInPolicy: PlacedRule, side: SideResult): Pick<ClosestRule, 'nearPeer'> & { repair: Repair } {
+  const { evaluation } = ruleInPolicy
+  const { policy, object } = ruleInPolicy.policy.indexed
   const context = { ...side.context, policy, object }
   const destination = destinationOfSide(side)
   const isPortMissing = evaluation.portMatches === false

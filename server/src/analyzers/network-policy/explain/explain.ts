@@ -24,7 +24,10 @@ import { listDenyingPolicies, policyAllows } from './trace/side-words.ts'
 import { describeConnectionVerdict, describeDenialCause, findDecidingSides, type ShownCase } from './trace/verdict.ts'
 import { findUnknownEnds, withSuggestedEnds } from './unknown-ends.ts'
 
-/** Explains connections, one at a time. There is no answer if there are no objects. */
+/**
+ * Returns a function that evaluates and explains a connection request. If the request omits a namespace, each candidate
+ * namespace is evaluated, and one answer is chosen. There is no answer if there are no objects.
+ */
 export function createConnectionExplainer(
   objects: readonly KubernetesObject[],
   read: (object: KubernetesObject) => NetworkPolicy,
@@ -34,7 +37,7 @@ export function createConnectionExplainer(
   const readOnce = memoize(read)
   const evaluator = createEvaluator(indexPolicies(objectsIn, readOnce, cluster))
   const places = once(() => indexPolicyPlaces(objects, readOnce))
-  const isRead = new Set<string>()
+  const readNamespaces = new Set<string>()
   const evaluate = (connection: Connection, adjustPod?: AdjustPod): EvaluatedConnection => {
     const { protocol = 'TCP', port } = connection
     if (port === undefined) return evaluateAnyPort(connection, evaluator, cluster, adjustPod)
@@ -46,21 +49,21 @@ export function createConnectionExplainer(
     for (const { connection, condition, assumptions } of suggestConnections(request, cluster, places())) {
       // Reading thousands of policies takes longer than evaluating them.
       for (const end of [connection.from, connection.to]) {
-        if (!('namespace' in end) || end.namespace === undefined || isRead.has(end.namespace)) continue
+        if (!('namespace' in end) || end.namespace === undefined || readNamespaces.has(end.namespace)) continue
         yield* flatMapTask(objectsIn(end.namespace), object => [readOnce(object)])
-        isRead.add(end.namespace)
+        readNamespaces.add(end.namespace)
       }
       answers.push({ connection, evaluated: evaluate(connection), condition, assumptions })
       yield
     }
-    const chosen = chooseAnswer(answers)
-    const object = chosen && (findDecidingObject(chosen.evaluated) ?? objects[0] ?? findAnyObject(cluster))
+    const chosenAnswer = chooseAnswer(answers)
+    const object = chosenAnswer && (findDecidingObject(chosenAnswer.evaluated) ?? objects[0] ?? findAnyObject(cluster))
     if (!object) return []
-    const draft = explanationOf(request, chosen, { evaluate, object, cluster })
+    const draft = explanationOf(request, chosenAnswer, { evaluate, object, cluster })
     const notes = () => [
-      ...otherCausesOfFailure(chosen.evaluated, evaluator, cluster),
-      ...chosen.assumptions,
-      ...chosen.notes,
+      ...otherCausesOfFailure(chosenAnswer.evaluated, evaluator, cluster),
+      ...chosenAnswer.assumptions,
+      ...chosenAnswer.notes,
     ]
     return [{ ...draft, reason: () => withNotes(draft.reason(), ...notes()) }]
   }
@@ -76,13 +79,13 @@ interface PlacedAnswer extends SuggestedConnection {
  * namespace without policies), so an answer that differs from it wins. `condition` is "" if all answers agree.
  */
 function chooseAnswer(answers: readonly PlacedAnswer[]): (PlacedAnswer & { notes: string[] }) | undefined {
-  const last = answers.at(-1)
-  if (!last) return undefined
-  const differing = answers.find(({ evaluated }) => resultOf(evaluated) !== resultOf(last.evaluated))
-  if (differing) return { ...differing, notes: [] }
-  const isByPolicies = ({ evaluated }: PlacedAnswer) => evaluated.outcome.byPolicies.length > 0
-  const answerWithPolicies = isByPolicies(last) ? undefined : answers.find(isByPolicies)
-  if (!answerWithPolicies) return { ...last, condition: '', notes: [] }
+  const fallbackAnswer = answers.at(-1)
+  if (!fallbackAnswer) return undefined
+  const differingAnswer = answers.find(({ evaluated }) => resultOf(evaluated) !== resultOf(fallbackAnswer.evaluated))
+  if (differingAnswer) return { ...differingAnswer, notes: [] }
+  const isDecidedByPolicies = ({ evaluated }: PlacedAnswer) => evaluated.outcome.byPolicies.length > 0
+  const answerWithPolicies = isDecidedByPolicies(fallbackAnswer) ? undefined : answers.find(isDecidedByPolicies)
+  if (!answerWithPolicies) return { ...fallbackAnswer, condition: '', notes: [] }
   return {
     ...answerWithPolicies,
     condition: '',
@@ -108,11 +111,18 @@ interface ExplanationContext {
 function explanationOf(request: Connection, answer: PlacedAnswer, context: ExplanationContext): ExplanationDraft {
   const { evaluated, connection, condition } = answer
   const { evaluate, object, cluster } = context
-  const unknown = findUnknownEnds(withResolvedNamespaceEnds(request, connection), evaluated.asking, cluster)
-  const reasons = [...listNameMistakeReasons(unknown), ...(condition ? ['the namespace that the request means'] : [])]
+  const unknownEnds = findUnknownEnds(
+    withResolvedNamespaceEnds(request, connection),
+    evaluated.resolvedConnection,
+    cluster,
+  )
+  const uncertainties = [
+    ...listNameMistakeReasons(unknownEnds),
+    ...(condition ? ['the namespace that the request means'] : []),
+  ]
   const outcome: ConnectionOutcome =
-    reasons.length > 0
-      ? { ...evaluated.outcome, allowed: 'depends', dependsOn: [...reasons, ...evaluated.outcome.dependsOn] }
+    uncertainties.length > 0
+      ? { ...evaluated.outcome, allowed: 'depends', dependsOn: [...uncertainties, ...evaluated.outcome.dependsOn] }
       : evaluated.outcome
   const getShownCase = once(() => chooseShownCase(answer, context))
   return {
@@ -120,36 +130,41 @@ function explanationOf(request: Connection, answer: PlacedAnswer, context: Expla
     object,
     reason() {
       const areLabelsIrrelevant = [evaluated.egress, evaluated.ingress].every(({ verdict }) => verdict !== 'depends')
-      const names = { unknown, meant: withSuggestedEnds(request, unknown), areLabelsIrrelevant }
+      const names = { unknown: unknownEnds, meant: withSuggestedEnds(request, unknownEnds), areLabelsIrrelevant }
       const reevaluate: Reevaluate = adjustPod => evaluate(connection, adjustPod)
-      const opposites = outcome.allowed === 'depends' ? {} : describeOppositeVerdicts(evaluated, reevaluate, cluster)
-      return describeConnectionVerdict(getShownCase(), names, opposites, cluster)
+      const oppositeVerdicts =
+        outcome.allowed === 'depends' ? {} : describeOppositeVerdicts(evaluated, reevaluate, cluster)
+      return describeConnectionVerdict(getShownCase(), names, oppositeVerdicts, cluster)
     },
     outcome,
-    trace: () => (unknown.some(({ isMistake }) => isMistake) ? [] : traceConnection(getShownCase().evaluated, context)),
+    trace: () =>
+      unknownEnds.some(({ isMistake }) => isMistake) ? [] : traceConnection(getShownCase().evaluated, context),
   }
 }
 
-/** Chooses the case that the sentence and the tree explain. If the labels of a pod are unknown, it has example labels. */
+/**
+ * Chooses the evaluation that the reason and the trace explain. A pod that is in no file gets example labels, so that
+ * the answer can be "allowed if it has app=web". An empty `condition` means that the namespace does not matter.
+ */
 function chooseShownCase(
   { connection, evaluated, condition }: PlacedAnswer,
   { evaluate }: ExplanationContext,
 ): ShownCase {
   const { allowed } = evaluated.outcome
-  const labeled = allowed === false ? undefined : withLikelyLabels(connection, evaluated)
-  if (labeled && allowed === 'depends')
-    return { evaluated: evaluate(labeled.connection), conditions: labeled.conditions }
+  const labeledExample = allowed === false ? undefined : withLikelyLabels(connection, evaluated)
+  if (labeledExample && allowed === 'depends')
+    return { evaluated: evaluate(labeledExample.connection), conditions: labeledExample.conditions }
   // Any labels are allowed, so the example labels are not a condition. They only let the tree point at the rule.
-  if (labeled && condition === '') return { evaluated: evaluate(labeled.connection), conditions: [] }
+  if (labeledExample && condition === '') return { evaluated: evaluate(labeledExample.connection), conditions: [] }
   return { evaluated, conditions: condition ? [condition] : [] }
 }
 
 function traceConnection(evaluated: EvaluatedConnection, { object, cluster }: ExplanationContext): StepDraft[] {
-  const { egress, ingress, asking } = evaluated
+  const { egress, ingress, resolvedConnection } = evaluated
   const deciding = findDecidingSides(evaluated)
   return Array.from(new Set([...deciding, egress, ingress]), side => {
-    const step = buildSideStep({ ...side, isDeciding: deciding.includes(side) }, asking, object, cluster)
-    const cause = describeDenialCause(side, asking)
+    const step = buildSideStep({ ...side, isDeciding: deciding.includes(side) }, resolvedConnection, object, cluster)
+    const cause = describeDenialCause(side, resolvedConnection)
     return cause === undefined ? step : { ...step, cause }
   })
 }
@@ -166,11 +181,15 @@ function withResolvedNamespaceEnds(request: Connection, placed: Connection): Con
  */
 function findDecidingObject({ egress, ingress }: EvaluatedConnection): KubernetesObject | undefined {
   const sides = [egress, ingress]
-  const denied = sides.find(({ verdict }) => verdict === 'denied')
-  const denying = denied && (denied.ruling?.policy ?? listDenyingPolicies(denied)[0] ?? denied.policies[0])
-  const deciding =
-    denying ?? sides.flatMap(({ policies }) => policies).find(policyAllows) ?? ingress.policies[0] ?? egress.policies[0]
-  if (deciding) return deciding.indexed.object
+  const deniedSide = sides.find(({ verdict }) => verdict === 'denied')
+  const denyingPolicy =
+    deniedSide && (deniedSide.ruling?.policy ?? listDenyingPolicies(deniedSide)[0] ?? deniedSide.policies[0])
+  const decidingPolicy =
+    denyingPolicy ??
+    sides.flatMap(({ policies }) => policies).find(policyAllows) ??
+    ingress.policies[0] ??
+    egress.policies[0]
+  if (decidingPolicy) return decidingPolicy.indexed.object
   return sides.flatMap(({ selectedEnd }) =>
     selectedEnd.type === 'pod' && selectedEnd.workload ? [selectedEnd.workload.object] : [],
   )[0]

@@ -46,18 +46,18 @@ export function withLikelyLabels(
   if (unknownPods.length === 0) return undefined
   const labelsByEnd = findLabelsByName(unknownPods, evaluated) ?? findLabelsOfAllowingRule(evaluated)
   if (!labelsByEnd) return undefined
-  const labeled = { connection: { ...connection }, conditions: [] as string[] }
+  const labeledExample = { connection: { ...connection }, conditions: [] as string[] }
   for (const unknownPod of unknownPods) {
     const labels = labelsByEnd[unknownPod.end] ?? { podLabels: new Map() }
-    labeled.connection[unknownPod.end] = toLabeledEnd(unknownPod, labels)
-    labeled.conditions.push(formatCondition(unknownPod, labels))
+    labeledExample.connection[unknownPod.end] = toLabeledEnd(unknownPod, labels)
+    labeledExample.conditions.push(formatCondition(unknownPod, labels))
   }
-  return labeled
+  return labeledExample
 }
 
-function listUnknownPods(connection: Connection, { asking }: EvaluatedConnection): UnknownPod[] {
+function listUnknownPods(connection: Connection, { resolvedConnection }: EvaluatedConnection): UnknownPod[] {
   return (['from', 'to'] as const).flatMap(end => {
-    const [written, pod] = [connection[end], asking[end]]
+    const [written, pod] = [connection[end], resolvedConnection[end]]
     // The pods of a Service are unknown too, but they have the labels of its selector.
     const isUnknownPod = pod.type === 'pod' && pod.unknown && pod.labels.size === 0 && pod.targetPort === undefined
     return isUnknownPod && 'podName' in written ? [{ end, name: written.podName, pod }] : []
@@ -77,14 +77,18 @@ function findLabelsByName(
   return matches.length > 0 ? Object.fromEntries(matches) : undefined
 }
 
+/**
+ * Guesses the labels of a pod that is in no file from its name. For "web", it tries a podSelector with that value
+ * (app=web), then the podSelector of a policy named "web", then a namespaceSelector with that value.
+ */
 function findLabelsNamed(name: string, policies: readonly IndexedPolicy[]): ExampleLabels | undefined {
   const peers = policies.flatMap(({ policy }) => [...policy.ingress, ...policy.egress].flatMap(rule => rule.peers))
   const hasName = (labels: Labels) => [...labels.values()].includes(name)
   const podSelectors = [...policies.map(({ policy }) => policy.podSelector), ...peers.map(peer => peer.podSelector)]
-  const namesakes = policies.filter(({ policy }) => policy.metadata.name === name)
+  const sameNamePolicies = policies.filter(({ policy }) => policy.metadata.name === name)
   const podLabels =
     podSelectors.map(requiredLabels).find(hasName) ??
-    namesakes.map(({ policy }) => requiredLabels(policy.podSelector)).find(labels => labels.size > 0)
+    sameNamePolicies.map(({ policy }) => requiredLabels(policy.podSelector)).find(labels => labels.size > 0)
   if (podLabels) return { podLabels }
   const namespaceLabels = peers.map(peer => requiredLabels(peer.namespaceSelector)).find(hasName)
   return namespaceLabels && { namespaceLabels }

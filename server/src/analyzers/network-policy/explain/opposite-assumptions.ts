@@ -29,8 +29,8 @@ export type Reevaluate = (adjustPod: AdjustPod) => EvaluatedConnection
 type FindChangedVerdict = (adjustPod: AdjustPod) => string | undefined
 
 /**
- * Describes the assumptions whose opposite would flip a definite verdict. The lines have the same form as for toggles:
- * "With …: allowed".
+ * Returns notes on the assumptions whose opposite would flip a definite verdict, such as "With a plugin that matches
+ * pods against ipBlocks: allowed". It also tries labels that a namespace outside the files could have.
  */
 export function describeOppositeVerdicts(
   evaluated: EvaluatedConnection,
@@ -43,9 +43,9 @@ export function describeOppositeVerdicts(
     return isChanged ? formatDefiniteOutcome(outcome) : undefined
   }
   const candidates = listLabelCandidates(evaluated)
-  const tried = candidates.slice(0, INPUT_LIMITS.alternatives)
-  const namespaceLabels = describeLabeledNamespace(tried, findChangedVerdict, cluster)
-  const untriedCount = namespaceLabels ? 0 : candidates.length - tried.length
+  const triedCandidates = candidates.slice(0, INPUT_LIMITS.alternatives)
+  const namespaceLabels = describeLabeledNamespace(triedCandidates, findChangedVerdict, cluster)
+  const untriedCount = namespaceLabels ? 0 : candidates.length - triedCandidates.length
   return {
     ipBlocks: describeMatchingPlugin(evaluated, findChangedVerdict),
     namespaceLabels,
@@ -113,7 +113,7 @@ function listLabelCandidates({ egress, ingress, ports }: EvaluatedConnection): W
  * require of the selected end.
  */
 function listWantedLabels(
-  { selectedEnd, otherEnd, policies, others }: SideResult,
+  { selectedEnd, otherEnd, policies, others: listNonSelectingPolicies }: SideResult,
   isForAnyPort: boolean,
 ): WantedLabels[] {
   const peers = policies.flatMap(({ indexed, rules }) =>
@@ -124,7 +124,9 @@ function listWantedLabels(
   )
   return [
     ...peers.flatMap(({ peer }) => findWantedLabels(peer.namespaceSelector, otherEnd) ?? []),
-    ...others().flatMap(({ policy }) => findWantedLabels(policy.extension?.namespaceSelector, selectedEnd) ?? []),
+    ...listNonSelectingPolicies().flatMap(
+      ({ policy }) => findWantedLabels(policy.extension?.namespaceSelector, selectedEnd) ?? [],
+    ),
   ]
 }
 

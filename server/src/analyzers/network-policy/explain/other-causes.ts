@@ -9,12 +9,16 @@ import type { Evaluator } from '../evaluate/evaluator.ts'
 import { isNodeEndpoint } from '../evaluate/locations.ts'
 import type { EvaluatedConnection } from './outcome.ts'
 
+/**
+ * Returns notes on why an allowed connection can still fail: it goes to a loopback address, or the client cannot reach
+ * the cluster DNS. DNS is not blamed if a source that could not be read may have a policy that allows it.
+ */
 export function otherCausesOfFailure(
   evaluated: EvaluatedConnection,
   evaluator: Evaluator,
   cluster: ManifestCluster,
 ): string[] {
-  const { from, to } = evaluated.asking
+  const { from, to } = evaluated.resolvedConnection
   if (evaluated.outcome.allowed !== true) return []
   if (isLoopback(to))
     return [
@@ -30,6 +34,6 @@ export function otherCausesOfFailure(
  * Guesses whether the client must resolve the destination's name. Pods get kube-apiserver's address from their
  * environment, and a node's from the downward API.
  */
-function needsDns({ asking: { connection, to } }: EvaluatedConnection): boolean {
+function needsDns({ resolvedConnection: { connection, to } }: EvaluatedConnection): boolean {
   return !('ip' in connection.to) && !isApiServer(to) && !isNodeEndpoint(to) && connection.port !== 53
 }

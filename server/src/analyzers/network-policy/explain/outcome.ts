@@ -23,13 +23,13 @@ function outcomeOf(
   cluster: ManifestCluster,
 ): ConnectionOutcome {
   const sides = [egress, ingress]
-  const open = verdict === 'depends' ? sides.filter(side => side.verdict === 'depends') : []
+  const uncertainSides = verdict === 'depends' ? sides.filter(side => side.verdict === 'depends') : []
   const hosts = sides.flatMap(({ selectedEnd }) =>
     selectedEnd.type === 'address' && selectedEnd.unknown ? selectedEnd.title : [],
   )
   return {
     allowed: verdict === 'depends' ? verdict : verdict === 'allowed',
-    dependsOn: [...new Set(open.flatMap(({ conditions }) => conditions.map(({ on }) => on)))],
+    dependsOn: [...new Set(uncertainSides.flatMap(({ conditions }) => conditions.map(({ on }) => on)))],
     egress: egress.verdict,
     ingress: ingress.verdict,
     byPolicies: sides.flatMap(byPolicies),
@@ -44,14 +44,17 @@ function outcomeOf(
 /** Lists a side's Pass rules, followed by the rules or policies that decide. */
 function byPolicies(result: SideResult): ByPolicy[] {
   const { side, why, passes, ruling } = result
-  const rulings = [...passes.filter(pass => pass.evaluation !== ruling?.evaluation), ...(ruling ? [ruling] : [])]
-  const ruled = rulings.map(({ policy: { indexed }, evaluation: { rule } }): ByPolicy => {
+  const passAndDecidingRules = [
+    ...passes.filter(pass => pass.evaluation !== ruling?.evaluation),
+    ...(ruling ? [ruling] : []),
+  ]
+  const ruleEntries = passAndDecidingRules.map(({ policy: { indexed }, evaluation: { rule } }): ByPolicy => {
     const { tier, title: policy } = indexed
     const priority = indexed.policy.extension?.priority
-    const rank = { ...(tier !== 'NetworkPolicy' && { tier }), ...(priority !== undefined && { priority }) }
-    return { direction: side, policy, effect: EFFECTS[actionOfRule(rule)], rule: rule.index, ...rank }
+    const tierAndPriority = { ...(tier !== 'NetworkPolicy' && { tier }), ...(priority !== undefined && { priority }) }
+    return { direction: side, policy, effect: EFFECTS[actionOfRule(rule)], rule: rule.index, ...tierAndPriority }
   })
-  return why === 'policies' && !ruling ? [...ruled, ...byAdditivePolicies(result)] : ruled
+  return why === 'policies' && !ruling ? [...ruleEntries, ...byAdditivePolicies(result)] : ruleEntries
 }
 
 const EFFECTS = { Accept: 'allow', Deny: 'deny', Pass: 'pass' } as const
@@ -63,23 +66,28 @@ const EFFECTS = { Accept: 'allow', Deny: 'deny', Pass: 'pass' } as const
 function byAdditivePolicies({ side, verdict, policies: allPolicies }: SideResult): ByPolicy[] {
   const policies = allPolicies.filter(({ indexed }) => indexed.tier === 'NetworkPolicy')
   if (verdict !== 'allowed') {
-    const certain = policies.filter(({ selects, isolates }) => isolates && (verdict === 'depends' || selects === true))
-    return certain.map(evaluation => ({
+    const certainResults = policies.filter(
+      ({ selects, isolates }) => isolates && (verdict === 'depends' || selects === true),
+    )
+    return certainResults.map(evaluation => ({
       direction: side,
       policy: evaluation.indexed.title,
       effect: 'isolate',
       ...reasonOf(evaluation),
     }))
   }
-  const matching = policies.flatMap(({ indexed, rules }) =>
+  const matchingRules = policies.flatMap(({ indexed, rules }) =>
     rules.flatMap(ruleResult =>
       ruleResult.matches !== false && !ruleResult.rule.action ? { ...ruleResult, policy: indexed.title } : [],
     ),
   )
-  // Rules for several locations of the other end can allow it together.
-  const certain = matching.filter(({ matches }) => matches === true)
-  const allowing = certain.length > 0 || !policies.some(({ indexed }) => indexed.api === 'cilium') ? certain : matching
-  return allowing.map(({ policy, rule }) => ({ direction: side, policy, effect: 'allow', rule: rule.index }))
+  // With Cilium, conditional matches can add up to a certain one, such as a rule for "host" and one for "remote-node".
+  const certainResults = matchingRules.filter(({ matches }) => matches === true)
+  const allowingRules =
+    certainResults.length > 0 || !policies.some(({ indexed }) => indexed.api === 'cilium')
+      ? certainResults
+      : matchingRules
+  return allowingRules.map(({ policy, rule }) => ({ direction: side, policy, effect: 'allow', rule: rule.index }))
 }
 
 /** Classifies why a policy does not allow the connection, based on the first rule whose peers match. */
@@ -92,7 +100,7 @@ function reasonOf({ rules }: PolicyResult): Pick<ByPolicy, 'reason' | 'rule'> {
 }
 
 export interface EvaluatedConnection {
-  asking: ResolvedConnection
+  resolvedConnection: ResolvedConnection
   egress: SideResult
   ingress: SideResult
   outcome: ConnectionOutcome
@@ -107,9 +115,11 @@ export function evaluateConnection(
   cluster: ManifestCluster,
   adjustPod?: AdjustPod,
 ): EvaluatedConnection {
-  const asking = resolveEndpoints(connection, cluster, adjustPod)
-  const evaluate = dialsApiService(asking.to, asking.connection) ? evaluateApiService : evaluateResolvedConnection
-  return evaluate(asking, evaluator, cluster)
+  const resolvedConnection = resolveEndpoints(connection, cluster, adjustPod)
+  const evaluate = dialsApiService(resolvedConnection.to, resolvedConnection.connection)
+    ? evaluateApiService
+    : evaluateResolvedConnection
+  return evaluate(resolvedConnection, evaluator, cluster)
 }
 
 /**
@@ -117,22 +127,36 @@ export function evaluateConnection(
  * "depends" unless all ports agree.
  */
 function evaluateApiService(
-  asking: ResolvedConnection,
+  resolvedRequest: ResolvedConnection,
   evaluator: Evaluator,
   cluster: ManifestCluster,
 ): EvaluatedConnection {
-  const cases = apiServerPorts(cluster).map(port =>
-    evaluateResolvedConnection({ ...asking, connection: { ...asking.connection, ...port } }, evaluator, cluster),
+  const portEvaluations = apiServerPorts(cluster).map(port =>
+    evaluateResolvedConnection(
+      { ...resolvedRequest, connection: { ...resolvedRequest.connection, ...port } },
+      evaluator,
+      cluster,
+    ),
   )
-  const withVerdict = (verdict: Verdict) => cases.find(({ egress }) => egress.verdict === verdict)
-  const best = withVerdict('allowed') ?? withVerdict('depends') ?? (cases[0] as EvaluatedConnection)
-  if (cases.every(({ egress }) => egress.verdict === best.egress.verdict)) return best
-  const listens = holdsOnlyIf(
+  const withVerdict = (verdict: Verdict) => portEvaluations.find(({ egress }) => egress.verdict === verdict)
+  const mostPermissiveResult =
+    withVerdict('allowed') ?? withVerdict('depends') ?? (portEvaluations[0] as EvaluatedConnection)
+  if (portEvaluations.every(({ egress }) => egress.verdict === mostPermissiveResult.egress.verdict))
+    return mostPermissiveResult
+  const portCondition = holdsOnlyIf(
     'the port of kube-apiserver',
-    `kube-apiserver listens on port ${best.asking.connection.port}`,
+    `kube-apiserver listens on port ${mostPermissiveResult.resolvedConnection.connection.port}`,
   )
-  const egress: SideResult = { ...best.egress, verdict: 'depends', conditions: [...best.egress.conditions, ...listens] }
-  return { ...best, egress, outcome: outcomeOf('depends', egress, best.ingress, cluster) }
+  const egress: SideResult = {
+    ...mostPermissiveResult.egress,
+    verdict: 'depends',
+    conditions: [...mostPermissiveResult.egress.conditions, ...portCondition],
+  }
+  return {
+    ...mostPermissiveResult,
+    egress,
+    outcome: outcomeOf('depends', egress, mostPermissiveResult.ingress, cluster),
+  }
 }
 
 /**
@@ -140,18 +164,18 @@ function evaluateApiService(
  * targetPort.
  */
 export function evaluateResolvedConnection(
-  asking: ResolvedConnection,
+  resolvedConnection: ResolvedConnection,
   evaluator: Evaluator,
   cluster: ManifestCluster,
 ): EvaluatedConnection {
-  const decision = evaluator.connection(asking.from, asking.to)
+  const decision = evaluator.connection(resolvedConnection.from, resolvedConnection.to)
   const context = createContextOfEvaluator(evaluator, cluster)
-  const egress = explainSideDecision('egress', decision.egress, asking, context)
-  const ingress = explainSideDecision('ingress', decision.ingress, asking, context)
+  const egress = explainSideDecision('egress', decision.egress, resolvedConnection, context)
+  const ingress = explainSideDecision('ingress', decision.ingress, resolvedConnection, context)
   return {
-    asking,
+    resolvedConnection,
     egress,
     ingress,
-    outcome: outcomeOf(verdictAtPort(decision, asking.connection), egress, ingress, cluster),
+    outcome: outcomeOf(verdictAtPort(decision, resolvedConnection.connection), egress, ingress, cluster),
   }
 }

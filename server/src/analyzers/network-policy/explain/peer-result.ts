@@ -63,12 +63,13 @@ function selectorCause(peer: Peer, mayMatch: boolean, end: Endpoint, context: Pe
     const cause = { type: 'other-namespace', wanted: context.namespace, had: end.namespace } as const
     return { at: [...path, 'podSelector'], cause }
   }
-  const isElsewhere = namespaceSelector && matchPeer({ ...peer, podSelector: undefined }, end, context) === false
-  const unmet = isElsewhere
+  const isNamespaceMismatch =
+    namespaceSelector && matchPeer({ ...peer, podSelector: undefined }, end, context) === false
+  const unmet = isNamespaceMismatch
     ? findUnmetRequirement(end.namespaceLabels, namespaceSelector)
     : podSelector && findRequirementUnmetByPod(end, podSelector, context.api)
   if (mayMatch || !unmet) return { at: path, cause: { type: 'selected' } }
-  return { at: unmet.at, cause: { type: isElsewhere ? 'namespace-labels' : 'pod-labels', unmet } }
+  return { at: unmet.at, cause: { type: isNamespaceMismatch ? 'namespace-labels' : 'pod-labels', unmet } }
 }
 
 /** Determines why an ipBlock does or does not match, and points at its cidr or the `except` item. */
@@ -88,13 +89,14 @@ function blockCause(block: IPBlock, mayMatch: boolean, end: Endpoint, { api }: P
   if (end.type === 'address' && !end.ip) return { at, cause: { type: 'not-an-address', address: end.title } }
   const addresses = addressesOfEndpoint(end)
   if (addresses.length === 0) return { at, cause: { type: 'no-pod-ip', cidr: block.cidr } }
-  const matching = addresses.find(ip => isInIpBlock(block, ip))
-  if (matching) return { at, cause: { type: 'in-block', cidr: block.cidr, address: formatIp(matching) } }
-  const inside = addresses.find(ip => containsIp(cidr, ip))
-  if (!inside) return { at, cause: { type: 'outside', cidr: block.cidr, address: addresses.map(formatIp).join(', ') } }
-  const item = except.findIndex(exception => exception && containsIp(exception, inside))
-  const cause = { type: 'excepted', except: block.except[item] ?? '', address: formatIp(inside) } as const
-  return { at: [...block.path, 'except', item], cause }
+  const matchingIp = addresses.find(ip => isInIpBlock(block, ip))
+  if (matchingIp) return { at, cause: { type: 'in-block', cidr: block.cidr, address: formatIp(matchingIp) } }
+  const exceptedIp = addresses.find(ip => containsIp(cidr, ip))
+  if (!exceptedIp)
+    return { at, cause: { type: 'outside', cidr: block.cidr, address: addresses.map(formatIp).join(', ') } }
+  const exceptIndex = except.findIndex(exception => exception && containsIp(exception, exceptedIp))
+  const cause = { type: 'excepted', except: block.except[exceptIndex] ?? '', address: formatIp(exceptedIp) } as const
+  return { at: [...block.path, 'except', exceptIndex], cause }
 }
 
 export function findRequirementUnmetByPod(
@@ -112,24 +114,33 @@ function withNumberedLabels({ labels, numberedLabels }: PodEndpoint): Labels {
   return new Map([...labels, ...Array.from(numberedLabels, ([key, prefix]) => [key, `${prefix}<number>`] as const)])
 }
 
-/** The first condition of a selector that these labels do not meet; undefined if they meet all. */
+/**
+ * Returns the first requirement of a selector that the labels fail, or undefined if they meet all. In the result,
+ * `single` means that no other requirement fails, and `only` that, in addition, at least one other is met.
+ */
 export function findUnmetRequirement(labels: Labels, selector: LabelSelector): FailedRequirement | undefined {
   const { matchLabels, matchExpressions, path } = selector
-  let first: Omit<FailedRequirement, 'single' | 'only'> | undefined
-  let failures = 0
+  let firstFailure: Omit<FailedRequirement, 'single' | 'only'> | undefined
+  let failureCount = 0
   for (const [key, value] of matchLabels) {
-    const had = labels.get(key)
-    if (had === value) continue
-    failures++
-    first ??= { at: [...path, 'matchLabels', key], wanted: { key, value }, had }
+    const actualValue = labels.get(key)
+    if (actualValue === value) continue
+    failureCount++
+    firstFailure ??= { at: [...path, 'matchLabels', key], wanted: { key, value }, had: actualValue }
   }
-  for (const wanted of matchExpressions) {
-    if (meetsRequirement(labels, wanted)) continue
-    failures++
-    first ??= { at: placeIn(wanted), wanted, had: labels.get(wanted.key) }
+  for (const expression of matchExpressions) {
+    if (meetsRequirement(labels, expression)) continue
+    failureCount++
+    firstFailure ??= { at: placeIn(expression), wanted: expression, had: labels.get(expression.key) }
   }
-  const single = failures === 1
-  return first && { ...first, single, only: single && matchLabels.size + matchExpressions.length > 1 }
+  const isSingleFailure = failureCount === 1
+  return (
+    firstFailure && {
+      ...firstFailure,
+      single: isSingleFailure,
+      only: isSingleFailure && matchLabels.size + matchExpressions.length > 1,
+    }
+  )
 }
 
 const placeIn = ({ path, values }: SelectorRequirement): Path => (values.length > 0 ? [...path, 'values'] : path)

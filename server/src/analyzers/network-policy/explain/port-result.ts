@@ -38,17 +38,21 @@ function numberCause(wanted: number | undefined, endPort: number | undefined, as
   return { type: 'number', missedBy: asked < wanted ? asked - wanted : asked - endPort }
 }
 
-/** A name refers to the destination's container ports with that name and protocol. */
-function namedCause(name: string, protocol: string, asked: RequestedPort, destination: Endpoint): PortCause {
+/**
+ * Determines why a rule's named port, such as "http", does or does not match the requested port. The name refers to the
+ * destination's container ports with that name and protocol.
+ */
+function namedCause(name: string, protocol: string, requestedPort: RequestedPort, destination: Endpoint): PortCause {
   if (destination.type === 'address') return { type: 'name-of-address' }
   if (!destination.portsKnown) return { type: 'names-unknown' }
-  const ofName = destination.ports.filter(port => port.name === name)
-  const fitting = ofName.filter(port => port.protocol === protocol)
-  const numbers = fitting.map(({ port }) => port)
-  if (ofName.length === 0) return { type: 'no-such-name', known: portNames(destination.ports) }
-  if (fitting.length === 0) return { type: 'other-protocol', protocols: ofName.map(port => port.protocol) }
-  if (protocol !== asked.protocol) return { type: 'protocol', numberFits: numbers.includes(asked.port) }
-  return { type: numbers.includes(asked.port) ? 'named' : 'other-number', numbers }
+  const portsWithName = destination.ports.filter(port => port.name === name)
+  const portsWithNameAndProtocol = portsWithName.filter(port => port.protocol === protocol)
+  const numbers = portsWithNameAndProtocol.map(({ port }) => port)
+  if (portsWithName.length === 0) return { type: 'no-such-name', known: portNames(destination.ports) }
+  if (portsWithNameAndProtocol.length === 0)
+    return { type: 'other-protocol', protocols: portsWithName.map(port => port.protocol) }
+  if (protocol !== requestedPort.protocol) return { type: 'protocol', numberFits: numbers.includes(requestedPort.port) }
+  return { type: numbers.includes(requestedPort.port) ? 'named' : 'other-number', numbers }
 }
 
 const portNames = (ports: readonly { name: string }[]): string[] => [

@@ -37,7 +37,8 @@ export function resolveEndpoints(
     return { connection: { ...connection, ...TUNNEL }, from: from.end, to: to.end }
   if (to.end.type === 'address' || !to.isService) return { connection, from: from.end, to: to.end }
   const targetPort = to.service ? resolveTargetPort(to.service, to.end, { protocol, port }) : ''
-  if (typeof targetPort === 'string') return { connection, from: from.end, to: { ...to.end, targetPort: targetPort } }
+  // A string is a port name that could not be resolved, or "" if the targetPort is unknown.
+  if (typeof targetPort === 'string') return { connection, from: from.end, to: { ...to.end, targetPort } }
   return { connection: { ...connection, port: targetPort }, from: from.end, to: to.end }
 }
 
@@ -59,6 +60,7 @@ function endpointOf(end: End, cluster: ManifestCluster, port?: number): Resolved
   if ('ip' in end && end.entity) return { end: entityEndpoint(end.ip, end.entity) }
   if ('ip' in end) return addressEndpoint(end.ip, cluster, port)
   if ('service' in end) return serviceEndpoint(end.namespace ?? cluster.namespace, end.service, cluster)
+  // A name that has no namespace at this point is a host name.
   if ('podName' in end && end.namespace === undefined) return { end: hostEndpoint(end.podName, port === undefined) }
   const { namespace = cluster.namespace } = end
   const { podLabels } = end
@@ -148,10 +150,10 @@ function serviceEndpoint(namespace: string, name: string, cluster: ManifestClust
       end: resolvePodEndpoint({ title, name, namespace, workload: undefined, requestLabels: undefined }, cluster),
       isService,
     }
-  const selected = { path: [], matchLabels: service.selector, matchExpressions: [], incomplete: false }
-  const workloads = cluster.workloadsIn(namespace).filter(({ labels }) => selectsLabels(selected, labels))
-  const [workload, ...more] = workloads
-  if (workload && more.length === 0)
+  const serviceSelector = { path: [], matchLabels: service.selector, matchExpressions: [], incomplete: false }
+  const workloads = cluster.workloadsIn(namespace).filter(({ labels }) => selectsLabels(serviceSelector, labels))
+  const [workload, ...otherWorkloads] = workloads
+  if (workload && otherWorkloads.length === 0)
     return {
       end: resolvePodEndpoint({ title, name, namespace, workload, requestLabels: undefined }, cluster),
       isService,
@@ -162,13 +164,17 @@ function serviceEndpoint(namespace: string, name: string, cluster: ManifestClust
     { title, name, namespace, workload: undefined, requestLabels: service.selector },
     cluster,
   )
-  const ports =
+  const commonPorts =
     workload?.ports.filter(port =>
-      more.every(otherWorkload => otherWorkload.ports.some(otherPort => isSamePort(otherPort, port))),
+      otherWorkloads.every(otherWorkload => otherWorkload.ports.some(otherPort => isSamePort(otherPort, port))),
     ) ?? []
   const portsKnown =
-    workloads.length > 0 && workloads.every(candidateWorkload => candidateWorkload.ports.length === ports.length)
-  return { end: { ...pod, ports, portsKnown, unknown: true, incomplete: service.incomplete }, isService, service }
+    workloads.length > 0 && workloads.every(candidateWorkload => candidateWorkload.ports.length === commonPorts.length)
+  return {
+    end: { ...pod, ports: commonPorts, portsKnown, unknown: true, incomplete: service.incomplete },
+    isService,
+    service,
+  }
 }
 
 /**
@@ -279,10 +285,12 @@ function addressEndpoint(text: string, cluster: ManifestCluster, port: number | 
   if (ip && serviceEnd?.end.type === 'pod') {
     return { ...serviceEnd, end: { ...serviceEnd.end, title: `${text} (${serviceEnd.end.title})`, serviceIPs: [ip] } }
   }
-  const isOfApiService = service ? service === cluster.memo(findApiService) : isUsualApiServiceIp(text)
-  if (isOfApiService && port !== undefined) return { end: { ...API_SERVER, title: `${text} (${API_SERVER.title})` } }
-  const ofNodes = [...cluster.nodes.flatMap(node => node.addresses), ...pods.flatMap(workload => workload.hostIPs)]
-  return { end: { type: 'address', title: text, ip, isNode: !!ip && ofNodes.some(isSameAddress(ip)) } }
+  const isKubernetesServiceIp = service ? service === cluster.memo(findApiService) : isUsualApiServiceIp(text)
+  // `port` is undefined for the source, and the Service "kubernetes" can only be a destination.
+  if (isKubernetesServiceIp && port !== undefined)
+    return { end: { ...API_SERVER, title: `${text} (${API_SERVER.title})` } }
+  const nodeIps = [...cluster.nodes.flatMap(node => node.addresses), ...pods.flatMap(workload => workload.hostIPs)]
+  return { end: { type: 'address', title: text, ip, isNode: !!ip && nodeIps.some(isSameAddress(ip)) } }
 }
 
 export const formatLabels = (labels: Labels): string =>

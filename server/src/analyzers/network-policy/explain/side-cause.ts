@@ -15,18 +15,22 @@ const isRuling = ({ action, indexed }: Reason): boolean => action === 'Deny' || 
 
 type Cause = Pick<SideResult, 'why' | 'conditions' | 'likely' | 'by' | 'ruling'>
 
+/**
+ * Determines what decides a port for egress or ingress, by precedence: a policy that is not evaluated, a special case
+ * such as loopback, a deny or admin rule, then ordinary allow rules and isolation.
+ */
 export function findSideCause(decision: SideDecision, port: Port, policies: readonly PolicyResult[]): Cause {
-  const { why, byPolicies, engine, gaps } = decision
-  if (engine) return { why: 'other-engine', conditions: gaps, likely: 'allowed' }
-  const verdict = verdictAtPort(byPolicies, port)
+  const { why, byPolicies, engine: unevaluatedPolicy, unknownConditions: unknownFacts } = decision
+  if (unevaluatedPolicy) return { why: 'other-engine', conditions: unknownFacts, likely: 'allowed' }
+  const policyVerdict = verdictAtPort(byPolicies, port)
   // The exemptions for the pod's node and hostNetwork are not the cause if a rule already decides the port.
-  const isDecided =
+  const isDecidedByRule =
     why === 'node-local'
-      ? verdictAtPort(decision, port) === verdict
+      ? verdictAtPort(decision, port) === policyVerdict
       : why.startsWith('host-network') && verdictAtPort(decision, port) !== 'depends'
-  if (why !== 'policies' && !isDecided) return { why, conditions: gaps, likely: 'allowed' }
-  const byRules = findRuling(decision, port, policies) ?? findAdditive(decision, port, policies)
-  return { ...byRules, ...(verdict === 'denied' && { conditions: gaps }) }
+  if (why !== 'policies' && !isDecidedByRule) return { why, conditions: unknownFacts, likely: 'allowed' }
+  const ruleCause = findRuling(decision, port, policies) ?? findAdditive(decision, port, policies)
+  return { ...ruleCause, ...(policyVerdict === 'denied' && { conditions: unknownFacts }) }
 }
 
 /** Finds the deny rule or admin rule that decides, or may decide, about the port. */
@@ -43,16 +47,17 @@ function findConditionalRuling(
   port: Port,
   policies: readonly PolicyResult[],
 ): Cause | undefined {
-  const allowing = reasonsAtPort(byPolicies.mayAllow, port).filter(isRuling)
-  const denying = reasonsAtPort(byPolicies.mayDeny, port).filter(isRuling)
-  const conditional = [...denying, ...allowing].filter(reason => hasConditions(truthOfReason(reason)))
-  const deciding = conditional.find(reason => holdsAsWritten(truthOfReason(reason))) ?? conditional[0]
-  if (!deciding) return undefined
+  const allowReasons = reasonsAtPort(byPolicies.mayAllow, port).filter(isRuling)
+  const denyReasons = reasonsAtPort(byPolicies.mayDeny, port).filter(isRuling)
+  const conditionalReasons = [...denyReasons, ...allowReasons].filter(reason => hasConditions(truthOfReason(reason)))
+  const decidingReason =
+    conditionalReasons.find(reason => holdsAsWritten(truthOfReason(reason))) ?? conditionalReasons[0]
+  if (!decidingReason) return undefined
   return {
     why: 'policies',
-    conditions: truthOfReason(deciding) as readonly Condition[],
-    likely: denying.includes(deciding) ? 'denied' : 'allowed',
-    ruling: findRuleOfReason(deciding, policies),
+    conditions: truthOfReason(decidingReason) as readonly Condition[],
+    likely: denyReasons.includes(decidingReason) ? 'denied' : 'allowed',
+    ruling: findRuleOfReason(decidingReason, policies),
   }
 }
 
@@ -66,13 +71,15 @@ function findCertainRuling(
   // Unlike `byPolicies`, `decision` has the reasons per location of the peer, in which a rule for that location matches
   // unconditionally.
   const reasons = reasonsAtPort(likely === 'allowed' ? decision.mayAllow : decision.mayDeny, port)
-  const deciding = reasons.find(
+  const decidingReason = reasons.find(
     reason => isRuling(reason) && reason.action !== 'Pass' && truthOfReason(reason) === true,
   )
-  if (!deciding) return undefined
-  const isOtherwiseIsolated = deciding.indexed.api === 'cilium' && reasons.some(({ action }) => action === 'Isolate')
+  if (!decidingReason) return undefined
+  // A Cilium deny rule is not the cause if isolation denies the port anyway.
+  const isOtherwiseIsolated =
+    decidingReason.indexed.api === 'cilium' && reasons.some(({ action }) => action === 'Isolate')
   if (isOtherwiseIsolated) return undefined
-  return { why: 'policies', conditions: [], likely, ruling: findRuleOfReason(deciding, policies) }
+  return { why: 'policies', conditions: [], likely, ruling: findRuleOfReason(decidingReason, policies) }
 }
 
 function findAdditive(decision: SideDecision, port: Port, allPolicies: readonly PolicyResult[]): Cause {
@@ -92,13 +99,13 @@ function findConditions(
   port: Port,
   policies: readonly PolicyResult[],
 ): Omit<Cause, 'why'> {
-  const allowing = policies.map(({ selects, allows }) => allHold([selects, allows]))
-  const denying = policies.map(({ selects, allows, isolates }) => isolates && allows === false && selects)
-  const [isAllowed, isDenied] = [anyHolds(allowing), anyHolds(denying)]
+  const allowsByPolicy = policies.map(({ selects, allows }) => allHold([selects, allows]))
+  const deniesByPolicy = policies.map(({ selects, allows, isolates }) => isolates && allows === false && selects)
+  const [allowCondition, denyCondition] = [anyHolds(allowsByPolicy), anyHolds(deniesByPolicy)]
   const isIsolated = reasonsAtPort(byPolicies.mayDeny, port).some(reason => truthOfReason(reason) === true)
-  const prefersDenial = isAllowed === false || (holdsAsWritten(isDenied) && !holdsAsWritten(isAllowed))
-  if (!isIsolated && hasConditions(isDenied) && prefersDenial)
-    return { likely: 'denied', conditions: isDenied, by: policies[denying.indexOf(isDenied)] }
-  const conditions = hasConditions(isAllowed) ? isAllowed : []
-  return { likely: 'allowed', conditions, by: policies[allowing.indexOf(isAllowed)] }
+  const prefersDenial = allowCondition === false || (holdsAsWritten(denyCondition) && !holdsAsWritten(allowCondition))
+  if (!isIsolated && hasConditions(denyCondition) && prefersDenial)
+    return { likely: 'denied', conditions: denyCondition, by: policies[deniesByPolicy.indexOf(denyCondition)] }
+  const conditions = hasConditions(allowCondition) ? allowCondition : []
+  return { likely: 'allowed', conditions, by: policies[allowsByPolicy.indexOf(allowCondition)] }
 }

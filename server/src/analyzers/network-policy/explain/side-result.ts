@@ -34,39 +34,49 @@ export interface ResolvedConnection {
 export function explainSideDecision(
   side: TrafficSide,
   decision: SideDecision,
-  asking: ResolvedConnection,
+  resolvedRequest: ResolvedConnection,
   context: ClusterContext,
 ): SideResult {
   const { index } = context
-  const [selectedEnd, end] = side === 'egress' ? [asking.from, asking.to] : [asking.to, asking.from]
-  const peer = index.isCilium && selectedEnd.type === 'pod' ? peerAsSeenFrom(selectedEnd, end, side) : end
+  const [selectedEnd, oppositeEnd] =
+    side === 'egress' ? [resolvedRequest.from, resolvedRequest.to] : [resolvedRequest.to, resolvedRequest.from]
+  const peer =
+    index.isCilium && selectedEnd.type === 'pod' ? peerAsSeenFrom(selectedEnd, oppositeEnd, side) : oppositeEnd
   const { mayAllow, mayDeny } = decision.byPolicies
-  const reasons = [...new Set(reasonsAtPort([...mayAllow, ...mayDeny], asking.connection))]
-  const policies = decision.byPolicies.policies.map(selected => {
-    const peerContext = createPeerContext(selected, selectedEnd.type === 'pod' ? selectedEnd.namespace : '')
-    const rules = rulesForDirection(selected.indexed.policy, directionOfSide(side))
-    const described = rules.map(rule => describeRule(rule, peer, asking, peerContext))
-    return describePolicy(selected, described, reasons)
+  const reasons = [...new Set(reasonsAtPort([...mayAllow, ...mayDeny], resolvedRequest.connection))]
+  const policies = decision.byPolicies.policies.map(selectedPolicy => {
+    const peerContext = createPeerContext(selectedPolicy, selectedEnd.type === 'pod' ? selectedEnd.namespace : '')
+    const rules = rulesForDirection(selectedPolicy.indexed.policy, directionOfSide(side))
+    const ruleResults = rules.map(rule => describeRule(rule, peer, resolvedRequest, peerContext))
+    return describePolicy(selectedPolicy, ruleResults, reasons)
   })
-  const around = selectedEnd.type === 'pod' ? index.around(selectedEnd.namespace) : []
+  const namespacePolicies = selectedEnd.type === 'pod' ? index.around(selectedEnd.namespace) : []
   const isRejected = ({ policy }: IndexedPolicy) => policy.extension?.rejection !== undefined
-  const others = () => {
-    const selecting = new Set(policies.map(({ indexed }) => indexed))
-    const hasSay = (indexed: IndexedPolicy) =>
+  const listNonSelectingPolicies = () => {
+    const selectingPolicies = new Set(policies.map(({ indexed }) => indexed))
+    const affectsDirection = (indexed: IndexedPolicy) =>
       !isRejected(indexed) && holdsAsWritten(appliesToDirection(indexed, directionOfSide(side)))
-    return around.filter(indexed => !selecting.has(indexed) && hasSay(indexed))
+    return namespacePolicies.filter(indexed => !selectingPolicies.has(indexed) && affectsDirection(indexed))
   }
   return {
-    ...{ side, selectedEnd, otherEnd: peer, port: asking.connection, context, policies, others },
-    verdict: verdictAtPort(decision, asking.connection),
-    rejected: around.filter(
+    ...{
+      side,
+      selectedEnd,
+      otherEnd: peer,
+      port: resolvedRequest.connection,
+      context,
+      policies,
+      others: listNonSelectingPolicies,
+    },
+    verdict: verdictAtPort(decision, resolvedRequest.connection),
+    rejected: namespacePolicies.filter(
       indexed =>
         isRejected(indexed) && selectedEnd.type === 'pod' && matchPolicySelector(indexed, selectedEnd) !== false,
     ),
     passes: reasons.flatMap(reason =>
       reason.action === 'Pass' && truthOfReason(reason) === true ? (findRuleOfReason(reason, policies) ?? []) : [],
     ),
-    ...findSideCause(decision, asking.connection, policies),
+    ...findSideCause(decision, resolvedRequest.connection, policies),
   }
 }
 
@@ -75,20 +85,24 @@ export function explainSideDecision(
  * and omit the rules that a certain earlier match shadows.
  */
 function describePolicy(
-  selected: SelectedPolicy,
+  selectedPolicy: SelectedPolicy,
   rules: readonly Omit<NetworkPolicyRuleResult, 'isReached'>[],
   reasons: readonly Reason[],
 ): PolicyResult {
-  const { indexed } = selected
+  const { indexed } = selectedPolicy
   const policyReasons = reasons.filter(reason => reason.indexed === indexed)
   const isReached =
     policyReasons.length > 0 || !reasons.some(reason => truthOfReason(reason) === true && isBefore(reason, indexed))
-  const last = indexed.api === 'admin' ? rules.findIndex(({ matches }) => matches === true) : -1
+  // Only admin policies stop at the first matching rule. -1 means that no rule shadows the later rules.
+  const decidingRuleIndex = indexed.api === 'admin' ? rules.findIndex(({ matches }) => matches === true) : -1
   return {
-    ...selected,
+    ...selectedPolicy,
     isReached,
     allows: anyHolds(policyReasons.flatMap(({ action, matches }) => (action === 'Accept' ? [matches] : []))),
-    rules: rules.map((rule, i) => ({ ...rule, isReached: isReached && (last < 0 || i <= last) })),
+    rules: rules.map((rule, i) => ({
+      ...rule,
+      isReached: isReached && (decidingRuleIndex < 0 || i <= decidingRuleIndex),
+    })),
   }
 }
 

@@ -36,10 +36,11 @@ export function suggestConnections(
     .map(end => asService(end, cluster, places.namespaces))
     .map(end => asNamespace(end, cluster, places))
   const namespacesByEnd = listCandidateNamespaces(ends, connection.from, cluster, places)
-  const alternatives = new Set(namespacesByEnd.filter(isAmbiguous).flat())
-  const preferredNamespaces = alternatives.size > 0 ? [...alternatives] : ['']
-  return preferredNamespaces.map(preferred => {
-    const placedEnds = ends.map((end, i) => placeEnd(end, namespacesByEnd[i] ?? [], preferred))
+  const ambiguousNamespaces = new Set(namespacesByEnd.filter(isAmbiguous).flat())
+  // If neither end is ambiguous, there is one suggestion, with no preferred namespace ("").
+  const preferredNamespaces = ambiguousNamespaces.size > 0 ? [...ambiguousNamespaces] : ['']
+  return preferredNamespaces.map(preferredNamespace => {
+    const placedEnds = ends.map((end, i) => placeEnd(end, namespacesByEnd[i] ?? [], preferredNamespace))
     return buildSuggestion(connection, placedEnds, namespacesByEnd)
   })
 }
@@ -57,17 +58,21 @@ function listCandidateNamespaces(
   cluster: ManifestCluster,
   places: PolicyPlaces,
 ): NamespacesByEnd {
-  const areFilesPlaced =
+  const hasOnlyExplicitNamespaces =
     cluster.namespace === FILES_NAMESPACE && !hasObjects(FILES_NAMESPACE, cluster, places.namespaces)
-  const knownByEnd = ends.map(
+  const knownNamespacesByEnd = ends.map(
     end =>
       findNamespacesBySource(end, source, cluster) ??
       findKnownNamespaces(end, cluster) ??
-      (areFilesPlaced ? findNamespacesByLabels(end, cluster, places) : undefined),
+      (hasOnlyExplicitNamespaces ? findNamespacesByLabels(end, cluster, places) : undefined),
   )
-  if (!areFilesPlaced) return knownByEnd.map(namespaces => namespaces ?? [cluster.namespace])
-  const fallbacks = [...knownByEnd.flatMap(namespaces => namespaces ?? []), ...places.namespaces, FILES_NAMESPACE]
-  return knownByEnd.map(namespaces => namespaces ?? [...new Set(fallbacks)])
+  if (!hasOnlyExplicitNamespaces) return knownNamespacesByEnd.map(namespaces => namespaces ?? [cluster.namespace])
+  const fallbacks = [
+    ...knownNamespacesByEnd.flatMap(namespaces => namespaces ?? []),
+    ...places.namespaces,
+    FILES_NAMESPACE,
+  ]
+  return knownNamespacesByEnd.map(namespaces => namespaces ?? [...new Set(fallbacks)])
 }
 
 /** Puts an end into the preferred namespace if that is a candidate, or else into its first candidate. */
@@ -76,7 +81,10 @@ function placeEnd(end: End, candidates: readonly string[], preferred: string): E
   return { ...end, namespace: candidates.includes(preferred) ? preferred : (candidates[0] ?? '') }
 }
 
-/** States the namespace of an ambiguous end as a condition, and the reading of an unambiguous end as an assumption. */
+/**
+ * Builds a suggestion from ends whose namespaces are chosen. If an end has several candidate namespaces, the choice is
+ * stated as a condition of the answer. Otherwise, the interpretation of its name is stated as an assumption.
+ */
 function buildSuggestion(
   connection: Connection,
   placedEnds: readonly End[],
@@ -86,8 +94,8 @@ function buildSuggestion(
   return {
     connection: { ...connection, from, to },
     condition: formatCandidates(placedEnds.filter((_, i) => isAmbiguous(namespacesByEnd[i]))),
-    assumptions: [connection.from, connection.to].flatMap((written, i) =>
-      isAmbiguous(namespacesByEnd[i]) ? [] : (describeReading(written, placedEnds[i] ?? written) ?? []),
+    assumptions: [connection.from, connection.to].flatMap((requestedEnd, i) =>
+      isAmbiguous(namespacesByEnd[i]) ? [] : (describeReading(requestedEnd, placedEnds[i] ?? requestedEnd) ?? []),
     ),
   }
 }

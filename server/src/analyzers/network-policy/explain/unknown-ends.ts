@@ -13,20 +13,20 @@ import type { ResolvedConnection } from './side-result.ts'
 export type UnknownEnd = UnknownName & { side: 'from' | 'to' }
 
 /**
- * Finds the ends that the request names but that are in no file. `asked` is the request before its namespaces were
- * resolved.
+ * Finds the ends that the request names but that are in no file. A name that both ends have is reported once. `request`
+ * is the request before its namespaces were resolved.
  */
 export function findUnknownEnds(
-  asked: Connection,
-  resolved: Pick<ResolvedConnection, 'from' | 'to'>,
+  request: Connection,
+  endpoints: Pick<ResolvedConnection, 'from' | 'to'>,
   cluster: ManifestCluster,
 ): UnknownEnd[] {
   const names = (['from', 'to'] as const).flatMap(side =>
-    unknownEnd(asked[side], resolved[side], cluster).map(name => ({ ...name, side })),
+    unknownEnd(request[side], endpoints[side], cluster).map(name => ({ ...name, side })),
   )
   return names
     .filter(({ title }, i) => i === 0 || title !== names[0]?.title)
-    .map(unknownName => ({ ...unknownName, isStored: cluster.isStored }))
+    .map(unknownName => ({ ...unknownName, isFromLiveCluster: cluster.isFromLiveCluster }))
 }
 
 /** Replaces each unknown end with its suggested correction, if it has one. */
@@ -46,22 +46,30 @@ export function withSuggestedEnds(asked: Connection, unknown: readonly UnknownEn
 function unknownEnd(end: End, endpoint: Endpoint, cluster: ManifestCluster): UnknownName[] {
   // An end with labels needs no workload, because policies only match labels.
   if ('ip' in end || endpoint.type !== 'pod' || !endpoint.unknown || 'podLabels' in end || isAnyPod(end)) return []
-  const written = writtenNameOf(end)
-  const isService = 'service' in end || (end.namespace === undefined && written.includes('.'))
-  const [name = '', namespace = end.namespace] = isService ? written.split('.') : [written]
+  const requestedName = writtenNameOf(end)
+  const isService = 'service' in end || (end.namespace === undefined && requestedName.includes('.'))
+  const [name = '', namespace = end.namespace] = isService ? requestedName.split('.') : [requestedName]
   const services = 'workload' in end ? [] : cluster.services
   if (isClusterDnsName(endpoint.namespace, name)) return []
   if (services.some(service => service.namespace === endpoint.namespace && service.name === name)) return []
   if (mayBeInGap(cluster, ['Service', ...WORKLOAD_KINDS], namespace)) return []
-  const known = [...(isService ? [] : cluster.workloads), ...services]
+  const knownObjects = [...(isService ? [] : cluster.workloads), ...services]
   // A template that is not rendered can write this name.
-  if (known.some(knownObject => knownObject.name !== name && canBecomeText(knownObject.name, name))) return []
+  if (knownObjects.some(knownObject => knownObject.name !== name && canBecomeText(knownObject.name, name))) return []
   const title = namespace === undefined ? name : `${namespace}/${name}`
-  const unknown = describeUnknownName(isService ? `Service ${title}` : title, { namespace, name }, known)
-  const ofKind = 'workload' in end && cluster.workloadsIn(endpoint.namespace).find(workload => workload.name === name)
-  if (!ofKind) return [unknown]
+  const unknownName = describeUnknownName(isService ? `Service ${title}` : title, { namespace, name }, knownObjects)
+  const workloadOfOtherKind =
+    'workload' in end && cluster.workloadsIn(endpoint.namespace).find(workload => workload.name === name)
+  if (!workloadOfOtherKind) return [unknownName]
   const withKind = (kind: string) => formatNamespacedName(endpoint.namespace, `${kind}/${name}`)
-  return [{ title: withKind(end.workload.kind), suggestion: withKind(ofKind.kind), meant: ofKind, isMistake: true }]
+  return [
+    {
+      title: withKind(end.workload.kind),
+      suggestion: withKind(workloadOfOtherKind.kind),
+      meant: workloadOfOtherKind,
+      isMistake: true,
+    },
+  ]
 }
 
 function writtenNameOf(end: { service: string } | { workload: { name: string } } | { podName: string }): string {

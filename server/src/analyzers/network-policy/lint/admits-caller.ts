@@ -76,11 +76,11 @@ function mayMatchControllerPod({ namespaceSelector, podSelector }: Peer, { pod, 
  */
 function mayMatchApiServer(
   { namespaceSelector, podSelector }: Peer,
-  { pod, isInside, lookup }: CallerContext,
+  { pod, isInside: isRelayAssumed, lookup }: CallerContext,
 ): boolean {
   if ([...(podSelector?.matchLabels.values() ?? [])].includes('konnectivity-agent')) return true
   if (pod.namespace === 'kube-system' || (namespaceSelector && !selectsOnlyNamespace(namespaceSelector, pod.namespace)))
-    return isInside
+    return isRelayAssumed
   // Some control planes run in pods, which are then not among the workloads.
   return (
     podSelector !== undefined && !selectsAll(podSelector) && lookup.workloads(pod.namespace, podSelector).length === 0

@@ -22,15 +22,15 @@ export const formatBlockedPorts = ({ ports }: BlockedRoute): string =>
  * otherwise to every source. The fix is not preferred, because the author decides what a policy allows.
  */
 export function allowCallerFixes(
-  { route: { caller }, ports: blocked, pod }: BlockedRoute,
+  { route: { caller }, ports: blockedPorts, pod }: BlockedRoute,
   context: PolicyContext,
 ): FixPlan[] {
-  const ports = blocked.map(({ protocol, number }) => ({ protocol, port: number }))
+  const ports = blockedPorts.map(({ protocol, number }) => ({ protocol, port: number }))
   const onPorts = `on port ${listAnd(ports.map(({ port }) => `${port}`))}`
   const [namespace] = caller === 'prometheus' ? context.cluster.memo(prometheusNamespaces) : []
   if (namespace === undefined || !isDns1123Label(namespace)) {
-    const isWide = context.lookup.workloads(pod.namespace, context.policy.podSelector).length > 1
-    const title = `Allow every source ${onPorts}${isWide ? ' (for all pods of this policy)' : ''}`
+    const selectsSeveralWorkloads = context.lookup.workloads(pod.namespace, context.policy.podSelector).length > 1
+    const title = `Allow every source ${onPorts}${selectsSeveralWorkloads ? ' (for all pods of this policy)' : ''}`
     return [{ title, changes: appendNetworkRules(context, 'Ingress', [{ ports }]) }]
   }
   const from = [{ namespaceSelector: { matchLabels: { [NAMESPACE_NAME_LABEL]: namespace } } }]

@@ -45,8 +45,8 @@ export function createBlockedRoutes(clusterContext: ClusterContext): BlockedRout
 }
 
 /**
- * Finds the routes into a namespace whose callers no ingress rule admits. Routes that need the same rule in the same
- * policy are deduplicated.
+ * Finds the routes into a namespace (such as Ingresses and webhooks) whose callers no ingress rule admits. Routes that
+ * need the same rule in the same policy are deduplicated, and the blocked ports of one backend are merged.
  */
 function findBlockedRoutesIn(
   namespace: string,
@@ -54,45 +54,45 @@ function findBlockedRoutesIn(
   areTogether: AreTogether,
 ): BlockedRoute[] {
   const policiesOf = memoize((pod: Workload) => policiesIsolatingWorkload(pod, 'Ingress', clusterContext) ?? [])
-  const otherRulesOf = memoize((pod: Workload) =>
+  const adminAndCiliumRulesOf = memoize((pod: Workload) =>
     listAcceptingRules(
       selectPoliciesOfOtherKinds(runningPodOfWorkload(pod, clusterContext), 'Ingress', clusterContext),
       'Ingress',
     ),
   )
   const isInNamespace = memoize((route: Route) => isCallerInNamespace(route, namespace, clusterContext.cluster))
-  const open = new Set<Route>()
-  const seen = new Set<string>()
-  const blocked = listRouteTargets(namespace, clusterContext).flatMap(routeTarget => {
+  const routesWithOpenPort = new Set<Route>()
+  const seenKeys = new Set<string>()
+  const blockedTargets = listRouteTargets(namespace, clusterContext).flatMap(routeTarget => {
     const { route, pod, port } = routeTarget
     const policies = policiesOf(pod)
     const intendedPolicies = policies.filter(
       indexed => indexed.namespace === namespace && isWrittenForWorkload(indexed, pod, areTogether),
     )
-    const by = intendedPolicies.find(({ policy }) => policy.ingress.length > 0) ?? intendedPolicies[0]
+    const blamedPolicy = intendedPolicies.find(({ policy }) => policy.ingress.length > 0) ?? intendedPolicies[0]
     const context = { ...routeTarget, caller: route.caller, lookup: clusterContext.lookup }
-    const admits = (isInside: boolean) =>
-      [...policies.map(({ policy }) => policy.ingress), otherRulesOf(pod)].some(rules =>
-        rules.some(rule => admitsCaller(rule, { ...context, isInside })),
+    const admits = (isCallerLocal: boolean) =>
+      [...policies.map(({ policy }) => policy.ingress), adminAndCiliumRulesOf(pod)].some(rules =>
+        rules.some(rule => admitsCaller(rule, { ...context, isInside: isCallerLocal })),
       )
-    if (!by || admits(isInNamespace(route))) {
-      open.add(route)
+    if (!blamedPolicy || admits(isInNamespace(route))) {
+      routesWithOpenPort.add(route)
       return []
     }
     const isOpenInside = admits(true)
-    const key = [by.number, isOpenInside, route.caller, port.protocol, port.number].join()
-    if (seen.has(key)) return []
-    seen.add(key)
-    return [{ ...routeTarget, by, isOpenInside }]
+    const key = [blamedPolicy.number, isOpenInside, route.caller, port.protocol, port.number].join()
+    if (seenKeys.has(key)) return []
+    seenKeys.add(key)
+    return [{ ...routeTarget, by: blamedPolicy, isOpenInside }]
   })
-  const groups = groupBy(blocked, ({ by, route, backend, isOpenInside }) =>
-    [by.number, isOpenInside, route.kind, route.name, backend.service].join(),
+  const groups = groupBy(blockedTargets, ({ by: blamedPolicy, route, backend, isOpenInside }) =>
+    [blamedPolicy.number, isOpenInside, route.kind, route.name, backend.service].join(),
   )
   return [...groups.values()].flatMap(group =>
     group.slice(0, 1).map(first => ({
       ...first,
       ports: group.map(blockedPort => blockedPort.port),
-      isPartlyOpen: open.has(first.route),
+      isPartlyOpen: routesWithOpenPort.has(first.route),
     })),
   )
 }

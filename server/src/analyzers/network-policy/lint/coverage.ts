@@ -40,19 +40,19 @@ export interface NamespaceWithoutPolicies {
  * policies, or if the project uses none at all.
  */
 export function findUnprotectedNamespace(
-  name: string,
+  namespace: string,
   deployed: DeployedObjects,
-  known: ClusterContext,
+  clusterContext: ClusterContext,
 ): NamespaceWithoutPolicies | undefined {
   // Files without a namespace can be applied to any.
-  if (!isNamed(name) || !isDns1123Label(name)) return undefined
-  if (deployed.partition(name).length > 0 || !deployed.memo(usesPolicies)) return undefined
-  const coverage = namespaceCoverage(name, known)
-  const leading = firstBy(
+  if (!isNamed(namespace) || !isDns1123Label(namespace)) return undefined
+  if (deployed.partition(namespace).length > 0 || !deployed.memo(usesPolicies)) return undefined
+  const coverage = namespaceCoverage(namespace, clusterContext)
+  const mostExposedWorkload = firstBy(
     coverage.Ingress.filter(workload => needsPolicy(workload, 'Ingress')),
     workload => `${rankByExposure(workload)} ${workload.object.uri} ${workload.name}`,
   )
-  return leading && { coverage, leading }
+  return mostExposedWorkload && { coverage, leading: mostExposedWorkload }
 }
 
 /** Returns a sort key that puts the workloads first that need an ingress policy most. */
@@ -71,15 +71,17 @@ export function namespaceCoverage(
   isCounted: (workload: Workload) => boolean = () => true,
 ): NamespaceCoverage {
   const countedWorkloads = clusterContext.cluster.workloadsIn(namespace).filter(isCounted)
-  const known = countedWorkloads.filter(workload => isFinalObject(workload.object) && !isHook(workload))
+  const checkedWorkloads = countedWorkloads.filter(workload => isFinalObject(workload.object) && !isHook(workload))
   // Generated install files repeat the workloads.
-  const copies = [...groupBy(known, ({ kind, name }) => `${kind} ${name}`).values()]
-  const unprotected = (direction: Direction) =>
-    copies.flatMap(
-      same =>
-        same.find(workload => !isExempt(workload) && isWorkloadUnprotected(workload, direction, clusterContext)) ?? [],
+  const copiesPerWorkload = [...groupBy(checkedWorkloads, ({ kind, name }) => `${kind} ${name}`).values()]
+  const listUnprotected = (direction: Direction) =>
+    copiesPerWorkload.flatMap(
+      workloadCopies =>
+        workloadCopies.find(
+          workload => !isExempt(workload) && isWorkloadUnprotected(workload, direction, clusterContext),
+        ) ?? [],
     )
-  return { total: copies.length, Ingress: unprotected('Ingress'), Egress: unprotected('Egress') }
+  return { total: copiesPerWorkload.length, Ingress: listUnprotected('Ingress'), Egress: listUnprotected('Egress') }
 }
 
 const canListen = (pod: Workload): boolean => pod.ports.length > 0

@@ -18,26 +18,27 @@ export const coversRule = (wide: NetworkPolicyRule, narrow: NetworkPolicyRule, n
   coversPeers(wide.peers, narrow.peers, namespace) && coversPorts(wide.ports, narrow.ports)
 
 /**
- * Checks whether the peers in `wide` match everything that `narrow` matches. An empty list matches every peer. `wide`
- * is indexed, to avoid comparing each pair.
+ * Checks whether `widePeers` match everything that `narrowPeers` match. An empty list matches every peer. `widePeers`
+ * are indexed, to avoid comparing each pair.
  */
-export function coversPeers(wide: readonly Peer[], narrow: readonly Peer[], namespace: string): boolean {
-  if (wide.length === 0) return true
-  const [first] = narrow
-  if (!first || !wide.some(widePeer => coversPeer(widePeer, first, namespace))) return false
-  const blocks = wide.filter(({ ipBlock }) => ipBlock)
+export function coversPeers(widePeers: readonly Peer[], narrowPeers: readonly Peer[], namespace: string): boolean {
+  if (widePeers.length === 0) return true
+  // Fast path: test one peer before building the indexes.
+  const [first] = narrowPeers
+  if (!first || !widePeers.some(widePeer => coversPeer(widePeer, first, namespace))) return false
+  const ipBlockPeers = widePeers.filter(({ ipBlock }) => ipBlock)
   const networks = createCidrSet(
-    blocks.flatMap(peer => (peer.ipBlock?.except.length === 0 ? (networkOf(peer) ?? []) : [])),
+    ipBlockPeers.flatMap(peer => (peer.ipBlock?.except.length === 0 ? (networkOf(peer) ?? []) : [])),
   )
-  const selectors = indexBySelector(
-    wide.filter(({ ipBlock }) => !ipBlock),
+  const findSelectorPeers = indexBySelector(
+    widePeers.filter(({ ipBlock }) => !ipBlock),
     labelsOf,
   )
-  return narrow.every(peer => {
+  return narrowPeers.every(peer => {
     const network = networkOf(peer)
     if (network && networks.containsCidr(network)) return true
-    const others = peer.ipBlock ? blocks : selectors(labelsOf(peer))
-    return others.some(widePeer => coversPeer(widePeer, peer, namespace))
+    const candidatePeers = peer.ipBlock ? ipBlockPeers : findSelectorPeers(labelsOf(peer))
+    return candidatePeers.some(widePeer => coversPeer(widePeer, peer, namespace))
   })
 }
 
@@ -92,15 +93,17 @@ const rangesOf = memoizeByObject(({ cidr, except }: IPBlock) => {
   }
 })
 
-function coversBlock(wide: IPBlock, narrow: IPBlock): boolean {
-  const { network: outer, exceptions } = rangesOf(wide)
-  const { network: inner, excepted } = rangesOf(narrow)
-  if (!outer || !inner || !containsCidr(outer, inner)) return false
-  // Two networks only overlap if one contains the other.
-  return exceptions.every(
+function coversBlock(wideBlock: IPBlock, narrowBlock: IPBlock): boolean {
+  const { network: wideNetwork, exceptions: wideExceptions } = rangesOf(wideBlock)
+  const { network: narrowNetwork, excepted: narrowExceptionSet } = rangesOf(narrowBlock)
+  if (!wideNetwork || !narrowNetwork || !containsCidr(wideNetwork, narrowNetwork)) return false
+  // Each exception of the wide block must be outside the narrow block, or also be excluded there. Two networks only
+  // overlap if one contains the other.
+  return wideExceptions.every(
     exception =>
       exception &&
-      (!(containsCidr(inner, exception) || containsCidr(exception, inner)) || excepted.containsCidr(exception)),
+      (!(containsCidr(narrowNetwork, exception) || containsCidr(exception, narrowNetwork)) ||
+        narrowExceptionSet.containsCidr(exception)),
   )
 }
 

@@ -21,12 +21,12 @@ export function defaultDenyFixes(
 ): FixPlan[] {
   const { namespace } = host
   // Pick an unused name, because the new policy would overwrite a policy with the same name.
-  const taken = new Set(lookup.policiesIn(namespace).map(indexed => indexed.policy.metadata.name))
+  const takenNames = new Set(lookup.policiesIn(namespace).map(indexed => indexed.policy.metadata.name))
   let name = 'default-deny'
-  for (let i = 2; taken.has(name); i++) name = `default-deny-${i}`
+  for (let i = 2; takenNames.has(name); i++) name = `default-deny-${i}`
   const metadata = { name, ...(host.metadata.namespace !== '' && { namespace }) }
-  const fix = (what: string, spec: Record<string, Json>): FixPlan => ({
-    title: `Add a default deny ${what} (blocks what no policy allows)`,
+  const fix = (titleSuffix: string, spec: Record<string, Json>): FixPlan => ({
+    title: `Add a default deny ${titleSuffix} (blocks what no policy allows)`,
     changes: [],
     beside: [
       { apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata, spec: { podSelector: {}, ...spec } },

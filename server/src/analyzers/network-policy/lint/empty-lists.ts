@@ -27,7 +27,10 @@ export function findEmptyPorts({ policy, object }: PolicyContext): PolicyPort[] 
     })
 }
 
-/** The rules with lists that are written but empty, each with the keys of those lists. */
+/**
+ * Finds the rules with a list that is written but empty, such as `from: []`, and the keys of those lists. Skips lists
+ * that a template may fill.
+ */
 export function findEmptyRuleLists({ policy, object }: PolicyContext): ReadonlyMap<NetworkPolicyRule, ListKey[]> {
   const emptyKeysByRule = new Map<NetworkPolicyRule, ListKey[]>()
   if (hasUnknownChanges(object) || object.document.problems.length > 0) return emptyKeysByRule
@@ -41,12 +44,12 @@ export function findEmptyRuleLists({ policy, object }: PolicyContext): ReadonlyM
     if (rules.some(({ fields }) => fields.some(({ key }) => !keys.some(listKey => listKey === key)))) continue
     for (const { rule, node, fields } of rules) {
       if (allowsAnyResolver(rule, object)) continue
-      const empty = keys.filter(key => {
+      const emptyKeys = keys.filter(key => {
         const value = deref(fields.find(field => field.key === key)?.value)
         if (value?.type === 'sequence') return value.items.length === 0 && !value.open
         return value !== undefined && isUnsetNode(value) && !node.hasOutput
       })
-      if (empty.length > 0) emptyKeysByRule.set(rule, empty)
+      if (emptyKeys.length > 0) emptyKeysByRule.set(rule, emptyKeys)
     }
   }
   return emptyKeysByRule

@@ -25,29 +25,37 @@ interface Exclusion {
 export function listPeerExclusions(peer: Peer, { policy }: PolicyContext): Exclusion[] {
   const { ipBlock } = peer
   if (ipBlock) {
-    return ipBlock.except.flatMap((what, i): Exclusion[] => {
-      const range = parseCidr(what)
+    return ipBlock.except.flatMap((cidrText, i): Exclusion[] => {
+      const range = parseCidr(cidrText)
       const at = atValue([...ipBlock.path, 'except', i])
       return range
-        ? [{ at, word: '"except"', what, range, isAllowedBy: alternative => alternative.allowsAddresses(range) }]
+        ? [
+            {
+              at,
+              word: '"except"',
+              what: cidrText,
+              range,
+              isAllowedBy: alternative => alternative.allowsAddresses(range),
+            },
+          ]
         : []
     })
   }
   return (['namespaceSelector', 'podSelector'] as const).flatMap(key => {
     const conditions = peer[key]?.matchExpressions ?? []
-    const first = conditions.find(isExclusion)
-    if (!first) return []
-    const wider = {
+    const firstExclusion = conditions.find(isExclusion)
+    if (!firstExclusion) return []
+    const peerWithoutExclusions = {
       ...peer,
       [key]: { ...peer[key], matchExpressions: conditions.filter(condition => !isExclusion(condition)) },
     }
     const isAllowedBy = (alternative: AlternativePeer) =>
-      !alternative.peer || coversPeer(alternative.peer, wider, namespaceOfPolicy(policy))
+      !alternative.peer || coversPeer(alternative.peer, peerWithoutExclusions, namespaceOfPolicy(policy))
     return [
       {
-        at: atValue([...first.path, 'operator']),
-        word: first.operator,
-        what: first.values[0] ?? first.key,
+        at: atValue([...firstExclusion.path, 'operator']),
+        word: firstExclusion.operator,
+        what: firstExclusion.values[0] ?? firstExclusion.key,
         isAllowedBy,
       },
     ]
@@ -78,7 +86,7 @@ interface AlternativePeer {
  */
 export function listAlternativePeers(direction: Direction, context: PolicyContext): AlternativePeer[] {
   const { policy, lookup } = context
-  const others = lookup
+  const peersOfOtherPolicies = lookup
     .policies(namespaceOfPolicy(policy), policy.podSelector.matchLabels)
     .filter(
       indexed =>
@@ -88,9 +96,13 @@ export function listAlternativePeers(direction: Direction, context: PolicyContex
         coversSelector(indexed.policy.podSelector, policy.podSelector),
     )
     .flatMap(indexed => peersIn(rulesForDirection(indexed.policy, direction), indexed))
-  return [...peersIn(rulesForDirection(policy, direction), undefined), ...others].slice(0)
+  return [...peersIn(rulesForDirection(policy, direction), undefined), ...peersOfOtherPolicies].slice(0)
 }
 
+/**
+ * Lists the peers of all fully known rules. A rule without peers allows everything, and gets one entry with `peer:
+ * undefined`. `policy` is undefined for the policy being checked.
+ */
 const peersIn = (rules: readonly NetworkPolicyRule[], policy: IndexedPolicy | undefined): AlternativePeer[] =>
   rules
     .filter(({ incomplete }) => !incomplete)

@@ -20,33 +20,41 @@ export interface Exposure extends SensitivePort {
   peer: Peer | undefined
 }
 
-/** The ingress rules that open a sensitive port to everyone, each with the first such port. */
+/**
+ * Finds the ingress rules that open a sensitive port, such as a database's, to the internet or to every pod. Maps each
+ * rule to the first such port that no deny rule may block.
+ */
 export function findExposedPorts(context: PolicyContext): ReadonlyMap<NetworkPolicyRule, Exposure> {
   const { policy, object } = context
   const exposuresByRule = new Map<NetworkPolicyRule, Exposure>()
-  const wide = policy.ingress.filter(rule => isWide(rule, context))
-  if (wide.length === 0 || policy.incomplete || !isFinalObject(object) || !isolatesDirection(policy, 'Ingress'))
+  const wideOpenRules = policy.ingress.filter(rule => isWide(rule, context))
+  if (
+    wideOpenRules.length === 0 ||
+    policy.incomplete ||
+    !isFinalObject(object) ||
+    !isolatesDirection(policy, 'Ingress')
+  )
     return exposuresByRule
   const pods = selectedPods(context).filter(pod => !pod.hostNetwork && !isDecidedElsewhere(pod, 'Ingress', context))
   if (pods.length === 0) return exposuresByRule
   const workloads = pods.flatMap(({ workload }) =>
     workload && isWrittenForWorkload(context, workload, context.areTogether) ? [workload] : [],
   )
-  const declared = workloads.flatMap(({ ports }) => ports)
-  const named = new Map(declared.map(({ name, port }) => [name, port]))
-  const servers = new Map(workloads.flatMap(listSensitivePorts).map(server => [server.port, server]))
-  for (const rule of wide) {
-    const listed = rule.ports
+  const containerPorts = workloads.flatMap(({ ports }) => ports)
+  const portNumbersByName = new Map(containerPorts.map(({ name, port }) => [name, port]))
+  const sensitivePortsByNumber = new Map(workloads.flatMap(listSensitivePorts).map(server => [server.port, server]))
+  for (const rule of wideOpenRules) {
+    const rulePortNumbers = rule.ports
       .filter(port => protocolOfPort(port) === 'TCP')
-      .flatMap(({ port }) => (typeof port === 'string' ? named.get(port) : port) ?? [])
+      .flatMap(({ port }) => (typeof port === 'string' ? portNumbersByName.get(port) : port) ?? [])
     const [exposure] = [
-      ...listed.flatMap(port => findSensitivePort(port) ?? []),
-      ...[...servers.values()].filter(({ port }) => opensPort(rule, 'TCP', port)),
-    ].flatMap(exposed => {
+      ...rulePortNumbers.flatMap(port => findSensitivePort(port) ?? []),
+      ...[...sensitivePortsByNumber.values()].filter(({ port }) => opensPort(rule, 'TCP', port)),
+    ].flatMap(sensitivePort => {
       const isOpenTo = (source: Endpoint) =>
-        pods.some(pod => !mayDenyTcpPort(pod, 'Ingress', source, exposed.port, context))
+        pods.some(pod => !mayDenyTcpPort(pod, 'Ingress', source, sensitivePort.port, context))
       const audience = audienceOf(rule, isOpenTo(UNMATCHED_PEERS.internet), isOpenTo(UNMATCHED_PEERS.cluster))
-      return audience ? { ...exposed, ...audience } : []
+      return audience ? { ...sensitivePort, ...audience } : []
     })
     if (exposure) exposuresByRule.set(rule, exposure)
   }

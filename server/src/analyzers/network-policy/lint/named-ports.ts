@@ -21,19 +21,23 @@ export interface NamedPort {
 export const listNamedPorts = (context: PolicyInCluster): NamedPort[] =>
   allPolicyRules(context.policy).flatMap(rule => listNamedPortsOfRule(rule, context))
 
+/**
+ * Lists a rule's named ports, such as `port: http`, each with the container ports that it may refer to. Empty unless
+ * the destination pods are fully known.
+ */
 export function listNamedPortsOfRule(rule: NetworkPolicyRule, context: PolicyInCluster): NamedPort[] {
   // A policy without a name is a stub that a program completes, usually including its selector and the pods' ports.
   if (context.policy.metadata.name === '') return []
-  const named = rule.ports.flatMap(port =>
+  const namedPorts = rule.ports.flatMap(port =>
     typeof port.port === 'string' && isPortName(port.port) ? [{ port, name: port.port }] : [],
   )
-  if (named.length === 0 || rule.incomplete || context.policy.podSelector.incomplete) return []
+  if (namedPorts.length === 0 || rule.incomplete || context.policy.podSelector.incomplete) return []
   const pods = destinationsOfRule(rule, context)
   if (pods.length === 0 || pods.some(({ incomplete }) => incomplete)) return []
   const ports = pods.flatMap(pod => pod.ports)
-  const wide = selectsWholeNamespace(rule, context)
-  const listed = new Set(named.map(({ name }) => name))
-  return named.map(namedPort => ({ ...namedPort, listed, ports, wide }))
+  const isForWholeNamespace = selectsWholeNamespace(rule, context)
+  const namesInRule = new Set(namedPorts.map(({ name }) => name))
+  return namedPorts.map(namedPort => ({ ...namedPort, listed: namesInRule, ports, wide: isForWholeNamespace }))
 }
 
 /** Other rules report names that kube-apiserver rejects. */

@@ -44,11 +44,11 @@ const isPods = ({ namespaceSelector, podSelector, ipBlock }: Peer): boolean =>
  * if the pods only exist outside the policy's namespace.
  */
 export function findOrPairEvidence(
-  { namespaces, pods }: OrPair,
+  { namespaces: namespacePeer, pods: podPeer }: OrPair,
   { policy, cluster, lookup }: PolicyContext,
 ): 'all' | 'elsewhere' | undefined {
-  const { namespaceSelector } = namespaces
-  const { podSelector } = pods
+  const { namespaceSelector } = namespacePeer
+  const { podSelector } = podPeer
   if (!namespaceSelector || !podSelector) return undefined
   if (selectsAllNamespaces(namespaceSelector)) return 'all'
   const policyNamespace = namespaceOfPolicy(policy)

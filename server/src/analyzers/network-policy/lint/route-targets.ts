@@ -18,33 +18,36 @@ export interface RouteTarget {
 }
 
 /**
- * Resolves the routes into a namespace to the pods and ports that they call. Empty if a template or an unread source
- * may add pods.
+ * Resolves the routes into a namespace (such as Ingresses and webhooks) to the pods and ports that they call. Empty if
+ * a template or an unread source may add pods.
  */
 export function listRouteTargets(namespace: string, { cluster, lookup }: ClusterContext): RouteTarget[] {
-  const sentTo = (name: string) => cluster.memo(groupBackendsByNamespace).get(name) ?? []
-  const sent = [...sentTo(namespace), ...sentTo(ANY_NAMESPACE)]
-  if (sent.length === 0 || lookup.hasIncomplete(namespace)) return []
+  const backendsIn = (name: string) => cluster.memo(groupBackendsByNamespace).get(name) ?? []
+  const routeBackends = [...backendsIn(namespace), ...backendsIn(ANY_NAMESPACE)]
+  if (routeBackends.length === 0 || lookup.hasIncomplete(namespace)) return []
   const services = cluster
     .servicesIn(namespace)
     .filter(service => !service.incomplete && isFinalObject(service.object) && service.selector.size > 0)
-  const named = groupBy(services, ({ name }) => name)
-  const labeled = indexByLabels(services, ({ metadata }) => metadata.labels)
-  return sent.flatMap(({ route, backend }) => {
-    const targetsOf = (pods: readonly Workload[], entry: Forwarding): RouteTarget[] =>
+  const servicesByName = groupBy(services, ({ name }) => name)
+  const findServicesBySelector = indexByLabels(services, ({ metadata }) => metadata.labels)
+  return routeBackends.flatMap(({ route, backend }) => {
+    const targetsOf = (pods: readonly Workload[], portMapping: Forwarding): RouteTarget[] =>
       pods.flatMap(pod => {
-        const number = targetPortNumber(entry, pod)
+        const number = targetPortNumber(portMapping, pod)
         return number
-          ? [{ route, backend, pod, port: { protocol: entry.protocol, number }, servicePort: entry.port }]
+          ? [{ route, backend, pod, port: { protocol: portMapping.protocol, number }, servicePort: portMapping.port }]
           : []
       })
+    // This backend selects pods directly, so there is no Service port (0).
     if (backend.pods)
       return targetsOf(lookup.workloads(namespace, backend.pods), {
         port: 0,
         targetPort: backend.port,
         protocol: 'TCP',
       })
-    const backendServices = backend.services ? labeled(backend.services) : (named.get(backend.service) ?? [])
+    const backendServices = backend.services
+      ? findServicesBySelector(backend.services)
+      : (servicesByName.get(backend.service) ?? [])
     return backendServices.flatMap(service => {
       const selector = { path: [], matchLabels: service.selector, matchExpressions: [], incomplete: false }
       const pods = lookup.workloads(namespace, selector)
@@ -65,17 +68,17 @@ export function listRouteTargets(namespace: string, { cluster, lookup }: Cluster
  * that type.
  */
 function groupBackendsByNamespace({ routes, services }: ManifestCluster) {
-  const routed = new Set(
+  const routedServiceKeys = new Set(
     routes
       .flatMap(route => (route.caller === 'controller' ? route.backends : []))
       .map(backend => `${backend.namespace}/${backend.service}`),
   )
-  const exposed = services.filter(
+  const exposedServices = services.filter(
     ({ type, namespace, name }) =>
-      type === 'LoadBalancer' || (type === 'NodePort' && !routed.has(`${namespace}/${name}`)),
+      type === 'LoadBalancer' || (type === 'NodePort' && !routedServiceKeys.has(`${namespace}/${name}`)),
   )
   return groupBy(
-    [...routes, ...exposed.map(routeFromOutside)]
+    [...routes, ...exposedServices.map(routeFromOutside)]
       .filter(({ incomplete, gateways, object }) => !incomplete && !object.document.template && gateways?.length !== 0)
       .flatMap(route => route.backends.map(backend => ({ route, backend }))),
     ({ backend }) => backend.namespace,

@@ -37,8 +37,8 @@ export function createOpenSamplePod(
   const namespace = namespaceSelector
     ? (namespaceSelector.matchLabels.get(NAMESPACE_NAME_LABEL) ?? UNNAMED)
     : policyNamespace
-  const known = namespace === UNNAMED ? [] : cluster.namespaceLabels(namespace)
-  const namespaceLabels = new Map([...known, ...(namespaceSelector?.matchLabels ?? [])])
+  const knownNamespaceLabels = namespace === UNNAMED ? [] : cluster.namespaceLabels(namespace)
+  const namespaceLabels = new Map([...knownNamespaceLabels, ...(namespaceSelector?.matchLabels ?? [])])
   const pod = createPodEndpoint({
     namespace,
     namespaceLabels,

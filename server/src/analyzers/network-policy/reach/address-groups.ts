@@ -37,38 +37,40 @@ const UNGROUPED_ADDRESSES: AddressGroup = {
 export function groupAddressesByRules(
   policies: readonly SelectedPolicy[],
   side: TrafficSide,
-  more: readonly AddressEndpoint[] = [],
+  extraEndpoints: readonly AddressEndpoint[] = [],
   maxMatches = Number.POSITIVE_INFINITY,
 ): AddressGroup[] {
   const matchableRules = policies
     .flatMap(({ indexed }) => rulesForDirection(indexed.policy, directionOfSide(side)))
     .filter(({ noMatch }) => noMatch === undefined)
-  const named = Array.from(new Set([...listNamedAddressEnds(matchableRules), ...more]), example => ({
+  // Domain names and Cilium entities have no known IP ranges, so each is a group of its own.
+  const namedGroups = Array.from(new Set([...listNamedAddressEnds(matchableRules), ...extraEndpoints]), example => ({
     ranges: [],
     isMatched: true,
     example,
   }))
-  const groups = [...named, ...groupRanges(matchableRules, maxMatches)]
+  const groups = [...namedGroups, ...groupRanges(matchableRules, maxMatches)]
   return groups.sort((a, b) => Number(b.isMatched) - Number(a.isMatched))
 }
 
+/** Splits all IP addresses into groups that match the same rules. Returns a single group beyond `maxMatches`. */
 function groupRanges(policyRules: readonly NetworkPolicyRule[], maxMatches: number): AddressGroup[] {
   // The addresses of nodes count as one more rule, so that they get a group of their own.
-  const nodes = policyRules.flatMap(({ peers }) => peers.flatMap(nodesIn))
-  const rangesByRule = [...policyRules.map(rangesIn), nodes].map((ranges, rule) => ({ rule, ranges }))
+  const nodeRanges = policyRules.flatMap(({ peers }) => peers.flatMap(nodesIn))
+  const rangesByRule = [...policyRules.map(rangesIn), nodeRanges].map((ranges, rule) => ({ rule, ranges }))
   const groups = new Map<string, AddressGroup>()
-  let matches = 0
+  let matchCount = 0
   for (const family of FAMILIES) {
-    for (const { rules, ...range } of splitAddressSpace(family, rangesByRule)) {
-      const group = groups.get(rules.join())
+    for (const { rules: ruleIndexes, ...range } of splitAddressSpace(family, rangesByRule)) {
+      const group = groups.get(ruleIndexes.join())
       if (group) {
         appendRange(group.ranges, range)
         continue
       }
-      matches += rules.length
-      if (matches > maxMatches) return [UNGROUPED_ADDRESSES]
-      const example = exampleOf(range, rules.includes(policyRules.length))
-      groups.set(rules.join(), { ranges: [range], isMatched: rules.length > 0, example })
+      matchCount += ruleIndexes.length
+      if (matchCount > maxMatches) return [UNGROUPED_ADDRESSES]
+      const example = exampleOf(range, ruleIndexes.includes(policyRules.length))
+      groups.set(ruleIndexes.join(), { ranges: [range], isMatched: ruleIndexes.length > 0, example })
     }
   }
   return [...groups.values()]
@@ -89,6 +91,9 @@ export function joinIpRanges(ranges: readonly IpRange[]): IpRange[] {
   return joined
 }
 
+/**
+ * Returns the IP ranges that a rule matches. A peer's `target` is specific to admin and Cilium policies, such as nodes.
+ */
 function rangesIn({ peers }: NetworkPolicyRule): readonly IpRange[] {
   if (peers.length === 0) return EVERY_ADDRESS
   return peers.flatMap(peer => {
@@ -120,19 +125,20 @@ interface AddressBound {
  */
 function* splitAddressSpace(
   family: IpRange['family'],
-  parts: readonly { rule: number; ranges: readonly IpRange[] }[],
+  rangesByRule: readonly { rule: number; ranges: readonly IpRange[] }[],
 ): Generator<IpRange & { rules: number[] }> {
-  const marks = parts.flatMap(({ rule, ranges }) =>
+  const boundaries = rangesByRule.flatMap(({ rule, ranges }) =>
     ranges.filter(range => range.family === family).flatMap(marksOf(rule)),
   )
-  marks.sort((a, b) => compareAscending(a.at, b.at))
-  const open = new Map<number, number>()
-  const end = EVERY_ADDRESS.find(range => range.family === family)?.last ?? 0n
+  boundaries.sort((a, b) => compareAscending(a.at, b.at))
+  const activeCountsByRule = new Map<number, number>()
+  const highestAddress = EVERY_ADDRESS.find(range => range.family === family)?.last ?? 0n
   let first = 0n
-  for (let i = 0; first <= end; ) {
-    for (let mark = marks[i]; mark?.at === first; mark = marks[++i]) count(open, mark)
-    const last = (marks[i]?.at ?? end + 1n) - 1n
-    yield { family, first, last, rules: [...open.keys()].sort((a, b) => a - b) }
+  for (let i = 0; first <= highestAddress; ) {
+    for (let boundary = boundaries[i]; boundary?.at === first; boundary = boundaries[++i])
+      count(activeCountsByRule, boundary)
+    const last = (boundaries[i]?.at ?? highestAddress + 1n) - 1n
+    yield { family, first, last, rules: [...activeCountsByRule.keys()].sort((a, b) => a - b) }
     first = last + 1n
   }
 }

@@ -18,46 +18,57 @@ export interface Distinctions {
   openKeys(pod: PodEndpoint): string[]
 }
 
-/** Collects the labels and port names that the policies use, so that pods can be grouped by only those. */
+/**
+ * Collects the labels and port names that the policies use. Pods that agree on these get the same `key`, and are
+ * evaluated only once. For example, the label "version" is ignored if no selector mentions it.
+ */
 export function findPodDistinctions(pods: readonly PodEndpoint[], index: PolicyIndex): Distinctions {
   const namespaces = new Set(pods.map(({ namespace }) => namespace))
-  const policies = [...[...namespaces].flatMap(index.inNamespace), ...index.ofOtherKinds].map(({ policy }) => policy)
+  const policies = [...[...namespaces].flatMap(index.inNamespace), ...index.adminAndCiliumPolicies].map(
+    ({ policy }) => policy,
+  )
   const rules = policies.flatMap(({ ingress, egress }) => [...ingress, ...egress])
-  const values = selectedValues([...policies.map(({ podSelector }) => podSelector), ...rules.flatMap(podSelectorsIn)])
-  const names = new Set(rules.flatMap(({ ports }) => ports.map(({ port }) => port)))
+  const selectorValuesByKey = selectedValues([
+    ...policies.map(({ podSelector }) => podSelector),
+    ...rules.flatMap(podSelectorsIn),
+  ])
+  const policyPorts = new Set(rules.flatMap(({ ports }) => ports.map(({ port }) => port)))
   // All values that no selector contains are equivalent.
   const labelsOf = (pod: PodEndpoint) =>
     [...pod.labels, ...(index.isCilium ? withCiliumLabels(pod).labels : [])]
       .flatMap(([key, value]) => {
-        const known = values.get(key)
-        return known ? [`${key}=${known.has(value) || hasPlaceholder(value) ? value : '?'}`] : []
+        const selectorValues = selectorValuesByKey.get(key)
+        return selectorValues ? [`${key}=${selectorValues.has(value) || hasPlaceholder(value) ? value : '?'}`] : []
       })
       .sort()
   return {
     key(pod) {
       const { namespace, ports, portsKnown, podIPs, hostNetwork, incomplete, workload } = pod
       const openKeys = [pod, ...(index.isCilium ? [withCiliumLabels(pod)] : [])].flatMap(
-        labeled => labeled.openKeys ?? [],
+        podVariant => podVariant.openKeys ?? [],
       )
-      const named = ports.flatMap(({ name, port, protocol }) => (names.has(name) ? [name, port, protocol] : []))
+      const referencedPorts = ports.flatMap(({ name, port, protocol }) =>
+        policyPorts.has(name) ? [name, port, protocol] : [],
+      )
       // The text of a condition names its pod, so pods with conditional verdicts cannot share a class.
-      const isNode = hostNetwork && index.ofOtherKinds.length > 0
-      const title = (isNode || workload?.mayUseHostNetwork || openKeys.some(key => values.has(key))) && pod.title
+      const isNode = hostNetwork && index.adminAndCiliumPolicies.length > 0
+      const distinguishingTitle =
+        (isNode || workload?.mayUseHostNetwork || openKeys.some(key => selectorValuesByKey.has(key))) && pod.title
       const flags = [portsKnown, hostNetwork, incomplete]
       return JSON.stringify([
         namespace || [...pod.namespaceLabels],
         labelsOf(pod),
-        named,
+        referencedPorts,
         podIPs.map(formatIp),
-        title,
+        distinguishingTitle,
         flags,
       ])
     },
     openKeys(pod) {
-      const related = selectPolicies(pod, index)
+      const relatedSelectors = selectPolicies(pod, index)
         .map(({ indexed }) => indexed.policy.podSelector)
         .filter(({ matchLabels }) => [...pod.labels].some(([key, value]) => matchLabels.get(key) === value))
-      const keys = selectedValues(related).keys()
+      const keys = selectedValues(relatedSelectors).keys()
       return [...keys].filter(key => !pod.labels.has(key))
     },
   }
@@ -70,9 +81,9 @@ const podSelectorsIn = ({ peers }: NetworkPolicyRule): LabelSelector[] =>
 function selectedValues(selectors: readonly LabelSelector[]): Map<string, Set<string>> {
   const valuesByKey = new Map<string, Set<string>>()
   const add = (key: string, values: readonly string[]) => {
-    const known = valuesByKey.get(key) ?? new Set()
-    for (const value of values) known.add(value)
-    valuesByKey.set(key, known)
+    const valuesOfKey = valuesByKey.get(key) ?? new Set()
+    for (const value of values) valuesOfKey.add(value)
+    valuesByKey.set(key, valuesOfKey)
   }
   for (const { matchLabels, matchExpressions } of selectors) {
     for (const [key, value] of matchLabels) add(key, [value])

@@ -18,30 +18,33 @@ export interface ReachMember {
   isInScope: boolean
 }
 
-/** Lists the ends whose connections can be asked for, starting with those in the scope. */
+/**
+ * Lists the members of the reachability matrix: all workloads, and a placeholder pod for each policy selector that
+ * matches none. Members in the requested scope, such as one namespace, come first.
+ */
 export function* listReachMembers(
   cluster: ManifestCluster,
   policies: readonly IndexedPolicy[],
   scope: ReachScope,
 ): Task<{ members: ReachMember[]; workloadPods: PodEndpoint[]; selectorPods: SelectorPod[] }> {
-  const { workloads, pods, inScope } = listReachEndpoints(cluster, scope)
+  const { workloads, pods, inScope: inScopeCount } = listReachEndpoints(cluster, scope)
   const titles = formatUniqueWorkloadTitles(workloads)
-  const selectedEnds = yield* findUnseenSelectedPods(policies, pods, cluster)
+  const placeholders = yield* findUnseenSelectedPods(policies, pods, cluster)
   const members = [
     ...workloads.flatMap((workload, i) => {
       const pod = pods[i]
-      return pod ? { pod, end: workloadEnd(workload, titles[i] ?? ''), isInScope: i < inScope } : []
+      return pod ? { pod, end: workloadEnd(workload, titles[i] ?? ''), isInScope: i < inScopeCount } : []
     }),
-    ...selectedEnds.map(selectedEnd => ({
-      pod: selectedEnd.pod,
-      end: selectedPodEnd(selectedEnd),
-      isInScope: scope.isIn({ kind: '', namespace: selectedEnd.pod.namespace, name: '' }),
+    ...placeholders.map(placeholder => ({
+      pod: placeholder.pod,
+      end: selectedPodEnd(placeholder),
+      isInScope: scope.isIn({ kind: '', namespace: placeholder.pod.namespace, name: '' }),
     })),
   ]
   return {
     members: members.sort((a, b) => Number(b.isInScope) - Number(a.isInScope)),
     workloadPods: pods,
-    selectorPods: selectedEnds.map(({ pod }) => pod),
+    selectorPods: placeholders.map(({ pod }) => pod),
   }
 }
 
@@ -59,6 +62,7 @@ const workloadEnd = (
   at: atEntry(metadata.path),
 })
 
+/** Describes pods that a policy selects but that no file defines. They have labels, but no kind or name. */
 const selectedPodEnd = ({ pod, indexed: { object, policy } }: UnseenSelectedPod): ReachMember['end'] => ({
   type: 'workload',
   title: pod.title,

@@ -26,12 +26,13 @@ export interface Pairs {
 }
 
 /**
- * Precomputes both sides for every pair in which at least one class is among the first `inScope`. Other pairs are
- * evaluated on demand.
+ * Evaluates egress and ingress between pod classes (sets of pods that the policies treat alike). Pairs that include one
+ * of the first `inScopeCount` classes are precomputed, and the rest are evaluated on demand. Verdicts are returned as
+ * indexes into `verdicts`.
  */
 export function* evaluateClassPairs(
   classes: readonly PodClass[],
-  inScope: number,
+  inScopeCount: number,
   { evaluator, sides, verdicts }: { evaluator: Evaluator; sides: Sides; verdicts: VerdictNumbers },
 ): Task<Pairs> {
   const egress = (from: Endpoint, to: Endpoint) => sides.numberSide('egress', evaluator.side('egress', from, to))
@@ -39,13 +40,13 @@ export function* evaluateClassPairs(
   const verdictOf = (from: Endpoint, to: Endpoint) => verdicts.numberOf(egress(from, to), ingress(from, to))
   // Evaluating one pod's policies against all peers in a batch is several times faster than switching policies for each
   // pair.
-  const classesInScope = classes.slice(0, inScope)
+  const classesInScope = classes.slice(0, inScopeCount)
   const rows = yield* flatMapTask(classes, ({ number, selectedEnd }) => {
-    const others = number < inScope ? classes : classesInScope
+    const peerClasses = number < inScopeCount ? classes : classesInScope
     return [
       {
-        egress: others.map(to => egress(selectedEnd, to.pod)),
-        ingress: others.map(from => ingress(from.pod, selectedEnd)),
+        egress: peerClasses.map(to => egress(selectedEnd, to.pod)),
+        ingress: peerClasses.map(from => ingress(from.pod, selectedEnd)),
       },
     ]
   })
@@ -58,8 +59,9 @@ export function* evaluateClassPairs(
     between: (from, to) => verdicts.numberOf(egressOf(from, to), ingressOf(from, to)),
     isDenied: (from, to) => isCertainDenial(egressOf(from, to)) || isCertainDenial(ingressOf(from, to)),
     loopback({ selectedEnd }) {
-      const named = { ...selectedEnd, podName: '' }
-      return verdictOf(named, named)
+      // Any podName makes both ends the same pod, instead of two replicas.
+      const singlePod = { ...selectedEnd, podName: '' }
+      return verdictOf(singlePod, singlePod)
     },
     outside: ({ selectedEnd }, side) =>
       addressesFor(side, selectedEnd).map(({ title, ranges, example }) => ({
@@ -82,13 +84,13 @@ interface Addresses extends Omit<ReachAddresses, 'verdict'> {
  * policies.
  */
 function createAddresses(evaluator: Evaluator): (side: TrafficSide, pod: PodClass['pod']) => Addresses[] {
-  const examples = new Map<string, Endpoint>()
+  const internedExamples = new Map<string, Endpoint>()
   const describe = ({ ranges, isMatched, example }: AddressGroup, i: number): Addresses => ({
     title:
       example.title || (!isMatched && i > 0 && ranges[0]?.family === 4 ? 'any other address' : formatAddresses(ranges)),
     ranges: ranges.map(formatIpRange),
     example: getOrAdd(
-      examples,
+      internedExamples,
       `${example.title} ${example.hostName} ${ranges[0]?.family} ${ranges[0]?.first}`,
       example,
     ),
@@ -97,7 +99,7 @@ function createAddresses(evaluator: Evaluator): (side: TrafficSide, pod: PodClas
     memoize((policies: ReturnType<Evaluator['policies']>) =>
       groupAddressesByRules(policies, side, [], INPUT_LIMITS.reachAddressMatches).map(describe),
     )
-  const groups = { egress: groupsFor('egress'), ingress: groupsFor('ingress') }
-  const everywhere = groups.egress([])
-  return (side, pod) => (pod.hostNetwork ? everywhere : groups[side](evaluator.policies(side, pod)))
+  const groupsBySide = { egress: groupsFor('egress'), ingress: groupsFor('ingress') }
+  const ungroupedAddresses = groupsBySide.egress([])
+  return (side, pod) => (pod.hostNetwork ? ungroupedAddresses : groupsBySide[side](evaluator.policies(side, pod)))
 }

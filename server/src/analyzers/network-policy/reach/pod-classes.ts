@@ -35,31 +35,32 @@ export function classifyPods(pods: readonly PodEndpoint[], distinctions: Distinc
 }
 
 /**
- * Returns a group number for each end. Ends share a group if they have the same namespace, the same matrix row and
- * column, and the same `outside` result. The diagonal must contain the verdict between two different pods.
+ * Returns a group number for each endpoint of the reachability matrix. Endpoints share a group if they have the same
+ * namespace, row, column and traffic with outside addresses. The diagonal must contain the verdict between two
+ * different pods.
  */
 export function groupPodClasses(
   matrix: ReachDraft['matrix'],
-  inScope: number,
+  inScopeCount: number,
   classes: readonly PodClass[],
-  outside: (pods: PodClass) => unknown,
+  outsideTrafficOf: (podClass: PodClass) => unknown,
 ): number[] {
-  const known = new Map<string, number>()
-  // The ends of a class have the same row and column.
-  const ofClass = { own: new Map<PodClass, number>(), around: new Map<PodClass, number>() }
-  return classes.map((pods, i) => {
-    const groups = i < inScope ? ofClass.own : ofClass.around
-    const group = groups.get(pods) ?? groupAt(i, pods)
-    groups.set(pods, group)
+  const groupsByKey = new Map<string, number>()
+  // Endpoints of one class have the same row and column, so cache by class: inside the scope (`own`) and outside it.
+  const groupCaches = { own: new Map<PodClass, number>(), around: new Map<PodClass, number>() }
+  return classes.map((podClass, i) => {
+    const groups = i < inScopeCount ? groupCaches.own : groupCaches.around
+    const group = groups.get(podClass) ?? groupAt(i, podClass)
+    groups.set(podClass, group)
     return group
   })
 
-  function groupAt(i: number, pods: PodClass): number {
-    const column = i < inScope ? matrix.map(row => row[i]) : matrix.slice(0, inScope).map(row => row[i])
-    const { namespace } = pods.pod
-    const key = JSON.stringify([i < inScope, namespace, outside(pods), matrix[i], column])
-    const groupNumber = known.get(key) ?? known.size
-    known.set(key, groupNumber)
+  function groupAt(i: number, podClass: PodClass): number {
+    const column = i < inScopeCount ? matrix.map(row => row[i]) : matrix.slice(0, inScopeCount).map(row => row[i])
+    const { namespace } = podClass.pod
+    const key = JSON.stringify([i < inScopeCount, namespace, outsideTrafficOf(podClass), matrix[i], column])
+    const groupNumber = groupsByKey.get(key) ?? groupsByKey.size
+    groupsByKey.set(key, groupNumber)
     return groupNumber
   }
 }

@@ -34,35 +34,43 @@ export function* computeNetworkReach(
   scope: ReachScope,
 ): Task<ReachDraft> {
   const { index } = evaluator
-  const policies = [...policyNamespaces.toSorted().flatMap(index.inNamespace), ...index.ofOtherKinds]
+  const policies = [...policyNamespaces.toSorted().flatMap(index.inNamespace), ...index.adminAndCiliumPolicies]
   const { members, workloadPods, selectorPods } = yield* listReachMembers(cluster, policies, scope)
-  const wanted = members.filter(({ isInScope }) => isInScope).length
-  const dns = cluster.workloads.some(isDnsWorkload) ? [] : [DNS_POD]
-  const peers = yield* createUnseenPeerPods([...workloadPods, ...dns, OTHER_POD], selectorPods, index)
-  const unmatchedPeers = [...peers, ...dns, OTHER_POD]
+  const requestedCount = members.filter(({ isInScope }) => isInScope).length
+  const assumedDnsPods = cluster.workloads.some(isDnsWorkload) ? [] : [DNS_POD]
+  const placeholderPeers = yield* createUnseenPeerPods(
+    [...workloadPods, ...assumedDnsPods, OTHER_POD],
+    selectorPods,
+    index,
+  )
+  const unmatchedPeers = [...placeholderPeers, ...assumedDnsPods, OTHER_POD]
   const pods = [...members.map(({ pod }) => pod), ...unmatchedPeers.map(withUnselectedAccount)]
   const podClasses = classifyPods(pods, findPodDistinctions(pods, index))
-  const fitting = Math.min(wanted, Math.ceil(INPUT_LIMITS.reachPairs / podClasses.length))
-  const [distinct, ownCount] = [[...new Set(podClasses)], new Set(podClasses.slice(0, fitting)).size]
-  const verdicts = createVerdictTable(ownCount * distinct.length > DISPLAY_LIMITS.pairsWithDenials)
+  const affordableCount = Math.min(requestedCount, Math.ceil(INPUT_LIMITS.reachPairs / podClasses.length))
+  const [distinctClasses, scopeClassCount] = [
+    [...new Set(podClasses)],
+    new Set(podClasses.slice(0, affordableCount)).size,
+  ]
+  const verdicts = createVerdictTable(scopeClassCount * distinctClasses.length > DISPLAY_LIMITS.pairsWithDenials)
   const sides = createSideTable()
-  const pairs = yield* evaluateClassPairs(distinct, ownCount, { evaluator, sides, verdicts })
-  const inScope = yield* countInScope(podClasses.slice(0, fitting), distinct, pairs, scope)
-  const ends = { members, inScope }
-  const rest = podClasses.at(-1)
-  const classesInScope = new Set(podClasses.slice(0, inScope))
+  const pairs = yield* evaluateClassPairs(distinctClasses, scopeClassCount, { evaluator, sides, verdicts })
+  const inScopeCount = yield* countInScope(podClasses.slice(0, affordableCount), distinctClasses, pairs, scope)
+  const scopedMembers = { members, inScope: inScopeCount }
+  // The last pod is OTHER_POD, which stands for all remaining pods. Placeholders with the same verdicts are hidden.
+  const catchAllClass = podClasses.at(-1)
+  const classesInScope = new Set(podClasses.slice(0, inScopeCount))
   const isShown = yield* flatMapTask(podClasses.entries(), ([i, pods]) => [
-    i < members.length || pods === rest || isUnlikeOthers(pods, rest, classesInScope, pairs),
+    i < members.length || pods === catchAllClass || isUnlikeOthers(pods, catchAllClass, classesInScope, pairs),
   ])
-  const unseen = unmatchedPeers.filter((_, i) => isShown[members.length + i])
-  const classes = podClasses.filter((_, i) => isShown[i])
-  const between = yield* matrixOf(classes, inScope, pairs)
-  const described = buildEndDrafts(ends, unseen, classes, between, pairs)
+  const shownPlaceholders = unmatchedPeers.filter((_, i) => isShown[members.length + i])
+  const shownClasses = podClasses.filter((_, i) => isShown[i])
+  const verdictMatrix = yield* matrixOf(shownClasses, inScopeCount, pairs)
+  const endDrafts = buildEndDrafts(scopedMembers, shownPlaceholders, shownClasses, verdictMatrix, pairs)
   return {
     scope: scope.title,
-    ends: described,
-    inScope,
-    matrix: withLoopback(between, ends, classes, pairs),
+    ends: endDrafts,
+    inScope: inScopeCount,
+    matrix: withLoopback(verdictMatrix, scopedMembers, shownClasses, pairs),
     verdicts: verdicts.verdicts,
     policies: sides.policies,
     rules: sides.rules,
@@ -71,41 +79,50 @@ export function* computeNetworkReach(
       ...(sides.hasBlocks() && members.some(({ pod }) => pod.podIPs.length === 0) ? ['ipBlock-pod-ip' as const] : []),
       ...(sides.policies.length > 0 && members.some(({ pod }) => isInAmbientMesh(pod)) ? ['no-mesh' as const] : []),
     ],
-    leftOut: wanted - inScope,
+    leftOut: requestedCount - inScopeCount,
   }
 }
 
-/** Whether the policies treat pods that no file shows differently from other pods for some workload. */
+/**
+ * Checks whether a placeholder for pods outside the files needs its own entry, because its traffic with some workload
+ * in the scope differs from that of the catch-all "pods of other namespaces".
+ */
 const isUnlikeOthers = (
-  pods: PodClass,
-  others: PodClass | undefined,
+  placeholderClass: PodClass,
+  catchAllClass: PodClass | undefined,
   classesInScope: ReadonlySet<PodClass>,
-  { between }: Pairs,
+  { between: verdictBetween }: Pairs,
 ): boolean =>
-  others !== undefined &&
+  catchAllClass !== undefined &&
   [...classesInScope].some(
     podClass =>
-      between(podClass, pods) !== between(podClass, others) || between(pods, podClass) !== between(others, podClass),
+      verdictBetween(podClass, placeholderClass) !== verdictBetween(podClass, catchAllClass) ||
+      verdictBetween(placeholderClass, podClass) !== verdictBetween(catchAllClass, podClass),
   )
 
-/** Returns how many of the `wanted` ends fit in the scope without exceeding `mostConnections`. */
+/**
+ * Returns how many of the requested workloads can be shown before their possible connections exceed `mostConnections`.
+ * `requestedClasses` has the pod class of each workload. The first workload always fits.
+ */
 function* countInScope(
-  wanted: readonly PodClass[],
+  requestedClasses: readonly PodClass[],
   allClasses: readonly PodClass[],
   { isDenied }: Pairs,
   { mostConnections }: ReachScope,
 ): Task<number> {
-  if (wanted.length * allClasses.length <= mostConnections) return wanted.length
+  if (requestedClasses.length * allClasses.length <= mostConnections) return requestedClasses.length
   const countedClasses = new Set<PodClass>()
-  let connections = 0
-  for (const [count, pods] of wanted.entries()) {
-    if (!countedClasses.has(pods))
-      connections += allClasses.filter(otherClass => !isDenied(pods, otherClass) || !isDenied(otherClass, pods)).length
-    countedClasses.add(pods)
-    if (count > 0 && connections > mostConnections) return count
+  let connectionCount = 0
+  for (const [count, podClass] of requestedClasses.entries()) {
+    if (!countedClasses.has(podClass))
+      connectionCount += allClasses.filter(
+        otherClass => !isDenied(podClass, otherClass) || !isDenied(otherClass, podClass),
+      ).length
+    countedClasses.add(podClass)
+    if (count > 0 && connectionCount > mostConnections) return count
     yield
   }
-  return wanted.length
+  return requestedClasses.length
 }
 
 /**
@@ -119,44 +136,51 @@ function* matrixOf(classes: readonly PodClass[], inScope: number, { between }: P
   return yield* flatMapTask(classes.entries(), ([i, from]) => [i < inScope ? rowOf(from) : shortRowOf(from)])
 }
 
-/** If an end is a single pod, the diagonal is the connection of the pod to itself. */
+/**
+ * Replaces the diagonal entry of each single pod with the verdict for reaching itself. For other workloads, the
+ * diagonal remains the verdict between two replicas.
+ */
 const withLoopback = (
   matrix: number[][],
-  { members, inScope }: ScopedMembers,
+  { members, inScope: inScopeCount }: ScopedMembers,
   classes: readonly PodClass[],
   { loopback }: Pairs,
 ): number[][] =>
   matrix.map((row, i) => {
     const podClass = classes[i]
-    if (i >= inScope || !podClass || members[i]?.pod.podName === undefined) return row
+    if (i >= inScopeCount || !podClass || members[i]?.pod.podName === undefined) return row
     return row.with(i, loopback(podClass))
   })
 
 /**
- * Builds the result's list of ends: the members with their isolation and outside addresses, then the placeholders for
- * unseen pods.
+ * Describes the endpoints of the reachability matrix: the workloads, with their isolation and their traffic with
+ * outside addresses, then the placeholders for pods that no file defines.
  */
 function buildEndDrafts(
-  { members, inScope }: ScopedMembers,
-  unseen: readonly PodEndpoint[],
+  { members, inScope: inScopeCount }: ScopedMembers,
+  placeholderPods: readonly PodEndpoint[],
   classes: readonly PodClass[],
   matrix: number[][],
   pairs: Pairs,
 ): EndpointDraft[] {
-  const outsideOf = memoize((pods: PodClass) => outsideWith(pods, pairs))
-  const seen = new Set(classes.slice(0, members.length))
-  const groups = groupPodClasses(matrix, inScope, classes, pods => (seen.has(pods) ? outsideOf(pods) : ''))
+  const outsideTrafficOf = memoize((podClass: PodClass) => outsideWith(podClass, pairs))
+  const memberClasses = new Set(classes.slice(0, members.length))
+  const groups = groupPodClasses(matrix, inScopeCount, classes, podClass =>
+    memberClasses.has(podClass) ? outsideTrafficOf(podClass) : '',
+  )
   const workloads = members.flatMap(({ end }, i): EndpointDraft[] => {
-    const pods = classes[i]
-    return pods ? [{ ...end, group: groups[i] ?? 0, ...isolation(pods, pairs), outside: outsideOf(pods) }] : []
+    const podClass = classes[i]
+    return podClass
+      ? [{ ...end, group: groups[i] ?? 0, ...isolation(podClass, pairs), outside: outsideTrafficOf(podClass) }]
+      : []
   })
   return [
     ...workloads,
-    ...unseen.map(({ title, requestName }, i) => ({
+    ...placeholderPods.map(({ title, requestName }, i) => ({
       type: 'others' as const,
       title,
       ...(requestName !== undefined && { requestName }),
-      group: groups.at(i - unseen.length) ?? 0,
+      group: groups.at(i - placeholderPods.length) ?? 0,
     })),
   ]
 }

@@ -109,20 +109,28 @@ function addAllowRules(tables: Tables, direction: TrafficSide, indexed: IndexedP
 const dependsOnPodAddress = ({ peers }: NetworkPolicyRule, { api }: IndexedPolicy): boolean =>
   api !== 'cilium' && peers.some(({ ipBlock }) => ipBlock && !(api === 'admin' && hasAllIpv4(ipBlock)))
 
-/** Converts a decision to its interned form. `isolating` has the indexes of the policies that isolate the pod. */
-function numberDecision(tables: Tables, decision: SideDecision, isolating: number[]): NumberedSide {
+/**
+ * Converts an egress or ingress decision to an interned form that refers to policies and rules by their index in
+ * `tables`. It includes a brief variant without policies and ports, which large results use for denials.
+ */
+function numberDecision(tables: Tables, decision: SideDecision, isolatingPolicyIndexes: number[]): NumberedSide {
   const why = whyOf(decision)
   const isUndecidable = why === 'host-network' || decision.engine !== undefined
-  const allowed = isUndecidable ? [] : allowedPortsAsWritten(decision)
+  const allowedPorts = isUndecidable ? [] : allowedPortsAsWritten(decision)
   const canDeny = decision.byPolicies.policies.some(({ indexed }) => indexed.policy.extension)
-  const denials = isUndecidable || !canDeny ? [] : listDenialReasons(decision, allowed)
-  const policies = numberRestrictingPolicies(tables, denials, isolating)
-  const ports = numberAllowingRules(tables, allowed)
+  const denials = isUndecidable || !canDeny ? [] : listDenialReasons(decision, allowedPorts)
+  const policies = numberRestrictingPolicies(tables, denials, isolatingPolicyIndexes)
+  const ports = numberAllowingRules(tables, allowedPorts)
   const dependsOn = describeSideDependency(decision)
   const result: ReachSide = { allowed: isUndecidable ? 'depends' : classifyPortCoverage(ports), why, policies }
-  const brief: ReachSide = { allowed: dependsOn ? 'depends' : result.allowed, why, policies: [] }
-  const unnamed = internSide(tables, { result: brief, ports: [], decision })
-  return internSide(tables, { result: dependsOn ? { ...result, dependsOn } : result, ports, decision, unnamed })
+  const briefResult: ReachSide = { allowed: dependsOn ? 'depends' : result.allowed, why, policies: [] }
+  const briefSide = internSide(tables, { result: briefResult, ports: [], decision })
+  return internSide(tables, {
+    result: dependsOn ? { ...result, dependsOn } : result,
+    ports,
+    decision,
+    unnamed: briefSide,
+  })
 }
 
 /** Returns the indexes of the policies that deny ports, either with a deny rule or by isolating the pod. */
@@ -187,16 +195,16 @@ export const listDenialReasons = ({ mayDeny }: SideDecision, allowed: PortSet<un
  * it.
  */
 export function describeSideDependency(decision: SideDecision): string | undefined {
-  const { engine, why, gaps } = decision
-  if (engine || (why !== 'policies' && why !== 'node-local')) return engine?.title
-  const uncertain = uncertainPorts(decision)
-  if (uncertain.length === 0) return undefined
+  const { engine: unevaluatedPolicy, why, unknownConditions: unknownFacts } = decision
+  if (unevaluatedPolicy || (why !== 'policies' && why !== 'node-local')) return unevaluatedPolicy?.title
+  const uncertainRanges = uncertainPorts(decision)
+  if (uncertainRanges.length === 0) return undefined
   // Also search `byPolicies`: after the split by the peer's location, the reasons no longer have their location
   // conditions.
-  const conditions = [...uncertain, ...uncertainPorts(decision.byPolicies)]
+  const conditions = [...uncertainRanges, ...uncertainPorts(decision.byPolicies)]
     .flatMap(({ reasons }) => reasons.map(truthOfReason))
     .find(hasConditions)
-  return (conditions ?? gaps)[0]?.on
+  return (conditions ?? unknownFacts)[0]?.on
 }
 
 export function classifyPortCoverage(ports: PortSet<unknown>): 'all' | 'some' | 'none' {

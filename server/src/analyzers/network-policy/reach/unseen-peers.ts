@@ -14,27 +14,26 @@ import { minimalLabelsForSelector } from '../selected-pods.ts'
 
 /**
  * Creates a placeholder pod for each peer that no known pod matches, such as pods from other repositories. A
- * cluster-wide policy's own selector is treated as a peer, because it need not name a namespace. Pods in `selected` are
- * not duplicated.
+ * cluster-wide policy's own selector is treated as a peer, because it need not name a namespace.
  */
 export function* createUnseenPeerPods(
-  known: readonly PodEndpoint[],
-  selected: readonly SelectorPod[],
+  knownPods: readonly PodEndpoint[],
+  existingPlaceholders: readonly SelectorPod[],
   index: PolicyIndex,
 ): Task<PodEndpoint[]> {
-  const keys = new Set(selected.map(({ key }) => key))
+  const seenKeys = new Set(existingPlaceholders.map(({ key }) => key))
   const pods: PodEndpoint[] = []
-  const namespaces = new Set([...known, ...selected].map(pod => pod.namespace))
+  const namespaces = new Set([...knownPods, ...existingPlaceholders].map(pod => pod.namespace))
   for (const indexed of new Set([...namespaces].flatMap(index.around))) {
     const { policy, namespace, api } = indexed
-    const selectedEnds = namespace === CLUSTER_WIDE ? [createPolicySelectorPeer(indexed)] : []
-    for (const peer of [...allPolicyRules(policy).flatMap(rule => rule.peers), ...selectedEnds]) {
+    const subjectPeers = namespace === CLUSTER_WIDE ? [createPolicySelectorPeer(indexed)] : []
+    for (const peer of [...allPolicyRules(policy).flatMap(rule => rule.peers), ...subjectPeers]) {
       yield
       const matches = (pod: PodEndpoint) => holdsAsWritten(matchPeer(peer, pod, { namespace, api }))
       const pod = createPodForPeer(peer, namespace)
       // The conditions of a selector can contradict each other.
-      if (!pod || keys.has(pod.key) || !matches(pod) || known.some(matches)) continue
-      keys.add(pod.key)
+      if (!pod || seenKeys.has(pod.key) || !matches(pod) || knownPods.some(matches)) continue
+      seenKeys.add(pod.key)
       pods.push(pod)
     }
   }
@@ -83,12 +82,13 @@ export function createPodForPeer(
     : new Map([[NAMESPACE_NAME_LABEL, policyNamespace]])
   const labels = podSelector ? minimalLabelsForSelector(podSelector) : new Map<string, string>()
   const namespace = namespaceLabels.get(NAMESPACE_NAME_LABEL) ?? ''
-  const pods = podSelector ? formatPodSelector(podSelector) : 'every pod'
-  const place = namespaceSelector ? formatNamespaceSelector(namespaceSelector) : displayText(namespace)
+  const podsText = podSelector ? formatPodSelector(podSelector) : 'every pod'
+  const namespaceText = namespaceSelector ? formatNamespaceSelector(namespaceSelector) : displayText(namespace)
   return {
     ...createPodEndpoint({ namespace, namespaceLabels, labels, ports: [] }),
-    title: place === FILES_NAMESPACE ? `${pods} in the policy's namespace` : `${pods} in ${place}`,
-    key: `${pods} ${namespace !== '' && namespaceLabels.size === 1 ? namespace : place}`,
+    title:
+      namespaceText === FILES_NAMESPACE ? `${podsText} in the policy's namespace` : `${podsText} in ${namespaceText}`,
+    key: `${podsText} ${namespace !== '' && namespaceLabels.size === 1 ? namespace : namespaceText}`,
     portsKnown: false,
     unknown: true,
   }

@@ -29,20 +29,20 @@ export function* findUnseenSelectedPods(
   // Selectors may ignore a pod with hostNetwork, but its labels still show which workload the policy is for.
   const labeledPods = workloadPods.map(pod => (pod.hostNetwork ? { ...pod, hostNetwork: false } : pod))
   const podsByNamespace = groupBy(labeledPods, ({ namespace }) => namespace)
-  const selectedEnds = new Map<string, UnseenSelectedPod>()
+  const placeholdersByKey = new Map<string, UnseenSelectedPod>()
   for (const indexed of policies.filter(hasKnownSelector)) {
     const { namespace, api } = indexed
     for (const peer of splitPeerByValue(createPolicySelectorPeer(indexed))) {
       yield
       const matches = (pod: PodEndpoint) => holdsAsWritten(matchPeer(peer, pod, { namespace, api }))
       const sample = createPodForPeer(peer, namespace)
-      if (!sample || selectedEnds.has(sample.key) || podsByNamespace.get(namespace)?.some(matches)) continue
+      if (!sample || placeholdersByKey.has(sample.key) || podsByNamespace.get(namespace)?.some(matches)) continue
       const pod = { ...sample, namespaceLabels: cluster.namespaceLabels(namespace), unknown: false }
       // The conditions of a selector can contradict each other.
-      if (matches(pod)) selectedEnds.set(pod.key, { pod, indexed })
+      if (matches(pod)) placeholdersByKey.set(pod.key, { pod, indexed })
     }
   }
-  return renameCatchAlls([...selectedEnds.values()])
+  return renameCatchAlls([...placeholdersByKey.values()])
 }
 
 const hasKnownSelector = ({ namespace, policy }: IndexedPolicy): boolean =>

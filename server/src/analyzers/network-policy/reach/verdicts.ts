@@ -16,12 +16,12 @@ export interface VerdictNumbers {
  */
 export function createVerdictTable(isBrief: boolean): VerdictNumbers {
   const verdicts: ReachVerdict[] = []
-  const known: Map<NumberedSide, number>[] = []
+  const numbersByEgress: Map<NumberedSide, number>[] = []
   function intern(egress: NumberedSide, ingress: NumberedSide): number {
-    const numbers = known[egress.number] ?? new Map<NumberedSide, number>()
-    const verdictNumber = numbers.get(ingress)
+    const numbersByIngress = numbersByEgress[egress.number] ?? new Map<NumberedSide, number>()
+    const verdictNumber = numbersByIngress.get(ingress)
     if (verdictNumber !== undefined) return verdictNumber
-    known[egress.number] = numbers.set(ingress, verdicts.length)
+    numbersByEgress[egress.number] = numbersByIngress.set(ingress, verdicts.length)
     return verdicts.push(verdictOf(egress, ingress)) - 1
   }
   return {
@@ -43,17 +43,19 @@ export const isCertainDenial = ({ result }: NumberedSide): boolean =>
 function verdictOf(egress: NumberedSide, ingress: NumberedSide): ReachVerdict {
   const ports = intersectPorts(egress.ports, ingress.ports)
   const mayDepend = [egress, ingress].some(({ result }) => result.allowed === 'depends' || result.dependsOn)
-  const depends =
+  const isUncertain =
     mayDepend &&
     !isCertainDenial(egress) &&
     !isCertainDenial(ingress) &&
     uncertainPorts(combineSides(egress.decision, ingress.decision)).length > 0
-  const both = depends ? combineSides(egress.decision, ingress.decision) : undefined
-  const certain = both ? joinPortRanges(subtractPorts(both.mayAllow, both.mayDeny)) : []
+  const combinedDecision = isUncertain ? combineSides(egress.decision, ingress.decision) : undefined
+  const certainlyAllowedPorts = combinedDecision
+    ? joinPortRanges(subtractPorts(combinedDecision.mayAllow, combinedDecision.mayDeny))
+    : []
   return {
-    allowed: depends ? 'depends' : classifyPortCoverage(ports),
+    allowed: isUncertain ? 'depends' : classifyPortCoverage(ports),
     ports: toReachPorts(ports, rules => [...rules]),
-    ...(certain.length > 0 && { certain }),
+    ...(certainlyAllowedPorts.length > 0 && { certain: certainlyAllowedPorts }),
     egress: egress.result,
     ingress: ingress.result,
   }

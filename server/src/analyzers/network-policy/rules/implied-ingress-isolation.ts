@@ -54,6 +54,10 @@ egress:
   },
 })
 
+/**
+ * Checks whether other policies already isolate all of this policy's pods for ingress: admin or Cilium policies, or a
+ * NetworkPolicy that lists Ingress explicitly.
+ */
 const isIsolatedAnyway = (context: PolicyContext): boolean =>
   selectedPods(context).every(pod =>
     selectPoliciesOfOtherKinds(pod, 'Ingress', context).some(({ isolates }) => isolates),

@@ -71,12 +71,12 @@ ingress:
 /** Returns a fix that restricts the peer to one namespace, if all matching pods in the files are in that namespace. */
 function restrictNamespaceFixes(peer: Peer, context: PolicyContext): FixPlan[] {
   const namespaces = [...new Set(podsMatchingPeer(peer, context).map(({ namespace }) => namespace))]
-  const [only] = namespaces
-  if (only === undefined || namespaces.length > 1 || !isDns1123Label(only)) return []
+  const [onlyNamespace] = namespaces
+  if (onlyNamespace === undefined || namespaces.length > 1 || !isDns1123Label(onlyNamespace)) return []
   const path = [...peer.path, 'namespaceSelector']
-  if (only === namespaceOfPolicy(context.policy)) {
+  if (onlyNamespace === namespaceOfPolicy(context.policy)) {
     return [{ title: 'Allow only pods from this namespace', changes: [{ op: 'remove', path }] }]
   }
-  const value = { matchLabels: { [NAMESPACE_NAME_LABEL]: only } }
-  return [{ title: `Allow only pods from namespace ${only}`, changes: [{ op: 'set', path, value }] }]
+  const value = { matchLabels: { [NAMESPACE_NAME_LABEL]: onlyNamespace } }
+  return [{ title: `Allow only pods from namespace ${onlyNamespace}`, changes: [{ op: 'set', path, value }] }]
 }

@@ -40,7 +40,12 @@ export default defineRule<PolicyContext>()({
   },
   check(policyContext, { report }) {
     const { policy, object, cluster, index } = policyContext
-    if (policy.incomplete || !isFinalObject(object) || !index.ofOtherKinds.some(({ tier }) => tier === 'Admin')) return
+    if (
+      policy.incomplete ||
+      !isFinalObject(object) ||
+      !index.adminAndCiliumPolicies.some(({ tier }) => tier === 'Admin')
+    )
+      return
     const pod = createOpenSamplePod(policy, cluster, namespaceOfPolicy(policy))
     const context = { ...policyContext, evaluator: adminTierOf(index) }
     for (const rule of allPolicyRules(policy).filter(({ direction }) => isolatesDirection(policy, direction))) {
@@ -60,7 +65,7 @@ export default defineRule<PolicyContext>()({
  * with 1,000 policies the full evaluator would take a minute.
  */
 const adminTierOf = memoizeByObject((index: PolicyIndex) =>
-  createEvaluator({ ...index, candidates: () => index.ofOtherKinds.filter(({ tier }) => tier === 'Admin') }),
+  createEvaluator({ ...index, candidates: () => index.adminAndCiliumPolicies.filter(({ tier }) => tier === 'Admin') }),
 )
 
 const ALL_IPV4 = { ipBlock: { path: [], cidr: '0.0.0.0/0', except: [], incomplete: false } }

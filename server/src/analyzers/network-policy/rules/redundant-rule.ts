@@ -80,12 +80,12 @@ function findCoveredRules(
   namespace: string,
 ): { rule: NetworkPolicyRule; by: NetworkPolicyRule }[] {
   return rules.flatMap(rule => {
-    const by = rules.find(
-      wide =>
-        wide !== rule &&
-        coversRule(wide, rule, namespace) &&
-        (wide.index < rule.index || !coversRule(rule, wide, namespace)),
+    const coveringRule = rules.find(
+      otherRule =>
+        otherRule !== rule &&
+        coversRule(otherRule, rule, namespace) &&
+        (otherRule.index < rule.index || !coversRule(rule, otherRule, namespace)),
     )
-    return by ? [{ rule, by }] : []
+    return coveringRule ? [{ rule, by: coveringRule }] : []
   })
 }

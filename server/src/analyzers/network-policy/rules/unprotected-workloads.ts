@@ -94,26 +94,28 @@ function reportUnprotectedWorkloads(
   report: Report,
 ): void {
   const { namespace } = host
-  const local = context.index.around(namespace).filter(indexed => indexed.namespace !== CLUSTER_WIDE)
-  const isIsolated = (direction: Direction) => local.some(({ policy }) => isolatesDirection(policy, direction))
+  const namespacedPolicies = context.index.around(namespace).filter(indexed => indexed.namespace !== CLUSTER_WIDE)
+  const isIsolated = (direction: Direction) =>
+    namespacedPolicies.some(({ policy }) => isolatesDirection(policy, direction))
   const hasPolicies = DIRECTIONS.some(isIsolated)
-  const [exposed] = coverage.Ingress.flatMap(serversIn)
-  const isExpected = (direction: Direction) =>
-    (direction === 'Ingress' && (exposed || !hasPolicies)) || isIsolated(direction)
-  const gaps = DIRECTIONS.filter(
-    direction => coverage[direction].some(pod => needsPolicy(pod, direction)) && isExpected(direction),
+  const [exposedServer] = coverage.Ingress.flatMap(serversIn)
+  const isIsolationExpected = (direction: Direction) =>
+    (direction === 'Ingress' && (exposedServer || !hasPolicies)) || isIsolated(direction)
+  const unprotectedDirections = DIRECTIONS.filter(
+    direction => coverage[direction].some(pod => needsPolicy(pod, direction)) && isIsolationExpected(direction),
   )
-  if (gaps.length === 0) return
-  const byWorkloads = groupBy(
-    gaps,
+  if (unprotectedDirections.length === 0) return
+  const directionsByWorkloads = groupBy(
+    unprotectedDirections,
     direction =>
       `${coverage[direction].length} of ${coverage.total} workloads in these files (${namesOf(coverage[direction])})`,
   )
-  const words = Array.from(
-    byWorkloads,
-    ([which, same]) => `${same.map(direction => SECTIONS[direction]).join(' or ')} for ${which}`,
+  const phrases = Array.from(
+    directionsByWorkloads,
+    ([workloadsText, directions]) =>
+      `${directions.map(direction => SECTIONS[direction]).join(' or ')} for ${workloadsText}`,
   )
-  const related = gaps.flatMap(direction =>
+  const related = unprotectedDirections.flatMap(direction =>
     coverage[direction].slice(0, DISPLAY_LIMITS.items).map(({ object, metadata }) => ({
       object,
       at: atKey(metadata.path),
@@ -121,14 +123,14 @@ function reportUnprotectedWorkloads(
     })),
   )
   const data = {
-    ...exposed,
+    ...exposedServer,
     where: hasPolicies ? 'this namespace' : `namespace "${namespace}"`,
-    gaps: words.join(' or '),
+    gaps: phrases.join(' or '),
   }
-  report(exposed ? 'server' : 'open', at, data, {
-    ...(exposed && { severity: 'warning' }),
+  report(exposedServer ? 'server' : 'open', at, data, {
+    ...(exposedServer && { severity: 'warning' }),
     related,
-    fixes: defaultDenyFixes(host, gaps, context.lookup),
+    fixes: defaultDenyFixes(host, unprotectedDirections, context.lookup),
   })
 }
 

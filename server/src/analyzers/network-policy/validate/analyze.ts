@@ -43,23 +43,29 @@ export function analyzeNetworkPolicy(
 ): { model: NetworkPolicy; findings: Finding[] } {
   const { version } = context
   const schema = schemaOfKind('network-policy', version)
-  const structure = findStructureProblems(object.root, validate, schema)
-  const old = context.old && readOld(context.old)
-  const endPort = old?.usesEndPort || isGateEnabled('NetworkPolicyEndPort', version, context.gates)
-  const complete = structure.every(({ type }) => type !== 'Decode') && object.document.problems.length === 0
-  const isWhole = complete && endPort
-  const model = isWhole
+  const structureProblems = findStructureProblems(object.root, validate, schema)
+  const previousVersion = context.old && readOld(context.old)
+  const isEndPortEnabled = previousVersion?.usesEndPort || isGateEnabled('NetworkPolicyEndPort', version, context.gates)
+  const isFullyDecoded =
+    structureProblems.every(({ type }) => type !== 'Decode') && object.document.problems.length === 0
+  const canUseCachedModel = isFullyDecoded && isEndPortEnabled
+  const model = canUseCachedModel
     ? object.memo(readLatestNetworkPolicy)
-    : readNetworkPolicy(object.root, { path: object.path, complete, endPort })
-  const rules = { name: subdomainName, namespaced: true, version, ...(old && { old: old.policy.metadata }) }
-  const invalid = [
-    ...validateObjectMeta(model.metadata, rules).map(error => objectMetaFinding(error, 'NetworkPolicy')),
-    ...validateNetworkPolicy(model, optionsFor(context, old)).slice(0, MAX_FINDINGS).map(toFinding),
+    : readNetworkPolicy(object.root, { path: object.path, complete: isFullyDecoded, endPort: isEndPortEnabled })
+  const metadataRules = {
+    name: subdomainName,
+    namespaced: true,
+    version,
+    ...(previousVersion && { old: previousVersion.policy.metadata }),
+  }
+  const validationFindings = [
+    ...validateObjectMeta(model.metadata, metadataRules).map(error => objectMetaFinding(error, 'NetworkPolicy')),
+    ...validateNetworkPolicy(model, optionsFor(context, previousVersion)).slice(0, MAX_FINDINGS).map(toFinding),
   ]
   const findings = [
     ...typeHeaderFindings(object, SERVED),
-    ...structure.flatMap(problem => structureFindings(object, problem, schema, findMisplacedNetworkKey)),
-    ...invalid.filter(createDecodableFilter(structure, object)),
+    ...structureProblems.flatMap(problem => structureFindings(object, problem, schema, findMisplacedNetworkKey)),
+    ...validationFindings.filter(createDecodableFilter(structureProblems, object)),
   ]
   const isAccepted = !findings.some(({ apiServer }) => apiServer?.fatal)
   const warnings = isAccepted && version >= WARNS_OF_CIDRS ? cidrWarnings(model) : []

@@ -36,15 +36,16 @@ function inSpec(object: KubernetesObject, path: Path, key: string): Misplaced | 
   return undefined
 }
 
+/** Returns advice and fixes for an unknown key in a rule that is valid elsewhere, such as "to" in an ingress rule. */
 function inRule(object: KubernetesObject, path: Path, key: string): Misplaced | undefined {
-  const [list, oppositeList] = path[1] === 'ingress' ? ['from', 'to'] : ['to', 'from']
-  if (key === oppositeList) {
-    const side = path[1] === 'ingress' ? 'An ingress rule has "from"' : 'An egress rule has "to"'
-    const fixes = isFieldUnset(object, path, list) ? [rename(object, path, list)] : []
-    return { advice: `${side}, for the other end of the connection.`, fixes }
+  const [peersKey, oppositePeersKey] = path[1] === 'ingress' ? ['from', 'to'] : ['to', 'from']
+  if (key === oppositePeersKey) {
+    const adviceStart = path[1] === 'ingress' ? 'An ingress rule has "from"' : 'An egress rule has "to"'
+    const fixes = isFieldUnset(object, path, peersKey) ? [rename(object, path, peersKey)] : []
+    return { advice: `${adviceStart}, for the other end of the connection.`, fixes }
   }
   if (isFieldOf(peer, key)) {
-    return { advice: `It belongs in a peer, in the list "${list}".`, fixes: inNewList(object, path, list) }
+    return { advice: `It belongs in a peer, in the list "${peersKey}".`, fixes: inNewList(object, path, peersKey) }
   }
   if (key === 'port' && deref(nodeAt(object.root, path))?.type === 'sequence') return renameTo(object, path, 'ports')
   if (isFieldOf(port, key)) {
@@ -53,6 +54,7 @@ function inRule(object: KubernetesObject, path: Path, key: string): Misplaced | 
   return undefined
 }
 
+/** Returns advice and fixes for an unknown key in a peer that is valid elsewhere, such as "cidr" outside "ipBlock". */
 function inPeer(object: KubernetesObject, path: Path, key: string): Misplaced | undefined {
   if (key === 'ports') {
     return { advice: 'Ports belong to the rule and apply to all of its peers.', fixes: moveUp(object, path) }
@@ -133,19 +135,19 @@ const strayLabelsFinder = (object: KubernetesObject) =>
     const selectorPath: Path = JSON.parse(path)
     const selector = mappingAt(object, selectorPath)
     const labels = selector ? strayLabels(selector) : []
-    const at = [...object.path, ...selectorPath]
-    const removed = labels.map(([name]): Change => ({ op: 'remove', path: [...at, name] }))
+    const absolutePath = [...object.path, ...selectorPath]
+    const removals = labels.map(([name]): Change => ({ op: 'remove', path: [...absolutePath, name] }))
     const value = Object.fromEntries(labels)
     const title = labels.length === 1 ? 'Move it under matchLabels' : 'Move the labels under matchLabels'
-    const written = selector && deref(fieldOf(selector, 'matchLabels')?.value)
-    const isFree = selector !== undefined && (written === undefined || isUnsetNode(written))
-    const added: Change = written
-      ? { op: 'set', path: [...at, 'matchLabels'], value }
-      : { op: 'insert', path: at, key: 'matchLabels', value }
+    const matchLabelsNode = selector && deref(fieldOf(selector, 'matchLabels')?.value)
+    const isMatchLabelsUnset = selector !== undefined && (matchLabelsNode === undefined || isUnsetNode(matchLabelsNode))
+    const addition: Change = matchLabelsNode
+      ? { op: 'set', path: [...absolutePath, 'matchLabels'], value }
+      : { op: 'insert', path: absolutePath, key: 'matchLabels', value }
     return {
       labels: new Set(labels.map(([name]) => name)),
       advice: 'Labels belong under "matchLabels".',
-      fixes: isFree ? [{ title, preferred: true, changes: [...removed, added] }] : [],
+      fixes: isMatchLabelsUnset ? [{ title, preferred: true, changes: [...removals, addition] }] : [],
     }
   })
 

@@ -19,14 +19,14 @@ export function applyNetworkPolicyDefaults(
     const rules = policy[key].map((rule, i) => storedRule((spec[key] as DecodedObject[])[i] ?? {}, rule))
     return rules.length === 0 ? {} : { [key]: rules }
   }
-  const served = {
+  const storedSpec = {
     ...spec,
     podSelector: spec.podSelector ?? {},
     ...ruleList('ingress'),
     ...ruleList('egress'),
     policyTypes: effectivePolicyTypes(policy),
   }
-  return { ...value, spec: served }
+  return { ...value, spec: storedSpec }
 }
 
 /** Defaults each port's protocol, and drops endPort if the model lacks it because its feature gate is disabled. */

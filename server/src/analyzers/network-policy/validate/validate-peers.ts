@@ -23,17 +23,17 @@ export function validatePeer(
 ): (NetworkPolicyError | SelectorError)[] {
   const { podSelector, namespaceSelector, ipBlock } = peer
   const { selectorValues: values } = options
-  const given = [podSelector, namespaceSelector, ipBlock].filter(part => part !== undefined)
+  const presentFields = [podSelector, namespaceSelector, ipBlock].filter(part => part !== undefined)
   const errors = [
     ...(podSelector ? validateSelector(podSelector, `${path}.podSelector`, { values }) : []),
     ...(namespaceSelector ? validateSelector(namespaceSelector, `${path}.namespaceSelector`, { values }) : []),
     ...(ipBlock ? blockErrors(ipBlock, `${path}.ipBlock`, options) : []),
   ]
   const at = atEntry(peer.path)
-  if (given.length === 0 && !peer.incomplete) {
+  if (presentFields.length === 0 && !peer.incomplete) {
     return [...errors, { fault: 'peer-empty', peer, ...requiredError(path, at, 'must specify a peer') }]
   }
-  if (given.length < 2 || !ipBlock) return errors
+  if (presentFields.length < 2 || !ipBlock) return errors
   const error = forbiddenError(path, at, 'may not specify both ipBlock and another peer')
   return [...errors, { fault: 'peer-mixed', peer, ...error }]
 }
@@ -52,7 +52,7 @@ function blockErrors(block: IPBlock, path: string, options: PeerValidationOption
   ]
 }
 
-/** `cidr` is undefined if a template fills it in. */
+/** Validates that each `except` item is a CIDR strictly inside `cidr`, which is undefined if a template fills it in. */
 const exceptErrors = (
   block: IPBlock,
   cidr: Cidr | undefined,
@@ -69,7 +69,10 @@ const exceptErrors = (
     return [...errors, { fault: 'except-outside' as const, except, cidr, ...error }]
   })
 
-/** IsValidCIDRForLegacyField of apimachinery, pkg/util/validation/ip.go. */
+/**
+ * Validates a CIDR like IsValidCIDRForLegacyField (apimachinery, pkg/util/validation/ip.go). An update may keep invalid
+ * values that the stored object already has (`oldCidrs`).
+ */
 function cidrErrors(
   text: string,
   cidr: Cidr | undefined,

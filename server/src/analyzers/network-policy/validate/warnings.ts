@@ -17,7 +17,7 @@ export interface WrittenCidr {
 
 /** The ranges of all peers, including exceptions. */
 export function listPolicyCidrs({ ingress, egress }: NetworkPolicy): WrittenCidr[] {
-  const of = (rules: NetworkPolicy['ingress'], field: string, peersKey: string) =>
+  const listCidrsOfRules = (rules: NetworkPolicy['ingress'], field: string, peersKey: string) =>
     rules.flatMap((rule, i) =>
       rule.peers.flatMap(({ ipBlock }, j): WrittenCidr[] => {
         if (!ipBlock) return []
@@ -30,7 +30,7 @@ export function listPolicyCidrs({ ingress, egress }: NetworkPolicy): WrittenCidr
         ]
       }),
     )
-  return [...of(ingress, 'ingress', 'from'), ...of(egress, 'egress', 'to')]
+  return [...listCidrsOfRules(ingress, 'ingress', 'from'), ...listCidrsOfRules(egress, 'egress', 'to')]
 }
 
 /** GetWarningsForCIDR of apimachinery, pkg/util/validation/ip.go, which the strategy calls in Kubernetes 1.33 and later. */
@@ -42,13 +42,14 @@ export const cidrWarnings = (policy: NetworkPolicy): Finding[] =>
 
 type WarningKind = NonNullable<ApiServerVerdict['warningKind']>
 
+/** Returns kube-apiserver's warnings for a CIDR that it accepts, such as 10.0.0.1/8, which has host bits set. */
 function warningsFor(cidr: Cidr, { at, path }: WrittenCidr): Finding[] {
   // Nearly all ranges are ordinary IPv4 ranges, and need none of the texts below.
   if (cidr.strict && cidr.written.bits === 32 && !hasHostBits(cidr)) return []
-  const value = goQuote(cidr.text)
+  const quotedCidr = goQuote(cidr.text)
   const network = formatNetwork(cidr)
   const findings: Finding[] = []
-  const warn = (warningKind: WarningKind, message: string, server: string, suggest: string[]) =>
+  const warn = (warningKind: WarningKind, message: string, serverMessage: string, suggest: string[]) =>
     findings.push({
       rule: 'apiserver/warning',
       severity: warningKind === 'noncanonical' ? 'information' : 'warning',
@@ -58,7 +59,7 @@ function warningsFor(cidr: Cidr, { at, path }: WrittenCidr): Finding[] {
         type: 'Warning',
         path,
         stage: 'accepted',
-        message: `${path}: ${server}`,
+        message: `${path}: ${serverMessage}`,
         fatal: false,
         warningKind,
         suggest,
@@ -66,17 +67,17 @@ function warningsFor(cidr: Cidr, { at, path }: WrittenCidr): Finding[] {
       fixes: canonicalCidrFixes(cidr, at),
     })
   if (hasHostBits(cidr)) {
-    const single = `${formatIp(cidr.address)}/${cidr.written.bits}`
-    const server = `CIDR value ${value} is ambiguous in this context (should be ${goQuote(network)} or ${goQuote(single)}?)`
-    warn('ambiguous', ambiguous(cidr), server, [network, single])
+    const singleAddressCidr = `${formatIp(cidr.address)}/${cidr.written.bits}`
+    const serverMessage = `CIDR value ${quotedCidr} is ambiguous in this context (should be ${goQuote(network)} or ${goQuote(singleAddressCidr)}?)`
+    warn('ambiguous', ambiguous(cidr), serverMessage, [network, singleAddressCidr])
   }
   if (!cidr.strict || cidr.mapped) {
-    const server = `non-standard CIDR value ${value} will be considered invalid in a future Kubernetes release: use ${goQuote(network)}`
-    warn('nonstandard', nonstandard(cidr), server, [network])
+    const serverMessage = `non-standard CIDR value ${quotedCidr} will be considered invalid in a future Kubernetes release: use ${goQuote(network)}`
+    warn('nonstandard', nonstandard(cidr), serverMessage, [network])
   }
   if (findings.length === 0 && cidr.written.bits === 128 && cidr.text !== network) {
-    const server = `IPv6 CIDR value ${value} should be in RFC 5952 canonical format (${goQuote(network)})`
-    warn('noncanonical', noncanonical(cidr), server, [network])
+    const serverMessage = `IPv6 CIDR value ${quotedCidr} should be in RFC 5952 canonical format (${goQuote(network)})`
+    warn('noncanonical', noncanonical(cidr), serverMessage, [network])
   }
   return findings
 }

@@ -13,19 +13,22 @@ import type { GuardedWrite } from '../sdewan/explain/results.ts'
 import { isGuardedObject } from '../sdewan/guarded-object.ts'
 import { addBucketEntry, editAnnotationJson, replaceJsonSpan } from '../sdewan/json-edits.ts'
 
-/** The writes that the webhook denies once RBAC allows them. */
+/**
+ * Finds the writes that the label-permission webhook would deny even if RBAC allowed them, because no role of the user
+ * lists the object's bucket (the value of a label).
+ */
 export function findMissingBuckets(
   requests: readonly ApiRequest[],
   objects: readonly KubernetesObject[],
   index: RbacIndex,
   context: CheckContext,
 ) {
-  const guarded = objects.filter(object => isGuardedObject(object, context.bucketPermission))
-  const { evaluate } = createBucketEvaluator(index, guarded, context)
+  const guardedObjects = objects.filter(object => isGuardedObject(object, context.bucketPermission))
+  const { evaluate } = createBucketEvaluator(index, guardedObjects, context)
   return requests.flatMap(request => {
-    const sent = toAuthorizationAttributes(request)
-    const write = evaluate({ ...request, user: sent.user ?? null, groups: [...sent.groups] }, true)?.denied
-    return write ? { request, write, rule: toSingleRule(sent, sent.name !== '') } : []
+    const attributes = toAuthorizationAttributes(request)
+    const write = evaluate({ ...request, user: attributes.user ?? null, groups: [...attributes.groups] }, true)?.denied
+    return write ? { request, write, rule: toSingleRule(attributes, attributes.name !== '') } : []
   })
 }
 
@@ -34,27 +37,28 @@ export const buildBucketAnnotation = ({ names, resource, bucket }: GuardedWrite)
 })
 
 /**
- * Returns the changes that add the write's bucket to the role's label-permission annotation, or [] if the annotation is
- * unreadable. A key that is a pattern is not extended, because it also matches other resources.
+ * Returns the changes that add the write's bucket (a label value) to the role's label-permission annotation, whose JSON
+ * has the form {"resource": ["bucket"]}. Returns [] if the annotation is unreadable. A key that is a pattern is not
+ * extended, because it also matches other resources.
  */
 export function addBucketToRole({ object }: IndexedRole, write: GuardedWrite): Change[] {
   const key = write.names.annotation
   const annotation = readBucketAnnotation(object, key)
-  const added = buildBucketAnnotation(write)
-  const [metadata, value] = [[...object.path, 'metadata'], added[key] as string]
+  const newAnnotations = buildBucketAnnotation(write)
+  const [metadataPath, value] = [[...object.path, 'metadata'], newAnnotations[key] as string]
   if (annotation?.state === 'absent') return [{ op: 'set', path: annotation.path, value }]
   if (!annotation)
     return mappingAtKey(mappingAtKey(object.root, 'metadata'), 'annotations')
-      ? [{ op: 'insert', path: [...metadata, 'annotations'], key, value }]
-      : [{ op: 'insert', path: metadata, key: 'annotations', value: added }]
+      ? [{ op: 'insert', path: [...metadataPath, 'annotations'], key, value }]
+      : [{ op: 'insert', path: metadataPath, key: 'annotations', value: newAnnotations }]
   if (annotation.state !== 'read') return []
-  const bucket = JSON.stringify(write.bucket)
+  const bucketJson = JSON.stringify(write.bucket)
   const entry = annotation.entries.findLast(bucketEntry => bucketEntry.key === write.resource)
-  if (!entry) return editAnnotationJson(annotation, addBucketEntry(annotation, write.resource, `[${bucket}]`))
-  const end = entry.values.at(-1)?.node.end
+  if (!entry) return editAnnotationJson(annotation, addBucketEntry(annotation, write.resource, `[${bucketJson}]`))
+  const lastValueEnd = entry.values.at(-1)?.node.end
   return editAnnotationJson(annotation, [
-    end === undefined
-      ? replaceJsonSpan(entry.node.value, `[${bucket}]`)
-      : replaceJsonSpan({ start: end, end }, `, ${bucket}`),
+    lastValueEnd === undefined
+      ? replaceJsonSpan(entry.node.value, `[${bucketJson}]`)
+      : replaceJsonSpan({ start: lastValueEnd, end: lastValueEnd }, `, ${bucketJson}`),
   ])
 }

@@ -53,32 +53,33 @@ export function findPermissionDenial(
 ): Denial | undefined {
   const index = indexUnguardedRbac(objects, context)
   const apiRequests = requests.filter((request): request is ApiRequest => 'verb' in request)
-  const rejected = apiRequests.find(({ rejection }) => rejection !== undefined)
-  if (rejected?.rejection)
+  const rejectedRequest = apiRequests.find(({ rejection }) => rejection !== undefined)
+  if (rejectedRequest?.rejection)
     return {
-      key: rejected.rejection,
-      requests: [rejected],
+      key: rejectedRequest.rejection,
+      requests: [rejectedRequest],
       candidateEdits: [],
-      reason: withoutPeriod(rejected.rejection),
+      reason: withoutPeriod(rejectedRequest.rejection),
     }
   const allNeeds = apiRequests.flatMap(request =>
     findMissingPermissions(request, index, context).map((permission): Need => ({ request, permission })),
   )
-  const [first] = allNeeds
-  if (!first) {
-    const [bucket] = findMissingBuckets(apiRequests, objects, index, context)
-    return bucket && bucketDenial(bucket, index, context)
+  const [firstNeed] = allNeeds
+  if (!firstNeed) {
+    const [missingBucket] = findMissingBuckets(apiRequests, objects, index, context)
+    return missingBucket && bucketDenial(missingBucket, index, context)
   }
-  const { user, namespace } = first.permission
+  const { user, namespace } = firstNeed.permission
   const needs = allNeeds.filter(({ permission }) => permission.user === user && permission.namespace === namespace)
   const denial = { key: `${user} ${namespace}`, requests: needs.map(({ request }) => request), candidateEdits: [] }
   if (user === undefined || user === DEFAULT_USER) return { ...denial, reason: NO_USER }
-  const unknown = findUnknownAccount(user, index, context.cluster)
-  if (listNameMistakeReasons(unknown).length > 0) return { ...denial, reason: formatUnknownNames(unknown) }
+  const unknownAccounts = findUnknownAccount(user, index, context.cluster)
+  if (listNameMistakeReasons(unknownAccounts).length > 0)
+    return { ...denial, reason: formatUnknownNames(unknownAccounts) }
 
-  const grantee = { user, groups: first.permission.groups, namespace, index }
+  const grantee = { user, groups: firstNeed.permission.groups, namespace, index }
   const factory = createGrantEditFactory(grantee, context)
-  const advice = adviseToLimitNamespaces(first.permission, grantee)
+  const advice = adviseToLimitNamespaces(firstNeed.permission, grantee)
   const sidecarNeeds = findSidecarNeeds(needs, grantee, context)
   const corrections = findResourceCorrections(
     needs.map(({ permission }) => permission),
@@ -87,8 +88,8 @@ export function findPermissionDenial(
   )
   const candidateEdits = [
     ...(corrections.length > 0 ? [joinCorrections(corrections, factory)] : []),
-    ...buildRoleRefCandidateEdits(first.permission, grantee, factory.describe),
-    ...buildSubjectCandidateEdits(first.permission, grantee, context.cluster),
+    ...buildRoleRefCandidateEdits(firstNeed.permission, grantee, factory.describe),
+    ...buildSubjectCandidateEdits(firstNeed.permission, grantee, context.cluster),
     ...(sidecarNeeds ? candidateEditsForSidecar(sidecarNeeds, grantee, context) : []),
     ...(parseServiceAccountUser(user) ? candidateEditsForServiceAccount(needs, grantee, factory) : []),
     ...candidateEditsForRequests(needs, grantee, factory),
@@ -110,6 +111,7 @@ const mayGrant = prefilter(
     (text.includes(verb) && !text.includes('resources')),
 )
 
+/** Merges corrections of mistaken rules into one edit, which may only remove the entries that it replaces. */
 const joinCorrections = (corrections: readonly RuleCorrection[], factory: GrantEditFactory): CandidateEdit => ({
   ...joinCandidateEdits(corrections.map(factory.byCorrection)),
   correction: {
@@ -117,7 +119,7 @@ const joinCorrections = (corrections: readonly RuleCorrection[], factory: GrantE
       'rule' in change &&
       isCoveredBy(
         change,
-        corrections.map(({ dead }) => dead),
+        corrections.map(({ dead: replacedEntries }) => replacedEntries),
       ),
   },
 })
@@ -134,18 +136,22 @@ function candidateEditsForServiceAccount(
   grantee: Grantee,
   factory: GrantEditFactory,
 ): CandidateEdit[] {
-  const byRole = assignRulesToRoles(needs, grantee)
-  const forNewRole = byRole.get(undefined)
-  const inRoles = [...byRole].flatMap(([role, rules]) => (role ? { role, rules } : []))
-  const rules = [...byRole.values()].flat()
-  // Not every role can be edited, such as one in a downloaded chart.
+  const rulesByRole = assignRulesToRoles(needs, grantee)
+  const rulesForNewRole = rulesByRole.get(undefined)
+  const roleExtensions = [...rulesByRole].flatMap(([role, rules]) => (role ? { role, rules } : []))
+  const rules = [...rulesByRole.values()].flat()
+  // A new role is always offered, because not every role can be edited, such as one in a downloaded chart. The
+  // namespace "" makes it a ClusterRole.
   const namespace = rules.every(rule => hasClusterWideAccessTo(rule, grantee)) ? '' : grantee.namespace
-  const usual = [...(forNewRole ? [] : factory.inRoles(inRoles)), factory.inNewRole(rules, namespace)]
+  const conventionalEdits = [
+    ...(rulesForNewRole ? [] : factory.inRoles(roleExtensions)),
+    factory.inNewRole(rules, namespace),
+  ]
   // Extending a role that other subjects share, or that covers more namespaces than needed, is offered last.
   const widerRole = rules[0] && findBestRole(rules[0], findApplicableRoles(grantee), grantee)
   return [
-    ...usual.map(candidateEdit => ({ ...candidateEdit, isUsual: true })),
-    ...(forNewRole && widerRole ? factory.inRoles([{ role: widerRole, rules }]) : []),
+    ...conventionalEdits.map(candidateEdit => ({ ...candidateEdit, isConventional: true })),
+    ...(rulesForNewRole && widerRole ? factory.inRoles([{ role: widerRole, rules }]) : []),
   ]
 }
 
@@ -159,22 +165,27 @@ function candidateEditsForSidecar(
   context: ExplainContext,
 ): CandidateEdit[] {
   const factory = createGrantEditFactory({ ...grantee, namespace: '' }, context)
-  const assigned = [...groupBy(needs, ({ permission }) => permission.namespace)].flatMap(([namespace, inScope]) =>
-    Array.from(assignRulesToRoles(inScope, { ...grantee, namespace }), ([role, rules]) => ({ namespace, role, rules })),
+  const assignments = [...groupBy(needs, ({ permission }) => permission.namespace)].flatMap(
+    ([namespace, namespaceItems]) =>
+      Array.from(assignRulesToRoles(namespaceItems, { ...grantee, namespace }), ([role, rules]) => ({
+        namespace,
+        role,
+        rules,
+      })),
   )
-  const rulesOf = (parts: typeof assigned) => parts.flatMap(({ rules }) => rules)
-  const inNewRoles = (parts: typeof assigned) =>
+  const rulesOf = (parts: typeof assignments) => parts.flatMap(({ rules }) => rules)
+  const buildNewRoleEdits = (parts: typeof assignments) =>
     Array.from(
       groupBy(parts, ({ namespace }) => namespace),
-      ([namespace, inScope]) => factory.inNewRole(rulesOf(inScope), namespace),
+      ([namespace, namespaceItems]) => factory.inNewRole(rulesOf(namespaceItems), namespace),
     )
-  const byRole = groupBy(assigned, ({ role }) => role)
-  const extensions = [...byRole].flatMap(([role, parts]) => (role ? { role, rules: rulesOf(parts) } : []))
-  const newRoles = inNewRoles(byRole.get(undefined) ?? [])
-  const withExistingRoles = factory.inRoles(extensions).map(candidateEdit => [candidateEdit, ...newRoles])
-  return [...withExistingRoles, inNewRoles(assigned)].map(parts => ({
+  const assignmentsByRole = groupBy(assignments, ({ role }) => role)
+  const extensions = [...assignmentsByRole].flatMap(([role, parts]) => (role ? { role, rules: rulesOf(parts) } : []))
+  const newRoleEdits = buildNewRoleEdits(assignmentsByRole.get(undefined) ?? [])
+  const withExistingRoles = factory.inRoles(extensions).map(candidateEdit => [candidateEdit, ...newRoleEdits])
+  return [...withExistingRoles, buildNewRoleEdits(assignments)].map(parts => ({
     ...joinCandidateEdits(parts),
-    isUsual: true,
+    isConventional: true,
     advice: reason,
   }))
 }
@@ -183,7 +194,7 @@ const joinCandidateEdits = (parts: readonly CandidateEdit[]): CandidateEdit => (
   title: parts.map(({ title }) => title).join('. '),
   edits: parts.flatMap(({ edits }) => edits),
   danger: parts.find(({ danger }) => danger)?.danger,
-  isStated: change => parts.some(({ isStated }) => isStated?.(change)),
+  isPermissionInTitle: change => parts.some(({ isPermissionInTitle }) => isPermissionInTitle?.(change)),
 })
 
 /**
@@ -195,10 +206,11 @@ function candidateEditsForRequests(
   grantee: Grantee,
   factory: GrantEditFactory,
 ): CandidateEdit[] {
-  const exact = needs.map(({ permission }) => toSingleRule(permission, permission.name !== ''))
-  const nameless = exact.map(({ resourceNames, ...rule }) => rule)
-  const isAnyNameOffered = !parseServiceAccountUser(grantee.user) && exact.some(({ resourceNames }) => resourceNames)
-  return [exact, ...(isAnyNameOffered ? [nameless] : [])]
+  const exactRules = needs.map(({ permission }) => toSingleRule(permission, permission.name !== ''))
+  const rulesWithoutNames = exactRules.map(({ resourceNames, ...rule }) => rule)
+  const offersRulesWithoutNames =
+    !parseServiceAccountUser(grantee.user) && exactRules.some(({ resourceNames }) => resourceNames)
+  return [exactRules, ...(offersRulesWithoutNames ? [rulesWithoutNames] : [])]
     .map(joinGrantedRules)
     .flatMap(rules => [
       ...findExactRoles(grantee).flatMap(role => factory.inRoles([{ role, rules }])),
@@ -220,14 +232,18 @@ interface GrantEditFactory {
   describe: DescribeGrant
 }
 
+/**
+ * Returns builders for edits that grant rules to a user: by extending existing roles, adding a new role, or correcting
+ * a mistaken rule. Each edit states any privilege escalation as its `danger`. The namespace "" means cluster-wide.
+ */
 function createGrantEditFactory(grantee: Grantee, context: ExplainContext): GrantEditFactory {
   const { user, groups, index } = grantee
-  const held = () => collectGrants(user, groups, index).rules.map(({ effective }) => effective.rule)
+  const listHeldRules = () => collectGrants(user, groups, index).rules.map(({ effective }) => effective.rule)
   const describe: DescribeGrant = (rules, namespace) => ({
     danger:
-      rules.map(rule => describeDanger(rule, namespace, held, index, `User ${user}`)?.text).find(Boolean) ??
+      rules.map(rule => describeDanger(rule, namespace, listHeldRules, index, `User ${user}`)?.text).find(Boolean) ??
       (rules.some(hasWildcard) ? 'do all that the wildcard matches' : undefined),
-    isStated: change =>
+    isPermissionInTitle: change =>
       formatSubjectName(change.subject) === formatSubjectName(subjectOfUser(user)) && isCoveredBy(change, rules),
   })
   const scopeOf = (role: IndexedRole) =>
@@ -237,23 +253,23 @@ function createGrantEditFactory(grantee: Grantee, context: ExplainContext): Gran
     const additions = extensions.map(({ role, rules }) => `${formatRules(rules)} to ${role.title}`)
     const namespace = extensions.some(({ role }) => scopeOf(role) === '') ? '' : grantee.namespace
     const title = `Add ${listAnd(additions)}${namespace === grantee.namespace ? '' : ' (for all namespaces)'}`
-    const described = describe(
+    const grantDescription = describe(
       extensions.flatMap(({ rules }) => rules),
       namespace,
     )
-    const ways = extensions.map(({ role, rules }) =>
+    const alternativesPerRole = extensions.map(({ role, rules }) =>
       listRoleExtensions(role, rules).map(changes => ({ object: role.object, changes, addedRules: rules })),
     )
-    return zipAlternatives(ways).map(edits => ({ title, edits, ...described }))
+    return zipAlternatives(alternativesPerRole).map(edits => ({ title, edits, ...grantDescription }))
   }
   const inNewRole = (rules: readonly GrantedRule[], namespace = grantee.namespace): CandidateEdit => ({
     ...buildNewRoleCandidateEdit(rules, formatRules(rules), { ...grantee, namespace }, context),
     ...describe(rules, namespace),
   })
-  const byCorrection = ({ role, title, changes, granted }: RuleCorrection): CandidateEdit => ({
-    title: `${title}. This grants ${formatPermissions(granted)}${scopeOf(role) === grantee.namespace ? '' : ' (for all namespaces)'}`,
-    edits: [{ object: role.object, changes, addedRules: [granted], replacesEntries: true }],
-    ...describe([granted], scopeOf(role)),
+  const byCorrection = ({ role, title, changes, granted: grantedRule }: RuleCorrection): CandidateEdit => ({
+    title: `${title}. This grants ${formatPermissions(grantedRule)}${scopeOf(role) === grantee.namespace ? '' : ' (for all namespaces)'}`,
+    edits: [{ object: role.object, changes, addedRules: [grantedRule], replacesEntries: true }],
+    ...describe([grantedRule], scopeOf(role)),
   })
   return { inRoles, inNewRole, byCorrection, describe }
 }
@@ -276,13 +292,13 @@ function bucketDenial(
   const denial = { key: `${user} ${namespace} ${resource} ${bucket}`, requests: [request], candidateEdits: [] }
   if (user === DEFAULT_USER) return { ...denial, reason: NO_USER }
   const grantee = { user, groups: [], namespace, index }
-  const what = `bucket ${bucket} of ${resource}`
-  const inRoles = findExactRoles(grantee).map(role => ({
-    title: `Add ${what} to the annotation of ${role.title}`,
+  const bucketText = `bucket ${bucket} of ${resource}`
+  const existingRoleEdits = findExactRoles(grantee).map(role => ({
+    title: `Add ${bucketText} to the annotation of ${role.title}`,
     edits: [{ object: role.object, changes: addBucketToRole(role, write) }],
   }))
-  const inNewRole = buildNewRoleCandidateEdit([rule], what, grantee, context, {
+  const newRoleEdit = buildNewRoleCandidateEdit([rule], bucketText, grantee, context, {
     annotations: buildBucketAnnotation(write),
   })
-  return { ...denial, candidateEdits: [...inRoles, inNewRole] }
+  return { ...denial, candidateEdits: [...existingRoleEdits, newRoleEdit] }
 }

@@ -10,23 +10,25 @@ import { rulesOnGroup, rulesOnResource } from './grantee.ts'
  * Returns alternative ways to add the rules to a role, shortest first: by extending similar existing rules, or by
  * adding new rules.
  */
-export function listRoleExtensions(role: IndexedRole, given: readonly GrantedRule[]): Change[][] {
+export function listRoleExtensions(role: IndexedRole, rulesToAdd: readonly GrantedRule[]): Change[][] {
   const isGenerated = hasGeneratorLayout(role)
-  const rules = isGenerated ? sortLikeGenerator(given) : given
-  const appended = rules.map(rule => appendRule(role, rule))
-  const unused = new Set(role.model.rules)
-  const widened = rules.map(wanted => {
-    const similar = findSimilarRule(wanted, unused)
-    if (!similar) return [appendRule(role, wanted)]
-    unused.delete(similar.rule)
-    const missing = (wanted[similar.list] ?? []).filter(item => !similar.rule[similar.list].includes(item))
-    const path = [...similar.rule.path, similar.list]
-    const positionOf = (value: string) => similar.rule[similar.list].filter(item => item < value).length
-    return missing.map(
+  const rules = isGenerated ? sortLikeGenerator(rulesToAdd) : rulesToAdd
+  const appendChanges = rules.map(rule => appendRule(role, rule))
+  const untouchedRules = new Set(role.model.rules)
+  const extendChanges = rules.map(newRule => {
+    const similarMatch = findSimilarRule(newRule, untouchedRules)
+    if (!similarMatch) return [appendRule(role, newRule)]
+    untouchedRules.delete(similarMatch.rule)
+    const missingItems = (newRule[similarMatch.list] ?? []).filter(
+      item => !similarMatch.rule[similarMatch.list].includes(item),
+    )
+    const path = [...similarMatch.rule.path, similarMatch.list]
+    const positionOf = (value: string) => similarMatch.rule[similarMatch.list].filter(item => item < value).length
+    return missingItems.map(
       (value): Change => ({ op: 'append', path, value, ...(isGenerated && { index: positionOf(value) }) }),
     )
   })
-  return unused.size < role.model.rules.length ? [widened.flat(), appended] : [appended]
+  return untouchedRules.size < role.model.rules.length ? [extendChanges.flat(), appendChanges] : [appendChanges]
 }
 
 function appendRule(role: IndexedRole, rule: GrantedRule): Change {

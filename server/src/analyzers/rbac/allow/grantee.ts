@@ -26,7 +26,7 @@ export interface Grantee {
 export type DescribeGrant = (
   rules: readonly GrantedRule[],
   namespace: string,
-) => Pick<CandidateEdit, 'danger' | 'isStated'>
+) => Pick<CandidateEdit, 'danger' | 'isPermissionInTitle'>
 
 export function subjectOfUser(user: string): PermissionChange['subject'] {
   const account = parseServiceAccountUser(user)
@@ -101,16 +101,16 @@ export const rulesOnGroup = ({ rules }: AnyRole, { apiGroups = [] }: GrantedRule
  *   4. The most rules.
  */
 export function findBestRole(
-  wanted: GrantedRule,
+  newRule: GrantedRule,
   roles: readonly IndexedRole[],
   grantee: Grantee,
 ): IndexedRole | undefined {
-  const verbsIn = (role: IndexedRole, widen: boolean) =>
-    new Set(rulesOnResource(role, wanted, widen).flatMap(({ verbs }) => verbs)).size
+  const countVerbs = (role: IndexedRole, includesSubresources: boolean) =>
+    new Set(rulesOnResource(role, newRule, includesSubresources).flatMap(({ verbs }) => verbs)).size
   return roles.toSorted(
     (a, b) =>
-      verbsIn(b, false) - verbsIn(a, false) ||
-      verbsIn(b, true) - verbsIn(a, true) ||
+      countVerbs(b, false) - countVerbs(a, false) ||
+      countVerbs(b, true) - countVerbs(a, true) ||
       Number(hasScopeOfError(b, grantee)) - Number(hasScopeOfError(a, grantee)) ||
       Number(hasPatchedKind(a.object)) - Number(hasPatchedKind(b.object)) ||
       b.model.rules.length - a.model.rules.length,

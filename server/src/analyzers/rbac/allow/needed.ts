@@ -18,24 +18,30 @@ export function findMissingPermissions(
   context: CheckContext,
 ): RequestAttributes[] {
   const isHeld = (permission: RequestAttributes) => authorize(permission, index).allowed
-  const neededFor = (verb: string) => {
-    const sent = toAuthorizationAttributes({ ...request, verb })
-    return [sent, ...[findAdditionalPermission(sent, context) ?? []].flat().map(({ asked }) => asked)]
+  const listPermissionsForVerb = (verb: string) => {
+    const attributes = toAuthorizationAttributes({ ...request, verb })
+    return [attributes, ...[findAdditionalPermission(attributes, context) ?? []].flat().map(({ asked }) => asked)]
   }
-  const first = neededFor(request.verb)
+  const primaryPermissions = listPermissionsForVerb(request.verb)
   const neededPermissions =
-    request.fallbackVerb === undefined || first.every(isHeld) ? first : neededFor(request.fallbackVerb)
+    request.fallbackVerb === undefined || primaryPermissions.every(isHeld)
+      ? primaryPermissions
+      : listPermissionsForVerb(request.fallbackVerb)
   const impersonation = listImpersonationPermissions(request, index, context).map(({ asked }) => asked)
   const body = isRequestBody(request.body) ? request.body : undefined
-  const missing = [...impersonation, ...(body?.isAuthorized ? [] : neededPermissions)].filter(
+  const missingPermissions = [...impersonation, ...(body?.isAuthorized ? [] : neededPermissions)].filter(
     permission => !isHeld(permission),
   )
-  const sent = toAuthorizationAttributes(request)
-  if (!body || !findBodyCheck(sent)) return missing
-  if (findBodyCheck(sent) === 'approval') {
-    const either = listSignerPermissions(sent, body.signerName)
-    return body.signerName && !either.some(isHeld) ? [...missing, either[0]] : missing
+  const attributes = toAuthorizationAttributes(request)
+  // Some writes need further permissions that depend on the body: approving a CSR, or writing a role or binding.
+  if (!body || !findBodyCheck(attributes)) return missingPermissions
+  if (findBodyCheck(attributes) === 'approval') {
+    const signerPermissions = listSignerPermissions(attributes, body.signerName)
+    return body.signerName && !signerPermissions.some(isHeld)
+      ? [...missingPermissions, signerPermissions[0]]
+      : missingPermissions
   }
-  const escalation = checkEscalation(sent, body, index)
-  return typeof escalation === 'string' ? missing : [...missing, ...escalation.missing]
+  const escalation = checkEscalation(attributes, body, index)
+  // A string is "passes" or "unknown", and neither adds a permission.
+  return typeof escalation === 'string' ? missingPermissions : [...missingPermissions, ...escalation.missing]
 }

@@ -15,12 +15,11 @@ import type { RbacIndex } from '../rbac-index.ts'
 import { bindsOnlyUser, type Grantee, subjectOfUser } from './grantee.ts'
 
 /**
- * Builds an edit that grants the rules through a new role and binding. `what` describes the rules in the title, and
- * `metadata` is merged into the role's metadata.
+ * Builds an edit that grants the rules through a new role and binding. `metadata` is merged into the role's metadata.
  */
 export function buildNewRoleCandidateEdit(
   rules: readonly GrantedRule[],
-  what: string,
+  rulesText: string,
   grantee: Grantee,
   { cluster }: ExplainContext,
   metadata = {},
@@ -29,20 +28,20 @@ export function buildNewRoleCandidateEdit(
   const kind = namespace === '' ? 'ClusterRole' : 'Role'
   const subject = subjectOfUser(user)
   const [resource = ''] = rules.flatMap(rule => rule.resources ?? rule.nonResourceURLs ?? [])
-  const taken = listTakenNames(index)
-  const name = pickUnusedName([subject.name, resource], candidate => taken.has(candidate))
-  const header = (kind: string, more = {}): NewObject => ({
+  const takenNames = listTakenNames(index)
+  const name = pickUnusedName([subject.name, resource], candidate => takenNames.has(candidate))
+  const header = (kind: string, extraMetadata = {}): NewObject => ({
     apiVersion: `${RBAC_GROUP}/v1`,
     kind,
-    metadata: { name, ...(namespace !== '' && { namespace }), ...more },
+    metadata: { name, ...(namespace !== '' && { namespace }), ...extraMetadata },
   })
   const values = [
     { ...header(kind, metadata), rules: [...rules] },
     { ...header(`${kind}Binding`), roleRef: { apiGroup: RBAC_GROUP, kind, name }, subjects: [subject] },
   ]
-  const place = ['', FILES_NAMESPACE, subject.namespace].includes(namespace) ? '' : ` in ${namespace}`
+  const namespaceSuffix = ['', FILES_NAMESPACE, subject.namespace].includes(namespace) ? '' : ` in ${namespace}`
   return {
-    title: `Grant ${what} to ${formatSubjectName(subject)} (new ${kind}${place})`,
+    title: `Grant ${rulesText} to ${formatSubjectName(subject)} (new ${kind}${namespaceSuffix})`,
     edits: [
       { values, near: findInsertionNeighbors(grantee, cluster), account: parseServiceAccountUser(user), items: rules },
     ],
@@ -63,15 +62,20 @@ function findInsertionNeighbors(
   { user, groups, namespace, index }: Grantee,
   cluster: ManifestCluster,
 ): KubernetesObject[] {
-  const teams = groups.filter(group => !impliedGroups(user).includes(group))
-  const bindings = [...teams.flatMap(index.boundGroup), ...index.boundUser(user)].map(({ binding }) => binding)
-  const exclusive = bindings.filter(binding => bindsOnlyUser(user, binding))
+  const explicitGroups = groups.filter(group => !impliedGroups(user).includes(group))
+  const bindings = [...explicitGroups.flatMap(index.boundGroup), ...index.boundUser(user)].map(({ binding }) => binding)
+  const exclusiveBindings = bindings.filter(binding => bindsOnlyUser(user, binding))
   const inNamespace = (binding: IndexedBinding) => binding.namespace === namespace
   const account = parseServiceAccountUser(user)
-  const ofAccount = account ? objectsOfAccount(account, index, cluster) : []
-  const shared = ofAccount.length > 0 ? [] : [...bindings.filter(inNamespace).slice(-1), ...bindings.slice(-1)]
-  const located = [...exclusive.filter(inNamespace).slice(-1), ...exclusive.slice(-1), ...shared]
-  return [...located.map(({ object }) => object), ...ofAccount]
+  const accountObjects = account ? objectsOfAccount(account, index, cluster) : []
+  const fallbackBindings =
+    accountObjects.length > 0 ? [] : [...bindings.filter(inNamespace).slice(-1), ...bindings.slice(-1)]
+  const rankedBindings = [
+    ...exclusiveBindings.filter(inNamespace).slice(-1),
+    ...exclusiveBindings.slice(-1),
+    ...fallbackBindings,
+  ]
+  return [...rankedBindings.map(({ object }) => object), ...accountObjects]
 }
 
 /** The ServiceAccount, and the workloads that run with it. */

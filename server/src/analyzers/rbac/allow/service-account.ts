@@ -86,6 +86,7 @@ const VERBS_TOGETHER: readonly { resource?: string; verbs: readonly string[] }[]
   { resource: 'leases', verbs: LEASE_RULE.verbs },
 ]
 
+/** Returns the verb together with the verbs that clients use with it, such as "list" and "watch". */
 function verbsThatBelongTogether({
   verb,
   resource,

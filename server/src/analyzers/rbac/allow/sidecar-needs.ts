@@ -24,26 +24,28 @@ export interface SidecarNeeds {
  * sidecar needs a requested permission, or if it lacks nothing else.
  */
 export function findSidecarNeeds(
-  requested: readonly Need[],
+  requestedNeeds: readonly Need[],
   { user, index }: Grantee,
   { cluster, version }: ExplainContext,
 ): SidecarNeeds | undefined {
   const isRequested = ({ request }: ComparedPermission) =>
-    requested.some(({ permission }) => covers(toAuthorizationAttributes(request), permission))
+    requestedNeeds.some(({ permission }) => covers(toAuthorizationAttributes(request), permission))
   const denials = listAccountDenials(user, { index, cluster }, version).filter(
     ({ program, missing }) => !program.isGeneric && missing.some(isRequested) && !missing.every(isRequested),
   )
   if (denials.length === 0) return undefined
-  const required = distinctBy(
+  const sidecarNeeds = distinctBy(
     denials.flatMap(({ missing }) => missing.map(({ request }) => request)),
     request => JSON.stringify(request),
   ).map((request): Need => ({ request, permission: toAuthorizationAttributes(request) }))
-  const others = requested.filter(need => !required.some(({ permission }) => covers(permission, need.permission)))
+  const unrelatedNeeds = requestedNeeds.filter(
+    need => !sidecarNeeds.some(({ permission }) => covers(permission, need.permission)),
+  )
   const reasons = denials.map(({ program, missing, workload }) => {
-    const further = joinIntoRequirements(missing.filter(permission => !isRequested(permission)))
-    return formatMissingRequirements(`${program.name} also`, further, workload.namespace)
+    const extraRequirements = joinIntoRequirements(missing.filter(permission => !isRequested(permission)))
+    return formatMissingRequirements(`${program.name} also`, extraRequirements, workload.namespace)
   })
-  return { needs: [...others, ...required], reason: [...new Set(reasons)].join(' ') }
+  return { needs: [...unrelatedNeeds, ...sidecarNeeds], reason: [...new Set(reasons)].join(' ') }
 }
 
 const covers = (required: RequestAttributes, requested: RequestAttributes): boolean =>

@@ -33,7 +33,10 @@ export interface RuleCorrection {
   granted: GrantedRule
 }
 
-/** Returns at most one correction for each rule, and none unless together they grant all the permissions. */
+/**
+ * Finds corrections for the user's rules that name the wrong resource or API group, such as "deployments" in the core
+ * group. Returns at most one for each rule, and none unless together they grant all the permissions.
+ */
 export function findResourceCorrections(
   permissions: readonly RequestAttributes[],
   grantee: Grantee,
@@ -54,17 +57,21 @@ export function findResourceCorrections(
 const isMeantFor = ({ rule, to }: MistakenItem, permission: RequestAttributes): boolean =>
   roleRuleAllows({ ...rule, apiGroups: [to.group], resources: [to.resource] }, permission) === true
 
-/** The items for which rbac/unknown-resource knows the intended resource. */
+/** Lists the entries of a role's `resources` for which rbac/unknown-resource knows the intended resource (`to`). */
 function listMistakenItems({ object, model }: IndexedRole, context: CheckContext): MistakenItem[] {
   const rbacContext = createRbacContext(object, model, context)
   const lists = accessListsOfRole(rbacContext, context.version)
-  const faulty = lists.memo(findFaultyResources).flatMap(faultyItem => {
+  const faultyItems = lists.memo(findFaultyResources).flatMap(faultyItem => {
     const { list, index, item } = faultyItem
     return listIntendedResources(faultyItem).map(to => ({ role: list.role, rule: list.rule, index, item, to }))
   })
   return [
-    ...faulty,
-    ...lists.memo(findAbsentResources).flatMap(({ home, ...absent }) => (home ? { ...absent, to: home } : [])),
+    ...faultyItems,
+    ...lists
+      .memo(findAbsentResources)
+      .flatMap(({ home: intendedResource, ...absentItem }) =>
+        intendedResource ? { ...absentItem, to: intendedResource } : [],
+      ),
     ...lists.resources.flatMap(list => listItemsOfMisspelledGroup(list, context.version)),
     ...findNearPlurals(rbacContext),
   ]
@@ -102,17 +109,17 @@ function correctRule(
     .filter(({ item }) => isMove || withoutSubresource(item) === withoutSubresource(cause.item))
   const changes = isMove ? roleGroupMoveFixes(cause, items, version)[0]?.changes : items.map(renameItem)
   if (!changes) return undefined
-  const written = items.map(({ item }) => item)
-  const meant = items.map(item => item.to.resource)
+  const writtenResources = items.map(({ item }) => item)
+  const intendedResources = items.map(item => item.to.resource)
   const action = isMove
-    ? `Use ${formatApiGroupPhrase(to.group)} for ${quotedAnd(meant)}`
-    : `Change ${quotedAnd(written)} to ${quotedAnd(meant)}`
+    ? `Use ${formatApiGroupPhrase(to.group)} for ${quotedAnd(intendedResources)}`
+    : `Change ${quotedAnd(writtenResources)} to ${quotedAnd(intendedResources)}`
   return {
     role,
     title: `${action} in ${role.title}`,
     changes,
-    dead: withResources(rule, rule.apiGroups, written),
-    granted: withResources(rule, [to.group], meant),
+    dead: withResources(rule, rule.apiGroups, writtenResources),
+    granted: withResources(rule, [to.group], intendedResources),
   }
 }
 

@@ -25,12 +25,12 @@ export function buildRoleRefCandidateEdits(
     .boundUser(user)
     .map(({ binding }) => binding)
     .filter(({ namespace }) => ['', permission.namespace].includes(namespace))
-  const copies = bindings.filter(binding =>
+  const duplicateBindings = bindings.filter(binding =>
     bindings.some(otherBinding => isDuplicateBinding(binding, otherBinding, index)),
   )
-  if (copies.length === 0) return []
+  if (duplicateBindings.length === 0) return []
   return findUnboundRoles(permission, index, false).flatMap(({ role }) =>
-    copies
+    duplicateBindings
       .filter(binding => isNamedAfter(binding, role))
       .map(binding => ({
         title: `Change the roleRef of ${binding.title} to ${role.title}`,

@@ -36,41 +36,51 @@ export function buildSubjectCandidateEdits(
     kind === 'ServiceAccount' && name === 'default' && namespace === account.namespace
   const isMistaken = (subject: Subject, binding: IndexedBinding) => {
     if (subject.kind === 'Group' || !isCertainSubject(subject)) return false
-    const named = { namespace: subject.namespace || binding.namespace, name: subject.name }
-    if (subject.kind === 'ServiceAccount' && isDefault({ kind: subject.kind, ...named })) return replacesDefault
+    const subjectAccount = { namespace: subject.namespace || binding.namespace, name: subject.name }
+    if (subject.kind === 'ServiceAccount' && isDefault({ kind: subject.kind, ...subjectAccount }))
+      return replacesDefault
     if (subject.name !== account.name) return false
-    return subject.kind === 'User' || !canExist(named, index, cluster)
+    return subject.kind === 'User' || !canExist(subjectAccount, index, cluster)
   }
   const mistakes = index.bindings.flatMap(binding =>
     binding.model.subjects.filter(subject => isMistaken(subject, binding)).map(subject => ({ binding, subject })),
   )
   if (!mistakes.some(({ binding }) => grants(binding, permission, index))) return []
-  const intended = { kind: 'ServiceAccount', ...account } as const
+  const intendedSubject = { kind: 'ServiceAccount', ...account } as const
   return [
     {
-      title: `Change the subject of ${listAnd(mistakes.map(({ binding }) => binding.title))} to ServiceAccount ${formatSubjectName(intended)}`,
+      title: `Change the subject of ${listAnd(mistakes.map(({ binding }) => binding.title))} to ServiceAccount ${formatSubjectName(intendedSubject)}`,
       edits: mistakes.map(({ binding, subject }) => ({
         object: binding.object,
-        changes: changeSubjectFix(subject, intended).changes,
+        changes: changeSubjectFix(subject, intendedSubject).changes,
       })),
       correction: { mayClose: change => 'subject' in change && replacesDefault && isDefault(change.subject) },
-      isStated: ({ subject }) => subject.name === account.name,
+      isPermissionInTitle: ({ subject }) => subject.name === account.name,
     },
   ]
 }
 
-/** Whether no pod of the namespace runs as "default", and this is the only account in use there that has no binding. */
+/**
+ * Guesses whether pods switched from "default" to this service account without their bindings being updated: no pod of
+ * the namespace runs as "default", and this is the only account in use there that has no binding.
+ */
 function hasReplacedDefault(
   { namespace, name }: { namespace: string; name: string },
   index: RbacIndex,
   cluster: ManifestCluster,
 ): boolean {
   const uses = listAccountUses(cluster).filter(use => use.namespace === namespace)
-  const used = [...new Set(uses.map(({ account }) => account))]
-  if (used.includes('default') || used.some(hasPlaceholder) || mayBeInGap(cluster, ['Deployment'], namespace))
+  const usedAccounts = [...new Set(uses.map(({ account }) => account))]
+  if (
+    usedAccounts.includes('default') ||
+    usedAccounts.some(hasPlaceholder) ||
+    mayBeInGap(cluster, ['Deployment'], namespace)
+  )
     return false
-  const unbound = used.filter(account => index.boundUser(userOfAccount(namespace, account)).length === 0)
-  return unbound.length === 1 && unbound[0] === name
+  const unboundAccounts = usedAccounts.filter(
+    account => index.boundUser(userOfAccount(namespace, account)).length === 0,
+  )
+  return unboundAccounts.length === 1 && unboundAccounts[0] === name
 }
 
 /** Every namespace has the account "default", and a remote chart can create any other. */

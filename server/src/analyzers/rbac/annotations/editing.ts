@@ -16,6 +16,7 @@ export const annotationSuggestions = (kind: AnyObject['kind']): KeySuggestion[] 
     documentation: () => escapeMarkdown(means),
   }))
 
+/** Lists the completions for an annotation's value. Options have the form "name=value", or "name" if they take none. */
 function valuesOf(syntax: ValueSyntax): string[] {
   switch (syntax.type) {
     case 'choice':
@@ -32,13 +33,18 @@ function valuesOf(syntax: ValueSyntax): string[] {
 
 /** The meaning of a well-known annotation, and the objects on which it is read. */
 export function annotationKeyHover(
-  { path: start }: KubernetesObject,
+  { path: objectPath }: KubernetesObject,
   { path, part }: Omit<Spot, 'span'>,
 ): string | undefined {
-  const [first, holder, key, ...rest] = path.slice(start.length)
-  if (first !== 'metadata' || (holder !== 'annotations' && holder !== 'labels')) return undefined
-  const known = rest.length === 0 && part === 'key' ? findKnownAnnotation(String(key)) : undefined
-  if (!known || (known.label === true) !== (holder === 'labels')) return undefined
-  const needs = known.needs === undefined ? undefined : `Has no effect without ${inlineCode(known.needs)}.`
-  return joinParagraphs(escapeMarkdown(known.means), `Read on ${escapeMarkdown(known.belongs)}.`, needs)
+  const [topLevelKey, metadataField, key, ...rest] = path.slice(objectPath.length)
+  if (topLevelKey !== 'metadata' || (metadataField !== 'annotations' && metadataField !== 'labels')) return undefined
+  const knownAnnotation = rest.length === 0 && part === 'key' ? findKnownAnnotation(String(key)) : undefined
+  if (!knownAnnotation || (knownAnnotation.label === true) !== (metadataField === 'labels')) return undefined
+  const prerequisiteNote =
+    knownAnnotation.needs === undefined ? undefined : `Has no effect without ${inlineCode(knownAnnotation.needs)}.`
+  return joinParagraphs(
+    escapeMarkdown(knownAnnotation.means),
+    `Read on ${escapeMarkdown(knownAnnotation.belongs)}.`,
+    prerequisiteNote,
+  )
 }

@@ -18,6 +18,10 @@ const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration'
 /** Annotations for internal use by kustomize and kpt, which have no effect in a cluster. */
 const LOCAL = /^(?:internal\.)?config\.kubernetes\.io\//
 
+/**
+ * Finds annotations and labels that are deprecated or were probably copied by accident, such as kubectl's
+ * last-applied-configuration, or the label "rbac-defaults" on a custom role.
+ */
 export function findLeftoverMetadata(model: AnyObject, version: Minor): LeftOver[] {
   if (model.kind === 'GuardedObject') return []
   const { metadata } = model
@@ -25,11 +29,12 @@ export function findLeftoverMetadata(model: AnyObject, version: Minor): LeftOver
     const type = leftOverType(key, value, model, version)
     return type ? [{ type, key, at: atKey(path) }] : []
   })
-  const bootstrapping = metadata.labels.get(BOOTSTRAPPING) === 'rbac-defaults' && !isDefaultRoleName(metadata.name)
+  const hasCopiedBootstrapLabel =
+    metadata.labels.get(BOOTSTRAPPING) === 'rbac-defaults' && !isDefaultRoleName(metadata.name)
   const path = [...metadata.path, 'labels', BOOTSTRAPPING]
   return [
     ...leftovers,
-    ...(bootstrapping ? [{ type: 'bootstrapping' as const, key: BOOTSTRAPPING, at: atKey(path) }] : []),
+    ...(hasCopiedBootstrapLabel ? [{ type: 'bootstrapping' as const, key: BOOTSTRAPPING, at: atKey(path) }] : []),
   ]
 }
 

@@ -58,35 +58,53 @@ function formatRangeSuffix(least: number | undefined, most: number | undefined):
   return least === undefined ? '' : ` of at least ${least}`
 }
 
-function listProblem(text: string, { of, separator, gone = {} }: Of<'list'>): ValueProblem | undefined {
+/**
+ * Validates an annotation whose value is a list. Reports the first invalid item, with a corrected value if possible.
+ */
+function listProblem(
+  text: string,
+  { of: validItems, separator, gone: replacements = {} }: Of<'list'>,
+): ValueProblem | undefined {
   const items = text.split(separator).map(item => item.trim())
-  const odd = items.find(item => !of.includes(item))
-  if (odd === undefined) return undefined
-  const right = items.map(item => (of.includes(item) ? item : (gone[item] ?? sameWord(item, of))))
-  const isPlain = right.every(item => item !== undefined && item !== '')
+  const invalidItem = items.find(item => !validItems.includes(item))
+  if (invalidItem === undefined) return undefined
+  const correctedItems = items.map(item =>
+    validItems.includes(item) ? item : (replacements[item] ?? sameWord(item, validItems)),
+  )
+  const canCorrectAll = correctedItems.every(item => item !== undefined && item !== '')
   return {
-    takes: `a list of ${joinShortList(of, 'and', unquoted)}`,
-    odd,
-    ...(isPlain && { better: [...new Set(right)].join(separator) }),
+    takes: `a list of ${joinShortList(validItems, 'and', unquoted)}`,
+    odd: invalidItem,
+    ...(canCorrectAll && { better: [...new Set(correctedItems)].join(separator) }),
   }
 }
 
 const sameWord = (word: string, of: readonly string[]): string | undefined =>
   of.find(known => known.toLowerCase() === word.toLowerCase()) ?? findNearestWord(word, of)
 
-function optionsProblem(text: string, { of }: Of<'options'>): ValueProblem | undefined {
+/**
+ * Validates an annotation of the form "A=true,B=false". Reports the first invalid option, with a corrected value if
+ * possible.
+ */
+function optionsProblem(text: string, { of: valuesByOption }: Of<'options'>): ValueProblem | undefined {
   const options = text.split(',').map(option => option.trim())
-  const odd = options.find(option => !isOption(option, of))
-  if (odd === undefined) return undefined
-  const name = odd.split('=')[0]?.trim() ?? ''
-  const suggestion = sameWord(name, Object.keys(of))
-  const values = suggestion === undefined ? undefined : of[suggestion]
-  const takes =
-    suggestion === undefined
-      ? `a list of ${formatShortList(Object.keys(of), unquoted)}`
-      : joinShortList(values?.map(value => optionOf(suggestion, value)) ?? [], 'or', unquoted)
-  const right = options.map(option => (isOption(option, of) ? option : correctOption(option, of)))
-  return { takes, odd, ...(right.every(option => option !== undefined) && { better: right.join(',') }) }
+  const invalidOption = options.find(option => !isOption(option, valuesByOption))
+  if (invalidOption === undefined) return undefined
+  const name = invalidOption.split('=')[0]?.trim() ?? ''
+  const intendedName = sameWord(name, Object.keys(valuesByOption))
+  const values = intendedName === undefined ? undefined : valuesByOption[intendedName]
+  const expectedText =
+    intendedName === undefined
+      ? `a list of ${formatShortList(Object.keys(valuesByOption), unquoted)}`
+      : joinShortList(values?.map(value => optionOf(intendedName, value)) ?? [], 'or', unquoted)
+  const correctedOptions = options.map(option =>
+    isOption(option, valuesByOption) ? option : correctOption(option, valuesByOption),
+  )
+  return {
+    takes: expectedText,
+    odd: invalidOption,
+    ...(correctedOptions.every(option => option !== undefined) && { better: correctedOptions.join(',') }),
+  }
 }
 
 const optionOf = (name: string, value: string): string => (value === '' ? name : `${name}=${value}`)

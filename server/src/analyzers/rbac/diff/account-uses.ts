@@ -43,29 +43,29 @@ const identityOf = ({ object, namespace, name }: AccountUse): string => `${objec
  */
 export function findAccountChanges(compared: Compared, indexes: Versions<RbacIndex>, grants: Grants): AccountChanges {
   const uses = mapVersions(version => distinctUses(listAccountUses(compared[version].context.cluster)))
-  const changed = mapVersions(version => withoutCounterparts(uses[version], uses[otherVersion(version)], keyOfUse))
-  const renamedHolders = findRenamedHolders(uses, changed, indexes, grants)
+  const changedUses = mapVersions(version => withoutCounterparts(uses[version], uses[otherVersion(version)], keyOfUse))
+  const renamedHolders = findRenamedHolders(uses, changedUses, indexes, grants)
   const currentHolderOf = (use: AccountUse) => renamedHolders.get(holderOfAccount(use)) ?? holderOfAccount(use)
   const earlierUses = new Map(
-    changed.before.filter(({ name, hasToken }) => name !== '' && hasToken).map(use => [identityOf(use), use]),
+    changedUses.before.filter(({ name, hasToken }) => name !== '' && hasToken).map(use => [identityOf(use), use]),
   )
   const earlierWorkload = (use: AccountUse) => (use.type === 'Workload' ? earlierUses.get(identityOf(use)) : undefined)
-  const withChangedAccount = changed.after.filter(use => {
-    const earlier = earlierWorkload(use)
-    return earlier && currentHolderOf(earlier) !== holderOfAccount(use)
+  const usesWithChangedAccount = changedUses.after.filter(use => {
+    const earlierUse = earlierWorkload(use)
+    return earlierUse && currentHolderOf(earlierUse) !== holderOfAccount(use)
   })
-  const kept = new Set(changed.after.map(earlierWorkload))
+  const continuedUses = new Set(changedUses.after.map(earlierWorkload))
   // A renamed Secret counts as new, because it can have different readers.
-  const replaceable = changed.before.filter(
-    use => !kept.has(use) && (use.type === 'Workload' || renamedHolders.has(holderOfAccount(use))),
+  const replaceableUses = changedUses.before.filter(
+    use => !continuedUses.has(use) && (use.type === 'Workload' || renamedHolders.has(holderOfAccount(use))),
   )
-  const added = changed.after.filter(use => !earlierWorkload(use))
-  const further = withoutCounterparts(
-    added,
-    replaceable,
+  const addedUses = changedUses.after.filter(use => !earlierWorkload(use))
+  const unpairedUses = withoutCounterparts(
+    addedUses,
+    replaceableUses,
     use => `${use.type} ${currentHolderOf(use)} ${use.hasToken} ${serializeImages(use)}`,
   )
-  const newUses = [...withChangedAccount, ...further].map(
+  const newUses = [...usesWithChangedAccount, ...unpairedUses].map(
     (use): NewAccountUse => ({
       use,
       earlierAccount: earlierWorkload(use)?.account,
@@ -92,41 +92,43 @@ function withoutCounterparts(
 }
 
 /**
- * Detects renamed service accounts, and maps each old holder name to the new one. An account counts as renamed if
- * nothing refers to it any more, and one of its workloads now uses a new account in the same namespace. Workloads are
- * matched by name, then by images.
+ * Detects renamed service accounts, and maps each old holder ("User system:serviceaccount:shop:web") to the new one. An
+ * account counts as renamed if nothing refers to it any more, and one of its workloads now uses a new account in the
+ * same namespace. Workloads are matched by name, then by images.
  */
 function findRenamedHolders(
   uses: Versions<readonly AccountUse[]>,
-  changed: Versions<readonly AccountUse[]>,
+  changedUses: Versions<readonly AccountUse[]>,
   indexes: Versions<RbacIndex>,
   grants: Grants,
 ): Map<string, string> {
-  const renamed = new Map<string, string>()
-  if (changed.before.length === 0 || changed.after.length === 0) return renamed
-  const declared = mapVersions(version => listDeclaredHolders(indexes[version]))
-  const named = mapVersions(
-    version => new Set([...declared[version], ...grants[version].keys(), ...uses[version].map(holderOfAccount)]),
+  const newHoldersByOld = new Map<string, string>()
+  if (changedUses.before.length === 0 || changedUses.after.length === 0) return newHoldersByOld
+  const declaredHolders = mapVersions(version => listDeclaredHolders(indexes[version]))
+  const mentionedHolders = mapVersions(
+    version => new Set([...declaredHolders[version], ...grants[version].keys(), ...uses[version].map(holderOfAccount)]),
   )
   const candidates = mapVersions(version =>
-    changed[version].filter(
+    changedUses[version].filter(
       use =>
-        use.type === 'Workload' && use.account !== 'default' && !named[otherVersion(version)].has(holderOfAccount(use)),
+        use.type === 'Workload' &&
+        use.account !== 'default' &&
+        !mentionedHolders[otherVersion(version)].has(holderOfAccount(use)),
     ),
   )
-  const successors = candidates.after.filter(use => declared.after.has(holderOfAccount(use)))
-  const taken = new Set<string>()
+  const successors = candidates.after.filter(use => declaredHolders.after.has(holderOfAccount(use)))
+  const pairedHolders = new Set<string>()
   for (const keyOf of [identityOf, serializeImages]) {
     const successorsByKey = groupBy(successors, keyOf)
     for (const use of candidates.before) {
       const newHolders = (successorsByKey.get(keyOf(use)) ?? []).map(holderOfAccount)
-      const newHolder = newHolders.find(holder => !taken.has(holder))
-      if (newHolder === undefined || renamed.has(holderOfAccount(use))) continue
-      renamed.set(holderOfAccount(use), newHolder)
-      taken.add(newHolder)
+      const newHolder = newHolders.find(holder => !pairedHolders.has(holder))
+      if (newHolder === undefined || newHoldersByOld.has(holderOfAccount(use))) continue
+      newHoldersByOld.set(holderOfAccount(use), newHolder)
+      pairedHolders.add(newHolder)
     }
   }
-  return renamed
+  return newHoldersByOld
 }
 
 const serializeImages = ({ namespace, listImages }: AccountUse): string =>
@@ -147,18 +149,18 @@ export function findAccountGaps(
   { after, changes }: Compared,
 ): NonNullable<DiffDraft['notCompared']> {
   if (newUses.length === 0) return []
-  const declared = listDeclaredHolders(index)
+  const declaredHolders = listDeclaredHolders(index)
   return newUses.flatMap(({ use, earlierAccount, suspect }) => {
     const holder = holderOfAccount(use)
     // Every namespace has the account "default".
-    const isInFiles = use.account === 'default' || grants.has(holder) || declared.has(holder)
-    const hasGap =
+    const isInFiles = use.account === 'default' || grants.has(holder) || declaredHolders.has(holder)
+    const mayHaveUnreadBindings =
       earlierAccount !== undefined &&
       mayBeInGap(after.context.cluster, ['RoleBinding', 'ClusterRoleBinding'], use.namespace)
-    if (isInFiles && !hasGap) return []
+    if (isInFiles && !mayHaveUnreadBindings) return []
     const reason = `what ${formatKindAndName(use.object)} can do as ServiceAccount ${displayText(use.account)}, which may have bindings outside of these files`
     // Dropping serviceAccountName is a usual way to give up permissions, and "default" rarely has any.
-    const passes = use.account === 'default' && { passesDanger: true as const }
-    return [{ reason, cause: changes.causes([suspect])[0], ...passes }]
+    const dangerExemption = use.account === 'default' && { passesDanger: true as const }
+    return [{ reason, cause: changes.causes([suspect])[0], ...dangerExemption }]
   })
 }

@@ -32,7 +32,11 @@ export interface BucketGrant {
   suspects: [Suspect, ...Suspect[]]
 }
 
-/** Returns the bucket patterns that the grants' role annotations allow, per namespace and guarded resource. */
+/**
+ * Lists the buckets (label values) that the label-permission webhook lets a user write, per namespace and resource.
+ * They come from the annotations of the roles that are bound to the user by name. `suspects` are the fields to blame if
+ * this differs between the versions.
+ */
 export function listBucketGrants(
   grants: readonly Grant[],
   version: Version,
@@ -51,10 +55,10 @@ export function listBucketGrants(
     ]
     return names.resources.flatMap(resource => {
       const write = { user: nameOfHolder(holder), groups: [], resource, namespace, bucket: '', names }
-      const evaluated = evaluateBucketBinding(binding, write, index, () => annotation)
-      if (!evaluated) return []
-      const isUnknown = evaluated.result === 'unknown'
-      const patterns = isUnknown ? [UNKNOWN_BUCKETS] : allowedBucketPatterns(evaluated)
+      const bindingResult = evaluateBucketBinding(binding, write, index, () => annotation)
+      if (!bindingResult) return []
+      const isUnknown = bindingResult.result === 'unknown'
+      const patterns = isUnknown ? [UNKNOWN_BUCKETS] : allowedBucketPatterns(bindingResult)
       return patterns.length > 0 ? { holder, namespace, resource, patterns, isUnknown, suspects } : []
     })
   })
@@ -72,19 +76,20 @@ const patternsIn = (bucketGrants: readonly BucketGrant[], namespace: string, res
 ]
 
 /**
- * Returns the bucket patterns to which the webhook limits a single permission. Returns undefined if it does not limit
- * the permission, or if the limit can differ between a group's members or between resources.
+ * Returns the buckets (patterns for a label value) to which the label-permission webhook limits a single permission.
+ * Returns undefined if it does not limit the permission, or if the limit can differ between a group's members or
+ * between resources.
  */
 export function bucketsOfPermission(
-  single: GrantedRule,
+  permission: GrantedRule,
   { holder, namespace }: Grant,
   bucketGrants: readonly BucketGrant[],
   names: BucketNames,
 ) {
-  const { apiGroups: [group] = [], resources: [item] = [], verbs: [verb = ''] = [] } = single
+  const { apiGroups: [group] = [], resources: [grantedResource] = [], verbs: [verb = ''] = [] } = permission
   if (group !== names.group || !['*', ...WRITES].includes(verb) || !holder.startsWith('User ')) return undefined
   const patternLists = names.resources
-    .filter(resource => item === '*' || item === resource)
+    .filter(resource => grantedResource === '*' || grantedResource === resource)
     .map(resource => patternsIn(bucketGrants, namespace, resource))
   return new Set(patternLists.map(String)).size === 1 ? patternLists[0] : undefined
 }
@@ -106,7 +111,10 @@ export const findChangedBuckets = (writer: Writer, otherWriter: Writer, { group 
     writer.grants.flatMap(grant => findChangedBucketsOfGrant(grant, bucketGrant, writer, otherWriter, group)),
   )
 
-/** Finds the changed buckets for each write that both RBAC (`grant`) and the webhook (`bucketGrant`) allow. */
+/**
+ * Finds the buckets (label values) that a user can write in one version of a diff (`writer`), but not in the other
+ * (`otherWriter`). A write needs both RBAC (`grant`) and the label-permission webhook (`bucketGrant`) to allow it.
+ */
 function findChangedBucketsOfGrant(
   grant: Grant,
   bucketGrant: BucketGrant,
@@ -115,6 +123,7 @@ function findChangedBucketsOfGrant(
   group: string,
 ) {
   const { holder, resource, patterns, suspects } = bucketGrant
+  // Use the narrower scope; "" means all namespaces.
   const namespace = grant.namespace || bucketGrant.namespace
   if (!appliesInNamespace(bucketGrant, namespace)) return []
   const addedPatterns = findUncoveredPatterns(patterns, patternsIn(otherWriter.bucketGrants, namespace, resource))

@@ -12,6 +12,10 @@ export interface Budget {
 /** The cost per permission, in steps. Each comparison with a rule of the other version costs one more step. */
 export const STEPS = { breakDown: 40, list: 10 } as const
 
+/**
+ * Creates the work limit for one permission diff. `spend` returns false if too few steps are left, and records the
+ * first place that was skipped.
+ */
 export function createBudget(): Budget {
   let stepsLeft: number = INPUT_LIMITS.permissionDiffSteps
   let firstSkipped: Suspect | undefined

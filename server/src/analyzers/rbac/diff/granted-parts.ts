@@ -64,29 +64,36 @@ export interface SharedWork {
 
 const TOO_MANY = `permissions that are not compared, because the changed rules of the role grant more than ${formatCount(INPUT_LIMITS.listedPermissions)}`
 
-/** Returns the permissions of the holder's direct grants that `otherGrants`, from the other version, do not cover. */
-export function listGrantedParts(holder: Holder, otherGrants: readonly Grant[], shared: SharedWork): HeldPart[] {
-  const othersIn = indexGrantsByNamespace(otherGrants)
+/**
+ * Returns the permissions that a user or group (`holder`) is granted directly in one version of a diff, and that
+ * `otherGrants`, from the other version, do not cover. These are gains for the new version, and losses for the old.
+ */
+export function listGrantedParts(holder: Holder, otherGrants: readonly Grant[], sharedWork: SharedWork): HeldPart[] {
+  const otherGrantsIn = indexGrantsByNamespace(otherGrants)
   // Until kube-apiserver restarts, a replaced default role has only the rules in the files.
-  const writtenIn = indexGrantsByNamespace(otherGrants.filter(({ isRestored }) => !isRestored))
-  const comparedIn = memoize((_namespace: string) => new Set<string>())
+  const unrestoredGrantsIn = indexGrantsByNamespace(otherGrants.filter(({ isRestored }) => !isRestored))
+  const seenRuleKeysIn = memoize((_namespace: string) => new Set<string>())
   return holder.directGrants.flatMap(grant => {
-    const others = withSameUnknowns((grant.isRestored ? othersIn : writtenIn)(grant.namespace), grant)
-    const compared = comparedIn(grant.namespace)
-    let count = 0
-    const parts = listMissingRules(others, grant).flatMap((effective): Part[] => {
-      count += countPermissions(effective.rule)
-      if (count > INPUT_LIMITS.listedPermissions) return [{ effective, ...createUnknownPart(TOO_MANY, holder, others) }]
+    const baselineGrants = withSameUnknowns(
+      (grant.isRestored ? otherGrantsIn : unrestoredGrantsIn)(grant.namespace),
+      grant,
+    )
+    const seenRuleKeys = seenRuleKeysIn(grant.namespace)
+    let permissionCount = 0
+    const parts = listMissingRules(baselineGrants, grant).flatMap((effective): Part[] => {
+      permissionCount += countPermissions(effective.rule)
+      if (permissionCount > INPUT_LIMITS.listedPermissions)
+        return [{ effective, ...createUnknownPart(TOO_MANY, holder, baselineGrants) }]
       // A permission is only listed with the first rule that grants it, so a repeated rule adds nothing.
       const key = `${isTemplated(effective, grant)} ${keyOfRule(effective, grant)}`
-      if (compared.has(key)) return []
-      compared.add(key)
-      return partsOf(effective, grant, others, holder, shared)
+      if (seenRuleKeys.has(key)) return []
+      seenRuleKeys.add(key)
+      return partsOf(effective, grant, baselineGrants, holder, sharedWork)
     })
-    return [...parts, ...partsOfUnknownRole(grant, others, holder)].map(part => ({
+    return [...parts, ...partsOfUnknownRole(grant, baselineGrants, holder)].map(part => ({
       ...part,
       grant,
-      buckets: bucketsOfPermission(part.rule, grant, holder.bucketGrants, shared.names),
+      buckets: bucketsOfPermission(part.rule, grant, holder.bucketGrants, sharedWork.names),
     }))
   })
 }
@@ -126,34 +133,40 @@ const isTemplated = ({ from }: EffectiveRule, { given, bound }: Grant): boolean 
   [from ?? given.role, bound?.binding].some(source => source && canDifferFromText(source.object))
 
 /**
- * Returns the permissions of one rule that `others` do not cover, or [] if the budget is exhausted. The result is
- * cached across holders with the same inputs.
+ * Returns the permissions of one rule that `otherGrants`, from the other version of the diff, do not cover. Returns []
+ * if the work budget is exhausted. The result is cached across users and groups with the same inputs.
  */
 function partsOf(
   effective: EffectiveRule,
   grant: Grant,
-  others: readonly Grant[],
+  otherGrants: readonly Grant[],
   holder: Holder,
-  shared: SharedWork,
+  sharedWork: SharedWork,
 ): Part[] {
   const { namespace, condition = [] } = grant
-  const { budget, brokenDownRules, numberOf } = shared
-  const place = () => listGrantSuspects(grant, effective, holder.version)[0]
-  const rules = { other: listCoveringRules(others, effective, grant), leftOut: holder.leftOut(namespace) }
+  const { budget, brokenDownRules, numberOf } = sharedWork
+  const getBlamedField = () => listGrantSuspects(grant, effective, holder.version)[0]
+  const coveringRules = { other: listCoveringRules(otherGrants, effective, grant), leftOut: holder.leftOut(namespace) }
   const heldRules = rulesOfGrants(holder.grants)
-  if (!budget.spend(rules.other.length + rules.leftOut.length + heldRules.length, place)) return []
-  const key = JSON.stringify([
+  if (!budget.spend(coveringRules.other.length + coveringRules.leftOut.length + heldRules.length, getBlamedField))
+    return []
+  const cacheKey = JSON.stringify([
     [holder.version, numberOf(effective.rule), namespace, serializeHolderTraits(grant.holder, effective.rule)],
-    [rules.other.map(numberOf), rules.leftOut.map(roleRuleKey), heldRules.filter(canImpersonate).map(numberOf)],
+    [
+      coveringRules.other.map(numberOf),
+      coveringRules.leftOut.map(roleRuleKey),
+      heldRules.filter(canImpersonate).map(numberOf),
+    ],
   ])
-  const steps = countPermissions(effective.rule) * (STEPS.breakDown + rules.other.length + rules.leftOut.length)
-  if (!brokenDownRules.has(key) && budget.spend(steps, place))
-    brokenDownRules.set(key, joinIfMany(breakDown(effective.rule, rules, grant, holder), shared.names))
-  const permissions = brokenDownRules.get(key) ?? []
-  if (!budget.spend(permissions.length * STEPS.list, place)) return []
+  const steps =
+    countPermissions(effective.rule) * (STEPS.breakDown + coveringRules.other.length + coveringRules.leftOut.length)
+  if (!brokenDownRules.has(cacheKey) && budget.spend(steps, getBlamedField))
+    brokenDownRules.set(cacheKey, joinIfMany(breakDown(effective.rule, coveringRules, grant, holder), sharedWork.names))
+  const permissions = brokenDownRules.get(cacheKey) ?? []
+  if (!budget.spend(permissions.length * STEPS.list, getBlamedField)) return []
   // A gain is certain, but a lost permission may still be granted by a role outside the files.
-  const unknown = holder.version === 'before' ? others.flatMap(describeGrantGaps) : []
-  const dependsOn = [...new Set([isTemplated(effective, grant) ? FILLED_IN.on : [], condition, unknown].flat())]
+  const uncertainties = holder.version === 'before' ? otherGrants.flatMap(describeGrantGaps) : []
+  const dependsOn = [...new Set([isTemplated(effective, grant) ? FILLED_IN.on : [], condition, uncertainties].flat())]
   return permissions.map(permission => ({ ...permission, effective, dependsOn }))
 }
 
@@ -175,8 +188,9 @@ function listCoveringRules(others: readonly Grant[], effective: EffectiveRule, {
 }
 
 /**
- * Splits a rule into the single permissions that `rules` do not cover. A gained permission gets its danger, and a lost
- * permission gets the resource names that remain allowed.
+ * Splits a rule into single permissions, such as "get pods", except those that the other version also grants
+ * (`rules.other`) or that the diff omits (`rules.leftOut`). A gained permission gets its danger, and a lost permission
+ * gets the resource names that remain allowed.
  */
 function breakDown(
   policyRule: PolicyRule,
@@ -250,18 +264,18 @@ export function isPartGranted({ rule, grant }: HeldPart, grants: readonly Grant[
  * and aggregationRule that control aggregation.
  */
 export function listGrantSuspects(
-  { given, bound, condition }: Grant,
-  effective: EffectiveRule | undefined,
+  { given: grantedRole, bound: boundSubject, condition }: Grant,
+  effectiveRule: EffectiveRule | undefined,
   version: Version,
 ): Suspect[] {
-  const role = effective?.from ?? given.role
-  const labeledRole = condition === undefined ? effective?.from : role
+  const role = effectiveRule?.from ?? grantedRole.role
+  const labeledRole = condition === undefined ? effectiveRule?.from : role
   const places = [
-    bound && ([bound.binding, bound.subject.path] as const),
-    bound && ([bound.binding, bound.binding.model.roleRef.path] as const),
-    role && effective && ([role, effective.rule.path] as const),
+    boundSubject && ([boundSubject.binding, boundSubject.subject.path] as const),
+    boundSubject && ([boundSubject.binding, boundSubject.binding.model.roleRef.path] as const),
+    role && effectiveRule && ([role, effectiveRule.rule.path] as const),
     labeledRole && ([labeledRole, [...labeledRole.model.metadata.path, 'labels']] as const),
-    given.role && ([given.role, [...given.role.model.path, 'aggregationRule']] as const),
+    grantedRole.role && ([grantedRole.role, [...grantedRole.role.model.path, 'aggregationRule']] as const),
   ]
   return places.flatMap(place => (place ? { version, object: place[0].object, path: place[1] } : []))
 }

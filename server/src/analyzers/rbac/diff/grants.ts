@@ -32,34 +32,36 @@ export interface Grant {
 }
 
 /**
- * Returns all grants, keyed by holder. They come from the bindings in the files, the default bindings, and the roles
- * view, edit and admin, which count as holders themselves.
+ * Returns the roles that each holder has, keyed like "User alice", "Group dev" or "ClusterRole view". They come from
+ * the bindings in the files, the default bindings, and the roles view, edit and admin, which count as holders
+ * themselves.
  */
 export function groupGrantsByHolder(index: RbacIndex): ReadonlyMap<string, Grant[]> {
   const bound = index.bindings.flatMap(binding => {
     const { namespace, model } = binding
-    const given = index.roleOf(binding)
+    const grantedRole = index.roleOf(binding)
     const grants = listPossibleSubjects(binding).flatMap((subject): Grant[] => {
       const user = subject.kind === 'ServiceAccount' ? userOfAccountSubject(subject, model) : subject.name
       const holder = `${subject.kind === 'Group' ? 'Group' : 'User'} ${user}`
-      return user ? [{ holder, namespace, given, bound: { binding, subject } }] : []
+      return user ? [{ holder, namespace, given: grantedRole, bound: { binding, subject } }] : []
     })
     return distinctBy(grants, ({ holder, bound }) => `${holder} ${bound && serializeBindingUnknowns(bound)}`)
   })
-  const byDefault = [...index.defaults.values()].flatMap(({ model, subjects }) => {
+  const defaultGrants = [...index.defaults.values()].flatMap(({ model, subjects }) => {
     const namespace = namespaceOfRbacObject(model)
-    const given = () => index.resolve({ kind: model.kind, name: model.metadata.name }, namespace)
-    return subjects.map(holder => ({ holder, namespace, given: given(), bound: undefined }))
+    const grantedRole = () => index.resolve({ kind: model.kind, name: model.metadata.name }, namespace)
+    return subjects.map(holder => ({ holder, namespace, given: grantedRole(), bound: undefined }))
   })
   // Every cluster can have bindings for these roles.
-  const userFacing = USER_FACING_ROLES.map(({ name }) => ({
+  const userFacingGrants = USER_FACING_ROLES.map(({ name }) => ({
     holder: holderOfRole(name),
     namespace: '',
     given: index.resolve({ kind: 'ClusterRole', name }, ''),
     bound: undefined,
   }))
-  const restored = bound.flatMap(grant => restoredGrant(grant, index))
-  return groupBy([...bound, ...byDefault, ...userFacing, ...restored], ({ holder }) => holder)
+  // If the files replace a default role, kube-apiserver adds its default rules again on startup.
+  const restoredGrants = bound.flatMap(grant => restoredGrant(grant, index))
+  return groupBy([...bound, ...defaultGrants, ...userFacingGrants, ...restoredGrants], ({ holder }) => holder)
 }
 
 export const holderOfRole = (name: string): string => `ClusterRole ${name}`

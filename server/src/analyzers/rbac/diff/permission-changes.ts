@@ -61,13 +61,21 @@ interface Comparison extends SharedWork {
 
 const OVER_BUDGET = 'further permissions, because the changed roles have too many for their subjects'
 
+/**
+ * Compares RBAC before and after a change. Returns the permissions that each subject gains or loses, including through
+ * a workload's new service account, and the parts that could not be compared.
+ */
 export function* diffPermissions(compared: Compared): Task<DiffDraft> {
   const { changes } = compared
   const indexes = mapVersions(version => indexUnguardedRbac(compared[version].objects, compared[version].context))
-  const outside = groupOutsideGrants(indexes)
-  const grants = mapVersions(version => new Map([...groupGrantsByHolder(indexes[version]), ...outside[version]]))
+  const outsideAggregationGrants = groupOutsideGrants(indexes)
+  const grants = mapVersions(
+    version => new Map([...groupGrantsByHolder(indexes[version]), ...outsideAggregationGrants[version]]),
+  )
   const { newUses, renamedHolders } = findAccountChanges(compared, indexes, grants)
-  const renamedGrants = new Map([...grants.before].map(([name, held]) => [renamedHolders.get(name) ?? name, held]))
+  const renamedGrants = new Map(
+    [...grants.before].map(([name, holderGrants]) => [renamedHolders.get(name) ?? name, holderGrants]),
+  )
   const comparison: Comparison = {
     indexes,
     grants: { ...grants, before: renamedGrants },
@@ -82,38 +90,41 @@ export function* diffPermissions(compared: Compared): Task<DiffDraft> {
     ...(yield* changesOfHolders(comparison, compared)),
     ...(yield* flatMapTask(newUses, newUse => changesOfAccountUse(newUse, comparison))),
   ]
-  const skipped = comparison.budget.exhaustedAt()
+  const firstSkippedField = comparison.budget.exhaustedAt()
   return {
     permissions,
     notCompared: [
       ...findAccountGaps(newUses, indexes.after, grants.after, compared),
-      ...(skipped ? [{ reason: OVER_BUDGET, cause: changes.causes([skipped])[0] }] : []),
+      ...(firstSkippedField ? [{ reason: OVER_BUDGET, cause: changes.causes([firstSkippedField])[0] }] : []),
     ],
     notes: noteUnboundRoles(indexes, grants.after, changes),
   }
 }
 
 /**
- * Returns the gains and losses of every holder whose grants changed. Omits the permissions that the requests in
- * `compared.except` need, because these gains are intended.
+ * Returns the gains and losses of every holder (user, group or default role) whose grants changed. Omits the
+ * permissions that the requests in `compared.except` need, because these gains are intended.
  */
 function* changesOfHolders(comparison: Comparison, compared: Compared): Task<Entry[]> {
   const { indexes, grants } = comparison
   const holders = new Set([...grants.after.keys(), ...grants.before.keys()])
   const { objects, context } = compared.before
-  const except = compared.except.filter(request => 'verb' in request)
-  const needed = except.flatMap(request => findMissingPermissions(request, indexes.before, context))
-  const buckets = except.length > 0 ? findMissingBuckets(except, objects, indexes.before, context) : []
-  const changed = [...holders].filter(name => !isSameGrants(grants.before.get(name), grants.after.get(name)))
-  return yield* flatMapTask(changed, name => {
-    const wantedIn = (namespace: string) =>
-      needed
+  const intendedRequests = compared.except.filter(request => 'verb' in request)
+  const intendedPermissions = intendedRequests.flatMap(request =>
+    findMissingPermissions(request, indexes.before, context),
+  )
+  const intendedBuckets =
+    intendedRequests.length > 0 ? findMissingBuckets(intendedRequests, objects, indexes.before, context) : []
+  const changedHolders = [...holders].filter(name => !isSameGrants(grants.before.get(name), grants.after.get(name)))
+  return yield* flatMapTask(changedHolders, name => {
+    const intendedRulesIn = (namespace: string) =>
+      intendedPermissions
         .filter(request => `User ${request.user}` === name && request.namespace === namespace)
         .map(request => toPolicyRule(toSingleRule(request, request.name !== '')))
-    const wantedBuckets = buckets.filter(({ write }) => `User ${write.user}` === name)
+    const wantedBuckets = intendedBuckets.filter(({ write }) => `User ${write.user}` === name)
     const versions = mapVersions((version): Holder => {
-      const implied = changedInWeakerRole(name, version, comparison)
-      const leftOut = (namespace: string) => [...wantedIn(namespace), ...implied]
+      const inheritedChanges = changedInWeakerRole(name, version, comparison)
+      const leftOut = (namespace: string) => [...intendedRulesIn(namespace), ...inheritedChanges]
       return { ...holderIn(version, name, comparison), leftOut, wantedBuckets }
     })
     return gainsAndLosses(versions, comparison)
@@ -165,14 +176,16 @@ function diffAccountChange(
  */
 function listGainsOfAddedUse({ use, suspect }: NewAccountUse, comparison: Comparison): Entry[] {
   const { before, after } = mapVersions(version => holderIn(version, holderOfAccount(use), comparison))
-  const earlierIn = indexGrantsByNamespace(before.grants)
-  const dangerous = listGrantedParts({ ...after, directGrants: after.grants }, [], comparison).filter(
+  const earlierGrantsIn = indexGrantsByNamespace(before.grants)
+  const dangerousPermissions = listGrantedParts({ ...after, directGrants: after.grants }, [], comparison).filter(
     ({ danger }) => danger !== undefined && !danger.isForAllUsers,
   )
-  const steps = dangerous.length * (STEPS.breakDown + rulesOfGrants(before.grants).length)
+  const steps = dangerousPermissions.length * (STEPS.breakDown + rulesOfGrants(before.grants).length)
   if (!comparison.budget.spend(steps, () => suspect)) return []
-  const parts = dangerous.filter(part => hadDanger(part, earlierIn(part.grant.namespace), after))
-  return toEntries(parts, 'after', comparison.changes, [suspect])
+  const existingDangers = dangerousPermissions.filter(part =>
+    hadDanger(part, earlierGrantsIn(part.grant.namespace), after),
+  )
+  return toEntries(existingDangers, 'after', comparison.changes, [suspect])
 }
 
 /** Whether the earlier grants grant a dangerous part, or another permission with the same effect. */
@@ -183,6 +196,9 @@ function hadDanger(part: HeldPart, earlier: readonly Grant[], { index, grants }:
   return describeNewDanger(part.rule, { ...part.grant, ...rules, index }) === undefined
 }
 
+/**
+ * Collects the grants of a holder, such as "User alice", in one version. `grants` also includes those of its groups.
+ */
 function holderIn(version: Version, name: string, { indexes, grants, names }: Comparison): Holder {
   const index = indexes[version]
   const ownGrants = grants[version].get(name) ?? []
@@ -225,31 +241,34 @@ function isSameGrant(a: Grant, b: Grant): boolean {
   return hasSameObjects && hasSameRules && a.given.complete === b.given.complete
 }
 
-/** Converts parts to diff entries: finds the cause of each part, and merges parts with the same cause. */
+/**
+ * Converts gained or lost permissions (`parts`) to diff entries. Drops duplicates, finds the edit that caused each
+ * among the suspected fields, and merges permissions with the same cause and attributes into rules.
+ */
 function toEntries(
   parts: readonly HeldPart[],
   version: Version,
   changes: ObjectChanges,
   suspects: readonly Suspect[],
 ): Entry[] {
-  const seen = new Set<string>()
+  const seenKeys = new Set<string>()
   const attributedParts = parts.flatMap(part => {
     const key = JSON.stringify([part.grant.namespace, part.rule, part.dependsOn, part.buckets])
-    const [suspect, ...more] = seen.has(key)
+    const [suspect, ...otherSuspects] = seenKeys.has(key)
       ? []
       : [...suspects, ...(part.suspects ?? []), ...listGrantSuspects(part.grant, part.effective, version)]
-    seen.add(key)
-    return suspect ? { ...part, causes: changes.causes([suspect, ...more]) } : []
+    seenKeys.add(key)
+    return suspect ? { ...part, causes: changes.causes([suspect, ...otherSuspects]) } : []
   })
   return [...groupBy(attributedParts, ({ causes }) => causes[0]).values()]
-    .flatMap(same => [
-      ...groupBy(same, part =>
+    .flatMap(partGroup => [
+      ...groupBy(partGroup, part =>
         JSON.stringify([part.grant.namespace, part.danger, part.keptFor, part.dependsOn, part.buckets]),
       ).values(),
     ])
-    .flatMap(same => {
-      const [{ grant, causes, danger, keptFor = [], dependsOn, buckets }] = same as [(typeof same)[number]]
-      return joinGrantedRules(same.map(({ rule }) => rule)).map(rule => ({
+    .flatMap(partGroup => {
+      const [{ grant, causes, danger, keptFor = [], dependsOn, buckets }] = partGroup as [(typeof partGroup)[number]]
+      return joinGrantedRules(partGroup.map(({ rule }) => rule)).map(rule => ({
         change: version === 'after' ? 'gained' : 'lost',
         subject: subjectOfHolder(grant.holder),
         namespace: grant.namespace,

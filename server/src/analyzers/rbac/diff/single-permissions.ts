@@ -23,16 +23,19 @@ import { createNameLimiter } from '../lint/strong-targets.ts'
 import { type PolicyRule, toPolicyRule } from '../model.ts'
 import type { RbacIndex } from '../rbac-index.ts'
 
-/** Returns the single permissions that `rule` grants in a namespace ("" for all) and that `others` do not cover. */
+/**
+ * Splits `rule` into single permissions, such as "get pods", and returns those that take effect in the namespace (""
+ * for all) and that `otherRules` do not cover.
+ */
 export const findUncoveredPermissions = (
   rule: PolicyRule,
   namespace: string,
-  others: readonly PolicyRule[],
+  otherRules: readonly PolicyRule[],
 ): GrantedRule[] =>
   breakDownRule(withoutRepeatedEntries(rule), normalizeRequest({ verb: '', user: '', resource: '*' }))
     .filter(permission => {
       const request = rule.resourceNames.length > 0 ? permission : { ...permission, name: EVERY_NAME }
-      return !others.some(otherRule => roleRuleAllows(otherRule, request) === true)
+      return !otherRules.some(otherRule => roleRuleAllows(otherRule, request) === true)
     })
     .map(permission => toSingleRule(permission, rule.resourceNames.length > 0))
     .filter(grantedRule => canMatchRequest(toPolicyRule(grantedRule), namespace))
@@ -57,45 +60,50 @@ export function toSingleRule(request: RequestAttributes, isNamed: boolean): Gran
  * resources such as nodes, and a rule with several API groups yields group and resource pairs that do not exist.
  */
 function canMatchRequest(rule: PolicyRule, namespace: string): boolean {
-  const [[group = ''], [item], [verb = '']] = [rule.apiGroups, rule.resources, rule.verbs]
-  if (item === undefined) return namespace === ''
-  const isElsewhere =
+  const [[group = ''], [resource], [verb = '']] = [rule.apiGroups, rule.resources, rule.verbs]
+  // Without a resource, the permission is for a URL, which needs a cluster-wide binding (namespace "").
+  if (resource === undefined) return namespace === ''
+  const isInWrongGroup =
     isBuiltInGroup(group) &&
-    resourcesNamed(withoutSubresource(item)).length > 0 &&
-    !findResourceInGroup(group, withoutSubresource(item))
-  if (isElsewhere && !findVirtualResource(group, item)) return false
-  if (namespace === '' || !isClusterScopedItem(rule, item)) return true
-  const verbs = findNamespacedVerbs(verb === '*' ? { ...rule, verbs: ['bind'] } : rule, item)
-  return verbs !== undefined && (verb === '*' || verbs.has(verb))
+    resourcesNamed(withoutSubresource(resource)).length > 0 &&
+    !findResourceInGroup(group, withoutSubresource(resource))
+  if (isInWrongGroup && !findVirtualResource(group, resource)) return false
+  if (namespace === '' || !isClusterScopedItem(rule, resource)) return true
+  // A few verbs on cluster-scoped resources are checked in a namespace, such as "bind" on clusterroles.
+  const namespacedVerbs = findNamespacedVerbs(verb === '*' ? { ...rule, verbs: ['bind'] } : rule, resource)
+  return namespacedVerbs !== undefined && (verb === '*' || namespacedVerbs.has(verb))
 }
 
 /**
- * Returns the danger of a single permission that matches, or may match, the escalation table, or whose holder is
- * anonymous. `holder` has the form "User alice", and `held` returns all its rules.
+ * Describes why a single permission is dangerous: it allows or may allow a privilege escalation, or its holder is
+ * anonymous. `holder` has the form "User alice".
  */
 export function describeDanger(
-  single: GrantedRule,
+  permission: GrantedRule,
   namespace: string,
-  held: () => readonly PolicyRule[],
+  listHeldRules: () => readonly PolicyRule[],
   index: RbacIndex,
   holder = '',
 ): Danger | undefined {
-  const rule = toPolicyRule(single)
-  const [escalation] = listRuleEscalations(rule, namespace, held, index)
+  const rule = toPolicyRule(permission)
+  const [escalation] = listRuleEscalations(rule, namespace, listHeldRules, index)
   if (escalation) return { text: escalation.what }
   const mayEscalate = findPossibleEscalations(rule, namespace).length > 0 || bindsUnknownRole(rule, namespace, index)
   return describeDangerOfHolder(holder) ?? (mayEscalate ? UNKNOWN_DANGER : undefined)
 }
 
-/** The escalations that a rule grants in a namespace, the strongest first. `held`: all rules of its holder. */
+/**
+ * Lists the privilege escalations that a rule grants in a namespace, the strongest first. Some only work together with
+ * the subject's other rules, which `listHeldRules` returns.
+ */
 export function listRuleEscalations(
   rule: PolicyRule,
   namespace: string,
-  held: () => readonly PolicyRule[],
+  listHeldRules: () => readonly PolicyRule[],
   index: RbacIndex,
 ): Escalation[] {
-  const needsOthers = matchEscalationTable(rule).some(({ escalation }) => escalation.needs)
-  return findEscalations([rule, ...(needsOthers ? held() : [])], createNameLimiter(index))
+  const needsOtherPermissions = matchEscalationTable(rule).some(({ escalation }) => escalation.needs)
+  return findEscalations([rule, ...(needsOtherPermissions ? listHeldRules() : [])], createNameLimiter(index))
     .filter(permission => permission.rule === rule && canGrantEscalation(namespace, permission.escalation))
     .map(({ escalation }) => escalation)
 }

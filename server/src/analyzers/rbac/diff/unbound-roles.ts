@@ -15,21 +15,21 @@ export function noteUnboundRoles(
   grants: ReadonlyMap<string, Grant[]>,
   changes: ObjectChanges,
 ): string[] {
-  const changed = after.roles.filter(
+  const changedRoles = after.roles.filter(
     role =>
       role.model.rules.length > 0 &&
       changes.isChanged('after', role.object) &&
       effectOf(role) !== effectOf(before.role(role.namespace, role.model.metadata.name)),
   )
-  if (changed.length === 0) return []
-  const granted = new Set([...grants.values()].flat().map(({ given }) => given.rules))
-  const aggregated = new Set([...granted].flat().map(({ from }) => from))
-  const titles = changed
+  if (changedRoles.length === 0) return []
+  const grantedRuleLists = new Set([...grants.values()].flat().map(({ given }) => given.rules))
+  const aggregatedRoles = new Set([...grantedRuleLists].flat().map(({ from }) => from))
+  const titles = changedRoles
     .filter(
       role =>
         after.bindingsOf(role).length === 0 &&
-        !granted.has(after.rulesOf(role)) &&
-        !aggregated.has(role) &&
+        !grantedRuleLists.has(after.rulesOf(role)) &&
+        !aggregatedRoles.has(role) &&
         !findAggregationTarget(role.model),
     )
     .map(({ title }) => title)

@@ -35,11 +35,15 @@ export const DEFAULT_ROLES: readonly ValueSuggestion[] = [
   ['cluster-admin', 'Full access to everything. In a RoleBinding, only in its namespace.'],
 ].map(([value = '', words = '']) => ({ value, detail: 'default role of Kubernetes', documentation: () => words }))
 
+/**
+ * Suggests values for a field of `roleRef`. While its kind is unset, a RoleBinding gets the names of both the Roles in
+ * its namespace and the ClusterRoles (namespace "").
+ */
 function roleRefValues(key: unknown, { binding, index }: EditedBinding): ValueSuggestion[] {
   if (key === 'apiGroup') return [{ value: RBAC_GROUP }]
   if (key !== 'name') return []
-  const isOfCluster = binding.kind === 'ClusterRoleBinding'
-  const kind = isOfCluster ? 'ClusterRole' : binding.roleRef.kind
+  const isClusterBinding = binding.kind === 'ClusterRoleBinding'
+  const kind = isClusterBinding ? 'ClusterRole' : binding.roleRef.kind
   const namespace = namespaceOfRbacObject(binding)
   const isSuggested = (role: { namespace: string }) =>
     role.namespace === '' ? kind !== 'Role' : kind !== 'ClusterRole' && role.namespace === namespace
@@ -75,9 +79,9 @@ function suggestUsersOrGroups({ kind }: Subject, { index }: EditedBinding): Valu
  */
 function suggestServiceAccounts(
   subject: Subject,
-  { binding, index, isWhole, context }: EditedBinding,
+  { binding, index, isWhole: isFinishedValue, context }: EditedBinding,
 ): ValueSuggestion[] {
-  const hasNamespace = isWhole(subject.namespace)
+  const hasNamespace = isFinishedValue(subject.namespace)
   const matchesNamespace = (namespace: string) => !hasNamespace || namespace === subject.namespace
   const definedAccounts = index.serviceAccounts
     .filter(({ namespace }) => matchesNamespace(namespace))

@@ -25,13 +25,13 @@ import { TEMPLATES } from './templates.ts'
 /** The answer at the end of a line: "allowed · Role shop/reader rule 1", "denied", "denied by the webhook". */
 function answer(explanation: ExplanationDraft): string {
   if (explanation.kind !== 'rbac') return explanation.reason().text
-  const { allowed, by, bucketPermission, dependsOn } = explanation.outcome
+  const { allowed, by: allowingRule, bucketPermission, dependsOn } = explanation.outcome
   if (allowed === 'depends') return `depends on ${formatShortList(dependsOn, unquoted)}`
   if (bucketPermission?.rbac && bucketPermission.webhook !== 'not-called') {
-    const via = bucketPermission.by.includes(' ') ? ` · ${bucketPermission.by}` : ''
-    return allowed ? `allowed${via}` : 'denied by the webhook'
+    const grantSuffix = bucketPermission.by.includes(' ') ? ` · ${bucketPermission.by}` : ''
+    return allowed ? `allowed${grantSuffix}` : 'denied by the webhook'
   }
-  if (allowed) return by === undefined ? 'allowed' : `allowed · ${ruleOf(by)}`
+  if (allowed) return allowingRule === undefined ? 'allowed' : `allowed · ${ruleOf(allowingRule)}`
   return 'denied'
 }
 
@@ -56,7 +56,7 @@ const rulesOf = ({ rules }: AnyRole): Outline[] =>
 
 function subjectOutline(binding: AnyBinding): Outline[] {
   const { roleRef, subjects } = binding
-  const role = roleRef.given
+  const roleEntries = roleRef.given
     ? [
         {
           name: `grants ${quoteIfNeeded(roleRef.kind)} ${quoteIfNeeded(roleRef.name)}`,
@@ -65,12 +65,12 @@ function subjectOutline(binding: AnyBinding): Outline[] {
         },
       ]
     : []
-  const bound = subjects.map(subject => ({
+  const subjectEntries = subjects.map(subject => ({
     name: `to ${formatSubject(subject, namespaceOfRbacObject(binding))}`,
     path: subject.path,
     key: 'name',
   }))
-  return [...role, ...bound].map(({ name, path, key }) => ({
+  return [...roleEntries, ...subjectEntries].map(({ name, path, key }) => ({
     name,
     at: atEntry(path),
     selection: atKey([...path, key]),
@@ -88,24 +88,29 @@ const SNIPPETS: Readonly<Record<string, string>> = {
 
 /** Suggests values for a string in a role, a binding, a service account or a guarded object. */
 const values: Editing['values'] = (object, cursor, context) => {
-  const { path, mark } = cursor
-  const [field, step, key] = path.slice(object.path.length)
+  const { path, mark: cursorMarker } = cursor
+  const [field, keyOrIndex, key] = path.slice(object.path.length)
   const index = indexOtherRbacObjects(object, context)
-  const isWhole = (text: string) => text !== '' && !text.includes(mark) && !hasPlaceholder(text)
+  const isFinishedValue = (text: string) => text !== '' && !text.includes(cursorMarker) && !hasPlaceholder(text)
   if (field === 'metadata') {
-    if (step === 'namespace') return suggestRbacNamespaces([], index, context, isWhole)
+    if (keyOrIndex === 'namespace') return suggestRbacNamespaces([], index, context, isFinishedValue)
     return suggestRbacMetadataValues(object, cursor, context)
   }
   const model = readUnguardedRbac(object, context)
   if (!model) return []
   if (isRoleModel(model)) {
-    const rule = field === 'rules' ? model.rules[Number(step)] : undefined
-    const asked: EditedRule | undefined = rule && { rule, role: model, index, isWhole, context }
-    if (!asked) return suggestRbacMetadataValues(object, cursor, context)
-    return suggestRoleRuleValues(String(key), asked)
+    const rule = field === 'rules' ? model.rules[Number(keyOrIndex)] : undefined
+    const editedRule: EditedRule | undefined = rule && { rule, role: model, index, isWhole: isFinishedValue, context }
+    if (!editedRule) return suggestRbacMetadataValues(object, cursor, context)
+    return suggestRoleRuleValues(String(key), editedRule)
   }
   if (!isBindingModel(model)) return []
-  return suggestBindingValues(path.slice(object.path.length), { binding: model, index, isWhole, context })
+  return suggestBindingValues(path.slice(object.path.length), {
+    binding: model,
+    index,
+    isWhole: isFinishedValue,
+    context,
+  })
 }
 
 /** The editor features for roles, bindings and service accounts. */

@@ -26,33 +26,37 @@ export function listRbacExampleRequests(object: KubernetesObject, context: Check
   const model = readUnguardedRbac(object, context)
   if (!model) return []
   const index = getDeployedRbacIndex(object, context)
-  const placed = toLocatedObject(object, model)
+  const locatedObject = toLocatedObject(object, model)
   if (isRoleModel(model)) {
-    const role = { ...placed, model }
+    const role = { ...locatedObject, model }
     const [binding] = index.bindingsOf(role)
-    const who = binding ? findFirstSender(binding.model) : undefined
+    const sender = binding ? findFirstSender(binding.model) : undefined
     const rules = index.rulesOf(role).map(({ rule }) => rule)
-    const names = resolveBucketNames(context.bucketPermission)
-    const entries = readBucketAnnotation(object, names.annotation)?.entries ?? []
-    const guardedWrites = rules.flatMap(rule => narrowToGuardedWrite(rule, entries, names) ?? [])
-    const otherRules = rules.filter(rule => narrowToGuardedWrite(rule, entries, names) === undefined)
+    const bucketNames = resolveBucketNames(context.bucketPermission)
+    const bucketEntries = readBucketAnnotation(object, bucketNames.annotation)?.entries ?? []
+    // Writes that the label-permission webhook also checks come first.
+    const guardedWrites = rules.flatMap(rule => narrowToGuardedWrite(rule, bucketEntries, bucketNames) ?? [])
+    const otherRules = rules.filter(rule => narrowToGuardedWrite(rule, bucketEntries, bucketNames) === undefined)
     // An unbound role is still being written, so its examples keep the order of its rules.
-    const asked = binding
+    const exampleRules = binding
       ? [...guardedWrites, ...otherRules]
-      : rules.map(rule => narrowToGuardedWrite(rule, entries, names) ?? rule)
-    return requestsFor(asked, who, binding?.namespace || placed.namespace).map(request =>
-      withBucket(request, entries, names),
+      : rules.map(rule => narrowToGuardedWrite(rule, bucketEntries, bucketNames) ?? rule)
+    return requestsFor(exampleRules, sender, binding?.namespace || locatedObject.namespace).map(request =>
+      withBucket(request, bucketEntries, bucketNames),
     )
   }
   if (!isBindingModel(model)) return []
-  const rules = index.grantedRules({ ...placed, model }).map(({ rule }) => rule)
-  return requestsFor(rules, findFirstSender(model), placed.namespace)
+  const rules = index.grantedRules({ ...locatedObject, model }).map(({ rule }) => rule)
+  return requestsFor(rules, findFirstSender(model), locatedObject.namespace)
 }
 
 const requestsFor = (rules: readonly PolicyRule[], who: Sender | undefined, namespace: string): ApiRequest[] =>
   rules.slice(0, DISPLAY_LIMITS.items).flatMap(rule => requestFor(rule, who ?? defaultUser(), namespace) ?? [])
 
-/** Narrows a rule to the writes that the annotation has a bucket for; undefined if it grants none of them. */
+/**
+ * Narrows a rule to the writes for which the role's label-permission annotation (`entries`) lists a bucket, meaning an
+ * allowed label value. Returns undefined if the rule grants no such write.
+ */
 function narrowToGuardedWrite(
   rule: PolicyRule,
   entries: readonly BucketEntry[],
@@ -60,10 +64,10 @@ function narrowToGuardedWrite(
 ): PolicyRule | undefined {
   const verbs = rule.verbs.includes('*') ? ['create'] : rule.verbs.filter(verb => WRITES_WITH_BUCKET.includes(verb))
   const keys = entries.filter(({ values }) => values.length > 0).map(({ key }) => key)
-  const withBuckets = resourcesMatchingKeys(keys, names)
+  const resourcesWithBuckets = resourcesMatchingKeys(keys, names)
   const resources = rule.resources.includes('*')
-    ? withBuckets
-    : rule.resources.filter(resource => withBuckets.includes(resource))
+    ? resourcesWithBuckets
+    : rule.resources.filter(resource => resourcesWithBuckets.includes(resource))
   if (!ruleHasGuardedGroup(rule, names) || verbs.length === 0 || resources.length === 0) return undefined
   return { ...rule, apiGroups: [names.group], resources, verbs }
 }
@@ -85,11 +89,11 @@ function withBucket(request: ApiRequest, entries: readonly BucketEntry[], names:
 const NAMELESS_VERBS: readonly string[] = ['list', 'watch', 'create', 'deletecollection']
 
 /** Builds an example request that the rule matches; undefined if the rule has no concrete verb, resource or name. */
-function requestFor(rule: PolicyRule, who: Sender, namespace: string): ApiRequest | undefined {
+function requestFor(rule: PolicyRule, sender: Sender, namespace: string): ApiRequest | undefined {
   const verb = chooseVerb(rule)
   if (verb === undefined) return undefined
   const path = chooseUrl(rule)
-  if (path !== undefined) return { ...who, verb, path }
+  if (path !== undefined) return { ...sender, verb, path }
   const requestTarget = chooseResource(rule)
   const [resourceName] = rule.resourceNames
   if (!requestTarget || hasPlaceholder(resourceName ?? '')) return undefined
@@ -98,7 +102,7 @@ function requestFor(rule: PolicyRule, who: Sender, namespace: string): ApiReques
   const isNameless = NAMELESS_VERBS.includes(verb) && subresource === undefined
   const name = resourceName ?? (isNameless ? undefined : 'example')
   return {
-    ...who,
+    ...sender,
     verb,
     apiGroup: requestTarget.group,
     resource,

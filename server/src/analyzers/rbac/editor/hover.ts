@@ -35,58 +35,68 @@ const WHOLE: ReadonlySet<string> = new Set(['apiVersion', 'kind', 'metadata', 'm
 
 /** The hover for a place, in addition to the description of its field. */
 export function rbacHover(object: KubernetesObject, spot: Omit<Spot, 'span'>, context: CheckContext): HoverText {
-  const bucket = bucketNameHover(object, spot, context) ?? annotationKeyHover(object, spot)
-  if (bucket !== undefined) return bucket
+  const metadataHover = bucketNameHover(object, spot, context) ?? annotationKeyHover(object, spot)
+  if (metadataHover !== undefined) return metadataHover
   const model = readUnguardedRbac(object, context)
   if (!model) return undefined
   const relativePath = spot.path.slice(object.path.length)
-  const isWhole = WHOLE.has(relativePath.join('.'))
-  const placed = toLocatedObject(object, model)
+  const isOnObjectHeader = WHOLE.has(relativePath.join('.'))
+  const locatedObject = toLocatedObject(object, model)
   if (isRoleModel(model)) {
-    if (isWhole)
+    if (isOnObjectHeader)
       return roleHover(
-        indexed({ ...placed, model }, getDeployedRbacIndex(object, context)),
+        indexed({ ...locatedObject, model }, getDeployedRbacIndex(object, context)),
         getDeployedRbacIndex(object, context),
       )
     return relativePath[0] === 'rules' ? inRule(model, relativePath.slice(1), spot, context) : undefined
   }
-  if (isBindingModel(model)) return inBinding({ ...placed, model }, isWhole, relativePath, object, context)
-  if (!isWhole) return undefined
-  const user = `system:serviceaccount:${placed.namespace}:${model.metadata.name}`
-  return serviceAccountHover(placed.title, user, getDeployedRbacIndex(object, context), context.deployed !== undefined)
+  if (isBindingModel(model))
+    return inBinding({ ...locatedObject, model }, isOnObjectHeader, relativePath, object, context)
+  if (!isOnObjectHeader) return undefined
+  const user = `system:serviceaccount:${locatedObject.namespace}:${model.metadata.name}`
+  return serviceAccountHover(
+    locatedObject.title,
+    user,
+    getDeployedRbacIndex(object, context),
+    context.deployed !== undefined,
+  )
 }
 
 /** Returns the index's instance of the role, which the index's functions expect. */
 const indexed = (role: LocatedObject<AnyRole>, index: RbacIndex): LocatedObject<AnyRole> =>
   index.role(role.namespace, role.model.metadata.name) ?? role
 
+/** Returns the hover for a path below a role's `rules`, such as [0, 'verbs', 1]. */
 function inRule(
   role: AnyRole,
-  [number, list, item]: Path,
+  [ruleIndex, listKey, itemIndex]: Path,
   { part }: Omit<Spot, 'span'>,
   { version }: CheckContext,
 ): HoverText {
-  const rule = role.rules[Number(number)]
-  if (!rule || number === undefined) return undefined
-  if (list === undefined) return roleRuleHover(rule)
-  if (item === undefined || part === 'key') return undefined
-  return ruleValueHover(String(list), Number(item), rule, role, version)
+  const rule = role.rules[Number(ruleIndex)]
+  if (!rule || ruleIndex === undefined) return undefined
+  if (listKey === undefined) return roleRuleHover(rule)
+  if (itemIndex === undefined || part === 'key') return undefined
+  return ruleValueHover(String(listKey), Number(itemIndex), rule, role, version)
 }
 
+/** Returns the hover for a binding's header (apiVersion, kind or name), its roleRef, or one of its subjects. */
 function inBinding(
   binding: IndexedBinding,
-  isWhole: boolean,
-  [field, part]: Path,
+  isOnObjectHeader: boolean,
+  [field, keyOrIndex]: Path,
   object: KubernetesObject,
   context: CheckContext,
 ): HoverText {
   const index = getDeployedRbacIndex(object, context)
   const grantedRole = index.roleOf(binding)
   // If a document is checked alone, the contents of other files are unknown.
-  const given = context.deployed || grantedRole.isDefault ? grantedRole : undefined
-  if (isWhole) return bindingHover(binding, index, given)
-  if (field === 'roleRef' && (part === undefined || part === 'name')) return given && roleRefHover(given, index)
-  const subject = field === 'subjects' && part !== undefined ? binding.model.subjects[Number(part)] : undefined
+  const knownRole = context.deployed || grantedRole.isDefault ? grantedRole : undefined
+  if (isOnObjectHeader) return bindingHover(binding, index, knownRole)
+  if (field === 'roleRef' && (keyOrIndex === undefined || keyOrIndex === 'name'))
+    return knownRole && roleRefHover(knownRole, index)
+  const subject =
+    field === 'subjects' && keyOrIndex !== undefined ? binding.model.subjects[Number(keyOrIndex)] : undefined
   return subject && subjectHover(subject, binding, index, context.deployed !== undefined)
 }
 

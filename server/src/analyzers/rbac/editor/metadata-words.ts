@@ -31,19 +31,23 @@ const isWhole = (text: string, mark: string): boolean => !text.includes(mark) &&
 /** Returns the label or annotation keys to suggest at `path`, which is the path of a key or of its value. */
 function suggestKeysAt(object: KubernetesObject, path: Path, context: CheckContext): KeySuggestion[] {
   const relativePath = path.slice(object.path.length)
-  const [first, second] = relativePath
-  const list = relativePath.length === 3 && first === 'metadata' ? second : undefined
-  if (isGuardedObject(object, context.bucketPermission)) return list === 'labels' ? bucketLabel(object, context) : []
+  const [topLevelKey, nestedKey] = relativePath
+  const metadataField = relativePath.length === 3 && topLevelKey === 'metadata' ? nestedKey : undefined
+  if (isGuardedObject(object, context.bucketPermission))
+    return metadataField === 'labels' ? bucketLabel(object, context) : []
   const model = readUnguardedRbac(object, context)
   if (!model) return []
   const { kind } = model
-  if (list === 'labels') return kind === 'ClusterRole' ? aggregationLabels(getDeployedRbacIndex(object, context)) : []
-  if (list === 'annotations') {
-    const others = annotationSuggestions(kind).filter(({ key }) => key !== AUTOUPDATE.key)
-    if (kind === 'ServiceAccount') return others
-    return isRoleModel(model) ? [AUTOUPDATE, permission(context), ...others] : [AUTOUPDATE, ...others]
+  if (metadataField === 'labels')
+    return kind === 'ClusterRole' ? aggregationLabels(getDeployedRbacIndex(object, context)) : []
+  if (metadataField === 'annotations') {
+    const otherAnnotations = annotationSuggestions(kind).filter(({ key }) => key !== AUTOUPDATE.key)
+    if (kind === 'ServiceAccount') return otherAnnotations
+    return isRoleModel(model)
+      ? [AUTOUPDATE, permission(context), ...otherAnnotations]
+      : [AUTOUPDATE, ...otherAnnotations]
   }
-  const isSelector = first === 'aggregationRule' && relativePath.at(-2) === 'matchLabels'
+  const isSelector = topLevelKey === 'aggregationRule' && relativePath.at(-2) === 'matchLabels'
   return isSelector ? selectedLabels(getDeployedRbacIndex(object, context)) : []
 }
 
@@ -102,6 +106,7 @@ function merged(labels: readonly { key: string; value: string; detail: string }[
   })
 }
 
+/** Suggests the label by which the label-permission webhook restricts writes, with its known values (buckets). */
 function bucketLabel(object: KubernetesObject, context: CheckContext): KeySuggestion[] {
   const names = resolveBucketNames(context.bucketPermission)
   return [

@@ -3,20 +3,22 @@ import type { CheckContext } from '../../context.ts'
 import type { ValueSuggestion } from '../../editing.ts'
 import type { RbacIndex } from '../rbac-index.ts'
 
-/** `first`, then the namespaces that the files mention, then those that every cluster has. */
+/** Suggests `preferredNamespaces`, then the namespaces that the files mention, then those that every cluster has. */
 export function suggestRbacNamespaces(
-  first: readonly string[],
+  preferredNamespaces: readonly string[],
   { roles, bindings, serviceAccounts }: RbacIndex,
   { deployed }: CheckContext,
-  isWhole: (text: string) => boolean,
+  isFinishedValue: (text: string) => boolean,
 ): ValueSuggestion[] {
   const cluster = deployed?.().cluster
-  const written = [...(cluster?.namespaces.keys() ?? [])]
-  const used = [...roles, ...bindings, ...serviceAccounts].map(({ namespace }) => namespace)
-  const working = (cluster?.workloads ?? []).map(({ namespace }) => namespace)
+  const definedNamespaces = [...(cluster?.namespaces.keys() ?? [])]
+  const rbacNamespaces = [...roles, ...bindings, ...serviceAccounts].map(({ namespace }) => namespace)
+  const workloadNamespaces = (cluster?.workloads ?? []).map(({ namespace }) => namespace)
   // "default" is also the namespace of objects that do not set one.
-  const mentionedNamespaces = [...written, ...used, ...working].filter(name => name !== 'default')
-  return [...first, ...mentionedNamespaces, 'default', 'kube-system']
-    .filter(name => isWhole(name) && !hasPlaceholder(name))
+  const mentionedNamespaces = [...definedNamespaces, ...rbacNamespaces, ...workloadNamespaces].filter(
+    name => name !== 'default',
+  )
+  return [...preferredNamespaces, ...mentionedNamespaces, 'default', 'kube-system']
+    .filter(name => isFinishedValue(name) && !hasPlaceholder(name))
     .map(value => ({ value }))
 }

@@ -19,23 +19,23 @@ import type { EditedRule } from './edited-rule.ts'
  * Suggests values for a rule's `resources`, in this order: the resources of its API groups with their subresources,
  * known custom resources, virtual resources that only authorizers use, and wildcards.
  */
-export function suggestRoleResources(asked: EditedRule): ValueSuggestion[] {
-  const { rule, role, isWhole, context } = asked
+export function suggestRoleResources(editedRule: EditedRule): ValueSuggestion[] {
+  const { rule, role, isWhole: isFinishedValue, context } = editedRule
   const { version } = context
-  const given = rule.apiGroups.filter(group => isWhole(group) || group === '')
-  const groups = given.length === 0 || given.includes('*') ? groupsServedAt(version) : given
-  const served = groups
+  const ruleGroups = rule.apiGroups.filter(group => isFinishedValue(group) || group === '')
+  const groups = ruleGroups.length === 0 || ruleGroups.includes('*') ? groupsServedAt(version) : ruleGroups
+  const servedResources = groups
     .flatMap(group => resourcesServedAt(version, group))
     .filter(({ namespaced }) => namespaced || role.kind === 'ClusterRole')
-  const words: SuggestedValue[] = [
-    ...resourceSuggestions(served, ROLE_FORM, version),
-    ...groups.flatMap(group => [...guardedIn(group, asked), ...grantedIn(group, asked)]),
+  const suggestions: SuggestedValue[] = [
+    ...resourceSuggestions(servedResources, ROLE_FORM, version),
+    ...groups.flatMap(group => [...guardedIn(group, editedRule), ...grantedIn(group, editedRule)]),
     ...groups.flatMap(group => virtualIn(group, role, version)),
-    ...resourcePatternSuggestions(served, version),
+    ...resourcePatternSuggestions(servedResources, version),
   ]
-  return words.map(word => ({
-    ...word,
-    documentation: () => resourceHover(word.value, rule.apiGroups, ROLE_FORM, version),
+  return suggestions.map(suggestion => ({
+    ...suggestion,
+    documentation: () => resourceHover(suggestion.value, rule.apiGroups, ROLE_FORM, version),
   }))
 }
 

@@ -20,19 +20,19 @@ import { suggestRoleResources } from './resource-values.ts'
 import { formatSpecialVerb, listSupportedVerbs, requestKindOfRoleRule } from './verbs-for.ts'
 
 /** Suggests values for an item in one of a rule's lists. */
-export function suggestRoleRuleValues(list: string, asked: EditedRule): ValueSuggestion[] {
-  const { rule, isWhole, context } = asked
+export function suggestRoleRuleValues(list: string, editedRule: EditedRule): ValueSuggestion[] {
+  const { rule, isWhole: isFinishedValue, context } = editedRule
   switch (list) {
     case 'verbs':
-      return listSupportedVerbs(rule, isWhole, context.version).map(verb =>
+      return listSupportedVerbs(rule, isFinishedValue, context.version).map(verb =>
         verbSuggestion(verb, requestKindOfRoleRule(rule), formatSpecialVerb(verb)),
       )
     case 'apiGroups':
-      return groupValues(asked)
+      return groupValues(editedRule)
     case 'resources':
-      return suggestRoleResources(asked)
+      return suggestRoleResources(editedRule)
     case 'resourceNames':
-      return resourceNameValues(asked)
+      return resourceNameValues(editedRule)
     case 'nonResourceURLs':
       return urlSuggestions(['/metrics', '/healthz', '/healthz/*'], context.version)
     default:
@@ -44,16 +44,22 @@ export function suggestRoleRuleValues(list: string, asked: EditedRule): ValueSug
  * Suggests API groups, in this order: groups that contain the rule's resources, the core group, groups used in this
  * role and in other roles, groups that the version serves, "*", and known third-party groups.
  */
-function groupValues({ rule, role, index, isWhole, context }: EditedRule): ValueSuggestion[] {
+function groupValues({ rule, role, index, isWhole: isFinishedValue, context }: EditedRule): ValueSuggestion[] {
   const { version } = context
-  const haveIt = resourcesByGroup(rule.resources.filter(isWhole), context)
-  const roleGroups = role.rules.flatMap(({ apiGroups }) => apiGroups.filter(isWhole))
-  const elsewhere = index.roles.flatMap(({ model }) => model.rules.flatMap(({ apiGroups }) => apiGroups))
-  const custom = elsewhere.filter(group => isWhole(group) && group !== '*')
-  const others = knownGroups.filter(group => !isBuiltInGroup(group))
-  return [...haveIt.keys(), '', ...roleGroups, ...custom, ...groupsServedAt(version), '*', ...others].map(group =>
-    apiGroupSuggestion(group, version, ROLE_FORM, haveIt.get(group)),
-  )
+  const ruleResourcesByGroup = resourcesByGroup(rule.resources.filter(isFinishedValue), context)
+  const roleGroups = role.rules.flatMap(({ apiGroups }) => apiGroups.filter(isFinishedValue))
+  const otherRoleGroups = index.roles.flatMap(({ model }) => model.rules.flatMap(({ apiGroups }) => apiGroups))
+  const concreteOtherGroups = otherRoleGroups.filter(group => isFinishedValue(group) && group !== '*')
+  const thirdPartyGroups = knownGroups.filter(group => !isBuiltInGroup(group))
+  return [
+    ...ruleResourcesByGroup.keys(),
+    '',
+    ...roleGroups,
+    ...concreteOtherGroups,
+    ...groupsServedAt(version),
+    '*',
+    ...thirdPartyGroups,
+  ].map(group => apiGroupSuggestion(group, version, ROLE_FORM, ruleResourcesByGroup.get(group)))
 }
 
 /** Maps each API group to the given resources that it contains. */
@@ -62,29 +68,32 @@ function resourcesByGroup(
   { version, bucketPermission }: CheckContext,
 ): Map<string, string[]> {
   const names = resolveBucketNames(bucketPermission)
-  const guarded = new Set(bucketResources(names))
+  const webhookResources = new Set(bucketResources(names))
   const groups = new Map<string, string[]>()
   for (const item of new Set(resources)) {
     const [plural = ''] = item.split('/')
-    const served = servedResourcesNamed(plural, version)
-    const known = served.length > 0 ? served : resourcesNamed(plural)
-    const owningGroups = [...known.map(({ group }) => group), ...(guarded.has(plural) ? [names.group] : [])]
+    const servedResources = servedResourcesNamed(plural, version)
+    const matchingResources = servedResources.length > 0 ? servedResources : resourcesNamed(plural)
+    const owningGroups = [
+      ...matchingResources.map(({ group }) => group),
+      ...(webhookResources.has(plural) ? [names.group] : []),
+    ]
     for (const group of owningGroups) groups.set(group, [...(groups.get(group) ?? []), item])
   }
   return groups
 }
 
 /** Names of objects in the files, if the rule is for their kind, and names in other rules of the role. */
-function resourceNameValues({ rule, role, index, isWhole, context }: EditedRule): ValueSuggestion[] {
+function resourceNameValues({ rule, role, index, isWhole: isFinishedValue, context }: EditedRule): ValueSuggestion[] {
   const [groups, resources] = [new Set(rule.apiGroups), new Set(rule.resources)]
-  const isNamed = ([group, resource]: (typeof NAMED)[number]) => groups.has(group) && resources.has(resource)
-  const known = NAMED.filter(isNamed).flatMap(([, , valuesOf]) => valuesOf(index))
+  const isCoveredByRule = ([group, resource]: (typeof NAMED)[number]) => groups.has(group) && resources.has(resource)
+  const objectNames = NAMED.filter(isCoveredByRule).flatMap(([, , valuesOf]) => valuesOf(index))
   const namespaces =
     rule.resources.includes('namespaces') && rule.apiGroups.includes('')
       ? [...(context.deployed?.().cluster.namespaces.keys() ?? [])].map(value => ({ value }))
       : []
   const roleResourceNames = role.rules.flatMap(({ resourceNames }) => resourceNames).map(value => ({ value }))
-  return [...known, ...namespaces, ...roleResourceNames].filter(({ value }) => isWhole(value))
+  return [...objectNames, ...namespaces, ...roleResourceNames].filter(({ value }) => isFinishedValue(value))
 }
 
 const rolesOf =

@@ -15,7 +15,7 @@ export function subjectHover(
   subject: Subject,
   binding: IndexedBinding,
   index: RbacIndex,
-  hasDeployed: boolean,
+  areOtherFilesKnown: boolean,
 ): string | undefined {
   const { kind, name } = subject
   if (name === '' || hasPlaceholder(name)) return undefined
@@ -24,12 +24,12 @@ export function subjectHover(
     return permissionsHover(
       title,
       formatGroupMembers(name),
-      filterUnknownRoles(collectGrants(undefined, [name], index), hasDeployed),
+      filterUnknownRoles(collectGrants(undefined, [name], index), areOtherFilesKnown),
     )
   if (kind !== 'ServiceAccount')
-    return permissionsHover(title, formatWellKnownUser(name), grantsOfUser(name, index, hasDeployed))
+    return permissionsHover(title, formatWellKnownUser(name), grantsOfUser(name, index, areOtherFilesKnown))
   const user = userOfAccountSubject(subject, binding.model)
-  return user === undefined ? undefined : serviceAccountHover(title, user, index, hasDeployed)
+  return user === undefined ? undefined : serviceAccountHover(title, user, index, areOtherFilesKnown)
 }
 
 /** Returns the hover for a service account: its user name and its permissions. */
@@ -48,18 +48,24 @@ const filterUnknownRoles = ({ unknown, ...granted }: Granted, hasDeployed: boole
   unknown: hasDeployed ? unknown.filter(({ given }) => !given.complete) : [],
 })
 
-function permissionsHover(title: string, who: string | undefined, { rules, leftOut, unknown }: Granted): string {
+function permissionsHover(
+  title: string,
+  subjectDescription: string | undefined,
+  { rules, leftOut: omittedCount, unknown: unresolvedGrants }: Granted,
+): string {
   const lines = rules.slice(0, DISPLAY_LIMITS.items).map(({ effective, binding }) => {
-    const where = binding.namespace === '' ? '' : `in ${binding.namespace}: `
-    return `- ${escapeMarkdown(`${where}${formatRoleRule(effective.rule)} (${binding.title})`)}`
+    const namespacePrefix = binding.namespace === '' ? '' : `in ${binding.namespace}: `
+    return `- ${escapeMarkdown(`${namespacePrefix}${formatRoleRule(effective.rule)} (${binding.title})`)}`
   })
-  const hidden = rules.length + leftOut - lines.length
-  const more = rules.length > lines.length ? [`- and ${formatMore(hidden)}`] : []
-  const missing = [...new Set(unknown.map(({ given }) => given.title))]
+  const hiddenCount = rules.length + omittedCount - lines.length
+  const overflowLines = rules.length > lines.length ? [`- and ${formatMore(hiddenCount)}`] : []
+  const missingRoleTitles = [...new Set(unresolvedGrants.map(({ given }) => given.title))]
   return joinParagraphs(
     `**${escapeMarkdown(title)}**`,
-    who,
-    lines.length > 0 ? ['Permissions in these files', ...lines, ...more].join('\n') : undefined,
-    missing.length > 0 ? escapeMarkdown(`The rules of ${missing.join(', ')} are not in these files.`) : undefined,
+    subjectDescription,
+    lines.length > 0 ? ['Permissions in these files', ...lines, ...overflowLines].join('\n') : undefined,
+    missingRoleTitles.length > 0
+      ? escapeMarkdown(`The rules of ${missingRoleTitles.join(', ')} are not in these files.`)
+      : undefined,
   )
 }

@@ -19,26 +19,27 @@ import { readUnguardedRbac } from './read-one.ts'
  */
 export const summarizeRbacObject: Editing['summary'] = (object, context) => {
   const model = readUnguardedRbac(object, context)
+  // This is not an RBAC object, but a resource that the label-permission webhook guards by its bucket label.
   if (!model) {
     const bucket = readGuardedObject(object).metadata.labels.get(resolveBucketNames(context.bucketPermission).label)
     return bucket ? `In bucket ${quoteIfNeeded(bucket)}` : undefined
   }
   if (!context.deployed || hasPlaceholder(model.metadata.name)) return undefined
   const index = getDeployedRbacIndex(object, context)
-  const placed = toLocatedObject(object, model)
-  if (isRoleModel(model)) return roleSummary({ ...placed, model }, index)
+  const locatedObject = toLocatedObject(object, model)
+  if (isRoleModel(model)) return roleSummary({ ...locatedObject, model }, index)
   if (!isBindingModel(model)) return accountSummary(model, index)
   if (model.roleRef.name === '') return undefined
-  const { title, complete, rules } = index.roleOf({ ...placed, model })
-  const [first] = rules
-  if (!first || !complete) return `Grants ${title}`
-  return `Grants ${formatRoleRule(first.rule)}${rules.length > 1 ? `, and ${formatMore(rules.length - 1, 'rule')}` : ''}`
+  const { title, complete, rules } = index.roleOf({ ...locatedObject, model })
+  const [firstRule] = rules
+  if (!firstRule || !complete) return `Grants ${title}`
+  return `Grants ${formatRoleRule(firstRule.rule)}${rules.length > 1 ? `, and ${formatMore(rules.length - 1, 'rule')}` : ''}`
 }
 
 function roleSummary(role: LocatedObject<AnyRole>, index: RbacIndex): string | undefined {
   const bindings = index.bindingsOf(role)
   if (bindings.length === 0)
-    return unbound(
+    return describeIfUnbound(
       role.model,
       index.bindings.map(({ model }) => model.roleRef),
     )
@@ -51,7 +52,7 @@ function roleSummary(role: LocatedObject<AnyRole>, index: RbacIndex): string | u
 function accountSummary(account: ServiceAccount, index: RbacIndex): string | undefined {
   const roles = index.boundUser(userOf(account)).map(({ binding }) => index.roleOf(binding).title)
   if (roles.length > 0) return `Bound to ${listed(roles)}`
-  return unbound(
+  return describeIfUnbound(
     account,
     index.bindings.flatMap(({ model }) => model.subjects),
   )
@@ -61,8 +62,11 @@ function accountSummary(account: ServiceAccount, index: RbacIndex): string | und
  * Returns "No bindings", unless a reference may resolve to the object after deployment: a templated name, or a name
  * that ends with the object's name.
  */
-const unbound = ({ metadata }: AnyRole | ServiceAccount, named: readonly { name: string }[]): string | undefined =>
-  named.some(({ name }) => name.endsWith(metadata.name) || hasPlaceholder(name)) ? undefined : 'No bindings'
+const describeIfUnbound = (
+  { metadata }: AnyRole | ServiceAccount,
+  references: readonly { name: string }[],
+): string | undefined =>
+  references.some(({ name }) => name.endsWith(metadata.name) || hasPlaceholder(name)) ? undefined : 'No bindings'
 
 const listed = (words: readonly string[]): string => joinShortList([...new Set(words)], 'and', unquoted)
 

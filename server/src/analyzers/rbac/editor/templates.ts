@@ -14,7 +14,7 @@ const NAMESPACE = `namespace: \${2:shop}
 
 const ACCOUNT = `\${3:web}`
 
-/** A binding for a service account. */
+/** Builds the snippet of a binding for a service account. `role` is a kind and a name, such as "Role reader". */
 const binding = (kind: 'RoleBinding' | 'ClusterRoleBinding', name: string, role: string, account = ACCOUNT): string =>
   object(
     kind,
@@ -39,7 +39,7 @@ const READER = `rules:
 
 const NAME = `\${1:pod-reader}`
 
-/** A role that can write one bucket, and its binding. */
+/** Builds the snippet of a Role and its binding, which the label-permission webhook limits to the bucket `name`. */
 const tenant = (name: string): string =>
   [
     object(

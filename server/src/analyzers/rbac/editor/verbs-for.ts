@@ -7,16 +7,20 @@ import { verbsOfRequestKind } from '../../access-lists/editor/verb-hover.ts'
 import type { PolicyRule } from '../model.ts'
 
 /** The verbs that a rule's resources support, in the usual order; all verbs if that is unknown. */
-export function listSupportedVerbs(rule: PolicyRule, isWhole: (text: string) => boolean, version: Minor): string[] {
-  if (rule.nonResourceURLs.some(isWhole)) return [...verbsOfRequestKind('url'), '*']
-  const usual = verbsOfRequestKind('resource')
-  const resources = rule.resources.filter(isWhole)
+export function listSupportedVerbs(
+  rule: PolicyRule,
+  isFinishedValue: (text: string) => boolean,
+  version: Minor,
+): string[] {
+  if (rule.nonResourceURLs.some(isFinishedValue)) return [...verbsOfRequestKind('url'), '*']
+  const standardVerbs = verbsOfRequestKind('resource')
+  const resources = rule.resources.filter(isFinishedValue)
   const groups = [...new Set(rule.apiGroups)].filter(group => group === '*' || isKnownGroup(group))
   const verbLists = resources.map(resource => listVerbsOfResource(resource, groups, version))
-  const known = new Set(verbLists.flat())
-  const isOpen = verbLists.every(verbs => verbs.length === 0)
-  const special = [...known].filter(verb => !usual.includes(verb) && verb !== OBSOLETE_VERB)
-  return [...usual.filter(verb => isOpen || known.has(verb)), ...special, '*']
+  const supportedVerbs = new Set(verbLists.flat())
+  const areVerbsUnknown = verbLists.every(verbs => verbs.length === 0)
+  const specialVerbs = [...supportedVerbs].filter(verb => !standardVerbs.includes(verb) && verb !== OBSOLETE_VERB)
+  return [...standardVerbs.filter(verb => areVerbsUnknown || supportedVerbs.has(verb)), ...specialVerbs, '*']
 }
 
 /** A former verb, whose URLs no longer exist. */

@@ -23,19 +23,25 @@ export const MASTERS = 'system:masters'
  * namespace. Near misses are searched only if nothing allows the request.
  */
 export function authorize(request: RequestAttributes, index: RbacIndex): RbacDecision {
-  const none = { bindings: [], outside: [], forOthers: () => [], unbound: [] }
-  if (request.groups.includes(MASTERS)) return { allowed: true, bypass: true, ...none }
+  const emptyDetails = { bindings: [], outside: [], bindingsForOtherSubjects: () => [], unbound: [] }
+  if (request.groups.includes(MASTERS)) return { allowed: true, bypass: true, ...emptyDetails }
   const evaluate = createBindingEvaluator(request, index)
-  const subjects = subjectsOf(request, index)
-  const reachable = [...subjects].map(([binding, subject]) => evaluate(binding, subject))
-  const bindings = reachable
+  const subjectByBinding = subjectsOf(request, index)
+  const userBindings = [...subjectByBinding].map(([binding, subject]) => evaluate(binding, subject))
+  // `scope` is false for a RoleBinding outside the request's namespace.
+  const bindings = userBindings
     .filter(({ scope }) => scope !== false)
     .sort((a, b) => orderOf(index, a) - orderOf(index, b))
   const allowed = bindings.some(({ answer }) => answer === true)
-  if (allowed) return { ...none, allowed, bypass: false, bindings }
-  const [byDefault] = listDefaultGrants(index, { who: request, request })
-  if (byDefault) return { ...none, allowed: true, bypass: false, byDefault }
-  return { allowed, bypass: false, bindings, ...nearMisses(request, index, evaluate, subjects, reachable) }
+  if (allowed) return { ...emptyDetails, allowed, bypass: false, bindings }
+  const [defaultGrant] = listDefaultGrants(index, { who: request, request })
+  if (defaultGrant) return { ...emptyDetails, allowed: true, bypass: false, byDefault: defaultGrant }
+  return {
+    allowed,
+    bypass: false,
+    bindings,
+    ...findDenialCauses(request, index, evaluate, subjectByBinding, userBindings),
+  }
 }
 
 /** The results of the user's bindings in all namespaces. */
@@ -52,15 +58,15 @@ export function listDefaultGrants(
   index: RbacIndex,
   { who, request }: { who?: Pick<RequestAttributes, 'user' | 'groups'>; request?: RequestAttributes },
 ): DefaultGrant[] {
-  const names = who && [`User ${who.user}`, ...who.groups.map(group => `Group ${group}`)]
-  const isAllowing = ({ model }: DefaultRole): boolean =>
+  const subjectNames = who && [`User ${who.user}`, ...who.groups.map(group => `Group ${group}`)]
+  const allowsRequest = ({ model }: DefaultRole): boolean =>
     !request ||
     ((model.kind === 'ClusterRole' || [model.metadata.namespace, ANY_NAMESPACE].includes(request.namespace)) &&
       firstAllowing(index.rulesOf({ model }), request).rule !== undefined)
-  return [...index.defaults].flatMap(([role, known]) => {
-    const subjects = known.subjects.filter(subject => !names || names.includes(subject))
-    return subjects.length > 0 && isAllowing(known)
-      ? subjects.map(subject => ({ role, roleName: known.model.metadata.name, subject }))
+  return [...index.defaults].flatMap(([role, defaultRole]) => {
+    const subjects = defaultRole.subjects.filter(subject => !subjectNames || subjectNames.includes(subject))
+    return subjects.length > 0 && allowsRequest(defaultRole)
+      ? subjects.map(subject => ({ role, roleName: defaultRole.model.metadata.name, subject }))
       : []
   })
 }
@@ -71,40 +77,52 @@ type EvaluateBinding = (binding: IndexedBinding, subject: Subject | undefined) =
  * Finds likely causes of a denial: the user's bindings in other namespaces, bindings for other subjects, and unbound
  * roles.
  */
-function nearMisses(
+function findDenialCauses(
   request: RequestAttributes,
   index: RbacIndex,
   evaluate: EvaluateBinding,
   subjects: ReadonlyMap<IndexedBinding, Subject>,
-  reachable: readonly BindingResult[],
-): Pick<RbacDecision, 'outside' | 'forOthers' | 'unbound'> {
-  const outside = reachable
+  userBindings: readonly BindingResult[],
+): Pick<RbacDecision, 'outside' | 'bindingsForOtherSubjects' | 'unbound'> {
+  // `rule` is the rule that would allow the request. A group's binding is only worth showing if it has such a rule.
+  const outOfScopeBindings = userBindings
     .filter(({ scope, rule, subject }) => scope === false && (rule || subject?.kind !== 'Group'))
     .sort((a, b) => Number(!a.rule) - Number(!b.rule))
   // A running cluster has many bindings for administrators and controllers. They only matter if they have the user's name.
   const isUnrelated = (binding: IndexedBinding): boolean =>
-    binding.object.isStored === true &&
+    binding.object.isFromLiveCluster === true &&
     (binding.namespace === '' || isStoredDefault(binding)) &&
     !binding.model.subjects.some(({ name }) => name === request.user?.split(':').at(-1))
-  const forOthers = () =>
+  const bindingsForOtherSubjects = () =>
     index.bindings
       .filter(
         binding => !subjects.has(binding) && matchBindingNamespace(binding, request) !== false && !isUnrelated(binding),
       )
       .map(binding => evaluate(binding, undefined))
       .filter(({ rule }) => rule)
-  const hasOwnBindings = outside.length > 0 || reachable.some(({ scope }) => scope !== false)
+  const hasOwnBindings = outOfScopeBindings.length > 0 || userBindings.some(({ scope }) => scope !== false)
   // For a named user in files with bindings, the missing binding is the cause, and an unbound role is likely unrelated.
-  const includesMisses = !hasOwnBindings && (index.bindings.length === 0 || request.user === DEFAULT_USER)
-  return { outside, forOthers, unbound: findUnboundRoles(request, index, includesMisses) }
+  const includesNearMisses = !hasOwnBindings && (index.bindings.length === 0 || request.user === DEFAULT_USER)
+  return {
+    outside: outOfScopeBindings,
+    bindingsForOtherSubjects,
+    unbound: findUnboundRoles(request, index, includesNearMisses),
+  }
 }
 
-/** The unbound roles that would allow the request. With `includesMisses`, falls back to near misses, then to the only role. */
-export function findUnboundRoles(request: RequestAttributes, index: RbacIndex, includesMisses: boolean): UnboundRole[] {
+/**
+ * Finds the roles without a binding that would allow the request. If there are none, `includesNearMisses` falls back to
+ * unbound roles that almost allow it (in another namespace, or with a similar rule), or to the only role in the files.
+ */
+export function findUnboundRoles(
+  request: RequestAttributes,
+  index: RbacIndex,
+  includesNearMisses: boolean,
+): UnboundRole[] {
   const isInScope = ({ namespace }: IndexedRole) => namespace === '' || namespace === request.namespace
-  const results = index.roles
+  const unboundRoles = index.roles
     .filter(
-      role => (includesMisses || isInScope(role)) && index.bindingsOf(role).length === 0 && !isStoredDefault(role),
+      role => (includesNearMisses || isInScope(role)) && index.bindingsOf(role).length === 0 && !isStoredDefault(role),
     )
     .flatMap((role): UnboundRole[] => {
       const rules = index.rulesOf(role)
@@ -112,11 +130,11 @@ export function findUnboundRoles(request: RequestAttributes, index: RbacIndex, i
       const nearest = once(() => (rule ? undefined : nearestRule(rules, request)))
       return hasConditions(answer) ? [] : [{ role, rules, rule, nearest, isInScope: isInScope(role) }]
     })
-  const allowing = results.filter(result => result.isInScope && result.rule)
-  if (allowing.length > 0 || !includesMisses) return allowing
+  const allowingRoles = unboundRoles.filter(result => result.isInScope && result.rule)
+  if (allowingRoles.length > 0 || !includesNearMisses) return allowingRoles
   return index.roles.length === 1
-    ? results
-    : results.filter(result => result.rule || (result.isInScope && result.nearest()))
+    ? unboundRoles
+    : unboundRoles.filter(result => result.rule || (result.isInScope && result.nearest()))
 }
 
 type BindingOutcome = Pick<BindingResult, 'given' | 'answer' | 'rule' | 'nearest'>
@@ -126,24 +144,24 @@ export function createRoleEvaluator(
   request: RequestAttributes,
   index: RbacIndex,
 ): (binding: IndexedBinding) => BindingOutcome {
-  const known = new Map<IndexedRole | string, BindingOutcome>()
-  /** A name that a template fills in can mean any role. */
-  const isCertain = (binding: IndexedBinding, { given, answer }: BindingOutcome): boolean =>
-    !hasPlaceholder(binding.model.roleRef.name) && (answer !== false || given.complete)
-  const ask = (binding: IndexedBinding) => {
-    const given = grantedFor(request, index.roleOf(binding))
-    const role = given.role ?? given.title
-    const cachedOutcome = known.get(role)
+  const outcomeByRole = new Map<IndexedRole | string, BindingOutcome>()
+  /** A templated roleRef can mean any role, and a denial is only certain if all rules of the role are known. */
+  const isCertain = (binding: IndexedBinding, { given: grantedRole, answer }: BindingOutcome): boolean =>
+    !hasPlaceholder(binding.model.roleRef.name) && (answer !== false || grantedRole.complete)
+  const evaluateRoleOf = (binding: IndexedBinding) => {
+    const grantedRole = grantedFor(request, index.roleOf(binding))
+    const cacheKey = grantedRole.role ?? grantedRole.title
+    const cachedOutcome = outcomeByRole.get(cacheKey)
     if (cachedOutcome) return cachedOutcome
-    const { answer, rule } = firstAllowing(given.rules, request)
-    const nearest = once(() => (rule ? undefined : nearestRule(given.rules, request)))
-    const asked: BindingOutcome = { given, rule, nearest, answer }
-    known.set(role, asked)
-    return asked
+    const { answer, rule } = firstAllowing(grantedRole.rules, request)
+    const nearest = once(() => (rule ? undefined : nearestRule(grantedRole.rules, request)))
+    const outcome: BindingOutcome = { given: grantedRole, rule, nearest, answer }
+    outcomeByRole.set(cacheKey, outcome)
+    return outcome
   }
   return binding => {
-    const asked = ask(binding)
-    return isCertain(binding, asked) ? asked : { ...asked, answer: IF_FILLED_IN }
+    const outcome = evaluateRoleOf(binding)
+    return isCertain(binding, outcome) ? outcome : { ...outcome, answer: IF_FILLED_IN }
   }
 }
 
@@ -170,14 +188,18 @@ function grantedFor(request: RequestAttributes, given: GrantedRole): GrantedRole
 const isTemplatedSubject = ({ name, kind, namespace }: Subject): boolean =>
   hasPlaceholder(name) || hasPlaceholder(kind) || hasPlaceholder(namespace)
 
+/**
+ * Finds the first rule that certainly allows the request. Without such a rule, `answer` is false, or the conditions
+ * under which a templated rule would allow it.
+ */
 function firstAllowing(
   rules: readonly EffectiveRule[],
   request: RequestAttributes,
 ): { answer: Truth; rule: EffectiveRule | undefined } {
   let answer: Truth = false
-  for (const effective of rules) {
-    const ruleAnswer = roleRuleAllows(effective.rule, request)
-    if (ruleAnswer === true) return { answer: ruleAnswer, rule: effective }
+  for (const effectiveRule of rules) {
+    const ruleAnswer = roleRuleAllows(effectiveRule.rule, request)
+    if (ruleAnswer === true) return { answer: ruleAnswer, rule: effectiveRule }
     if (hasConditions(ruleAnswer)) answer = ruleAnswer
   }
   return { answer, rule: undefined }
@@ -186,15 +208,15 @@ function firstAllowing(
 /** The bindings that match the user, each with its first matching subject. */
 function subjectsOf({ user, groups }: RequestAttributes, index: RbacIndex): ReadonlyMap<IndexedBinding, Subject> {
   const subjectByBinding = new Map<IndexedBinding, Subject>()
-  const take = (bound: readonly MatchedSubject[]): void => {
-    for (const { binding, subject } of bound) {
-      const known = subjectByBinding.get(binding)
-      if (!known || subject.index < known.index) subjectByBinding.set(binding, subject)
+  const keepFirstSubjects = (matches: readonly MatchedSubject[]): void => {
+    for (const { binding, subject } of matches) {
+      const previousSubject = subjectByBinding.get(binding)
+      if (!previousSubject || subject.index < previousSubject.index) subjectByBinding.set(binding, subject)
     }
   }
   if (user === undefined) return subjectByBinding
-  take(index.boundUser(user))
-  for (const group of groups) take(index.boundGroup(group))
+  keepFirstSubjects(index.boundUser(user))
+  for (const group of groups) keepFirstSubjects(index.boundGroup(group))
   for (const { binding, subject } of index.possiblyBound(user, groups)) {
     if (!subjectByBinding.has(binding)) subjectByBinding.set(binding, subject)
   }

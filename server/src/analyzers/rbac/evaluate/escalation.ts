@@ -50,8 +50,9 @@ export const createWrittenObjectTest =
     namespace === request.namespace
 
 /**
- * Checks whether the user has every permission that the written role or binding grants, or can bypass the check.
- * Returns 'unknown' if neither the request nor the files show the object's rules.
+ * Simulates escalation prevention: a user who writes a role or binding needs every permission that it grants, or the
+ * verb escalate or bind (`bypass`). Returns the missing permissions, and the unknown facts ("doubts") that could change
+ * the result. Returns 'unknown' if neither the request nor the files show the object's rules.
  */
 export function checkEscalation(
   request: RequestAttributes,
@@ -59,29 +60,31 @@ export function checkEscalation(
   index: RbacIndex,
 ): Escalation | 'passes' | 'unknown' {
   const roleRef = body.roleRef ?? index.bindings.find(createWrittenObjectTest(request, body))?.model.roleRef
-  const holds = createPermissionTest(request, body, index)
+  const userHolds = createPermissionTest(request, body, index)
   const bypass = escalationBypassPermission(request, roleRef)
-  const holdsBypass = request.groups.includes(MASTERS) || holds(bypass)
+  const holdsBypass = request.groups.includes(MASTERS) || userHolds(bypass)
   if (holdsBypass === true) return 'passes'
   const bypassDoubts = reasonsOf(holdsBypass)
 
-  const granted = resolveGrantedRules(request, body, roleRef, index)
-  if (!granted) return 'unknown'
-  const { rules, gaps, absentRole, atMost } = granted
-  const exemptions = body.change === 'unknown' && !atMost ? [ONLY_GC_FIELDS] : []
+  const grantedRules = resolveGrantedRules(request, body, roleRef, index)
+  if (!grantedRules) return 'unknown'
+  // `gaps` are reasons why there may be more rules. With `upperBoundReason`, `rules` is only the worst case.
+  const { rules, gaps, absentRole, upperBoundReason } = grantedRules
+  const exemptions = body.change === 'unknown' && !upperBoundReason ? [ONLY_GC_FIELDS] : []
   if (absentRole) return { missing: [], bypass, absentRole, dependsOn: [...exemptions, ...bypassDoubts] }
   if (hasTooManyPermissions(rules)) return { missing: [], bypass, dependsOn: [TOO_MANY] }
 
-  const unproven = findUnprovenPermissions(rules, request, holds)
-  if (unproven.length === 0 && gaps.length === 0) return 'passes'
-  if (atMost) return { missing: [], bypass, dependsOn: [atMost, ...bypassDoubts] }
+  const unprovenChecks = findUnprovenPermissions(rules, request, userHolds)
+  if (unprovenChecks.length === 0 && gaps.length === 0) return 'passes'
+  if (upperBoundReason) return { missing: [], bypass, dependsOn: [upperBoundReason, ...bypassDoubts] }
 
   // If the user certainly lacks a permission, doubts about the remaining permissions do not matter.
-  const lacking = unproven.filter(({ held }) => held === false)
-  const doubts = lacking.length > 0 ? exemptions : [...gaps, ...unproven.flatMap(({ held }) => reasonsOf(held))]
+  const failedChecks = unprovenChecks.filter(({ held }) => held === false)
+  const doubts =
+    failedChecks.length > 0 ? exemptions : [...gaps, ...unprovenChecks.flatMap(({ held }) => reasonsOf(held))]
   const mayBindUnnamedRole = bypass.verb === 'bind' && !roleRef && bindsSomeRole(bypass, index)
   return {
-    missing: (lacking.length > 0 ? lacking : unproven).map(({ permission }) => permission),
+    missing: (failedChecks.length > 0 ? failedChecks : unprovenChecks).map(({ permission }) => permission),
     dependsOn: [...new Set([...doubts, ...bypassDoubts, ...(mayBindUnnamedRole ? [UNNAMED] : [])])],
     bypass,
   }
@@ -92,17 +95,19 @@ type PermissionTest = (permission: RequestAttributes) => Held
 /** Returns a function that checks whether the user has a permission at the time of the write. */
 function createPermissionTest(request: RequestAttributes, body: RequestBody, index: RbacIndex): PermissionTest {
   // The namespace of a Role or RoleBinding is unknown only if the request was parsed from an error message.
-  const isAnywhere = request.namespace === '' && !request.resource.startsWith('cluster')
+  const isNamespaceUnknown = request.namespace === '' && !request.resource.startsWith('cluster')
   const isWritten = createWrittenObjectTest(request, body)
   // The written object is known to exist only if the request modifies it, or if it was read from a live cluster.
-  const mayBeNew = (located: LocatedObject) => !body.change && !located.object.isStored && isWritten(located)
-  return permission => holdsPermission(permission, index, mayBeNew, isAnywhere)
+  const mayBeNew = (located: LocatedObject) => !body.change && !located.object.isFromLiveCluster && isWritten(located)
+  return permission => holdsPermission(permission, index, mayBeNew, isNamespaceUnknown)
 }
 
 const hasTooManyPermissions = (rules: readonly GrantedRule[]): boolean =>
   rules.reduce((sum, rule) => sum + countPermissions(rule), 0) > INPUT_LIMITS.listedPermissions
 
-/** Finds the permissions of the rules that the user lacks or may lack. */
+/**
+ * Finds the permissions of the rules that the user lacks (`held` is false) or may lack (`held` lists the conditions).
+ */
 function findUnprovenPermissions(
   rules: readonly GrantedRule[],
   request: RequestAttributes,
@@ -141,15 +146,15 @@ const bindsSomeRole = (bypass: RequestAttributes, index: RbacIndex): boolean =>
 export function breakDownRule(rule: GrantedRule, request: RequestAttributes): RequestAttributes[] {
   const { verbs = [], apiGroups = [], resources = [], resourceNames = [], nonResourceURLs = [] } = rule
   if (verbs.length === 0) return []
-  const none = { ...request, apiGroup: '', apiVersion: '', resource: '', subresource: '', name: '', path: '' }
+  const blankRequest = { ...request, apiGroup: '', apiVersion: '', resource: '', subresource: '', name: '', path: '' }
   const requestTargets = apiGroups.flatMap(apiGroup =>
     resources.flatMap(text => {
       const [resource = '', ...rest] = text.split('/')
       const names = resourceNames.length > 0 ? resourceNames : ['']
-      return names.map(name => ({ ...none, apiGroup, resource, subresource: rest.join('/'), name }))
+      return names.map(name => ({ ...blankRequest, apiGroup, resource, subresource: rest.join('/'), name }))
     }),
   )
-  const urls = nonResourceURLs.map(path => ({ ...none, resourceRequest: false, path }))
+  const urls = nonResourceURLs.map(path => ({ ...blankRequest, resourceRequest: false, path }))
   return [...requestTargets, ...urls].flatMap(requestTarget => verbs.map(verb => ({ ...requestTarget, verb })))
 }
 
@@ -161,18 +166,19 @@ function holdsPermission(
   permission: RequestAttributes,
   index: RbacIndex,
   mayBeNew: (object: LocatedObject) => boolean,
-  isAnywhere: boolean,
+  isNamespaceUnknown: boolean,
 ): Held {
   const doubtOf = (result: BindingResult): string | undefined => {
-    const { binding, given, scope, answer } = result
+    const { binding, given: grantedRole, scope, answer } = result
     if (scope === false) return `whether the object is in the namespace of ${binding.title}`
     if (answer !== true) return describeBindingUncertainty(result)
-    const newObject = [binding, given.role].find(located => located && mayBeNew(located))
+    const newObject = [binding, grantedRole.role].find(located => located && mayBeNew(located))
     return newObject && `whether ${newObject.title} is already applied`
   }
   const doubts = evaluateBindings(permission, index)
-    .filter(({ scope, answer }) => answer !== false && (scope !== false || isAnywhere))
+    .filter(({ scope, answer }) => answer !== false && (scope !== false || isNamespaceUnknown))
     .map(doubtOf)
+  // An undefined doubt means that a binding certainly grants the permission.
   if (doubts.includes(undefined) || listDefaultGrants(index, { who: permission, request: permission }).length > 0)
     return true
   return doubts.length > 0 && doubts.filter(doubt => doubt !== undefined)

@@ -27,19 +27,31 @@ function isSameTarget({ list, cause, had, wanted }: ListResult, lists: readonly 
   return namesResource || findNearestWord(had, wanted) !== undefined
 }
 
+/**
+ * Compares one list of a rule, such as `verbs`, with the request. `at` is the path of the matching item, else of an
+ * item that almost matches, else of the list.
+ */
 function evaluateList(rule: PolicyRule, list: RuleList, request: RequestAttributes): ListResult {
-  const wanted = rule[list]
+  const ruleItems = rule[list]
   const answer = matchRuleList(rule, list, request)
-  const had = getRequestValue(list, request)
-  const fitting = wanted.findIndex(item => matchesRuleItem(list, item, request))
-  if (fitting >= 0) {
-    const at = ruleItemPath(rule, list, fitting)
-    return { list, answer, at, wanted, had, item: wanted[fitting], cause: { type: 'plain' } }
+  const requestValue = getRequestValue(list, request)
+  const matchIndex = ruleItems.findIndex(item => matchesRuleItem(list, item, request))
+  if (matchIndex >= 0) {
+    const at = ruleItemPath(rule, list, matchIndex)
+    return {
+      list,
+      answer,
+      at,
+      wanted: ruleItems,
+      had: requestValue,
+      item: ruleItems[matchIndex],
+      cause: { type: 'plain' },
+    }
   }
   const cause = causeOf(rule, list, request)
-  const near = 'item' in cause ? wanted.indexOf(cause.item) : -1
-  const at = near < 0 ? [...rule.path, list] : ruleItemPath(rule, list, near)
-  return { list, answer, at, wanted, had, item: undefined, cause }
+  const nearMissIndex = 'item' in cause ? ruleItems.indexOf(cause.item) : -1
+  const at = nearMissIndex < 0 ? [...rule.path, list] : ruleItemPath(rule, list, nearMissIndex)
+  return { list, answer, at, wanted: ruleItems, had: requestValue, item: undefined, cause }
 }
 
 /** The part of the request that is compared with the list. */
@@ -60,16 +72,17 @@ function getRequestValue(list: RuleList, request: RequestAttributes): string {
 
 /** Classifies why a rule's list does not match the request. */
 function causeOf(rule: PolicyRule, list: RuleList, request: RequestAttributes): MismatchCause {
-  const wanted = rule[list]
+  const ruleItems = rule[list]
   if (list === 'resourceNames')
     return request.name === '' ? { type: 'nameless', why: formatNamelessRequest(request) } : { type: 'plain' }
-  if (wanted.length === 0 && !rule.incomplete && list !== 'verbs') return { type: 'other-scope' }
-  const had = getRequestValue(list, request)
-  const cased = wanted.find(item => item.toLowerCase() === had.toLowerCase())
-  if (cased !== undefined) return { type: 'case', item: cased }
-  if (list === 'apiGroups') return groupCause(wanted, had)
-  if (list === 'resources') return resourceCause(wanted, request)
-  return list === 'nonResourceURLs' ? urlCause(wanted, had) : { type: 'plain' }
+  // The rule is for URLs and the request is for a resource, or the reverse.
+  if (ruleItems.length === 0 && !rule.incomplete && list !== 'verbs') return { type: 'other-scope' }
+  const requestValue = getRequestValue(list, request)
+  const caseVariant = ruleItems.find(item => item.toLowerCase() === requestValue.toLowerCase())
+  if (caseVariant !== undefined) return { type: 'case', item: caseVariant }
+  if (list === 'apiGroups') return groupCause(ruleItems, requestValue)
+  if (list === 'resources') return resourceCause(ruleItems, request)
+  return list === 'nonResourceURLs' ? urlCause(ruleItems, requestValue) : { type: 'plain' }
 }
 
 function groupCause(wanted: readonly string[], had: string): MismatchCause {

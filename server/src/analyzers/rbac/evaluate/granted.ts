@@ -12,7 +12,7 @@ interface Granted {
   /** Why there may be more rules. */
   gaps: string[]
   /** Set if `rules` is only an upper bound. Describes the unknown fact that determines the actual rules. */
-  atMost?: string
+  upperBoundReason?: string
   /** The title of the role, if it is known not to exist. */
   absentRole?: string
 }
@@ -23,7 +23,7 @@ const EVERYTHING: readonly GrantedRule[] = [
   { verbs: ['*'], nonResourceURLs: ['*'] },
 ]
 
-const anything = (atMost: string): Granted => ({ rules: EVERYTHING, gaps: [], atMost })
+const assumeAllPermissions = (upperBoundReason: string): Granted => ({ rules: EVERYTHING, gaps: [], upperBoundReason })
 
 /**
  * Returns the rules that the written object grants, from the request body or else from the index; undefined if they are
@@ -38,12 +38,13 @@ export function resolveGrantedRules(
   if (rules) return { rules: isAggregated ? EVERYTHING : rules, gaps: isIncomplete ? [FILLED_IN.on] : [] }
   if (roleRef) return rulesOf(index.resolve(roleRef, request.namespace))
   if (!change) return undefined
-  if (findBodyCheck(request) === 'binding') return anything('the role of the binding')
-  if (change === 'unknown') return anything('what is written')
-  if (name === '') return anything('the rules of the selected roles')
+  if (findBodyCheck(request) === 'binding') return assumeAllPermissions('the role of the binding')
+  if (change === 'unknown') return assumeAllPermissions('what is written')
+  // The change keeps the role's rules, as adding a label does, so the existing role decides.
+  if (name === '') return assumeAllPermissions('the rules of the selected roles')
   const role = index.resolve({ kind: request.resource === 'roles' ? 'Role' : 'ClusterRole', name }, request.namespace)
   const model = (role.role ?? index.defaults.get(role.title))?.model
-  if (!model && !role.complete) return anything(`the rules of ${role.title}, ${formatAbsentRules(role)}`)
+  if (!model && !role.complete) return assumeAllPermissions(`the rules of ${role.title}, ${formatAbsentRules(role)}`)
   const selectors = model?.kind === 'ClusterRole' ? (model.aggregationRule?.clusterRoleSelectors ?? []) : []
   return selectors.length > 0 ? { rules: EVERYTHING, gaps: [] } : rulesOf(role)
 }

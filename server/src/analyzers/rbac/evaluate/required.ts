@@ -34,18 +34,18 @@ export function listImpersonationPermissions(
   if (!actingAs || isDefaultUser(request)) return []
   const { name } = actingAs
   const isConstrained = isGateEnabled('ConstrainedImpersonation', version, gates)
-  const implied = impersonatedGroups(name, undefined, isConstrained)
-  const groups = (actingAs.groups ?? []).filter(group => !implied.includes(group))
-  const sent = normalizeRequest(request)
+  const impliedGroups = impersonatedGroups(name, undefined, isConstrained)
+  const groups = (actingAs.groups ?? []).filter(group => !impliedGroups.includes(group))
+  const callerRequest = normalizeRequest(request)
   const account = parseServiceAccountUser(name)
   const identity: Identity = account ? { resource: 'serviceaccounts', ...account } : { resource: 'users', name }
-  const legacy = [identity, ...groups.map(groupNamed)].map(identity =>
-    requireIdentity(sent, 'impersonate', '', identity),
+  const legacyPermissions = [identity, ...groups.map(groupNamed)].map(identity =>
+    requireIdentity(callerRequest, 'impersonate', '', identity),
   )
-  if (!isConstrained) return legacy
-  const modes = [legacy, ...constrainedModes(sent, identity, groups)]
-  const isHeld = ({ asked }: RequiredPermission) => authorize(asked, index).allowed
-  return modes.find(mode => mode.every(isHeld)) ?? modes.find(mode => mode.some(isHeld)) ?? legacy
+  if (!isConstrained) return legacyPermissions
+  const modes = [legacyPermissions, ...constrainedModes(callerRequest, identity, groups)]
+  const isHeld = ({ asked: permission }: RequiredPermission) => authorize(permission, index).allowed
+  return modes.find(mode => mode.every(isHeld)) ?? modes.find(mode => mode.some(isHeld)) ?? legacyPermissions
 }
 
 interface Identity {
@@ -56,17 +56,18 @@ interface Identity {
 
 const groupNamed = (name: string): Identity => ({ resource: 'groups', name })
 
+/** Builds the permission that the caller needs to impersonate one user, group, service account or node. */
 function requireIdentity(
-  sent: RequestAttributes,
+  callerRequest: RequestAttributes,
   verb: string,
   apiGroup: string,
   identity: Identity,
 ): RequiredPermission {
-  const empty = { resourceRequest: true, apiVersion: '', path: '', subresource: '', namespace: '' }
+  const defaultAttributes = { resourceRequest: true, apiVersion: '', path: '', subresource: '', namespace: '' }
   return {
-    asked: { ...sent, ...empty, verb, apiGroup, ...identity },
+    asked: { ...callerRequest, ...defaultAttributes, verb, apiGroup, ...identity },
     label: 'impersonation',
-    reason: `${quoteIfNeeded(sent.user ?? '')} needs ${verb} on ${identity.resource} ${quoteIfNeeded(identity.name)}`,
+    reason: `${quoteIfNeeded(callerRequest.user ?? '')} needs ${verb} on ${identity.resource} ${quoteIfNeeded(identity.name)}`,
   }
 }
 
@@ -77,44 +78,52 @@ const NODE = 'system:node:'
  * the identity and another for the request. Groups can only be impersonated together with a plain user.
  */
 function constrainedModes(
-  sent: RequestAttributes,
+  callerRequest: RequestAttributes,
   identity: Identity,
   groups: readonly string[],
 ): RequiredPermission[][] {
-  const mode = (name: string, identities: readonly Identity[], dependsOn?: string): RequiredPermission[] => {
-    const verb = `impersonate-on:${name}:${sent.verb}`
-    const reason = `${quoteIfNeeded(sent.user ?? '')} needs ${verb} for this request`
+  const permissionsForMode = (
+    name: string,
+    identities: readonly Identity[],
+    dependsOn?: string,
+  ): RequiredPermission[] => {
+    const verb = `impersonate-on:${name}:${callerRequest.verb}`
+    const reason = `${quoteIfNeeded(callerRequest.user ?? '')} needs ${verb} for this request`
     return [
-      ...identities.map(identity => requireIdentity(sent, `impersonate:${name}`, 'authentication.k8s.io', identity)),
-      { asked: { ...sent, verb }, label: 'impersonation', reason, ...(dependsOn && { dependsOn }) },
+      ...identities.map(identity =>
+        requireIdentity(callerRequest, `impersonate:${name}`, 'authentication.k8s.io', identity),
+      ),
+      { asked: { ...callerRequest, verb }, label: 'impersonation', reason, ...(dependsOn && { dependsOn }) },
     ]
   }
-  const node = identity.resource === 'users' && identity.name.startsWith(NODE) ? identity.name.slice(NODE.length) : ''
-  if (identity.resource === 'users' && node === '') {
+  const nodeName =
+    identity.resource === 'users' && identity.name.startsWith(NODE) ? identity.name.slice(NODE.length) : ''
+  if (identity.resource === 'users' && nodeName === '') {
     if (groups.includes(MASTERS) || groups.includes('')) return []
-    const lists = [groups, ...(groups.length >= 4 ? [['*']] : [])]
-    return lists.map(list => mode('user-info', [identity, ...list.map(groupNamed)]))
+    // With four or more groups, a permission for the group "*" is tried as an alternative.
+    const groupLists = [groups, ...(groups.length >= 4 ? [['*']] : [])]
+    return groupLists.map(list => permissionsForMode('user-info', [identity, ...list.map(groupNamed)]))
   }
   if (groups.length > 0) return []
-  if (node === '') return [mode('serviceaccount', [identity])]
-  const ownNode = `whether the token is that of a pod on node ${quoteIfNeeded(node)}`
+  if (nodeName === '') return [permissionsForMode('serviceaccount', [identity])]
+  const ownNodeCondition = `whether the token is that of a pod on node ${quoteIfNeeded(nodeName)}`
   return [
-    mode('arbitrary-node', [{ resource: 'nodes', name: node }]),
-    ...(parseServiceAccountUser(sent.user ?? '')
-      ? [mode('associated-node', [{ resource: 'nodes', name: '*' }], ownNode)]
+    permissionsForMode('arbitrary-node', [{ resource: 'nodes', name: nodeName }]),
+    ...(parseServiceAccountUser(callerRequest.user ?? '')
+      ? [permissionsForMode('associated-node', [{ resource: 'nodes', name: '*' }], ownNodeCondition)]
       : []),
   ]
 }
 
-/** The permission for the verb that some requests require in addition to their own. */
+/** Returns the second permission that some requests need, such as create in addition to get on pods/exec. */
 export function findAdditionalPermission(
   request: RequestAttributes,
   { version, gates }: Pick<CheckContext, 'version' | 'gates'>,
 ): RequiredPermission | undefined {
   const { verb, apiGroup, resource, subresource } = request
-  const what = joinSubresource(resource, subresource)
-  const further = findFurtherVerb(verb, apiGroup, what, version, gates)
-  if (!further) return undefined
-  const reason = `Kubernetes ${formatMinor(further.since)} and later also requires ${further.verb} on ${what}`
-  return { asked: { ...request, verb: further.verb }, label: further.verb, reason }
+  const resourceName = joinSubresource(resource, subresource)
+  const additionalVerb = findFurtherVerb(verb, apiGroup, resourceName, version, gates)
+  if (!additionalVerb) return undefined
+  const reason = `Kubernetes ${formatMinor(additionalVerb.since)} and later also requires ${additionalVerb.verb} on ${resourceName}`
+  return { asked: { ...request, verb: additionalVerb.verb }, label: additionalVerb.verb, reason }
 }

@@ -92,7 +92,7 @@ export interface RbacDecision {
   /** The user's RoleBindings in other namespaces; those whose role allows the request come first. */
   outside: readonly BindingResult[]
   /** Bindings that would allow the request for another subject. */
-  forOthers(): readonly BindingResult[]
+  bindingsForOtherSubjects(): readonly BindingResult[]
   /** Roles without a binding that would allow it, or else those that are likely meant to. */
   unbound: readonly UnboundRole[]
 }

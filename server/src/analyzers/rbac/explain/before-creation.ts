@@ -9,8 +9,8 @@ import type { RbacIndex } from '../rbac-index.ts'
 
 /**
  * Returns the user's bindings and aggregated roles that grant nothing yet, because this request creates them or the
- * bound role. It only applies to certain creates: an error message does not say whether its request was a create, and
- * kubectl apply also writes existing objects.
+ * bound role. The set is empty if the object may already exist: with kubectl apply (`onlyIf`), or if the request was
+ * parsed from an error message (`isAuthorized`).
  */
 export function findObjectsNotYetInEffect(request: ApiRequest, index: RbacIndex): ReadonlySet<KubernetesObject> {
   const { verb, body, onlyIf } = request
@@ -18,9 +18,11 @@ export function findObjectsNotYetInEffect(request: ApiRequest, index: RbacIndex)
   const attributes = toAuthorizationAttributes(request)
   const isWritten = createWrittenObjectTest(attributes, body)
   const isNew = (located: LocatedObject | undefined): located is LocatedObject =>
-    located !== undefined && !located.object.isStored && isWritten(located)
-  const newObjects = evaluateBindings(attributes, index).flatMap(({ binding, given }): LocatedObject[] =>
-    isNew(binding) || isNew(given.role) ? [binding] : given.rules.flatMap(({ from }) => (isNew(from) ? [from] : [])),
+    located !== undefined && !located.object.isFromLiveCluster && isWritten(located)
+  const newObjects = evaluateBindings(attributes, index).flatMap(({ binding, given: grantedRole }): LocatedObject[] =>
+    isNew(binding) || isNew(grantedRole.role)
+      ? [binding]
+      : grantedRole.rules.flatMap(({ from: sourceRole }) => (isNew(sourceRole) ? [sourceRole] : [])),
   )
   return new Set(newObjects.map(({ object }) => object))
 }

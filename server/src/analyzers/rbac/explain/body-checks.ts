@@ -26,7 +26,8 @@ import { buildRbacTrace } from './trace/trace.ts'
 import { formatRbacDecision } from './trace/verdict.ts'
 
 /**
- * Runs the body checks. Returns either an explanation that replaces the RBAC answer, or notes to add to that answer.
+ * Runs the checks that kube-apiserver applies to the written object: escalation prevention, the signer of a CSR, and
+ * ownerReferences. Returns either an explanation that replaces the RBAC answer, or notes to add to that answer.
  */
 export function checkRequestBody(
   request: RequestAttributes,
@@ -34,13 +35,16 @@ export function checkRequestBody(
   index: RbacIndex,
   object: KubernetesObject,
 ): ExplanationDraft | string[] {
-  const checked = findBodyCheck(request)
-  if (checked === 'approval') return body ? checkSigner(request, body, index, object) : []
-  const result = checked ? checkGrants(request, body, index, object) : []
-  return Array.isArray(result) && body ? [...result, ...checkOwners(request, body, index)] : result
+  const checkType = findBodyCheck(request)
+  if (checkType === 'approval') return body ? checkSigner(request, body, index, object) : []
+  const answerOrNotes = checkType ? checkGrants(request, body, index, object) : []
+  return Array.isArray(answerOrNotes) && body ? [...answerOrNotes, ...checkOwners(request, body, index)] : answerOrNotes
 }
 
-/** Runs escalation prevention for a written role or binding. The result is as for `checkRequestBody`. */
+/**
+ * Runs escalation prevention for a written role or binding. Returns either an explanation that replaces the RBAC
+ * answer, or notes to add to that answer.
+ */
 function checkGrants(
   request: RequestAttributes,
   body: RequestBody | undefined,
@@ -50,37 +54,42 @@ function checkGrants(
   const user = quoteIfNeeded(request.user ?? '')
   const result = body ? checkEscalation(request, body, index) : 'unknown'
   if (typeof result !== 'string') return explainEscalation(result, index, object)
+  // The request comes from a pasted escalation error, which proves that RBAC authorized it.
   if (result === 'passes' && body?.isAuthorized) {
     const reason = () => ({ text: `${user} can grant the permissions in the error` })
     return { kind: 'rbac', object, reason, outcome: { allowed: true, dependsOn: [] }, trace: () => [] }
   }
-  const isOpen = result === 'unknown' && !authorize(escalationBypassPermission(request), index).allowed
-  return isOpen ? [`${user} also needs the permissions that the role grants`] : []
+  const mayBeRejected = result === 'unknown' && !authorize(escalationBypassPermission(request), index).allowed
+  return mayBeRejected ? [`${user} also needs the permissions that the role grants`] : []
 }
 
+/** Explains a failed escalation check. `bypass` is the escalate or bind permission that would skip the check. */
 function explainEscalation(
   { missing, dependsOn, bypass, absentRole }: Escalation,
   index: RbacIndex,
   object: KubernetesObject,
 ): ExplanationDraft {
   const user = quoteIfNeeded(bypass.user ?? '')
-  const byTarget = [...groupBy(missing, formatTarget).values()]
-  const { shown, more } = cutList(byTarget, { most: DISPLAY_LIMITS.names })
-  const lacks = [...shown.map(formatNeededRequests), ...(more === undefined ? [] : [`and ${more}`])].join('; ')
-  const limit = `${user} can only grant permissions that they have`
-  const instead = bypass.verb === 'bind' && bypass.name === '' ? 'bind on the role' : formatNeededRequests([bypass])
-  const create = bypass.verb === 'bind' ? `Create it first, or grant ${instead}` : 'Create it first'
-  const [first] = missing
-  const why = (asked: RequestAttributes) =>
-    `For ${formatNeededRequests([asked])}: ${formatRbacDecision(authorize(asked, index), asked).text}`
+  const missingByResource = [...groupBy(missing, formatTarget).values()]
+  const { shown: listedPermissions, more: omittedText } = cutList(missingByResource, { most: DISPLAY_LIMITS.names })
+  const missingText = [
+    ...listedPermissions.map(formatNeededRequests),
+    ...(omittedText === undefined ? [] : [`and ${omittedText}`]),
+  ].join('; ')
+  const restrictionText = `${user} can only grant permissions that they have`
+  const bypassText = bypass.verb === 'bind' && bypass.name === '' ? 'bind on the role' : formatNeededRequests([bypass])
+  const createAdvice = bypass.verb === 'bind' ? `Create it first, or grant ${bypassText}` : 'Create it first'
+  const [firstMissing] = missing
+  const explainMissing = (permission: RequestAttributes) =>
+    `For ${formatNeededRequests([permission])}: ${formatRbacDecision(authorize(permission, index), permission).text}`
   const denial = absentRole
-    ? { text: `${absentRole} does not exist`, notes: [create] }
-    : { text: limit, notes: [`${user} lacks ${lacks}`, `Grant these, or ${instead}`] }
-  return answerOf(object, dependsOn, index, {
-    limit,
-    denial: () => withNotes(denial, ...(first ? [why(first)] : [])),
+    ? { text: `${absentRole} does not exist`, notes: [createAdvice] }
+    : { text: restrictionText, notes: [`${user} lacks ${missingText}`, `Grant these, or ${bypassText}`] }
+  return explainFailedCheck(object, dependsOn, index, {
+    limit: restrictionText,
+    denial: () => withNotes(denial, ...(firstMissing ? [explainMissing(firstMissing)] : [])),
     check: 'escalation prevention',
-    needed: shown,
+    needed: listedPermissions,
   })
 }
 
@@ -93,26 +102,30 @@ function checkSigner(
   index: RbacIndex,
   object: KubernetesObject,
 ): ExplanationDraft | [] {
-  const either = listSignerPermissions(request, signerName)
-  if (either.some(asked => authorize(asked, index).allowed)) return []
-  const [asked] = either
-  const bindings = either
+  const sufficientPermissions = listSignerPermissions(request, signerName)
+  if (sufficientPermissions.some(approvePermission => authorize(approvePermission, index).allowed)) return []
+  const [approvePermission] = sufficientPermissions
+  const bindings = sufficientPermissions
     .flatMap(permission => evaluateBindings(permission, index))
     .filter(({ scope }) => scope !== false)
-  const signers = (signerName ? [] : bindings)
-    .flatMap(({ given }) => given.rules)
-    .flatMap(({ rule }) => (roleRuleAllows({ ...rule, resourceNames: [] }, asked) === true ? rule.resourceNames : []))
+  const approvableSigners = (signerName ? [] : bindings)
+    .flatMap(({ given: grantedRole }) => grantedRole.rules)
+    .flatMap(({ rule }) =>
+      roleRuleAllows({ ...rule, resourceNames: [] }, approvePermission) === true ? rule.resourceNames : [],
+    )
   const dependsOn = [
-    ...(signers.length > 0 ? [`whether the signerName is ${joinShortList([...new Set(signers)], 'or')}`] : []),
+    ...(approvableSigners.length > 0
+      ? [`whether the signerName is ${joinShortList([...new Set(approvableSigners)], 'or')}`]
+      : []),
     ...new Set(bindings.filter(({ answer }) => answer !== false).map(describeBindingUncertainty)),
   ]
-  const needs = `${quoteIfNeeded(request.user ?? '')} also needs ${formatNeededRequests([asked])}`
-  const limit = signerName ? needs : `${needs} for the signerName of the request`
-  return answerOf(object, dependsOn, index, {
-    limit,
-    denial: () => ({ text: limit }),
+  const requirementText = `${quoteIfNeeded(request.user ?? '')} also needs ${formatNeededRequests([approvePermission])}`
+  const restrictionText = signerName ? requirementText : `${requirementText} for the signerName of the request`
+  return explainFailedCheck(object, dependsOn, index, {
+    limit: restrictionText,
+    denial: () => ({ text: restrictionText }),
     check: 'the signer check',
-    needed: [[asked]],
+    needed: [[approvePermission]],
   })
 }
 
@@ -138,27 +151,30 @@ interface Wording {
 }
 
 /** Builds the explanation for a failed body check: "depends" if `dependsOn` has entries, otherwise "denied". */
-function answerOf(
+function explainFailedCheck(
   object: KubernetesObject,
   dependsOn: string[],
   index: RbacIndex,
-  { limit, denial, check, needed }: Wording,
+  { limit: restrictionText, denial, check, needed: neededPermissions }: Wording,
 ): ExplanationDraft {
-  const isOpen = dependsOn.length > 0
+  const isUncertain = dependsOn.length > 0
   const stepOf = (permissions: readonly RequestAttributes[]): StepDraft => ({
     label: check,
-    result: isOpen ? 'depends' : 'no-match',
+    result: isUncertain ? 'depends' : 'no-match',
     reason: `needs ${formatNeededRequests(permissions)}`,
     at: atEntry(object.path),
     object,
-    steps: permissions.slice(0, 1).flatMap(asked => buildRbacTrace(authorize(asked, index), asked, object)),
+    steps: permissions
+      .slice(0, 1)
+      .flatMap(permission => buildRbacTrace(authorize(permission, index), permission, object)),
   })
   return {
     kind: 'rbac',
     object,
-    reason: () => (isOpen ? { text: `The answer depends on ${listAnd(dependsOn)}`, notes: [limit] } : denial()),
-    outcome: { allowed: isOpen && 'depends', dependsOn, check },
-    trace: () => needed.map(stepOf),
+    reason: () =>
+      isUncertain ? { text: `The answer depends on ${listAnd(dependsOn)}`, notes: [restrictionText] } : denial(),
+    outcome: { allowed: isUncertain && 'depends', dependsOn, check },
+    trace: () => neededPermissions.map(stepOf),
   }
 }
 

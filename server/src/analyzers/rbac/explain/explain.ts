@@ -43,30 +43,35 @@ export function createRbacExplainer(
   context: ExplainContext,
 ): (request: Request) => Task<ExplanationDraft[]> {
   const isOfWebhook = (object: KubernetesObject) => isGuardedObject(object, context.bucketPermission)
-  const guarded = objects.filter(isOfWebhook)
+  const webhookObjects = objects.filter(isOfWebhook)
   const rbacObjects = objects.filter(object => !isOfWebhook(object))
   const index = indexRbac(rbacObjects, context.version)
-  const webhook = createBucketEvaluator(index, guarded, context)
-  const fallback =
+  const webhook = createBucketEvaluator(index, webhookObjects, context)
+  const fallbackObject =
     index.bindings[0]?.object ??
     index.roles[0]?.object ??
     objects[0] ??
     firstObject(context.cluster) ??
     context.anyPolicy
+  // A role or binding cannot authorize the request that creates it.
   const indexFor = (request: ApiRequest): RbacIndex => {
-    const absent = findObjectsNotYetInEffect(request, index)
-    if (absent.size === 0) return index
-    const existing = rbacObjects.filter(object => !absent.has(index.placeOf(object)?.object ?? object))
-    return indexRbac(existing, context.version)
+    const uncreatedObjects = findObjectsNotYetInEffect(request, index)
+    if (uncreatedObjects.size === 0) return index
+    const existingObjects = rbacObjects.filter(object => !uncreatedObjects.has(index.placeOf(object)?.object ?? object))
+    return indexRbac(existingObjects, context.version)
   }
   return function* (request) {
-    if (!fallback || !('verb' in request)) return []
-    if (request.rejection !== undefined) return [explainRejection(request.rejection, fallback)]
-    const unknown = findUnknownAccount(toAuthorizationAttributes(request).user, index, context.cluster)
-    const explain = (asked: ApiRequest) =>
-      withUnknownAccount(explanationOf(asked, indexFor(asked), webhook, fallback, context), unknown, request)
-    const answer = explainRbacInUnknownNamespace(request, index, asked =>
-      explainWithUnknownGroups(asked, index, explain),
+    if (!fallbackObject || !('verb' in request)) return []
+    if (request.rejection !== undefined) return [explainRejection(request.rejection, fallbackObject)]
+    const unknownNames = findUnknownAccount(toAuthorizationAttributes(request).user, index, context.cluster)
+    const explain = (requestVariant: ApiRequest) =>
+      withUnknownAccount(
+        explanationOf(requestVariant, indexFor(requestVariant), webhook, fallbackObject, context),
+        unknownNames,
+        request,
+      )
+    const answer = explainRbacInUnknownNamespace(request, index, requestVariant =>
+      explainWithUnknownGroups(requestVariant, index, explain),
     )
     yield
     const { fallbackVerb } = request
@@ -92,17 +97,17 @@ function withUnknownAccount(
 ): ExplanationDraft {
   if (unknownNames.length === 0 || answer.kind !== 'rbac') return answer
   const { outcome } = answer
-  const unknown =
+  const reportedNames =
     outcome.allowed === true ? unknownNames.map(unknownName => ({ ...unknownName, isMistake: false })) : unknownNames
-  const reasons = listNameMistakeReasons(unknown)
-  const named = {
+  const reasons = listNameMistakeReasons(reportedNames)
+  const annotatedAnswer = {
     ...answer,
-    reason: () => withUnknownNames(answer.reason(), unknown, withSuggestedAccount(request, unknown)),
+    reason: () => withUnknownNames(answer.reason(), reportedNames, withSuggestedAccount(request, reportedNames)),
   }
   const dependsOn = [...reasons, ...outcome.dependsOn]
   return reasons.length > 0
-    ? { ...named, outcome: { ...outcome, allowed: 'depends', dependsOn }, trace: () => [] }
-    : named
+    ? { ...annotatedAnswer, outcome: { ...outcome, allowed: 'depends', dependsOn }, trace: () => [] }
+    : annotatedAnswer
 }
 
 /** An answer needs an object to point to. */
@@ -122,12 +127,15 @@ function explanationOf(
 ): ExplanationDraft {
   const attributes = toAuthorizationAttributes(request)
   const decision = authorize(attributes, index)
-  const further = decision.allowed ? findAdditionalPermission(attributes, context) : undefined
-  const required = [...listImpersonationPermissions(request, index, context), ...(further ? [further] : [])]
-  const rejected = explainMissingRequirement(required, index, fallback)
-  if (rejected) return rejected
+  const additionalPermission = decision.allowed ? findAdditionalPermission(attributes, context) : undefined
+  const requiredPermissions = [
+    ...listImpersonationPermissions(request, index, context),
+    ...(additionalPermission ? [additionalPermission] : []),
+  ]
+  const rejection = explainMissingRequirement(requiredPermissions, index, fallback)
+  if (rejection) return rejection
   const object = findDecidingObject(decision) ?? fallback
-  const dependsOn = decision.allowed ? required.flatMap(requirement => requirement.dependsOn ?? []) : []
+  const dependsOn = decision.allowed ? requiredPermissions.flatMap(requirement => requirement.dependsOn ?? []) : []
   const authorization = { request, attributes, decision, object }
   if (dependsOn.length > 0) return explainConditionalGrant(authorization, dependsOn)
   return explainWithAdmission(authorization, index, webhook)
@@ -152,7 +160,10 @@ function explainConditionalGrant(
   return { kind: 'rbac', object, reason, outcome: { allowed: 'depends', dependsOn }, trace }
 }
 
-/** Combines the RBAC decision with the steps that follow authorization: the body checks and the webhook. */
+/**
+ * Combines the RBAC decision with the steps that follow authorization: checks of the written object, such as escalation
+ * prevention, and the SD-EWAN label-permission webhook.
+ */
 function explainWithAdmission(
   authorization: Authorization,
   index: RbacIndex,
@@ -162,7 +173,7 @@ function explainWithAdmission(
   const userNotes = isDefaultUser(request) && !request.actingAs ? [DEFAULT_USER_NOTE] : []
   const listingNotes = attributes.resource === 'selfsubjectrulesreviews' ? [LISTING_NOTE] : []
   const webhookRequest = { ...request, ...identityOf(attributes) }
-  const bucket = webhook.evaluate(webhookRequest, decision.allowed)
+  const webhookResult = webhook.evaluate(webhookRequest, decision.allowed)
   const preview: PreviewAnnotation = role => webhook.preview(webhookRequest, role)
   const { overridingAnswer, bodyNotes = [] } = applyBodyChecks(authorization, index)
   if (overridingAnswer) return overridingAnswer
@@ -171,13 +182,13 @@ function explainWithAdmission(
     object,
     reason() {
       const rbacReason = formatRbacDecision(decision, attributes, preview)
-      return withNotes(withWebhookReason(rbacReason, bucket), ...listingNotes, ...bodyNotes, ...userNotes)
+      return withNotes(withWebhookReason(rbacReason, webhookResult), ...listingNotes, ...bodyNotes, ...userNotes)
     },
-    outcome: withBucketOutcome(outcomeOf(decision), bucket),
+    outcome: withBucketOutcome(outcomeOf(decision), webhookResult),
     trace() {
       const rbacSteps = buildRbacTrace(decision, attributes, object, preview)
-      const webhookSteps = bucket?.steps ?? []
-      return isWebhookDeciding(bucket) ? [...webhookSteps, ...rbacSteps] : [...rbacSteps, ...webhookSteps]
+      const webhookSteps = webhookResult?.steps ?? []
+      return isWebhookDeciding(webhookResult) ? [...webhookSteps, ...rbacSteps] : [...rbacSteps, ...webhookSteps]
     },
   }
 }
@@ -188,6 +199,7 @@ function applyBodyChecks(
   index: RbacIndex,
 ): { overridingAnswer?: ExplanationDraft; bodyNotes?: string[] } {
   const body = isRequestBody(request.body) ? request.body : undefined
+  // `isAuthorized` means that a pasted error proves that RBAC allowed the request, whatever the files say.
   const mayBeAuthorized = body?.isAuthorized || outcomeOf(decision).allowed !== false
   if (!mayBeAuthorized) return {}
   const answerOrNotes = checkRequestBody(attributes, body, index, object)
@@ -208,14 +220,14 @@ const identityOf = ({ user, groups }: RequestAttributes): Pick<ApiRequest, 'user
 
 /** The answer for the first required permission that the user does not have; undefined if there is none. */
 function explainMissingRequirement(
-  required: readonly RequiredPermission[],
+  requiredPermissions: readonly RequiredPermission[],
   index: RbacIndex,
-  fallback: KubernetesObject,
+  fallbackObject: KubernetesObject,
 ): ExplanationDraft | undefined {
-  for (const { asked, label, reason } of required) {
-    const decision = authorize(asked, index)
+  for (const { asked: permission, label, reason } of requiredPermissions) {
+    const decision = authorize(permission, index)
     if (decision.allowed) continue
-    const object = findDecidingObject(decision) ?? fallback
+    const object = findDecidingObject(decision) ?? fallbackObject
     const { allowed, dependsOn } = outcomeOf(decision)
     const result = allowed === 'depends' ? allowed : 'no-match'
     return {
@@ -223,11 +235,18 @@ function explainMissingRequirement(
       object,
       reason: () => ({
         text: reason,
-        notes: [formatRbacDecision(decision, asked).text],
+        notes: [formatRbacDecision(decision, permission).text],
       }),
       outcome: { allowed, dependsOn },
       trace: () => [
-        { label, result, reason, at: atEntry(object.path), object, steps: buildRbacTrace(decision, asked, object) },
+        {
+          label,
+          result,
+          reason,
+          at: atEntry(object.path),
+          object,
+          steps: buildRbacTrace(decision, permission, object),
+        },
       ],
     }
   }

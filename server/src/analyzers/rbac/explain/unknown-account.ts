@@ -24,19 +24,29 @@ export function findUnknownAccount(
   cluster: ManifestCluster,
 ): UnknownName[] {
   if (user === undefined || index.boundUser(user).length > 0 || index.possiblyBound(user, []).length > 0) return []
-  const asked = parseServiceAccountUser(user)
-  if (!asked) return user === DEFAULT_USER ? [] : similarAccount(user, accountsIn(index, cluster), cluster)
-  if (asked.name === 'default' || listDefaultGrants(index, { who: { user, groups: [] } }).length > 0) return []
-  if (mayBeInGap(cluster, ['ServiceAccount'], asked.namespace)) return []
-  const known = accountsIn(index, cluster)
+  const requestedAccount = parseServiceAccountUser(user)
+  if (!requestedAccount) return user === DEFAULT_USER ? [] : similarAccount(user, accountsIn(index, cluster), cluster)
+  if (requestedAccount.name === 'default' || listDefaultGrants(index, { who: { user, groups: [] } }).length > 0)
+    return []
+  // A source that could not be read, such as a remote chart, may define the account.
+  if (mayBeInGap(cluster, ['ServiceAccount'], requestedAccount.namespace)) return []
+  const knownAccounts = accountsIn(index, cluster)
   if (
-    known.some(account => canBecomeText(account.namespace, asked.namespace) && canBecomeText(account.name, asked.name))
+    knownAccounts.some(
+      account =>
+        canBecomeText(account.namespace, requestedAccount.namespace) &&
+        canBecomeText(account.name, requestedAccount.name),
+    )
   )
     return []
   return [
     {
-      ...describeUnknownName(`ServiceAccount ${formatNamespacedName(asked.namespace, asked.name)}`, asked, known),
-      isStored: cluster.isStored,
+      ...describeUnknownName(
+        `ServiceAccount ${formatNamespacedName(requestedAccount.namespace, requestedAccount.name)}`,
+        requestedAccount,
+        knownAccounts,
+      ),
+      isFromLiveCluster: cluster.isFromLiveCluster,
     },
   ]
 }
@@ -47,17 +57,17 @@ export function findUnknownAccount(
  */
 function similarAccount(
   user: string,
-  known: readonly { namespace: string; name: string }[],
-  { isStored }: ManifestCluster,
+  knownAccounts: readonly { namespace: string; name: string }[],
+  { isFromLiveCluster }: ManifestCluster,
 ): UnknownName[] {
   const [name = '', namespace] = user.split('/').reverse()
-  const closestAccount = user.includes(':') ? undefined : findSimilarlyNamed({ namespace, name }, known)
+  const closestAccount = user.includes(':') ? undefined : findSimilarlyNamed({ namespace, name }, knownAccounts)
   if (!closestAccount || !isDns1123Subdomain(closestAccount.name)) return []
-  const isPlaced = isDns1123Label(closestAccount.namespace)
-  const suggestion = isPlaced
+  const hasValidNamespace = isDns1123Label(closestAccount.namespace)
+  const suggestion = hasValidNamespace
     ? userOfAccount(closestAccount.namespace, closestAccount.name)
     : `the service account ${closestAccount.name}`
-  return [{ title: `User ${user}`, suggestion, meant: closestAccount, isMistake: false, isStored }]
+  return [{ title: `User ${user}`, suggestion, meant: closestAccount, isMistake: false, isFromLiveCluster }]
 }
 
 /**

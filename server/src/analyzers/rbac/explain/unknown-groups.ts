@@ -19,24 +19,24 @@ export function explainWithUnknownGroups(
   if (!request.hasUnknownGroups || answer.kind !== 'rbac' || answer.outcome.allowed === true) return answer
   const attributes = normalizeRequest(request)
   const subjects = authorize(attributes, index)
-    .forOthers()
+    .bindingsForOtherSubjects()
     .flatMap(({ binding }) => binding.model.subjects)
   // A member of system:masters never gets such an error.
   const names = subjects.flatMap(({ kind, name }) =>
     kind === 'Group' && name !== MASTERS && !isImpliedGroup(name) ? [name] : [],
   )
   const groups = [...new Set(names)]
-  const [first] = groups
-  if (first === undefined) return answer
+  const [firstGroup] = groups
+  if (firstGroup === undefined) return answer
   const { user = '' } = attributes
-  const member = explain({ ...request, user, groups: [...attributes.groups, first] })
-  if (member.kind !== 'rbac' || member.outcome.allowed === false) return answer
+  const answerAsMember = explain({ ...request, user, groups: [...attributes.groups, firstGroup] })
+  if (answerAsMember.kind !== 'rbac' || answerAsMember.outcome.allowed === false) return answer
   const reason = `whether ${quoteIfNeeded(user)} is in ${groups.length === 1 ? 'the group' : 'one of the groups'} ${formatShortList(groups)}`
   return {
     ...answer,
     reason() {
-      const { text, notes = [] } = member.reason()
-      return { text: `The error does not say ${reason}`, notes: [`In ${quoteIfNeeded(first)}: ${text}`, ...notes] }
+      const { text, notes = [] } = answerAsMember.reason()
+      return { text: `The error does not say ${reason}`, notes: [`In ${quoteIfNeeded(firstGroup)}: ${text}`, ...notes] }
     },
     outcome: { ...answer.outcome, allowed: 'depends', dependsOn: [reason, ...answer.outcome.dependsOn] },
   }

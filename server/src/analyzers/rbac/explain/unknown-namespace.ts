@@ -19,23 +19,26 @@ export function explainRbacInUnknownNamespace(
 ): ExplanationDraft {
   const answer = explain(request)
   if (!request.hasUnknownNamespace || answer.kind !== 'rbac' || answer.outcome.allowed !== false) return answer
-  const bound = new Set(
+  const bindingNamespaces = new Set(
     evaluateBindings(toAuthorizationAttributes(request), index).map(({ binding }) => binding.namespace),
   )
-  const [first, ...others] = [...bound].flatMap(namespace => {
-    const inside = explain({ ...request, namespace })
-    return inside.kind === 'rbac' && inside.outcome.allowed !== false ? [{ namespace, inside }] : []
+  const [firstMatch, ...otherMatches] = [...bindingNamespaces].flatMap(namespace => {
+    const namespaceAnswer = explain({ ...request, namespace })
+    return namespaceAnswer.kind === 'rbac' && namespaceAnswer.outcome.allowed !== false
+      ? [{ namespace, inside: namespaceAnswer }]
+      : []
   })
-  if (!first) return answer
-  const { namespace, inside } = first
-  const further = others.length > 0 ? ` or in ${formatQuantity(others.length, 'other namespace')}` : ''
+  if (!firstMatch) return answer
+  const { namespace, inside: namespaceAnswer } = firstMatch
+  const otherNamespacesText =
+    otherMatches.length > 0 ? ` or in ${formatQuantity(otherMatches.length, 'other namespace')}` : ''
   return {
-    ...inside,
+    ...namespaceAnswer,
     reason: () => ({
-      ...inside.reason(),
-      ...(inside.outcome.allowed === true && { likely: 'allowed' }),
-      conditions: [`the pods are in ${formatNamespaceName(namespace)}${further}`],
+      ...namespaceAnswer.reason(),
+      ...(namespaceAnswer.outcome.allowed === true && { likely: 'allowed' }),
+      conditions: [`the pods are in ${formatNamespaceName(namespace)}${otherNamespacesText}`],
     }),
-    outcome: { allowed: 'depends', dependsOn: [REASON, ...inside.outcome.dependsOn] },
+    outcome: { allowed: 'depends', dependsOn: [REASON, ...namespaceAnswer.outcome.dependsOn] },
   }
 }

@@ -3,7 +3,7 @@ import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { patternsForResource } from '../evaluate/match.ts'
 import type { AnyRole, PolicyRule } from '../model.ts'
 
-/** Whether a rule grants everything that another one does. Both have to be for resources, or both for URLs. */
+/** Checks whether rule `a` grants everything that rule `b` does. Both have to be for resources, or both for URLs. */
 export function roleRuleCovers(a: PolicyRule, b: PolicyRule): boolean {
   if (a.incomplete || b.incomplete) return false
   if (!coversWords(a.verbs, b.verbs)) return false

@@ -79,15 +79,24 @@ export interface Escalating {
 /** Narrows a table row to one entry of resourceNames. Returns undefined if that name allows no escalation. */
 export type LimitToName = (row: Escalation, name: string) => Escalation | undefined
 
-/** Returns the escalations that the rules grant, without duplicates, the strongest first. */
-export function findEscalations(rules: readonly PolicyRule[], limit?: LimitToName): Escalating[] {
+/**
+ * Returns the privilege escalations that the rules grant, without duplicates, the strongest first. `limitToName`
+ * decides which escalation remains if a rule has resourceNames.
+ */
+export function findEscalations(rules: readonly PolicyRule[], limitToName?: LimitToName): Escalating[] {
   const permissionByEscalation = new Map<Escalation, Escalating>()
   const matches = rules.flatMap(matchEscalationTable)
-  for (const row of ESCALATIONS) {
-    const ofRow = matches.filter(({ escalation }) => escalation === row)
-    const { needs } = row
-    if (needs && ofRow.length > 0 && !rules.some(rule => match({ ...row, resources: needs }, rule))) continue
-    for (const permission of ofRow.flatMap(matched => applyResourceNames(matched, limit)))
+  for (const tableEntry of ESCALATIONS) {
+    const entryMatches = matches.filter(({ escalation }) => escalation === tableEntry)
+    const { needs: companionResources } = tableEntry
+    // Some escalations only work together with the same verb on a second resource.
+    if (
+      companionResources &&
+      entryMatches.length > 0 &&
+      !rules.some(rule => match({ ...tableEntry, resources: companionResources }, rule))
+    )
+      continue
+    for (const permission of entryMatches.flatMap(entryMatch => applyResourceNames(entryMatch, limitToName)))
       if (!permissionByEscalation.has(permission.escalation))
         permissionByEscalation.set(permission.escalation, permission)
   }
@@ -111,17 +120,18 @@ function applyResourceNames(permission: Escalating, limit: LimitToName | undefin
 export function findPossibleEscalations(rule: PolicyRule, namespace: string): Escalation[] {
   const { verbs, apiGroups, resources, resourceNames } = rule
   if (![verbs, apiGroups, resources, resourceNames].flat().some(hasPlaceholder)) return []
-  const canMatch = (entries: readonly string[], wanted: readonly string[]) =>
-    entries.some(entry => ['*', ...wanted].some(text => canBecomeText(entry, text)))
-  const escalatingVerbs = (row: Escalation) => {
-    const isDecidedByName = row.target !== undefined || row.names !== undefined
-    return resourceNames.length === 0 || isDecidedByName ? row.verbs : row.verbsDespiteNames
+  const canMatch = (entries: readonly string[], dangerousValues: readonly string[]) =>
+    entries.some(entry => ['*', ...dangerousValues].some(text => canBecomeText(entry, text)))
+  // resourceNames make most verbs harmless, unless a name can itself be dangerous, as with bind on cluster-admin.
+  const escalatingVerbs = (escalation: Escalation) => {
+    const isDecidedByName = escalation.target !== undefined || escalation.names !== undefined
+    return resourceNames.length === 0 || isDecidedByName ? escalation.verbs : escalation.verbsDespiteNames
   }
-  return ESCALATIONS.filter(row => {
-    const rowVerbs = escalatingVerbs(row)
-    const patterns = row.resources.flatMap(resource => patternsForResource(resource))
-    const isMatch = rowVerbs && canMatch(verbs, rowVerbs) && canMatch(apiGroups, row.groups)
-    return isMatch && canMatch(resources, patterns) && canGrantEscalation(namespace, row)
+  return ESCALATIONS.filter(escalation => {
+    const dangerousVerbs = escalatingVerbs(escalation)
+    const patterns = escalation.resources.flatMap(resource => patternsForResource(resource))
+    const isMatch = dangerousVerbs && canMatch(verbs, dangerousVerbs) && canMatch(apiGroups, escalation.groups)
+    return isMatch && canMatch(resources, patterns) && canGrantEscalation(namespace, escalation)
   })
 }
 

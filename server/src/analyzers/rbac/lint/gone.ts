@@ -24,21 +24,24 @@ export interface AbsentItem extends RuleOfRole {
  * Finds `resources` entries whose API group is not served in this version. Skips an entry if the role also grants it in
  * its new group, because such a role supports both old and new clusters.
  */
-export function findAbsentResources({ resources, live }: AccessLists<RuleResources>, minor: Minor): AbsentItem[] {
+export function findAbsentResources(
+  { resources, live: validItemPattern }: AccessLists<RuleResources>,
+  minor: Minor,
+): AbsentItem[] {
   return resources.flatMap(list => {
     const { role, rule } = list
-    const gone = [...new Set(list.groups)].filter(group => findGroupAbsence(group, minor))
-    const living = servedGroupsOfList(list, minor)
-    if (gone.length === 0) return []
+    const unservedGroups = [...new Set(list.groups)].filter(group => findGroupAbsence(group, minor))
+    const servedGroups = servedGroupsOfList(list, minor)
+    if (unservedGroups.length === 0) return []
     return rule.resources.flatMap((item, index) => {
-      if (hasPlaceholder(item) || !live.test(item) || item.startsWith('*')) return []
+      if (hasPlaceholder(item) || !validItemPattern.test(item) || item.startsWith('*')) return []
       // Items that only the served groups could have are reported as faults of these groups.
-      if (living.length > 0 && !isOfRemovedGroup(list, item, minor)) return []
-      if (living.some(group => !findResourceFault(group, item, minor))) return []
-      const homes = gone.map(group => ({ group, home: servedHome(group, item, minor) }))
-      const { group, home } = homes.find(move => move.home) ?? homes[0] ?? { group: '', home: undefined }
-      if (home && isListed(role, home)) return []
-      return [{ role, rule, index, item, group, home }]
+      if (servedGroups.length > 0 && !isOfRemovedGroup(list, item, minor)) return []
+      if (servedGroups.some(group => !findResourceFault(group, item, minor))) return []
+      const moves = unservedGroups.map(group => ({ group, home: servedHome(group, item, minor) }))
+      const { group, home: replacement } = moves.find(move => move.home) ?? moves[0] ?? { group: '', home: undefined }
+      if (replacement && isListed(role, replacement)) return []
+      return [{ role, rule, index, item, group, home: replacement }]
     })
   })
 }

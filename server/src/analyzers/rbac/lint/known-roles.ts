@@ -26,16 +26,17 @@ export const openShiftRoleNames = ({ access }: ManifestCluster): ReadonlySet<str
 /** Indexes the target's roles by name. Pass it to `deployed.memo` to cache the result. */
 export function indexKnownRoles(deployed: DeployedObjects): KnownRoles {
   const byName = new Map<string, IndexedRole[]>()
-  const open: KnownRoles['open'][number][] = []
+  const templatedNames: KnownRoles['open'][number][] = []
   for (const role of deployed.memo(indexDeployedRbac).roles) {
     const { name } = role.model.metadata
     const parts = name.split(PLACEHOLDER)
-    const ofName = byName.get(name)
-    if (hasPlaceholder(name)) open.push({ kind: role.model.kind, start: parts[0] ?? '', end: parts.at(-1) ?? '' })
-    else if (ofName) ofName.push(role)
+    const sameNameRoles = byName.get(name)
+    if (hasPlaceholder(name))
+      templatedNames.push({ kind: role.model.kind, start: parts[0] ?? '', end: parts.at(-1) ?? '' })
+    else if (sameNameRoles) sameNameRoles.push(role)
     else byName.set(name, [role])
   }
-  return { byName, candidates: [...byName.values()].flat(), open }
+  return { byName, candidates: [...byName.values()].flat(), open: templatedNames }
 }
 
 export const matchesTemplatedRoleName = ({ open }: KnownRoles, kind: string, name: string): boolean =>

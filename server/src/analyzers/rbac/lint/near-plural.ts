@@ -27,18 +27,19 @@ const NEAR = 2
  */
 export function findNearPlurals(context: RbacContext): MistakenItem[] {
   const rules = listResourceRules(context)
-  const isNamed = ({ group, resource }: Definition) =>
+  const isListedInRole = ({ group, resource }: Definition) =>
     rules.some(({ rule }) => rule.apiGroups.includes(group) && rule.resources.includes(resource))
   return rules.flatMap(({ role, rule }) =>
     rule.resources.flatMap((item, index) => {
       const definition = findNearDefinition(item, rule.apiGroups, context.context)
-      if (!definition || isNamed(definition)) return []
+      if (!definition || isListedInRole(definition)) return []
       const resource = definition.resource + item.slice(withoutSubresource(item).length)
       return { role, rule, index, item, to: { group: definition.group, resource } }
     }),
   )
 }
 
+/** Finds the CRD in `groups` whose plural an unknown `resources` entry misspells, such as "widgets" for "widget". */
 function findNearDefinition(item: string, groups: readonly string[], context: CheckContext): Definition | undefined {
   const name = withoutSubresource(item)
   if (groups.every(isBuiltInGroup) || name.includes('*') || hasPlaceholder(name)) return undefined

@@ -14,13 +14,13 @@ import { findNearestBindings } from './escalating-grants.ts'
 function holderRoles({ object, context, model }: RbacContext): (IndexedRole | undefined)[] {
   if (!isRoleModel(model)) return []
   const index = getDeployedRbacIndex(object, context)
-  const [account, ...others] = new Set(
+  const [account, ...otherAccounts] = new Set(
     findNearestBindings(toLocatedObject(object, model), index).flatMap(({ model }) =>
       model.subjects.map(subject => userOfAccountSubject(subject, model)),
     ),
   )
-  const bound = account === undefined || others.length > 0 ? [] : index.boundUser(account)
-  return bound.map(({ binding }) => (binding.namespace === '' ? index.roleOf(binding).role : undefined))
+  const accountBindings = account === undefined || otherAccounts.length > 0 ? [] : index.boundUser(account)
+  return accountBindings.map(({ binding }) => (binding.namespace === '' ? index.roleOf(binding).role : undefined))
 }
 
 const rulesOf = (role: IndexedRole | undefined): PolicyRule[] => role?.model.rules ?? []

@@ -15,19 +15,19 @@ export function roleGroupMoveFixes(roleRule: RuleOfRole, moves: readonly Correct
   const groups = [...new Set(moves.map(({ to }) => to.group))]
   const [group] = groups
   if (group === undefined) return []
-  const names = listAnd(groups.map(name => `"${name}"`))
+  const quotedGroups = listAnd(groups.map(name => `"${name}"`))
   const renames = moves.flatMap(({ index, to }) => rename(roleRule, index, to.resource))
-  const isWhole = groups.length === 1 && rule.apiGroups.length === 1 && moves.length === rule.resources.length
-  if (isWhole) {
+  const movesWholeRule = groups.length === 1 && rule.apiGroups.length === 1 && moves.length === rule.resources.length
+  if (movesWholeRule) {
     const change: Change = { op: 'set', path: [...rule.path, 'apiGroups', 0], value: group }
-    return [{ title: `Change the group to ${names}`, preferred: true, changes: [change, ...renames] }]
+    return [{ title: `Change the group to ${quotedGroups}`, preferred: true, changes: [change, ...renames] }]
   }
   const path = [...rule.path, 'apiGroups']
   const additions = groups.map((value): Change => ({ op: 'append', path, value }))
   if (!groups.some(name => widens(roleRule, name, moves, minor)))
     return [
       {
-        title: `Add the ${groups.length > 1 ? 'groups' : 'group'} ${names}`,
+        title: `Add the ${groups.length > 1 ? 'groups' : 'group'} ${quotedGroups}`,
         preferred: true,
         changes: [...additions, ...renames],
       },
@@ -41,7 +41,7 @@ export function roleGroupMoveFixes(roleRule: RuleOfRole, moves: readonly Correct
     verbs,
   }
   const removals = moves.map(({ index }): Change => ({ op: 'remove', path: [...rule.path, 'resources', index] }))
-  const title = `Move to a separate rule for the group ${names}`
+  const title = `Move to a separate rule for the group ${quotedGroups}`
   return [{ title, preferred: true, changes: [...removals, addRoleRule(role, rule, value)] }]
 }
 

@@ -4,19 +4,19 @@ import { editDistance } from '../../../kubernetes/nearest.ts'
 const SHORTEST = 3
 
 /** Whether one name is the other with a typo. Names that differ in a number or a single letter are different objects. */
-export function isNameTypo(written: string, suggestion: string): boolean {
+export function isNameTypo(writtenName: string, suggestion: string): boolean {
   if (
-    written === suggestion ||
-    !sharesHalf(written, suggestion) ||
-    editDistance(written, suggestion, 1) === undefined ||
-    digits(written) !== digits(suggestion)
+    writtenName === suggestion ||
+    !sharesHalf(writtenName, suggestion) ||
+    editDistance(writtenName, suggestion, 1) === undefined ||
+    digits(writtenName) !== digits(suggestion)
   )
     return false
-  const parts = written.split(SEPARATOR)
-  const others = suggestion.split(SEPARATOR)
+  const parts = writtenName.split(SEPARATOR)
+  const suggestionParts = suggestion.split(SEPARATOR)
   const canBeTypo = (part: string, otherPart: string | undefined) =>
     part === otherPart || (part.length >= SHORTEST && (otherPart ?? '').length >= SHORTEST)
-  return parts.length !== others.length || parts.every((part, i) => canBeTypo(part, others[i]))
+  return parts.length !== suggestionParts.length || parts.every((part, i) => canBeTypo(part, suggestionParts[i]))
 }
 
 /** A fast prefilter for the edit distance: a single typo leaves the first or the second half intact. */

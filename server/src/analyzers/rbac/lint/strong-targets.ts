@@ -52,20 +52,20 @@ const strongTargets = memoizeByObject((index: RbacIndex): StrongTarget[] => {
 
 /** Returns the subjects that get an escalation from these bindings or from the default bindings. */
 function strongIdentities(index: RbacIndex, bindings: readonly IndexedBinding[]): StrongTarget[] {
-  const bound = bindings.flatMap(binding => {
-    const granted = grantOf(binding.namespace, index.grantedRules(binding))
+  const boundIdentities = bindings.flatMap(binding => {
+    const grant = grantOf(binding.namespace, index.grantedRules(binding))
     return binding.model.subjects.map(({ kind, name, namespace }) => ({
       ...identity(kind, name, namespace || binding.namespace),
-      ...granted,
+      ...grant,
     }))
   })
-  const boundByDefault = [...index.defaults.values()].flatMap(({ model, subjects }) =>
+  const defaultIdentities = [...index.defaults.values()].flatMap(({ model, subjects }) =>
     subjects.map(subject => {
       const [kind = '', name = ''] = subject.split(' ')
       return { ...identity(kind, name, ''), ...grantOf(namespaceOfRbacObject(model), index.rulesOf({ model })) }
     }),
   )
-  return [...bound, ...boundByDefault].filter(isStrong)
+  return [...boundIdentities, ...defaultIdentities].filter(isStrong)
 }
 
 function identity(kind: string, name: string, namespace: string) {
@@ -102,18 +102,30 @@ export const createNameLimiter = memoizeByObject((index: RbacIndex): LimitToName
 })
 
 /**
- * Specializes a table row for a named privileged role or identity: "grant ClusterRole admin, and so …". Returns
- * undefined if `strongTargets` is empty.
+ * Adapts a generic escalation, such as bind or impersonate, to the privileged role or identity in a rule's
+ * resourceNames: "grant ClusterRole admin, and so …". Returns undefined if nothing privileged has that name.
  */
-function limitToTargets(row: Escalation, strongTargets: readonly StrongTarget[]): Escalation | undefined {
-  const [first] = strongTargets
-  if (!first) return undefined
-  const { kind, name, escalations } = first
+function limitToTargets(
+  genericEscalation: Escalation,
+  privilegedMatches: readonly StrongTarget[],
+): Escalation | undefined {
+  const [firstMatch] = privilegedMatches
+  if (!firstMatch) return undefined
+  const { kind, name, escalations } = firstMatch
   const isRole = kind.endsWith('Role')
-  const local = escalations.filter(escalation => !hasEscalationTrait(escalation, 'cluster'))
-  const [strongest] = isRole && local.length > 0 ? local : escalations
-  const what = `${isRole ? 'grant' : 'act as'} ${kind} ${name}, and so ${strongest?.what}`
-  if (isRole) return { ...row, what, traits: strongest?.traits.filter(trait => trait !== 'edit') ?? [] }
-  const namespaces = new Set(strongTargets.map(({ namespace }) => namespace))
-  return { ...row, what, ...(kind === 'ServiceAccount' && { account: { name, namespaces } }) }
+  const namespacedEscalations = escalations.filter(escalation => !hasEscalationTrait(escalation, 'cluster'))
+  const [worstEscalation] = isRole && namespacedEscalations.length > 0 ? namespacedEscalations : escalations
+  const description = `${isRole ? 'grant' : 'act as'} ${kind} ${name}, and so ${worstEscalation?.what}`
+  if (isRole)
+    return {
+      ...genericEscalation,
+      what: description,
+      traits: worstEscalation?.traits.filter(trait => trait !== 'edit') ?? [],
+    }
+  const namespaces = new Set(privilegedMatches.map(({ namespace }) => namespace))
+  return {
+    ...genericEscalation,
+    what: description,
+    ...(kind === 'ServiceAccount' && { account: { name, namespaces } }),
+  }
 }

@@ -47,15 +47,15 @@ export const createUnsupportedVerbsCheck = ({ isMistake }: { isMistake: boolean 
   })
 
 function findUnsupportedVerbs({ resources, memo }: AccessLists<RuleResources>, version: Minor): UnsupportedVerbs[] {
-  const faulty = memo(findFaultyResources).map(({ list, index }) => ({ rule: list.rule, index }))
-  const alreadyReported = new Set(
-    [...faulty, ...memo(findAbsentResources)].map(({ rule, index }) => `${rule.index} ${index}`),
+  const faultyItems = memo(findFaultyResources).map(({ list, index }) => ({ rule: list.rule, index }))
+  const reportedItemKeys = new Set(
+    [...faultyItems, ...memo(findAbsentResources)].map(({ rule, index }) => `${rule.index} ${index}`),
   )
   return resources.flatMap(roleRule => {
     const { rule } = roleRule
     if (!hasCheckableVerbs(rule, version)) return []
     const items = rule.resources.flatMap((item, index) =>
-      alreadyReported.has(`${rule.index} ${index}`) ? [] : [{ item, index, verbs: verbsOfResource(rule, item) }],
+      reportedItemKeys.has(`${rule.index} ${index}`) ? [] : [{ item, index, verbs: verbsOfResource(rule, item) }],
     )
     return checkResourceItems(roleRule, items)
   })
@@ -88,19 +88,22 @@ function checkResourceItems(roleRule: RuleOfRole, items: readonly ResourceItem[]
   return [...deadItems.map(item => describeDeadItem('item', rule, item)), ...findIdleVerbs(roleRule, items, firstItem)]
 }
 
-/** Describes a resource that supports no verb of its rule. */
+/**
+ * Describes a resource that supports no verb of its rule. `extent` is 'rule' if that is true of all the rule's
+ * resources.
+ */
 function describeDeadItem(
-  what: 'rule' | 'item',
+  extent: 'rule' | 'item',
   rule: PolicyRule,
-  { item, index, verbs }: ResourceItem,
+  { item, index, verbs: supportedVerbs }: ResourceItem,
 ): UnsupportedVerbs {
   // Read-only roles often list every resource, even unreadable ones, as "view" does with "bindings".
-  const isCopied =
+  const isCopiedByHabit =
     isCopiedToStatus(rule, item) || (rule.verbs.every(verb => READS.has(verb)) && rule.verbs.length === READS.size)
   const at = atValue([...rule.path, 'resources', index])
-  const has = (verbs?.size ?? 0) < 4 ? formatSupported(verbs) : `no ${quotedOr(rule.verbs)}`
-  const data = { item, group: formatGroupSuffix(rule), has }
-  return { what, at, data, fixes: [], isMistake: what === 'rule' && !isCopied }
+  const supportedText = (supportedVerbs?.size ?? 0) < 4 ? formatSupported(supportedVerbs) : `no ${quotedOr(rule.verbs)}`
+  const data = { item, group: formatGroupSuffix(rule), has: supportedText }
+  return { what: extent, at, data, fixes: [], isMistake: extent === 'rule' && !isCopiedByHabit }
 }
 
 /** Finds the verbs that no resource of the rule supports, and reports them as one problem. */
@@ -109,6 +112,7 @@ function findIdleVerbs(
   items: readonly ResourceItem[],
   example: ResourceItem,
 ): UnsupportedVerbs[] {
+  // A resource whose verbs are unknown may support any verb.
   if (items.some(({ verbs }) => !verbs)) return []
   const { rule } = roleRule
   const idleVerbs = rule.verbs.filter(verb => isKnownVerb(verb) && !items.some(({ verbs }) => verbs?.has(verb)))

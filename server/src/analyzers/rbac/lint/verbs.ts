@@ -28,9 +28,9 @@ export function verbsOfResource({ apiGroups }: PolicyRule, item: string): Readon
   const verbs = new Set<string>()
   for (const group of apiGroups) {
     if (!isBuiltInGroup(group)) return undefined
-    const asked = findVirtualResource(group, item)
-    if (asked && !AUTHORIZATION_ONLY.has(item)) return undefined
-    for (const verb of asked?.verbs ?? []) verbs.add(verb)
+    const virtualResource = findVirtualResource(group, item)
+    if (virtualResource && !AUTHORIZATION_ONLY.has(item)) return undefined
+    for (const verb of virtualResource?.verbs ?? []) verbs.add(verb)
     const definition = lookUpResource(group, item)
     if (!definition) continue
     for (const verb of (definition.subresource ?? definition.resource).verbs) verbs.add(verb)

@@ -23,6 +23,9 @@ export const blankCommentsAndStrings = (text: string): string =>
 
 const DECLARATION = /^(?:func|type|var|const|import)\b/
 
+/**
+ * Finds the comments in Go source, and classifies their position, which decides whether controller-gen reads a marker.
+ */
 export function findGoComments(text: string): GoComment[] {
   const comments: GoComment[] = []
   const documentsDeclaration = createDocumentationTest(text)

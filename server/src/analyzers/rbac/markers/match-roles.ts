@@ -24,44 +24,51 @@ export interface MarkerFile {
 /** The minimum Jaccard similarity between a role's permissions and the markers' permissions. */
 const LEAST_SIMILARITY = { bare: 0.5, other: 0.9 }
 
-/** Maps each generated role to the Go files that it is generated from. In a tie, the earlier role wins. */
+/**
+ * Guesses which roles controller-gen generated, and maps each to the Go files with its +kubebuilder:rbac markers. Roles
+ * claim files in order, the best match first. In a tie, the earlier role wins.
+ */
 export function matchRolesToMarkerFiles<Role extends RoleCandidate, File extends MarkerFile>(
   roles: readonly Role[],
   files: readonly File[],
 ): Map<Role, File[]> {
+  // `similarity` is the fraction of permissions that role and markers have in common (0 to 1); `score` is the number of
+  // common minus differing permissions. A bare role looks like controller-gen output (no labels or annotations, only
+  // roles in its file), so it needs less similarity and goes first.
   const matches = roles
     .map(role => compareWithFiles(role, files))
     .filter(({ role, similarity }) => similarity >= LEAST_SIMILARITY[role.isBare ? 'bare' : 'other'])
     .sort((a, b) => Number(b.role.isBare) - Number(a.role.isBare) || b.score - a.score)
-  const generated = new Map<Role, File[]>()
-  const claimed = new Set<File>()
-  for (const { role, related } of matches) {
-    const complete = related.filter(candidate => shareIn(role, candidate) === 1)
-    const isExact = role.isBare && compareWithFiles(role, complete).similarity === 1
+  const filesByRole = new Map<Role, File[]>()
+  const claimedFiles = new Set<File>()
+  for (const { role, related: overlappingFiles } of matches) {
+    const fullyGrantedFiles = overlappingFiles.filter(file => grantedFraction(role, file) === 1)
+    const isExactMatch = role.isBare && compareWithFiles(role, fullyGrantedFiles).similarity === 1
     // If better matches have claimed a role's files, it is a copy or a handwritten subset. An exact match is kept,
     // because programs can share files.
-    const unclaimed = related.filter(candidate => !claimed.has(candidate))
-    if (!isExact && !isMostlyFrom(role, unclaimed)) continue
-    generated.set(
+    const unclaimedFiles = overlappingFiles.filter(file => !claimedFiles.has(file))
+    if (!isExactMatch && !isMostlyFrom(role, unclaimedFiles)) continue
+    filesByRole.set(
       role,
-      related.filter(candidate => isGeneratedFrom(role, candidate, related)),
+      overlappingFiles.filter(file => isGeneratedFrom(role, file, overlappingFiles)),
     )
-    for (const taken of related) claimed.add(taken)
+    for (const file of overlappingFiles) claimedFiles.add(file)
   }
-  return withoutForeignFiles(generated)
+  return keepFilesForBestRoles(filesByRole)
 }
 
 const permissionsIn = memoizeByObject(({ rules }: MarkerFile) => splitGrantedRules(rules))
 const grantTestOf = memoizeByObject(({ rules }: MarkerFile) => createGrantTest(rules))
 
 /** Returns the fraction of the file's permissions that the role grants. */
-function shareIn(role: RoleCandidate, markers: MarkerFile): number {
+function grantedFraction(role: RoleCandidate, markers: MarkerFile): number {
   const permissions = permissionsIn(markers)
   return permissions.filter(grantTestOf(role)).length / Math.max(permissions.length, 1)
 }
 
+/** Compares a role's permissions with the markers of the `related` files, of which it grants at least half each. */
 function compareWithFiles<Role extends RoleCandidate, File extends MarkerFile>(role: Role, files: readonly File[]) {
-  const related = files.filter(candidate => shareIn(role, candidate) >= LEAST_SIMILARITY.bare)
+  const related = files.filter(candidate => grantedFraction(role, candidate) >= LEAST_SIMILARITY.bare)
   const rules = related.flatMap(candidate => candidate.rules)
   const common = permissionsIn(role).filter(createGrantTest(rules)).length
   const onlyInMarkers = splitGrantedRules(rules).filter(permission => !grantTestOf(role)(permission)).length
@@ -73,10 +80,10 @@ function compareWithFiles<Role extends RoleCandidate, File extends MarkerFile>(r
  * Checks whether the role was generated from this file. Another program's file can overlap with the role by chance, so
  * a partial match must contribute a permission that no fully matching file has.
  */
-function isGeneratedFrom(role: RoleCandidate, markers: MarkerFile, related: readonly MarkerFile[]): boolean {
-  if (shareIn(role, markers) === 1) return true
-  const complete = related.filter(candidate => shareIn(role, candidate) === 1)
-  const isExplained = createGrantTest(complete.flatMap(({ rules }) => rules))
+function isGeneratedFrom(role: RoleCandidate, markers: MarkerFile, overlappingFiles: readonly MarkerFile[]): boolean {
+  if (grantedFraction(role, markers) === 1) return true
+  const fullyGrantedFiles = overlappingFiles.filter(candidate => grantedFraction(role, candidate) === 1)
+  const isExplained = createGrantTest(fullyGrantedFiles.flatMap(({ rules }) => rules))
   return permissionsIn(markers).some(permission => grantTestOf(role)(permission) && !isExplained(permission))
 }
 
@@ -87,13 +94,11 @@ const isMostlyFrom = (role: RoleCandidate, files: readonly MarkerFile[]): boolea
  * Keeps each file only for the roles that grant the largest fraction of its permissions, because the programs of one
  * repository share many permissions.
  */
-function withoutForeignFiles<Role extends RoleCandidate, File extends MarkerFile>(
-  generated: ReadonlyMap<Role, readonly File[]>,
+function keepFilesForBestRoles<Role extends RoleCandidate, File extends MarkerFile>(
+  filesByRole: ReadonlyMap<Role, readonly File[]>,
 ): Map<Role, File[]> {
-  const roles = [...generated.keys()]
+  const roles = [...filesByRole.keys()]
   const belongsTo = (role: Role, markers: File) =>
-    roles.every(alternative => shareIn(alternative, markers) <= shareIn(role, markers))
-  return new Map(
-    Array.from(generated, ([role, related]) => [role, related.filter(markers => belongsTo(role, markers))]),
-  )
+    roles.every(alternative => grantedFraction(alternative, markers) <= grantedFraction(role, markers))
+  return new Map(Array.from(filesByRole, ([role, files]) => [role, files.filter(markers => belongsTo(role, markers))]))
 }

@@ -22,7 +22,7 @@ export interface MarkerMistake {
 /** Why controller-gen does not read a marker. */
 export function explainIgnoredMarker(marker: Marker, text: string): MarkerMistake {
   const { comment, prefix } = marker
-  const ignored = (reason: string, fix?: MarkerMistake['fix']): MarkerMistake => ({
+  const createWarning = (reason: string, fix?: MarkerMistake['fix']): MarkerMistake => ({
     span: marker,
     severity: 'warning',
     message: `controller-gen ignores this marker, because ${reason}.`,
@@ -30,16 +30,16 @@ export function explainIgnoredMarker(marker: Marker, text: string): MarkerMistak
   })
   switch (comment.place) {
     case 'block':
-      return ignored('it is in a block comment. Start its line with //')
+      return createWarning('it is in a block comment. Start its line with //')
     case 'inside declaration':
-      return ignored('it is inside a declaration. Move it to the top level', moveToTopLevel(marker, text))
+      return createWarning('it is inside a declaration. Move it to the top level', moveToTopLevel(marker, text))
     case 'above declaration':
-      return ignored(
+      return createWarning(
         'it is in the comment directly above a declaration. Separate them with an empty line',
         separateFromDeclaration(marker, text),
       )
     case 'free':
-      return ignored(`it does not start with "${MARKER_PREFIX}"`, {
+      return createWarning(`it does not start with "${MARKER_PREFIX}"`, {
         title: `Change to "${MARKER_PREFIX}"`,
         edits: [{ span: prefix, newText: MARKER_PREFIX }],
       })
@@ -102,23 +102,25 @@ const rejected = (span: Span, reason: string, fix?: MarkerMistake['fix']): Marke
 })
 
 function findUnknownArgument(marker: Marker): MarkerMistake | undefined {
-  const unknown = marker.arguments.find(({ name, hasValue }) => !hasValue || !ARGUMENT_NAMES.includes(name))
-  if (!unknown) return undefined
-  if (!unknown.hasValue) {
+  const badArgument = marker.arguments.find(({ name, hasValue }) => !hasValue || !ARGUMENT_NAMES.includes(name))
+  if (!badArgument) return undefined
+  // In "verbs=get,list", "list" is parsed as an argument without a value.
+  if (!badArgument.hasValue) {
     const commas = marker.arguments
       .filter(({ hasValue }) => !hasValue)
       .map(({ start }) => ({ start: start - 1, end: start }))
     const edits = commas.map(span => ({ span, newText: ';' }))
-    return rejected(unknown, 'a comma starts the next argument. Separate the items of a list with ";".', {
+    return rejected(badArgument, 'a comma starts the next argument. Separate the items of a list with ";".', {
       title: 'Change to ";"',
       edits,
     })
   }
-  const meant = unknown.name === 'apiGroups' ? 'groups' : findNearestWord(unknown.name, ARGUMENT_NAMES)
-  const span = { start: unknown.start, end: unknown.start + unknown.name.length }
-  if (meant === undefined) return rejected(span, `"${unknown.name}" is not an argument. Use ${listOr(ARGUMENT_NAMES)}.`)
-  const fix = { title: `Rename to "${meant}"`, edits: [{ span, newText: meant }] }
-  return rejected(span, `"${unknown.name}" is not an argument. Did you mean "${meant}"?`, fix)
+  const suggestedName = badArgument.name === 'apiGroups' ? 'groups' : findNearestWord(badArgument.name, ARGUMENT_NAMES)
+  const span = { start: badArgument.start, end: badArgument.start + badArgument.name.length }
+  if (suggestedName === undefined)
+    return rejected(span, `"${badArgument.name}" is not an argument. Use ${listOr(ARGUMENT_NAMES)}.`)
+  const fix = { title: `Rename to "${suggestedName}"`, edits: [{ span, newText: suggestedName }] }
+  return rejected(span, `"${badArgument.name}" is not an argument. Did you mean "${suggestedName}"?`, fix)
 }
 
 const findMissingVerbs = (marker: Marker): MarkerMistake | undefined =>
@@ -165,6 +167,7 @@ const LITERAL_VALUES: readonly { pattern: RegExp; cause: string; repair(text: st
   },
 ]
 
+/** Finds a marker value that controller-gen copies literally into the role, where it matches nothing. */
 function findLiteralValue(marker: Marker): MarkerMistake | undefined {
   for (const item of marker.arguments.flatMap(({ items }) => items)) {
     const literal = LITERAL_VALUES.find(({ pattern }) => pattern.test(item.text))
@@ -191,10 +194,12 @@ export function findWrongCustomGroup(
   isGranted: (definition: Definition) => boolean,
 ): MarkerMistake | undefined {
   const resources = (marker.rule.resources ?? []).map(name => name.replace(/\/.*/, ''))
-  const meant = definitions.filter(definition => resources.includes(definition.resource) && !isGranted(definition))
+  const ungrantedCrds = definitions.filter(
+    definition => resources.includes(definition.resource) && !isGranted(definition),
+  )
   for (const item of findMarkerArgument(marker, 'groups')?.items ?? []) {
     if (definitions.some(({ group }) => group === item.text)) continue
-    const definition = meant.find(
+    const definition = ungrantedCrds.find(
       ({ group }) => item.text.startsWith(`${group}.`) || findNearestWord(item.text, [group]),
     )
     if (!definition) continue

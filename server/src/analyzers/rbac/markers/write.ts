@@ -7,11 +7,14 @@ import { insertion, type SpanEdit } from '../../../yaml/edit/span-edit.ts'
 import type { RuleList } from '../model.ts'
 import { findMarkerArgument, LIST_ARGUMENTS, MARKER_PREFIX, type Marker } from './parse.ts'
 
-/** Formats a rule as a marker comment. The style, namespace and roleName are copied from the marker `like`. */
-export function formatMarker(rule: GrantedRule, like?: { marker: Marker; text: string }): string {
-  const { namespace = '', roleName = '' } = like?.marker.role ?? {}
-  const lead = like ? like.text.slice(like.marker.start, like.marker.prefix.start) : '// '
-  const coreGroup = like?.marker.arguments.some(({ items }) => items.some(({ text }) => text === 'core'))
+/**
+ * Formats a rule as a +kubebuilder:rbac comment. The style, namespace and roleName are copied from `example`, an
+ * existing marker with the text of its file.
+ */
+export function formatMarker(rule: GrantedRule, example?: { marker: Marker; text: string }): string {
+  const { namespace = '', roleName = '' } = example?.marker.role ?? {}
+  const commentStart = example ? example.text.slice(example.marker.start, example.marker.prefix.start) : '// '
+  const coreGroup = example?.marker.arguments.some(({ items }) => items.some(({ text }) => text === 'core'))
     ? 'core'
     : '""'
   const lists = Object.entries(LIST_ARGUMENTS).flatMap(([name, list]) => {
@@ -21,7 +24,7 @@ export function formatMarker(rule: GrantedRule, like?: { marker: Marker; text: s
   const roleArguments = Object.entries({ namespace, roleName }).flatMap(([name, value]) =>
     value === '' ? [] : `${name}=${value}`,
   )
-  return `${lead}${MARKER_PREFIX}${[...lists, ...roleArguments].join(',')}`
+  return `${commentStart}${MARKER_PREFIX}${[...lists, ...roleArguments].join(',')}`
 }
 
 /** Quotes an item if needed. A name from a pasted error can contain anything, even a line break. */

@@ -19,22 +19,27 @@ export function createActionLister(
   grantedRules: readonly GrantedRule[],
   index: RbacIndex,
 ): (grantedRule: GrantedRule) => Action[] {
-  let room: number = INPUT_LIMITS.listedPermissions
+  let remainingActions: number = INPUT_LIMITS.listedPermissions
   const byNamespace = groupBy(grantedRules, ({ binding }) => binding.namespace)
-  const boundIn = memoize((namespace: string) =>
+  const rulesBoundIn = memoize((namespace: string) =>
     distinctRoleRules((byNamespace.get(namespace) ?? []).map(({ effective }) => effective.rule)),
   )
-  const heldIn = memoize((namespace: string) => distinctRoleRules([...boundIn(''), ...boundIn(namespace)]))
+  // The namespace '' stands for ClusterRoleBindings.
+  const rulesEffectiveIn = memoize((namespace: string) =>
+    distinctRoleRules([...rulesBoundIn(''), ...rulesBoundIn(namespace)]),
+  )
   return ({ effective: { rule }, binding: { namespace } }) => {
     const { apiGroups, resources, resourceNames, nonResourceURLs } = rule
     const verbs = rule.verbs.includes('*') ? [...USUAL_VERBS, '*'] : rule.verbs
-    room -= verbs.length * (apiGroups.length * resources.length * (resourceNames.length || 1) + nonResourceURLs.length)
+    remainingActions -=
+      verbs.length * (apiGroups.length * resources.length * (resourceNames.length || 1) + nonResourceURLs.length)
+    // With no covering rules, `findUncoveredPermissions` returns every single permission.
     const parts =
-      room < 0
+      remainingActions < 0
         ? verbs.map(verb => ({ apiGroups, resources, resourceNames, nonResourceURLs, verbs: [verb] }))
         : findUncoveredPermissions({ ...rule, verbs }, namespace, [])
     return parts.map(part => {
-      const danger = describeDanger(part, namespace, () => heldIn(namespace), index)?.text
+      const danger = describeDanger(part, namespace, () => rulesEffectiveIn(namespace), index)?.text
       const verb = displayText(part.verbs?.[0] ?? '')
       const partRule = toPolicyRule(part)
       const shortRequestTarget = formatPermissionTarget(partRule, WITHOUT_CORE_GROUP)

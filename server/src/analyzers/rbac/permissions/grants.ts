@@ -19,32 +19,35 @@ export interface Granted {
 
 /** Every rule of every binding that matches the user or one of the groups, in the order of the bindings. */
 export function collectGrants(user: string | undefined, groups: readonly string[], index: RbacIndex): Granted {
-  const bound = [
+  const matchedSubjects = [
     ...(user === undefined ? [] : index.boundUser(user)),
     ...groups.flatMap(group => index.boundGroup(group)),
   ]
-  const inOrder = distinct(bound).sort((a, b) => orderOf(index, a) - orderOf(index, b))
+  const sortedSubjects = distinct(matchedSubjects).sort((a, b) => orderOf(index, a) - orderOf(index, b))
   const withRole = (boundSubject: MatchedSubject) => ({ ...boundSubject, given: index.roleOf(boundSubject.binding) })
-  const given = inOrder.map(withRole)
-  const isKnown = new Set(inOrder.map(({ binding }) => binding))
-  const possible = distinct(index.possiblyBound(user, groups)).filter(({ binding }) => !isKnown.has(binding))
+  const grants = sortedSubjects.map(withRole)
+  const certainBindings = new Set(sortedSubjects.map(({ binding }) => binding))
+  const templatedSubjects = distinct(index.possiblyBound(user, groups)).filter(
+    ({ binding }) => !certainBindings.has(binding),
+  )
   return {
-    ...rulesIn(given),
-    unknown: [...given.filter(grant => !grant.given.complete), ...possible.map(withRole)],
+    ...rulesIn(grants),
+    unknown: [...grants.filter(grant => !grant.given.complete), ...templatedSubjects.map(withRole)],
   }
 }
 
-function rulesIn(given: readonly (MatchedSubject & { given: GrantedRole })[]): Pick<Granted, 'rules' | 'leftOut'> {
+/** Flattens the bound roles (`given`) into their rules that have an effect. Rules beyond the limit are only counted. */
+function rulesIn(grants: readonly (MatchedSubject & { given: GrantedRole })[]): Pick<Granted, 'rules' | 'leftOut'> {
   const rules: GrantedRule[] = []
-  let leftOut = 0
-  for (const grant of given) {
-    for (const effective of grant.given.rules) {
-      if (!hasEffect(effective, grant)) continue
-      if (rules.length < INPUT_LIMITS.listedPermissions) rules.push({ ...grant, effective })
-      else leftOut++
+  let omittedCount = 0
+  for (const grant of grants) {
+    for (const effectiveRule of grant.given.rules) {
+      if (!hasEffect(effectiveRule, grant)) continue
+      if (rules.length < INPUT_LIMITS.listedPermissions) rules.push({ ...grant, effective: effectiveRule })
+      else omittedCount++
     }
   }
-  return { rules, leftOut }
+  return { rules, leftOut: omittedCount }
 }
 
 /** A binding that matches the user several times grants its role once. */

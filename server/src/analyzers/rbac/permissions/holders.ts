@@ -68,18 +68,19 @@ function holdersOfAttributes(request: RequestAttributes, context: CheckContext, 
     ...holdersOfVerb(request, index),
     byDefault: formatDefaultGrants(listDefaultGrants(index, { request }).filter(isForPeople)),
   }
-  const further = findAdditionalPermission(request, context)
-  if (!further) return draft
-  const second = holdersOfVerb(further.asked, index)
-  const also = groupBy(second.holders, formatHolderName)
+  const additionalPermission = findAdditionalPermission(request, context)
+  if (!additionalPermission) return draft
+  const additionalDraft = holdersOfVerb(additionalPermission.asked, index)
+  const additionalGrantsByHolder = groupBy(additionalDraft.holders, formatHolderName)
   const holders = draft.holders.flatMap(holder => {
-    const furtherGrants = also.get(formatHolderName(holder)) ?? []
+    const furtherGrants = additionalGrantsByHolder.get(formatHolderName(holder)) ?? []
     if (furtherGrants.some(furtherGrant => covers(furtherGrant, holder, request.namespace))) return [holder]
-    // Both verbs are needed in the same namespace.
-    const places = holder.grantedIn === '' ? new Set(furtherGrants.map(({ grantedIn }) => grantedIn)) : []
-    return Array.from(places, grantedIn => ({ ...holder, grantedIn }))
+    // Both verbs are needed in the same namespace, so a cluster-wide grant ('') narrows to the second verb's
+    // namespaces.
+    const namespaces = holder.grantedIn === '' ? new Set(furtherGrants.map(({ grantedIn }) => grantedIn)) : []
+    return Array.from(namespaces, grantedIn => ({ ...holder, grantedIn }))
   })
-  return { ...draft, holders, dependsOn: reasonsOf(draft, second) }
+  return { ...draft, holders, dependsOn: reasonsOf(draft, additionalDraft) }
 }
 
 type Draft = WithLocation<Holder>
@@ -105,15 +106,16 @@ function holdersOfVerb(
   const dependsOn = new Set<string>()
   const evaluateRole = createRoleEvaluator(request, index)
   for (const binding of index.bindings) {
-    const scope = request.namespace === ANY_NAMESPACE || matchBindingNamespace(binding, request)
-    if (scope === false) continue
-    const { given, rule, answer } = evaluateRole(binding)
+    const namespaceMatch = request.namespace === ANY_NAMESPACE || matchBindingNamespace(binding, request)
+    if (namespaceMatch === false) continue
+    const { given: grantedRole, rule: allowingRule, answer } = evaluateRole(binding)
     if (answer === false) continue
     for (const subject of binding.model.subjects) {
-      const subjectHolders = holderOf(subject, binding, rule ? grantedRuleTitle(given, rule) : '')
+      const subjectHolders = holderOf(subject, binding, allowingRule ? grantedRuleTitle(grantedRole, allowingRule) : '')
       if (isKnown && subjectHolders.some(isKnown)) continue
-      if (rule && scope === true) holders.push(...subjectHolders)
-      if (hasConditions(answer) || hasConditions(scope)) dependsOn.add(unknownGrantReason({ binding, subject, given }))
+      if (allowingRule && namespaceMatch === true) holders.push(...subjectHolders)
+      if (hasConditions(answer) || hasConditions(namespaceMatch))
+        dependsOn.add(unknownGrantReason({ binding, subject, given: grantedRole }))
     }
   }
   return { holders, dependsOn: [...dependsOn] }
@@ -121,18 +123,22 @@ function holdersOfVerb(
 
 const isUnnamed = (namespace: string): boolean => namespace === FILES_NAMESPACE || hasPlaceholder(namespace)
 
-function holderOf(subject: Subject, binding: IndexedBinding, by: string): WithLocation<Holder>[] {
+/**
+ * Converts a binding's subject to an entry of the "who can" list; [] for an invalid kind. `grantedIn` is '' for all
+ * namespaces, and null if the binding's namespace is unknown.
+ */
+function holderOf(subject: Subject, binding: IndexedBinding, ruleTitle: string): WithLocation<Holder>[] {
   const { kind, name, namespace } = subject
   if (kind !== 'User' && kind !== 'Group' && kind !== 'ServiceAccount') return []
-  const home = kind === 'ServiceAccount' ? namespace || binding.namespace : ''
-  const known = isUnnamed(home) ? '' : home
+  const accountNamespace = kind === 'ServiceAccount' ? namespace || binding.namespace : ''
+  const displayedNamespace = isUnnamed(accountNamespace) ? '' : accountNamespace
   return [
     {
       kind,
       name: displayText(name),
-      namespace: known,
+      namespace: displayedNamespace,
       grantedIn: isUnnamed(binding.namespace) ? null : binding.namespace,
-      by,
+      by: ruleTitle,
       via: binding.title,
       object: binding.object,
       at: atEntry(subject.path),

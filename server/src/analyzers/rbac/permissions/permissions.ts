@@ -28,20 +28,20 @@ export function listUserPermissions(
   { bucketPermission, cluster }: Pick<ExplainContext, 'bucketPermission' | 'cluster'>,
 ): PermissionsDraft {
   const limitsOf = createBucketLimits(user, groups, index, resolveBucketNames(bucketPermission))
-  const { rules, leftOut, unknown } = collectGrants(user, groups, index)
+  const { rules, leftOut: omittedCount, unknown: uncertainGrants } = collectGrants(user, groups, index)
   const actionsOf = createActionLister(rules, index)
-  const absent = findUnknownAccount(user, index, cluster)
+  const unknownNames = findUnknownAccount(user, index, cluster)
   return {
-    notes: absent.map(unknownName => formatUnknownNames([unknownName])),
+    notes: unknownNames.map(unknownName => formatUnknownNames([unknownName])),
     user,
     groups: [...groups],
     permissions: rules.map(rule => permissionOf(rule, actionsOf(rule), limitsOf)),
     dependsOn: [
       ...new Set([
-        ...listNameMistakeReasons(absent),
-        ...unknown.map(unknownGrantReason),
+        ...listNameMistakeReasons(unknownNames),
+        ...uncertainGrants.map(unknownGrantReason),
         ...rules.flatMap(({ binding }) => namespaceReason(binding) ?? []),
-        ...(leftOut > 0 ? [`${formatMore(leftOut, 'permission')}, for which the list is too long`] : []),
+        ...(omittedCount > 0 ? [`${formatMore(omittedCount, 'permission')}, for which the list is too long`] : []),
       ]),
     ],
     byDefault: formatDefaultGrants(listDefaultGrants(index, { who: { user, groups } })),
@@ -55,23 +55,24 @@ export const formatDefaultGrants = (grants: readonly DefaultGrant[]): string[] =
     ([subject, subjectGrants]) => `${subject} has ${listAnd(subjectGrants.map(({ role }) => role))}`,
   )
 
+/** Converts a granted rule to an entry of a user's permission list. `namespace` is '' for all, and null if unknown. */
 function permissionOf(
-  { binding, subject, given, effective }: GrantedRule,
+  { binding, subject, given: grantedRole, effective: effectiveRule }: GrantedRule,
   actions: Action[],
   limitsOf: BucketLimits,
 ): WithLocation<Permission> {
-  const { verbs, apiGroups, resources, resourceNames, nonResourceURLs } = effective.rule
-  const limits = limitsOf(effective.rule, binding.namespace)
+  const { verbs, apiGroups, resources, resourceNames, nonResourceURLs } = effectiveRule.rule
+  const limits = limitsOf(effectiveRule.rule, binding.namespace)
   return {
     ...{ verbs, apiGroups, resources, resourceNames, nonResourceURLs },
-    words: [formatRoleRule(effective.rule), ...limits].join('; '),
+    words: [formatRoleRule(effectiveRule.rule), ...limits].join('; '),
     actions,
     ...(limits.length > 0 && { limits }),
     namespace: namespaceReason(binding) === undefined ? binding.namespace : null,
     subject: formatSubject(subject, binding.namespace),
-    by: grantedRuleTitle(given, effective),
+    by: grantedRuleTitle(grantedRole, effectiveRule),
     via: binding.title,
-    ...locateGrantedRule({ binding, given, effective }),
+    ...locateGrantedRule({ binding, given: grantedRole, effective: effectiveRule }),
   }
 }
 

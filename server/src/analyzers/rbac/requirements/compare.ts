@@ -111,6 +111,7 @@ function mayBeGrantedWhenApplied(
   { model: account, namespace }: LocatedObject<ServiceAccount>,
   index: RbacIndex,
 ): boolean {
+  // A namespace of '' is omitted in the file, so "kubectl apply -n" could move the account or the binding to match.
   const mayBindAccount = (binding: IndexedBinding): boolean =>
     binding.model.subjects.some(subject => {
       if (subject.kind !== 'ServiceAccount' || subject.name !== account.metadata.name) return false

@@ -9,6 +9,10 @@ import type { Requirement } from './requirement.ts'
 /** NAME:vMAJOR.MINOR.PATCH in any registry. A rebuild such as "-eks-1" counts, and a prerelease does not. */
 const IMAGE = /(?:^|\/)([a-z-]+):v?(\d+\.\d+\.\d+)(?:[-_](?!alpha|beta|rc)[\w.-]+)?(?:@[\w:]+)?$/
 
+/**
+ * Recognizes a CSI sidecar by its image, and returns the permissions that its version and flags need. A container with
+ * a kubeconfig is skipped, because it does not use the pod's service account.
+ */
 export function findCsiSidecar(context: ContainerContext): Program | undefined {
   const { container, workload } = context
   const [, name = '', version = ''] = IMAGE.exec(container.text('image')) ?? []

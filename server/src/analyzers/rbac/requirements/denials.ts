@@ -16,6 +16,10 @@ export interface UnmetRequirements {
   missing: ComparedPermission[]
 }
 
+/**
+ * Lists the permissions that each container needs but lacks. A "program" is a recognized use of the API, such as a CSI
+ * sidecar or leader election. All missing permissions of a container are reported at its first affected program.
+ */
 function listWorkloadDenials(workload: Workload, grants: Grants, version: Minor): UnmetRequirements[] {
   const listMissing = ({ requirements }: Program) =>
     requirements

@@ -22,8 +22,8 @@ export function findLeaderElection({ container, containers, workload }: Containe
   const electionFlag = findElectionFlag(container)
   if (!electionFlag || containers.some(hasKubeconfig)) return undefined
   const namespaceFlag = readFlags(container).findLast(({ name }) => NAMESPACE_FLAG.test(name))
-  const written = namespaceFlag?.value ?? namespaceFlag?.nextWord
-  const namespace = written ? expandVariable(written, container, workload.namespace) : workload.namespace
+  const flagValue = namespaceFlag?.value ?? namespaceFlag?.nextWord
+  const namespace = flagValue ? expandVariable(flagValue, container, workload.namespace) : workload.namespace
   if (!namespace) return undefined
   return {
     name: `${workload.kind} ${workload.name} (${electionFlag.name})`,

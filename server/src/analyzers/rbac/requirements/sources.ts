@@ -12,7 +12,10 @@ import type { Program, RequirementSource } from './program.ts'
  */
 const SOURCES: readonly RequirementSource[] = [findCsiSidecar, findLeaderElection]
 
-/** Lists the programs of each container that has any. */
+/**
+ * Lists each container's recognized uses of the API, such as a CSI sidecar or leader election. Omits containers with
+ * none.
+ */
 export function listProgramsByContainer(
   workload: Workload,
   cluster: () => ManifestCluster,

@@ -77,7 +77,10 @@ interface DeadUrl {
 // /api/v1/pods, /apis/apps/v1/deployments: RequestInfo makes resource requests of these.
 const OBJECTS = /^\/(?:api|apis\/[^/]+)\/[^/]+\/[^/*]/
 
-/** NonResourceURLMatches in pkg/apis/rbac/v1/evaluation_helpers.go supports "*", whole paths, and "*" at the end. */
+/**
+ * Diagnoses a nonResourceURLs entry that matches no request, with a replacement if there is one. NonResourceURLMatches
+ * in pkg/apis/rbac/v1/evaluation_helpers.go supports "*", whole paths, and "*" at the end.
+ */
 function deadUrl(url: string): DeadUrl | undefined {
   if (url === '*') return undefined
   if (url.trim() === '') return { why: 'empty' }

@@ -33,13 +33,13 @@ spec:
       image: registry.k8s.io/sig-storage/csi-attacher:v4.8.1
 `
 
-const attacherExample = (patched: string): string =>
+const attacherExample = (patchableResources: string): string =>
   joinDocuments(
     roleExample(
       [
         roleRuleExample('[""]', '[persistentvolumes]', '[get, list, watch]'),
         roleRuleExample('[storage.k8s.io]', '[volumeattachments]', '[get, list, watch]'),
-        roleRuleExample('[storage.k8s.io]', patched, '[patch]'),
+        roleRuleExample('[storage.k8s.io]', patchableResources, '[patch]'),
       ],
       { kind: 'ClusterRole', name: 'disk-csi' },
     ),
@@ -95,14 +95,14 @@ function createDenialLookup(deployed: DeployedObjects) {
  */
 function withoutRepeatedCauses(denials: readonly UnmetRequirements[]): UnmetRequirements[] {
   const listRequests = ({ missing }: UnmetRequirements) => missing.map(({ request }) => formatRequest(request))
-  const kept = denials.filter(({ program }) => !program.isGeneric)
-  const reported = new Set(kept.flatMap(listRequests))
+  const keptDenials = denials.filter(({ program }) => !program.isGeneric)
+  const reportedRequests = new Set(keptDenials.flatMap(listRequests))
   for (const denial of denials.filter(({ program }) => program.isGeneric)) {
     const requests = listRequests(denial)
-    if (requests.some(request => !reported.has(request))) kept.push(denial)
-    for (const request of requests) reported.add(request)
+    if (requests.some(request => !reportedRequests.has(request))) keptDenials.push(denial)
+    for (const request of requests) reportedRequests.add(request)
   }
-  return kept
+  return keptDenials
 }
 
 function toFinding({ workload, program, missing }: UnmetRequirements): Finding {

@@ -90,6 +90,7 @@ const atVerb = ({ path, verbs }: PolicyRule, verb: string) => atValue([...path, 
 const isNamed = ({ rule: { resourceNames, verbs } }: RuleOfRole): boolean =>
   resourceNames.length > 0 && !verbs.includes('*') && !resourceNames.some(name => name === '' || hasPlaceholder(name))
 
+/** Returns the fix for verbs that resourceNames make ineffective, such as create: grant them without resourceNames. */
 function fixesFor({ role, rule }: RuleOfRole, verbs: readonly string[]): FixPlan[] {
   const { apiGroups, resources, path } = rule
   if (verbs.length === rule.verbs.length)
@@ -99,10 +100,10 @@ function fixesFor({ role, rule }: RuleOfRole, verbs: readonly string[]): FixPlan
         changes: [{ op: 'remove', path: [...path, 'resourceNames'] }],
       },
     ]
-  const plain = resources.filter(item => !item.includes('/'))
-  if (plain.length === 0) return []
+  const topLevelResources = resources.filter(item => !item.includes('/'))
+  if (topLevelResources.length === 0) return []
   const removals = verbs.map(verb => ({ op: 'remove' as const, path: [...path, 'verbs', rule.verbs.indexOf(verb)] }))
-  const value = { apiGroups, resources: plain, verbs: [...verbs] }
+  const value = { apiGroups, resources: topLevelResources, verbs: [...verbs] }
   const title = `Move ${verbs.join(' and ')} to a separate rule (grants every name)`
   return [{ title, changes: [...removals, addRoleRule(role, rule, value)] }]
 }

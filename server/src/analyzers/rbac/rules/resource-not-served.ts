@@ -83,14 +83,15 @@ function ofLivingGroup(
   return fault.fault === 'not-served' ? [{ role, rule, index, item, ...describeUnservedTime(fault, minor) }] : []
 }
 
+/** Finds the Kubernetes version that adds ('comes') or removed ('gone') a resource whose API group is not served. */
 function ofAbsentGroup({ role, rule, index, item, group }: AbsentItem, minor: Minor): UnservedItem[] {
   const absence = findGroupAbsence(group, minor)
   if (!absence) return []
   const itemFields = { role, rule, index, item, group, instead: '' }
   if ('comes' in absence) return [{ ...itemFields, when: 'comes', minor: absence.comes }]
-  const gone =
+  const removalVersion =
     lookUpResource(group, item)?.subresource?.removed ??
     findResourceInGroup(group, withoutSubresource(item))?.removed ??
     absence.gone
-  return [{ ...itemFields, when: 'gone', minor: gone }]
+  return [{ ...itemFields, when: 'gone', minor: removalVersion }]
 }

@@ -110,36 +110,37 @@ type MissingRole = { why: 'kind' | 'namespace' | 'near'; other: IndexedRole } | 
  */
 function missingRole(
   binding: AnyBinding,
-  isNear: (otherObject: KubernetesObject) => boolean,
+  isDeployedTogether: (otherObject: KubernetesObject) => boolean,
   deployed: DeployedObjects,
 ): MissingRole | undefined {
   const { name, kind } = binding.roleRef
   if (name === '' || hasPlaceholder(name) || hasPlaceholder(kind) || isBuiltInRole(name)) return undefined
   if (mayBeInGap(deployed.cluster, [kind], kind === 'Role' ? binding.metadata.namespace : '')) return undefined
-  const known = deployed.memo(indexKnownRoles)
-  const named = known.byName.get(name) ?? []
-  if (named.some(role => canReferTo(binding, role)) || matchesTemplatedRoleName(known, kind, name)) return undefined
+  const knownRoles = deployed.memo(indexKnownRoles)
+  const sameNameRoles = knownRoles.byName.get(name) ?? []
+  if (sameNameRoles.some(role => canReferTo(binding, role)) || matchesTemplatedRoleName(knownRoles, kind, name))
+    return undefined
   if (deployed.cluster.memo(openShiftRoleNames).has(name)) return undefined
-  const ofOtherKind = named.find(role => canReferTo(withKind(binding, role.model.kind), role))
-  if (ofOtherKind) return { why: 'kind', other: ofOtherKind }
-  const elsewhere = kind === 'Role' ? named.find(role => role.model.kind === 'Role') : undefined
-  if (elsewhere) return { why: 'namespace', other: elsewhere }
-  const given = known.candidates.filter(role => canReferTo(binding, role))
+  const roleOfOtherKind = sameNameRoles.find(role => canReferTo(withKind(binding, role.model.kind), role))
+  if (roleOfOtherKind) return { why: 'kind', other: roleOfOtherKind }
+  const roleInOtherNamespace = kind === 'Role' ? sameNameRoles.find(role => role.model.kind === 'Role') : undefined
+  if (roleInOtherNamespace) return { why: 'namespace', other: roleInOtherNamespace }
+  const bindableRoles = knownRoles.candidates.filter(role => canReferTo(binding, role))
   // Never suggest an invalid name, because that role itself must be renamed.
   const isValid = ({ model }: IndexedRole) => isPathSegmentName(model.metadata.name)
-  const renamed = given.filter(
+  const renamedRoles = bindableRoles.filter(
     role =>
       isNameVariant(name, role.model.metadata.name) &&
-      isNear(role.object) &&
+      isDeployedTogether(role.object) &&
       isValid(role) &&
       isUnbound(role, deployed.memo(indexDeployedRbac)),
   )
   // A name such as "reader" that is part of several role names is ambiguous, and gets no suggestion.
-  const near =
-    given.find(role => isNameTypo(name, role.model.metadata.name) && isValid(role)) ??
-    (renamed.length === 1 && renamed[0])
-  if (near) return { why: 'near', other: near }
-  return given.length > 0 ? { why: 'none' } : undefined
+  const similarRole =
+    bindableRoles.find(role => isNameTypo(name, role.model.metadata.name) && isValid(role)) ??
+    (renamedRoles.length === 1 && renamedRoles[0])
+  if (similarRole) return { why: 'near', other: similarRole }
+  return bindableRoles.length > 0 ? { why: 'none' } : undefined
 }
 
 const withKind = <Binding extends AnyBinding>(binding: Binding, kind: string): Binding => ({

@@ -90,14 +90,15 @@ const isCertain = ({ kind, name, incomplete }: Subject, namespace: string): bool
  * prefix, so a prefix or suffix only counts if the namespace has exactly one account.
  */
 const findSimilar = (
-  written: string,
+  writtenName: string,
   accounts: readonly KnownAccount[],
-  isNear: (otherObject: KubernetesObject) => boolean,
+  isDeployedTogether: (otherObject: KubernetesObject) => boolean,
 ): KnownAccount[] =>
   accounts
     .filter(
       ({ name, object }) =>
-        isNameTypo(written, name) || (accounts.length === 1 && isNameVariant(written, name) && isNear(object)),
+        isNameTypo(writtenName, name) ||
+        (accounts.length === 1 && isNameVariant(writtenName, name) && isDeployedTogether(object)),
     )
     // Never suggest an invalid name, because that account itself must be renamed.
     .filter(({ name }) => isDns1123Subdomain(name))

@@ -63,6 +63,7 @@ function readAnnotation(object: KubernetesObject, path: Path, written: Node): An
   return readJson(object, path, node)
 }
 
+/** Builds an `Annotation` whose text is not parsed as JSON; `state` says why. */
 const unread = (path: Path, node: Node, state: AnnotationState, text: string): Annotation => ({
   path,
   node,
@@ -75,6 +76,10 @@ const unread = (path: Path, node: Node, state: AnnotationState, text: string): A
   at: () => ({ path, part: 'value' }),
 })
 
+/**
+ * Parses the permission annotation. It is 'broken' if it is not JSON, and 'misshapen' if it is not a map of string
+ * lists.
+ */
 function readJson(object: KubernetesObject, path: Path, node: ScalarNode): Annotation {
   const { text } = node
   const { root, problems } = parseDocument(text, { format: 'json' })

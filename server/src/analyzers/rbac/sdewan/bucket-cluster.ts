@@ -36,20 +36,20 @@ export function createBucketCluster(context: RbacContext): BucketCluster | undef
   const { deployed, bucketPermission } = context.context
   if (!deployed) return undefined
   const { annotation } = resolveBucketNames(bucketPermission)
-  const annotated = () => deployed().memo(annotatedRoles)(annotation)
+  const getAnnotatedRoles = () => deployed().memo(annotatedRoles)(annotation)
   return {
     get index() {
       return getDeployedRbacIndex(context.object, context.context)
     },
     get isUsed() {
-      return annotated().isUsed
+      return getAnnotatedRoles().isUsed
     },
-    annotatedRole: title => annotated().annotatedRole(title),
-    permitted: resource => annotated().permitted(resource),
+    annotatedRole: title => getAnnotatedRoles().annotatedRole(title),
+    permitted: resource => getAnnotatedRoles().permitted(resource),
   }
 }
 
-/** The index for the files, by the name of the annotation. */
+/** Returns a cached function that indexes the roles that have the permission annotation with the name `key`. */
 const annotatedRoles = (deployed: DeployedObjects): ((key: string) => Annotated) =>
   memoize(key => {
     const roles = deployed.memo(indexDeployedRbac).roles.flatMap(role => {

@@ -35,7 +35,9 @@ export function createBucketContext(context: RbacContext, _version?: Minor): Buc
   const role = isRoleModel(context.model) ? context.model : undefined
   const isValidJson = annotation?.state === 'read' || annotation?.state === 'misshapen'
   const entries = isValidJson
-    ? annotation.entries.filter(({ lost }) => !lost).map(entry => ({ entry, ...evaluateBucketKey(entry.key, names) }))
+    ? annotation.entries
+        .filter(({ lost: isOverwritten }) => !isOverwritten)
+        .map(entry => ({ entry, ...evaluateBucketKey(entry.key, names) }))
     : []
   return {
     names,

@@ -20,6 +20,10 @@ export interface IgnoredClusterRole {
   fixes: FixPlan[]
 }
 
+/**
+ * Detects a RoleBinding to a ClusterRole with the permission annotation. The SD-EWAN webhook ignores roleRef.kind, and
+ * reads the Role with that name instead, if there is one.
+ */
 export function findIgnoredClusterRole(
   { model, object }: RbacContext,
   clusterContext: BucketCluster,
@@ -31,16 +35,22 @@ export function findIgnoredClusterRole(
   const clusterRole = clusterContext.annotatedRole(`ClusterRole ${name}`)
   if (!clusterRole?.annotation.grants) return undefined
   const { annotation, role } = clusterRole
-  const shadow = clusterContext.index.role(namespace, name)
+  const sameNameRole = clusterContext.index.role(namespace, name)
   const related = [
     { at: atKey(annotation.path), message: 'This annotation is not read.', object: role.object },
-    ...(shadow
-      ? [{ at: atKey([...shadow.model.metadata.path, 'name']), message: 'This Role is read.', object: shadow.object }]
+    ...(sameNameRole
+      ? [
+          {
+            at: atKey([...sameNameRole.model.metadata.path, 'name']),
+            message: 'This Role is read.',
+            object: sameNameRole.object,
+          },
+        ]
       : []),
   ]
-  const copied = shadow ? [] : copyFix(clusterRole, model, object, annotationKey)
-  const fixes = model.incomplete ? [] : [...copied, clusterBindingFix(model, object)]
-  return { name: quoteIfNeeded(name), namespace, shadow: shadow !== undefined, related, fixes }
+  const copyFixes = sameNameRole ? [] : copyFix(clusterRole, model, object, annotationKey)
+  const fixes = model.incomplete ? [] : [...copyFixes, clusterBindingFix(model, object)]
+  return { name: quoteIfNeeded(name), namespace, shadow: sameNameRole !== undefined, related, fixes }
 }
 
 /** Binds a new Role in the namespace with the same annotation and rules; not offered if the cluster aggregates the rules. */

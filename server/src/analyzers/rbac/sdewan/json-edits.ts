@@ -15,17 +15,19 @@ export const replaceJsonSpan = ({ start, end }: Span, newText: string): SpanEdit
 export const atEntryKey = (annotation: Annotation, { inside, node }: BucketEntry): Place =>
   annotation.at(inside, node.key)
 
-/** Removes entries or items together with their commas; `gone` is in ascending order. */
-function removeJsonItems(parts: readonly Span[], gone: readonly number[]): SpanEdit[] {
+/**
+ * Removes entries or items together with their commas, with one edit per run of neighbors. `indexes` must be ascending.
+ */
+function removeJsonItems(parts: readonly Span[], indexes: readonly number[]): SpanEdit[] {
   const edits: SpanEdit[] = []
-  for (let i = 0; i < gone.length; i++) {
-    const first = gone[i] as number
-    while (gone[i + 1] === (gone[i] as number) + 1) i++
-    const last = gone[i] as number
-    const next = parts[last + 1]
-    const before = parts[first - 1]
-    const start = next || !before ? parts[first]?.start : before.end
-    const end = next?.start ?? parts[last]?.end
+  for (let i = 0; i < indexes.length; i++) {
+    const first = indexes[i] as number
+    while (indexes[i + 1] === (indexes[i] as number) + 1) i++
+    const last = indexes[i] as number
+    const nextPart = parts[last + 1]
+    const previousPart = parts[first - 1]
+    const start = nextPart || !previousPart ? parts[first]?.start : previousPart.end
+    const end = nextPart?.start ?? parts[last]?.end
     if (start !== undefined && end !== undefined) edits.push(replaceJsonSpan({ start, end }, ''))
   }
   return edits

@@ -36,6 +36,7 @@ export function suggestBucketKeys(key: string, names: BucketNames): readonly str
   return !fault || fault.type === 'unguarded' ? [] : fault.suggestion
 }
 
+/** Diagnoses an annotation key that matches no resource that the webhook guards, and suggests keys that do. */
 function faultOf(key: string, names: BucketNames): KeyFault {
   const fault = mistakeIn(key, names) ?? typoIn(key, names)
   const suggestion = fault.suggestion.filter(
@@ -126,17 +127,18 @@ function globIn(key: string, names: BucketNames): WrongKey | undefined {
 const MAX_RESOURCE_LENGTH = 63
 
 /**
- * Translates a shell pattern, filepath.Match pattern or regular expression into equivalent keys that use only * and ?.
- * Returns [] if there are none, or too many. No "*" is added: a character class becomes its letters, or "?".
+ * Approximates a shell pattern or regular expression with annotation keys, which support only * and ?: "(a|b).*" gives
+ * "a*" and "b*". The keys can match more than the pattern, because "[a-z]" becomes "?" and "[ab]*" becomes "*". Returns
+ * [] if the pattern cannot be translated, or needs too many keys.
  */
 function suggestGlob(key: string): string[] {
   if (key.length > DISPLAY_LIMITS.items * MAX_RESOURCE_LENGTH) return []
-  const plain = key
+  const normalizedPattern = key
     .toLowerCase()
     .replace(/^\^|\$$/g, '')
     .replace(/\\(.)/g, '$1')
     .replace(/\(([^()]*)\)/g, (_, inside: string) => `{${inside.replaceAll('|', ',')}}`)
-  const alternatives = plain.split('|').flatMap(expand)
+  const alternatives = normalizedPattern.split('|').flatMap(expand)
   const keys = [...new Set(alternatives.map(simplified))]
   return keys.length > DISPLAY_LIMITS.items || keys.some(key => /[^a-z0-9*?-]/.test(key)) ? [] : keys
 }

@@ -11,19 +11,22 @@ export type ValueFault =
 /** The maximum length of a label value. */
 const MAX_LABEL_LENGTH = 63
 
-/** undefined if a label value can match. Label values: letters, digits, "-_.", with a letter or digit at both ends. */
+/**
+ * Returns why a pattern can match no label value, or undefined if it can match. Label values have letters, digits and
+ * "-_.", with a letter or digit at both ends.
+ */
 export function findBucketValueFault(pattern: string): ValueFault | undefined {
   if (isMatchAllPattern(pattern)) return undefined
   const trimmed = pattern.trim()
   if (trimmed === '') return { type: pattern === '' ? 'empty' : 'blanks' }
-  const list = listIn(trimmed)
-  if (list) return list
-  const selector = /^[^=:]*(?:==?|:)\s*(.*)$/s.exec(trimmed)?.[1]
-  if (selector !== undefined && !/[=:]/.test(selector) && findBucketValueFault(selector) === undefined)
-    return { type: 'selector', value: selector }
+  const listFault = listIn(trimmed)
+  if (listFault) return listFault
+  const selectorValue = /^[^=:]*(?:==?|:)\s*(.*)$/s.exec(trimmed)?.[1]
+  if (selectorValue !== undefined && !/[=:]/.test(selectorValue) && findBucketValueFault(selectorValue) === undefined)
+    return { type: 'selector', value: selectorValue }
   if (trimmed !== pattern) return { type: 'blanks' }
-  const odd = [...pattern].find(character => !/[A-Za-z0-9._*?-]/.test(character))
-  if (odd !== undefined) return { type: 'character', character: odd }
+  const invalidCharacter = [...pattern].find(character => !/[A-Za-z0-9._*?-]/.test(character))
+  if (invalidCharacter !== undefined) return { type: 'character', character: invalidCharacter }
   if (pattern.replaceAll('*', '').length > MAX_LABEL_LENGTH) return { type: 'too long' }
   return /^[-._]|[-._]$/.test(pattern) ? { type: 'ends' } : undefined
 }
@@ -34,6 +37,7 @@ const SEPARATORS = [
   [';', 'semicolon'],
 ] as const
 
+/** Detects several label values in one string, such as "a,b". */
 function listIn(text: string): ValueFault | undefined {
   const separatorEntry = SEPARATORS.find(([separator]) => text.includes(separator))
   if (!separatorEntry) return undefined

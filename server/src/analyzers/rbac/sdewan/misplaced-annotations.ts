@@ -13,23 +13,27 @@ export type MisplacedAnnotation =
   /** metadata.Annotations, or annotations at the root, with the annotation inside. */
   | { type: 'holder'; path: Path; holder: 'metadata' | 'root' }
 
+/**
+ * Finds the permission annotation outside metadata.annotations. `holder` is the mapping that contains the wrong key.
+ */
 export function findMisplacedAnnotations({ root, path }: KubernetesObject, names: BucketNames): MisplacedAnnotation[] {
   const metadata = mappingAtKey(root, 'metadata')
-  const inMetadata = [...path, 'metadata']
+  const metadataPath = [...path, 'metadata']
   const misplacements: MisplacedAnnotation[] = []
   if (metadata) {
-    if (has(mappingAtKey(metadata, 'labels'), names)) {
-      misplacements.push({ type: 'entry', path: [...inMetadata, 'labels', names.annotation], holder: 'labels' })
+    if (hasAnnotationKey(mappingAtKey(metadata, 'labels'), names)) {
+      misplacements.push({ type: 'entry', path: [...metadataPath, 'labels', names.annotation], holder: 'labels' })
     }
-    if (has(metadata, names))
-      misplacements.push({ type: 'entry', path: [...inMetadata, names.annotation], holder: 'metadata' })
-    misplacements.push(...holdersIn(metadata, inMetadata, 'metadata', names))
+    if (hasAnnotationKey(metadata, names))
+      misplacements.push({ type: 'entry', path: [...metadataPath, names.annotation], holder: 'metadata' })
+    misplacements.push(...holdersIn(metadata, metadataPath, 'metadata', names))
   }
-  if (has(root, names)) misplacements.push({ type: 'entry', path: [...path, names.annotation], holder: 'root' })
+  if (hasAnnotationKey(root, names))
+    misplacements.push({ type: 'entry', path: [...path, names.annotation], holder: 'root' })
   return [...misplacements, ...holdersIn(root, path, 'root', names)]
 }
 
-const has = (mapping: MappingNode | undefined, { annotation }: BucketNames): boolean =>
+const hasAnnotationKey = (mapping: MappingNode | undefined, { annotation }: BucketNames): boolean =>
   mapping !== undefined && fieldOf(mapping, annotation) !== undefined
 
 /** Mappings that contain the annotation and have a misspelled "annotations" as their key, or are at the root. */
@@ -41,7 +45,7 @@ function holdersIn(
 ): MisplacedAnnotation[] {
   return fieldsOf(mapping).all.flatMap(({ key, value }): MisplacedAnnotation[] => {
     const inside = deref(value)
-    if (inside?.type !== 'mapping' || !isNearlyAnnotations(key) || !has(inside, names)) return []
+    if (inside?.type !== 'mapping' || !isNearlyAnnotations(key) || !hasAnnotationKey(inside, names)) return []
     return key === 'annotations' && holder === 'metadata' ? [] : [{ type: 'holder', path: [...path, key], holder }]
   })
 }

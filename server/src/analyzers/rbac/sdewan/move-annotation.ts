@@ -12,22 +12,22 @@ import { mappingAtKey } from './annotation.ts'
  */
 export function moveMetadataEntry(object: KubernetesObject, to: 'annotations' | 'labels', from: Path): Change[] {
   const metadata = mappingAtKey(object.root, 'metadata')
-  const inMetadata = [...object.path, 'metadata']
-  const holderPath = from.slice(0, -1)
+  const metadataPath = [...object.path, 'metadata']
+  const parentPath = from.slice(0, -1)
   const key = String(from.at(-1))
-  const into = metadata && deref(fieldOf(metadata, to)?.value)
-  if (into?.type === 'mapping' && into.entries.length > 0) {
-    return [{ op: 'moveEntry', path: from, to: [...inMetadata, to] }]
+  const destination = metadata && deref(fieldOf(metadata, to)?.value)
+  if (destination?.type === 'mapping' && destination.entries.length > 0) {
+    return [{ op: 'moveEntry', path: from, to: [...metadataPath, to] }]
   }
-  const holder = deref(nodeAt(object.document.root, holderPath))
-  const isAlone = holder?.type === 'mapping' && holder.entries.length === 1
-  if (isAlone && into === undefined && holderPath.length === inMetadata.length + 1) {
-    return [{ op: 'rename', path: holderPath, to }]
+  const parent = deref(nodeAt(object.document.root, parentPath))
+  const isOnlyEntry = parent?.type === 'mapping' && parent.entries.length === 1
+  if (isOnlyEntry && destination === undefined && parentPath.length === metadataPath.length + 1) {
+    return [{ op: 'rename', path: parentPath, to }]
   }
   const value = nodeToValue(nodeAt(object.document.root, from)) as Json
-  const added: Change =
-    into === undefined
-      ? { op: 'insert', path: inMetadata, key: to, value: { [key]: value } }
-      : { op: 'set', path: [...inMetadata, to], value: { [key]: value } }
-  return [{ op: 'remove', path: from }, added]
+  const addition: Change =
+    destination === undefined
+      ? { op: 'insert', path: metadataPath, key: to, value: { [key]: value } }
+      : { op: 'set', path: [...metadataPath, to], value: { [key]: value } }
+  return [{ op: 'remove', path: from }, addition]
 }

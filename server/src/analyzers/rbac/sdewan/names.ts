@@ -25,9 +25,9 @@ export const SDEWAN: BucketNames = {
 }
 
 /** The configured names; for each one that is not set, the default of SD-EWAN. */
-export function resolveBucketNames(given: Partial<BucketPermission> | undefined): BucketNames {
-  if (!given) return SDEWAN
-  const { annotation, label, group, resources } = given
+export function resolveBucketNames(settings: Partial<BucketPermission> | undefined): BucketNames {
+  if (!settings) return SDEWAN
+  const { annotation, label, group, resources } = settings
   const names = {
     annotation: nameIn(annotation) ?? SDEWAN.annotation,
     label: nameIn(label) ?? SDEWAN.label,

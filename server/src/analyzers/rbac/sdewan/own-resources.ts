@@ -31,12 +31,12 @@ export const findGuardedResourceUses = (rules: readonly PolicyRule[], names: Buc
 export function guardedResourcesOfRole(
   { rules }: AnyRole,
   names: BucketNames,
-  passes: (rule: PolicyRule) => boolean,
+  includesRule: (rule: PolicyRule) => boolean,
 ): ReadonlySet<string> {
-  const passing = rules.filter(passes).flatMap(({ resources }) => resources)
+  const listedResources = rules.filter(includesRule).flatMap(({ resources }) => resources)
   return new Set(
-    passing.includes('*')
+    listedResources.includes('*')
       ? bucketResources(names)
-      : passing.filter(resource => bucketResources(names).includes(resource)),
+      : listedResources.filter(resource => bucketResources(names).includes(resource)),
   )
 }

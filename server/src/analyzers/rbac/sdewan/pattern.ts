@@ -5,27 +5,30 @@
  */
 export function matchesBucketPattern(pattern: string, text: string): boolean {
   if (!isBucketPattern(pattern)) return pattern === text
-  const runes = [...pattern]
-  const letters = [...text]
-  let at = 0
-  let star = -1
+  const patternRunes = [...pattern]
+  const textRunes = [...text]
+  let patternIndex = 0
+  let lastStarIndex = -1
   /** The end of the part that the last star matches. */
-  let reached = 0
-  for (let i = 0; i < letters.length; ) {
-    if (runes[at] === '*') {
-      star = at++
-      reached = i
-    } else if (runes[at] === '?' || (at < runes.length && runes[at] === letters[i])) {
-      at++
+  let starMatchEnd = 0
+  for (let i = 0; i < textRunes.length; ) {
+    if (patternRunes[patternIndex] === '*') {
+      lastStarIndex = patternIndex++
+      starMatchEnd = i
+    } else if (
+      patternRunes[patternIndex] === '?' ||
+      (patternIndex < patternRunes.length && patternRunes[patternIndex] === textRunes[i])
+    ) {
+      patternIndex++
       i++
     } else {
-      if (star < 0) return false
-      at = star + 1
-      i = ++reached
+      if (lastStarIndex < 0) return false
+      patternIndex = lastStarIndex + 1
+      i = ++starMatchEnd
     }
   }
-  while (runes[at] === '*') at++
-  return at === runes.length
+  while (patternRunes[patternIndex] === '*') patternIndex++
+  return patternIndex === patternRunes.length
 }
 
 /** Checks whether `pattern` matches every string that `otherPattern` matches. A `?` does not cover a star. */

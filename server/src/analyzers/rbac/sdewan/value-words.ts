@@ -25,24 +25,25 @@ export function formatBucketValueFault(fault: ValueFault): string {
   }
 }
 
+/** Returns the fix for an annotation value that no label can match. It never removes the only value of a list. */
 export function bucketValueFixes(
   annotation: Annotation,
   entry: BucketEntry,
   value: BucketValue,
   fault: ValueFault,
 ): FixPlan[] {
-  const better = suggestion(value.pattern ?? '', fault)
-  if (better === undefined) return []
-  const others = new Set(entry.values.flatMap(otherValue => (otherValue === value ? [] : [otherValue.pattern])))
-  const fresh = better.filter(pattern => !others.has(pattern))
-  if (fresh.length === 0) {
+  const replacements = suggestion(value.pattern ?? '', fault)
+  if (replacements === undefined) return []
+  const otherPatterns = new Set(entry.values.flatMap(otherValue => (otherValue === value ? [] : [otherValue.pattern])))
+  const newPatterns = replacements.filter(pattern => !otherPatterns.has(pattern))
+  if (newPatterns.length === 0) {
     const edits = entry.values.length > 1 ? removeBucketValue(entry, value) : []
     return edits.length > 0
       ? [{ title: 'Remove the value', preferred: true, changes: editAnnotationJson(annotation, edits) }]
       : []
   }
-  const text = fresh.map(pattern => JSON.stringify(pattern)).join(', ')
-  const title = fresh.length === 1 ? `Change to ${text}` : `Split into ${text}`
+  const text = newPatterns.map(pattern => JSON.stringify(pattern)).join(', ')
+  const title = newPatterns.length === 1 ? `Change to ${text}` : `Split into ${text}`
   return [{ title, preferred: true, changes: editAnnotationJson(annotation, [replaceJsonSpan(value.node, text)]) }]
 }
 

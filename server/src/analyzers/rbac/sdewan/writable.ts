@@ -23,25 +23,28 @@ export function createBucketLimits(
   names: BucketNames,
 ): BucketLimits {
   if (groups.includes('system:masters') && groups.includes('system:authenticated')) return () => []
-  const read = memoize((role: IndexedRole) => readBucketAnnotation(role.object, names.annotation))
-  const isUsed = index.roles.some(role => read(role) !== undefined)
-  const evaluated = names.resources.map(resource => ({
+  const readAnnotation = memoize((role: IndexedRole) => readBucketAnnotation(role.object, names.annotation))
+  const hasAnnotatedRoles = index.roles.some(role => readAnnotation(role) !== undefined)
+  const resourceEvaluations = names.resources.map(resource => ({
     resource,
     bindings: index.bindings.flatMap(binding => {
       const write = { user, groups, resource, namespace: binding.namespace, bucket: '', names }
-      return evaluateBucketBinding(binding, write, index, read) ?? []
+      return evaluateBucketBinding(binding, write, index, readAnnotation) ?? []
     }),
   }))
   return (rule, namespace) => {
-    if (!grantsWrites(rule) || !(isUsed ? ruleHasGuardedGroup(rule, names) : rule.apiGroups.includes(names.group)))
+    if (
+      !grantsWrites(rule) ||
+      !(hasAnnotatedRoles ? ruleHasGuardedGroup(rule, names) : rule.apiGroups.includes(names.group))
+    )
       return []
-    const ruleEvaluations = evaluated.filter(
+    const ruleEvaluations = resourceEvaluations.filter(
       ({ resource }) => rule.resources.includes(resource) || rule.resources.includes('*'),
     )
-    const alike = groupBy(ruleEvaluations, ({ bindings }) => formatBuckets(bindings, namespace))
-    return Array.from(alike, ([buckets, same]) => {
-      const isWhole = same.length === rule.resources.length && !rule.resources.includes('*')
-      return `writable buckets${isWhole ? '' : ` of ${listAnd(same.map(({ resource }) => resource))}`}: ${buckets}`
+    const evaluationsByBuckets = groupBy(ruleEvaluations, ({ bindings }) => formatBuckets(bindings, namespace))
+    return Array.from(evaluationsByBuckets, ([buckets, evaluations]) => {
+      const coversWholeRule = evaluations.length === rule.resources.length && !rule.resources.includes('*')
+      return `writable buckets${coversWholeRule ? '' : ` of ${listAnd(evaluations.map(({ resource }) => resource))}`}: ${buckets}`
     })
   }
 }

@@ -20,19 +20,21 @@ export function applySuppressions<P>(
   comments: readonly Comment[],
   lineOf: (offset: number) => number,
   problems: readonly P[],
-  describe: Suppressible<P>,
+  context: Suppressible<P>,
 ): { kept: P[]; notes: SuppressionNote[] } {
   const suppressions = comments.map(readSuppression).filter(item => item !== undefined)
   if (suppressions.length === 0) return { kept: [...problems], notes: [] }
-  const targetOf = nextContentLine(comments, lineOf, describe.text)
-  const entries = suppressions.flatMap(item => (item.scope === 'unknown' ? [] : entriesOf(item, lineOf, targetOf)))
+  const findSuppressedLine = nextContentLine(comments, lineOf, context.text)
+  const entries = suppressions.flatMap(item =>
+    item.scope === 'unknown' ? [] : entriesOf(item, lineOf, findSuppressedLine),
+  )
   const table: EntryTable = new Map(entries.toReversed().map(entry => [suppressionKey(entry.id, entry.line), entry]))
-  const kept = problems.filter(problem => !isSuppressed(problem, table, describe))
+  const kept = problems.filter(problem => !isSuppressed(problem, table, context))
   // After a syntax error few problems are reported, so the effect of the comments is unknown.
-  const hasSyntaxError = problems.some(problem => describe.rule(problem) === 'yaml/syntax')
+  const hasSyntaxError = problems.some(problem => context.rule(problem) === 'yaml/syntax')
   const notes = [
     ...suppressions.flatMap(notesOnComment),
-    ...entries.flatMap(entry => notesOnRule(entry, describe, hasSyntaxError)),
+    ...entries.flatMap(entry => notesOnRule(entry, context, hasSyntaxError)),
   ]
   return { kept, notes: notes.sort((a, b) => a.span.start - b.span.start) }
 }

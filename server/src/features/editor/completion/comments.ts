@@ -23,16 +23,19 @@ export function commentCompletions(
   position: Position,
   options: FeatureOptions,
 ): Completion[] | undefined {
-  const supported = supportedObjects(uri, place)
-  const here = commentAt(place, supported, position)
-  if (here === undefined) return undefined
-  if (supported.length === 0) return []
-  const before = here.comment.text.slice(0, here.offset - here.comment.start)
-  const asks = /^#[#\s]*(?:explain|expect):\s*/.exec(before)
-  const answers = before.indexOf('=>')
-  if (asks && answers >= 0) return textCompletions(here, answers + 2, answersOf(supported))
-  if (asks) return textCompletions(here, asks[0].length, listRequestExamples(supported, options))
-  return /^#[#\s]*whichrule-disable(?:-next-line)?\s(?!.*--\s)/.test(before) ? ruleCompletions(here, before) : []
+  const policies = supportedObjects(uri, place)
+  const commentCursor = commentAt(place, policies, position)
+  if (commentCursor === undefined) return undefined
+  if (policies.length === 0) return []
+  const textBeforeCursor = commentCursor.comment.text.slice(0, commentCursor.offset - commentCursor.comment.start)
+  const directiveMatch = /^#[#\s]*(?:explain|expect):\s*/.exec(textBeforeCursor)
+  const arrowIndex = textBeforeCursor.indexOf('=>')
+  if (directiveMatch && arrowIndex >= 0) return textCompletions(commentCursor, arrowIndex + 2, answersOf(policies))
+  if (directiveMatch)
+    return textCompletions(commentCursor, directiveMatch[0].length, listRequestExamples(policies, options))
+  return /^#[#\s]*whichrule-disable(?:-next-line)?\s(?!.*--\s)/.test(textBeforeCursor)
+    ? ruleCompletions(commentCursor, textBeforeCursor)
+    : []
 }
 
 interface CommentCursor {

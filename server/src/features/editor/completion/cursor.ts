@@ -37,25 +37,28 @@ export interface Cursor extends SupportedObject {
  */
 export function findCursors(uri: string, place: StreamDocument, position: Position): Cursor[] {
   const { document } = place
-  const at = offsetAt(place, position)
-  if (isBeforeComment(document.text, at)) return []
-  const lineStart = document.text.lastIndexOf('\n', at - 1) + 1
-  const before = document.text.slice(lineStart, at)
-  const asWritten = findCursorWithInsertion(uri, place, position, {
-    lead: { text: isMissingSpace(before) ? ' ' : '', outdent: 0 },
-    before: at,
+  const cursorOffset = offsetAt(place, position)
+  if (isBeforeComment(document.text, cursorOffset)) return []
+  const lineStart = document.text.lastIndexOf('\n', cursorOffset - 1) + 1
+  const textBeforeCursor = document.text.slice(lineStart, cursorOffset)
+  const unmovedCursor = findCursorWithInsertion(uri, place, position, {
+    lead: { text: isMissingSpace(textBeforeCursor) ? ' ' : '', outdent: 0 },
+    before: cursorOffset,
   })
-  const [indent, dash = ''] = /^ *(- +)?(?=[^\s-]*$)/.exec(before) ?? []
+  const [indent, dash = ''] = /^ *(- +)?(?=[^\s-]*$)/.exec(textBeforeCursor) ?? []
   // Do not reindent a key that already has its colon. A completion for another column would replace it with a different
   // key.
-  const isInPlace = indent === undefined || before.endsWith(':') || (asWritten !== undefined && isEnclosed(asWritten))
-  if (isInPlace) return asWritten ? [asWritten] : []
+  const mustKeepIndent =
+    indent === undefined || textBeforeCursor.endsWith(':') || (unmovedCursor !== undefined && isEnclosed(unmovedCursor))
+  if (mustKeepIndent) return unmovedCursor ? [unmovedCursor] : []
   const wordStart = lineStart + indent.length
-  const { listOffset } = detectAuthorStyle(document, [], at)
-  const isNew = wordStart < at && /^[^\S\r\n]*(?:[\r\n]|$)/.test(document.text.slice(at))
-  return findIndentCandidates(document, wordStart, { dash, isNew }, listOffset).flatMap(lead => {
-    const isHere = lead.text === '' && lead.outdent === 0
-    return (isHere ? asWritten : findCursorWithInsertion(uri, place, position, { lead, before: wordStart })) ?? []
+  const { listOffset } = detectAuthorStyle(document, [], cursorOffset)
+  const isNewWord = wordStart < cursorOffset && /^[^\S\r\n]*(?:[\r\n]|$)/.test(document.text.slice(cursorOffset))
+  return findIndentCandidates(document, wordStart, { dash, isNew: isNewWord }, listOffset).flatMap(lead => {
+    const isSameIndent = lead.text === '' && lead.outdent === 0
+    return (
+      (isSameIndent ? unmovedCursor : findCursorWithInsertion(uri, place, position, { lead, before: wordStart })) ?? []
+    )
   })
 }
 
@@ -79,37 +82,42 @@ interface Insertion {
 }
 
 /**
- * Locates the cursor in the YAML tree for one indent candidate. Inserts `MARK` and the candidate's text, such as a
- * dash, and reparses the document. Returns undefined if completion is not possible there.
+ * Locates the cursor in the YAML tree for one way to indent the line. Inserts a prefix such as "- ", and a placeholder
+ * character (`MARK`) so that the tree has a node at the cursor, and reparses. Returns undefined if completion is not
+ * possible there.
  */
 function findCursorWithInsertion(
   uri: string,
   place: StreamDocument,
   position: Position,
-  { lead: { text: lead, outdent, dash = '' }, before }: Insertion,
+  { lead: { text: lead, outdent, dash = '' }, before: insertionOffset }: Insertion,
 ): Cursor | undefined {
   const { text } = place.document
-  const at = offsetAt(place, position)
-  const added = lead.length - outdent
+  const cursorOffset = offsetAt(place, position)
+  const addedLength = lead.length - outdent
   // Without a line break, a word at the end of the text would belong to the mapping above it, whatever its column.
-  const isLastLine = !text.includes('\n', at)
-  const end = isLastLine ? text.length : at
-  const newText = `${lead}${text.slice(before, at)}${MARK}${text.slice(at, end)}${isLastLine ? '\n' : ''}`
-  const document = parseEditedDocument(place.document, { start: before - outdent, end, newText })
-  const enclosing = innermostObjectAt(objectsAround(uri, { ...place, document }), { ...place, document }, at + added)
-  const spot = enclosing && spotAt(enclosing.object.document.root, enclosing.offset)
-  if (!enclosing || !spot || spot.part === 'dash' || !isWritable(enclosing.object, spot)) return undefined
-  const inserted: Inserted[] = [
-    { character: position.character - (at - before) - outdent, length: added },
+  const isLastLine = !text.includes('\n', cursorOffset)
+  const end = isLastLine ? text.length : cursorOffset
+  const newText = `${lead}${text.slice(insertionOffset, cursorOffset)}${MARK}${text.slice(cursorOffset, end)}${isLastLine ? '\n' : ''}`
+  const document = parseEditedDocument(place.document, { start: insertionOffset - outdent, end, newText })
+  const enclosingPolicy = innermostObjectAt(
+    objectsAround(uri, { ...place, document }),
+    { ...place, document },
+    cursorOffset + addedLength,
+  )
+  const spot = enclosingPolicy && spotAt(enclosingPolicy.object.document.root, enclosingPolicy.offset)
+  if (!enclosingPolicy || !spot || spot.part === 'dash' || !isWritable(enclosingPolicy.object, spot)) return undefined
+  const insertions: Inserted[] = [
+    { character: position.character - (cursorOffset - insertionOffset) - outdent, length: addedLength },
     { character: position.character, length: MARK.length },
   ]
   return {
-    ...enclosing,
+    ...enclosingPolicy,
     spot,
     lead,
     outdent,
     dash,
-    toRange: span => withoutInserted(enclosing.object.toRange(span), inserted),
+    toRange: span => withoutInserted(enclosingPolicy.object.toRange(span), insertions),
   }
 }
 

@@ -114,19 +114,19 @@ interface FieldPosition {
 /** Returns the snippet that follows a new key's colon. */
 function createValueSnippet(
   field: Schema,
-  structure: string | undefined,
+  itemSnippet: string | undefined,
   { flow, style, columns }: FieldPosition,
 ): string {
-  const [type, or] = field.type
-  const below = (lines: string, by: number) =>
-    `\n${' '.repeat(columns + by)}${indentFollowingLines(lines, columns + by)}`
-  if (type === 'integer' || or === 'integer') return ' $1'
+  const [type, alternativeType] = field.type
+  const onNextLine = (lines: string, extraIndent: number) =>
+    `\n${' '.repeat(columns + extraIndent)}${indentFollowingLines(lines, columns + extraIndent)}`
+  if (type === 'integer' || alternativeType === 'integer') return ' $1'
   if (type === 'string') return ` ${createStringSnippet(field, style.json ? 'double' : 'plain')}`
   if (type === 'boolean') return ` ${snippetChoice(['true', 'false'])}`
-  if (type === 'object') return flow ? ' {$1}' : below('$1', 2)
+  if (type === 'object') return flow ? ' {$1}' : onNextLine('$1', 2)
   // Use a bare tab stop: each item is quoted when it is completed, and a snippet choice would only cover one item.
   if (flow || (style.flowLists && field.items?.properties === undefined)) return ' [$1]'
-  return below(structure ?? '- $1', style.listOffset)
+  return onNextLine(itemSnippet ?? '- $1', style.listOffset)
 }
 
 /** Returns a tab stop for a string value, or a snippet choice if the schema lists the allowed values. */

@@ -34,23 +34,27 @@ export function findIndentCandidates(
 ): IndentCandidate[] {
   const line = lineAt(document.lineStarts, wordStart)
   const column = wordStart - (document.lineStarts[line] ?? 0)
-  const above = linesAbove(document, line)
-  const [previousLine] = above
+  const precedingLines = linesAbove(document, line)
+  const [previousLine] = precedingLines
 
   const prefixes =
-    previousLine && !dash ? [...leadsBelowKey(previousLine, column, listOffset), ...besideItem(above, column)] : []
-  const inPlace = Array.from(new Set([...prefixes, '']), text => ({ text, outdent: 0 }))
+    previousLine && !dash
+      ? [...leadsBelowKey(previousLine, column, listOffset), ...besideItem(precedingLines, column)]
+      : []
+  const sameLevelCandidates = Array.from(new Set([...prefixes, '']), text => ({ text, outdent: 0 }))
 
   const start = column - dash.length
   const otherLevels = isNew
-    ? [...listOutdentedCandidates(above, start), ...listIndentedCandidates(previousLine, start)]
+    ? [...listOutdentedCandidates(precedingLines, start), ...listIndentedCandidates(previousLine, start)]
     : []
-  const moved = otherLevels
+  const movedCandidates = otherLevels
     .filter(({ text }) => !dash || text !== '')
     .map(({ text, outdent }) => ({ text, outdent: outdent + dash.length, dash }))
 
   const textAfter = document.text.slice(wordStart)
-  return [...inPlace, ...moved].filter(candidate => keepsNextLineAttached(candidate, column, textAfter))
+  return [...sameLevelCandidates, ...movedCandidates].filter(candidate =>
+    keepsNextLineAttached(candidate, column, textAfter),
+  )
 }
 
 /** A word that is indented less than the next line would detach that line from its parent. */
@@ -71,18 +75,19 @@ const listIndentedCandidates = (item: ContentLine | undefined, column: number): 
  * Returns the candidates that outdent the word to become a key or item of an enclosing mapping or list, innermost
  * first.
  */
-function listOutdentedCandidates(above: readonly ContentLine[], column: number): IndentCandidate[] {
-  const leads: IndentCandidate[] = []
-  let inner = column + 1
-  for (const { indent, dashes } of above) {
-    if (indent >= inner) continue
-    inner = indent
-    const key = indent + dashes.length
+function listOutdentedCandidates(precedingLines: readonly ContentLine[], column: number): IndentCandidate[] {
+  const candidates: IndentCandidate[] = []
+  let childIndent = column + 1
+  for (const { indent, dashes } of precedingLines) {
+    if (indent >= childIndent) continue
+    childIndent = indent
+    const keyColumn = indent + dashes.length
     const dash = /- +$/.exec(dashes)?.[0]
-    if (key < column) leads.push({ text: '', outdent: column - key })
-    if (dash && key - dash.length < column) leads.push({ text: dash, outdent: column - key + dash.length })
+    if (keyColumn < column) candidates.push({ text: '', outdent: column - keyColumn })
+    if (dash && keyColumn - dash.length < column)
+      candidates.push({ text: dash, outdent: column - keyColumn + dash.length })
   }
-  return leads
+  return candidates
 }
 
 /** Returns the prefixes that make the word start a mapping or list as the value of the key on the line above. */

@@ -62,18 +62,26 @@ function createKeyTexts(
 ): InsertedText {
   if (token.isKey) return { range: token.range, newText: lead + quoteForToken(key, token, 'plain', inFlow) }
   const isQuoted = token.quote !== undefined || style.json
-  const head = `${lead}${formatScalar(key, isQuoted ? 'double' : 'plain', inFlow)}: `
-  const typed = { range: token.whole, ...(token.quote !== undefined && { filterText: `${token.quote}${key}` }) }
+  const keyText = `${lead}${formatScalar(key, isQuoted ? 'double' : 'plain', inFlow)}: `
+  const rangeAndFilter = {
+    range: token.whole,
+    ...(token.quote !== undefined && { filterText: `${token.quote}${key}` }),
+  }
   if (typeof values === 'string') {
     const value = inFlow
       ? formatScalar(values.replaceAll(/\n */g, ''), style.json ? 'double' : 'single', true)
       : indentFollowingLines(`|-\n${values}`, token.column - token.indent + 2)
-    return { ...typed, newText: head + snippetToPlainText(value), snippet: escapeSnippetText(head) + value }
+    return {
+      ...rangeAndFilter,
+      newText: keyText + snippetToPlainText(value),
+      snippet: escapeSnippetText(keyText) + value,
+    }
   }
-  const written = values.map(value => formatScalar(value, style.json ? 'double' : 'plain', inFlow))
-  const [only = ''] = written.length === 1 ? written : []
-  if (only !== '') return { ...typed, newText: head + only, snippet: escapeSnippetText(head + only) }
-  const place = style.json ? '"$1"' : '$1'
-  const valueSnippet = written.length > 1 ? snippetChoice(written) : place
-  return { ...typed, newText: head, snippet: escapeSnippetText(head) + valueSnippet }
+  const formattedValues = values.map(value => formatScalar(value, style.json ? 'double' : 'plain', inFlow))
+  const [onlyValue = ''] = formattedValues.length === 1 ? formattedValues : []
+  if (onlyValue !== '')
+    return { ...rangeAndFilter, newText: keyText + onlyValue, snippet: escapeSnippetText(keyText + onlyValue) }
+  const tabStop = style.json ? '"$1"' : '$1'
+  const valueSnippet = formattedValues.length > 1 ? snippetChoice(formattedValues) : tabStop
+  return { ...rangeAndFilter, newText: keyText, snippet: escapeSnippetText(keyText) + valueSnippet }
 }

@@ -14,9 +14,13 @@ import { snippetToPlainText } from './snippet.ts'
 
 /**
  * Suggests the missing header keys (apiVersion and kind) and whole-object snippets, in a document that has no other
- * fields yet. If `isKnown` is set, the keys were already suggested from the schema and are omitted.
+ * fields yet. The keys are omitted if they were already suggested from the schema.
  */
-export function newObjectCompletions(place: StreamDocument, position: Position, isKnown: boolean): Completion[] {
+export function newObjectCompletions(
+  place: StreamDocument,
+  position: Position,
+  hasSchemaCompletions: boolean,
+): Completion[] {
   const { text, root: node } = place.document
   const at = offsetAt(place, position)
   const before = text.slice(place.document.lineStarts[position.line - place.line] ?? at, at)
@@ -24,34 +28,42 @@ export function newObjectCompletions(place: StreamDocument, position: Position, 
   const root = deref(node)
   if (!/^\w*$/.test(before) || !/^\w*\s*$/.test(after) || root?.type === 'sequence') return []
   const mapping = root?.type === 'mapping' ? root : undefined
-  const missing = findMissingHeaderKeys(mapping, ({ start, end }) => start <= at && at <= end)
-  if (missing === undefined) return []
+  const missingKeys = findMissingHeaderKeys(mapping, ({ start, end }) => start <= at && at <= end)
+  if (missingKeys === undefined) return []
   const range = {
     start: { line: position.line, character: position.character - before.length },
     end: { line: position.line, character: position.character + after.trimEnd().length },
   }
-  const keys = isKnown
+  const keys = hasSchemaCompletions
     ? []
-    : missing.map((key): Completion => ({ label: key, kind: 'field', range, newText: `${key}: `, hasNext: () => true }))
-  return [...keys, ...templates(headerOf(mapping), missing).map(completion => ({ ...completion, range }))]
+    : missingKeys.map(
+        (key): Completion => ({ label: key, kind: 'field', range, newText: `${key}: `, hasNext: () => true }),
+      )
+  return [...keys, ...templates(headerOf(mapping), missingKeys).map(completion => ({ ...completion, range }))]
 }
 
 /**
  * Returns the whole-object snippets that match the header, without the header lines that already exist. Returns [] if
  * only "kind" exists, because apiVersion would end up below it.
  */
-function templates(header: WrittenHeader, missing: readonly string[]): Omit<Completion, 'range'>[] {
-  if (missing.length === 1 && missing[0] === 'apiVersion') return []
-  const written = ['apiVersion', 'kind'].filter(key => !missing.includes(key))
+function templates(header: WrittenHeader, missingKeys: readonly string[]): Omit<Completion, 'range'>[] {
+  if (missingKeys.length === 1 && missingKeys[0] === 'apiVersion') return []
+  const existingKeys = ['apiVersion', 'kind'].filter(key => !missingKeys.includes(key))
   return [...findAnalyzersForHeader(header)]
     .flatMap(analyzer => analyzer.editing.templates)
     .filter(({ snippet }) =>
       findApiVersionsForHeader(header).some(apiVersion => snippet.includes(`apiVersion: ${apiVersion}\n`)),
     )
     .map(({ label, documentation, snippet }) => {
-      const lines = snippet.split('\n').filter(line => !written.some(key => line.startsWith(`${key}:`)))
-      const left = lines.join('\n')
-      return { label, kind: 'snippet', documentation, newText: snippetToPlainText(left), snippet: left }
+      const lines = snippet.split('\n').filter(line => !existingKeys.some(key => line.startsWith(`${key}:`)))
+      const remainingSnippet = lines.join('\n')
+      return {
+        label,
+        kind: 'snippet',
+        documentation,
+        newText: snippetToPlainText(remainingSnippet),
+        snippet: remainingSnippet,
+      }
     })
 }
 

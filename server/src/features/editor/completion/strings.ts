@@ -27,12 +27,12 @@ export function valueCompletions(
   options: FeatureOptions,
 ): Completion[] {
   const existingItems = listSiblingItems(cursor, path)
-  const isBelow = wrapping.before.startsWith('\n')
-  const lead = isBelow ? '' : cursor.lead
+  const startsOnNextLine = wrapping.before.startsWith('\n')
+  const lead = startsOnNextLine ? '' : cursor.lead
   const item = (label: string, text: string): Completion => ({
     label,
     kind: 'value',
-    ...(isBelow ? rangeBelowKey(token) : { range: token.range }),
+    ...(startsOnNextLine ? rangeBelowKey(token) : { range: token.range }),
     newText: `${lead}${wrapping.before}${text}${wrapping.after}`,
   })
   const textOf = ({ value, isNumber }: ValueSuggestion) =>
@@ -40,6 +40,7 @@ export function valueCompletions(
   const isBoolean = schema.type[0] === 'boolean'
   const suggestions = isBoolean ? BOOLEANS : suggestValues(cursor, path, schema, options)
   const word = wordAt(cursor)
+  // Suggest nothing once the typed word is a complete value.
   return suggestions.some(({ value }) => value === word)
     ? []
     : suggestions

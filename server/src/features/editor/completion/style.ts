@@ -29,29 +29,31 @@ const MAX_SAMPLED_NODES = 500
  */
 export function detectAuthorStyle(document: YamlDocument, path: Path, offset: number): AuthorStyle {
   const field = schemaPathOf(path)
-  let same: ScalarNode | undefined
-  let any: ScalarNode | undefined
-  let words: SequenceNode | undefined
+  let sameFieldSample: ScalarNode | undefined
+  let listItemSample: ScalarNode | undefined
+  let firstWordList: SequenceNode | undefined
   let listOffset: number | undefined
   let json = false
   for (const visit of walkFirstNodes(document.root)) {
-    const { node, path: at, holder } = visit
+    const { node, path: nodePath, holder } = visit
     // A quoted key deeper down may be a label, or a part that is written as JSON.
-    json ||= at.length === 1 && isQuotedKey(holder)
+    json ||= nodePath.length === 1 && isQuotedKey(holder)
     if (node.type === 'scalar' && isQuoteStyleSample(node)) {
-      if (schemaPathOf(at) === field) same ??= node
-      if (typeof at.at(-1) === 'number') any ??= node
+      if (schemaPathOf(nodePath) === field) sameFieldSample ??= node
+      if (typeof nodePath.at(-1) === 'number') listItemSample ??= node
     } else if (node.type === 'sequence' && node.items.length > 0) {
-      if (scalarsOf(node).some(isWord)) words ??= node
+      if (scalarsOf(node).some(isWord)) firstWordList ??= node
       if (!node.flow && holder && (listOffset === undefined || node.start < offset)) {
         listOffset = findColumnInDocument(document, node.start) - findColumnInDocument(document, holder.start)
       }
     }
   }
   return {
-    quote: json ? 'double' : quoteOf(sibling(document, path) ?? findTypedScalar(document, path) ?? same ?? any),
+    quote: json
+      ? 'double'
+      : quoteOf(sibling(document, path) ?? findTypedScalar(document, path) ?? sameFieldSample ?? listItemSample),
     json,
-    flowLists: words?.flow ?? true,
+    flowLists: firstWordList?.flow ?? true,
     listOffset: Math.max(0, listOffset ?? 2),
   }
 }
@@ -104,14 +106,14 @@ interface Visit {
 
 /** Yields the first `MAX_SAMPLED_NODES` nodes of a tree in document order. */
 function* walkFirstNodes(root: Node | undefined): Generator<Visit> {
-  const open: Iterator<Visit>[] = root ? [[{ node: root, path: [], holder: undefined }].values()] : []
-  for (let left = MAX_SAMPLED_NODES; left > 0 && open.length > 0; ) {
-    const next = open.at(-1)?.next()
-    if (!next || next.done) open.pop()
+  const stack: Iterator<Visit>[] = root ? [[{ node: root, path: [], holder: undefined }].values()] : []
+  for (let remainingCount = MAX_SAMPLED_NODES; remainingCount > 0 && stack.length > 0; ) {
+    const next = stack.at(-1)?.next()
+    if (!next || next.done) stack.pop()
     else {
-      left--
+      remainingCount--
       yield next.value
-      open.push(visitsBelow(next.value))
+      stack.push(visitsBelow(next.value))
     }
   }
 }

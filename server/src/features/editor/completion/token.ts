@@ -34,26 +34,27 @@ export function typedWordAt(cursor: Cursor): TypedWord {
   const start = Math.max(spot.span.start, lineStart)
   const first = text[start]
   const quote = start === spot.span.start && (first === '"' || first === "'") ? first : undefined
-  const closed = quote !== undefined && spot.span.end > offset + MARK.length && text[spot.span.end - 1] === quote
-  const endInQuotes = closed ? spot.span.end - 1 : offset + MARK.length
+  const hasClosingQuote =
+    quote !== undefined && spot.span.end > offset + MARK.length && text[spot.span.end - 1] === quote
+  const endInQuotes = hasClosingQuote ? spot.span.end - 1 : offset + MARK.length
   const span: Span = quote ? { start: start + 1, end: endInQuotes } : { start, end: endOfWord(text, spot.span, offset) }
   // The original text, without what was inserted before the word.
-  const before = text.slice(lineStart, start - cursor.lead.length)
-  const filled = before.trimEnd()
+  const linePrefix = text.slice(lineStart, start - cursor.lead.length)
+  const trimmedPrefix = linePrefix.trimEnd()
   const range = cursor.toRange(span)
   return {
     range,
     gap: {
-      start: { ...range.start, character: range.start.character - before.length + filled.length },
+      start: { ...range.start, character: range.start.character - linePrefix.length + trimmedPrefix.length },
       end: range.start,
     },
-    whole: cursor.toRange({ start, end: closed ? span.end + 1 : span.end }),
+    whole: cursor.toRange({ start, end: hasClosingQuote ? span.end + 1 : span.end }),
     quote,
-    close: quote && !closed ? quote : '',
-    ownLine: filled === '',
+    close: quote && !hasClosingQuote ? quote : '',
+    ownLine: trimmedPrefix === '',
     isKey: /^["']?[ \t]*:(?:\s|$)/.test(text.slice(span.end, span.end + 100)),
     column: start - lineStart,
-    indent: before.length - before.trimStart().length,
+    indent: linePrefix.length - linePrefix.trimStart().length,
   }
 }
 

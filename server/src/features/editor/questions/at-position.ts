@@ -83,17 +83,17 @@ function suggestForWorkload(cursor: Cursor, options: ReadSettings & FeatureOptio
 /** Returns the queries to offer for a workload, preferring the volume or port on the cursor's line. */
 function workloadQuestions(workload: Workload, line: number): Question[] {
   const { name, namespace, object } = workload
-  const reach = { page: 'reach', about: formatWorkloadAddress(workload) } as const
+  const reachPage = { page: 'reach', about: formatWorkloadAddress(workload) } as const
   // A request cannot contain a name that a template fills in.
   if (name === '' || hasPlaceholder(name + namespace))
-    return [{ title: 'Who reaches this workload, and what does it reach?', ...reach }]
-  const isHere = ({ path }: { path: Path }): boolean => {
+    return [{ title: 'Who reaches this workload, and what does it reach?', ...reachPage }]
+  const isOnCursorLine = ({ path }: { path: Path }): boolean => {
     const { start, end } = rangeOfPlace(object, atEntry(path))
     return start.line <= line && line <= end.line
   }
-  const mounts = (areHere: boolean): Question[] =>
+  const listMountQuestions = (onCursorLine: boolean): Question[] =>
     listMountRequests(workload)
-      .filter(({ volume }) => isHere(volume) === areHere)
+      .filter(({ volume }) => isOnCursorLine(volume) === onCursorLine)
       .map(({ volume, request }) => ({ title: `What does the driver get for volume ${volume.name}?`, request }))
   const account = readPodStorage(workload).serviceAccountName
   const user = `system:serviceaccount:${namespaceOrDefault(workload)}:${account}`
@@ -102,13 +102,14 @@ function workloadQuestions(workload: Workload, line: number): Question[] {
     page: 'permissions',
     about: user,
   }
-  const port = formatContainerPorts(workload.ports.filter(isHere))[0] ?? formatContainerPorts(workload.ports)[0] ?? ''
+  const port =
+    formatContainerPorts(workload.ports.filter(isOnCursorLine))[0] ?? formatContainerPorts(workload.ports)[0] ?? ''
   return [
-    ...mounts(true),
-    { title: `Who reaches ${name}, and what does it reach?`, ...reach },
+    ...listMountQuestions(true),
+    { title: `Who reaches ${name}, and what does it reach?`, ...reachPage },
     { title: `Can ${name} reach...`, start: `${formatWorkloadEnd(workload)} -> ` },
     { title: `Can ${name} be reached from...`, start: `-> ${formatWorkloadEnd(workload)} ${port}` },
     ...(hasPlaceholder(account) ? [] : [permissions]),
-    ...mounts(false),
+    ...listMountQuestions(false),
   ]
 }

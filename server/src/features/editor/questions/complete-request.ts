@@ -46,33 +46,33 @@ function completeMount(text: string, { workloads }: ManifestCluster): string[] {
   return volumeMounts.map(({ request }) => request).filter(line => words.every(word => line.includes(word)))
 }
 
-/** Completes the source until it is a known name, and then the destination together with its ports. */
+/** Completes "SOURCE -> DESTINATION PORT": the source until it is a known name, then the destination with its ports. */
 function completeConnection(text: string, { workloads, services }: ManifestCluster): string[] {
-  const [from = '', rest] = text.split(ARROW).map(part => part.trim())
-  const [to = '', ...port] = rest?.split(/\s+/) ?? []
+  const [from = '', textAfterArrow] = text.split(ARROW).map(part => part.trim())
+  const [to = '', ...port] = textAfterArrow?.split(/\s+/) ?? []
   const pods = workloads.filter(isNamed)
   const sources = pods.map(formatWorkloadEnd).filter(end => end.includes(from) && end !== to)
-  if (rest === undefined) return sources.map(source => `${source} -> `)
-  const isKnown = pods.some(pod => from === pod.name || from === formatWorkloadEnd(pod))
-  if (from === '' || (!isKnown && sources.length > 0))
+  if (textAfterArrow === undefined) return sources.map(source => `${source} -> `)
+  const isKnownSource = pods.some(pod => from === pod.name || from === formatWorkloadEnd(pod))
+  if (from === '' || (!isKnownSource && sources.length > 0))
     return sources.map(source => `${source} -> ${to && `${to} `}${port.join(' ')}`)
-  const taken = new Set(pods.map(formatWorkloadEnd))
-  return [...pods, ...services.filter(service => isNamed(service) && !taken.has(formatWorkloadEnd(service)))]
+  const workloadNames = new Set(pods.map(formatWorkloadEnd))
+  return [...pods, ...services.filter(service => isNamed(service) && !workloadNames.has(formatWorkloadEnd(service)))]
     .filter(destination => formatWorkloadEnd(destination).includes(to) && formatWorkloadEnd(destination) !== from)
     .flatMap(destination => {
       const ports = formatContainerPorts(destination.ports)
       return (ports.length > 0 ? ports : [''])
-        .filter(known => known.includes(port.join(' ').toUpperCase()))
-        .map(known => `${from} -> ${formatWorkloadEnd(destination)} ${known}`)
+        .filter(portText => portText.includes(port.join(' ').toUpperCase()))
+        .map(portText => `${from} -> ${formatWorkloadEnd(destination)} ${portText}`)
     })
 }
 
 /** Completes the first two words of a request. A word that is complete is left alone. */
 function completeVerbOrResource(text: string, { definitions }: ManifestCluster): string[] {
   const [verb = '', word, ...rest] = text.split(' ')
-  const continued = (start: string, names: readonly string[]) =>
+  const completePrefix = (start: string, names: readonly string[]) =>
     names.includes(start) ? [] : names.filter(name => name.startsWith(start))
-  if (word === undefined) return continued(verb, [...resourceVerbs]).map(name => `${name} `)
+  if (word === undefined) return completePrefix(verb, [...resourceVerbs]).map(name => `${name} `)
   if (!resourceVerbs.has(verb) || rest.length > 0) return []
   const [type = '', subresource] = word.split('/')
   const names =
@@ -82,7 +82,7 @@ function completeVerbOrResource(text: string, { definitions }: ManifestCluster):
           ...definitions.map(({ resource, group }) => `${resource}.${group}`),
         ]
       : Array.from(resolveResourceName(type).known?.subresources.keys() ?? [], name => `${type}/${name}`)
-  return continued(word, names).map(name => `${verb} ${name} `)
+  return completePrefix(word, names).map(name => `${verb} ${name} `)
 }
 
 /** The names that can follow a flag or keyword. */
@@ -104,13 +104,13 @@ function completeApiRequest(text: string, snapshot: Snapshot, options: FeatureOp
   const [verb = '', ...words] = text.trim().split(' ')
   const lacksUser =
     resourceVerbs.has(verb) && words.length > 0 && word === '' && !flag.startsWith('-') && !/ (?:--)?as\b/.test(text)
-  const part = PARTS.get(flag)
-  const knownNames = part ? listRequestNames(snapshot, part, options) : []
+  const requestField = PARTS.get(flag)
+  const knownNames = requestField ? listRequestNames(snapshot, requestField, options) : []
   const names = (knownNames.includes(word) ? [] : knownNames)
     .filter(name => name !== '' && name.includes(word) && !hasPlaceholder(name))
     .map(name => `${text.slice(0, text.length - word.length)}${quoteShellWord(name)} `)
-  const [unlabeled = '', label = ''] = text.split(/ -l(?: |$)/)
-  const labeled = suggestLabeledRequests(unlabeled, snapshot, options).map(({ request }) => request)
-  const users = lacksUser && !part ? completeApiRequest(`${text}--as `, snapshot, options) : []
-  return [...names, ...users, ...labeled.filter(line => line.includes(label.trim(), unlabeled.length))]
+  const [textBeforeLabel = '', label = ''] = text.split(/ -l(?: |$)/)
+  const labeledRequests = suggestLabeledRequests(textBeforeLabel, snapshot, options).map(({ request }) => request)
+  const users = lacksUser && !requestField ? completeApiRequest(`${text}--as `, snapshot, options) : []
+  return [...names, ...users, ...labeledRequests.filter(line => line.includes(label.trim(), textBeforeLabel.length))]
 }

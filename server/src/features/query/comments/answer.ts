@@ -30,7 +30,9 @@ export function createCommentAnswerer(
   options: CommentOptions,
 ): (request: string) => Task<CommentAnswer> {
   const { snapshot = createSnapshot([fileOfStream(uri, { documents: [document] })], options) } = options
-  const asked = analyzers.filter(candidateAnalyzer => objects.some(({ analyzer }) => analyzer === candidateAnalyzer))
+  const documentAnalyzers = analyzers.filter(candidateAnalyzer =>
+    objects.some(({ analyzer }) => analyzer === candidateAnalyzer),
+  )
   const auditPolicies = objects.filter(({ analyzer }) => !analyzer.relations)
   // Comments in a template are evaluated against its chart, with that template enabled.
   const openFile = snapshot.project().charts.isOfChart(resolvePath(uri)) ? uri : undefined
@@ -45,7 +47,12 @@ export function createCommentAnswerer(
     const answers = yield* mapTask(parsed.requests, function* (request) {
       return {
         request,
-        explanations: yield* answerRequest(request, snapshot, { ...options, openFile, asked, auditPolicies }),
+        explanations: yield* answerRequest(request, snapshot, {
+          ...options,
+          openFile,
+          asked: documentAnalyzers,
+          auditPolicies,
+        }),
       }
     })
     return moveAuditToSentRequests(answers, parsed.main)
@@ -66,12 +73,12 @@ export interface AnswerSummary {
  */
 export const summarizeAnswers = ({ answers, main }: CommandAnswers<ExplanationDraft>): AnswerSummary[] =>
   analyzers.flatMap(({ id }) => {
-    const ofKind = answers.map(({ request, explanations }) => ({
+    const analyzerAnswers = answers.map(({ request, explanations }) => ({
       request,
       explanations: explanations.filter(({ kind }) => kind === id),
     }))
-    const { deciding, condition } = decideCommand(ofKind, main)
-    const { request, explanations = [] } = ofKind[deciding] ?? {}
+    const { deciding: decidingIndex, condition } = decideCommand(analyzerAnswers, main)
+    const { request, explanations = [] } = analyzerAnswers[decidingIndex] ?? {}
     return explanations.flatMap(explanation =>
       request ? [{ kind: id, word: condition ? 'depends' : answerWord(explanation), explanation, request }] : [],
     )

@@ -37,15 +37,15 @@ const isRule = ({ at }: Pick<StepDraft, 'at'>): boolean =>
 /** Returns the source locations of the innermost trace steps with `role`, descending only into steps with `result`. */
 const placesOf = (
   steps: readonly StepDraft[],
-  around: KubernetesObject,
+  parentObject: KubernetesObject,
   role: StepDraft['role'],
   result: StepDraft['result'],
 ): ObjectPlace[] =>
   steps
     .filter(step => step.result === result)
-    .flatMap(({ object = around, steps: inner = [], ...step }) => {
-      const below = placesOf(inner, object, role, result)
-      return below.length === 0 && step.role === role && (role === 'policy' || isRule(step))
+    .flatMap(({ object = parentObject, steps: childSteps = [], ...step }) => {
+      const childPlaces = placesOf(childSteps, object, role, result)
+      return childPlaces.length === 0 && step.role === role && (role === 'policy' || isRule(step))
         ? [findWrittenPlace(object, step.at)]
-        : below
+        : childPlaces
     })

@@ -36,24 +36,31 @@ export interface ExpectationProblems {
 export function* checkExpectations(
   uri: string,
   document: StreamDocument,
-  supported: readonly SupportedObject[],
+  documentPolicies: readonly SupportedObject[],
   options: FeatureOptions & ReadSettings,
 ): Task<ExpectationProblems[]> {
   if (!hasExpectations(document.document)) return []
   const problems: ExpectationProblems[] = []
-  let count = 0
-  for (const { host, comments, objects: policies } of findRequestComments(uri, document, supported)) {
-    const objects = policies.length > 0 ? policies : policiesOfFile(uri, options.snapshot)
+  let expectationCount = 0
+  for (const { host, comments, objects: policies } of findRequestComments(uri, document, documentPolicies)) {
+    // A comment in a document without policies is about the file's other policies. There, a malformed "expect:" is
+    // ignored, because it may be meant for another tool.
+    const answeringPolicies = policies.length > 0 ? policies : policiesOfFile(uri, options.snapshot)
     const expectations = comments.filter(
       comment => comment.keyword.text === 'expect' && (policies.length > 0 || isWellFormed(comment)),
     )
-    const isKnown = options.snapshot || (policies.length > 0 && policies.every(({ analyzer }) => !analyzer.relations))
-    if (expectations.length === 0 || !isKnown || host.document.problems.length > 0) continue
-    const ask = once(() => createCommentAnswerer(objects, { uri, document }, { ...options, isBrief: true }))
+    // An analyzer with `relations`, such as RBAC, needs objects from other files.
+    const canEvaluate =
+      options.snapshot || (policies.length > 0 && policies.every(({ analyzer }) => !analyzer.relations))
+    if (expectations.length === 0 || !canEvaluate || host.document.problems.length > 0) continue
+    const getAnswerer = once(() =>
+      createCommentAnswerer(answeringPolicies, { uri, document }, { ...options, isBrief: true }),
+    )
     const findings: Finding[] = []
     for (const comment of expectations) {
-      if (objects.length === 0) findings.push(invalidExpectation(comment.request, MISPLACED))
-      else if (++count <= INPUT_LIMITS.requestComments) findings.push(...(yield* checkExpectation(comment, ask())))
+      if (answeringPolicies.length === 0) findings.push(invalidExpectation(comment.request, MISPLACED))
+      else if (++expectationCount <= INPUT_LIMITS.requestComments)
+        findings.push(...(yield* checkExpectation(comment, getAnswerer())))
       else return [...problems, { host, findings: [...findings, invalidExpectation(comment.keyword, TOO_MANY)] }]
       yield
     }
@@ -88,12 +95,15 @@ function* checkExpectation(comment: RequestComment, ask: (request: string) => Ta
     return [invalidExpectation({ start: Math.min(request.start + offset, request.end - 1), end: request.end }, message)]
   }
   const summaries = summarizeAnswers(answer)
-  const [first] = summaries
-  if (!first) return [invalidExpectation(request, 'The policies in this document do not answer such requests.')]
-  const comparable = summaries.filter(({ kind }) => ANSWER_WORDS[kind].includes(expected?.text ?? ''))
-  if (!expected || comparable.length === 0) return [invalidAnswer(comment, summaries, first)]
-  const otherSummary = comparable.find(({ word }) => word !== expected.text)
-  return otherSummary ? [unmetExpectation(request.text, expected, otherSummary, answer.answers.length > 1)] : []
+  const [firstSummary] = summaries
+  if (!firstSummary) return [invalidExpectation(request, 'The policies in this document do not answer such requests.')]
+  // The expected word selects the kind of policy: "Metadata" is only compared with an audit policy's answer.
+  const comparableSummaries = summaries.filter(({ kind }) => ANSWER_WORDS[kind].includes(expected?.text ?? ''))
+  if (!expected || comparableSummaries.length === 0) return [invalidAnswer(comment, summaries, firstSummary)]
+  const mismatchedSummary = comparableSummaries.find(({ word }) => word !== expected.text)
+  return mismatchedSummary
+    ? [unmetExpectation(request.text, expected, mismatchedSummary, answer.answers.length > 1)]
+    : []
 }
 
 const invalidExpectation = (span: Span, message: string): Finding => ({
@@ -110,21 +120,21 @@ const invalidExpectation = (span: Span, message: string): Finding => ({
 function invalidAnswer(
   { request, expected }: RequestComment,
   summaries: readonly AnswerSummary[],
-  first: AnswerSummary,
+  currentAnswer: AnswerSummary,
 ) {
-  const words = [...new Set(summaries.flatMap(({ kind }) => ANSWER_WORDS[kind]))]
-  const choice = `${words.slice(0, -1).join(', ')} or ${words.at(-1)}`
+  const validWords = [...new Set(summaries.flatMap(({ kind }) => ANSWER_WORDS[kind]))]
+  const validWordsText = `${validWords.slice(0, -1).join(', ')} or ${validWords.at(-1)}`
   if (!expected?.text) {
-    const answer = `=> ${first.word}`
+    const answer = `=> ${currentAnswer.word}`
     const span = { start: request.end, end: expected?.end ?? request.end }
     return {
-      ...invalidExpectation(request, `Add the expected answer, such as "${answer}": ${choice}.`),
+      ...invalidExpectation(request, `Add the expected answer, such as "${answer}": ${validWordsText}.`),
       fixes: [editFix(`Add "${answer}"`, { span, newText: ` ${answer}` })],
     }
   }
-  const word = findNearestWord(expected.text, words) ?? first.word
+  const word = findNearestWord(expected.text, validWords) ?? currentAnswer.word
   return {
-    ...invalidExpectation(expected, `${quoteValue(expected.text)} is not a possible answer. Use ${choice}.`),
+    ...invalidExpectation(expected, `${quoteValue(expected.text)} is not a possible answer. Use ${validWordsText}.`),
     fixes: [editFix(`Change to "${word}"`, { span: expected, newText: word })],
   }
 }

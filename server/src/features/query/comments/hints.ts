@@ -21,30 +21,33 @@ export interface AnsweredComment {
   tooltip?: string
 }
 
-/** Answers up to `most` of a document's "explain" and "expect" comments. `isAsked` filters them by position. */
+/**
+ * Computes the inlay hints for a document's "# explain: REQUEST" and "# expect: REQUEST => ANSWER" comments. After
+ * `maxComments` answers, a last hint says that there are too many.
+ */
 export function* answerComments(
   uri: string,
   document: StreamDocument,
   options: FeatureOptions,
-  isAsked: (position: Position) => boolean,
-  most: number,
+  includesPosition: (position: Position) => boolean,
+  maxComments: number,
 ): Task<AnsweredComment[]> {
   if (!document.document.text.includes('explain:') && !hasExpectations(document.document)) return []
-  const supported = supportedObjects(uri, document)
-  const answered: AnsweredComment[] = []
-  for (const { comments, objects: policies, host } of findRequestComments(uri, document, supported)) {
-    const objects = policies.length > 0 ? policies : policiesOfFile(uri, options.snapshot)
-    if (objects.length === 0) continue
-    const answer = once(() => createCommentAnswerer(objects, { uri, document }, options))
+  const documentPolicies = supportedObjects(uri, document)
+  const answeredComments: AnsweredComment[] = []
+  for (const { comments, objects: policies, host } of findRequestComments(uri, document, documentPolicies)) {
+    const answeringPolicies = policies.length > 0 ? policies : policiesOfFile(uri, options.snapshot)
+    if (answeringPolicies.length === 0) continue
+    const getAnswerer = once(() => createCommentAnswerer(answeringPolicies, { uri, document }, options))
     for (const comment of comments) {
       const position = host.toRange(comment.expected ?? comment.request).end
-      if (comment.request.text === '' || !isAsked(position)) continue
-      if (answered.length >= most) return [...answered, { position, label: TOO_MANY }]
-      answered.push({ position, ...hintFor(comment, yield* answer()(comment.request.text)) })
+      if (comment.request.text === '' || !includesPosition(position)) continue
+      if (answeredComments.length >= maxComments) return [...answeredComments, { position, label: TOO_MANY }]
+      answeredComments.push({ position, ...hintFor(comment, yield* getAnswerer()(comment.request.text)) })
       yield
     }
   }
-  return answered
+  return answeredComments
 }
 
 const TOO_MANY = `→ not answered, because the lines above have ${formatCount(INPUT_LIMITS.requestComments)} requests`

@@ -46,24 +46,27 @@ export interface CommentScope {
 export const policiesOfFile = (uri: string, snapshot: Snapshot | undefined): SupportedObject[] =>
   (snapshot?.files.get(uri)?.documents() ?? []).flatMap(({ document }) => supportedObjects(uri, document))
 
-/** The comments of a document and of its embedded policies. */
+/**
+ * Finds the "# explain:" and "# expect:" comments of a document, grouped with the policies that answer them. YAML that
+ * is embedded in a string, as in a ConfigMap, gets its own group. `host` converts comment offsets to file ranges.
+ */
 export function findRequestComments(
   uri: string,
   document: StreamDocument,
-  supported: readonly SupportedObject[],
+  policies: readonly SupportedObject[],
 ): CommentScope[] {
-  const topLevel = supported.filter(({ object }) => !object.embedding)
-  const embedded = groupBy(
-    supported.filter(({ object }) => object.embedding),
+  const topLevelPolicies = policies.filter(({ object }) => !object.embedding)
+  const policiesByEmbeddedDocument = groupBy(
+    policies.filter(({ object }) => object.embedding),
     ({ object }) => object.document,
   )
   return [
     {
       host: createTextObject(uri, document),
       comments: document.document.comments.flatMap(readComment),
-      objects: topLevel.length > 0 ? topLevel : supported,
+      objects: topLevelPolicies.length > 0 ? topLevelPolicies : policies,
     },
-    ...[...embedded].flatMap(([{ comments }, objects]) => {
+    ...[...policiesByEmbeddedDocument].flatMap(([{ comments }, objects]) => {
       const [first] = objects
       return first ? [{ host: first.object, comments: comments.flatMap(readComment), objects }] : []
     }),

@@ -14,28 +14,31 @@ import {
 } from './connections.ts'
 
 /**
- * Finds denied connections that the policies on `side` specifically allow, which suggests a missing rule on the other
- * side. Rules for all pods are ignored, and so are rules that already allow some connection with the peer's namespace.
+ * Finds denied connections that the policies on `side` specifically allow: web has an egress rule for db, but db has no
+ * ingress rule for web. Rules for all pods are ignored, and so are rules that already allow some connection with the
+ * peer's namespace.
  */
 export function findOneSided({ connections, otherPods }: PeerGraph, side: 'egress' | 'ingress'): PeerConnection[] {
-  const [focusedNode, peer] = side === 'egress' ? (['from', 'to'] as const) : (['to', 'from'] as const)
+  const [policyEnd, peerEnd] = side === 'egress' ? (['from', 'to'] as const) : (['to', 'from'] as const)
   const resultForUnmatchedPeers = new Map(
     connections
-      .filter(connection => connection[peer] === otherPods)
-      .map(connection => [connection[focusedNode], connection.verdict[side]]),
+      .filter(connection => connection[peerEnd] === otherPods)
+      .map(connection => [connection[policyEnd], connection.verdict[side]]),
   )
-  const named = connections.filter(
+  const explicitlyAllowedConnections = connections.filter(
     connection =>
       isBetweenWorkloads(connection) &&
-      allowsMore(connection.verdict[side], resultForUnmatchedPeers.get(connection[focusedNode])),
+      allowsMore(connection.verdict[side], resultForUnmatchedPeers.get(connection[policyEnd])),
   )
   // Denials in a large answer do not name their policies, so the workload also identifies a rule.
   const listRuleKeys = (connection: PeerConnection) => [
-    `workload ${connection[focusedNode].id} ${connection[peer].namespace}`,
-    `policies ${connection.verdict[side].policies} ${connection[peer].namespace}`,
+    `workload ${connection[policyEnd].id} ${connection[peerEnd].namespace}`,
+    `policies ${connection.verdict[side].policies} ${connection[peerEnd].namespace}`,
   ]
-  const usedRules = new Set(named.filter(({ verdict }) => verdict.allowed !== 'none').flatMap(listRuleKeys))
-  return named.filter(
+  const usedRules = new Set(
+    explicitlyAllowedConnections.filter(({ verdict }) => verdict.allowed !== 'none').flatMap(listRuleKeys),
+  )
+  return explicitlyAllowedConnections.filter(
     connection => connection.from !== connection.to && !listRuleKeys(connection).some(key => usedRules.has(key)),
   )
 }
@@ -72,21 +75,25 @@ export function findOpenDestinations({ connections, otherPods }: PeerGraph): Ope
 }
 
 /**
- * Returns a destination as open if the ports that unknown pods can reach are also allowed from all other pods in
- * `incoming`; [] otherwise.
+ * Checks whether a destination has ports that every pod can reach, so that the overview can show one line for all
+ * sources. Returns that summary, or []. `otherPods` stands for arbitrary pods that are not in the files.
+ * `impliedConnections` allow no further ports, so the summary replaces them.
  */
-function toOpenDestination(incoming: readonly PeerConnection[], otherPods: Peer | undefined): OpenDestination[] {
-  const fromUnmatchedPeers = incoming.find(({ from }) => from === otherPods)
-  if (!fromUnmatchedPeers || !isAllowedConnection(fromUnmatchedPeers)) return []
-  const isAdmitted = (connection: PeerConnection) =>
-    isAllowedConnection(connection) && hasPortsOf(connection.verdict, fromUnmatchedPeers.verdict)
-  const fromPods = incoming.filter(({ from }) => from.type !== 'addresses')
-  if (!fromPods.every(isAdmitted)) return []
-  const isOpenToAddresses = incoming.every(isAdmitted)
-  const admitted = isOpenToAddresses ? incoming : fromPods
-  const implied = admitted.filter(({ verdict }) => hasPortsOf(fromUnmatchedPeers.verdict, verdict))
-  const example = implied.findLast(({ from, to }) => from.type !== 'pods' && from !== to) ?? fromUnmatchedPeers
-  return [{ audience: isOpenToAddresses ? 'everyone' : 'every pod', example, implied }]
+function toOpenDestination(
+  incomingConnections: readonly PeerConnection[],
+  otherPods: Peer | undefined,
+): OpenDestination[] {
+  const fromArbitraryPod = incomingConnections.find(({ from }) => from === otherPods)
+  if (!fromArbitraryPod || !isAllowedConnection(fromArbitraryPod)) return []
+  const allowsOpenPorts = (connection: PeerConnection) =>
+    isAllowedConnection(connection) && hasPortsOf(connection.verdict, fromArbitraryPod.verdict)
+  const podConnections = incomingConnections.filter(({ from }) => from.type !== 'addresses')
+  if (!podConnections.every(allowsOpenPorts)) return []
+  const isOpenToAddresses = incomingConnections.every(allowsOpenPorts)
+  const openConnections = isOpenToAddresses ? incomingConnections : podConnections
+  const impliedConnections = openConnections.filter(({ verdict }) => hasPortsOf(fromArbitraryPod.verdict, verdict))
+  const example = impliedConnections.findLast(({ from, to }) => from.type !== 'pods' && from !== to) ?? fromArbitraryPod
+  return [{ audience: isOpenToAddresses ? 'everyone' : 'every pod', example, implied: impliedConnections }]
 }
 
 function hasPortsOf(wider: ReachVerdict, narrower: ReachVerdict): boolean {

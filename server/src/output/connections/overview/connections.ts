@@ -30,21 +30,25 @@ export interface PeerGraph {
   connections: PeerConnection[]
 }
 
+/**
+ * Converts the connection matrix to a list of edges with verdicts. A peer is a group of equivalent workloads, other
+ * pods, or a set of IP ranges.
+ */
 export function buildPeerGraph(reach: Reach): PeerGraph {
   const nodes = buildDiagramNodes(reach).map((node, id) => ({ node, peer: toPeer(reach, node, id) }))
-  const betweenPods = nodes.flatMap(source =>
+  const podConnections = nodes.flatMap(source =>
     nodes.flatMap(destination => {
       const verdict = findVerdict(reach, source.node, destination.node)
       return verdict ? [{ from: source.peer, to: destination.peer, verdict }] : []
     }),
   )
   const findAddressPeer = createAddressPeers(nodes.length)
-  const withAddresses = nodes.flatMap(({ node, peer }) => connectAddresses(reach, node, peer, findAddressPeer))
+  const addressConnections = nodes.flatMap(({ node, peer }) => connectAddresses(reach, node, peer, findAddressPeer))
   const peers = nodes.map(({ peer }) => peer)
   return {
     workloads: peers.filter(({ type }) => type === 'workloads'),
     otherPods: peers.findLast(({ type }) => type === 'pods'),
-    connections: [...betweenPods, ...withAddresses],
+    connections: [...podConnections, ...addressConnections],
   }
 }
 
@@ -77,6 +81,9 @@ function createAddressPeers(firstId: number): (addresses: ReachAddresses) => Pee
   }
 }
 
+/**
+ * Lists the connections between a workload and IP ranges, in both directions, if the user asked about it (`inScope`).
+ */
 function connectAddresses(
   { verdicts }: Reach,
   { workload, inScope }: DiagramNode,

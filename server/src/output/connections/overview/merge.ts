@@ -16,7 +16,10 @@ export function mergeConnections(
   return groups.sort(([a], [b]) => (a && b ? a.from.id - b.from.id || a.to.id - b.to.id : 0))
 }
 
-/** Joins the peers at `end` that have the same peers at `otherEnd`. */
+/**
+ * Groups connections whose peers at `end` have the same set of peers at `otherEnd`. For `end` = 'from', web → db and
+ * api → db form one group if neither source has another destination.
+ */
 function mergeEqualEnds(
   connections: readonly PeerConnection[],
   end: 'from' | 'to',

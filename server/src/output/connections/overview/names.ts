@@ -5,7 +5,10 @@ import type { Peer } from './connections.ts'
 /** Names peers in a few words. */
 export type NamePeers = (peers: readonly Peer[]) => string
 
-/** "shop/web, db/*", "12 namespaces", "shop/web, shop/cart, db/* and 5 more". */
+/**
+ * Returns a function that names a list of peers briefly, by collapsing whole namespaces: "shop/web, db/*", "12
+ * namespaces", or "shop/web, shop/cart, db/* and 5 more".
+ */
 export function createPeerNamer(workloads: readonly Peer[]): NamePeers {
   const peersByNamespace = groupBy(workloads, ({ namespace }) => namespace)
   return peers => {

@@ -43,16 +43,21 @@ export const OVERVIEW_SIGNS: Readonly<Record<OverviewRow['type'], string>> = {
   open: '!',
 }
 
+/** Summarizes the connections of many workloads in titled sections, with the rows that need attention first. */
 export function buildOverview(reach: Reach): Overview {
   const graph = buildPeerGraph(reach)
   const namePeers = createPeerNamer(graph.workloads)
   const openDestinations = findOpenDestinations(graph)
-  const implied = new Set(openDestinations.flatMap(destination => destination.implied))
-  const isListed = (connection: PeerConnection) => isAllowedConnection(connection) && !implied.has(connection)
-  const listed = graph.connections.filter(isListed)
-  const crossing = listed.filter(connection => isBetweenWorkloads(connection) && !isInsideNamespace(connection))
-  const incoming = listed.filter(({ from }) => from.type !== 'workloads')
-  const outgoing = listed.filter(({ to }) => to.type !== 'workloads')
+  // A destination that is open to everyone gets one row, which replaces the rows of its individual sources.
+  const impliedConnections = new Set(openDestinations.flatMap(destination => destination.implied))
+  const isListed = (connection: PeerConnection) =>
+    isAllowedConnection(connection) && !impliedConnections.has(connection)
+  const listedConnections = graph.connections.filter(isListed)
+  const crossNamespaceConnections = listedConnections.filter(
+    connection => isBetweenWorkloads(connection) && !isInsideNamespace(connection),
+  )
+  const incomingConnections = listedConnections.filter(({ from }) => from.type !== 'workloads')
+  const outgoingConnections = listedConnections.filter(({ to }) => to.type !== 'workloads')
   const attentionRows = [
     ...listOneSidedRows(graph, namePeers),
     ...listUndecidedRows(graph, namePeers),
@@ -61,10 +66,10 @@ export function buildOverview(reach: Reach): Overview {
   ]
   const sections = [
     { title: 'Look at these', rows: attentionRows },
-    { title: 'Between namespaces', rows: listAllowedRows(crossing, namePeers) },
+    { title: 'Between namespaces', rows: listAllowedRows(crossNamespaceConnections, namePeers) },
     { title: 'Inside a namespace', rows: listInsideRows(graph, isListed, namePeers) },
-    { title: 'Incoming from other pods and addresses', rows: listOutsideRows(incoming, namePeers) },
-    { title: 'Outgoing to other pods and addresses', rows: listOutsideRows(outgoing, namePeers) },
+    { title: 'Incoming from other pods and addresses', rows: listOutsideRows(incomingConnections, namePeers) },
+    { title: 'Outgoing to other pods and addresses', rows: listOutsideRows(outgoingConnections, namePeers) },
   ]
   return { sections: sections.filter(({ rows }) => rows.length > 0), denied: describeDenied(reach, graph) }
 }
@@ -149,10 +154,11 @@ function toFlatRow(namespaces: readonly PeerConnection[][], ports: string): Over
   return { type: 'allowed', text: `${place}: all workloads reach each other`, ports, connections: namespaces.flat() }
 }
 
+/** Builds the rows for connections that one end's policy allows, but the other end's policy denies. */
 function listOneSidedRows(graph: PeerGraph, namePeers: NamePeers): OverviewRow[] {
-  const oneSided = new Set([...findOneSided(graph, 'egress'), ...findOneSided(graph, 'ingress')])
-  return [...groupBy(oneSided, describeOneSided)].flatMap(([note, alike]) =>
-    mergeConnections(alike, () => note).map(connections => ({
+  const oneSidedConnections = new Set([...findOneSided(graph, 'egress'), ...findOneSided(graph, 'ingress')])
+  return [...groupBy(oneSidedConnections, describeOneSided)].flatMap(([note, connectionsWithNote]) =>
+    mergeConnections(connectionsWithNote, () => note).map(connections => ({
       type: 'one-sided',
       text: describeEnds(connections, namePeers),
       ports: '',
@@ -169,11 +175,11 @@ function describeOneSided({ verdict: { egress, ingress } }: PeerConnection): str
 }
 
 function listUndecidedRows(graph: PeerGraph, namePeers: NamePeers): OverviewRow[] {
-  const undecided = graph.connections.filter(
+  const undecidedConnections = graph.connections.filter(
     connection => connection.verdict.allowed === 'depends' && !isLeftToPlugin(connection),
   )
-  return [...groupBy(undecided, describeDependencies)].flatMap(([note, alike]) =>
-    mergeConnections(alike, portsOf).map(connections => ({
+  return [...groupBy(undecidedConnections, describeDependencies)].flatMap(([note, connectionsWithNote]) =>
+    mergeConnections(connectionsWithNote, portsOf).map(connections => ({
       type: 'depends',
       text: describeEnds(connections, namePeers),
       ports: portsOf(connections[0]),
@@ -197,13 +203,14 @@ function listHostNetworkRows(graph: PeerGraph, namePeers: NamePeers): OverviewRo
 const usesHostNetwork = ({ members }: Peer): boolean =>
   members.some(member => 'hostNetwork' in member && member.hostNetwork)
 
+/** Builds the rows for widely reachable destinations. Destinations with the same sources and ports share a row. */
 function listOpenRows(destinations: readonly OpenDestination[], namePeers: NamePeers): OverviewRow[] {
   const groups = groupBy(destinations, ({ audience, example }) => `${audience} ${portsOf(example)}`)
-  return Array.from(groups.values(), alike => {
-    const connections = alike.map(({ example }) => example)
+  return Array.from(groups.values(), similarDestinations => {
+    const connections = similarDestinations.map(({ example }) => example)
     return {
       type: 'open',
-      text: `${alike[0]?.audience} → ${namePeers(listDestinations(connections))}`,
+      text: `${similarDestinations[0]?.audience} → ${namePeers(listDestinations(connections))}`,
       ports: portsOf(connections[0]),
       note: 'Open to any source that has no egress policy.',
       connections,

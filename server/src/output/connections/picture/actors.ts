@@ -25,20 +25,24 @@ export function buildDiagramNodes(reach: Reach): DiagramNode[] {
     if (members) members.push(i)
     else groups.set(group, [i])
   }
-  return Array.from(groups.values(), ends => actorOf(reach, ends))
+  return Array.from(groups.values(), ends => buildNodeForEnds(reach, ends))
 }
 
-function actorOf(reach: Reach, ends: number[]): DiagramNode {
-  const [firstEnd = 0] = ends
-  const end = reach.ends[firstEnd]
-  const titles = ends.map(i => reach.ends[i]?.title ?? '')
+/**
+ * Builds one diagram node for endpoints that all policies treat alike. `reach.ends` starts with the endpoints that the
+ * user asked about, and `reach.inScope` is their count.
+ */
+function buildNodeForEnds(reach: Reach, endIndexes: number[]): DiagramNode {
+  const [firstIndex = 0] = endIndexes
+  const end = reach.ends[firstIndex]
+  const titles = endIndexes.map(i => reach.ends[i]?.title ?? '')
   return {
     type: end?.type === 'workload' ? 'workload' : 'pods',
     title: formatShortList(titles, unquoted),
-    ends,
-    representative: firstEnd,
+    ends: endIndexes,
+    representative: firstIndex,
     workload: end?.type === 'workload' ? end : undefined,
-    inScope: firstEnd < reach.inScope,
+    inScope: firstIndex < reach.inScope,
   }
 }
 

@@ -19,25 +19,32 @@ export interface BandPeer {
   verdict: ReachVerdict
 }
 
-/** Builds a band for each workload in the scope, and the notes about what is left out. */
+/**
+ * Builds a horizontal band of the diagram (callers → workload → destinations) for each workload that the user asked
+ * about. The notes say how much was cut off by the display limit.
+ */
 export function buildBands(reach: Reach): { bands: Band[]; notes: string[] } {
-  const { nodes: most } = DISPLAY_LIMITS.picture
+  const { nodes: maxNodes } = DISPLAY_LIMITS.picture
   const nodes = buildDiagramNodes(reach)
-  const scoped = nodes.filter(({ inScope }) => inScope)
-  const complete = scoped.slice(0, most).map(node => buildBand(reach, nodes, node))
-  const missing = {
-    edges: complete.flatMap(band => [...band.callers.slice(most), ...band.destinations.slice(most)]).length,
-    workloads: scoped.slice(most).flatMap(({ ends }) => ends).length + reach.leftOut,
+  const nodesInScope = nodes.filter(({ inScope }) => inScope)
+  const untruncatedBands = nodesInScope.slice(0, maxNodes).map(node => buildBand(reach, nodes, node))
+  const omittedCounts = {
+    edges: untruncatedBands.flatMap(band => [...band.callers.slice(maxNodes), ...band.destinations.slice(maxNodes)])
+      .length,
+    workloads: nodesInScope.slice(maxNodes).flatMap(({ ends }) => ends).length + reach.leftOut,
   }
-  const bands = complete.map(band => ({
+  const bands = untruncatedBands.map(band => ({
     ...band,
-    callers: band.callers.slice(0, most),
-    destinations: band.destinations.slice(0, most),
+    callers: band.callers.slice(0, maxNodes),
+    destinations: band.destinations.slice(0, maxNodes),
   }))
-  return { bands, notes: reachNotes(reach, missing) }
+  return { bands, notes: reachNotes(reach, omittedCounts) }
 }
 
-/** Treats the workload as the whole scope, so that its band is complete without the others. */
+/**
+ * Collects a workload's callers and destinations. All other nodes are marked as out of scope, so that no edge is left
+ * for another workload to draw.
+ */
 function buildBand(reach: Reach, nodes: readonly DiagramNode[], workload: DiagramNode): Band {
   const edges = buildDiagramEdges(
     reach,

@@ -23,22 +23,23 @@ export interface Naming {
 }
 
 /**
- * Merges a workload's peers to reduce the number of edges. If the same rules allow the same ports for all ends, all
- * pods or a whole namespace, one summary node replaces them.
+ * Merges a workload's peers to reduce the number of edges. If the same ports are allowed for all peers, all pods or a
+ * whole namespace, one summary node such as "everything in shop" replaces them.
  */
 export function mergeConnectedNodes(connectedNodes: readonly ConnectedNode[], naming: Naming): ConnectedNode[] {
-  const others = connectedNodes.filter(({ verdict }) => verdict.allowed !== 'depends' || verdict.ports.length > 0)
-  const rest = new Set(others.filter(({ verdict }) => isConnectionDrawn(verdict)))
-  if (rest.size < 2) return [...rest]
-  const lines: ConnectedNode[] = []
-  for (const { members, group, minSize } of listMergeCandidates(others, naming)) {
+  // An undecided peer without allowed ports is ignored. A denied peer stays, and prevents merging its group.
+  const peers = connectedNodes.filter(({ verdict }) => verdict.allowed !== 'depends' || verdict.ports.length > 0)
+  const unmergedPeers = new Set(peers.filter(({ verdict }) => isConnectionDrawn(verdict)))
+  if (unmergedPeers.size < 2) return [...unmergedPeers]
+  const summaryNodes: ConnectedNode[] = []
+  for (const { members, group, minSize } of listMergeCandidates(peers, naming)) {
     const [first] = members
-    const isNew = members.every(member => rest.has(member))
-    if (!first || members.length < minSize || !isNew || !members.every(isLike(first))) continue
-    lines.push({ actor: undefined, group, verdict: first.verdict })
-    for (const member of members) rest.delete(member)
+    const areAllUnmerged = members.every(member => unmergedPeers.has(member))
+    if (!first || members.length < minSize || !areAllUnmerged || !members.every(isLike(first))) continue
+    summaryNodes.push({ actor: undefined, group, verdict: first.verdict })
+    for (const member of members) unmergedPeers.delete(member)
   }
-  return [...lines, ...rest]
+  return [...summaryNodes, ...unmergedPeers]
 }
 
 interface NodeGroup {
@@ -64,18 +65,21 @@ function listMergeCandidates(peers: readonly ConnectedNode[], naming: Naming): N
   ]
 }
 
-/** Returns a group of all the peers, and as a fallback, a group of the peers that their own policies do not restrict. */
+/**
+ * Returns two candidates for a summary node: all the peers ("any pod"), and as a fallback, only the peers that their
+ * own policies do not restrict ("any pod that accepts it").
+ */
 function listBroadGroups(
   type: 'anyone' | 'pods',
   title: string,
   peers: readonly ConnectedNode[],
-  { side, partly }: Naming,
+  { side, partly: hasExcludedPeers }: Naming,
 ): NodeGroup[] {
   const unrestrictedPeers = peers.filter(peer => isUnrestricted(peer, side))
-  const isPartial = partly || unrestrictedPeers.length < peers.length
+  const isPartial = hasExcludedPeers || unrestrictedPeers.length < peers.length
   const fallbackTitle = isPartial ? PARTIAL_TITLES[side][type] : title
   return [
-    { members: partly ? [] : peers, minSize: 2, group: { type, title, ends: [] } },
+    { members: hasExcludedPeers ? [] : peers, minSize: 2, group: { type, title, ends: [] } },
     { members: unrestrictedPeers, minSize: 2, group: { type, title: fallbackTitle, ends: [] } },
   ]
 }

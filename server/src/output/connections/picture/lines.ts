@@ -32,14 +32,14 @@ function buildIncomingEdges(reach: Reach, actors: readonly DiagramNode[], to: Di
 }
 
 /** Builds the outgoing edges of an in-scope workload, except the edges that `buildIncomingEdges` already covers. */
-function buildOutgoingEdges(reach: Reach, actors: readonly DiagramNode[], from: DiagramNode): DiagramEdge[] {
-  const isDone = (actor: DiagramNode) => actor.inScope && isNodeIsolated(actor, 'ingress')
-  const remaining = actors.filter(actor => !isDone(actor))
-  const others = remaining.flatMap(actor => connectedPeer(actor, from, verdictBetweenNodes(reach, from, actor)))
-  const destinations = mergeConnectedNodes([...others, ...addresses(reach, from, 'to')], {
+function buildOutgoingEdges(reach: Reach, nodes: readonly DiagramNode[], from: DiagramNode): DiagramEdge[] {
+  const drawsOwnIncomingEdges = (node: DiagramNode) => node.inScope && isNodeIsolated(node, 'ingress')
+  const remainingNodes = nodes.filter(node => !drawsOwnIncomingEdges(node))
+  const podPeers = remainingNodes.flatMap(node => connectedPeer(node, from, verdictBetweenNodes(reach, from, node)))
+  const destinations = mergeConnectedNodes([...podPeers, ...addresses(reach, from, 'to')], {
     everybody: 'anywhere',
     side: 'ingress',
-    partly: remaining.length < actors.length,
+    partly: remainingNodes.length < nodes.length,
   })
   return destinations.map(({ group, verdict }) => ({ from, to: group, verdict }))
 }

@@ -12,12 +12,14 @@ export const formatReachTitle = ({ scope }: Pick<Reach, 'scope'>): string =>
   scope === '' ? 'Allowed connections' : `Allowed connections: ${scope}`
 
 /** Sentences below a table or a picture. */
-export function reachNotes(reach: Reach, missing: Missing): string[] {
+export function reachNotes(reach: Reach, omittedCounts: Missing): string[] {
   return [
-    ...(missing.workloads > 0
-      ? [`${count(missing.workloads, 'workload')} not shown, because there are too many.`]
+    ...(omittedCounts.workloads > 0
+      ? [`${count(omittedCounts.workloads, 'workload')} not shown, because there are too many.`]
       : []),
-    ...(missing.edges > 0 ? [`${count(missing.edges, 'connection')} not shown, because there are too many.`] : []),
+    ...(omittedCounts.edges > 0
+      ? [`${count(omittedCounts.edges, 'connection')} not shown, because there are too many.`]
+      : []),
     ...(reach.leftOut > 0 ? suggestNarrowerScope(reach) : []),
     ...listAssumptionNotes(reach),
     ...formatTargetLines(reach),
@@ -25,20 +27,20 @@ export function reachNotes(reach: Reach, missing: Missing): string[] {
 }
 
 /**
- * Splits off the notes about targets, which an editor page shows collapsed. The download hint becomes a flag, because
- * the page offers that action itself.
+ * Splits off the notes about which charts and overlays were evaluated, which an editor page shows collapsed. The
+ * download hint becomes a flag, because the page offers that action itself.
  */
 export function splitPageNotes(
   reach: Reach,
   notes: readonly string[],
 ): { notes: string[]; targetNotes: string[]; needsDownload?: true } {
-  const { needsDownload, ...about } = reach
-  const folded = formatTargetLines(about)
-  const namesTargets = reach.notShown !== undefined
+  const { needsDownload, ...reachWithoutHint } = reach
+  const targetLines = formatTargetLines(reachWithoutHint)
+  const areTargetsAlreadyNamed = reach.notShown !== undefined
   return {
     notes: notes.filter(note => !formatTargetLines(reach).includes(note)),
     ...(needsDownload && { needsDownload }),
-    targetNotes: namesTargets ? formatTargetLines({ ...about, targets: [] }) : folded,
+    targetNotes: areTargetsAlreadyNamed ? formatTargetLines({ ...reachWithoutHint, targets: [] }) : targetLines,
   }
 }
 
@@ -46,7 +48,7 @@ const UNNAMED_DENIALS = 'Choose a workload to see which policies deny its connec
 
 /** Sentences below lists and tables. A picture marks its open workloads instead. */
 export const reachListNotes = (reach: Reach): string[] => [
-  ...openWorkloads(reach),
+  ...describeUnselectedWorkloads(reach),
   ...(reach.verdicts.some(({ egress, ingress }) => [egress, ingress].some(isUnnamed)) ? [UNNAMED_DENIALS] : []),
   ...reachNotes(reach, { edges: 0, workloads: reach.leftOut }),
 ]
@@ -69,21 +71,27 @@ const OPEN = [
   { direction: 'to', side: 'egress', one: 'can connect to any address', many: 'can connect to any address' },
 ] as const
 
-/** Counts the workloads that no policy selects, unless templates, other engines or hostNetwork can change that. */
-function openWorkloads({ ends, inScope, verdicts }: Reach): string[] {
-  if (inScope < 2) return []
-  return OPEN.flatMap(({ direction, side, one: singular, many }) => {
-    const { length } = ends
-      .slice(0, inScope)
+/**
+ * Returns a note per direction that counts the workloads without a policy: "2 of 5 workloads … (no ingress policy)." A
+ * workload is not counted if templates, other engines or hostNetwork can change that.
+ */
+function describeUnselectedWorkloads({ ends, inScope: workloadCount, verdicts }: Reach): string[] {
+  if (workloadCount < 2) return []
+  return OPEN.flatMap(({ direction, side, one: singular, many: plural }) => {
+    const { length: unselectedCount } = ends
+      .slice(0, workloadCount)
       .filter(
         end =>
           end.type === 'workload' &&
           end.outside[direction].every(
-            ({ verdict }) => verdicts[verdict]?.allowed === 'all' && verdicts[verdict][side].why === 'unselected',
+            ({ verdict: verdictIndex }) =>
+              verdicts[verdictIndex]?.allowed === 'all' && verdicts[verdictIndex][side].why === 'unselected',
           ),
       )
-    return length > 0
-      ? [`${length} of ${inScope} workloads ${length === 1 ? singular : many} (no ${side} policy).`]
+    return unselectedCount > 0
+      ? [
+          `${unselectedCount} of ${workloadCount} workloads ${unselectedCount === 1 ? singular : plural} (no ${side} policy).`,
+        ]
       : []
   })
 }
@@ -91,7 +99,7 @@ function openWorkloads({ ends, inScope, verdicts }: Reach): string[] {
 /** Returns the notes about the result's assumptions and unknown inputs. */
 function listAssumptionNotes(reach: Reach): string[] {
   const { assumes, verdicts } = reach
-  const open = verdicts.filter(({ allowed }) => allowed === 'depends')
+  const undecidedVerdicts = verdicts.filter(({ allowed }) => allowed === 'depends')
   return [
     ...formatDependsOnLines(reach.dependsOn),
     ...(assumes.includes('ipBlock-pod-ip')
@@ -100,10 +108,10 @@ function listAssumptionNotes(reach: Reach): string[] {
     ...(assumes.includes('no-mesh')
       ? ["These ports apply without a mesh. TCP between pods in Istio's ambient mode is only allowed if port 15008 is."]
       : []),
-    ...(open.some(verdict => listVerdictDependencies(verdict).length === 0)
+    ...(undecidedVerdicts.some(verdict => listVerdictDependencies(verdict).length === 0)
       ? ['For pods with hostNetwork, the effect of policies depends on the network plugin.']
       : []),
-    ...(open.some(verdict => listVerdictDependencies(verdict).length > 0)
+    ...(undecidedVerdicts.some(verdict => listVerdictDependencies(verdict).length > 0)
       ? [
           'Template values, labels that no file shows, and policies of other engines, such as Calico, are not evaluated.',
         ]

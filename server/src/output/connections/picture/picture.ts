@@ -48,37 +48,42 @@ export interface PictureLimits {
  * that no policy isolates get a text mark instead.
  */
 export function buildReachPicture(reach: Reach, limits: PictureLimits = DISPLAY_LIMITS.picture): Picture {
-  const actors = buildDiagramNodes(reach)
-  const lines = buildDiagramEdges(reach, actors)
-  const sheet = createNodeRegistry(reach, limits.nodes)
+  const diagramNodes = buildDiagramNodes(reach)
+  const diagramEdges = buildDiagramEdges(reach, diagramNodes)
+  const registry = createNodeRegistry(reach, limits.nodes)
   const edges: PictureEdge[] = []
-  for (const { from, to, verdict } of lines) {
+  for (const { from, to, verdict } of diagramEdges) {
     if (edges.length >= limits.edges) break
-    const [source, destination] = [sheet.nodeOf(from, 'from'), sheet.nodeOf(to, 'to')]
+    const [source, destination] = [registry.nodeOf(from, 'from'), registry.nodeOf(to, 'to')]
     if (source !== undefined && destination !== undefined) edges.push({ from: source, to: destination, verdict })
   }
-  const scopedActors = actors.filter(({ inScope }) => inScope)
-  const drawn = scopedActors.filter(actor => sheet.nodeOf(actor, 'to') !== undefined)
-  const workloads = scopedActors.flatMap(actor => (drawn.includes(actor) ? [] : actor.ends))
-  const missing: Missing = { edges: lines.length - edges.length, workloads: workloads.length + reach.leftOut }
-  return { title: formatReachTitle(reach), nodes: sheet.nodes, edges, notes: reachNotes(reach, missing) }
+  const nodesInScope = diagramNodes.filter(({ inScope }) => inScope)
+  // This also registers the workloads that have no edge. `nodeOf` returns undefined if the picture is full.
+  const drawnNodes = nodesInScope.filter(node => registry.nodeOf(node, 'to') !== undefined)
+  const omittedWorkloads = nodesInScope.flatMap(node => (drawnNodes.includes(node) ? [] : node.ends))
+  const omittedCounts: Missing = {
+    edges: diagramEdges.length - edges.length,
+    workloads: omittedWorkloads.length + reach.leftOut,
+  }
+  return { title: formatReachTitle(reach), nodes: registry.nodes, edges, notes: reachNotes(reach, omittedCounts) }
 }
 
 /**
- * Creates a registry that assigns indexes to at most `most` nodes. A workload gets one node. Other ends get separate
- * source and destination nodes, because no path leads through them.
+ * Creates a registry whose `nodeOf` returns a node's index, adding the node if needed, or undefined beyond `maxNodes`.
+ * A workload gets one node. Other peers, such as "any pod", get separate source and destination nodes, because no path
+ * leads through them.
  */
-function createNodeRegistry(reach: Reach, most: number) {
-  const numbers = new Map<string, number>()
+function createNodeRegistry(reach: Reach, maxNodes: number) {
+  const indexByKey = new Map<string, number>()
   const nodes: PictureNode[] = []
   return {
     nodes,
     nodeOf(group: NodeContent | DiagramNode, side: 'from' | 'to'): number | undefined {
       const key = group.type === 'workload' ? `${group.ends}` : `${side} ${group.title}`
-      const known = numbers.get(key)
-      if (known !== undefined || nodes.length >= most) return known
+      const existingIndex = indexByKey.get(key)
+      if (existingIndex !== undefined || nodes.length >= maxNodes) return existingIndex
       const marks = 'inScope' in group && group.inScope ? listWorkloadMarks(reach, group) : []
-      numbers.set(key, nodes.length)
+      indexByKey.set(key, nodes.length)
       return nodes.push({ type: group.type, title: group.title, marks, end: group.ends[0] }) - 1
     },
   }
@@ -88,33 +93,37 @@ function createNodeRegistry(reach: Reach, most: number) {
  * Lists the annotations for a workload's box, for facts that edges cannot show: "no policy selects it", "no egress
  * allowed".
  */
-export function listWorkloadMarks(reach: Reach, actor: DiagramNode): string[] {
-  if (actor.workload?.hostNetwork) return ['hostNetwork: depends on the plugin']
-  const [leaves, arrives] = [isNodeIsolated(actor, 'egress'), isNodeIsolated(actor, 'ingress')]
-  const among = verdictWithinNode(reach, actor)
-  const [arriving, leaving] = [verdictsWith(reach, actor, 'from'), verdictsWith(reach, actor, 'to')]
-  const open = new Set([
-    ...arriving.flatMap(({ ingress }) => ingress.dependsOn ?? []),
-    ...leaving.flatMap(({ egress }) => egress.dependsOn ?? []),
+export function listWorkloadMarks(reach: Reach, node: DiagramNode): string[] {
+  if (node.workload?.hostNetwork) return ['hostNetwork: depends on the plugin']
+  const [isEgressIsolated, isIngressIsolated] = [isNodeIsolated(node, 'egress'), isNodeIsolated(node, 'ingress')]
+  const ownPodsVerdict = verdictWithinNode(reach, node)
+  const [incomingVerdicts, outgoingVerdicts] = [verdictsWith(reach, node, 'from'), verdictsWith(reach, node, 'to')]
+  const unknownInputs = new Set([
+    ...incomingVerdicts.flatMap(({ ingress }) => ingress.dependsOn ?? []),
+    ...outgoingVerdicts.flatMap(({ egress }) => egress.dependsOn ?? []),
   ])
   // Rules can deny traffic without isolating the pod.
-  const sides = [
-    ...(arrives ? [] : arriving.map(verdict => verdict.ingress)),
-    ...(leaves ? [] : leaving.map(verdict => verdict.egress)),
+  const unisolatedSides = [
+    ...(isIngressIsolated ? [] : incomingVerdicts.map(verdict => verdict.ingress)),
+    ...(isEgressIsolated ? [] : outgoingVerdicts.map(verdict => verdict.egress)),
   ]
-  const denying = [...new Set(sides.flatMap(({ policies }) => policies))].map(i => reach.policies[i]?.title ?? '')
-  const isSelected = sides.some(({ why }) => why === 'policies')
-  const passes = among !== undefined && isConnectionDrawn(among)
-  const no = passes ? 'no other' : 'no'
+  const denyingPolicyTitles = [...new Set(unisolatedSides.flatMap(({ policies }) => policies))].map(
+    i => reach.policies[i]?.title ?? '',
+  )
+  const isSelected = unisolatedSides.some(({ why }) => why === 'policies')
+  const allowsOwnPods = ownPodsVerdict !== undefined && isConnectionDrawn(ownPodsVerdict)
+  const negation = allowsOwnPods ? 'no other' : 'no'
   return [
-    ...Array.from(open, reason => `depends on ${reason}`),
-    ...(leaves || arrives || open.size > 0 ? [] : [isSelected ? 'not isolated' : 'no policy selects it']),
-    ...(arrives && !leaves ? ['not isolated for egress'] : []),
-    ...(leaves && !arrives ? ['not isolated for ingress'] : []),
-    ...denying.map(title => `restricted by ${title}`),
-    ...(arriving.every(isNone) ? [`${no} ingress allowed`] : []),
-    ...(leaving.every(isNone) ? [`${no} egress allowed`] : []),
-    ...(passes ? [`among its own pods: ${formatAllowedPorts(among)}`] : []),
+    ...Array.from(unknownInputs, reason => `depends on ${reason}`),
+    ...(isEgressIsolated || isIngressIsolated || unknownInputs.size > 0
+      ? []
+      : [isSelected ? 'not isolated' : 'no policy selects it']),
+    ...(isIngressIsolated && !isEgressIsolated ? ['not isolated for egress'] : []),
+    ...(isEgressIsolated && !isIngressIsolated ? ['not isolated for ingress'] : []),
+    ...denyingPolicyTitles.map(title => `restricted by ${title}`),
+    ...(incomingVerdicts.every(isNone) ? [`${negation} ingress allowed`] : []),
+    ...(outgoingVerdicts.every(isNone) ? [`${negation} egress allowed`] : []),
+    ...(allowsOwnPods ? [`among its own pods: ${formatAllowedPorts(ownPodsVerdict)}`] : []),
   ]
 }
 

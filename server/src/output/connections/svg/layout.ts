@@ -27,26 +27,33 @@ const BAND_GAP = 24
 /** The part of an arrow that is visible on each side of its label. */
 const ARROW_END = 17
 
+/**
+ * Computes the diagram's coordinates. Each workload has a horizontal band, and all bands share five columns: callers,
+ * incoming arrows, the workload, outgoing arrows and destinations.
+ */
 export function layOutBands<Row extends RowText, Band>(bands: readonly (Band & BandText<Row>)[]) {
   const widthOf = (side: 'callers' | 'destinations', text: keyof RowText, padding: number): number => {
     const lines = bands.flatMap(band => band[side]).flatMap(row => row[text])
     return lines.length === 0 ? 0 : measureText(lines, padding).width
   }
-  const after = ({ x, width }: Column, nextWidth: number): Column => ({ x: x + width, width: nextWidth })
-  const middleLines = bands.flatMap(({ lines }) => lines)
-  const left = { x: 0, width: widthOf('callers', 'name', PADDING) }
-  const incoming = after(left, widthOf('callers', 'ports', ARROW_END))
-  const middle = after(incoming, measureText(middleLines, PADDING).width)
-  const outgoing = after(middle, widthOf('destinations', 'ports', ARROW_END))
-  const right = after(outgoing, widthOf('destinations', 'name', PADDING))
+  const columnAfter = ({ x, width }: Column, nextWidth: number): Column => ({ x: x + width, width: nextWidth })
+  const workloadLines = bands.flatMap(({ lines }) => lines)
+  const callerColumn = { x: 0, width: widthOf('callers', 'name', PADDING) }
+  const incomingColumn = columnAfter(callerColumn, widthOf('callers', 'ports', ARROW_END))
+  const workloadColumn = columnAfter(incomingColumn, measureText(workloadLines, PADDING).width)
+  const outgoingColumn = columnAfter(workloadColumn, widthOf('destinations', 'ports', ARROW_END))
+  const destinationColumn = columnAfter(outgoingColumn, widthOf('destinations', 'name', PADDING))
   let height = 0
-  const placed = bands.map((band, i) => {
+  const placedBands = bands.map((band, i) => {
     const y = height + (i === 0 ? ROW_GAP : BAND_GAP)
-    const rows = [...stackRows(band.callers, left, incoming, y), ...stackRows(band.destinations, right, outgoing, y)]
+    const rows = [
+      ...stackRows(band.callers, callerColumn, incomingColumn, y),
+      ...stackRows(band.destinations, destinationColumn, outgoingColumn, y),
+    ]
     height = Math.max(y + measureText(band.lines, PADDING).height, ...rows.map(({ box }) => box.y + box.height))
-    return { band, box: { ...middle, y, height: height - y }, rows }
+    return { band, box: { ...workloadColumn, y, height: height - y }, rows }
   })
-  return { width: right.x + right.width, height, bands: placed }
+  return { width: destinationColumn.x + destinationColumn.width, height, bands: placedBands }
 }
 
 /** Gives each row the peer's box, and the space for its arrow. */

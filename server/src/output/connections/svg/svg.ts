@@ -27,9 +27,10 @@ const MIN_WIDTH = 320
 /** A picture of allowed connections with ports on the arrows, for light and dark themes. */
 export function renderReachSvg(reach: Reach, options: SvgOptions = {}): string {
   const picture = { ...buildBands(reach), title: formatReachTitle(reach) }
-  const bands = picture.bands.map(band => wordBand(reach, band))
+  const bands = picture.bands.map(band => addBandLabels(reach, band))
   const drawing = drawBands(reach, bands, options)
   const width = Math.max(drawing.width, MIN_WIDTH)
+  // `pageNotes` is set if the SVG is embedded in a page, which shows the title and these notes itself.
   const title = options.pageNotes ? [] : wrapText(picture.title, MIN_WIDTH - 2 * LINE)
   const top = MARGIN + title.length * LINE
   const notes = picture.notes.flatMap(note => (options.pageNotes?.includes(note) ? [] : wrapText(note, width)))
@@ -72,39 +73,41 @@ interface WordedBand extends Band {
 
 const wrap = (text: string): string[] => wrapText(shortenLabel(text), BOX_TEXT)
 
-function wordBand(reach: Reach, band: Band): WordedBand {
+/** Adds the wrapped labels and the descriptions for a workload, its callers and its destinations. */
+function addBandLabels(reach: Reach, band: Band): WordedBand {
   const toRow = ({ peer, verdict }: BandPeer, from: NodeContent, to: NodeContent): Row => {
     const ports = formatAllowedPorts(verdict)
     const sentence = `${from.title} to ${to.title}: ${ports}, ${formatVerdictReason(reach, verdict)}`
     return { peer, verdict, sentence, name: wrap(peer.title), ports: shortenLabel(ports).split(', ') }
   }
-  const name = wrap(band.workload.title)
+  const nameLines = wrap(band.workload.title)
   return {
     ...band,
-    name,
-    lines: [...name, ...band.marks.flatMap(wrap)],
+    name: nameLines,
+    lines: [...nameLines, ...band.marks.flatMap(wrap)],
     callers: band.callers.map(row => toRow(row, row.peer, band.workload)),
     destinations: band.destinations.map(row => toRow(row, band.workload, row.peer)),
   }
 }
 
+/** Draws each workload with its peers and arrows as SVG elements. An arrow links to the first rule that allows it. */
 function drawBands(
   reach: Reach,
   bands: readonly WordedBand[],
   { ruleLink, endLink }: SvgOptions,
 ): Size & { parts: string[] } {
   const layout = layOutBands<Row, WordedBand>(bands)
-  const linkOf = ({ ends: [end] }: NodeContent) => (end === undefined ? undefined : endLink?.(end))
-  const parts = layout.bands.flatMap(({ band: { workload, marks, name, lines }, box, rows }) => [
-    drawWorkload(lines.slice(name.length), {
+  const linkOf = ({ ends: [endIndex] }: NodeContent) => (endIndex === undefined ? undefined : endLink?.(endIndex))
+  const parts = layout.bands.flatMap(({ band: { workload, marks, name: nameLines, lines }, box, rows }) => [
+    drawWorkload(lines.slice(nameLines.length), {
       box,
-      words: name,
+      words: nameLines,
       description: [workload.title, ...marks].join('; '),
       href: linkOf(workload),
     }),
     ...rows.flatMap(row => {
-      const [rule] = numbersOfAllowingRules(reach, row.verdict)
-      const href = rule === undefined ? undefined : ruleLink?.(rule)
+      const [ruleIndex] = numbersOfAllowingRules(reach, row.verdict)
+      const href = ruleIndex === undefined ? undefined : ruleLink?.(ruleIndex)
       return [
         drawPeer(row.peer.type, { box: row.box, words: row.name, description: row.peer.title, href: linkOf(row.peer) }),
         drawArrow({ box: row.arrow, words: row.ports, description: row.sentence, href }),

@@ -23,16 +23,16 @@ export function credentialLeakFixes(policy: AuditPolicy, leaks: readonly Leak[][
  */
 function fixFor(
   policy: AuditPolicy,
-  leaks: readonly Leak[][],
+  leaksByRule: readonly Leak[][],
   isIncluded: (leak: Leak) => boolean,
 ): FixPlan | undefined {
-  const lowered = leaks.filter(isCredentialOnlyRule)
-  const guarded = leaks
+  const leaksToLower = leaksByRule.filter(isCredentialOnlyRule)
+  const leaksToGuard = leaksByRule
     .filter(ruleLeaks => !isCredentialOnlyRule(ruleLeaks))
     .flatMap(ruleLeaks => ruleLeaks.filter(isIncluded))
-  const fixes = [...lowered.map(loweredLevel), ...guardAgainst(policy, guarded)]
+  const fixes = [...leaksToLower.map(loweredLevel), ...guardAgainst(policy, leaksToGuard)]
   if (fixes.length < 2) return fixes[0]
-  const names = formatCredentials(credentialsOf([...lowered.flat(), ...guarded]))
+  const names = formatCredentials(credentialsOf([...leaksToLower.flat(), ...leaksToGuard]))
   return { title: `Log ${names} at level Metadata only`, changes: fixes.flatMap(({ changes }) => changes) }
 }
 

@@ -26,11 +26,15 @@ export interface CredentialLeaks {
   isComplete: boolean
 }
 
+/**
+ * Finds the rules that write credentials, such as the bodies of Secrets, to the audit log. The leaks are grouped by
+ * rule. `isComplete` is false if the search reached its limit.
+ */
 export function findCredentialLeaks(policy: AuditPolicy, version: Minor): CredentialLeaks {
   const groups = new Set(policy.rules.flatMap(rule => rule.resources.map(({ group }) => group)))
   // A third-party API group is assumed to exist only if the policy mentions it.
-  const possible = CREDENTIALS.filter(({ group }) => isBuiltInGroup(group) || groups.has(group))
-  const results = possible.map(credential => leaksOf(policy, credential, version))
+  const relevantCredentials = CREDENTIALS.filter(({ group }) => isBuiltInGroup(group) || groups.has(group))
+  const results = relevantCredentials.map(credential => leaksOf(policy, credential, version))
   const sortedLeaks = results.flatMap(({ leaks }) => leaks).sort((a, b) => a.rule.index - b.rule.index)
   return {
     leaks: [...groupBy(sortedLeaks, ({ rule }) => rule).values()],
@@ -42,18 +46,22 @@ export function findCredentialLeaks(policy: AuditPolicy, version: Minor): Creden
  * Finds the rules that log one credential. Searches one verb at a time, and skips rules that are already known to leak.
  */
 function leaksOf(policy: AuditPolicy, credential: Credential, version: Minor): { leaks: Leak[]; isComplete: boolean } {
-  const { group, resource, subresource, inRequest, inResponse } = credential
+  const { group, resource, subresource, inRequest: requestBodyVerbs, inResponse: responseBodyVerbs } = credential
   const leaks = new Map<AuditRule, Leak>()
-  const shield =
+  const lastReachableIndex =
     policy.rules.find(rule => matchesWholeResource(rule, credential, version))?.index ?? Number.POSITIVE_INFINITY
-  const suspects = policy.rules.filter(
-    rule => rule.index <= shield && recordsBodies(rule) && (credential.always || !isResourceListed(rule, credential)),
+  // If a resource does not `always` hold credentials (ConfigMaps), a rule that lists it explicitly is not reported.
+  const bodyLoggingRules = policy.rules.filter(
+    rule =>
+      rule.index <= lastReachableIndex &&
+      recordsBodies(rule) &&
+      (credential.always || !isResourceListed(rule, credential)),
   )
-  for (const verb of new Set([...inRequest, ...inResponse])) {
-    const asked = new Set(suspects.filter(rule => !leaks.has(rule) && mayLeak(rule, verb, credential)))
-    if (asked.size === 0) continue
+  for (const verb of new Set([...requestBodyVerbs, ...responseBodyVerbs])) {
+    const rulesToSearch = new Set(bodyLoggingRules.filter(rule => !leaks.has(rule) && mayLeak(rule, verb, credential)))
+    if (rulesToSearch.size === 0) continue
     const action = { apiGroup: group, resource, subresource, verb }
-    const { requests, isComplete } = findActionExamples(policy, action, version, asked)
+    const { requests, isComplete } = findActionExamples(policy, action, version, rulesToSearch)
     for (const [rule, request] of requests) {
       const part = leakingPart(verb, buildAuditOutcome(outcomeOfAuditRule(policy, rule), request), credential)
       if (part) leaks.set(rule, { rule, credential, request: toApiRequest(request), part })

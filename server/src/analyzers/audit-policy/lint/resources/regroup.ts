@@ -25,21 +25,23 @@ export function auditGroupMoveFixes(
  * rule without resources matches everything.
  */
 export function regroupResources(
-  groups: RuleGroups,
+  ruleEntries: RuleGroups,
   entry: GroupResources,
   moves: readonly PossibleMove[],
 ): Change[] | undefined {
-  const wanted = moves.flatMap(({ index, to }) => (to && !groups.covers(to.group, to.resource) ? [{ index, to }] : []))
-  const whole = moves.length === entry.resources.length
-  const names = [...new Set(wanted.map(({ to }) => to.group))]
-  const [name] = names
-  if (whole && name === undefined && groups.rule.resources.length === 1) return undefined
-  if (whole && name !== undefined && names.length === 1 && wanted.length === moves.length)
-    return inPlace(entry, name, wanted)
-  const removal: Change[] = whole
+  const neededMoves = moves.flatMap(({ index, to }) =>
+    to && !ruleEntries.covers(to.group, to.resource) ? [{ index, to }] : [],
+  )
+  const movesWholeEntry = moves.length === entry.resources.length
+  const newGroups = [...new Set(neededMoves.map(({ to }) => to.group))]
+  const [firstNewGroup] = newGroups
+  if (movesWholeEntry && firstNewGroup === undefined && ruleEntries.rule.resources.length === 1) return undefined
+  if (movesWholeEntry && firstNewGroup !== undefined && newGroups.length === 1 && neededMoves.length === moves.length)
+    return changeEntryGroup(entry, firstNewGroup, neededMoves)
+  const removal: Change[] = movesWholeEntry
     ? [{ op: 'remove', path: entry.path }]
     : moves.map(({ index }) => ({ op: 'remove', path: [...entry.path, 'resources', index] }))
-  return [...removal, ...names.flatMap(group => appendToGroupEntry(groups, entry, group, wanted))]
+  return [...removal, ...newGroups.flatMap(group => appendToGroupEntry(ruleEntries, entry, group, neededMoves))]
 }
 
 /** A resource to move. It is removed if `to` is undefined. */
@@ -48,13 +50,13 @@ interface PossibleMove {
   to: CorrectedResource['to'] | undefined
 }
 
-function inPlace(entry: GroupResources, group: string, wanted: readonly CorrectedResource[]): Change[] {
-  const renamed = wanted.filter(({ index, to }) => entry.resources[index] !== to.resource)
+function changeEntryGroup(entry: GroupResources, group: string, moves: readonly CorrectedResource[]): Change[] {
+  const renamingMoves = moves.filter(({ index, to }) => entry.resources[index] !== to.resource)
   return [
     entry.groupGiven
       ? { op: 'set', path: [...entry.path, 'group'], value: group }
       : { op: 'insert', path: entry.path, key: 'group', value: group, before: 'resources' },
-    ...renamed.map(
+    ...renamingMoves.map(
       ({ index, to }): Change => ({ op: 'set', path: [...entry.path, 'resources', index], value: to.resource }),
     ),
   ]
@@ -62,15 +64,16 @@ function inPlace(entry: GroupResources, group: string, wanted: readonly Correcte
 
 /** Appends the moved resources to the rule's entry for `group`, or appends a new entry. */
 function appendToGroupEntry(
-  groups: RuleGroups,
+  ruleEntries: RuleGroups,
   entry: GroupResources,
   group: string,
-  wanted: readonly CorrectedResource[],
+  moves: readonly CorrectedResource[],
 ): Change[] {
-  const resources = [...new Set(wanted.filter(({ to }) => to.group === group).map(({ to }) => to.resource))]
+  const resources = [...new Set(moves.filter(({ to }) => to.group === group).map(({ to }) => to.resource))]
   const { resourceNames } = entry
-  const list = groups.listOf(group, resourceNames)
-  if (list) return resources.map(value => ({ op: 'append', path: [...list.path, 'resources'], value }))
+  const existingEntry = ruleEntries.listOf(group, resourceNames)
+  if (existingEntry)
+    return resources.map(value => ({ op: 'append', path: [...existingEntry.path, 'resources'], value }))
   const value = { group, resources, ...(resourceNames.length > 0 && { resourceNames }) }
-  return [{ op: 'append', path: [...groups.rule.path, 'resources'], value }]
+  return [{ op: 'append', path: [...ruleEntries.rule.path, 'resources'], value }]
 }

@@ -12,16 +12,16 @@ import { canResourceEntryMatch, type RuleGroups } from './rule-groups.ts'
  * Where the resources of an entry are served now, as a sentence with a leading space; "" if they are no longer served.
  */
 export function formatResourceMove(entry: GroupResources, minor: Minor): string {
-  const homes =
+  const successors =
     entry.resources.length > 0
       ? entry.resources.map(item => findCurrentGroup(entry.group, item, minor))
       : resourcesInGroup(entry.group).map(({ group, resource }) => findCurrentGroup(group, resource, minor))
-  const groups = [...new Set(homes.flatMap(home => (home ? [home.group] : [])))]
-  const named = groups.filter(group => group !== '' || groups.length === 1)
+  const groups = [...new Set(successors.flatMap(successor => (successor ? [successor.group] : [])))]
+  const groupsToMention = groups.filter(group => group !== '' || groups.length === 1)
   // For a whole group that was split up, such as "extensions", listing all successor groups is not useful.
-  return named.length === 0 || (entry.resources.length === 0 && named.length > 1)
+  return groupsToMention.length === 0 || (entry.resources.length === 0 && groupsToMention.length > 1)
     ? ''
-    : ` Its resources moved to ${listAnd(named.map(group => group || formatApiGroupPhrase('')).sort())}.`
+    : ` Its resources moved to ${listAnd(groupsToMention.map(group => group || formatApiGroupPhrase('')).sort())}.`
 }
 
 /**
@@ -30,7 +30,7 @@ export function formatResourceMove(entry: GroupResources, minor: Minor): string 
  * everything.
  */
 export function removedResourceFixes(
-  groups: RuleGroups,
+  ruleEntries: RuleGroups,
   entry: GroupResources,
   indexes: number[] | undefined,
   minor: Minor,
@@ -39,16 +39,16 @@ export function removedResourceFixes(
     index,
     to: findCurrentGroup(entry.group, entry.resources[index] ?? '', minor),
   }))
-  const homes = moves.flatMap(({ to }) => (to ? [to.group] : []))
-  const whole = moves.length === entry.resources.length
-  if (homes.length > 0) {
-    const changes = regroupResources(groups, entry, moves)
-    const title = `Move to ${listAnd([...new Set(homes)].map(formatApiGroupPhrase))}`
+  const successorGroups = moves.flatMap(({ to }) => (to ? [to.group] : []))
+  const isWholeEntry = moves.length === entry.resources.length
+  if (successorGroups.length > 0) {
+    const changes = regroupResources(ruleEntries, entry, moves)
+    const title = `Move to ${listAnd([...new Set(successorGroups)].map(formatApiGroupPhrase))}`
     return changes ? [{ title, preferred: true, changes }] : []
   }
-  const left = whole ? groups.living > 0 : canResourceEntryMatch(entry, minor)
-  if (!left) return []
-  const paths = whole ? [entry.path] : moves.map(({ index }) => [...entry.path, 'resources', index])
-  const title = whole ? 'Remove the entry (no effect)' : 'Remove resources that are not served'
+  const hasServedRemainder = isWholeEntry ? ruleEntries.living > 0 : canResourceEntryMatch(entry, minor)
+  if (!hasServedRemainder) return []
+  const paths = isWholeEntry ? [entry.path] : moves.map(({ index }) => [...entry.path, 'resources', index])
+  const title = isWholeEntry ? 'Remove the entry (no effect)' : 'Remove resources that are not served'
   return [{ title, preferred: true, changes: paths.map(path => ({ op: 'remove', path })) }]
 }

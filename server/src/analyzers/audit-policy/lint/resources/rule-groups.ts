@@ -20,20 +20,24 @@ export interface RuleGroups {
 export const createRuleGroupsCache = (minor: Minor): ((rule: AuditRule) => RuleGroups) =>
   memoize(rule => indexRuleEntries(rule, minor))
 
+/**
+ * Indexes a rule's `resources` entries for fixes that move a resource to another API group. `covers` checks whether the
+ * rule already matches the resource, and `listOf` finds an entry to append it to.
+ */
 function indexRuleEntries(rule: AuditRule, minor: Minor): RuleGroups {
-  const covered = new Set<string>()
-  const lists = new Map<string, GroupResources>()
+  const coveredResources = new Set<string>()
+  const entriesByKey = new Map<string, GroupResources>()
   for (const entry of rule.resources) {
     const { group, resources, resourceNames } = entry
     if (resourceNames.length === 0)
-      for (const name of resources.length > 0 ? resources : ['*']) covered.add(key(group, name))
-    const list = key(group, ...resourceNames)
-    if (resources.length > 0 && !lists.has(list)) lists.set(list, entry)
+      for (const name of resources.length > 0 ? resources : ['*']) coveredResources.add(key(group, name))
+    const entryKey = key(group, ...resourceNames)
+    if (resources.length > 0 && !entriesByKey.has(entryKey)) entriesByKey.set(entryKey, entry)
   }
   return {
     rule,
-    covers: (group, resource) => covered.has(key(group, '*')) || covered.has(key(group, resource)),
-    listOf: (group, resourceNames) => lists.get(key(group, ...resourceNames)),
+    covers: (group, resource) => coveredResources.has(key(group, '*')) || coveredResources.has(key(group, resource)),
+    listOf: (group, resourceNames) => entriesByKey.get(key(group, ...resourceNames)),
     living: rule.resources.filter(entry => canResourceEntryMatch(entry, minor)).length,
   }
 }

@@ -9,17 +9,21 @@ import type { AuditRule } from '../../model.ts'
 /** How many of the requests that a rule's own conditions allow are long-running. */
 export type Share = 'none' | 'some' | 'all'
 
+/**
+ * Determines whether all, some or none of a rule's requests are long-running. Either the verb (watch) or the
+ * subresource (exec) can make a request long-running. An empty list matches everything, and so counts as "some".
+ */
 export function computeLongRunningShare(rule: AuditRule): Share {
   if (isUrlRule(rule)) return combineShares(rule.nonResourceURLs.map(ofUrl))
-  const verbs =
+  const verbShare =
     rule.verbs.length === 0
       ? 'some'
       : combineShares(rule.verbs.map(verb => (LONG_RUNNING_VERBS.has(verb) ? 'all' : 'none')))
-  if (verbs === 'all') return 'all'
+  if (verbShare === 'all') return 'all'
   const patterns = rule.resources.flatMap(entry => (entry.resources.length === 0 ? ['*'] : entry.resources))
-  const resources = patterns.length === 0 ? 'some' : combineShares(patterns.map(ofPattern))
-  if (verbs === 'none') return resources
-  return resources === 'all' ? 'all' : 'some'
+  const resourceShare = patterns.length === 0 ? 'some' : combineShares(patterns.map(ofPattern))
+  if (verbShare === 'none') return resourceShare
+  return resourceShare === 'all' ? 'all' : 'some'
 }
 
 /** A prefix of the profiling URLs, such as "/debug*", also matches other paths. */

@@ -25,11 +25,11 @@ export function removeOmittedStageFix(
   stage: string,
   preferred: boolean,
 ): FixPlan {
-  const list = [...owner.path, 'omitStages']
+  const listPath = [...owner.path, 'omitStages']
   const stageIndexes = owner.omitStages.flatMap((name, i) => (name === stage ? [i] : []))
-  const whole = stageIndexes.length === owner.omitStages.length
-  const changes = whole
-    ? [{ op: 'remove' as const, path: list }]
-    : stageIndexes.reverse().map(i => ({ op: 'remove' as const, path: [...list, i] }))
+  const emptiesList = stageIndexes.length === owner.omitStages.length
+  const changes = emptiesList
+    ? [{ op: 'remove' as const, path: listPath }]
+    : stageIndexes.reverse().map(i => ({ op: 'remove' as const, path: [...listPath, i] }))
   return { title: `Remove ${stage} from omitStages`, preferred, changes }
 }

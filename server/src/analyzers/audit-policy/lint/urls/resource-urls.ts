@@ -30,14 +30,14 @@ export function resourceUrlFixes(rule: AuditRule, index: number, reach: UrlReach
       : []
   }
   const removal = removeListItem(list, index)
-  const removed: FixPlan = { title: `Remove "${url}" (no effect)`, preferred: true, changes: removal }
+  const removalFix: FixPlan = { title: `Remove "${url}" (no effect)`, preferred: true, changes: removal }
   const conditions = auditRuleToJson({ ...rule, nonResourceURLs: [] })
-  if (!suggestion || !conditions) return [removed]
+  if (!suggestion || !conditions) return [removalFix]
   const { namespace } = suggestion
   const resources = { resources: [entryOf(suggestion)], ...(namespace !== undefined && { namespaces: [namespace] }) }
   const value = { ...conditions, ...resources }
-  const added: Change = { op: 'append', path: path.slice(0, -1), value, index: rule.index + 1 }
-  return [removed, { title: `Match ${format(suggestion)} in a separate rule`, changes: [...removal, added] }]
+  const ruleInsertion: Change = { op: 'append', path: path.slice(0, -1), value, index: rule.index + 1 }
+  return [removalFix, { title: `Match ${format(suggestion)} in a separate rule`, changes: [...removal, ruleInsertion] }]
 }
 
 function inPlace({ path }: AuditRule, suggestion: ResourceConditions): Change[] {
@@ -81,8 +81,8 @@ function resourcesOfUrl(url: string, reach: UrlReach): ResourceConditions | unde
   // follows.
   const exists = findResourceInGroup(group, resource) !== undefined || (isAnyObject && !isBuiltInGroup(group))
   if (!exists || (info.name !== '' && !isAnyObject) || url.endsWith('namespaces/*')) return undefined
-  const whole = isPrefix && subresource === '' ? `${resource}/*` : joinSubresource(resource, subresource)
-  return { group, resource: whole, namespace }
+  const resourcePattern = isPrefix && subresource === '' ? `${resource}/*` : joinSubresource(resource, subresource)
+  return { group, resource: resourcePattern, namespace }
 }
 
 /** For RequestInfo, /api/v1/namespaces/shop/ is a single Namespace; the author means everything in it. */

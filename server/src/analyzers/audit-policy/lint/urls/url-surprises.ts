@@ -47,21 +47,24 @@ export const findSurprisingUrls = (policy: AuditPolicy, version: Minor): Surpris
   })
 }
 
-/** Checks each entry of a list. Other rules report entries that can match no path at all. */
+/**
+ * Returns, for each entry of nonResourceURLs, its likely mistake or undefined: a query string, a wildcard that already
+ * covers it, or a wrong path. Other lint rules report entries that can match no path at all.
+ */
 export function diagnoseUrlList(
   urls: readonly string[],
   version: Minor,
   reachOf = computeUrlReach,
 ): (UrlSurprise | undefined)[] {
-  const coveredBy = createCoveringUrlLookup(urls)
+  const findCoveringIndex = createCoveringUrlLookup(urls)
   // Caches the few paths that are compared with the whole list, which may be long.
   const isMatched = memoize((path: string) => urls.some(url => urlPatternMatches(url, path)))
   return urls.map((url, index) => {
     if (!isValidAuditUrl(url) || reachOf(url).kind !== 'urls') return undefined
-    const query = url.search(/[?#]/)
-    if (query > 0) return { what: 'query', instead: url.slice(0, query) }
-    const by = coveredBy(index)
-    return by === undefined ? diagnoseUrl(url, version, isMatched) : { what: 'covered', by }
+    const queryStart = url.search(/[?#]/)
+    if (queryStart > 0) return { what: 'query', instead: url.slice(0, queryStart) }
+    const coveringIndex = findCoveringIndex(index)
+    return coveringIndex === undefined ? diagnoseUrl(url, version, isMatched) : { what: 'covered', by: coveringIndex }
   })
 }
 
@@ -97,20 +100,20 @@ function diagnoseUrl(url: string, version: Minor, isMatched: (path: string) => b
 
 /** Returns a lookup from an entry's index to the index of a wildcard entry that makes it redundant. */
 function createCoveringUrlLookup(urls: readonly string[]): (index: number) => number | undefined {
-  const prefixes = new Map<string, number>()
+  const indexByPrefix = new Map<string, number>()
   urls.forEach((url, index) => {
     const prefix = urlPatternPrefix(url)
-    if (prefix !== undefined && !prefixes.has(prefix)) prefixes.set(prefix, index)
+    if (prefix !== undefined && !indexByPrefix.has(prefix)) indexByPrefix.set(prefix, index)
   })
-  const lengths = [...new Set([...prefixes.keys()].map(prefix => prefix.length))].sort((a, b) => a - b)
+  const lengths = [...new Set([...indexByPrefix.keys()].map(prefix => prefix.length))].sort((a, b) => a - b)
   return index => {
     const url = urls[index] ?? ''
     const prefix = urlPatternPrefix(url)
     const stem = prefix ?? url
-    const longest = prefix === undefined ? stem.length : stem.length - 1
+    const maxPrefixLength = prefix === undefined ? stem.length : stem.length - 1
     for (const length of lengths) {
-      const by = length > longest ? undefined : prefixes.get(stem.slice(0, length))
-      if (by !== undefined) return by
+      const coveringIndex = length > maxPrefixLength ? undefined : indexByPrefix.get(stem.slice(0, length))
+      if (coveringIndex !== undefined) return coveringIndex
     }
     return undefined
   }

@@ -61,7 +61,7 @@ function withScopedBlindSpots(typicalSpots: BlindSpots, policy: AuditPolicy, ver
   const mayBeIntended = new Set<number>()
   for (const { rule, name, namespace, dropped } of findDroppedInScopes(policy, version)) {
     const missing = dropped.filter(({ operation }) => operation.isBlindSpot)
-    if (missing.length === 0 || rule.losesCondition) continue
+    if (missing.length === 0 || rule.hasMisspelledKey) continue
     const alreadyMissing = spots.get(rule.index)
     spots.set(rule.index, [...(alreadyMissing ?? []), ...missing])
     if (alreadyMissing) continue
@@ -91,16 +91,25 @@ function formatSenders(missing: readonly RecordedOperation[]): string | undefine
   return senders.size === 1 && sender ? SENDERS[sender] : undefined
 }
 
-function formatOperations(missing: readonly RecordedOperation[], typical: readonly RecordedOperation[]): string {
-  const titles = [...new Set(missing.map(({ operation }) => operation.title))]
+/**
+ * Summarizes what is not logged: the title of a single operation, or a count. If the built-in sample requests go
+ * unlogged for all operations, for both people and workloads, it says "requests of authenticated users".
+ */
+function formatOperations(
+  unloggedOperations: readonly RecordedOperation[],
+  unloggedSamples: readonly RecordedOperation[],
+): string {
+  const titles = [...new Set(unloggedOperations.map(({ operation }) => operation.title))]
   const isEverything = () =>
     listAuditOperations().every(
       ({ isBlindSpot, title, requests }) =>
         !isBlindSpot ||
-        typical.some(({ operation }) => operation.title === title) ||
+        unloggedSamples.some(({ operation }) => operation.title === title) ||
         requests.every(request => request.sender === 'anonymous'),
     )
-  const isEveryone = ['person', 'workload'].every(sender => typical.some(({ request }) => request.sender === sender))
+  const isEveryone = ['person', 'workload'].every(sender =>
+    unloggedSamples.some(({ request }) => request.sender === sender),
+  )
   if (isEveryone && isEverything()) return 'requests of authenticated users'
   const [title = ''] = titles
   return titles.length === 1 ? `requests to ${uncapitalize(title)}` : `${titles.length} security-relevant operations`
@@ -113,9 +122,11 @@ function formatOperations(missing: readonly RecordedOperation[], typical: readon
 const KEPT = ['users', 'userGroups', 'verbs', 'namespaces'] as const
 
 /** Returns a fix that logs the `missing` requests with a new Metadata rule before `rule`. */
-function logBefore(missing: readonly RecordedOperation[], rules: Path, rule: AuditRule): FixPlan {
+function logBefore(missing: readonly RecordedOperation[], rulesPath: Path, rule: AuditRule): FixPlan {
   const { index } = rule
-  const kept = Object.fromEntries(KEPT.filter(name => rule[name].length > 0).map(name => [name, rule[name]]))
+  const copiedConditions = Object.fromEntries(
+    KEPT.filter(name => rule[name].length > 0).map(name => [name, rule[name]]),
+  )
   const byGroup = groupBy(missing, ({ request: { request } }) => request.apiGroup)
   const resources = Array.from(byGroup, ([group, groupOperations]) => ({
     group,
@@ -123,7 +134,7 @@ function logBefore(missing: readonly RecordedOperation[], rules: Path, rule: Aud
   }))
   return {
     title: `Log them at level Metadata (new rule before rule ${index + 1})`,
-    changes: [{ op: 'append', path: rules, index, value: { level: 'Metadata', ...kept, resources } }],
+    changes: [{ op: 'append', path: rulesPath, index, value: { level: 'Metadata', ...copiedConditions, resources } }],
   }
 }
 

@@ -73,12 +73,12 @@ function canBeLost(rules: readonly AuditRule[], expected: ExpectedSubresource, v
     resource: expected.resource,
     subresource: expected.subresource,
   })
-  const isAbout = ({ resources }: AuditRule) =>
+  const mayMatchSubresource = ({ resources }: AuditRule) =>
     resources.length === 0 ||
     resources.some(entry => resourceEntryMatches({ ...entry, resourceNames: [] }, request, version))
   return (
-    !rules.some(rule => isLoggingRule(rule) && CONDITIONS.every(({ given }) => !given(rule))) ||
-    rules.some(rule => !isLoggingRule(rule) && !isUrlRule(rule) && isAbout(rule))
+    !rules.some(rule => isLoggingRule(rule) && CONDITIONS.every(({ given: isSetIn }) => !isSetIn(rule))) ||
+    rules.some(rule => !isLoggingRule(rule) && !isUrlRule(rule) && mayMatchSubresource(rule))
   )
 }
 
@@ -91,18 +91,20 @@ function isLost(
   evaluate: Evaluate,
   { rule, entry }: { rule: AuditRule; entry: GroupResources },
   expected: ExpectedSubresource,
-  spots: ReadonlyMap<number, unknown>,
+  blindSpotsByRule: ReadonlyMap<number, unknown>,
 ): boolean {
   const verb = expected.verbs.find(expectedVerb => rule.verbs.length === 0 || rule.verbs.includes(expectedVerb))
   if (verb === undefined) return false
   const request = buildMatchingRequest(rule, entry, expected, verb)
   const { resource, subresource } = expected
   const outcome = evaluate({ ...request, subresource })
-  if (outcome.level !== 'None' || spots.has(outcome.ruleIndex) || evaluate(request).ruleIndex !== rule.index)
+  if (outcome.level !== 'None' || blindSpotsByRule.has(outcome.ruleIndex) || evaluate(request).ruleIndex !== rule.index)
     return false
-  const silencer = policy.rules[outcome.ruleIndex]
-  const names = [`${resource}/${subresource}`, `*/${subresource}`, `${resource}/*`]
-  return !silencer?.resources.some(silencerEntry => names.some(name => silencerEntry.resources.includes(name)))
+  const droppingRule = policy.rules[outcome.ruleIndex]
+  const explicitPatterns = [`${resource}/${subresource}`, `*/${subresource}`, `${resource}/*`]
+  return !droppingRule?.resources.some(droppingEntry =>
+    explicitPatterns.some(name => droppingEntry.resources.includes(name)),
+  )
 }
 
 /** A request for the resource that matches the conditions of the rule. */

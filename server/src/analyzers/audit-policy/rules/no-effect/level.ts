@@ -31,15 +31,15 @@ export const levelWithoutBodyCheck = defineCheck<AuditPolicy>()({
 
 /** Returns the message to report if none of the rule's requests has a body that its level could log. */
 function findBodilessReason(rule: AuditRule) {
-  const request = rule.level === 'Request'
-  if (isUrlRule(rule)) return request ? ({ message: 'url', what: '' } as const) : undefined
+  const isRequestLevel = rule.level === 'Request'
+  if (isUrlRule(rule)) return isRequestLevel ? ({ message: 'url', what: '' } as const) : undefined
   const subresources = rule.resources
     .flatMap(entry => (entry.resources.length === 0 ? ['*'] : entry.resources))
     .map(subresourceOf)
   if (subresources.length > 0 && subresources.every(name => LONG_RUNNING_SUBRESOURCES.has(name))) {
     return { message: 'session', what: listed(subresources) } as const
   }
-  const isWatch = !request && rule.verbs.length > 0 && rule.verbs.every(verb => verb === 'watch')
+  const isWatch = !isRequestLevel && rule.verbs.length > 0 && rule.verbs.every(verb => verb === 'watch')
   return isWatch ? ({ message: 'watch', what: '' } as const) : undefined
 }
 

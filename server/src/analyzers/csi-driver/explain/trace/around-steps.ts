@@ -14,19 +14,23 @@ import {
 
 const FIELD = 'volumeLifecycleModes'
 
-export function buildLifecycleStep(shown: ShownMount, { lifecycle }: Preview): StepDraft {
+/**
+ * Builds the trace step that says whether the driver's volumeLifecycleModes allow this kind of volume.
+ * `simulation.object` is the CSIDriver, if there is one.
+ */
+export function buildLifecycleStep(simulation: ShownMount, { lifecycle }: Preview): StepDraft {
   const { mode, error } = lifecycle
-  const { volume } = shown.facts
-  const what = volume.inline ? 'inline volume' : 'PVC-backed volume'
-  const place = shown.object ? locateDriverField(shown, FIELD) : placeOrDriverPlace(shown, volume.at)
+  const { volume } = simulation.facts
+  const volumeKind = volume.inline ? 'inline volume' : 'PVC-backed volume'
+  const place = simulation.object ? locateDriverField(simulation, FIELD) : placeOrDriverPlace(simulation, volume.at)
   if (error !== undefined) {
-    const reason = `${what}, not mounted by the kubelet: ${error}`
-    const brief = shown.object ? `does not allow ${what}s` : 'needs a CSIDriver'
+    const reason = `${volumeKind}, not mounted by the kubelet: ${error}`
+    const brief = simulation.object ? `does not allow ${volumeKind}s` : 'needs a CSIDriver'
     return { label: mode, result: 'no-match', reason, ...place, ...markDecidingStep(brief) }
   }
-  const why = describeModeSupport(shown)
-  const mark = shown.object && !volume.isBlock && markDecidingStep(`allows ${what}s`)
-  return { label: mode, result: 'match', reason: `${what}; ${why}`, ...place, ...mark }
+  const why = describeModeSupport(simulation)
+  const mark = simulation.object && !volume.isBlock && markDecidingStep(`allows ${volumeKind}s`)
+  return { label: mode, result: 'match', reason: `${volumeKind}; ${why}`, ...place, ...mark }
 }
 
 function describeModeSupport(shown: ShownMount): string {
@@ -35,33 +39,33 @@ function describeModeSupport(shown: ShownMount): string {
 }
 
 /** What happens before the volume is mounted for the pod: attaching and staging. */
-export function buildAttachAndStageSteps(shown: ShownMounted): StepDraft[] {
-  const { attachment, stage } = shown.mounted
+export function buildAttachAndStageSteps(simulation: ShownMounted): StepDraft[] {
+  const { attachment, stage } = simulation.mounted
   return [
     {
       label: 'attach',
       result: attachment.volumeAttachment ? 'match' : 'not-reached',
-      reason: formatAttach(attachment, shown),
-      ...locateDriverField(shown, 'attachRequired'),
-      ...(attachment.volumeAttachment && { steps: [controllerStep(attachment.controllerPublish, shown)] }),
+      reason: formatAttach(attachment, simulation),
+      ...locateDriverField(simulation, 'attachRequired'),
+      ...(attachment.volumeAttachment && { steps: [controllerStep(attachment.controllerPublish, simulation)] }),
     },
     {
       label: 'NodeStageVolume',
       result: resultOf(stage),
-      reason: shown.facts.volume.inline ? 'inline volumes are not staged' : formatStage(stage),
-      ...placeOrDriverPlace(shown, shown.facts.volume.at),
+      reason: simulation.facts.volume.inline ? 'inline volumes are not staged' : formatStage(stage),
+      ...placeOrDriverPlace(simulation, simulation.facts.volume.at),
     },
   ]
 }
 
-function formatAttach({ why }: Attachment, shown: ShownMounted): string {
+function formatAttach({ why }: Attachment, simulation: ShownMounted): string {
   switch (why) {
     case 'inline':
       return 'inline volumes are never attached, regardless of attachRequired'
     case 'no-driver':
       return 'without a CSIDriver, Kubernetes creates a VolumeAttachment, and the kubelet waits for the external-attacher'
     case 'required':
-      return `attachRequired is true${formatDefaultSuffix(shown, 'attachRequired')}: Kubernetes creates a VolumeAttachment, and the kubelet waits for the external-attacher`
+      return `attachRequired is true${formatDefaultSuffix(simulation, 'attachRequired')}: Kubernetes creates a VolumeAttachment, and the kubelet waits for the external-attacher`
     case 'not-required':
       return 'attachRequired is false: no VolumeAttachment'
   }

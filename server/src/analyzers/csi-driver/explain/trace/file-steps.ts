@@ -5,15 +5,19 @@ import type { PublishParameters, TokenTransport } from '../publish-parameters.ts
 import { formatFsGroupReason, formatSeLinuxReason } from '../reasons.ts'
 import { formatDefaultSuffix, locateDriverField, markDecidingStep, type ShownMounted } from './shown-mount.ts'
 
-export function buildFsGroupStep(shown: ShownMounted): StepDraft {
-  const { fsGroup } = shown.mounted
-  const group = shown.facts.pod.fsGroup
+/**
+ * Builds the trace step that says who applies the pod's fsGroup. The result is "depends" if an unknown driver
+ * capability or fsType could change that.
+ */
+export function buildFsGroupStep(simulation: ShownMounted): StepDraft {
+  const { fsGroup } = simulation.mounted
+  const group = simulation.facts.pod.fsGroup
   const resultIfCertain = fsGroup.by === 'none' ? 'not-reached' : 'match'
   return {
     label: group === undefined ? 'fsGroup' : `fsGroup ${group}`,
     result: fsGroup.unlessDriver || fsGroup.unlessFsType ? 'depends' : resultIfCertain,
     reason: `${BY[fsGroup.by]}: ${formatFsGroupReason(fsGroup)}`,
-    ...locateDriverField(shown, 'fsGroupPolicy'),
+    ...locateDriverField(simulation, 'fsGroupPolicy'),
   }
 }
 
@@ -30,19 +34,20 @@ export function buildSeLinuxStep(shown: ShownMounted): StepDraft {
   }
 }
 
-export function buildRepublishStep(shown: ShownMounted): StepDraft {
-  const { republish } = shown.mounted
-  const place = locateDriverField(shown, 'requiresRepublish')
+export function buildRepublishStep(simulation: ShownMounted): StepDraft {
+  const { republish } = simulation.mounted
+  const place = locateDriverField(simulation, 'requiresRepublish')
   const label = 'republish'
   if (republish === undefined) return { label, result: 'not-reached', reason: 'not for raw block volumes', ...place }
-  const lifetimes = [...(shown.mounted.handover.tokens?.tokens.values() ?? [])]
-  const rest = lifetimes.length > 0 ? `, so the driver gets no new tokens after ${Math.min(...lifetimes)} seconds` : ''
+  const lifetimes = [...(simulation.mounted.handover.tokens?.tokens.values() ?? [])]
+  const expiryNote =
+    lifetimes.length > 0 ? `, so the driver gets no new tokens after ${Math.min(...lifetimes)} seconds` : ''
   return {
     label,
     result: republish ? 'match' : 'not-reached',
     reason: republish
-      ? formatRepeated(shown)
-      : `NodePublishVolume is called once${formatDefaultSuffix(shown, 'requiresRepublish')}${rest}`,
+      ? formatRepeated(simulation)
+      : `NodePublishVolume is called once${formatDefaultSuffix(simulation, 'requiresRepublish')}${expiryNote}`,
     ...place,
   }
 }
@@ -57,30 +62,30 @@ function formatRepeated({ mounted }: ShownMounted): string {
 }
 
 /** Which tokens the driver gets, and how they are passed. */
-export function buildTokenStep(shown: ShownMounted): StepDraft {
-  const { tokens, noTokens } = shown.mounted.handover
+export function buildTokenStep(simulation: ShownMounted): StepDraft {
+  const { tokens, noTokens: noTokensReason } = simulation.mounted.handover
   const label = 'tokens'
   if (!tokens)
     return {
       label,
       result: 'not-reached',
-      reason: NONE[noTokens ?? 'none-asked'],
-      ...locateDriverField(shown, 'tokenRequests'),
+      reason: NONE[noTokensReason ?? 'none-asked'],
+      ...locateDriverField(simulation, 'tokenRequests'),
     }
-  const { kubelet } = shown.facts.versions
+  const { kubelet } = simulation.facts.versions
   return {
     label,
     result: tokens.why === 'old-kubelet' ? 'no-match' : 'match',
     reason: formatWay(tokens.why, formatMinor(kubelet)),
-    ...locateDriverField(shown, tokens.why === 'unset' ? 'tokenRequests' : 'serviceAccountTokenInSecrets'),
+    ...locateDriverField(simulation, tokens.why === 'unset' ? 'tokenRequests' : 'serviceAccountTokenInSecrets'),
     ...markDecidingStep(
       tokens.why === 'old-kubelet' ? `ignored by kubelet ${formatMinor(kubelet)}` : `tokens in ${tokens.way}`,
     ),
     steps: [...tokens.tokens].map(([audience, seconds]) => ({
       label: audience === '' ? '"" (the API server)' : format(audience),
       result: 'match',
-      reason: `for service account ${format(shown.facts.pod.serviceAccountName)}, bound to the pod, valid for ${seconds} seconds`,
-      ...locateDriverField(shown, 'tokenRequests'),
+      reason: `for service account ${format(simulation.facts.pod.serviceAccountName)}, bound to the pod, valid for ${seconds} seconds`,
+      ...locateDriverField(simulation, 'tokenRequests'),
     })),
   }
 }

@@ -12,10 +12,10 @@ import {
 } from './shown-mount.ts'
 
 /** The call that mounts the volume, with its parameters. */
-export function buildPublishStep(shown: ShownMounted): StepDraft {
-  const { mounted, facts } = shown
-  const place = placeOrDriverPlace(shown, facts.volume.at)
-  const plain = (label: string, reason: string): StepDraft => ({ label, result: 'match', reason, ...place })
+export function buildPublishStep(simulation: ShownMounted): StepDraft {
+  const { mounted, facts } = simulation
+  const place = placeOrDriverPlace(simulation, facts.volume.at)
+  const parameterStep = (label: string, reason: string): StepDraft => ({ label, result: 'match', reason, ...place })
   return {
     label: 'NodePublishVolume',
     result: 'match',
@@ -23,25 +23,30 @@ export function buildPublishStep(shown: ShownMounted): StepDraft {
     ...place,
     ...(facts.volume.at && markDecidingStep('mounted')),
     steps: [
-      plain('volume_id', mounted.volumeId),
-      plain('target_path', mounted.targetPath),
-      mapStep('volume_context', mounted.handover.volumeContext, shown),
-      mapStep('secrets', mounted.handover.secrets, shown),
-      plain('readonly', String(mounted.readOnly)),
-      plain('mount_flags', mounted.mountFlags.length > 0 ? mounted.mountFlags.join(', ') : 'none'),
+      parameterStep('volume_id', mounted.volumeId),
+      parameterStep('target_path', mounted.targetPath),
+      mapStep('volume_context', mounted.handover.volumeContext, simulation),
+      mapStep('secrets', mounted.handover.secrets, simulation),
+      parameterStep('readonly', String(mounted.readOnly)),
+      parameterStep('mount_flags', mounted.mountFlags.length > 0 ? mounted.mountFlags.join(', ') : 'none'),
     ],
   }
 }
 
-function mapStep(label: 'volume_context' | 'secrets', keys: readonly PublishKey[], shown: ShownMounted): StepDraft {
-  const unread = unreadKeys(label, shown)
-  const steps = [...keys.map(publishKey => keyStep(publishKey, shown)), ...unread]
-  const resultWithoutKeys = unread.length > 0 ? 'depends' : 'not-reached'
+/** Builds the trace step for a map parameter of NodePublishVolume, with a child step for each key. */
+function mapStep(
+  label: 'volume_context' | 'secrets',
+  keys: readonly PublishKey[],
+  simulation: ShownMounted,
+): StepDraft {
+  const unknownKeySteps = unreadKeys(label, simulation)
+  const steps = [...keys.map(publishKey => keyStep(publishKey, simulation)), ...unknownKeySteps]
+  const resultWithoutKeys = unknownKeySteps.length > 0 ? 'depends' : 'not-reached'
   return {
     label,
     result: keys.length > 0 ? 'match' : resultWithoutKeys,
-    reason: formatCount(keys.length, unread.length > 0, formatMountSource(shown)),
-    ...placeOrDriverPlace(shown, shown.facts.volume.at),
+    reason: formatCount(keys.length, unknownKeySteps.length > 0, formatMountSource(simulation)),
+    ...placeOrDriverPlace(simulation, simulation.facts.volume.at),
     ...(steps.length > 0 && { steps }),
   }
 }

@@ -27,7 +27,7 @@ export interface ShownMounted extends ShownMount {
  * are never read.
  */
 export const formatMountSource = ({ object, facts }: ShownMount): string =>
-  (facts.volume.at?.object ?? object)?.isStored ? 'what was read of the cluster' : 'these files'
+  (facts.volume.at?.object ?? object)?.isFromLiveCluster ? 'what was read of the cluster' : 'these files'
 
 /** The place of a spec field, or where it would be. */
 export function locateDriverField({ object }: ShownMount, field: string): { at: Place; object?: KubernetesObject } {

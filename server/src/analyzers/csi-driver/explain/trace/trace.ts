@@ -13,29 +13,29 @@ import { ignoresFsGroup } from './verdict.ts'
  * fsGroup move to the front. Skipped steps are "not-reached", because "no-match" would make a correct setting look like
  * a mistake.
  */
-export function buildMountTrace(shown: ShownMount): StepDraft[] {
-  const { preview } = shown
-  const head = apiServerStep(shown)
-  if (!preview) return [head, ...versionStep(shown)]
-  const lifecycle = buildLifecycleStep(shown, preview)
-  if (!preview.mounted) return [head, lifecycle, ...versionStep(shown)]
-  const mounted = { ...shown, mounted: preview.mounted }
-  const [tokens, fsGroup] = [buildTokenStep(mounted), buildFsGroupStep(mounted)]
-  const missing = [
-    ...(shown.taken.dropped.includes('spec.serviceAccountTokenInSecrets') ? [head] : []),
-    ...(tokens.result === 'match' ? [] : [tokens]),
-    ...(ignoresFsGroup(shown, preview.mounted) ? [fsGroup] : []),
+export function buildMountTrace(simulation: ShownMount): StepDraft[] {
+  const { preview } = simulation
+  const admissionStep = apiServerStep(simulation)
+  if (!preview) return [admissionStep, ...versionStep(simulation)]
+  const lifecycleStep = buildLifecycleStep(simulation, preview)
+  if (!preview.mounted) return [admissionStep, lifecycleStep, ...versionStep(simulation)]
+  const successfulMount = { ...simulation, mounted: preview.mounted }
+  const [tokenStep, fsGroupStep] = [buildTokenStep(successfulMount), buildFsGroupStep(successfulMount)]
+  const promotedSteps = [
+    ...(simulation.taken.dropped.includes('spec.serviceAccountTokenInSecrets') ? [admissionStep] : []),
+    ...(tokenStep.result === 'match' ? [] : [tokenStep]),
+    ...(ignoresFsGroup(simulation, preview.mounted) ? [fsGroupStep] : []),
   ]
   const steps = [
-    head,
-    lifecycle,
-    ...buildAttachAndStageSteps(mounted),
-    buildPublishStep(mounted),
-    tokens,
-    fsGroup,
-    buildSeLinuxStep(mounted),
+    admissionStep,
+    lifecycleStep,
+    ...buildAttachAndStageSteps(successfulMount),
+    buildPublishStep(successfulMount),
+    tokenStep,
+    fsGroupStep,
+    buildSeLinuxStep(successfulMount),
   ]
-  return [...new Set([...missing, ...steps]), buildRepublishStep(mounted), ...versionStep(shown)]
+  return [...new Set([...promotedSteps, ...steps]), buildRepublishStep(successfulMount), ...versionStep(simulation)]
 }
 
 /** Returns a step that lists the results by API server and kubelet version, or [] if all versions agree. */
@@ -67,33 +67,33 @@ function includesVersion(range: string, minor: number): boolean {
 }
 
 /** What the API server does with the CSIDriver. */
-function apiServerStep(shown: ShownMount): StepDraft {
-  const { object, facts, taken } = shown
+function apiServerStep(simulation: ShownMount): StepDraft {
+  const { object, facts, taken: admission } = simulation
   const label = `kube-apiserver ${formatMinor(facts.versions.apiserver)}`
   if (!object) {
     const name = format(facts.volume.driver)
-    const reason = `no CSIDriver named ${name} in ${formatMountSource(shown)}; Kubernetes uses its defaults`
+    const reason = `no CSIDriver named ${name} in ${formatMountSource(simulation)}; Kubernetes uses its defaults`
     return { label, result: 'not-reached', reason, at: atEntry([]) }
   }
   const place = { at: atEntry(object.path), object }
-  if (!taken.accepted) {
-    return { label, result: 'no-match', reason: `rejects the CSIDriver: ${taken.errors.join('; ')}`, ...place }
+  if (!admission.accepted) {
+    return { label, result: 'no-match', reason: `rejects the CSIDriver: ${admission.errors.join('; ')}`, ...place }
   }
-  const parts = [
-    ...taken.dropped.map((path): StepDraft => {
+  const childSteps = [
+    ...admission.dropped.map((path): StepDraft => {
       const field = path.slice(path.indexOf('.') + 1)
       return {
         label: path,
         result: 'no-match',
         reason: 'dropped',
-        ...locateDriverField(shown, field),
+        ...locateDriverField(simulation, field),
         ...markDecidingStep(`dropped by ${label}`),
       }
     }),
-    ...taken.warnings.map(
+    ...admission.warnings.map(
       (warning): StepDraft => ({ label: 'warning', result: 'no-match', reason: warning, ...place }),
     ),
   ]
-  const reason = taken.dropped.length > 0 ? 'accepts the CSIDriver without some fields' : 'accepts the CSIDriver'
-  return { label, result: 'match', reason, ...place, ...(parts.length > 0 && { steps: parts }) }
+  const reason = admission.dropped.length > 0 ? 'accepts the CSIDriver without some fields' : 'accepts the CSIDriver'
+  return { label, result: 'match', reason, ...place, ...(childSteps.length > 0 && { steps: childSteps }) }
 }

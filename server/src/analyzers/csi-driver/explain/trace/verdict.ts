@@ -19,13 +19,13 @@ export function buildMountReason(shown: ShownMount): Reason {
 }
 
 /** Summarizes a mount. The first sentence is the verdict, and the rest are notes. */
-function sentencesOf(shown: ShownMount): string[] {
-  const { taken, preview, facts, object } = shown
+function sentencesOf(simulation: ShownMount): string[] {
+  const { taken: admission, preview, facts, object } = simulation
   const driver = format(facts.volume.driver)
   if (!preview)
     return [
       `kube-apiserver ${formatMinor(facts.versions.apiserver)} rejects the CSIDriver`,
-      ...taken.errors.slice(0, 1),
+      ...admission.errors.slice(0, 1),
     ]
   const { mounted, lifecycle } = preview
   if (!mounted) {
@@ -35,12 +35,12 @@ function sentencesOf(shown: ShownMount): string[] {
     return [`${driver} ${cause}`, `The kubelet reports: ${lifecycle.error ?? ''}`]
   }
   const { fsGroup, attachment } = mounted
-  const but = ignoresFsGroup(shown, mounted)
+  const fsGroupCaveat = ignoresFsGroup(simulation, mounted)
     ? `, but the kubelet ${fsGroup.unlessFsType ? 'might' : 'does'} not apply fsGroup ${facts.pod.fsGroup}`
     : ''
   return [
-    ...misplacedTokens(shown, mounted),
-    `${driver} gets ${formatTokens(mounted)}${but}`,
+    ...misplacedTokens(simulation, mounted),
+    `${driver} gets ${formatTokens(mounted)}${fsGroupCaveat}`,
     `It gets ${hasPodInfo(mounted) ? '' : 'no '}pod info, and the volume is ${attachment.volumeAttachment ? 'attached first' : 'not attached'}`,
   ]
 }
@@ -77,20 +77,20 @@ export function explainUnresolvedMount(
   fallbackObject: KubernetesObject,
   cluster: ManifestCluster,
 ): ExplanationDraft {
-  const { missing, at } = failure
+  const { missing: missingObject, at } = failure
   const source = formatSearchScope(cluster, ['Pod', 'PersistentVolume', 'StorageClass'])
-  const problem = failure.problem(cluster.isStored ? createClusterWords(source) : FILES_WORDS)
+  const problem = failure.problem(cluster.isFromLiveCluster ? createClusterWords(source) : FILES_WORDS)
   const object = at?.object ?? fallbackObject
   const place = at?.place ?? atEntry(object.path)
-  const result = missing === undefined ? 'no-match' : 'depends'
+  const result = missingObject === undefined ? 'no-match' : 'depends'
   return {
     kind: 'csi-driver',
     object,
     reason: () => ({ text: problem }),
     outcome:
-      missing === undefined
+      missingObject === undefined
         ? { published: false, dependsOn: [] }
-        : { published: 'depends', dependsOn: [`${missing}, which is not in ${source}`] },
+        : { published: 'depends', dependsOn: [`${missingObject}, which is not in ${source}`] },
     trace: () => [{ role: 'rule', subject: 'volume', label: 'volume', result, reason: problem, at: place }],
   }
 }

@@ -31,7 +31,7 @@ export default defineRule<PolicyContext>()({
     const checkedPolicy = findCheckedPolicy(context)
     if (!checkedPolicy) return
     const policies = [
-      ...context.index.ofOtherKinds.filter(otherPolicy => precedes(otherPolicy, checkedPolicy)),
+      ...context.index.adminAndCiliumPolicies.filter(otherPolicy => precedes(otherPolicy, checkedPolicy)),
       checkedPolicy,
     ]
     for (const rule of allPolicyRules(checkedPolicy.policy)) {

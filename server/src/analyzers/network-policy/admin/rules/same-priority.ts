@@ -45,7 +45,7 @@ export default defineRule<PolicyContext>()({
     const checkedPolicy = findCheckedPolicy(context)
     if (!checkedPolicy) return
     // Of two policies, the later one by name is reported.
-    const alternatives = context.index.ofOtherKinds.filter(
+    const alternatives = context.index.adminAndCiliumPolicies.filter(
       otherPolicy =>
         formatPolicyOrder(otherPolicy) === formatPolicyOrder(checkedPolicy) && otherPolicy.title < checkedPolicy.title,
     )
@@ -69,19 +69,19 @@ export default defineRule<PolicyContext>()({
 })
 
 /**
- * Finds pairs of a rule of `checkedPolicy` and a conflicting rule in `alternatives` (policies with the same priority).
- * Only connections whose verdict depends on nothing but the order of these policies count.
+ * Finds pairs of a rule of `checkedPolicy` and a rule of `samePriorityPolicies` that match the same sample connection
+ * with different actions. Only connections whose verdict depends on nothing but the order of these policies count.
  */
 function findTies(
   checkedPolicy: IndexedPolicy,
-  alternatives: IndexedPolicy[],
+  samePriorityPolicies: IndexedPolicy[],
   direction: Direction,
   context: PolicyContext,
 ) {
-  const isOnlyTied = (reason: Reason, truth = truthOfReason(reason)) =>
+  const dependsOnlyOnOrder = (reason: Reason, truth = truthOfReason(reason)) =>
     !hasConditions(truth) || truth.every(({ on }) => on === formatPolicyOrder(checkedPolicy))
   const pods = new Set(
-    [checkedPolicy, ...alternatives].flatMap(({ policy }) => samplePods(policySelectorAsPeer(policy), context)),
+    [checkedPolicy, ...samePriorityPolicies].flatMap(({ policy }) => samplePods(policySelectorAsPeer(policy), context)),
   )
   const policiesOf = (pod: PodEndpoint) =>
     selectPoliciesOfOtherKinds(pod, direction, context).map(({ indexed }) => indexed)
@@ -89,22 +89,25 @@ function findTies(
   // minutes.
   const samples = new Map(Array.from(pods, pod => [`${policiesOf(pod).map(({ title }) => title)}`, pod]))
   return [...samples.values()].flatMap(pod => {
-    const tied = policiesOf(pod).filter(policy => policy === checkedPolicy || alternatives.includes(policy))
-    if (tied.length < 2 || !tied.includes(checkedPolicy) || isDecidedElsewhere(pod, direction, context)) return []
-    const peers = tied.flatMap(({ policy }) => rulesForDirection(policy, direction)).flatMap(rule => rule.peers)
-    const ends = peers.flatMap(peer =>
+    const tiedPolicies = policiesOf(pod).filter(
+      policy => policy === checkedPolicy || samePriorityPolicies.includes(policy),
+    )
+    if (tiedPolicies.length < 2 || !tiedPolicies.includes(checkedPolicy) || isDecidedElsewhere(pod, direction, context))
+      return []
+    const peers = tiedPolicies.flatMap(({ policy }) => rulesForDirection(policy, direction)).flatMap(rule => rule.peers)
+    const peerEndpoints = peers.flatMap(peer =>
       peer.ipBlock ? boundsOfIpBlock(peer.ipBlock).map(sampleAddressEndpoint) : samplePods(peer, context),
     )
     const decisions = new Set(
-      Array.from(new Set(ends), peerEndpoint => decidePodTraffic(pod, direction, peerEndpoint, context)),
+      Array.from(new Set(peerEndpoints), peerEndpoint => decidePodTraffic(pod, direction, peerEndpoint, context)),
     )
     return [...decisions].flatMap(uncertainPorts).flatMap(({ reasons }) => {
-      const mine = reasons.find(({ indexed }) => indexed === checkedPolicy)
-      const alternative = reasons.find(
-        ({ indexed, action }) => alternatives.includes(indexed) && action !== mine?.action,
+      const checkedMatch = reasons.find(({ indexed }) => indexed === checkedPolicy)
+      const conflictingMatch = reasons.find(
+        ({ indexed, action }) => samePriorityPolicies.includes(indexed) && action !== checkedMatch?.action,
       )
-      return mine && alternative && reasons.every(reason => isOnlyTied(reason))
-        ? [[mine.rule, alternative] as const]
+      return checkedMatch && conflictingMatch && reasons.every(reason => dependsOnlyOnOrder(reason))
+        ? [[checkedMatch.rule, conflictingMatch] as const]
         : []
     })
   })

@@ -35,9 +35,9 @@ export const listExampleConnections: Editing['examples'] = (object, context) => 
 /** Tries candidate connections in one direction until it has an allowed and a denied example. */
 function examplesOf(direction: Direction, context: PolicyContext): Required<Connection>[] {
   const { policy, cluster, evaluator } = context
-  const known = selectedWorkloads(context).find(hasCertainName)
-  const selectedPodEnd = known
-    ? writableEndOfWorkload(known)
+  const namedWorkload = selectedWorkloads(context).find(hasCertainName)
+  const selectedPodEnd = namedWorkload
+    ? writableEndOfWorkload(namedWorkload)
     : exampleEndOfSelector(policy.podSelector, namespaceOfPolicy(policy))
   const examplesByVerdict: {
     allowed?: Required<Connection>
@@ -61,17 +61,18 @@ function* connectionsOf(
   context: PolicyContext,
 ): Generator<Required<Connection>> {
   const rules = rulesForDirection(context.policy, direction)
-  const connection = (peerEnd: WritableEnd, rule: NetworkPolicyRule | undefined): Required<Connection> => {
+  const buildConnection = (peerEnd: WritableEnd, rule: NetworkPolicyRule | undefined): Required<Connection> => {
     const [from, to] = direction === 'Ingress' ? [peerEnd, selectedPodEnd] : [selectedPodEnd, peerEnd]
     return { from: from.end, to: to.end, ...chooseExamplePort(rule, to) }
   }
-  const unrelated = listUnrelatedEnds(context)
+  const unrelatedEnds = listUnrelatedEnds(context)
   for (const rule of rules) {
-    const podsFirst = rule.peers.toSorted((a, b) => Number(!!a.ipBlock) - Number(!!b.ipBlock))
-    const others = rule.peers.length === 0 ? unrelated : podsFirst.flatMap(peer => exampleEndsOfPeer(peer, context))
-    for (const peerEnd of others) yield connection(peerEnd, rule)
+    const peersWithPodsFirst = rule.peers.toSorted((a, b) => Number(!!a.ipBlock) - Number(!!b.ipBlock))
+    const peerEnds =
+      rule.peers.length === 0 ? unrelatedEnds : peersWithPodsFirst.flatMap(peer => exampleEndsOfPeer(peer, context))
+    for (const peerEnd of peerEnds) yield buildConnection(peerEnd, rule)
   }
-  for (const unrelatedEnd of unrelated) yield connection(unrelatedEnd, rules[0])
+  for (const unrelatedEnd of unrelatedEnds) yield buildConnection(unrelatedEnd, rules[0])
 }
 
 /** Checks whether a connection is usable as an example: its ends differ and contain no template placeholders. */
@@ -85,11 +86,11 @@ function chooseExamplePort(rule: NetworkPolicyRule | undefined, { workload }: Wr
   const ports = workload?.ports ?? []
   for (const port of rule?.ports ?? []) {
     const number = typeof port.port === 'number' ? port.port : ports.find(({ name }) => name === port.port)?.port
-    const protocol = known(protocolOfPort(port))
+    const protocol = asValidProtocol(protocolOfPort(port))
     if (number !== undefined && protocol) return { protocol, port: number }
   }
   const first = ports[0]
-  const protocol = known(ruleProtocol(rule?.ports[0]) ?? first?.protocol ?? 'TCP') ?? 'TCP'
+  const protocol = asValidProtocol(ruleProtocol(rule?.ports[0]) ?? first?.protocol ?? 'TCP') ?? 'TCP'
   return { protocol, port: first?.port ?? 80 }
 }
 
@@ -97,5 +98,5 @@ const ruleProtocol = (port: PolicyPort | undefined): string | undefined => port 
 
 const PROTOCOLS: Readonly<Record<string, Required<Connection>['protocol']>> = { TCP: 'TCP', UDP: 'UDP', SCTP: 'SCTP' }
 
-const known = (protocol: string): Required<Connection>['protocol'] | undefined =>
+const asValidProtocol = (protocol: string): Required<Connection>['protocol'] | undefined =>
   Object.hasOwn(PROTOCOLS, protocol) ? PROTOCOLS[protocol] : undefined

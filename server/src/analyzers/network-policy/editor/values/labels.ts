@@ -23,44 +23,47 @@ const USUAL: Readonly<Record<SelectorPlace['of'], readonly string[]>> = {
   namespaces: [NAMESPACE_NAME_LABEL],
 }
 
-/** Keys of existing labels, the most common ones first. */
+/**
+ * Suggests label keys for a selector: kubernetes.io/metadata.name, then the objects' other keys by frequency, then
+ * conventional keys that no object has yet.
+ */
 export function suggestExistingLabelKeys(
   labeledObjects: readonly LabeledObject[],
-  of: SelectorPlace['of'],
+  selectedKind: SelectorPlace['of'],
 ): KeySuggestion[] {
-  const byKey = new Map<string, LabeledObject[]>()
+  const objectsByKey = new Map<string, LabeledObject[]>()
   for (const labeledObject of labeledObjects) {
     for (const key of labeledObject.labels.keys()) {
-      if (!UNSTABLE.has(key) && !hasPlaceholder(key)) add(byKey, key, labeledObject)
+      if (!UNSTABLE.has(key) && !hasPlaceholder(key)) add(objectsByKey, key, labeledObject)
     }
   }
-  const known = byCount(byKey).map(([key, with_]) => {
-    const values = byCount(valuesOf(with_, key))
+  const existingKeys = byCount(objectsByKey).map(([key, objectsWithKey]) => {
+    const values = byCount(valuesOf(objectsWithKey, key))
     return {
       key,
       values: values.slice(0, DISPLAY_LIMITS.rows).map(([value]) => value),
       detail: formatShortList(values.map(([value]) => value)),
-      documentation: () => listed(values),
+      documentation: () => formatLabelValueList(values),
     }
   })
-  const first = known.filter(({ key }) => key === NAMESPACE_NAME_LABEL)
-  const usual = USUAL[of].filter(key => !byKey.has(key)).map(key => ({ key, values: [] }))
-  return [...first, ...known.filter(({ key }) => key !== NAMESPACE_NAME_LABEL), ...usual]
+  const namespaceNameKeys = existingKeys.filter(({ key }) => key === NAMESPACE_NAME_LABEL)
+  const conventionalKeys = USUAL[selectedKind].filter(key => !objectsByKey.has(key)).map(key => ({ key, values: [] }))
+  return [...namespaceNameKeys, ...existingKeys.filter(({ key }) => key !== NAMESPACE_NAME_LABEL), ...conventionalKeys]
 }
 
 /** Existing values of a label. */
 export function suggestExistingLabelValues(labeledObjects: readonly LabeledObject[], key: string): ValueSuggestion[] {
   const labeledObjectsByValue = byCount(valuesOf(labeledObjects, key))
-  const builtIn = key === NAMESPACE_NAME_LABEL ? ['kube-system', 'default'] : []
+  const builtInNamespaces = key === NAMESPACE_NAME_LABEL ? ['kube-system', 'default'] : []
   return [
-    ...labeledObjectsByValue.map(([value, with_]) => ({
+    ...labeledObjectsByValue.map(([value, objectsWithValue]) => ({
       value,
       detail: formatShortList(
-        with_.map(({ title }) => title),
+        objectsWithValue.map(({ title }) => title),
         unquoted,
       ),
     })),
-    ...builtIn
+    ...builtInNamespaces
       .filter(value => labeledObjectsByValue.every(([existingValue]) => existingValue !== value))
       .map(value => ({ value })),
   ]
@@ -75,7 +78,8 @@ function valuesOf(labeledObjects: readonly LabeledObject[], key: string): Map<st
   return byValue
 }
 
-const listed = (values: readonly [string, readonly LabeledObject[]][]): string =>
+/** Formats a Markdown list of label values, each with the objects that have it. */
+const formatLabelValueList = (values: readonly [string, readonly LabeledObject[]][]): string =>
   values
     .slice(0, DISPLAY_LIMITS.rows)
     .map(

@@ -61,15 +61,16 @@ function containerPorts(rule: NetworkPolicyRule, context: PolicyContext, protoco
     }))
 }
 
+/** Records that a workload has the port `value`. `alias` is the name of a port number ("" if none), or vice versa. */
 function recordPortUse(
   usesByPort: Map<string, PortUse>,
   value: string,
   isNumber: boolean,
-  name: string,
-  holder: string,
+  alias: string,
+  workloadName: string,
 ): void {
   const portUse = usesByPort.get(value) ?? { isNumber, names: new Set(), holders: new Set() }
-  if (name !== '') portUse.names.add(name)
-  portUse.holders.add(holder)
+  if (alias !== '') portUse.names.add(alias)
+  portUse.holders.add(workloadName)
   usesByPort.set(value, portUse)
 }

@@ -15,10 +15,10 @@ import { findSelectorPlace, listSelectableObjects, type SelectorPlace } from './
 /** Suggested values, from the pods and namespaces in the files. */
 export const suggestNetworkPolicyValues: Editing['values'] = (object, { path }, context) => {
   const relativePath = path.slice(object.path.length)
-  const [first, second] = relativePath
-  if (first !== 'spec' && !(first === 'metadata' && second === 'namespace')) return []
+  const [topLevelKey, nestedKey] = relativePath
+  if (topLevelKey !== 'spec' && !(topLevelKey === 'metadata' && nestedKey === 'namespace')) return []
   const policyContext = createPolicyContext(object, readNetworkPolicyObject(object, context), context)
-  if (first === 'metadata') return namespaceSuggestions(policyContext)
+  if (topLevelKey === 'metadata') return namespaceSuggestions(policyContext)
   if (relativePath.at(-1) === 'port' && relativePath.at(-3) === 'ports') return suggestPolicyPorts(policyContext, path)
   if (relativePath.at(-2) === 'ipBlock' && relativePath.at(-1) === 'cidr') return CIDRS
   if (relativePath.at(-3) === 'ipBlock' && relativePath.at(-2) === 'except')
@@ -40,6 +40,7 @@ export function suggestMatchLabelsKeys(
   return suggestExistingLabelKeys(context ? listSelectableObjects(place, context) : [], place.of)
 }
 
+/** Suggests existing labels inside a selector: a value in matchLabels, or the key or values of an expression. */
 export function suggestSelectorValues(
   object: KubernetesObject,
   path: Path,
@@ -47,14 +48,15 @@ export function suggestSelectorValues(
   context: ClusterContext | undefined,
 ): ValueSuggestion[] {
   if (!place) return []
-  const [list, step, field] = place.rest
+  const [selectorField, keyOrIndex, expressionField] = place.rest
   const labeledObjects = context ? listSelectableObjects(place, context) : []
-  if (list === 'matchLabels' && typeof step === 'string') return suggestExistingLabelValues(labeledObjects, step)
-  if (list !== 'matchExpressions') return []
-  if (field === 'key') {
-    return suggestExistingLabelKeys(labeledObjects, place.of).map(({ key, ...about }) => ({ ...about, value: key }))
+  if (selectorField === 'matchLabels' && typeof keyOrIndex === 'string')
+    return suggestExistingLabelValues(labeledObjects, keyOrIndex)
+  if (selectorField !== 'matchExpressions') return []
+  if (expressionField === 'key') {
+    return suggestExistingLabelKeys(labeledObjects, place.of).map(({ key, ...details }) => ({ ...details, value: key }))
   }
-  return field === 'values'
+  return expressionField === 'values'
     ? suggestExistingLabelValues(labeledObjects, writtenTextAt(object, [...path.slice(0, -2), 'key']))
     : []
 }
@@ -95,10 +97,10 @@ function exceptions(cidr: string): ValueSuggestion[] {
 /** Namespaces in the files, those with the most workloads first. */
 function namespaceSuggestions({ cluster, lookup }: PolicyContext): ValueSuggestion[] {
   const names = [...new Set([...lookup.namespaces, ...cluster.namespaces.keys()])].filter(name => !hasPlaceholder(name))
-  const known = names.map(name => ({ name, count: cluster.workloadsIn(name).length }))
-  known.sort((a, b) => b.count - a.count || (a.name < b.name ? -1 : 1))
+  const workloadCounts = names.map(name => ({ name, count: cluster.workloadsIn(name).length }))
+  workloadCounts.sort((a, b) => b.count - a.count || (a.name < b.name ? -1 : 1))
   return [
-    ...known.map(({ name, count }) => ({
+    ...workloadCounts.map(({ name, count }) => ({
       value: name,
       ...(count > 0 && { detail: `${count} workload${count > 1 ? 's' : ''}` }),
     })),

@@ -68,23 +68,29 @@ export function formatUnmetByNamespace(unmet: FailedRequirement, end: Endpoint):
   return `${isAssumed ? 'is assumed to have' : 'has'} ${formatUnmetRequirement(unmet)}`
 }
 
-/** "app=web, expected app=api"; follows the word "has". */
-export function formatUnmetRequirement({ wanted, had, isDropped }: FailedRequirement): string {
-  const { key } = wanted
+/** Formats a failed selector requirement as a phrase that follows "has": "app=web, expected app=api". */
+export function formatUnmetRequirement({
+  wanted: requirement,
+  had: actualValue,
+  isDropped,
+}: FailedRequirement): string {
+  const { key } = requirement
   if (isDropped) return `no label ${quoteValue(key)} for Cilium, which ignores it`
-  const actualLabel = had === undefined ? `no label ${quoteValue(key)}` : `${quoteIfNeeded(key)}=${quoteIfNeeded(had)}`
-  if ('value' in wanted) return `${actualLabel}, expected ${quoteIfNeeded(key)}=${quoteIfNeeded(wanted.value)}`
-  switch (wanted.operator) {
+  const actualLabel =
+    actualValue === undefined ? `no label ${quoteValue(key)}` : `${quoteIfNeeded(key)}=${quoteIfNeeded(actualValue)}`
+  if ('value' in requirement)
+    return `${actualLabel}, expected ${quoteIfNeeded(key)}=${quoteIfNeeded(requirement.value)}`
+  switch (requirement.operator) {
     case 'In':
-      return `${actualLabel}, expected ${wanted.values.length > 1 ? 'one of ' : ''}${formatShortList(wanted.values)}`
+      return `${actualLabel}, expected ${requirement.values.length > 1 ? 'one of ' : ''}${formatShortList(requirement.values)}`
     case 'NotIn':
-      return `${actualLabel}, expected any value except ${formatShortList(wanted.values)}`
+      return `${actualLabel}, expected any value except ${formatShortList(requirement.values)}`
     case 'Exists':
       return actualLabel
     case 'DoesNotExist':
       return `${actualLabel}, expected none`
     default:
-      return `${actualLabel}; ${quoteIfNeeded(wanted.operator)} is not an operator`
+      return `${actualLabel}; ${quoteIfNeeded(requirement.operator)} is not an operator`
   }
 }
 
@@ -110,7 +116,11 @@ function isByName({ wanted, had }: FailedRequirement, end: Endpoint): boolean {
 const formatByName = (unmet: FailedRequirement, end: Endpoint): string =>
   isByName(unmet, end) ? `; its name is in the label ${NAMESPACE_NAME_LABEL}` : ''
 
-/** Whether the peer would match except for one condition. */
+/**
+ * Checks whether the peer would match except for one condition. For selectors, exactly one requirement must fail
+ * (`single`), and there must be a sign that the peer is meant for this pod, such as another requirement that is met
+ * (`only`).
+ */
 export function isNearPeer({ cause, peer }: PeerResult, end: Endpoint): boolean {
   switch (cause.type) {
     case 'excepted':

@@ -16,7 +16,11 @@ export function formatPolicyPort(port: PolicyPort): string {
 export const formatRequestedPort = ({ protocol, port }: RequestedPort): string => `${protocol} ${port}`
 
 /** Why a port is the requested one, or is not: "TCP 5433, not TCP 5432". */
-export function formatPortCause({ port, cause }: PortResult, asked: RequestedPort, destination: Endpoint): string {
+export function formatPortCause(
+  { port, cause }: PortResult,
+  requestedPort: RequestedPort,
+  destination: Endpoint,
+): string {
   const name = typeof port.port === 'string' ? quoteIfNeeded(port.port) : ''
   const portText = formatPolicyPort(port)
   switch (cause.type) {
@@ -29,11 +33,11 @@ export function formatPortCause({ port, cause }: PortResult, asked: RequestedPor
       return `${portText}, which is ${formatShortList(cause.numbers.map(String))} on ${destination.title}`
     case 'protocol':
     case 'number':
-      return `${portText}, not ${formatRequestedPort(asked)}${formatNearness(cause)}`
+      return `${portText}, not ${formatRequestedPort(requestedPort)}${formatNearness(cause)}`
     case 'other-number':
-      return `${portText}, which is ${formatShortList(cause.numbers.map(String))} on ${destination.title}, not ${formatRequestedPort(asked)}`
+      return `${portText}, which is ${formatShortList(cause.numbers.map(String))} on ${destination.title}, not ${formatRequestedPort(requestedPort)}`
     case 'other-protocol':
-      return `${destination.title} has ${name} on ${formatShortList(cause.protocols)}, not on ${port.isAnyProtocol ? asked.protocol : quoteIfNeeded(protocolOfPort(port))}`
+      return `${destination.title} has ${name} on ${formatShortList(cause.protocols)}, not on ${port.isAnyProtocol ? requestedPort.protocol : quoteIfNeeded(protocolOfPort(port))}`
     case 'no-such-name':
       return `${destination.title} has no port named ${name}${cause.known.length > 0 ? `, only ${formatShortList(cause.known)}` : ''}`
     case 'names-unknown':

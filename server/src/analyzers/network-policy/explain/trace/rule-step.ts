@@ -18,7 +18,7 @@ import { findNearestPort, formatPolicyPort, formatPortCause, formatRequestedPort
 export function buildNetworkRuleStep(
   evaluation: NetworkPolicyRuleResult,
   side: ShownSide,
-  asking: ResolvedConnection,
+  resolvedRequest: ResolvedConnection,
   isClosest: boolean,
 ): StepDraft {
   const { rule, peers, ports, matches, isReached } = evaluation
@@ -30,21 +30,22 @@ export function buildNetworkRuleStep(
       reason: 'an earlier rule decides',
       at: atEntry(rule.path),
     }
-  const steps = [...peers.map(peer => peerStep(peer, side)), ...ports.map(port => portStep(port, asking))]
-  const { reason, at, brief } = (matches === false ? failureOf : matchOf)(evaluation, side, asking)
-  const isNear = side.isDeciding && side.verdict !== 'allowed' && isNearMiss(evaluation, side)
-  const miss = evaluation.peerMatches === false ? side.otherEnd.title : formatRequestedPort(asking.connection)
+  const steps = [...peers.map(peer => peerStep(peer, side)), ...ports.map(port => portStep(port, resolvedRequest))]
+  const { reason, at, brief } = (matches === false ? failureOf : matchOf)(evaluation, side, resolvedRequest)
+  const isShownAsNearMiss = side.isDeciding && side.verdict !== 'allowed' && isNearMiss(evaluation, side)
+  const unmatchedPeerOrPort =
+    evaluation.peerMatches === false ? side.otherEnd.title : formatRequestedPort(resolvedRequest.connection)
   return {
     role: 'rule',
     label: networkRuleLabel(rule),
     result: resultOf(evaluation, side),
-    reason: isNear && matches === false ? `${reason} (near miss)` : reason,
+    reason: isShownAsNearMiss && matches === false ? `${reason} (near miss)` : reason,
     at,
     ...(side.isDeciding && brief !== undefined && { brief }),
-    ...(isNear && { near: true }),
-    ...(isNear && matches !== true && { brief: `not for ${miss}` }),
+    ...(isShownAsNearMiss && { near: true }),
+    ...(isShownAsNearMiss && matches !== true && { brief: `not for ${unmatchedPeerOrPort}` }),
     ...(matches === true && rule.action === 'Deny' && { denies: true }),
-    ...(isNear && isClosest && { decides: true }),
+    ...(isShownAsNearMiss && isClosest && { decides: true }),
     // The reason of a matching rule already names its peer and port, so the children are marked as repeats.
     ...(steps.length > 0 && { steps: matches !== false ? steps.map(step => ({ ...step, repeats: true })) : steps }),
   }
@@ -67,12 +68,16 @@ const effectOf = ({ rule }: NetworkPolicyRuleResult, { verdict, ruling }: SideRe
 
 type StepDetails = Pick<StepDraft, 'reason' | 'brief' | 'at'>
 
-function matchOf(evaluation: NetworkPolicyRuleResult, side: SideResult, asking: ResolvedConnection): StepDetails {
+function matchOf(
+  evaluation: NetworkPolicyRuleResult,
+  side: SideResult,
+  resolvedConnection: ResolvedConnection,
+): StepDetails {
   const { rule, peers, ports, matches } = evaluation
   const peer = peers.find(({ matches }) => matches !== false)
   const port = ports.find(({ matches }) => matches !== false)
   const who = peer ? formatMatchingPeer(peer, side) : anyone(side)
-  const what = port ? formatPortCause(port, asking.connection, asking.to) : 'every port'
+  const what = port ? formatPortCause(port, resolvedConnection.connection, resolvedConnection.to) : 'every port'
   const condition = hasConditions(matches) ? ` if ${formatConditions(matches)}` : ''
   const brief = `${effectOf(evaluation, side)}${condition}`
   return { reason: `${brief} (${who}; ${what})`, brief, at: atEntry(rule.path) }
@@ -88,17 +93,21 @@ function formatMatchingPeer(result: PeerResult, { otherEnd }: SideResult): strin
 const anyone = ({ side }: SideResult): string => (side === 'egress' ? 'any destination' : 'any source')
 
 /** Describes why a rule does not match, and locates the peer or port at fault. */
-function failureOf(evaluation: NetworkPolicyRuleResult, side: SideResult, asking: ResolvedConnection): StepDetails {
+function failureOf(
+  evaluation: NetworkPolicyRuleResult,
+  side: SideResult,
+  resolvedRequest: ResolvedConnection,
+): StepDetails {
   const { rule, peers, peerMatches, portMatches } = evaluation
   if (rule.noMatch !== undefined) return { reason: `${rule.noMatch}, so it does not match`, at: atEntry(rule.path) }
   if (peerMatches !== false) {
-    const who = peers.length > 0 ? formatPeerMatch(peerMatches) : `is for ${anyone(side)}`
+    const peerPhrase = peers.length > 0 ? formatPeerMatch(peerMatches) : `is for ${anyone(side)}`
     const at = atValue(placeOfPorts(evaluation))
-    return { reason: `${who}, but ${describePortMismatch(evaluation, asking)}`, at }
+    return { reason: `${peerPhrase}, but ${describePortMismatch(evaluation, resolvedRequest)}`, at }
   }
   if (portMatches === false) return { reason: 'matches neither the peer nor the port', at: atEntry(rule.path) }
-  const near = findNearPeer(evaluation, side)
-  const shownPeer = near ?? (peers.length === 1 ? peers[0] : undefined)
+  const nearMissPeer = findNearPeer(evaluation, side)
+  const shownPeer = nearMissPeer ?? (peers.length === 1 ? peers[0] : undefined)
   if (!shownPeer) return { reason: `none of its ${peers.length} peers matches`, at: atEntry(rule.path) }
   return { reason: formatPeerMatchPhrase(shownPeer, side.otherEnd), at: atValue(shownPeer.at) }
 }
@@ -107,22 +116,22 @@ function failureOf(evaluation: NetworkPolicyRuleResult, side: SideResult, asking
 export const formatPeerMatch = (peerMatches: Truth): string =>
   hasConditions(peerMatches) ? 'may match the peer' : 'matches the peer'
 
-/** "allows TCP 5433, not TCP 5432", or why the name of a port does not resolve, after `lead`. */
+/** Describes why a rule's ports do not match: "allows TCP 5433, not TCP 5432", or that a port name does not resolve. */
 export function describePortMismatch(
   { rule, ports }: NetworkPolicyRuleResult,
   { connection, to }: ResolvedConnection,
-  lead = '',
+  unresolvedNamePrefix = '',
 ): string {
   const verb = actionOfRule(rule) === 'Accept' ? 'allows' : 'is for'
-  const [only, ...others] = ports
-  if (only && others.length === 0) {
-    const words = formatPortCause(only, connection, to)
-    return isUnresolvedPortName(only.cause) ? lead + words : `${verb} ${words}`
+  const [firstPort, ...otherPorts] = ports
+  if (firstPort && otherPorts.length === 0) {
+    const causeText = formatPortCause(firstPort, connection, to)
+    return isUnresolvedPortName(firstPort.cause) ? unresolvedNamePrefix + causeText : `${verb} ${causeText}`
   }
-  const near = findNearestPort(ports)
-  if (near) return `${verb} ${formatPortCause(near, connection, to)}`
-  const allowed = ports.map(({ port }) => formatPolicyPort(port))
-  return `${verb} ${formatShortList(allowed, unquoted)}, not ${formatRequestedPort(connection)}`
+  const nearestPort = findNearestPort(ports)
+  if (nearestPort) return `${verb} ${formatPortCause(nearestPort, connection, to)}`
+  const portTexts = ports.map(({ port }) => formatPolicyPort(port))
+  return `${verb} ${formatShortList(portTexts, unquoted)}, not ${formatRequestedPort(connection)}`
 }
 
 const placeOfPorts = ({ rule, ports }: NetworkPolicyRuleResult) =>

@@ -25,30 +25,30 @@ const RESULTS = { allowed: 'match', denied: 'no-match', depends: 'depends' } as 
  * policy comes first.
  */
 export function buildSideStep(
-  evaluated: ShownSide,
-  asking: ResolvedConnection,
-  fallback: KubernetesObject,
+  sideResult: ShownSide,
+  resolvedRequest: ResolvedConnection,
+  fallbackObject: KubernetesObject,
   cluster: ManifestCluster,
 ): StepDraft {
-  const { verdict, policies, others } = evaluated
-  const closest = findClosestNetworkRule(evaluated)
-  const first = evaluated.ruling?.policy ?? policies.find(policyAllows) ?? closest?.policy
+  const { verdict, policies, others: listNonSelectingPolicies } = sideResult
+  const closestRule = findClosestNetworkRule(sideResult)
+  const decidingPolicy = sideResult.ruling?.policy ?? policies.find(policyAllows) ?? closestRule?.policy
   const rank = (policyResult: PolicyResult) =>
     2 * TIERS.indexOf(policyResult.indexed.tier) -
-    Number(policyResult === first && policyResult.indexed.api !== 'admin')
-  const sorted = policies.toSorted((a, b) => rank(a) - rank(b))
+    Number(policyResult === decidingPolicy && policyResult.indexed.api !== 'admin')
+  const sortedPolicies = policies.toSorted((a, b) => rank(a) - rank(b))
   const steps = [
-    ...sorted.map(policy => policyStep(policy, evaluated, asking, closest?.evaluation)),
-    ...evaluated.rejected.map(rejectedStep),
-    ...otherSteps(others(), evaluated, cluster),
+    ...sortedPolicies.map(policy => policyStep(policy, sideResult, resolvedRequest, closestRule?.evaluation)),
+    ...sideResult.rejected.map(rejectedStep),
+    ...buildNonSelectingSteps(listNonSelectingPolicies(), sideResult, cluster),
   ]
   return {
     // Without a policy, the step is about the pod's labels.
     role: policies.length > 0 ? 'group' : 'rule',
-    label: sideTitle(evaluated),
+    label: sideTitle(sideResult),
     result: RESULTS[verdict],
-    reason: reasonOf(evaluated),
-    ...sidePlace(evaluated, fallback),
+    reason: reasonOf(sideResult),
+    ...sidePlace(sideResult, fallbackObject),
     ...(steps.length > 0 && { steps }),
   }
 }
@@ -76,30 +76,37 @@ function sidePlace(
   return { object: fallback, at: atValue(fallback.path) }
 }
 
+/** Builds the trace step for a policy that selects the pod or may select it, with its rules as children. */
 function policyStep(
   evaluation: PolicyResult,
   side: ShownSide,
-  asking: ResolvedConnection,
-  closest: NetworkPolicyRuleResult | undefined,
+  resolvedRequest: ResolvedConnection,
+  closestRule: NetworkPolicyRuleResult | undefined,
 ): StepDraft {
   const { indexed, rules, selects, isReached, isolates } = evaluation
   const [rank, { result, reason }] = [formatPolicyRank(indexed), resultOfPolicy(evaluation)]
-  const when = hasConditions(selects) && isReached ? `if ${formatConditions(selects)}, ` : ''
-  const isCause = side.isDeciding && side.verdict === 'denied' && isolates && !side.ruling
+  const conditionPrefix = hasConditions(selects) && isReached ? `if ${formatConditions(selects)}, ` : ''
+  const deniesByIsolation = side.isDeciding && side.verdict === 'denied' && isolates && !side.ruling
   return {
     role: 'policy',
     subject: sideTitle(side),
     label: indexed.title,
-    result: when === '' ? result : 'depends',
-    reason: `${rank ? `${rank}: ` : ''}${when}${reason}`,
-    ...(isCause && { brief: `isolates the pod for ${side.side}` }),
+    result: conditionPrefix === '' ? result : 'depends',
+    reason: `${rank ? `${rank}: ` : ''}${conditionPrefix}${reason}`,
+    ...(deniesByIsolation && { brief: `isolates the pod for ${side.side}` }),
     at: atEntry(indexed.policy.podSelector.path),
     object: indexed.object,
     ...(rules.length > 0 &&
-      isReached && { steps: rules.map(rule => buildNetworkRuleStep(rule, side, asking, rule === closest)) }),
+      isReached && {
+        steps: rules.map(rule => buildNetworkRuleStep(rule, side, resolvedRequest, rule === closestRule)),
+      }),
   }
 }
 
+/**
+ * Returns the result and reason of a policy's trace step. A matching rule with an explicit action, such as Deny or
+ * Pass, takes precedence over plain allow rules. A certain Deny is shown as "no-match".
+ */
 function resultOfPolicy({
   indexed,
   rules,
@@ -108,15 +115,18 @@ function resultOfPolicy({
   isolates,
 }: PolicyResult): Pick<StepDraft, 'result' | 'reason'> {
   if (!isReached) return { result: 'not-reached', reason: 'an earlier policy decides' }
-  const ruling = rules.filter(({ rule, matches, isReached }) => rule.action && isReached && matches !== false)
-  const { rule, matches = allows } = ruling.find(ruleResult => ruleResult.matches === true) ?? ruling[0] ?? {}
+  const explicitActionMatches = rules.filter(
+    ({ rule, matches, isReached }) => rule.action && isReached && matches !== false,
+  )
+  const { rule, matches = allows } =
+    explicitActionMatches.find(ruleResult => ruleResult.matches === true) ?? explicitActionMatches[0] ?? {}
   const effect = EFFECTS[rule?.action ?? 'Accept']
   const result = matches === true && rule?.action === 'Deny' ? 'no-match' : truthToStepResult(matches)
   // The rule's step states its conditions.
   if (matches !== false) return { result, reason: matches === true ? effect : 'a rule may match' }
   if (rules.some(ruleResult => ruleResult.matches === true)) return { result: 'not-reached', reason: 'would allow it' }
-  const none = isolates || indexed.api === 'kubernetes' ? 'no rule allows it' : 'no rule matches'
-  return { result, reason: rules.length === 0 ? 'no rules' : none }
+  const noMatchReason = isolates || indexed.api === 'kubernetes' ? 'no rule allows it' : 'no rule matches'
+  return { result, reason: rules.length === 0 ? 'no rules' : noMatchReason }
 }
 
 const rejectedStep = ({ title, object, policy }: IndexedPolicy): StepDraft => ({
@@ -131,51 +141,57 @@ const rejectedStep = ({ title, object, policy }: IndexedPolicy): StepDraft => ({
 /**
  * Builds the group step for the policies that do not select the pod. Each child says why, and near misses are marked.
  */
-function otherSteps(
-  others: readonly IndexedPolicy[],
+function buildNonSelectingSteps(
+  nonSelectingPolicies: readonly IndexedPolicy[],
   { selectedEnd, verdict, policies }: SideResult,
   cluster: ManifestCluster,
 ): StepDraft[] {
-  const [first] = others
-  if (!first || selectedEnd.type !== 'pod') return []
-  const misspelled = verdict === 'denied' ? findMisspelledPolicies(others, selectedEnd, cluster) : []
-  const remaining = others.filter(indexed => !misspelled.some(candidate => candidate.indexed === indexed))
-  const listed = remaining.slice(0, DISPLAY_LIMITS.items - misspelled.length)
-  const steps = listed.map(({ policy, object, title, api }): StepDraft => {
-    const unmet = findRequirementUnmetByPod(selectedEnd, policy.podSelector, api)
+  const [firstPolicy] = nonSelectingPolicies
+  if (!firstPolicy || selectedEnd.type !== 'pod') return []
+  const misspelledPolicies =
+    verdict === 'denied' ? findMisspelledPolicies(nonSelectingPolicies, selectedEnd, cluster) : []
+  const remainingPolicies = nonSelectingPolicies.filter(
+    indexed => !misspelledPolicies.some(candidate => candidate.indexed === indexed),
+  )
+  const listedPolicies = remainingPolicies.slice(0, DISPLAY_LIMITS.items - misspelledPolicies.length)
+  const steps = listedPolicies.map(({ policy, object, title, api }): StepDraft => {
+    const unmetPodLabel = findRequirementUnmetByPod(selectedEnd, policy.podSelector, api)
     const { namespaceSelector } = policy.extension ?? {}
-    const elsewhere = namespaceSelector && findUnmetRequirement(selectedEnd.namespaceLabels, namespaceSelector)
+    const unmetNamespaceLabel =
+      namespaceSelector && findUnmetRequirement(selectedEnd.namespaceLabels, namespaceSelector)
     // A chart's policies often differ in a single label. So a policy that selects another workload is only a near miss
     // if it has a typo.
-    const isUnused = () =>
+    const selectsNoWorkload = () =>
       cluster.workloadsIn(selectedEnd.namespace).every(({ labels }) => findUnmetRequirement(labels, policy.podSelector))
-    const mayBeMeant = () =>
-      (policies.every(({ rules }) => rules.length === 0) && isUnused()) ||
+    const mayBeMeantForPod = () =>
+      (policies.every(({ rules }) => rules.length === 0) && selectsNoWorkload()) ||
       findLabelTypo(policy.podSelector, [selectedEnd.labels])
-    const isNear = unmet?.only && !elsewhere && api !== 'admin' && verdict === 'denied' && mayBeMeant()
-    const namespaceMismatch = elsewhere && `its namespace ${formatUnmetByNamespace(elsewhere, selectedEnd)}`
-    const mismatch = unmet
-      ? `${selectedEnd.title} has ${formatUnmetRequirement(unmet)}`
+    const isShownAsNearMiss =
+      unmetPodLabel?.only && !unmetNamespaceLabel && api !== 'admin' && verdict === 'denied' && mayBeMeantForPod()
+    const namespaceMismatch =
+      unmetNamespaceLabel && `its namespace ${formatUnmetByNamespace(unmetNamespaceLabel, selectedEnd)}`
+    const mismatch = unmetPodLabel
+      ? `${selectedEnd.title} has ${formatUnmetRequirement(unmetPodLabel)}`
       : (namespaceMismatch ?? 'does not select it')
     return {
       role: 'policy',
       label: title,
       result: policy.podSelector.incomplete ? 'depends' : 'no-match',
-      reason: isNear ? `${mismatch} (near miss)` : mismatch,
-      at: unmet ? atValue(unmet.at) : atEntry(policy.podSelector.path),
-      ...(isNear && { near: true, brief: mismatch }),
+      reason: isShownAsNearMiss ? `${mismatch} (near miss)` : mismatch,
+      at: unmetPodLabel ? atValue(unmetPodLabel.at) : atEntry(policy.podSelector.path),
+      ...(isShownAsNearMiss && { near: true, brief: mismatch }),
       object,
     }
   })
   return [
     {
       role: 'group',
-      label: formatQuantity(others.length, 'other policy'),
+      label: formatQuantity(nonSelectingPolicies.length, 'other policy'),
       result: 'not-reached',
-      reason: others.length === 1 ? 'selects other pods' : 'select other pods',
-      at: atEntry(first.policy.podSelector.path),
-      object: first.object,
-      steps: [...misspelled.map(buildMisspelledPolicyStep), ...steps],
+      reason: nonSelectingPolicies.length === 1 ? 'selects other pods' : 'select other pods',
+      at: atEntry(firstPolicy.policy.podSelector.path),
+      object: firstPolicy.object,
+      steps: [...misspelledPolicies.map(buildMisspelledPolicyStep), ...steps],
     },
   ]
 }

@@ -11,9 +11,9 @@ import { EFFECTS } from './rule-step.ts'
  * Summarizes what decides one side: "no policy selects it", "2 policies isolate it". Returns undefined if the selected
  * end is an address.
  */
-export function formatSide(evaluated: SideResult): string | undefined {
-  const { selectedEnd, otherEnd: peer, conditions } = evaluated
-  switch (evaluated.why) {
+export function formatSide(sideResult: SideResult): string | undefined {
+  const { selectedEnd, otherEnd: peer, conditions } = sideResult
+  switch (sideResult.why) {
     case 'address':
       return undefined
     case 'unselected':
@@ -36,8 +36,8 @@ export function formatSide(evaluated: SideResult): string | undefined {
         unquoted,
       )}, which is not evaluated`
     case 'policies': {
-      const count = listDenyingPolicies(evaluated).length
-      if (count === 0 && evaluated.verdict === 'allowed') return `${formatAllowingRule(evaluated)} allows it`
+      const count = listDenyingPolicies(sideResult).length
+      if (count === 0 && sideResult.verdict === 'allowed') return `${formatAllowingRule(sideResult)} allows it`
       return `${count} ${count === 1 ? 'policy isolates' : 'policies isolate'} it`
     }
   }

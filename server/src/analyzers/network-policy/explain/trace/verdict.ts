@@ -60,24 +60,29 @@ interface UnknownEnds {
  */
 export function describeConnectionVerdict(
   { evaluated, conditions: caseConditions }: ShownCase,
-  { unknown, meant, areLabelsIrrelevant }: UnknownEnds,
+  { unknown: unknownEnds, meant: suggestedRequest, areLabelsIrrelevant }: UnknownEnds,
   opposites: OppositeVerdicts,
   cluster: ManifestCluster,
 ): Reason {
-  const { asking, egress, ingress, ports } = evaluated
-  const [sides, deciding] = [[egress, ingress], findDecidingSides(evaluated)]
-  const [first = egress] = deciding
-  const isUnread = first.verdict === 'depends' && first.why !== 'policies'
-  const likely = first.verdict === 'depends' ? first.likely : first.verdict
+  const { resolvedConnection, egress, ingress, ports } = evaluated
+  const [sides, decidingSides] = [[egress, ingress], findDecidingSides(evaluated)]
+  const [mainSide = egress] = decidingSides
+  // The uncertainty comes from outside the rules, such as hostNetwork or another policy engine, so no verdict is
+  // likely.
+  const isUndecidable = mainSide.verdict === 'depends' && mainSide.why !== 'policies'
+  const likelyVerdict = mainSide.verdict === 'depends' ? mainSide.likely : mainSide.verdict
   const formatLikelyVerdict = () =>
-    likely === 'denied' ? deciding.flatMap(side => formatDenial(side, asking, opposites)) : [formatAllowed(deciding)]
-  const [text = '', ...details] = isUnread ? [formatUnread(first)] : formatLikelyVerdict()
-  const open = first.verdict === 'depends' && !isUnread ? deciding.flatMap(({ conditions }) => conditions) : []
-  const conditions = [...caseConditions, ...(open.length > 0 ? [formatConditions(open)] : [])]
+    likelyVerdict === 'denied'
+      ? decidingSides.flatMap(side => formatDenial(side, resolvedConnection, opposites))
+      : [formatAllowed(decidingSides)]
+  const [text = '', ...details] = isUndecidable ? [formatUnread(mainSide)] : formatLikelyVerdict()
+  const sideConditions =
+    mainSide.verdict === 'depends' && !isUndecidable ? decidingSides.flatMap(({ conditions }) => conditions) : []
+  const conditions = [...caseConditions, ...(sideConditions.length > 0 ? [formatConditions(sideConditions)] : [])]
   // The text about a pod and its node already states that assumption.
-  const exemptSide = likely === 'denied' ? undefined : findExemptSide(deciding)
-  const isAboutNode = (isUnread ? first : exemptSide)?.why === 'node-local'
-  const assumed = sides.flatMap(side =>
+  const exemptSide = likelyVerdict === 'denied' ? undefined : findExemptSide(decidingSides)
+  const isAboutNode = (isUndecidable ? mainSide : exemptSide)?.why === 'node-local'
+  const assumptionNotes = sides.flatMap(side =>
     assumptionsOfSide(side, cluster)
       .filter(assumption => assumption !== 'ipBlock-pod-ip' || !opposites.ipBlocks)
       .filter(assumption => assumption !== 'node-local' || side.why !== 'node-local' || !isAboutNode)
@@ -87,33 +92,34 @@ export function describeConnectionVerdict(
     text,
     notes: [
       ...details,
-      ...(isUnread ? [] : deciding.flatMap(listSideNotes)),
+      ...(isUndecidable ? [] : decidingSides.flatMap(listSideNotes)),
       ...new Set(sides.flatMap(rejectionsOf)),
       ...(ports?.notes ?? []),
       ...[opposites.ipBlocks, opposites.namespaceLabels, opposites.untried].filter(line => line !== undefined),
-      ...new Set(assumed.map(capitalize)),
+      ...new Set(assumptionNotes.map(capitalize)),
     ],
     conditions,
-    ...(conditions.length > 0 && !isUnread && { likely: ports ? `${likely} on ${ports.words}` : likely }),
+    ...(conditions.length > 0 &&
+      !isUndecidable && { likely: ports ? `${likelyVerdict} on ${ports.words}` : likelyVerdict }),
   }
-  const irrelevance = `; ${unknown.length > 1 ? 'their' : 'its'} labels do not matter`
-  return withUnknownNames(reason, unknown, meant, areLabelsIrrelevant ? irrelevance : '')
+  const labelsSuffix = `; ${unknownEnds.length > 1 ? 'their' : 'its'} labels do not matter`
+  return withUnknownNames(reason, unknownEnds, suggestedRequest, areLabelsIrrelevant ? labelsSuffix : '')
 }
 
 /** Returns notes on a side's Pass rules, and on a matching rule whose layer 7 filters are not evaluated. */
 function listSideNotes({ side, passes, ruling, policies, verdict }: SideResult): string[] {
-  const passed = passes.filter(pass => pass.evaluation !== ruling?.evaluation)
-  const allowing = policies.flatMap(policy =>
+  const passRules = passes.filter(pass => pass.evaluation !== ruling?.evaluation)
+  const allowingRules = policies.flatMap(policy =>
     policy.allows === false
       ? []
       : policy.rules.flatMap(ruleResult => (ruleResult.matches === false ? [] : { policy, rule: ruleResult.rule })),
   )
-  const proxy = verdict === 'denied' ? undefined : allowing.find(({ rule }) => rule.filters?.length)
+  const proxiedRule = verdict === 'denied' ? undefined : allowingRules.find(({ rule }) => rule.filters?.length)
   return [
-    ...passed.map(pass => `${capitalize(side)} ${formatRuling(pass)}`),
-    ...(proxy
+    ...passRules.map(pass => `${capitalize(side)} ${formatRuling(pass)}`),
+    ...(proxiedRule
       ? [
-          `A proxy filters the requests for ${side} ${formatNetworkRuleTitle(proxy.rule, proxy.policy.indexed)}; this is not evaluated`,
+          `A proxy filters the requests for ${side} ${formatNetworkRuleTitle(proxiedRule.rule, proxiedRule.policy.indexed)}; this is not evaluated`,
         ]
       : []),
   ]
@@ -135,37 +141,48 @@ function findExemptSide(sides: readonly SideResult[]): SideResult | undefined {
   return sides.find(side => !isOpenByDefault(side) && side.why !== 'address')
 }
 
+/**
+ * Explains why a connection is allowed, by precedence: a Pass rule, allow rules, an exemption such as loopback, or that
+ * no policy isolates the pods.
+ */
 function formatAllowed(sides: readonly SideResult[]): string {
-  const passing = sides.find(isPassing)
-  if (passing?.ruling) return `${capitalize(passing.side)} ${formatRuling(passing.ruling)}`
-  const rules = sides.flatMap(side => (side.why === 'policies' ? `${side.side} ${formatAllowingRule(side)}` : []))
-  if (rules.length > 0) return capitalize(`${rules.join(' and ')} allow${rules.length > 1 ? '' : 's'} it`)
+  const passingSide = sides.find(isPassing)
+  if (passingSide?.ruling) return `${capitalize(passingSide.side)} ${formatRuling(passingSide.ruling)}`
+  const rulePhrases = sides.flatMap(side => (side.why === 'policies' ? `${side.side} ${formatAllowingRule(side)}` : []))
+  if (rulePhrases.length > 0)
+    return capitalize(`${rulePhrases.join(' and ')} allow${rulePhrases.length > 1 ? '' : 's'} it`)
   const exemptSide = findExemptSide(sides)
   const sideText = exemptSide && formatSide(exemptSide)
-  const open = sides.filter(isOpenByDefault).map(({ side, selectedEnd }) => `${selectedEnd.title} for ${side}`)
-  const lead = sides.some(({ why }) => why === 'unmatched') ? 'No rule denies it, and no' : 'No'
+  const unisolatedEnds = sides
+    .filter(isOpenByDefault)
+    .map(({ side, selectedEnd }) => `${selectedEnd.title} for ${side}`)
+  const sentenceStart = sides.some(({ why }) => why === 'unmatched') ? 'No rule denies it, and no' : 'No'
   return (
     sideText ??
-    (open.length > 0
-      ? `${lead} policy isolates ${open.join(' or ')}`
+    (unisolatedEnds.length > 0
+      ? `${sentenceStart} policy isolates ${unisolatedEnds.join(' or ')}`
       : 'Policies apply only to pods, and both ends are addresses')
   )
 }
 
 /** The sentence that says why a side denies the connection; undefined if it does not. */
-export const describeDenialCause = (side: SideResult, asking: ResolvedConnection): string | undefined =>
-  side.verdict === 'denied' ? formatDenial(side, asking, {})[0] : undefined
+export const describeDenialCause = (side: SideResult, resolvedConnection: ResolvedConnection): string | undefined =>
+  side.verdict === 'denied' ? formatDenial(side, resolvedConnection, {})[0] : undefined
 
 /**
  * Explains a denial. The first sentence names the deny rule, the closest rule or the isolating policies. A second can
  * say why the nearest peer fails, unless `opposites` already does.
  */
-function formatDenial(evaluated: SideResult, asking: ResolvedConnection, opposites: OppositeVerdicts): string[] {
-  const { side, selectedEnd, otherEnd: peerEndpoint, ruling } = evaluated
-  if (ruling) return [`${capitalize(side)} ${formatRuling(ruling)}`]
-  const closest = findClosestNetworkRule(evaluated)
-  const policies = listDenyingPolicies(evaluated)
-  if (!closest) {
+function formatDenial(
+  sideResult: SideResult,
+  resolvedRequest: ResolvedConnection,
+  opposites: OppositeVerdicts,
+): string[] {
+  const { side, selectedEnd, otherEnd: peerEndpoint, ruling: denyRule } = sideResult
+  if (denyRule) return [`${capitalize(side)} ${formatRuling(denyRule)}`]
+  const closestRule = findClosestNetworkRule(sideResult)
+  const policies = listDenyingPolicies(sideResult)
+  if (!closestRule) {
     const titles = policies.map(({ indexed }) => indexed.title)
     if (
       policies.length > 0 &&
@@ -179,18 +196,22 @@ function formatDenial(evaluated: SideResult, asking: ResolvedConnection, opposit
       return [`${titles.length} policies isolate ${selectedEnd.title}, and no ${side} rule allows it`]
     if (policies.some(({ rules }) => rules.some(({ rule }) => rule.noMatch === undefined)))
       return [`No ${side} rule of ${titles.join(' or ')} allows it`]
-    return [describeDenyAll(titles, evaluated)]
+    return [describeDenyAll(titles, sideResult)]
   }
-  const { rule, ports, peerMatches } = closest.evaluation
-  const title = `${capitalize(side)} ${formatNetworkRuleTitle(rule, closest.policy.indexed)}`
+  const { rule, ports, peerMatches } = closestRule.evaluation
+  const title = `${capitalize(side)} ${formatNetworkRuleTitle(rule, closestRule.policy.indexed)}`
   if (peerMatches !== false)
-    return [`${title} ${describePortMismatch(closest.evaluation, asking, `${formatPeerMatch(peerMatches)}, but `)}`]
-  const near = closest.nearPeer
-  const isRepeated = near?.cause.type === 'namespace-labels' && opposites.namespaceLabels !== undefined
+    return [
+      `${title} ${describePortMismatch(closestRule.evaluation, resolvedRequest, `${formatPeerMatch(peerMatches)}, but `)}`,
+    ]
+  const nearMissPeer = closestRule.nearPeer
+  const isRepeated = nearMissPeer?.cause.type === 'namespace-labels' && opposites.namespaceLabels !== undefined
   const direction = side === 'egress' ? 'to' : 'from'
   return [
-    `${title} allows ${ports.length > 0 ? formatRequestedPort(asking.connection) : 'every port'}, but not ${direction} ${peerEndpoint.title}`,
-    ...(near && !isRepeated ? [`Peer ${near.peer.index + 1}: ${formatPeerMatchPhrase(near, peerEndpoint)}`] : []),
+    `${title} allows ${ports.length > 0 ? formatRequestedPort(resolvedRequest.connection) : 'every port'}, but not ${direction} ${peerEndpoint.title}`,
+    ...(nearMissPeer && !isRepeated
+      ? [`Peer ${nearMissPeer.peer.index + 1}: ${formatPeerMatchPhrase(nearMissPeer, peerEndpoint)}`]
+      : []),
   ]
 }
 

@@ -62,8 +62,9 @@ function asAttempt(peer: Peer, rule: NetworkPolicyRule, context: PolicyContext):
     return undefined
   if (podSelector && !selectsAll(podSelector)) {
     // If the files have these pods, another rule reports that they use hostNetwork.
-    const isMeant = hasValue(podSelector, API_SERVER.title, 'apiserver') && podsMatchingPeer(peer, context).length === 0
-    return isMeant ? { peer, isCertain: true } : undefined
+    const isMeantForApiServer =
+      hasValue(podSelector, API_SERVER.title, 'apiserver') && podsMatchingPeer(peer, context).length === 0
+    return isMeantForApiServer ? { peer, isCertain: true } : undefined
   }
   if (listsApiServerPort(rule)) return { peer, isCertain: true }
   const listedPorts = new Set(rule.ports.map(({ port }) => port))
@@ -84,6 +85,7 @@ export function allowApiServerFix(
 ): FixPlan {
   const ports = apiServerPorts(cluster)
   const allowPorts = `Allow TCP ${listAnd(ports.map(({ port }) => `${port}`))}`
+  // Unlike a Cilium policy, a plain NetworkPolicy cannot name kube-apiserver as a peer.
   if (!indexed.policy.extension)
     return {
       title: `${allowPorts} (to every destination)`,

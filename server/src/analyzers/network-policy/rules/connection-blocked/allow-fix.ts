@@ -18,15 +18,16 @@ import { type BlockedConnection, type BlockingSide, toCautiousEndpoint } from '.
  */
 export function planAllowFixes(connection: BlockedConnection, denial: BlockingSide, context: PolicyContext): FixPlan[] {
   const { from, to, port, denials } = connection
+  // A selector cannot single out a workload that has no labels.
   if (from.labels.size === 0 || to.labels.size === 0) return []
   const editsOfAllEnds = denials.flatMap(({ side }) => findSideEdit(connection, side, context) ?? [])
-  const isComplete = denials.length === 1 || from.namespace === to.namespace
-  const edits = isComplete ? editsOfAllEnds : [findSideEdit(connection, denial.side, context) ?? []].flat()
+  const canFixAllSides = denials.length === 1 || from.namespace === to.namespace
+  const edits = canFixAllSides ? editsOfAllEnds : [findSideEdit(connection, denial.side, context) ?? []].flat()
   const ends = { from: toCautiousEndpoint(from, context), to: toCautiousEndpoint(to, context), ports: [port] }
   const newPolicies = listNewPolicies(edits).map(newPolicy => placeLikePolicy(newPolicy, context))
   return [
     {
-      title: `${formatCandidateEditTitle(ends, edits)}${isComplete ? '' : ` (only ${denial.side})`}`,
+      title: `${formatCandidateEditTitle(ends, edits)}${canFixAllSides ? '' : ` (only ${denial.side})`}`,
       changes: edits.flatMap(({ edit }) => ('changes' in edit ? edit.changes : [])),
       ...(newPolicies.length > 0 && { beside: newPolicies }),
     },
@@ -38,7 +39,15 @@ function findSideEdit(connection: BlockedConnection, side: TrafficSide, context:
   const selectedEnd = toCautiousEndpoint(connection[ENDS[side].selectedEnd], context)
   const peer = toCautiousEndpoint(connection[ENDS[side].peer], context)
   const ports = [connection.port]
-  const denying = { side, selectedEnd, peer, ports, denials: [], isPeerNamespaceGiven: true, mayBeApart: false }
+  const denying = {
+    side,
+    selectedEnd,
+    peer,
+    ports,
+    denials: [],
+    isPeerNamespaceGiven: true,
+    mayDifferInNamespace: false,
+  }
   return listSideEdits(denying, context).find(
     ({ edit, reusesPeer }) => !reusesPeer && ('values' in edit || isSameObject(edit.object, context.object)),
   )

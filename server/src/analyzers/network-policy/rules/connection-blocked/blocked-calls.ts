@@ -40,7 +40,10 @@ export function listBlockedCallsByCause(context: PolicyContext): CausedCall[][] 
   return causes
 }
 
-/** Lists each blocked connection once, in an order that does not depend on that of the files. */
+/**
+ * Lists the calls to Services that workloads are configured to make, such as DB_HOST=db:5432, and that policies block.
+ * Each connection appears once, in an order that does not depend on that of the files.
+ */
 function listBlockedCalls(context: PolicyContext): BlockedCall[] {
   const callsBySetting = groupBy(
     context.cluster.memo(listConfiguredCalls),

@@ -83,6 +83,10 @@ function listNamingRules(workload: Workload, context: PolicyContext): readonly N
   return rulesByWorkload.get(workload) ?? []
 }
 
+/**
+ * Maps each workload to the egress rules that select it as a destination by label, as in "app=web may reach app=db".
+ * Policies and peers that select all pods are skipped.
+ */
 function indexNamingRules(context: PolicyContext): Map<Workload, NamingRule[]> {
   const namingRules = context.lookup.namespaces
     .flatMap(namespace => context.index.inNamespace(namespace))
@@ -91,7 +95,9 @@ function indexNamingRules(context: PolicyContext): Map<Workload, NamingRule[]> {
     .sort((a, b) => a.title.localeCompare(b.title, 'en'))
     .flatMap(indexed => indexed.policy.egress.flatMap(rule => rule.peers.map(peer => ({ indexed, rule, peer }))))
     .filter(({ peer: { podSelector } }) => podSelector && !selectsAll(podSelector))
-    .flatMap(naming => podsMatchingPeer(naming.peer, focusOn(naming.indexed, context)).map(to => ({ ...naming, to })))
+    .flatMap(egressPeer =>
+      podsMatchingPeer(egressPeer.peer, focusOn(egressPeer.indexed, context)).map(to => ({ ...egressPeer, to })),
+    )
   return groupBy(namingRules, ({ to }) => to)
 }
 

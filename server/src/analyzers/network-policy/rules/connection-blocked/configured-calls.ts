@@ -23,7 +23,9 @@ export interface ConfiguredCall {
   servicePort: ServicePort | undefined
 }
 
-/** Lists the calls of all workloads, for `cluster.memo`. */
+/**
+ * Finds the addresses of Services in the settings of all workloads, such as DB_HOST=db:5432. Use with `cluster.memo`.
+ */
 export function listConfiguredCalls({ services, workloads, findConfigMap }: ManifestCluster): ConfiguredCall[] {
   if (services.length === 0) return []
   const serviceNames = new Set(services.map(({ name }) => name))

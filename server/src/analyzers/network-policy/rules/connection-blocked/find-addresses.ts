@@ -40,7 +40,10 @@ export const findAddressesInText = (text: string, serviceNames: ReadonlySet<stri
     .filter(line => !COMMENT_LINE.test(line))
     .flatMap(line => Array.from(line.matchAll(WORD)).flatMap(word => readAddress(line, word, serviceNames) ?? []))
 
-/** Reads a word of a line as the host of an address; undefined if it is something else, or only partly known. */
+/**
+ * Parses the Service address around a word in a line: "db:5432", "http://web.shop" or "db.shop.svc". Returns undefined
+ * if the word is a bare name, a path segment or a user name, or if a variable supplies part of the address.
+ */
 function readAddress(
   line: string,
   { 0: host, index: start }: RegExpExecArray,
@@ -48,13 +51,14 @@ function readAddress(
 ): WrittenAddress | undefined {
   const [, service, namespace, serviceDomain] = SERVICE_HOST.exec(host) ?? []
   if (service === undefined || !serviceNames.has(service)) return undefined
-  const before = line.slice(Math.max(0, start - SURROUNDINGS), start)
-  const after = line.slice(start + host.length, start + host.length + SURROUNDINGS)
-  const scheme = URL_START.exec(before)?.[1]?.toLowerCase()
-  const isInPath = scheme === undefined && before.endsWith('/') && !before.endsWith('//')
-  if (isInPath || REST_OF_USER.test(after) || hasPlaceholder(before.slice(-1) + after.slice(0, 1))) return undefined
-  const writtenPort = PORT.exec(after)?.[1]
+  const textBefore = line.slice(Math.max(0, start - SURROUNDINGS), start)
+  const textAfter = line.slice(start + host.length, start + host.length + SURROUNDINGS)
+  const scheme = URL_START.exec(textBefore)?.[1]?.toLowerCase()
+  const isInPath = scheme === undefined && textBefore.endsWith('/') && !textBefore.endsWith('//')
+  if (isInPath || REST_OF_USER.test(textAfter) || hasPlaceholder(textBefore.slice(-1) + textAfter.slice(0, 1)))
+    return undefined
+  const writtenPort = PORT.exec(textAfter)?.[1]
   if (writtenPort !== undefined) return { service, namespace, port: Number(writtenPort) }
-  if (OPEN_END.test(after) || (scheme === undefined && serviceDomain === undefined)) return undefined
+  if (OPEN_END.test(textAfter) || (scheme === undefined && serviceDomain === undefined)) return undefined
   return { service, namespace, port: PORTS_BY_SCHEME.get(scheme ?? '') }
 }

@@ -27,7 +27,10 @@ export function isExplainedByOtherWarning(
   )
 }
 
-/** Whether netpol/selects-no-pods warns that a peer has the name of this CronJob in job-name. */
+/**
+ * Checks whether netpol/selects-no-pods already warns that a peer selects `job-name: <name of this CronJob>`. That
+ * never matches, because the names of its Jobs have a suffix.
+ */
 function missesCronJob(
   { policy, object }: IndexedPolicy,
   side: BlockingSide['side'],

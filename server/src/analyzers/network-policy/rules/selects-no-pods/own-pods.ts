@@ -65,7 +65,7 @@ export const ownPods = defineCheck<PolicyContext>()({
 export const ciliumOwnPods = defineCheck<PolicyContext>()({
   messages,
   check(context, { report }) {
-    for (const indexed of context.index.ofOtherKinds) {
+    for (const indexed of context.index.adminAndCiliumPolicies) {
       const { policy, namespace } = indexed
       if (isOtherPolicy(context, indexed) || namespace === CLUSTER_WIDE || policy.extension?.when !== true) continue
       const workload = findMissedNamesake({ ...context, policy })

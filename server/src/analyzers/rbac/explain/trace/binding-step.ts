@@ -52,16 +52,16 @@ function denialBrief({ given, nearest }: BindingResult, isClosest: boolean): str
 
 /** "grants Role shop/pod-reader: rule 1 allows it" */
 export function formatBindingResult(evaluation: BindingResult, request: RequestAttributes): string {
-  const { given, rule, scope, subject } = evaluation
-  if (rule) {
-    const start = `grants ${given.title}${given.role ? `: rule ${rule.index + 1} allows it` : ', which allows it'}`
+  const { given: grantedRole, rule: allowingRule, scope, subject } = evaluation
+  if (allowingRule) {
+    const start = `grants ${grantedRole.title}${grantedRole.role ? `: rule ${allowingRule.index + 1} allows it` : ', which allows it'}`
     if (hasConditions(scope))
       return `${start}, if the namespace that the template fills in is ${quoteIfNeeded(request.namespace)}`
     return evaluation.answer === true || !subject ? start : `${start}, if the template fills in this user`
   }
-  if (!given.complete) return `grants ${given.title}, ${formatUnknownRole(given)}`
-  if (!given.role && !given.isDefault) return `grants ${given.title}, which does not exist`
-  return `grants ${given.title}, which ${given.rules.length === 0 ? 'has no rules' : 'does not allow it'}`
+  if (!grantedRole.complete) return `grants ${grantedRole.title}, ${formatUnknownRole(grantedRole)}`
+  if (!grantedRole.role && !grantedRole.isDefault) return `grants ${grantedRole.title}, which does not exist`
+  return `grants ${grantedRole.title}, which ${grantedRole.rules.length === 0 ? 'has no rules' : 'does not allow it'}`
 }
 
 /** What is unknown about a role. */
@@ -74,9 +74,13 @@ export function formatUnknownRole({ isUnnamed, role, isDefault, sameName, isCut,
   return `which is not in these files${sameName ? ` (${sameName.title} is)` : ''}`
 }
 
+/**
+ * Builds the trace step for a binding's role; it points to the roleRef if the role is not in the files. `isClosest` is
+ * true if the denial's reason refers to this binding. A step's `role` is its function in the trace, not an RBAC role.
+ */
 function roleStep(evaluation: BindingResult, request: RequestAttributes, isClosest: boolean): StepDraft {
-  const { given, binding, rule } = evaluation
-  const { role, title, rules } = given
+  const { given: grantedRole, binding, rule: allowingRule } = evaluation
+  const { role, title, rules } = grantedRole
   const { result, reason } = describeRoleResult(evaluation)
   if (!role)
     return { label: title, result, reason, at: atEntry([...binding.model.path, 'roleRef']), object: binding.object }
@@ -88,8 +92,8 @@ function roleStep(evaluation: BindingResult, request: RequestAttributes, isClose
     label: title,
     result,
     reason,
-    at: rule ? atEntry(rule.rule.path) : atValue([...role.model.metadata.path, 'name']),
-    object: rule?.from ? rule.from.object : role.object,
+    at: allowingRule ? atEntry(allowingRule.rule.path) : atValue([...role.model.metadata.path, 'name']),
+    object: allowingRule?.from ? allowingRule.from.object : role.object,
     ...(isClosest && { decides: true }),
     ...(steps.length > 0 && { steps: steps.map(step => ({ object: role.object, ...step })) }),
   }

@@ -3,8 +3,15 @@ import { hasConditions } from '../../../truth.ts'
 import type { ListResult, NearRule } from '../../evaluate/results.ts'
 
 /** Why a list of a rule does not match: "watch is not among get, list", "pods does not include pods/log". */
-export function formatListResult({ list, answer, cause, wanted, had, item }: ListResult): string {
-  if (item !== undefined) return groupOrText(list, item)
+export function formatListResult({
+  list,
+  answer,
+  cause,
+  wanted: ruleItems,
+  had: requestValue,
+  item: matchingItem,
+}: ListResult): string {
+  if (matchingItem !== undefined) return groupOrText(list, matchingItem)
   if (hasConditions(answer)) return 'depends on what the template fills in'
   switch (cause.type) {
     case 'other-scope':
@@ -12,17 +19,17 @@ export function formatListResult({ list, answer, cause, wanted, had, item }: Lis
         ? 'this rule is for resources, not for URLs'
         : 'this rule is for URLs, not for resources'
     case 'case':
-      return `${quoteIfNeeded(cause.item)} does not match ${quoteIfNeeded(had)} (case-sensitive)`
+      return `${quoteIfNeeded(cause.item)} does not match ${quoteIfNeeded(requestValue)} (case-sensitive)`
     case 'subresource':
-      return `${quoteIfNeeded(cause.item)} does not include ${quoteIfNeeded(had)}`
+      return `${quoteIfNeeded(cause.item)} does not include ${quoteIfNeeded(requestValue)}`
     case 'no-pattern':
-      return noPattern(list, cause.item, had)
+      return noPattern(list, cause.item, requestValue)
     case 'group-spelling':
-      return `use ${formatApiGroup(had)} instead of ${quoteIfNeeded(cause.item)}`
+      return `use ${formatApiGroup(requestValue)} instead of ${quoteIfNeeded(cause.item)}`
     case 'nameless':
-      return `${cause.why}, expected ${formatShortList(wanted)}`
+      return `${cause.why}, expected ${formatShortList(ruleItems)}`
     case 'plain':
-      return notAmong(list, had, wanted)
+      return notAmong(list, requestValue, ruleItems)
   }
 }
 

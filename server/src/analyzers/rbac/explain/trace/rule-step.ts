@@ -26,24 +26,32 @@ export function buildRoleRuleSteps(
   return asked.map(result => ({ ...ruleStep(result), ...(result.effective === closest && { decides: true }) }))
 }
 
-function ruleStep({ effective, answer, lists, near }: RuleResult): StepDraft {
-  const { rule, index, from } = effective
-  const missed = lists.filter(listResult => listResult.answer === false)
-  const failed =
-    missed.find(isResourceOrUrlList) ?? missed[0] ?? lists.find(listResult => hasConditions(listResult.answer))
-  const isOpen = hasConditions(answer)
-  const reason = failed && !isOpen ? `${failed.list}: ${formatListResult(failed)}` : formatGrant(rule, lists)
-  const nearMissSuffix = near ? ' (near miss)' : ''
+/**
+ * Builds the trace step for one rule. If several of its lists do not match, the reason prefers the resources or URLs.
+ */
+function ruleStep({ effective: effectiveRule, answer, lists, near: isNearMiss }: RuleResult): StepDraft {
+  const { rule, index, from: sourceRole } = effectiveRule
+  const mismatchedLists = lists.filter(listResult => listResult.answer === false)
+  const blamedList =
+    mismatchedLists.find(isResourceOrUrlList) ??
+    mismatchedLists[0] ??
+    lists.find(listResult => hasConditions(listResult.answer))
+  const isUncertain = hasConditions(answer)
+  const reason =
+    blamedList && !isUncertain ? `${blamedList.list}: ${formatListResult(blamedList)}` : formatGrant(rule, lists)
+  const nearMissSuffix = isNearMiss ? ' (near miss)' : ''
   return {
     role: 'rule',
-    label: `rule ${index + 1}${from ? ` (from ${from.title})` : ''}`,
+    label: `rule ${index + 1}${sourceRole ? ` (from ${sourceRole.title})` : ''}`,
     result: truthToStepResult(answer),
-    reason: isOpen ? 'depends on a part that a template fills in or that could not be read' : reason + nearMissSuffix,
-    ...(!isOpen && { brief: failed ? briefOf(failed) : 'allows it' }),
-    at: failed ? atValue(failed.at) : atEntry(rule.path),
-    ...(near && { near }),
-    ...objectOf(effective),
-    ...((near || answer === true) && { steps: lists.map(listStep) }),
+    reason: isUncertain
+      ? 'depends on a part that a template fills in or that could not be read'
+      : reason + nearMissSuffix,
+    ...(!isUncertain && { brief: blamedList ? briefOf(blamedList) : 'allows it' }),
+    at: blamedList ? atValue(blamedList.at) : atEntry(rule.path),
+    ...(isNearMiss && { near: isNearMiss }),
+    ...objectOf(effectiveRule),
+    ...((isNearMiss || answer === true) && { steps: lists.map(listStep) }),
   }
 }
 

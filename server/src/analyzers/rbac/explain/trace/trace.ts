@@ -20,29 +20,42 @@ export function buildRbacTrace(
   fallback: KubernetesObject,
   preview?: PreviewAnnotation,
 ): StepDraft[] {
-  const { bindings, outside, unbound, allowed, bypass, byDefault } = decision
+  const {
+    bindings,
+    outside: outOfScopeBindings,
+    unbound: unboundRoles,
+    allowed,
+    bypass,
+    byDefault: defaultGrant,
+  } = decision
   const at = atEntry(fallback.path)
   if (bypass) {
     return [{ label: 'system:masters', result: 'match', reason: 'bypasses authorization', at, object: fallback }]
   }
-  if (byDefault) {
-    const reason = `allows it, and every cluster grants it to ${byDefault.subject}`
-    return [{ label: byDefault.role, result: 'match', reason, at, object: fallback }]
+  if (defaultGrant) {
+    const reason = `allows it, and every cluster grants it to ${defaultGrant.subject}`
+    return [{ label: defaultGrant.role, result: 'match', reason, at, object: fallback }]
   }
   const orderedBindings = allowed ? grantingFirst(bindings) : bindings
-  const deciding = allowed ? [] : findDecidingBindings(decision, request)
-  const results = [...new Set([...deciding, ...orderedBindings, ...outside.filter(({ rule }) => rule)])]
+  const decidingBindings = allowed ? [] : findDecidingBindings(decision, request)
+  const results = [
+    ...new Set([...decidingBindings, ...orderedBindings, ...outOfScopeBindings.filter(({ rule }) => rule)]),
+  ]
   return [
     ...results
       .slice(0, DISPLAY_LIMITS.items)
       .map(result =>
-        (result.scope === false ? buildOutOfScopeStep : buildBindingStep)(result, request, deciding.includes(result)),
+        (result.scope === false ? buildOutOfScopeStep : buildBindingStep)(
+          result,
+          request,
+          decidingBindings.includes(result),
+        ),
       ),
     ...buildMoreBindingsStep(results, 'also for this user'),
-    ...unbound
+    ...unboundRoles
       .slice(0, DISPLAY_LIMITS.items)
       .map((role, i) => buildUnboundRoleStep(role, request, results.length === 0 && i === 0, preview)),
-    ...moreRoles(unbound),
+    ...moreRoles(unboundRoles),
     ...(allowed ? [] : notesFor(request)).map(
       (reason): StepDraft => ({ label: 'note', result: 'depends', reason, at, object: fallback }),
     ),

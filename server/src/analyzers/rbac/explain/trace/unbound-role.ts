@@ -13,12 +13,18 @@ import { buildRoleRuleSteps } from './rule-step.ts'
 export const formatUnboundRole = (unbound: UnboundRole, preview?: PreviewAnnotation): string =>
   `${unbound.role.title} has no binding. Once it is bound, ${formatOutcome(unbound, preview?.(unbound.role))}`
 
-function formatOutcome({ role, rule, nearest, isInScope }: UnboundRole, annotation?: AnnotationPreview): string {
-  if (!rule) {
-    const near = nearest()
-    return near ? `rule ${near.rule.effective.index + 1} still ${formatNearRule(near)}` : 'still no rule allows it'
+/** Describes what an unbound role would do once it is bound: "rule 2 allows it only in namespace shop". */
+function formatOutcome(
+  { role, rule: allowingRule, nearest, isInScope }: UnboundRole,
+  annotation?: AnnotationPreview,
+): string {
+  if (!allowingRule) {
+    const nearMiss = nearest()
+    return nearMiss
+      ? `rule ${nearMiss.rule.effective.index + 1} still ${formatNearRule(nearMiss)}`
+      : 'still no rule allows it'
   }
-  const name = `rule ${rule.index + 1}`
+  const name = `rule ${allowingRule.index + 1}`
   if (!isInScope) {
     const namespace =
       role.namespace === FILES_NAMESPACE ? 'its own namespace' : `namespace ${quoteIfNeeded(role.namespace)}`

@@ -18,28 +18,32 @@ export function formatRbacDecision(
   request: RequestAttributes,
   preview?: PreviewAnnotation,
 ): Reason {
-  const { bypass, byDefault, bindings } = decision
+  const { bypass, byDefault: defaultGrant, bindings } = decision
   if (bypass) return { text: 'Members of system:masters bypass authorization' }
-  if (byDefault) return { text: `Every cluster grants ${byDefault.role} to ${byDefault.subject}` }
+  if (defaultGrant) return { text: `Every cluster grants ${defaultGrant.role} to ${defaultGrant.subject}` }
   if (request.user === undefined) return { text: 'Authentication failed, so there is no user' }
-  const [first, ...more] = bindings.filter(({ answer }) => (decision.allowed ? answer === true : hasConditions(answer)))
-  if (!first) return { text: formatDenial(decision, request, preview), notes: namesakeNotes(decision, request) }
-  const { binding, given, rule } = first
-  const others =
-    more.length > 0
+  const [firstResult, ...otherResults] = bindings.filter(({ answer }) =>
+    decision.allowed ? answer === true : hasConditions(answer),
+  )
+  if (!firstResult) return { text: formatDenial(decision, request, preview), notes: namesakeNotes(decision, request) }
+  const { binding, given: grantedRole, rule } = firstResult
+  const otherBindingNotes =
+    otherResults.length > 0
       ? [
-          `${formatQuantity(more.length, 'other binding')} ${decision.allowed ? `also allow${more.length > 1 ? '' : 's'}` : 'may also allow'} it`,
+          `${formatQuantity(otherResults.length, 'other binding')} ${decision.allowed ? `also allow${otherResults.length > 1 ? '' : 's'}` : 'may also allow'} it`,
         ]
       : []
-  if (decision.allowed) return { text: formatGrant(first), notes: others }
-  if (rule || (given.role && !given.isCut))
+  if (decision.allowed) return { text: formatGrant(firstResult), notes: otherBindingNotes }
+  // The answer is uncertain: because of a template, or else because the role is unknown or aggregates too much
+  // (`isCut`).
+  if (rule || (grantedRole.role && !grantedRole.isCut))
     return {
       text: `A template fills in part of ${binding.title} or its role`,
-      notes: [`It ${formatBindingResult(first, request)}`, ...others],
+      notes: [`It ${formatBindingResult(firstResult, request)}`, ...otherBindingNotes],
     }
   return {
-    text: `${binding.title} grants ${given.title}, ${formatUnknownRole(given)}`,
-    notes: [...others, `Otherwise it is denied: ${formatDenial(decision, request, preview)}`],
+    text: `${binding.title} grants ${grantedRole.title}, ${formatUnknownRole(grantedRole)}`,
+    notes: [...otherBindingNotes, `Otherwise it is denied: ${formatDenial(decision, request, preview)}`],
   }
 }
 
@@ -106,10 +110,13 @@ function notGranted(bindings: readonly BindingResult[]): string {
  * Returns a note if a service account has no binding, but a subject with the same name and another namespace or kind
  * would be allowed.
  */
-function namesakeNotes({ bindings, outside, forOthers }: RbacDecision, { user = '' }: RequestAttributes): string[] {
+function namesakeNotes(
+  { bindings, outside: outOfScopeBindings, bindingsForOtherSubjects }: RbacDecision,
+  { user = '' }: RequestAttributes,
+): string[] {
   const account = parseServiceAccountUser(user)
-  if (!account || bindings.length + outside.length > 0) return []
-  const notes = forOthers().flatMap(({ binding }) =>
+  if (!account || bindings.length + outOfScopeBindings.length > 0) return []
+  const notes = bindingsForOtherSubjects().flatMap(({ binding }) =>
     binding.model.subjects
       .filter(({ name }) => name === account.name)
       .map(

@@ -50,21 +50,31 @@ function checkRole({ object, context }: RbacContext, model: AnyRole, report: Rep
   const index = once(() => getDeployedRbacIndex(object, context))
   const role = toLocatedObject(object, model)
   const namespace = object.kind === 'Role' ? role.namespace : ''
-  const limit: LimitToName = (row, name) => (row.target ? createNameLimiter(index())(row, name) : undefined)
-  const permissions = findEscalations(model.rules, limit).filter(permission =>
+  const limitToName: LimitToName = (escalation, name) =>
+    escalation.target ? createNameLimiter(index())(escalation, name) : undefined
+  const permissions = findEscalations(model.rules, limitToName).filter(permission =>
     canGrantEscalation(namespace, permission.escalation),
   )
   if (permissions.length === 0) return
   const defaultRoleName = findAggregationTarget(model)
-  const added = defaultRoleName && permissions.find(permission => exceeds(permission, defaultRoleName))
-  if (added) {
-    report('aggregated', atResource(added), { ...describeEscalation(added), target: defaultRoleName })
+  const aggregatedPermission = defaultRoleName && permissions.find(permission => exceeds(permission, defaultRoleName))
+  if (aggregatedPermission) {
+    report('aggregated', atResource(aggregatedPermission), {
+      ...describeEscalation(aggregatedPermission),
+      target: defaultRoleName,
+    })
     return
   }
-  const grantOf = createWorstGrantFinder(index())(findGrantingBindings(role, index()))
-  const granted = permissions.map(permission => ({ ...permission, grant: grantOf(permission.escalation) }))
+  const findWorstGrant = createWorstGrantFinder(index())(findGrantingBindings(role, index()))
+  const permissionsWithGrant = permissions.map(permission => ({
+    ...permission,
+    grant: findWorstGrant(permission.escalation),
+  }))
   const worstPermission =
-    granted.find(({ grant }) => isDangerousGrant(grant)) ?? granted.find(({ grant }) => grant) ?? granted[0]
+    permissionsWithGrant.find(({ grant }) => isDangerousGrant(grant)) ??
+    permissionsWithGrant.find(({ grant }) => grant) ??
+    permissionsWithGrant[0]
+  // 'reported' means that another lint rule already warns about every bound subject.
   if (!worstPermission || worstPermission.grant === 'reported') return
   // If the binding's kind is templated, the model has assumed the weaker kind, so the message omits the binding.
   const grant =
@@ -81,21 +91,24 @@ function checkRole({ object, context }: RbacContext, model: AnyRole, report: Rep
 }
 
 /**
- * Reports an escalation at the binding, for default and aggregated roles, which have no rule in the files that could be
- * changed.
+ * Reports a binding that allows privilege escalation through a built-in role, such as "admin", or an aggregated
+ * ClusterRole. These have no rule in the files that could be changed. `checkRole` reports all other roles.
  */
 function checkBinding({ object, context }: RbacContext, model: AnyBinding, report: Report): void {
   const index = getDeployedRbacIndex(object, context)
   const binding = toLocatedObject(object, model)
-  const { role, rules } = index.roleOf(binding)
-  if (role && !isReportedAtBindings(role.model)) return
-  // Rules that are aggregated into a default role are reported at their source role.
-  const permissions = role
+  const { role: roleInFiles, rules } = index.roleOf(binding)
+  if (roleInFiles && !isReportedAtBindings(roleInFiles.model)) return
+  // A role that is not in the files is either built in, or unknown and without `rules`. Rules that are aggregated into
+  // a built-in role are reported at their source role.
+  const permissions = roleInFiles
     ? listBindingEscalations(binding, index)
-    : escalatingInDefault(rules).filter(permission => canGrantEscalation(binding.namespace, permission.escalation))
-  const grantOf = createWorstGrantFinder(index)([binding])
-  const worstPermission = permissions.find(({ escalation }) => isDangerousGrant(grantOf(escalation))) ?? permissions[0]
-  const grant = worstPermission && grantOf(worstPermission.escalation)
+    : findBuiltInEscalations(rules).filter(permission => canGrantEscalation(binding.namespace, permission.escalation))
+  const findWorstGrant = createWorstGrantFinder(index)([binding])
+  const worstPermission =
+    permissions.find(({ escalation }) => isDangerousGrant(findWorstGrant(escalation))) ?? permissions[0]
+  const grant = worstPermission && findWorstGrant(worstPermission.escalation)
+  // 'reported' means that rbac/granted-to-everybody or rbac/default-service-account already warns about every subject.
   if (!grant || grant === 'reported') return
   const { name, path } = model.roleRef
   const where = binding.namespace === '' ? 'in all namespaces' : 'in its namespace'
@@ -103,7 +116,7 @@ function checkBinding({ object, context }: RbacContext, model: AnyBinding, repor
   report('binding', atValue([...path, 'name']), data, { severity: grant.isDangerous ? 'warning' : 'information' })
 }
 
-const escalatingInDefault = memoizeByObject((rules: readonly EffectiveRule[]) =>
+const findBuiltInEscalations = memoizeByObject((rules: readonly EffectiveRule[]) =>
   findEscalations(rules.flatMap(({ rule, from }) => (from ? [] : rule))),
 )
 

@@ -16,12 +16,12 @@ export function bucketNameHover(
   { bucketPermission }: CheckContext,
 ): string | undefined {
   const names = resolveBucketNames(bucketPermission)
-  const [first, holder, key, ...rest] = path.slice(object.path.length)
-  if (first !== 'metadata' || rest.length > 0 || part !== 'key') return undefined
+  const [rootKey, metadataKey, key, ...rest] = path.slice(object.path.length)
+  if (rootKey !== 'metadata' || rest.length > 0 || part !== 'key') return undefined
   if (isGuardedObject(object, names)) {
-    return holder === 'labels' && key === names.label ? formatLabel(names) : undefined
+    return metadataKey === 'labels' && key === names.label ? formatLabel(names) : undefined
   }
-  if (holder !== 'annotations' || key !== names.annotation) return undefined
+  if (metadataKey !== 'annotations' || key !== names.annotation) return undefined
   const annotation = readBucketAnnotation(object, names.annotation)
   return annotation && joinParagraphs(GENERAL, formatAnnotation(annotation, names))
 }
@@ -38,9 +38,9 @@ function formatAnnotation(annotation: Annotation, names: BucketNames): string {
   if (state === 'absent') return 'It is empty and allows nothing.'
   if (!grants) return 'It is not valid, so the webhook ignores all of it.'
   const lines = [...grants].map(([key, values]) => {
-    const { matched } = evaluateBucketKey(key, names)
-    const what = matched.length === 0 ? 'no resource' : formatShortList(matched, codeInTable)
-    return `| ${codeInTable(key)} | ${what} | ${formatLabelValues(values)} |`
+    const { matched: matchedResources } = evaluateBucketKey(key, names)
+    const resourcesText = matchedResources.length === 0 ? 'no resource' : formatShortList(matchedResources, codeInTable)
+    return `| ${codeInTable(key)} | ${resourcesText} | ${formatLabelValues(values)} |`
   })
   return lines.length === 0
     ? 'It is empty and allows nothing.'

@@ -31,17 +31,20 @@ export function buildAnnotationSnippet(role: AnyRole, names: BucketNames): strin
   return `{\n${entries.join(',\n')}\n}`
 }
 
-/** Suggests resources for a key, and buckets in a list. */
+/**
+ * Completes the JSON of the permission annotation, {"resource": ["bucket"]}, where a bucket is a label value. `text`
+ * contains `cursorMark` at the cursor.
+ */
 export function completeBucketAnnotation(
   text: string,
-  mark: string,
+  cursorMark: string,
   annotationContext: AnnotationContext,
 ): StringCompletion[] {
-  const at = text.indexOf(mark)
+  const cursorOffset = text.indexOf(cursorMark)
   const { root } = parseDocument(text, { format: 'json' })
-  const spot = at < 0 ? undefined : spotAt(root, at + 1)
-  if (!spot || spot.span.start > at) return []
-  const token = tokenAt(text, spot.span, at + mark.length)
+  const spot = cursorOffset < 0 ? undefined : spotAt(root, cursorOffset + 1)
+  if (!spot || spot.span.start > cursorOffset) return []
+  const token = tokenAt(text, spot.span, cursorOffset + cursorMark.length)
   const { path, part } = spot
   // The string lacks its enclosing bracket or brace, which would have to be inserted before the opening quote.
   const isUnenclosed = token.quote === '' && part === 'value' && path.length < 2
@@ -49,7 +52,7 @@ export function completeBucketAnnotation(
   const entries = readBucketEntries(deref(root))
   return path.length === 0 || part === 'key'
     ? keys(entries, token, annotationContext, path.length === 0)
-    : values(entries, token, path, mark, annotationContext)
+    : values(entries, token, path, cursorMark, annotationContext)
 }
 
 /** The word at the cursor. */
@@ -64,35 +67,37 @@ interface WordAtCursor {
   lacksComma: boolean
 }
 
-/** If a string is not closed on its line, the word is only the part before the cursor. */
+/**
+ * Finds the text that a completion replaces; for an unclosed string, only the part before the cursor. `quote` is the
+ * opening quote that still has to be inserted, or ''.
+ */
 function tokenAt(text: string, { start, end }: Span, cursor: number): WordAtCursor {
-  const quoted = text[start] === '"'
-  const closed = quoted && /^[^\s,:[\]{}]*"$/.test(text.slice(cursor, end))
-  const stop = closed || !quoted ? end : cursor
-  const next = text.slice(stop).trimStart()
+  const isQuoted = text[start] === '"'
+  const isClosed = isQuoted && /^[^\s,:[\]{}]*"$/.test(text.slice(cursor, end))
+  const wordEnd = isClosed || !isQuoted ? end : cursor
+  const textAfter = text.slice(wordEnd).trimStart()
   return {
-    span: { start: quoted ? start + 1 : start, end: stop },
-    quote: quoted ? '' : '"',
-    hasColon: next.startsWith(':'),
-    lacksComma: /[^[{,:]/.test(text.slice(0, start).trimEnd().slice(-1)) || /^["[{]/.test(next),
+    span: { start: isQuoted ? start + 1 : start, end: wordEnd },
+    quote: isQuoted ? '' : '"',
+    hasColon: textAfter.startsWith(':'),
+    lacksComma: /[^[{,:]/.test(text.slice(0, start).trimEnd().slice(-1)) || /^["[{]/.test(textAfter),
   }
 }
 
 /**
- * Suggests the guarded resources that are not keys yet, starting with the resources in the role's rules. `isWhole` adds
- * the enclosing braces.
+ * Suggests the resources that the webhook guards and that are not keys yet, starting with those in the role's rules.
  */
 function keys(
   entries: readonly BucketEntry[],
   token: WordAtCursor,
   { names, role }: AnnotationContext,
-  isWhole: boolean,
+  needsBraces: boolean,
 ): StringCompletion[] {
-  const existing = new Set(entries.map(({ key }) => key))
+  const existingKeys = new Set(entries.map(({ key }) => key))
   const roleResources = guardedResourcesOfRole(role, names, () => true)
   const rank = (resource: string): number => (roleResources.has(resource) ? 0 : 1)
   return [...names.resources]
-    .filter(resource => !existing.has(resource))
+    .filter(resource => !existingKeys.has(resource))
     .sort((a, b) => rank(a) - rank(b))
     .map(resource => ({
       label: resource,
@@ -100,7 +105,7 @@ function keys(
       documentation: () =>
         `Allows the role's subjects to write ${inlineCode(resource)} with the label values in the list.`,
       span: token.span,
-      ...keyTexts(resource, token, isWhole),
+      ...keyTexts(resource, token, needsBraces),
     }))
 }
 
@@ -120,13 +125,13 @@ function values(
   entries: readonly BucketEntry[],
   { span, quote }: WordAtCursor,
   path: Path,
-  mark: string,
+  cursorMark: string,
   { buckets, names }: AnnotationContext,
 ): StringCompletion[] {
-  const existing = new Set(entries.find(({ key }) => key === path[0])?.values.map(({ pattern }) => pattern))
+  const existingValues = new Set(entries.find(({ key }) => key === path[0])?.values.map(({ pattern }) => pattern))
   const listedPatterns = entries.flatMap(({ values }) => values.flatMap(({ pattern }) => pattern ?? []))
   return [...new Set([...buckets, ...listedPatterns.filter(bucket => findBucketValueFault(bucket) === undefined), '*'])]
-    .filter(bucket => !existing.has(bucket) && !bucket.includes(mark))
+    .filter(bucket => !existingValues.has(bucket) && !bucket.includes(cursorMark))
     .map(bucket => ({
       label: bucket,
       detail: bucket === '*' ? 'every bucket' : names.label,

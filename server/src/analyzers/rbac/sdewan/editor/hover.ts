@@ -22,10 +22,10 @@ export function bucketAnnotationHover(
   const [, index] = spot.path
   const value = typeof index === 'number' ? entry.values[index]?.pattern : undefined
   if (index !== undefined && value === undefined) return undefined
-  const skipped =
+  const invalidJsonNote =
     problems.length > 0 ? 'The webhook ignores the whole annotation, because it is not valid JSON.' : undefined
   const description = value === undefined ? formatEntry(entry, names) : formatValue(value, entry, names)
-  return { markdown: joinParagraphs(skipped, description), span: spot.span }
+  return { markdown: joinParagraphs(invalidJsonNote, description), span: spot.span }
 }
 
 /** If a key is repeated, the entry that contains the span. */

@@ -11,7 +11,7 @@ import { buildAnnotationSnippet, completeBucketAnnotation } from './completions.
 import { bucketAnnotationHover } from './hover.ts'
 import { listKnownBuckets } from './known-buckets.ts'
 
-/** The permission annotation of a role, if the path is in it. */
+/** Returns the hover and completion providers for a role's permission annotation, if `path` points to it. */
 export function findAnnotationEditing(
   object: KubernetesObject,
   path: Path,

@@ -8,14 +8,14 @@ import type { BucketNames } from '../names.ts'
 /** The label values of guarded objects, and those that roles allow: suggestions for a list in the annotation. */
 export function listKnownBuckets(index: RbacIndex, { deployed }: CheckContext, names: BucketNames): string[] {
   const objects = deployed?.().objects ?? []
-  const carried = objects.flatMap(object =>
+  const labelValues = objects.flatMap(object =>
     isGuardedObject(object, names) ? [readGuardedObject(object).metadata.labels.get(names.label) ?? ''] : [],
   )
   // In an annotation that cannot be parsed, a value may be incomplete.
-  const permitted = index.roles.flatMap(({ object }) => [
+  const allowedValueLists = index.roles.flatMap(({ object }) => [
     ...(readBucketAnnotation(object, names.annotation)?.grants?.values() ?? []),
   ])
-  return [...new Set([...carried, ...permitted.flat()])]
+  return [...new Set([...labelValues, ...allowedValueLists.flat()])]
     .filter(bucket => bucket !== '' && !findBucketValueFault(bucket))
     .sort()
 }

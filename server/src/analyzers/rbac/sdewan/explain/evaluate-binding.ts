@@ -18,23 +18,24 @@ export function evaluateBucketBinding(
   binding: IndexedBinding,
   write: GuardedWrite,
   index: RbacIndex,
-  read: ReadAnnotation,
+  readAnnotation: ReadAnnotation,
 ): EvaluatedBinding | undefined {
   const { subjects, roleRef } = binding.model
-  const named = subjects.some(subject => indexedName(subject) === write.user)
-  const grouped = subjects.some(({ kind, name }) => kind === 'Group' && write.groups.includes(name))
+  const matchesByName = subjects.some(subject => indexedName(subject) === write.user)
+  const matchesByGroup = subjects.some(({ kind, name }) => kind === 'Group' && write.groups.includes(name))
   const matchesWithDefaultNamespace = subjects.some(
     subject => subject.kind === 'ServiceAccount' && userOfAccountSubject(subject, binding.model) === write.user,
   )
-  if (!named && !grouped && !matchesWithDefaultNamespace) return undefined
+  if (!matchesByName && !matchesByGroup && !matchesWithDefaultNamespace) return undefined
   const { namespace } = binding
   const role = index.role(namespace, roleRef.name)
   const roleTitle = rbacObjectTitle(namespace === '' ? 'ClusterRole' : 'Role', namespace, roleRef.name)
-  const annotation = role && read(role)
+  const annotation = role && readAnnotation(role)
   const entries = annotation?.grants ? annotation.entries.map(entry => evaluateBucketEntry(entry, write)) : []
   const evaluation: Omit<EvaluatedBinding, 'result'> = { binding, roleTitle, role, annotation, entries }
-  const result = bindingOutcome(evaluation, write, index, read)
-  if (named) return { ...evaluation, result }
+  const result = bindingOutcome(evaluation, write, index, readAnnotation)
+  if (matchesByName) return { ...evaluation, result }
+  // Unlike RBAC, the webhook ignores groups, and service account subjects without an explicit namespace.
   return { ...evaluation, result: matchesWithDefaultNamespace ? 'no namespace' : 'group' }
 }
 
@@ -61,6 +62,7 @@ function isNear({ key, values }: EvaluatedEntry['entry'], keyFits: boolean, writ
 
 export const entryAllowsBucket = ({ fits }: EvaluatedEntry): boolean => fits?.includes(true) ?? false
 
+/** Returns 'allows', or the reason why the webhook does not allow the write through this binding. */
 function bindingOutcome(
   { binding, role, annotation, entries }: Omit<EvaluatedBinding, 'result'>,
   write: GuardedWrite,
@@ -69,6 +71,7 @@ function bindingOutcome(
 ): BindingResult {
   const { model, namespace } = binding
   if (!role) {
+    // The webhook never reads a ClusterRole for a RoleBinding, even if it has the annotation.
     const clusterRole = model.roleRef.kind === 'ClusterRole' ? index.role('', model.roleRef.name) : undefined
     return clusterRole && read(clusterRole) ? 'cluster role' : 'no role'
   }

@@ -31,46 +31,49 @@ export function createBucketEvaluator(
   { bucketPermission }: Pick<CheckContext, 'bucketPermission'>,
 ): BucketEvaluator {
   const names = resolveBucketNames(bucketPermission)
-  const known = new Map<IndexedRole, Annotation | undefined>()
-  const read = (role: IndexedRole): Annotation | undefined => {
-    if (!known.has(role)) known.set(role, readBucketAnnotation(role.object, names.annotation))
-    return known.get(role)
+  const annotationByRole = new Map<IndexedRole, Annotation | undefined>()
+  const readAnnotation = (role: IndexedRole): Annotation | undefined => {
+    if (!annotationByRole.has(role)) annotationByRole.set(role, readBucketAnnotation(role.object, names.annotation))
+    return annotationByRole.get(role)
   }
-  const isUsed = index.roles.some(role => read(role) !== undefined)
+  const hasAnnotatedRoles = index.roles.some(role => readAnnotation(role) !== undefined)
   const labelsOf = createLabelLookup(guarded, names)
-  const readWrite = (given: ApiRequest) => {
-    const request = normalizeRequest(given)
+  const toGuardedWrite = (apiRequest: ApiRequest) => {
+    const request = normalizeRequest(apiRequest)
     // The object's name counts even if it is only in the body of a create request.
-    const labels = given.labels ?? labelsOf({ ...request, name: given.name ?? '' })
+    const labels = apiRequest.labels ?? labelsOf({ ...request, name: apiRequest.name ?? '' })
     const { user = '', groups, resource, namespace } = request
     const write: GuardedWrite = { user, groups, resource, namespace, bucket: labels?.[names.label] ?? '', names }
     return { write, labels }
   }
   return {
-    evaluate(given, rbacAllows) {
-      const request = normalizeRequest(given)
-      if (!isUsed && (request.apiGroup !== names.group || !request.resourceRequest)) return undefined
-      const early = beforeLabels(request, rbacAllows, names)
-      if (early) return early
-      const { write, labels } = readWrite(given)
+    evaluate(apiRequest, rbacAllows) {
+      const request = normalizeRequest(apiRequest)
+      if (!hasAnnotatedRoles && (request.apiGroup !== names.group || !request.resourceRequest)) return undefined
+      const earlyResult = decideWithoutLabels(request, rbacAllows, names)
+      if (earlyResult) return earlyResult
+      const { write, labels } = toGuardedWrite(apiRequest)
       const { bucket, resource } = write
-      const before = formerBucket(given, labelsOf, names)
-      const bindings = index.bindings.flatMap(binding => evaluateBucketBinding(binding, write, index, read) ?? [])
-      const forAll = !labels && bindings.find(evaluation => allowedBucketPatterns(evaluation).includes('*'))
-      if (forAll)
+      const previousBucket = formerBucket(apiRequest, labelsOf, names)
+      const bindings = index.bindings.flatMap(
+        binding => evaluateBucketBinding(binding, write, index, readAnnotation) ?? [],
+      )
+      // Unknown labels do not matter if the user may write every bucket.
+      const wildcardBinding = !labels && bindings.find(evaluation => allowedBucketPatterns(evaluation).includes('*'))
+      if (wildcardBinding)
         return buildSimpleResult(
-          forAll.roleTitle,
+          wildcardBinding.roleTitle,
           'allow',
           true,
-          `${forAll.roleTitle} allows every bucket of ${resource}`,
+          `${wildcardBinding.roleTitle} allows every bucket of ${resource}`,
         )
-      if (bucket === '') return withFormer(unlabelled(names, labels !== undefined), bucket, before)
-      return withFormer(evaluateWrite(write, bindings), bucket, before)
+      if (bucket === '') return withBucketChangeNote(unlabelled(names, labels !== undefined), bucket, previousBucket)
+      return withBucketChangeNote(evaluateWrite(write, bindings), bucket, previousBucket)
     },
-    preview(given, role) {
-      if (beforeLabels(normalizeRequest(given), true, names)) return undefined
-      const { write, labels } = readWrite(given)
-      return labels && write.bucket === '' ? undefined : previewAnnotation(role, read(role), write)
+    preview(apiRequest, role) {
+      if (decideWithoutLabels(normalizeRequest(apiRequest), true, names)) return undefined
+      const { write, labels } = toGuardedWrite(apiRequest)
+      return labels && write.bucket === '' ? undefined : previewAnnotation(role, readAnnotation(role), write)
     },
   }
 }
@@ -86,13 +89,13 @@ function formerBucket(given: ApiRequest, labelsOf: LabelsOf, { label }: BucketNa
  * Adds a note if an allowed update changes the bucket. Only the new label is checked, so a user can take over an object
  * from another bucket.
  */
-function withFormer(evaluated: BucketResult, bucket: string, before: string | undefined): BucketResult {
-  if (!evaluated.outcome.allowed || !before || before === bucket) return evaluated
-  const note = `; it was in bucket ${before} before, but for an update only the new label is checked`
-  const { outcome, steps } = evaluated
+function withBucketChangeNote(result: BucketResult, bucket: string, previousBucket: string | undefined): BucketResult {
+  if (!result.outcome.allowed || !previousBucket || previousBucket === bucket) return result
+  const note = `; it was in bucket ${previousBucket} before, but for an update only the new label is checked`
+  const { outcome, steps } = result
   const [first, ...rest] = steps
   return {
-    ...evaluated,
+    ...result,
     outcome: { ...outcome, reason: outcome.reason + note },
     steps: first ? [{ ...first, reason: first.reason + note }, ...rest] : steps,
   }
@@ -100,10 +103,17 @@ function withFormer(evaluated: BucketResult, bucket: string, before: string | un
 
 const WRITES: ReadonlySet<string> = new Set(['create', 'update', 'patch', 'delete', 'deletecollection'])
 
-/** Decisions that do not depend on the object: steps 1 to 4 of the handler, and whether it is called at all. */
-function beforeLabels(request: RequestAttributes, rbac: boolean, names: BucketNames): BucketResult | undefined {
+/**
+ * Returns the webhook's result if it does not depend on the object's labels: the webhook is not called, the user is a
+ * cluster administrator, or the verb is deletecollection.
+ */
+function decideWithoutLabels(
+  request: RequestAttributes,
+  rbacAllows: boolean,
+  names: BucketNames,
+): BucketResult | undefined {
   const isGuarded = request.apiGroup === names.group
-  if (!rbac)
+  if (!rbacAllows)
     return buildSimpleResult('rbac', 'not-reached', false, 'not called, because RBAC denies the request', isGuarded)
   const notCalledReason = notCalled(request, names)
   if (notCalledReason !== undefined)
@@ -136,17 +146,17 @@ function notCalled(
 
 /** Builds a result that does not depend on a binding, with one trace step if `isShown`. */
 function buildSimpleResult(
-  by: string,
+  decidedBy: string,
   webhook: BucketResult['outcome']['webhook'],
   allowed: boolean,
   reason: string,
   isShown = true,
 ): BucketResult {
-  const isAsked = webhook !== 'not-reached' && webhook !== 'not-called'
-  const resultIfAsked = allowed ? 'match' : 'no-match'
-  const result = isAsked ? resultIfAsked : 'not-reached'
+  const isWebhookCalled = webhook !== 'not-reached' && webhook !== 'not-called'
+  const resultIfCalled = allowed ? 'match' : 'no-match'
+  const result = isWebhookCalled ? resultIfCalled : 'not-reached'
   return {
-    outcome: { allowed, by, rbac: webhook !== 'not-reached', webhook, reason },
+    outcome: { allowed, by: decidedBy, rbac: webhook !== 'not-reached', webhook, reason },
     steps: isShown ? [buildWebhookStep(result, reason)] : [],
     depends: false,
   }
@@ -168,9 +178,9 @@ function evaluateWrite(write: GuardedWrite, evaluations: readonly EvaluatedBindi
     ...evaluations.filter(isOfCluster),
   ]
   const decidingIndex = bindings.findIndex(({ result }) => result === 'allows')
-  const deciding = bindings[decidingIndex]
-  if (deciding) {
-    const by = deciding.roleTitle
+  const decidingBinding = bindings[decidingIndex]
+  if (decidingBinding) {
+    const by = decidingBinding.roleTitle
     const reason = `${by} allows bucket ${bucket} of ${resource}`
     return {
       outcome: { allowed: true, by, rbac: true, webhook: 'allow', reason },
@@ -178,15 +188,15 @@ function evaluateWrite(write: GuardedWrite, evaluations: readonly EvaluatedBindi
       depends: false,
     }
   }
-  const depends = bindings.some(({ result }) => result === 'unknown')
+  const isUncertain = bindings.some(({ result }) => result === 'unknown')
   const reason = `no role bound to ${user} by name has an annotation that allows bucket ${bucket} of ${resource}`
   // The name of a webhook for another group is unknown.
   const message = names.group === SDEWAN.group && { message: `${DENIED}: User(${user}) don't have the permission` }
   return {
     outcome: { allowed: false, by: 'webhook-denied', rbac: true, webhook: 'deny', reason, ...message },
-    steps: buildWebhookBindingSteps(bindings, reason, depends),
-    depends,
-    ...(!depends && { denied: write }),
+    steps: buildWebhookBindingSteps(bindings, reason, isUncertain),
+    depends: isUncertain,
+    ...(!isUncertain && { denied: write }),
   }
 }
 

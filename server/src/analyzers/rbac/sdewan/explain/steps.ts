@@ -22,8 +22,8 @@ export function buildAllowedWriteSteps(
   decidingIndex: number,
   reason: string,
 ): StepDraft[] {
-  const asked = bindings.slice(0, decidingIndex + 1).map(evaluatedBindingStep)
-  const rest = bindings.slice(decidingIndex + 1).map(
+  const checkedSteps = bindings.slice(0, decidingIndex + 1).map(evaluatedBindingStep)
+  const skippedSteps = bindings.slice(decidingIndex + 1).map(
     ({ binding }): StepDraft => ({
       role: 'policy',
       subject: LABEL,
@@ -39,7 +39,7 @@ export function buildAllowedWriteSteps(
       ...buildWebhookStep('match', reason),
       role: 'group',
       ...locateRoleRef(bindings[decidingIndex]),
-      steps: [...asked, ...rest],
+      steps: [...checkedSteps, ...skippedSteps],
     },
   ]
 }
@@ -91,35 +91,35 @@ const NEAR: ReadonlySet<BindingResult> = new Set([
   'unreadable',
 ])
 
-function evaluatedBindingStep(evaluated: EvaluatedBinding): StepDraft {
-  const { binding, result } = evaluated
-  const isAllowed = evaluated.entries.some(entryAllowsBucket)
-  const isNear =
+function evaluatedBindingStep(evaluation: EvaluatedBinding): StepDraft {
+  const { binding, result } = evaluation
+  const annotationAllowsBucket = evaluation.entries.some(entryAllowsBucket)
+  const isNearMiss =
     result === 'cluster role' ||
     result === 'unreadable' ||
-    (NEAR.has(result) && isAllowed) ||
-    evaluated.entries.some(({ near }) => near)
+    (NEAR.has(result) && annotationAllowsBucket) ||
+    evaluation.entries.some(({ near }) => near)
   return {
     role: 'policy',
     subject: LABEL,
     label: binding.title,
     result: toStepResult(result, result === 'allows'),
-    reason: REASONS[result](evaluated) + (isNear ? ' (near miss)' : ''),
+    reason: REASONS[result](evaluation) + (isNearMiss ? ' (near miss)' : ''),
     object: binding.object,
     at: atKey([...binding.model.path, 'roleRef']),
-    ...(isNear && { near: true as const, brief: REASONS[result](evaluated) }),
-    ...(evaluated.role && evaluated.annotation && { steps: [roleStep(evaluated)] }),
+    ...(isNearMiss && { near: true as const, brief: REASONS[result](evaluation) }),
+    ...(evaluation.role && evaluation.annotation && { steps: [roleStep(evaluation)] }),
   }
 }
 
 function roleStep({ role, roleTitle, annotation, entries, result, binding }: EvaluatedBinding): StepDraft {
-  const fits = entries.some(entryAllowsBucket)
-  const effect = fits ? 'the annotation allows the bucket' : 'the annotation does not allow the bucket'
+  const allowsBucket = entries.some(entryAllowsBucket)
+  const effect = allowsBucket ? 'the annotation allows the bucket' : 'the annotation does not allow the bucket'
   const fault = result === 'unreadable' ? 'not valid' : 'ignored'
   return {
     role: 'policy',
     label: roleTitle,
-    result: toStepResult(result, fits),
+    result: toStepResult(result, allowsBucket),
     reason: annotation?.grants ? effect : fault,
     object: role?.object ?? binding.object,
     at: atKey(annotation?.path ?? []),
@@ -132,28 +132,31 @@ function toStepResult(bindingResult: BindingResult, isMatch: boolean): StepDraft
   return isMatch ? 'match' : 'no-match'
 }
 
+/**
+ * Builds the trace step for one annotation entry, such as "mwan3rules": ["app-*"], with a child step for each value.
+ */
 export function buildBucketEntryStep(
-  { entry, keyFits, fits, near }: EvaluatedEntry,
+  { entry, keyFits: keyMatches, fits: valueMatches, near: isNearMiss }: EvaluatedEntry,
   annotation: EvaluatedBinding['annotation'],
 ): StepDraft {
-  const at = (span: { start: number; end: number }, inside = entry.inside): Place =>
-    annotation?.at(inside, span) ?? atValue([])
-  const isAllowed = fits?.includes(true) ?? false
-  const reason = describeEntryMatch(entry, keyFits, isAllowed)
+  const at = (span: { start: number; end: number }, jsonPath = entry.inside): Place =>
+    annotation?.at(jsonPath, span) ?? atValue([])
+  const isAllowed = valueMatches?.includes(true) ?? false
+  const reason = describeEntryMatch(entry, keyMatches, isAllowed)
   return {
     role: 'rule',
     label: quoteIfNeeded(entry.key),
     result: isAllowed ? 'match' : 'no-match',
-    reason: near ? `${reason} (near miss)` : reason,
-    ...(near && { near: true as const, brief: reason }),
+    reason: isNearMiss ? `${reason} (near miss)` : reason,
+    ...(isNearMiss && { near: true as const, brief: reason }),
     at: at(entry.node.key),
-    ...(fits && {
+    ...(valueMatches && {
       steps: entry.values.map(
-        ({ pattern, node, inside }, i): StepDraft => ({
+        ({ pattern, node, inside: jsonPath }, i): StepDraft => ({
           label: quoteIfNeeded(pattern ?? ''),
-          result: fits[i] ? 'match' : 'no-match',
-          reason: fits[i] ? 'matches the bucket' : 'does not match the bucket',
-          at: at(node, inside),
+          result: valueMatches[i] ? 'match' : 'no-match',
+          reason: valueMatches[i] ? 'matches the bucket' : 'does not match the bucket',
+          at: at(node, jsonPath),
         }),
       ),
     }),

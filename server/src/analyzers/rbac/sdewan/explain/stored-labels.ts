@@ -13,19 +13,19 @@ export function createLabelLookup(objects: readonly KubernetesObject[], names: B
   const byName = new Map<string, Record<string, string>>()
   const byResource = new Map<string, Record<string, string>[]>()
   for (const object of objects) {
-    const { of, metadata, incomplete } = readGuardedObject(object)
-    const resource = suggestPlural(of, names)
+    const { of: kind, metadata, incomplete } = readGuardedObject(object)
+    const resource = suggestPlural(kind, names)
     if (resource === undefined || incomplete) continue
     const labels = Object.fromEntries(metadata.labels)
-    const place = `${resource} ${metadata.namespace || 'default'}`
-    byName.set(`${place} ${metadata.name}`, labels)
-    const beside = byResource.get(place)
-    if (beside) beside.push(labels)
-    else byResource.set(place, [labels])
+    const resourceKey = `${resource} ${metadata.namespace || 'default'}`
+    byName.set(`${resourceKey} ${metadata.name}`, labels)
+    const siblingLabels = byResource.get(resourceKey)
+    if (siblingLabels) siblingLabels.push(labels)
+    else byResource.set(resourceKey, [labels])
   }
   return ({ resource, namespace, name }) => {
-    const place = `${resource} ${namespace}`
-    const [first, ...others] = byResource.get(place) ?? []
-    return name === '' && others.length === 0 ? first : byName.get(`${place} ${name}`)
+    const resourceKey = `${resource} ${namespace}`
+    const [first, ...others] = byResource.get(resourceKey) ?? []
+    return name === '' && others.length === 0 ? first : byName.get(`${resourceKey} ${name}`)
   }
 }

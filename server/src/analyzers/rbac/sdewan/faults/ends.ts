@@ -29,27 +29,28 @@ export function reportTrailingComma(s: JsonScanner): void {
   if (s.expected === 'key' || s.expected === 'value') reportExtraText(s, 'trailing comma', s.comma, s.comma + 1)
 }
 
-/** Reads a closing bracket, and reports what is missing before it. */
+/** Reads a closing bracket, and reports what is missing before it. Returns false if the scan cannot continue. */
 export function readClosingBracket(s: JsonScanner, character: '}' | ']'): boolean {
   if (s.expected === 'colon' || (s.expected === 'value' && isInJsonObject(s)))
     return reportUnreadable(s, s.pos, s.pos + 1)
-  const open = s.frames.findLastIndex(frame => closingBracket(frame) === character)
-  if (open < 0) {
+  const matchingFrameIndex = s.frames.findLastIndex(frame => closingBracket(frame) === character)
+  if (matchingFrameIndex < 0) {
     reportExtraText(s, 'extra end', s.pos, s.pos + 1)
     s.pos++
     return true
   }
   reportTrailingComma(s)
-  const inner = s.frames.splice(open + 1)
-  if (inner.length > 0) reportMissingText(s, 'missing end', inner.map(closingBracket).reverse().join(''))
-  const closed = s.frames.pop()
+  const unclosedFrames = s.frames.splice(matchingFrameIndex + 1)
+  if (unclosedFrames.length > 0)
+    reportMissingText(s, 'missing end', unclosedFrames.map(closingBracket).reverse().join(''))
+  const closedFrame = s.frames.pop()
   s.pos++
-  if (s.frames.length === 0) s.rootEmpty = closed?.entries === 0
+  if (s.frames.length === 0) s.rootEmpty = closedFrame?.entries === 0
   finishJsonValue(s)
   return true
 }
 
-/** Reads a comma, whether it is valid here or not. */
+/** Reads a comma, whether it is valid here or not. Returns false if the scan cannot continue. */
 export function readComma(s: JsonScanner): boolean {
   const at = s.pos++
   if (s.expected === 'comma') {

@@ -15,8 +15,9 @@ export function findJsonFaults(text: string, problem: SyntaxProblem): FaultGroup
   const [first] = faults
   if (first && repairs(text, faults)) {
     const groups = grouped(faults)
-    const standAlone = groups.length === 1 || groups.every(({ edits }) => isFixable(applySpanEdits(text, edits)))
-    return standAlone ? groups : [{ ...first, edits: faults.flatMap(({ edits }) => edits), count: 1 }]
+    const areFixesIndependent =
+      groups.length === 1 || groups.every(({ edits }) => isFixable(applySpanEdits(text, edits)))
+    return areFixesIndependent ? groups : [{ ...first, edits: faults.flatMap(({ edits }) => edits), count: 1 }]
   }
   const firstFault: Fault = first ?? {
     type: 'other',

@@ -45,14 +45,15 @@ function step(s: JsonScanner): boolean {
   return s.expected === 'key' || s.expected === 'first key' ? readKey(s, character) : readValue(s, character)
 }
 
+/** Reports and skips a wrong separator, such as "=" for ":". Returns true, because the scan can continue. */
 function replaceBy(
   s: JsonScanner,
   type: 'missing colon' | 'missing comma',
   length: number,
-  by: string,
+  separator: string,
   next: 'key' | 'value',
 ) {
-  reportJsonFault(s, type, s.pos, s.pos + length, [{ span: { start: s.pos, end: s.pos + length }, newText: by }])
+  reportJsonFault(s, type, s.pos, s.pos + length, [{ span: { start: s.pos, end: s.pos + length }, newText: separator }])
   s.pos += length
   s.expected = next
   return true

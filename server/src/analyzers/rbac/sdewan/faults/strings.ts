@@ -11,21 +11,21 @@ const HEX = /^[0-9a-fA-F]{4}$/
 /** Reads a string in any kind of quotes; returns false if it does not end on its line. */
 export function readJsonString(s: JsonScanner): boolean {
   const { text } = s
-  const escaped = text[s.pos] === '\\'
+  const hasEscapedQuotes = text[s.pos] === '\\'
   const start = s.pos
-  if (escaped) reportExtraText(s, 'backslash', s.pos, ++s.pos)
-  const open = text.charAt(s.pos++)
-  const inside: SpanEdit[] = []
+  if (hasEscapedQuotes) reportExtraText(s, 'backslash', s.pos, ++s.pos)
+  const openingQuote = text.charAt(s.pos++)
+  const contentEdits: SpanEdit[] = []
   for (;;) {
     const character = text.charAt(s.pos)
     if (character === '' || character === '\n' || character === '\r') return openString(s, start)
-    if (escaped && character === '\\' && text[s.pos + 1] === '"') break
-    if (isEnd(text, s.pos, open)) break
-    readCharacter(s, character, open, inside)
+    if (hasEscapedQuotes && character === '\\' && text[s.pos + 1] === '"') break
+    if (isEnd(text, s.pos, openingQuote)) break
+    readCharacter(s, character, openingQuote, contentEdits)
   }
   if (text[s.pos] === '\\') reportExtraText(s, 'backslash', s.pos, ++s.pos)
-  const close = text.charAt(s.pos++)
-  reportWrongQuotes(s, escaped ? start + 1 : start, open, close, inside)
+  const closingQuote = text.charAt(s.pos++)
+  reportWrongQuotes(s, hasEscapedQuotes ? start + 1 : start, openingQuote, closingQuote, contentEdits)
   return true
 }
 
@@ -67,12 +67,12 @@ function readEscape(s: JsonScanner): void {
 function reportWrongQuotes(
   s: JsonScanner,
   start: number,
-  open: string,
-  close: string,
-  inside: readonly SpanEdit[],
+  openingQuote: string,
+  closingQuote: string,
+  contentEdits: readonly SpanEdit[],
 ): void {
-  if (open === '"' && close === '"') return
-  const type = open === "'" || open === '`' ? 'single quotes' : 'typographic quotes'
-  const ends = [deletion(start, start + 1), deletion(s.pos - 1, s.pos)].map(edit => ({ ...edit, newText: '"' }))
-  reportJsonFault(s, type, start, s.pos, [...ends, ...inside])
+  if (openingQuote === '"' && closingQuote === '"') return
+  const type = openingQuote === "'" || openingQuote === '`' ? 'single quotes' : 'typographic quotes'
+  const quoteEdits = [deletion(start, start + 1), deletion(s.pos - 1, s.pos)].map(edit => ({ ...edit, newText: '"' }))
+  reportJsonFault(s, type, start, s.pos, [...quoteEdits, ...contentEdits])
 }

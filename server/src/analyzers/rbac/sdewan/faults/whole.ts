@@ -31,13 +31,13 @@ export function recoverMissingBraces(s: JsonScanner): boolean {
  * scan.
  */
 export function readTrailingText(s: JsonScanner, character: string): boolean {
-  const closed = s.rootEnd - 1
-  if (character !== '{' || s.text[closed] !== '}') return reportUnreadable(s, s.pos, s.text.length)
-  const hasComma = s.comma > closed
+  const closingBraceOffset = s.rootEnd - 1
+  if (character !== '{' || s.text[closingBraceOffset] !== '}') return reportUnreadable(s, s.pos, s.text.length)
+  const hasComma = s.comma > closingBraceOffset
   const comma = s.rootEmpty || hasComma ? '' : ','
   const start = s.pos
   reportJsonFault(s, 'several objects', start, start + 1, [
-    { span: { start: closed, end: closed + 1 }, newText: comma },
+    { span: { start: closingBraceOffset, end: closingBraceOffset + 1 }, newText: comma },
     deletion(start, start + 1),
   ])
   s.pos++

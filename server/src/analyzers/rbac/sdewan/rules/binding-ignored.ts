@@ -46,7 +46,7 @@ const groupSubject = defineCheck<RbacContext>()({
   },
 })
 
-/** A binding for groups whose annotated role is not bound to any user or service account. */
+/** Detects a binding whose annotated role is only bound to groups, which the SD-EWAN webhook ignores. */
 function onlyGroups(
   context: RbacContext,
   clusterContext: BucketCluster,
@@ -54,17 +54,17 @@ function onlyGroups(
   const binding = isBindingModel(context.model) ? findIndexedBinding(clusterContext, context) : undefined
   if (!binding) return undefined
   const { roleRef, subjects, incomplete } = binding.model
-  const isRole = binding.namespace !== ''
+  const isNamespaced = binding.namespace !== ''
   const role = clusterContext.annotatedRole(
-    rbacObjectTitle(isRole ? 'Role' : 'ClusterRole', binding.namespace, roleRef.name),
+    rbacObjectTitle(isNamespaced ? 'Role' : 'ClusterRole', binding.namespace, roleRef.name),
   )
-  const [first] = subjects
-  if (!role?.annotation.grants || !first || incomplete) return undefined
+  const [firstSubject] = subjects
+  if (!role?.annotation.grants || !firstSubject || incomplete) return undefined
   // The webhook never reads a ClusterRole for a RoleBinding.
-  if (roleRef.kind !== (isRole ? 'Role' : 'ClusterRole')) return undefined
+  if (roleRef.kind !== (isNamespaced ? 'Role' : 'ClusterRole')) return undefined
   const boundSubjects = clusterContext.index.bindingsOf(role.role).flatMap(({ model }) => model.subjects)
   if (boundSubjects.some(({ kind }) => kind !== 'Group')) return undefined
-  return { path: first.path, group: quoteIfNeeded(first.name), role: role.role.title }
+  return { path: firstSubject.path, group: quoteIfNeeded(firstSubject.name), role: role.role.title }
 }
 
 const onlyAggregated = defineCheck<RbacContext>()({

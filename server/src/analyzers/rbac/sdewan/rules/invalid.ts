@@ -110,6 +110,7 @@ const valueNotList = defineCheck<RbacContext>()({
   },
 })
 
+/** Returns the fix for an annotation value that must be a list: "a" and {"a": true} both become ["a"]. */
 function listFixes(annotation: Annotation, { node: { value } }: BucketEntry): FixPlan[] {
   if (value.type === 'scalar') {
     if (typeof value.value !== 'string') return []
@@ -118,8 +119,8 @@ function listFixes(annotation: Annotation, { node: { value } }: BucketEntry): Fi
   }
   if (value.type !== 'mapping') return []
   // A key that is set to false is not meant as a value.
-  const kept = value.entries.filter(entry => entry.value.type !== 'scalar' || entry.value.value !== false)
-  const keys = kept.map(({ key }) => JSON.stringify(keyName(key)))
+  const enabledEntries = value.entries.filter(entry => entry.value.type !== 'scalar' || entry.value.value !== false)
+  const keys = enabledEntries.map(({ key }) => JSON.stringify(keyName(key)))
   const edits = [replaceJsonSpan(value, `[${keys.join(', ')}]`)]
   return [{ title: 'Turn the keys into a list', preferred: true, changes: editAnnotationJson(annotation, edits) }]
 }
@@ -139,6 +140,7 @@ const itemNotString = defineCheck<RbacContext>()({
   },
 })
 
+/** Returns the fix for a list item that must be a string: it quotes a scalar, or flattens a nested list. */
 function stringFixes(annotation: Annotation, node: Node): FixPlan[] {
   if (node.type === 'scalar') {
     const edits = [replaceJsonSpan(node, JSON.stringify(jsonTextAt(annotation, node)))]

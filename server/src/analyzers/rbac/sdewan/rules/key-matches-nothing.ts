@@ -54,8 +54,8 @@ function keyFixes(
   suggestion: readonly string[],
 ): FixPlan[] {
   if (suggestion.length === 0) return []
-  const keys = suggestion.filter(key => !bucket.keys.has(key))
-  if (keys.length === 0)
+  const newKeys = suggestion.filter(key => !bucket.keys.has(key))
+  if (newKeys.length === 0)
     return [
       {
         title: 'Remove the entry',
@@ -64,15 +64,15 @@ function keyFixes(
       },
     ]
   // Several keys would repeat a value of the wrong type.
-  if (keys.length > 1 && annotation.state !== 'read') return []
+  if (newKeys.length > 1 && annotation.state !== 'read') return []
   const { key, value } = entry.node
-  const rest = annotation.text.slice(key.end, value.end)
+  const colonAndValue = annotation.text.slice(key.end, value.end)
   const changes = editAnnotationJson(annotation, [
-    replaceJsonSpan(key, keys.map(suggestedKey => JSON.stringify(suggestedKey)).join(`${rest}, `)),
+    replaceJsonSpan(key, newKeys.map(suggestedKey => JSON.stringify(suggestedKey)).join(`${colonAndValue}, `)),
   ])
   const title =
-    keys.length === 1 ? `Change to "${keys[0]}"` : `Change to the keys ${joinShortList(keys, 'and', unquoted)}`
+    newKeys.length === 1 ? `Change to "${newKeys[0]}"` : `Change to the keys ${joinShortList(newKeys, 'and', unquoted)}`
   // The webhook also applies the annotation to writes that other roles of the user allow.
-  const preferred = resourcesMatchingKeys(keys, bucket.names).every(resource => bucket.namedResources.has(resource))
+  const preferred = resourcesMatchingKeys(newKeys, bucket.names).every(resource => bucket.namedResources.has(resource))
   return [{ title: preferred ? title : `${title} (allows resources outside this role's rules)`, preferred, changes }]
 }
