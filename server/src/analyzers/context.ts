@@ -58,7 +58,7 @@ export interface ExplainContext extends CheckContext {
   /** The workloads, Namespaces, Services and other objects in the files. */
   cluster: ManifestCluster
   /** What an answer points to if the cluster only has policies of other kinds. */
-  anyPolicy?: KubernetesObject | undefined
+  fallbackPolicy?: KubernetesObject | undefined
   /** Only the result is needed, so an answer can leave out policies that cannot change it. */
   isBrief?: boolean
 }

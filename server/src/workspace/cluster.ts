@@ -25,7 +25,7 @@ export interface Cluster {
   /** The objects that policies refer to: workloads, Namespaces, Services and others. */
   manifests: ManifestCluster
   /** A fallback location for an answer, if the cluster has no policy of the queried kind. */
-  anyPolicy: KubernetesObject | undefined
+  fallbackPolicy: KubernetesObject | undefined
   /** The policies of one analyzer, with the manifests. */
   deployed(analyzer: Analyzer): DeployedObjects
   /** The cluster after its files are applied to a namespace. */
@@ -34,26 +34,32 @@ export interface Cluster {
   memo<T>(work: (cluster: Cluster) => T): T
 }
 
-/** Creates a cluster. All derived data is computed lazily and cached on the cluster. */
+/**
+ * Creates a cluster. All derived data is computed lazily and cached on the cluster. An answer points to `fallbackPolicy` if
+ * there is no policy of the queried kind; the default is the first policy of a kind that kube-apiserver stores.
+ */
 export function createCluster(
   policies: readonly SupportedObject[],
   manifests: ManifestCluster,
-  anyPolicy = policies.find(({ analyzer }) => analyzer.storage)?.object,
+  fallbackPolicy = policies.find(({ analyzer }) => analyzer.storage)?.object,
 ): Cluster {
   const size = policies.length + manifests.workloads.length + manifests.services.length + 1
   const cluster: Cluster = {
     policies,
     manifests,
-    anyPolicy,
+    fallbackPolicy,
     deployed: memoize(analyzer => createAnalyzerView(cluster, analyzer)),
     // A request file can name any number of namespaces, and each needs a copy of the cluster. So the cache is limited
     // to `builtObjects` objects in total.
     appliedTo: memoizeLast(
       namespace =>
         createCluster(
-          policies.map(({ object, analyzer }) => ({ object: object.memo(createObjectPlacer)(namespace), analyzer })),
-          manifests.memo(createManifestPlacer)(namespace),
-          anyPolicy,
+          policies.map(({ object, analyzer }) => ({
+            object: object.memo(createNamespacedObjectCache)(namespace),
+            analyzer,
+          })),
+          manifests.memo(createNamespacedManifestCache)(namespace),
+          fallbackPolicy,
         ),
       Math.max(2, INPUT_LIMITS.builtObjects / size),
     ),
@@ -67,14 +73,14 @@ export function createCluster(
  * Creates a function that copies an object into a namespace. Copies are cached, because a repository's clusters share
  * most objects.
  */
-const createObjectPlacer = (object: KubernetesObject): ((namespace: string) => KubernetesObject) =>
+const createNamespacedObjectCache = (object: KubernetesObject): ((namespace: string) => KubernetesObject) =>
   dependsOnTargetNamespace(object) ? memoizeLast(name => applyToNamespace(object, name)) : () => object
 
-const createManifestPlacer = (manifests: ManifestCluster) => memoizeLast(manifests.appliedTo)
+const createNamespacedManifestCache = (manifests: ManifestCluster) => memoizeLast(manifests.appliedTo)
 
 /** Returns the same copy of an object that `Cluster.appliedTo` uses. */
 export const placeInNamespace = (object: KubernetesObject, namespace: string | undefined): KubernetesObject =>
-  namespace === undefined ? object : object.memo(createObjectPlacer)(namespace)
+  namespace === undefined ? object : object.memo(createNamespacedObjectCache)(namespace)
 
 function createAnalyzerView({ policies, manifests }: Cluster, analyzer: Analyzer): DeployedObjects {
   const objects = policies.filter(policy => policy.analyzer === analyzer).map(({ object }) => object)

@@ -96,6 +96,7 @@ function assembleSnapshot(files: ReadonlyMap<string, SourceFile>, revisions: Rev
   const { settings, reader, reuse } = lineage
   const overlays = settings.targets?.flatMap(({ kustomize }) => kustomize ?? [])
   const project = once(() => readProject([...files.values()], getDownloads(settings.findDownload), reuse, overlays))
+  // The same files with other configured targets (`settings.targets`), cached by the JSON of that configuration.
   const withDefinitionsAsJson = memoizeLast(json =>
     assembleSnapshot(files, revisions, {
       ...lineage,

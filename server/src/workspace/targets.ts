@@ -75,7 +75,7 @@ export function* findTargets(
   const nonGitOpsTargets = [
     ...overlays,
     ...listOutputTargets(project),
-    ...findUnknownDefinitions(project, definitions).map(createUnknownTarget),
+    ...findMissingTargetFolders(project, definitions).map(createUnknownTarget),
     ...(yield* readPlainFiles(project, isDeployedByGitOps, structure, reuse)),
   ]
   const built = [
@@ -135,7 +135,7 @@ function* groupBuiltTargets(built: readonly Target[], structure: object, reuse: 
 }
 
 /** Returns the folders of the configured targets that contain no kustomization, entry point or chart. */
-export const findUnknownDefinitions = (project: Project, definitions: readonly TargetDefinition[] = []): string[] =>
+export const findMissingTargetFolders = (project: Project, definitions: readonly TargetDefinition[] = []): string[] =>
   definitions.flatMap(({ kustomize, helm }) => {
     if (helm !== undefined) return project.charts.folders.has(folderPath(helm)) ? [] : helm
     if (kustomize === undefined || project.kustomizationAt(folderPath(kustomize))) return []

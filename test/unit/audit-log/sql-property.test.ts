@@ -10,7 +10,7 @@ import { buildAuditLogQuery, ENGINES } from '../../../server/src/node/audit-log/
 import { createLogTally } from '../../../server/src/node/audit-log/tally.ts'
 import type { RequestAttributes } from '../../../server/src/request/normalize.ts'
 import { openEngine, type Query, type Row } from '../../install/sql-engines.ts'
-import { anyPolicy, anyRequest } from '../audit-policy/arbitraries.ts'
+import { anyRequest, fallbackPolicy } from '../audit-policy/arbitraries.ts'
 import { policyOf } from '../audit-policy/policy-of.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'whichrule-sql-'))
@@ -78,7 +78,7 @@ for (const engine of ENGINES) {
 
     it('for random policies', () =>
       fc.assert(
-        fc.asyncProperty(anyPolicy({ maxLength: 8 }), fc.constantFrom(35, 37), (policy, version) =>
+        fc.asyncProperty(fallbackPolicy({ maxLength: 8 }), fc.constantFrom(35, 37), (policy, version) =>
           check({ policy, version }),
         ),
         { numRuns: 40 },

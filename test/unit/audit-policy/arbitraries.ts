@@ -62,7 +62,7 @@ export const anyRule: fc.Arbitrary<RuleLiteral> = fc
   )
   .map(([rule, where]) => ({ ...rule, ...where }))
 
-export const anyPolicy = (sizes: { minLength?: number; maxLength: number }): fc.Arbitrary<AuditPolicy> =>
+export const fallbackPolicy = (sizes: { minLength?: number; maxLength: number }): fc.Arbitrary<AuditPolicy> =>
   fc.array(anyRule, { minLength: 1, ...sizes, size: 'max' }).map(rules => policyOf({ rules }))
 
 const identity = fc.oneof(

@@ -3,13 +3,13 @@ import fc from 'fast-check'
 import { test } from 'vitest'
 import { auditRuleMatches } from '../../../server/src/analyzers/audit-policy/evaluate/conditions.ts'
 import { compileAuditPolicy } from '../../../server/src/analyzers/audit-policy/evaluate/evaluate.ts'
-import { anyPolicy, anyRequest, apiRequestOf, RUNS } from './arbitraries.ts'
+import { anyRequest, apiRequestOf, fallbackPolicy, RUNS } from './arbitraries.ts'
 import { policyOf } from './policy-of.ts'
 
 for (const version of [35, 36]) {
   test(`in 1.${version} an index of many rules gives the answer of asking all of them in turn`, () => {
     const property = fc.property(
-      anyPolicy({ minLength: 5, maxLength: 160 }),
+      fallbackPolicy({ minLength: 5, maxLength: 160 }),
       fc.array(anyRequest, { minLength: 30, maxLength: 30 }),
       (policy, requests) => {
         const evaluate = compileAuditPolicy(policy, version)

@@ -5,7 +5,7 @@ import { auditRuleCovers } from '../../../server/src/analyzers/audit-policy/cove
 import { mapFirstCoveringRules } from '../../../server/src/analyzers/audit-policy/cover/first-covering.ts'
 import { auditRuleMatches } from '../../../server/src/analyzers/audit-policy/evaluate/conditions.ts'
 import { PLACEHOLDER } from '../../../server/src/yaml/placeholder.ts'
-import { anyPolicy, anyRequest, anyRule, RUNS } from './arbitraries.ts'
+import { anyRequest, anyRule, fallbackPolicy, RUNS } from './arbitraries.ts'
 import { policyOf, type RuleLiteral, ruleOf } from './policy-of.ts'
 
 const pods = { resources: [{ resources: ['pods'] }] }
@@ -119,7 +119,7 @@ test('a rule that is covered matches no request that the other does not', () => 
 test('the first rule that covers another is the one that comparing all pairs gives', () => {
   let found = 0
   const property = fc.property(
-    anyPolicy({ minLength: 5, maxLength: 40 }),
+    fallbackPolicy({ minLength: 5, maxLength: 40 }),
     fc.constantFrom(35, 36),
     (policy, version) => {
       const covering = mapFirstCoveringRules(policy, version)

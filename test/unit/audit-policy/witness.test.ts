@@ -7,7 +7,7 @@ import type { AuditPolicy } from '../../../server/src/analyzers/audit-policy/mod
 import { formatRequest } from '../../../server/src/request/format-request.ts'
 import { toApiRequest } from '../../../server/src/request/normalize.ts'
 import { PLACEHOLDER } from '../../../server/src/yaml/placeholder.ts'
-import { anyPolicy, RUNS } from './arbitraries.ts'
+import { fallbackPolicy, RUNS } from './arbitraries.ts'
 import { policyOf, type RuleLiteral } from './policy-of.ts'
 
 const core = (...resources: string[]) => ({ resources: [{ resources }] })
@@ -86,7 +86,7 @@ test('a policy that a template may add rules to has no examples', () => {
 
 test('an example always reaches its rule', () => {
   let examples = 0
-  const property = fc.property(anyPolicy({ maxLength: 12 }), fc.constantFrom(35, 37), (policy, version) => {
+  const property = fc.property(fallbackPolicy({ maxLength: 12 }), fc.constantFrom(35, 37), (policy, version) => {
     const evaluate = compileAuditPolicy(policy, version)
     for (const { index } of policy.rules) {
       const { request } = findRuleExample(policy, index, version)
@@ -152,7 +152,7 @@ test('a rule has an example if a common request reaches it', () => {
     name: fc.constantFrom('web-0', 'web-1', 'x'),
   })
   const property = fc.property(
-    anyPolicy({ maxLength: 12 }),
+    fallbackPolicy({ maxLength: 12 }),
     fc.array(common, { minLength: 30 }),
     (policy, requests) => {
       const evaluate = compileAuditPolicy(policy, 37)

@@ -52,23 +52,24 @@ export const isDnsWorkload = ({ namespace, labels }: Pick<PodEndpoint, 'namespac
 
 export type DnsProtocol = 'UDP' | 'TCP'
 
-/** Whether all known policies together may allow a pod to reach the cluster DNS. */
+/**
+ * Checks whether a pod may reach the cluster DNS. A cluster can have a resolver that no file shows, so an egress rule
+ * that is meant for DNS is enough, even if it matches none of the usual resolvers.
+ */
 export function mayReachDns(
   pod: PodEndpoint,
   protocol: DnsProtocol,
   { cluster, evaluator }: Pick<ClusterContext, 'cluster' | 'evaluator'>,
 ): boolean {
-  return (
-    cluster
-      .memo(listDnsEndpoints)
-      // With Cilium, a CIDR only matches addresses outside the cluster.
-      .filter(({ end }) => end.type === 'pod' || !evaluator.index.isCilium)
-      .some(({ end, port }) => verdictAtPort(evaluator.side('egress', pod, end), { protocol, port }) !== 'denied') ||
-    protocolsWithRule(evaluator.policies('egress', pod)).includes(protocol)
+  // With Cilium, a CIDR only matches addresses outside the cluster.
+  const resolvers = cluster.memo(listDnsEndpoints).filter(({ end }) => end.type === 'pod' || !evaluator.index.isCilium)
+  const reachesResolver = resolvers.some(
+    ({ end, port }) => verdictAtPort(evaluator.side('egress', pod, end), { protocol, port }) !== 'denied',
   )
+  return reachesResolver || protocolsWithDnsRule(evaluator.policies('egress', pod)).includes(protocol)
 }
 
-const protocolsWithRule = memoizeByObject((policies: readonly SelectedPolicy[]) =>
+const protocolsWithDnsRule = memoizeByObject((policies: readonly SelectedPolicy[]) =>
   (['UDP', 'TCP'] as const).filter(protocol =>
     listAcceptingRules(policies, 'Egress').some(rule => isRuleForDns(rule, protocol)),
   ),

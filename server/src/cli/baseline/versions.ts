@@ -7,7 +7,7 @@ import { isManifestFileName } from '../../base/file-names.ts'
 import { isGlob } from '../../config/glob.ts'
 import type { UnreadChange } from '../../features/diff/account.ts'
 import { diffSnapshots } from '../../features/diff/diff.ts'
-import { joinDiffs } from '../../features/diff/merge.ts'
+import { mergeDiffs } from '../../features/diff/merge.ts'
 import { isPathWithin } from '../../node/files/boundary.ts'
 import type { SkipReason } from '../../node/files/tree.ts'
 import { cacheTreeReads } from '../../node/files/tree.ts'
@@ -50,7 +50,7 @@ export async function diffAgainstBaseline(comparison: Comparison, uncachedTermin
   if (comparison.values.target === undefined && baseline.findChangeExtent() === 'nothing') {
     // The files are still read once, so that a wrong PATH or configuration is reported.
     const { groups } = await read(comparison, terminal)
-    return joinDiffs([{ notes: describeUntrackedFiles(groups, baseline) }])
+    return mergeDiffs([{ notes: describeUntrackedFiles(groups, baseline) }])
   }
   const versions = await readBothVersions(comparison, baseline, terminal)
   const { before, after, configuration } = versions
@@ -151,7 +151,7 @@ function compare(
   unreadChanges: readonly UnreadChange[] = [],
 ): Diff {
   const isSame = unreadChanges.length === 0 && isSameGroups(groups.before, groups.after)
-  if (isSame && values.target === undefined) return joinDiffs([])
+  if (isSame && values.target === undefined) return mergeDiffs([])
   const [oldVersion, newVersion] = [
     openGroupsAsCluster(groups.before, cliOptions),
     openGroupsAsCluster(groups.after, cliOptions),

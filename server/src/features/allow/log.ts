@@ -19,7 +19,7 @@ import { fileOfText } from '../../workspace/source-file.ts'
 import type { SupportedObject } from '../../workspace/supported-objects.ts'
 import type { FixPlan } from '../../yaml/change.ts'
 import { diffStandalone } from '../diff/compare.ts'
-import { joinDiffs } from '../diff/merge.ts'
+import { mergeDiffs } from '../diff/merge.ts'
 import { applyFixes } from '../fix/apply-fixes.ts'
 import { planEdits } from '../fix/plan-edits.ts'
 import { explainRefusal } from './pasted-text.ts'
@@ -69,7 +69,7 @@ export function* logRequest(
   const version = resolveVersionRange(options.kubernetesVersion, originalPolicy.object).to
   const goal = { snapshot, original: originalPolicy, level, version, requests: sentRequests }
   const remaining: Allowance['remaining'] = []
-  let policy: EditedPolicy = { text, object: originalPolicy.object, titles: [], alsoOpens: joinDiffs([]) }
+  let policy: EditedPolicy = { text, object: originalPolicy.object, titles: [], alsoOpens: mergeDiffs([]) }
   for (const request of sentRequests) {
     const editedOrReason = yield* editLevel(policy, request, goal)
     if (typeof editedOrReason === 'string')
@@ -122,7 +122,7 @@ function* verifyPlan(plan: FixPlan, policy: EditedPolicy, request: ApiRequest, g
   const object = findPolicyInText({ uri, text }, index, snapshot)?.object
   if (!object || planLevelEdits(object, request, level, version)) return []
   const pair = { analyzer: original.analyzer, target: '', before: original.object, after: object }
-  const alsoOpens = joinDiffs([yield* diffStandalone(pair, { kubernetesVersion: `1.${version}` }, requests)])
+  const alsoOpens = mergeDiffs([yield* diffStandalone(pair, { kubernetesVersion: `1.${version}` }, requests)])
   return [{ text, object, titles: [...policy.titles, plan.title], alsoOpens }]
 }
 

@@ -11,7 +11,7 @@ import type { Snapshot } from '../../workspace/snapshot.ts'
 import { appliedObjects, listPolicyKinds } from '../../workspace/target-selection/contents.ts'
 import type { ClusterPair } from '../diff/cluster-pairs.ts'
 import { diffEdit, type EditDiff } from '../diff/diff.ts'
-import { joinDiffs } from '../diff/merge.ts'
+import { mergeDiffs } from '../diff/merge.ts'
 import { addsWarning } from './fit.ts'
 import { isForEveryone } from './pasted-text.ts'
 import type { DenialContext, ProposedEdit } from './proposed-edit.ts'
@@ -53,8 +53,8 @@ export const createEmptyEdit = (snapshot: Snapshot): VerifiedEdit => ({
   baseEditCount: 0,
   lines: 0,
   hasNewWarning: false,
-  alsoOpens: joinDiffs([]),
-  findAllChanges: () => completedTask(joinDiffs([])),
+  alsoOpens: mergeDiffs([]),
+  findAllChanges: () => completedTask(mergeDiffs([])),
 })
 
 /**

@@ -20,7 +20,7 @@ import { snapshotForTarget } from '../../workspace/snapshot.ts'
 import type { SourceFile } from '../../workspace/source-file.ts'
 import { withStrictMode } from '../../workspace/strict-mode.ts'
 import { mayBeManifest, type SupportedObject, supportedObjects } from '../../workspace/supported-objects.ts'
-import { findUnknownDefinitions } from '../../workspace/targets.ts'
+import { findMissingTargetFolders } from '../../workspace/targets.ts'
 import type { StreamDocument } from '../../yaml/document.ts'
 import { parseFirstDocument } from '../../yaml/open-file.ts'
 import { createRiskFinder } from '../fix/fix-safety.ts'
@@ -39,7 +39,7 @@ import { type ChooseFixes, type LocatedFinding, toProblem } from './problems.ts'
 import { applyDisableComments } from './suppressed.ts'
 import { syntaxFindings } from './syntax.ts'
 import { textFindings } from './text-findings.ts'
-import { lowerInUnusedFile } from './unused-files.ts'
+import { lowerSeverityInUnusedFile } from './unused-files.ts'
 
 /** Which files are checked, and which of them the user has named. */
 export interface FileFilter {
@@ -49,7 +49,7 @@ export interface FileFilter {
 
 const ALL_FILES: FileFilter = { isChecked: () => true, isNamed: () => false }
 
-/** Returns the problems of the snapshot's files that pass the filter, in file order. */
+/** Checks the files that pass the filter. Returns the problems of the options, then of the manifests, then of Go files. */
 export function checkSnapshot(
   wholeSnapshot: Snapshot,
   rawOptions: CheckOptions = {},
@@ -63,22 +63,19 @@ export function checkSnapshot(
     const problems = listCheckedDocuments(file, options).flatMap(document =>
       checkDocument(file.uri, document, settings),
     )
-    return isNamedByUser(file) ? problems : problems.map(problem => lowerInUnusedFile(problem, snapshot))
+    return isNamedByUser(file) ? problems : problems.map(problem => lowerSeverityInUnusedFile(problem, snapshot))
   }
+  // An invalid option has no location, so it is reported in the first file.
+  const optionProblems = files[0] ? checkOptions(files[0].uri, rawOptions, snapshot) : []
   return [
-    ...files
-      .slice(0, 1)
-      .flatMap(({ uri }) =>
-        findOptionProblems(
-          uri,
-          rawOptions,
-          findUnknownDefinitions(snapshot.project(), snapshot.settings.targets),
-        ).flatMap(problem => applyConfiguredSeverity(problem, options)),
-      ),
+    ...optionProblems.flatMap(problem => applyConfiguredSeverity(problem, options)),
     ...files.flatMap(checkFile),
     ...problemsInGoFiles(files, snapshot, options),
   ]
 }
+
+const checkOptions = (uri: string, options: CheckOptions, snapshot: Snapshot) =>
+  findOptionProblems(uri, options, findMissingTargetFolders(snapshot.project(), snapshot.settings.targets))
 
 function problemsInGoFiles(files: readonly SourceFile[], snapshot: Snapshot, options: CheckOptions): Problem[] {
   const goFiles = files.filter(({ path }) => isGoFile(path))

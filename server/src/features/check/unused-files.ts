@@ -36,7 +36,7 @@ function isAppliedToCluster(kind: string): boolean {
 }
 
 /** Applies `findLoweredSeverity`. Mutates the problem, because copying it would trigger its lazy `fixes` getter. */
-export function lowerInUnusedFile(problem: Problem, snapshot: Snapshot): Problem {
+export function lowerSeverityInUnusedFile(problem: Problem, snapshot: Snapshot): Problem {
   const lowered = findLoweredSeverity(problem, snapshot)
   return lowered
     ? Object.assign(problem, { severity: lowered.severity, message: `${problem.message} ${lowered.note}` })

@@ -32,7 +32,7 @@ import { type ChangedLine, findHiddenChanges } from './hidden-changes.ts'
 import { markOptInEffects, printsInventedLabel } from './invented-values.ts'
 import { findJoinedPairs } from './joined-pairs.ts'
 import { createClusterLocator, createLocator } from './locate.ts'
-import { joinDiffs, keepNewEntries } from './merge.ts'
+import { keepNewEntries, mergeDiffs } from './merge.ts'
 import { findChangedCopies } from './repeated-objects.ts'
 import type { DiffSettings } from './settings.ts'
 import type { StandalonePair } from './standalone-pairs.ts'
@@ -188,39 +188,44 @@ export function* addDisabledChanges(
   const { toggled: toggledPairs, notCompared } = yield* findHiddenChanges(snapshots, pair)
   const uncomparedLines: ChangedLine[] = []
   for (const { place: changedLine, variant, condition, ...toggledPair } of toggledPairs) {
-    const diff = yield* diffWithJoined(snapshots, { ...pair, ...toggledPair }, settings)
+    const diff = yield* diffWithRelatedTargets(snapshots, { ...pair, ...toggledPair }, settings)
     const isBroken = changedLine !== undefined && isBrokenByValues(diff, defaultDiff)
     const hasInventedLabel =
       variant !== undefined && printsInventedLabel([...toggledPair.before, ...toggledPair.after], variant)
     if (changedLine && (isBroken || hasInventedLabel)) uncomparedLines.push(changedLine)
     if (isBroken) continue
-    const usableDiff = joinDiffs([{ ...diff, ...(hasInventedLabel && { connections: [] }) }])
-    const effects = joinDiffs([keepNewEntries(usableDiff, joinDiffs(diffs), [condition])])
+    const usableDiff = mergeDiffs([{ ...diff, ...(hasInventedLabel && { connections: [] }) }])
+    const effects = mergeDiffs([keepNewEntries(usableDiff, mergeDiffs(diffs), [condition])])
     diffs.push(variant ? yield* markOptInEffects(effects, variant, snapshots.after) : effects)
   }
   const firstOfEachFile = distinctBy(uncomparedLines, ({ path }) => path)
-  return joinDiffs([...diffs, { notCompared: [...notCompared, ...firstOfEachFile.map(asNotCompared)] }])
+  return mergeDiffs([...diffs, { notCompared: [...notCompared, ...firstOfEachFile.map(asNotCompared)] }])
 }
 
 /**
  * Compares a cluster alone, and again with the other charts and overlays that its changes affect, such as a chart whose
  * pods a changed policy selects. Those may not be deployed, so they can add entries but never remove any.
  */
-export function* diffWithJoined(
+export function* diffWithRelatedTargets(
   snapshots: Versions<Snapshot>,
   pair: ClusterPair,
   settings: DiffSettings,
 ): Task<ClusterDiff> {
   const isolatedDiff = yield* diffCluster(snapshots, pair, settings)
-  let diff = joinDiffs([isolatedDiff])
-  for (const joinedPair of settings.target === undefined ? yield* findJoinedPairs(snapshots, pair, settings) : []) {
-    const joinedDiff = joinDiffs([yield* diffCluster(snapshots, joinedPair, settings)])
+  // A target that the user has selected is only compared alone.
+  const extendedPairs = settings.target === undefined ? yield* findJoinedPairs(snapshots, pair, settings) : []
+  let diff = normalizeDiff(isolatedDiff)
+  for (const extendedPair of extendedPairs) {
+    const extendedDiff = normalizeDiff(yield* diffCluster(snapshots, extendedPair, settings))
     // A note such as "no binding in these files grants it" may no longer be true.
-    const notes = diff.notes.filter(note => joinedDiff.notes.includes(note))
-    diff = joinDiffs([{ ...diff, notes }, keepNewEntries(joinedDiff, diff, [])])
+    const notes = diff.notes.filter(note => extendedDiff.notes.includes(note))
+    diff = mergeDiffs([{ ...diff, notes }, keepNewEntries(extendedDiff, diff, [])])
   }
   return { ...diff, rejectedCount: isolatedDiff.rejectedCount }
 }
+
+/** Adds the missing lists of a diff, removes duplicate entries, and puts dangerous entries first. */
+const normalizeDiff = (diff: Partial<Diff>): Diff => mergeDiffs([diff])
 
 /**
  * Checks whether generated values cause new build errors or rejected policies. A template that outputs its values

@@ -14,8 +14,8 @@ import { describeUnread, findUnaccountedFiles } from './account.ts'
 import { describeUndeployedChanges } from './changed-gaps.ts'
 import { findChangedRemotes } from './changed-sources.ts'
 import type { ClusterPair } from './cluster-pairs.ts'
-import { addDisabledChanges, diffCluster, diffStandalone, diffWithJoined } from './compare.ts'
-import { joinDiffs, keepNewEntries, withoutRepeatedOptIns } from './merge.ts'
+import { addDisabledChanges, diffCluster, diffStandalone, diffWithRelatedTargets } from './compare.ts'
+import { keepNewEntries, mergeDiffs, withoutRepeatedOptIns } from './merge.ts'
 import { withoutOtherNamespaces } from './namespace-scope.ts'
 import { type DiffPlan, hasChanges, planDiff, withAskedPairs } from './plan.ts'
 import { describeOutdatedCopies } from './role-copies.ts'
@@ -31,9 +31,9 @@ import { pairUnchangedValuesFiles } from './values-files.ts'
 export function* diffSnapshots(given: Versions<Snapshot>, settings: DiffSettings): Task<Diff> {
   const snapshots = mapVersions(version => snapshotForTarget(given[version], settings))
   const notCompared = (settings.unreadChanges ?? []).map(describeUnread)
-  if (!hasChanges(snapshots)) return joinDiffs([{ notCompared }])
+  if (!hasChanges(snapshots)) return mergeDiffs([{ notCompared }])
   const concerned = settings.target === undefined ? yield* withoutOtherNamespaces(snapshots, settings) : snapshots
-  return joinDiffs([yield* diffEverything(concerned, settings), { notCompared }])
+  return mergeDiffs([yield* diffEverything(concerned, settings), { notCompared }])
 }
 
 /** Compares each cluster of these files that has a changed target, and accounts for every other changed file. */
@@ -50,7 +50,7 @@ export function* diffEverything(snapshots: Versions<Snapshot>, settings: DiffSet
     !hasSelectedTarget ||
     plan.covered.after.some(({ files }) => [...files].some(path => nameOf(resolvePath(path, '..')) === target))
   const standalonePairs = pairStandalonePolicies(snapshots, plan.pairs, settings)
-  return joinDiffs([
+  return mergeDiffs([
     clusterDiff,
     ...(yield* mapTask(standalonePairs, pair => diffStandalone(pair, settings))),
     { notCompared: [...fileOmissions.filter(isSelected), ...findUnaccountedFiles(snapshots, plan.covered, settings)] },
@@ -89,8 +89,8 @@ export function* diffEdit(
   )
   const isQueriedByIndex = plan.pairs.map(pair => queriedPairs.includes(pair))
   return {
-    enabled: joinDiffs(diffsByPair),
-    inQueriedClusters: joinDiffs(diffsByPair.filter((_, i) => isQueriedByIndex[i])),
+    enabled: mergeDiffs(diffsByPair),
+    inQueriedClusters: mergeDiffs(diffsByPair.filter((_, i) => isQueriedByIndex[i])),
     complete,
   }
 }
@@ -105,15 +105,15 @@ function* comparePlan(
   settings: DiffSettings,
 ) {
   const comparisons = yield* mapTask(pairs, function* (pair) {
-    return { pair, diff: yield* diffWithJoined(snapshots, pair, settings) }
+    return { pair, diff: yield* diffWithRelatedTargets(snapshots, pair, settings) }
   })
   function* complete(): Task<Diff> {
-    const mainDiff = joinDiffs(
+    const mainDiff = mergeDiffs(
       yield* mapTask(comparisons, ({ pair, diff }) => addDisabledChanges(snapshots, pair, diff, settings)),
     )
     const valuesFilesDiff =
       settings.target === undefined ? yield* diffWithValuesFiles(snapshots, changedPairs, mainDiff, settings) : {}
-    return withoutRepeatedOptIns(joinDiffs([mainDiff, valuesFilesDiff]))
+    return withoutRepeatedOptIns(mergeDiffs([mainDiff, valuesFilesDiff]))
   }
   return { enabled: comparisons.map(({ diff }) => diff), complete }
 }
@@ -129,8 +129,8 @@ function* diffWithValuesFiles(
 ): Task<Partial<Diff>> {
   const extraDiffs: Partial<Diff>[] = []
   for (const pair of yield* pairUnchangedValuesFiles(snapshots, changedPairs, settings)) {
-    const diff = joinDiffs([yield* diffCluster(snapshots, pair, settings)])
-    extraDiffs.push(keepNewEntries(diff, joinDiffs([mainDiff, ...extraDiffs]), []))
+    const diff = mergeDiffs([yield* diffCluster(snapshots, pair, settings)])
+    extraDiffs.push(keepNewEntries(diff, mergeDiffs([mainDiff, ...extraDiffs]), []))
   }
-  return joinDiffs(extraDiffs)
+  return mergeDiffs(extraDiffs)
 }

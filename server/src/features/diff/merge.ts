@@ -2,7 +2,7 @@ import type { ConnectionChange, Diff, DiffEntry } from '../../api/diff.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 
 /** Combines the diffs of several clusters. Identical entries are listed once, and dangerous ones come first. */
-export function joinDiffs(diffs: readonly Partial<Diff>[]): Diff {
+export function mergeDiffs(diffs: readonly Partial<Diff>[]): Diff {
   const joined = <List extends keyof Diff>(list: List) =>
     removeDuplicates<Diff[List][number]>(diffs.flatMap<Diff[List][number]>(diff => diff[list] ?? []))
   return {
@@ -68,24 +68,27 @@ export function keepNewEntries(diff: Diff, knownDiff: Diff, conditions: readonly
 }
 
 /**
- * Removes opt-in entries (caused by invented values) that duplicate an earlier entry or an entry caused by real values.
+ * A chart is compared several times: with its own Helm values, and with values that enable its optional features, such
+ * as vault.enabled=true. This removes the entries that the extra comparisons merely repeat.
  */
-export function withoutRepeatedOptIns(diff: Diff): Diff {
-  const withoutRepeats = <Entry extends DiffEntry>(entries: readonly Entry[]) => {
-    const realFirst = entries.toSorted(
-      (a, b) => Number(a.optInValues !== undefined) - Number(b.optInValues !== undefined),
-    )
-    const kept = new Set(distinctBy(realFirst, entry => entry.target + serializeEffect(entry)))
-    return entries.filter(entry => !entry.optInValues || kept.has(entry))
-  }
-  const failingReasons = new Set(
-    diff.notCompared.filter(({ passesDanger }) => !passesDanger).map(({ reason }) => reason),
-  )
-  return {
-    ...diff,
-    permissions: withoutRepeats(diff.permissions),
-    connections: withoutRepeats(diff.connections),
-    drivers: withoutRepeats(diff.drivers),
-    notCompared: diff.notCompared.filter(({ reason, passesDanger }) => !passesDanger || !failingReasons.has(reason)),
-  }
+export const withoutRepeatedOptIns = (diff: Diff): Diff => ({
+  ...diff,
+  permissions: removeRepeatedEffects(diff.permissions),
+  connections: removeRepeatedEffects(diff.connections),
+  drivers: removeRepeatedEffects(diff.drivers),
+  notCompared: preferFailingEntries(diff.notCompared),
+})
+
+/** Drops an entry that needs optional values if its effect also occurs without them, or in an earlier entry. */
+function removeRepeatedEffects<Entry extends DiffEntry>(entries: readonly Entry[]): Entry[] {
+  const isOptIn = ({ optInValues }: Entry) => optInValues !== undefined
+  const optInsLast = entries.toSorted((a, b) => Number(isOptIn(a)) - Number(isOptIn(b)))
+  const firstOfEachEffect = new Set(distinctBy(optInsLast, entry => entry.target + serializeEffect(entry)))
+  return entries.filter(entry => !isOptIn(entry) || firstOfEachEffect.has(entry))
+}
+
+/** If a change is listed both as failing and as passing `--fail-on danger`, keeps only the failing entry. */
+function preferFailingEntries(entries: Diff['notCompared']): Diff['notCompared'] {
+  const failingReasons = new Set(entries.filter(({ passesDanger }) => !passesDanger).map(({ reason }) => reason))
+  return entries.filter(({ reason, passesDanger }) => !(passesDanger && failingReasons.has(reason)))
 }

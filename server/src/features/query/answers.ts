@@ -274,7 +274,7 @@ const createExplainers = (cluster: Cluster) =>
           ...context,
           version,
           cluster: cluster.manifests,
-          anyPolicy: cluster.anyPolicy,
+          fallbackPolicy: cluster.fallbackPolicy,
         }),
       )
       return function* (request) {

@@ -17,7 +17,7 @@ import { listPolicyKinds, READS } from '../target-selection/contents.ts'
 import { describeUnlisted, listUnlistedKinds } from '../unlisted.ts'
 import { findOriginObjects } from './alternatives.ts'
 import type { ClusterQuery, ComparedAnswer, Condition } from './compare.ts'
-import { findRelevantGaps, isNearParticipants, type QueryWithOutcome } from './relevant-gaps.ts'
+import { findRelevantGaps, mayAffectParticipants, type QueryWithOutcome } from './relevant-gaps.ts'
 
 const listChangedObjects = memoizeByObject(({ sources }: ChosenCluster) =>
   [...sources.keys()].filter(object => object.changedBy !== undefined),
@@ -133,11 +133,13 @@ function describeUnknowns(
   // Use a specific message if the only unknowns are kinds that the user may not list in a running cluster.
   if (uncertainObjects.length === 0 && gaps.length > 0 && unlistedKinds.length === gaps.length)
     return [describeUnlisted(unlistedKinds)]
-  // An object that is only uncertain because of missing values is covered by the gap for these values.
+  // `changedBy` can name missing Helm values, such as a Secret in `valuesFrom`. These already count as a gap, so such an
+  // object is only named if no gap is relevant to the query, and the object itself may be.
   const missingValues = new Set(targets.flatMap(target => listUnknownValues(target.gaps)))
   const relevantObjects = uncertainObjects.filter(
     object =>
-      !missingValues.has(object.changedBy ?? '') || (gaps.length === 0 && isNearParticipants(object, targets, query)),
+      !missingValues.has(object.changedBy ?? '') ||
+      (gaps.length === 0 && mayAffectParticipants(object, targets, query)),
   )
   const needsDownload = gaps.some(canBeDownloaded)
   return describeGap(relevantObjects, summarizeGaps(gaps)).map(condition => ({

@@ -52,7 +52,7 @@ export function findRelevantGaps(targets: readonly Target[], kinds: readonly str
  * Guesses whether an object with unknown values can affect the query: it is in one of the query's namespaces, or it is
  * cluster-scoped and its text contains a participant's name.
  */
-export function isNearParticipants(
+export function mayAffectParticipants(
   object: KubernetesObject,
   targets: readonly Target[],
   query: QueryWithOutcome,

@@ -36,7 +36,7 @@ export const admittedPolicies = (
  * duplicates in a file, the last valid object wins. A rejected object has no effect, and `asIfAccepted` lets an answer
  * check whether the rejection matters.
  */
-const createStore = ({ deployed, manifests, anyPolicy }: Cluster) =>
+const createStore = ({ deployed, manifests, fallbackPolicy }: Cluster) =>
   memoize((analyzer: Analyzer) =>
     memoize((settings: string): AdmittedPolicies => {
       const { objects } = deployed(analyzer)
@@ -44,7 +44,7 @@ const createStore = ({ deployed, manifests, anyPolicy }: Cluster) =>
         createCluster(
           policies.map(object => ({ object, analyzer })),
           manifests,
-          anyPolicy,
+          fallbackPolicy,
         )
       // Answers about volume mounts report a rejected CSIDriver themselves.
       const isRejected = (object: KubernetesObject) =>

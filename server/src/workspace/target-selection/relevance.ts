@@ -79,7 +79,8 @@ function createRbacTest(targets: readonly Target[], query: Query): ReadTest {
   const roleNames = [...bindings.map(readRoleName), apiRequest?.body?.roleRef?.name ?? []].flat()
   const isBoundRole = createRoleTest(roleNames, targets.flatMap(listAggregatedRoles))
   const namesInRequest = [apiRequest?.name, apiRequest?.body?.name].filter(Boolean)
-  // A write to a role, or to an object that the label-permission webhook guards, is checked against the stored object.
+  // A write to a role is checked against the stored role. SD-EWAN's admission webhook does the same for custom resources,
+  // which are approximated here as any API group with a dot.
   const isRequestObject = (object: KubernetesObject) =>
     namesInRequest.includes(readObjectName(object).name) &&
     (ROLES_AND_BINDINGS.includes(object.kind ?? '') || object.apiVersion?.includes('.') === true)

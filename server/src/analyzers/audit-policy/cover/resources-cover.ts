@@ -12,33 +12,30 @@ export function resourcesCover(a: readonly GroupResources[], b: readonly GroupRe
   if (b.length === 0) return anyGroup && coversNames(covered, keysFor(EVERYTHING, '*', true), [])
   const parts = b.flatMap(entry => coveredPatterns(entry, [EVERYTHING]))
   return (
-    parts.length > 0 && parts.every(part => coversNames(covered, keysFor(part.reach, part.group, anyGroup), part.names))
+    parts.length > 0 &&
+    parts.every(part => coversNames(covered, keysFor(part.coverage, part.group, anyGroup), part.names))
   )
 }
 
 /** One pattern of an entry; without names it matches any name. */
 interface CoveredPattern {
   group: string
-  reach: ResourceCoverage
+  coverage: ResourceCoverage
   names: readonly string[]
 }
 
 const EVERYTHING: ResourceCoverage = { form: 'everything' }
 
 /**
- * Flattens an entry into its patterns, with `unknown` as the coverage of a templated pattern. An entry without
- * resources ignores its resourceNames.
+ * Lists what each pattern of a `resources` entry, such as "pods/log", matches. A pattern that a template fills in is
+ * assumed to match `fallback`. An entry without patterns matches its whole group, and ignores its resourceNames.
  */
-function coveredPatterns(entry: GroupResources, unknown: ResourceCoverage[]): CoveredPattern[] {
+function coveredPatterns(entry: GroupResources, fallback: ResourceCoverage[]): CoveredPattern[] {
   const { group, resources, resourceNames } = entry
-  if (resources.length === 0) return [{ group, reach: EVERYTHING, names: [] }]
-  return resources.flatMap(pattern =>
-    (hasPlaceholder(pattern) ? unknown : parseResourceCoverage(pattern)).map(reach => ({
-      group,
-      reach,
-      names: resourceNames,
-    })),
-  )
+  if (resources.length === 0) return [{ group, coverage: EVERYTHING, names: [] }]
+  return resources
+    .flatMap(pattern => (hasPlaceholder(pattern) ? fallback : parseResourceCoverage(pattern)))
+    .map(coverage => ({ group, coverage, names: resourceNames }))
 }
 
 /**
@@ -51,23 +48,23 @@ function coveredNames(entries: readonly GroupResources[]): CoveredNames {
   const patterns = entries.flatMap(entry => {
     if (hasPlaceholder(entry.group)) return []
     const names = new Set(entry.resources.length === 0 ? [] : entry.resourceNames)
-    return coveredPatterns(entry, []).map(({ group, reach }) => ({ key: coverageKey(group, reach), names }))
+    return coveredPatterns(entry, []).map(({ group, coverage }) => ({ key: coverageKey(group, coverage), names }))
   })
   return groupBy(patterns, ({ key }) => key)
 }
 
-const coverageKey = (group: string, reach: ResourceCoverage): string => {
-  const resource = 'resource' in reach ? reach.resource : ''
-  const subresource = 'subresource' in reach ? reach.subresource : ''
-  return [reach.form, group, resource, subresource].join('\n')
+const coverageKey = (group: string, coverage: ResourceCoverage): string => {
+  const resource = 'resource' in coverage ? coverage.resource : ''
+  const subresource = 'subresource' in coverage ? coverage.subresource : ''
+  return [coverage.form, group, resource, subresource].join('\n')
 }
 
 /** Returns the index keys of all patterns that fully cover `reach` in this API group. */
-function keysFor(reach: ResourceCoverage, group: string, anyGroup: boolean): string[] {
-  const ways: ResourceCoverage[] = [EVERYTHING, reach]
-  if (reach.form === 'exact') {
-    ways.push({ form: 'resource', resource: reach.resource })
-    if (reach.subresource !== '') ways.push({ form: 'subresource', subresource: reach.subresource })
+function keysFor(coverage: ResourceCoverage, group: string, anyGroup: boolean): string[] {
+  const ways: ResourceCoverage[] = [EVERYTHING, coverage]
+  if (coverage.form === 'exact') {
+    ways.push({ form: 'resource', resource: coverage.resource })
+    if (coverage.subresource !== '') ways.push({ form: 'subresource', subresource: coverage.subresource })
   }
   const groups = hasPlaceholder(group) ? [] : [group]
   if (anyGroup && group !== '*') groups.push('*')
@@ -101,8 +98,8 @@ export function parseResourceCoverage(pattern: string): ResourceCoverage[] {
   const [resource = '', subresource, ...more] = pattern.split('/')
   if (subresource === undefined) return [{ form: 'exact', resource, subresource: '' }]
   if (more.length > 0 || subresource === '') return []
-  const reach: ResourceCoverage[] = []
-  if (resource === '*') reach.push({ form: 'subresource', subresource })
-  if (subresource === '*') reach.push({ form: 'resource', resource })
-  return reach.length > 0 ? reach : [{ form: 'exact', resource, subresource }]
+  const coverage: ResourceCoverage[] = []
+  if (resource === '*') coverage.push({ form: 'subresource', subresource })
+  if (subresource === '*') coverage.push({ form: 'resource', resource })
+  return coverage.length > 0 ? coverage : [{ form: 'exact', resource, subresource }]
 }

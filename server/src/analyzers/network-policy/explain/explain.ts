@@ -45,7 +45,7 @@ export function createConnectionExplainer(
   }
   return function* (request) {
     if (!isConnection(request)) return []
-    const answers: PlacedAnswer[] = []
+    const answers: AnswerForNamespace[] = []
     for (const { connection, condition, assumptions } of suggestConnections(request, cluster, places())) {
       // Reading thousands of policies takes longer than evaluating them.
       for (const end of [connection.from, connection.to]) {
@@ -70,7 +70,7 @@ export function createConnectionExplainer(
 }
 
 /** The answer if the ends are in the namespaces that `condition` names. */
-interface PlacedAnswer extends SuggestedConnection {
+interface AnswerForNamespace extends SuggestedConnection {
   evaluated: EvaluatedConnection
 }
 
@@ -78,12 +78,12 @@ interface PlacedAnswer extends SuggestedConnection {
  * Picks the answer to show if the ends can be in several namespaces. The last answer is the least informative (a
  * namespace without policies), so an answer that differs from it wins. `condition` is "" if all answers agree.
  */
-function chooseAnswer(answers: readonly PlacedAnswer[]): (PlacedAnswer & { notes: string[] }) | undefined {
+function chooseAnswer(answers: readonly AnswerForNamespace[]): (AnswerForNamespace & { notes: string[] }) | undefined {
   const fallbackAnswer = answers.at(-1)
   if (!fallbackAnswer) return undefined
   const differingAnswer = answers.find(({ evaluated }) => resultOf(evaluated) !== resultOf(fallbackAnswer.evaluated))
   if (differingAnswer) return { ...differingAnswer, notes: [] }
-  const isDecidedByPolicies = ({ evaluated }: PlacedAnswer) => evaluated.outcome.byPolicies.length > 0
+  const isDecidedByPolicies = ({ evaluated }: AnswerForNamespace) => evaluated.outcome.byPolicies.length > 0
   const answerWithPolicies = isDecidedByPolicies(fallbackAnswer) ? undefined : answers.find(isDecidedByPolicies)
   if (!answerWithPolicies) return { ...fallbackAnswer, condition: '', notes: [] }
   return {
@@ -108,7 +108,7 @@ interface ExplanationContext {
  * Builds the explanation for the chosen answer. The verdict becomes "depends" if a name looks mistaken or the namespace
  * matters.
  */
-function explanationOf(request: Connection, answer: PlacedAnswer, context: ExplanationContext): ExplanationDraft {
+function explanationOf(request: Connection, answer: AnswerForNamespace, context: ExplanationContext): ExplanationDraft {
   const { evaluated, connection, condition } = answer
   const { evaluate, object, cluster } = context
   const unknownEnds = findUnknownEnds(
@@ -147,14 +147,14 @@ function explanationOf(request: Connection, answer: PlacedAnswer, context: Expla
  * the answer can be "allowed if it has app=web". An empty `condition` means that the namespace does not matter.
  */
 function chooseShownCase(
-  { connection, evaluated, condition }: PlacedAnswer,
+  { connection, evaluated, condition }: AnswerForNamespace,
   { evaluate }: ExplanationContext,
 ): ShownCase {
   const { allowed } = evaluated.outcome
   const labeledExample = allowed === false ? undefined : withLikelyLabels(connection, evaluated)
   if (labeledExample && allowed === 'depends')
     return { evaluated: evaluate(labeledExample.connection), conditions: labeledExample.conditions }
-  // Any labels are allowed, so the example labels are not a condition. They only let the tree point at the rule.
+  // Any labels are allowed, so the example labels are not a condition. They only let the trace point at the rule.
   if (labeledExample && condition === '') return { evaluated: evaluate(labeledExample.connection), conditions: [] }
   return { evaluated, conditions: condition ? [condition] : [] }
 }

@@ -20,7 +20,8 @@ interface Exclusion {
 
 /**
  * Lists a peer's exclusions (`except`, NotIn, DoesNotExist), each with a test for whether another peer allows the
- * excluded traffic anyway. For a selector, the other peer must cover this peer without its exclusions.
+ * excluded traffic anyway. For a selector, only the first exclusion is listed, and the other peer must cover this peer
+ * without its exclusions.
  */
 export function listPeerExclusions(peer: Peer, { policy }: PolicyContext): Exclusion[] {
   const { ipBlock } = peer

@@ -46,6 +46,8 @@ export function findAccountChanges(compared: Compared, indexes: Versions<RbacInd
   const changedUses = mapVersions(version => withoutCounterparts(uses[version], uses[otherVersion(version)], keyOfUse))
   const renamedHolders = findRenamedHolders(uses, changedUses, indexes, grants)
   const currentHolderOf = (use: AccountUse) => renamedHolders.get(holderOfAccount(use)) ?? holderOfAccount(use)
+
+  // Pair workloads by name, to find those that now run as another account.
   const earlierUses = new Map(
     changedUses.before.filter(({ name, hasToken }) => name !== '' && hasToken).map(use => [identityOf(use), use]),
   )
@@ -54,6 +56,8 @@ export function findAccountChanges(compared: Compared, indexes: Versions<RbacInd
     const earlierUse = earlierWorkload(use)
     return earlierUse && currentHolderOf(earlierUse) !== holderOfAccount(use)
   })
+
+  // Pair the remaining uses by account and images. An added use without such a predecessor is new.
   const continuedUses = new Set(changedUses.after.map(earlierWorkload))
   // A renamed Secret counts as new, because it can have different readers.
   const replaceableUses = changedUses.before.filter(

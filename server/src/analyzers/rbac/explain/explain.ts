@@ -52,7 +52,7 @@ export function createRbacExplainer(
     index.roles[0]?.object ??
     objects[0] ??
     firstObject(context.cluster) ??
-    context.anyPolicy
+    context.fallbackPolicy
   // A role or binding cannot authorize the request that creates it.
   const indexFor = (request: ApiRequest): RbacIndex => {
     const uncreatedObjects = findObjectsNotYetInEffect(request, index)

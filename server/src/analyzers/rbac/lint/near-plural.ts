@@ -39,7 +39,7 @@ export function findNearPlurals(context: RbacContext): MistakenItem[] {
   )
 }
 
-/** Finds the CRD in `groups` whose plural an unknown `resources` entry misspells, such as "widgets" for "widget". */
+/** Finds the CRD in `groups` whose plural an unknown `resources` entry misspells: "widget" finds "widgets". */
 function findNearDefinition(item: string, groups: readonly string[], context: CheckContext): Definition | undefined {
   const name = withoutSubresource(item)
   if (groups.every(isBuiltInGroup) || name.includes('*') || hasPlaceholder(name)) return undefined

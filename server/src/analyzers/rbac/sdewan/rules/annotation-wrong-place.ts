@@ -91,7 +91,10 @@ interface Misspelled {
   isLabel: boolean
 }
 
-/** Annotations of a role that were intended as the permission: with a similar name, or with the label's name and JSON as value. */
+/**
+ * Finds a role's annotations that were meant as SD-EWAN's permission annotation. Either the key is misspelled, or it is
+ * the key of the bucket label and has JSON as its value. Returns none if the role also has the correct annotation.
+ */
 function misspelledAnnotations({ role, context, names, annotation }: BucketContext): Misspelled[] {
   const annotations = mappingAtKey(mappingAtKey(context.object.root, 'metadata'), 'annotations')
   if (!role || !annotations || annotation) return []
