@@ -46,11 +46,11 @@ async function diffFiles(
     () => token.isCancellationRequested,
   )
   if (!diffs) throw requestCancelledError()
-  const diff = mergeDiffs(diffs)
+  const diff = concatenateDiffs(diffs)
   return { totals: formatDiffTotals(diff), blocks: buildDiffBlocks(diff), notes: listDiffNotes(diff) }
 }
 
-const mergeDiffs = (diffs: readonly Diff[]): Diff => ({
+const concatenateDiffs = (diffs: readonly Diff[]): Diff => ({
   permissions: diffs.flatMap(diff => diff.permissions),
   connections: diffs.flatMap(diff => diff.connections),
   audit: diffs.flatMap(diff => diff.audit),
