@@ -48,7 +48,7 @@ export const quickInput = (page: Page) => {
   /** Types into the open input box and accepts with Enter. */
   const answer = async (text: string): Promise<void> => {
     await type(text)
-    await page.keyboard.press('Enter')
+    await input.press('Enter')
   }
 
   /** Picks the row of a quick pick by its label. */
