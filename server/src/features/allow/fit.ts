@@ -26,8 +26,8 @@ export const isInternalToChart = ({ sides = [] }: Denial, installed: InstalledCh
 
 /**
  * Checks whether a candidate edit would hard-code an installation-specific ingress peer in a chart's template. Egress
- * rules are exempt because they are usually the same for all users. So is a template with a namespaceSelector, which
- * already refers to pods outside the chart.
+ * rules are exempt because they are usually the same for all users. A template with a namespaceSelector is also exempt,
+ * because it already refers to pods outside the chart.
  */
 export function addsCallerToChart(candidateEdit: CandidateEdit, { sides = [] }: Denial, snapshot: Snapshot): boolean {
   const ingress = sides.find(({ side }) => side === 'ingress')

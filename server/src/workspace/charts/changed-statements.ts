@@ -5,8 +5,6 @@ import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { findLastIndexBefore } from '../../base/search.ts'
 import { mapTask, type Task } from '../../base/task.ts'
-import { mayHaveTokenSecret } from '../../cluster/account-use.ts'
-import { WORKLOAD_KINDS } from '../../cluster/pod-places.ts'
 import {
   buildCallGraph,
   type CallGraph,
@@ -27,9 +25,8 @@ import type { Statement } from '../../helm/template/parse.ts'
 import type { ChartFile, Release } from '../../helm/types.ts'
 import type { Span } from '../../yaml/tree.ts'
 import { findChangedInputKeys, valuesTextInput } from '../gap-inputs.ts'
-import { findPlainKinds } from './plain-documents.ts'
-import { findTemplateKinds } from './template-kinds.ts'
-import { isAtReadField, listFieldsAt } from './workload-fields.ts'
+import { canChangeAnswer, canStartDocument, classifyText, listContents } from './statement-relevance.ts'
+import { listFieldsAt } from './workload-fields.ts'
 
 /** Returns a file's text on the other side of the diff, or undefined if the file does not exist there. */
 export type CounterpartOf = (path: string) => string | undefined
@@ -126,9 +123,6 @@ export function listStatementsBeyondValues(
 /** Lists the call sites at which a statement prints part of a policy, or an identity field of a workload. */
 export const listAccessSites = (targetStatement: PlacedStatement, graph: CallGraph): PlacedStatement[] =>
   [...graph.pathTo(targetStatement).callSites].filter(canDecideAccess)
-
-const getStatementText = ({ file, statement }: PlacedStatement): string =>
-  file.text().slice(statement.start, statement.end)
 
 const COMPARING_FUNCTION = /^(?:eq|ne|has\w*|contains|get|index|regexMatch)$/
 
@@ -341,62 +335,3 @@ function statementsReading(keys: readonly string[], graph: CallGraph): PlacedSta
 
 /** Turns ["a", "b"] into ["a", "a.b"]. */
 const listKeyPrefixes = (steps: readonly string[]): string[] => steps.map((_, i) => steps.slice(0, i + 1).join('.'))
-
-/** A heuristic for a helper that no template includes by name: it matters if it has a key of a role, binding or policy. */
-const HELPER_POLICY_KEY = /\b(?:verbs|podSelector|roleRef|subjects)["']?:/
-
-/**
- * Checks whether a statement can affect an object that a query reads. This is a heuristic on the text of the templates
- * that reach the statement, and it returns true when in doubt.
- */
-function canChangeAnswer(targetStatement: PlacedStatement, graph: CallGraph): boolean {
-  if (
-    targetStatement.statement.type === 'text' &&
-    /^kind:.*(?:Role|NetworkPolicy)/m.test(getStatementText(targetStatement))
-  )
-    return true
-  const contents = listContents(targetStatement, graph)
-  // No template includes this helper by name, so only a computed name or "tpl" can run it.
-  if (contents.size === 0) return HELPER_POLICY_KEY.test(getStatementText(targetStatement))
-  if (contents.has('policy') || canStartDocument(targetStatement)) return true
-  return contents.has('workload') && isAtReadField(targetStatement.file, targetStatement.statement)
-}
-
-const listContents = (targetStatement: PlacedStatement, graph: CallGraph) =>
-  new Set(Array.from(graph.pathTo(targetStatement).templates, classifyContent))
-
-/**
- * Checks whether a statement can print an additional YAML document. Unindented output at the start of a line can be any
- * object.
- */
-function canStartDocument(targetStatement: PlacedStatement): boolean {
-  const { file, statement, definition } = targetStatement
-  const prints = statement.type === 'template' || (statement.type === 'action' && statement.pipeline.slots.length === 0)
-  const isAtLineStart = statement.start === 0 || file.text()[statement.start - 1] === '\n'
-  const isHarmless = /indent +[1-9]|\b(?:fail|required)\b/.test(getStatementText(targetStatement))
-  return prints && definition === undefined && isAtLineStart && !isHarmless && !file.path.endsWith('NOTES.txt')
-}
-
-type Content = 'policy' | 'workload' | 'nothing'
-
-const classifyContent = memoizeByObject(
-  (template: ChartFile): Content => (template.path.endsWith('NOTES.txt') ? 'nothing' : classifyText(template.text())),
-)
-
-const ACTION = /\{\{.*?(?:\}\}|$)/gs
-
-/**
- * Classifies template text by the most important object that it can print. A document of unknown kind counts as a
- * policy.
- */
-function classifyText(text: string): Content {
-  const kinds = findTemplateKinds(text)
-  const hidesKind = text
-    .replace(ACTION, '')
-    .split(/^---/m)
-    .some(document => findPlainKinds(document) === undefined)
-  const isPolicy = (kind: string) => /Role|NetworkPolicy|CSIDriver/.test(kind)
-  if (mayHaveTokenSecret(text)) return 'policy'
-  if (!kinds || hidesKind || kinds.some(isPolicy) || text.includes('audit.k8s.io')) return 'policy'
-  return kinds.some(kind => [...WORKLOAD_KINDS, 'Service', 'Namespace'].includes(kind)) ? 'workload' : 'nothing'
-}

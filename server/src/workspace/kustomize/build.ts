@@ -5,14 +5,12 @@
  */
 
 import { distinctBy } from '../../base/distinct-by.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoizeByObject, once } from '../../base/memoize.ts'
 import type { Reuse } from '../../base/reuse.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import type { Gap, GapInput } from '../../cluster/gap.ts'
-import { IN_ALL_NAMESPACES, IN_TARGET, remoteSourceOf, scopeOfDestination } from '../../cluster/gap.ts'
-import { CLUSTER_WIDE_KINDS } from '../../cluster/network-policy-kinds.ts'
+import { IN_ALL_NAMESPACES, remoteSourceOf, scopeOfDestination } from '../../cluster/gap.ts'
 import { changeFieldAt } from '../../objects/changed-tree.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { createReader } from '../../objects/struct-reader.ts'
@@ -21,183 +19,15 @@ import type { MappingNode } from '../../yaml/tree.ts'
 import { fieldInputs } from '../gap-inputs.ts'
 import { replaceScalars } from '../gitops/replace-scalars.ts'
 import type { Project } from '../project.ts'
-import { identifyInCluster } from '../target-selection/conflicts.ts'
+import { findBuildFailures, findKustomizationSyntaxError } from './failures.ts'
 import { listGeneratorFiles, withGeneratedResources } from './generators.ts'
 import { inflateCharts } from './helm-charts.ts'
-import { listImageChanges, withChangedImages } from './images.ts'
-import { formatFolderTitle, type Kustomization, PATCHES, resolvePath } from './kustomization.ts'
-import { renameResource } from './names.ts'
+import { formatFolderTitle, type Kustomization, PATCHES } from './kustomization.ts'
 import { finishBuild } from './output.ts'
-import {
-  applyPatch,
-  applyPatchWithoutNameHistory,
-  findMissingPatchTarget,
-  type Patch,
-  readPatches,
-  withWordsAsStrings,
-} from './patches.ts'
+import { withWordsAsStrings } from './patches.ts'
 import { applyReplacements } from './replacements.ts'
-import {
-  type Build,
-  createGapForSource,
-  gapsOfUnread,
-  type Resource,
-  readObjectName,
-  withRoot,
-  withUnknownChange,
-} from './resource.ts'
-import { applyConfiguration, applyTransformer } from './transformers.ts'
-
-/**
- * The order of changes in kustomize 5.7, api/internal/target. Names and labels are changed between `BEFORE_NAMES` and
- * `AFTER_NAMES`.
- */
-const BEFORE_NAMES = {
-  patchesStrategicMerge: applyPatch,
-  patches: applyPatch,
-  configurations: applyConfiguration,
-  labels: applyConfiguration,
-}
-const AFTER_NAMES = { patchesJson6902: applyPatchWithoutNameHistory }
-const AFTER_REPLACEMENTS = { transformers: applyTransformer }
-
-/** A sequence of changes that apply to each resource independently. */
-interface Stage {
-  /** A step returns undefined to delete the resource. */
-  steps: readonly ((resource: Resource) => Resource | undefined)[]
-  /** Caches the result of all steps per input resource. */
-  results: WeakMap<Resource, readonly Resource[]>
-}
-
-/**
- * The changes that a kustomization makes, in order. Replacements are not a stage, because they need all resources at
- * once.
- */
-interface Changes {
-  first: Stage
-  replacements: readonly Patch[]
-  last: Stage
-  /**
-   * The patches for which "target" is optional. kustomize fails if a patch without a target names an object that the
-   * build lacks.
-   */
-  mergePatches: readonly Patch[]
-  hasUnreadPatch: boolean
-}
-
-/** The objects that each folder in "transformers" builds, by its path. */
-type BuiltTransformers = ReadonlyMap<string, readonly KubernetesObject[]>
-
-/** Yields the patches in one field of a kustomization, followed by the patches that Flux or Argo CD appends. */
-function* listPatches(kustomization: Kustomization, key: string, project: Project, built?: BuiltTransformers) {
-  const sources = { ...project, builtAt: (path: string) => built?.get(path) }
-  if (project.kustomizationAt(kustomization.folder)) yield* readPatches(kustomization, key, sources)
-  if (kustomization.edit && key === 'patches')
-    yield* readPatches(kustomization.edit, key, project, kustomization.edit.patches)
-}
-
-/**
- * Turns a kustomization's patches and renamings into steps in kustomize's order. They form two stages, because
- * replacements run between them and need all resources at once.
- */
-function readChanges(kustomization: Kustomization, project: Project, transformers: BuiltTransformers): Changes {
-  let hasUnreadPatch = false
-  const stepsOf = (appliersByField: Record<string, typeof applyPatch>) =>
-    Object.entries(appliersByField).flatMap(([key, apply]) =>
-      Array.from(listPatches(kustomization, key, project, key === 'transformers' ? transformers : undefined), patch => {
-        hasUnreadPatch ||= patch.isUnread === true && !patch.item.given('target')
-        return (resource: Resource) => apply(resource, patch, kustomization.folder)
-      }),
-    )
-  const images = listImageChanges(kustomization)
-  const stepsBeforeReplacements = [
-    ...stepsOf(BEFORE_NAMES),
-    (resource: Resource) => renameResource(resource, kustomization),
-    ...stepsOf(AFTER_NAMES),
-    (resource: Resource) => withChangedImages(resource, images),
-  ]
-  const stepsAfterReplacements = stepsOf(AFTER_REPLACEMENTS)
-  return {
-    first: { steps: stepsBeforeReplacements, results: new WeakMap() },
-    replacements: [...listPatches(kustomization, 'replacements', project)],
-    last: { steps: stepsAfterReplacements, results: new WeakMap() },
-    mergePatches: ['patchesStrategicMerge', 'patches'].flatMap(key => [...listPatches(kustomization, key, project)]),
-    hasUnreadPatch,
-  }
-}
-
-function* runStage({ steps, results }: Stage, resources: readonly Resource[]): Task<readonly Resource[]> {
-  if (steps.length === 0) return resources
-  for (const resource of resources) {
-    if (results.has(resource)) continue
-    const changed = steps.reduce<Resource | undefined>((before, apply) => before && apply(before), resource)
-    results.set(resource, changed ? [changed] : [])
-    yield
-  }
-  return resources.flatMap(resource => results.get(resource) ?? [])
-}
-
-/**
- * Returns the first object that a patch names but the build lacks. Patches are replayed in order, because an earlier
- * patch can rename an object.
- */
-function findMissingTarget(
-  patches: readonly Patch[],
-  resources: readonly Resource[],
-  folder: string,
-): string | undefined {
-  if (patches.every(patch => findMissingPatchTarget(patch, resources) === undefined)) return undefined
-  let patchedResources = resources
-  for (const patch of patches) {
-    const missingObject = findMissingPatchTarget(patch, patchedResources)
-    if (missingObject !== undefined) return missingObject
-    patchedResources = patchedResources.flatMap(resource => applyPatch(resource, patch, folder) ?? [])
-  }
-  return undefined
-}
-
-/**
- * Finds the first mistake that makes kustomize reject the build: a patch for a missing object, or a duplicate object.
- * Missing objects are not reported if the build has a gap, which may contain them.
- */
-function findFailures(
-  kustomization: Kustomization,
-  { resources, gaps }: Build,
-  patchedResources: readonly Resource[],
-  mergePatches: readonly Patch[],
-): Gap[] {
-  const missingObject = gaps.length > 0 ? undefined : findMissingTarget(mergePatches, resources, kustomization.folder)
-  // Skip objects with unknown changes, which may have been renamed.
-  const comparableResources = patchedResources.filter(
-    ({ optional, object }) => optional === undefined && object.changedBy === undefined,
-  )
-  const duplicateTitles = [...groupBy(comparableResources, identifyInBuild)].flatMap(([identity, [first, second]]) =>
-    identity !== undefined && first && second ? `${first.object.kind} ${readObjectName(first.object).name}` : [],
-  )
-  const causes = [
-    ...(missingObject === undefined ? [] : [`a patch is for ${missingObject}, which it does not have`]),
-    ...duplicateTitles.map(title => `it has ${title} twice`),
-  ]
-  const { folder } = kustomization
-  return causes
-    .slice(0, 1)
-    .map(mistake =>
-      createGapForSource(
-        `${formatFolderTitle(folder)}, which kustomize rejects (${mistake})`,
-        { type: 'rejected', folder, mistake },
-        { ...IN_TARGET, kinds: [] },
-      ),
-    )
-}
-
-/**
- * Returns the key by which kustomize detects duplicates. It treats cluster-scoped custom resources as namespaced, so
- * copies that it moved to different namespaces are distinct.
- */
-function identifyInBuild({ object, namespace }: Resource): string | undefined {
-  const identity = object.memo(identifyInCluster)
-  return identity && CLUSTER_WIDE_KINDS.includes(object.kind ?? '') ? `${identity} ${namespace}` : identity
-}
+import { type Build, createGapForSource, gapsOfUnread, type Resource, withRoot, withUnknownChange } from './resource.ts'
+import { type BuiltTransformers, readKustomizationChanges, runStage } from './stages.ts'
 
 /**
  * Converts scalars to the types that kustomize reads: annotations and words such as "yes" or "off" become strings. A
@@ -234,21 +64,6 @@ function markAsOptional(resource: Resource, optional: string): Resource {
 }
 
 const createMissingGap = (path: string): Gap => createGapForSource(formatFolderTitle(path), { type: 'missing', path })
-
-/**
- * Returns a gap if a kustomization has a syntax error. kustomize rejects such a file, and the parser's error recovery
- * is only a guess.
- */
-function findSyntaxError({ folder, object }: Kustomization, project: Project): Gap | undefined {
-  const [problem] = project.kustomizationAt(folder) && !object.document.template ? object.document.problems : []
-  if (!problem) return undefined
-  const place = `${formatFolderTitle(resolvePath(object.uri))}:${object.toRange(problem).start.line + 1}`
-  const source = `${place}, which is invalid YAML (${problem.message})`
-  return {
-    ...createGapForSource(source, { type: 'failure' }, IN_ALL_NAMESPACES),
-    id: `invalid ${folder} ${problem.message}`,
-  }
-}
 
 /** Lists the settings and patches that a kustomization applies to a gap's unknown objects, for a diff to compare. */
 function inputsOfChanges(kustomization: Kustomization, { fileAt }: Project): GapInput[] {
@@ -339,7 +154,7 @@ function* buildOnTop(
   const title = formatFolderTitle(kustomization.folder)
   if (parents.includes(kustomization.folder))
     return withGap(parentBuild, createGapForSource(`${title} (which takes in itself)`, { type: 'unsupported' }))
-  const syntaxError = findSyntaxError(kustomization, project)
+  const syntaxError = findKustomizationSyntaxError(kustomization, project)
   if (syntaxError) return withGap(parentBuild, syntaxError)
 
   const chain = [...parents, kustomization.folder]
@@ -447,7 +262,7 @@ function* applyChanges(
     ...[...transformers.values()].flat(),
   ]
   const changes = (kustomization.edit?.reuse ?? reuse)(`changes ${kustomization.folder}`, inputs, () =>
-    readChanges(kustomization, project, transformers),
+    readKustomizationChanges(kustomization, project, transformers),
   )
   const patchedResources = yield* runStage(changes.first, inputBuild.resources)
   const replacedResources = changes.replacements.reduce(
@@ -455,7 +270,7 @@ function* applyChanges(
     patchedResources,
   )
   const resources = yield* runStage(changes.last, replacedResources)
-  const failures = findFailures(kustomization, inputBuild, resources, isAlone ? [] : changes.mergePatches)
+  const failures = findBuildFailures(kustomization, inputBuild, resources, isAlone ? [] : changes.mergePatches)
   const gaps = changeGaps([...inputBuild.gaps, ...failures], kustomization, project)
   return { ...inputBuild, resources, gaps, ...(changes.hasUnreadPatch && { unreadPatchIn: kustomization.folder }) }
 }

@@ -26,7 +26,7 @@ import { findUnknownEnds, withSuggestedEnds } from './unknown-ends.ts'
 
 /**
  * Returns a function that evaluates and explains a connection request. If the request omits a namespace, each candidate
- * namespace is evaluated, and one answer is chosen. There is no answer if there are no objects.
+ * namespace is evaluated, and one answer is chosen. The result is empty if the cluster has no objects.
  */
 export function createConnectionExplainer(
   objects: readonly KubernetesObject[],

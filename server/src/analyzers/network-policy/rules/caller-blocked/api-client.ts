@@ -47,8 +47,8 @@ export default defineCheck<PolicyContext>()({
 })
 
 /**
- * Guesses whether a workload calls kube-apiserver. The service account "default" is shared by all pods that name no
- * other, so its roles are no evidence.
+ * Guesses whether a workload calls kube-apiserver. Roles of the "default" service account are ignored, because every
+ * pod without a serviceAccountName shares that account.
  */
 const mayNeedApiServer = (workload: Workload, { cluster }: PolicyContext): boolean =>
   isApiClient(workload, cluster) && readPodTexts(workload).serviceAccountName !== 'default'

@@ -1,0 +1,72 @@
+/** Guesses from a template's text whether a statement can affect a policy, role or workload. */
+
+import { memoizeByObject } from '../../base/memoize.ts'
+import { mayHaveTokenSecret } from '../../cluster/account-use.ts'
+import { WORKLOAD_KINDS } from '../../cluster/pod-places.ts'
+import type { CallGraph, PlacedStatement } from '../../helm/call-graph.ts'
+import type { ChartFile } from '../../helm/types.ts'
+import { findPlainKinds } from './plain-documents.ts'
+import { findTemplateKinds } from './template-kinds.ts'
+import { isAtReadField } from './workload-fields.ts'
+
+const getStatementText = ({ file, statement }: PlacedStatement): string =>
+  file.text().slice(statement.start, statement.end)
+
+/** A heuristic for a helper that no template includes by name: it matters if it has a key of a role, binding or policy. */
+const HELPER_POLICY_KEY = /\b(?:verbs|podSelector|roleRef|subjects)["']?:/
+
+/**
+ * Checks whether a statement can affect an object that a query reads. This is a heuristic on the text of the templates
+ * that reach the statement, and it returns true when in doubt.
+ */
+export function canChangeAnswer(targetStatement: PlacedStatement, graph: CallGraph): boolean {
+  if (
+    targetStatement.statement.type === 'text' &&
+    /^kind:.*(?:Role|NetworkPolicy)/m.test(getStatementText(targetStatement))
+  )
+    return true
+  const contents = listContents(targetStatement, graph)
+  // No template includes this helper by name, so only a computed name or "tpl" can run it.
+  if (contents.size === 0) return HELPER_POLICY_KEY.test(getStatementText(targetStatement))
+  if (contents.has('policy') || canStartDocument(targetStatement)) return true
+  return contents.has('workload') && isAtReadField(targetStatement.file, targetStatement.statement)
+}
+
+export const listContents = (targetStatement: PlacedStatement, graph: CallGraph) =>
+  new Set(Array.from(graph.pathTo(targetStatement).templates, classifyContent))
+
+/**
+ * Checks whether a statement can print an additional YAML document. Unindented output at the start of a line can be any
+ * object.
+ */
+export function canStartDocument(targetStatement: PlacedStatement): boolean {
+  const { file, statement, definition } = targetStatement
+  const prints = statement.type === 'template' || (statement.type === 'action' && statement.pipeline.slots.length === 0)
+  const isAtLineStart = statement.start === 0 || file.text()[statement.start - 1] === '\n'
+  const isHarmless = /indent +[1-9]|\b(?:fail|required)\b/.test(getStatementText(targetStatement))
+  return prints && definition === undefined && isAtLineStart && !isHarmless && !file.path.endsWith('NOTES.txt')
+}
+
+type Content = 'policy' | 'workload' | 'nothing'
+
+const classifyContent = memoizeByObject(
+  (template: ChartFile): Content => (template.path.endsWith('NOTES.txt') ? 'nothing' : classifyText(template.text())),
+)
+
+const ACTION = /\{\{.*?(?:\}\}|$)/gs
+
+/**
+ * Classifies template text by the most important object that it can print. A document of unknown kind counts as a
+ * policy.
+ */
+export function classifyText(text: string): Content {
+  const kinds = findTemplateKinds(text)
+  const hidesKind = text
+    .replace(ACTION, '')
+    .split(/^---/m)
+    .some(document => findPlainKinds(document) === undefined)
+  const isPolicy = (kind: string) => /Role|NetworkPolicy|CSIDriver/.test(kind)
+  if (mayHaveTokenSecret(text)) return 'policy'
+  if (!kinds || hidesKind || kinds.some(isPolicy) || text.includes('audit.k8s.io')) return 'policy'
+  return kinds.some(kind => [...WORKLOAD_KINDS, 'Service', 'Namespace'].includes(kind)) ? 'workload' : 'nothing'
+}

@@ -1,0 +1,104 @@
+/** Orders the patches and transformers of one kustomization into stages, and runs a stage on its resources. */
+
+import type { Task } from '../../base/task.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import type { Project } from '../project.ts'
+import { listImageChanges, withChangedImages } from './images.ts'
+import type { Kustomization } from './kustomization.ts'
+import { renameResource } from './names.ts'
+import { applyPatch, applyPatchWithoutNameHistory, type Patch, readPatches } from './patches.ts'
+import type { Resource } from './resource.ts'
+import { applyConfiguration, applyTransformer } from './transformers.ts'
+
+/**
+ * The order of changes in kustomize 5.7, api/internal/target. Names and labels are changed between `BEFORE_NAMES` and
+ * `AFTER_NAMES`.
+ */
+const BEFORE_NAMES = {
+  patchesStrategicMerge: applyPatch,
+  patches: applyPatch,
+  configurations: applyConfiguration,
+  labels: applyConfiguration,
+}
+const AFTER_NAMES = { patchesJson6902: applyPatchWithoutNameHistory }
+const AFTER_REPLACEMENTS = { transformers: applyTransformer }
+
+/** A sequence of changes that apply to each resource independently. */
+interface Stage {
+  /** A step returns undefined to delete the resource. */
+  steps: readonly ((resource: Resource) => Resource | undefined)[]
+  /** Caches the result of all steps per input resource. */
+  results: WeakMap<Resource, readonly Resource[]>
+}
+
+/**
+ * The changes that a kustomization makes, in order. Replacements are not a stage, because they need all resources at
+ * once.
+ */
+interface Changes {
+  first: Stage
+  replacements: readonly Patch[]
+  last: Stage
+  /**
+   * The patches for which "target" is optional. kustomize fails if a patch without a target names an object that the
+   * build lacks.
+   */
+  mergePatches: readonly Patch[]
+  hasUnreadPatch: boolean
+}
+
+/** The objects that each folder in "transformers" builds, by its path. */
+export type BuiltTransformers = ReadonlyMap<string, readonly KubernetesObject[]>
+
+/** Yields the patches in one field of a kustomization, followed by the patches that Flux or Argo CD appends. */
+function* listPatches(kustomization: Kustomization, key: string, project: Project, built?: BuiltTransformers) {
+  const sources = { ...project, builtAt: (path: string) => built?.get(path) }
+  if (project.kustomizationAt(kustomization.folder)) yield* readPatches(kustomization, key, sources)
+  if (kustomization.edit && key === 'patches')
+    yield* readPatches(kustomization.edit, key, project, kustomization.edit.patches)
+}
+
+/**
+ * Turns a kustomization's patches and renamings into steps in kustomize's order. They form two stages, because
+ * replacements run between them and need all resources at once.
+ */
+export function readKustomizationChanges(
+  kustomization: Kustomization,
+  project: Project,
+  transformers: BuiltTransformers,
+): Changes {
+  let hasUnreadPatch = false
+  const stepsOf = (appliersByField: Record<string, typeof applyPatch>) =>
+    Object.entries(appliersByField).flatMap(([key, apply]) =>
+      Array.from(listPatches(kustomization, key, project, key === 'transformers' ? transformers : undefined), patch => {
+        hasUnreadPatch ||= patch.isUnread === true && !patch.item.given('target')
+        return (resource: Resource) => apply(resource, patch, kustomization.folder)
+      }),
+    )
+  const images = listImageChanges(kustomization)
+  const stepsBeforeReplacements = [
+    ...stepsOf(BEFORE_NAMES),
+    (resource: Resource) => renameResource(resource, kustomization),
+    ...stepsOf(AFTER_NAMES),
+    (resource: Resource) => withChangedImages(resource, images),
+  ]
+  const stepsAfterReplacements = stepsOf(AFTER_REPLACEMENTS)
+  return {
+    first: { steps: stepsBeforeReplacements, results: new WeakMap() },
+    replacements: [...listPatches(kustomization, 'replacements', project)],
+    last: { steps: stepsAfterReplacements, results: new WeakMap() },
+    mergePatches: ['patchesStrategicMerge', 'patches'].flatMap(key => [...listPatches(kustomization, key, project)]),
+    hasUnreadPatch,
+  }
+}
+
+export function* runStage({ steps, results }: Stage, resources: readonly Resource[]): Task<readonly Resource[]> {
+  if (steps.length === 0) return resources
+  for (const resource of resources) {
+    if (results.has(resource)) continue
+    const changed = steps.reduce<Resource | undefined>((before, apply) => before && apply(before), resource)
+    results.set(resource, changed ? [changed] : [])
+    yield
+  }
+  return resources.flatMap(resource => results.get(resource) ?? [])
+}
