@@ -1,7 +1,9 @@
 import { commands, type ExtensionContext } from 'vscode'
 import { sendBaselines } from './baseline/last-commit.ts'
+import { createCommandBinder } from './bound-commands.ts'
 import { changeKubernetesVersion } from './change-version.ts'
 import { offerWorkspaceCheck } from './check/commands.ts'
+import { createCodeActionMiddleware } from './code-actions.ts'
 import { createCodeLensMiddleware } from './code-lenses.ts'
 import { coexistWithYamlExtension } from './coexist/coexist.ts'
 import { registerTypingCorrections } from './correct-typing.ts'
@@ -31,12 +33,14 @@ import { offerWalkthrough } from './walkthrough/steps.ts'
 /** The part of the extension that is the same in Node and in a browser. */
 export function activateExtension(context: ExtensionContext, launcher: ServerLauncher): void {
   const { diagnosticCollectionProvider } = coexistWithYamlExtension(context, rulePageUri)
+  const bindCommand = createCommandBinder(context)
   const server = createServerHandle(context, launcher, {
     documentSelector: selector,
     diagnosticCollectionProvider,
     middleware: {
       ...createCompletionMiddleware(document => document === policies.active?.document),
-      ...createCodeLensMiddleware(context),
+      ...createCodeLensMiddleware(bindCommand),
+      ...createCodeActionMiddleware(bindCommand),
     },
     markdown: { isTrusted: { enabledCommands: ['whichrule.openRule', 'whichrule.explain'] } },
   })

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
-import { readFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { test } from 'vitest'
 import { inWindow } from './in-window.ts'
@@ -15,6 +16,20 @@ test('a user sees what is wrong, reads about it and fixes it', async () => {
     await readAbout(code)
     await fix(code)
     await openPage(code)
+  })
+})
+
+test('a quick fix for an older version of the file says that it was not applied', async () => {
+  await inWindow({ folder, file: 'mistakes.yaml' }, async code => {
+    await eventually(async () => assert.notDeepEqual(await code.lenses(), []))
+    await code.fixes('verb')
+    await eventually(async () => {
+      // The file watcher starts late, so the file is written until the editor has reloaded it.
+      writeFileSync(join(code.folder, 'mistakes.yaml'), `${original}# Edited elsewhere.\n`)
+      assert.ok((await code.lines()).some(({ text }) => text === '# Edited elsewhere.'))
+    })
+    await code.page.keyboard.press('Enter')
+    await eventually(async () => assert.match((await code.notifications()).join(), /a file has changed/))
   })
 })
 
@@ -55,6 +70,7 @@ async function fix(code: VsCode): Promise<void> {
   await code.screenshot('fixes')
   await code.page.keyboard.press('Escape')
   await code.applyFix('verb', 'Rename to "verbs"')
+  await eventually(async () => assert.deepEqual(await squiggles(code), squigglesAtFirst.slice(1)))
   await code.applyFix('metadata', 'Change to "Metadata"')
   await eventually(async () => assert.deepEqual(await squiggles(code), squigglesAtFirst.slice(2)))
   const corrected = original.replace('verb:', 'verbs:').replace('metadata', 'Metadata')

@@ -227,7 +227,8 @@ describe('Explain', () => {
     const { document, fixes } = await openUnmetExpectation()
     const command = fixes.find(({ title }) => title === 'Show why')?.command
     assert.ok(command)
-    await commands.executeCommand(command.command, ...(command.arguments ?? []))
+    // VS Code can release an action's arguments before its command runs, so the command must work without them.
+    await commands.executeCommand(command.command)
     await eventually(async () => {
       await commands.executeCommand('whichrule.pinRequest')
       assert.match(document.getText(), /^# explain: get pods$/m)
