@@ -20,8 +20,12 @@ test('a person pastes a 403, sees its file open, allows it there, and undoes tha
     await seePreview(code)
     await code.screenshot('allow-preview')
     const path = join(code.folder, 'rbac.yaml')
-    writeFileSync(path, `# Edited elsewhere.\n${readFileSync(path, 'utf8')}`)
-    await code.answerButton('Apply').waitFor({ state: 'hidden' })
+    const editedText = `# Edited elsewhere.\n${readFileSync(path, 'utf8')}`
+    // The file watcher can start late, so the file is written until the edits are withdrawn.
+    await eventually(async () => {
+      writeFileSync(path, editedText)
+      await code.answerButton('Apply').waitFor({ state: 'hidden', timeout: 10_000 })
+    })
 
     await code.answerButton('Allow This').click()
     await seePreview(code)
@@ -32,6 +36,7 @@ test('a person pastes a 403, sees its file open, allows it there, and undoes tha
       assert.match((await code.lines())[9]?.text ?? '', /\[get, list, watch\] # for the settings/),
     )
     await code.screenshot('allow-allowed')
+    await code.whenFocused()
     await code.page.keyboard.press('Control+Z')
     await seeAnswer(code, /Denied/)
   })
@@ -54,6 +59,7 @@ test('a person allows a request with a new file of an overlay, and logs one at a
     await seeAnswer(code, /Allowed/)
     await eventually(async () => assert.match((await code.lines())[1]?.text ?? '', /kind: Role/))
     assert.equal(readdirSync(join(code.folder, 'prod')).length, 2)
+    await code.whenFocused()
     await code.page.keyboard.press('Control+Z')
     await seeAnswer(code, /Denied/)
     await eventually(async () => assert.deepEqual(readdirSync(join(code.folder, 'prod')), ['kustomization.yaml']))

@@ -36,11 +36,12 @@ test('an answer starts at the rule that decides, and a folded row has the others
     await code.toggleRule('3 other rules')
     await eventually(async () => assert.ok((await readRules()).includes('rule 1')))
 
+    const readLine = async () => Number(/:(\d+)/.exec((await code.answer())[1]?.description ?? '')?.[1])
+    const line = await readLine()
+    assert.ok(line > 0)
     await code.goTo(1, 1)
-    await code.type('#\n')
-    const [, { description: place = '' } = {}] = await code.answer()
-    await code.type('#\n')
-    await eventually(async () => assert.notEqual((await code.answer())[1]?.description, place))
+    await code.type('#\n#\n')
+    await eventually(async () => assert.equal(await readLine(), line + 2))
     assert.ok(await code.answerPage.getByRole('link', { name: 'rule 1' }).isVisible(), 'It stays unfolded.')
 
     await code.answerButton('Allow This').click()
@@ -76,7 +77,7 @@ test('a person clicks a suggested name, looks at two edits, and follows a lens t
     assert.match(await code.save('rbac.yaml'), /resourceNames: \[web-0\]/)
 
     await code.goTo(1, 1)
-    await code.clickLens('Used by 1 binding')
+    await eventually(() => code.clickLens('Used by 1 binding'))
     await code.page.locator('.tab.active', { hasText: 'binding.yaml' }).waitFor()
   })
 })

@@ -92,12 +92,12 @@ async function readAnswer(code: VsCode): Promise<void> {
 async function followIntoAnotherFile(code: VsCode): Promise<void> {
   await eventually(async () => {
     await code.clickRule('rule 2', 'TCP 5433')
-    assert.ok((await code.status()).some(text => text.startsWith('Ln 28, ')))
+    await code.whenCursorOn(28)
   })
   await eventually(async () =>
     assert.deepEqual((await notes(code)).slice(-2), ['16 ✗ not for shop/web', '28 ✗ not for TCP 5432']),
   )
-  assert.match(await code.hover('5433'), /allows TCP 5433, not TCP 5432/)
+  await eventually(async () => assert.match(await code.hover('5433'), /allows TCP 5433, not TCP 5432/))
   await code.screenshot('connection-followed')
 }
 
@@ -124,7 +124,9 @@ const warned = async (code: VsCode): Promise<number[]> =>
   (await code.lines()).filter(({ squiggles }) => squiggles.includes('warning')).map(({ line }) => line)
 
 async function readBlock(code: VsCode): Promise<void> {
-  assert.match(await code.hover('ipBlock'), /172\.17\.0\.0-172\.17\.0\.255, 172\.17\.2\.0-172\.17\.255\.255/)
+  await eventually(async () =>
+    assert.match(await code.hover('ipBlock'), /172\.17\.0\.0-172\.17\.0\.255, 172\.17\.2\.0-172\.17\.255\.255/),
+  )
   await code.screenshot('block')
 }
 

@@ -85,18 +85,14 @@ async function readAnswer(code: VsCode): Promise<void> {
   await code.screenshot('explained')
   await reveals(code, 'resources', 'Ln 18, Col 30 (9 selected)')
   await code.toggleRule('2 other rules')
-  await reveals(code, 'rule 2', 'Ln 13, ')
+  await reveals(code, 'rule 2', 13)
 }
 
 /** A click on a row of the tree puts the cursor to the condition. */
-async function reveals(code: VsCode, row: string, place: string): Promise<void> {
+async function reveals(code: VsCode, row: string, line: number): Promise<void> {
   await eventually(async () => {
     await code.clickRule(row)
-    const status = await code.status()
-    assert.ok(
-      status.some(text => text.startsWith(place)),
-      status.join(),
-    )
+    await code.whenCursorOn(line)
   })
 }
 
@@ -184,6 +180,6 @@ async function askFromOldLens(code: VsCode): Promise<void> {
   // Nothing on the screen shows when VS Code releases the old lenses.
   await code.page.waitForTimeout(2_000)
   await code.page.keyboard.press('Control+Home')
-  await code.clickLens('Explain')
+  await eventually(() => code.clickLens('Explain'))
   await eventually(async () => assert.notDeepEqual((await code.input.read()).rows, []))
 }

@@ -30,7 +30,7 @@ const rows = async (code: VsCode): Promise<string[]> =>
 /** Asserts that only the trailing comma in the embedded JSON is underlined. */
 async function seeWhatIsBroken(code: VsCode): Promise<void> {
   await eventually(async () => assert.deepEqual(await code.underlined(), ['10:36 ,']))
-  assert.match(await code.hover(', ],'), /sdewan\/invalid/)
+  await eventually(async () => assert.match(await code.hover(', ],'), /sdewan\/invalid/))
   await code.screenshot('permission-broken')
 }
 
@@ -79,6 +79,8 @@ async function fix(code: VsCode): Promise<void> {
 }
 
 async function readEntry(code: VsCode): Promise<void> {
-  assert.match(await code.hover('mwan3policies"'), /whose label sdewan-bucket-type matches app-intent/)
+  await eventually(async () =>
+    assert.match(await code.hover('mwan3policies"'), /whose label sdewan-bucket-type matches app-intent/),
+  )
   await code.screenshot('permission-hover')
 }

@@ -41,6 +41,7 @@ test('a person repairs a marker, and follows a 403 to another one, starting in a
     await eventually(async () => assert.match((await code.notifications()).join(), /backup.go has unsaved changes/))
     await code.click('Not saved')
     await code.save(file)
+    await code.answerPage.getByRole('link', { name: 'backup.go:12' }).first().waitFor()
     await allow(code)
     await seeAnswer(code, /Allowed/)
     await eventually(async () => assert.match(readFileSync(join(code.folder, file), 'utf8'), /watch;create;delete\n/))

@@ -56,9 +56,13 @@ async function listed(code: VsCode): Promise<void> {
 async function readAbout(code: VsCode): Promise<void> {
   // The lenses move the lines when they appear, and the pointer would then be on another word.
   await eventually(async () => assert.notDeepEqual(await code.lenses(), []))
-  assert.match(await code.hover('verb'), /this rule matches every verb\. Did you mean "verbs"\?/)
+  await eventually(async () =>
+    assert.match(await code.hover('verb'), /this rule matches every verb\. Did you mean "verbs"\?/),
+  )
   await code.screenshot('problems')
-  assert.match(await code.hover('omitStages'), /^omitStages · list of strings\n.*RequestReceived/s)
+  await eventually(async () =>
+    assert.match(await code.hover('omitStages'), /^omitStages · list of strings\n.*RequestReceived/s),
+  )
   await code.screenshot('hover')
 }
 

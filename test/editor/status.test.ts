@@ -12,7 +12,8 @@ test('the status says what a file is and for which Kubernetes, and changes that'
       assert.ok((await code.languageStatus.read()).includes('Audit policy · Kubernetes 1.37 no problems')),
     )
     await code.input.openBy(() => code.languageStatus.click('Change Version'))
-    await code.input.answer('1.30')
+    await code.input.type('1.30')
+    await code.input.pick('1.30')
     await eventually(async () =>
       assert.ok((await code.languageStatus.read()).includes('Audit policy · Kubernetes 1.30 no problems')),
     )

@@ -28,8 +28,7 @@ test('a person asks in a template, selects values and a release, and finds them 
     await selectRelease(code)
     await editHelper(code)
     await code.open(POLICY)
-    await code.run('Developer: Reload Window')
-    await code.page.waitForEvent('load')
+    await Promise.all([code.page.waitForEvent('load'), code.run('Developer: Reload Window')])
     await shows(code, 'shop + prod.yaml')
     await choose(code, 'Save to .whichrule.yaml')
     await eventually(async () => assert.equal((await code.input.read()).value, 'blog-prod'))
@@ -65,7 +64,9 @@ async function selectRelease(code: VsCode): Promise<void> {
   await eventually(async () => assert.match((await code.input.read()).message, /each question can tell it/))
   await code.input.answer('blog')
   await eventually(async () => assert.deepEqual(await code.lenses(), ['Explain match · Selects blog-db']))
-  assert.match((await code.lines()).find(({ line }) => line === 13)?.decorations.join() ?? '', /^✓/)
+  await eventually(async () =>
+    assert.match((await code.lines()).find(({ line }) => line === 13)?.decorations.join() ?? '', /^✓/),
+  )
   await code.screenshot('target-marks')
   await code.input.openBy(() => statusOf(code).click())
   await eventually(async () => assert.ok((await code.input.read()).rows.length > 4))
@@ -81,5 +82,5 @@ async function editHelper(code: VsCode): Promise<void> {
   await says(code, /^Denied/)
   await code.page.keyboard.press('Backspace')
   await says(code, /^Allowed/)
-  await code.page.keyboard.press('Control+S')
+  await code.save('shop/templates/_helpers.tpl')
 }

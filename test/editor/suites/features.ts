@@ -9,6 +9,7 @@ import {
   type DocumentSymbol,
   type FoldingRange,
   Position,
+  type TextDocument,
   type Uri,
   window,
   workspace,
@@ -106,6 +107,13 @@ describe('hover', () => {
 })
 
 describe('quick fixes', () => {
+  /** Undoes a fix in mistakes.yaml, and waits until all five problems are back for the next test. */
+  async function undoFix(document: TextDocument, originalText: string): Promise<void> {
+    await commands.executeCommand('undo')
+    await eventually(() => assert.equal(document.getText(), originalText))
+    await eventually(() => assert.equal(problems(document).length, 5))
+  }
+
   it('fix one problem, and one of them is preferred', async () => {
     const document = await open('mistakes.yaml')
     await reported(document)
@@ -118,8 +126,7 @@ describe('quick fixes', () => {
     const before = document.getText()
     assert.equal(await applied(preferred[0] ?? { title: '' }, document), before.replace('verb:', 'verbs:'))
     await eventually(() => assert.ok(!problems(document).some(line => line.includes('unknown-field'))))
-    await commands.executeCommand('undo')
-    await eventually(() => assert.equal(document.getText(), before))
+    await undoFix(document, before)
   })
 
   it('disable a rule for a line', async () => {
@@ -129,12 +136,13 @@ describe('quick fixes', () => {
       title.includes('audit/unknown-resource'),
     )
     assert.ok(off)
+    const before = document.getText()
     assert.match(
       await applied(off, document),
       /\n +# whichrule-disable-next-line audit\/unknown-resource.*\n +resources: \["deployment"\]/,
     )
     await eventually(() => assert.ok(!problems(document).some(line => line.includes('unknown-resource'))))
-    await commands.executeCommand('undo')
+    await undoFix(document, before)
   })
 
   it('accept another answer than an expected one', async () => {
@@ -163,8 +171,7 @@ describe('quick fixes', () => {
         'hint audit/unreachable-rule - level: RequestResponse',
       ]),
     )
-    await commands.executeCommand('undo')
-    await eventually(() => assert.equal(document.getText(), before))
+    await undoFix(document, before)
   })
 })
 

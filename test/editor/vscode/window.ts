@@ -53,7 +53,7 @@ export async function withWindow(
     const payload = file ? [['openFile', remoteUri(address, join(place.folder, file))] as const] : []
     await page.goto(workbenchUrl(address, { folder: place.open, payload }))
     await page
-      .locator(file ? '.editor-instance .view-line' : '.monaco-workbench .statusbar')
+      .locator(file ? '.editor-instance .monaco-editor.focused .view-line' : '.monaco-workbench .statusbar')
       .first()
       .waitFor()
     await test(code)

@@ -10,8 +10,8 @@ const EACH = 5_000
  */
 export async function insist(gesture: () => Promise<unknown>, effect: Locator): Promise<void> {
   for (let tries = 1; ; tries++) {
-    await gesture()
     try {
+      await gesture()
       await effect.first().waitFor({ timeout: EACH })
       return
     } catch (error) {

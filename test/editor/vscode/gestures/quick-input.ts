@@ -1,3 +1,4 @@
+import { basename } from 'node:path'
 import type { Page } from 'playwright-core'
 import { insist } from './insist.ts'
 
@@ -26,16 +27,18 @@ export const quickInput = (page: Page) => {
     await row(title).click()
   }
 
-  /** Opens a file by its path in the folder. */
+  /** Opens a file by its path in the folder, and waits until its editor is active. */
   const open = async (path: string): Promise<void> => {
-    await insist(
-      async () => {
-        await page.keyboard.press('Control+P')
-        await input.fill(path, { timeout: 5_000 }).catch(() => undefined)
-      },
-      row(path.split('/').at(-1) ?? path),
-    )
-    await row(path.split('/').at(-1) ?? path).click()
+    const name = basename(path)
+    await insist(async () => {
+      await page.keyboard.press('Control+P')
+      await input.fill(path, { timeout: 5_000 }).catch(() => undefined)
+    }, row(name))
+    await row(name).click()
+    await page
+      .locator(`.editor-group-container.active .monaco-editor[data-uri$="/${name}"] .view-line`)
+      .first()
+      .waitFor()
   }
 
   /** Types into the open input box (or picker), in place of what is in it, without accepting it. */

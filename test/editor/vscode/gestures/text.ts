@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { eventually } from '../../../support/eventually.ts'
 import { insist } from './insist.ts'
@@ -44,10 +44,14 @@ export const textEditor = (page: Page, folder: string) => {
     else await page.keyboard.insertText(by)
   }
 
-  /** Saves the active editor and gives the file's text; the path is within the folder. */
+  /** Waits until the active editor has the keyboard focus. */
+  const whenFocused = async (): Promise<void> => await active.locator('.monaco-editor.focused').first().waitFor()
+
+  /** Waits until the file is active and edited, saves it, and returns its text. The path is relative to the folder. */
   const save = async (path: string): Promise<string> => {
-    await page.keyboard.press('Control+S')
-    await page.locator('.tab.active:not(.dirty)').first().waitFor()
+    const tab = page.locator('.editor-group-container.active .tab.active', { hasText: basename(path) })
+    await tab.and(page.locator('.dirty')).waitFor()
+    await insist(() => page.keyboard.press('Control+S'), tab.and(page.locator('.tab:not(.dirty)')))
     return readFileSync(join(folder, path), 'utf8')
   }
 
@@ -59,5 +63,5 @@ export const textEditor = (page: Page, folder: string) => {
   const clickLens = async (title: string): Promise<void> =>
     await active.locator('.codelens-decoration a', { hasText: title }).first().click({ timeout: 5_000 })
 
-  return { lines, underlined, click, goTo, type, replace, save, lenses, clickLens }
+  return { lines, underlined, click, goTo, type, replace, whenFocused, save, lenses, clickLens }
 }
