@@ -92,7 +92,7 @@ async function readAnswer(code: VsCode): Promise<void> {
 async function followIntoAnotherFile(code: VsCode): Promise<void> {
   await eventually(async () => {
     await code.clickRule('rule 2', 'TCP 5433')
-    await code.whenCursorOn(28)
+    await code.whenCursorAt('Ln 28, ')
   })
   await eventually(async () =>
     assert.deepEqual((await notes(code)).slice(-2), ['16 ✗ not for shop/web', '28 ✗ not for TCP 5432']),

@@ -85,14 +85,14 @@ async function readAnswer(code: VsCode): Promise<void> {
   await code.screenshot('explained')
   await reveals(code, 'resources', 'Ln 18, Col 30 (9 selected)')
   await code.toggleRule('2 other rules')
-  await reveals(code, 'rule 2', 13)
+  await reveals(code, 'rule 2', 'Ln 13, ')
 }
 
 /** A click on a row of the tree puts the cursor to the condition. */
-async function reveals(code: VsCode, row: string, line: number): Promise<void> {
+async function reveals(code: VsCode, row: string, position: string): Promise<void> {
   await eventually(async () => {
     await code.clickRule(row)
-    await code.whenCursorOn(line)
+    await code.whenCursorAt(position)
   })
 }
 

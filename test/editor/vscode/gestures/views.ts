@@ -26,11 +26,11 @@ export const views = (page: Page) => {
   const status = async (): Promise<string[]> =>
     (await page.locator('.statusbar .statusbar-item:visible').allInnerTexts()).map(oneLine).filter(Boolean)
 
-  /** Waits up to ten seconds until the status bar shows the cursor on this line, counted from 1. */
-  const whenCursorOn = async (line: number): Promise<void> =>
-    await page.locator('.statusbar-item', { hasText: `Ln ${line}, ` }).waitFor({ timeout: 10_000 })
+  /** Waits up to ten seconds until the status bar shows this cursor position, such as "Ln 13, ". */
+  const whenCursorAt = async (position: string): Promise<void> =>
+    await page.locator('.statusbar-item', { hasText: position }).waitFor({ timeout: 10_000 })
 
-  return { problems, clickViewAction, notifications, status, whenCursorOn }
+  return { problems, clickViewAction, notifications, status, whenCursorAt }
 }
 
 const oneLine = (text: string): string => text.replace(/\s+/g, ' ').trim()
