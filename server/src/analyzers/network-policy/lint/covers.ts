@@ -1,5 +1,5 @@
 import { memoizeByObject } from '../../../base/memoize.ts'
-import { selectsAllNamespaces, withNameLabel } from '../../../cluster/read-namespace.ts'
+import { NAMESPACE_NAME_LABEL, selectsAllNamespaces, withNameLabel } from '../../../cluster/read-namespace.ts'
 import { type Cidr, parseCidr } from '../../../kubernetes/cidr.ts'
 import { containsCidr, createCidrSet } from '../../../kubernetes/cidr-set.ts'
 import {
@@ -67,9 +67,10 @@ const coversTarget = ({ target: wide, when = true }: Peer, { target: narrow }: P
 function coversNamespaces(wide: Peer, narrow: Peer, namespace: string): boolean {
   const [outer, inner] = [wide.namespaceSelector, narrow.namespaceSelector]
   if (!outer) return !inner
-  return inner
-    ? (selectsAllNamespaces(outer) && !inner.incomplete) || coversSelector(outer, inner)
-    : selectsLabels(outer, withNameLabel(namespace))
+  if (inner) return (selectsAllNamespaces(outer) && !inner.incomplete) || coversSelector(outer, inner)
+  // Only the namespace's name is known. "env NotIn [prod]" may or may not select it.
+  const dependsOnOtherLabels = outer.matchExpressions.some(({ key }) => key !== NAMESPACE_NAME_LABEL)
+  return !dependsOnOtherLabels && selectsLabels(outer, withNameLabel(namespace))
 }
 
 /** Whether `narrow` has every condition of `wide`. */
