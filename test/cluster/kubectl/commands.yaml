@@ -67,6 +67,7 @@
 # Creating
 - {line: create configmap settings}
 - {line: create configmap settings --dry-run=client}
+- {line: create configmap settings --dry-run}
 - {line: create namespace shop-new}
 - {line: create -f configmap.yaml}
 - {line: create job now --from cronjob/backup, objects: [cronjob]}
@@ -116,6 +117,7 @@
 - {line: delete configmap settings, when: finalizer, objects: [finalized-configmap], change: {path: /api/v1/namespaces/shop/configmaps/settings, patch: {metadata: {finalizers: null}}}}
 - {line: delete configmaps -l app=web --wait=false, objects: [configmap]}
 - {line: delete configmap settings --dry-run=server, objects: [configmap]}
+- {line: delete configmap settings --dry-run=none, objects: [configmap], skips: [list, watch]}
 
 # Nodes
 - {line: cordon shop-node, objects: [node]}

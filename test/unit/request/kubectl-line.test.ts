@@ -49,6 +49,7 @@ const rows: [line: string, requests: string[]][] = [
     [`get ${DEPLOYMENT}`, `*patch ${DEPLOYMENT}`, 'create deployments.apps in default'],
   ],
   ['apply -f pod.yaml --dry-run=client', ['get pods in default']],
+  ['apply -f pod.yaml --dry-run', ['get pods in default']],
   ['delete ns shop --wait=false', ['delete namespaces shop']],
   ['delete pod web-0 --dry-run=server', ['delete pods web-0 in default']],
   ['patch node n1 --subresource=status -p x', ['get nodes/status n1', '*patch nodes/status n1']],

@@ -188,7 +188,7 @@ export const COMMANDS: Readonly<Record<string, KubectlCommand>> = {
   delete: {
     sends: `${DELETE}, ${UNTIL_GONE}`,
     selects: 'by flag',
-    instead: { '--wait=false': DELETE, '--dry-run': DELETE },
+    instead: { '--wait=false': DELETE, '--dry-run=server': DELETE },
   },
   edit: { ...CHANGE, change: 'unknown' },
   patch: { ...CHANGE, change: 'unknown' },

@@ -147,7 +147,8 @@ function listCommandRequests(
     return requestProblem(endOffset, `kubectl ${name} needs a name: TYPE/NAME.`)
   }
   const steps = stepsOf(command, line.args)
-  const isClientDryRun = isGiven(line.args, '--dry-run=client')
+  // --dry-run without a value is a deprecated spelling of --dry-run=client.
+  const isClientDryRun = isGiven(line.args, '--dry-run=client') || isGiven(line.args, '--dry-run=true')
   const sentRequests = objects.flatMap(object => {
     const commandObject = object && applyFieldSelectorName(object, line.args)
     const requests = steps.flatMap(stepsByType =>
