@@ -32,6 +32,13 @@ const OF_CHART = /^(?:templates\/|crds\/|Chart\.yaml$|values\.yaml$)/
 /** Returns the prefix shared by all paths in a folder. */
 export const toFolderPrefix = (folder: string): string => (folder === '' ? '' : `${folder}/`)
 
+/**
+ * Removes the files of nested charts from the paths that Flux or Argo CD applies from a folder. If the folder itself is
+ * in a chart's templates/ or crds/, its files are applied as plain manifests, so they all stay.
+ */
+export const withoutNestedCharts = (paths: string[], folder: string, { isOfChart }: Charts): string[] =>
+  isOfChart(toFolderPrefix(folder)) ? paths : paths.filter(path => !isOfChart(path))
+
 /** Returns `path` relative to `folder`. Both must be absolute paths or URIs. */
 export function relativePath(folder: string, path: string): string {
   const [from, to] = [folder.split('/'), path.split('/')]

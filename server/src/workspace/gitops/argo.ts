@@ -17,7 +17,7 @@ import { keyName } from '../../yaml/key.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import { parseDocument } from '../../yaml/parse-document.ts'
 import type { Node } from '../../yaml/tree.ts'
-import { isChartFile, toFolderPrefix } from '../charts/find-charts.ts'
+import { isChartFile, toFolderPrefix, withoutNestedCharts } from '../charts/find-charts.ts'
 import { readInlineValues } from '../charts/inline-values.ts'
 import { fieldInputs, inputsOfValues, versionInput } from '../gap-inputs.ts'
 import { isKustomization, resolvePath } from '../kustomize/kustomization.ts'
@@ -324,8 +324,8 @@ function readDirectory(settings: StructReader, folder: string, { project, reposi
   const paths = listDirectoryPaths(settings, folder, repository)
   const matches = (key: string, path: string) =>
     matchesGlob(settings.text(key).replace(/\*+/g, '**'), path.slice(toFolderPrefix(folder).length))
-  const files = paths
-    .filter(path => /\.(?:ya?ml|json)$/.test(path) && !project.charts.isOfChart(path) && !matches('exclude', path))
+  const files = withoutNestedCharts(paths, folder, project.charts)
+    .filter(path => /\.(?:ya?ml|json)$/.test(path) && !matches('exclude', path))
     .filter(path => settings.text('include') === '' || matches('include', path))
   const resources = files.map(project.resourcesAt)
   const gaps = files.flatMap(path => gapsOfUnread(project.fileAt(path)))

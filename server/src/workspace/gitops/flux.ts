@@ -9,7 +9,7 @@ import type { KubernetesObject } from '../../objects/object.ts'
 import { createReader, type StructReader } from '../../objects/struct-reader.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
-import { toFolderPrefix } from '../charts/find-charts.ts'
+import { toFolderPrefix, withoutNestedCharts } from '../charts/find-charts.ts'
 import { fieldInputs } from '../gap-inputs.ts'
 import { type Resource, readObjectName } from '../kustomize/resource.ts'
 import type { Project } from '../project.ts'
@@ -251,7 +251,7 @@ export function listManifestsBelow(top: string, project: Project, { list }: Repo
       else if (/\.ya?ml$/.test(path) && !isIgnoredByFlux(path, project)) manifests.push(path)
     }
   }
-  return manifests.filter(path => !project.charts.isOfChart(path))
+  return withoutNestedCharts(manifests, top, project.charts)
 }
 
 /** Whether Flux leaves a file out of its source. The last matching line of the nearest .sourceignore decides. */
