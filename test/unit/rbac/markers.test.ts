@@ -82,6 +82,16 @@ describe('a marker without effect', () => {
       'below a comment that disables the rule',
       { 'a.go': go('// whichrule-disable-next-line rbac/marker-without-effect -- later', PODS.replace('+', '')) },
     ],
+    [
+      'below stacked comments, of which the first disables the rule',
+      {
+        'a.go': go(
+          '// whichrule-disable-next-line rbac/marker-without-effect',
+          '// whichrule-disable-next-line rbac/generated-role-outdated',
+          PODS.replace('+', ''),
+        ),
+      },
+    ],
     ['with CRLF', { 'a.go': go(PODS).replaceAll('\n', '\r\n') }],
     ['after brackets in strings', { 'a.go': `package a\n\nconst a, b = "{", '('\n\n${PODS}\n` }],
     ['in a string', { 'a.go': `package a\n\nvar scaffold = \`\n${PODS}\nfunc Run() {}\`\n` }],

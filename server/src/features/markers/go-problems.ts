@@ -66,18 +66,20 @@ function findMarkerProblems(snapshot: Snapshot, options: CheckOptions): Problem[
 
 /**
  * Checks whether a comment disables a problem in a Go file. The directives are the same as in YAML, with "//" instead
- * of "#".
+ * of "#". Several "disable-next-line" comments can be stacked above one line.
  */
 function isDisabled({ uri, rule, range }: Problem, { files }: Snapshot): boolean {
-  const lines = files.get(uri)?.text().split('\n') ?? []
-  const disables = (line: string | undefined, directive: string) => {
-    const [first, ...words] = (line ?? '').replace(/^\s*\/\/\s*|\s--\s.*/g, '').split(/[\s,]+/)
-    return first === directive && words.includes(rule)
-  }
-  return (
-    disables(lines[range.start.line - 1], 'whichrule-disable-next-line') ||
-    lines.some(line => disables(line, 'whichrule-disable'))
-  )
+  const comments = (files.get(uri)?.text().split('\n') ?? []).map(parseDirective)
+  const commentsAbove = comments.slice(0, range.start.line)
+  const stackStart = commentsAbove.findLastIndex(({ directive }) => directive !== 'whichrule-disable-next-line') + 1
+  const fileWideComments = comments.filter(({ directive }) => directive === 'whichrule-disable')
+  return [...commentsAbove.slice(stackStart), ...fileWideComments].some(({ rules }) => rules.includes(rule))
+}
+
+/** Splits a line such as "// whichrule-disable rbac/a, rbac/b -- reason" into its first word and the rule IDs. */
+function parseDirective(line: string): { directive: string; rules: string[] } {
+  const [directive = '', ...rules] = line.replace(/^\s*\/\/\s*|\s--\s.*/g, '').split(/[\s,]+/)
+  return { directive, rules }
 }
 
 interface LocatedMistake {
