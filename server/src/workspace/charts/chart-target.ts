@@ -144,8 +144,7 @@ function createInstallable(inputs: ChartInputs): InstallableChart {
     RELEASES_KEPT,
   )
   function serializeOptions({ kubernetesVersion, set = [], onlyKinds, ...releaseOptions }: ReleaseOptions): string {
-    // Helm allows uppercase letters in chart names, but not in release names.
-    const release = definition.release ?? releaseOptions.release ?? chart.name.toLowerCase()
+    const release = definition.release ?? releaseOptions.release ?? defaultReleaseName(chart)
     const namespace = definition.namespace ?? releaseOptions.namespace ?? 'default'
     return JSON.stringify({ kubernetesVersion, release, namespace, set, onlyKinds })
   }
@@ -277,3 +276,6 @@ export const isFileOfChart = ({ chart, definition }: InstallableChart, path: str
   (definition.values ?? []).some(valuesFile => resolvePath(valuesFile) === path) ||
   ([chart.folder, ...chart.subchartFolders].some(folder => path.startsWith(toFolderPrefix(folder))) &&
     chart.files.some(file => file.path === path))
+
+/** Helm allows uppercase letters in chart names, but not in release names. */
+export const defaultReleaseName = ({ name }: Chart): string => name.toLowerCase()

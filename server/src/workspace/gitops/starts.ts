@@ -8,7 +8,7 @@ import { groupBy } from '../../base/group-by.ts'
 import type { Reuse } from '../../base/reuse.ts'
 import { completedTask, mapTask, onceTask, type Task } from '../../base/task.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { describeRelease } from '../charts/chart-target.ts'
+import { defaultReleaseName, describeRelease } from '../charts/chart-target.ts'
 import { findTopCharts } from '../charts/find-charts.ts'
 import { installRelease } from '../charts/install.ts'
 import { folderPath, resolvePath } from '../kustomize/kustomization.ts'
@@ -93,7 +93,7 @@ export function* findChartStarts(project: Project, kubernetesVersion: string, st
   for (const chart of folders.flatMap(folder => charts.at(folder) ?? [])) {
     const paths = templates.flatMap(({ path }) => (isInsideFolder(path, chart.folder) ? path : []))
     if (paths.length === 0) continue
-    const release = { name: chart.name, namespace: 'default', kubernetesVersion, values: [] }
+    const release = { name: defaultReleaseName(chart), namespace: 'default', kubernetesVersion, values: [] }
     const installOnce = function* (): Task<Applied> {
       const { resources, gaps, assumptions } = yield* installRelease(chart, release, fileAt)
       const assumed = [describeRelease(chart, [], [], release), ...assumptions]

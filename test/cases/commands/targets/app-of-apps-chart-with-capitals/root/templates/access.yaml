@@ -1,0 +1,11 @@
+apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata: {name: access, namespace: argocd}
+spec:
+  project: default
+  destination:
+    server: https://kubernetes.default.svc
+    namespace: {{ .Release.Name }}
+  source:
+    repoURL: https://git.example.com/team/cluster.git
+    path: access
