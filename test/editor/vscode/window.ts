@@ -1,5 +1,5 @@
 import { copyFileSync, mkdirSync } from 'node:fs'
-import { join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { chromium, type Page } from 'playwright-core'
 import type { Version } from '../../../scripts/vscode/versions.ts'
 import { remoteUri, workbenchUrl } from '../../../scripts/vscode/workbench-url.ts'
@@ -58,7 +58,8 @@ export async function withWindow(
       .waitFor()
     await test(code)
   } catch (error) {
-    await code.screenshot('failed').catch(() => undefined)
+    const screenshotName = `failed-${basename(dirname(place.logs))}`
+    await code.screenshot(screenshotName).catch(() => undefined)
     copyFileSync(address.log, join(place.logs, 'server.log'))
     const message = `failed in VS Code ${address.version}; logs in ${place.logs}, picture in ${screenshots}`
     throw new Error(message, { cause: error })
