@@ -1,13 +1,15 @@
 /**
  * Settings of every VS Code under test: nothing pops up, uses the network or moves without input. The web's defaults differ
  * from the desktop's: without `files.autoSave` off it saves as one types.
+ *
+ * Do not add a value that VS Code migrates, such as `extensions.autoUpdate: false`. It would edit settings.json in the
+ * middle of a test, and any edit withdraws the proposals of Allow This.
  */
 export const quietSettings = {
   'chat.disableAIFeatures': true,
   'editor.accessibilitySupport': 'off',
   'editor.cursorBlinking': 'solid',
   'extensions.autoCheckUpdates': false,
-  'extensions.autoUpdate': false,
   'extensions.ignoreRecommendations': true,
   'files.autoSave': 'off',
   'git.enabled': false,
