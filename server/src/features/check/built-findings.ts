@@ -53,7 +53,12 @@ export function* checkBuiltObjects(
   builtObjects: readonly BuiltObject[],
   settings: BuiltSettings,
 ): Task<SourceFinding[]> {
-  const buildsByObject = groupBy(builtObjects, ({ object }) => `${object.uri} ${object.index} ${object.path}`)
+  // A chart's file can also be applied as a plain manifest. Rendered findings have different locations, so the two kinds
+  // of build cannot be compared here. `mergeRenderedFindings` merges them later.
+  const buildsByObject = groupBy(
+    builtObjects,
+    ({ object }) => `${object.uri} ${object.index} ${object.path} ${Boolean(object.rendered)}`,
+  )
   const findings: SourceFinding[] = []
   for (const builds of buildsByObject.values()) {
     const reportsByBuild = yield* mapTask(builds, function* (build) {
