@@ -16,6 +16,7 @@ const SLOW = [
   'test/lsp/long-answers.test.ts',
   'test/cli/{action,completion,hostile-cases,installed}.test.ts',
   'test/unit/{notices,yaml/bounds,rbac/growth,helm/growth}.test.ts',
+  'test/editor/{two-folders,web-host}.test.ts',
   'test/unit/**/{hostile*,sql-property}.test.ts',
 ]
 
@@ -37,12 +38,6 @@ const SHORT_RUN_IN_VSCODE = 'test/editor/kinds.test.ts'
 const BUILD = 'test/setup/build.ts'
 
 const WITH_WINDOWS = [BUILD, 'test/setup/vscode.ts']
-
-/**
- * On a busy machine, VS Code can lose a click or a keystroke. CI therefore repeats a failed editor test once, in a new
- * window. The summary prints the first failure, because it can also be a race in the extension.
- */
-const EDITOR_RETRIES = process.env.CI ? 1 : 0
 
 /** The files of a project share their processes, so that each process loads the engine only once. */
 const project = (name: string, options: TestProjectInlineConfiguration['test']): TestProjectInlineConfiguration => ({
@@ -74,19 +69,17 @@ export default defineConfig({
     projects: [
       project('quick', { include: ['test/{unit,lsp,fuzz}/**/*.test.ts'], exclude: [...SLOW, ...BUILT] }),
       project('built', { include: STARTS, globalSetup: BUILD }),
-      project('editor', { include: [SHORT_RUN_IN_VSCODE], globalSetup: BUILD, retry: EDITOR_RETRIES }),
+      project('editor', { include: [SHORT_RUN_IN_VSCODE], globalSetup: BUILD }),
       project('shell', { include: BUILT, exclude: [...SLOW, ...STARTS], globalSetup: BUILD }),
       // One window for each kind of policy and each page. What they show is also tested over the protocol.
       project('editor-tours', {
         include: ['test/editor/*.test.ts'],
-        exclude: [SHORT_RUN_IN_VSCODE],
+        exclude: [...SLOW, SHORT_RUN_IN_VSCODE],
         globalSetup: WITH_WINDOWS,
-        retry: EDITOR_RETRIES,
       }),
       project('oldest-editor', {
         include: ['test/editor/{explain-match,problems,in-host,last-commit,web-host}.test.ts'],
         globalSetup: WITH_WINDOWS,
-        retry: EDITOR_RETRIES,
         provide: { vscodeVersion: oldestVersion },
       }),
       project('thorough', { include: RANDOM, exclude: SLOW, globalSetup: BUILD, provide: THOROUGH_AMOUNT }),

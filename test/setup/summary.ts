@@ -2,8 +2,8 @@ import type { Reporter, TestModule, TestRunEndReason } from 'vitest/node'
 import { POSIX_ADVICE, UNSUPPORTED_TESTS } from './posix-tests.ts'
 
 /**
- * Prints the seed if it varies, the tests that were flaky or cannot run on this machine, "N skipped", and "N passed, N
- * failed" as the last line. A file or hook that fails, and an error outside of a test, count as failed.
+ * Prints the tests that cannot run on this machine, the seed if it varies, "N skipped", and "N passed, N failed" as the last line. A file or hook that fails, and an error outside of a test,
+ * count as failed.
  */
 export default class Summary implements Reporter {
   onTestRunEnd(modules: readonly TestModule[], errors: readonly unknown[], reason: TestRunEndReason): void {
@@ -15,22 +15,10 @@ export default class Summary implements Reporter {
     if (count('passed') === 0) process.exitCode = 1
     const thorough = modules.map(({ project }) => project.getProvidedContext()).find(({ isThorough }) => isThorough)
     if (thorough) process.stdout.write(`To repeat the random inputs, set WHICHRULE_TEST_SEED=${thorough.seed}\n`)
-    for (const line of describeFlaky(modules)) process.stdout.write(`Flaky: ${line}\n`)
     for (const line of describeNotRun(modules)) process.stdout.write(`Not run: ${line}\n`)
     process.stdout.write(`${count('skipped')} skipped\n`)
     process.stdout.write(`${count('passed')} passed, ${Math.max(failed, reason === 'passed' ? 0 : 1)} failed\n`)
   }
-}
-
-/** Names the tests that only passed on a retry, with the errors of the failed attempt. */
-function describeFlaky(modules: readonly TestModule[]): string[] {
-  const tests = modules.flatMap(({ children }) => [...children.allTests('passed')])
-  return tests
-    .filter(test => test.diagnostic()?.flaky)
-    .map(test => {
-      const errors = (test.result().errors ?? []).flatMap(({ message, cause }) => [message, cause?.stack ?? []].flat())
-      return [`${test.module.relativeModuleId}: ${test.fullName}`, ...errors].join('\n  ')
-    })
 }
 
 /** Names the tests that were skipped with a note, and the files that this system cannot run. */
