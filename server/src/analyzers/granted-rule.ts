@@ -8,6 +8,8 @@ import { quoteIfNeeded } from './quoting.ts'
 export interface Danger {
   /** Follows the word "can": "read Secrets". */
   text: string
+  /** For a privilege escalation, its position in the table of escalations. The strongest has 0. */
+  rank?: number
   /** It only may be dangerous, because its role or one of its values is unknown. */
   isUnknown?: true
   /** It is dangerous only because all users get it, so workloads do not inherit the danger. */

@@ -38,68 +38,80 @@ const diffOf = (parts: Partial<Diff>): Diff => ({
 const times = <T>(length: number, create: (i: number) => T): T[] => Array.from({ length }, (_, i) => create(i))
 
 const DANGER = gain('secrets', { danger: 'read Secrets' })
-const OPT_IN = { ...DANGER, optInValues: ['vault.enabled=true'] }
+const WHAT_IF = { ...DANGER, onlyWith: 'vault.enabled=true' }
+const UNKNOWN = gain('nodes', { danger: 'do anything', isDangerUnknown: true, location: at(200) })
 const REMOTE: NotCompared = { target: '', reason: 'the chart tug', needsDownload: true }
-const UNREACHED: NotCompared = { target: '', reason: 'a disabled line', passesDanger: true }
+const UNREACHED: NotCompared = { target: '', reason: 'a disabled line' }
 const INVALID: NotCompared = { target: '', reason: 'a broken file', isError: true }
 
 function report(parts: Partial<Diff>, view: Partial<DiffView> = {}): string {
   const diff = diffOf(parts)
   const options = { format: 'text', color: false, baseline: undefined, failOn: 'danger', isVerbose: false } as const
   const { failOn } = { ...options, ...view }
-  const { reasons } = decideVerdict(diff, { failOn, allowNotCompared: false })
-  return formatDiff(diff, { ...options, reasons, ...view })
+  return formatDiff(diff, { ...options, verdict: decideVerdict(diff, failOn), ...view })
 }
 
 const countLines = (text: string): number => text.trimEnd().split('\n').length
 
 describe('the exit status', () => {
-  const LEVELS: (FailOn | undefined)[] = [undefined, 'opened', 'danger']
+  const LEVELS: (FailOn | undefined)[] = [undefined, 'opened', 'possible-danger', 'danger']
 
-  it.each<[string, Partial<Diff>, number[], number[]]>([
-    ['nothing', {}, [0, 0, 0], [0, 0, 0]],
-    ['a loss', { permissions: [gain('pods', { change: 'lost' })] }, [1, 0, 0], [1, 0, 0]],
-    ['a gain', { permissions: [gain('pods')] }, [1, 1, 0], [1, 1, 0]],
-    ['a danger', { permissions: [DANGER] }, [1, 1, 1], [1, 1, 1]],
-    ['an opt-in danger', { permissions: [OPT_IN] }, [1, 1, 0], [1, 1, 0]],
-    ['a remote chart', { notCompared: [REMOTE, UNREACHED] }, [1, 1, 1], [0, 0, 0]],
-    ['a line that no values enable', { notCompared: [UNREACHED] }, [1, 1, 0], [0, 0, 0]],
-    ['an invalid file', { notCompared: [INVALID] }, [2, 2, 2], [2, 2, 2]],
-  ])('for %s', (_, parts, strict, allowing) => {
-    const statuses = (allowNotCompared: boolean) =>
-      LEVELS.map(failOn => decideVerdict(diffOf(parts), { failOn, allowNotCompared }).status)
-    expect([statuses(false), statuses(true)]).toEqual([strict, allowing])
+  it.each<[string, Partial<Diff>, number[]]>([
+    ['nothing', {}, [0, 0, 0, 0]],
+    ['a loss', { permissions: [gain('pods', { change: 'lost' })] }, [1, 0, 0, 0]],
+    ['a gain', { permissions: [gain('pods')] }, [1, 1, 0, 0]],
+    ['a danger', { permissions: [DANGER] }, [1, 1, 1, 1]],
+    ['a danger in a what-if', { permissions: [WHAT_IF] }, [1, 1, 1, 0]],
+    ['a danger that may not be one', { permissions: [UNKNOWN] }, [1, 1, 1, 0]],
+    ['a remote chart', { notCompared: [REMOTE] }, [1, 1, 1, 0]],
+    ['an invalid file', { notCompared: [INVALID] }, [2, 2, 2, 2]],
+  ])('for %s', (_, parts, statuses) => {
+    expect(LEVELS.map(failOn => decideVerdict(diffOf(parts), failOn).status)).toEqual(statuses)
   })
 })
 
-describe('opt-in entries', () => {
-  it('are one line for each set of values, and not counted as dangerous', () => {
+it.each<Partial<Diff>>([{ permissions: [WHAT_IF] }, { permissions: [UNKNOWN] }, { notCompared: [REMOTE] }])(
+  'what only fails possible-danger is listed as not certain, and never as no change: %#',
+  parts => {
+    expect(report(parts)).toMatch(/^Not certain/)
+    expect(report(parts)).not.toMatch(/No change|Failed/)
+  },
+)
+
+it('prints the error of an unread source once', () => {
+  const error = 'a template that cannot be rendered (a.yaml:3: set the key)'
+  const permissions = times(3, i => gain(`things${i}`, { location: at(i), dependsOn: [error] }))
+  expect(report({ permissions, notCompared: [{ target: '', reason: error }] }).split('set the key')).toHaveLength(2)
+})
+
+describe('what-ifs', () => {
+  it('take one line each, and are not counted as dangerous', () => {
     const permissions = [
-      gain('pods', { optInValues: ['vault.enabled=true'] }),
-      OPT_IN,
-      gain('nodes', { optInValues: ['b=true', 'a=true'], change: 'lost' }),
-      gain('events', { optInValues: ['a=true', 'b=true'], change: 'lost' }),
+      gain('pods', { onlyWith: 'vault.enabled=true' }),
+      WHAT_IF,
+      gain('nodes', { onlyWith: 'a=true', change: 'lost' }),
+      gain('events', { onlyWith: 'a=true', change: 'lost' }),
     ]
-    expect(report({ permissions }).split('\n')).toEqual([
-      'With vault.enabled=true: get and list on secrets (dangerous); get and list on pods',
-      'With a=true and b=true: nothing opens',
-      '',
-      '2 opt-in features',
-      '',
+    expect(report({ permissions }).trimEnd().split('\n\n')).toEqual([
+      'Not certain. Review this by hand; it does not fail the check.',
+      'With vault.enabled=true: get and list on secrets (dangerous); get and list on pods. See rbac.yaml:1',
+      'The following changes do not fail the check.',
+      'With a=true: nothing opens',
+      '2 what-ifs',
     ])
   })
 
   it.each<Partial<DiffView>>([{ isVerbose: true }, { failOn: 'opened' }, { failOn: undefined }])(
     'are printed in full with %o',
     view => {
-      const text = report({ permissions: [OPT_IN] }, view)
+      const text = report({ permissions: [WHAT_IF] }, view)
       expect(text).toContain('+ get and list on secrets  ! can read Secrets')
       expect(text).not.toContain('With vault')
     },
   )
 
   it('stay in JSON', () => {
-    expect(JSON.parse(report({ permissions: [OPT_IN] }, { format: 'json' })).permissions).toEqual([OPT_IN])
+    expect(JSON.parse(report({ permissions: [WHAT_IF] }, { format: 'json' })).permissions).toEqual([WHAT_IF])
   })
 })
 
@@ -108,16 +120,31 @@ describe('a failing report', () => {
 
   it('starts with the causes, and ends with the advice for each reason', () => {
     const text = report(
-      { permissions: [gain('pods'), DANGER], notCompared: [UNREACHED, REMOTE] },
-      { baseline: 'git:v1' },
+      { permissions: [gain('pods'), DANGER], notCompared: [REMOTE] },
+      { baseline: 'git:v1', failOn: 'possible-danger' },
     )
-    expect(text).toMatch(/secrets.*the chart tug.*do not fail the check.*pods.*a disabled line/s)
+    expect(text).toMatch(/secrets.*the chart tug.*do not fail the check.*pods/s)
     expect(text).toMatch(/Failed: .* dangerous.*maintainer can accept.*Failed: 1 change could not be compared/s)
-    expect(text).toMatch(/"whichrule download --baseline git:v1".*\n.*"--allow-not-compared"\.\n$/)
+    expect(text).toMatch(/"whichrule download --baseline git:v1".*\n.*"--fail-on danger" lists them, and passes\.\n$/)
+  })
+
+  it('starts with the rejected policy that causes its dangers', () => {
+    const dangers = times(100, i => gain(`things${i}`, { danger: 'do harm' }))
+    const rejection = { target: '', reason: 'a rejected policy', location: at(3) }
+    expect(report({ permissions: dangers, notCompared: [REMOTE, rejection] })).toMatch(/^.*\n.*a rejected policy\n/)
+  })
+
+  it('has every danger and all that is not certain in Markdown', () => {
+    const dangers = times(100, (i): PermissionChange => ({ ...DANGER, subject: { kind: 'User', name: `user${i}` } }))
+    const text = report(
+      { permissions: [...dangers, UNKNOWN, ...harmless], notCompared: [REMOTE] },
+      { format: 'markdown' },
+    )
+    expect(text).toMatch(/user99.*secrets.*Not certain.*nodes.*the chart tug\n\nLeft out: \d+ lines\. /s)
   })
 
   it('gives only advice that applies', () => {
-    expect(report({ permissions: [DANGER], notCompared: [UNREACHED] })).not.toMatch(/allow-not-compared|download/)
+    expect(report({ permissions: [DANGER], notCompared: [UNREACHED] })).not.toMatch(/by hand\.|download/)
     expect(report({ notCompared: [UNREACHED] }, { failOn: 'opened' })).not.toMatch(/maintainer|download/)
     expect(report({ notCompared: [INVALID] })).toMatch(/Failed: .* invalid.*\n {2}Fix .*\n$/)
   })

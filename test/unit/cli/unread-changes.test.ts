@@ -195,7 +195,7 @@ const rows: Record<string, Row> = {
 }
 
 test.each(Object.entries(rows))('%s', async (_, { before = {}, after, isCompared = false, notCompared = [] }) => {
-  const { stdout, stderr, status } = await runDiff(before, after, ['--fail-on', 'danger', 'deploy'])
+  const { stdout, stderr, status } = await runDiff(before, after, ['--fail-on', 'possible-danger', 'deploy'])
   assert.notEqual(stdout, '', stderr)
   const diff: Diff = JSON.parse(stdout)
   assert.deepEqual(
@@ -210,8 +210,8 @@ test.each(Object.entries(rows))('%s', async (_, { before = {}, after, isCompared
   assert.equal(status, isCompared || notCompared.length > 0 ? 1 : 0, stderr)
 })
 
-test('--allow-not-compared passes what was not compared, and nothing else', async () => {
+test('--fail-on danger passes what was not compared, and nothing else', async () => {
   const before = { [CONFIG]: 'ignore: [old]' }
-  assert.equal((await runDiff(before, { 'old/eve.yaml': EVE }, ['--allow-not-compared'])).status, 0)
-  assert.equal((await runDiff(before, { 'new/eve.yaml': EVE }, ['--allow-not-compared'])).status, 1)
+  assert.equal((await runDiff(before, { 'old/eve.yaml': EVE }, ['--fail-on', 'danger'])).status, 0)
+  assert.equal((await runDiff(before, { 'new/eve.yaml': EVE }, ['--fail-on', 'danger'])).status, 1)
 })

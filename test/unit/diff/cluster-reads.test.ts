@@ -75,10 +75,7 @@ describe('a change that depends on the cluster is not compared', () => {
     ['a text in the values', { 'values.yaml': values(1, choose(HAS_API)) }, RUNS_TEXT],
     ['the account of a workload', { [POD]: pod(`{{ ternary "admin" "web" ${HAS_API} }}`, 'a') }],
   ])('%s', (_, changes, before = {}) =>
-    assert.match(
-      summarize(before, changes).join('\n'),
-      /^\S+:\d+, which depends on the cluster, the release or a random value$/,
-    ),
+    assert.match(summarize(before, changes).join('\n'), /^\S+:\d+, which depends on other values or on the cluster$/),
   )
 })
 

@@ -80,7 +80,7 @@ describe('a newly isolated workload', () => {
       'chart/templates/policy.yaml': `{{- if .Values.isolate }}\n${isolating}{{- end }}\n`,
     })
     expect(textOf(diff)[1]).toBe(
-      '? may be isolated for ingress and egress. Still allowed: (depends on whether isolate=true is set)',
+      '? may be isolated for ingress and egress. Still allowed: (depends on an installation with isolate=true)',
     )
   })
 })

@@ -9,10 +9,10 @@ type Files = Record<string, string>
 const textsOf = (files: Files): SourceText[] => Object.entries(files).map(([uri, text]) => ({ uri, text }))
 const compare = (before: Files, changes: Files): Diff => diff(textsOf({ ...before, ...changes }), textsOf(before))
 
-/** "+secrets if vault=true is set", "? templates/role.yaml:7, …" */
+/** "+secrets with vault=true", "? templates/role.yaml:7, …" */
 const summaryOf = ({ permissions, notCompared }: Diff): string[] => [
   ...permissions.map(({ change, rule, dependsOn = [] }) =>
-    [`${change === 'gained' ? '+' : '-'}${rule.resources}`, ...dependsOn].join(' ').replace('whether', 'if'),
+    [`${change === 'gained' ? '+' : '-'}${rule.resources}`, ...dependsOn].join(' ').replace('an installation ', ''),
   ),
   ...notCompared.map(({ reason }) => `? ${reason}`),
 ]
@@ -34,22 +34,19 @@ const SECRETS = rule('secrets')
 
 describe('a change behind a value is shown with its value', () => {
   test.each([
-    ['.Values.vault', 'vault=true is'],
-    ['not .Values.metrics', 'metrics=false is'],
-    ['.Values.token', 'token=x is'],
-    ['eq .Values.mode "crd"', 'mode=crd is'],
-    ['has "node" .Values.sources', 'sources={node} is'],
-    ['and .Values.vault .Values.token', 'vault=true and token=x are'],
-    ['.Values.undeclared', 'undeclared=true is'],
+    ['.Values.vault', 'vault=true'],
+    ['not .Values.metrics', 'metrics=false'],
+    ['eq .Values.mode "crd"', 'mode=crd'],
+    ['has "node" .Values.sources', 'sources={node}'],
+    ['and .Values.vault (not .Values.metrics)', 'metrics=false and vault=true'],
+    ['.Values.undeclared', 'undeclared=true'],
   ])('%s', (condition, values) => {
-    assert.deepEqual(summaryOf(compare(CHART, { [ROLE]: role(when(condition, SECRETS)) })), [
-      `+secrets if ${values} set`,
-    ])
+    assert.deepEqual(summaryOf(compare(CHART, { [ROLE]: role(when(condition, SECRETS)) })), [`+secrets with ${values}`])
   })
 
   test('a condition in a variable', () => {
     const template = role(`{{- $isOn := .Values.vault }}\n${when('$isOn', SECRETS)}`)
-    assert.deepEqual(summaryOf(compare(CHART, { [ROLE]: template })), ['+secrets if vault=true is set'])
+    assert.deepEqual(summaryOf(compare(CHART, { [ROLE]: template })), ['+secrets with vault=true'])
   })
 
   test('a rule that only has an effect once a value chooses the kind', () => {
@@ -62,14 +59,12 @@ describe('a change behind a value is shown with its value', () => {
         '{kind: "{{ if .Values.vault }}Cluster{{ end }}Role",',
       ),
     }
-    assert.deepEqual(summaryOf(compare(before, { [ROLE]: chosen(role(rule('nodes'))) })), [
-      '+nodes if vault=true is set',
-    ])
+    assert.deepEqual(summaryOf(compare(before, { [ROLE]: chosen(role(rule('nodes'))) })), ['+nodes with vault=true'])
   })
 
   test('a choice within a line', () => {
     const template = role(rule('"{{ ternary `secrets` `pods` .Values.vault }}"'))
-    assert.deepEqual(summaryOf(compare(CHART, { [ROLE]: template })), ['+secrets if vault=true is set'])
+    assert.deepEqual(summaryOf(compare(CHART, { [ROLE]: template })), ['+secrets with vault=true'])
   })
 
   test('a file that the template of a ConfigMap prints as a further object', () => {
@@ -81,18 +76,18 @@ describe('a change behind a value is shown with its value', () => {
     const changes = {
       'chart/extra.txt': `---\n${BINDING.replace('{name: web}', '{name: extra}').replace('name: ada', 'name: bob')}`,
     }
-    assert.ok(summaryOf(compare(before, changes)).includes('+pods if vault=true is set'))
+    assert.ok(summaryOf(compare(before, changes)).includes('+pods with vault=true'))
   })
 
   test('a removed rule', () => {
     const before = { ...CHART, [ROLE]: role(when('.Values.vault', SECRETS)) }
-    assert.deepEqual(summaryOf(compare(before, { [ROLE]: role('') })), ['-secrets if vault=true is set'])
+    assert.deepEqual(summaryOf(compare(before, { [ROLE]: role('') })), ['-secrets with vault=true'])
   })
 
   test('a new condition around an old rule', () => {
     const before = { ...CHART, [ROLE]: role(SECRETS) }
     assert.deepEqual(summaryOf(compare(before, { [ROLE]: role(when('.Values.metrics', SECRETS)) })), [
-      '-secrets if metrics=false is set',
+      '-secrets with metrics=false',
     ])
   })
 
@@ -104,7 +99,7 @@ describe('a change behind a value is shown with its value', () => {
       'values.yaml': 'web: {enabled: false}\n',
     }
     assert.deepEqual(summaryOf(compare(before, { 'charts/web/templates/role.yaml': role(SECRETS) })), [
-      '+secrets if web.enabled=true is set',
+      '+secrets with web.enabled=true',
     ])
   })
 
@@ -123,14 +118,14 @@ describe('a change behind a value is shown with its value', () => {
 describe('what cannot be enabled is not compared', () => {
   test('a condition that no value decides', () => {
     assert.deepEqual(summaryOf(compare(CHART, { [ROLE]: role(when('gt .Release.Revision 1', SECRETS)) })), [
-      `? ${ROLE}:6, which depends on the cluster, the release or a random value`,
+      `? ${ROLE}:6, which depends on other values or on the cluster`,
     ])
   })
 
   test('a choice by the namespace of the release', () => {
     const template = role(rule('"{{ ternary `secrets` `pods` (eq .Release.Namespace `prod`) }}"'))
     assert.deepEqual(summaryOf(compare(CHART, { [ROLE]: template })), [
-      `? ${ROLE}:6, which depends on the cluster, the release or a random value`,
+      `? ${ROLE}:6, which depends on other values or on the cluster`,
     ])
   })
 
@@ -156,7 +151,7 @@ describe('what cannot be enabled is not compared', () => {
   test('rules that the values have to supply', () => {
     const template = role('{{- with .Values.extraRules }}\n{{ toYaml . }}\n{{- end }}\n')
     assert.deepEqual(summaryOf(compare(CHART, { [ROLE]: template })), [
-      `? ${ROLE}:7, whose effect depends on values that are not known`,
+      `? ${ROLE}:7, which depends on other values or on the cluster`,
     ])
   })
 
@@ -199,7 +194,7 @@ test('a label in a helper is not compared if no value switches it on', () => {
   const pod = 'apiVersion: v1\nkind: Pod\nmetadata:\n  name: web\n  labels: {{ include "labels" . | nindent 4 }}\n'
   const before = { ...CHART, ...helper(''), 'chart/templates/pod.yaml': pod }
   assert.deepEqual(summaryOf(compare(before, helper(when('eq .Release.Namespace "prod"', 'role: admin\n')))), [
-    '? chart/templates/_labels.tpl:4, which depends on the cluster, the release or a random value',
+    '? chart/templates/_labels.tpl:4, which depends on other values or on the cluster',
   ])
 })
 

@@ -90,7 +90,7 @@ it.each<[string, Files, Files, string[]]>([
     { 'a/role.yaml': role('') },
     [
       'a/role.yaml:4 ServiceAccount shop/web, in shop - get on pods',
-      'kube-apiserver rejects Role shop/reader, so it counts as missing. "whichrule check" shows why.',
+      'a/role.yaml:4 Changed, but not compared ? Role shop/reader, which kube-apiserver rejects, so it counts as missing. "whichrule check" shows why',
     ],
   ],
   ['a removed workload', NETWORK, { 'web.yaml': null }, ['web.yaml:3 shop/web - the workload']],
@@ -226,7 +226,7 @@ const guarded = (text: string) => `{{- if .Values.rbac }}\n${text}{{- end }}\n`
 it('compares a template that is disabled with the value that switches it on', () => {
   const access = (verbs: string) => ({ 'chart/templates/access.yaml': guarded(`${role(verbs)}---\n${binding()}`) })
   const { permissions } = diffAfter({ ...CHART, ...access('get') }, access('get, list'))
-  expect(permissions).toMatchObject([{ rule: { verbs: ['list'] }, dependsOn: ['whether rbac=true is set'] }])
+  expect(permissions).toMatchObject([{ rule: { verbs: ['list'] }, dependsOn: ['an installation with rbac=true'] }])
 })
 
 it('says which names a subject keeps', () => {

@@ -8,13 +8,13 @@ import type { DraftLine } from './lines.ts'
  * in display order, because later notes refer to earlier ones.
  */
 export function addGapNotesToBlocks(blocks: readonly DraftBlock[]): Block[] {
-  const referTo = createReferences(blocks.filter(({ isAboutConnections }) => isAboutConnections))
-  return blocks.map(({ isAboutConnections, lines, ...block }) => ({
+  const referTo = createReferences(blocks)
+  return blocks.map(({ lines, ...block }) => ({
     ...block,
     lines: lines.map(({ dependsOn, counts, ...line }, i) => {
       const gap = gapToState(lines, i)
-      if (gap === undefined) return line
-      return { ...line, gap: `depends on ${isAboutConnections ? referTo(gap) : gap}${moreGapsOf(lines[i])}` }
+      if (gap === undefined) return { ...line, text: referTo(line.text) }
+      return { ...line, gap: `depends on ${referTo(gap)}${moreGapsOf(lines[i])}` }
     }),
   }))
 }
@@ -31,14 +31,15 @@ function gapToState(lines: readonly DraftLine[], index: number): string | undefi
 
 /**
  * Returns a function that abbreviates repeated mentions of an unreadable source: "gap 1: the chart of …" the first
- * time, and then "gap 1".
+ * time, and then "gap 1". A line that lists the source as not compared is a mention too.
  */
 function createReferences(blocks: readonly DraftBlock[]): (gap: string) => string {
   const uses = blocks.flatMap(({ lines }) => lines.flatMap((_, i) => gapToState(lines, i) ?? []))
-  const usesByGap = groupBy(uses, gap => gap)
+  const listed = blocks.flatMap(({ lines }) => lines.map(({ text }) => text)).filter(text => uses.includes(text))
+  const usesByGap = groupBy([...uses, ...listed], gap => gap)
   const labels = new Map<string, string>()
   return gap => {
-    if (usesByGap.get(gap)?.length === 1) return gap
+    if ((usesByGap.get(gap)?.length ?? 0) < 2) return gap
     const existingLabel = labels.get(gap)
     if (existingLabel) return existingLabel
     const label = `gap ${labels.size + 1}`

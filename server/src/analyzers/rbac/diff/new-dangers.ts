@@ -61,7 +61,7 @@ function describeNewEscalation(rule: PolicyRule, recipient: Recipient): Danger |
   const escalation = listRuleEscalations(rule, namespace, heldRules, index).find(
     candidate => !isOwnAccount(candidate, recipient) && !hadEffect(candidate, rule, recipient),
   )
-  return escalation && { text: escalation.what }
+  return escalation && { text: escalation.what, rank: escalation.rank }
 }
 
 function describeUnknownEscalation(rule: PolicyRule, recipient: Recipient): Danger | undefined {

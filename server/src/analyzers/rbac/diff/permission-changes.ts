@@ -276,6 +276,7 @@ function toEntries(
         ...(buckets && { buckets }),
         ...(keptFor.length > 0 && { keptFor }),
         ...(danger && { danger: danger.text }),
+        ...(danger?.rank !== undefined && { dangerRank: danger.rank }),
         ...(danger?.isUnknown && { isDangerUnknown: true as const }),
         ...(dependsOn.length > 0 && { dependsOn }),
         causes,

@@ -13,6 +13,8 @@ import table from './escalations.json' with { type: 'json' }
 
 /** A permission that lets its holder gain others, which no rule lists. */
 export interface Escalation {
+  /** The position in the table. */
+  rank: number
   groups: readonly string[]
   resources: readonly string[]
   verbs: readonly string[]
@@ -66,7 +68,7 @@ export const canGrantEscalation = (namespace: string, escalation: Escalation): b
   (!hasEscalationTrait(escalation, 'cluster') && (escalation.account?.namespaces.has(namespace) ?? true))
 
 /** The strongest comes first. */
-export const ESCALATIONS: readonly Escalation[] = table
+export const ESCALATIONS: readonly Escalation[] = table.map((row, rank) => ({ ...row, rank }))
 
 /** An escalation, with the entries of the rule that grant it. */
 export interface Escalating {

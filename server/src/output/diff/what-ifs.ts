@@ -1,0 +1,53 @@
+/** Summarizes the entries of what-ifs. */
+import { formatPermissions } from '../../analyzers/granted-rule.ts'
+import { formatPortRanges } from '../../analyzers/port-ranges.ts'
+import { formatFileLine } from '../../api/answer-notes.ts'
+import type { ConnectionChange, Diff } from '../../api/diff.ts'
+import { PHRASES_LIMIT, shortenList } from '../../base/wording.ts'
+import { distinct } from './blocks.ts'
+import { filterDiff, listDiffEntries } from './plan.ts'
+
+/** A what-if in one line: "With vault.enabled=true: get and list on secrets (dangerous). See templates/role.yaml:12". */
+export interface WhatIfSummary {
+  text: string
+  isDangerous: boolean
+}
+
+export function summarizeWhatIfs(diff: Diff): WhatIfSummary[] {
+  const names = distinct(listDiffEntries(diff).flatMap(entry => entry.onlyWith ?? []))
+  return names.map(name => {
+    const whatIf = filterDiff(diff, entry => entry.onlyWith === name)
+    const effects = shortenList(listEffects(whatIf), PHRASES_LIMIT).join('; ') || 'nothing opens'
+    const location = listDiffEntries(whatIf).find(({ danger }) => danger)?.location
+    const place = location ? `. See ${formatFileLine(location.uri, location.range)}` : ''
+    return { text: `With ${name}: ${effects}${place}`, isDangerous: location !== undefined }
+  })
+}
+
+/** Lists the gains, and the changes of audit logs and mounts. Dangerous effects come first, so that a shortened list keeps them. */
+function listEffects({ permissions, connections, audit, drivers }: Diff): string[] {
+  const effects = [
+    ...permissions
+      .filter(({ change }) => change === 'gained')
+      .map(({ rule, danger }) => ({ text: formatPermissions(rule), danger })),
+    ...connections.flatMap(entry => describeOpening(entry).map(text => ({ text, danger: entry.danger }))),
+    ...audit.map(({ logs, danger }) => ({ text: AUDIT_EFFECTS[logs], danger })),
+    ...drivers.map(({ driver, danger }) => ({ text: `a change of the mounts of ${driver}`, danger })),
+  ]
+  return distinct([
+    ...effects.filter(({ danger }) => danger).map(({ text }) => `${text} (dangerous)`),
+    ...effects.filter(({ danger }) => !danger).map(({ text }) => text),
+  ])
+}
+
+const AUDIT_EFFECTS = {
+  less: 'less audit logging',
+  more: 'more audit logging',
+  'other stages': 'audit logging at other stages',
+} as const
+
+function describeOpening({ from, to, after, workload, isIncidental }: ConnectionChange): string[] {
+  if (workload?.change === 'added') return [`the new workload ${from.name}`]
+  if (isIncidental || after.length === 0) return []
+  return [`${from.name} to ${to.name} on ${formatPortRanges(after)}`]
+}
