@@ -72,10 +72,3 @@ export function collectArguments<T extends Options>(tokens: readonly Token[]): C
     positionals: [...(lists.filename ?? []), ...words],
   }
 }
-
-/** A command line that can be pasted into a shell. */
-export const formatCommandLine = (args: readonly string[]): string =>
-  ['whichrule', ...args.map(quoteForShell)].join(' ')
-
-export const quoteForShell = (word: string): string =>
-  /^[\w./:@%+=,-][\w./:@%+=,~-]*$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`

@@ -1,6 +1,6 @@
 /** Generates the completion scripts of shells from the declarations of the commands. They do not start Node. */
 
-import { quoteForShell } from './arguments.ts'
+import { quoteForShell } from '../base/shell.ts'
 import type { Command } from './command.ts'
 import { HELP_OPTION, listSpellings, type Option, takesValue } from './declaration.ts'
 

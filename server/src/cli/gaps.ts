@@ -7,6 +7,7 @@ import { resolve } from 'node:path'
 import { DOWNLOAD_ADVICE } from '../api/answer-notes.ts'
 import { DISPLAY_LIMITS } from '../base/limits.ts'
 import { once } from '../base/memoize.ts'
+import { quoteForShell } from '../base/shell.ts'
 import type { Gap } from '../cluster/gap.ts'
 import { canBeDownloaded, failedTemplateOf, isBuildError } from '../cluster/gap.ts'
 import { createAppliedTest } from '../features/query/missing-sources.ts'
@@ -121,18 +122,19 @@ function gapsToReport(target: Target, { snapshot, group }: OpenGroup): Gap[] {
 /** Formats the warning for a source that could not be read, with the option or command that would make it readable. */
 function describe(gap: Gap, { source, path }: Target, { snapshot, group }: OpenGroup, cwd: string): string {
   const name = snapshot.nameOf(path)
+  const folder = quoteForShell(name)
   const warning = `whichrule: ${name} is incomplete without ${gap.reason}.`
   if (source === 'chart' && gap.cause.type === 'dependency') {
     const isChartOnlyInput =
       !group.definitions && snapshot.project().files.every(file => isInsideFolder(file.path, path))
-    const option = `--helm ${name} if it is next to this chart`
+    const option = `--helm ${folder} if it is next to this chart`
     if (canBeDownloaded(gap)) return isChartOnlyInput ? `${warning} Use ${option}.` : warning
     return `${warning} Run "helm dependency build"${isChartOnlyInput ? `, or use ${option}` : ''}.`
   }
   if (canBeDownloaded(gap)) return warning
   if (isBuildError(gap) || source !== 'kustomization' || !snapshot.project().kustomizationAt(path)) return warning
-  if (gap.cause.type !== 'missing') return `${warning} To let kubectl build it, use --kustomize ${name} --external.`
+  if (gap.cause.type !== 'missing') return `${warning} To let kubectl build it, use --kustomize ${folder} --external.`
   return isOnDisk(gap, cwd) && !group.definitions
-    ? `${warning} To include them, use --kustomize ${name} instead.`
+    ? `${warning} To include them, use --kustomize ${folder} instead.`
     : warning
 }

@@ -2,17 +2,11 @@
 
 import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
+import { formatCommandLine, quoteForShell } from '../base/shell.ts'
 import { listOr } from '../base/wording.ts'
 import { findNearestWord } from '../kubernetes/nearest.ts'
 import { LINE_VERBS } from '../request/verb-line.ts'
-import {
-  formatCommandLine,
-  type OptionToken,
-  quoteForShell,
-  splitOptionValue,
-  type Token,
-  wordsOfToken,
-} from './arguments.ts'
+import { type OptionToken, splitOptionValue, type Token, wordsOfToken } from './arguments.ts'
 import { type Command, CommandError } from './command.ts'
 import { listSpellings, type Options, takesValue } from './declaration.ts'
 

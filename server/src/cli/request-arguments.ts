@@ -5,10 +5,11 @@
 
 import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
+import { formatCommandLine } from '../base/shell.ts'
 import { isHttpLine } from '../request/http-line.ts'
 import { isErrorText } from '../request/parse-request.ts'
 import { LINE_VERBS } from '../request/verb-line.ts'
-import { formatCommandLine, type Token, tokenize, wordsOfToken } from './arguments.ts'
+import { type Token, tokenize, wordsOfToken } from './arguments.ts'
 import { CommandError } from './command.ts'
 import type { CliArguments, Options } from './declaration.ts'
 import { parseFileDescriptor } from './files.ts'

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
+import { formatCommandLine } from '../../base/shell.ts'
 import { CommandError } from '../command.ts'
 import { GitError, runGitReadOnly } from '../git.ts'
 
@@ -20,7 +21,7 @@ function compareRevisions(revision: string, to: string, paths: string[]): { base
   if (to === '' || to === 'HEAD') return { baseline: `git:${revision}`, words: paths }
   throw new CommandError(
     `diff compares a revision with the work tree. Check out ${to}, and run:`,
-    `  whichrule diff ${revision}`,
+    `  ${formatCommandLine(['diff', revision])}`,
   )
 }
 

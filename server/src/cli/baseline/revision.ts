@@ -5,6 +5,7 @@ import { basename, dirname, join, resolve, sep } from 'node:path'
 import { isManifestFileName } from '../../base/file-names.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoize, once } from '../../base/memoize.ts'
+import { quoteForShell } from '../../base/shell.ts'
 import { realPathOf } from '../../node/files/boundary.ts'
 import { DISK, type FileTree } from '../../node/files/tree.ts'
 import { joinChildPath } from '../../node/files/walk.ts'
@@ -94,7 +95,7 @@ const SHALLOW_CLONE = 'The clone is shallow: "git fetch --unshallow" gets the re
 
 /** A partial clone has the files of the current commit, and gets others when a command asks for them. */
 const notFetched = (revision: string): string =>
-  `the clone does not have all files of this revision. To fetch them, run "git diff ${revision}".`
+  `the clone does not have all files of this revision. To fetch them, run "git diff ${quoteForShell(revision)}".`
 
 interface RevisionSource {
   workTree: WorkTree
