@@ -1,9 +1,9 @@
-import { relative, resolve } from 'node:path'
+import { basename, dirname, join, relative, resolve } from 'node:path'
 import type { CheckOptions } from '../api/problem.ts'
 import { findOtherToolByFileName, isManifestFileName } from '../base/file-names.ts'
 import { groupBy } from '../base/group-by.ts'
 import { compileIgnoreList } from '../config/ignore.ts'
-import { createPathCheck } from '../node/files/boundary.ts'
+import { createPathCheck, realPathOf } from '../node/files/boundary.ts'
 import { type ChartReader, createChartReader } from '../node/files/chart-files.ts'
 import { type ConfigFile, withForwardSlashes } from '../node/files/configuration.ts'
 import type { ClusterQuestion } from '../node/targets/cluster.ts'
@@ -169,7 +169,7 @@ async function readInputs(
 ): Promise<Inputs> {
   const listedFiles = findInputFiles(paths, terminal, onMissing)
   const candidates = listedFiles.filter(file => !isOfOtherTool(file) && !isFoundGoFile(file))
-  const isExcluded = createExcludeFilter(question.exclude ?? [], terminal.cwd)
+  const isExcluded = createExcludeFilter(question.exclude ?? [], terminal)
   const isIgnored = (file: InputFile) => isExcluded(file) || configOf(file)?.ignores(file)
   const ignoredFiles = new Set(candidates.filter(isIgnored))
   const filesToRead = candidates.filter(file => !ignoredFiles.has(file))
@@ -238,10 +238,21 @@ async function buildGroup(
   return withUnread(await withConfiguredTargets(searchedGroup, context), skippedFiles)
 }
 
-function createExcludeFilter(patterns: readonly string[], cwd: string): (file: InputFile) => boolean {
+/**
+ * Each pattern also counts as a path, which can be absolute or contain "..". A link to an excluded file is excluded too,
+ * because --fix would write through it.
+ */
+function createExcludeFilter(patterns: readonly string[], { cwd, tree }: Terminal): (file: InputFile) => boolean {
   if (patterns.length === 0) return () => false
-  const matches = compileIgnoreList(patterns)
-  return ({ path }) => path !== undefined && matches(withForwardSlashes(relative(cwd, path)))
+  const realCwd = realPathOf(tree, cwd)
+  const toAnchoredPattern = (path: string) => {
+    // The last segment is not resolved, so that excluding a link does not exclude its target.
+    const realPath = join(realPathOf(tree, dirname(path)), basename(path))
+    return `./${withForwardSlashes(relative(realCwd, realPath)) || '**'}`
+  }
+  const matches = compileIgnoreList(patterns.flatMap(pattern => [pattern, toAnchoredPattern(resolve(cwd, pattern))]))
+  const listRelativePaths = (path: string) => [relative(cwd, path), relative(realCwd, realPathOf(tree, path))]
+  return ({ path }) => path !== undefined && listRelativePaths(path).map(withForwardSlashes).some(matches)
 }
 
 function inputOf(
