@@ -2,12 +2,13 @@
  * Opens a folder in VS Code with the extension: `tsx scripts/open-editor.ts FILE.vsix FOLDER`. Uses the installed VS Code or
  * VSCodium with a separate profile. If there is none, or it fails, uses VS Code's server in a browser tab.
  */
-import { spawn, spawnSync } from 'node:child_process'
+import { spawnSync } from 'node:child_process'
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { executablesNamed, pathFolders, quoteOnWindows } from './install/executables.ts'
 import { cache } from './paths.ts'
 import { installServer, linkRipgrep } from './vscode/install.ts'
+import { openTab } from './vscode/open-tab.ts'
 import { installExtension, startServer } from './vscode/server.ts'
 import { newestVersion, oldestVersion, versions } from './vscode/versions.ts'
 import { workbenchUrl } from './vscode/workbench-url.ts'
@@ -61,18 +62,7 @@ async function openInBrowser(): Promise<void> {
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.once(signal, () => process.exit(0))
   const address = workbenchUrl(server, { folder })
   console.log(address)
-  if (hasDisplay) openTab(address)
-}
-
-function openTab(address: string): void {
-  const openers: Partial<Record<NodeJS.Platform, string[]>> = {
-    darwin: ['open'],
-    win32: ['rundll32', 'url.dll,FileProtocolHandler'],
-  }
-  const [program = 'xdg-open', ...args] = openers[platform] ?? []
-  spawn(program, [...args, address], { stdio: 'ignore', detached: true })
-    .on('error', () => console.log('Open this address in your browser.'))
-    .unref()
+  if (hasDisplay) openTab(address, data)
 }
 
 function reportFailure(error: Error): void {
