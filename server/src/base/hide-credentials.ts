@@ -1,5 +1,11 @@
-/** Servers accept tokens under many names, so only the parameters that kustomize defines are shown. */
-const PARAMETER_VALUE = /([?&](?!(?:ref|version|timeout|submodules)=)[\w.-]+=)[^\s&"']+/g
+/**
+ * Servers accept tokens under any name, or without one, so only the parameters that kustomize defines are shown. Text
+ * before "==" is not a name, but base64 with its padding.
+ */
+const PARAMETER_VALUE = /([?&])(?!(?:ref|version|timeout|submodules)=)([\w.-]+=(?!=))?[^\s&"']+/g
+
+/** Text before an "@" that has a query after a path, or a named parameter. A lone "?" or "&" can be in a password. */
+const QUERY_IN_LOGIN = /\/[^/?]*\?|[?&][\w.-]+=/
 
 /** The last "@", apart from that of an OCI digest, and the text before it. */
 const UP_TO_LAST_AT = /^.*@(?!sha256:)/s
@@ -29,7 +35,7 @@ function splitAtLogin(text: string): { before: string; login: string; after: str
 export function hasAmbiguousLogin(url: string): boolean {
   const { login } = splitAtLogin(url)
   // If a login looks like a parameter, the host is hidden with it.
-  return END_OF_HOST.test(login) || hideParameters(login) !== login
+  return END_OF_HOST.test(login) || QUERY_IN_LOGIN.test(login)
 }
 
 /**
@@ -39,8 +45,8 @@ export function hasAmbiguousLogin(url: string): boolean {
 export function hideCredentials(text: string): string {
   const { before, login, after } = splitAtLogin(text)
   // The "@" can be in the value of a parameter, which then continues after it.
-  if (hideParameters(login) !== login) return `${hideParameters(before)}***`
+  if (QUERY_IN_LOGIN.test(login)) return `${hideParameters(before)}***`
   return hideParameters(`${before}${END_OF_HOST.test(login) ? '***@' : ''}${after}`)
 }
 
-const hideParameters = (text: string): string => text.replace(PARAMETER_VALUE, '$1***')
+const hideParameters = (text: string): string => text.replace(PARAMETER_VALUE, '$1$2***')

@@ -133,6 +133,7 @@ test.each([
   'SECRET/x',
   '12/SECRET',
   'SECRET?x',
+  'SECRET&x',
   'SECRET#x',
   'x@SECRET/x',
   'x@a.b/SECRET',
@@ -165,7 +166,18 @@ test('no part of any password is printed, and only a printed host is contacted',
   const passwords = fc.array(fc.constantFrom(...pieces), { maxLength: 8 }).map(parts => parts.join(''))
   const starts = fc.constantFrom('https://', 'oci://', 'ssh://', 'git::https://')
   const users = fc.constantFrom('', 'bot', 'first.last', 'localhost', 'me@example.com')
-  const ends = fc.constantFrom('', ':8443/a', '/a@1.0/b', '/a@sha256:ab', '/a?token=SECRET@SECRET')
+  const ends = fc.constantFrom(
+    '',
+    ':8443/a',
+    '/a@1.0/b',
+    '/a@sha256:ab',
+    '/a?token=SECRET@SECRET',
+    '/a?SECRET',
+    '/a?ref=v1&SECRET==',
+    '/a?SECRET=',
+    '/a?b[]=SECRET',
+    '/a?SECRET@SECRET',
+  )
   const property = fc.property(starts, users, passwords, ends, (start, user, password, end) => {
     const url = `${start}${user}:${password}@git.example.com${end}`
     const source: RemoteSource = { type: 'resources', url }
