@@ -2,6 +2,7 @@
 
 import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
+import { hideCredentials } from '../base/hide-credentials.ts'
 import { formatCommandLine, quoteForShell } from '../base/shell.ts'
 import { listOr } from '../base/wording.ts'
 import { findNearestWord } from '../kubernetes/nearest.ts'
@@ -27,6 +28,8 @@ interface OptionHabit {
   /** Replaces the option, if the command has its first word. An empty list removes the option. */
   meant?: readonly string[]
   reason?: string
+  /** Another option that the suggestion must not have, because the typed option was meant to disable it. */
+  disables?: string
 }
 
 /** The options of other tools. The first row that fits the command is used. */
@@ -35,7 +38,12 @@ const OPTION_HABITS: readonly OptionHabit[] = [
   { typed: ['-q', '--quiet'], meant: ['--severity', 'error'] },
   { typed: ['-q', '--quiet'], meant: [], reason: 'Unlike in kubectl, the exit status does not tell a denial.' },
   { typed: ['--diff'], meant: ['--dry-run'] },
-  { typed: ['--dry-run'], meant: [], reason: 'Only "check --fix" and "allow --write" change your files.' },
+  {
+    typed: ['--dry-run'],
+    meant: [],
+    disables: '--write',
+    reason: 'Only "check --fix" and "allow --write" change your files.',
+  },
   { typed: ['-A', '--all-namespaces', '--all'], meant: [], reason: 'All namespaces are always read.' },
   { typed: ['--context', '--external'], reason: 'This command only reads files. Save the objects to a file first.' },
   { typed: ['--list', '--short', '--client', '--stat', '--summary'], meant: [] },
@@ -75,6 +83,7 @@ interface Mistake {
   message: string
   /** The words that replace the token; missing if there is no guess. */
   meant?: readonly string[] | undefined
+  disables?: string | undefined
 }
 
 /** An error that ends with a command to paste. */
@@ -90,7 +99,9 @@ export function findMistake(tokens: readonly Token[], { name, options }: Command
   const uncorrectable = mistakes.find(mistake => mistake && !mistake.meant)
   if (uncorrectable) return { message: uncorrectable.message }
   const first = mistakes.find(mistake => mistake !== undefined)
-  const corrected = tokens.flatMap((token, i) => mistakes[i]?.meant ?? wordsOfToken(token))
+  const corrected = tokens
+    .flatMap((token, i) => mistakes[i]?.meant ?? wordsOfToken(token))
+    .filter(word => !mistakes.some(mistake => mistake?.disables === word))
   return first && { message: first.message, corrected }
 }
 
@@ -100,7 +111,7 @@ export function findMistake(tokens: readonly Token[], { name, options }: Command
 function checkOption(token: OptionToken, command: string, options: Options): Mistake | undefined {
   const { spelling, value, declared: declaration, isInline } = token
   if (!declaration) return guessOption(token, command, options)
-  const { option } = declaration
+  const { name, option } = declaration
   // "-format" is parsed as -f with the value "ormat".
   const joinedName = `${spelling.slice(1)}${value}`
   if (isInline && Object.hasOwn(options, joinedName))
@@ -110,6 +121,9 @@ function checkOption(token: OptionToken, command: string, options: Options): Mis
     return { message: `${spelling} does not take a value.`, meant: value === 'true' ? [spelling] : undefined }
   }
   if (value === undefined || (!isInline && /^-./.test(value))) return { message: `${spelling} needs a value.` }
+  // A URL as a PATH gets a suggestion with curl instead.
+  if (option.isPath && name !== 'filename' && value.includes('://'))
+    return { message: `${spelling} needs a local path, not a URL.` }
   const { choices } = option
   if (!choices || splitOptionValue(option, value).every(part => choices.includes(part))) return undefined
   const guess = findNearestWord(CHOICE_HABITS.get(value) ?? value, choices)
@@ -126,9 +140,9 @@ function guessOption({ spelling, value }: OptionToken, command: string, options:
       typed.includes(spelling) && (first === undefined || knownSpellings.includes(first)),
   )
   if (otherToolOption) {
-    const replacement =
-      otherToolOption.meant?.length === 1 ? [...otherToolOption.meant, ...values] : otherToolOption.meant
-    return { message: otherToolOption.reason ? `${message} ${otherToolOption.reason}` : message, meant: replacement }
+    const { meant, reason, disables } = otherToolOption
+    const replacement = meant?.length === 1 ? [...meant, ...values] : meant
+    return { message: reason ? `${message} ${reason}` : message, meant: replacement, disables }
   }
   const names = knownSpellings.filter(text => text.startsWith('--')).map(text => text.slice(2))
   const typed = spelling.slice(2)
@@ -162,8 +176,12 @@ function moveCommandFirst(args: readonly string[], names: readonly string[]): st
 
 export const isUrl = (word: string): boolean => /^https?:\/\//.test(word)
 
+/** Hides the credentials of a URL argument, because errors end up in CI logs. A quoted request is left as typed. */
+export const hideUrlCredentials = (word: string): string => (/^\S*:\/\/\S*$/.test(word) ? hideCredentials(word) : word)
+
 /** Formats a suggested command line. If a PATH is a URL, the suggestion pipes it in with curl. */
 export function formatWithDownload(args: readonly string[], url: string | undefined): string {
-  if (url === undefined) return formatCommandLine(args)
-  return `curl -fsSL ${quoteForShell(url)} | ${formatCommandLine(args.map(word => (word.endsWith(url) ? word.replace(url, '-') : word)))}`
+  if (url === undefined) return formatCommandLine(args.map(hideUrlCredentials))
+  const pipedArgs = args.map(word => (word.endsWith(url) ? word.replace(url, '-') : word))
+  return `curl -fsSL ${quoteForShell(hideCredentials(url))} | ${formatWithDownload(pipedArgs, undefined)}`
 }

@@ -15,7 +15,14 @@ import { rulesCommand } from './commands/rules.ts'
 import { servedCommand } from './commands/served.ts'
 import { targetsCommand } from './commands/targets.ts'
 import { formatCommandHelp, formatProgramHelp } from './help.ts'
-import { createSuggestion, findMistake, formatWithDownload, guessCommand, isUrl } from './near-misses.ts'
+import {
+  createSuggestion,
+  findMistake,
+  formatWithDownload,
+  guessCommand,
+  hideUrlCredentials,
+  isUrl,
+} from './near-misses.ts'
 import { extractRequest, joinKubectlCommand } from './request-arguments.ts'
 import type { Terminal } from './terminal.ts'
 
@@ -103,11 +110,12 @@ function describeUnknownCommand(word: string, rest: readonly string[], cwd: stri
   const names = COMMANDS.map(({ name }) => name)
   const [guess, ...args] = guessCommand([word, ...rest], names, cwd) ?? []
   const command = findCommand(guess)
+  const shownWord = hideUrlCredentials(word)
   // A suggestion with control characters could not be printed as it has to be typed.
   if (!command || toPrintableLine(word) !== word)
-    return new CommandError(`unknown command ${word}. Commands: ${names.join(', ')}.`)
+    return new CommandError(`unknown command ${shownWord}. Commands: ${names.join(', ')}.`)
   const corrected = findMistake(tokenizeFor(command, args), command)?.corrected ?? args
-  return suggest(`"${word}" is not a command.`, command, corrected)
+  return suggest(`"${shownWord}" is not a command.`, command, corrected)
 }
 
 const isHelp = (word: string): boolean => word === '--help' || word === '-h'

@@ -74,6 +74,8 @@ const MEANT = {
   'check -R -f web -o yaml': 'whichrule check -f web -o json',
   'check --as audit-policy': 'whichrule check --read-as audit-policy',
   'allow get * --dry-run': "whichrule allow get '*'",
+  'allow get pods --write --dry-run': 'whichrule allow get pods',
+  'allow get pods --dry-run=client --fix': 'whichrule allow get pods',
   'explain get pods roles.yaml': 'whichrule explain get pods -f roles.yaml',
   'explain shop/web - 5432': "whichrule explain 'shop/web -> DESTINATION PORT'",
   'check -f https://example.com/a.yaml': 'curl -fsSL https://example.com/a.yaml | whichrule check -f -',
@@ -100,6 +102,20 @@ for (const [line, meant] of Object.entries(MEANT)) {
 test('the options of a request are rejected where they would have no effect', async () => {
   const { stderr } = await runWith(FILES, 'explain --requests log.txt --as alice')
   assert.equal(stderr, 'whichrule: --as cannot be used with --requests.\n')
+})
+
+test.each([
+  'check URL',
+  'check URL URL/b',
+  'check -f URL',
+  'check -k URL',
+  'lint --helm=URL',
+  'diff --baseline URL',
+  'URL',
+])('%s does not repeat the credentials of the URL', async line => {
+  const { status, stderr } = await runWith(FILES, line.replaceAll('URL', 'https://bot:SECRET@example.com/a?SECRET'))
+  assert.equal(status, 2)
+  assert.doesNotMatch(stderr, /SECRET/)
 })
 
 test('an invalid command is not suggested', async () => {
