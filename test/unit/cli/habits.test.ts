@@ -135,6 +135,16 @@ test('diff takes a revision as git diff does', async () => {
   assert.match((await runIn(cwd, ['diff', 'topic', 'main'])).stderr, /Check out main/)
 })
 
+test('two paths are filters for diff if one of them has changed', async () => {
+  const cwd = folderWith({ 'a/roles.yaml': role('get'), 'b/pod.yaml': pod('web') })
+  for (const line of ['init -q', 'add .', '-c user.name=a -c user.email=a@example.com commit -qm one'])
+    execFileSync('git', line.split(' '), { cwd })
+  writeFileSync(join(cwd, 'a/roles.yaml'), role('get, delete'))
+  const { status, stdout } = await runIn(cwd, ['diff', 'a', 'b', '--fail-on', 'danger'])
+  assert.equal(status, 0)
+  assert.match(stdout, /delete/)
+})
+
 test('-f after a chart gives values, as for Helm', async () => {
   const chart = {
     'chart/Chart.yaml': 'apiVersion: v2\nname: shop\nversion: 1.0.0\n',

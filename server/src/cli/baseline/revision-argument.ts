@@ -1,6 +1,8 @@
 import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { formatCommandLine } from '../../base/shell.ts'
+import { isPathWithin } from '../../node/files/boundary.ts'
+import { DISK } from '../../node/files/tree.ts'
 import { CommandError } from '../command.ts'
 import { GitError, runGitReadOnly } from '../git.ts'
 
@@ -22,6 +24,23 @@ function compareRevisions(revision: string, to: string, paths: string[]): { base
   throw new CommandError(
     `diff compares a revision with the work tree. Check out ${to}, and run:`,
     `  ${formatCommandLine(['diff', revision])}`,
+  )
+}
+
+/**
+ * Rejects two folders or two files, which the user may have meant to compare with each other, as "diff A B" does. Call
+ * it if no revision was given and nothing has changed, because "No change" would then read as "A equals B".
+ */
+export function rejectPathPair(words: readonly string[], cwd: string): void {
+  const [first, second, ...others] = words.map(word => resolve(cwd, word))
+  if (first === undefined || second === undefined || others.length > 0) return
+  const isSameType = existsSync(first) && DISK.typeAt(first) === DISK.typeAt(second)
+  if (!isSameType || isPathWithin(first, second) || isPathWithin(second, first)) return
+  throw new CommandError(
+    'diff compares each PATH with HEAD, and found nothing to report. To compare the two with each other, run:',
+    `  ${formatCommandLine(['diff', '--baseline', ...words])}
+To compare both with HEAD, name the revision:
+  ${formatCommandLine(['diff', 'HEAD', ...words])}`,
   )
 }
 
