@@ -56,7 +56,8 @@ runs:
         is_shallow=$(git rev-parse --is-shallow-repository) || fail 'the repository is not checked out.'
         # In a shallow clone, only the text of a commit still has its parents.
         parents=($(git cat-file commit HEAD | sed -n '1,/^$/s/^parent //p'))
-        if [[ ${parents[1]} = "$TIP" ]]; then
+        # Only GitHub's own merge counts. With a later push, the author can imitate it and choose the first parent.
+        if [[ $(git rev-parse HEAD) = "$GITHUB_SHA" && ${parents[1]} = "$TIP" ]]; then
           # HEAD merges the pull request into its first parent, which can be newer than the base in the event.
           has "${parents[0]}" || fetch --depth=1 "${parents[0]}"
           echo "--baseline=git:${parents[0]}" > "$option"
@@ -111,6 +112,9 @@ runs:
         status=0
         "$RUNNER_TEMP/whichrule/node_modules/.bin/whichrule" diff $baseline $ARGS --format markdown > "$report" || status=$?
         cat "$report" >> "$GITHUB_STEP_SUMMARY"
+        if [[ $(tail -n 1 "$report") = '<!-- whichrule:uncertain -->' ]]; then
+          echo '::warning::Some changes may be dangerous, but do not fail the check. Review "Not certain" in the job summary.'
+        fi
         # Node also ends with status 1 if it cannot start the program, but then there is no report.
         if [[ $status != 1 || ! -s $report ]]; then exit $status; fi
         if [[ $ARGS != *--fail-on* ]]; then exit 0; fi

@@ -64,7 +64,7 @@ policy changed Metadata; policy removed Metadata; commit
 git checkout -qb branch; policy changed None; commit; commit
 git checkout -q main; rm removed.yaml; commit
 git checkout -qb merge; git merge -q --no-edit branch
-git rev-parse main branch`
+git rev-parse main branch merge`
 
 /** Like actions/checkout. */
 function checkOut(runner: Runner, branch: string, fetchOptions: string): PullRequest {
@@ -72,8 +72,8 @@ function checkOut(runner: Runner, branch: string, fetchOptions: string): PullReq
 git init -q; git remote add origin "file://$PWD/../origin"; git fetch -q ${fetchOptions} origin ${branch}; git checkout -q FETCH_HEAD`
   const { statuses, log } = runner.run([{ env: {}, run }], {})
   assert.deepEqual(statuses, [0], log)
-  const [base = '', head = ''] = log.match(/^\w{40}$/gm) ?? []
-  return { base, head }
+  const [base = '', head = '', merge = ''] = log.match(/^\w{40}$/gm) ?? []
+  return { base, head, merge }
 }
 
 const ONLY_DIFF = { check: 'false', diff: '--fail-on opened' }
@@ -115,7 +115,7 @@ test('The action downloads for both versions first, and skips the diff without a
 })
 
 const RECIPE = parse(/```yaml\n(.*?)```/s.exec(readFileSync(`${root}/docs/ci.md`, 'utf8'))?.[1] ?? '')
-const [CHECKOUT, CACHE, WHICHRULE] = RECIPE.jobs.policies.steps
+const [CHECKOUT, WHICHRULE] = RECIPE.jobs.policies.steps
 
 const ADMIN_BINDING = `apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
@@ -155,7 +155,7 @@ for arg; do case $arg in --destination=*) to=\${arg#*=};; --version=*) version=\
 [ "$1" = pull ] && cp "$(dirname "$0")/$version.tgz" "$to"
 `
 
-test('The first recipe downloads and caches a chart, reports its danger, and passes with the label', () => {
+test('The first recipe downloads a chart, reports its danger, and passes with the label', () => {
   const environment = 'unset WHICHRULE_CACHE XDG_CACHE_HOME; export HOME="$RUNNER_TEMP" PATH="$RUNNER_TEMP/bin:$PATH"'
   const runner = prepareRunner(LAUNCHER.replace('exec', `${environment}\nexec`))
   runner.write(`${RUNNER_TEMP}/bin/helm`, HELM, 0o755)
@@ -166,12 +166,39 @@ test('The first recipe downloads and caches a chart, reports its danger, and pas
   const { statuses, log } = runRecipe(runner, event)
   assert.deepEqual(statuses, [0, 0, 0, 1], log)
   for (const text of [log, runner.read(SUMMARY)]) assert.match(text, /mallory.*adds the label `whichrule-accepted`/s)
-  assert.equal(readdirSync(runner.path(`${CACHE.with.path.replace('~', RUNNER_TEMP)}/downloads`)).length, 2)
+  assert.deepEqual(commandsIn(log), [])
 
-  rmSync(runner.path(`${RUNNER_TEMP}/bin/2.0.0.tgz`))
   assert(RECIPE.on.pull_request.types.includes(ACCEPTANCE.action))
   assert.deepEqual(runRecipe(runner, { ...event, ...ACCEPTANCE }).statuses, [0, 0, 0, 0])
   assert(runner.read(SUMMARY).includes(`Accepted for commit ${event.head}`))
+})
+
+test('The action passes with a warning if a change is not certain', () => {
+  const runner = prepareRunner()
+  const release = (version: string) => ({ 'web.yaml': helmRelease('https://charts.example.com', 'web', version) })
+  const event = openPullRequest(runner, release('2.0.0'), release('1.0.0'))
+  const runDiff = (level: string) => runner.run(COMMAND_STEPS, { check: 'false', diff: `--fail-on ${level}` }, event)
+  const passing = runDiff('danger')
+  assert.deepEqual(passing.statuses, [0, 0], passing.log)
+  assert.match(commandsIn(passing.log).join('\n'), /^::warning::.*"Not certain".*$/)
+  assert.match(runner.read(SUMMARY), /Not certain/)
+  const failing = runDiff('possible-danger')
+  assert.deepEqual([failing.statuses, commandsIn(failing.log)], [[0, 1], []])
+})
+
+test('A later push cannot choose the baseline by imitating the merge', () => {
+  const runner = prepareRunner()
+  const event = openPullRequest(runner, { 'admin.yaml': ADMIN_BINDING })
+  runScript(
+    runner,
+    `git remote add origin "file://$PWD/../origin"
+    baseline=$(git -C ../origin commit-tree -p ${event.base} -m baseline branch^{tree})
+    git -C ../origin branch -f branch $(git -C ../origin commit-tree -p $baseline -p branch -m later branch^{tree})
+    git fetch -q --depth=2 origin branch; git checkout -q FETCH_HEAD`,
+  )
+  const { statuses, log } = runRecipe(runner, event)
+  assert.equal(statuses.at(-1), 1, log)
+  assert.match(runner.read(SUMMARY), /mallory/)
 })
 
 test('The action only accepts the labeled commit', () => {
