@@ -4,6 +4,7 @@ import { buildDiffBlocks } from '../../../server/src/output/diff/plan.ts'
 import { diffAfter } from './project.ts'
 
 const RBAC = 'apiVersion: rbac.authorization.k8s.io/v1'
+const ADMISSION = 'admissionregistration.k8s.io'
 const MILL = 'kind: ServiceAccount, name: mill, namespace: farm'
 const group = (name: string) => `kind: Group, name: "${name}"`
 
@@ -51,6 +52,11 @@ describe('a gained permission', () => {
     ['impersonate serviceaccounts', 'create serviceaccounts/token', false],
     ['bind rbac.authorization.k8s.io:roles', 'bind rbac.authorization.k8s.io:clusterroles', true],
     ['delete networking.k8s.io:networkpolicies', 'deletecollection networking.k8s.io:networkpolicies', false],
+    ['get pods', 'patch namespaces shop', true],
+    ['patch namespaces shop', 'update namespaces shop', false],
+    ['patch namespaces shop', 'patch namespaces farm', true],
+    ['get pods', `patch ${ADMISSION}:mutatingadmissionpolicies labels`, true],
+    [`create ${ADMISSION}:mutatingwebhookconfigurations`, `create ${ADMISSION}:mutatingadmissionpolicies`, false],
     ['get pods', 'delete nodes', true],
     ['get pods', 'delete nodes worker-1', false],
     ['delete nodes worker-1', 'delete nodes', true],
@@ -58,6 +64,43 @@ describe('a gained permission', () => {
     ['delete nodes', 'delete namespaces', true],
   ])('after %s, %s is dangerous: %s', (before, added, expected) => {
     expect(isDangerousGain(grant([before]), grant([added], { name: 'new' }))).toBe(expected)
+  })
+
+  it.each([
+    ['get pods', 'patch namespaces farm', true],
+    ['get pods', 'patch namespaces shop', false],
+    ['patch namespaces farm', 'patch namespaces', false],
+    ['patch namespaces shop', 'patch namespaces', true],
+  ])('in the namespace farm, after %s, %s is dangerous: %s', (before, added, expected) => {
+    const namespace = 'farm'
+    expect(isDangerousGain(grant([before], { namespace }), grant([added], { name: 'new', namespace }))).toBe(expected)
+  })
+
+  const ANY_ACCOUNT = 'impersonate:serviceaccount authentication.k8s.io:serviceaccounts'
+  const ANY_USER = 'impersonate:user-info authentication.k8s.io:users'
+  const asAccount = (action: string) => `impersonate-on:serviceaccount:${action}`
+  const asUser = (action: string) => `impersonate-on:user-info:${action}`
+
+  it.each([
+    [[ANY_ACCOUNT], [asAccount('list secrets')], true],
+    [[asAccount('list secrets')], [ANY_ACCOUNT], true],
+    [[ANY_ACCOUNT], [asAccount('list pods')], false],
+    [[ANY_ACCOUNT], [asAccount('* secrets')], false],
+    [['get pods'], [ANY_ACCOUNT], false],
+    [['get pods'], [asAccount('list secrets')], false],
+    [[ANY_USER], [asAccount('list secrets')], false],
+    [[ANY_USER], [asUser('create pods/exec')], true],
+    [[ANY_USER], [asUser('create rbac.authorization.k8s.io:clusterrolebindings')], true],
+    [[ANY_USER], ['create rbac.authorization.k8s.io:clusterrolebindings'], false],
+    [[`${ANY_USER} ann`], [asUser('list secrets')], false],
+    [[`${ANY_USER} system:kube-controller-manager`], [asUser('list secrets')], true],
+    [[`${ANY_USER} ann`, asUser('list secrets')], ['impersonate:user-info authentication.k8s.io:groups'], true],
+    [[ANY_ACCOUNT, asAccount('list secrets')], [asAccount('watch secrets')], false],
+    [['list secrets'], [ANY_ACCOUNT, asAccount('list secrets')], false],
+    [['impersonate serviceaccounts'], [ANY_ACCOUNT, asAccount('list secrets')], false],
+    [['impersonate users'], [ANY_USER, asUser('list secrets')], false],
+  ])('with constrained impersonation, after %j, %j is dangerous: %s', (before, added, expected) => {
+    expect(isDangerousGain(grant(before), grant(added, { name: 'new' }))).toBe(expected)
   })
 
   it.each([

@@ -31,6 +31,13 @@ describe('the table of escalations', () => {
     [rule('deletecollection', '"*"'), /read Secrets/],
     [rule('create', 'secrets'), undefined],
     [rule('patch', 'namespaces/status'), /Pod Security/, 'shop'],
+    [rule('patch', 'namespaces', 'shop'), /Pod Security/, 'shop'],
+    [rule('patch', 'namespaces', 'tools'), undefined, 'shop'],
+    [rule('create', 'mutatingadmissionpolicies', '', WEBHOOKS), /change the objects/],
+    [
+      `${rule('"impersonate:user-info"', 'users', '', 'authentication.k8s.io')}, ${rule('"impersonate-on:user-info:get"', 'secrets')}`,
+      /use impersonation to read/,
+    ],
     [rule('patch', 'pods/status'), /pod labels/, 'shop'],
     [rule('delete', 'validatingwebhookconfigurations', '', WEBHOOKS), /turn off/],
     [rule('deletecollection', 'mutatingwebhookconfigurations', '', WEBHOOKS), /turn off/],

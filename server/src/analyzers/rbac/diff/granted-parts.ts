@@ -170,8 +170,12 @@ function partsOf(
   return permissions.map(permission => ({ ...permission, effective, dependsOn }))
 }
 
-/** Only impersonation rules affect another rule's danger: impersonating a group also requires impersonating a user. */
-const canImpersonate = ({ verbs }: PolicyRule): boolean => verbs.includes('impersonate') || verbs.includes('*')
+/**
+ * Only impersonation rules affect another rule's danger: a group also requires a user, and constrained impersonation
+ * requires an identity and an action.
+ */
+const canImpersonate = ({ verbs }: PolicyRule): boolean =>
+  verbs.some(verb => verb === '*' || verb.startsWith('impersonate'))
 
 /**
  * Returns the rules of `others` that may cover `effective`. A placeholder only covers a placeholder with the same

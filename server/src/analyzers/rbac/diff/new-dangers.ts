@@ -7,7 +7,13 @@ import { withoutSubresource } from '../../access-lists/access-lists.ts'
 import { type Danger, UNKNOWN_DANGER } from '../../granted-rule.ts'
 import { roleRuleCovers } from '../lint/covers.ts'
 import { EVERYBODY } from '../lint/escalating-grants.ts'
-import { canGrantEscalation, type Escalation, findEscalations, findPossibleEscalations } from '../lint/escalations.ts'
+import {
+  canGrantEscalation,
+  type Escalation,
+  effectOfEscalation,
+  findEscalations,
+  findPossibleEscalations,
+} from '../lint/escalations.ts'
 import { createNameLimiter } from '../lint/strong-targets.ts'
 import { type PolicyRule, toPolicyRule } from '../model.ts'
 import type { RbacIndex } from '../rbac-index.ts'
@@ -77,20 +83,23 @@ function isOwnAccount({ account }: Escalation, { holder, namespace }: Recipient)
   return reached.every(name => holderOfAccount({ namespace: name, account: account.name }) === holder)
 }
 
-const effectOf = ({ effect, what, target = '' }: Escalation): string => effect ?? `${what} ${target}`
-
 /**
  * Checks whether the recipient's earlier rules already allowed an escalation with the same effect, on at least the same
- * objects.
+ * objects. Unconstrained impersonation of an identity covers every constrained action as that identity.
  */
-function hadEffect(escalation: Escalation, rule: PolicyRule, { earlierRules, namespace, index }: Recipient): boolean {
-  const needsListing = canListObjects(rule, escalation)
-  const candidates = earlierRules.filter(earlier => coversNames(earlier, rule, escalation))
-  const comparable = needsListing ? candidates.map(withOnlyListingVerbs) : candidates
-  return findEscalations(comparable, createNameLimiter(index)).some(
-    ({ escalation: earlier }) => effectOf(earlier) === effectOf(escalation) && canGrantEscalation(namespace, earlier),
-  )
+function hadEffect(escalation: Escalation, rule: PolicyRule, recipient: Recipient): boolean {
+  if (escalation.identity && hasEffect(recipient.earlierRules, escalation.identity, recipient)) return true
+  const areNamesImplied = escalation.areNamesNamespaces && recipient.namespace !== ''
+  const candidates = recipient.earlierRules.filter(earlier => areNamesImplied || coversNames(earlier, rule, escalation))
+  const comparable = canListObjects(rule, escalation) ? candidates.map(withOnlyListingVerbs) : candidates
+  return hasEffect(comparable, escalation, recipient)
 }
+
+const hasEffect = (rules: readonly PolicyRule[], wanted: Escalation, { namespace, index }: Recipient): boolean =>
+  findEscalations(rules, createNameLimiter(index)).some(
+    ({ escalation }) =>
+      effectOfEscalation(escalation) === effectOfEscalation(wanted) && canGrantEscalation(namespace, escalation),
+  )
 
 /**
  * Checks whether an earlier rule's resourceNames cover those of a new rule. A rule with names never covers a rule
@@ -103,13 +112,21 @@ function coversNames({ resourceNames: earlier }: PolicyRule, { resourceNames }: 
   return isAnyNameEnough || resourceNames.every(name => earlier.includes(name))
 }
 
-/** These verbs return objects whose names the caller does not know, so "get" does not cover them. */
-const isListingVerb = (verb: string): boolean => ['list', 'watch', 'deletecollection', '*'].includes(verb)
+/**
+ * These verbs return objects whose names the caller does not know, so "get" does not cover them.
+ * The prefix of constrained impersonation is ignored.
+ */
+const isListingVerb = (verb: string): boolean =>
+  ['list', 'watch', 'deletecollection', '*'].includes(verb.slice(verb.lastIndexOf(':') + 1))
 
 const canListObjects = ({ verbs }: PolicyRule, row: Escalation): boolean =>
   row.readsObjects === true && verbs.some(verb => isListingVerb(verb) || hasPlaceholder(verb))
 
-const withOnlyListingVerbs = (rule: PolicyRule): PolicyRule => ({ ...rule, verbs: rule.verbs.filter(isListingVerb) })
+/** Also keeps the verbs for the identities that an impersonated list request needs. */
+const withOnlyListingVerbs = (rule: PolicyRule): PolicyRule => ({
+  ...rule,
+  verbs: rule.verbs.filter(verb => isListingVerb(verb) || verb.startsWith('impersonate:')),
+})
 
 function describeNewDeletion(rule: PolicyRule, { namespace, earlierRules }: Recipient): Danger | undefined {
   if (namespace !== '') return undefined

@@ -18,6 +18,7 @@ import {
   findEscalations,
   findPossibleEscalations,
   matchEscalationTable,
+  needsOtherRules,
 } from '../lint/escalations.ts'
 import { createNameLimiter } from '../lint/strong-targets.ts'
 import { type PolicyRule, toPolicyRule } from '../model.ts'
@@ -102,8 +103,7 @@ export function listRuleEscalations(
   listHeldRules: () => readonly PolicyRule[],
   index: RbacIndex,
 ): Escalation[] {
-  const needsOtherPermissions = matchEscalationTable(rule).some(({ escalation }) => escalation.needs)
-  return findEscalations([rule, ...(needsOtherPermissions ? listHeldRules() : [])], createNameLimiter(index))
+  return findEscalations([rule, ...(needsOtherRules(rule) ? listHeldRules() : [])], createNameLimiter(index))
     .filter(permission => permission.rule === rule && canGrantEscalation(namespace, permission.escalation))
     .map(({ escalation }) => escalation)
 }

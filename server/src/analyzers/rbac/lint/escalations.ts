@@ -22,11 +22,15 @@ export interface Escalation {
   names?: readonly string[]
   /**
    * Verbs that escalate even with resourceNames: a single role can be given any permission, a single workload can be
-   * given any account, and a single pod can have a privileged account.
+   * given any account, a single pod can have a privileged account, and a single namespace can lose its labels.
    */
   verbsDespiteNames?: readonly string[]
   /** With resourceNames, it reaches only the accounts of the named objects, so `diff` counts another name as a new danger. */
   isPerObject?: boolean
+  /** resourceNames are namespaces. A RoleBinding only reaches its own, whether or not the rule names it. */
+  areNamesNamespaces?: boolean
+  /** The only namespaces in which a RoleBinding can grant it, if the rule's resourceNames limit them. */
+  namespaces?: ReadonlySet<string>
   /** The danger is the content of the objects, so listing them reveals more than reading one by name. */
   readsObjects?: boolean
   /** An id for rows that have the same effect, but not the same `what`. `diff` counts one effect as one danger. */
@@ -38,6 +42,15 @@ export interface Escalation {
   target?: string
   /** It only works together with the same verb on one of these resources. */
   needs?: readonly string[]
+  /**
+   * Marks the permission for an identity in constrained impersonation. It only escalates together with an action, which
+   * is another row of the table with this prefix before its verb.
+   */
+  actionPrefix?: string
+  /** It only escalates as such an action, because escalation prevention then checks the impersonated identity. */
+  needsImpersonation?: boolean
+  /** For an action of constrained impersonation, the row of its identity. */
+  identity?: Escalation
   traits: readonly string[]
   /** What its holder can do, after "can". */
   what: string
@@ -65,7 +78,8 @@ export const hasEscalationTrait = ({ traits }: Escalation, trait: Trait): boolea
 /** Whether a binding in this namespace can grant it; "" for a ClusterRoleBinding. */
 export const canGrantEscalation = (namespace: string, escalation: Escalation): boolean =>
   namespace === '' ||
-  (!hasEscalationTrait(escalation, 'cluster') && (escalation.account?.namespaces.has(namespace) ?? true))
+  (!hasEscalationTrait(escalation, 'cluster') &&
+    ((escalation.account ?? escalation).namespaces?.has(namespace) ?? true))
 
 /** The strongest comes first. */
 export const ESCALATIONS: readonly Escalation[] = table.map((row, rank) => ({ ...row, rank }))
@@ -82,10 +96,45 @@ export interface Escalating {
 export type LimitToName = (row: Escalation, name: string) => Escalation | undefined
 
 /**
- * Returns the privilege escalations that the rules grant, without duplicates, the strongest first. `limitToName`
- * decides which escalation remains if a rule has resourceNames.
+ * Returns the privilege escalations that the rules grant, the strongest first. `limitToName` decides which escalation
+ * remains if a rule has resourceNames.
  */
-export function findEscalations(rules: readonly PolicyRule[], limitToName?: LimitToName): Escalating[] {
+export const findEscalations = (rules: readonly PolicyRule[], limitToName?: LimitToName): Escalating[] =>
+  findTableRows(rules, limitToName).flatMap(permission => {
+    const { actionPrefix, needsImpersonation } = permission.escalation
+    if (actionPrefix) return rules.flatMap(rule => findImpersonatedActions(permission, actionPrefix, rule))
+    return needsImpersonation ? [] : permission
+  })
+
+/**
+ * Returns the escalations that a rule allows under constrained impersonation. Each is listed for the action and for
+ * the identity, because a change can add either half.
+ */
+function findImpersonatedActions(identity: Escalating, prefix: string, rule: PolicyRule): Escalating[] {
+  // RBAC has no wildcard inside a verb.
+  const verbs = rule.verbs.flatMap(verb =>
+    verb.startsWith(prefix) && !verb.endsWith('*') ? verb.slice(prefix.length) : [],
+  )
+  if (verbs.length === 0) return []
+  return findTableRows([{ ...rule, verbs }]).flatMap(({ escalation: row, verb, resource }) => {
+    const what = `use impersonation to ${row.what}`
+    const escalation = { ...row, what, effect: effectOfEscalation(row), identity: identity.escalation }
+    return [
+      { escalation, rule, verb: prefix + verb, resource },
+      { ...identity, escalation },
+    ]
+  })
+}
+
+export const effectOfEscalation = ({ effect, what, target = '' }: Escalation): string => effect ?? `${what} ${target}`
+
+/** Checks whether the rule's escalations can depend on the other rules of its holder. */
+export const needsOtherRules = (rule: PolicyRule): boolean =>
+  rule.verbs.some(verb => verb.startsWith('impersonate-on:')) ||
+  matchEscalationTable(rule).some(({ escalation }) => escalation.needs ?? escalation.actionPrefix)
+
+/** Returns the rows that the rules match, each with the first rule that does. */
+function findTableRows(rules: readonly PolicyRule[], limitToName?: LimitToName): Escalating[] {
   const permissionByEscalation = new Map<Escalation, Escalating>()
   const matches = rules.flatMap(matchEscalationTable)
   for (const tableEntry of ESCALATIONS) {
@@ -111,7 +160,10 @@ function applyResourceNames(permission: Escalating, limit: LimitToName | undefin
   const names = rule.resourceNames
   if (names.length === 0 || names.some(name => row.names?.includes(name))) return [permission]
   const verb = row.verbsDespiteNames && findEntry(rule.verbs, row.verbsDespiteNames)
-  if (verb !== undefined) return [{ ...permission, verb }]
+  if (verb !== undefined) {
+    const escalation = row.areNamesNamespaces ? { ...row, namespaces: new Set(names) } : row
+    return [{ ...permission, escalation, verb }]
+  }
   return names.flatMap(name => limit?.(row, name) ?? []).map(escalation => ({ ...permission, escalation }))
 }
 
@@ -130,6 +182,7 @@ export function findPossibleEscalations(rule: PolicyRule, namespace: string): Es
     return resourceNames.length === 0 || isDecidedByName ? escalation.verbs : escalation.verbsDespiteNames
   }
   return ESCALATIONS.filter(escalation => {
+    if (escalation.actionPrefix || escalation.needsImpersonation) return false
     const dangerousVerbs = escalatingVerbs(escalation)
     const patterns = escalation.resources.flatMap(resource => patternsForResource(resource))
     const isMatch = dangerousVerbs && canMatch(verbs, dangerousVerbs) && canMatch(apiGroups, escalation.groups)

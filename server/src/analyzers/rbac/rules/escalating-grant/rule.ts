@@ -15,8 +15,12 @@ const example = (...resources: string[]): string =>
     ),
   )
 
-const ROWS = ESCALATIONS.map(({ verbs, resources, needs, what, source }) => {
-  const also = needs ? ` and on ${needs.join(' or ')}` : ''
+const ROWS = ESCALATIONS.map(({ verbs, resources, needs, actionPrefix, needsImpersonation, what, source }) => {
+  const also = [
+    needs ? ` and on ${needs.join(' or ')}` : '',
+    actionPrefix ? `, together with ${actionPrefix}VERB for another permission of this list` : '',
+    needsImpersonation ? ' under constrained impersonation' : '',
+  ].join('')
   return `With ${verbs.join(', ')} on ${resources.join(', ')}${also}, one can ${what} (${source}).`
 })
 
@@ -33,7 +37,7 @@ export default defineRule<RbacContext>()({
       ...ROWS,
     ].join('\n\n'),
     ignores:
-      'Rules limited by resourceNames, unless they name a role or an identity that has one of these permissions, in the files or in every cluster. Names do not limit escalate, pods/exec and pods/attach, or update and patch on a workload. Bindings for everyone and for the "default" service account are left to rbac/granted-to-everybody and rbac/default-service-account.',
+      'Rules limited by resourceNames, unless they name a role or an identity that has one of these permissions, in the files or in every cluster. Names do not limit escalate, pods/exec and pods/attach, or update and patch on a workload, a namespace or a MutatingAdmissionPolicy. Bindings for everyone and for the "default" service account are left to rbac/granted-to-everybody and rbac/default-service-account.',
     bad: example('pods', 'pods/exec', 'secrets'),
     good: example('pods', 'pods/log'),
   },
