@@ -85,6 +85,32 @@ describe('a newly isolated workload', () => {
   })
 })
 
+describe('a port that a new workload opens to every pod', () => {
+  const everywhere = '[{ namespaceSelector: {} }]'
+  const neighbors = (rules: string) =>
+    [
+      ...['ash', 'elm', 'fir'].map(name => policy(`${name}/all`, '', rules)),
+      ...['box', 'lime', 'oak', 'pine', 'yew'].map(name => policy(`${name}/all`, '', 'policyTypes: [Ingress, Egress]')),
+    ].join('')
+  const linesFor = (neighborRules: string, rules: string) =>
+    textOf(diffOf(neighbors(neighborRules), '', workload('shop/web') + policy('shop/web', 'app: web', rules)))
+
+  it('is listed once, apart from the ports of other rules', () => {
+    const toAsh =
+      '{ to: [{ namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: ash } } }], ports: [{ port: 80 }] }'
+    expect(
+      linesFor('ingress: [{}]', `egress: [{ to: ${everywhere}, ports: [{ port: 53 }] }, ${toAsh}]`).slice(3),
+    ).toEqual(['= out: every pod (if its policies allow it) on TCP 53', '= out: every pod in ash on TCP 80'])
+  })
+
+  it('is listed once for ingress', () => {
+    const lines = linesFor('egress: [{ ports: [{ port: 80 }] }]', 'ingress: [{ ports: [{ port: 80 }, { port: 443 }] }]')
+    expect(lines.filter(line => line.startsWith('= in'))).toEqual([
+      '= in: every pod (if its policies allow it) and any address on TCP 80, TCP 443',
+    ])
+  })
+})
+
 describe('gaps', () => {
   const gapsOf = (diff: Diff) => [...new Set(diff.connections.flatMap(({ dependsOn = [] }) => dependsOn))]
   const chartOf = (name: string) => `the chart of HelmRelease shop/${name} (not in these files)`

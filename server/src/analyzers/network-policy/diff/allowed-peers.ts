@@ -7,7 +7,14 @@ import { mapVersions, otherVersion, type Version, type Versions } from '../../..
 import { joinPortRanges } from '../../port-ranges.ts'
 import type { Endpoint, PodEndpoint } from '../evaluate/endpoint.ts'
 import type { Evaluator } from '../evaluate/evaluator.ts'
-import { intersectPorts } from '../evaluate/port-set.ts'
+import {
+  EVERY_PORT,
+  hasEveryPort,
+  intersectPorts,
+  type PortSet,
+  subtractPorts,
+  toPortSet,
+} from '../evaluate/port-set.ts'
 import type { TrafficSide } from '../evaluate/selection.ts'
 import type { SideDecision } from '../evaluate/side-decision.ts'
 import { type AddressGroup, groupAddressesByRules } from '../reach/address-groups.ts'
@@ -47,11 +54,15 @@ export interface Link {
   gap: string | undefined
 }
 
+function toLinkPorts(portSet: PortSet<unknown>): Pick<Link, 'ports' | 'portsKey'> {
+  const ports = joinPortRanges(portSet)
+  return { ports, portsKey: JSON.stringify(ports) }
+}
+
 const allowedBy = memoizeByObject((egress: SideDecision) =>
-  memoizeByObject((ingress: SideDecision) => {
-    const ports = joinPortRanges(intersectPorts(allowedPortsAsWritten(egress), allowedPortsAsWritten(ingress)))
-    return { ports, portsKey: JSON.stringify(ports) }
-  }),
+  memoizeByObject((ingress: SideDecision) =>
+    toLinkPorts(intersectPorts(allowedPortsAsWritten(egress), allowedPortsAsWritten(ingress))),
+  ),
 )
 
 /**
@@ -89,10 +100,56 @@ export function listPeerLinks(
 }
 
 /**
+ * Names the peers of `pod`. Ports that its own policies open to every pod are listed once if that is shorter. Otherwise
+ * one DNS rule would list each namespace that admits port 53.
+ */
+export function nameAllowedPeers(
+  links: readonly Link[],
+  pod: PodEndpoint,
+  side: TrafficSide,
+  view: View,
+): AllowedPeers[] {
+  const exactPeers = groupAllowedPeers(links, view.namer)
+  const podLink = links.find(({ members }) => members.some(member => !member.pod.hostNetwork))
+  const openPorts = findPortsOpenToEveryPod(pod, side, view)
+  // If all ports are open, only the peers' policies limit the connections, so the exact list is the useful one.
+  if (!podLink || openPorts.length === 0 || hasEveryPort(openPorts)) return exactPeers
+  const { gap } = podLink
+  const remainingLinks = links.flatMap(link => (link.gap === gap ? splitOffPorts(link, openPorts) : link))
+  const summarizedPeers = [
+    {
+      name: 'every pod (if its policies allow it)',
+      ports: joinPortRanges(openPorts),
+      ...(gap !== undefined && { dependsOn: [gap] }),
+    },
+    ...groupAllowedPeers(remainingLinks, view.namer),
+  ]
+  return summarizedPeers.length < exactPeers.length ? summarizedPeers : exactPeers
+}
+
+/** Only evaluates the policies of `pod`. hostNetwork peers are skipped, because selectors do not apply to them. */
+function findPortsOpenToEveryPod(
+  pod: PodEndpoint,
+  side: TrafficSide,
+  { version, ends, evaluator }: View,
+): PortSet<unknown> {
+  const peers = ends.map(end => end[version]).filter(({ hostNetwork }) => !hostNetwork)
+  const decisions = new Set(peers.map(peer => decideBothSides(pod, side, peer, evaluator)[side]))
+  return [...decisions].map(allowedPortsAsWritten).reduce<PortSet<unknown>>(intersectPorts, EVERY_PORT)
+}
+
+/** Removes `ports` from a link. Addresses keep them in a separate link, because "every pod" does not include addresses. */
+function splitOffPorts(link: Link, ports: PortSet<unknown>): Link[] {
+  const allowed = toPortSet(link.ports)
+  const parts = [link.addresses.length > 0 ? intersectPorts(allowed, ports) : [], subtractPorts(allowed, ports)]
+  return parts.filter(part => part.length > 0).map(part => ({ ...link, ...toLinkPorts(part) }))
+}
+
+/**
  * Merges the peers that have the same allowed ports and depend on the same unknown facts, and gives them short names
  * such as "every pod in shop".
  */
-export function groupAllowedPeers(links: readonly Link[], namer: PodNamer): AllowedPeers[] {
+function groupAllowedPeers(links: readonly Link[], namer: PodNamer): AllowedPeers[] {
   return [...groupBy(links, ({ portsKey, gap: unknownFacts }) => `${portsKey} ${unknownFacts}`).values()].flatMap(
     similarLinks => {
       const [{ ports, gap: unknownFacts }] = similarLinks as [Link]

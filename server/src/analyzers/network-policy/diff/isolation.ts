@@ -11,7 +11,7 @@ import type { PodEndpoint } from '../evaluate/endpoint.ts'
 import type { Evaluator } from '../evaluate/evaluator.ts'
 import type { IndexedPolicy } from '../evaluate/policies.ts'
 import { appliesToDirection, directionOfSide, type TrafficSide } from '../evaluate/selection.ts'
-import { groupAllowedPeers, listPeerLinks, type Views } from './allowed-peers.ts'
+import { listPeerLinks, nameAllowedPeers, type Views } from './allowed-peers.ts'
 import type { EndClass } from './ends.ts'
 import type { Comparison, Row } from './rows.ts'
 
@@ -93,7 +93,8 @@ export function* groupIsolatedPods(rows: readonly IsolatedRow[], views: Views): 
   ])
   const summaries = yield* flatMapTask(rowLists, list => {
     const [{ selectedEnd, change, causeNumber }] = list as [IsolatedRow]
-    const allowed = groupAllowedPeers(listPeerLinks(selectedEnd.after, change.side, views.after()), views.after().namer)
+    const [pod, view] = [selectedEnd.after, views.after()]
+    const allowed = nameAllowedPeers(listPeerLinks(pod, change.side, view), pod, change.side, view)
     return [{ selectedEnd, list, allowed, key: JSON.stringify([change.side, causeNumber, allowed]) }]
   })
   const results = new Map<Row, IsolatedPods>()

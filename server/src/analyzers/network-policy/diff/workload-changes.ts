@@ -8,7 +8,7 @@ import type { Endpoint, PodEndpoint } from '../evaluate/endpoint.ts'
 import { subtractPorts } from '../evaluate/port-set.ts'
 import { SIDES, type TrafficSide } from '../evaluate/selection.ts'
 import { allowedPortsAsWritten } from '../reach/sides.ts'
-import { decideBothSides, groupAllowedPeers, type Link, listPeerLinks, type View, type Views } from './allowed-peers.ts'
+import { decideBothSides, type Link, listPeerLinks, nameAllowedPeers, type View, type Views } from './allowed-peers.ts'
 import { isWithoutLabels } from './end-names.ts'
 import type { EndClass } from './ends.ts'
 import { isolatingPoliciesAsWritten } from './isolation.ts'
@@ -41,8 +41,8 @@ export function listWorkloadChanges(
       ...{ side: 'egress' as const, before: [], after: [] },
       workload: {
         change: version === 'after' ? 'added' : 'removed',
-        reaches: groupAllowedPeers(links.egress, view.namer),
-        isReachedBy: groupAllowedPeers(links.ingress, view.namer),
+        reaches: nameAllowedPeers(links.egress, pod, 'egress', view),
+        isReachedBy: nameAllowedPeers(links.ingress, pod, 'ingress', view),
         isAllowedByRule:
           isolatedSides.some(side => links[side].length > 0) ||
           SIDES.some(side => isFavoredByPeer(pod, side, links[side], view)),
