@@ -11,6 +11,7 @@ import { createVersionViews } from './allowed-peers.ts'
 import { buildEndClasses, type NetworkVersion } from './ends.ts'
 import { mergeRowsIntoEntries } from './entries.ts'
 import { createGapFinder } from './gaps.ts'
+import { findRowsWithMoreLabels } from './more-labels.ts'
 import { listUncomparedPolicies } from './not-compared.ts'
 import { findRemovedNamespaces, listKeptEnds } from './removed-namespaces.ts'
 import { findChangedRows } from './rows.ts'
@@ -41,8 +42,9 @@ export function* diffConnections({ changes, except, ...compared }: Compared): Ta
   const views = createVersionViews(podClasses, versions)
   const { gapsOf, notes } = createGapFinder(versions.after.cluster.gaps)
   const portChanges = yield* findChangedRows(classesInBothVersions, comparison)
+  const hypotheticalChanges = yield* findRowsWithMoreLabels(classesInBothVersions, portChanges, comparison)
   const connections = [
-    ...(yield* mergeRowsIntoEntries(portChanges, {
+    ...(yield* mergeRowsIntoEntries([...portChanges, ...hypotheticalChanges], {
       ...comparison,
       kept: classesInBothVersions,
       views,

@@ -9,6 +9,7 @@ import { isDnsWorkload } from '../dns.ts'
 import { DNS_POD } from '../dns-pod.ts'
 import type { Endpoint, PodEndpoint } from '../evaluate/endpoint.ts'
 import type { Evaluator } from '../evaluate/evaluator.ts'
+import type { IndexedPolicy } from '../evaluate/policies.ts'
 import { findPodDistinctions } from '../reach/distinctions.ts'
 import { formatUniqueWorkloadTitles, listReachEndpoints, OTHER_POD } from '../reach/endpoints.ts'
 import { classifyPods, withUnselectedAccount } from '../reach/pod-classes.ts'
@@ -102,17 +103,19 @@ function listUnseenPods(versions: Versions<NetworkVersion>, workloads: readonly 
     ...workloads.map(({ namespace }) => namespace),
     ...bothVersions.flatMap(({ namespaces, cluster }) => [...namespaces, ...cluster.namespaces.keys()]),
   ]
-  // The baseline comes first, so `sourcePolicy` is one of its policies if both versions have a selector.
-  const policies = bothVersions.flatMap(({ namespaces, evaluator }) => [
-    ...namespaces.flatMap(evaluator.index.inNamespace),
-    ...evaluator.index.adminAndCiliumPolicies,
-  ])
   return [
     ...knownPods.slice(workloads.length).map(pod => ({ pod })),
-    ...createUnseenPods(knownPods, namespaces, policies),
+    ...createUnseenPods(knownPods, namespaces, listPoliciesOfBothVersions(versions)),
     { pod: { ...OTHER_POD, portsKnown: true } },
   ]
 }
+
+/** The baseline comes first, so `namedBy` is one of its policies if both versions have a selector. */
+export const listPoliciesOfBothVersions = (versions: Versions<NetworkVersion>): IndexedPolicy[] =>
+  VERSIONS.flatMap(version => {
+    const { namespaces, evaluator } = versions[version]
+    return [...namespaces.flatMap(evaluator.index.inNamespace), ...evaluator.index.adminAndCiliumPolicies]
+  })
 
 /**
  * Adds one version's namespace labels to a placeholder pod, and treats its labels as complete. Otherwise nearly every

@@ -79,7 +79,10 @@ export function* mergeRowsIntoEntries(rows: readonly Row[], context: Context): T
     return { ...first, pods, groups, outside: externalPeer, isolated: isolations.get(first), key }
   })
   const namer = createPodNamer(context.kept.flatMap(({ members }) => members))
-  const dangers = yield* findDangers(rowsWithMergedPeers, context)
+  const dangers = yield* findDangers(
+    rowsWithMergedPeers.filter(row => !row.isHypothetical),
+    context,
+  )
   const rowsWithDangers = rowsWithMergedPeers.map(row => ({ ...row, danger: dangers.get(row) }))
   const byEntry = groupBy(rowsWithDangers, ({ key, danger }) => `${key} ${danger}`)
   return [...byEntry.values()].flatMap(similarRows => entryOf(similarRows, namer, context) ?? [])

@@ -28,6 +28,8 @@ export interface Row {
   change: PortChange
   pods: EndClass[]
   addresses?: AddressGroup
+  /** One end is a pod that may not exist, because it has to match two selectors. Such a row is never a danger. */
+  isHypothetical?: true
 }
 
 /** Finds all changed connections, between pods and with addresses. `ends` must exist in both versions. */
@@ -39,7 +41,7 @@ export function* findChangedRows(ends: readonly EndClass[], comparison: Comparis
   ]
 }
 
-const hasChangedPolicy = (end: EndClass, comparison: Comparison): boolean =>
+export const hasChangedPolicy = (end: EndClass, comparison: Comparison): boolean =>
   VERSIONS.some(version =>
     SIDES.flatMap(side => comparison[version].evaluator.policies(side, end[version])).some(
       ({ indexed }) =>
@@ -49,7 +51,7 @@ const hasChangedPolicy = (end: EndClass, comparison: Comparison): boolean =>
     ),
   )
 
-const decide = (
+export const decideInBothVersions = (
   side: TrafficSide,
   from: Versions<Endpoint>,
   to: Versions<Endpoint>,
@@ -62,8 +64,11 @@ const decide = (
 /** A pod class or an address group. Only its first member is compared with the ends of a request. */
 type End = Versions<Endpoint> & { members: readonly { pod: Endpoint }[] }
 
-function changeBetween(from: End, to: End, comparison: Comparison): PortChange | undefined {
-  const change = findPortChange(decide('egress', from, to, comparison), decide('ingress', from, to, comparison))
+export function changeBetween(from: End, to: End, comparison: Comparison): PortChange | undefined {
+  const change = findPortChange(
+    decideInBothVersions('egress', from, to, comparison),
+    decideInBothVersions('ingress', from, to, comparison),
+  )
   return withoutIntendedPorts(change, from, to, comparison)
 }
 

@@ -1,4 +1,5 @@
 /** Creates placeholders for pods that are in no file, inferred from selectors and namespaces. */
+import { distinctBy } from '../../../base/distinct-by.ts'
 import { NAMESPACE_NAME_LABEL } from '../../../cluster/read-namespace.ts'
 import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
 import { formatNamespaceName } from '../../quoting.ts'
@@ -26,27 +27,30 @@ export function createUnseenPods(
   namespaces: Iterable<string>,
   policies: readonly IndexedPolicy[],
 ): UnseenPod[] {
-  const [podsByKey, visitedKeys, allNamespaces] = [new Map<string, UnseenPod>(), new Set<string>(), new Set(namespaces)]
-  for (const indexed of policies) {
-    const { policy, namespace, api } = indexed
-    for (const peer of [
-      createPolicySelectorPeer(indexed),
-      ...allPolicyRules(policy).flatMap(({ peers }) => peers),
-    ].flatMap(splitPeerByValue)) {
-      const pod = createPodForPeer(peer, namespace)
-      if (!pod || visitedKeys.has(pod.key)) continue
-      visitedKeys.add(pod.key)
-      allNamespaces.add(pod.namespace)
-      const matches = (endpoint: PodEndpoint) => holdsAsWritten(matchPeer(peer, endpoint, { namespace, api }))
-      if (pod.labels.size === 0 && (pod.namespace !== '' || pod.namespaceLabels.size === 0)) continue
-      // A selector that requires no namespace label also matches in unknown namespaces, so it always gets a
-      // placeholder.
-      if (matches(pod) && (pod.namespaceLabels.size === 0 || !knownPods.some(matches)))
-        podsByKey.set(pod.title, { pod, selects: matches, namedBy: indexed })
-    }
-  }
+  const selectorPods = listSelectorPods(policies)
+  // A selector that requires no namespace label also matches in unknown namespaces, so it always gets a placeholder.
+  const unmatchedPods = selectorPods.filter(({ pod, selects }) => {
+    if (pod.labels.size === 0 && (pod.namespace !== '' || pod.namespaceLabels.size === 0)) return false
+    return selects(pod) && (pod.namespaceLabels.size === 0 || !knownPods.some(selects))
+  })
+  const podsByTitle = new Map(unmatchedPods.map(unseen => [unseen.pod.title, unseen]))
+  const allNamespaces = new Set([...namespaces, ...selectorPods.map(({ pod }) => pod.namespace)])
   allNamespaces.delete('')
-  return [...podsByKey.values(), ...Array.from(allNamespaces, namespace => ({ pod: withoutLabels(namespace) }))]
+  return [...podsByTitle.values(), ...Array.from(allNamespaces, namespace => ({ pod: withoutLabels(namespace) }))]
+}
+
+/** Creates a pod with the minimal labels for each distinct selector in the policies. */
+export function listSelectorPods(policies: readonly IndexedPolicy[]): Required<UnseenPod>[] {
+  const selectorPods = policies.flatMap(namedBy => {
+    const { policy, namespace, api } = namedBy
+    const peers = [createPolicySelectorPeer(namedBy), ...allPolicyRules(policy).flatMap(rule => rule.peers)]
+    return peers.flatMap(splitPeerByValue).flatMap(peer => {
+      const pod = createPodForPeer(peer, namespace)
+      const selects = (endpoint: PodEndpoint) => holdsAsWritten(matchPeer(peer, endpoint, { namespace, api }))
+      return pod ? { pod, selects, namedBy } : []
+    })
+  })
+  return distinctBy(selectorPods, ({ pod }) => pod.key)
 }
 
 export const formatPodNamespace = (namespace: string): string =>
