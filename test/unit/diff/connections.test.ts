@@ -210,8 +210,8 @@ describe('gaps', () => {
     const policies = policy('shop/a', 'app: a') + policy('shop/b', 'app: b')
     const lines = textOf(diffOf(REPOSITORY + release('cache'), '', policies))
     expect(lines.filter(line => line.startsWith('?'))).toEqual([
-      `? more may be allowed (depends on gap 1: ${chartOf('cache')})`,
-      '? more may be allowed (depends on gap 1)',
+      `? more may be allowed (depends on ${chartOf('cache')} [1])`,
+      '? more may be allowed (depends on [1])',
     ])
   })
 

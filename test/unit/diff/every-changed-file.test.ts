@@ -70,13 +70,15 @@ describe('a change behind a value is shown with its value', () => {
   test('a file that the template of a ConfigMap prints as a further object', () => {
     const before = {
       ...CHART,
-      'chart/templates/map.yaml': `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: web}\n${when('.Values.vault', '{{ .Files.Get "extra.txt" }}\n')}`,
+      'chart/templates/map.yaml': `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: web}\n${when('.Values.vault', '{{ .Files.Get "extra.txt" | b64dec }}\n')}`,
       'chart/extra.txt': '',
     }
     const changes = {
-      'chart/extra.txt': `---\n${BINDING.replace('{name: web}', '{name: extra}').replace('name: ada', 'name: bob')}`,
+      'chart/extra.txt': btoa(
+        `---\n${BINDING.replace('{name: web}', '{name: extra}').replace('name: ada', 'name: bob')}`,
+      ),
     }
-    assert.ok(summaryOf(compare(before, changes)).includes('+pods with vault=true'))
+    assert.deepEqual(summaryOf(compare(before, changes)), ['+pods with vault=true'])
   })
 
   test('a removed rule', () => {
@@ -103,13 +105,13 @@ describe('a change behind a value is shown with its value', () => {
     ])
   })
 
-  test('a file of values next to the chart', () => {
+  test('a new file of values next to the chart is a what-if', () => {
     const before = { ...CHART, [ROLE]: role(when('.Values.vault', SECRETS)) }
     for (const path of ['chart/ci/vault.yaml', 'production.yaml']) {
       const { permissions } = compare(before, { [path]: 'vault: true\nkind: DaemonSet\nmode: none\n' })
       assert.deepEqual(
-        permissions.map(({ target, rule, dependsOn }) => [target, rule.resources, dependsOn]),
-        [[path, ['secrets'], undefined]],
+        permissions.map(({ target, rule, onlyWith }) => [target, rule.resources, onlyWith]),
+        [[path, ['secrets'], path]],
       )
     }
   })
@@ -202,7 +204,8 @@ test('a changed condition with more values than are tried is not compared', () =
   const toggles = Array.from({ length: 70 }, (_, i) => `(not .Values.off${i})`).join(' ')
   const before = { ...CHART, [ROLE]: role(SECRETS) }
   assert.deepEqual(summaryOf(compare(before, { [ROLE]: role(when(`and ${toggles}`, SECRETS)) })), [
-    `? ${ROLE}:6, for which no values were found that enable it`,
+    '-secrets with off0=true',
+    `? ${ROLE}:6, which depends on other values or on the cluster`,
   ])
 })
 

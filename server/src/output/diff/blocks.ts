@@ -17,7 +17,6 @@ export interface Block {
 
 export interface DraftBlock extends Omit<Block, 'lines'> {
   lines: DraftLine[]
-  isAboutConnections?: true
 }
 
 /** Groups diff entries into one block per target, source location and title. */

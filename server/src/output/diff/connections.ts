@@ -20,7 +20,7 @@ const SIDES: readonly Side[] = ['ingress', 'egress']
 export function draftConnectionBlocks(connections: readonly ConnectionChange[]): DraftBlock[] {
   const titled = connections.flatMap(entry => (entry.isIncidental ? [] : { entry, title: titleOf(entry) }))
   const blocks = draftDiffBlocks(titled, items => linesOf(items.map(({ entry }) => entry)))
-  return joinCopiedBlocks(blocks).map(block => ({ ...block, isAboutConnections: true }))
+  return joinCopiedBlocks(blocks)
 }
 
 const titleOf = ({ isolation, side, from, to }: ConnectionChange): string =>

@@ -5,15 +5,23 @@ import type { DraftLine } from './lines.ts'
 
 /**
  * Adds "depends on …" to the diff lines that a gap (a source that could not be read) makes uncertain. `blocks` must be
- * in display order, because later notes refer to earlier ones.
+ * in display order. A repeated gap is spelled out once, where it is listed as not compared or else where it first
+ * appears. Its other mentions are a label such as "[1]".
  */
 export function addGapNotesToBlocks(blocks: readonly DraftBlock[]): Block[] {
-  const referTo = createReferences(blocks)
+  const labels = labelRepeatedGaps(blocks)
+  const printed = new Set(blocks.flatMap(({ lines }) => lines.map(({ text }) => text)))
+  const withLabel = (gap: string) => (labels.has(gap) ? `${gap} ${labels.get(gap)}` : gap)
+  const referTo = (gap: string) => {
+    const label = printed.has(gap) ? labels.get(gap) : undefined
+    printed.add(gap)
+    return label ?? withLabel(gap)
+  }
   return blocks.map(({ lines, ...block }) => ({
     ...block,
     lines: lines.map(({ dependsOn, counts, ...line }, i) => {
       const gap = gapToState(lines, i)
-      if (gap === undefined) return { ...line, text: referTo(line.text) }
+      if (gap === undefined) return { ...line, text: withLabel(line.text) }
       return { ...line, gap: `depends on ${referTo(gap)}${moreGapsOf(lines[i])}` }
     }),
   }))
@@ -29,21 +37,10 @@ function gapToState(lines: readonly DraftLine[], index: number): string | undefi
   return gap === above?.dependsOn?.[0] && moreGapsOf(line) === moreGapsOf(above) ? undefined : gap
 }
 
-/**
- * Returns a function that abbreviates repeated mentions of an unreadable source: "gap 1: the chart of …" the first
- * time, and then "gap 1". A line that lists the source as not compared is a mention too.
- */
-function createReferences(blocks: readonly DraftBlock[]): (gap: string) => string {
+/** Numbers the gaps that the blocks mention more than once, in the order of their first use. */
+function labelRepeatedGaps(blocks: readonly DraftBlock[]): Map<string, string> {
   const uses = blocks.flatMap(({ lines }) => lines.flatMap((_, i) => gapToState(lines, i) ?? []))
-  const listed = blocks.flatMap(({ lines }) => lines.map(({ text }) => text)).filter(text => uses.includes(text))
-  const usesByGap = groupBy([...uses, ...listed], gap => gap)
-  const labels = new Map<string, string>()
-  return gap => {
-    if ((usesByGap.get(gap)?.length ?? 0) < 2) return gap
-    const existingLabel = labels.get(gap)
-    if (existingLabel) return existingLabel
-    const label = `gap ${labels.size + 1}`
-    labels.set(gap, label)
-    return `${label}: ${gap}`
-  }
+  const texts = new Set(blocks.flatMap(({ lines }) => lines.map(({ text }) => text)))
+  const repeated = [...groupBy(uses, gap => gap)].filter(([gap, { length }]) => length > 1 || texts.has(gap))
+  return new Map(repeated.map(([gap], i) => [gap, `[${i + 1}]`]))
 }
