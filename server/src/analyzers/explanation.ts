@@ -1,4 +1,4 @@
-import type { Explanation, StepRole, Suggestion } from '../api/explanation.ts'
+import type { Explanation, InstallationTable, StepRole, Suggestion } from '../api/explanation.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import type { Place } from '../yaml/path.ts'
 import { hasConditions, type Truth } from './truth.ts'
@@ -75,5 +75,5 @@ export type ExplanationDraft = {
     outcome: Extract<Explanation, { kind: K }>['outcome']
     trace(): StepDraft[]
     clusterDifference?: string[]
-  }
+  } & InstallationTable
 }[AnsweringAnalyzer]

@@ -19,13 +19,32 @@ export interface ExplainOptions {
    */
   target?: string | TargetDefinition | undefined
   /**
-   * A file URI. If `target` is not set, the targets that contain this file are queried. A disabled file is enabled for
-   * the query.
+   * A file URI. The installations that contain this file come first in an answer. A disabled file is enabled for the
+   * query.
    */
   openFile?: string | undefined
+  /** The installation whose reasons are returned: a name from the `table` of an earlier answer. Default: the first. */
+  row?: string | undefined
 }
 
 export type VerdictWord = 'Allowed' | 'Denied' | 'Depends' | 'Logged' | 'Not logged' | 'Mounted' | 'Not mounted'
+
+/** The installations that share a verdict. */
+export interface TableRow {
+  /** "allowed", "allowed on TCP 80", "denied" or "depends". */
+  verdict: string
+  word: VerdictWord
+  /** The installations, each named after its targets: "overlays/prod", "overlays/prod with policies". */
+  targets: string[]
+}
+
+/** Set if installations disagree. The outcome is then "depends". */
+export interface InstallationTable {
+  /** One row for each verdict, the most likely first. */
+  table?: TableRow[]
+  /** The installation in `table` that the reason and the trace are about. */
+  shown?: { name: string; hasOpenFile: boolean }
+}
 
 export interface Suggestion {
   /** The suggested names, for display: "shop/web and shop/db". */
@@ -33,7 +52,7 @@ export interface Suggestion {
   request: Request
 }
 
-interface ExplanationOf<K extends string, O> extends AnswerProvenance {
+interface ExplanationOf<K extends string, O> extends AnswerProvenance, InstallationTable {
   kind: K
   /**
    * The file of the deciding object, or of the first if there are several. `document` is its 0-based index in that
@@ -42,7 +61,7 @@ interface ExplanationOf<K extends string, O> extends AnswerProvenance {
   uri: string
   document: number
   word: VerdictWord
-  /** A qualifier that follows `word`: "at level Metadata", "on TCP 80". */
+  /** A qualifier that follows `word`: "at level Metadata", "on TCP 80", "on the installation". */
   extent?: string
   /**
    * The main reason for the verdict: one sentence of up to about 100 characters, without a final period or file
@@ -53,7 +72,7 @@ interface ExplanationOf<K extends string, O> extends AnswerProvenance {
   reasonNotes: string[]
   /** For a pasted denial that the files allow: the entries of `reasonNotes` that say how the cluster can differ. */
   clusterDifference?: string[]
-  /** `word`, `extent`, `reason` and `reasonNotes` combined in one line. */
+  /** `word`, `extent`, `table`, `reason` and `reasonNotes` combined in one line. */
   verdict: string
   /** Set if a name in the request looks like a typo: the similar names from the files, and the corrected request. */
   suggestion?: Suggestion

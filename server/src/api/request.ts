@@ -13,6 +13,11 @@ export interface ApiRequest {
    */
   hasUnknownGroups?: boolean
   /**
+   * True if only a service account's name was given, and installations have it in different namespaces. `user` is then
+   * the first of these accounts, and each installation is asked about its own.
+   */
+  hasUnknownAccountNamespace?: boolean
+  /**
    * True if the request was parsed from an error, an audit event or an access review. Such text can be forged, so
    * `allow` restricts its edits.
    */

@@ -1,5 +1,5 @@
 import type { ApiRequest, Request } from '../api/request.ts'
-import { impliedGroups } from '../kubernetes/identities.ts'
+import { impliedGroups, parseServiceAccountUser } from '../kubernetes/identities.ts'
 import { findResourceInGroup } from '../kubernetes/resources.ts'
 import { formatConnection } from './connection.ts'
 import { formatMount } from './mount.ts'
@@ -19,7 +19,10 @@ export function formatRequestTitle(request: Request): string {
   if ('volume' in request) return formatMount(request)
   const attributes = normalizeRequest(request)
   const separator = attributes.user === DEFAULT_USER && !request.actingAs ? 'as' : '·'
-  return `${formatVerbAndTarget(attributes)} ${separator} ${formatUser(attributes) ?? 'no user'}${formatActing(request)}`
+  const accountName = request.hasUnknownAccountNamespace
+    ? parseServiceAccountUser(attributes.user ?? '')?.name
+    : undefined
+  return `${formatVerbAndTarget(attributes)} ${separator} ${accountName ?? formatUser(attributes) ?? 'no user'}${formatActing(request)}`
 }
 
 /** "deployments.apps/scale": plural, group unless it is the core group, subresource. */

@@ -143,9 +143,13 @@ function resolveShortAccountName(
   const { user: typedName, groups = [] } = request
   const offset = line.lastIndexOf(typedName)
   if (offset < 0 || /["']/.test(line[offset - 1] ?? '') || defaultNamespace === ANY_NAMESPACE) return parseResult
-  const { user, doubt: ambiguityMessage } = files.user(typedName, request.namespace || defaultNamespace)
+  const {
+    user,
+    doubt: ambiguityMessage,
+    ...accountDetails
+  } = files.user(typedName, request.namespace || defaultNamespace)
   if (ambiguityMessage !== undefined) return requestProblem(offset, ambiguityMessage)
   if (user === typedName) return parseResult
   const hasOwnGroups = groups.join() !== impliedGroups(typedName).join()
-  return { requests: [{ ...request, ...createUser(user, hasOwnGroups ? groups : undefined) }] }
+  return { requests: [{ ...request, ...createUser(user, hasOwnGroups ? groups : undefined), ...accountDetails }] }
 }

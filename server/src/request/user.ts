@@ -10,6 +10,8 @@ export type User = Pick<ApiRequest, 'user' | 'groups'>
 export interface MeantUser {
   user: string
   doubt?: string
+  /** As in `ApiRequest`. */
+  hasUnknownAccountNamespace?: true
 }
 
 /** The user of a request without one: any authenticated user. */

@@ -24,7 +24,8 @@ import { groupPlainFiles } from './plain-files.ts'
 import { listInputPaths, type Project } from './project.ts'
 import type { Target } from './target.ts'
 import { embeddedInFiles } from './target.ts'
-import { groupAllTargets, type TargetGroup } from './target-selection/conflicts.ts'
+import { findSharedKeys, listAllDefinitions } from './target-selection/conflicts.ts'
+import { groupAllTargets, type TargetGroup } from './target-selection/group.ts'
 import { preloadObjects } from './target-selection/participants.ts'
 
 export interface Targets {
@@ -116,8 +117,8 @@ function* listCharts(
 }
 
 /**
- * Groups the built targets. Edits within objects do not affect grouping, so the groups are cached as indexes until
- * `structure` changes.
+ * Groups the built targets. The groups are cached as indexes until `structure` changes, or until an edit changes an
+ * object that two targets define.
  */
 function* groupBuiltTargets(built: readonly Target[], structure: object, reuse: Reuse): Task<GroupedTargets> {
   yield* preloadObjects(built)
@@ -126,7 +127,11 @@ function* groupBuiltTargets(built: readonly Target[], structure: object, reuse: 
     const indexes = new Map(built.map((target, index) => [target, index]))
     return (yield* groupAllTargets(built)).map(group => group.flatMap(target => indexes.get(target) ?? []))
   }
-  const indexes = yield* reuse('groups', [structure, paths], () => onceTask(findIndexes))()
+  const sharedKeys = reuse('shared keys', [structure, paths], () => findSharedKeys(built))
+  const sharedValues = built.flatMap((target, i) =>
+    (sharedKeys[i] ?? []).map(key => listAllDefinitions(target).get(key)),
+  )
+  const indexes = yield* reuse('groups', [structure, paths, ...sharedValues], () => onceTask(findIndexes))()
   const plainFiles = built.map(({ source, files }) => source === 'files' && [...files])
   return {
     groups: indexes.map(group => group.flatMap(index => built[index] ?? [])),

@@ -13,6 +13,7 @@ interface Expectation {
   output?: string[]
   not?: string[]
   allowed?: Verdict | Verdict[]
+  table?: string[]
   targets?: string[]
   files?: Record<string, { adds?: string[]; not?: string[] }>
 }
@@ -29,6 +30,7 @@ interface Case extends Step, CaseSetup {
 
 interface Explanation {
   outcome?: { allowed?: Verdict }
+  table?: { verdict: string; targets: string[] }[]
   targets?: string[]
 }
 
@@ -75,6 +77,7 @@ async function runStep({ args, expect }: Step, folder: CaseFolder, runCommand: R
     ...checkPatterns('standard output', stdout, expect.stdout),
     ...checkPatterns('the output', output, expect.output, expect.not),
     ...(expect.allowed === undefined ? [] : checkVerdicts(stdout, [expect.allowed].flat())),
+    ...(expect.table === undefined ? [] : checkTable(stdout, expect.table)),
     ...(expect.targets === undefined ? [] : checkTargets(stdout, expect.targets)),
     ...checkEdits(findEdits(textsBefore, readTexts(folder)), expect.files),
   ]
@@ -96,6 +99,14 @@ function checkVerdicts(stdout: string, accepted: Verdict[]): string[] {
   const verdicts = listExplanations(stdout).flatMap(({ outcome }) => outcome?.allowed ?? [])
   if (verdicts.length > 0 && verdicts.every(verdict => accepted.includes(verdict))) return []
   return [`allowed is ${verdicts.join(' and ') || 'missing'}, not ${accepted.join(' or ')}`]
+}
+
+function checkTable(stdout: string, expected: string[]): string[] {
+  const rows = listExplanations(stdout).flatMap(({ table = [] }) => table)
+  const texts = rows.map(({ verdict, targets }) => `${verdict}: ${targets.join(', ')}`)
+  return texts.join('; ') === expected.join('; ')
+    ? []
+    : [`the table is [${texts.join('; ')}], not [${expected.join('; ')}]`]
 }
 
 function checkTargets(stdout: string, expected: string[]): string[] {

@@ -141,21 +141,22 @@ spec: { podSelector: {} }
       ...Object.entries(SHOP).map(([path, text]) => ({ uri: `shop/${path}`, text })),
       ...Object.entries(files).map(([uri, text]) => ({ uri, text })),
     ])
-  const allowedIn = (workspace: ReturnType<typeof open>, request: string, options: ExplainOptions = {}) =>
-    workspace.explain(request, options).map(({ outcome }) => 'allowed' in outcome && outcome.allowed)
 
   it('is installed into their namespace, so that their policies apply', () => {
     const workspace = open({ 'plain/workloads.yaml': plainWorkloads('web', 'db'), 'policies/deny.yaml': DENY_ALL })
-    assert.deepEqual(allowedIn(workspace, 'shop-web -> shop-db 5432'), [false])
+    const [answer] = workspace.explain('shop-web -> shop-db 5432')
+    assert.deepEqual(answer?.table?.find(({ word }) => word === 'Denied')?.targets, [
+      'shop with policies/deny.yaml',
+      'plain/workloads.yaml with policies/deny.yaml',
+    ])
   })
 
-  it('is asked while its values are open, although they switch the workloads off', () => {
+  it('enables a disabled workload that no other target has', () => {
     const workspace = open({
       'shop/templates/ui.yaml': `{{- if .Values.ui }}\n${['ui', 'api'].map(workload).join('---\n')}{{- end }}\n`,
-      'install/all.yaml': plainWorkloads('web', 'db', 'jobs', 'ui', 'api'),
+      'install/all.yaml': plainWorkloads('web', 'db', 'jobs'),
     })
-    assert.deepEqual(allowedIn(workspace, 'shop-ui -> shop-api 80'), [true])
-    const [answer] = workspace.explain('shop-ui -> shop-api 80', { openFile: 'shop/values.yaml' })
+    const [answer] = workspace.explain('shop-ui -> shop-api 80')
     assert.deepEqual(answer?.targets, ['shop'])
     assert.match(answer?.assumptions.join() ?? '', /ui=true/)
   })

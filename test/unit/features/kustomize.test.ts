@@ -227,7 +227,7 @@ spec: { podSelector: { matchLabels: { app: web } } }
     ])
     assert.equal(answers(files, connection)[0]?.[0], false)
     assert.deepEqual(answers(files, connection.replace(',env=prod', '')), [
-      ['depends', 'Allowed in prod. Denied in test'],
+      ['depends', 'No policy isolates storage/(app=api) for egress or storage/(app=web) for ingress'],
     ])
     const all = textsOf({ ...base, ...files })
     assert.deepEqual(permissions(all, { user: 'system:serviceaccount:storage:operator' }).dependsOn, [])

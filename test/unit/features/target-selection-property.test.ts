@@ -2,7 +2,16 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { test } from 'vitest'
-import { check, diff, explain, reach, type SourceText } from '../../../server/src/index.ts'
+import { INPUT_LIMITS } from '../../../server/src/base/limits.ts'
+import {
+  check,
+  diff,
+  explain,
+  openWorkspace,
+  reach,
+  type SourceText,
+  type TableRow,
+} from '../../../server/src/index.ts'
 import { runsOf } from '../../support/amount.ts'
 import {
   ADMIT_HTTP,
@@ -15,7 +24,6 @@ import {
   binding,
   clusterBinding,
   clusterRole,
-  DENY_ALL,
   FURTHER_FILE,
   identityOf,
   namespaceOf,
@@ -39,6 +47,15 @@ function verdictOf(files: readonly SourceText[], request: string) {
   return outcome && 'allowed' in outcome ? outcome.allowed : 'depends'
 }
 
+/** The verdict of the row with the most targets. That is the cluster which `reach` lists, and `diff` compares first. */
+function verdictOfLargestRow(files: readonly SourceText[], request: string) {
+  const table = answerOf(files, request)?.table
+  if (!table) return verdictOf(files, request)
+  const countParts = ({ targets }: TableRow) => Math.max(...targets.map(name => name.split('part').length))
+  const [largest] = table.toSorted((a, b) => countParts(b) - countParts(a))
+  return largest?.word === 'Depends' ? 'depends' : largest?.word === 'Allowed'
+}
+
 test('files that a question does not concern never change its verdict', () => {
   fc.assert(
     fc.property(repositoryIn('shop', 5), repositoryIn('blog', 8), (files, others) => {
@@ -57,8 +74,7 @@ const TURNING = [
     runs: 400,
     texts: [policy('z', 'shop', '{podSelector: {}, policyTypes: [Egress]}')],
   },
-  // Only 1 in 25 repositories leaves out these objects and denies the request, so each run is expensive.
-  { request: API_REQUEST, from: false, runs: 80, texts: [role('z', 'shop', 'get'), binding('z', 'shop', 'z')] },
+  { request: API_REQUEST, from: false, runs: 300, texts: [role('z', 'shop', 'get'), binding('z', 'shop', 'z')] },
 ]
 
 test.each(TURNING)(
@@ -74,17 +90,20 @@ test.each(TURNING)(
     fc.assert(
       fc.property(subjects, repositoryIn('shop', 2), turning, (...parts) => {
         const files = parts.flat()
-        fc.pre(verdictOf(files, request) === from)
-        assert.match(answerOf(files, request)?.notes.join('\n') ?? '', /With .*turning.* (?:too|instead): /)
+        const answer = answerOf(files, request)
+        const otherRows = answer?.table?.filter(({ word }) => word !== (from ? 'Allowed' : 'Denied')) ?? []
+        const names = [...otherRows.flatMap(({ targets }) => targets), ...(answer?.notes ?? [])]
+        const isTurned = !answer?.table && verdictOf(files, request) !== from
+        assert.ok(isTurned || names.some(name => name.includes('turning')), JSON.stringify([answer?.verdict, files]))
       }),
       { numRuns: runsOf(runs) },
     )
   },
 )
 
-test('more combinations than are tried are a gap', () => {
-  const choices = Array.from({ length: 9 }, (_, i) =>
-    ['a', 'b'].flatMap(side => toFolder('files', `${side}${i}`, [policy(`p${i}`, 'shop', DENY_ALL)])),
+test('more rows than are tried are a gap', () => {
+  const choices = Array.from({ length: INPUT_LIMITS.clusters + 1 }, (_, i) =>
+    toFolder('files', `a${i}`, [policy('p', 'shop', `{podSelector: {}, ingress: [{ports: [{port: ${1000 + i}}]}]}`)]),
   ).flat()
   const [answer] = explain(
     [...choices, ...toFolder('files', 'pods', [pod('db', 'shop', 'db')])],
@@ -153,13 +172,54 @@ test.each(CHANGES)(
     fc.assert(
       fc.property(anyLayout, layOut => {
         const [before, after] = [layOut(objects(false)), layOut(objects(true))]
-        fc.pre(verdictOf(before, request) === false && verdictOf(after, request) === true)
+        fc.pre(verdictOfLargestRow(before, request) === false && verdictOfLargestRow(after, request) === true)
         assert.notDeepEqual(diff([...after, FURTHER_FILE], [...before, FURTHER_FILE])[list], [], JSON.stringify(after))
       }),
       { numRuns: runsOf(300) },
     )
   },
 )
+
+test('if a change turns the verdict of any row, diff lists it', () => {
+  const anySpec = fc.constantFrom(...SPECS)
+  const anySibling = fc.tuple(fc.constantFrom('files', 'kustomization', 'chart' as const), anySpec)
+  const listVerdicts = (files: readonly SourceText[]) => {
+    const answer = answerOf(files, CONNECTION)
+    return JSON.stringify(answer?.table ?? answer?.word)
+  }
+  fc.assert(
+    fc.property(anySource, anySpec, anySpec, anySibling, (source, oldSpec, newSpec, [siblingSource, siblingSpec]) => {
+      const toFiles = (spec: string) => [
+        ...toFolder(source, 'app', [pod('web', 'shop', 'web'), pod('db', 'shop', 'db'), policy('a', 'shop', spec)]),
+        ...toFolder(siblingSource, 'sibling', [policy('b', 'shop', siblingSpec)]),
+      ]
+      const [before, after] = [toFiles(oldSpec), toFiles(newSpec)]
+      fc.pre(listVerdicts(before) !== listVerdicts(after))
+      assert.notDeepEqual(
+        diff([...after, FURTHER_FILE], [...before, FURTHER_FILE]).connections,
+        [],
+        JSON.stringify(after),
+      )
+    }),
+    { numRuns: runsOf(300) },
+  )
+})
+
+test('allow needs an edit exactly if the first row denies', () => {
+  const firstRowOf = (files: readonly SourceText[]) => {
+    const answer = answerOf(files, API_REQUEST)
+    return answer?.table?.[0]?.word ?? answer?.word
+  }
+  fc.assert(
+    fc.property(anyLayout, fc.constantFrom('get', 'list'), (layOut, verb) => {
+      const files = layOut([account('web', 'shop'), binding('a', 'shop', 'a'), role('a', 'shop', verb)])
+      fc.pre(firstRowOf(files) !== 'Depends')
+      const { isAllowed } = openWorkspace([...files, FURTHER_FILE]).allow(API_REQUEST)
+      assert.equal(isAllowed, firstRowOf(files) === 'Allowed', JSON.stringify(files))
+    }),
+    { numRuns: runsOf(100) },
+  )
+})
 
 test('a cell of reach is the answer of explain, unless the list names what it does not show', () => {
   fc.assert(
@@ -170,7 +230,7 @@ test('a cell of reach is the answer of explain, unless the list names what it do
       fc.pre(!notes.some(note => note.includes('Not shown: ')))
       const [from, to] = ['web', 'db'].map(name => ends.findIndex(end => 'name' in end && end.name === name))
       const cell = verdicts[matrix[from ?? -1]?.[to ?? -1] ?? -1]
-      assert.equal(cell && cell.ports.length > 0, verdictOf(files, CONNECTION), JSON.stringify(files))
+      assert.equal(cell && cell.ports.length > 0, verdictOfLargestRow(files, CONNECTION), JSON.stringify(files))
     }),
     { numRuns: runsOf(300) },
   )

@@ -4,7 +4,7 @@
  */
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { allow, explain } from '../../../server/src/index.ts'
+import { allow, type Explanation, explain } from '../../../server/src/index.ts'
 
 type Files = Record<string, string>
 
@@ -42,6 +42,9 @@ function ask(files: Files, request: string) {
 
 const ELSEWHERE = overlay('blog', granting('list').replaceAll('shop', 'blog'))
 
+const listRows = ({ table = [] }: Pick<Explanation, 'table'>) =>
+  table.map(row => `${row.verdict}: ${row.targets.join(', ')}`)
+
 test('there is no verdict if the files have nothing about the question, and the answer names what was not read', () => {
   const { verdict, targets } = ask({ ...ELSEWHERE, 'main.tf': '' }, LIST)
   assert.match(
@@ -63,18 +66,18 @@ test('the edit for an account that no file shows is only printed', () => {
   assert.match(edit?.objects ?? '', /name: importer/)
 })
 
-test('plain files that repeat a kustomization are a note', () => {
-  const { word, notes } = ask({ ...overlay('config', granting('list')), 'old.yaml': granting('get') }, LIST)
-  assert.deepEqual([word, notes], ['Allowed', ['With old.yaml instead: denied']])
+test('plain files that repeat a kustomization are a later row', () => {
+  const answer = ask({ ...overlay('config', granting('list')), 'a.yaml': granting('get') }, LIST)
+  assert.deepEqual(listRows(answer), ['allowed: config', 'denied: a.yaml'])
 })
 
-test('the highest version of a chart wins', () => {
+test('the highest version of a chart comes first', () => {
   const chart = (version: string, verb: string) => ({
     [`${version}/Chart.yaml`]: `apiVersion: v2\nname: web\nversion: ${version}`,
     [`${version}/templates/all.yaml`]: granting(verb),
   })
-  const { word, targets } = ask({ ...chart('1.10.0', 'list'), ...chart('1.9.0', 'get') }, LIST)
-  assert.deepEqual([word, targets], ['Allowed', ['1.10.0']])
+  const answer = ask({ ...chart('1.2.0', 'get'), ...chart('1.10.0', 'list'), ...chart('1.9.0', 'get') }, LIST)
+  assert.deepEqual(listRows(answer), ['allowed: 1.10.0', 'denied: 1.9.0, 1.2.0'])
 })
 
 test('an answer about something that no entry point reaches says so', () => {
@@ -98,7 +101,7 @@ test('after an error, a kustomization with the account is taken to be in its nam
 
 test('of alternatives, an error is about those that deny', () => {
   const files = { ...overlay('dev', granting('list')), ...overlay('prod', granting('get')) }
-  assert.equal(ask(files, LIST).reason, 'Allowed in dev. Denied in prod')
+  assert.deepEqual(listRows(ask(files, LIST)), ['allowed: dev', 'denied: prod'])
   const { word, targets } = ask(files, ERROR)
   assert.deepEqual([word, targets], ['Denied', ['prod']])
 })

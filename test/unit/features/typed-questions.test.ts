@@ -112,7 +112,7 @@ describe('a connection without a port', () => {
     [
       'shop/web -> shop/db',
       'depends',
-      /^Depends: Allowed on TCP 1 in dev\/all\.yaml\. Allowed on TCP 2 in prod\/all\.yaml/,
+      /^Depends on the installation: Allowed on TCP 1 in dev\/all\.yaml\. Allowed on TCP 2 in prod\/all\.yaml/,
     ],
   ])
 })

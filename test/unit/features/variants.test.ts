@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { it } from 'vitest'
-import { check, explain, permissions, reach, whoMay } from '../../../server/src/index.ts'
+import { check, type Explanation, explain, permissions, reach, whoMay } from '../../../server/src/index.ts'
 
 const POD = 'apiVersion: v1\nkind: Pod\nmetadata: { name: db, namespace: shop, labels: { app: db } }\n'
 const DENY =
@@ -37,7 +37,7 @@ const CASES: [title: string, files: Record<string, string>, reason: string, note
   [
     'Folders for different clusters are alternatives as a whole',
     { 'dev/apps/db.yaml': POD, 'prod/apps/db.yaml': POD, 'prod/policies/deny.yaml': DENY },
-    'Allowed in dev/apps/db.yaml. Denied in prod/apps/db.yaml and prod/policies/deny.yaml',
+    'Allowed in dev/apps/db.yaml. Denied in prod/apps/db.yaml with prod/policies/deny.yaml',
   ],
   [
     'A file that its kustomization does not name is optional',
@@ -148,7 +148,7 @@ const CASES: [title: string, files: Record<string, string>, reason: string, note
       'net/a.yaml': ALLOW,
       'net/b.yaml': DENY.replace('{}', '{ matchLabels: { app: db } }'),
     },
-    'It is denied if net/b.yaml is applied',
+    'Allowed in apps/a.yaml with net/a.yaml and apps/b.yaml with net/a.yaml. Denied in apps/a.yaml with net/b.yaml',
   ],
   [
     'Values of vars are not known',
@@ -165,10 +165,15 @@ const CASES: [title: string, files: Record<string, string>, reason: string, note
   ],
 ]
 
+function summarize({ word, reason, table }: Explanation): string {
+  if (table) return table.map(row => `${row.word} in ${row.targets.join(' and ')}`).join('. ')
+  return word === 'Allowed' ? word : reason
+}
+
 for (const [title, files, reason, notes = []] of CASES)
   it(title, () => {
     const [answer] = explain(textsOf(files), REQUEST)
-    assert.deepEqual([answer?.word === 'Allowed' ? answer.word : answer?.reason, answer?.notes], [reason, notes])
+    assert.deepEqual([answer && summarize(answer), answer?.notes], [reason, notes])
   })
 
 it('Lists say which alternative has a row', () => {

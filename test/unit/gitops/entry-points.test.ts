@@ -631,16 +631,17 @@ test('A problem of a patch or of values is reported where they are written', () 
   ])
 })
 
-test('What no entry point reaches is a target of its own, and answers if it is open or named', () => {
+test('What no entry point reaches is a target of its own, and is the first row if it is open', () => {
   const workspace = open({ ...release(''), 'old/binding.yaml': binding('old', 'edit', 'namespace: blog') })
   assert.deepEqual(
     workspace.targets().map(({ name, source }) => `${name}: ${source}`),
     ['home: entry point', 'old/binding.yaml: files'],
   )
-  const verdicts = [{}, { openFile: 'old/binding.yaml' }, { target: 'old/binding.yaml' }].map(
-    options => workspace.explain('get pods -n blog --as ada', options)[0]?.verdict.split(/\W/)[0],
-  )
-  assert.deepEqual(verdicts, ['Denied', 'Allowed', 'Allowed'])
+  const verdicts = [{}, { openFile: 'old/binding.yaml' }, { target: 'old/binding.yaml' }].map(options => {
+    const [answer] = workspace.explain('get pods -n blog --as ada', options)
+    return answer?.table?.map(({ word }) => word) ?? answer?.word
+  })
+  assert.deepEqual(verdicts, [['Denied', 'Allowed'], ['Allowed', 'Denied'], 'Allowed'])
 })
 
 test('An edit builds and renders nothing that it does not touch', () => {

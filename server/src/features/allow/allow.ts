@@ -15,7 +15,7 @@ import { describeEdit } from './describe.ts'
 import { logLess, NOT_DENIED, wasAuthorized } from './log-less.ts'
 import { adviseAfterEdit, listAssumptions } from './notes.ts'
 import { createOriginFinder, explainRefusal } from './pasted-text.ts'
-import { type Copy, findDenyingCopies, groupIntoQuestions, type Question } from './question.ts'
+import { type Copy, findDenyingCopies, groupIntoQuestions, type Question, resolveAccount } from './question.ts'
 import { countOpenings } from './rank.ts'
 import { searchEdits, verdictUnlessAllowed } from './search.ts'
 import type { Search, VerifiedEdit } from './verified-edit.ts'
@@ -38,7 +38,8 @@ export function* allowRequests(
 ): Task<Allowance> {
   const snapshot = snapshotForTarget(wholeSnapshot, options)
   const requiredRequests = requests.filter(request => !('verb' in request && request.isOptional))
-  const distinctRequests = distinctBy(requiredRequests, request => JSON.stringify(request))
+  const resolvedRequests = yield* mapTask(requiredRequests, request => resolveAccount(request, snapshot, options))
+  const distinctRequests = distinctBy(resolvedRequests, request => JSON.stringify(request))
   const [first] = distinctRequests
   if (first && wasAuthorized(first) && distinctRequests.length === 1 && !isFromLog)
     return yield* logLess(first, snapshot, options)

@@ -96,7 +96,9 @@ export function* listAssumptions(
   const notes = answers
     .flat()
     .flatMap(answer =>
-      answer.kind === 'network-policy' && answer.outcome.allowed === true ? formatVerdict(answer).reasonNotes : [],
+      answer.kind === 'network-policy' && answer.outcome.allowed === true
+        ? formatVerdict(answer).reasonNotes
+        : (answer.clusterDifference ?? []),
     )
   return [...new Set([...notes, ...provenances.flatMap(about => formatTargetLines({ ...about, targets: [] }))])]
 }

@@ -15,8 +15,10 @@ import { completedTask, mapTask, type Task } from '../../base/task.ts'
 import { FILES_NAMESPACE } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { isLoopbackConnection } from '../../request/connection.ts'
-import { askSnapshot, type SnapshotAnswer } from '../../workspace/answers/ask.ts'
+import { withAccountOf } from '../../workspace/account-names.ts'
+import { type Answer, askSnapshot } from '../../workspace/answers/ask.ts'
 import type { SnapshotQuery } from '../../workspace/answers/context.ts'
+import { describeRowCondition, isDefinite, isSameResult } from '../../workspace/answers/rows.ts'
 import { hasObjectWithoutNamespace, listRequestNamespaces } from '../../workspace/answers/target-namespaces.ts'
 import { type Cluster, createCluster, policyObjects } from '../../workspace/cluster.ts'
 import { resolveServerSettings, resolveVersionRange } from '../../workspace/options.ts'
@@ -25,14 +27,17 @@ import type { Snapshot } from '../../workspace/snapshot.ts'
 import { preloadWritten } from '../../workspace/snapshot.ts'
 import { findStoredCluster } from '../../workspace/source-file.ts'
 import type { SupportedObject } from '../../workspace/supported-objects.ts'
+import type { Target } from '../../workspace/target.ts'
 import { listParticipants } from '../../workspace/target-selection/participants.ts'
 import {
-  describeAlternatives,
+  buildTable,
+  listRowDrafts,
   readAllowedOutcome,
   serializeAllowedPorts,
   withConditions,
   withoutPolicies,
   withRejection,
+  withTable,
 } from './conditional-answers.ts'
 import { withEvidence, withoutVerdict } from './unfounded-answers.ts'
 import { formatAnswer, formatVerdict } from './verdict.ts'
@@ -77,50 +82,70 @@ export function* answerRequest(request: Request, snapshot: Snapshot, options: An
 
 /**
  * Returns one analyzer's answer from the charts, overlays and folders that match the request. If none matches, there is
- * no verdict. Unreadable sources, and overlays that disagree, turn the answer into "depends". A pasted denial
- * (`matchesObservation`) is evidence that overrides unreadable sources.
+ * no verdict. Unreadable sources, and installations that disagree, turn the answer into "depends". A pasted denial is
+ * evidence that overrides unreadable sources.
  */
 function* askTargets(request: Request, analyzer: Analyzer, snapshot: Snapshot, options: AnswerOptions) {
   const question = createQuestion(request, analyzer, options)
   const answer = yield* askSnapshot(snapshot, question, options)
-  const { rejected } = answer
-  const describeProvenance = function* () {
+  const rowDrafts = listRowDrafts(answer.shown, answer.rows)
+  const shownDrafts =
+    rowDrafts.length > 0 ? rowDrafts : yield* answerWithoutObjects(request, analyzer, snapshot, answer, options)
+  const about = function* () {
     const provenance = yield* answer.provenance()
     const requestAssumptions = 'from' in request ? (request.assumption ?? []) : []
     return { ...provenance, assumptions: [requestAssumptions, provenance.assumptions].flat() }
   }
-  const value =
-    answer.value.length > 0 ? answer.value : yield* answerWithoutObjects(request, analyzer, snapshot, answer, options)
-  const withProvenance = (drafts: readonly ExplanationDraft[]) =>
-    drafts.map(draft => ({ ...draft, about: describeProvenance }))
+  return qualifyDrafts(shownDrafts, answer, question, snapshot, options).map(draft => ({ ...draft, about }))
+}
+
+/** Adds to the drafts of the shown row what the rest of the answer says: evidence, conditions and the other rows. */
+function qualifyDrafts(
+  drafts: ExplanationDraft[],
+  answer: Answer<ExplanationDraft[]>,
+  question: SnapshotQuery<ExplanationDraft[]>,
+  snapshot: Snapshot,
+  { openFile }: AnswerOptions,
+): ExplanationDraft[] {
+  const { shown, rejected, hasNoTarget } = answer
+  const { isObserved, isFinal, participants, verdictWordOf } = question
   const noteRejection = (drafts: ExplanationDraft[]) => (rejected ? withRejection(drafts, rejected) : drafts)
-  if (question.isObserved)
-    return withProvenance(noteRejection(value).map(draft => withEvidence(draft, answer, snapshot)))
-  if (answer.hasNoTarget && !question.isFinal?.(value))
-    return withProvenance(value.map(draft => withoutVerdict(draft, question.participants, answer, snapshot)))
-  const shownAnswers = [{ ...answer, value }, ...('volume' in request ? answer.alternatives : [])]
-  const drafts = shownAnswers.flatMap(({ value, conditions }) => value.map(draft => withConditions(draft, conditions)))
-  const { verdictWordOf } = question
-  const draftsWithReasons = drafts.map(draft => ({
-    ...draft,
-    reason: () => (verdictWordOf && describeAlternatives(answer.byName(), verdictWordOf)) ?? draft.reason(),
-  }))
-  return withProvenance(noteRejection(draftsWithReasons))
+  if (isObserved) return noteRejection(drafts).map(draft => withEvidence(draft, answer, snapshot))
+  if (hasNoTarget && !isFinal?.(drafts))
+    return drafts.map(draft => withoutVerdict(draft, participants, answer, snapshot))
+  if (!verdictWordOf) return noteRejection(listMountDrafts(drafts, answer, question))
+  const table = buildTable(answer, verdictWordOf, openFile)
+  return noteRejection(drafts.map(draft => withConditions(draft, shown.conditions))).map(draft =>
+    withTable(draft, table),
+  )
+}
+
+/** A mount has no verdict of one word, so each distinct result is an answer of its own, with its row as a condition. */
+function listMountDrafts(
+  shownDrafts: ExplanationDraft[],
+  { rows, shown }: Answer<ExplanationDraft[]>,
+  question: SnapshotQuery<ExplanationDraft[]>,
+): ExplanationDraft[] {
+  const distinctRows = rows.filter((row, i) => !rows.slice(0, i).some(earlier => isSameResult(earlier, row, question)))
+  if (distinctRows.length === 1) return shownDrafts.map(draft => withConditions(draft, shown.conditions))
+  return distinctRows.flatMap(row =>
+    row.value.map(draft => withConditions(draft, [describeRowCondition(row), ...row.conditions])),
+  )
 }
 
 /**
- * Returns a fallback answer from the files as written. It is used when the selected cluster has no policy of the
- * analyzer's kind, and either a source could not be read or no chart or overlay matches the request. If there are
- * charts, the policy details are removed, because unrendered templates are unreliable.
+ * Returns a fallback answer from the files as written. It is used when no row has a policy of the analyzer's kind, and
+ * either a source could not be read or no chart or overlay matches the request. If there are charts, the policy details
+ * are removed, because unrendered templates are unreliable.
  */
 function* answerWithoutObjects(
   request: Request,
   analyzer: Analyzer,
   snapshot: Snapshot,
-  { conditions, hasNoTarget }: SnapshotAnswer<unknown>,
+  { rows, hasNoTarget }: Answer<unknown>,
   options: AnswerOptions,
 ): Task<ExplanationDraft[]> {
-  if (conditions.length === 0 && !hasNoTarget) return []
+  if (rows.every(isDefinite) && !hasNoTarget) return []
   const drafts = yield* askWritten(request, analyzer, snapshot.memo(writtenPolicies)(analyzer), options)
   return snapshot.project().charts.folders.size > 0 ? drafts.flatMap(withoutPolicies) : drafts
 }
@@ -138,7 +163,8 @@ function createQuestion(
     analyzer,
     request,
     participants: listParticipants(request),
-    ask: (cluster: Cluster) => getExplainer(cluster, analyzer, options)(request),
+    ask: (cluster: Cluster, targets: readonly Target[]) =>
+      getExplainer(cluster, analyzer, options)(withAccountOf(targets, request)),
     namespaces: listRequestNamespaces(request),
     decidingObjects: (answers: ExplanationDraft[]) =>
       answers.flatMap(answer =>

@@ -1,14 +1,12 @@
 /** Qualifies answers with the unknowns that they depend on, and with relevant objects that kube-apiserver rejects. */
 
 import { type ExplanationDraft, type Reason, type StepDraft, withNotes } from '../../analyzers/explanation.ts'
-import { joinShortList } from '../../analyzers/quoting.ts'
-import { titleOfTarget } from '../../api/answer-notes.ts'
+import type { InstallationTable, VerdictWord } from '../../api/explanation.ts'
 import { groupBy } from '../../base/group-by.ts'
-import { DISPLAY_LIMITS } from '../../base/limits.ts'
-import { capitalize } from '../../base/wording.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import type { NamedValue } from '../../workspace/answers/alternatives.ts'
-import type { Condition } from '../../workspace/answers/compare.ts'
+import type { Answer } from '../../workspace/answers/ask.ts'
+import { type Condition, isDefinite, type Row } from '../../workspace/answers/rows.ts'
+import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
 import { readObjectName } from '../../workspace/kustomize/resource.ts'
 import { isBindingObject } from '../../workspace/target-selection/participants.ts'
 import { atValue } from '../../yaml/path.ts'
@@ -50,28 +48,43 @@ export function withConditions(answer: ExplanationDraft, conditions: readonly Co
     : { ...answer, reason, outcome: { ...answer.outcome, ...dependsOutcome } }
 }
 
-/**
- * Describes how alternative targets disagree: "Allowed in overlays/dev. Denied in overlays/prod". Returns undefined if
- * they agree. Long target lists move into a note.
- */
-export function describeAlternatives<T>(
-  values: readonly NamedValue<T>[],
-  formatVerdictWord: (value: T) => string,
-): Reason | undefined {
-  const valuesByVerdict = groupBy(values, ({ value, isDefinite }) =>
-    isDefinite ? formatVerdictWord(value) : 'depends',
-  )
-  const formatSentences = (maxNames: number) =>
-    Array.from(valuesByVerdict, ([word, agreeingValues]) => {
-      const names = agreeingValues.flatMap(namedValue => namedValue.names)
-      const place = names.length > maxNames ? `${names.length} targets` : joinShortList(names, 'and', titleOfTarget)
-      return `${capitalize(word)} in ${place || 'the others'}`
-    }).join('. ')
-  if (valuesByVerdict.size < 2) return undefined
-  const [fullText, shortText] = [formatSentences(Infinity), formatSentences(1)]
-  return fullText.length <= DISPLAY_LIMITS.reason || fullText === shortText
-    ? { text: fullText }
-    : { text: shortText, notes: [fullText] }
+/** Groups the rows of an answer by their verdict. Returns undefined if all have the same. */
+export function buildTable(
+  { rows, shown }: Answer<ExplanationDraft[]>,
+  formatRowVerdict: (drafts: ExplanationDraft[]) => string,
+  openFile: string | undefined,
+): InstallationTable | undefined {
+  const rowsByVerdict = groupBy(rows, row => (isDefinite(row) ? formatRowVerdict(row.value) : 'depends'))
+  if (rowsByVerdict.size < 2) return undefined
+  const table = Array.from(rowsByVerdict, ([verdict, alike]) => ({
+    verdict,
+    word: chooseRowWord(alike[0] ?? shown, rows),
+    targets: [...new Set(alike.map(({ name }) => name))],
+  }))
+  const hasOpenFile =
+    openFile !== undefined && shown.cluster.targets.some(({ files }) => files.has(resolvePath(openFile)))
+  return { table, shown: { name: shown.name, hasOpenFile } }
+}
+
+function chooseRowWord(row: Row<ExplanationDraft[]>, rows: readonly Row<ExplanationDraft[]>[]): VerdictWord {
+  const [draft] = listRowDrafts(row, rows)
+  return draft && isDefinite(row) ? chooseVerdictWord(draft).word : 'Depends'
+}
+
+/** A row without policies has no draft. If another row has one, the row gets Kubernetes' default for that kind. */
+export function listRowDrafts(
+  row: Row<ExplanationDraft[]>,
+  rows: readonly Row<ExplanationDraft[]>[],
+): ExplanationDraft[] {
+  if (row.value.length > 0) return row.value
+  const otherDrafts = rows.flatMap(({ value }) => value)
+  return otherDrafts.slice(0, 1).flatMap(withoutPolicies)
+}
+
+/** Makes an answer depend on the installation. Its reason and trace stay those of the shown row. */
+export function withTable(answer: ExplanationDraft, table: InstallationTable | undefined): ExplanationDraft {
+  if (!table) return answer
+  return { ...withConditions(answer, [{ reason: 'the installation' }]), ...table, reason: answer.reason }
 }
 
 /** Formats kind and name, such as "NetworkPolicy db". */

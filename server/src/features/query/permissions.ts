@@ -15,14 +15,15 @@ import { createRangeFinder } from '../../objects/ranges.ts'
 import { ANY_NAMESPACE } from '../../request/normalize.ts'
 import { mainRequest } from '../../request/parse-request.ts'
 import { requestProblem } from '../../request/problem.ts'
-import { findMeantUser } from '../../workspace/account-names.ts'
-import type { NamedValue } from '../../workspace/answers/alternatives.ts'
+import { findMeantUser, withAccountOf } from '../../workspace/account-names.ts'
 import { askSnapshot } from '../../workspace/answers/ask.ts'
 import type { SnapshotQuery } from '../../workspace/answers/context.ts'
+import { describeRowCondition, type Row } from '../../workspace/answers/rows.ts'
 import { policyObjects } from '../../workspace/cluster.ts'
 import { resolveServerSettings } from '../../workspace/options.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { snapshotForTarget } from '../../workspace/snapshot.ts'
+import type { Target } from '../../workspace/target.ts'
 import { listParticipants } from '../../workspace/target-selection/participants.ts'
 import { formatPlace, type Place } from '../../yaml/path.ts'
 import { listDependsOn } from './conditional-answers.ts'
@@ -33,11 +34,11 @@ type Settings = ExplainOptions & { locate?: Locate }
 
 /** Lists a user's permissions, each with the source location of the rule that grants it. */
 export function* listPermissions(who: Who, snapshot: Snapshot, settings: Settings): Task<Permissions> {
-  const { user, doubt: ambiguityNote } = findMeantUser(
-    who.user,
-    snapshotForTarget(snapshot, settings),
-    settings.namespace,
-  )
+  const {
+    user,
+    doubt: ambiguityNote,
+    ...accountDetails
+  } = findMeantUser(who.user, snapshotForTarget(snapshot, settings), settings.namespace)
   const groups = groupsOfUser(user, who.groups)
   if (ambiguityNote)
     return {
@@ -49,24 +50,33 @@ export function* listPermissions(who: Who, snapshot: Snapshot, settings: Setting
       ...emptyProvenance(),
       notes: [ambiguityNote],
     }
+  const request: ApiRequest = { verb: '', user, groups, namespace: settings.namespace ?? '', ...accountDetails }
+  const participants = listParticipants({ verb: '', user, ...accountDetails })
   const { rows, ...rest } = yield* queryMergedList(
     snapshot,
     settings,
-    listParticipants({ verb: '', user }),
-    (rbac, ...policiesAndContext) => {
-      const draft = rbac.questions.permissions?.(...policiesAndContext, { user, groups })
+    participants,
+    (rbac, objects, context, targets) => {
+      const account = withAccountOf(targets, request)
+      const draft = rbac.questions.permissions?.(objects, context, {
+        user: String(account.user),
+        groups: account.groups ?? [],
+      })
       return draft && { ...draft, rows: draft.permissions }
     },
   )
-  return { user, groups, permissions: rows, ...rest }
+  const identity = accountDetails.hasUnknownAccountNamespace
+    ? { user: who.user, groups: who.groups ?? [] }
+    : { user, groups }
+  return { ...identity, permissions: rows, ...rest }
 }
 
 /** Lists the subjects that can send a request. The request's own user is ignored. */
 export function* listHolders(request: ApiRequest, snapshot: Snapshot, settings: Settings): Task<Holders> {
   const namespace = request.namespace?.replace(ANY_NAMESPACE, '')
   const participants: Participant[] = [{ type: 'namespace', namespace, isClusterWide: !request.namespace }]
-  const { rows, ...rest } = yield* queryMergedList(snapshot, settings, participants, (rbac, ...given) => {
-    const draft = rbac.questions.holders?.(...given, request)
+  const { rows, ...rest } = yield* queryMergedList(snapshot, settings, participants, (rbac, objects, context) => {
+    const draft = rbac.questions.holders?.(objects, context, request)
     return draft && { ...draft, rows: draft.holders }
   })
   const byOtherVerbs = rows.filter(({ verb }) => verb)
@@ -89,59 +99,63 @@ export function listHoldersOfInput(
   return { problem, holders: [], byDefault: [], dependsOn: [], ...emptyProvenance() }
 }
 
-interface Row {
+interface Entry {
   object: KubernetesObject
   at: Place
 }
 
-interface List<R extends Row, Default> {
+interface List<R extends Entry, Default> {
   rows: readonly R[]
   notes?: string[]
   byDefault: Default[]
   dependsOn: string[]
 }
 
-type AskList<R extends Row, Default> = (
+type AskList<R extends Entry, Default> = (
   rbac: Analyzer,
   objects: readonly KubernetesObject[],
   context: ExplainContext,
+  targets: readonly Target[],
 ) => List<R, Default> | undefined
 
 /**
  * Lists a user's permissions, or the holders of a permission, across alternative clusters such as a dev and a prod
- * overlay. The longest list comes first, followed by the rows that only other clusters have.
+ * overlay. The list of the first cluster is followed by the entries that only other clusters have.
  */
-function* queryMergedList<R extends Row, Default>(
+function* queryMergedList<R extends Entry, Default>(
   snapshot: Snapshot,
   settings: Settings,
   participants: readonly Participant[],
   ask: AskList<R, Default>,
 ) {
   const { locate = object => object } = settings
-  const answer = yield* askSnapshot(snapshot, createListQuestion(participants, ask, settings), settings)
-  const { byDefault, dependsOn, notes = [] } = answer.value
-  const rows = mergeRows(
-    answer.value.rows,
-    answer.alternatives.flatMap(({ value }) => value.rows),
+  const question = createListQuestion(participants, ask, settings)
+  const answer = yield* askSnapshot(snapshot, question, settings)
+  const { shown } = answer
+  const { byDefault, dependsOn, notes = [] } = shown.value
+  const otherResults = answer.rows.filter(row => !question.isSame(row.value, shown.value))
+  const entries = mergeEntries(
+    shown.value.rows,
+    otherResults.flatMap(({ value }) => value.rows),
   )
+  const rowConditions = otherResults.length > 0 ? [describeRowCondition(shown)] : []
   const provenance = yield* answer.provenance()
   return {
-    rows: withTargets(rows, answer.byName()).map(createRangeAdder(locate)),
+    rows: (otherResults.length > 0 ? withTargets(entries, answer.rows) : entries).map(createRangeAdder(locate)),
     byDefault,
-    dependsOn: listDependsOn(answer.conditions, [
-      ...(answer.hasNoTarget && snapshot.files.size > 0 ? [NOT_IN_FILES] : []),
-      ...dependsOn,
-    ]),
+    dependsOn: listDependsOn(
+      [...rowConditions, ...answer.rows.flatMap(({ conditions }) => conditions)],
+      [...(answer.hasNoTarget && snapshot.files.size > 0 ? [NOT_IN_FILES] : []), ...dependsOn],
+    ),
     ...provenance,
     notes: [...notes, ...provenance.notes],
   }
 }
 
 /**
- * Builds the `askSnapshot` query for a list of permissions or holders. If alternatives differ, the longest list ranks
- * first.
+ * Builds the `askSnapshot` query for a list of permissions or holders.
  */
-function createListQuestion<R extends Row, Default>(
+function createListQuestion<R extends Entry, Default>(
   participants: readonly Participant[],
   askList: AskList<R, Default>,
   settings: Settings,
@@ -152,9 +166,9 @@ function createListQuestion<R extends Row, Default>(
     analyzer,
     participants,
     namespaces: participants.flatMap(({ namespace }) => namespace || []),
-    *ask(cluster) {
+    *ask(cluster, targets) {
       yield
-      const list = askList(analyzer, cluster.memo(policyObjects), { ...server, cluster: cluster.manifests })
+      const list = askList(analyzer, cluster.memo(policyObjects), { ...server, cluster: cluster.manifests }, targets)
       return withFingerprints(list ?? { rows: [], byDefault: [], dependsOn: [] }, cluster.manifests.namespace)
     },
     // The same files applied to another namespace produce different row texts, but are not a real alternative.
@@ -165,27 +179,26 @@ function createListQuestion<R extends Row, Default>(
 }
 
 /** Serializes a row without its source location. */
-const serializeRow = ({ object, at, ...row }: Row): string => JSON.stringify(row)
+const serializeEntry = ({ object, at, ...row }: Entry): string => JSON.stringify(row)
 
-/** Adds `onlyIn`, the names of the targets that have the row, to each row that some alternatives lack. */
-function withTargets<R extends Row>(rows: readonly R[], values: readonly NamedValue<{ rows: readonly R[] }>[]) {
-  const lists = values.map(({ names, value }) => ({ names, meanings: new Set(value.rows.map(serializeRow)) }))
-  return rows.map((row): R & { onlyIn?: string[] } => {
-    const listsWithRow = lists.filter(({ meanings }) => meanings.has(serializeRow(row)))
-    const onlyIn = listsWithRow.length < lists.length ? listsWithRow.flatMap(({ names }) => names) : []
-    return onlyIn.length > 0 ? { ...row, onlyIn } : row
+/** Adds `onlyIn`, the names of the clusters that have the entry, to each entry that some clusters lack. */
+function withTargets<R extends Entry>(entries: readonly R[], rows: readonly Row<{ rows: readonly R[] }>[]) {
+  const lists = rows.map(({ name, value }) => ({ name, meanings: new Set(value.rows.map(serializeEntry)) }))
+  return entries.map((entry): R & { onlyIn?: string[] } => {
+    const onlyIn = lists.filter(({ meanings }) => meanings.has(serializeEntry(entry))).map(({ name }) => name)
+    return onlyIn.length < lists.length ? { ...entry, onlyIn } : entry
   })
 }
 
-function mergeRows<R extends Row>(rows: readonly R[], others: readonly R[]): R[] {
-  const known = new Set(others.length > 0 ? rows.map(serializeRow) : [])
+function mergeEntries<R extends Entry>(rows: readonly R[], others: readonly R[]): R[] {
+  const known = new Set(others.length > 0 ? rows.map(serializeEntry) : [])
   return [
     ...rows,
-    ...new Map(others.flatMap(row => (known.has(serializeRow(row)) ? [] : [[serializeRow(row), row]]))).values(),
+    ...new Map(others.flatMap(row => (known.has(serializeEntry(row)) ? [] : [[serializeEntry(row), row]]))).values(),
   ]
 }
 
-interface FingerprintedList<R extends Row, Default> extends List<R, Default> {
+interface FingerprintedList<R extends Entry, Default> extends List<R, Default> {
   /** The namespace that the files are applied to. */
   namespace: string
   /** A fingerprint of the rows' content, ignoring source locations. */
@@ -198,7 +211,7 @@ interface FingerprintedList<R extends Row, Default> extends List<R, Default> {
  * Adds two lazy fingerprints to a list, so that overlays with the same result are shown once: `grants` covers the rows'
  * content, and `places` their source locations. Both ignore the caveat that the files specify no namespace.
  */
-function withFingerprints<R extends Row, Default>(
+function withFingerprints<R extends Entry, Default>(
   list: List<R, Default>,
   namespace: string,
 ): FingerprintedList<R, Default> {
@@ -207,7 +220,7 @@ function withFingerprints<R extends Row, Default>(
   return {
     ...list,
     namespace,
-    grants: once(() => [...rows.map(serializeRow), ...caveats].sort().join()),
+    grants: once(() => [...rows.map(serializeEntry), ...caveats].sort().join()),
     places: once(() => JSON.stringify([rows.map(({ object, at }) => [object.uri, object.index, at]), caveats.length])),
   }
 }
@@ -215,7 +228,7 @@ function withFingerprints<R extends Row, Default>(
 /** Converts paths to ranges, with one walk through each object's tree. */
 function createRangeAdder(locate: Locate) {
   const finderOf = memoize((object: KubernetesObject) => createRangeFinder(locate(object)))
-  return <R extends Row>({ object: built, at: place, ...fields }: R) => {
+  return <R extends Entry>({ object: built, at: place, ...fields }: R) => {
     const { object, at } = findWrittenPlace(built, place)
     const path = formatPlace(built.outerPath, place)
     return { ...fields, uri: object.uri, document: locate(object).index, range: finderOf(object)(at), path }

@@ -9,15 +9,14 @@ import type { Participant } from '../../analyzers/reads.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { listOr } from '../../base/wording.ts'
 import type { Gap } from '../../cluster/gap.ts'
-import type { SnapshotAnswer } from '../../workspace/answers/ask.ts'
-import type { Condition } from '../../workspace/answers/compare.ts'
+import type { Answer } from '../../workspace/answers/ask.ts'
 import { describeUnreadToolFiles } from '../../workspace/answers/provenance.ts'
+import type { Condition } from '../../workspace/answers/rows.ts'
+import { isChart } from '../../workspace/charts/chart-target.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 
 /** The `dependsOn` entry for an answer without a matching target. */
 export const NOT_IN_FILES = 'objects that are not in these files'
-
-type Answered = Pick<SnapshotAnswer<unknown>, 'gaps' | 'conditions' | 'hasNoTarget'>
 
 /**
  * Replaces a verdict with "depends" for a request whose service account, user or pods are in none of the files. Of the
@@ -26,7 +25,7 @@ type Answered = Pick<SnapshotAnswer<unknown>, 'gaps' | 'conditions' | 'hasNoTarg
 export function withoutVerdict(
   draft: ExplanationDraft,
   participants: readonly Participant[],
-  { gaps }: Answered,
+  { gaps }: Answer<unknown>,
   snapshot: Snapshot,
 ): ExplanationDraft {
   if (draft.kind !== 'rbac' && draft.kind !== 'network-policy') return draft
@@ -91,21 +90,17 @@ const EVIDENCE = {
  * request, a note says that the cluster must differ from them. Otherwise "depends" becomes "denied", and the sources
  * that could not be read (gaps) become notes.
  */
-export function withEvidence(draft: ExplanationDraft, queryResult: Answered, snapshot: Snapshot): ExplanationDraft {
+export function withEvidence(draft: ExplanationDraft, answer: Answer<unknown>, snapshot: Snapshot): ExplanationDraft {
   if (draft.kind !== 'rbac' && draft.kind !== 'network-policy') return draft
-  const { gaps, conditions, hasNoTarget } = queryResult
+  const { shown, hasNoTarget } = answer
   const phrases = EVIDENCE[draft.kind]
   // Without a target, a connection is only allowed because no file has a policy for it.
   if (draft.outcome.allowed === true && (draft.kind === 'rbac' || !hasNoTarget)) {
-    const causes =
-      gaps.length > 0
-        ? [`The cause can be in ${formatShortList(reasonsOf(gaps), unquoted)}`]
-        : ['They may not be applied yet']
-    const notes = [`But ${phrases.event}, so the cluster must differ from these files`, ...causes]
+    const notes = [`But ${phrases.event}, so the cluster must differ from these files`, ...listUnverifiedInputs(answer)]
     return { ...draft, reason: () => withNotes(draft.reason(), ...notes), clusterDifference: notes }
   }
   const notes = [
-    ...conditions.map(formatUnchecked),
+    ...shown.conditions.map(formatUnchecked),
     ...(hasNoTarget ? [`These files have nothing about ${phrases.about}`, ...describeUnreadToolFiles(snapshot)] : []),
   ]
   const reason = (): Reason => {
@@ -120,6 +115,18 @@ export function withEvidence(draft: ExplanationDraft, queryResult: Answered, sna
   const deniedOutcome = { allowed: false, dependsOn: [] }
   if (draft.kind === 'rbac') return { ...draft, reason, outcome: { ...draft.outcome, ...deniedOutcome } }
   return { ...draft, reason, outcome: { ...draft.outcome, ...deniedOutcome } }
+}
+
+/** Names what the files leave open, and in which the real cluster can differ: a chart's values, and unread sources. */
+function listUnverifiedInputs({ rows, gaps }: Answer<unknown>): string[] {
+  const release = rows.flatMap(({ cluster }) => cluster.targets).find(isChart)
+  const valuesNotes = release
+    ? [
+        `This assumes ${release.assumptions[0]}`,
+        'Pass the real values with --values or --set, or define a target in .whichrule.yaml',
+      ]
+    : []
+  return [...valuesNotes, ...(gaps.length > 0 ? [`Not checked: ${formatShortList(reasonsOf(gaps), unquoted)}`] : [])]
 }
 
 /** Formats an unknown that a pasted denial makes irrelevant: "4 remote sources were not checked". */

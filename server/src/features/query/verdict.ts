@@ -1,7 +1,7 @@
 import { isAuditLevelUncertain } from '../../analyzers/audit-caveats.ts'
 import type { ExplanationDraft, Reason } from '../../analyzers/explanation.ts'
 import { formatPortRanges } from '../../analyzers/port-ranges.ts'
-import { formatHeadline, withPeriod } from '../../api/answer-notes.ts'
+import { formatHeadline, titleOfTarget, withPeriod } from '../../api/answer-notes.ts'
 import type { Explanation } from '../../api/explanation.ts'
 import { capitalize, listAnd } from '../../base/wording.ts'
 
@@ -9,7 +9,9 @@ import { capitalize, listAnd } from '../../base/wording.ts'
 export function chooseVerdictWord({
   kind,
   outcome,
+  table,
 }: ExplanationDraft | Explanation): Pick<Explanation, 'word' | 'extent'> {
+  if (table) return { word: 'Depends', extent: 'on the installation' }
   if (kind === 'audit-policy') {
     if (isAuditLevelUncertain(outcome)) return { word: 'Depends' }
     const isLogged = outcome.level !== 'None' && outcome.events?.length !== 0
@@ -39,7 +41,10 @@ export function formatVerdict(
   const headline = chooseVerdictWord(answer)
   const { suggestion, ...texts } = answer.reason()
   const [reason, ...notes] = sentencesOf(texts)
-  const line = [reason, ...notes].reduce((before, next) => `${withPeriod(before)} ${next}`)
+  const rows = (answer.table ?? []).map(
+    ({ verdict, targets }) => `${capitalize(verdict)} in ${listAnd(targets.map(titleOfTarget))}`,
+  )
+  const line = [...rows, reason, ...notes].reduce((before, next) => `${withPeriod(before)} ${next}`)
   return {
     ...headline,
     reason,

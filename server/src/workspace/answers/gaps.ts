@@ -11,13 +11,16 @@ import { isWorkload } from '../../cluster/pod-places.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { formatFolderTitle } from '../kustomize/kustomization.ts'
 import { readObjectName } from '../kustomize/resource.ts'
+import type { Target } from '../target.ts'
 import type { ChosenCluster } from '../target-selection/chosen-cluster.ts'
 import type { TargetSelection } from '../target-selection/clusters.ts'
 import { listPolicyKinds, READS } from '../target-selection/contents.ts'
+import { findBuildErrors } from '../target-selection/relevance.ts'
+import { findMissing } from '../target-selection/rendered-charts.ts'
 import { describeUnlisted, listUnlistedKinds } from '../unlisted.ts'
-import { findOriginObjects } from './alternatives.ts'
-import type { ClusterQuery, ComparedAnswer, Condition } from './compare.ts'
+import { findOriginObjects } from './origins.ts'
 import { findRelevantGaps, mayAffectParticipants, type QueryWithOutcome } from './relevant-gaps.ts'
+import type { ClusterQuery, Condition, Row } from './rows.ts'
 
 const listChangedObjects = memoizeByObject(({ sources }: ChosenCluster) =>
   [...sources.keys()].filter(object => object.changedBy !== undefined),
@@ -67,31 +70,36 @@ interface GapQuery<T>
 }
 
 /**
- * Returns, for each cluster, the "depends on" conditions for missing information that can affect its answer: sources
- * that could not be read (gaps), and objects that were changed in an unknown way, as by an unsupported patch.
+ * Returns the "depends on" conditions for missing information that can affect a row: sources that could not be read
+ * (gaps), and objects that were changed in an unknown way, as by an unsupported patch.
  */
 export function findGapConditions<T>(
-  { clusters, isComplete }: Pick<TargetSelection, 'clusters' | 'isComplete'>,
-  answer: ComparedAnswer<T>,
+  { cluster, value, values }: Omit<Row<T>, 'name'>,
+  { failed, isComplete }: TargetSelection,
   { analyzer, participants, request, isFinal, connectionOf, decidingObjects }: GapQuery<T>,
-): Condition[][] {
-  return clusters.map((cluster, i) => {
-    if (!isComplete) return [{ reason: 'further combinations of targets (too many to try)' }]
-    const { value, values } = answer.byCluster[i] ?? answer
-    const connection = connectionOf?.(value)
-    const participantsInCluster = participants.filter(({ name }) => !connection?.hosts?.includes(name ?? ''))
-    const query = { analyzer: analyzer.id, participants: participantsInCluster, request, connection }
-    const uncertainObjects = findUncertainObjects(cluster, query).filter(object => canApplyTo(object, request))
-    // Additional objects cannot change a final answer, such as "allowed" in RBAC, but an unknown change to a deciding
-    // object can.
-    if (isFinal?.(value))
-      return describeGap(uncertainObjects.length > 0 ? values.flatMap(decidingObjects) : [], undefined)
-    return describeUnknowns(
-      cluster,
-      withoutCoveredPolicies(uncertainObjects, cluster, query.analyzer, () => values.flatMap(decidingObjects)),
-      query,
-    )
-  })
+): Condition[] {
+  if (!isComplete) return [{ reason: 'further combinations of targets (too many to try)' }]
+  const connection = connectionOf?.(value)
+  const participantsInCluster = participants.filter(({ name }) => !connection?.hosts?.includes(name ?? ''))
+  const query = { analyzer: analyzer.id, participants: participantsInCluster, request, connection }
+  const uncertainObjects = findUncertainObjects(cluster, query).filter(object => canApplyTo(object, request))
+  const listDecidingObjects = () => values.flatMap(decidingObjects)
+  // Additional objects cannot change a final answer, such as "allowed" in RBAC, but an unknown change to a deciding
+  // object can.
+  if (isFinal?.(value)) return describeGap(uncertainObjects.length > 0 ? listDecidingObjects() : [], undefined)
+  const uncovered = withoutCoveredPolicies(uncertainObjects, cluster, query.analyzer, listDecidingObjects)
+  return [...describeUnknowns(cluster, uncovered, query), ...describeFailedTargets(failed, cluster, query)].slice(0, 1)
+}
+
+/** Rule 6: an account or pod that the row lacks can be in a target that failed to build, and so can its policies. */
+function describeFailedTargets(
+  failed: readonly Target[],
+  { targets }: ChosenCluster,
+  query: QueryWithOutcome,
+): Condition[] {
+  if (failed.length === 0 || !findMissing(query.participants, targets).some(({ name }) => name !== undefined)) return []
+  const gaps = failed.flatMap(target => findBuildErrors(query, target))
+  return describeGap([], summarizeGaps(gaps)).map(condition => ({ ...condition, gaps }))
 }
 
 /**

@@ -17,7 +17,7 @@ import { collectAssumptions } from '../target.ts'
 import type { ChosenCluster } from '../target-selection/chosen-cluster.ts'
 import { createRepetitionTest } from '../target-selection/conflicts.ts'
 import { findMatches, readDeclaredParticipants, targetsContaining } from '../target-selection/participants.ts'
-import { findOriginObjects, findSourcePaths } from './alternatives.ts'
+import { findOriginObjects, findSourcePaths } from './origins.ts'
 
 /** An evaluated cluster, with the objects that decided its answer. */
 interface ClusterUse {

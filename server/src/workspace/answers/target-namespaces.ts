@@ -19,7 +19,17 @@ export function findTargetNamespaces(
   queryNamespaces: readonly string[],
 ): string[] {
   const cluster = chosenCluster.read()
-  if (!hasObjectWithoutNamespace(cluster)) return [chosenCluster.targets.find(isChart)?.namespace ?? FILES_NAMESPACE]
+  if (!hasObjectWithoutNamespace(cluster)) {
+    // A pod that no file shows is only put into a chart's namespace if no policy is anywhere else.
+    const { namespace = FILES_NAMESPACE } = chosenCluster.targets.find(isChart) ?? {}
+    const isUnplaced = (participant: Participant) =>
+      participant.type === 'pods' &&
+      participant.namespace === undefined &&
+      !chosenCluster.targets.some(target => findMatches(participant, target).length > 0)
+    const canBeElsewhere =
+      participants.some(isUnplaced) && listPolicyNamespaces(cluster).some(name => name !== namespace)
+    return [canBeElsewhere ? FILES_NAMESPACE : namespace]
+  }
 
   const impliedNamespaces = participants.flatMap(participant => findImpliedNamespace(participant, chosenCluster) ?? [])
   if (impliedNamespaces.length > 0) return [...new Set(impliedNamespaces)]
@@ -28,8 +38,7 @@ export function findTargetNamespaces(
   const outsideKubeSystem = queryNamespaces.filter(name => name !== 'kube-system')
   if (participants.some(({ type, namespace }) => type === 'pods' && namespace === undefined)) {
     // A connection end without a namespace can be in any namespace that has a policy.
-    const policyNamespaces = cluster.policies.map(({ object }) => readObjectName(object).namespace)
-    const namespaces = distinctNames([...outsideKubeSystem, ...policyNamespaces])
+    const namespaces = distinctNames([...outsideKubeSystem, ...listPolicyNamespaces(cluster)])
     return namespaces.includes('default') ? namespaces : [...namespaces, FILES_NAMESPACE]
   }
   const namespaces = distinctNames(outsideKubeSystem.length > 0 ? outsideKubeSystem : queryNamespaces)
@@ -44,6 +53,9 @@ function findImpliedNamespace(participant: Participant, { targets }: ChosenClust
   const isUnambiguous = participant.type === 'pods' && written.size === 1 && !written.has('')
   return isUnambiguous ? definitions[0]?.namespace : undefined
 }
+
+const listPolicyNamespaces = ({ policies }: Cluster): string[] =>
+  distinctNames(policies.map(({ object }) => readObjectName(object).namespace))
 
 const distinctNames = (names: readonly string[]): string[] => [...new Set(names)].filter(name => name !== '')
 

@@ -10,7 +10,7 @@ import { type Branch, createBranchFinder } from '../../yaml/template/branches.ts
 import { type Cluster, createCluster } from '../cluster.ts'
 import type { Snapshot } from '../snapshot.ts'
 import type { SourceFile } from '../source-file.ts'
-import type { Condition } from './compare.ts'
+import type { Condition } from './rows.ts'
 
 export const WITH_CONDITIONS: Condition = {
   reason: "the template's conditions",

@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../base/group-by.ts'
 import { mapTask, type Task } from '../../base/task.ts'
-import { findCompatibleSets } from '../target-selection/conflicts.ts'
+import { groupTargets } from '../target-selection/group.ts'
 import { listPartResources, type Part } from './follow.ts'
 import { isInsideFolder, listAncestorFolders } from './repository.ts'
 import type { Start } from './starts.ts'
@@ -141,7 +141,7 @@ function* findCompatibleGroups(groups: readonly Group[], most: number): Task<Gro
     path: group.path,
     resources: group.entries.flatMap(({ parts }) => parts.flatMap(listPartResources)),
   }))
-  return (yield* findCompatibleSets(units, { maxSets: most })).sets.map(set => set.map(({ group }) => group))
+  return (yield* groupTargets(units, { maxGroups: most })).groups.map(set => set.map(({ group }) => group))
 }
 
 const countParts = ({ entries }: Group): number => entries.reduce((sum, { parts }) => sum + parts.length, 0)

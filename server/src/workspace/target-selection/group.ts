@@ -1,63 +1,123 @@
-/** Step 4 of target selection: groups targets into clusters. */
+/** Rule 2: joins targets into groups that can share a cluster. `explain`, `check` and `diff` all use `groupTargets`. */
 
+import { INPUT_LIMITS } from '../../base/limits.ts'
+import { memoize } from '../../base/memoize.ts'
 import type { Task } from '../../base/task.ts'
 import { isEntryPoint, type Target } from '../target.ts'
-import { createDefinitionLister, findCompatibleSets, type TargetGroup } from './conflicts.ts'
-import type { Query } from './query.ts'
-import type { Ranking } from './rank.ts'
-import { createReadTest, createRelevanceTest } from './relevance.ts'
+import { createJoiner, type Definer, type ListDefinitions, listAllDefinitions } from './conflicts.ts'
+import { definesParticipant, hasAnyParticipant, isAboutEverything, type Query } from './query.ts'
 
-export interface Grouping {
-  groups: readonly TargetGroup[]
-  /** False if the search for groups has stopped early. */
+/** Targets that can share a cluster. */
+export type TargetGroup = readonly Target[]
+
+export interface Groups<T> {
+  /** Each group keeps its targets in input order. */
+  groups: (readonly T[])[]
+  /** False if the limit has left a target without a group. */
   isComplete: boolean
 }
 
-/**
- * Groups the ranked targets into the clusters to evaluate. Each Flux or Argo CD entry point is a cluster of its own. Other
- * targets are combined in every way that has no conflict: overlays/dev and overlays/prod are two clusters, and a folder
- * of shared roles joins both.
- */
-export function* groupTargets(ranking: Ranking, query: Query): Task<Grouping> {
-  const { winners, required, joinedEntryPoints } = ranking
-  const entryPointGroups = winners.filter(isEntryPoint).map(entryPoint => [entryPoint])
-  const { groups: otherGroups, isComplete } = yield* groupRest(ranking, query)
-  const groups = [...entryPointGroups, ...joinEntryPoints(otherGroups, joinedEntryPoints)]
-    .filter(group => includesAny(group, winners))
-    .filter(group => required.length === 0 || includesAny(group, required))
-  return { groups, isComplete }
+interface Grouping<T> {
+  /** Default: every object counts. */
+  definitionsOf?: ListDefinitions<T>
+  /** Default: as many as fit into memory. */
+  maxGroups?: number
+  /**
+   * By default, equally near targets that have no group yet are taken first, so that few groups cover all. If false,
+   * they are taken in input order, so that each target is tried with the likeliest others.
+   */
+  minimizesGroups?: boolean
+  /** The targets that are in every group. */
+  required?: readonly T[]
 }
 
-/** Pairs each group with each entry point that defines the query's service account but lacks its binding. */
-function joinEntryPoints(groups: readonly TargetGroup[], entryPoints: readonly Target[]): readonly TargetGroup[] {
-  if (entryPoints.length === 0) return groups
-  return entryPoints.flatMap(entryPoint => groups.map(group => [entryPoint, ...group]))
+/**
+ * Puts each target into a group. A target that is in no group yet starts one, and takes along all that do not conflict
+ * with it, nearest first. An entry point starts no group, but can be taken along.
+ */
+export function* groupTargets<T extends Definer>(targets: readonly T[], grouping: Grouping<T> = {}): Task<Groups<T>> {
+  const {
+    definitionsOf = listAllDefinitions,
+    maxGroups = findMaxGroups(targets),
+    required = [],
+    minimizesGroups = true,
+  } = grouping
+  const ungrouped = new Set(targets.filter(({ source }) => required.length > 0 || source !== 'entry point'))
+  const candidates = [...required, ...targets]
+  if (ungrouped.size === 0 || candidates.length === 1)
+    return { groups: ungrouped.size > 0 ? [candidates] : [], isComplete: true }
+  const join = yield* createJoiner(candidates, definitionsOf)
+  const groups: T[][] = []
+  for (const first of ungrouped) {
+    if (groups.length >= maxGroups) return { groups, isComplete: false }
+    if (!join([...required, first]).has(first)) continue
+    const queue = minimizesGroups ? [...new Set([...ungrouped, ...targets])] : targets
+    const members = join([...required, first, ...sortByNearness(queue, first)])
+    for (const target of members) ungrouped.delete(target)
+    groups.push(candidates.filter(target => members.has(target)))
+    yield
+  }
+  return { groups, isComplete: true }
 }
 
-const includesAny = (group: TargetGroup, targets: readonly Target[]): boolean =>
-  targets.some(target => group.includes(target))
+export function without(targets: readonly Target[], excluded: readonly Target[]): Target[] {
+  const excludedSet = new Set(excluded)
+  return targets.filter(target => !excludedSet.has(target))
+}
+
+const findMaxGroups = (targets: readonly Definer[]): number =>
+  Math.max(2, INPUT_LIMITS.builtObjects / targets.reduce((sum, { resources }) => sum + resources.length, 1))
+
+/** Sorts targets by the folder names that they share with `origin`, so that web/prod prefers db/prod to db/dev. */
+function sortByNearness<T extends Definer>(targets: readonly T[], origin: T): T[] {
+  const names = new Set(origin.path.split('/'))
+  const countShared = memoize(({ path }: T) => path.split('/').filter(name => names.has(name)).length)
+  return targets.toSorted((a, b) => countShared(b) - countShared(a))
+}
+
+/** Groups targets without a query, for `check` and `diff`. Every object counts for conflicts. */
+export function* groupAllTargets(targets: readonly Target[]): Task<TargetGroup[]> {
+  const { groups } = yield* groupTargets(targets.filter(target => !isEntryPoint(target)))
+  return [...targets.filter(isEntryPoint).map(entryPoint => [entryPoint]), ...groups]
+}
+
+interface Candidates {
+  /** The targets that the query is about. Each group has one of them. */
+  chosen: readonly Target[]
+  /** The other targets that have an object that the query reads. */
+  additions: readonly Target[]
+  /** The user has picked the chosen targets by name. */
+  isPicked: boolean
+}
 
 /**
- * Groups the chosen charts, overlays and folders that Flux or Argo CD does not deploy into clusters without conflicts.
- * Other targets join them if the query reads one of their objects, such as a shared ClusterRole.
+ * Groups the targets of a query. An entry point is also a group by itself, and so is a chart or kustomization that the
+ * user picked or that defines the query's account or a pod. Rule 4 drops it again if it lacks the other pod. One that
+ * only binds the account is not an installation of it.
  */
-function* groupRest(
-  { winners, others: otherTargets, required: openFileTargets, joinedEntryPoints }: Ranking,
+export function* groupForQuery(
+  { chosen, additions, isPicked }: Candidates,
   query: Query,
-): Task<Grouping> {
-  const isOutsideGitOps = (target: Target) => !isEntryPoint(target)
-  const chosenTargets = winners.filter(isOutsideGitOps)
-  if (chosenTargets.length === 0) return { groups: [], isComplete: true }
-  const isRead = createReadTest([...joinedEntryPoints, ...chosenTargets, ...otherTargets], query)
-  const isRelevant = createRelevanceTest(query, isRead)
-  // The earlier target wins a conflict, so list the targets with the open file and the chosen targets first.
-  const targets = [
-    ...new Set([...openFileTargets.filter(isOutsideGitOps), ...chosenTargets, ...otherTargets.filter(isRelevant)]),
+  definitionsOf: ListDefinitions,
+): Task<Groups<Target>> {
+  const isDefinedIn = (target: Target) =>
+    query.participants.some(participant => definesParticipant(target, participant))
+  const isInstallation = (target: Target) =>
+    target.source !== 'files' && (isPicked || (!isAboutEverything(query) && isDefinedIn(target)))
+  const alone = new Set(chosen.filter(target => isEntryPoint(target) || isInstallation(target)))
+  // Other files only join an entry point that has a participant, because they could be for any cluster.
+  const joinable = [
+    ...chosen.filter(target => !isEntryPoint(target) || hasAnyParticipant(target, query)),
+    ...additions.filter(target => !isEntryPoint(target)),
   ]
-  const { sets, isComplete } = yield* findCompatibleSets(targets, {
-    definitionsOf: createDefinitionLister(isRead),
-    // A request tries every combination. For a list, it is enough that each target is in one cluster.
-    ...(query.request && { isRelevant }),
+  const { groups, isComplete } = yield* groupTargets(joinable, {
+    definitionsOf,
+    maxGroups: INPUT_LIMITS.clusters,
+    minimizesGroups: false,
   })
-  return { groups: sets, isComplete }
+  const chosenSet = new Set(chosen)
+  const joined = groups
+    .filter(group => group.some(target => chosenSet.has(target)))
+    .filter(group => group.length > 1 || !group.some(target => alone.has(target)))
+  return { groups: [...joined, ...Array.from(alone, target => [target])], isComplete }
 }

@@ -47,6 +47,12 @@ export const hasAnyParticipant = (target: Target, { participants }: Query): bool
 export const hasParticipant = (target: Target, participant: Participant): boolean =>
   findMatches(participant, target).length > 0 || (isChart(target) && isSelectedByLabels(participant, target))
 
+/** Whether a target has the participant itself, and not only a binding that names it. */
+export const definesParticipant = (target: Target, participant: Participant): boolean =>
+  participant.type === 'account'
+    ? findMatches(participant, target).some(({ isBound }) => !isBound)
+    : hasParticipant(target, participant)
+
 /** Whether a binding of the target names this account. */
 export function bindsAccount(target: Target, participant: Participant): boolean {
   return participant.type === 'account' && findMatches(participant, target).some(({ isBound }) => isBound)

@@ -1,0 +1,29 @@
+/** Maps evaluated objects back to the targets that they come from. */
+
+import { groupBy } from '../../base/group-by.ts'
+import { memoizeByObject } from '../../base/memoize.ts'
+import { isSameObject, type KubernetesObject } from '../../objects/object.ts'
+import { readObjectName } from '../kustomize/resource.ts'
+import type { ChosenCluster } from '../target-selection/chosen-cluster.ts'
+
+const objectsByDocument = memoizeByObject(({ sources }: ChosenCluster) => groupBy(sources.keys(), ({ outer }) => outer))
+
+/**
+ * Maps evaluated objects, which can be copies with a namespace filled in, back to the cluster's original objects. Names
+ * are compared because overlays can build several objects from one document.
+ */
+export const findOriginObjects = (objects: readonly KubernetesObject[], cluster: ChosenCluster): KubernetesObject[] =>
+  objects.flatMap(object =>
+    (objectsByDocument(cluster).get(object.outer) ?? []).filter(clusterObject => {
+      const [evaluatedName, originalName] = [readObjectName(object), readObjectName(clusterObject)]
+      return (
+        isSameObject(clusterObject, object) &&
+        evaluatedName.name === originalName.name &&
+        ['', evaluatedName.namespace].includes(originalName.namespace)
+      )
+    }),
+  )
+
+/** Returns the paths of the targets or optional parts that contain these objects. */
+export const findSourcePaths = (objects: readonly KubernetesObject[], cluster: ChosenCluster): string[] =>
+  findOriginObjects(objects, cluster).flatMap(origin => cluster.sources.get(origin) ?? [])

@@ -1,0 +1,104 @@
+/** A row is a query's result in one cluster. An answer is a list of rows. */
+
+import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
+import { titleOfTarget } from '../../api/answer-notes.ts'
+import { mapTask, type Task } from '../../base/task.ts'
+import type { Gap } from '../../cluster/gap.ts'
+import { FILES_NAMESPACE_REASON } from '../../objects/applied-to.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import { isChart } from '../charts/chart-target.ts'
+import type { Cluster } from '../cluster.ts'
+import type { Snapshot } from '../snapshot.ts'
+import type { Target } from '../target.ts'
+import type { ChosenCluster } from '../target-selection/chosen-cluster.ts'
+
+/** A fact that an answer depends on, but that the files do not determine. */
+export interface Condition {
+  /** The text after "depends on": "whether overlays/prod is applied". */
+  reason: string
+  /** The case in which the answer is correct: "overlays/prod is applied". Absent for a gap. */
+  holdsIf?: string
+  /** Explains why the fact is unknown, if that is not clear from `holdsIf`. */
+  note?: string
+  /** True if a download can resolve one of the gaps that cause this condition. */
+  needsDownload?: boolean
+  /** The gaps that cause this condition. Only set if it has no other cause. */
+  gaps?: readonly Gap[]
+}
+
+/** Defines how to evaluate a query in one cluster, and how to compare the results. */
+export interface ClusterQuery<T> {
+  ask(cluster: Cluster, targets: readonly Target[]): Task<T>
+  isSame(a: T, b: T): boolean
+  /** Ranks how informative a result is. A result decided by a policy ranks higher than a default. */
+  weightOf(value: T): number
+  /** If true, the result with the highest weight is shown, instead of the first row's. */
+  showsLargest?: boolean
+  decidingObjects(value: T): readonly KubernetesObject[]
+}
+
+export interface Row<T> {
+  /** "overlays/prod", "overlays/prod with policies" */
+  name: string
+  cluster: ChosenCluster
+  value: T
+  /** Empty if the value is definite. */
+  conditions: readonly Condition[]
+  /** The value for each namespace that the files may be applied to. */
+  values: readonly T[]
+}
+
+export const isSameResult = <T>(a: Row<T>, b: Row<T>, { isSame }: ClusterQuery<T>): boolean =>
+  a === b || (isDefinite(a) === isDefinite(b) && isSame(a.value, b.value))
+
+export const isDefinite = ({ conditions }: Row<unknown>): boolean => conditions.length === 0
+
+/** The condition under which a row is the answer. */
+export function describeRowCondition({ name }: Row<unknown>): Condition {
+  const title = titleOfTarget(name)
+  return { reason: `whether ${title} is applied`, holdsIf: `${title} is applied` }
+}
+
+/** Names each cluster after its targets: "overlays/prod with policies". Two releases of a chart are told apart. */
+export function nameClusters(clusters: readonly ChosenCluster[], { nameOf }: Snapshot): string[] {
+  const releases = [...new Set(clusters.flatMap(({ targets }) => targets.filter(isChart)))]
+  const hasOtherRelease = (target: Target) =>
+    releases.some(release => release !== target && release.path === target.path)
+  const nameTarget = (target: Target) =>
+    isChart(target) && hasOtherRelease(target)
+      ? `${nameOf(target.path)} (release ${target.release})`
+      : nameOf(target.path)
+  return clusters.map(({ targets }) => {
+    const [first = '', ...others] = targets.map(nameTarget)
+    return others.length === 0
+      ? first
+      : `${titleOfTarget(first)} with ${formatShortList(others.map(titleOfTarget), unquoted)}`
+  })
+}
+
+/**
+ * Evaluates a query once per namespace that the cluster's files may be applied to. `namespaces` starts with the most
+ * likely namespace and ends with the fallback. If a result differs from the fallback's, returns the first such result
+ * with its namespace as a condition.
+ */
+export function* askInNamespaces<T>(
+  cluster: Cluster,
+  targets: readonly Target[],
+  namespaces: readonly string[],
+  query: ClusterQuery<T>,
+): Task<Omit<Row<T>, 'name' | 'cluster'>> {
+  const values = yield* mapTask(namespaces, namespace => query.ask(cluster.appliedTo(namespace), targets))
+  const fallbackValue = values.at(-1) as T
+  const differingIndex = values.findIndex(value => value !== fallbackValue && !query.isSame(value, fallbackValue))
+  if (differingIndex < 0) {
+    // The verdicts agree. Prefer a result decided by a policy, because its reason is more useful.
+    const policyDecidedValue =
+      values.length > 1 ? values.find(value => query.decidingObjects(value).length > 0) : undefined
+    return { value: policyDecidedValue ?? (values[0] as T), conditions: [], values }
+  }
+  const condition = {
+    reason: FILES_NAMESPACE_REASON,
+    holdsIf: `these files are applied to ${namespaces[differingIndex]}`,
+  }
+  return { value: values[differingIndex] as T, conditions: [condition], values }
+}

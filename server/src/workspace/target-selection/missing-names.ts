@@ -1,0 +1,132 @@
+/** Rule 5: looks for a service account or workload that no listed target has, in what is not normally applied on its own. */
+
+import type { Participant } from '../../analyzers/reads.ts'
+import { groupBy } from '../../base/group-by.ts'
+import { INPUT_LIMITS } from '../../base/limits.ts'
+import { prefilter } from '../../base/prefilter.ts'
+import { mapTask, type Task } from '../../base/task.ts'
+import { WORKLOAD_KINDS } from '../../cluster/pod-places.ts'
+import { inTargetNamespace } from '../../objects/applied-to.ts'
+import type { ChartTarget } from '../charts/chart-target.ts'
+import { canPrintKind } from '../charts/template-kinds.ts'
+import { isKustomization, type Kustomization, resolvePath } from '../kustomize/kustomization.ts'
+import { replaceSubjectAccounts } from '../kustomize/names.ts'
+import { type Resource, readObjectName, withRoot } from '../kustomize/resource.ts'
+import { listInputPaths, type Project } from '../project.ts'
+import type { Snapshot } from '../snapshot.ts'
+import { isEnabled, isEntryPoint, type Target } from '../target.ts'
+import { isOperatorBundle } from './contents.ts'
+import { findMatches, findMatchesInAnyNamespace } from './participants.ts'
+import { hasParticipant, isAccountOrPods, mayHaveParticipant, type Query } from './query.ts'
+
+/** Finds the outermost bases that define an account or workload which all their overlays move to another namespace. */
+export function* findHiddenBases(snapshot: Snapshot, built: readonly Target[], query: Query): Task<Target[]> {
+  // A binding's subject (`isBound`) and a Service (`selector`) only refer to accounts and pods.
+  const defines = (target: Target, participant: Participant) =>
+    findMatches(participant, target).some(({ namespace, isBound, selector }) => namespace && !isBound && !selector)
+  const builds = built.filter(target => isEnabled(target) && target.source !== 'files')
+  const missing = query.participants
+    .filter(participant => isAccountOrPods(participant) && participant.namespace)
+    .filter(participant => !builds.some(target => defines(target, participant)))
+  const overlays = missing.length === 0 ? [] : builds.filter(({ source }) => source === 'kustomization')
+  const project = snapshot.project()
+  const candidates = [...new Set(overlays.flatMap(({ files }) => [...files].filter(isKustomization)))]
+    .flatMap(path => project.kustomizationAt(resolvePath(path, '..')) ?? [])
+    .filter(base => project.isIncluded(base.folder) && !base.isComponent)
+    .filter(base => missing.some(({ namespace = '' }) => mentionsNamespace(base, namespace, project)))
+  const bases = (yield* mapTask(candidates, (yield* snapshot.targets()).buildIncluded)).filter(base =>
+    missing.some(participant => defines(base, participant)),
+  )
+  return bases.filter(
+    base => !bases.some(outer => outer !== base && [...base.files].every(path => outer.files.has(path))),
+  )
+}
+
+const mentionsNamespace = prefilter((kustomization: Kustomization, namespace: string, { filesFor, fileAt }: Project) =>
+  listInputPaths(filesFor(kustomization)).some(path => fileAt(path)?.text().includes(namespace)),
+)
+
+/**
+ * If no target has or may have the query's service account, enables the disabled files that have it. After a pasted
+ * error, a kustomization with an account of that name is moved to the account's namespace.
+ */
+export function withMissingAccount(query: Query, targets: readonly Target[], { nameOf }: Snapshot): readonly Target[] {
+  // Every namespace has the account "default".
+  const account = query.participants.find(({ type, name }) => type === 'account' && name !== 'default')
+  if (!account) return targets
+  const hasAccount = (target: Target) => hasParticipant(target, account)
+  // An OLM bundle does not count, because it has the account in every namespace, and is not evaluated.
+  const evaluated = targets.filter(target => isEnabled(target) && !isOperatorBundle(target))
+  if (evaluated.some(target => hasAccount(target) || mayHaveParticipant(target, account))) return targets
+  const changeIfAccountAppears = (change: (target: Target) => Target) =>
+    targets.map(target => {
+      const changed = isOperatorBundle(target) ? target : change(target)
+      return hasAccount(changed) ? changed : target
+    })
+  const withEnabled = changeIfAccountAppears(target => enableAccount(target, account, nameOf))
+  const wasDenied = query.request && 'wasDenied' in query.request && query.request.wasDenied
+  if (!wasDenied || withEnabled.some((target, i) => target !== targets[i])) return withEnabled
+  return changeIfAccountAppears(target => moveToAccount(target, account))
+}
+
+/**
+ * Returns the release with the disabled template that has a missing account or workload, such as vault-csi in the
+ * release vault. That name would otherwise be taken for a release, and the answer would be about another component.
+ */
+export function* enableComponent(release: ChartTarget, missing: readonly Participant[]): Task<ChartTarget | undefined> {
+  const components = missing.filter(({ name }) => name?.startsWith(`${release.release}-`))
+  const kinds = components.flatMap(({ type }) => (type === 'account' ? ['ServiceAccount'] : WORKLOAD_KINDS))
+  const templates = release.silent.filter(template => kinds.length > 0 && canPrintKind(template, kinds))
+  for (const template of templates.slice(0, INPUT_LIMITS.alternatives)) {
+    const { target } = (yield* release.withTemplate(template)) ?? {}
+    if (target && components.some(component => hasParticipant(target, component))) return target
+  }
+  return undefined
+}
+
+/** Enables an unused application, or the optional parts that have the account. */
+function enableAccount(target: Target, account: Participant, nameOf: Snapshot['nameOf']): Target {
+  if (hasParticipant(target, account)) {
+    const assumptions = [...target.assumptions, `${nameOf(target.path)} is applied`]
+    return { ...target, isDisabled: false, assumptions }
+  }
+  // Resources that are commented out in a Flux or Argo CD cluster do not run there.
+  const parts = isEntryPoint(target) ? [] : findPartsWithParticipant(target, account)
+  if (parts.length === 0) return target
+  return { ...target, isDisabled: false, openParts: [...(target.openParts ?? []), ...parts] }
+}
+
+/** The optional parts of a target that have a participant. */
+export function findPartsWithParticipant(target: Target, participant: Participant): string[] {
+  const resourcesByPart = groupBy(target.resources, ({ optional }) => optional)
+  return [...resourcesByPart].flatMap(([part, resources]) => {
+    if (part === undefined) return []
+    return hasParticipant({ ...target, resources, embedded: [], openParts: [part] }, participant) ? part : []
+  })
+}
+
+/**
+ * Moves a kustomization to the account's namespace, if it defines an account with that name in exactly one namespace.
+ * Returns other targets unchanged.
+ */
+function moveToAccount(target: Target, account: Participant): Target {
+  if (target.source !== 'kustomization' || !account.namespace) return target
+  const definitions = findMatchesInAnyNamespace(account, target).filter(({ isBound }) => !isBound)
+  const [oldNamespace, ...otherNamespaces] = new Set(definitions.map(({ namespace }) => namespace))
+  if (oldNamespace === undefined || otherNamespaces.length > 0) return target
+  const newNamespace = account.namespace
+  return {
+    ...target,
+    resources: target.resources.map(resource => moveResource(resource, oldNamespace, newNamespace)),
+    assumptions: [...target.assumptions, `namespace ${newNamespace} in place of ${oldNamespace}`],
+  }
+}
+
+function moveResource(resource: Resource, from: string, to: string): Resource {
+  const { object } = resource
+  const { root } = readObjectName(object).namespace === from ? inTargetNamespace(object, to) : object
+  const moved = replaceSubjectAccounts(root, ({ namespace, name }) =>
+    namespace === from ? { namespace: to, name } : undefined,
+  )
+  return withRoot(resource, moved)
+}
