@@ -6,6 +6,7 @@ import { compileIgnoreList } from '../config/ignore.ts'
 import { createPathCheck, realPathOf } from '../node/files/boundary.ts'
 import { type ChartReader, createChartReader } from '../node/files/chart-files.ts'
 import { type ConfigFile, withForwardSlashes } from '../node/files/configuration.ts'
+import { isFileAt } from '../node/files/walk.ts'
 import type { ClusterQuestion } from '../node/targets/cluster.ts'
 import { CHART_FILE } from '../workspace/charts/chart-paths.ts'
 import { isChartFile } from '../workspace/charts/find-charts.ts'
@@ -14,7 +15,14 @@ import { fileOfText, type SourceFile, savedFile } from '../workspace/source-file
 import { CommandError, type OnMissing, unlessMissing } from './command.ts'
 import { readExternalTarget } from './external.ts'
 import { findInputFiles, goFilesOfModule, type InputFile, isFoundGoFile } from './files.ts'
-import { findEnclosingChartFiles, findEnclosingKustomizations } from './files-around.ts'
+import {
+  type BuildFiles,
+  type BuildSearch,
+  findEnclosingChartFiles,
+  findEnclosingKustomizations,
+  isInFolders,
+  readBuildFiles,
+} from './files-around.ts'
 import { type FileGroup, findMissingFiles, resolveCheckOptions, resolveKubernetesVersion } from './group.ts'
 import { noteNewerVersions } from './options.ts'
 import {
@@ -50,8 +58,8 @@ interface FilesQuestion extends ClusterQuestion {
 }
 
 /**
- * Loads a command's input: the files in PATH, the files of its targets, and any output of kubectl or Helm. Groups the
- * files by the .whichrule.yaml that applies to them.
+ * Loads a command's input: the files in PATH, the files that they are built from, the files of its targets, and any output
+ * of kubectl or Helm. Groups the files by the .whichrule.yaml that applies to them.
  */
 export async function readFilesToCheck(
   pathArguments: readonly string[],
@@ -91,7 +99,10 @@ export async function readFilesToCheck(
   const groups: FileGroup[] = []
   for (const config of new Set([...byConfig.read.keys(), ...byConfig.targets.keys(), ...byConfig.skipped.keys()])) {
     const group = await buildGroup(config, byConfig, usesOptionTargets, context)
-    groups.push({ ...group, input: inputOf(pathArguments, inputs.candidates, targets) })
+    groups.push({
+      ...withBuildFiles(group, inputs.builds.get(config)),
+      input: inputOf(pathArguments, inputs.candidates, targets),
+    })
   }
   noteNewerVersions(
     groups.map(group => resolveKubernetesVersion(group, cliOptions)),
@@ -102,7 +113,7 @@ export async function readFilesToCheck(
     groups,
     paths: pathArguments.map(word => resolve(cwd, word)),
     reader,
-    ignored: inputs.ignored,
+    ignored: [...inputs.ignored, ...[...inputs.builds.values()].flatMap(({ ignored }) => ignored)],
     unread: inputs.wanted.filter(({ uri }) => !readUris.has(uri)),
   }
 }
@@ -153,6 +164,8 @@ interface Inputs {
   ignored: InputFile[]
   wanted: InputFile[]
   read: TextFile[]
+  /** By the configuration of the kustomization or chart, even if a base has a configuration of its own. */
+  builds: Map<ConfigFile | undefined, BuildFiles>
   /** Known but not checked: unreadable files, files of other tools, and Go files outside of the searched paths. */
   skipped: SourceFile[]
 }
@@ -165,18 +178,23 @@ interface Inputs {
 async function readInputs(
   paths: readonly string[],
   question: FilesQuestion,
-  { terminal, configOf, reportedUris, onMissing }: ReadContext,
+  { terminal, reader, configOf, reportedUris, onMissing }: ReadContext,
 ): Promise<Inputs> {
   const listedFiles = findInputFiles(paths, terminal, onMissing)
   const candidates = listedFiles.filter(file => !isOfOtherTool(file) && !isFoundGoFile(file))
   const isExcluded = createExcludeFilter(question.exclude ?? [], terminal)
-  const isIgnored = (file: InputFile) => isExcluded(file) || configOf(file)?.ignores(file)
+  const isIgnored = (file: InputFile) => isExcluded(file) || configOf(file)?.ignores(file) === true
   const ignoredFiles = new Set(candidates.filter(isIgnored))
   const filesToRead = candidates.filter(file => !ignoredFiles.has(file))
   const { read, unread } = await readInputFiles(filesToRead, terminal)
   for (const { uri } of unread) reportedUris.add(uri)
 
-  const needsMarkers = question.needsMarkers === true && read.some(({ text }) => text.includes('Role'))
+  const folders = paths.map(path => resolve(terminal.cwd, path)).filter(path => !isFileAt(terminal.tree, path))
+  const listedPaths = new Set(listedFiles.map(({ path }) => path))
+  const builds = await readBuilds(groupBy(read, configOf), { folders, listedPaths, isIgnored, reader, terminal })
+
+  const manifests = [...read, ...[...builds.values()].flatMap(build => build.read)]
+  const needsMarkers = question.needsMarkers === true && manifests.some(({ text }) => text.includes('Role'))
   const goFiles = needsMarkers ? listedFiles.filter(isFoundGoFile) : []
   const readMarkers = (files: readonly InputFile[]) =>
     readMarkerFiles(
@@ -188,7 +206,29 @@ async function readInputs(
 
   const otherToolFiles = listedFiles.filter(isOfOtherTool).map(({ uri }) => savedFile(uri, '', 'none'))
   const skipped = [...unread, ...otherToolFiles, ...moduleMarkerFiles.map(file => fileOfText(file))]
-  return { candidates, ignored: [...ignoredFiles], wanted: filesToRead, read, skipped }
+  return { candidates, ignored: [...ignoredFiles], wanted: filesToRead, read, builds, skipped }
+}
+
+/**
+ * Reads the files that each group is built from. They are checked for a kustomization or chart in a PATH folder, and are
+ * only context for one that is named as a file. A base of several groups is checked in the first.
+ */
+async function readBuilds(groups: InputsByConfig['read'], search: BuildSearch): Promise<Inputs['builds']> {
+  const builds: Inputs['builds'] = new Map()
+  const checkedUris = new Set<string>()
+  for (const [config, files] of groups) {
+    const byPlace = groupBy(files, ({ path = '' }) => (isInFolders(path, search.folders) ? 'found' : 'named'))
+    const ofFolders = await readBuildFiles(byPlace.get('found') ?? [], search)
+    const ofFiles = await readBuildFiles(byPlace.get('named') ?? [], search)
+    const read = ofFolders.read.filter(({ uri }) => !checkedUris.has(uri) && checkedUris.add(uri))
+    const context = [...ofFolders.read, ...ofFiles.read].map(file => fileOfText(file))
+    builds.set(config, {
+      read,
+      ignored: ofFolders.ignored,
+      others: [...context, ...ofFolders.others, ...ofFiles.others],
+    })
+  }
+  return builds
 }
 
 const isOfOtherTool = ({ uri, depth }: InputFile): boolean =>
@@ -284,6 +324,16 @@ function otherTemplatesIn(files: readonly SourceFile[], knownFiles: readonly { u
 function withUnread(group: FileGroup, unread: readonly SourceFile[]): FileGroup {
   const added = findMissingFiles([...group.files, ...group.around], unread)
   return { ...group, around: [...group.around, ...added], unchecked: new Set([...group.unchecked, ...added]) }
+}
+
+/** Adds a group's bases and dependencies. This comes last, so that the other targets that share a base are not selected. */
+function withBuildFiles(group: FileGroup, build: BuildFiles | undefined): FileGroup {
+  if (!build) return group
+  const files = [...group.files, ...build.read]
+  const added = findMissingFiles([...files, ...group.around], build.others)
+  const templates = otherTemplatesIn(added, build.read)
+  const unchecked = new Set([...group.unchecked, ...added.filter(file => !templates.has(file))])
+  return { ...group, files, around: [...findMissingFiles(files, group.around), ...added], unchecked }
 }
 
 /** Completes a group with the targets from the command-line options, and the files that they need. */

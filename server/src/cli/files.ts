@@ -28,7 +28,7 @@ export type InputFile = {
 export const STDIN_URI = '<stdin>'
 
 export const PATHS_HELP =
-  'A PATH is a file, a folder, a glob in quotes, or - for standard input. Default: the current folder.'
+  'A PATH is a file, a folder, a glob in quotes, or - for standard input. Default: the current folder. The folder of a kustomization or chart includes its bases and local dependencies.'
 
 /** The files that the command line names, without repetition, in the order of the arguments. */
 export function findInputFiles(words: readonly string[], terminal: Terminal, onMissing?: OnMissing): InputFile[] {

@@ -2,8 +2,6 @@
  * Reports gaps (sources that could not be read or built) on standard error, because no rule has checked their objects.
  */
 
-import { existsSync } from 'node:fs'
-import { resolve } from 'node:path'
 import { DOWNLOAD_ADVICE } from '../api/answer-notes.ts'
 import { DISPLAY_LIMITS } from '../base/limits.ts'
 import { once } from '../base/memoize.ts'
@@ -15,7 +13,6 @@ import { listAllGaps, loadAllTargets } from '../features/query/targets.ts'
 import { isInsideFolder } from '../workspace/gitops/repository.ts'
 import type { SourceFile } from '../workspace/source-file.ts'
 import type { Target } from '../workspace/target.ts'
-import { isEnabled } from '../workspace/target.ts'
 import { describeUnlisted, listUnlistedKinds } from '../workspace/unlisted.ts'
 import type { OpenGroup } from './group.ts'
 import { BUILDING, runWithProgress } from './progress.ts'
@@ -37,13 +34,13 @@ export const targetsOfGroup = (opened: OpenGroup, terminal: Terminal): Target[] 
  * starting with the first gap of each chart or overlay. Sources that a controller fetches are common, so they are only
  * counted.
  */
-export function reportGaps(groups: readonly OpenGroup[], terminal: Terminal, isNew = (_: Gap) => true): void {
-  const { cwd, err } = terminal
+export function reportGaps(groups: readonly OpenGroup[], terminal: Terminal): void {
+  const { err } = terminal
   const targetGaps = groups.flatMap(openGroup =>
     targetsOfGroup(openGroup, terminal).map(target => ({
       opened: openGroup,
       target,
-      gaps: gapsToReport(target, openGroup).filter(isNew),
+      gaps: gapsToReport(target, openGroup),
     })),
   )
   // Kinds that could not be listed in a live cluster share one warning.
@@ -56,7 +53,7 @@ export function reportGaps(groups: readonly OpenGroup[], terminal: Terminal, isN
     )
     .sort((a, b) => a.rank - b.rank || Number(!isBuildError(a.gap)) - Number(!isBuildError(b.gap)))
     .slice(0, DISPLAY_LIMITS.names)
-  for (const { gap, target, opened: openGroup } of printedGaps) err(describe(gap, target, openGroup, cwd))
+  for (const { gap, target, opened: openGroup } of printedGaps) err(describe(gap, target, openGroup))
   const count = listedTargetGaps.flatMap(({ gaps }) => gaps).length
   if (count > printedGaps.length)
     err(`whichrule: the targets have ${count === 1 ? '1 gap' : `${count} gaps`}. For details, run "whichrule targets".`)
@@ -68,36 +65,6 @@ export function reportGaps(groups: readonly OpenGroup[], terminal: Terminal, isN
 }
 
 export const adviseDownload = ({ err }: Terminal): void => err(`whichrule: ${DOWNLOAD_ADVICE}.`)
-
-/**
- * Reports the first kustomize base that exists on disk but is not among the inputs, with the option that includes it.
- * Answers name such a gap, but not the option.
- */
-export function reportMissingBases(groups: readonly OpenGroup[], terminal: Terminal): void {
-  const { cwd, err } = terminal
-  // Only a kustomization has bases, and looking for them builds everything.
-  const [firstWarning] = groups
-    .filter(({ snapshot }) => snapshot.project().overlays.length > 0)
-    .flatMap(openGroup =>
-      runWithProgress(openGroup.snapshot.targets(), BUILDING, terminal)
-        .built.filter(isEnabled)
-        .flatMap(target =>
-          target.gaps.some(gap => isOnDisk(gap, cwd)) && isSelectedTarget(openGroup, target)
-            ? gapsToReport(target, openGroup).flatMap(gap =>
-                isOnDisk(gap, cwd) ? describe(gap, target, openGroup, cwd) : [],
-              )
-            : [],
-        ),
-    )
-  if (firstWarning !== undefined) err(firstWarning)
-}
-
-/** Reports the gaps other than missing bases. Used when there is no answer that would name them. */
-export const reportOtherGaps = (groups: readonly OpenGroup[], terminal: Terminal): void =>
-  reportGaps(groups, terminal, gap => !isOnDisk(gap, terminal.cwd))
-
-const isOnDisk = ({ cause }: Gap, cwd: string): boolean =>
-  cause.type === 'missing' && existsSync(resolve(cwd, cause.path))
 
 /**
  * Lists the unreadable sources of a chart or overlay, except in kustomizations and templates that were only loaded as
@@ -120,7 +87,7 @@ function gapsToReport(target: Target, { snapshot, group }: OpenGroup): Gap[] {
 }
 
 /** Formats the warning for a source that could not be read, with the option or command that would make it readable. */
-function describe(gap: Gap, { source, path }: Target, { snapshot, group }: OpenGroup, cwd: string): string {
+function describe(gap: Gap, { source, path }: Target, { snapshot, group }: OpenGroup): string {
   const name = snapshot.nameOf(path)
   const folder = quoteForShell(name)
   const warning = `whichrule: ${name} is incomplete without ${gap.reason}.`
@@ -133,8 +100,6 @@ function describe(gap: Gap, { source, path }: Target, { snapshot, group }: OpenG
   }
   if (canBeDownloaded(gap)) return warning
   if (isBuildError(gap) || source !== 'kustomization' || !snapshot.project().kustomizationAt(path)) return warning
-  if (gap.cause.type !== 'missing') return `${warning} To let kubectl build it, use --kustomize ${folder} --external.`
-  return isOnDisk(gap, cwd) && !group.definitions
-    ? `${warning} To include them, use --kustomize ${folder} instead.`
-    : warning
+  if (gap.cause.type === 'missing') return warning
+  return `${warning} To let kubectl build it, use --kustomize ${folder} --external.`
 }

@@ -7,7 +7,6 @@ import { CommandError } from './command.ts'
 import { withConcernedChart } from './concerned-chart.ts'
 import type { CliArguments } from './declaration.ts'
 import { readFilesToCheck } from './files-to-check.ts'
-import { reportMissingBases } from './gaps.ts'
 import { openFileGroup, openGroupsAsCluster } from './group.ts'
 import { INPUT_OPTIONS } from './input-options.ts'
 import { withNamedChart } from './named-chart.ts'
@@ -79,7 +78,6 @@ export async function openQuestions(command: string, args: Arguments, terminal: 
   const { groups } = await readFilesToCheck(folders, terminal, values, cliOptions, { ...clusterNeeds, needsMarkers })
   const openGroups = groups.map(group => openFileGroup(group, cliOptions))
   const chosen = filterGroupsByTarget(openGroups, values.target)
-  reportMissingBases(chosen, terminal)
   const together = chosen.length === 1 && chosen[0] ? chosen[0] : openGroupsAsCluster(groups, cliOptions, values.target)
   const { namespace, kubernetesVersion } = chosen[0]?.options ?? {}
   const context = { files: getRequestFiles(together.snapshot), namespace, kubernetesVersion }

@@ -88,7 +88,8 @@ for (const repository of ['file://../common', 'oci://registry.example']) {
     })
     assert.deepEqual(namesIn(await runIn(folder, ['served', '--helm', 'shop'])), ['common'])
     assert.deepEqual(namesIn(await runIn(join(folder, 'shop'), ['served', '--helm', '.'])), ['common'])
-    assert.match((await runIn(folder, ['check', 'shop'])).stderr, /use --helm shop if it is next to this chart/i)
+    const advice = repository.startsWith('file://') ? /^$/ : /use --helm shop if it is next to this chart/i
+    assert.match((await runIn(folder, ['check', 'shop'])).stderr, advice)
     assert.equal((await runIn(folder, ['check', folder])).stderr, '')
   })
 }

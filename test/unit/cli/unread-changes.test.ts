@@ -190,7 +190,7 @@ const rows: Record<string, Row> = {
       ...chart('b'),
     },
     after: { 'b/values.yaml': 'user: eve', 'b/README.md': '' },
-    notCompared: ['b/values.yaml'],
+    isCompared: true,
   },
 }
 

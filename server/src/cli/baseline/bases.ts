@@ -1,6 +1,6 @@
 /**
- * Adds the files outside of PATH that its kustomizations read, such as bases. A change there affects the build, so
- * `diff` compares them.
+ * Adds the files that kustomizations read but that are not inputs, such as an ignored base. A change there affects the
+ * build, so `diff` compares them.
  */
 
 import { dirname, resolve } from 'node:path'
@@ -15,9 +15,7 @@ import { type FileGroup, findMissingFiles } from '../group.ts'
 import { kustomizeFileAt } from '../target-files.ts'
 import type { FindReferences } from './references.ts'
 
-/**
- * Adds the files that the input's kustomizations reference transitively, such as ../base, as context files (`around`).
- */
+/** Adds the remaining files that the input's kustomizations reference transitively, as context files (`around`). */
 export function withKustomizeBases(input: FilesToCheck, findReferences: FindReferences, cwd: string): FilesToCheck {
   const { groups, reader } = input
   const texts = groups.flatMap(group => group.files)

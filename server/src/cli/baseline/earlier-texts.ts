@@ -6,6 +6,7 @@
 import { resolve } from 'node:path'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { createChartReader } from '../../node/files/chart-files.ts'
+import { mayNeedOtherFiles } from '../files-around.ts'
 import type { FilesToCheck } from '../files-to-check.ts'
 import type { FileGroup } from '../group.ts'
 import { readInputFiles } from '../text-file.ts'
@@ -29,13 +30,15 @@ export async function withEarlierTexts(
 
   const editedFiles = currentInput.groups
     .flatMap(group => group.files)
-    .flatMap(({ uri, path }) =>
-      path !== undefined && isEdited(path) ? { uri, path, limit: INPUT_LIMITS.foundFileBytes } : [],
+    .flatMap(({ path, ...file }) =>
+      path !== undefined && isEdited(path) ? { ...file, path, limit: INPUT_LIMITS.foundFileBytes } : [],
     )
   // `typeAt` queues each blob for prefetching, so that Git reads them in one batch.
   for (const { path } of editedFiles) tree.typeAt(path)
   const { read: readFiles, unread: unreadFiles } = await readInputFiles(editedFiles, baseline)
   if (unreadFiles.length > 0) return undefined
+  // An edit can add or remove a base outside of PATH.
+  if ([...editedFiles, ...readFiles].some(file => mayNeedOtherFiles(file, currentInput.paths))) return undefined
 
   const earlierFiles = new Map(readFiles.map(file => [file.uri, file]))
   const groups = currentInput.groups.map(group => ({

@@ -11,7 +11,7 @@ import type { CliArguments } from '../declaration.ts'
 import { PATHS_HELP, parseFileDescriptor } from '../files.ts'
 import { ALLOW_FORMATS, formatAllowance } from '../formats/allow.ts'
 import type { FileChange } from '../formats/patch.ts'
-import { reportOtherGaps } from '../gaps.ts'
+import { reportGaps } from '../gaps.ts'
 import type { OpenGroup } from '../group.ts'
 import { formatOption } from '../options.ts'
 import { runWithProgress } from '../progress.ts'
@@ -88,7 +88,7 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
   else await terminal.out(formatAllowance(allowance, changes, terminal), 'patch')
   const isUnfinished = refusal !== undefined || (values.write && edit?.objects !== undefined)
   if (allowance.remaining.length === 0) return isUnfinished ? 1 : 0
-  reportOtherGaps(selectedGroups, terminal)
+  reportGaps(selectedGroups, terminal)
   return 1
 }
 

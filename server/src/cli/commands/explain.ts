@@ -6,7 +6,7 @@ import type { CliArguments } from '../declaration.ts'
 import { PATHS_HELP } from '../files.ts'
 import { formatErrorCauses } from '../formats/error-causes.ts'
 import { EXPLANATION_FORMATS, formatAnswers } from '../formats/explanation.ts'
-import { reportOtherGaps } from '../gaps.ts'
+import { reportGaps } from '../gaps.ts'
 import { createObjectNamer } from '../group.ts'
 import { formatOption } from '../options.ts'
 import { runWithProgress } from '../progress.ts'
@@ -63,6 +63,6 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
     if (answers.some(({ explanations }) => explanations.length === 0)) status = 1
     if (terminal.isClosed()) break
   }
-  if (status === 1) reportOtherGaps(selectedGroups, terminal)
+  if (status === 1) reportGaps(selectedGroups, terminal)
   return status
 }

@@ -10,7 +10,6 @@ import { PATHS_HELP } from '../files.ts'
 import { readFilesToCheck } from '../files-to-check.ts'
 import { formatJsonOutput } from '../formats/json.ts'
 import { formatHoldersText, formatPermissionsText } from '../formats/permissions.ts'
-import { reportMissingBases } from '../gaps.ts'
 import { createObjectNamer, openGroupsAsCluster } from '../group.ts'
 import { INPUT_OPTIONS } from '../input-options.ts'
 import { withNamedChart } from '../named-chart.ts'
@@ -64,7 +63,6 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
     analyzers: ['rbac'],
   })
   const mergedGroup = openGroupsAsCluster(groups, cliOptions, values.target)
-  reportMissingBases([mergedGroup], terminal)
   const { snapshot, options } = mergedGroup
   const view = { ...terminal, nameObject: createObjectNamer(groups) }
   if (request !== undefined) return printHolders(request, snapshot, options, format, view)

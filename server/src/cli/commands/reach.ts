@@ -17,7 +17,7 @@ import type { CliArguments } from '../declaration.ts'
 import { PATHS_HELP } from '../files.ts'
 import { readFilesToCheck } from '../files-to-check.ts'
 import { formatJsonOutput } from '../formats/json.ts'
-import { reportMissingBases, reportOtherGaps } from '../gaps.ts'
+import { reportGaps } from '../gaps.ts'
 import { createObjectNamer, describeSearchedInput, openGroupsAsCluster } from '../group.ts'
 import { INPUT_OPTIONS } from '../input-options.ts'
 import { withNamedChart } from '../named-chart.ts'
@@ -77,7 +77,6 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
     namespaces: workload?.includes('/') ? [parseScope(workload).namespace] : [],
   })
   const mergedGroup = openGroupsAsCluster(groups, options, values.target)
-  reportMissingBases([mergedGroup], terminal)
   const { snapshot, options: settings } = mergedGroup
   const mostConnections = format === 'json' ? undefined : DISPLAY_LIMITS.listedConnections
   const listing = runWithProgress(
@@ -87,7 +86,7 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
   )
   if (workload !== undefined) rejectAmbiguous(listing, workload)
   if (listing.inScope === 0) {
-    reportOtherGaps([mergedGroup], terminal)
+    reportGaps([mergedGroup], terminal)
     const source = describeSearchedInput(groups, 'Pod')
     if (workload !== undefined) rejectUnknown(listWorkloads(snapshot, settings), workload, source)
     terminal.err(`whichrule: no workloads in ${source}.`)

@@ -1,0 +1,1 @@
+{{- define "common.name" -}}viewer{{- end -}}

@@ -1,0 +1,2 @@
+targets:
+  dev: { kustomize: overlays/dev }
