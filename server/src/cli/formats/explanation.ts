@@ -1,9 +1,19 @@
-import { formatFileLine, formatHeadline, formatTargetLines, RESULT_OF_WORD, SIGNS } from '../../api/answer-notes.ts'
+import {
+  formatFileLine,
+  formatHeadline,
+  formatTargetLines,
+  RESULT_OF_WORD,
+  SIGNS,
+  titleOfTarget,
+} from '../../api/answer-notes.ts'
 import type { Explanation, TraceStep } from '../../api/explanation.ts'
+import { attributeToShown, narrowToShown } from '../../api/installations.ts'
 import { type OutlineRow, outlineAnswer } from '../../api/outline.ts'
 import type { Request } from '../../api/request.ts'
 import { listSentences, type Sentence } from '../../api/sentences.ts'
 import { toPrintableLine } from '../../base/printable.ts'
+import { quoteForShell } from '../../base/shell.ts'
+import { capitalize, listFirstNames } from '../../base/wording.ts'
 import { summarizeCommand } from '../../features/query/overall.ts'
 import { createColumn } from '../../output/columns.ts'
 import { formatRequestTitle } from '../../request/format-request.ts'
@@ -44,15 +54,22 @@ export function formatAnswers(
   )
   if (format !== 'text') return parts
   const { text: summary, deciding: decidingIndex } = summarizeCommand(answers, main)
-  const isDenied = answers[decidingIndex]?.explanations.some(({ word }) => word === 'Denied' || word === 'Not mounted')
+  const nextStep = answers[decidingIndex]?.explanations.map(suggestNextStep).find(step => step !== undefined)
   return [
     ...(summary === undefined ? [] : [`${createPaint(view.color).bold(toPrintableLine(summary))}\n`]),
     ...parts.slice(0, -1),
-    ...parts.slice(-1).map(last => (isDenied ? `${last}${NEXT_STEP}\n` : last)),
+    ...parts.slice(-1).map(last => (nextStep ? `${last}${nextStep}\n` : last)),
   ]
 }
 
-const NEXT_STEP = 'To get the edit that allows it, run "whichrule allow" with the same request.'
+/** Says how to allow a denied request, or how to get one verdict instead of a table. */
+function suggestNextStep({ word, table = [], targets }: Explanation): string | undefined {
+  if (word === 'Denied' || word === 'Not mounted')
+    return 'To get the edit that allows it, run "whichrule allow" with the same request.'
+  // An installation of several targets has no name that --target accepts.
+  const name = table.flatMap(row => row.targets).find(installation => targets.includes(installation))
+  return name && toPrintableLine(`To get one verdict, add --target ${quoteForShell(name)}`)
+}
 
 function json({ request, explanations, main }: AnsweredRequest, view: View): string {
   return formatJsonOutput({ request, ...(main && { main }), explanations }, view)
@@ -66,16 +83,31 @@ function text({ request, explanations }: AnsweredRequest, view: View): string {
   if (explanations.length === 0) return `${paint.bold(title)}\n└ no policy ${source} applies to this request\n`
   const blocks = explanations.map(explanation => {
     const result = RESULT_OF_WORD[explanation.word]
+    const shown = narrowToShown(explanation)
+    const [reason, ...reasonNotes] = listSentences(shown)
+    const sentences = [{ ...reason, text: attributeToShown(reason.text, explanation) }, ...reasonNotes]
     return [
       `${paint.bold(paint.result(result, `${SIGNS[result]} ${formatHeadline(explanation)}`))}  ${title}`,
-      ...listSentences(explanation).map(sentence => formatSentence(sentence, paint, view)),
+      ...formatTable(explanation, paint, view),
+      ...sentences.map(sentence => formatSentence(sentence, paint, view)),
       ...explanation.notes.map(toPrintableLine),
-      ...formatTargetLines({ ...explanation, notes: [] }).map(line => paint.dim(toPrintableLine(line))),
-      ...drawTree(toBranches(outlineAnswer(explanation), paint, view)),
+      ...formatTargetLines({ ...shown, notes: [] }).map(line => paint.dim(toPrintableLine(line))),
+      ...drawTree(toBranches(outlineAnswer(shown), paint, view)),
       '',
     ].join('\n')
   })
   return blocks.join('\n')
+}
+
+/** Formats one line for each verdict of installations that disagree. */
+function formatTable({ table = [] }: Explanation, paint: Paint, { isVerbose }: View): string[] {
+  const padVerdict = createColumn(table.map(({ verdict }) => verdict))
+  return table.map(({ verdict, word, targets }) => {
+    const result = RESULT_OF_WORD[word]
+    const titles = targets.map(titleOfTarget)
+    const names = toPrintableLine(isVerbose ? titles.join(', ') : listFirstNames(titles))
+    return `  ${paint.result(result, `${SIGNS[result]} ${padVerdict(capitalize(verdict))}`)}   ${names}`
+  })
 }
 
 function formatSentence({ text, step }: Sentence, paint: Paint, view: View): string {

@@ -1,0 +1,24 @@
+/** Reads an answer whose installations disagree. The command line and the editor client share this. */
+
+import { titleOfTarget } from './answer-notes.ts'
+import type { Explanation, InstallationTable, TableRow } from './explanation.ts'
+
+/** Finds the table row of an installation, by default of the shown one. */
+export const findTableRow = ({ table, shown }: InstallationTable, name = shown?.name): TableRow | undefined =>
+  table?.find(({ targets }) => name !== undefined && targets.includes(name))
+
+/**
+ * Replaces "depends" in `word` and `outcome.allowed` with the shown installation's verdict, which the reason and the
+ * trace explain. The table and the list of all targets are removed. An answer without a table is unchanged.
+ */
+export function narrowToShown(explanation: Explanation): Explanation {
+  const word = findTableRow(explanation)?.word
+  if (!word) return explanation
+  const { table: _, shown: __, extent: ___, ...rest } = explanation
+  const allowed = word === 'Depends' ? 'depends' : word === 'Allowed'
+  return { ...rest, word, targets: [], outcome: { ...rest.outcome, allowed } } as Explanation
+}
+
+/** Names the installation that a reason is about, if there is a table: "In overlays/prod: No binding grants it." */
+export const attributeToShown = (reason: string, { shown }: InstallationTable): string =>
+  shown ? `In ${titleOfTarget(shown.name)}: ${reason}` : reason
