@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import type { TargetOffer } from '../../server/src/lsp/protocol.ts'
+import type { Answers, TargetOffer } from '../../server/src/lsp/protocol.ts'
 import { startClient, URI } from '../support/lsp/client.ts'
 import { openChart, POLICY, RBAC, VALUES } from './chart.ts'
 
@@ -19,21 +19,64 @@ const OVERLAYS = {
 
 const REQUEST = 'a/web -> a/db 80'
 
-test('The open file selects its targets, until the user selects another', async () => {
+test('The open file puts its targets first, until the user selects another', async () => {
   const { current, explain, select, ask } = await openChart(OVERLAYS)
   const offers = await ask<TargetOffer[]>('whichrule/targets', BASE)
   assert.deepEqual(
     offers.map(({ source, title }) => `${source} ${title}`),
     ['kustomization dev', 'kustomization prod', 'chart shop'],
   )
-  const about = async (file: string) => [(await current(file)).names, (await explain(file, REQUEST)).allowed]
-  assert.deepEqual(await about(BASE), [['dev', 'prod'], 'depends'])
-  assert.deepEqual(await about('dev/all.yaml'), [['dev'], true])
+  const about = async (file: string) => {
+    const { table, word } = await explain(file, REQUEST)
+    return [(await current(file)).names, table?.map(row => row.word) ?? word]
+  }
+  assert.deepEqual(await about(BASE), [
+    ['dev', 'prod'],
+    ['Allowed', 'Denied'],
+  ])
+  assert.deepEqual(await about('prod/kustomization.yaml'), [['prod'], ['Denied', 'Allowed']])
   await select(BASE, offers[1]?.selection ?? null)
-  assert.deepEqual(await about('dev/all.yaml'), [['prod'], false])
+  assert.deepEqual(await about('dev/all.yaml'), [['prod'], 'Denied'])
   assert.equal((await current(BASE)).isSelected, true)
   await select(BASE, null)
-  assert.deepEqual(await about('dev/all.yaml'), [['dev'], true])
+  assert.deepEqual(await about('dev/all.yaml'), [['dev'], ['Allowed', 'Denied']])
+})
+
+test('"row" selects the installation that is explained, and an unknown name selects the first', async () => {
+  const { ask } = await openChart(OVERLAYS)
+  const explainRow = async (row: string) => {
+    const { answers } = await ask<Answers>('whichrule/explain', 'dev/all.yaml', { request: REQUEST, row })
+    const { shown, reason } = answers[0]?.explanations[0] ?? {}
+    return [shown, reason?.match(/a\/(all|deny)/)?.[0]]
+  }
+  assert.deepEqual(await explainRow('prod'), [{ name: 'prod', hasOpenFile: false }, 'a/deny'])
+  assert.deepEqual(await explainRow('gone'), [{ name: 'dev', hasOpenFile: true }, 'a/all'])
+})
+
+const grant = (verb: string, resource: string) => `apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata: { name: ops, namespace: a }
+rules: [{ apiGroups: [""], resources: [${resource}], verbs: [${verb}] }]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: { name: ops, namespace: a }
+roleRef: { kind: Role, name: ops }
+subjects: [{ kind: User, name: ada }]
+`
+
+test('The deciding request of a command is the one that fails in the shown installation', async () => {
+  const { ask } = await openChart({
+    'dev/rbac.yaml': grant('get', 'pods'),
+    'prod/rbac.yaml': grant('get', 'pods/log'),
+  })
+  const findDeciding = async (row: string) => {
+    const params = { request: 'kubectl logs web -n a --as ada', row }
+    const { answers, deciding } = await ask<Answers>('whichrule/explain', 'dev/rbac.yaml', params)
+    return answers[deciding]?.title
+  }
+  assert.match((await findDeciding('dev/rbac.yaml')) ?? '', /^get pods\/log web/)
+  assert.match((await findDeciding('prod/rbac.yaml')) ?? '', /^get pods web/)
 })
 
 test('If the selected target is gone, the open file selects again', async () => {

@@ -21,12 +21,12 @@ export function registerAllowCommands(
 
   async function offerEdits(level?: string): Promise<void> {
     if (!session.current) return
-    const { uri, request, document } = session.current
+    const { uri, request, document, row } = session.current
     // A notification would cover the buttons of the edits.
     const result = await showProgress({ viewId: ANSWER_VIEW_ID }, l10n.t('Looking for an edit'), token =>
-      server.ask<AllowResult>('whichrule/allow', { textDocument: { uri }, request, document, level }, token),
+      server.ask<AllowResult>('whichrule/allow', { textDocument: { uri }, request, document, row, level }, token),
     )
-    if (session.current?.request === request) offers.set(result ?? undefined)
+    if (session.current?.request === request && session.current.row === row) offers.set(result ?? undefined)
   }
 
   async function apply(edit: Edit): Promise<void> {

@@ -1,5 +1,6 @@
 import { type Event, EventEmitter, type ExtensionContext, TextDocumentChangeReason, Uri, workspace } from 'vscode'
 import type { AllowResult } from '../../../server/src/lsp/protocol.ts'
+import type { ExplainedRequest } from '../explain/explained.ts'
 import type { ExplainSession } from '../explain/session.ts'
 import { isSentToServer } from '../languages.ts'
 import type { Edit } from './page.ts'
@@ -15,19 +16,19 @@ export interface EditOffers {
 }
 
 /**
- * Creates the store for proposed edits. They are discarded when the request or a file changes, because they were only
+ * Creates the store for proposed edits. They are discarded when the request, the selected installation or a file changes, because they were only
  * verified for that state.
  */
 export function createEditOffers(context: ExtensionContext, session: ExplainSession): EditOffers {
   const changeEmitter = new EventEmitter<void>()
   let currentOffer: AllowResult | undefined
   let appliedEdit: Edit | undefined
-  let offerRequest: string | undefined
+  let offerQuestion: ExplainedRequest | undefined
 
   function set(result: AllowResult | undefined): void {
     if (result === currentOffer) return
     currentOffer = result
-    offerRequest = session.current?.request
+    offerQuestion = session.current
     changeEmitter.fire()
   }
 
@@ -40,7 +41,7 @@ export function createEditOffers(context: ExtensionContext, session: ExplainSess
   context.subscriptions.push(
     changeEmitter,
     session.onDidChange(answer => {
-      if (answer?.request === offerRequest) return
+      if (answer?.request === offerQuestion?.request && answer?.row === offerQuestion?.row) return
       set(undefined)
       setApplied(undefined)
     }),

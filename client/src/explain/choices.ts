@@ -1,6 +1,7 @@
-import { formatHeadline, RESULT_OF_WORD, SIGNS } from '../../../server/src/api/answer-notes.ts'
+import { formatHeadline, RESULT_OF_WORD, SIGNS, titleOfTarget } from '../../../server/src/api/answer-notes.ts'
 import type { Explanation } from '../../../server/src/api/explanation.ts'
 import type { RequestProblem } from '../../../server/src/api/request.ts'
+import { capitalize, listFirstNames } from '../../../server/src/base/wording.ts'
 import type { Question } from '../../../server/src/lsp/protocol.ts'
 import type { Form } from './kind-texts.ts'
 
@@ -122,12 +123,18 @@ function verdicts(answers: readonly ExplainedVerdicts[], deciding = 0): string {
   const verdictTexts =
     answers[deciding]?.explanations.map(explanation =>
       'word' in explanation
-        ? `${SIGNS[RESULT_OF_WORD[explanation.word]]} ${formatHeadline(explanation)} · ${explanation.reason}`
+        ? `${SIGNS[RESULT_OF_WORD[explanation.word]]} ${formatHeadline(explanation)} · ${formatReason(explanation)}`
         : explanation.verdict,
     ) ?? []
   const text = verdictTexts.join(' · ') || 'no policy in this file applies'
   return answers.length > 1 ? `${text} (request ${deciding + 1} of ${answers.length})` : text
 }
+
+/** If installations disagree, lists their verdicts, because the reason is only about one of them. */
+const formatReason = ({ table, reason }: Explanation): string =>
+  table
+    ?.map(({ verdict, targets }) => `${capitalize(verdict)} in ${listFirstNames(targets, titleOfTarget)}`)
+    .join(' · ') ?? reason
 
 /** "get ▸podz -n shop" */
 const markedAt = (text: string, offset: number): string => `${text.slice(0, offset)}▸${text.slice(offset)}`

@@ -67,6 +67,10 @@ export function registerExplainCommands(context: ExtensionContext, server: Serve
       withCurrent(current => pin(current, server)),
     ),
     registerCommand('whichrule.chooseRequest', (answer: number) => session.choose(answer)),
+    registerCommand('whichrule.chooseInstallation', async (name: string) => {
+      await session.chooseInstallation(name)
+      if (session.current) await revealDecidingRule(visibleExplanations(session.current))
+    }),
     registerCommand('whichrule.dismiss', () => session.dismiss()),
     registerCommand('whichrule.reveal', (uri: string, place: Range) => revealRange(String(server.uriOf(uri)), place)),
   )

@@ -5,14 +5,16 @@ import {
   formatHeadline,
   formatTargetNotes,
   RESULT_OF_WORD,
+  titleOfTarget,
   withPeriod,
 } from '../../../server/src/api/answer-notes.ts'
-import type { Explanation, TraceStep } from '../../../server/src/api/explanation.ts'
+import type { Explanation, InstallationTable, TraceStep } from '../../../server/src/api/explanation.ts'
+import { attributeToShown, findTableRow, narrowToShown } from '../../../server/src/api/installations.ts'
 import { type OutlineRow, outlineAnswer, type StepRow } from '../../../server/src/api/outline.ts'
 import { listSentences } from '../../../server/src/api/sentences.ts'
 import type { Range } from '../../../server/src/api/text.ts'
 import { isGoFile } from '../../../server/src/base/file-names.ts'
-import { listAnd } from '../../../server/src/base/wording.ts'
+import { capitalize, listAnd } from '../../../server/src/base/wording.ts'
 import type { Answers } from '../../../server/src/lsp/protocol.ts'
 import { withDownloadButton } from '../download/texts.ts'
 import type { Answered, Explained } from './explained.ts'
@@ -24,7 +26,7 @@ export type FollowUp = NonNullable<Answers['followUps']>[number]
 export type AnswerContent = { title: string; problem: string } | { verdicts: Verdict[]; followUps: FollowUp[] }
 
 /** The answer of one kind of policy. */
-export interface Verdict {
+export interface Verdict extends InstallationTable {
   result: TraceStep['result']
   headline: string
   /** Follows the headline: "at both ends". Empty for most answers. */
@@ -65,18 +67,47 @@ export interface TreeRow {
 
 /** Builds the page's content: the deciding verdict first, then the verdicts of other policy kinds. */
 export function buildAnswerContent(explained: Explained, canDownload = false): AnswerContent {
-  const { request, result, isAllowedByEdit } = explained
+  const { request, result, row, isAllowedByEdit } = explained
   if ('problem' in result) return { title: request, problem: result.problem }
   const { answers, deciding: decidingIndex, followUps = [] } = result
   const { title = request, explanations = [] } = answers[decidingIndex] ?? {}
   const [mainExplanation, ...otherExplanations] = explanations
   if (!mainExplanation) return { title, problem: 'No policy in this file applies to this request.' }
-  const verdict = toVerdict(forCommand(mainExplanation, result), title, canDownload)
+  const shownVerdict = toVerdict(forCommand(narrowToShown(mainExplanation), result), title, canDownload)
+  const verdict = withInstallations(shownVerdict, mainExplanation, row)
   // A kubectl command can send several requests, and each gets a row.
   if (answers.length > 1)
     verdict.rows = answers.map((answer, index) => requestRow(answer, index, index === decidingIndex))
-  const otherVerdicts = otherExplanations.map(explanation => toVerdict(explanation, explanation.engine, canDownload))
-  return { verdicts: [isAllowedByEdit ? creditEdit(verdict, mainExplanation) : verdict, ...otherVerdicts], followUps }
+  const otherVerdicts = otherExplanations.map(explanation =>
+    withInstallations(toVerdict(narrowToShown(explanation), explanation.engine, canDownload), explanation, row),
+  )
+  const creditsEdit = isAllowedByEdit && verdict.result === 'match'
+  return { verdicts: [creditsEdit ? creditEdit(verdict, mainExplanation) : verdict, ...otherVerdicts], followUps }
+}
+
+/**
+ * Adds the table to the shown installation's verdict. The headline names that installation if it has the open file or
+ * the user selected it. Otherwise the headline is about all installations, and the first cause names the shown one.
+ */
+function withInstallations(verdict: Verdict, explanation: Explanation, selectedName: string | undefined): Verdict {
+  const { table, shown } = explanation
+  if (!shown) return verdict
+  if (shown.hasOpenFile || shown.name === selectedName) {
+    // A command that only fails under a condition keeps its "Depends".
+    const headline = formatShownHeadline(explanation, verdict.result === 'depends')
+    return { ...verdict, table, shown, headline }
+  }
+  const causes = verdict.causes.map((cause, index) =>
+    index === 0 ? { ...cause, sentence: attributeToShown(cause.sentence, explanation) } : cause,
+  )
+  return { ...verdict, table, shown, causes, result: 'depends', headline: formatHeadline(explanation), qualifier: '' }
+}
+
+/** Formats the shown installation's verdict and name, "Denied in overlays/prod", or else the ordinary headline. */
+function formatShownHeadline(explanation: Explanation, isUncertain = false): string {
+  const row = findTableRow(explanation)
+  if (!row || !explanation.shown) return formatHeadline(explanation)
+  return `${isUncertain ? 'Depends' : capitalize(row.verdict)} in ${titleOfTarget(explanation.shown.name)}`
 }
 
 const NOT_APPLIED = 'It is not applied to a cluster yet.'
@@ -96,9 +127,11 @@ const creditEdit = (verdict: Verdict, { clusterDifference = [] }: Explanation): 
  * under a condition.
  */
 function forCommand(deciding: Explanation, { text, condition }: Pick<Answers, 'text' | 'condition'>): Explanation {
-  if (text === undefined || deciding.kind !== 'rbac') return deciding
+  if (deciding.kind !== 'rbac') return deciding
   if (condition) return { ...deciding, word: 'Depends', reason: `It can fail if ${condition}. ${deciding.reason}` }
-  return deciding.word === 'Allowed' ? { ...deciding, reasonNotes: [text, ...deciding.reasonNotes] } : deciding
+  return text !== undefined && deciding.word === 'Allowed'
+    ? { ...deciding, reasonNotes: [text, ...deciding.reasonNotes] }
+    : deciding
 }
 
 /** Converts an explanation to a section of the answer view: headline, causes, notes and the tree of rules. */
@@ -165,8 +198,9 @@ export function listCauses(explanation: Explanation): Cause[] {
 /** One of the requests that a command sends. */
 function requestRow({ title, explanations: [first] }: Answered, answer: number, open: boolean): TreeRow {
   if (!first) return { label: title, description: '', sign: 'not-reached', open: false, answer, children: [] }
-  const sign = RESULT_OF_WORD[first.word]
-  return { label: title, description: formatHeadline(first), sign, open, answer, children: stepRows(first) }
+  const shown = narrowToShown(first)
+  const sign = RESULT_OF_WORD[shown.word]
+  return { label: title, description: formatShownHeadline(first), sign, open, answer, children: stepRows(shown) }
 }
 
 function stepRows(explanation: Explanation): TreeRow[] {

@@ -1,4 +1,5 @@
 import type { Explanation, TraceStep } from '../../../server/src/api/explanation.ts'
+import { findTableRow, narrowToShown } from '../../../server/src/api/installations.ts'
 import type { Answers, ExplainResult, TitledExplanation } from '../../../server/src/lsp/protocol.ts'
 
 /** The explained request, and the file or object it was asked for. */
@@ -8,6 +9,8 @@ export interface ExplainedRequest {
   /** The kind's id and the document's 0-based index, if only one object was asked. */
   kind?: string
   document?: number
+  /** The installation that the user selected in the answer's table. */
+  row?: string
 }
 
 /** One request with the explanations of all kinds. A kubectl command can send several requests. */
@@ -38,13 +41,20 @@ function chosenOf({ answers, deciding }: Answers, before: Explained | undefined)
   return before.result.answers.length === answers.length ? before.result.chosen : deciding
 }
 
-/** The explanations that are shown in the editors. */
+/** The explanations that are shown in the editors, each with the verdict of its shown installation. */
 export const visibleExplanations = ({ result }: Explained): readonly Explanation[] =>
-  'problem' in result ? [] : (result.answers[result.chosen]?.explanations ?? [])
+  'problem' in result ? [] : (result.answers[result.chosen]?.explanations.map(narrowToShown) ?? [])
 
-/** The word of the verdict that decides; undefined if there is no answer. */
-export const decidingWord = ({ result }: Explained): Explanation['word'] | undefined =>
-  'problem' in result ? undefined : result.answers[result.deciding]?.explanations[0]?.word
+const findDecidingExplanation = ({ result }: Explained): Explanation | undefined =>
+  'problem' in result ? undefined : result.answers[result.deciding]?.explanations[0]
+
+/** Whether a denied request has become allowed. With a table, both verdicts are those of the same installation. */
+export function hasBecomeAllowed(before: Explained, after: Explained): boolean {
+  const [oldAnswer, newAnswer] = [before, after].map(findDecidingExplanation)
+  if (!oldAnswer || !newAnswer) return false
+  const oldVerdict = findTableRow(oldAnswer, newAnswer.shown?.name ?? after.row) ?? oldAnswer
+  return oldVerdict.word === 'Denied' && narrowToShown(newAnswer).word === 'Allowed'
+}
 
 /** Whether an edit could allow the request. */
 export const canAllow = (explained: Explained): boolean => !visibleExplanations(explained).every(isOpen)

@@ -1,6 +1,7 @@
 /** The HTML of an answer: the verdict, its causes, what would change it, and all the rest folded. */
 
-import { SIGNS } from '../../../server/src/api/answer-notes.ts'
+import { RESULT_OF_WORD, SIGNS, titleOfTarget } from '../../../server/src/api/answer-notes.ts'
+import { capitalize } from '../../../server/src/base/wording.ts'
 import { adviceHtml } from '../allow/page.ts'
 import { DOWNLOAD } from '../download/texts.ts'
 import { buttonHtml, escapeHtml, foldHtml, linkToCommand, notesHtml, sentencePartHtml } from '../page/html.ts'
@@ -13,6 +14,7 @@ export const ANSWER_COMMANDS = {
   log: 'whichrule.logAtLevel',
   followUp: 'whichrule.followUp',
   chooseRequest: 'whichrule.chooseRequest',
+  chooseInstallation: 'whichrule.chooseInstallation',
   download: DOWNLOAD.command,
 } as const
 
@@ -54,6 +56,7 @@ function verdictHtml(verdict: Verdict, index: number, actionsHtml: string): stri
     `<section><header class="row"><h1><span class="${result}" aria-hidden="true">${SIGNS[result]}</span> `,
     `<span class="label"><span class="${result}">${escapeHtml(headline)}</span>${qualifier && ` ${qualifier}`}</span></h1>`,
     `<p class="description">${escapeHtml(about)}</p></header>`,
+    installationsHtml(verdict),
     ...causes.map(cause => causeHtml(cause, result)),
     ...reasonNotes.map(paragraphHtml),
     actionsHtml,
@@ -62,6 +65,23 @@ function verdictHtml(verdict: Verdict, index: number, actionsHtml: string): stri
     foldedNotesHtml(notes, index),
     '</section>',
   ].join('')
+}
+
+/** Renders the table of installations that disagree. Each name is a link that shows its reasons. */
+function installationsHtml({ table, shown }: Verdict): string {
+  if (!table) return ''
+  const rows = table.map(({ verdict, word, targets }) => {
+    const result = RESULT_OF_WORD[word]
+    const sign = `<span aria-hidden="true">${SIGNS[result]}</span>`
+    const links = targets.map(name => installationLinkHtml(name, name === shown?.name))
+    return `<tr><th scope="row" class="${result}">${sign} ${escapeHtml(capitalize(verdict))}</th><td>${links.join(' ')}</td></tr>`
+  })
+  return `<table class="installations" aria-label="Verdicts by installation">${rows.join('')}</table>`
+}
+
+function installationLinkHtml(name: string, isShown: boolean): string {
+  const address = escapeHtml(linkToCommand(ANSWER_COMMANDS.chooseInstallation, name))
+  return `<a href="${address}" title="Show the reasons" aria-current="${isShown}">${escapeHtml(titleOfTarget(name))}</a>`
 }
 
 function causeHtml({ sentence, place }: Cause, result: Verdict['result']): string {

@@ -6,9 +6,9 @@ import type { Policies } from '../policies.ts'
 import { serializeRuns } from '../serially.ts'
 import type { Server } from '../server.ts'
 import {
-  decidingWord,
   type Explained,
   type ExplainedRequest,
+  hasBecomeAllowed,
   rewriteAnswerUris,
   toExplainedState,
 } from './explained.ts'
@@ -21,6 +21,8 @@ export interface ExplainSession {
   ask(question: ExplainedRequest): Promise<void>
   /** Shows another of several answers in the editor. */
   choose(answer: number): void
+  /** Explains another installation of the answer's table, until the next question. */
+  chooseInstallation(name: string): Promise<void>
   dismiss(): void
 }
 
@@ -33,8 +35,8 @@ export function createExplainSession(context: ExtensionContext, server: Server, 
   let question: ExplainedRequest | undefined
   let version: string | undefined
   let currentAnswer: Explained | undefined
-  /** The verdict at the first edit after the question. */
-  let verdictBeforeEdits: { word: string | undefined } | undefined
+  /** The answer at the first edit after the question. */
+  let answerBeforeEdits: Explained | undefined
 
   let editCount = 0
 
@@ -49,7 +51,7 @@ export function createExplainSession(context: ExtensionContext, server: Server, 
     const nextAnswer = (await isLoaded(askedQuestion.uri))
       ? toExplainedState(askedQuestion, await requestExplanation(server, askedQuestion), currentAnswer)
       : { ...askedQuestion, result: { problem: l10n.t('{0} no longer exists.', fileNameOfUri(askedQuestion.uri)) } }
-    const isAllowedByEdit = verdictBeforeEdits?.word === 'Denied' && decidingWord(nextAnswer) === 'Allowed'
+    const isAllowedByEdit = answerBeforeEdits !== undefined && hasBecomeAllowed(answerBeforeEdits, nextAnswer)
     // An answer that predates the latest edit has stale lines, and is dropped. A refresh is already queued.
     if (askedQuestion === question && editCount === editCountBefore) show({ ...nextAnswer, isAllowedByEdit })
   })
@@ -67,7 +69,7 @@ export function createExplainSession(context: ExtensionContext, server: Server, 
     workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
       if (!question || !isSentToServer(document)) return
       if (contentChanges.length > 0) editCount++
-      if (currentAnswer && contentChanges.length > 0) verdictBeforeEdits ??= { word: decidingWord(currentAnswer) }
+      if (contentChanges.length > 0) answerBeforeEdits ??= currentAnswer
       refresh()
     }),
     workspace.onDidOpenTextDocument(({ uri }) => {
@@ -84,12 +86,16 @@ export function createExplainSession(context: ExtensionContext, server: Server, 
     onDidChange: changeEmitter.event,
     ask(askedQuestion) {
       question = askedQuestion
-      verdictBeforeEdits = undefined
+      answerBeforeEdits = undefined
       return refresh()
     },
     choose(answerIndex) {
       if (currentAnswer && 'answers' in currentAnswer.result && currentAnswer.result.chosen !== answerIndex)
         show({ ...currentAnswer, result: { ...currentAnswer.result, chosen: answerIndex } })
+    },
+    chooseInstallation(row) {
+      question &&= { ...question, row }
+      return refresh()
     },
     dismiss() {
       question = undefined
@@ -112,9 +118,14 @@ async function isLoaded(uri: string): Promise<boolean> {
 /** Asks the server; undefined if it does not answer. URIs in the answer are written as in VS Code. */
 export async function requestExplanation(
   server: Server,
-  { uri, request, document }: ExplainedRequest,
+  { uri, request, document, row }: ExplainedRequest,
 ): Promise<ExplainResult | undefined> {
-  const response = await server.ask<ExplainResult>('whichrule/explain', { textDocument: { uri }, request, document })
+  const response = await server.ask<ExplainResult>('whichrule/explain', {
+    textDocument: { uri },
+    request,
+    document,
+    row,
+  })
   return response && 'answers' in response
     ? rewriteAnswerUris(response, serverUri => String(server.uriOf(serverUri)))
     : response

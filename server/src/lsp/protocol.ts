@@ -19,6 +19,8 @@ export interface ExplainParams {
   /** They restrict the question to objects of this kind, and to this document (0-based) of the file. */
   kind?: string
   document?: number
+  /** If installations disagree, the one to explain: a name from the `table` of an earlier answer. Default: the first. */
+  row?: string
 }
 
 export type ExplainResult = Answers | { problem: RequestProblem } | null

@@ -39,7 +39,7 @@ function* findAllowEdits({ snapshot, options }: QueryContext, text: OpenText, pa
   }
   const search = level
     ? logRequest(snapshot, auditPolicy, parsed.requests, level, options)
-    : allowRequests(parsed.requests, snapshot, options)
+    : allowRequests(parsed.requests, snapshot, { ...options, row: readOptionalTextParam(params, 'row') })
   const nothingToDo = level ? `The request already has level ${level}.` : NOT_DENIED
   return toAllowResult(yield* search, snapshot, text.session.client.encoding, nothingToDo)
 }

@@ -1,5 +1,6 @@
 import { analyzers } from '../../analyzers/index.ts'
 import type { Explanation } from '../../api/explanation.ts'
+import { narrowToShown } from '../../api/installations.ts'
 import type { Request } from '../../api/request.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { once } from '../../base/memoize.ts'
@@ -9,7 +10,7 @@ import { suggestFollowUps, suggestToggles } from '../../features/editor/question
 import { requestExamplesTask } from '../../features/editor/request-examples.ts'
 import { moveAuditToSentRequests } from '../../features/query/command-answers.ts'
 import { explainRequest as explainInSnapshot, titleOfAnalyzer } from '../../features/query/explain.ts'
-import { summarizeCommand } from '../../features/query/overall.ts'
+import { decideCommand, type Overall, summarizeCommand } from '../../features/query/overall.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { formatRequestTitle } from '../../request/format-request.ts'
 import { parseRequest } from '../../request/parse-request.ts'
@@ -50,6 +51,7 @@ function* answerExplain(
   if ('problem' in parsed) return parsed
   const settings = {
     ...options,
+    row: readOptionalTextParam(params, 'row'),
     asked: analyzers.filter(analyzer => isRequestedKind({ analyzer }, params)),
     auditPolicies: listStandaloneObjects(uri, editorStream, params),
     locate: (object: KubernetesObject) => relocateObject(object, snapshot, session.converter),
@@ -75,11 +77,23 @@ function* answerExplain(
       ]
     : []
   return {
-    ...summarizeCommand(answers, command.main),
+    ...summarizeForShown(answers, command.main),
     request: answers.map(({ request }) => request),
     answers: answers.map(({ request, explanations }) => ({ title: formatRequestTitle(request), explanations })),
     ...(followUps.length > 0 && { followUps }),
   }
+}
+
+/**
+ * Summarizes a kubectl command. If installations disagree about it, the deciding request is the one that fails in the
+ * shown installation, and the table replaces the summary text.
+ */
+function summarizeForShown(answers: { request: Request; explanations: Explanation[] }[], main: number): Overall {
+  const overall = summarizeCommand(answers, main)
+  if (overall.text === undefined || !answers[overall.deciding]?.explanations.some(({ table }) => table)) return overall
+  const shownAnswers = answers.map(answer => ({ ...answer, explanations: answer.explanations.map(narrowToShown) }))
+  const { deciding, condition } = decideCommand(shownAnswers, overall.deciding)
+  return { deciding, ...(condition && { condition }) }
 }
 
 /**
