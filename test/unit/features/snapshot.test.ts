@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
+import { runSync } from '../../../server/src/base/task.ts'
 import { checkDocument } from '../../../server/src/features/check/diagnostics.ts'
 import { check } from '../../../server/src/index.ts'
 import { createSnapshot } from '../../../server/src/workspace/snapshot.ts'
@@ -52,6 +53,7 @@ function openEditor() {
       snapshot = snapshot.withFiles([[uri, stream && editedFile(uri, stream)]])
     },
     problemsOf: (uri: string, at: StreamDocument) => checkDocument(uri, at, { snapshot }),
+    groups: () => runSync(runSync(snapshot.targets()).grouped()).groups,
     revision: () => snapshot.revisions.latest,
   }
 }
@@ -95,6 +97,16 @@ test('The same holds for files that kustomizations take in', () => {
     const inOrder = new Map([...streams].sort(([a], [b]) => (a < b ? -1 : 1)))
     assert.deepEqual(saidInEditor(editor, inOrder), saidAfresh(inOrder))
   }
+})
+
+test('The groups follow an edit that makes two targets alternatives, and its undo', () => {
+  const editor = openEditor()
+  const listGroupSizes = (ingress: string) => {
+    editor.put('file:///b/policy.yaml', parseStream(policy('p', 'shop', 'web', ingress)))
+    return editor.groups().map(({ length }) => length)
+  }
+  editor.put('file:///a/policy.yaml', parseStream(policy('p', 'shop', 'web', '[]')))
+  assert.deepEqual(['[]', '[{}]', '[]'].map(listGroupSizes), [[2], [1, 1], [2]])
 })
 
 test('A comment or other formatting does not change the state of related documents, and a value does', () => {

@@ -132,3 +132,56 @@ spec:
   assert.deepEqual(withOpenFile, withoutOpenFile)
   assert.ok(withOpenFile?.notes.includes('Argo CD and Flux do not deploy these files'), withOpenFile?.notes.join())
 })
+
+const toSources = (files: Files) => Object.entries(files).map(([uri, text]) => ({ uri, text }))
+
+test('allow edits the row that the user has clicked, and otherwise names the rows that deny', () => {
+  const sources = toSources({ ...overlay('dev', granting('list')), ...overlay('prod', granting('get')) })
+  const { isAllowed, notes } = allow(sources, LIST, { openFile: 'dev/kustomization.yaml' })
+  assert.deepEqual([isAllowed, notes], [true, ['Allowed in dev', 'Denied in prod']])
+  const { edits } = allow(sources, LIST, { openFile: 'dev/kustomization.yaml', row: 'prod' })
+  assert.match(edits[0]?.files[0]?.uri ?? '', /^prod\//)
+})
+
+test('a target that is picked by name is the only row', () => {
+  const extra = granting('list')
+    .replace(`${ACCOUNT}\n---\n`, '')
+    .replaceAll(/name: web(?!\}\])/g, 'name: extra')
+  const sources = toSources({ ...overlay('config', granting('get')), 'examples/extra.yaml': extra })
+  assert.deepEqual(explain(sources, LIST).flatMap(listRows), [
+    'denied: config',
+    'allowed: config with examples/extra.yaml',
+  ])
+  assert.equal(explain(sources, LIST, { target: 'config' })[0]?.word, 'Denied')
+})
+
+test("an account's short name is resolved in each row, unless it is in the request's namespace", () => {
+  const inNamespace = (namespace: string, verb: string) =>
+    granting(verb)
+      .replaceAll(/kind: Role/g, 'kind: ClusterRole')
+      .replace('{kind: ServiceAccount, name: web}', '{kind: ServiceAccount, name: web, namespace: shop}')
+      .replaceAll('shop', namespace)
+  const files = { ...overlay('dev', inNamespace('test', 'list')), ...overlay('prod', inNamespace('live', 'get')) }
+  assert.deepEqual(listRows(ask(files, 'list pods -n other --as web')), ['allowed: dev', 'denied: prod'])
+  assert.equal(ask(files, 'list pods -n live --as web').word, 'Denied')
+  assert.match(allow(toSources(files), 'list pods -n other --as web').edits[0]?.files[0]?.uri ?? '', /^prod\//)
+})
+
+test.each([
+  ['name: broken\nversion: 1.0.0', ['Not included, because of a build error: broken']],
+  ['name: {{ name }}\nversion: 1.0.0', []],
+])('a chart that fails to build is named, unless it is a scaffold: %j', (metadata, notes) => {
+  const chart = {
+    'broken/Chart.yaml': `apiVersion: v2\n${metadata}`,
+    'broken/templates/role.yaml': `${RBAC}\nkind: ClusterRoleBinding\nmetadata: {name: {{ required "set it" .Values.name }}}`,
+  }
+  const answer = ask({ ...overlay('config', granting('get')), ...chart }, LIST)
+  assert.deepEqual([answer.word, answer.notes], ['Denied', notes])
+})
+
+test('an OLM bundle gets a note instead of a row', () => {
+  const bundle =
+    'apiVersion: operators.coreos.com/v1alpha1\nkind: ClusterServiceVersion\nmetadata: {name: web.v1.0.0}\nspec: {install: {spec: {permissions: [{serviceAccountName: web, rules: []}]}}}'
+  const { word, notes } = ask({ ...overlay('config', granting('get')), 'bundle/web.yaml': bundle }, LIST)
+  assert.deepEqual([word, notes], ['Denied', ['Not included, and not fully read: bundle/web.yaml']])
+})

@@ -17,7 +17,7 @@ import { adviseAfterEdit, listAssumptions } from './notes.ts'
 import { createOriginFinder, explainRefusal } from './pasted-text.ts'
 import { type Copy, findDenyingCopies, groupIntoQuestions, type Question, resolveAccount } from './question.ts'
 import { countOpenings } from './rank.ts'
-import { searchEdits, verdictUnlessAllowed } from './search.ts'
+import { isAllowedEverywhere, searchEdits } from './search.ts'
 import type { Search, VerifiedEdit } from './verified-edit.ts'
 import { createEmptyEdit } from './verified-edit.ts'
 
@@ -49,8 +49,7 @@ export function* allowRequests(
   const refusals: Allowance['remaining'] = []
   for (const request of distinctRequests) {
     const reason = wasAuthorized(request) ? NOT_DENIED : explainRefusal(request, originOf(request))
-    const isHarmless =
-      reason === undefined || (yield* verdictUnlessAllowed(request, snapshot, false, options)) === undefined
+    const isHarmless = reason === undefined || (yield* isAllowedEverywhere(request, snapshot, options))
     if (isHarmless) acceptedRequests.push(request)
     else refusals.push({ request: formatRequestTitle(request), reason })
   }

@@ -3,6 +3,7 @@
 import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
 import type { AllowOptions } from '../../api/allow.ts'
 import { formatTargetLines } from '../../api/answer-notes.ts'
+import { findTableRow } from '../../api/installations.ts'
 import type { Request } from '../../api/request.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { canBeDownloaded, destinationOf } from '../../cluster/gap.ts'
@@ -13,7 +14,7 @@ import { listParticipants } from '../../workspace/target-selection/participants.
 import { createBindingTest } from '../../workspace/target-selection/relevance.ts'
 import { adviseOnMarkers } from '../markers/marker-edits.ts'
 import { answerRequest } from '../query/answers.ts'
-import { formatVerdict } from '../query/verdict.ts'
+import { formatTableRows, formatVerdict } from '../query/verdict.ts'
 import { findAskedCluster } from './question.ts'
 import type { Search, VerifiedEdit } from './verified-edit.ts'
 
@@ -100,5 +101,11 @@ export function* listAssumptions(
         ? formatVerdict(answer).reasonNotes
         : (answer.clusterDifference ?? []),
     )
-  return [...new Set([...notes, ...provenances.flatMap(about => formatTargetLines({ ...about, targets: [] }))])]
+  // "No edit is needed" is only about the likeliest installations, so the others are named.
+  const rows = answers
+    .flat()
+    .flatMap(answer => (findTableRow(answer)?.word === 'Allowed' ? formatTableRows(answer) : []))
+  return [
+    ...new Set([...rows, ...notes, ...provenances.flatMap(about => formatTargetLines({ ...about, targets: [] }))]),
+  ]
 }

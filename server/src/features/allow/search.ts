@@ -1,6 +1,8 @@
 /** Removes denials one at a time until the selected cluster allows the requests. */
 
+import type { ExplanationDraft } from '../../analyzers/explanation.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
+import { findTableRow } from '../../api/installations.ts'
 import type { Request } from '../../api/request.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { renewBudget, type Snapshot } from '../../workspace/snapshot.ts'
@@ -123,10 +125,10 @@ function* findRemainingDenials(
 }
 
 /**
- * Returns the verdict of `explain` if the request is not allowed, and otherwise undefined. After an edit, "depends"
- * counts as allowed, because no edit can remove the doubt about a source that could not be read.
+ * Returns the verdict of `explain` if the request is not allowed in the likeliest installation, and otherwise undefined.
+ * After an edit, "depends" counts as allowed, because no edit can remove the doubt about a source that could not be read.
  */
-export function* verdictUnlessAllowed(
+function* verdictUnlessAllowed(
   request: Request,
   snapshot: Snapshot,
   isAfterEdit: boolean,
@@ -136,9 +138,18 @@ export function* verdictUnlessAllowed(
   const evaluatedRequest = 'wasDenied' in request && isAfterEdit ? { ...request, wasDenied: false } : request
   const answers = yield* answerRequest(evaluatedRequest, snapshot, { ...options, auditPolicies: [] })
   if (answers.length === 0) return 'The files have no objects that decide it'
-  const denyingAnswer = answers.findLast(({ outcome }) => {
-    const result = 'published' in outcome ? outcome.published : 'allowed' in outcome && outcome.allowed
-    return result === false || (result === 'depends' && !isAfterEdit)
+  const denyingAnswer = answers.findLast(answer => {
+    const result = readResult(answer)
+    return result === false || (result === 'depends' && !isAfterEdit && findTableRow(answer)?.word !== 'Allowed')
   })
   return denyingAnswer && formatVerdict(denyingAnswer).verdict
 }
+
+/** Checks whether every installation allows a request. */
+export function* isAllowedEverywhere(request: Request, snapshot: Snapshot, options: ExplainOptions): Task<boolean> {
+  const answers = yield* answerRequest(request, snapshot, { ...options, auditPolicies: [] })
+  return answers.length > 0 && answers.every(answer => readResult(answer) === true)
+}
+
+const readResult = ({ outcome }: ExplanationDraft) =>
+  'published' in outcome ? outcome.published : 'allowed' in outcome && outcome.allowed

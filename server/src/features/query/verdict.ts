@@ -2,7 +2,8 @@ import { isAuditLevelUncertain } from '../../analyzers/audit-caveats.ts'
 import type { ExplanationDraft, Reason } from '../../analyzers/explanation.ts'
 import { formatPortRanges } from '../../analyzers/port-ranges.ts'
 import { formatHeadline, titleOfTarget, withPeriod } from '../../api/answer-notes.ts'
-import type { Explanation } from '../../api/explanation.ts'
+import type { Explanation, InstallationTable } from '../../api/explanation.ts'
+import { attributeToShown } from '../../api/installations.ts'
 import { capitalize, listAnd } from '../../base/wording.ts'
 
 /** Derives an answer's verdict word, such as "Allowed", from its outcome, so that the two cannot disagree. */
@@ -34,6 +35,10 @@ export function formatAnswer(answer: ExplanationDraft): string {
   return [word.toLowerCase(), extent ?? []].flat().join(' ')
 }
 
+/** Formats each row of a table as a sentence without a period: "Denied in overlays/prod". */
+export const formatTableRows = ({ table = [] }: InstallationTable): string[] =>
+  table.map(({ verdict, targets }) => `${capitalize(verdict)} in ${listAnd(targets.map(titleOfTarget))}`)
+
 /** The texts of an answer: its headline, its reason and notes, and all of these in one line as `verdict`. */
 export function formatVerdict(
   answer: ExplanationDraft,
@@ -41,10 +46,10 @@ export function formatVerdict(
   const headline = chooseVerdictWord(answer)
   const { suggestion, ...texts } = answer.reason()
   const [reason, ...notes] = sentencesOf(texts)
-  const rows = (answer.table ?? []).map(
-    ({ verdict, targets }) => `${capitalize(verdict)} in ${listAnd(targets.map(titleOfTarget))}`,
+  const rows = formatTableRows(answer)
+  const line = [...rows, attributeToShown(reason, answer), ...notes].reduce(
+    (before, next) => `${withPeriod(before)} ${next}`,
   )
-  const line = [...rows, reason, ...notes].reduce((before, next) => `${withPeriod(before)} ${next}`)
   return {
     ...headline,
     reason,

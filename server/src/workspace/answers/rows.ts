@@ -1,6 +1,6 @@
 /** A row is a query's result in one cluster. An answer is a list of rows. */
 
-import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
+import { joinShortList } from '../../analyzers/quoting.ts'
 import { titleOfTarget } from '../../api/answer-notes.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import type { Gap } from '../../cluster/gap.ts'
@@ -70,9 +70,7 @@ export function nameClusters(clusters: readonly ChosenCluster[], { nameOf }: Sna
       : nameOf(target.path)
   return clusters.map(({ targets }) => {
     const [first = '', ...others] = targets.map(nameTarget)
-    return others.length === 0
-      ? first
-      : `${titleOfTarget(first)} with ${formatShortList(others.map(titleOfTarget), unquoted)}`
+    return others.length === 0 ? first : `${titleOfTarget(first)} with ${joinShortList(others, 'and', titleOfTarget)}`
   })
 }
 
