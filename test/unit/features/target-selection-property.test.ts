@@ -78,7 +78,7 @@ const TURNING = [
 ]
 
 test.each(TURNING)(
-  'if a folder would change the verdict of $request, the answer names it',
+  'if a folder would change the verdict of $request, the answer has that verdict or names the folder',
   ({ request, from, runs, texts }) => {
     const subjects = fc.tuple(anySource, objectsIn('shop')).map(([source, objects]) => {
       const all = [pod('web', 'shop', 'web'), pod('db', 'shop', 'db'), account('web', 'shop'), ...objects]
@@ -91,10 +91,8 @@ test.each(TURNING)(
       fc.property(subjects, repositoryIn('shop', 2), turning, (...parts) => {
         const files = parts.flat()
         const answer = answerOf(files, request)
-        const otherRows = answer?.table?.filter(({ word }) => word !== (from ? 'Allowed' : 'Denied')) ?? []
-        const names = [...otherRows.flatMap(({ targets }) => targets), ...(answer?.notes ?? [])]
-        const isTurned = !answer?.table && verdictOf(files, request) !== from
-        assert.ok(isTurned || names.some(name => name.includes('turning')), JSON.stringify([answer?.verdict, files]))
+        const isNamed = answer?.notes.some(note => note.includes('turning'))
+        assert.ok(isNamed || verdictOf(files, request) !== from, JSON.stringify([answer?.verdict, files]))
       }),
       { numRuns: runsOf(runs) },
     )

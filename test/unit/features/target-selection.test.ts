@@ -149,8 +149,8 @@ test('a target that is picked by name is the only row', () => {
     .replaceAll(/name: web(?!\}\])/g, 'name: extra')
   const sources = toSources({ ...overlay('config', granting('get')), 'examples/extra.yaml': extra })
   assert.deepEqual(explain(sources, LIST).flatMap(listRows), [
-    'denied: config',
     'allowed: config with examples/extra.yaml',
+    'denied: config',
   ])
   assert.equal(explain(sources, LIST, { target: 'config' })[0]?.word, 'Denied')
 })
@@ -163,6 +163,10 @@ test("an account's short name is resolved in each row, unless it is in the reque
       .replaceAll('shop', namespace)
   const files = { ...overlay('dev', inNamespace('test', 'list')), ...overlay('prod', inNamespace('live', 'get')) }
   assert.deepEqual(listRows(ask(files, 'list pods -n other --as web')), ['allowed: dev', 'denied: prod'])
+  assert.deepEqual(ask(files, 'list pods -n other --as web').assumptions, [
+    'account test/web in dev',
+    'account live/web in prod',
+  ])
   assert.equal(ask(files, 'list pods -n live --as web').word, 'Denied')
   assert.match(allow(toSources(files), 'list pods -n other --as web').edits[0]?.files[0]?.uri ?? '', /^prod\//)
 })
@@ -184,4 +188,20 @@ test('an OLM bundle gets a note instead of a row', () => {
     'apiVersion: operators.coreos.com/v1alpha1\nkind: ClusterServiceVersion\nmetadata: {name: web.v1.0.0}\nspec: {install: {spec: {permissions: [{serviceAccountName: web, rules: []}]}}}'
   const { word, notes } = ask({ ...overlay('config', granting('get')), 'bundle/web.yaml': bundle }, LIST)
   assert.deepEqual([word, notes], ['Denied', ['Not included, and not fully read: bundle/web.yaml']])
+})
+
+test('the base of a kustomization that adds a ClusterServiceVersion is the row', () => {
+  const files = {
+    ...overlay('default', granting('get')),
+    'manifests/kustomization.yaml': 'resources: [../default, csv.yaml]',
+    'manifests/csv.yaml':
+      'apiVersion: operators.coreos.com/v1alpha1\nkind: ClusterServiceVersion\nmetadata: {name: web}',
+  }
+  assert.deepEqual(ask(files, LIST).targets, ['default'])
+})
+
+test('a human user also gets a row for an overlay that does not bind them', () => {
+  const binding = `${RBAC}\nkind: ClusterRoleBinding\nmetadata: {name: ada}\nroleRef: {kind: ClusterRole, name: view}\nsubjects: [{kind: User, name: ada}]`
+  const files = { ...overlay('dev', `${granting('get')}\n---\n${binding}`), ...overlay('prod', granting('get')) }
+  assert.deepEqual(listRows(ask(files, 'list pods -n shop --as ada')), ['allowed: dev', 'denied: prod'])
 })

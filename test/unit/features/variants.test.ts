@@ -27,7 +27,7 @@ const CASES: [title: string, files: Record<string, string>, reason: string, note
   [
     'Files with the same object are alternatives',
     { 'db.yaml': POD, 'open.yaml': ALLOW, 'strict.yaml': DENY },
-    'Allowed in open.yaml. Denied in strict.yaml',
+    'Allowed in db.yaml with open.yaml. Denied in db.yaml with strict.yaml',
   ],
   [
     'Alternatives that agree give a definite answer',
@@ -145,10 +145,10 @@ const CASES: [title: string, files: Record<string, string>, reason: string, note
     {
       'apps/a.yaml': POD,
       'apps/b.yaml': POD.replace('app: db', 'app: b'),
-      'net/a.yaml': ALLOW,
-      'net/b.yaml': DENY.replace('{}', '{ matchLabels: { app: db } }'),
+      'net/open.yaml': ALLOW,
+      'net/strict.yaml': DENY.replace('{}', '{ matchLabels: { app: db } }'),
     },
-    'Allowed in apps/a.yaml with net/a.yaml and apps/b.yaml with net/a.yaml. Denied in apps/a.yaml with net/b.yaml',
+    'Allowed in apps/a.yaml with net/open.yaml and apps/b.yaml with net/open.yaml. Denied in apps/a.yaml with net/strict.yaml',
   ],
   [
     'Values of vars are not known',

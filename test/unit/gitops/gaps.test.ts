@@ -128,7 +128,7 @@ test('An answer by name says in which cluster it depends', () => {
   }
   assert.equal(
     open(files).explain('delete pods -n notes --as ada')[0]?.verdict,
-    'Depends on the installation: Allowed in dev. Depends in prod. ClusterRole edit allows it, through RoleBinding notes/ada',
+    'Depends on the installation: Allowed in dev. Depends in prod. In dev: ClusterRole edit allows it, through RoleBinding notes/ada',
   )
 })
 

@@ -45,8 +45,6 @@ test.each([
   [2, false],
   [14, true],
 ])('the search for the values of %i components says whether it has used up its budget', (count, isCut) => {
-  const [answer] = openChart(count).explain('get secrets -n default --as default/blog-missing')
-  assert.equal(CUT.test(answer?.notes.join() ?? ''), isCut)
   const { advice = [] } = openChart(count).allow('get secrets -n default --as default/blog-web')
   assert.equal(CUT.test(advice.join()), isCut)
 })

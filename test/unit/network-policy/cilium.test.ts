@@ -392,7 +392,11 @@ describe('The answer under Cilium', () => {
       'policies/kustomization.yaml': 'resources: [closed.yaml]',
       'policies/closed.yaml': `${CLOSED}\n---\n{apiVersion: v1, kind: Namespace, metadata: {name: shop, labels: {team: sales}}}`,
     }).map(([uri, text]) => ({ uri, text }))
-    assert.match(explain(files, OUT)[0]?.verdict ?? '', /^Denied/)
+    assert.deepEqual(explain(files, OUT)[0]?.table?.[0], {
+      verdict: 'denied',
+      word: 'Denied',
+      targets: ['apps with policies'],
+    })
   })
 
   it('lists the ports that are certain next to those that are open, and a pod once', () => {

@@ -4,7 +4,7 @@ import type { Analyzer } from '../../analyzers/analyzer.ts'
 import type { ExplainContext } from '../../analyzers/context.ts'
 import type { AnalyzerId, ExplanationDraft, StepDraft } from '../../analyzers/explanation.ts'
 import { analyzers } from '../../analyzers/index.ts'
-import { emptyProvenance } from '../../api/answer-notes.ts'
+import { emptyProvenance, titleOfTarget } from '../../api/answer-notes.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
 import type { AnswerProvenance } from '../../api/target.ts'
@@ -18,7 +18,7 @@ import { isLoopbackConnection } from '../../request/connection.ts'
 import { withAccountOf } from '../../workspace/account-names.ts'
 import { type Answer, askSnapshot } from '../../workspace/answers/ask.ts'
 import type { SnapshotQuery } from '../../workspace/answers/context.ts'
-import { describeRowCondition, isDefinite, isSameResult } from '../../workspace/answers/rows.ts'
+import { describeRowCondition, isDefinite, isSameResult, type Row } from '../../workspace/answers/rows.ts'
 import { hasObjectWithoutNamespace, listRequestNamespaces } from '../../workspace/answers/target-namespaces.ts'
 import { type Cluster, createCluster, policyObjects } from '../../workspace/cluster.ts'
 import { resolveServerSettings, resolveVersionRange } from '../../workspace/options.ts'
@@ -42,7 +42,10 @@ import {
 import { withEvidence, withoutVerdict } from './unfounded-answers.ts'
 import { formatAnswer, formatVerdict } from './verdict.ts'
 
-export interface AnswerOptions extends ExplainOptions, Pick<ExplainContext, 'isBrief'> {
+export interface AnswerOptions
+  extends ExplainOptions,
+    Pick<ExplainContext, 'isBrief'>,
+    Pick<SnapshotQuery<unknown>, 'askingFile'> {
   /** The analyzers that answer. Default: all. */
   asked?: readonly Analyzer[]
   /** The audit policies that answer. Default: all in the snapshot. */
@@ -94,9 +97,25 @@ function* askTargets(request: Request, analyzer: Analyzer, snapshot: Snapshot, o
   const about = function* () {
     const provenance = yield* answer.provenance()
     const requestAssumptions = 'from' in request ? (request.assumption ?? []) : []
-    return { ...provenance, assumptions: [requestAssumptions, provenance.assumptions].flat() }
+    return {
+      ...provenance,
+      assumptions: [requestAssumptions, describeResolvedAccounts(request, answer), provenance.assumptions].flat(),
+    }
   }
   return qualifyDrafts(shownDrafts, answer, question, snapshot, options).map(draft => ({ ...draft, about }))
+}
+
+/** States which account a short name means in each row: "account test/web in overlays/dev". */
+function describeResolvedAccounts(request: Request, { rows }: Answer<unknown>): string[] {
+  if (!('verb' in request) || !request.hasUnknownAccountNamespace) return []
+  const accountOf = ({ cluster }: Row<unknown>) => {
+    const { namespace, name } = listParticipants(withAccountOf(cluster.targets, request))[0] ?? {}
+    return `${namespace}/${name}`
+  }
+  return Array.from(
+    groupBy(rows, accountOf),
+    ([account, [row]]) => `account ${account} in ${titleOfTarget(row?.name ?? '')}`,
+  )
 }
 
 /** Adds to the drafts of the shown row what the rest of the answer says: evidence, conditions and the other rows. */
@@ -162,6 +181,7 @@ function createQuestion(
   const common = {
     analyzer,
     request,
+    askingFile: options.askingFile,
     participants: listParticipants(request),
     ask: (cluster: Cluster, targets: readonly Target[]) =>
       getExplainer(cluster, analyzer, options)(withAccountOf(targets, request)),

@@ -5,8 +5,7 @@ import type { InstallationTable, VerdictWord } from '../../api/explanation.ts'
 import { groupBy } from '../../base/group-by.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { Answer } from '../../workspace/answers/ask.ts'
-import { type Condition, isDefinite, type Row } from '../../workspace/answers/rows.ts'
-import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
+import { type Condition, hasFile, isDefinite, type Row } from '../../workspace/answers/rows.ts'
 import { readObjectName } from '../../workspace/kustomize/resource.ts'
 import { isBindingObject } from '../../workspace/target-selection/participants.ts'
 import { atValue } from '../../yaml/path.ts'
@@ -61,9 +60,7 @@ export function buildTable(
     word: chooseRowWord(alike[0] ?? shown, rows),
     targets: [...new Set(alike.map(({ name }) => name))],
   }))
-  const hasOpenFile =
-    openFile !== undefined && shown.cluster.targets.some(({ files }) => files.has(resolvePath(openFile)))
-  return { table, shown: { name: shown.name, hasOpenFile } }
+  return { table, shown: { name: shown.name, hasOpenFile: hasFile(shown, openFile) } }
 }
 
 function chooseRowWord(row: Row<ExplanationDraft[]>, rows: readonly Row<ExplanationDraft[]>[]): VerdictWord {

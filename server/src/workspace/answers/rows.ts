@@ -8,6 +8,7 @@ import { FILES_NAMESPACE_REASON } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { isChart } from '../charts/chart-target.ts'
 import type { Cluster } from '../cluster.ts'
+import { resolvePath } from '../kustomize/kustomization.ts'
 import type { Snapshot } from '../snapshot.ts'
 import type { Target } from '../target.ts'
 import type { ChosenCluster } from '../target-selection/chosen-cluster.ts'
@@ -52,6 +53,9 @@ export const isSameResult = <T>(a: Row<T>, b: Row<T>, { isSame }: ClusterQuery<T
   a === b || (isDefinite(a) === isDefinite(b) && isSame(a.value, b.value))
 
 export const isDefinite = ({ conditions }: Row<unknown>): boolean => conditions.length === 0
+
+export const hasFile = ({ cluster }: Row<unknown>, uri: string | undefined): boolean =>
+  uri !== undefined && cluster.targets.some(({ files }) => files.has(resolvePath(uri)))
 
 /** The condition under which a row is the answer. */
 export function describeRowCondition({ name }: Row<unknown>): Condition {

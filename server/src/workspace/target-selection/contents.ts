@@ -11,7 +11,7 @@ import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { isChart } from '../charts/chart-target.ts'
 import { getClusterPart } from '../cluster.ts'
 import { readObjectName } from '../kustomize/resource.ts'
-import { accountsOfOperator } from '../operator-bundles.ts'
+import { isClusterServiceVersion } from '../operator-bundles.ts'
 import type { Target } from '../target.ts'
 import { isApplied, isEntryPoint } from '../target.ts'
 
@@ -39,9 +39,9 @@ export function findDeployedNamespace(object: KubernetesObject, target: Target):
 export const isAssumedNamespace = (namespace: string, target: Target): boolean =>
   isChart(target) && !target.hasOwnNamespace && namespace === target.namespace
 
-/** Whether a target has a ClusterServiceVersion that grants permissions. An entry point is more than a bundle. */
+/** Whether a target has a ClusterServiceVersion, as an OLM bundle and its input do. An entry point is more than a bundle. */
 export const isOperatorBundle = (target: Target): boolean =>
-  !isEntryPoint(target) && appliedObjects(target).some(object => accountsOfOperator(object).length > 0)
+  !isEntryPoint(target) && appliedObjects(target).some(isClusterServiceVersion)
 
 export const READS: Partial<Record<AnalyzerId, Reads>> = {
   rbac: rbacReads,

@@ -2,7 +2,6 @@
 
 import type { Participant } from '../../analyzers/reads.ts'
 import { groupBy } from '../../base/group-by.ts'
-import { INPUT_LIMITS } from '../../base/limits.ts'
 import { prefilter } from '../../base/prefilter.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { WORKLOAD_KINDS } from '../../cluster/pod-places.ts'
@@ -19,7 +18,10 @@ import { isOperatorBundle } from './contents.ts'
 import { findMatches, findMatchesInAnyNamespace } from './participants.ts'
 import { hasParticipant, isAccountOrPods, mayHaveParticipant, type Query } from './query.ts'
 
-/** Finds the outermost bases that define an account or workload which all their overlays move to another namespace. */
+/**
+ * Finds the outermost bases that define an account or workload which all their overlays move to another namespace, or
+ * only pack into an OLM bundle.
+ */
 export function* findHiddenBases(snapshot: Snapshot, built: readonly Target[], query: Query): Task<Target[]> {
   // A binding's subject (`isBound`) and a Service (`selector`) only refer to accounts and pods.
   const defines = (target: Target, participant: Participant) =>
@@ -27,7 +29,7 @@ export function* findHiddenBases(snapshot: Snapshot, built: readonly Target[], q
   const builds = built.filter(target => isEnabled(target) && target.source !== 'files')
   const missing = query.participants
     .filter(participant => isAccountOrPods(participant) && participant.namespace)
-    .filter(participant => !builds.some(target => defines(target, participant)))
+    .filter(participant => !builds.some(target => defines(target, participant) && !isOperatorBundle(target)))
   const overlays = missing.length === 0 ? [] : builds.filter(({ source }) => source === 'kustomization')
   const project = snapshot.project()
   const candidates = [...new Set(overlays.flatMap(({ files }) => [...files].filter(isKustomization)))]
@@ -60,7 +62,7 @@ export function withMissingAccount(query: Query, targets: readonly Target[], { n
   if (evaluated.some(target => hasAccount(target) || mayHaveParticipant(target, account))) return targets
   const changeIfAccountAppears = (change: (target: Target) => Target) =>
     targets.map(target => {
-      const changed = isOperatorBundle(target) ? target : change(target)
+      const changed = isEnabled(target) && hasAccount(target) ? target : change(target)
       return hasAccount(changed) ? changed : target
     })
   const withEnabled = changeIfAccountAppears(target => enableAccount(target, account, nameOf))
@@ -77,7 +79,7 @@ export function* enableComponent(release: ChartTarget, missing: readonly Partici
   const components = missing.filter(({ name }) => name?.startsWith(`${release.release}-`))
   const kinds = components.flatMap(({ type }) => (type === 'account' ? ['ServiceAccount'] : WORKLOAD_KINDS))
   const templates = release.silent.filter(template => kinds.length > 0 && canPrintKind(template, kinds))
-  for (const template of templates.slice(0, INPUT_LIMITS.alternatives)) {
+  for (const template of templates) {
     const { target } = (yield* release.withTemplate(template)) ?? {}
     if (target && components.some(component => hasParticipant(target, component))) return target
   }

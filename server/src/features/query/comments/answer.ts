@@ -50,6 +50,7 @@ export function createCommentAnswerer(
         explanations: yield* answerRequest(request, snapshot, {
           ...options,
           openFile,
+          askingFile: uri,
           asked: documentAnalyzers,
           auditPolicies,
         }),
