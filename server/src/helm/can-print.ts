@@ -24,6 +24,13 @@ export function canPrintContent(body: readonly Statement[], definitions: Definit
   return false
 }
 
+/** Removes a template's calls of helpers that print nothing, such as those that only validate values. */
+export const withoutSilentCalls = (template: string, definitions: Definitions): string =>
+  template.replace(/^ *\{\{-? *(?:include|template) +"([^"\n]*)"[^{}\n]*\}\}/gm, (call, name: string) => {
+    const helper = definitions.get(name)
+    return helper && !canPrintContent(helper.body, definitions) ? '' : call
+  })
+
 /** An assignment prints nothing, and "required" at most the value that it checks. */
 function isSilent({ slots, commands }: Pipeline): boolean {
   const last = commands.at(-1)?.head

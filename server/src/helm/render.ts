@@ -4,7 +4,7 @@ import type { Task } from '../base/task.ts'
 import { truncate } from '../base/wording.ts'
 import { PLACEHOLDER } from '../yaml/placeholder.ts'
 import type { Span } from '../yaml/tree.ts'
-import { canPrintContent } from './can-print.ts'
+import { canPrintContent, withoutSilentCalls } from './can-print.ts'
 import { attemptWithBudget, createRenderBudget, RenderError, toRenderError } from './failure.ts'
 import type { LoadedChart } from './load.ts'
 import { sourceOfFileInChart } from './objects.ts'
@@ -132,7 +132,10 @@ function crdsOf({ instances }: Plan, { skips }: Release): Output[] {
   return [...new Set(instances.map(({ chart }) => chart))].flatMap(chart =>
     [...chart.files]
       .filter(([path, file]) => /^crds\/.*\.(?:ya?ml|json)$/is.test(path) && !skips?.(file))
-      .map(([, file]) => outputOf(createTraced(file.text(), sourceOfFileInChart(chart, file)), originOf(chart, file))),
+      .map(([, file]) => ({
+        ...outputOf(createTraced(file.text(), sourceOfFileInChart(chart, file)), originOf(chart, file)),
+        isCrdFile: true,
+      })),
   )
 }
 
@@ -202,7 +205,10 @@ export function* renderLoadedChart(
       const printsNothing = name.endsWith('NOTES.txt') || (!error && !canPrintContent(body, definitions))
       gaps.push({
         ...gapOf(renderResult, originOf(chart, file)),
-        ...(affectsOnlyThisTemplate && { template: file.text(), printsNothing }),
+        ...(affectsOnlyThisTemplate && {
+          template: file.text(),
+          printingText: printsNothing ? '' : withoutSilentCalls(file.text(), definitions),
+        }),
       })
       if (budget.steps < 0) break
     } else if (!isPartial && !name.endsWith('NOTES.txt') && !isBlankTemplate(parseTemplateFile(file).body)) {
@@ -225,7 +231,7 @@ export function* renderLoadedChart(
   )
   const emptyTemplates = [...isEmptyByFile].flatMap(([file, isEmpty]) => (isEmpty ? file : [])).reverse()
   return {
-    outputs: [...crdsOf(plan, release), ...outputs.reverse()],
+    outputs: [...(release.skipCrds ? [] : crdsOf(plan, release)), ...outputs.reverse()],
     gaps,
     borrowed: [...borrowedCharts.values()],
     ranges: rangesIn(plan),

@@ -48,6 +48,8 @@ export interface Release {
   values: readonly ValuesLayer[]
   /** Files that replace values.yaml, as Flux's "valuesFiles" do. */
   defaults?: readonly ChartFile[] | undefined
+  /** As for "helm install --skip-crds". */
+  skipCrds?: boolean | undefined
   /** Templates and files in crds/ that are left out, because the caller does not need their output. */
   skips?: (file: ChartFile) => boolean
 }
@@ -56,6 +58,8 @@ export interface Release {
 export interface Output {
   /** The template. */
   origin: Origin
+  /** True for a file in crds/. Helm installs all of its objects, whatever hooks they name. */
+  isCrdFile?: boolean
   /** Random values and certificates are `PLACEHOLDER`. */
   text: string
   /**
@@ -76,8 +80,11 @@ export interface RenderingGap {
   cause: 'failure' | 'unsupported' | 'dependency'
   /** The text of the template whose output is missing; absent if more than one template is concerned. */
   template?: string
-  /** The template prints no objects with any values: it is NOTES.txt, or only validates them. */
-  printsNothing?: boolean
+  /**
+   * `template` without its calls of helpers that print nothing. It is "" if the template prints no objects with any values:
+   * it is NOTES.txt, or only validates them.
+   */
+  printingText?: string
   /** The name or alias of a missing dependency. */
   dependency?: string
   /** Where it can be downloaded. */

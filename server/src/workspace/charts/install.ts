@@ -134,7 +134,7 @@ function parseOutput(
   const validObjects = (objects ?? []).filter(({ document }) => document.problems.length === 0)
   const resources = validObjects.map(object => ({
     ...toResource(keepsNamespaces ? object : inDefaultNamespace(object, installedChart.release.namespace)),
-    ...(!isInstalledByHelm(object) && { optional: output.origin.file.path }),
+    ...(!output.isCrdFile && !isInstalledByHelm(object) && { optional: output.origin.file.path }),
   }))
   return { origin: output.origin, text: output.text, objects, resources }
 }
@@ -212,7 +212,7 @@ const formatOrigin = ({ file, start }: Origin, chart: Chart): string =>
  * their namespaces and kinds, and a diff compares `inputs` to tell whether they may have changed.
  */
 function toGap(
-  { origin, reason, template, dependency, remote, printsNothing }: RenderingGap,
+  { origin, reason, template, dependency, remote, printingText }: RenderingGap,
   chart: Chart,
   release: Release,
 ): Gap {
@@ -230,8 +230,8 @@ function toGap(
       ],
     }
   const failedSubject = template === undefined ? `chart ${chart.name}, which` : `a template of chart ${chart.name} that`
-  const templateKinds = template === undefined ? undefined : findTemplateKinds(template)
-  const kinds = printsNothing ? [] : templateKinds
+  const templateKinds = printingText ? findTemplateKinds(printingText) : undefined
+  const kinds = printingText === '' ? [] : templateKinds
   const fullReason = `${failedSubject} cannot be rendered (${place}: ${reason})`
   const id = `template ${chart.name} ${toPathInChart(origin.file.path, chart)} ${reason}`
   if (Object.values(OVER_BUDGET).includes(reason))

@@ -11,7 +11,8 @@ import { matchesGlob } from '../../helm/pattern.ts'
 import { parseRemoteArtifact, parseRemoteChart } from '../../helm/remote-chart.ts'
 import type { ValuesLayer } from '../../helm/types.ts'
 import { inDefaultNamespace } from '../../objects/applied-to.ts'
-import type { KubernetesObject } from '../../objects/object.ts'
+import { changeFieldAt, withTextFields } from '../../objects/changed-tree.ts'
+import { createKubernetesObject, type KubernetesObject } from '../../objects/object.ts'
 import { createReader, type StructReader } from '../../objects/struct-reader.ts'
 import { keyName } from '../../yaml/key.ts'
 import { nodeAt } from '../../yaml/locate.ts'
@@ -21,7 +22,8 @@ import { isChartFile, toFolderPrefix, withoutNestedCharts } from '../charts/find
 import { readInlineValues } from '../charts/inline-values.ts'
 import { fieldInputs, inputsOfValues, versionInput } from '../gap-inputs.ts'
 import { isKustomization, resolvePath } from '../kustomize/kustomization.ts'
-import { gapsOfUnread, type Resource, readObjectName, withRoot } from '../kustomize/resource.ts'
+import { withMetadata } from '../kustomize/labels.ts'
+import { gapsOfUnread, type Resource, readObjectName, toResource, withRoot } from '../kustomize/resource.ts'
 import type { SourceFile } from '../source-file.ts'
 import {
   type Application,
@@ -77,7 +79,7 @@ export function readArgoApplication(
     'reason' in content ? toSourceGap({ ...commonFields, title: `${title} ${i}` }, content, source, application) : [],
   )
   const knownSources = sources.flatMap(({ source, content }) => ('reason' in content ? [] : { source, ...content }))
-  if (knownSources.length === 0) return gaps
+  if (knownSources.length === 0 && readNamespaceLabels(application).length === 0) return gaps
 
   const apply = (context: Context) => applySources(knownSources, application, context)
   const localSource = knownSources.find(({ isDownloaded }) => !isDownloaded)
@@ -140,10 +142,39 @@ function* applySources(sources: readonly KnownSource[], application: ArgoApplica
         : withRoot(substitutedResource, inDefaultNamespace(substitutedResource.object, namespace).root)
     }),
   )
-  return context.reuse('sources', [placeInDestination, ...sourceBuilds], () =>
-    mergeSources(sourceBuilds, placeInDestination, namespace),
+  return context.reuse('sources', [placeInDestination, ...sourceBuilds, ...application.inputs], () =>
+    mergeSources([buildManagedNamespace(application), ...sourceBuilds], placeInDestination, namespace),
   )
 }
+
+/** Reads the labels of "managedNamespaceMetadata", which only apply if Argo CD may create the namespace. */
+function readNamespaceLabels(application: ArgoApplication): [string, string][] {
+  const policy = structAt(application.spec, 'syncPolicy')
+  const isManaged =
+    policy.texts('syncOptions').includes('CreateNamespace=true') && readDestinationNamespace(application) !== ''
+  return isManaged ? [...structAt(policy, 'managedNamespaceMetadata').textMap('labels')] : []
+}
+
+/** Builds the destination's Namespace, if the Application labels it. A manifest of that Namespace replaces it. */
+function buildManagedNamespace(application: ArgoApplication): Applied {
+  const labels = readNamespaceLabels(application)
+  if (labels.length === 0) return { resources: [], gaps: [], files: [] }
+  const type = { apiVersion: 'v1', kind: 'Namespace' }
+  const metadata = withTextFields(undefined, [['name', readDestinationNamespace(application)]])
+  const unlabeled = changeFieldAt(withTextFields(undefined, Object.entries(type)), ['metadata'], () => metadata)
+  const root = withMetadata(unlabeled, 'labels', labels)
+  return {
+    resources: [toResource(createKubernetesObject({ ...application.object, ...type, root }))],
+    gaps: [],
+    files: [],
+  }
+}
+
+/** Argo CD does not apply an object with the hook "Skip". */
+const isSkipped = ({ object }: Resource): boolean =>
+  /(?:^|,) *Skip *(?:,|$)/.test(
+    structAt(createReader(object.root, []), 'metadata', 'annotations').text('argocd.argoproj.io/hook'),
+  )
 
 const listSources = (spec: StructReader): StructReader[] =>
   spec.items('sources').length > 0 ? spec.structs('sources') : [structAt(spec, 'source')]
@@ -225,7 +256,9 @@ function mergeSources(
   placeInDestination: (resource: Resource) => Resource,
   namespace: string,
 ) {
-  const resourcesBySource = sourceBuilds.map(({ resources }) => resources.map(placeInDestination))
+  const resourcesBySource = sourceBuilds.map(({ resources }) =>
+    resources.filter(resource => !isSkipped(resource)).map(placeInDestination),
+  )
   const keyOf = ({ object, optional }: Resource) => `${object.memo(formatDeployerTitle)} ${optional}`
   const lastSourceIndexByKey = new Map(
     resourcesBySource.flatMap((resources, i) => resources.map(resource => [keyOf(resource), i] as const)),
@@ -347,6 +380,7 @@ function readRelease(source: StructReader, folder: string, application: ArgoAppl
   const helm = structAt(source, 'helm')
   const files = helm
     .texts('valueFiles')
+    .map(valuesFilePath => substituteBuildEnvironment(valuesFilePath, application))
     .flatMap(valuesFilePath => findValuesFile(valuesFilePath, { source, folder }, application, context))
   const key = helm.given('valuesObject') ? 'valuesObject' : 'values'
   const path = [...helm.path, key]
@@ -367,9 +401,17 @@ function readRelease(source: StructReader, folder: string, application: ArgoAppl
     name: helm.text('releaseName') || name,
     namespace: helm.text('namespace') || readDestinationNamespace(application) || 'default',
     values,
+    skipCrds: helm.bool('skipCrds'),
     unknown: [...files.filter(file => typeof file === 'string'), ...fileParameters],
     inputs: [...inputs, ...overrides],
   }
+}
+
+/** Replaces the variables of Argo CD's build environment that the Application determines. Others stay as they are. */
+function substituteBuildEnvironment(text: string, application: ArgoApplication): string {
+  return text.replace(/\$\{ARGOCD_APP_(NAME|NAMESPACE)\}|\$ARGOCD_APP_(NAME|NAMESPACE)\b/g, (_, inBraces, bare) =>
+    (inBraces ?? bare) === 'NAME' ? application.name : readDestinationNamespace(application),
+  )
 }
 
 /**
@@ -397,7 +439,8 @@ function findValuesFile(
   const baseFolder = path === writtenPath || referencedSource?.given('chart') ? folder : repositoryRoot
   const file = baseFolder === undefined ? undefined : project.fileAt(joinPath(baseFolder, path))
   if (file) return [file]
-  const canBeIgnored = baseFolder !== undefined && !writtenPath.includes('://')
+  // A URL, a glob or a variable can stand for a file that exists.
+  const canBeIgnored = baseFolder !== undefined && !/:\/\/|[*?[$]/.test(path)
   return canBeIgnored && structAt(source, 'helm').bool('ignoreMissingValueFiles') ? [] : [writtenPath]
 }
 

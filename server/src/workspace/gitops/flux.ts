@@ -72,7 +72,11 @@ function readKustomizationSpec(
     repository.list(joinPath(artifact.root, path)) ? toFolderApplication(object, spec, artifact) : undefined
 
   const root = repository.rootOf(object, source, path)
-  if (root !== undefined) return readIfFolderExists({ root }) ?? toUnreadApplication({ type: 'failure' })
+  if (root !== undefined) {
+    const gitRepository =
+      typeof source === 'string' ? undefined : repository.fluxSourceFor(readSourceReference(source, object))
+    return readIfFolderExists({ root, gitRepository }) ?? toUnreadApplication({ type: 'failure' })
+  }
   if (typeof source === 'string') return toUnreadApplication({ type: 'remote' })
   const reference = readSourceReference(source, object)
   const resolve = ({ find, project }: Context): Application => {
@@ -92,7 +96,7 @@ function readKustomizationSpec(
   }
 }
 
-/** The files of a source. `gitRepository` is set if they were downloaded. */
+/** The files of a source. `gitRepository` is set if these files define the source. */
 interface Artifact {
   root: string
   gitRepository?: KubernetesObject | undefined

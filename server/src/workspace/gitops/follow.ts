@@ -9,6 +9,7 @@ import type { Gap } from '../../cluster/gap.ts'
 import { IN_ALL_NAMESPACES, IN_TARGET, placeNear } from '../../cluster/gap.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { identityOfGap } from '../gap-inputs.ts'
+import { describeUnknownDeployerFields } from '../known-fields.ts'
 import { formatFolderTitle, resolvePath } from '../kustomize/kustomization.ts'
 import { type Build, type Resource, readObjectName, withAssumptions, withUnknownChange } from '../kustomize/resource.ts'
 import { listInputPaths, type Project } from '../project.ts'
@@ -222,9 +223,17 @@ function* applyApplication(pending: PendingApplication, context: Context, tools:
   const applied = yield* apply(context)
   tools.room.applications--
   tools.room.objects -= applied.resources.length
-  const { changedBy } = object
-  if (changedBy === undefined) return withPlacedGaps(applied)
-  // An unknown change to an application can affect every object that it applies.
+  return withPlacedGaps(withUnknownSettings(applied, { object, title }, context))
+}
+
+/** An unknown field of an application, or an unknown change to it, can affect every object that it applies. */
+export function withUnknownSettings(
+  applied: Applied,
+  { object, title }: Pick<Application, 'object' | 'title'>,
+  context: Context,
+): Applied {
+  const changedBy = object.changedBy ?? object.memo(describeUnknownDeployerFields)
+  if (changedBy === undefined) return applied
   return context.reuse('changed', [applied, changedBy], () => {
     const reason = `the changes that ${formatFolderTitle(changedBy)} makes to ${title}`
     const resources = applied.resources.map(resource => withUnknownChange(resource, changedBy))
@@ -235,7 +244,7 @@ function* applyApplication(pending: PendingApplication, context: Context, tools:
       scope: IN_TARGET,
       object,
     }
-    return withPlacedGaps({ ...applied, resources, gaps: [...applied.gaps, gap] })
+    return { ...applied, resources, gaps: [...applied.gaps, gap] }
   })
 }
 

@@ -15,6 +15,7 @@ import { parseDocument } from '../../yaml/parse-document.ts'
 import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
 import { readInlineValues } from '../charts/inline-values.ts'
 import { fieldInputs, versionInput } from '../gap-inputs.ts'
+import { readImageChange, withChangedImages } from '../kustomize/images.ts'
 import { resolvePath } from '../kustomize/kustomization.ts'
 import { applyPatch, readPatches } from '../kustomize/patches.ts'
 import { type Resource, readObjectName } from '../kustomize/resource.ts'
@@ -172,12 +173,34 @@ function toChartApplication(object: KubernetesObject, releaseChart: ReleaseChart
       name: spec.text('releaseName') || defaultName,
       namespace: readTargetNamespace(object) || 'default',
       defaults,
+      skipCrds: skipsCrds(spec),
       unknown: [...missingFiles, ...values.unknown],
       inputs: [object, ...sources],
     }
     return applyPostRenderers(yield* installChart(releaseChart.chart, settings, context))(object)
   }
   return { ...common, needs, apply }
+}
+
+/** By default, Flux creates the files in crds/ when it installs a chart, and skips them when it upgrades it. */
+function skipsCrds(spec: StructReader): boolean {
+  const [install, upgrade] = [structAt(spec, 'install'), structAt(spec, 'upgrade')]
+  const skipsAtInstall = install.text('crds') === 'Skip' || install.bool('skipCRDs') === true
+  return skipsAtInstall && ['', 'Skip'].includes(upgrade.text('crds'))
+}
+
+/** The field of a HelmRelease for the action in a hook's name, such as "pre-delete". */
+const ACTIONS_BY_EVENT = new Map(
+  Object.entries({ install: 'install', upgrade: 'upgrade', rollback: 'rollback', delete: 'uninstall' }),
+)
+
+/** Checks whether an object is a hook that never runs, because "disableHooks" is set for all of its actions. */
+function isDisabledHook({ object }: Resource, spec: StructReader): boolean {
+  const hooks = structAt(createReader(object.root, []), 'metadata', 'annotations').text('helm.sh/hook')
+  const actions = hooks
+    .split(',')
+    .flatMap(hook => ACTIONS_BY_EVENT.get(hook.trim().replace(/^(?:pre|post)-/, '')) ?? [])
+  return actions.length > 0 && actions.every(action => structAt(spec, action).bool('disableHooks'))
 }
 
 /** Resolves the files in "valuesFiles", which replace the chart's values.yaml. */
@@ -267,7 +290,7 @@ function readValuesLayer(
   return root ? readInlineValues(source, [...source.path, 'data', key], root, project) : { set: '' }
 }
 
-/** Applies the kustomize patches in a HelmRelease's "postRenderers" to the chart's output. */
+/** Removes the disabled hooks from a chart's output, and applies the patches and images of "postRenderers". */
 const applyPostRenderers = memoizeByObject((built: Applied) =>
   memoizeByObject((object: KubernetesObject): Applied => {
     const renderers = readSpec(object).structs('postRenderers')
@@ -284,6 +307,11 @@ const applyPostRenderers = memoizeByObject((built: Applied) =>
         (current, patch) => current && applyPatch(current, patch, resolvePath(object.uri)),
         resource,
       )
-    return { ...built, resources: built.resources.flatMap(resource => change(resource) ?? []) }
+    const images = renderers.flatMap(renderer => structAt(renderer, 'kustomize').structs('images').map(readImageChange))
+    const resources = built.resources
+      .filter(resource => !isDisabledHook(resource, readSpec(object)))
+      .flatMap(resource => change(resource) ?? [])
+      .map(resource => withChangedImages(resource, images))
+    return { ...built, resources }
   }),
 )

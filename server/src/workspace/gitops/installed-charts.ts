@@ -9,7 +9,7 @@ import { identityOfGap } from '../gap-inputs.ts'
 import type { Build } from '../kustomize/resource.ts'
 import type { Target } from '../target.ts'
 import { type Application, type Applied, type Context, formatDeployerTitle } from './application.ts'
-import { findGeneratedObject, type Tools } from './follow.ts'
+import { findGeneratedObject, type Tools, withUnknownSettings } from './follow.ts'
 import { findApplicationObjects, readApplications } from './read-applications.ts'
 
 /**
@@ -29,7 +29,10 @@ export function* withApplications(target: Target, tools: () => Tools, reuse: Reu
     application => application.resolve?.(createContext(application)) ?? application,
   )
   const downloaded = applications.filter(({ isDownloaded }) => isDownloaded)
-  const releases = yield* mapTask(downloaded, application => application.apply(createContext(application)))
+  const releases = yield* mapTask(downloaded, function* (application) {
+    const context = createContext(application)
+    return withUnknownSettings(yield* application.apply(context), application, context)
+  })
   // Applications that a downloaded chart renders are not expanded in turn.
   const nestedApplications = releases.flatMap(release => readLocalApplications(release, tools))
   const gaps = [...applications.flatMap(({ gap }) => gap ?? []), ...nestedApplications.map(toUnfollowedGap)]

@@ -140,7 +140,7 @@ export function findRepository(
 
 const serializeLocation = (source: KubernetesObject): string => {
   const spec = readSpec(source)
-  return JSON.stringify([...['url', 'chart', 'version'].map(key => spec.text(key)), [...spec.textMap('ref')]])
+  return JSON.stringify([...['url', 'chart', 'version', 'ignore'].map(key => spec.text(key)), [...spec.textMap('ref')]])
 }
 
 /** A path that an application uses with a source, and the candidate root folders under which that path exists. */

@@ -18,6 +18,7 @@ import { nodeAt } from '../../yaml/locate.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
 import { fieldInputs } from '../gap-inputs.ts'
 import { replaceScalars } from '../gitops/replace-scalars.ts'
+import { describeUnknownKustomizationFields } from '../known-fields.ts'
 import type { Project } from '../project.ts'
 import { findBuildFailures, findKustomizationSyntaxError } from './failures.ts'
 import { listGeneratorFiles, withGeneratedResources } from './generators.ts'
@@ -271,8 +272,18 @@ function* applyChanges(
   )
   const resources = yield* runStage(changes.last, replacedResources)
   const failures = findBuildFailures(kustomization, inputBuild, resources, isAlone ? [] : changes.mergePatches)
-  const gaps = changeGaps([...inputBuild.gaps, ...failures], kustomization, project)
-  return { ...inputBuild, resources, gaps, ...(changes.hasUnreadPatch && { unreadPatchIn: kustomization.folder }) }
+  const fieldGaps = project.kustomizationAt(kustomization.folder) ? listUnknownFieldGaps(kustomization) : []
+  const gaps = changeGaps([...inputBuild.gaps, ...failures, ...fieldGaps], kustomization, project)
+  const hasUnknownChange = changes.hasUnreadPatch || fieldGaps.length > 0
+  return { ...inputBuild, resources, gaps, ...(hasUnknownChange && { unreadPatchIn: kustomization.folder }) }
+}
+
+/** A field that is neither evaluated nor harmless can add objects, and change any other. */
+function listUnknownFieldGaps({ object, folder }: Kustomization): Gap[] {
+  const unknownFields = object.memo(describeUnknownKustomizationFields)
+  if (unknownFields === undefined) return []
+  const source = `${formatFolderTitle(folder)} (${unknownFields} cannot be evaluated)`
+  return [{ ...createGapForSource(source, { type: 'unsupported' }), object }]
 }
 
 /**

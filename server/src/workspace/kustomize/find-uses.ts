@@ -57,7 +57,7 @@ export function withKustomizeUse(file: SourceFile, use: KustomizeUse | undefined
       const object = applyKustomizeUse(written, use)
       const isLabeled = use.labels.length > 0 && object.kind !== 'NetworkPolicy'
       return isLabeled
-        ? createKubernetesObject({ ...object, root: withAddedLabels(object.root, object.kind, use.labels) })
+        ? createKubernetesObject({ ...object, root: withAddedLabels(object.root, object, use.labels) })
         : object
     }),
   )

@@ -3,13 +3,14 @@
  * can list their names, and Flux reads their data.
  */
 import { memoizeByObject } from '../../base/memoize.ts'
-import { changeFieldAt, withTextFields } from '../../objects/changed-tree.ts'
+import { changeFieldAt, createScalarNode, withTextAt, withTextFields } from '../../objects/changed-tree.ts'
 import { createKubernetesObject } from '../../objects/object.ts'
 import { createReader } from '../../objects/struct-reader.ts'
 import { createTextObject } from '../../objects/text-object.ts'
 import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 import type { FileAt } from '../charts/rendered-objects.ts'
 import { type Kustomization, resolvePath } from './kustomization.ts'
+import { withMetadata } from './labels.ts'
 import { type ObjectName, type Resource, toResource, withRoot } from './resource.ts'
 
 const GENERATORS = { configMapGenerator: 'ConfigMap', secretGenerator: 'Secret' }
@@ -30,6 +31,7 @@ const readGenerators = memoizeByObject(({ object }: Kustomization) => {
       return {
         item,
         kind,
+        options: options.filter(option => option !== undefined),
         hash: options.some(option => option?.bool('disableNameSuffixHash')) ? '' : `-${PLACEHOLDER}`,
         envs: [...item.texts('envs'), item.text('env')].filter(Boolean).map(at),
         files: files.map(([key, path]) => ({ key: key.replace(/.*\//, ''), path: at(path || key) })),
@@ -52,14 +54,14 @@ export function withGeneratedResources(
   for (const generator of readGenerators(kustomization)) {
     const { item, kind } = generator
     if (!['merge', 'replace'].includes(item.text('behavior'))) {
-      resources.push(withData(createEmptyResource(generator, kustomization), generator, fileAt))
+      resources.push(withData(withOptions(createEmptyResource(generator, kustomization), generator), generator, fileAt))
       continue
     }
     const matchesGenerator = ({ name, namespace }: ObjectName) =>
       name === item.text('name') && (namespace || 'default') === (item.text('namespace') || 'default')
     for (const [i, resource] of resources.entries())
       if (resource.object.kind === kind && resource.names.some(matchesGenerator))
-        resources[i] = withData(resource, generator, fileAt)
+        resources[i] = withData(withOptions(resource, generator), generator, fileAt)
   }
   return resources
 }
@@ -68,6 +70,21 @@ function createEmptyResource({ item, kind, hash }: DataGenerator, { object }: Ku
   const names = ['name', 'namespace'].map(key => [key, item.text(key)] as const)
   const root = changeFieldAt(withTextFields(undefined, []), ['metadata'], () => withTextFields(undefined, names))
   return { ...toResource(createKubernetesObject({ ...object, apiVersion: 'v1', kind, root })), hash }
+}
+
+/** Applies the options of a generator and the type of a Secret. A merge can turn off the hash, but not turn it on. */
+function withOptions(resource: Resource, { item, options, hash }: DataGenerator): Resource {
+  let { root } = resource.object
+  for (const key of ['labels', 'annotations'])
+    root = withMetadata(
+      root,
+      key,
+      options.flatMap(option => [...option.textMap(key)]),
+    )
+  if (options.some(option => option.bool('immutable')))
+    root = changeFieldAt(root, ['immutable'], () => ({ ...createScalarNode('true'), value: true }))
+  if (item.given('type')) root = withTextAt(root, ['type'], item.text('type'))
+  return { ...withRoot(resource, root), ...(resource.hash !== undefined && hash === '' && { hash }) }
 }
 
 /** Fills in the data of a generated ConfigMap or Secret. A value that comes from a file is mapped back to that file. */

@@ -73,7 +73,7 @@ export function inflateCharts(
     const name = item.text('releaseName') || 'release-name'
     const namespace = item.text('namespace') || kustomization.namespace || 'default'
     const inflate = function* (): Task<Build> {
-      const release = { name, namespace, kubernetesVersion, values }
+      const release = { name, namespace, kubernetesVersion, values, skipCrds: !item.bool('includeCRDs') }
       const { resources, gaps, assumptions } = yield* installRelease(chart, release, files.fileAt, {
         keepsNamespaces: true,
         inlineValues: { object, path: [...item.path, 'valuesInline'] },

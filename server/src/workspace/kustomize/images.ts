@@ -1,15 +1,17 @@
 /** Applies the field `images` of a kustomization. Mirrors kustomize 5.7, api/filters/imagetag/updater.go and api/internal/image. */
 
-import { findPodPath } from '../../cluster/pod-places.ts'
-import { changeFieldAt, replaceTexts } from '../../objects/changed-tree.ts'
+import { changeEachItem, changeFieldAt, type FieldChange, replaceTexts } from '../../objects/changed-tree.ts'
 import { createReader, type StructReader } from '../../objects/struct-reader.ts'
+import { isDeepTree } from '../../yaml/deep.ts'
+import type { MappingNode } from '../../yaml/tree.ts'
+import { changeFields, IMAGE_FIELDS } from './field-specs.ts'
 import type { Kustomization } from './kustomization.ts'
 import { matchesPattern } from './patch-target.ts'
 import { type Resource, withRoot } from './resource.ts'
 
 /** An item of `images`. Fields that are not set are "". */
 export interface ImageChange {
-  /** A regular expression for the name without tag and digest. */
+  /** A regular expression for the name. It can include the tag. */
   name: string
   newName: string
   newTag: string
@@ -48,21 +50,35 @@ function parseArgoImage(text: string): ImageChange {
   return { name: splitImage(oldName).name, newName: replacement === undefined ? '' : name, newTag: tag, digest }
 }
 
-/** Changes the images of a workload's containers. */
+/** Changes an object's images. As in kustomize, each change runs on all lists of containers, and then on `IMAGE_FIELDS`. */
 export function withChangedImages(resource: Resource, changes: readonly ImageChange[]): Resource {
-  const podPath = changes.length > 0 ? findPodPath(resource.object) : undefined
-  if (!podPath) return resource
-  const change = replaceTexts(image => changes.reduce(changeImage, image))
-  const root = ['containers', 'initContainers'].reduce(
-    (before, list) => changeFieldAt(before, [...podPath, 'spec', list, 'image'], change),
-    resource.object.root,
-  )
+  const { object } = resource
+  if (changes.length === 0 || object.kind === 'CustomResourceDefinition' || isDeepTree(object.root)) return resource
+  const root = changes.reduce((before, imageChange) => {
+    const change = replaceTexts(image => changeImage(image, imageChange))
+    return changeFields(changeContainerImages(before, change), object, IMAGE_FIELDS, change)
+  }, object.root)
   return withRoot(resource, root)
+}
+
+/** Changes the images in "containers" and "initContainers" at any depth, in objects of any kind. */
+function changeContainerImages(mapping: MappingNode, change: FieldChange): MappingNode {
+  const changeBelow: FieldChange = node =>
+    node?.type === 'mapping' ? changeContainerImages(node, change) : changeEachItem(changeBelow)(node)
+  const entries = mapping.entries.map(entry => {
+    const value = changeBelow(entry.value)
+    return value === undefined || value === entry.value ? entry : { ...entry, value }
+  })
+  return ['containers', 'initContainers'].reduce(
+    (before, list) => changeFieldAt(before, [list, 'image'], change),
+    entries.some((entry, i) => entry !== mapping.entries[i]) ? { ...mapping, entries } : mapping,
+  )
 }
 
 function changeImage(image: string, change: ImageChange): string {
   const old = splitImage(image)
-  if (old.name !== change.name && !matchesPattern(change.name, [old.name])) return image
+  const names = [old.name, `${old.name}:${old.tag}`, image]
+  if (!names.includes(change.name) && !matchesPattern(change.name, names)) return image
   // Setting a tag or digest clears both the old tag and the old digest.
   const hasNewVersion = change.newTag !== '' || change.digest !== ''
   const { tag, digest } = hasNewVersion ? { tag: change.newTag, digest: change.digest } : old

@@ -1,51 +1,38 @@
-import { changeFieldAt, withTextFields } from '../../objects/changed-tree.ts'
-import type { AddedLabels } from '../../objects/object.ts'
+import { changeFieldAt, type FieldChange, withTextFields } from '../../objects/changed-tree.ts'
+import type { AddedLabels, KubernetesObject } from '../../objects/object.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
-
-/** Where kustomize adds labels: kustomize 5.7, builtinpluginconsts/commonlabels.go. */
-const LABELS = [
-  { of: 'objects', at: 'metadata.labels' },
-  { of: 'templates', at: 'spec.template.metadata.labels' },
-  { of: 'templates', at: 'spec.jobTemplate.spec.template.metadata.labels' },
-  { of: 'selectors', at: 'spec.selector', kind: 'Service' },
-  // Selectors without matchLabels stay as they are.
-  { of: 'selectors', at: 'spec.podSelector.matchLabels', onlyIfPresent: true },
-  { of: 'selectors', at: 'spec.ingress.from.podSelector.matchLabels', onlyIfPresent: true },
-  { of: 'selectors', at: 'spec.egress.to.podSelector.matchLabels', onlyIfPresent: true },
-] as const
+import { ANNOTATION_FIELDS, changeFields, LABEL_FIELDS } from './field-specs.ts'
 
 /** Each level includes those before it: labels for selectors are also added to pod templates and to objects. */
-const LEVELS = ['objects', 'templates', 'selectors']
+const LEVELS = ['objects', 'templates', 'selectors'] as const
 
 /**
- * Adds a kustomization's labels to an object: to its metadata, and, as far as each set asks for it, to pod templates
- * and selectors.
+ * Adds a kustomization's labels to `root`, the content of `object`: to its metadata, and, as far as each set asks for
+ * it, to pod templates and selectors.
  */
 export function withAddedLabels(
   root: MappingNode,
-  kind: string | undefined,
+  object: KubernetesObject,
   labels: readonly AddedLabels[],
 ): MappingNode {
-  let labeledRoot = root
-  for (const labelField of LABELS) {
-    const labelSets = labels.filter(({ to }) => LEVELS.indexOf(labelField.of) <= LEVELS.indexOf(to))
-    if (labelSets.length === 0 || ('kind' in labelField && labelField.kind !== kind)) continue
-    if (labelField.of === 'templates')
-      labeledRoot = changeFieldAt(labeledRoot, labelField.at.split('.').slice(0, -1), metadata =>
-        metadata?.type === 'mapping' ? metadata : withTextFields(undefined, []),
-      )
-    labeledRoot = changeFieldAt(labeledRoot, labelField.at.split('.'), oldLabels => {
-      const isEmpty = oldLabels === undefined || (oldLabels.type === 'scalar' && oldLabels.value === null)
-      if (isEmpty && 'onlyIfPresent' in labelField) return oldLabels
-      const newLabels = labelSets.flatMap(labelSet => labelSet.added)
-      if (isEmpty) return withTextFields(undefined, newLabels)
-      return oldLabels.type === 'mapping' ? withTextFields(oldLabels, newLabels) : oldLabels
-    })
-  }
-  return labeledRoot
+  return LEVELS.reduce((before, level, i) => {
+    const pairs = labels.flatMap(({ to, added }) => (i <= LEVELS.indexOf(to) ? added : []))
+    return pairs.length === 0 ? before : changeFields(before, object, LABEL_FIELDS[level], addPairs(pairs))
+  }, root)
 }
 
-export const withMetadata = (root: MappingNode, key: string, added: AddedLabels['added']): MappingNode =>
+type Pairs = AddedLabels['added']
+
+/** Adds "commonAnnotations" to an object's metadata and to its templates. */
+export const withAddedAnnotations = (root: MappingNode, object: KubernetesObject, pairs: Pairs): MappingNode =>
+  pairs.length === 0 ? root : changeFields(root, object, ANNOTATION_FIELDS, addPairs(pairs))
+
+const addPairs =
+  (pairs: Pairs): FieldChange =>
+  old =>
+    old === undefined || old.type === 'mapping' ? withTextFields(old, pairs) : old
+
+export const withMetadata = (root: MappingNode, key: string, added: Pairs): MappingNode =>
   added.length === 0
     ? root
     : changeFieldAt(root, ['metadata', key], old => withTextFields(old?.type === 'mapping' ? old : undefined, added))

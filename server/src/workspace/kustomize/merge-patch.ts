@@ -1,16 +1,42 @@
 import { textOfField } from '../../objects/changed-tree.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
 import { createReader } from '../../objects/struct-reader.ts'
 import { deref, fieldsOf } from '../../yaml/fields.ts'
 import type { Path } from '../../yaml/path.ts'
 import type { MappingNode, Node, SequenceNode } from '../../yaml/tree.ts'
 
-/** The lists that answers depend on and that are merged item by item, with their patchMergeKey. All others are replaced. */
-const MERGE_KEYS: readonly (readonly [list: RegExp, key: string])[] = [
-  [/\b(?:containers|initContainers|volumes)$/, 'name'],
-  [/\bvolumeMounts$/, 'mountPath'],
-  [/ontainers\.\d+\.ports$/, 'containerPort'],
-  [/^spec\.ports$/, 'port'],
+/**
+ * The lists that are merged item by item, by the end of their path without indexes, with their merge keys. A list without
+ * keys is merged by value. All other lists are replaced. Source: the schema of Kubernetes 1.21.2 in kustomize 5.8.1,
+ * kyaml/openapi/kubernetesapi.
+ */
+const MERGE_KEYS: readonly (readonly [list: RegExp, keys: readonly string[]])[] = [
+  [/(?:^|\.)metadata\.finalizers$|^spec\.podCIDRs$/, []],
+  [/(?:^|\.)metadata\.ownerReferences$/, ['uid']],
+  [/^(?:webhooks|secrets|spec\.drivers)$/, ['name']],
+  [/\bspec\.(?:containers|initContainers|ephemeralContainers|volumes|imagePullSecrets)$/, ['name']],
+  [/\bspec\.hostAliases$/, ['ip']],
+  [/\bspec\.topologySpreadConstraints$/, ['topologyKey', 'whenUnsatisfiable']],
+  [/ontainers\.env$/, ['name']],
+  [/ontainers\.volumeMounts$/, ['mountPath']],
+  [/ontainers\.volumeDevices$/, ['devicePath']],
+  [/\.(?:containers|initContainers)\.ports$/, ['containerPort', 'protocol']],
+  [/^spec\.ports$/, ['port', 'protocol']],
 ]
+
+/** The API versions of that schema. In any other object, such as a custom resource, all lists are replaced. */
+const VERSIONS_WITH_SCHEMA = new Set([
+  'v1',
+  'apps/v1',
+  'policy/v1',
+  ...['v1', 'v2beta1', 'v2beta2'].map(version => `autoscaling/${version}`),
+  ...['v1', 'v1beta1'].flatMap(version => [
+    `batch/${version}`,
+    ...'admissionregistration apiextensions apiregistration certificates coordination discovery networking node rbac.authorization scheduling storage'
+      .split(' ')
+      .map(group => `${group}.k8s.io/${version}`),
+  ]),
+])
 
 export const readPatchDirective = (node: Node | undefined): string =>
   node?.type === 'mapping' ? textOfField(node, '$patch') : ''
@@ -21,6 +47,7 @@ interface Merge {
   written: Path[]
   /** False if the patch triggers a kustomize quirk that is not modeled here. */
   isPredictable: boolean
+  hasSchema: boolean
 }
 
 /**
@@ -28,10 +55,10 @@ interface Merge {
  * predicted.
  */
 export function applyMergePatch(
-  root: MappingNode,
+  { root, apiVersion = '' }: KubernetesObject,
   patch: MappingNode,
 ): { root: MappingNode; written: Path[] } | undefined {
-  const merge: Merge = { written: [], isPredictable: true }
+  const merge: Merge = { written: [], isPredictable: true, hasSchema: VERSIONS_WITH_SCHEMA.has(apiVersion) }
   const merged = mergeMappings(root, patch, [], merge)
   return merge.isPredictable ? { root: merged, written: merge.written } : undefined
 }
@@ -64,9 +91,10 @@ function mergeMappings(oldNode: Node | undefined, patch: MappingNode, path: Path
 function mergeLists(old: Node | undefined, patch: SequenceNode, path: Path, merge: Merge): SequenceNode {
   if (patch.items.some(({ value }) => hasMisplacedDirective(value))) merge.isPredictable = false
   const items = patch.items.filter(({ value }) => readPatchDirective(value) !== 'replace')
-  const mergeKey = MERGE_KEYS.find(([list]) => list.test(path.join('.')))?.[1]
-  if (mergeKey !== undefined && old?.type === 'sequence' && items.length === patch.items.length)
-    return mergeItemsByKey(old, patch, { path, mergeKey }, merge)
+  const fieldPath = path.filter(step => typeof step === 'string').join('.')
+  const mergeKeys = merge.hasSchema ? MERGE_KEYS.find(([list]) => list.test(fieldPath))?.[1] : undefined
+  if (mergeKeys && old?.type === 'sequence' && items.length === patch.items.length)
+    return mergeItemsByKey(old, patch, { path, mergeKeys }, merge)
   merge.written.push(path)
   return { ...patch, items }
 }
@@ -78,16 +106,19 @@ function mergeLists(old: Node | undefined, patch: SequenceNode, path: Path, merg
 function mergeItemsByKey(
   oldList: SequenceNode,
   patch: SequenceNode,
-  { path, mergeKey }: { path: Path; mergeKey: string },
+  { path, mergeKeys: [mergeKey = '', secondKey = ''] }: { path: Path; mergeKeys: readonly string[] },
   merge: Merge,
 ): SequenceNode {
-  const identifyItem = (node: Node | undefined) => (node?.type === 'mapping' && textOfField(node, mergeKey)) || node
+  function identifyItem(node: Node | undefined) {
+    if (node?.type === 'scalar') return node.text
+    return (node?.type === 'mapping' && textOfField(node, mergeKey)) || node
+  }
   const oldItems = new Map(oldList.items.map(item => [identifyItem(deref(item.value)), item]))
-  // Ports use the protocol as a second merge key. If only some ports set it, kustomize drops changes or ports.
-  const protocols = new Set(
-    [...oldList.items, ...patch.items].map(({ value }) => createReader(value, []).text('protocol')),
+  // If the items differ in the second key, such as a port's protocol, kustomize can drop changes or items.
+  const secondValues = new Set(
+    [...oldList.items, ...patch.items].map(({ value }) => createReader(value, []).text(secondKey)),
   )
-  if (protocols.size > 1 || oldItems.size < oldList.items.length) merge.isPredictable = false
+  if (secondValues.size > 1 || oldItems.size < oldList.items.length) merge.isPredictable = false
   const patchedItems = patch.items.flatMap((item, i) => {
     const value = deref(item.value)
     const oldValue = deref(oldItems.get(identifyItem(value))?.value)

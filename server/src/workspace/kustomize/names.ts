@@ -1,7 +1,7 @@
-import { inTargetNamespace } from '../../objects/applied-to.ts'
 import {
   changeEachItem,
   changeFieldAt,
+  createScalarNode,
   type FieldChange,
   replaceTexts,
   textOfField,
@@ -9,8 +9,9 @@ import {
 } from '../../objects/changed-tree.ts'
 import { createKubernetesObject, type KubernetesObject } from '../../objects/object.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
+import { changeFields, isNamespacedForKustomize, NAMESPACE_FIELDS } from './field-specs.ts'
 import type { Kustomization } from './kustomization.ts'
-import { overridesLabelsInPart, withAddedLabels, withMetadata } from './labels.ts'
+import { overridesLabelsInPart, withAddedAnnotations, withAddedLabels } from './labels.ts'
 import { type ObjectName, type Resource, withRenameRecorded, withRoot, withUnknownChange } from './resource.ts'
 
 /** kustomize 5.7, plugin/builtin/prefixtransformer */
@@ -33,7 +34,7 @@ export function renameResource(resource: Resource, kustomization: Kustomization)
         )
   const labeledResource = withRoot(
     resource,
-    withMetadata(withAddedLabels(renamedRoot, kind, labels), 'annotations', annotations),
+    withAddedAnnotations(withAddedLabels(renamedRoot, resource.object, labels), resource.object, annotations),
   )
   const allLabels = [...resource.labels, ...labels]
   // Rules and edits have to know which labels are not in the file.
@@ -57,10 +58,15 @@ export function renameResource(resource: Resource, kustomization: Kustomization)
  * Moves an object to a namespace, together with binding subjects named "default". Other subjects only move with their
  * ServiceAccount (kustomize 5.7, api/filters/namespace).
  */
-const moveToNamespace = (object: KubernetesObject, namespace: string): MappingNode =>
-  replaceSubjectAccounts(inTargetNamespace(object, namespace).root, ({ name }) =>
-    name === 'default' ? { namespace, name } : undefined,
-  )
+function moveToNamespace(object: KubernetesObject, namespace: string): MappingNode {
+  const isNamespace = object.kind === 'Namespace'
+  const movedRoot =
+    isNamespace || isNamespacedForKustomize(object)
+      ? withTextAt(object.root, ['metadata', isNamespace ? 'name' : 'namespace'], namespace)
+      : object.root
+  const root = changeFields(movedRoot, object, NAMESPACE_FIELDS, old => createScalarNode(namespace, old))
+  return replaceSubjectAccounts(root, ({ name }) => (name === 'default' ? { namespace, name } : undefined))
+}
 
 /**
  * Replaces service accounts among the subjects of a binding. With the kind "any", it also replaces users and groups of that

@@ -19,9 +19,12 @@ export function finishBuild(build: Build, folder: string, reuse: Reuse): Build {
   const { hasVars } = build
   const hashedResources = build.resources.map(withHash)
   const finish = reuse(`output ${folder}`, [serializeRenamings(hashedResources), hasVars], () => {
-    const withReferences = createReferenceUpdater(hashedResources, folder)
+    // kustomize never sees a file that is left out, so its objects only rename references in other such files.
+    const includedResources = hashedResources.filter(({ optional }) => optional === undefined)
+    const updateIncluded = createReferenceUpdater(includedResources, folder)
+    const updateLeftOut = createReferenceUpdater(hashedResources, folder)
     return memoizeByObject((resource: Resource) => {
-      const updatedResource = withReferences(resource)
+      const updatedResource = resource.optional === undefined ? updateIncluded(resource) : updateLeftOut(resource)
       return hasVars && mayUseVar(updatedResource) ? withUnknownChange(updatedResource, folder) : updatedResource
     })
   })

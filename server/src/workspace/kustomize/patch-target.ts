@@ -1,10 +1,10 @@
 import { attemptWithBudget, createRenderBudget, RenderError } from '../../helm/failure.ts'
 import { findPatternMatches } from '../../helm/pattern.ts'
 import { type LabelOperator, parseLabelSelector } from '../../kubernetes/label-selector.ts'
-import { isNamespaced } from '../../objects/applied-to.ts'
 import { type Labels, meetsRequirement } from '../../objects/selectors.ts'
 import { createReader, type StructReader } from '../../objects/struct-reader.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
+import { isNamespacedForKustomize } from './field-specs.ts'
 import type { Resource } from './resource.ts'
 
 /**
@@ -31,7 +31,7 @@ export function isPatchTarget(
     ),
     matchesPattern(
       patchTarget.text('namespace'),
-      selectableNames.map(id => (isNamespaced(object) ? id.namespace || 'default' : '_non_namespaceable_')),
+      selectableNames.map(id => (isNamespacedForKustomize(object) ? id.namespace || 'default' : '_non_namespaceable_')),
     ),
     matchesSelector(patchTarget.text('labelSelector'), metadata?.textMap('labels')),
     matchesSelector(patchTarget.text('annotationSelector'), metadata?.textMap('annotations')),

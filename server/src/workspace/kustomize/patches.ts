@@ -1,5 +1,4 @@
 import { memoizeByObject } from '../../base/memoize.ts'
-import { isNamespaced } from '../../objects/applied-to.ts'
 import { textOfField, withTextAt } from '../../objects/changed-tree.ts'
 import { findWrittenPlace, type KubernetesObject, type PatchedValue } from '../../objects/object.ts'
 import { createReader, type StructReader } from '../../objects/struct-reader.ts'
@@ -14,11 +13,12 @@ import { atValue, type Path } from '../../yaml/path.ts'
 import { parseStream } from '../../yaml/stream.ts'
 import type { MappingNode, Node, ScalarNode, SequenceNode } from '../../yaml/tree.ts'
 import { nodeToValue } from '../../yaml/value.ts'
-import { structAt } from '../gitops/kinds.ts'
+import { mayHaveDeployer, structAt } from '../gitops/kinds.ts'
 import { withoutPlaceholders } from '../gitops/literal.ts'
 import { replaceScalars } from '../gitops/replace-scalars.ts'
 import type { Project } from '../project.ts'
 import { isReadKind } from '../target-selection/conflicts.ts'
+import { isNamespacedForKustomize } from './field-specs.ts'
 import { applyJsonPatch, type PatchResult } from './json-patch.ts'
 import { type Kustomization, resolvePath } from './kustomization.ts'
 import { applyMergePatch, readPatchDirective } from './merge-patch.ts'
@@ -84,7 +84,10 @@ const readPatchFile = (
   { documentsAt, read }: Pick<Project, 'documentsAt' | 'read'>,
 ): PatchDocument[] =>
   documentsAt(resolvePath(kustomization.uri, `../${path}`)).map(({ uri, document }) => ({
-    document: read(document.document),
+    // As in `Project.resourcesAt`, variables in Flux and Argo CD objects are literal text.
+    document: mayHaveDeployer(document.document.text)
+      ? withoutPlaceholders(document.document)
+      : read(document.document),
     object: createTextObject(uri, document),
     at: [],
   }))
@@ -122,7 +125,7 @@ export function applyPatch(resource: Resource, patch: Patch, folder: string): Re
     return applyOperations(resource, root, patch) ?? withUnknownChange(resource, folder)
   const isMerge = isSelected && root?.type === 'mapping' && readPatchDirective(root) === ''
   if (!isMerge) return withUnknownChange(resource, folder)
-  const mergeResult = applyMergePatch(resource.object.root, withWordsAsStrings(root))
+  const mergeResult = applyMergePatch(resource.object, withWordsAsStrings(root))
   if (!mergeResult) return withUnknownChange(resource, folder)
   const valueOrigins = mergeResult.written.map(path => ({ path, object: patch.object, at: [...patch.at, ...path] }))
   return withPatchedValues(resource, withIdentityOf(root, mergeResult.root, structAt(item, 'options')), valueOrigins)
@@ -172,7 +175,7 @@ function isNamedBy(patch: Node | undefined, { object, names }: Resource): boolea
   const [name, namespace] = [metadata?.text('name'), metadata?.text('namespace') || 'default']
   return (
     names.some(knownName => knownName.name === name) &&
-    (!isNamespaced(object) || names.some(knownName => (knownName.namespace || 'default') === namespace))
+    (!isNamespacedForKustomize(object) || names.some(knownName => (knownName.namespace || 'default') === namespace))
   )
 }
 
@@ -222,9 +225,8 @@ function recordOrigins(
 const withPatchedValues = (resource: Resource, root: MappingNode, values: readonly PatchedValue[]): Resource =>
   withRoot(resource, root, [...(resource.object.patches ?? []), ...values])
 
-/** Commonly patched fields that cannot affect a verdict. The list is maintained by hand. */
-const FIELDS_WITHOUT_EFFECT =
-  /ontainers[./].*?[./](?:args|command|env|envFrom|image|resources)\b|^.?spec[./]replicas|(?:repoURL|[rR]evision)$/
+/** Fields that no rule or answer reads. */
+const FIELDS_WITHOUT_EFFECT = /ontainers[./].*?[./]resources\b|^.?spec[./]replicas/
 
 /** Whether an answer can depend on a field, whose path has slashes or dots. Annotations only matter on roles and StorageClasses. */
 export function canFieldMatter({ object: { kind = '' } }: Resource, path: string): boolean {

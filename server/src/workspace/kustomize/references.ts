@@ -1,32 +1,18 @@
 import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
-import { isNamespaced } from '../../objects/applied-to.ts'
-import { changeFieldAt, replaceTexts, textOfField } from '../../objects/changed-tree.ts'
+import { changeFieldAt, type FieldChange, replaceTexts, textOfField, withTextAt } from '../../objects/changed-tree.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { createReader } from '../../objects/struct-reader.ts'
+import type { MappingNode } from '../../yaml/tree.ts'
+import { changeFields, isNamespacedForKustomize, REFERENCE_FIELDS } from './field-specs.ts'
 import { replaceSubjectAccounts } from './names.ts'
 import { type ObjectName, type Resource, readObjectName, withRoot, withUnknownChange } from './resource.ts'
-
-const PODS = ['spec', 'spec.template.spec', 'spec.jobTemplate.spec.template.spec']
-
-/** Fields with names of other objects: kustomize 5.7, builtinpluginconsts/namereference.go. */
-const REFERENCES = [
-  ...PODS.map(pod => ['ServiceAccount', `${pod}.serviceAccountName`] as const),
-  ...PODS.map(pod => ['PersistentVolumeClaim', `${pod}.volumes.persistentVolumeClaim.claimName`] as const),
-  ['PersistentVolume', 'spec.volumeName'],
-  ['StorageClass', 'spec.storageClassName'],
-  ['StorageClass', 'spec.volumeClaimTemplates.spec.storageClassName'],
-  ['Service', 'spec.rules.http.paths.backend.service.name'],
-  ['Service', 'spec.defaultBackend.service.name'],
-  ['ConfigMap', 'rules.resourceNames'],
-  ['Secret', 'rules.resourceNames'],
-] as const
 
 /** Returns a cache key that is equal for builds whose references are updated in the same way. */
 export const serializeRenamings = (resources: readonly Resource[]): string => resources.map(describeNames).join()
 
-const describeNames = memoizeByObject(({ object, names, prefixes, suffixes }: Resource): string =>
-  JSON.stringify([object.apiVersion, object.kind, object.changedBy, names, prefixes, suffixes]),
+const describeNames = memoizeByObject(({ object, names, prefixes, suffixes, optional }: Resource): string =>
+  JSON.stringify([object.apiVersion, object.kind, object.changedBy, names, prefixes, suffixes, optional]),
 )
 
 /** The objects of a build that were renamed or moved. */
@@ -83,21 +69,41 @@ function updateReferences(referrer: Resource, renamings: Renamings): Resource {
     if (subjects.length > 0 && kind === 'ServiceAccount') changedBy ??= referencedObjects[0]?.changedBy
     return referencedObjects[0] && readObjectName(referencedObjects[0])
   }
-  const rename = (kind: string) => replaceTexts(name => findNewName(kind, name)?.name ?? name)
 
-  let root = replaceSubjectAccounts(
-    object.root,
-    ({ namespace, name }) => findNewName('ServiceAccount', name, namespace),
-    'any',
-  )
-  root = changeFieldAt(root, ['roleRef'], role =>
-    role?.type === 'mapping' ? changeFieldAt(role, ['name'], rename(textOfField(role, 'kind'))) : role,
-  )
-  for (const [kind, path] of REFERENCES) root = changeFieldAt(root, path.split('.'), rename(kind))
-  if (object.kind === 'ClusterRole') root = changeFieldAt(root, ['rules', 'resourceNames'], rename('PersistentVolume'))
+  let root = object.apiVersion?.startsWith('rbac.authorization.k8s.io/')
+    ? updateBinding(object.root, findNewName)
+    : object.root
+  for (const [kind, fieldSpecs] of Object.entries(REFERENCE_FIELDS))
+    root = changeFields(root, object, fieldSpecs, updateReference(kind, findNewName))
   const changed = withRoot(referrer, root)
   return changedBy === undefined ? changed : withUnknownChange(changed, changedBy)
 }
+
+type FindNewName = (kind: string, name: string, namespace?: string) => ObjectName | undefined
+
+function updateBinding(root: MappingNode, findNewName: FindNewName): MappingNode {
+  const withSubjects = replaceSubjectAccounts(
+    root,
+    ({ namespace, name }) => findNewName('ServiceAccount', name, namespace),
+    'any',
+  )
+  return changeFieldAt(withSubjects, ['roleRef'], role =>
+    role?.type === 'mapping'
+      ? changeFieldAt(role, ['name'], updateReference(textOfField(role, 'kind'), findNewName))
+      : role,
+  )
+}
+
+/** Updates a field that holds a name, a list of names, or a mapping with "name" and "namespace". */
+const updateReference =
+  (kind: string, findNewName: FindNewName): FieldChange =>
+  old => {
+    if (old?.type !== 'mapping') return replaceTexts(name => findNewName(kind, name)?.name ?? name)(old)
+    const newName = findNewName(kind, textOfField(old, 'name'), textOfField(old, 'namespace'))
+    if (!newName) return old
+    const renamed = withTextAt(old, ['name'], newName.name)
+    return newName.namespace === '' ? renamed : withTextAt(renamed, ['namespace'], newName.namespace)
+  }
 
 /**
  * Finds the renamed objects that a reference can resolve to. Only a binding's subject can reference an object in
@@ -133,7 +139,7 @@ function findReferencedObjects(
 const CLUSTER = '/'
 
 const findNamespace = ({ object, names }: Resource, at = -1): string =>
-  object.memo(isNamespaced) ? names.at(at)?.namespace || 'default' : CLUSTER
+  object.memo(isNamespacedForKustomize) ? names.at(at)?.namespace || 'default' : CLUSTER
 
 const findFirstNamespace = (resource: Resource): string => findNamespace(resource, 0)
 

@@ -41,7 +41,7 @@ export interface Build {
   /** The objects of generators, without their hashes. They are not among the resources. */
   generated?: readonly Resource[] | undefined
   gaps: readonly Gap[]
-  /** The folder of a kustomization with a patch that was not read, which can change any object. */
+  /** The folder of a kustomization with an unread patch or an unknown field, which can change any object. */
   unreadPatchIn?: string | undefined
   /** True if a kustomization defines "vars", so text such as $(NAME) may be replaced. */
   hasVars?: boolean

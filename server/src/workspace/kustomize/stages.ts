@@ -7,6 +7,7 @@ import { listImageChanges, withChangedImages } from './images.ts'
 import type { Kustomization } from './kustomization.ts'
 import { renameResource } from './names.ts'
 import { applyPatch, applyPatchWithoutNameHistory, type Patch, readPatches } from './patches.ts'
+import { withReplicaCount } from './replicas.ts'
 import type { Resource } from './resource.ts'
 import { applyConfiguration, applyTransformer } from './transformers.ts'
 
@@ -80,6 +81,7 @@ export function readKustomizationChanges(
     ...stepsOf(BEFORE_NAMES),
     (resource: Resource) => renameResource(resource, kustomization),
     ...stepsOf(AFTER_NAMES),
+    (resource: Resource) => withReplicaCount(resource, kustomization),
     (resource: Resource) => withChangedImages(resource, images),
   ]
   const stepsAfterReplacements = stepsOf(AFTER_REPLACEMENTS)
