@@ -159,6 +159,24 @@ const ROWS: Record<string, [string, string, ...string[]]> = {
   ],
 }
 
+const TO_CLUSTER = egress('toEntities: [cluster]')
+const WITH_TIER = `${TO_CLUSTER}  tier: Admin\n`
+
+it.each([
+  ['an added entity', egress('toEntities: [all]'), egress('toEntities: [all, next]'), 'value "next"'],
+  ['a removed entity', egress('toEntities: [all, next]'), egress('toEntities: [all]'), 'value "next"'],
+  ['an added field', TO_CLUSTER, WITH_TIER, 'field "tier"'],
+  ['a removed field', WITH_TIER, TO_CLUSTER, 'field "tier"'],
+  ['a changed field', WITH_TIER, WITH_TIER.replace('Admin', 'Baseline'), 'field "tier"'],
+  ['a change next to a field', WITH_TIER, WITH_TIER.replace('[cluster]', '[all]'), 'field "tier"'],
+  ['a field of icmps', egress('icmps: [{ next: 1 }]'), egress('icmps: [{ next: 2 }]'), 'field "next"'],
+  ['other clusters', TO_CLUSTER, egress('toEntities: [cluster-mesh]'), 'other clusters'],
+])('what is unknown in a Cilium policy is not compared: %s', (_, before, after, expected) => {
+  const lines = linesOf(diffAfter({ 'pods.yaml': PODS, 'a.yaml': before }, { 'a.yaml': after }))
+  const matching = lines.filter(line => line.includes('not compared') && line.includes(expected))
+  assert.equal(matching.length, 1, lines.join('\n'))
+})
+
 it.each(Object.entries(ROWS))('%s', (_, [before, after, ...expected]) => {
   const lines = linesOf(diffAfter({ 'pods.yaml': PODS, 'a.yaml': before }, { 'a.yaml': after }))
   const withText = (_: string, number: string) => `${after.split('\n')[Number(number) - 1]?.trim().slice(0, 32)} #`

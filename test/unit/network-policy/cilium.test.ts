@@ -330,7 +330,67 @@ const OPEN: Case[] = [
   ],
 ]
 
+const ON_81 = 'shop/web -> shop/db 81'
+const withSpecField = (field: string) => ofShop(`ingress: [{fromEndpoints: [{}]}], ${field}`, 'a', labels('app: db'))
+
+const UNKNOWN: Case[] = [
+  [
+    'cluster-mesh is known',
+    [ofShop('ingress: [{fromEntities: [cluster-mesh]}], egress: [{toEntities: [cluster-mesh]}]')],
+    { [FROM_LAB]: true, [OUT]: false, 'shop/web -> kube-apiserver 6443': true },
+  ],
+  [
+    'an entity, next to a known one',
+    [ofShop(`ingress: [{fromEntities: [world, next], ${onPorts('{port: "80"}')}}]`)],
+    { [IN]: 'the unknown value "next" in fromEntities', [OUT]: true, [ON_81]: false },
+  ],
+  [
+    'an entity in a deny rule',
+    [ofShop('ingress: [{fromEndpoints: [{}]}], ingressDeny: [{fromEntities: [next]}]')],
+    { [IN]: '"next"', [FROM_LAB]: false },
+  ],
+  ['a reserved label', [fromPods(labels('"reserved:next": ""'))], { [IN]: 'the unknown entity "next"' }],
+  ['an operator', [fromPods('matchExpressions: [{key: app, operator: Like}]')], { [IN]: '"Like" in operator' }],
+  ['a field of a peer', [egress('toCIDRSet: [{asn: 1}]')], { 'shop/web -> 203.0.113.1 80': '"asn"' }],
+  [
+    'a protocol',
+    [toPorts('{port: "80", protocol: QUIC}, {port: "81", protocol: tcp}')],
+    { [IN]: '"QUIC"', [ON_81]: true, 'shop/web -> shop/db 82': false },
+  ],
+  ['a field of a port', [toPorts('{port: "79", count: 2}, {port: "81"}')], { [IN]: '"count"', [ON_81]: true }],
+  [
+    'a field of toPorts',
+    [ofShop(`ingress: [{fromEndpoints: [{}], ${onPorts('{port: "80"}', 'invert: true')}}]`)],
+    { [IN]: '"invert"', [ON_81]: '"invert"', [FROM_LAB]: false },
+  ],
+  ['a field of icmps', [ofShop('ingress: [{icmps: [{next: 1}]}]')], { [IN]: '"next"' }],
+  ['a layer 7 protocol', [ofShop(`ingress: [{${onPorts('{port: "80"}', 'rules: {grpc: []}')}}]`)], { [IN]: true }],
+  [
+    'a field of a dns rule',
+    [PAY, egress(onPorts('{port: "53"}', 'rules: {dns: [{matchRegex: a}]}')).replace('name: a', 'name: dns')],
+    { [TO_PAY]: '"matchRegex"' },
+  ],
+  [
+    'a field of a spec',
+    [withSpecField('tier: Admin')],
+    { [IN]: '"tier"', [FROM_LAB]: '"tier"', 'shop/db -> lab/web 80': '"tier"', 'lab/web -> shop/web 80': true },
+  ],
+  ['a field of enableDefaultDeny', [withSpecField('enableDefaultDeny: {all: false}')], { [FROM_LAB]: '"all"' }],
+  ['a spec with only unknown rules', [ofShop('ingressPass: [{}]')], { [IN]: '"ingressPass"' }],
+  ['a field of the selector', [ofShop('ingress: [{}]', 'a', `${labels('app: x')}, or: {}`)], { [IN]: '"or"' }],
+  ['a field next to spec', [named('a', 'rules: []')], { [IN]: '"rules"' }],
+  [
+    'harmless fields and protocols',
+    [
+      withSpecField('description: a, labels: [{key: a, source: b}], log: {value: a}'),
+      ofShop(`ingress: [{icmps: [{fields: [{type: 8, family: IPv4}]}]}, {${onPorts('{protocol: VRRP}')}}]`, 'b'),
+    ],
+    { [IN]: true, [FROM_LAB]: false },
+  ],
+]
+
 const TABLES = {
+  'Unknown fields and values of Cilium': UNKNOWN,
   'How Cilium decides': DECISION,
   "Cilium's selectors": SELECTORS,
   "Cilium's rules": RULES,

@@ -48,6 +48,17 @@ export interface PolicyExtension {
   isForNodes?: boolean
   /** Why it has no effect although kube-apiserver stores it: "a rule has two kinds of peers". */
   rejection?: string | undefined
+  /** The object's unknown fields and values. Only Cilium policies set this and `unevaluatedPart`. */
+  unknownParts?: readonly UnknownPart[]
+  /** An unknown part whose effect is not limited to one rule, so it can change any verdict for the selected pods. */
+  unevaluatedPart?: UnknownPart | undefined
+}
+
+/** A field, or a value of an enumeration, that Whichrule does not know. */
+export interface UnknownPart {
+  path: Path
+  /** 'the unknown field "tier"' */
+  title: string
 }
 
 /** Pass skips the rest of the tier. */

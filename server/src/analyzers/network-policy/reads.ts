@@ -15,6 +15,7 @@ import { createReader, type StructReader } from '../../objects/struct-reader.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { listMappings } from '../../yaml/walk.ts'
 import { type GapQuestion, type Reads, toPodsParticipant } from '../reads.ts'
+import { listUnknownParts } from './cilium/known-fields.ts'
 
 export const networkPolicyReads: Reads = {
   kinds: [...NETWORK_POLICY_KINDS, 'Namespace'],
@@ -122,6 +123,7 @@ function podRequirements(policy: KubernetesObject) {
   // A template can choose between selectors, and a policy of Cilium can have further ones in "specs".
   if (!isFinalObject(policy) || createReader(policy.root, policy.path).given('specs')) return []
   const spec = createReader(policy.root, policy.path).struct('spec')
+  if (spec?.given('endpointSelector') && listUnknownParts(policy).length > 0) return []
   const selector = spec?.struct('podSelector') ?? spec?.struct('endpointSelector')
   return selector ? readRequirements(selector) : []
 }

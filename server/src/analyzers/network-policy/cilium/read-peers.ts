@@ -7,8 +7,10 @@ import { readLabelSelector, selectsLabels } from '../../../objects/selectors.ts'
 import type { StructReader } from '../../../objects/struct-reader.ts'
 import { deref } from '../../../yaml/fields.ts'
 import { displayText, hasPlaceholder } from '../../../yaml/placeholder.ts'
+import { quoteValue } from '../../quoting.ts'
 import { allHold, holdsOnlyIf, IF_FILLED_IN, type Truth } from '../../truth.ts'
-import { createEmptySelector, createPeer, type Peer } from '../model.ts'
+import { createEmptySelector, createPeer, type Peer, type UnknownPart } from '../model.ts'
+import { isKnownEntity, isPartInside, matchUnknownPart } from './known-fields.ts'
 import { splitEndpointSelector } from './labels.ts'
 
 export interface RuleContext {
@@ -55,6 +57,12 @@ export const PEER_LISTS: Readonly<Record<string, { read: ReadList; isNoneIfEmpty
 const entity = (place: Place, name: string, when: Truth = true): Peer =>
   createPeer({ ...place, target: { type: 'entity', name }, when })
 
+/** A peer with an unknown field or value may match anyone. */
+export function withUnknownPart(peer: Peer, unknownParts: readonly UnknownPart[]): Peer {
+  const part = unknownParts.find(unknownPart => isPartInside(unknownPart, peer.path))
+  return part ? entity({ index: peer.index, path: peer.path }, 'all', matchUnknownPart(part)) : peer
+}
+
 const domain = (place: Place, pattern: string): Peer =>
   createPeer({ ...place, target: { type: 'domain', written: pattern, pattern } })
 
@@ -89,6 +97,8 @@ function readNodes(_: StructReader, place: Place): Peer[] {
 function readEndpoints(item: StructReader, place: Place, { isClusterWide }: RuleContext): Peer[] {
   const selector = splitEndpointSelector(readLabelSelector(item))
   const { podSelector, when } = selector
+  if (selector.entity !== undefined && !isKnownEntity(selector.entity))
+    return [entity(place, 'all', matchUnknownPart({ title: `the unknown entity ${quoteValue(selector.entity)}` }))]
   if (selector.entity !== undefined) return [entity(place, selector.entity, when)]
   const { incomplete } = podSelector
   const mayBeAny = isClusterWide || incomplete

@@ -4,7 +4,6 @@ import { canDifferFromText, type KubernetesObject } from '../../../objects/objec
 import { readObjectMeta } from '../../../objects/object-meta.ts'
 import { type LabelSelector, readLabelSelector } from '../../../objects/selectors.ts'
 import { createReader, type StructReader } from '../../../objects/struct-reader.ts'
-import { quoteValue } from '../../quoting.ts'
 import { allHold, dependsOnTemplate, holdsOnlyIf } from '../../truth.ts'
 import {
   createEmptySelector,
@@ -13,12 +12,14 @@ import {
   type NetworkPolicy,
   type NetworkPolicyRule,
   type PolicyPort,
+  type UnknownPart,
 } from '../model.ts'
+import { isPartInside, listUnknownParts, matchUnknownPart, PROXY_FIELDS } from './known-fields.ts'
 import { NAMESPACE_KEY, splitEndpointSelector } from './labels.ts'
-import { needsAuthentication, PEER_LISTS, type RuleContext, readFqdnPattern } from './read-peers.ts'
+import { needsAuthentication, PEER_LISTS, type RuleContext, readFqdnPattern, withUnknownPart } from './read-peers.ts'
 import { findCiliumRejection, parseCiliumPort, SECTIONS } from './rejections.ts'
 
-type Context = Omit<RuleContext, 'isDeny'>
+type Context = Omit<RuleContext, 'isDeny'> & { unknownParts: readonly UnknownPart[] }
 
 /**
  * Reads a Cilium policy object into one policy for `spec` and one for each item of `specs`. If Cilium rejects any of
@@ -30,12 +31,22 @@ export function readCiliumPolicies(object: KubernetesObject, cluster: Context['c
   const isClusterWide = object.kind === 'CiliumClusterwideNetworkPolicy'
   const metadata = readObjectMeta(objectReader)
   const isPartlyUnknown = object.document.problems.length > 0 || objectReader.incomplete()
+  const unknownParts = listUnknownParts(object)
+  const mayHaveSpec = isPartlyUnknown || unknownParts.length > 0
   const specs =
-    declaredSpecs.length === 0 && isPartlyUnknown ? [createReader(undefined, [...object.path, 'spec'])] : declaredSpecs
-  const policies = specs.map(spec => readSpec(spec, { cluster, isClusterWide }, isPartlyUnknown))
+    declaredSpecs.length === 0 && mayHaveSpec ? [createReader(undefined, [...object.path, 'spec'])] : declaredSpecs
+  const policies = specs.map(spec => {
+    const isForSpec = (part: UnknownPart) =>
+      isPartInside(part, spec.path) || part.path.length === object.path.length + 1
+    return readSpec(spec, { cluster, isClusterWide, unknownParts: unknownParts.filter(isForSpec) }, isPartlyUnknown)
+  })
   const isComplete = policies.every(({ incomplete }) => !incomplete)
   const typeError = canDifferFromText(object) ? undefined : 'a field has the wrong type'
-  const rejection = isComplete ? specs.map(spec => findCiliumRejection(spec, isClusterWide)).find(Boolean) : typeError
+  // An unknown field can be the selector or the rules that a spec seems to lack.
+  const evaluatedSpecs = specs.filter((_, i) => !policies[i]?.extension.unevaluatedPart)
+  const rejection = isComplete
+    ? evaluatedSpecs.map(spec => findCiliumRejection(spec, isClusterWide)).find(Boolean)
+    : typeError
   return policies.map(policy => ({
     ...policy,
     path: object.path,
@@ -50,9 +61,11 @@ export function readCiliumPolicies(object: KubernetesObject, cluster: Context['c
  */
 function readSpec(spec: StructReader, context: Context, isPartlyUnknown: boolean) {
   const [endpointSelector, nodeSelector] = [spec.struct('endpointSelector'), spec.struct('nodeSelector')]
-  const selector = endpointSelector
+  const hasKnownSelector =
+    endpointSelector && !context.unknownParts.some(part => isPartInside(part, endpointSelector.path))
+  const selector = hasKnownSelector
     ? readLabelSelector(endpointSelector)
-    : createEmptySelector((nodeSelector ?? spec).path)
+    : createEmptySelector((endpointSelector ?? nodeSelector ?? spec).path)
   const selectorParts = splitEndpointSelector(context.isClusterWide ? selector : withoutOverwritten(selector))
   const rules = SECTIONS.flatMap(section =>
     spec.structs(section.key).flatMap((rule, index) => readRules(rule, index, section, context)),
@@ -77,9 +90,15 @@ function readSpec(spec: StructReader, context: Context, isPartlyUnknown: boolean
       when: allHold([selectorParts.when, selectsPods]),
       isolates: isolatedDirections,
       isForNodes: nodeSelector !== undefined,
+      unknownParts: context.unknownParts,
+      unevaluatedPart: context.unknownParts.find(part => !isLimitedToRule(part, spec)),
     },
   }
 }
+
+/** A dns rule also affects other rules, because it decides which names toFQDNs can match. */
+const isLimitedToRule = (part: UnknownPart, spec: StructReader): boolean =>
+  SECTIONS.some(({ key }) => isPartInside(part, [...spec.path, key])) && part.path.at(-3) !== 'dns'
 
 /**
  * Drops the namespace key with the prefix "k8s:", which Cilium overwrites with the policy's namespace. With another
@@ -90,28 +109,32 @@ const withoutOverwritten = (selector: LabelSelector): LabelSelector => ({
   matchLabels: new Map([...selector.matchLabels].filter(([key]) => key !== `k8s:${NAMESPACE_KEY}`)),
 })
 
-/** Reads one Cilium rule. Adds synthetic rules for fromRequires or toRequires, and for named ports with an endPort. */
+/**
+ * Reads one Cilium rule. Adds synthetic rules for fromRequires or toRequires, for named ports with an endPort, and for
+ * ports with an unknown part.
+ */
 function readRules(
   reader: StructReader,
   index: number,
   { direction, prefix, isDeny }: (typeof SECTIONS)[number],
   context: Context,
 ): NetworkPolicyRule[] {
+  const unknownParts = context.unknownParts.filter(part => isPartInside(part, reader.path))
   const peerLists = Object.entries(PEER_LISTS).map(([name, { read, isNoneIfEmpty }]) => {
-    const peers = read(reader, prefix + name, { ...context, isDeny })
+    const peers = read(reader, prefix + name, { ...context, isDeny }).map(peer => withUnknownPart(peer, unknownParts))
     return { peers, isNone: isNoneIfEmpty && peers.length === 0 && reader.given(prefix + name) }
   })
   const [peers, portGroups] = [peerLists.flatMap(peerList => peerList.peers), reader.structs('toPorts')]
-  const ports = portGroups.flatMap(group => group.structs('ports')).map(readPort)
+  const { ports, unknownPorts } = readPorts(portGroups, unknownParts)
   const lookups = portGroups.flatMap(group => group.struct('rules')?.structs('dns') ?? []).map(readFqdnPattern)
   const noMatchReasons = [
     peerLists.some(({ isNone }) => isNone) && 'has an empty list of peers',
     reader.items('icmps').length > 0 && 'is for ICMP',
-    portGroups.length > 0 && ports.length === 0 && 'has an empty list of ports',
+    portGroups.length > 0 && ports.length + unknownPorts.length === 0 && 'has an empty list of ports',
     peers.length + portGroups.length === 0 && 'has no peers and no ports',
   ]
-  const knownKeys = [...[...Object.keys(PEER_LISTS), 'Requires'].map(name => prefix + name), ...OTHER_FIELDS]
-  const unknownKey = reader.keys().find(key => !knownKeys.includes(key))
+  const narrowerPaths = [...peers, ...portGroups].map(({ path }) => path)
+  const unknownPart = unknownParts.find(part => !narrowerPaths.some(path => isPartInside(part, path)))
   const hasRequires = reader.items(`${prefix}Requires`).length > 0
   const hasNamedRange = ports.some(({ port, endPort }) => typeof port === 'string' && endPort !== undefined)
   const mayHaveMoreItems = [reader, ...portGroups].some(partReader => partReader.incomplete())
@@ -128,26 +151,38 @@ function readRules(
     },
     incomplete: mayHaveMoreItems || [...peers, ...ports].some(part => part.incomplete),
     ...(isDeny && { action: 'Deny', label: `deny rule ${index + 1}` }),
-    noMatch: unknownKey === undefined ? noMatchReasons.find(failure => failure !== false) : undefined,
-    when: allHold([
-      needsAuthentication(reader),
-      unknownKey === undefined ||
-        holdsOnlyIf(`the unknown field ${quoteValue(unknownKey)}`, `${quoteValue(unknownKey)} matches`),
-    ]),
+    noMatch: unknownPart ? undefined : noMatchReasons.find(failure => failure !== false),
+    when: allHold([needsAuthentication(reader), !unknownPart || matchUnknownPart(unknownPart)]),
     filters: portGroups.flatMap(group => PROXY_FIELDS.flatMap(key => (group.given(key) ? [[...group.path, key]] : []))),
     lookups,
   }
   return [
-    rule,
+    ...(ports.length > 0 || unknownPorts.length === 0 ? [rule] : []),
+    ...unknownPorts.map(({ ports, when }) => ({ ...rule, ports, when: allHold([rule.when ?? true, when]) })),
     ...(hasRequires ? [createRequiresRule(rule, prefix)] : []),
     ...(hasNamedRange ? [createNamedRangeRule(rule)] : []),
   ]
 }
 
-/** The fields of a rule other than its peer lists. Any unknown field is a typo, or belongs to a newer version. */
-const OTHER_FIELDS = ['toPorts', 'icmps', 'authentication']
-
-const PROXY_FIELDS = ['rules', 'serverNames', 'terminatingTLS', 'originatingTLS', 'listener']
+/**
+ * Separates the known ports of a rule from those that only match under a condition. An unknown protocol can be any
+ * protocol on its port, and an unknown field can stand for any port.
+ */
+function readPorts(groups: readonly StructReader[], unknownParts: readonly UnknownPart[]) {
+  const writtenPorts = groups.flatMap(group => group.structs('ports')).map(readPort)
+  const portParts = unknownParts.filter(part =>
+    groups.some(({ path }) => isPartInside(part, path) && part.path[path.length] !== 'rules'),
+  )
+  // An unknown field next to "ports" affects all of them.
+  const affects = (part: UnknownPart, port: PolicyPort) => isPartInside(port, part.path.slice(0, -1))
+  const unknownPorts = portParts.map(part => ({
+    ports: writtenPorts
+      .filter(port => isPartInside(part, [...port.path, 'protocol']))
+      .map(port => ({ ...port, protocol: 'ANY', isAnyProtocol: true })),
+    when: matchUnknownPart(part),
+  }))
+  return { ports: writtenPorts.filter(port => !portParts.some(part => affects(part, port))), unknownPorts }
+}
 
 /**
  * Models fromRequires or toRequires as a conditional deny rule. Until Cilium 1.18, a peer also had to have the required

@@ -9,7 +9,7 @@ import type { NetworkVersion } from './ends.ts'
 
 /**
  * Lists the policy changes that a diff of connections cannot show: policies of unsupported engines, Cilium policies
- * that have no effect, and layer 7 rules.
+ * that have no effect or unknown parts, layer 7 rules, and other clusters.
  */
 export function listUncomparedPolicies(
   versions: Versions<NetworkVersion>,
@@ -33,12 +33,24 @@ export function listUncomparedPolicies(
         .flatMap(({ filters = [] }) => (isNewOrGone(object) ? [] : filters))
         .filter(path => changes.differs({ version, object, path }))
         .flatMap(path => reportAt(`the layer 7 rules of ${title}`, object, path))
+    // An unchanged unknown part can hide the effect of any other change in its policy.
+    const reportUnknownParts = ({ object, policy, title }: IndexedPolicy) =>
+      (policy.extension?.unknownParts ?? [])
+        .filter(({ path }) => version === 'after' || changes.differs({ version, object, path }))
+        .flatMap(part => reportAt(`${part.title} of ${title}`, object, part.path))
+    const reportOtherClusters = ({ object, policy, title }: IndexedPolicy) =>
+      allPolicyRules(policy)
+        .filter(({ peers }) => peers.some(({ target }) => target?.type === 'entity' && target.name === 'cluster-mesh'))
+        .filter(({ path }) => changes.differs({ version, object, path }))
+        .flatMap(({ path }) => reportAt(`the other clusters of cluster-mesh in ${title}`, object, path))
     return [
       ...changedUnsupportedPolicies.flatMap(({ title, object }) => reportAt(title, object)),
       ...changedPolicies.flatMap(indexed =>
         reportAt(version === 'after' && describeMissingEffect(indexed, lookups), indexed.object),
       ),
-      ...changedPolicies.flatMap(reportLayer7Changes),
+      ...[reportLayer7Changes, reportUnknownParts, reportOtherClusters].flatMap(report =>
+        changedPolicies.flatMap(report),
+      ),
     ]
   })
 }

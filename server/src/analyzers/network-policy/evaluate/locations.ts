@@ -67,6 +67,9 @@ export function matchLocations(end: Endpoint, wanted: readonly Location[]): Trut
   return fitting.length === possible.length || (fitting.length > 0 && locationCondition(end, fitting))
 }
 
+/** "cluster-mesh" adds the endpoints of other clusters, which a request cannot name. */
+export const CLUSTER_ENTITIES = ['cluster', 'cluster-mesh']
+
 /**
  * The locations that each entity covers. Entities such as "init" and "health" are omitted, because a request cannot
  * name them.
@@ -74,7 +77,7 @@ export function matchLocations(end: Endpoint, wanted: readonly Location[]): Trut
 const ENTITIES = new Map(
   Object.entries({
     all: [...POD, ...NO_POD, ...INGRESS],
-    cluster: [...POD, ...NODES, ...INGRESS],
+    ...Object.fromEntries(CLUSTER_ENTITIES.map(name => [name, [...POD, ...NODES, ...INGRESS]])),
     ingress: INGRESS,
     host: HOST,
     'remote-node': REMOTE_NODE,
@@ -84,7 +87,9 @@ const ENTITIES = new Map(
 
 export function matchEntity(name: string, end: Endpoint): Truth {
   const isThere = matchLocations(end, ENTITIES.get(name) ?? [])
-  return name === API_SERVER_ENTITY || name === 'cluster' ? anyHolds([isThere, hasApiServerAddress(end)]) : isThere
+  return name === API_SERVER_ENTITY || CLUSTER_ENTITIES.includes(name)
+    ? anyHolds([isThere, hasApiServerAddress(end)])
+    : isThere
 }
 
 /**

@@ -94,8 +94,8 @@ export const createPeerContext = (
 })
 
 /**
- * Finds the first policy that may apply to an end, but is not evaluated: another engine's policy, or a Cilium node
- * policy. It could override any verdict.
+ * Finds the first policy that may apply to an end, but is not evaluated: another engine's policy, a Cilium node
+ * policy, or an unknown field of a Cilium policy. It could override any verdict.
  */
 export function findUnevaluatedPolicy(
   end: Endpoint,
@@ -110,6 +110,17 @@ export function findUnevaluatedPolicy(
   const isForNode = (indexed: IndexedPolicy) =>
     indexed.policy.extension?.isForNodes &&
     !indexed.policy.extension.rejection &&
-    appliesToDirection(indexed, directionOfSide(side)) !== false
-  return index.others.find(isForEnd) ?? (isNodeEndpoint(end) ? index.adminAndCiliumPolicies.find(isForNode) : undefined)
+    (indexed.policy.extension.unevaluatedPart || appliesToDirection(indexed, directionOfSide(side)) !== false)
+  const nodePolicy = isNodeEndpoint(end) ? index.adminAndCiliumPolicies.find(isForNode) : undefined
+  return index.others.find(isForEnd) ?? nodePolicy ?? findUnevaluatedPart(end, index)
+}
+
+function findUnevaluatedPart(end: Endpoint, index: PolicyIndex): { title: string } | undefined {
+  if (end.type !== 'pod' || !index.isCilium) return undefined
+  for (const indexed of index.around(end.namespace)) {
+    const { unevaluatedPart, rejection } = indexed.policy.extension ?? {}
+    if (unevaluatedPart && !rejection && matchPolicySelector(indexed, end) !== false)
+      return { title: `${unevaluatedPart.title} of ${indexed.title}` }
+  }
+  return undefined
 }

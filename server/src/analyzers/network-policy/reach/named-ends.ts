@@ -4,7 +4,7 @@ import { displayText } from '../../../yaml/placeholder.ts'
 import { API_SERVER, API_SERVER_ENTITY } from '../api-server.ts'
 import { matchDomainPattern } from '../evaluate/domains.ts'
 import type { AddressEndpoint } from '../evaluate/endpoint.ts'
-import { INGRESS } from '../evaluate/locations.ts'
+import { CLUSTER_ENTITIES, INGRESS } from '../evaluate/locations.ts'
 import type { NetworkPolicyRule, Peer } from '../model.ts'
 
 export const NODES: AddressEndpoint = { type: 'address', title: 'nodes', ip: undefined, unknown: true, isNode: true }
@@ -16,7 +16,7 @@ const ENTITIES = new Map<string, readonly AddressEndpoint[]>([
   ['ingress', [{ type: 'address', title: "Cilium's Ingress", ip: undefined, locations: INGRESS }]],
   ['host', [OWN_NODE]],
   ['remote-node', [OTHER_NODES]],
-  ...['cluster', 'all'].map(name => [name, [API_SERVER, OWN_NODE, OTHER_NODES]] as const),
+  ...[...CLUSTER_ENTITIES, 'all'].map(name => [name, [API_SERVER, OWN_NODE, OTHER_NODES]] as const),
 ])
 
 export function listNamedAddressEnds(rules: readonly NetworkPolicyRule[]): AddressEndpoint[] {
