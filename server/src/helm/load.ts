@@ -53,6 +53,8 @@ interface Context {
   /** The folders of the ancestor charts. */
   parents: readonly string[]
   isBorrowed: boolean
+  /** The chart is in its parent's charts/, as a folder or an archive. */
+  isBundled?: boolean
   archive?: Origin | undefined
 }
 
@@ -153,8 +155,8 @@ function loadDependency(
   context: Context,
 ): LoadedChart | string {
   const { name, version, repository } = dependency
-  const { parents, isBorrowed, archive } = context
-  if (repository.startsWith('file://') && !archive) {
+  const { parents, isBorrowed } = context
+  if (repository.startsWith('file://')) {
     const targetPath = resolve(folder, repository.slice('file://'.length))
     if (targetPath === undefined) return `${repository} is not in these files`
     const chart = loadChartFolder(loader, targetPath, { parents, isBorrowed })
@@ -199,7 +201,7 @@ const hasMetadata = (folder: string, files: readonly ChartFile[]): boolean =>
 
 /**
  * Builds a chart from its files, or returns the reason for the failure. Loads the subcharts in charts/ first, and then
- * resolves the remaining dependencies.
+ * resolves the remaining dependencies, unless the chart is itself in charts/.
  */
 function loadFiles(
   loader: Loader,
@@ -221,6 +223,7 @@ function loadFiles(
   const originOf = (dependency: Dependency | undefined): Origin =>
     context.archive ?? (dependency ? { file: dependency.file, ...dependency.span } : origin)
   const subchartContext = { ...context, parents: [...context.parents, folder] }
+  const bundledContext = { ...subchartContext, isBundled: true }
   const subcharts: LoadedChart[] = []
   const missingCharts = new Map<string, MissingChart>()
   for (const [entry, subchartFiles] of filesBySubchart) {
@@ -233,14 +236,16 @@ function loadFiles(
       ({ name }) => entry.startsWith(name) && /^(?:-v?\d|\.tgz$|$)/.test(entry.slice(name.length)),
     )
     const chart = file
-      ? loadArchive(loader, file, { ...subchartContext, archive: originOf(dependency) })
-      : loadFiles(loader, path, subchartFiles, subchartContext)
+      ? loadArchive(loader, file, { ...bundledContext, archive: originOf(dependency) })
+      : loadFiles(loader, path, subchartFiles, bundledContext)
     if (typeof chart === 'string')
       missingCharts.set(dependency?.key ?? entry, { reason: chart, origin: originOf(dependency) })
     else subcharts.push(chart)
   }
   const bundledNames = new Set(subcharts.map(({ name }) => name))
-  for (const dependency of dependencies) {
+  // Helm 4.2 neither fetches the dependencies of a chart in charts/ (pkg/downloader/manager.go), nor requires them
+  // (CheckDependencies in pkg/action/install.go).
+  for (const dependency of context.isBundled ? [] : dependencies) {
     const { name, key, version } = dependency
     if (
       bundledNames.has(name) ||

@@ -122,6 +122,17 @@ describe('dependencies outside of charts/', () => {
     assert.deepEqual([render().borrowed, loaded.subchartFolders], [[{ name: 'db', folder: 'new' }], []])
   })
 
+  it.each(['repository: "oci://example.com"', 'repository: "file://../../../db"'])(
+    'a subchart in charts/ is installed without its own dependency from %s',
+    entry => {
+      const subchart = (folder: string) => chart(folder, 'web', '1.0.0', needs(entry))
+      for (const bundled of [subchart('shop/charts/web'), { 'shop/charts/web.tgz': pack(subchart('web')) }]) {
+        const rendering = open({ ...chart('shop', 'shop'), ...bundled, ...chart('db', 'db') }).render()
+        assert.deepEqual([objectsOf(rendering).length, rendering.gaps, rendering.borrowed], [2, [], []])
+      }
+    },
+  )
+
   it('a template that needs the defaults of a missing one is not at fault', () => {
     const templates = {
       'shop/templates/b.yaml': '{{ .Values.db.service.port }}',
