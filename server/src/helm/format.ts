@@ -162,7 +162,7 @@ function signOf(text: string, verb: string, flags: string): string {
  */
 export function toJson(value: Value, indent = ''): string {
   spendCharacters(16 + indent.length + (typeof value === 'string' ? value.length : 0))
-  if (isBytes(value)) failAsUnsupported('the content of a file as a value in JSON or YAML')
+  if (isBytes(value)) return toJson(value.toBase64())
   if (value === NIL_LIST) return 'null'
   if (typeof value === 'number' && !Number.isFinite(value))
     failRendering(`JSON cannot represent ${formatGoFloat(value)}`)

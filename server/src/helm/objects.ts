@@ -3,6 +3,7 @@ import { memoize } from '../base/memoize.ts'
 import { builtInResources, isServedAt } from '../kubernetes/resources.ts'
 import type { Minor } from '../kubernetes/version.ts'
 import type { Instance } from './coalesce.ts'
+import { encodeBase64 } from './functions/encodings.ts'
 import type { LoadedChart } from './load.ts'
 import { readListValue, readTextValue } from './metadata.ts'
 import { NOWHERE, type Source, sourceOfChartFile } from './trace.ts'
@@ -105,7 +106,13 @@ export function createFilesObject(chart: LoadedChart): Dict {
   const files = createDict({}, 'engine.files')
   for (const [path, file] of chart.files) {
     if (!/^(?:templates\/|(?:Chart\.(?:yaml|lock)|values\.(?:yaml|schema\.json))$)/.test(path))
-      files.set(path, { value: { read: () => file.text(), source: sourceOfFileInChart(chart, file) } })
+      files.set(path, {
+        value: {
+          read: () => file.text(),
+          toBase64: () => encodeBase64(file.text()),
+          source: sourceOfFileInChart(chart, file),
+        },
+      })
   }
   return files
 }

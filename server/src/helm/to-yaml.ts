@@ -8,7 +8,7 @@ import type { Span } from '../yaml/tree.ts'
 import { failAsUnsupported, spendCharacters } from './failure.ts'
 import { formatGoFloat, formatHex, isLetter, toJson } from './format.ts'
 import { joinTracedPieces, NOWHERE, type Piece, type Traced } from './trace.ts'
-import { type Dict, type Item, isDict, isList, isTruthy, type Value } from './value.ts'
+import { type Dict, type Item, isBytes, isDict, isList, isTruthy, type Value } from './value.ts'
 
 /**
  * Orders map keys for toYaml. Numbers are compared by value ("a2" before "a10"), and letters follow other characters.
@@ -83,6 +83,11 @@ function fold(scalar: string, column: number, indent: string): string {
  * Formats a YAML scalar. A multiline string becomes a "|" block if possible. `isPretty` selects Helm's toYamlPretty.
  */
 function formatScalar(value: Value, column: number, indent: string, isPretty: boolean): string {
+  if (isBytes(value)) {
+    // toYamlPretty does not convert to JSON, and prints a list of numbers.
+    if (isPretty) failAsUnsupported('the content of a file in toYamlPretty')
+    return quoteIfNeeded(value.toBase64())
+  }
   // toYaml converts to JSON first, which makes integers of whole numbers.
   if (typeof value === 'number' && (isPretty || !Number.isInteger(value) || value >= 2 ** 64 || value < -(2 ** 63)))
     return formatGoFloat(value)

@@ -13,6 +13,8 @@ export interface Int64 {
 /** The content of a file, which is only read if a template uses it. */
 export interface Bytes {
   read(): string
+  /** Go's encoding/json prints bytes as a base64 string. */
+  toBase64(): string
   source: Source
 }
 

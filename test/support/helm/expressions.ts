@@ -84,6 +84,11 @@ export const LANGUAGE: readonly Expression[] = [
     '{{ (.Files.Glob "files/[a-b].*").AsConfig }} {{ (.Files.Glob "files/b*").AsSecrets }}',
     'a.txt: |\n  one\n  two\nb.conf: x=1 b.conf: eD0x',
   ],
+  ['{{ toYaml (dict "a" (.Files.Glob "files/*")) }}', 'a:\n  files/a.txt: b25lCnR3bwo=\n  files/b.conf: eD0x'],
+  [
+    '{{ toJson (.Files.Glob "files/b*") }} {{ toYaml (.Files.GetBytes "files/b.conf") }}',
+    '{"files/b.conf":"eD0x"} eD0x',
+  ],
   ['{{ range .Files.Glob "files/b*" }}{{ toString . }} {{ printf "%s" . }} {{ len . }}{{ end }}', 'x=1 x=1 3'],
   [
     '{{ .Values.constructor }} {{ .Values.map.__proto__ }} {{ set dict "__proto__" 1 | toJson }}',
