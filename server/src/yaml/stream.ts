@@ -5,7 +5,7 @@ import { isJsonObject, leadingJsonObjects } from './json/leading-objects.ts'
 import { parseDocument, parseWholeDocument } from './parse-document.ts'
 import { readValidYaml } from './read-text.ts'
 import { findLargeSchemas, parseAroundSchemas, withShortSchemas } from './schemas.ts'
-import { findAlternativeBounds, findDefinitionBounds } from './template/definitions.ts'
+import { findAlternativeBounds, findDefinitionBounds, mayHaveDefinition } from './template/definitions.ts'
 
 /** A document after "..." has to start with "---". */
 function addMissingMarkerProblem(document: YamlDocument): YamlDocument {
@@ -15,15 +15,30 @@ function addMissingMarkerProblem(document: YamlDocument): YamlDocument {
 }
 
 /**
- * Splits a document further at the offsets from `findBounds`, such as the edges of Helm `define` blocks. Valid YAML is
- * not split, because the match is then inside a string.
+ * Splits a document further at offsets in the text, such as the edges of Helm `define` blocks, without creating blank
+ * documents. Valid YAML is not split, because the match is then inside a string.
  */
-function cutAt(findBounds: (text: string) => number[], text: string, cut: Cut): Cut[] {
-  const cutText = text.slice(cut.start, cut.end)
-  const bounds = findBounds(cutText).map(at => cut.start + at)
-  if (bounds.length === 0 || readValidYaml(cutText)) return [cut]
+function cutAt(offsets: readonly number[], text: string, cut: Cut): Cut[] {
+  const hasContent = (start: number, end: number) => text.slice(start, end).trim() !== ''
+  const bounds = offsets.filter((at, i) => hasContent(offsets[i - 1] ?? cut.start, at) && hasContent(at, cut.end))
+  if (bounds.length === 0 || readValidYaml(text.slice(cut.start, cut.end))) return [cut]
   const starts = [cut.start, ...bounds]
   return starts.map((start, i) => ({ start, end: starts[i + 1] ?? cut.end, marked: cut.marked || i > 0 }))
+}
+
+function cutAtDefinitions(text: string, cuts: readonly Cut[]): Cut[] {
+  const bounds = findDefinitionBounds(text)
+  let next = 0
+  return cuts.flatMap(cut => {
+    const first = next
+    while ((bounds[next] ?? Infinity) < cut.end) next++
+    return cutAt(bounds.slice(first, next), text, cut)
+  })
+}
+
+function cutAtAlternatives(text: string, cut: Cut): Cut[] {
+  const bounds = findAlternativeBounds(text.slice(cut.start, cut.end)).map(at => cut.start + at)
+  return cutAt(bounds, text, cut)
 }
 
 /**
@@ -46,9 +61,9 @@ function joinComments(text: string, cuts: readonly Cut[]): Cut[] {
 
 /** Parses the documents of a text, reusing the unchanged leading and trailing documents of the previous parse. */
 function readYamlDocuments(text: string, oldDocuments: readonly StreamDocument[]): YamlDocument[] {
-  const cuts = joinComments(text, cutDocuments(text))
-    .flatMap(cut => cutAt(findDefinitionBounds, text, cut))
-    .flatMap(cut => cutAt(findAlternativeBounds, text, cut))
+  const cuts = cutAtDefinitions(text, joinComments(text, cutDocuments(text))).flatMap(cut =>
+    cutAtAlternatives(text, cut),
+  )
   const texts = cuts.map(({ start, end }) => text.slice(start, end))
   const indexShift = oldDocuments.length - texts.length
   // Only the first document can omit "---".
@@ -134,7 +149,8 @@ export interface EditedLines {
 
 /**
  * Incremental `parseStream`: splits and parses only the documents around the edited lines. This is safe because the
- * text after an untouched "---" line splits in the same way, whatever precedes it.
+ * text after an untouched "---" line splits in the same way, whatever precedes it. The exception is a `define` block,
+ * which can contain such a line.
  */
 export function editStream(
   oldStream: YamlStream,
@@ -154,7 +170,8 @@ export function editStream(
   const firstToKeep =
     firstAfterEdit && documents.find(candidate => candidate.index > firstAfterEdit.index && startsWithMarker(candidate))
   const text = lines.slice(firstToReparse?.line, firstToKeep && firstToKeep.line - oldLineCount).join('')
-  if (!firstToReparse && !firstToKeep) return parseStream(text, oldStream)
+  const hasDefinition = mayHaveDefinition(text) || documents.some(({ document }) => mayHaveDefinition(document.text))
+  if (hasDefinition || (!firstToReparse && !firstToKeep)) return parseStream(lines.join(''), oldStream)
   const [from, to] = [firstToReparse?.index ?? 0, firstToKeep?.index ?? documents.length]
   const previousDocuments = documents.map(({ document }) => document)
   return {

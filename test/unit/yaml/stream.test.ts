@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { test } from 'vitest'
 import { rangeOfSpan } from '../../../server/src/yaml/lines.ts'
-import { parseStream } from '../../../server/src/yaml/stream.ts'
+import { editStream as editLines, parseStream } from '../../../server/src/yaml/stream.ts'
 import { runsOf } from '../../support/amount.ts'
 import { editStream, streamText } from '../../support/stream.ts'
 
@@ -52,6 +52,23 @@ const cuts: { text: string; documents: string[]; when: string }[] = [
       '\n{{ define "b" }}\n{{ if x }}\nb: 2\n{{ end }}\n{{ end }}\n',
       'c: 3\n',
     ],
+  },
+  {
+    when: 'a definition can contain "---"',
+    text: 'a: 1\n{{ define "b" }}\nb: 1\n---\nb: 2\n{{ end }}\n{{ define "c" }}\nc: 1\n---\nc: 2\n{{ end }}\nd: 1\n',
+    documents: [
+      'a: 1\n',
+      '{{ define "b" }}\nb: 1\n',
+      '---\nb: 2\n{{ end }}\n',
+      '{{ define "c" }}\nc: 1\n',
+      '---\nc: 2\n{{ end }}\n',
+      'd: 1\n',
+    ],
+  },
+  {
+    when: 'the end of a condition that contains "---" marks nothing',
+    text: '{{ define "a" }}\n{{ if x }}\na: 1\n---\n{{ end }}\nb: 2\n{{ end }}\n---\nc: 3\n',
+    documents: ['{{ define "a" }}\n{{ if x }}\na: 1\n', '---\n{{ end }}\nb: 2\n{{ end }}\n', '---\nc: 3\n'],
   },
   {
     when: 'a definition inside a line, or without an end, marks nothing',
@@ -175,4 +192,27 @@ test('an edited stream is the one that the edited text makes', () => {
     }
   })
   fc.assert(property, { numRuns: runsOf(3000) })
+})
+
+test('an edit that opens or closes a definition also splits the distant documents again', () => {
+  const lines = ['{{ define "a" }}', 'a: 1', '---', 'a: 2', '---', 'a: 3', '---', 'a: 4', '{{ end }}', 'b: 1'].map(
+    line => `${line}\n`,
+  )
+  for (const head of lines.keys()) {
+    const others = lines.with(head, '\n')
+    for (const [before, after] of [
+      [lines, others],
+      [others, lines],
+    ] as const) {
+      const { documents } = editLines(parseStream(before.join('')), {
+        lines: [...after, ''],
+        head,
+        tail: lines.length - head,
+      })
+      assert.deepEqual(
+        documents.map(({ document }) => document.text),
+        texts(after.join('')),
+      )
+    }
+  }
 })

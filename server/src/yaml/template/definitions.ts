@@ -2,14 +2,15 @@ import { findTemplateParts } from './find-parts.ts'
 import type { TemplatePart } from './part.ts'
 
 const DEFINE = /\{\{-?\s*define\s/y
-const MAY_DEFINE = /\{\{-?\s*define\s/
+
+export const mayHaveDefinition = (text: string): boolean => /\{\{-?\s*define\s/.test(text)
 
 /**
  * Returns the offsets where top-level Helm `define` blocks start and end, so that each is parsed as its own document.
- * Adjacent blocks share one boundary.
+ * A block can contain "---", so `text` is the whole file.
  */
 export function findDefinitionBounds(text: string): number[] {
-  if (!MAY_DEFINE.test(text)) return []
+  if (!mayHaveDefinition(text)) return []
   const bounds: number[] = []
   const blockStack: TemplatePart[] = []
   for (const part of findTemplateParts(text)) {
@@ -18,7 +19,7 @@ export function findDefinitionBounds(text: string): number[] {
     if (openingPart && blockStack.length === 0 && isDefinition(text, openingPart))
       bounds.push(...linesOf(text, openingPart, part))
   }
-  return bounds.filter((at, i) => text.slice(bounds[i - 1] ?? 0, at).trim() !== '' && text.slice(at).trim() !== '')
+  return bounds
 }
 
 function isDefinition(text: string, { start }: TemplatePart): boolean {
