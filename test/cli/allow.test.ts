@@ -38,7 +38,8 @@ for (const id of ROWS) {
       assert.equal(allow(how).status, 0)
       for (const { uri, text } of files) assert.equal(read(uri), text)
       const { stdout, status } = allow()
-      assert.deepEqual([stdout.replace(/^# (?:Assumes:|With) .*\n/gm, ''), status], [ALLOWED, 0])
+      assert.deepEqual([stdout.slice(0, ALLOWED.length), status], [ALLOWED, 0])
+      assert.doesNotMatch(stdout, /^[^#\n]/m)
     })
   }
 }

@@ -19,7 +19,8 @@ interface Base {
 
 const GENERATORS = { configMapGenerator: 'settings', secretGenerator: 'token' }
 const SCALABLE_KINDS = ['Deployment', 'StatefulSet']
-const METADATA_MERGE = { metadata: { labels: { patched: 'merge' }, annotations: { note: 'merge' } } }
+/** It overwrites no common annotation. kustomize would then also change the copies in templates, which nothing reads. */
+const METADATA_MERGE = { metadata: { labels: { patched: 'merge' }, annotations: { patched: 'merge' } } }
 const METADATA_OPERATION = { op: 'add', path: '/metadata/annotations', value: { note: 'operation' } }
 
 const IMAGES = [

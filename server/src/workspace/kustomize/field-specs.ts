@@ -195,6 +195,12 @@ const readGroup = ({ apiVersion = '' }: ObjectType): string => apiVersion.slice(
 export const isNamespacedForKustomize = (object: ObjectType): boolean =>
   object.kind !== undefined && !CLUSTER_SCOPED_KINDS.get(readGroup(object))?.includes(object.kind)
 
+const isOfType = (type: ObjectType, { kind = type.kind, group }: FieldSpec): boolean =>
+  kind === type.kind && (group === undefined || group === readGroup(type))
+
+export const hasFields = (type: ObjectType, fieldSpecs: readonly FieldSpec[]): boolean =>
+  fieldSpecs.some(spec => isOfType(type, spec))
+
 /** Applies `change` to the fields that the specs select in an object of this type. */
 export function changeFields(
   root: MappingNode,
@@ -202,10 +208,7 @@ export function changeFields(
   fieldSpecs: readonly FieldSpec[],
   change: FieldChange,
 ): MappingNode {
-  const typeGroup = readGroup(type)
-  return fieldSpecs
-    .filter(({ kind = type.kind, group = typeGroup }) => kind === type.kind && group === typeGroup)
-    .reduce((before, spec) => changeField(before, spec, change), root)
+  return fieldSpecs.reduce((before, spec) => (isOfType(type, spec) ? changeField(before, spec, change) : before), root)
 }
 
 function changeField(root: MappingNode, { path, createFrom = path.length }: FieldSpec, change: FieldChange) {

@@ -7,7 +7,9 @@ import { changeFieldAt, createScalarNode, withTextAt, withTextFields } from '../
 import { createKubernetesObject } from '../../objects/object.ts'
 import { createReader } from '../../objects/struct-reader.ts'
 import { createTextObject } from '../../objects/text-object.ts'
+import { keyName } from '../../yaml/key.ts'
 import { PLACEHOLDER } from '../../yaml/placeholder.ts'
+import type { MappingNode } from '../../yaml/tree.ts'
 import type { FileAt } from '../charts/rendered-objects.ts'
 import { type Kustomization, resolvePath } from './kustomization.ts'
 import { withMetadata } from './labels.ts'
@@ -67,14 +69,17 @@ export function withGeneratedResources(
 }
 
 function createEmptyResource({ item, kind, hash }: DataGenerator, { object }: Kustomization): Resource {
-  const names = ['name', 'namespace'].map(key => [key, item.text(key)] as const)
+  const names = ['name', 'namespace']
+    .map(key => [key, item.text(key)] as const)
+    .filter(([key, text]) => key === 'name' || text !== '')
   const root = changeFieldAt(withTextFields(undefined, []), ['metadata'], () => withTextFields(undefined, names))
   return { ...toResource(createKubernetesObject({ ...object, apiVersion: 'v1', kind, root })), hash }
 }
 
-/** Applies the options of a generator and the type of a Secret. A merge can turn off the hash, but not turn it on. */
+/** Applies the options of a generator and the type of a Secret. A merge keeps labels and annotations, but not "immutable", and cannot turn the hash on. */
 function withOptions(resource: Resource, { item, options, hash }: DataGenerator): Resource {
-  let { root } = resource.object
+  const oldRoot = resource.object.root
+  let root: MappingNode = { ...oldRoot, entries: oldRoot.entries.filter(({ key }) => keyName(key) !== 'immutable') }
   for (const key of ['labels', 'annotations'])
     root = withMetadata(
       root,

@@ -7,7 +7,7 @@ import type { Json } from '../../yaml/change.ts'
 import { isDeepTree } from '../../yaml/deep.ts'
 import type { YamlDocument } from '../../yaml/document.ts'
 import { isSameJson } from '../../yaml/edit/difference.ts'
-import { deref, fieldOf } from '../../yaml/fields.ts'
+import { deref, fieldOf, fieldsOf } from '../../yaml/fields.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import { atValue, type Path } from '../../yaml/path.ts'
 import { parseStream } from '../../yaml/stream.ts'
@@ -18,9 +18,10 @@ import { withoutPlaceholders } from '../gitops/literal.ts'
 import { replaceScalars } from '../gitops/replace-scalars.ts'
 import type { Project } from '../project.ts'
 import { isReadKind } from '../target-selection/conflicts.ts'
-import { isNamespacedForKustomize } from './field-specs.ts'
+import { changeFields, hasFields, isNamespacedForKustomize, LABEL_FIELDS } from './field-specs.ts'
 import { applyJsonPatch, type PatchResult } from './json-patch.ts'
 import { type Kustomization, resolvePath } from './kustomization.ts'
+import { overridesLabelsInPart } from './labels.ts'
 import { applyMergePatch, readPatchDirective } from './merge-patch.ts'
 import { isPatchTarget } from './patch-target.ts'
 import { type Resource, withNameForgotten, withRenameRecorded, withRoot, withUnknownChange } from './resource.ts'
@@ -126,9 +127,21 @@ export function applyPatch(resource: Resource, patch: Patch, folder: string): Re
   const isMerge = isSelected && root?.type === 'mapping' && readPatchDirective(root) === ''
   if (!isMerge) return withUnknownChange(resource, folder)
   const mergeResult = applyMergePatch(resource.object, withWordsAsStrings(root))
-  if (!mergeResult) return withUnknownChange(resource, folder)
+  if (!mergeResult || overwritesSharedLabel(resource, root)) return withUnknownChange(resource, folder)
   const valueOrigins = mergeResult.written.map(path => ({ path, object: patch.object, at: [...patch.at, ...path] }))
   return withPatchedValues(resource, withIdentityOf(root, mergeResult.root, structAt(item, 'options')), valueOrigins)
+}
+
+/** Checks whether a patch overwrites a label that kustomize has added in several places, which then share its value. */
+function overwritesSharedLabel({ labels, object }: Resource, patch: MappingNode): boolean {
+  if (labels.length === 0 || !hasFields(object, [...LABEL_FIELDS.templates, ...LABEL_FIELDS.selectors])) return false
+  const patchedLabels: [string, string][] = []
+  changeFields(patch, object, Object.values(LABEL_FIELDS).flat(), node => {
+    if (node?.type === 'mapping')
+      patchedLabels.push(...fieldsOf(node).all.map(({ key }): [string, string] => [key, textOfField(node, key)]))
+    return node
+  })
+  return overridesLabelsInPart(labels, [{ to: 'objects', added: patchedLabels }])
 }
 
 /** Copies the patch's kind and name to the object, if allowKindChange or allowNameChange is set. */
