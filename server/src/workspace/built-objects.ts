@@ -15,6 +15,7 @@ import { type CheckedRelease, listCheckedReleases } from './charts/checked-relea
 import type { Cluster } from './cluster.ts'
 import { findApplicationObjects } from './gitops/read-applications.ts'
 import { hasPatchDirective } from './kustomize/directives.ts'
+import { withHash } from './kustomize/output.ts'
 import { type Resource, readObjectName } from './kustomize/resource.ts'
 import type { Snapshot } from './snapshot.ts'
 import { listDocumentObjects } from './source-file.ts'
@@ -140,7 +141,7 @@ function createClusterCache(snapshot: Snapshot, builtTargets: readonly Target[],
 
 function listObjects(targets: readonly Target[], enabled: Enabled): KubernetesObject[] {
   const resources = targets
-    .flatMap(({ resources, generated = [] }) => [...resources, ...generated])
+    .flatMap(({ resources, generated = [] }) => [...resources, ...generated.map(withHash)])
     .filter(({ optional }) => enabled === true || optional === undefined || optional === enabled)
   return [...resources.map(({ object }) => object), ...targets.flatMap(({ embedded = [] }) => embedded)]
 }

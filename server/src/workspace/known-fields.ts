@@ -24,7 +24,7 @@ const GENERATOR_OPTIONS = 'labels annotations disableNameSuffixHash immutable'
 const GENERATOR = ['name namespace behavior literals files envs env type', ...below('options', GENERATOR_OPTIONS)]
 
 /** kustomize ignores the case of keys, but not every step of the builder does, so another spelling counts as unknown. */
-export const KUSTOMIZATION_FIELDS: KnownFields = [
+const KUSTOMIZATION_FIELDS: KnownFields = [
   ...fields(
     'apiVersion kind namespace namePrefix nameSuffix resources bases components commonLabels commonAnnotations',
   ),

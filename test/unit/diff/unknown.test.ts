@@ -89,19 +89,24 @@ const NOT_COMPARED: Record<string, [Files, Files, RegExp, FindDownload?]> = {
   'a version of a dependency that is packaged in another': [PACKAGED, withDependency('2.0.0'), /dependency util 2.0.0/],
   'another server of a packaged dependency': [PACKAGED, withDependency('1.0.0', 'org'), /example.org/],
   'a field of Argo CD that is not evaluated': [
-    ARGO,
-    replaced(
-      ARGO,
-      'argo/app.yaml',
-      'destination:',
-      'syncPolicy: {managedNamespaceMetadata: {labels: {a: b}}}\n  destination:',
-    ),
-    /^syncPolicy.managedNamespaceMetadata of Application/,
+    { ...ARGO, ...replaced(ARGO, 'argo/app.yaml', 'destination:', 'future: a\n  destination:') },
+    replaced(ARGO, 'argo/app.yaml', 'destination:', 'future: b\n  destination:'),
+    /^future of Application/,
   ],
   'a field of kustomize that is not evaluated': [
     KUSTOMIZE,
     { 'kustomization.yaml': 'resources: [web.yaml]\npatches: [{Path: a.yaml}]\nopenapi: {path: b.json}' },
-    /^patches.Path, openapi of/,
+    /the fields patches.Path, openapi cannot be evaluated/,
+  ],
+  'another value of such a field': [
+    { ...KUSTOMIZE, 'kustomization.yaml': 'resources: [web.yaml]\nopenapi: {path: a.json}' },
+    { 'kustomization.yaml': 'resources: [web.yaml]\nopenapi: {path: b.json}' },
+    /the field openapi cannot be evaluated/,
+  ],
+  'the removal of such a field': [
+    { ...KUSTOMIZE, 'kustomization.yaml': 'resources: [web.yaml]\nopenapi: {path: a.json}' },
+    { 'kustomization.yaml': 'resources: [web.yaml]' },
+    /the field openapi cannot be evaluated/,
   ],
   'the file of a transformer that changes a workload': [
     UNKNOWN_CHANGE,

@@ -1,23 +1,13 @@
-/** Reports changes to the kustomize, Flux and Argo CD fields that Whichrule does not evaluate. */
+/** Reports changes to the Flux and Argo CD fields that Whichrule does not evaluate, also in objects that build nothing here. */
 
 import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
-import type { NotCompared } from '../../api/diff.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { formatKindAndName, mapVersions, type ObjectChanges, type Versions } from '../../objects/changes.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { deployerKindOf, isFluxSource } from '../../workspace/gitops/kinds.ts'
-import {
-  DEPLOYER_FIELDS,
-  type KnownFields,
-  KUSTOMIZATION_FIELDS,
-  LIMITING_FIELDS,
-  listUnknownFields,
-} from '../../workspace/known-fields.ts'
-import { isKustomization, resolvePath } from '../../workspace/kustomize/kustomization.ts'
-import type { Snapshot } from '../../workspace/snapshot.ts'
+import { DEPLOYER_FIELDS, type KnownFields, LIMITING_FIELDS, listUnknownFields } from '../../workspace/known-fields.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import { nodeToValue } from '../../yaml/value.ts'
-import { findChangedFiles } from './changed-files.ts'
 import type { ChangedObjectReason } from './changed-sources.ts'
 
 /** These objects build nothing that an unknown field could change, so only a diff looks their fields up. */
@@ -49,20 +39,6 @@ export function findUnusedDeployerFields(
 }
 
 const specOf = ({ root }: KubernetesObject): unknown => nodeToValue(nodeAt(root, ['spec']))
-
-/** Finds kustomization files in which an unevaluated field has changed. */
-export function findUnusedKustomizationFields(snapshots: Versions<Snapshot>): NotCompared[] {
-  const { nameOf } = snapshots.after
-  const changedFiles = findChangedFiles(snapshots, 'after').filter(({ path }) => isKustomization(path))
-  return changedFiles.flatMap(({ path }) => {
-    const folder = resolvePath(path, '..')
-    const contents = mapVersions(version =>
-      nodeToValue(snapshots[version].project().kustomizationAt(folder)?.object.root),
-    )
-    const fields = findChangedUnknownFields(contents, KUSTOMIZATION_FIELDS)
-    return fields.length > 0 ? { target: nameOf(folder), reason: describeFields(fields, nameOf(path)) } : []
-  })
-}
 
 const describeFields = (fields: readonly string[], owner: string): string =>
   `${formatShortList(fields, unquoted)} of ${owner}, which ${fields.length > 1 ? 'are' : 'is'} not evaluated`

@@ -6,6 +6,7 @@ import type { Gap } from '../../cluster/gap.ts'
 import { canBeDownloaded, IN_TARGET, listUnknownValues } from '../../cluster/gap.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { toReleaseOptions } from '../../workspace/charts/chart-target.ts'
+import { describeUnknownKustomizationFields } from '../../workspace/known-fields.ts'
 import { listInputsOfUnknownChanges } from '../../workspace/kustomize/build.ts'
 import { formatFolderTitle } from '../../workspace/kustomize/kustomization.ts'
 import { readObjectName } from '../../workspace/kustomize/resource.ts'
@@ -39,11 +40,12 @@ export function listAllGaps(
     return kustomization && listInputsOfUnknownChanges(kustomization, project())
   })
   const unknownValues = new Set(listUnknownValues(gaps))
+  // Unknown values and unknown fields have a gap of their own, which stands for all objects that they change.
+  const hasOwnGap = (changedBy: string) =>
+    unknownValues.has(changedBy) ||
+    project().kustomizationAt(changedBy)?.object.memo(describeUnknownKustomizationFields) !== undefined
   const unknownChangeGaps = resources.flatMap(({ object, optional: disabledPart }): Gap | [] =>
-    object.changedBy !== undefined &&
-    !unknownValues.has(object.changedBy) &&
-    disabledPart === undefined &&
-    isRelevant(object)
+    object.changedBy !== undefined && !hasOwnGap(object.changedBy) && disabledPart === undefined && isRelevant(object)
       ? {
           id: `changes ${object.changedBy} ${object.kind} ${readObjectName(object).name}`,
           reason: `the changes that ${formatFolderTitle(object.changedBy)} makes to ${object.kind} ${readObjectName(object).name}`,

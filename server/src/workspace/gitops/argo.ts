@@ -164,7 +164,7 @@ function buildManagedNamespace(application: ArgoApplication): Applied {
   const unlabeled = changeFieldAt(withTextFields(undefined, Object.entries(type)), ['metadata'], () => metadata)
   const root = withMetadata(unlabeled, 'labels', labels)
   return {
-    resources: [toResource(createKubernetesObject({ ...application.object, ...type, root }))],
+    resources: [toResource(createKubernetesObject({ ...application.object, ...type, root, implied: true }))],
     gaps: [],
     files: [],
   }

@@ -104,7 +104,7 @@ function toEntry(start: Start, [startPart, ...applicationParts]: readonly Part[]
   const appliesItself = ({ applied, application, depth }: Part) =>
     depth === 1 &&
     applied.resources.some(
-      resource => resource.optional === undefined && resource.object.outer === application?.object.outer,
+      ({ object, optional }) => optional === undefined && !object.implied && object.outer === application?.object.outer,
     )
   const selfApplication = partsWithFolder.find(appliesItself)?.application
   const partsBesidesSelf = partsWithFolder.filter(
@@ -171,7 +171,7 @@ function* toTargets(
 function joinParts(path: string, clusterParts: readonly Part[], namespace: string | undefined): Target {
   const applied = clusterParts.flatMap(part => (part.application ? listPartResources(part) : []))
   const reappliedDocuments = new Set(
-    applied.flatMap(({ object, optional }) => (optional === undefined ? object.outer : [])),
+    applied.flatMap(({ object, optional }) => (optional === undefined && !object.implied ? object.outer : [])),
   )
   const bootstrapResources = clusterParts.flatMap(part => (part.application ? [] : part.applied.resources))
   const seenKeys = new Set<string>()

@@ -224,7 +224,7 @@ function* accumulateResources(
   if (builder.room < 0) return undefined
   return {
     resources: withGeneratedResources(resourceLists.flat(), kustomization, project.fileAt),
-    hasVars: kustomization.hasVars || bases.some(base => base.hasVars),
+    vars: [...new Set([...kustomization.vars, ...bases.flatMap(({ vars = [] }) => vars)])],
     gaps: removeDuplicateGaps(bases.flatMap(({ gaps }) => gaps)),
     unreadPatchIn: bases.find(base => base.unreadPatchIn !== undefined)?.unreadPatchIn,
   }
@@ -272,18 +272,20 @@ function* applyChanges(
   )
   const resources = yield* runStage(changes.last, replacedResources)
   const failures = findBuildFailures(kustomization, inputBuild, resources, isAlone ? [] : changes.mergePatches)
-  const fieldGaps = project.kustomizationAt(kustomization.folder) ? listUnknownFieldGaps(kustomization) : []
+  const fieldGaps = project.kustomizationAt(kustomization.folder) ? listUnknownFieldGaps(kustomization, project) : []
   const gaps = changeGaps([...inputBuild.gaps, ...failures, ...fieldGaps], kustomization, project)
   const hasUnknownChange = changes.hasUnreadPatch || fieldGaps.length > 0
   return { ...inputBuild, resources, gaps, ...(hasUnknownChange && { unreadPatchIn: kustomization.folder }) }
 }
 
 /** A field that is neither evaluated nor harmless can add objects, and change any other. */
-function listUnknownFieldGaps({ object, folder }: Kustomization): Gap[] {
+function listUnknownFieldGaps(kustomization: Kustomization, project: Project): Gap[] {
+  const { object, folder } = kustomization
   const unknownFields = object.memo(describeUnknownKustomizationFields)
   if (unknownFields === undefined) return []
   const source = `${formatFolderTitle(folder)} (${unknownFields} cannot be evaluated)`
-  return [{ ...createGapForSource(source, { type: 'unsupported' }), object }]
+  const inputs = listInputsOfUnknownChanges(kustomization, project)
+  return [{ ...createGapForSource(source, { type: 'unsupported' }), object, inputs }]
 }
 
 /**

@@ -22,7 +22,8 @@ export interface Kustomization {
   suffix: string
   labels: readonly AddedLabels[]
   annotations: AddedLabels['added']
-  hasVars: boolean
+  /** The names in "vars". */
+  vars: readonly string[]
   /** The included files and folders. */
   resources: readonly string[]
   /** The folders of components, which can change all resources of this kustomization. */
@@ -48,7 +49,7 @@ export const emptyKustomization = (folder: string, object: KubernetesObject): Ku
   namespace: '',
   prefix: '',
   suffix: '',
-  hasVars: false,
+  vars: [],
   isComponent: false,
   labels: [],
   annotations: [],
@@ -94,7 +95,7 @@ export function toKustomization(object: KubernetesObject): Kustomization {
     suffix: asText(field('nameSuffix')),
     labels: readLabels(rawFields, object),
     annotations: toPairs(field('commonAnnotations')),
-    hasVars: asList(field('vars')).length > 0,
+    vars: asList(field('vars')).map(item => asText(asRecord(item).name)),
     resources: listPaths(['resources', 'bases']),
     components: listPaths(['components']),
     commented: commentedOutPaths.map(path => resolvePath(uri, `../${path}`)),

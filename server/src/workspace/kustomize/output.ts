@@ -16,16 +16,18 @@ import { type Build, type Resource, withRoot, withUnknownChange } from './resour
  * are marked as having an unknown change.
  */
 export function finishBuild(build: Build, folder: string, reuse: Reuse): Build {
-  const { hasVars } = build
-  const hashedResources = build.resources.map(withHash)
-  const finish = reuse(`output ${folder}`, [serializeRenamings(hashedResources), hasVars], () => {
+  const { vars = [] } = build
+  const hashedResources = build.resources.map(resource => (resource.hash ? withHash(resource) : resource))
+  const finish = reuse(`output ${folder}`, [serializeRenamings(hashedResources), ...vars], () => {
     // kustomize never sees a file that is left out, so its objects only rename references in other such files.
     const includedResources = hashedResources.filter(({ optional }) => optional === undefined)
     const updateIncluded = createReferenceUpdater(includedResources, folder)
     const updateLeftOut = createReferenceUpdater(hashedResources, folder)
     return memoizeByObject((resource: Resource) => {
       const updatedResource = resource.optional === undefined ? updateIncluded(resource) : updateLeftOut(resource)
-      return hasVars && mayUseVar(updatedResource) ? withUnknownChange(updatedResource, folder) : updatedResource
+      return vars.length > 0 && mayUseVar(updatedResource, vars)
+        ? withUnknownChange(updatedResource, folder)
+        : updatedResource
     })
   })
   // Only generated ConfigMaps and Secrets have a `hash`. They are returned separately.
@@ -35,11 +37,12 @@ export function finishBuild(build: Build, folder: string, reuse: Reuse): Build {
   return { ...build, resources, generated: build.resources.filter(resource => resource.hash !== undefined) }
 }
 
-function withHash(resource: Resource): Resource {
+/** Gives a generated object the name by which other objects reference it. The hash is a placeholder. */
+export const withHash = memoizeByObject((resource: Resource): Resource => {
   const { hash, object } = resource
   const append = replaceTexts(name => name + hash)
   return hash ? withRoot(resource, changeFieldAt(object.root, ['metadata', 'name'], append)) : resource
-}
+})
 
 function isLocal({ root }: KubernetesObject): boolean {
   const annotations = createReader(root, []).struct('metadata')?.struct('annotations')
@@ -50,13 +53,15 @@ function isLocal({ root }: KubernetesObject): boolean {
  * Checks whether an object has a kustomize variable such as $(NAME) in a field that a query reads. "vars" are not
  * evaluated, so such an object is uncertain.
  */
-function mayUseVar(resource: Resource): boolean {
+function mayUseVar(resource: Resource, vars: readonly string[]): boolean {
   const { root, kind, document, patches } = resource.object
   if (kind === 'CustomResourceDefinition' || (!patches && !document.text.includes('$('))) return false
   const hasVar = (node: Node, path: string): boolean => {
     if (node.type === 'mapping') return node.entries.some(({ key, value }) => hasVar(value, `${path}/${keyName(key)}`))
     if (node.type === 'sequence') return node.items.some(({ value }, i) => hasVar(value, `${path}/${i}`))
-    return node.type === 'scalar' && node.text.includes('$(') && canFieldMatter(resource, path)
+    return (
+      node.type === 'scalar' && vars.some(name => node.text.includes(`$(${name})`)) && canFieldMatter(resource, path)
+    )
   }
   return isDeepTree(root) || hasVar(root, '')
 }

@@ -43,8 +43,8 @@ export interface Build {
   gaps: readonly Gap[]
   /** The folder of a kustomization with an unread patch or an unknown field, which can change any object. */
   unreadPatchIn?: string | undefined
-  /** True if a kustomization defines "vars", so text such as $(NAME) may be replaced. */
-  hasVars?: boolean
+  /** The names that the kustomizations define in "vars". kustomize may replace text such as $(NAME) with them. */
+  vars?: readonly string[]
   /** The assumptions that apply to all resources. */
   assumptions?: readonly string[]
 }

@@ -1,0 +1,4 @@
+helmCharts:
+- name: tug
+  releaseName: tug
+  includeCRDs: true

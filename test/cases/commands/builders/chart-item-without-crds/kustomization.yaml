@@ -1,0 +1,3 @@
+helmCharts:
+- name: tug
+  releaseName: tug

@@ -1,0 +1,6 @@
+resources:
+- access.yaml
+- account.yaml
+buildMetadata: [managedByLabel]
+sortOptions: {order: fifo}
+crds: []

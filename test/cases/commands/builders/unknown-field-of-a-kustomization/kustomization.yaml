@@ -1,0 +1,5 @@
+resources:
+- access.yaml
+- account.yaml
+openapi:
+  path: schema.json
