@@ -88,10 +88,10 @@ const NOT_COMPARED: Record<string, [Files, Files, RegExp, FindDownload?]> = {
   ],
   'a version of a dependency that is packaged in another': [PACKAGED, withDependency('2.0.0'), /dependency util 2.0.0/],
   'another server of a packaged dependency': [PACKAGED, withDependency('1.0.0', 'org'), /example.org/],
-  'a field of Argo CD that is not evaluated': [
-    { ...ARGO, ...replaced(ARGO, 'argo/app.yaml', 'destination:', 'future: a\n  destination:') },
-    replaced(ARGO, 'argo/app.yaml', 'destination:', 'future: b\n  destination:'),
-    /^future of Application/,
+  'a field of Argo CD that only restricts what is applied': [
+    ARGO,
+    replaced(ARGO, 'argo/app.yaml', 'destination:', 'project: admins\n  destination:'),
+    /^project of Application/,
   ],
   'a field of kustomize that is not evaluated': [
     KUSTOMIZE,
@@ -125,6 +125,12 @@ test.for(Object.entries(NOT_COMPARED))('%s is listed once', ([, [before, changed
   const reasons = reasonsFor(before, changed, findDownload)
   assert.match(reasons.join('\n'), expected)
   assert.equal(reasons.length, 1, reasons.join('\n'))
+})
+
+test('Another value in an unknown field of Argo CD is listed', () => {
+  const withValue = (value: string) =>
+    replaced(ARGO, 'argo/app.yaml', 'destination:', `future: ${value}\n  destination:`)
+  assert.match(reasonsFor({ ...ARGO, ...withValue('a') }, withValue('b')).join('\n'), /^future of Application/)
 })
 
 const QUIET: Record<string, [Files, Files, FindDownload?]> = {
