@@ -54,7 +54,7 @@ const PICTURES: Readonly<Record<string, Picture>> = {
   'write.gif': {
     prepareFolder: createEmptyPolicy,
     file: 'audit-policy.yaml',
-    height: 432,
+    height: 472,
     async take(code, addFrame) {
       await showSnippets(code, 'audit')
       await addFrame(3)
@@ -71,11 +71,25 @@ const PICTURES: Readonly<Record<string, Picture>> = {
       await addFrame(3)
       await code.page.keyboard.press('Enter')
       await eventually(async () => assert.deepEqual(await code.underlined(), []))
-      await code.input.openBy(() => code.clickLens('Explain match'))
-      await typeRequest(code, 'delete pods web -n shop --as alice', 'Logged')
+      await eventually(() => code.clickLens('Explain match'))
+      await showAnswer(code, 'Not logged', 180)
       await addFrame(3)
-      await showAnswer(code, 'Logged', 150)
+      await openList(code, 'Verb')
+      await addFrame(3)
+      await code.input.pick('create')
+      await showAnswer(code, 'Logged at', 180)
       await addFrame(5)
+    },
+  },
+  'form.png': {
+    prepareFolder: () => findExample('bookstore'),
+    file: 'network.yaml',
+    height: 548,
+    async take(code, addFrame) {
+      await waitForLens(code)
+      await explain(code, 'bookstore/reports -> bookstore/db 5432')
+      await openList(code, 'To')
+      await addFrame()
     },
   },
   'allow.gif': {
@@ -239,21 +253,21 @@ async function moveMouseAway(code: VsCode): Promise<void> {
 }
 
 async function explain(code: VsCode, request: string): Promise<void> {
-  await code.run('Whichrule: Explain Match...')
-  await typeRequest(code, request, 'Denied')
+  await code.run('Whichrule: Explain Error or Command...')
+  await eventually(async () => assert.doesNotMatch((await code.input.read()).value, /^>/))
+  await code.input.answer(request)
   await showAnswer(code, 'Denied', PANEL_HEIGHT)
 }
 
-/** Enters a request in the open box, and waits for its verdict. */
-async function typeRequest(code: VsCode, request: string, verdict: string): Promise<void> {
-  await eventually(async () => assert.doesNotMatch((await code.input.read()).value, /^>/))
-  await code.page.keyboard.insertText(request)
-  await eventually(async () => assert.ok((await code.input.read()).rows[0]?.includes(verdict)))
+/** Clicks a field above the answer, and waits for its values. */
+async function openList(code: VsCode, label: string): Promise<void> {
+  await code.answerPage.getByRole('button', { name: `${label}: ` }).click()
+  await eventually(async () => assert.notDeepEqual((await code.input.read()).rows, []))
+  await moveMouseAway(code)
 }
 
-/** Accepts the request in the box, and waits for the answer below the editor. */
+/** Waits for the answer below the editor. */
 async function showAnswer(code: VsCode, verdict: string, panelHeight: number): Promise<void> {
-  await code.page.keyboard.press('Enter')
   await code.answerPage.getByRole('heading', { name: verdict }).waitFor()
   await resizePanel(code, panelHeight)
   await code.goTo(1, 1)

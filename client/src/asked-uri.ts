@@ -1,4 +1,4 @@
-import { commands, l10n, type TextDocument, type Uri, type WorkspaceFolder, window, workspace } from 'vscode'
+import { commands, l10n, type TextDocument, Uri, type WorkspaceFolder, window, workspace } from 'vscode'
 import { configurationUriIn } from '../../server/src/lsp/files/shared-uris.ts'
 import { isGoDocument, LANGUAGES } from './languages.ts'
 import { notify } from './notifications.ts'
@@ -7,9 +7,13 @@ import { notify } from './notifications.ts'
  * Returns the URI that gives a query its context: a visible manifest or Go file, or else a workspace folder's
  * .whichrule.yaml.
  */
-export async function findAskedUri(): Promise<string | undefined> {
+async function findAskedUri(): Promise<string | undefined> {
   return findVisibleUri() ?? (await chooseFolderUri(window.activeTextEditor?.document.uri))
 }
+
+/** Like `findAskedUri`, unless a code lens or menu has passed a file to the command. */
+export const resolveAskedUri = async (uriArgument: unknown): Promise<string | undefined> =>
+  uriArgument instanceof Uri || typeof uriArgument === 'string' ? uriArgument.toString() : await findAskedUri()
 
 /**
  * Returns the context URI for text from a terminal or log. That is its workspace folder, regardless of any open

@@ -78,10 +78,7 @@ test('a person allows a request with a new file of an overlay, and logs one at a
 
 async function paste(code: VsCode, error: string): Promise<void> {
   await eventually(async () => assert.equal((await code.lenses()).length, 1))
-  await code.input.openBy(() => code.clickTitleAction('Explain Match...'))
-  await code.page.keyboard.insertText(error)
-  await eventually(async () => assert.match((await code.input.read()).rows[0] ?? '', /Denied/))
-  await code.page.keyboard.press('Enter')
+  await code.explainText(error)
   await seeAnswer(code, /Denied/)
 }
 

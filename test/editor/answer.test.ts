@@ -13,21 +13,13 @@ const readLabels = async (code: VsCode): Promise<string[]> => (await code.answer
 const seeVerdict = (code: VsCode, verdict: string) =>
   eventually(async () => assert.equal((await readLabels(code))[0], verdict))
 
-async function ask(code: VsCode, request: string): Promise<void> {
-  await code.page.locator('.editor-actions').getByRole('button', { name: 'Explain Match...' }).waitFor()
-  await code.input.openBy(() => code.run('Whichrule: Explain Match...'))
-  await code.page.keyboard.insertText(request)
-  await eventually(async () => assert.match((await code.input.read()).rows[0] ?? '', /Allowed|Denied|Depends/))
-  await code.page.keyboard.press('Enter')
-}
-
 test('an answer starts at the rule that decides, and a folded row has the others', async () => {
   const size = { width: 800, height: 800, scale: 1 }
   await inWindow({ folder: folderNamed('many-rules'), file: 'rbac.yaml', size }, async code => {
     // The panel would otherwise start a terminal, which can come to the front after the answer.
     await code.run('Problems: Focus on Problems View')
     await code.run('View: Move Panel Right')
-    await ask(code, 'delete pods -n shop --as shop/web')
+    await code.explainText('delete pods -n shop --as shop/web')
     const reason = 'Rule 4 of Role shop/web lacks "delete" in its verbs.'
     await eventually(async () => assert.deepEqual(await readLabels(code), ['Denied', reason]))
     await code.screenshot('answer-decides')
@@ -57,7 +49,7 @@ test('an answer starts at the rule that decides, and a folded row has the others
 
 test('a person clicks a suggested name, looks at two edits, and follows a lens to its binding', async () => {
   await inWindow({ folder: folderNamed('many-rules'), file: 'rbac.yaml' }, async code => {
-    await ask(code, 'delete pods web-0 -n shop --as shop/wbe')
+    await code.explainText('delete pods web-0 -n shop --as shop/wbe')
     await seeVerdict(code, 'Depends')
     await code.screenshot('answer-suggestion')
     await code.answerButton('Ask for shop/web').click()
@@ -86,11 +78,11 @@ test('the keyboard alone leads into the answer, presses its buttons, and returns
   await inWindow({ folder: folderNamed('many-rules'), file: 'rbac.yaml' }, async code => {
     const { keyboard } = code.page
     const seeFocus = (text: RegExp) => code.answerPage.locator(':focus', { hasText: text }).waitFor()
-    await ask(code, 'delete pods -n shop --as shop/web')
+    await code.explainText('delete pods -n shop --as shop/web')
     await seeVerdict(code, 'Denied')
-    await eventually(async () =>
-      assert.ok(await code.answerPage.locator('html').evaluate(html => html.ownerDocument.hasFocus())),
-    )
+    await code.form.whenFocused('Who')
+    for (const _ of await code.form.read()) await keyboard.press('Tab')
+    await seeFocus(/^Paste an error/)
     await keyboard.press('Tab')
     await seeFocus(/^rbac\.yaml:/)
     await keyboard.press('Tab')
@@ -110,7 +102,7 @@ test('in a high contrast theme, Apply has the border of the other buttons', asyn
   const folder = folderWith({ '.vscode/settings.json': '{ "workbench.colorTheme": "Default High Contrast" }' })
   cpSync(folderNamed('many-rules'), folder, { recursive: true })
   await inWindow({ folder, file: 'rbac.yaml' }, async code => {
-    await ask(code, 'delete pods -n shop --as shop/web')
+    await code.explainText('delete pods -n shop --as shop/web')
     await code.answerPage.locator('body.vscode-high-contrast').waitFor()
     await code.answerButton('Allow This').click()
     const readBorder = (name: string) =>
@@ -123,7 +115,7 @@ test('in a high contrast theme, Apply has the border of the other buttons', asyn
 test('a person clicks the value that enables a policy', async () => {
   await inWindow({ folder: folderNamed('chart'), file: 'shop/templates/rbac.yaml' }, async code => {
     await code.open('shop/templates/workloads.yaml')
-    await ask(code, 'shop-web -> shop-db 80')
+    await code.explainText('shop-web -> shop-db 80')
     await seeVerdict(code, 'Allowed by default')
     await code.answerButton('Ask with networkPolicy.enabled=true').click()
     await seeVerdict(code, 'Denied')

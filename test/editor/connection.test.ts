@@ -25,30 +25,12 @@ test('a person joins two peers that were meant as one, and reads which addresses
   })
 })
 
-test('a person asks from a workload what it reaches, and is offered the names', async () => {
+test('a person asks from a workload what it reaches', async () => {
   await inWindow({ folder, file: 'workloads.yaml' }, async code => {
     await code.goTo(35, 1)
-    await code.input.openBy(() => code.clickTitleAction('Explain Match...'))
-    await code.screenshot('workload-questions')
-    await code.input.pick('Can web reach...')
-    await eventually(async () => assert.equal((await code.input.read()).value, 'shop/web -> '))
-    // Under the pointer, the hover of the first row would cover the second.
-    await code.page.mouse.move(0, 400)
-    await code.page.keyboard.type('post')
-    // A connection needs no port, so the typed text is a request too.
-    await eventually(async () => {
-      const [typed, name, ...others] = (await code.input.read()).rows
-      assert.match(`${typed}\n${name}`, /^shop\/web -> post\b.*\nshop\/web -> db\/postgres TCP 5432/s)
-      assert.deepEqual(others, [])
-    })
-    await code.screenshot('workload-names')
-    await code.input.pick('shop/web -> db/postgres TCP 5432')
-    await eventually(async () => assert.match((await rows(code))[0] ?? '', /^Denied/))
+    await code.clickTitleAction('Explain Match')
+    await eventually(async () => assert.match((await code.form.read()).join(), /shop\/web/))
     await code.screenshot('workload-answer')
-    await code.open('workloads.yaml')
-    await code.input.openBy(() => code.clickTitleAction('Explain Match...'))
-    await code.input.pick('Who reaches web')
-    await code.page.locator('.tab', { hasText: 'Allowed connections: shop/web' }).waitFor()
   })
 })
 
@@ -62,17 +44,9 @@ const rows = async (code: VsCode): Promise<string[]> =>
 
 async function askFromLens(code: VsCode): Promise<void> {
   await eventually(async () => assert.deepEqual(await code.lenses(), ['Explain match · Selects web']))
-  await code.input.openBy(() => code.clickLens('Selects web'))
-  await eventually(async () => {
-    const { placeholder, rows } = await code.input.read()
-    assert.match(placeholder, /^Paste an error or a dropped flow/)
-    assert.ok(
-      rows.some(row => row.startsWith('shop/web →')),
-      rows.join('\n'),
-    )
-  })
-  await code.screenshot('connection-ask')
-  await code.input.answer('shop/web -> db/postgres TCP 5432')
+  await eventually(() => code.clickLens('Selects web'))
+  await code.form.change('To', 'postgres')
+  await code.form.change('Port', '5432')
 }
 
 async function readAnswer(code: VsCode): Promise<void> {
@@ -134,8 +108,7 @@ test('a person sees which rule of an administrator denies a connection, and lets
   const example = fileURLToPath(new URL('../../examples/cluster-network-policy', import.meta.url))
   await inWindow({ folder: example, file: 'production.yaml', size: TALL }, async code => {
     await eventually(async () => assert.deepEqual(await code.lenses(), ['Explain match']))
-    await code.input.openBy(() => code.clickLens('Explain match'))
-    await code.input.answer('sandbox/(app=probe) -> market/web 8080')
+    await code.explainText('sandbox/(app=probe) -> market/web 8080')
     await eventually(async () => assert.ok((await notes(code)).includes('22 ✓ denies it'), `${await notes(code)}`))
     await code.screenshot('connection-administrator')
     await code.replace('action: Deny', 'action: Pass')

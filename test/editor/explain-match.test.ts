@@ -5,7 +5,6 @@ import { inWindow } from './in-window.ts'
 import { eventually, type VsCode } from './vscode/index.ts'
 
 const folder = fileURLToPath(new URL('workspace', import.meta.url))
-const command = 'Whichrule: Explain Match...'
 
 test('a person asks which rule matches, and sees why the others do not', async () => {
   await inWindow({ folder, file: 'policy.yaml' }, async code => {
@@ -17,8 +16,8 @@ test('a person asks which rule matches, and sees why the others do not', async (
     await readAnswer(code)
     await followEdits(code)
     await dismiss(code)
-    await askFromLens(code)
     await askFromTitle(code)
+    await pasteCommand(code)
     await keepAnswer(code)
     await seeWhatDecides(code)
     await askFromOldLens(code)
@@ -46,17 +45,12 @@ async function answerInComment(code: VsCode): Promise<void> {
 }
 
 async function askFromPalette(code: VsCode): Promise<void> {
-  await code.run(command)
-  await eventually(async () => {
-    const { rows } = await code.input.read()
-    assert.ok(rows.includes('get secrets db -n default --as alice'), rows.join('\n'))
-  })
+  await code.run('Whichrule: Explain Error or Command...')
+  await eventually(async () => assert.match((await code.input.read()).rows[0] ?? '', /^watch .*example$/))
   await code.screenshot('ask')
   await code.input.type('get sekrets')
   await eventually(async () => assert.match((await code.input.read()).rows[0] ?? '', /sekrets/))
   await code.screenshot('ask-wrong')
-  await code.input.type('delete dep')
-  await eventually(async () => assert.match((await code.input.read()).rows[0] ?? '', /^delete deployments/))
   await code.input.type('get secrets db -n shop --as alice')
   await eventually(async () => {
     const { rows } = await code.input.read()
@@ -118,9 +112,15 @@ async function dismiss(code: VsCode): Promise<void> {
   await code.answerButton('Explain Match').waitFor()
 }
 
-async function askFromLens(code: VsCode): Promise<void> {
+async function askFromTitle(code: VsCode): Promise<void> {
   await code.goTo(1, 1)
-  await code.input.openBy(() => code.clickLens('Explain'))
+  await code.clickTitleAction('Explain Match')
+  await eventually(async () => assert.ok((await notes(code)).includes('6 ✓ matches this request')))
+}
+
+/** A command with several requests has no fields, so it is shown as text. */
+async function pasteCommand(code: VsCode): Promise<void> {
+  await code.input.openBy(() => code.answerButton('Paste an error or command...').click())
   await eventually(async () => {
     const { rows } = await code.input.read()
     assert.ok(
@@ -135,21 +135,16 @@ async function askFromLens(code: VsCode): Promise<void> {
       ['get pods web-0 in shop as any user', 'get pods/exec web-0 in shop as any user'],
     ),
   )
+  assert.deepEqual(await code.form.read(), ['Request: kubectl exec web-0 -n shop'])
   await code.screenshot('kubectl')
-}
-
-async function askFromTitle(code: VsCode): Promise<void> {
-  await code.input.openBy(() => code.clickTitleAction('Explain Match...'))
-  await code.input.answer('watch endpointslices -n shop --as system:kube-proxy')
-  await eventually(async () => assert.ok((await notes(code)).includes('6 ✓ matches this request')))
 }
 
 /** The answer stays with its file, also after its tab is closed, and can still be asked in the other meaning. */
 async function keepAnswer(code: VsCode): Promise<void> {
   const headline = async () => (await rows(code)).join('\n')
-  await code.input.openBy(() => code.clickTitleAction('Explain Match...'))
-  await code.input.answer('kubectl get configmaps app -n shop --as jun')
+  await code.explainText('kubectl get configmaps app -n shop --as jun')
   await eventually(async () => assert.match(await headline(), /Audit sees the sender, not jun/))
+  await code.goTo(1, 1)
   await code.run('View: Revert and Close Editor')
   await code.open('configmap.yaml')
   await eventually(async () => assert.equal((await code.lenses()).length, 2))
@@ -164,8 +159,7 @@ async function seeWhatDecides(code: VsCode): Promise<void> {
   await code.open('long.yaml')
   await code.page.keyboard.press('Control+J')
   await code.page.locator('.part.panel').waitFor({ state: 'hidden' })
-  await code.run(command)
-  await code.input.answer('get configmaps app -n shop --as alice')
+  await code.explainText('get configmaps app -n shop --as alice')
   await code.page.locator('.part.panel').waitFor()
   await eventually(async () => assert.ok((await notes(code)).includes('29 ✓ matches this request')))
   await code.screenshot('decides')
@@ -181,5 +175,5 @@ async function askFromOldLens(code: VsCode): Promise<void> {
   await code.page.waitForTimeout(2_000)
   await code.page.keyboard.press('Control+Home')
   await eventually(() => code.clickLens('Explain'))
-  await eventually(async () => assert.notDeepEqual((await code.input.read()).rows, []))
+  await eventually(async () => assert.ok((await code.form.read()).includes('Resource: pods')))
 }

@@ -42,10 +42,8 @@ test('in a Go repository without an open file, a 403 in the terminal is a link t
 test('without an open manifest, the commands, a selection and a dropped flow are about the folder', async () => {
   await inWindow({ folder: join(root, 'examples/bookstore'), size: { ...size, width: 800 } }, async code => {
     await askWhoCan(code)
-    await code.run('Whichrule: Show Who Has Access...')
-    await code.input.answer('configmaps')
-    await seePage(code, 'Who can get configmaps')
-    await code.run('View: Close All Editors')
+    await code.form.change('Resource', 'configmaps')
+    await seeHolders(code, 'Who can get configmaps')
 
     await code.page.keyboard.press('Control+Alt+N')
     await code.page.locator('.editor-instance .view-line').waitFor()
@@ -70,20 +68,18 @@ test('without an open manifest, the commands, a selection and a dropped flow are
 })
 
 async function askWhoCan(code: VsCode): Promise<void> {
-  await code.run('Whichrule: Explain Match...')
-  await eventually(async () => {
-    const { placeholder, rows } = await code.input.read()
-    assert.match(placeholder, /^Paste an error/)
-    assert.match(rows.join('\n'), /^list secrets -A --as alice$.*^bookstore\/web -> bookstore\//ms)
-    assert.doesNotMatch(rows.join(), /shop/)
-  })
+  await code.run('Whichrule: Explain Match')
+  await eventually(async () => assert.match((await code.input.read()).placeholder, /^Paste an error/))
   await code.screenshot('ask-in-folder')
   await code.input.type('who can get secrets')
   await eventually(async () => assert.match((await code.input.read()).rows[0] ?? '', /developers/))
   await code.screenshot('ask-who-can')
   await code.page.keyboard.press('Enter')
-  await seePage(code, 'Who can get secrets')
+  await seeHolders(code, 'Who can get secrets')
 }
+
+const seeHolders = (code: VsCode, name: string): Promise<void> =>
+  code.answerPage.getByRole('heading', { name }).waitFor()
 
 /** The line is the terminal's first, so that its place is known. */
 async function printInTerminal(code: VsCode, line: string): Promise<void> {

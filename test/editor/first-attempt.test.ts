@@ -1,4 +1,4 @@
-/** Follows "Write a file" in the README for each kind, with keystrokes only and without saving. */
+/** Follows "Write a file" and "Which rule matches?" in the README for each kind, with keystrokes only and without saving. */
 import assert from 'node:assert/strict'
 import { fileURLToPath } from 'node:url'
 import { test } from 'vitest'
@@ -49,20 +49,17 @@ const ATTEMPTS: Attempt[] = [
   },
 ]
 
-test.for(ATTEMPTS)(
-  '"$word": a snippet, a mistake, its fix, and Explain Match with Enter',
-  ({ word, snippet, mistake, answer }) =>
-    inWindow({ folder, file: 'new.yaml', size: { width: 1400, height: 900, scale: 1 } }, async code => {
-      await insertFirstSnippet(code, word, snippet)
-      await typeAndFixMistake(code, mistake)
-      await code.input.openBy(() => code.clickLens('Explain match'))
-      await code.page.keyboard.press('Enter')
-      await eventually(async () => {
-        const rows = await code.answer()
-        assert.match(rows.map(({ label, description }) => `${label} ${description}`).join('\n'), answer)
-      })
-      await code.screenshot(`first-attempt-${word}`)
-    }),
+test.for(ATTEMPTS)('"$word": a snippet, a mistake, its fix, and Explain Match', ({ word, snippet, mistake, answer }) =>
+  inWindow({ folder, file: 'new.yaml', size: { width: 1400, height: 900, scale: 1 } }, async code => {
+    await insertFirstSnippet(code, word, snippet)
+    await typeAndFixMistake(code, mistake)
+    await eventually(() => code.clickLens('Explain match'))
+    await eventually(async () => {
+      const rows = await code.answer()
+      assert.match(rows.map(({ label, description }) => `${label} ${description}`).join('\n'), answer)
+    })
+    await code.screenshot(`first-attempt-${word}`)
+  }),
 )
 
 async function insertFirstSnippet(code: VsCode, word: string, label: string): Promise<void> {

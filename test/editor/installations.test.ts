@@ -17,11 +17,7 @@ const seeMarks = (code: VsCode, signs: string[]) =>
     assert.deepEqual([...new Set(notes.map(note => note[0]))], signs)
   })
 
-async function ask(code: VsCode): Promise<void> {
-  await code.page.locator('.editor-actions').getByRole('button', { name: 'Explain Match...' }).waitFor()
-  await code.input.openBy(() => code.run('Whichrule: Explain Match...'))
-  await code.input.answer('list secrets -n shop --as shop/web')
-}
+const ask = (code: VsCode) => code.explainText('list secrets -n shop --as shop/web')
 
 const findLink = (code: VsCode, name: string) => code.answerPage.getByRole('link', { name, exact: true })
 

@@ -36,8 +36,7 @@ async function seeWhatIsBroken(code: VsCode): Promise<void> {
 
 /** RBAC allows it; the webhook finds nothing that it can read. */
 async function askWhy(code: VsCode): Promise<void> {
-  await code.input.openBy(() => code.clickLens('Explain match'))
-  await code.input.answer(request)
+  await code.explainText(request)
   await eventually(async () => {
     const [verdict = '', reason, ...steps] = await rows(code)
     assert.match(verdict, /^Denied/)

@@ -36,10 +36,7 @@ async function fix(code: VsCode): Promise<void> {
 }
 
 async function preview(code: VsCode): Promise<void> {
-  await code.input.openBy(() => code.clickLens('Used by web'))
-  await eventually(async () => assert.match((await code.input.read()).placeholder, /mount POD volume/))
-  await code.screenshot('mount-ask')
-  await code.input.answer('mount shop/web volume creds')
+  await eventually(() => code.clickLens('Used by web'))
   await eventually(async () => {
     const rows = [...(await code.answer()), ...(await code.rules())].map(
       ({ label, description }) => `${label} | ${description}`,

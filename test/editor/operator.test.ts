@@ -22,10 +22,7 @@ test('a person repairs a marker, and follows a 403 to another one, starting in a
     await seeProblems(code, /generated-role-outdated/)
     await regenerateRole(code)
 
-    await code.input.openBy(() => code.clickTitleAction('Explain Match...'))
-    await code.page.keyboard.insertText(FORBIDDEN)
-    await eventually(async () => assert.match((await code.input.read()).rows[0] ?? '', /Denied/))
-    await code.page.keyboard.press('Enter')
+    await code.explainText(FORBIDDEN)
     await seeAnswer(code, /Denied/)
     await code.clickRule('rule 4', 'near miss')
     await eventually(async () => assert.match((await code.status()).join(), /YAML/))

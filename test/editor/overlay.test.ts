@@ -12,8 +12,7 @@ test('a user chooses an overlay, and answers follow unsaved edits', { retry: 1 }
   onTestFinished(stop)
   await withWindow(address, { folder, file }, async code => {
     await eventually(async () => assert.equal(await status(code), '2 targets'))
-    await code.run('Whichrule: Explain Match...')
-    await code.input.answer('bookshop/catalog -> bookshop/database 5432')
+    await code.explainText('bookshop/catalog -> bookshop/database 5432')
     await eventually(async () => assert.match(await verdict(code), /^Allowed/))
     await code.input.openBy(() => item(code).click())
     await eventually(async () => {

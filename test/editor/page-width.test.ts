@@ -3,7 +3,8 @@ import { readFileSync } from 'node:fs'
 import { onTestFinished, test } from 'vitest'
 import { renderCoveragePage } from '../../client/src/coverage/page.ts'
 import { renderDiffPage } from '../../client/src/diff/page.ts'
-import { renderHoldersPage, renderPermissionsPage } from '../../client/src/permissions/page.ts'
+import { renderPageHtml } from '../../client/src/page/html.ts'
+import { renderHolders, renderPermissionsPage } from '../../client/src/permissions/page.ts'
 import { renderReachPage } from '../../client/src/reach/page.ts'
 import { findPrograms } from '../install/programs.ts'
 import { startClient, URI } from '../support/lsp/client.ts'
@@ -48,7 +49,11 @@ const CUT_OFF = `[...document.querySelectorAll('html, .picture')].some(one => on
 test('pages fit an editor of half the width', async () => {
   const pages = {
     permissions: renderPermissionsPage(user, await ask('permissions', ROLES, { user }), nonce),
-    holders: renderHoldersPage('list pods', await ask('holders', ROLES, { request: 'list pods' }), nonce),
+    holders: renderPageHtml({
+      title: 'Answer',
+      nonce,
+      body: renderHolders(await ask('holders', ROLES, { request: 'list pods' })),
+    }),
     coverage: renderCoveragePage(
       'Coverage',
       await ask('coverage', example('audit-policies/documentation-policy')),

@@ -6,7 +6,7 @@ import { eventually, type VsCode } from './vscode/index.ts'
 
 const folder = fileURLToPath(new URL('permissions', import.meta.url))
 
-test('a person asks above a role who may do something, and above an account what it may do', async () => {
+test('a person asks who has access, and what an account can do', async () => {
   await inWindow({ folder, file: 'role.yaml' }, async code => {
     await seeColours(code)
     await seeWhoMay(code)
@@ -29,16 +29,8 @@ async function seeWhoMay(code: VsCode): Promise<void> {
     ]),
   )
   await code.run('Whichrule: Show Who Has Access')
-  await eventually(async () => {
-    const offered = (await code.input.read()).rows.join('\n')
-    assert.match(offered, /^create mwan3policies/)
-    assert.doesNotMatch(offered, /--as/)
-  })
-  await code.input.type('create mwan3rules.batch.sdewan.akraino.org video -n edge')
-  await eventually(async () =>
-    assert.match((await code.input.read()).rows[0] ?? '', /User ines, ServiceAccount edge\/builder/),
-  )
-  await code.page.keyboard.press('Enter')
+  await code.form.change('Resource', 'mwan3rules')
+  await code.form.change('Verb', 'create')
   await eventually(async () =>
     assert.deepEqual(await rows(code), [
       'User ines | in edge Role edge/app-intent rule 1',
@@ -51,8 +43,8 @@ async function seeWhoMay(code: VsCode): Promise<void> {
 async function seeWhatAccountMay(code: VsCode): Promise<void> {
   await code.open('account.yaml')
   await eventually(async () => assert.deepEqual(await code.lenses(), ['Explain match · Bound to Role edge/app-intent']))
-  await code.input.openBy(() => code.clickLens('Bound to'))
-  await code.input.pick('What can builder do?')
+  await code.run('Whichrule: Show User Permissions...')
+  await code.input.pick('edge/builder')
   await cell(code).waitFor()
   await code.screenshot('permissions')
 }
@@ -73,7 +65,7 @@ async function followRule(code: VsCode): Promise<void> {
 const page = (code: VsCode) => code.editorPage
 
 const rows = async (code: VsCode): Promise<string[]> => {
-  const found = await page(code).locator('tbody tr').all()
+  const found = await code.answerPage.locator('tbody tr').all()
   const cells = await Promise.all(found.map(row => row.locator('td').allTextContents()))
   return cells.map(texts => texts.join(' | '))
 }

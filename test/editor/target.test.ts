@@ -48,8 +48,7 @@ test('a person asks in a template, selects values and a release, and finds them 
 async function askInTemplate(code: VsCode): Promise<void> {
   await shows(code, 'shop')
   await eventually(async () => assert.deepEqual(await code.lenses(), ['Explain match · Selects shop-db']))
-  await code.input.openBy(() => code.clickLens('Selects shop-db'))
-  await code.input.answer('blog-web -> blog-db 6432')
+  await code.explainText('blog-web -> blog-db 6432')
   await says(code, /^Denied/)
 }
 

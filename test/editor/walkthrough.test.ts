@@ -42,8 +42,6 @@ async function chooseSnippet(code: VsCode): Promise<void> {
 }
 
 async function explainMatch(code: VsCode): Promise<void> {
-  await eventually(async () => assert.match((await code.input.read()).rows[0] ?? '', /^get secrets.*Not logged/))
-  await code.page.keyboard.press('Enter')
   await seeAnswer(code, /^Not logged/)
   assert.doesNotMatch(await readAnswer(code), /Denied/)
 }
@@ -78,8 +76,6 @@ async function seeChange(code: VsCode): Promise<void> {
 }
 
 async function askChart(code: VsCode): Promise<void> {
-  await eventually(async () => assert.match((await code.input.read()).rows[0] ?? '', /^shop-reports.*Denied/))
-  await code.page.keyboard.press('Enter')
   await seeAnswer(code, /^Denied shop-reports.*In charts\/shop/s)
 }
 

@@ -19,6 +19,8 @@ type Check = (input: Input) => void | Promise<void>
 
 const USER = { user: 'alice', groups: ['dev', 'system:authenticated'] }
 
+const FIELDS = ['who', 'verb', 'resource', 'name', 'namespace', 'bucket', 'from', 'to', 'port', 'pod', 'volume']
+
 /** Of many fixes, actions or completions only these are tried. */
 const MAX = 6
 
@@ -129,8 +131,11 @@ export const CHECKS: Record<string, Check> = {
       assertInside(text, lenses)
       for (const lens of some(lenses)) await resolve('codeLens/resolve', lens)
     }),
-  'whichrule/questions': requests('whichrule/questions', atCursor),
-  'whichrule/requestCompletions': requests('whichrule/requestCompletions', ({ request }) => ({ request })),
+  'whichrule/sample': requests('whichrule/sample', atCursor),
+  'whichrule/fieldChoices': requests('whichrule/fieldChoices', ({ request, at }) => ({
+    request,
+    field: FIELDS[at % FIELDS.length],
+  })),
   'inlay hints': shows('textDocument/inlayHint', wholeText),
   'whichrule/document': requests('whichrule/document'),
   'whichrule/explain': requests('whichrule/explain', ({ request }) => ({ request })),

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url'
 import { test } from 'vitest'
 import type { InlayHint } from 'vscode-languageserver'
 import type { TraceStep } from '../../server/src/api/explanation.ts'
-import type { Answers, Questions, WorkloadsResult } from '../../server/src/lsp/protocol.ts'
+import type { Answers, FieldChoice, Sample, WorkloadsResult } from '../../server/src/lsp/protocol.ts'
 import { manifest } from '../support/allow-manifests.ts'
 import { HELPERS, openChart, POLICY, RBAC, VALUES, WORKLOADS } from './chart.ts'
 
@@ -170,20 +170,24 @@ test('A request can name a custom resource of the chart', async () => {
   assert.equal((await explain(POLICY, 'get carts -n default --as default/shop-app')).allowed, true)
 })
 
-test('Examples, questions and suggestions have the names of the target that is asked', async () => {
+test('Examples, samples and fields have the names of the target that is asked', async () => {
   const { ask, select, uriOf, positionOf } = await openChart({
     'other/Chart.yaml': 'name: other\nversion: 1.0.0\n',
     'other/templates/pod.yaml': 'apiVersion: v1\nkind: Pod\nmetadata: { name: other-web }\n',
   })
   await select(RBAC, { helm: uriOf('shop'), release: 'blog', namespace: 'news' })
-  const complete = (request: string) => ask('whichrule/requestCompletions', RBAC, { request, kind: 'network-policy' })
-  assert.deepEqual(await complete('web'), ['news/blog-web -> '])
-  assert.deepEqual(await complete('get pods --as '), ['get pods --as system:serviceaccount:news:blog-app '])
+  const listLabels = async (request: string, field: string) =>
+    (await ask<FieldChoice[]>('whichrule/fieldChoices', RBAC, { request, field })).map(({ label }) => label)
+  const ends = await listLabels('a -> b', 'from')
+  assert.deepEqual(
+    ends.filter(end => end.endsWith('-web')),
+    ['news/blog-web'],
+  )
+  assert.equal((await listLabels('get pods', 'who'))[0], 'news/blog-app')
   const [example] = await ask<string[]>('whichrule/requestExamples', RBAC, { kind: 'rbac' })
   assert.match(example ?? '', /^get configmaps.* -n news --as system:serviceaccount:news:blog-app/)
   const position = positionOf(WORKLOADS, 'containers')
-  const { questions } = await ask<Questions>('whichrule/questions', WORKLOADS, { position })
-  assert.equal(questions[0]?.title, 'Who reaches blog-web, and what does it reach?')
+  assert.equal((await ask<Sample>('whichrule/sample', WORKLOADS, { position })).request, 'news/blog-web -> dns')
   const { workloads, here } = await ask<WorkloadsResult>('whichrule/workloads', WORKLOADS, { position })
   assert.deepEqual([here.workload, workloads.length], ['news/Deployment/blog-web', 2])
 })

@@ -82,6 +82,8 @@ const REQUESTS: Record<string, { params: Record<string, unknown>; nothing: unkno
   'textDocument/diagnostic': { params: {}, nothing: { kind: 'full', items: [] } },
   'whichrule/explain': { params: { request: 'get pods' }, nothing: null },
   'whichrule/requestExamples': { params: {}, nothing: [] },
+  'whichrule/sample': { params: { position: { line: 0, character: 0 } }, nothing: null },
+  'whichrule/fieldChoices': { params: { request: 'get pods', field: 'verb' }, nothing: [] },
   'whichrule/document': { params: {}, nothing: null },
 }
 

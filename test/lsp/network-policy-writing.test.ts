@@ -67,7 +67,7 @@ test('A policy is listed with its directions and rules', async () => {
 test('Example connections are those of the workloads', async () => {
   const { client } = await openPolicy(`${policy(OF_DB)}|`)
   const examples = await client.connection.sendRequest(RequestExamplesRequest, { textDocument: { uri: URI } })
-  assert.deepEqual(examples, ['shop/web → shop/db TCP 5432', 'default/* → shop/db TCP 5432'])
+  assert.deepEqual(examples, ['shop/web → shop/db TCP 5432', 'internet → shop/db TCP 5432'])
 })
 
 test('A comment with a connection is answered from all files', async () => {

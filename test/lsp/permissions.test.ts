@@ -90,5 +90,5 @@ test('Examples have a valid namespace if a template fills it in', async () => {
   client.open(ROLES.replaceAll('namespace: shop', 'namespace: "{{ .Release.Namespace }}"'))
   const params = { textDocument: { uri: URI }, kind: 'rbac' }
   const [first] = await client.connection.sendRequest<string[]>('whichrule/requestExamples', params)
-  assert.match(first ?? '', /^get pods example -n default$/)
+  assert.match(first ?? '', /^get pods -n default$/)
 })

@@ -81,7 +81,11 @@ test('The explanation of each pair has the verdict of its row', async () => {
 
 test('Addresses and the cluster DNS are explained with a request', async () => {
   const overview = await (await open(writeMall() + PAYMENTS)).overview()
-  const texts = ['pay/ledger → cluster DNS', 'pay/ledger → 198.51.100.0/24', 'everyone → mall/storefront']
+  const texts = [
+    'pay/ledger → cluster DNS, pods with k8s-app=kube-dns in every namespace',
+    'pay/ledger → 198.51.100.0/24',
+    'everyone → mall/storefront',
+  ]
   assert.deepEqual(
     texts.map(text => findRow(overview, text).pairs[0]?.request),
     ['pay/ledger -> kube-system/kube-dns', 'pay/ledger -> 198.51.100.0', '203.0.113.1 -> mall/storefront'],

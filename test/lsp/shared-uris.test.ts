@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'vitest'
-import { listExamples } from '../../client/src/explain/examples.ts'
 import { FORBIDDEN, ROLE } from '../../client/src/walkthrough/example.ts'
 import { root } from '../../scripts/paths.ts'
 import { configurationUriIn, WALKTHROUGH_SCHEME } from '../../server/src/lsp/files/shared-uris.ts'
@@ -9,6 +8,7 @@ import {
   BaselineNotification,
   DiffRequest,
   ExplainRequest,
+  FieldChoicesRequest,
   WalkthroughDiffRequest,
 } from '../../server/src/lsp/protocol.ts'
 import { startClient, type TestClient, URI } from '../support/lsp/client.ts'
@@ -26,26 +26,27 @@ async function explainError({ connection }: TestClient, uri: string): Promise<st
   return result && 'answers' in result ? result.answers[0]?.explanations[0]?.word : undefined
 }
 
-test('a question can be asked in a folder, and its examples have the names of the folder', async () => {
+async function listLabels({ connection }: TestClient, uri: string, request: string, field: 'who' | 'from') {
+  const choices = await connection.sendRequest(FieldChoicesRequest, { textDocument: { uri }, request, field })
+  return choices.map(({ label }) => label)
+}
+
+test('a question can be asked in a folder, and its fields list the names of the folder', async () => {
   const client = await startClient({ workspaceFolders: [FOLDER] })
   client.open(DENYING)
   client.open(readExample('bookstore/network.yaml'), `${FOLDER}/network.yaml`)
   const uri = configurationUriIn(FOLDER)
   assert.equal(await explainError(client, uri), 'Denied')
-  const ask = <R>(method: string, params: object) => client.connection.sendRequest<R>(method, params)
-  const examples = await listExamples({ ask }, { uri })
-  assert.ok(examples.includes('list secrets -A --as system:serviceaccount:shop:web'), examples.join('\n'))
-  assert.ok(examples.includes('bookstore/web -> bookstore/reports TCP 8000'), examples.join('\n'))
+  assert.ok((await listLabels(client, uri, 'list secrets', 'who')).includes('shop/web'))
+  assert.ok((await listLabels(client, uri, 'a -> b', 'from')).includes('bookstore/web'))
 })
 
-test('an object that decides no request gets examples with the accounts of the files', async () => {
+test('the fields of an object that decides no request list the accounts of the files', async () => {
   const client = await startClient({ workspaceFolders: [FOLDER] })
   client.open(DENYING)
   const uri = `${FOLDER}/empty-role.yaml`
   client.open('apiVersion: rbac.authorization.k8s.io/v1\nkind: Role\nmetadata: {name: empty, namespace: shop}\n', uri)
-  const ask = <R>(method: string, params: object) => client.connection.sendRequest<R>(method, params)
-  const examples = await listExamples({ ask }, { uri, kind: 'rbac', document: 0 })
-  assert.ok(examples.includes('list secrets -A --as system:serviceaccount:shop:web'), examples.join('\n'))
+  assert.ok((await listLabels(client, uri, 'list secrets', 'who')).includes('shop/web'))
 })
 
 test("the files of the walkthrough do not change the answers or the diff of the user's files", async () => {

@@ -119,6 +119,7 @@ const WORDING_EXEMPTIONS: Record<string, readonly string[]> = {
     'server/src/analyzers/network-policy/evaluate/domains.ts',
     'server/src/analyzers/rbac/rules/aggregation-label.ts',
   ],
+  'filters a list by what the user types': ['client/src/explain/filter-choices.ts'],
   'the label or gap is YAML or JSON text': [
     'server/src/analyzers/rbac/sdewan/json-edits.ts',
     'server/src/features/editor/completion/at-cursor.ts',

@@ -13,19 +13,22 @@ import type { Range } from '../../../server/src/api/text.ts'
 import type { DocumentInfo } from '../../../server/src/lsp/protocol.ts'
 import { registerAllowCommands } from '../allow/commands.ts'
 import { createEditOffers } from '../allow/offers.ts'
+import { resolveAskedUri } from '../asked-uri.ts'
 import { notify } from '../notifications.ts'
 import type { Policies } from '../policies.ts'
 import type { Server } from '../server.ts'
 import { completeSteps } from '../walkthrough/steps.ts'
 import { createRequestPrompt, findObjectToExplain } from './asking.ts'
+import { askForFieldValue } from './change-field.ts'
 import type { FollowUp } from './content.ts'
 import { registerExplainDecorations } from './decorate.ts'
 import { type Explained, type ExplainedRequest, visibleExplanations } from './explained.ts'
+import { FORM_COMMANDS } from './form.ts'
 import { offerExplainingText } from './from-text.ts'
 import { formatPinComment } from './pin.ts'
 import { revealDecidingRule, revealRange } from './reveal.ts'
 import { createExplainSession, type ExplainSession } from './session.ts'
-import { createExplainView, type ExplainView } from './view.ts'
+import { type AnswerFocus, createExplainView, type ExplainView } from './view.ts'
 
 /** "Explain Match": its commands, its view, and the notes in the editor. */
 export function registerExplainCommands(context: ExtensionContext, server: Server, policies: Policies): void {
@@ -34,16 +37,11 @@ export function registerExplainCommands(context: ExtensionContext, server: Serve
   const offers = createEditOffers(context, session)
   const showAnswer = createShowing(createExplainView(context, session, offers, server.canDownload), session)
   registerAllowCommands(context, server, { session, offers, show: showAnswer })
-  const promptForRequest = createRequestPrompt(context, server, showAnswer)
-  offerExplainingText(context, server, { show: showAnswer, ask: promptForRequest })
+  registerAskingCommands(context, server, session, showAnswer)
   const withCurrent = (run: (current: Explained) => unknown) => () => session.current && run(session.current)
   const { registerCommand } = commands
   context.subscriptions.push(
     session.onDidChange(setContexts),
-    registerCommand('whichrule.explain', async (uriArgument?: unknown, position?: Position, initialText?: unknown) => {
-      const queryContext = await findObjectToExplain(server, uriArgument, position)
-      if (queryContext) await promptForRequest(queryContext, typeof initialText === 'string' ? initialText : '')
-    }),
     registerCommand('whichrule.followUp', async (followUp: FollowUp) => {
       if (!session.current) return
       const { uri, kind, document, request } = session.current
@@ -53,10 +51,6 @@ export function registerExplainCommands(context: ExtensionContext, server: Serve
     }),
     registerCommand('whichrule.showWhy', (uri: string, request: string, document: number) =>
       showAnswer({ uri, request, document }),
-    ),
-    registerCommand(
-      'whichrule.explainAgain',
-      withCurrent(({ request, ...queryContext }) => promptForRequest(queryContext, request)),
     ),
     registerCommand(
       'whichrule.copyRequest',
@@ -76,11 +70,63 @@ export function registerExplainCommands(context: ExtensionContext, server: Serve
   )
 }
 
+/** Registers the commands that choose a request: a sample, a text, or the current request with one field changed. */
+function registerAskingCommands(
+  context: ExtensionContext,
+  server: Server,
+  session: ExplainSession,
+  show: ShowAnswer,
+): void {
+  const ask = createRequestPrompt(context, server, show)
+  offerExplainingText(context, server, { show, ask })
+  const { registerCommand } = commands
+  context.subscriptions.push(
+    registerCommand('whichrule.explain', async (uriArgument?: unknown, position?: Position) => {
+      const about = await findObjectToExplain(server, uriArgument, position)
+      if (about) await (about.request === undefined ? ask(about, '') : show({ ...about, request: about.request }))
+    }),
+    registerCommand('whichrule.explainText', async (uriArgument?: unknown, text?: unknown) => {
+      const about = await findObjectToExplain(server, uriArgument)
+      if (about) await ask(about, typeof text === 'string' ? text : '')
+    }),
+    registerCommand('whichrule.showHolders', async (uriArgument?: unknown) => {
+      const uri = await resolveAskedUri(uriArgument)
+      if (uri === undefined) return
+      await server.start()
+      await show({ uri, request: 'who can get secrets' })
+    }),
+    registerCommand(FORM_COMMANDS.editText, async (text?: unknown) => {
+      const { current } = session
+      if (current) await returnOnEscape(() => ask(current, typeof text === 'string' ? text : current.request))
+    }),
+    registerCommand(FORM_COMMANDS.changeField, async (id: string) => {
+      if (!session.current) return
+      const { result, isAllowedByEdit: _, ...question } = session.current
+      const field = 'problem' in result ? undefined : result.fields?.find(field => field.id === id)
+      const request = field && (await returnOnEscape(() => askForFieldValue(server, question, field)))
+      if (request !== undefined) await show({ ...question, request }, 'unchanged')
+    }),
+  )
+}
+
+/**
+ * Makes Escape return to the answer while a quick pick is open, because VS Code never returns the focus to a webview.
+ * It enables a keybinding in package.json: the quick pick does not say whether Escape or a click elsewhere closed it.
+ */
+async function returnOnEscape<T>(pick: () => Promise<T>): Promise<T> {
+  const setEditing = (isEditing: boolean) =>
+    commands.executeCommand('setContext', 'whichrule.editingRequest', isEditing)
+  setEditing(true)
+  return await pick().finally(() => setEditing(false))
+}
+
+type ShowAnswer = (question: ExplainedRequest, focus?: AnswerFocus) => Promise<void>
+
 /** Explains a request in the view and in the editor. */
-function createShowing(view: ExplainView, session: ExplainSession): (question: ExplainedRequest) => Promise<void> {
-  return async question => {
+function createShowing(view: ExplainView, session: ExplainSession): ShowAnswer {
+  return async (question, focus = 'first field') => {
     await session.ask(question)
-    await view.show()
+    await view.show(focus)
     if (session.current) await revealDecidingRule(visibleExplanations(session.current))
   }
 }

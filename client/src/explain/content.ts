@@ -23,7 +23,7 @@ import { findDecidingSteps } from './marks.ts'
 
 export type FollowUp = NonNullable<Answers['followUps']>[number]
 
-export type AnswerContent = { title: string; problem: string } | { verdicts: Verdict[]; followUps: FollowUp[] }
+export type AnswerContent = { problem: string } | { verdicts: Verdict[]; followUps: FollowUp[] }
 
 /** The answer of one kind of policy. */
 export interface Verdict extends InstallationTable {
@@ -68,11 +68,11 @@ export interface TreeRow {
 /** Builds the page's content: the deciding verdict first, then the verdicts of other policy kinds. */
 export function buildAnswerContent(explained: Explained, canDownload = false): AnswerContent {
   const { request, result, row, isAllowedByEdit } = explained
-  if ('problem' in result) return { title: request, problem: result.problem }
+  if ('problem' in result) return result
   const { answers, deciding: decidingIndex, followUps = [] } = result
   const { title = request, explanations = [] } = answers[decidingIndex] ?? {}
   const [mainExplanation, ...otherExplanations] = explanations
-  if (!mainExplanation) return { title, problem: 'No policy in this file applies to this request.' }
+  if (!mainExplanation) return { problem: 'No policy in this file applies to this request.' }
   const shownVerdict = toVerdict(forCommand(narrowToShown(mainExplanation), result), title, canDownload)
   const verdict = withInstallations(shownVerdict, mainExplanation, row)
   // A kubectl command can send several requests, and each gets a row.

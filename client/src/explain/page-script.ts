@@ -1,8 +1,11 @@
 export const FOCUS_EDITOR = 'workbench.action.focusActiveEditorGroup'
 
+/** The message that moves the focus to the first field. Every other message is the HTML of the page. */
+export const FOCUS_FIRST_FIELD = 'focusFirstField'
+
 /**
- * Runs in the page of an answer. It replaces the content with each message, and keeps what the user has folded or unfolded,
- * and the focus. New edits are scrolled into view. A screen reader hears the verdict when it changes.
+ * Runs in the page of an answer. It replaces the content with each message, and keeps the focus and what the user has
+ * folded or unfolded. New edits are scrolled into view. A screen reader hears the verdict when it changes.
  */
 export const ANSWER_SCRIPT = `
 const main = document.querySelector('main')
@@ -20,16 +23,32 @@ main.addEventListener('click', ({ target }) => {
 addEventListener('keydown', ({ key }) => {
   if (key === 'Escape') editor.postMessage({ command: '${FOCUS_EDITOR}' })
 })
-addEventListener('message', ({ data: html }) => {
-  const focusedKey = document.hasFocus() && main.contains(document.activeElement) && keyOf(document.activeElement)
+let focusedKey
+main.addEventListener('focusin', ({ target }) => {
+  focusedKey = keyOf(target)
+})
+function restoreFocus() {
+  if (!document.hasFocus() || main.contains(document.activeElement)) return
+  const control = listControls().find(control => keyOf(control) === focusedKey)
+  ;(control ?? main.querySelector('.edit button') ?? main.querySelector('button'))?.focus({ preventScroll: true })
+}
+addEventListener('focus', restoreFocus)
+function focusFirstField() {
+  focusedKey = undefined
+  document.activeElement.blur()
+  scrollTo(0, 0)
+  restoreFocus()
+}
+function replaceContent(html) {
   const hadEdits = main.querySelector('.edit') !== null
   main.innerHTML = html
   for (const fold of main.querySelectorAll('details')) fold.open = isOpenById.get(fold.dataset.id) ?? fold.open
-  if (focusedKey) (listControls().find(control => keyOf(control) === focusedKey) ?? main.querySelector('button'))?.focus()
+  restoreFocus()
   const newEdit = !hadEdits && main.querySelector('.edit')
   if (newEdit && newEdit.getBoundingClientRect().bottom > innerHeight) newEdit.scrollIntoView()
-  const verdict = main.querySelector('h1 .label')?.textContent ?? ''
+  const verdict = [...main.querySelectorAll('h1 .label, header p')].slice(0, 2).map(part => part.textContent).join(', ')
   if (announcement.textContent !== verdict) announcement.textContent = verdict
-})
+}
+addEventListener('message', ({ data }) => (data === '${FOCUS_FIRST_FIELD}' ? focusFirstField() : replaceContent(data)))
 editor.postMessage('ready')
 `

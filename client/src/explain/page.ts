@@ -5,11 +5,15 @@ import { capitalize } from '../../../server/src/base/wording.ts'
 import { adviceHtml } from '../allow/page.ts'
 import { DOWNLOAD } from '../download/texts.ts'
 import { buttonHtml, escapeHtml, foldHtml, linkToCommand, notesHtml, sentencePartHtml } from '../page/html.ts'
+import { renderHolders } from '../permissions/page.ts'
 import { buildAnswerContent, type Cause, type FollowUp, type TreeRow, type Verdict } from './content.ts'
 import { canAllow, canLog, type Explained } from './explained.ts'
+import { FORM_COMMANDS, formHtml, PASTE_TITLE } from './form.ts'
 
 export const ANSWER_COMMANDS = {
+  ...FORM_COMMANDS,
   explain: 'whichrule.explain',
+  explainText: 'whichrule.explainText',
   allow: 'whichrule.allow',
   log: 'whichrule.logAtLevel',
   followUp: 'whichrule.followUp',
@@ -18,11 +22,12 @@ export const ANSWER_COMMANDS = {
   download: DOWNLOAD.command,
 } as const
 
-export const WELCOME_HTML = `<p>Paste an error to see which rule decides, and how to allow it.</p>
-<p>${buttonHtml('Explain Match', { command: ANSWER_COMMANDS.explain })}</p>`
+export const WELCOME_HTML = `<p>See which rule matches a request, and why the others do not.</p>
+<p class="buttons">${buttonHtml('Explain Match', { command: ANSWER_COMMANDS.explain })}
+${buttonHtml(PASTE_TITLE, { command: ANSWER_COMMANDS.explainText }, 'secondary')}</p>`
 
 /**
- * Renders an answer. `editsHtml` replaces the buttons that request edits. `advice` lists the manual steps after an
+ * Renders the form and the answer. `editsHtml` replaces the buttons that request edits. `advice` lists the manual steps after an
  * applied edit.
  */
 export function answerHtml(
@@ -31,11 +36,16 @@ export function answerHtml(
   editsHtml?: string,
   advice: readonly string[] = [],
 ): string {
+  const { request, result } = explained
+  const { fields, holders } = 'problem' in result ? {} : result
+  const form = formHtml(request, fields)
+  if (holders) return form + renderHolders(holders, canDownload)
   const content = buildAnswerContent(explained, canDownload)
-  if ('problem' in content) return `<h1 class="row">${labelHtml(content.title)}</h1>${paragraphHtml(content.problem)}`
+  if ('problem' in content) return form + paragraphHtml(content.problem)
   const buttons = [...(editsHtml ? [] : editButtons(explained)), ...content.followUps.map(followUpButton)]
   const actions = (editsHtml ?? adviceHtml(advice)) + buttonsHtml(buttons)
-  return content.verdicts.map((verdict, index) => verdictHtml(verdict, index, index === 0 ? actions : '')).join('')
+  const verdicts = content.verdicts.map((verdict, index) => verdictHtml(verdict, index, index === 0 ? actions : ''))
+  return form + verdicts.join('')
 }
 
 const editButtons = (explained: Explained): string[] => [

@@ -5,14 +5,17 @@ import { runListedCommand } from '../page/buttons.ts'
 import { REVEAL, renderPageHtml } from '../page/html.ts'
 import { newNonce } from '../page/panel.ts'
 import { ANSWER_COMMANDS, answerHtml, WELCOME_HTML } from './page.ts'
-import { ANSWER_SCRIPT, FOCUS_EDITOR } from './page-script.ts'
+import { ANSWER_SCRIPT, FOCUS_EDITOR, FOCUS_FIRST_FIELD } from './page-script.ts'
 import type { ExplainSession } from './session.ts'
 
 /** The view "Whichrule", which shows the answers of every kind. */
 export interface ExplainView {
   /** Brings the view to the front and focuses it. Escape returns to the editor. */
-  show(): Promise<void>
+  show(focus: AnswerFocus): Promise<void>
 }
+
+/** Which control of the page gets the focus. */
+export type AnswerFocus = 'first field' | 'unchanged'
 
 export const ANSWER_VIEW_ID = 'whichrule.explain'
 
@@ -72,7 +75,8 @@ export function createExplainView(
     offers.onDidChange(update),
   )
   return {
-    async show() {
+    async show(focus) {
+      if (focus === 'first field') view?.webview.postMessage(FOCUS_FIRST_FIELD)
       // Unlike `view.show`, this command can be awaited until the editor has been resized.
       await commands.executeCommand(`${ANSWER_VIEW_ID}.focus`)
     },

@@ -163,7 +163,7 @@ summary { cursor: pointer; }
 section { max-width: 60em; padding-bottom: 0.6em; line-height: 1.4; }
 section :is(h1, p, .block, pre), section > details { margin: 0.5em 0; }
 section header { display: flex; flex-wrap: wrap; align-items: baseline; column-gap: 1em; margin: 0.5em 0; }
-section header :is(h1, p) { margin: 0; }
+section header.row > * { margin: 0; }
 section > details > summary, .tree .description, .edit .description { color: var(--vscode-descriptionForeground); }
 section a { text-decoration: none; }
 section a:hover, .vscode-high-contrast section a { text-decoration: underline; }
@@ -188,6 +188,16 @@ button.secondary { color: var(--vscode-button-secondaryForeground); background: 
 .edit > details > summary .label { font-weight: bold; }
 .edit pre { padding: 0.4em 0.6em; background: var(--vscode-textCodeBlock-background); font-family: var(--vscode-editor-font-family); }
 .edit :is(ins, del) { display: flex; white-space: pre-wrap; text-decoration: none; }
+.form { display: flex; flex-wrap: wrap; align-items: end; gap: 0.2em 0.5em; padding-top: 0.3em; }
+.form button { padding: 0; border: 0; background: none; color: inherit; text-align: left; }
+.form .field { max-width: 100%; outline: 0; }
+.field .name { display: block; font-size: 0.85em; color: var(--vscode-descriptionForeground); }
+.field .box { display: flex; align-items: center; gap: 0.5em; padding: 0.2em 0.5em; border: 1px solid var(--vscode-dropdown-border, var(--vscode-panel-border)); border-radius: 2px; color: var(--vscode-dropdown-foreground); background: var(--vscode-dropdown-background); }
+.field .value { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
+.field .box::after { content: ""; flex: none; margin-left: auto; border: 0.3em solid transparent; border-top-color: currentcolor; border-bottom: 0; }
+.field:focus .box { outline: 2px solid var(--vscode-focusBorder); outline-offset: -1px; }
+.form .link { margin: 0.25em 0; color: var(--vscode-textLink-foreground); }
+.form .link:hover, .vscode-high-contrast .link { text-decoration: underline; }
 .indent { flex: none; white-space: pre; }
-.spoken { position: absolute; clip-path: inset(50%); margin: 0; top: 0; }
+.spoken, .form:has(.field + .field) + section header p { position: absolute; clip-path: inset(50%); margin: 0; top: 0; }
 `

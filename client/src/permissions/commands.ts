@@ -1,23 +1,22 @@
-import { type CancellationToken, commands, type ExtensionContext, l10n, type QuickPickItem, Uri, window } from 'vscode'
+import { type CancellationToken, commands, type ExtensionContext, l10n, type QuickPickItem, window } from 'vscode'
 import type { Permissions, Who } from '../../../server/src/api/permissions.ts'
 import type { Limited, SubjectsResult } from '../../../server/src/lsp/protocol.ts'
-import { findAskedUri } from '../asked-uri.ts'
+import { resolveAskedUri } from '../asked-uri.ts'
 import { DOWNLOAD } from '../download/texts.ts'
-import { askForRequest } from '../explain/ask.ts'
-import { addRequestToHistory } from '../explain/history.ts'
-import { HOLDERS_TEXTS } from '../explain/kind-texts.ts'
 import { createPagePanel } from '../page/panel.ts'
 import type { Server } from '../server.ts'
-import { completeAccess, type HoldersResponse, previewHolders, removeUser } from './holders.ts'
-import { renderHoldersPage, renderPermissionsPage } from './page.ts'
+import { renderPermissionsPage } from './page.ts'
 import { parseUserAndGroups } from './who.ts'
 
-type PermissionsQuestion = { uri: string } & ({ who: Who } | { request: string })
+interface PermissionsQuestion {
+  uri: string
+  who: Who
+}
 
 const titleOf = ({ user, groups = [] }: Who): string =>
   l10n.t('Permissions of {0}', user.replace(/^system:serviceaccount:(.+):/, '$1/') || `group ${groups.join(', ')}`)
 
-/** "Show User Permissions" and "Show Who Has Access", for the roles and bindings around the active file or in its folder. */
+/** "Show User Permissions", for the roles and bindings around the active file or in its folder. */
 export function registerPermissionCommands(context: ExtensionContext, server: Server): void {
   const panel = createPagePanel<PermissionsQuestion>({
     context,
@@ -26,54 +25,26 @@ export function registerPermissionCommands(context: ExtensionContext, server: Se
     commands: [DOWNLOAD.command],
     html: (question, nonce, token) => pageFor(server, question, nonce, token),
   })
-  // "Explain Match" passes the file's URI first; the palette passes nothing.
-  const resolveUriAndStartServer = async (uriArgument: unknown): Promise<string | undefined> => {
-    const uri =
-      uriArgument instanceof Uri || typeof uriArgument === 'string' ? uriArgument.toString() : await findAskedUri()
-    if (uri !== undefined) await server.start()
-    return uri
-  }
   context.subscriptions.push(
-    commands.registerCommand('whichrule.showPermissions', async (uriArgument?: unknown, user?: unknown) => {
-      const uri = await resolveUriAndStartServer(uriArgument)
+    commands.registerCommand('whichrule.showPermissions', async (uriArgument?: unknown) => {
+      const uri = await resolveAskedUri(uriArgument)
       if (uri === undefined) return
-      const identity = typeof user === 'string' ? { user } : await askForWho(server, uri)
-      if (identity) await panel.show(titleOf(identity), { uri, who: identity })
+      await server.start()
+      const who = await askForWho(server, uri)
+      if (who) await panel.show(titleOf(who), { uri, who })
     }),
-    commands.registerCommand(
-      'whichrule.showHolders',
-      async (uriArgument?: unknown, question?: unknown, document?: unknown) => {
-        const uri = await resolveUriAndStartServer(uriArgument)
-        if (uri === undefined) return
-        const exampleParams = { textDocument: { uri }, kind: 'rbac', document }
-        const request =
-          typeof question === 'string' ? question : await askForAccessRequest(context, server, exampleParams)
-        if (request !== undefined) await panel.show(l10n.t('Who has access'), { uri, request })
-      },
-    ),
   )
 }
 
 async function pageFor(
   server: Server,
-  question: PermissionsQuestion,
+  { uri, who }: PermissionsQuestion,
   nonce: string,
   token: CancellationToken,
 ): Promise<string | undefined> {
-  const textDocument = { uri: question.uri }
-  if ('who' in question) {
-    const response = await server.ask<Limited<Permissions> | null>(
-      'whichrule/permissions',
-      { textDocument, ...question.who },
-      token,
-    )
-    return response ? renderPermissionsPage(titleOf(question.who), response, nonce, server.canDownload()) : undefined
-  }
-  const { request } = question
-  const response = await server.ask<HoldersResponse>('whichrule/holders', { textDocument, request }, token)
-  return response && 'holders' in response
-    ? renderHoldersPage(l10n.t('Who can {0}', response.title), response, nonce, server.canDownload())
-    : undefined
+  const params = { textDocument: { uri }, ...who }
+  const response = await server.ask<Limited<Permissions> | null>('whichrule/permissions', params, token)
+  return response ? renderPermissionsPage(titleOf(who), response, nonce, server.canDownload()) : undefined
 }
 
 /**
@@ -107,27 +78,4 @@ async function askForWho(server: Server, uri: string): Promise<Who | undefined> 
     picker.onDidHide(() => resolve(undefined))
     picker.show()
   }).finally(() => picker.dispose())
-}
-
-/** Asks for a request. The picker shows while typing who can send it. */
-async function askForAccessRequest(
-  context: ExtensionContext,
-  server: Server,
-  exampleParams: { textDocument: { uri: string } },
-): Promise<string | undefined> {
-  const { textDocument } = exampleParams
-  const recentRequests = context.workspaceState.get<string[]>(HOLDERS_TEXTS.history, [])
-  const examples = async () => (await server.ask<string[]>('whichrule/requestExamples', exampleParams)) ?? []
-  const request = await askForRequest({
-    texts: HOLDERS_TEXTS,
-    start: '',
-    recent: recentRequests,
-    // A "who can" query has no user, so it is removed from the examples.
-    examples: examples().then(lines => [...new Set([...lines.map(removeUser), 'get secrets'])]),
-    complete: text => completeAccess(server, textDocument.uri, text),
-    explain: text => previewHolders(server, textDocument.uri, text),
-  })
-  if (request !== undefined)
-    await context.workspaceState.update(HOLDERS_TEXTS.history, addRequestToHistory(recentRequests, request))
-  return request
 }

@@ -9,7 +9,7 @@ import {
 import type { Holder, Holders, Permissions } from '../../../server/src/api/permissions.ts'
 import { groupBy } from '../../../server/src/base/group-by.ts'
 import { countRuleFromOne } from '../../../server/src/kubernetes/rule-number.ts'
-import type { Limited } from '../../../server/src/lsp/protocol.ts'
+import type { HoldersResult, Limited } from '../../../server/src/lsp/protocol.ts'
 import { answerNotesHtml, escapeHtml, linkHtml, notesHtml, renderPageHtml, tableHtml } from '../page/html.ts'
 import { DANGER, renderPermissionMatrix } from './matrix.ts'
 
@@ -40,21 +40,18 @@ export function renderPermissionsPage(
 }
 
 /** Who can send a request: one row for each subject, with a link to each of its bindings. */
-export function renderHoldersPage(
-  title: string,
-  holdersResult: Limited<Holders>,
-  nonce: string,
+export function renderHolders(
+  { title, holders, byOtherVerbs = [], ...notes }: HoldersResult,
   canDownload = false,
 ): string {
-  const { holders, byOtherVerbs = [], ...notes } = holdersResult
-  const body = [
-    `<h1>${escapeHtml(title)}</h1>`,
+  return [
+    `<section><h1><span class="label">Who can ${escapeHtml(title)}</span></h1>`,
     holders.length > 0 ? holdersHtml(holders) : `<p>No one, according to ${formatSource(notes)}.</p>`,
     byOtherVerbs.length > 0 ? `<h2>The same data with other verbs</h2>\n${holdersHtml(byOtherVerbs)}` : '',
     answerNotesHtml(notesOf(notes), notes, canDownload),
     foldDefaults(notes.byDefault),
-  ]
-  return renderPageHtml({ title, nonce, body: body.join('\n') })
+    '</section>',
+  ].join('\n')
 }
 
 const holderNameHtml = (holder: Holder): string =>

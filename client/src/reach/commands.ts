@@ -13,17 +13,14 @@ import { type DiagramScope, FOCUS, formatDiagramScope } from './scopes.ts'
 /** "Show Allowed Connections" of the workload or namespace at the cursor, or else of all workloads. */
 export function registerReachCommand(context: ExtensionContext, server: Server): void {
   const showScope = openPanel(context, server)
-  // "Explain Match" passes the file's URI, and the workload if the cursor is in one.
-  const show = async (uri?: unknown, workload?: string) => {
+  const show = async (uri?: unknown) => {
     const editors = [window.activeTextEditor, ...window.visibleTextEditors]
     const editor =
       editors.find(candidateEditor => candidateEditor?.document.uri.toString() === uri) ?? window.activeTextEditor
     if (!editor || !isManifest(editor.document))
       return showInformation(l10n.t('Open a manifest first. It determines which files are read.'))
     const workloadsResult = await workloadsAt(editor, server)
-    const scope =
-      workload && workloadsResult?.workloads.includes(workload) ? { workload } : (workloadsResult?.here ?? {})
-    await showScope(editor.document.uri.toString(), scope)
+    await showScope(editor.document.uri.toString(), workloadsResult?.here ?? {})
   }
   context.subscriptions.push(
     commands.registerCommand('whichrule.showReach', show),

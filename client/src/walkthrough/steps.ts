@@ -16,9 +16,9 @@ const STEPS: Readonly<Record<string, Step>> = {
   write: { run: suggestAuditPolicies },
   match: {
     file: AUDIT_POLICY,
-    run: uri => commands.executeCommand('whichrule.explain', uri, undefined, SECRET_REQUEST),
+    run: uri => commands.executeCommand('whichrule.showWhy', uri, SECRET_REQUEST),
   },
-  error: { file: ROLE, run: uri => commands.executeCommand('whichrule.explain', uri, undefined, FORBIDDEN) },
+  error: { file: ROLE, run: uri => commands.executeCommand('whichrule.explainText', uri, FORBIDDEN) },
   allow: {
     file: ROLE,
     async run(uri) {
@@ -27,7 +27,7 @@ const STEPS: Readonly<Record<string, Step>> = {
     },
   },
   diff: { file: ROLE, run: () => commands.executeCommand('whichrule.showDiff') },
-  chart: { file: TEMPLATE, run: uri => commands.executeCommand('whichrule.explain', uri, undefined, CONNECTION) },
+  chart: { file: TEMPLATE, run: uri => commands.executeCommand('whichrule.showWhy', uri, CONNECTION) },
 }
 
 /** Types the word that offers the snippets for audit policies, and opens their list. */

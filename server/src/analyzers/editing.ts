@@ -1,6 +1,6 @@
-import type { ApiRequest, Request } from '../api/request.ts'
+import type { Request } from '../api/request.ts'
 import type { KubernetesObject } from '../objects/object.ts'
-import type { RequestForm } from '../request/problem.ts'
+import type { FieldChanges, FieldId } from '../request/request-fields.ts'
 import type { Change, Json } from '../yaml/change.ts'
 import type { Path, Place } from '../yaml/path.ts'
 import type { Spot } from '../yaml/spot.ts'
@@ -31,14 +31,12 @@ export interface Editing {
   templates: readonly Template[]
   /** What the object does, for the code lens above it: "Selects cart and orders"; undefined if nothing is certain. */
   summary(object: KubernetesObject, context: CheckContext): string | undefined
-  /** What can be asked about the object, in addition to the examples. */
-  questions(object: KubernetesObject, context: CheckContext): Question[]
   /** Names in the kind's objects that can be typed in a request. */
   requestNames(part: RequestPart, context: CheckContext): string[]
-  /** The labels of a request's object that can change the answer, each as "key=value". */
-  requestLabels(request: ApiRequest, context: CheckContext): string[]
-  /** The forms of requests that the kind answers. */
-  forms: readonly RequestForm[]
+  /** The values that the kind's objects offer for a field of a request, those of the open object first. */
+  requestValues(query: FieldQuery, context: CheckContext): RequestValue[]
+  /** Whether Explain Match can start at an object of the kind. */
+  answersRequests: boolean
   /** A few example requests for the object. */
   examples(object: KubernetesObject, context: CheckContext): Request[]
   /** Formats a short answer for the end of a line: "Metadata · rule 2 of 9". */
@@ -80,14 +78,26 @@ export interface Outline {
   children: Outline[]
 }
 
-/**
- * A query that the editor offers. It opens a client page (`page`), runs a request (`request`), or prefills the start of
- * a request (`start`).
- */
-export type Question = { title: string } & ({ page: Page; about?: string } | { request: string } | { start: string })
+export interface FieldQuery {
+  field: FieldId
+  request: Request
+  /** The object that is open in the editor, if it is of this kind. */
+  object: KubernetesObject | undefined
+}
 
-/** `about` is a workload for "reach", and a user for "permissions". */
-export type Page = 'reach' | 'permissions'
+/** A value that the files offer for a field of a request. */
+export interface RequestValue {
+  /** As a request line has it: "shop/(app=db)", "TCP 5432". */
+  text: string
+  /** Shown instead of `text`: "The internet". */
+  label?: string
+  /** Where it comes from: "selected by db-policy". */
+  detail?: string
+  /** Other words that find it in the list: "logs" for pods/log. */
+  keywords?: readonly string[]
+  /** The other fields that choosing it changes. */
+  sets?: FieldChanges
+}
 
 export type RequestPart = 'User' | 'Group' | 'Namespace'
 
@@ -102,10 +112,9 @@ export const SCHEMA_ONLY: Editing = {
   snippets: () => ({}),
   templates: [],
   summary: () => undefined,
-  questions: () => [],
   requestNames: () => [],
-  requestLabels: () => [],
-  forms: ['verb', 'kubectl', 'http'],
+  requestValues: () => [],
+  answersRequests: true,
   examples: () => [],
   answer: ({ reason }) => reason().text,
   hints: () => [],

@@ -70,8 +70,26 @@ export function withUnknownNames(
   irrelevance = '',
 ): Reason {
   if (names.length === 0) return reason
-  const suggestedNames = names.flatMap(name => name.suggestion ?? [])
-  const suggestion = suggestedNames.length > 0 ? { names: listAnd(suggestedNames), request: meantRequest } : undefined
+  const suggestion = buildNameSuggestion(names, meantRequest)
   if (names.some(({ isMistake }) => isMistake)) return { text: formatUnknownNames(names), suggestion }
   return { ...reason, suggestion, notes: [formatUnknownNames(names, irrelevance), ...(reason.notes ?? [])] }
+}
+
+/** Like `withUnknownNames`, for a verdict that depends on the names. They come first, and the likely case follows. */
+export function leadWithUnknownNames(reason: Reason, names: readonly UnknownName[], meantRequest: Request): Reason {
+  if (names.length === 0 || names.some(({ isMistake }) => isMistake))
+    return withUnknownNames(reason, names, meantRequest)
+  const { text, notes = [], likely, conditions = [] } = reason
+  const likelyCase = likely === undefined ? [] : [`It is ${likely} if ${listAnd(conditions)}`]
+  return {
+    text: formatUnknownNames(names),
+    suggestion: buildNameSuggestion(names, meantRequest),
+    notes: [...likelyCase, text, ...notes],
+    conditions: likely === undefined ? conditions : [],
+  }
+}
+
+function buildNameSuggestion(names: readonly UnknownName[], request: Request): Reason['suggestion'] {
+  const suggestedNames = names.flatMap(name => name.suggestion ?? [])
+  return suggestedNames.length > 0 ? { names: listAnd(suggestedNames), request } : undefined
 }

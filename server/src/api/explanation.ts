@@ -207,7 +207,8 @@ export interface ConnectionOutcome {
    * ('loopback') is allowed by definition. An ipBlock on a Service address is answered literally ('service-ip').
    * kube-apiserver connects from another node ('apiserver-node'). TCP between pods with the label of Istio's ambient mode
    * uses port 15008, and other TCP does not ('ambient-mesh'). A cluster with a policy of Cilium runs Cilium 1.17 or
-   * later with its default options ('cilium-defaults').
+   * later with its default options ('cilium-defaults'), and is named "default" ('cilium-cluster-name'). A host name
+   * outside the cluster has a public address ('public-address').
    */
   assumes: (
     | 'ipBlock-pod-ip'
@@ -216,6 +217,8 @@ export interface ConnectionOutcome {
     | 'service-ip'
     | 'apiserver-node'
     | 'ambient-mesh'
+    | 'public-address'
+    | 'cilium-cluster-name'
     | 'cilium-defaults'
   )[]
 }

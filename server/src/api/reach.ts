@@ -74,7 +74,8 @@ export interface ReachWorkload {
 /**
  * Pods that are not in the files. Pods in other namespaces are always listed, represented by a pod without labels. The
  * cluster's DNS and pods that a rule selects, such as "pods with app=web in namespace shop", are only listed if
- * policies treat them differently.
+ * policies treat them differently. Further pods that a selector matches, such as "other pods in shop", are only listed
+ * if they have a connection that no listed end covers.
  */
 export interface OtherPods {
   type: 'others'

@@ -39,6 +39,8 @@ export interface ApiRequest {
    * create.
    */
   fallbackVerb?: string
+  /** The subresource that the kubelet also accepts if `subresource` is denied, such as "proxy" for "pods". */
+  fallbackSubresource?: string
   /** The kubectl command also works if this request is denied. */
   isOptional?: boolean
   /** The state of the cluster in which the kubectl command needs this request, such as "the object exists". */
@@ -55,7 +57,10 @@ export interface ApiRequest {
   resource?: string
   subresource?: string
   namespace?: string
-  /** True if the namespace is only known at run time, as for requests about all pods on a node. */
+  /**
+   * True if the namespace is only known at run time, as for requests about all pods on a node, or if an error is cut
+   * off before its scope.
+   */
   hasUnknownNamespace?: boolean
   name?: string
   /** The authorizer gets the name even for create and deletecollection, as in an access review or a server-side apply. */
@@ -136,6 +141,7 @@ export type Entity = 'host' | 'remote-node' | 'ingress'
  * the source's namespace.
  */
 export type End =
+  /** `ip` can also be "internet": a public address that no rule singles out. */
   | { ip: string; entity?: Entity }
   | { namespace?: string; podName: string; podLabels?: Record<string, string> }
   | { namespace?: string; workload: { kind: string; name: string }; podLabels?: Record<string, string> }
@@ -156,6 +162,7 @@ export interface Mount {
     /** Default: "default". */
     serviceAccountName?: string
     fsGroup?: number
+    fsGroupChangePolicy?: string
     seLinuxOptions?: Record<string, string>
     seLinuxChangePolicy?: string
   }

@@ -20,9 +20,10 @@ export function listSentences(explanation: Explanation): [Sentence, ...Sentence[
   return [withStep(explanation.reason), ...explanation.reasonNotes.map(withStep)]
 }
 
-/** Finds the rule that is responsible for a denial, or else the first policy that isolates the pod. */
+/** Finds the rule that is responsible for a denial, or else the policy that the sentence names first. */
 function findCauseStep(denyingEnd: StepRow): TraceStep {
   const steps = listVisibleRows(denyingEnd.children).map(({ step }) => step)
   const namedRule = steps.find(({ role, decides, denies }) => role === 'rule' && (decides || denies))
-  return namedRule ?? steps.find(({ role }) => role === 'policy') ?? denyingEnd.step
+  const policies = steps.filter(({ role }) => role === 'policy')
+  return namedRule ?? policies.find(({ decides }) => decides) ?? policies[0] ?? denyingEnd.step
 }

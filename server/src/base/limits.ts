@@ -146,8 +146,6 @@ export const DISPLAY_LIMITS = {
   failingDiffLines: 60,
   /** The characters of a line in a list of permissions. A wider table has several lines for each row. */
   permissionLine: 160,
-  /** The characters below an input box that say who has access. */
-  permissionPreview: 250,
   /** The items of a list in a hover or a line of output. */
   items: 12,
   /** The pairs of different workloads in a list of connections whose denials name their policies. */

@@ -114,7 +114,7 @@ function rejectRedirection([source = '', dash]: readonly string[], command: stri
   )
 }
 
-/** As a sentence, "can-i get pods" would be about a user named can-i. */
+/** Suggests the request without kubectl's "auth can-i". */
 function rejectCanI(tokens: readonly Token[], command: string): void {
   const words = tokens.filter(token => token.kind === 'word')
   const prefix = words.slice(0, words[0]?.value === 'auth' ? 2 : 1)

@@ -12,7 +12,6 @@ import { parseObjectError } from '../request/object-error.ts'
 import { isErrorText, parseRequest } from '../request/parse-request.ts'
 import { isPodError } from '../request/pod-errors.ts'
 import { requestProblem } from '../request/problem.ts'
-import { isSentence } from '../request/sentences.ts'
 import { listRequestNamespaces } from '../workspace/answers/target-namespaces.ts'
 import { CommandError } from './command.ts'
 import { parseFileDescriptor } from './files.ts'
@@ -70,7 +69,6 @@ function parseLogLine(text: string, context: RequestContext, hasErrors: boolean)
   if (flows.length > 0 && !flows.some(isDeniedFlow))
     return requestProblem(0, 'In a log of flows, only the connections that a policy dropped count.')
   if (hasErrors && !isErrorText(text)) return requestProblem(0, 'In a log with errors, only the errors count.')
-  if (isSentence(text)) return requestProblem(0, 'In a file, sentences do not count. Start with the verb, or use "->".')
   return parseRequest(text, context.files, context.namespace, context.kubernetesVersion)
 }
 

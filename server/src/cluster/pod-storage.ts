@@ -12,6 +12,8 @@ export interface PodStorage {
   /** "default" if unset. */
   serviceAccountName: string
   fsGroup: number | undefined
+  /** "" if unset, which means Always. */
+  fsGroupChangePolicy: string
   /** The SELinux options for a volume: those of the container that mounts it, or of the pod. */
   seLinuxOptionsFor: (volume: string) => ReadonlyMap<string, string> | undefined
   seLinuxChangePolicy: string

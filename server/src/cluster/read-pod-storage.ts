@@ -21,6 +21,7 @@ export function readPodStorage(workload: Workload): PodStorage {
     uid: kind === 'Pod' ? workload.metadata.uid : '',
     serviceAccountName: spec.text('serviceAccountName') || spec.text('serviceAccount') || 'default',
     fsGroup: security?.integer('fsGroup'),
+    fsGroupChangePolicy: security?.text('fsGroupChangePolicy') ?? '',
     seLinuxOptionsFor: createSeLinuxLookup(spec, security),
     seLinuxChangePolicy: security?.text('seLinuxChangePolicy') ?? '',
     // updateStorage of the StatefulSet controller: a claim replaces a volume with the same name.

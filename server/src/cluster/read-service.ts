@@ -17,6 +17,7 @@ export function readCoreService(object: KubernetesObject): Service | undefined {
       name: reader.text('name'),
       port: reader.int32('port') ?? 0,
       targetPort: reader.integerOrText('targetPort'),
+      nodePort: reader.int32('nodePort'),
       protocol: reader.text('protocol') || 'TCP',
     }),
   )

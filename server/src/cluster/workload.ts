@@ -70,6 +70,7 @@ export interface ServicePort {
   port: number
   /** The pod's port, by number or name; undefined: the same number. */
   targetPort: number | string | undefined
+  nodePort?: number | undefined
   protocol: string
 }
 

@@ -75,6 +75,10 @@ export const findWellKnownGroup = (name: string): WellKnownName | undefined => g
 /** What was probably meant by a word that is not a verb: "read" gives "get, list, watch". */
 export const suggestVerb = (word: string): string | undefined => verbMistakes.get(word)?.suggestion
 
+/** The words that people use in place of a verb: "edit" and "modify" for update. */
+export const listWordsForVerb = (verb: string): string[] =>
+  data.notVerbs.filter(({ suggestion }) => suggestion.split(', ').includes(verb)).map(({ name }) => name)
+
 /** The API group that was meant by a word that is not one: "core" gives "", "rbac" gives "rbac.authorization.k8s.io". */
 export const suggestApiGroup = (written: string): string | undefined => aliases.get(written)
 

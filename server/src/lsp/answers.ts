@@ -45,14 +45,14 @@ import {
   DocumentInfoRequest,
   DownloadRequest,
   ExplainRequest,
+  FieldChoicesRequest,
   HoldersRequest,
   MarkerFixesRequest,
   MissingSourcesRequest,
   PermissionsRequest,
-  QuestionsRequest,
   ReachRequest,
-  RequestCompletionsRequest,
   RequestExamplesRequest,
+  SampleRequest,
   SubjectsRequest,
   WorkloadsRequest,
 } from './protocol.ts'
@@ -61,10 +61,10 @@ import { handleAuditLog } from './questions/audit-log.ts'
 import { handleCoverage } from './questions/coverage.ts'
 import { handleDiff } from './questions/diff.ts'
 import { handleDownload, handleMissingSources } from './questions/download.ts'
-import { handleExplain, handleRequestExamples } from './questions/explain.ts'
+import { handleExplain } from './questions/explain.ts'
+import { handleFieldChoices, handleRequestExamples, handleSample } from './questions/form.ts'
 import { handleMarkerFixes } from './questions/markers.ts'
 import { handleHolders, handlePermissions, handleSubjects } from './questions/permissions.ts'
-import { handleQuestions, handleRequestCompletions } from './questions/questions.ts'
 import { handleReach } from './questions/reach.ts'
 import { handleWorkloads } from './questions/workloads.ts'
 import type { Requests } from './requests.ts'
@@ -111,7 +111,7 @@ export function registerFileRequests({ answer, answerText, answerItem }: Request
   answer(CheckWorkspaceRequest, (params, token) => handleCheckWorkspace(session, params, token))
   answerText(AuditLogRequest, null, handleAuditLog)
   answerText(RequestExamplesRequest, [], handleRequestExamples)
-  answerText(QuestionsRequest, null, handleQuestions)
-  answerText(RequestCompletionsRequest, [], handleRequestCompletions)
+  answerText(SampleRequest, null, handleSample)
+  answerText(FieldChoicesRequest, [], handleFieldChoices)
   answerText(DocumentInfoRequest, null, handleDocumentInfo)
 }

@@ -4,8 +4,8 @@ import type { Holders, Permissions } from '../api/permissions.ts'
 import type { Request, RequestProblem } from '../api/request.ts'
 import type { TargetDefinition, TargetSummary } from '../api/target.ts'
 import type { Position, Range, TextEdit } from '../api/text.ts'
-import type { Questions } from '../features/editor/questions/at-position.ts'
 import type { FollowUp, TargetFollowUp } from '../features/editor/questions/follow-ups.ts'
+import type { FieldChoice, FormField } from '../features/editor/questions/form.ts'
 import type { Overall } from '../features/query/overall.ts'
 import type { LogWords } from '../node/audit-log/words.ts'
 import type { Block } from '../output/diff/plan.ts'
@@ -30,26 +30,32 @@ export interface Answers extends Overall {
   request: Request[]
   answers: { title: string; explanations: TitledExplanation[] }[]
   followUps?: (FollowUp | TargetFollowUp)[]
+  /** The request as a form. Absent if fields cannot express it, such as a kubectl command with several requests. */
+  fields?: FormField[] | undefined
+  /** If the request starts with "who can", this replaces the answers. */
+  holders?: HoldersResult
 }
 
-export type { Page, Question } from '../analyzers/editing.ts'
-export type { Questions }
+export type { FieldChoice, FormField }
 
 export type TitledExplanation = Explanation & { engine: string }
 
-/** Returns suggested queries for the object at a position. */
-export const QuestionsRequest = new RequestType<
-  { textDocument: { uri: string }; position: Position },
-  Questions | null,
-  void
->('whichrule/questions')
+/** A request about one object. `kind` and `document` are for whichrule/explain. A half-written policy has no request. */
+export interface Sample {
+  kind?: string
+  document: number
+  request: string | undefined
+}
 
-/** Completes a partly typed request with names from the files. A completion that ends with a space needs more input. */
-export const RequestCompletionsRequest = new RequestType<
-  { textDocument: { uri: string }; request: string; kind?: string },
-  string[],
+/** Returns a sample request for the policy or workload at a position. */
+export const SampleRequest = new RequestType<InFile<{ position: Position }>, Sample | null, void>('whichrule/sample')
+
+/** Lists the values of one of the `fields` of an answer. With `value`, returns only the choice for that typed text. */
+export const FieldChoicesRequest = new RequestType<
+  ExplainParams & { field: FormField['id']; value?: string },
+  FieldChoice[],
   void
->('whichrule/requestCompletions')
+>('whichrule/fieldChoices')
 
 export interface RequestExamplesParams {
   textDocument: { uri: string }
@@ -116,10 +122,12 @@ export type SubjectsResult = { kind: string; name: string }[]
 
 export const SubjectsRequest = new RequestType<InFile, SubjectsResult, void>('whichrule/subjects')
 
+export type HoldersResult = Limited<Holders> & { request: Request; title: string }
+
 /** Who can send a request, in any form that docs/requests.md describes, or "who can get secrets". Its user is ignored. */
 export const HoldersRequest = new RequestType<
   { textDocument: { uri: string }; request: string },
-  (Limited<Holders> & { request: Request; title: string }) | { problem: RequestProblem } | null,
+  HoldersResult | { problem: RequestProblem } | null,
   void
 >('whichrule/holders')
 

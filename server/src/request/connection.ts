@@ -2,8 +2,10 @@ import type { Connection, End } from '../api/request.ts'
 import { isLoopbackIp, parseIp } from '../kubernetes/ip.ts'
 import { isDns1123Label, isDns1123Subdomain, isLabelKey, isLabelValue } from '../kubernetes/names.ts'
 import { type FieldType, isRequestMapping, isText, isTextMap } from './document/value.ts'
+import type { RequestFiles } from './kubectl/objects.ts'
 import { EXAMPLES, type Rejected, requestProblem } from './problem.ts'
 import { resolveResourceName } from './resource-words.ts'
+import { findWellKnownEnd } from './well-known-ends.ts'
 import type { Word } from './words.ts'
 
 const PROTOCOLS: Readonly<Record<string, Connection['protocol']>> = { TCP: 'TCP', UDP: 'UDP', SCTP: 'SCTP' }
@@ -25,23 +27,31 @@ export const isConnectionLine = (words: readonly Word[]): boolean =>
  * Parses "FROM -> TO [TCP|UDP|SCTP] [PORT]"; the protocol can also follow the port. An endpoint is an address,
  * NAMESPACE/POD, NAMESPACE/KIND/NAME for a workload's pods, SERVICE.NAMESPACE.svc, or NAMESPACE/(key=value,…) for pods
  * with these labels. The parentheses are optional, and so is the namespace of a pod or of labels. The destination and
- * its port can also be a URL.
+ * its port can also be a URL. A well-known name such as "dns" is resolved, unless `files` define it.
  */
-export function parseConnectionLine(words: readonly Word[]): { requests: [Connection] } | Rejected {
+export function parseConnectionLine(
+  words: readonly Word[],
+  files?: RequestFiles,
+): { requests: [Connection] } | Rejected {
   const [from, arrow, to, ...portWords] = words
   if (!from || !arrow || !ARROWS.has(arrow.text) || !to) {
     return requestProblem(arrow?.offset ?? from?.offset ?? 0, `Enter a connection such as ${EXAMPLES.connection}.`)
   }
-  const source = parseConnectionEnd(from)
-  if ('problem' in source) return source
+  const writtenSource = parseConnectionEnd(from)
+  if ('problem' in writtenSource) return writtenSource
+  const source = findWellKnownEnd(writtenSource, files)?.end ?? writtenSource
   const address = portWords.length === 0 ? parseUrlAddress(to.text) : undefined
   const urlConnection = address && connectionToAddress(address, source, to.offset)
   if (urlConnection) return 'problem' in urlConnection ? urlConnection : { requests: [urlConnection] }
   const destination = parseConnectionEnd(to)
   if ('problem' in destination) return destination
-  const protocolAndPort = parseProtocolAndPort(portWords.filter(({ text }) => !PORT_PREFIXES.has(text)))
+  const { end = destination, listensOn } = findWellKnownEnd(destination, files) ?? {}
+  const protocolAndPort = parseProtocolAndPort(
+    portWords.filter(({ text }) => !PORT_PREFIXES.has(text)),
+    listensOn,
+  )
   if ('problem' in protocolAndPort) return protocolAndPort
-  return { requests: [{ from: source, to: destination, ...protocolAndPort }] }
+  return { requests: [{ from: source, to: end, ...protocolAndPort }] }
 }
 
 export interface Address {
@@ -83,16 +93,24 @@ const ICMP = /^ICMP(?:v[46])?$/i
 const ICMP_IS_UNDEFINED =
   'Kubernetes leaves ICMP undefined, so the network plugin decides whether a NetworkPolicy blocks it. Ask about TCP, UDP or SCTP.'
 
-/** Parses "UDP 53", "53 UDP", "443" (which means TCP), a protocol alone, or no words. */
-export function parseProtocolAndPort(words: readonly Word[]): Pick<Connection, 'protocol' | 'port'> | Rejected {
+type ProtocolAndPort = Pick<Connection, 'protocol' | 'port'>
+
+/**
+ * Parses "UDP 53", "53 UDP", "443" (which means TCP), a protocol alone, or no words. `defaults` are those of the
+ * destination, and do not apply to another port.
+ */
+export function parseProtocolAndPort(
+  words: readonly Word[],
+  defaults: ProtocolAndPort = {},
+): ProtocolAndPort | Rejected {
   const [first, second] = words
-  if (!first) return {}
+  if (!first) return defaults
   if (ICMP.test(first.text)) return requestProblem(first.offset, ICMP_IS_UNDEFINED)
   const leadingProtocol = PROTOCOLS[first.text.toUpperCase()]
   const explicitProtocol = leadingProtocol ?? PROTOCOLS[second?.text.toUpperCase() ?? '']
   const portWord = leadingProtocol ? second : first
   const extraWord = words[explicitProtocol ? 2 : 1]
-  if (!portWord) return { protocol: leadingProtocol }
+  if (!portWord) return { ...defaults, protocol: leadingProtocol }
   if (extraWord)
     return requestProblem(
       extraWord.offset,
@@ -101,7 +119,8 @@ export function parseProtocolAndPort(words: readonly Word[]): Pick<Connection, '
   const port = /^\d{1,5}$/.test(portWord.text) ? Number(portWord.text) : 0
   if (port < 1 || port > 65535)
     return requestProblem(portWord.offset, `"${portWord.text}" is not a port number. Use 1 to 65535.`)
-  return { protocol: explicitProtocol ?? 'TCP', port }
+  const defaultProtocol = port === defaults.port ? defaults.protocol : 'TCP'
+  return { protocol: explicitProtocol ?? defaultProtocol, port }
 }
 
 /**
@@ -214,7 +233,7 @@ export function formatConnection({ from, to, protocol, port }: Connection): stri
   return [formatEnd(from), '→', formatEnd(to), protocol ?? (port && 'TCP'), port].filter(Boolean).join(' ')
 }
 
-function formatEnd(end: End): string {
+export function formatEnd(end: End): string {
   if ('ip' in end) return end.ip
   if ('service' in end) return end.namespace === undefined ? end.service : `${end.service}.${end.namespace}.svc`
   const place = end.namespace === undefined ? '' : `${end.namespace}/`

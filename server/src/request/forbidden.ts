@@ -1,14 +1,16 @@
 import type { ApiRequest } from '../api/request.ts'
 import { hasFixedGroups } from '../kubernetes/identities.ts'
+import { findResourceInGroup } from '../kubernetes/resources.ts'
 import { type Rejected, requestProblem } from './problem.ts'
 import { createUser } from './user.ts'
 
 /**
  * Matches kube-apiserver's Forbidden message, optionally preceded by the object's name (forbiddenMessage in
  * k8s.io/apiserver pkg/endpoints/handlers/responsewriters/errors.go). Quotes may be escaped, as in logs and in JSON.
+ * The scope may be cut off.
  */
 const FORBIDDEN =
-  /(?:"([^"\\]*)\\*"\s*is\s*forbidden:\s*)?User\s*\\*"((?:[^"\\]|\\+[^"\\])*)\\*"\s*cannot\s*([^\s"\\]+)\s*(?:path\s*\\*"([^"\\]*)\\*"|resource\s*\\*"([^"\\]*)\\*"\s*in\s*API\s*group\s*\\*"([^"\\]*)\\*"\s*(?:in\s*the\s*namespace\s*\\*"([^"\\]*)\\*"|at\s*the\s*cluster))/g
+  /(?:"([^"\\]*)\\*"\s*is\s*forbidden:\s*)?User\s*\\*"((?:[^"\\]|\\+[^"\\])*)\\*"\s*cannot\s*([^\s"\\]+)\s*(?:path\s*\\*"([^"\\]*)\\*"|resource\s*\\*"([^"\\]*)\\*"\s*in\s*API\s*group\s*\\*"([^"\\]*)\\*"\s*(?:in\s*the\s*namespace\s*\\*"([^"\\]*)\\*"|(at\s*the\s*cluster))?)/g
 
 /** The same after a shell has removed the quotes. The word before "is forbidden" is the object's name, or else the resource. */
 const UNQUOTED =
@@ -17,6 +19,13 @@ const UNQUOTED =
 /** The wording before Kubernetes 1.12, with or without quotes. It has the resource as in "deployments.apps/scale". */
 const OLD_WORDING =
   /(?:"([^"\\]*)\\*" is forbidden: )?User \\*"?([^\s"\\]+)\\*"? cannot (\S+) ([\w-]+)(?:\.([\w.-]+))?(\/[\w-]+)? (?:in the namespace \\*"?([a-z0-9-]+)|at the cluster scope)/g
+
+/**
+ * Matches the kubelet's Forbidden message (InstallAuthFilter in pkg/kubelet/server/server.go). It lists the subresources
+ * that it tried; a second one is always "proxy". Older kubelets print a single subresource without brackets.
+ */
+const OF_KUBELET =
+  /Forbidden\s*\(user=([^,()]+),\s*verb=(\w+),\s*resource=(\w+),\s*subresource(?:\(s\))?=\[?([a-z]+?)\s*(proxy)?\]?\)/g
 
 /**
  * Extracts the distinct denied requests from pasted Forbidden errors. Lines are rejoined first, because a terminal can
@@ -29,7 +38,39 @@ export function parseForbiddenErrors(lines: readonly string[]): ApiRequest[] {
     return name && name === (apiGroup ? `${resource}.${apiGroup}` : resource) ? { ...request, name: '' } : request
   })
   const inOldWording = Array.from(lines.join(' ').matchAll(OLD_WORDING), requestOfOldWording)
-  return withoutRepetition([...Array.from(lines.join('').matchAll(FORBIDDEN), requestOf), ...unquoted, ...inOldWording])
+  const quoted = Array.from(lines.join('').matchAll(FORBIDDEN), requestOfQuoted)
+  const ofKubelet = Array.from(lines.join('').matchAll(OF_KUBELET), requestOfKubelet)
+  return withoutRepetition(withoutCutOffCopies([...quoted, ...unquoted, ...inOldWording, ...ofKubelet]))
+}
+
+/** Builds the request of a `FORBIDDEN` match. If the scope is cut off, it is only known for a cluster-scoped resource. */
+function requestOfQuoted(match: readonly (string | undefined)[]): ApiRequest {
+  const request = requestOf(match)
+  const { apiGroup = '', resource } = request
+  const [namespace, clusterScope] = match.slice(-2)
+  if (resource === undefined || namespace !== undefined || clusterScope !== undefined) return request
+  // A request for one Namespace object is authorized in that namespace.
+  const isClusterScoped = resource !== 'namespaces' && findResourceInGroup(apiGroup, resource)?.namespaced === false
+  return isClusterScoped ? request : { ...request, hasUnknownNamespace: true }
+}
+
+/** Drops the errors without a scope that the text also has in full. */
+function withoutCutOffCopies(requests: readonly ApiRequest[]): ApiRequest[] {
+  const keyOf = ({ namespace, hasUnknownNamespace, ...rest }: ApiRequest) => JSON.stringify(rest)
+  const completeKeys = new Set(requests.filter(request => !request.hasUnknownNamespace).map(keyOf))
+  return requests.filter(request => !request.hasUnknownNamespace || !completeKeys.has(keyOf(request)))
+}
+
+function requestOfKubelet([
+  text,
+  user,
+  verb,
+  resource,
+  subresource,
+  fallbackSubresource,
+]: readonly string[]): ApiRequest {
+  const request = requestOf([text, '', user, verb, undefined, `${resource}/${subresource}`])
+  return fallbackSubresource ? { ...request, fallbackSubresource } : request
 }
 
 function requestOfOldWording(match: readonly string[]): ApiRequest {

@@ -3,7 +3,7 @@ import { impliedGroups, parseServiceAccountUser } from '../kubernetes/identities
 import { findResourceInGroup } from '../kubernetes/resources.ts'
 import { formatConnection } from './connection.ts'
 import { formatMount } from './mount.ts'
-import { ANY_NAMESPACE, normalizeRequest, type RequestAttributes } from './normalize.ts'
+import { ANY_NAMESPACE, isScopeCutOff, normalizeRequest, type RequestAttributes } from './normalize.ts'
 import { DEFAULT_USER } from './user.ts'
 
 /** For a sentence: "get pods/log web-0 in shop by alice (dev)", "get /healthz by system:anonymous". */
@@ -22,7 +22,10 @@ export function formatRequestTitle(request: Request): string {
   const accountName = request.hasUnknownAccountNamespace
     ? parseServiceAccountUser(attributes.user ?? '')?.name
     : undefined
-  return `${formatVerbAndTarget(attributes)} ${separator} ${accountName ?? formatUser(attributes) ?? 'no user'}${formatActing(request)}`
+  const target = formatVerbAndTarget(
+    isScopeCutOff(request) ? { ...attributes, namespace: 'an unknown scope' } : attributes,
+  )
+  return `${target} ${separator} ${accountName ?? formatUser(attributes) ?? 'no user'}${formatActing(request)}`
 }
 
 /** "deployments.apps/scale": plural, group unless it is the core group, subresource. */

@@ -3,20 +3,30 @@ import { isDns1123Label, isDns1123Subdomain } from '../kubernetes/names.ts'
 import { findNearestWord } from '../kubernetes/nearest.ts'
 import { KNOWN_VERSIONS, parseVersionRange } from '../kubernetes/version.ts'
 import { type FieldType, isRequestMapping, isText } from './document/value.ts'
+import type { RequestFiles } from './kubectl/objects.ts'
+import { ANY_NAMESPACE } from './normalize.ts'
 import { EXAMPLES, type Rejected, requestProblem } from './problem.ts'
 import { quoteShellWord, type Word } from './words.ts'
 
 /**
- * Parses "mount NAMESPACE/POD volume NAME [apiserver VERSION] [kubelet VERSION] [selinux]". The driver and claim are
+ * Parses "mount [NAMESPACE/]POD volume NAME [apiserver VERSION] [kubelet VERSION] [selinux]". The driver and claim are
  * looked up in the files later. The form "mount DRIVER [inline] [fsGroup]" accepts the same options and needs no pod.
+ * A pod without a namespace gives one request for each namespace that has such a pod.
  */
-export function parseMountLine(line: string, words: readonly Word[]): { requests: [Mount] } | Rejected {
+export function parseMountLine(
+  line: string,
+  words: readonly Word[],
+  files?: RequestFiles,
+  defaultNamespace = 'default',
+): { requests: Mount[] } | Rejected {
   const [, pod, keyword, volume, ...optionWords] = words
   if (!pod) return requestProblem(line.length, `A pod is missing. Example: ${EXAMPLES.mount}.`)
   if (isDriverName(pod.text) && keyword?.text !== 'volume')
     return readDriverMount(pod.text, words.slice(2), line.length)
-  const [namespace = '', name = '', ...extraSegments] = pod.text.split('/')
-  if (!isDns1123Label(namespace) || !isDns1123Subdomain(name) || extraSegments.length > 0) {
+  const slash = pod.text.indexOf('/')
+  const name = pod.text.slice(slash + 1)
+  const namespaces = slash < 0 ? findPodNamespaces(name, files, defaultNamespace) : [pod.text.slice(0, slash)]
+  if (namespaces.length === 0 || !isDns1123Subdomain(name) || (slash >= 0 && !namespaces.every(isDns1123Label))) {
     return requestProblem(pod.offset, `"${pod.text}" is not a pod. Use NAMESPACE/POD, as in ${EXAMPLES.mount}.`)
   }
   if (!keyword) return requestProblem(line.length, `The volume is missing. Example: ${EXAMPLES.mount}.`)
@@ -26,7 +36,21 @@ export function parseMountLine(line: string, words: readonly Word[]): { requests
   if (!volume) return requestProblem(line.length, `The volume name is missing. Example: ${EXAMPLES.mount}.`)
   const clusterOptions = parseClusterOptions(optionWords, line.length)
   if ('problem' in clusterOptions) return clusterOptions
-  return { requests: [{ pod: { namespace, name }, volume: { name: volume.text }, ...clusterOptions }] }
+  return {
+    requests: namespaces.map(namespace => ({
+      pod: { namespace, name },
+      volume: { name: volume.text },
+      ...clusterOptions,
+    })),
+  }
+}
+
+/** Lists the namespaces in which the files have a pod of this name. A namespace that the user chose wins. */
+function findPodNamespaces(name: string, files: RequestFiles | undefined, defaultNamespace: string): string[] {
+  const chosen = defaultNamespace === 'default' || defaultNamespace === ANY_NAMESPACE ? undefined : defaultNamespace
+  const pods = files?.pods?.(chosen).filter(pod => pod.isNamed(name)) ?? []
+  const namespaces = [...new Set(pods.map(pod => pod.namespace ?? chosen ?? 'default'))]
+  return chosen !== undefined && namespaces.includes(chosen) ? [chosen] : namespaces
 }
 
 /** Checks for a valid driver name. Unlike most Kubernetes names, it can contain uppercase letters. */
@@ -52,23 +76,6 @@ function readDriverMount(
       { ...createSampleMount(driver, { isInline: has('inline'), hasFsGroup: has('fsGroup') }), ...clusterOptions },
     ],
   }
-}
-
-const VOLUME_WORDS = /\b(?:driver|volume|pvc|claim|mount|fsgroup|token|attach|kubelet|selinux)/i
-
-/**
- * Converts an English question about a driver, such as "is fsGroup applied to a PVC?", into a sample mount. Keywords
- * are enough to configure the sample pod, because a mount's explanation covers every aspect anyway.
- */
-export function readDriverQuestion(text: string, listDrivers: () => readonly string[]): Mount | undefined {
-  if (!text.trimEnd().endsWith('?') || !VOLUME_WORDS.test(text)) return undefined
-  const drivers = listDrivers()
-  const driver = drivers.length === 1 ? drivers[0] : drivers.find(name => text.includes(name))
-  if (driver === undefined) return undefined
-  return createSampleMount(driver, {
-    isInline: /\b(?:inline|ephemeral)/i.test(text),
-    hasFsGroup: /\bfsgroup/i.test(text),
-  })
 }
 
 const SAMPLE_FS_GROUP = 1000
@@ -157,9 +164,9 @@ export const isMount = (value: unknown): value is Mount =>
 
 function isPod(value: unknown): boolean {
   if (!isRequestMapping(value) || !isText(value.namespace) || !isText(value.name)) return false
-  const { uid, serviceAccountName, seLinuxChangePolicy, fsGroup, seLinuxOptions } = value
+  const { uid, serviceAccountName, seLinuxChangePolicy, fsGroup, fsGroupChangePolicy, seLinuxOptions } = value
   return (
-    [uid, serviceAccountName, seLinuxChangePolicy].every(isTextOrNone) &&
+    [uid, serviceAccountName, seLinuxChangePolicy, fsGroupChangePolicy].every(isTextOrNone) &&
     isNumberOrNone(fsGroup) &&
     isMapOf(isText)(seLinuxOptions)
   )

@@ -58,6 +58,10 @@ export function normalizeRequest(input: ApiRequest): RequestAttributes {
   }
 }
 
+/** Checks whether the request comes from a 403 error that is cut off before its namespace or "at the cluster scope". */
+export const isScopeCutOff = ({ hasUnknownNamespace, wasDenied }: ApiRequest): boolean =>
+  hasUnknownNamespace === true && wasDenied === true
+
 /** The request with these attributes, without empty parts. */
 export function toApiRequest({ user, groups, verb, resourceRequest, ...parts }: RequestAttributes): ApiRequest {
   const given = Object.entries(parts).filter(([key, text]) => text !== '' || (resourceRequest && key === 'resource'))

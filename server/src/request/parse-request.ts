@@ -10,12 +10,12 @@ import { describeUnusableError, parseEscalationErrors, parseForbiddenErrors } fr
 import { isHttpLine, parseHttpLine } from './http-line.ts'
 import { parseKubectlLine } from './kubectl/kubectl-line.ts'
 import type { RequestFiles } from './kubectl/objects.ts'
-import { parseMountLine, readDriverQuestion } from './mount.ts'
+import { parseMountLine } from './mount.ts'
 import { ANY_NAMESPACE } from './normalize.ts'
 import { parseObjectError } from './object-error.ts'
 import { isPodError, readPodError } from './pod-errors.ts'
 import { FORMS, requestProblem } from './problem.ts'
-import { rewriteSentence } from './sentences.ts'
+import { expandSubresourceCommand } from './subresource-commands.ts'
 import { createUser, isDefaultUser } from './user.ts'
 import { parseVerbLine } from './verb-line.ts'
 import { splitShellWords, type Word } from './words.ts'
@@ -36,7 +36,7 @@ export function parseRequest(
   if (documentResult && 'requests' in documentResult) return documentResult
   const lines = withoutBorders(text)
   const requests = parseForbiddenErrors(lines)
-  if (requests.length > 0) return { requests }
+  if (requests.length > 0) return { requests: namespace === ANY_NAMESPACE ? requests.map(widenUnknownScope) : requests }
   // "default" is only kubectl's default, and says nothing about the client that got the error.
   const explicitNamespace = namespace === 'default' || namespace === ANY_NAMESPACE ? undefined : namespace
   const escalationRequests = parseEscalationErrors(lines.join(' '), explicitNamespace ?? '')
@@ -52,11 +52,12 @@ export function parseRequest(
   const defaultNamespace = namespace ?? files?.namespace ?? 'default'
   const lineResult = parseLine(text, files, defaultNamespace, parseVersionRange(kubernetesVersion)?.to ?? NEWEST)
   if (!('problem' in lineResult)) return lineResult
-  const mount = readDriverQuestion(text, () => [
-    ...new Set(files?.objectsOfKind?.('CSIDriver').map(({ name }) => name)),
-  ])
-  return mount ? { requests: [mount] } : (findMultilineProblem(text, lineResult.problem.offset) ?? lineResult)
+  return findMultilineProblem(text, lineResult.problem.offset) ?? lineResult
 }
+
+/** In a who-has-access query, an error without its scope asks about every namespace. */
+const widenUnknownScope = (request: ApiRequest): ApiRequest =>
+  request.hasUnknownNamespace ? { ...request, namespace: ANY_NAMESPACE } : request
 
 /** Checks whether the text is a recognized error message, or a Hubble flow that a policy dropped. */
 export const isErrorText = (text: string): boolean =>
@@ -105,27 +106,26 @@ function parseLine(text: string, files: RequestFiles | undefined, namespace: str
     : parseWords(text, words[0]?.text === '$' ? words.slice(1) : words, files, namespace, version)
 }
 
-const WHO_CAN =
-  'To see who has access, enter the request without "who can" in "Show Who Has Access..." or after "whichrule permissions".'
+const WHO_CAN = 'To see who has access, enter the request without "who can" after "whichrule permissions".'
 
 /** Dispatches a tokenized line to the parser for kubectl commands, connections, mounts, or a verb and resource. */
 function parseWords(
   line: string,
-  rawWords: readonly Word[],
+  words: readonly Word[],
   files: RequestFiles | undefined,
   namespace: string,
   version: Minor,
 ): ParsedRequest {
-  const [first] = rawWords
+  const [first] = words
   if (!first) return requestProblem(0, FORMS)
   const kubectlNamespace = namespace === ANY_NAMESPACE ? (files?.namespace ?? namespace) : namespace
-  if (first.text === 'kubectl') return parseKubectlLine(line, rawWords.slice(1), files, kubectlNamespace, version)
+  if (first.text === 'kubectl') return parseKubectlLine(line, words.slice(1), files, kubectlNamespace, version)
   if (/^\s*who can /i.test(line)) return requestProblem(first.offset, WHO_CAN)
-  const words = rewriteSentence(rawWords)
   const connectionWords = splitConnectionWords(words)
-  if (isConnectionLine(connectionWords)) return parseConnectionLine(connectionWords)
-  if (words[0]?.text === 'mount') return parseMountLine(line, words)
-  return resolveShortAccountName(line, parseVerbLine(line, words, namespace, files?.resource), files, namespace)
+  if (isConnectionLine(connectionWords)) return parseConnectionLine(connectionWords, files)
+  if (first.text === 'mount') return parseMountLine(line, words, files, namespace)
+  const verbLine = parseVerbLine(line, expandSubresourceCommand(words), namespace, files?.resource)
+  return resolveShortAccountName(line, verbLine, files, namespace)
 }
 
 /**

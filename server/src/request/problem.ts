@@ -22,5 +22,3 @@ export const EXAMPLES = {
 
 /** For a text that is in none of the forms. */
 export const FORMS = `Enter a request such as "get pods web-0 -n shop --as alice", "${EXAMPLES.connection}" or "${EXAMPLES.mount}", or paste an error.`
-
-export type RequestForm = keyof typeof EXAMPLES

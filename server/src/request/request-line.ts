@@ -85,7 +85,8 @@ const isAnyUser = (attributes: RequestAttributes): boolean =>
 
 const formatUserWord = (user: string | undefined): string => (user === undefined ? 'nobody' : quoteShellWord(user))
 
-const METHODS: ReadonlyMap<string, string> = new Map([
+/** The HTTP method of each verb. */
+export const METHODS: ReadonlyMap<string, string> = new Map([
   ['get', 'GET'],
   ['list', 'GET'],
   ['watch', 'GET'],

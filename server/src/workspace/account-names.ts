@@ -3,7 +3,7 @@
 import type { Request } from '../api/request.ts'
 import { mapTask, runSync, type Task } from '../base/task.ts'
 import { listAnd } from '../base/wording.ts'
-import { impliedGroups, userOfAccount } from '../kubernetes/identities.ts'
+import { ANONYMOUS, impliedGroups, userOfAccount } from '../kubernetes/identities.ts'
 import { isDns1123Label, isDns1123Subdomain } from '../kubernetes/names.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import { createReader } from '../objects/struct-reader.ts'
@@ -21,7 +21,7 @@ import { guessReleases } from './target-selection/releases.ts'
  * Resolves the argument of --as to a full user name: "shop/web" or "web" becomes "system:serviceaccount:shop:web",
  * unless a binding or an audit policy has a user with exactly this name. An account that the files put into
  * `queryNamespace` is the one meant. Otherwise each row resolves the name, and `doubt` asks the user to choose if one
- * target has several such accounts.
+ * target has several such accounts. "anonymous" is system:anonymous, unless the files have such a user or account.
  */
 export function findMeantUser(user: string, snapshot: Snapshot, queryNamespace = 'default'): MeantUser {
   const parts = user.split('/')
@@ -43,7 +43,7 @@ export function findMeantUser(user: string, snapshot: Snapshot, queryNamespace =
     return { user, doubt }
   }
   const [first, ...others] = new Set(candidatesByTarget.flat())
-  if (first === undefined) return { user }
+  if (first === undefined) return { user: user === 'anonymous' ? ANONYMOUS : user }
   return { user: userOfAccount(first, name), ...(others.length > 0 && { hasUnknownAccountNamespace: true }) }
 }
 

@@ -5,6 +5,7 @@ import type { Version } from '../../../scripts/vscode/versions.ts'
 import { remoteUri, workbenchUrl } from '../../../scripts/vscode/workbench-url.ts'
 import { openPage, type PageSize } from './browser.ts'
 import { codeIntelligence } from './gestures/code-intelligence.ts'
+import { requestForm } from './gestures/form.ts'
 import { menus } from './gestures/menus.ts'
 import { pages } from './gestures/pages.ts'
 import { quickInput } from './gestures/quick-input.ts'
@@ -81,6 +82,7 @@ const vsCode = (page: Page, folder: string, version: Version) => ({
   ...codeIntelligence(page),
   ...views(page),
   ...pages(page),
+  ...requestForm(page),
   ...menus(page),
   ...languageStatus(page),
   /** Takes a picture: test/editor/screenshots/VERSION-NAME.png */

@@ -43,7 +43,6 @@ const SAME = {
   'explain GET /api/v1/namespaces/shop/pods/web --as-group dev --as bob':
     'explain|GET /api/v1/namespaces/shop/pods/web as bob group dev',
   'explain web -> db 5432': 'explain|web -> db 5432',
-  'explain from web to db on 5432': 'explain|web -> db 5432',
   'explain kubectl get pods -o wide -n shop --as alice --verbose':
     'explain|kubectl get pods -n shop --as alice|--verbose',
   'explain --as alice kubectl exec web -n shop -- ls --verbose': 'explain|kubectl exec web -n shop --as alice -- ls',

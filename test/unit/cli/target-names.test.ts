@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { toExplainedState } from '../../../client/src/explain/explained.ts'
 import { answerHtml } from '../../../client/src/explain/page.ts'
-import { renderHoldersPage, renderPermissionsPage } from '../../../client/src/permissions/page.ts'
+import { renderHolders, renderPermissionsPage } from '../../../client/src/permissions/page.ts'
 import { explanationFormats } from '../../../server/src/cli/formats/explanation.ts'
 import { formatHoldersText, formatPermissionsText } from '../../../server/src/cli/formats/permissions.ts'
 import type { View } from '../../../server/src/cli/report.ts'
@@ -46,7 +46,10 @@ test('pages name the target', () => {
   const targets = ['<prod>']
   const note = /<li>In &lt;prod&gt;<\/li>/
   assert.match(renderPermissionsPage('', { ...permissions(files, request), targets }, 'n'), note)
-  assert.match(renderHoldersPage('', { ...whoMay(files, request), targets }, 'n'), note)
+  assert.match(
+    renderHolders({ ...whoMay(files, request), targets, title: '', request: { user: null, verb: 'get' } }),
+    note,
+  )
   const explanations = explain(files, request).map(one => ({ ...one, targets, engine: 'RBAC' }))
   const result = { deciding: 0, request: [], answers: [{ title: '', explanations }] }
   assert.match(answerHtml(toExplainedState({ request: '', uri: 'all.yaml' }, result), false), />In &lt;prod&gt;</)

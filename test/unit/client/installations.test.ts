@@ -70,11 +70,8 @@ test('an edit only gets the credit in an installation that denied the request', 
 })
 
 test('the preview in the input box has the verdict of each installation', () => {
-  const choices = listRequestChoices({ typed: request, said: respond({}), recent: [], examples: [], forms: [] })
-  assert.equal(
-    choices[0]?.choices[0]?.detail,
-    '? Depends on the installation · Allowed in overlays/dev · Denied in overlays/prod',
-  )
+  const choices = listRequestChoices({ typed: request, response: respond({}), recent: [], examples: [] })
+  assert.equal(choices[0]?.detail, '? Depends on the installation · Allowed in overlays/dev · Denied in overlays/prod')
 })
 
 test('the name of an installation is escaped', () => {

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { test } from 'vitest'
+import { FORM_COMMANDS } from '../../../client/src/explain/form.ts'
 import { analyzers } from '../../../server/src/analyzers/index.ts'
 
 const root = fileURLToPath(new URL('../../../', import.meta.url))
@@ -46,11 +47,15 @@ test('package.nls.json has exactly the texts of the manifest', () =>
   assert.deepEqual(sorted(Object.keys(strings)), sorted(all(/"%([^%"]+)%"/g, text))))
 
 test('every command in VS Code exists, and all except those of rows in views, of lenses and of quick fixes are shown', () => {
-  const registered = all(/registerCommand\(\s*'(whichrule\.[^']+)'/g, sources)
+  const formCommands = Object.entries(FORM_COMMANDS).filter(([key]) =>
+    sources.includes(`registerCommand(FORM_COMMANDS.${key},`),
+  )
+  const registered = [...all(/registerCommand\(\s*'(whichrule\.[^']+)'/g, sources), ...formCommands.map(([, id]) => id)]
   assert.deepEqual(
     sorted(registered),
     sorted([
       ...activating,
+      'whichrule.changeField',
       'whichrule.followUp',
       'whichrule.selectTarget',
       'whichrule.showBindings',

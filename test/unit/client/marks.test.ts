@@ -107,11 +107,11 @@ const across: [what: string, folder: string, request: string, drawn: string[]][]
     'mounts',
     'mount shop/web volume creds',
     [
-      'driver.yaml:9-9',
       'driver.yaml:14-14',
+      'driver.yaml:9-9',
+      'driver.yaml:14 match ✓ tokens in secrets',
       'driver.yaml:8 other ✗ dropped by kube-apiserver 1.37',
       'driver.yaml:9 match ✓ allows inline volumes',
-      'driver.yaml:14 match ✓ tokens in secrets',
       'pod.yaml:15-18',
       'pod.yaml:15 match ✓ mounted',
     ],

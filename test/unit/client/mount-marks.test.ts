@@ -11,8 +11,8 @@ const TOGGLE = 'serviceAccountTokenInSecrets'
 
 /** `without` is a key that the CSIDriver does not have. `crossed` has the labels of the steps that do not match. */
 const CASES = [
-  { notes: [MODE, `${TOGGLE} ✓ tokens in secrets`, VOLUME], crossed: [] },
-  { without: TOGGLE, notes: [MODE, 'tokenRequests ✓ tokens in volume_context', VOLUME], crossed: ['warning'] },
+  { notes: [`${TOGGLE} ✓ tokens in secrets`, MODE, VOLUME], crossed: [] },
+  { without: TOGGLE, notes: ['tokenRequests ✓ tokens in volume_context', MODE, VOLUME], crossed: ['warning'] },
   { without: 'volumeLifecycleModes', notes: ['spec ✗ does not allow inline volumes'], crossed: ['Ephemeral'] },
   { asked: 'kubelet 1.34', notes: [`${TOGGLE} ✗ ignored by kubelet 1.34`, MODE, VOLUME], crossed: ['tokens'] },
 ]

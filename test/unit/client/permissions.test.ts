@@ -1,8 +1,12 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { renderHoldersPage, renderPermissionsPage } from '../../../client/src/permissions/page.ts'
+import { renderHolders, renderPermissionsPage } from '../../../client/src/permissions/page.ts'
 import { parseUserAndGroups } from '../../../client/src/permissions/who.ts'
+import type { Holders } from '../../../server/src/api/permissions.ts'
 import { permissions, whoMay } from '../../../server/src/index.ts'
+
+const holdersHtml = (holders: Holders): string =>
+  renderHolders({ ...holders, title: '', request: { user: null, verb: 'get' } })
 
 const people: [text: string, who: ReturnType<typeof parseUserAndGroups>][] = [
   ['alice', { user: 'alice' }],
@@ -123,7 +127,7 @@ test('a page of subjects has each once, and then those who get the same data wit
     ['ops', '', core('secrets, pods', 'watch')],
     ['dev', 'web', core('secrets, pods', 'patch')],
   )
-  const rowsFor = (request: string) => rowsOf(renderHoldersPage('', whoMay(files, request), 'n'))
+  const rowsFor = (request: string) => rowsOf(holdersHtml(whoMay(files, request)))
   assert.deepEqual(rowsFor('get secrets'), [
     'Who | Where',
     'Group dev | [in shop](9) ClusterRole r0 rule 1, [in pay](20) ClusterRole r1 rule 1',
@@ -137,14 +141,14 @@ test('a page of subjects has each once, and then those who get the same data wit
 
 test('pages without rows say so', () => {
   assert.match(renderPermissionsPage('', permissions([], { user: 'eve' }), 'n'), /No permissions in these files/)
-  assert.match(renderHoldersPage('', whoMay([], 'get pods'), 'n'), /No one, according to these files/)
+  assert.match(holdersHtml(whoMay([], 'get pods')), /No one, according to these files/)
 })
 
 test('pages say which namespace they assume', () => {
   const condition = /<li>Assumes: namespace shop<\/li>/
   const open = { uri: ROLES.uri, text: ROLES.text.replaceAll(', namespace: shop', '') }
-  assert.match(renderHoldersPage('', whoMay([open], 'get pods web-0 -n shop'), 'n'), condition)
-  assert.doesNotMatch(renderHoldersPage('', whoMay([ROLES], 'get pods web-0 -n shop'), 'n'), condition)
+  assert.match(holdersHtml(whoMay([open], 'get pods web-0 -n shop')), condition)
+  assert.doesNotMatch(holdersHtml(whoMay([ROLES], 'get pods web-0 -n shop')), condition)
   const account = {
     uri: ROLES.uri,
     text: open.text.replaceAll(/apiGroup: \S+ kind: User, name: "<alice>"/g, 'kind: ServiceAccount, name: web'),
@@ -156,10 +160,7 @@ test('pages say which namespace they assume', () => {
 })
 
 test('what every cluster grants is one closed row', () => {
-  const pages = [
-    renderPermissionsPage('', permissions([], { user: 'eve' }), 'n'),
-    renderHoldersPage('', whoMay([], 'get pods'), 'n'),
-  ]
+  const pages = [renderPermissionsPage('', permissions([], { user: 'eve' }), 'n'), holdersHtml(whoMay([], 'get pods'))]
   for (const page of pages) {
     assert.match(
       page,
@@ -167,5 +168,5 @@ test('what every cluster grants is one closed row', () => {
     )
     assert.equal(page.split('every cluster').length, 2)
   }
-  assert.doesNotMatch(renderHoldersPage('', { ...whoMay([], 'get pods'), byDefault: [] }, 'n'), /<details/)
+  assert.doesNotMatch(holdersHtml({ ...whoMay([], 'get pods'), byDefault: [] }), /<details/)
 })

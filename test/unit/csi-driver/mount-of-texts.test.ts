@@ -124,31 +124,25 @@ function mounted(line: string): Explanation & { kind: 'csi-driver' } {
 
 const steps = (all: readonly TraceStep[]): TraceStep[] => all.flatMap(step => [step, ...steps(step.steps ?? [])])
 
+const walksFiles = (group: number) =>
+  `Mounted: disk.csi.example.com gets no pod info and no tokens. The kubelet applies fsGroup ${group} to every file on each mount, unless the driver has VOLUME_MOUNT_GROUP. With many files, this is slow. Set fsGroupChangePolicy: OnRootMismatch in the pod's securityContext`
+
 const verdicts: [line: string, verdict: string][] = [
   [
     'mount shop/web volume creds',
-    'Mounted: vault.csi.example.com gets tokens for vault in secrets, but the kubelet does not apply fsGroup 2000. It gets pod info, and the volume is not attached',
+    'Mounted: vault.csi.example.com gets tokens for vault in secrets. They expire after 3600 seconds and are not renewed (no requiresRepublish). The driver gets pod info. The kubelet does not apply fsGroup 2000',
   ],
   [
     'mount shop/web-5d9f7c-abcde volume data kubelet 1.34',
-    'Mounted: The tokens are not in secrets, because kubelet 1.34 ignores serviceAccountTokenInSecrets. vault.csi.example.com gets tokens for vault in volume_context, but the kubelet does not apply fsGroup 2000. It gets pod info, and the volume is not attached',
+    'Mounted: The tokens are in volume_context, because kubelet 1.34 ignores serviceAccountTokenInSecrets. They expire after 3600 seconds and are not renewed (no requiresRepublish). The driver gets pod info. The kubelet does not apply fsGroup 2000',
   ],
   [
     'mount shop/web volume creds apiserver 1.34',
-    'Mounted: The tokens are not in secrets, because kube-apiserver 1.34 drops serviceAccountTokenInSecrets. vault.csi.example.com gets tokens for vault in volume_context, but the kubelet does not apply fsGroup 2000. It gets pod info, and the volume is not attached',
+    'Mounted: The tokens are in volume_context, because kube-apiserver 1.34 drops serviceAccountTokenInSecrets. They expire after 3600 seconds and are not renewed (no requiresRepublish). The driver gets pod info. The kubelet does not apply fsGroup 2000',
   ],
-  [
-    'mount shop/web volume scratch',
-    'Mounted: disk.csi.example.com gets no tokens. It gets no pod info, and the volume is attached first',
-  ],
-  [
-    'mount shop/db-0 volume files',
-    'Mounted: disk.csi.example.com gets no tokens. It gets no pod info, and the volume is attached first',
-  ],
-  [
-    'mount shop/db volume files',
-    'Mounted: disk.csi.example.com gets no tokens. It gets no pod info, and the volume is attached first',
-  ],
+  ['mount shop/web volume scratch', walksFiles(2000)],
+  ['mount shop/db-0 volume files', walksFiles(3000)],
+  ['mount shop/db volume files', walksFiles(3000)],
   ['mount shop/wbe volume creds', 'Depends: There is no pod shop/wbe in these files. Did you mean shop/web?'],
   ['mount store/db volume files', 'Depends: There is no pod store/db in these files. Did you mean shop/db?'],
   ['mount shop/web volume cred', 'Depends: Deployment shop/web has no volume cred. Did you mean creds?'],

@@ -65,7 +65,7 @@ describe('the rollout of tokens in secrets', () => {
     assert.match(way('mount shop/web volume creds') ?? '', /^Mounted: vault\S+ gets tokens for vault in secrets/)
     assert.match(
       way('mount shop/web volume creds kubelet 1.34') ?? '',
-      /^Mounted: .*kubelet 1.34 ignores.* in volume_context/,
+      /^Mounted: .* in volume_context, because kubelet 1.34 ignores/,
     )
   })
 })

@@ -98,30 +98,30 @@ describe('examples of connections', () => {
     {
       it: 'are between labels where there are no workloads',
       text: policy(SPEC.replace('main', '5432')),
-      lines: ['shop/(app=web) → shop/(app=db) TCP 5432', 'default/* → shop/(app=db) TCP 5432'],
+      lines: ['shop/(app=web) → shop/(app=db) TCP 5432', 'internet → shop/(app=db) TCP 5432'],
     },
     {
       it: 'know addresses and namespaces',
       text: policy(
         'podSelector: {}\npolicyTypes: [Egress]\negress:\n- to: [{ipBlock: {cidr: 10.0.0.0/8, except: [10.0.0.0/9]}}]\n  ports: [{port: 443}]',
       ),
-      lines: ['shop/* → 10.128.0.1 TCP 443', 'shop/* → default/* TCP 443'],
+      lines: ['shop/* → 10.128.0.1 TCP 443', 'shop/* → internet TCP 443'],
     },
     {
       it: 'are all denied by a default deny',
       text: policy('podSelector: {}\npolicyTypes: [Ingress, Egress]'),
-      lines: ['default/* → shop/* TCP 80', 'shop/* → default/* TCP 80'],
+      lines: ['internet → shop/* TCP 80', 'shop/* → internet TCP 80'],
     },
     {
       it: 'are all allowed where everything is',
       text: policy('podSelector: {}\npolicyTypes: [Ingress]\ningress: [{}]'),
-      lines: ['default/* → shop/* TCP 80'],
+      lines: ['internet → shop/* TCP 80'],
     },
     {
       it: 'know what other policies allow',
       text: policy('podSelector: {}\npolicyTypes: [Ingress]'),
       others: [policy('podSelector: {}\ningress: [{}]', 'all')],
-      lines: ['default/* → shop/* TCP 80'],
+      lines: ['internet → shop/* TCP 80'],
     },
     {
       it: 'have nothing that a template fills in',

@@ -113,7 +113,7 @@ const offers: Case[] = [
   {
     it: 'requests behind a comment that asks',
     text: `# explain: |\n${role('{apiGroups: [""], resources: [pods], verbs: [get]}')}`,
-    labels: ['get pods example -n shop'],
+    labels: ['get pods -n shop'],
     first: true,
   },
 ]

@@ -80,15 +80,12 @@ test('the direction that decides comes first, and only it has near misses and no
   ])
 })
 
-test('the reason of a mount says what will be missing', () => {
+test('the reason of a mount says where the tokens are', () => {
   const request = 'mount shop/web volume keys'
-  assert.match(
-    answerTo(request).reason,
-    /gets tokens for vault in secrets, but the kubelet does not apply fsGroup 2000$/,
-  )
+  assert.match(answerTo(request).reason, /gets tokens for vault in secrets$/)
   assert.equal(
     answerTo(request, '1.34').reason,
-    'The tokens are not in secrets, because kube-apiserver 1.34 drops serviceAccountTokenInSecrets',
+    'The tokens are in volume_context, because kube-apiserver 1.34 drops serviceAccountTokenInSecrets',
   )
 })
 
@@ -145,13 +142,13 @@ test.each([
   assert.deepEqual([step?.result, step?.near], ['no-match', near])
 })
 
-test('what a mount lacks comes first in its tree', () => {
+test('tokens and fsGroup come first in the tree of a mount', () => {
   const request = 'mount shop/web volume keys'
   const withoutTokens = OBJECTS.map(text => text.replace(/, tokenRequests.*/, '}'))
   const first = ({ trace }: { trace: TraceStep[] }) => trace.slice(0, 2).map(({ label }) => label)
-  assert.deepEqual(first(answerTo(request)), ['fsGroup 2000', 'kube-apiserver 1.36'])
-  assert.deepEqual(first(answerTo(request, '1.34')), ['kube-apiserver 1.34', 'fsGroup 2000'])
-  assert.deepEqual(first(answerWith(request, ...withoutTokens)), ['tokens', 'fsGroup 2000'])
+  assert.deepEqual(first(answerTo(request)), ['tokens', 'fsGroup 2000'])
+  assert.deepEqual(first(answerTo(request, '1.34')), ['kube-apiserver 1.34', 'tokens'])
+  assert.deepEqual(first(answerWith(request, ...withoutTokens)), ['fsGroup 2000', 'kube-apiserver 1.36'])
 })
 
 test('a list of other peers is closer than a rule whose port would open to all', () => {

@@ -84,7 +84,7 @@ describe('a connection without a port', () => {
     [
       'shop/stranger -> cache',
       'depends',
-      /^Depends: It is allowed on TCP 6379 if shop\/stranger has app=web\..*shop\/stranger is not in these files/,
+      /^Depends: shop\/stranger is not in these files\. It is allowed on TCP 6379 if shop\/stranger has app=web\./,
     ],
   ])
 

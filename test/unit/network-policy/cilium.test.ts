@@ -461,7 +461,7 @@ describe('The answer under Cilium', () => {
 
   it('lists the ports that are certain next to those that are open, and a pod once', () => {
     const named = `{toEndpoints: [{${labels(`app: a, ${NAMESPACE}: shop`)}}]}, {toEndpoints: [{${labels('app: a')}}]}`
-    const rules = `egress: [{toFQDNs: [{matchName: a.org}], ${onPorts('{port: "443", protocol: TCP}')}}, {toCIDR: [10.0.0.0/8]}, ${named}]`
+    const rules = `egress: [{toFQDNs: [{matchName: a.org}], ${onPorts('{port: "443", protocol: TCP}')}}, {toCIDR: [203.0.113.0/24]}, ${named}]`
     const { ends, verdicts } = reach([{ uri: 'a.yaml', text: withPods(lookups('*'), ofShop(rules)) }])
     const toName = ends
       .flatMap(end => (end.type === 'workload' ? end.outside.to : []))

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
+import { indexPolicies } from '../../../server/src/analyzers/network-policy/evaluate/policies.ts'
 import { resolveEndpoints } from '../../../server/src/analyzers/network-policy/explain/resolve-ends.ts'
 import { suggestConnections } from '../../../server/src/analyzers/network-policy/explain/suggested-ends.ts'
 import { indexPolicyPlaces } from '../../../server/src/analyzers/network-policy/policy-places.ts'
@@ -34,7 +35,14 @@ function anyEnd(text: string) {
   const [suggestion] = suggestConnections(
     request,
     cluster,
-    indexPolicyPlaces([], () => assert.fail()),
+    indexPolicyPlaces(
+      [],
+      () => assert.fail(),
+      indexPolicies(
+        () => [],
+        () => assert.fail(),
+      ),
+    ),
   )
   assert(suggestion)
   return resolveEndpoints({ ...suggestion.connection, protocol: 'TCP', port: 1 }, cluster).from

@@ -365,6 +365,6 @@ it('the answer for an unknown pod names the labels with which a policy allows th
   const { verdict } = ask('10.0.0.1 -> db/main-0 TCP 80', `${policyFor('other', 81)}---\n${policyFor('main', 80)}`)
   assert.match(
     verdict,
-    /^Depends: It is allowed if db\/main-0 has app=main\. Ingress rule 1 of db\/main allows it\. db\/main-0 is not in these files/,
+    /^Depends: db\/main-0 is not in these files\. It is allowed if db\/main-0 has app=main\. Ingress rule 1 of db\/main allows it/,
   )
 })

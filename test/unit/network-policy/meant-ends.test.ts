@@ -15,9 +15,21 @@ const ROWS: [request: string, objects: string[], verdict: RegExp][] = [
   ['10.0.0.1 -> db 80', [pod('a/db'), pod('b/db'), closed('b')], /^Depends: It is allowed if db is in a/],
   ['10.0.0.1 -> db 80', [pod('a/db'), closed('a'), closed('b')], /^Denied: a\/deny denies all ingress/],
   ['web -> db 80', [pod('a/web'), pod('b/web'), pod('b/db'), closed('b')], /^Denied: b\/deny denies all ingress/],
-  ['10.0.0.1 -> db 80', [closed('a')], /^Depends: It is denied if db is in a\. a\/deny denies all ingress/],
-  ['a/web -> db 80', [closed('b'), closed('a')], /^Depends: It is denied if db is in a\. a\/deny denies all ingress/],
-  ['web -> db 80', [closed('a')], /^Depends: It is denied if web and db are in a\. a\/deny denies all ingress/],
+  [
+    '10.0.0.1 -> db 80',
+    [closed('a')],
+    /^Depends: db is not in these files\. It is denied if db is in a\. a\/deny denies all ingress/,
+  ],
+  [
+    'a/web -> db 80',
+    [closed('b'), closed('a')],
+    /^Depends: a\/web and db are not in these files\. It is denied if db is in a\. a\/deny denies all ingress/,
+  ],
+  [
+    'web -> db 80',
+    [closed('a')],
+    /^Depends: web and db are not in these files\. It is denied if web and db are in a\. a\/deny denies all ingress/,
+  ],
   [
     '10.0.0.1 -> (app=db) 80',
     [closed('a')],

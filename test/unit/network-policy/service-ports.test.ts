@@ -24,7 +24,7 @@ const ROWS: [what: string, objects: string[], verdict: RegExp][] = [
   [
     'no Service',
     [],
-    /^Depends: It is allowed if the targetPort of shop\/web is 8080\. Ingress rule 1 of shop\/web allows it\. Service shop\/web is not in these files/,
+    /^Depends: Service shop\/web is not in these files\. It is allowed if the targetPort of shop\/web is 8080\. Ingress rule 1 of shop\/web allows it/,
   ],
 ]
 for (const [what, objects, verdict] of ROWS) {

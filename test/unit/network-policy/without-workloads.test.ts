@@ -31,9 +31,9 @@ test.for([
   ['mail -> cache 11211', 'It is denied if shop/mail has none of the selected labels and shop/cache has tier=cache'],
   ['billing -> cache 11211', 'It is allowed if billing is a namespace with team=billing and shop/cache has tier=cache'],
   ['left -> right 11211', 'It is allowed if shop/left has tier=api and shop/right has tier=cache'],
-] as const)('%s depends on labels, and starts with the likely ones', ([request, reason]) => {
+] as const)('%s depends on labels, and explains the likely ones', ([request, reason]) => {
   const answer = ask(request)
-  assert.deepEqual([answer.word, answer.reason], ['Depends', reason])
+  assert.deepEqual([answer.word, answer.reasonNotes[0]], ['Depends', reason])
 })
 
 test.for([

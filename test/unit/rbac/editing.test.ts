@@ -184,8 +184,8 @@ describe('In roles and bindings', () => {
     assert.deepEqual(
       analyzer.editing.examples(object, context).map(request => 'verb' in request && formatRequestLine(request)),
       [
-        'get pods example -n shop --as system:serviceaccount:shop:web',
-        'get controllerrevisions.apps example -n shop --as system:serviceaccount:shop:web',
+        'get pods -n shop --as system:serviceaccount:shop:web',
+        'get controllerrevisions.apps -n shop --as system:serviceaccount:shop:web',
       ],
     )
   })

@@ -1,8 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
-import { questionsAt } from '../../../server/src/features/editor/questions/at-position.ts'
 import { explain, permissions, whoMay } from '../../../server/src/index.ts'
-import { parseStream } from '../../../server/src/yaml/stream.ts'
 
 const APPLIED = ['the namespace that these files are applied to']
 const GHOST = 'what ClusterRoleBinding unknown grants to Group dev with ClusterRole ghost, which is not in these files'
@@ -176,12 +174,6 @@ subjects: [{kind: ServiceAccount, name: server}]
     const forUser = [{ uri: URI, text: manifest.replace('kind: ServiceAccount', 'kind: User') }]
     const can = permissions(forUser, { user: 'server' })
     assert.deepEqual([can.dependsOn, can.permissions.map(({ namespace }) => namespace)], [APPLIED, [null]])
-  })
-
-  it('are asked about with their configured namespace', () => {
-    const account = parseStream('apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: server}\n')
-    const { questions } = questionsAt(URI, account, { line: 0, character: 0 }, { namespace: 'cd' })
-    assert.deepEqual(questions, [{ title: 'What can server do?', page: 'permissions', about: server }])
   })
 })
 

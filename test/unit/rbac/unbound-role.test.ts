@@ -35,7 +35,7 @@ test.each([
 
 test.each([
   role('Role', PODS),
-  role('Role', `${PODS}, ${WRITES}`, ANNOTATION),
+  role('Role', `${PODS}, ${WRITES}`),
   role('Role', WRITES, ANNOTATION),
   role('Role', '{apiGroups: [""], resources: [configmaps], resourceNames: [a], verbs: [create, update]}'),
   role('Role', '{apiGroups: ["*"], resources: ["*"], verbs: ["*"]}'),

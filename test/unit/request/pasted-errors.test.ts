@@ -45,8 +45,24 @@ for (const error of ERRORS) {
   })
 }
 
+test("the kubelet's 403, wrapped at any width", () => {
+  const error = 'Forbidden (user=system:serviceaccount:shop:web, verb=get, resource=nodes, subresource(s)=[pods proxy])'
+  for (let width = 10; width < error.length; width++)
+    assert.deepEqual(parseRequest(error.replace(new RegExp(`.{${width}}`, 'g'), '$&\n')), parseRequest(error))
+})
+
 const CASES: [string, string | RegExp][] = [
-  ['User "alice" cannot list resource "pods" in API group "" in the names', /^This error is incomplete/],
+  ['User "alice" cannot list resource "pods" in API group "" in the names', 'list pods in an unknown scope · alice'],
+  ['User "alice" cannot list resource "pods" in API group "ap', /^This error is incomplete/],
+  ['User "alice" cannot list resource "nodes" in API group ""', 'list nodes · alice'],
+  [
+    'User "al" cannot get resource "pods" in API group ""... User "al" cannot get resource "pods" in API group "" in the namespace "shop"',
+    'get pods in shop · al',
+  ],
+  ['Forbidden (user=alice, verb=create, resource=nodes, subresource=proxy)', 'create nodes/proxy · alice'],
+  ['mount web volume creds', 'mount shop/web volume creds'],
+  ['mount job-0 volume cache', 'mount default/job-0 volume cache'],
+  ['mount shop volume creds', /^"shop" is not a pod/],
   ['User "alice" cannot list pods at the cluster scope', 'list pods in all namespaces · alice'],
   [
     'deployments.apps "web" is forbidden: User "alice" cannot get deployments.apps/scale in the namespace "shop"',

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { formatRequestTitle } from '../../../server/src/request/format-request.ts'
+import { normalizeRequest } from '../../../server/src/request/normalize.ts'
 import { parseRequest } from '../../../server/src/request/parse-request.ts'
-import { isSentence } from '../../../server/src/request/sentences.ts'
 import { getRequestFiles } from '../../../server/src/workspace/request-files.ts'
 import { createSnapshot } from '../../../server/src/workspace/snapshot.ts'
 import { fileOfText } from '../../../server/src/workspace/source-file.ts'
@@ -40,32 +40,11 @@ test.each([
 ])('%s tells a subresource from a name', (line, title) => assert.equal(read(line), `${title} as any user`))
 
 test.each([
-  ['can alice get pods in shop?', 'get pods in shop · alice'],
-  ['Can user alice get pods in the shop namespace ?', 'get pods in shop · alice'],
-  ['is alice allowed to patch pods in namespace shop', 'patch pods in shop · alice'],
-  ['alice watches secrets in all namespaces', 'watch secrets in all namespaces · alice'],
-  ['can shop/web list pods', 'list pods in default · system:serviceaccount:shop:web'],
-  ['is reading a secret in the shop namespace logged?', 'get secrets in shop as any user'],
-  ['is deleting pods allowed?', 'delete pods in default as any user'],
-  ['alice updates a configmap in kube-system', 'update configmaps in kube-system · alice'],
-  ['can jane read pod logs', 'get pods/log in default · jane'],
-  ['kube-proxy watches endpoints', 'watch endpoints in default · system:kube-proxy'],
-  ['can the db pod resolve DNS?', 'db → kube-system/kube-dns UDP 53'],
-  ['does the driver get a token?', 'mount disk.example.com'],
-  ['can a pod use this driver as an inline volume?', 'mount disk.example.com inline'],
-  ['is fsGroup applied to a PVC?', 'mount disk.example.com fsGroup'],
   ['mount disk.example.com inline fsGroup kubelet 1.34', 'mount disk.example.com inline fsGroup kubelet 1.34'],
-  ['can I get pods', 'get pods in default as any user'],
-  ['get pods in shop as any user', 'get pods in shop as any user'],
   ['get pods in namespace as user', 'get pods in namespace · user'],
-  ['get pods as user alice', 'get pods in default · alice'],
-  ['a to b on 5432', 'a → b TCP 5432'],
-  ['from a to b:5432', 'a → b TCP 5432'],
   ['a → b port 5432', 'a → b TCP 5432'],
-  ['can a connect to b on UDP port 53?', 'a → b UDP 53'],
   ['172.17.1.5 -> role=db 6379', '172.17.1.5 → (role=db) TCP 6379'],
   ['shop/a=b,c=d -> app.kubernetes.io/name=db:80', 'shop/(a=b,c=d) → (app.kubernetes.io/name=db) TCP 80'],
-  ['can shop/web mount data?', 'mount shop/web volume data'],
 ])('%s is understood', (line, title) => assert.equal(read(line), title))
 
 test.each([
@@ -85,15 +64,60 @@ test.each([
   ["Error from server: the kiln isn't hot", /does not understand this error/],
   ["the pods' volume didn't mount", /^Enter a request/],
   ["get pods 'web", /is not closed/],
-  ['can alice write secrets', /It corresponds to create/],
+  ['write secrets --as alice', /It corresponds to create/],
+  ['scale', /It corresponds to patch/],
+  ['scale -n shop', /A resource is missing/],
   ['kubctl get pods', /Did you mean "kubectl get pods"/],
-  ['who can get secrets', /Show Who Has Access/],
+  ['who can get secrets', /after "whichrule permissions"/],
 ])('%s gets advice', (line, advice) => assert.match(read(line), advice))
 
-test('a log line can look like a sentence, but a request line does not', () =>
-  assert.deepEqual(['connected to db', 'get pods in shop', 'web -> db', 'GET /to x'].map(isSentence), [
-    true,
-    false,
-    false,
-    false,
-  ]))
+test.each(['can alice get pods in shop?', 'connected to db', 'does the driver get a token?'])(
+  'the sentence "%s" is not a request',
+  line => assert.ok('problem' in parseRequest(line, files)),
+)
+
+test.each([
+  ['exec', 'create pods/exec in default'],
+  ['exec web -n shop', 'create pods/exec web in shop'],
+  ['exec pods web', 'create pods/exec web in default'],
+  ['exec pod/web', 'create pods/exec web in default'],
+  ['exec postgres', 'create pods/exec postgres in default'],
+  ['logs -n shop', 'get pods/log in shop'],
+  ['logs web', 'get pods/log web in default'],
+  ['port-forward web in shop', 'create pods/portforward web in shop'],
+  ['scale deploy/web', 'patch deployments.apps/scale web in default'],
+  ['scale statefulsets db -n shop', 'patch statefulsets.apps/scale db in shop'],
+])('"%s" is the request that kubectl sends', (line, title) => assert.equal(read(`${line} --as jun`), `${title} · jun`))
+
+const subject = (value: string): string => `apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: {name: guests, namespace: shop}
+roleRef: {kind: ClusterRole, name: view}
+subjects: [${value}]
+`
+
+test.each([
+  ['no such subject', subject('{kind: User, name: jun}'), 'system:anonymous', ['system:unauthenticated']],
+  ['such a user', subject('{kind: User, name: anonymous}'), 'anonymous', ['system:authenticated']],
+  [
+    'such an audited user',
+    'apiVersion: audit.k8s.io/v1\nkind: Policy\nrules: [{level: None, users: [anonymous]}]\n',
+    'anonymous',
+    ['system:authenticated'],
+  ],
+  [
+    'such an account',
+    'apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: anonymous, namespace: shop}\n',
+    'system:serviceaccount:shop:anonymous',
+    ['system:serviceaccounts', 'system:serviceaccounts:shop', 'system:authenticated'],
+  ],
+])('"anonymous" is resolved in files with %s', (_, text, user, groups) => {
+  const files = getRequestFiles(createSnapshot([fileOfText({ uri: 'a.yaml', text })], {}))
+  for (const line of ['get pods --as anonymous', 'GET /version as anonymous']) {
+    const parsed = parseRequest(line, files)
+    const [request] = 'requests' in parsed ? parsed.requests : []
+    assert.ok(request && 'verb' in request, line)
+    const attributes = normalizeRequest(request)
+    assert.deepEqual([attributes.user, attributes.groups], [user, groups], line)
+  }
+})

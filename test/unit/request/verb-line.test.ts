@@ -77,7 +77,6 @@ const odd: [line: string, start: string][] = [
   ['ge pods', '0: "ge" is not a verb. Did you mean "get pods"?'],
   ['  lsit pods -n x', '2: "lsit" is not a verb. Did you mean "list pods -n x"?'],
   ['read pods', '0: "read" is not an API verb. It corresponds to get, list, watch.'],
-  ['logs web', '0: "logs" is not an API verb. It corresponds to get on pods/log.'],
   ['kubctl get pods', '0: "kubctl" is not a verb. Did you mean "kubectl get pods"?'],
   [
     'something else',

@@ -1,4 +1,5 @@
 import type { ApiRequest } from '../../api/request.ts'
+import { isScopeCutOff } from '../../request/normalize.ts'
 import type { ExplanationDraft } from '../explanation.ts'
 import { joinShortList } from '../quoting.ts'
 import type { AuditPolicy } from './model.ts'
@@ -24,15 +25,16 @@ export function explainAuditInUnknownNamespace(
     return namespaceAnswer.kind === 'audit-policy' && namespaceAnswer.outcome.level !== answer.outcome.level
   })
   if (differingNamespaces.length === 0) return answer
+  const subject = isScopeCutOff(request) ? 'request' : 'pod'
   return {
     ...answer,
     reason() {
       const { text, notes = [] } = answer.reason()
       return {
-        text: `The level is ${answer.outcome.level}, unless the pod is in ${joinShortList(differingNamespaces, 'or')}`,
+        text: `The level is ${answer.outcome.level}, unless the ${subject} is in ${joinShortList(differingNamespaces, 'or')}`,
         notes: [text, ...notes],
       }
     },
-    outcome: { ...answer.outcome, dependsOn: ['the namespace of the pod', ...answer.outcome.dependsOn] },
+    outcome: { ...answer.outcome, dependsOn: [`the namespace of the ${subject}`, ...answer.outcome.dependsOn] },
   }
 }

@@ -9,7 +9,7 @@ import { readApiServer } from './server-of.ts'
 import { setUpAuditingFixes } from './setup.ts'
 
 /** What an editor offers where the arguments of kube-apiserver are written. */
-export const editing: Partial<Editing> = { hover, refactorings, forms: [] }
+export const editing: Partial<Editing> = { hover, refactorings, answersRequests: false }
 
 function hover(object: KubernetesObject, { path }: { path: Path }, { version }: CheckContext): string | undefined {
   const words = readApiServer(object)?.arguments ?? []

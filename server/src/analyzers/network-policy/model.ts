@@ -42,6 +42,8 @@ export interface PolicyExtension {
   namespaceSelector?: LabelSelector | undefined
   /** An additional condition for selecting a pod. */
   when?: Truth
+  /** Its selector has a condition on Cilium's name for the cluster. */
+  assumesClusterName?: boolean
   /** The directions in which the policy isolates its pods. Replaces `policyTypes`. */
   isolates: readonly Direction[]
   /** It selects nodes instead of pods. */
@@ -108,6 +110,8 @@ export interface Peer {
   target?: PeerTarget
   /** An additional condition for the peer to match. */
   when?: Truth
+  /** Its selector has a condition on Cilium's name for the cluster. */
+  assumesClusterName?: boolean
 }
 
 export type PeerTarget =

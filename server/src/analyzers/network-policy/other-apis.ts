@@ -67,7 +67,6 @@ export function withOtherPolicyApis(analyzer: Analyzer, applyPolicyDefaults: Sto
       keys: (object, ...rest) => supportFor(object).editing.keys(object, ...rest),
       refactorings: (object, ...rest) => supportFor(object).editing.refactorings(object, ...rest),
       summary: (object, ...rest) => supportFor(object).editing.summary(object, ...rest),
-      examples: (object, ...rest) => supportFor(object).editing.examples(object, ...rest),
       hints: (object, ...rest) => supportFor(object).editing.hints(object, ...rest),
     },
   }

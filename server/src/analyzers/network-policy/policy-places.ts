@@ -4,7 +4,13 @@ import type { KubernetesObject } from '../../objects/object.ts'
 import { type LabelSelector, type Labels, selectsLabels } from '../../objects/selectors.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { namespaceOfPolicy } from './defaults.ts'
-import { namespacesWithPolicies } from './evaluate/policies.ts'
+import {
+  CLUSTER_WIDE,
+  type IndexedPolicy,
+  isTemplatedSelector,
+  namespacesWithPolicies,
+  type PolicyIndex,
+} from './evaluate/policies.ts'
 import { policyApiOf } from './kinds.ts'
 import type { NetworkPolicy, Peer } from './model.ts'
 
@@ -16,6 +22,14 @@ export interface PolicyPlaces {
   isSelectedByName(namespace: string): boolean
   /** The namespaces in which a podSelector asks for these labels. */
   findNamespacesSelecting(labels: Labels): string[]
+  /** `listPodsByLabelValue` for all policies. */
+  findPodsByLabelValue(value: string): LabeledPods[]
+}
+
+/** Pods that a selector describes. `namespace` is undefined unless it names exactly one. */
+export interface LabeledPods {
+  namespace: string | undefined
+  labels: Labels
 }
 
 /**
@@ -25,10 +39,17 @@ export interface PolicyPlaces {
 export function indexPolicyPlaces(
   objects: readonly KubernetesObject[],
   read: (object: KubernetesObject) => NetworkPolicy,
+  index: PolicyIndex,
 ): PolicyPlaces {
   const getPolicies = once(() => objects.filter(object => policyApiOf(object) === 'kubernetes').map(read))
+  const namespaces = namespacesWithPolicies(objects).filter(name => !hasPlaceholder(name))
   return {
-    namespaces: namespacesWithPolicies(objects).filter(name => !hasPlaceholder(name)),
+    namespaces,
+    findPodsByLabelValue: value =>
+      listPodsByLabelValue(value, [
+        ...namespaces.flatMap(name => index.inNamespace(name)),
+        ...index.adminAndCiliumPolicies,
+      ]),
     isSelectedByName: namespace =>
       getPolicies()
         .flatMap(listPeers)
@@ -41,6 +62,27 @@ export function indexPolicyPlaces(
     },
   }
 }
+
+/** Lists the pods that policies select, and then their peers, that have a label with this value: role=db for "db". */
+export function listPodsByLabelValue(value: string, policies: readonly IndexedPolicy[]): LabeledPods[] {
+  const selectors = [
+    ...policies.map(({ namespace, policy }) => ({
+      namespace,
+      podSelector: policy.podSelector,
+      namespaceSelector: policy.extension?.namespaceSelector,
+    })),
+    ...policies.flatMap(({ namespace, policy }) => listPeers(policy).map(peer => ({ namespace, ...peer }))),
+  ]
+  return selectors.flatMap(({ namespace, podSelector, namespaceSelector }) => {
+    const labels = listRequiredLabels(podSelector)
+    if (![...labels.values()].includes(value)) return []
+    if (namespaceSelector) return { labels, namespace: listRequiredLabels(namespaceSelector).get(NAMESPACE_NAME_LABEL) }
+    return { labels, namespace: namespace === CLUSTER_WIDE || hasPlaceholder(namespace) ? undefined : namespace }
+  })
+}
+
+export const listRequiredLabels = (selector: LabelSelector | undefined): Labels =>
+  selector && !isTemplatedSelector(selector) ? selector.matchLabels : new Map()
 
 const listPeers = ({ ingress, egress }: NetworkPolicy): Peer[] => [...ingress, ...egress].flatMap(rule => rule.peers)
 

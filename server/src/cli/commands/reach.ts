@@ -42,6 +42,10 @@ const OPTIONS = {
   },
   ...INPUT_OPTIONS,
   ...CLUSTER_OPTIONS,
+  namespace: {
+    ...CLUSTER_OPTIONS.namespace,
+    description: 'Only the connections with an end in NS. Also the namespace of objects that have none.',
+  },
 } as const
 
 export const reachCommand: Command<typeof OPTIONS> = {
@@ -62,7 +66,8 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
   const { values: rawValues, positionals } = withNamedChart(args, terminal)
   rejectWorkloadsAsPaths(positionals, terminal.cwd)
   const values = expandTargetOption(rawValues, terminal)
-  const { workload } = values
+  const namespace = parseNamespaceOption(values.namespace)
+  const workload = values.workload ?? (namespace && `${namespace}/*`)
   const format = values.format ?? 'text'
   if (workload !== undefined && !/^[^/]+(?:\/[^/]+){0,2}$/.test(workload)) {
     throw new CommandError(`--workload ${workload}: use NAME, NAMESPACE/NAME, NAMESPACE/KIND/NAME or 'NAMESPACE/*'.`)
@@ -70,7 +75,7 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
   const options = {
     kubernetesVersion: requireSingleVersion(values['kubernetes-version'], 'reach'),
     featureGates: parseFeatureGatesOption(values['feature-gates']),
-    namespace: parseNamespaceOption(values.namespace),
+    namespace,
   }
   const { groups } = await readFilesToCheck(pathsOrDefault(positionals, values), terminal, values, options, {
     analyzers: ['network-policy'],

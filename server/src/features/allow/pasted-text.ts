@@ -5,6 +5,7 @@
 
 import type { PermissionChange } from '../../api/diff.ts'
 import type { Request } from '../../api/request.ts'
+import { isScopeCutOff } from '../../request/normalize.ts'
 import { listParticipants } from '../../workspace/target-selection/participants.ts'
 
 /** Where a request comes from. `pasted` is one error or event, and `log` is a text with any number of them. */
@@ -28,6 +29,8 @@ const isPasted = (request: Request): boolean => 'isPasted' in request && request
 export function explainRefusal(request: Request, origin: RequestOrigin): string | undefined {
   if (stringsIn(request).some(text => TEMPLATE_CODE.test(text))) return 'One of its names would be template code'
   if (origin === 'typed' || !('verb' in request)) return undefined
+  if (isScopeCutOff(request))
+    return 'An edit needs the scope. Paste the error up to its namespace or "at the cluster scope"'
   const isAnonymous = listParticipants(request).some(({ type, name }) => type === 'user' && name === 'system:anonymous')
   if (isAnonymous) return 'No edit from pasted text grants to anonymous users. If you mean it, type the request'
   if (origin === 'log' && asksForWildcard(request))

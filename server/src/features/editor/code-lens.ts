@@ -31,7 +31,7 @@ export interface LensPlace {
 export const findLensPlaces = (uri: string, stream: YamlStream, options: CheckOptions = {}): LensPlace[] =>
   stream.documents.flatMap(document => {
     const policies = supportedObjects(uri, document, options).filter(
-      ({ object, analyzer }) => hasKind(object, analyzer) && analyzer.editing.forms.length > 0,
+      ({ object, analyzer }) => hasKind(object, analyzer) && analyzer.editing.answersRequests,
     )
     if (policies.length === 0) return findLensesForTemplatedKinds(uri, document)
     return policies.map(({ object, analyzer }) => ({

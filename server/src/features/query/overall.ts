@@ -3,6 +3,7 @@ import type { Explanation, RbacOutcome, VerdictWord } from '../../api/explanatio
 import type { ApiRequest, Request } from '../../api/request.ts'
 import { formatRequestTitle } from '../../request/format-request.ts'
 import { EXISTS, IS_NEW } from '../../request/kubectl/commands.ts'
+import { isDefaultUser } from '../../request/user.ts'
 import { chooseVerdictWord } from './verdict.ts'
 
 /** The answer for a command that sends several requests. */
@@ -26,7 +27,8 @@ type CommandAnswers = readonly { request: Request; explanations: readonly (Expla
  */
 export function summarizeCommand(answers: CommandAnswers, mainIndex = 0): Overall {
   const verdicts = answers.map(listRbacVerdicts)
-  if (verdicts.filter(({ length }) => length > 0).length < 2) return { deciding: mainIndex }
+  if (verdicts.filter(({ length }) => length > 0).length < 2 || answers.some(isAuditQuestion))
+    return { deciding: mainIndex }
   const { deciding, failure, condition } = decideCommand(answers, mainIndex)
   if (failure) return { deciding, text: formatFailure(failure, condition), ...(condition && { condition }) }
   const optionalRequestIndex = verdicts.findIndex(words => words.some(word => word !== 'Allowed'))
@@ -34,6 +36,11 @@ export function summarizeCommand(answers: CommandAnswers, mainIndex = 0): Overal
   return request
     ? { deciding: mainIndex, text: `Allowed: the command also works without ${formatRequestTitle(request)}` }
     : { deciding: mainIndex, text: `Allowed: all ${answers.length} requests` }
+}
+
+/** A request without a user is a question for the audit policy, so RBAC's verdict on "any user" must not lead. */
+function isAuditQuestion({ request, explanations }: CommandAnswers[number]): boolean {
+  return 'verb' in request && !request.actingAs && isDefaultUser(request) && explanations[0]?.kind === 'audit-policy'
 }
 
 /**

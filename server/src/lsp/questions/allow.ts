@@ -19,7 +19,7 @@ import type { AllowResult, EditedFile } from '../protocol.ts'
 import { awaitQueryContext, currentQueryContext, type QueryContext } from '../query-context.ts'
 import { createResponseError } from '../requests.ts'
 import type { OpenText } from '../session.ts'
-import { listStandaloneObjects } from './explain.ts'
+import { listStandaloneObjects } from './requested-objects.ts'
 
 export const handleAllow = async (text: OpenText, params: unknown): Promise<Task<AllowResult>> =>
   findAllowEdits(await awaitQueryContext(text), text, params)

@@ -1,5 +1,5 @@
 import type { Holders, Permissions } from '../../api/permissions.ts'
-import type { ParsedRequest, Request, RequestProblem } from '../../api/request.ts'
+import type { RequestProblem } from '../../api/request.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import type { Task } from '../../base/task.ts'
 import { listRequestNames } from '../../features/editor/questions/names.ts'
@@ -7,18 +7,17 @@ import { listHolders, listPermissions } from '../../features/query/permissions.t
 import { parseServiceAccountUser } from '../../kubernetes/identities.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { formatVerbAndTarget } from '../../request/format-request.ts'
-import { ANY_NAMESPACE, normalizeRequest } from '../../request/normalize.ts'
-import { mainRequest, parseRequest } from '../../request/parse-request.ts'
+import { normalizeRequest } from '../../request/normalize.ts'
+import { mainRequest } from '../../request/parse-request.ts'
 import { requestProblem } from '../../request/problem.ts'
-import { getOpenRequestFiles } from '../../workspace/request-files.ts'
 import { targetWithNames } from '../../workspace/target-selection/open-target.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { relocateObject } from '../located-object.ts'
 import { isObject, readTextParam } from '../params.ts'
-import type { Limited, SubjectsResult } from '../protocol.ts'
+import type { HoldersResult, Limited, SubjectsResult } from '../protocol.ts'
 import { awaitQueryContext, type QueryContext } from '../query-context.ts'
 import type { OpenText } from '../session.ts'
-import { WHO_CAN } from '../who-can.ts'
+import { parseAccessQuestion } from './parse-question.ts'
 
 /** Answers whichrule/permissions for a file and its related files, as shown in the editor. */
 export const handlePermissions = async (text: OpenText, params: unknown) =>
@@ -43,7 +42,7 @@ function* answerPermissions(context: QueryContext, text: OpenText, params: unkno
 const countLeftOut = ({ length }: readonly unknown[]): { leftOut?: number } =>
   length > DISPLAY_LIMITS.entries ? { leftOut: length - DISPLAY_LIMITS.entries } : {}
 
-type HoldersAnswer = (Limited<Holders> & { request: Request; title: string }) | { problem: RequestProblem }
+type HoldersAnswer = HoldersResult | { problem: RequestProblem }
 
 /** Answers whichrule/holders. Of several requests (a kubectl command), the main one is used. */
 export const handleHolders = async (text: OpenText, params: unknown) =>
@@ -53,12 +52,8 @@ export const handleHolders = async (text: OpenText, params: unknown) =>
  * Lists who can send the request in `params`, up to the display limit. Returns a problem if the text cannot be parsed,
  * or is not a request to kube-apiserver.
  */
-function* answerHolders(context: QueryContext, text: OpenText, params: unknown): Task<HoldersAnswer> {
-  const { namespace = ANY_NAMESPACE, kubernetesVersion } = context.options
-  const files = getOpenRequestFiles(context.snapshot, context.options)
-  const parsed = parseAccessQuestion(readTextParam(params, 'request'), line =>
-    parseRequest(line, files, namespace, kubernetesVersion),
-  )
+export function* answerHolders(context: QueryContext, text: OpenText, params: unknown): Task<HoldersAnswer> {
+  const parsed = parseAccessQuestion(readTextParam(params, 'request'), context)
   if ('problem' in parsed) return parsed
   const request = mainRequest(parsed)
   if (!request) return requestProblem(0, 'This is not a request to the API server.')
@@ -79,19 +74,6 @@ function limitHolders(result: Holders): Limited<Holders> {
     byOtherVerbs: byOtherVerbs.slice(0, DISPLAY_LIMITS.entries - shownHolders.length),
     ...countLeftOut([...holders, ...byOtherVerbs]),
   }
-}
-
-/**
- * Parses a request, which can also be written as "who can get secrets?". Without a verb it assumes "get", because that
- * answer also lists who can list or watch.
- */
-function parseAccessQuestion(question: string, parse: (line: string) => ParsedRequest): ParsedRequest {
-  // Spaces replace the first words, so that a problem keeps its offset.
-  const line = question.replace(WHO_CAN, words => ' '.repeat(words.length)).replace(/\?\s*$/, '')
-  const asWritten = parse(line)
-  if ('requests' in asWritten) return asWritten
-  const withVerb = parse(`get ${line}`)
-  return 'requests' in withVerb ? withVerb : asWritten
 }
 
 /** Answers whichrule/subjects. */

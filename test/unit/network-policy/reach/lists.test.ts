@@ -22,12 +22,18 @@ const rows: [when: string, texts: string[], titles: string[][]][] = [
   [
     'a pod is let in by the others of its namespace: it is none of them',
     [from(OWN), pod('s', 'a'), pod('s', 'b'), pod('s', 'c'), pod('s', 'd'), pod('t', 'e')],
-    [['everything in s'], ['t/e', 'pods of other namespaces', 'any address']],
+    [
+      ['everything in s', 'other pods in s'],
+      ['t/e', 'pods of other namespaces', 'any address'],
+    ],
   ],
   [
     'the pods of a Deployment are let in by their like, too',
     [from(OWN), deployment('s', 'a'), deployment('s', 'b'), deployment('s', 'c'), pod('t', 'e')],
-    [['everything in s'], ['t/e', 'pods of other namespaces', 'any address']],
+    [
+      ['everything in s', 'other pods in s'],
+      ['t/e', 'pods of other namespaces', 'any address'],
+    ],
   ],
   [
     'only one of a namespace is left out',
@@ -38,7 +44,7 @@ const rows: [when: string, texts: string[], titles: string[][]][] = [
       deployment('s', 'c'),
     ],
     [
-      ['its own pods', 's/c'],
+      ['its own pods', 's/c', 'other pods with app other than b in s'],
       ['s/b', 'pods of other namespaces', 'any address'],
     ],
   ],

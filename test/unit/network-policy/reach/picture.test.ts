@@ -90,7 +90,13 @@ const DRAWINGS: Drawing[] = [
       ),
     ],
     options: { workload: 's/*' },
-    lines: ['everything in m -> s/a: TCP 80', 's/a -> m/u: TCP 1', 's/a -> m/v: TCP 1', 's/a -> m/w: TCP 1'],
+    lines: [
+      'everything in m -> s/a: TCP 80',
+      'other pods in m -> s/a: TCP 80',
+      's/a -> m/u: TCP 1',
+      's/a -> m/v: TCP 1',
+      's/a -> m/w: TCP 1',
+    ],
   },
   {
     name: 'one line to every place that no policy restricts',

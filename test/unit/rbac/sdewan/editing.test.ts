@@ -182,11 +182,11 @@ for (const rule of [
   '{apiGroups: [batch.sdewan.akraino.org], resources: [mwan3policies, mwan3rules], verbs: [get, create]}',
   '{apiGroups: ["*"], resources: ["*"], verbs: ["*"]}',
 ]) {
-  test(`the example has a bucket for the rule ${rule}`, () => {
+  test(`the first example has a bucket for the rule ${rule}`, () => {
     const [header] = role(`'{"mwan3rules": ["team"]}'`).split('rules:\n')
     const text = `${header}rules: [{apiGroups: [""], resources: [pods], verbs: [get]}, ${rule}]\n`
     const objects = parseStream(text).documents.flatMap(document => supportedObjects('role.yaml', document))
-    assert.match(listRequestExamples(objects)[1] ?? '', /^create mwan3rules\S+ -n edge -l sdewan-bucket-type=team$/)
+    assert.match(listRequestExamples(objects)[0] ?? '', /^create mwan3rules\S+ -n edge -l sdewan-bucket-type=team$/)
   })
 }
 

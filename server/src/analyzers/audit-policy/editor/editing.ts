@@ -12,6 +12,7 @@ import { collectUsersAndNamespaces } from '../compare/own-names.ts'
 import type { AuditRule } from '../model.ts'
 import { auditPolicyHover } from './hover.ts'
 import { auditPolicyOfObject } from './policy-of.ts'
+import { listAuditRequestValues } from './request-values.ts'
 import { suggestAuditPolicyValues } from './values.ts'
 
 /**
@@ -122,5 +123,6 @@ export const editing: Partial<Editing> = {
   snippets: () => SNIPPETS,
   templates: [TEMPLATE],
   examples,
+  requestValues: listAuditRequestValues,
   answer,
 }

@@ -1,10 +1,6 @@
 import type { PublishValue } from '../../../api/explanation.ts'
 import type { Mount } from '../../../api/request.ts'
-import { groupBy } from '../../../base/group-by.ts'
 import { DISPLAY_LIMITS } from '../../../base/limits.ts'
-import type { ManifestCluster } from '../../../cluster/cluster.ts'
-import { readPodStorage } from '../../../cluster/read-pod-storage.ts'
-import { NEWEST } from '../../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { createSampleMount, isDriverName } from '../../../request/mount.ts'
 import { atEntry, atKey, atValue } from '../../../yaml/path.ts'
@@ -13,10 +9,10 @@ import type { Editing, Hint, Outline } from '../../editing.ts'
 import type { ExplanationDraft } from '../../explanation.ts'
 import { formatShortList, joinShortList, quoteIfNeeded, unquoted } from '../../quoting.ts'
 import { type DriverOf, readDriverName, readDriverWithDefaults } from '../driver-of.ts'
-import { resolveMount } from '../explain/resolve.ts'
 import { driverFieldPath } from '../model.ts'
 import { tokenLifetimeSeconds } from '../served.ts'
 import { csiDriverHover } from './hover.ts'
+import { listMountsOfDriver, listMountValues } from './mounts.ts'
 import { TEMPLATES } from './templates.ts'
 import { suggestDriverValues } from './values.ts'
 
@@ -29,13 +25,13 @@ const SNIPPETS: Readonly<Record<string, string>> = {
 /** What an editor offers in a CSIDriver. */
 export const editing: Partial<Editing> = {
   summary,
-  forms: ['mount'],
   hover: csiDriverHover,
   outline,
   values: suggestDriverValues,
   snippets: () => SNIPPETS,
   templates: TEMPLATES,
   examples,
+  requestValues: listMountValues,
   answer,
   hints,
 }
@@ -66,24 +62,8 @@ function describeTokenLocation(
 const hasTokens = (values: Record<string, PublishValue> = {}): boolean =>
   Object.values(values).some(value => typeof value === 'object')
 
-/**
- * Groups all CSI mounts in the files by driver. A volume's driver does not depend on the Kubernetes version, so
- * `cluster.memo` can cache the result.
- */
-function mountsByDriver(cluster: ManifestCluster) {
-  const driverMounts = cluster.workloads.flatMap(workload =>
-    readPodStorage(workload).volumes.flatMap(({ source, name }) => {
-      if (source === 'other') return []
-      const mount: Mount = { pod: { namespace: workload.namespace, name: workload.name }, volume: { name } }
-      const facts = resolveMount(mount, { cluster, version: NEWEST, gates: {} })
-      return 'volume' in facts ? [{ driver: facts.volume.driver, mount }] : []
-    }),
-  )
-  return groupBy(driverMounts, ({ driver }) => driver)
-}
-
-const mountsOf = (object: KubernetesObject, { deployed }: CheckContext): Mount[] =>
-  (deployed?.().cluster.memo(mountsByDriver).get(readDriverName(object)) ?? []).map(({ mount }) => mount)
+const mountsOf = (object: KubernetesObject, context: CheckContext): Mount[] =>
+  listMountsOfDriver(readDriverName(object), context)
 
 /** Lists the mounts of the driver's volumes in the files, or else that of a sample pod. */
 function examples(object: KubernetesObject, context: CheckContext): Mount[] {

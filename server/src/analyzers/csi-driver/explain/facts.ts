@@ -23,6 +23,7 @@ export interface PodFacts {
   uid: string | undefined
   serviceAccountName: string
   fsGroup: number | undefined
+  fsGroupChangePolicy: string
   seLinuxOptions: ReadonlyMap<string, string> | undefined
   seLinuxChangePolicy: string
   at?: PlacedAt

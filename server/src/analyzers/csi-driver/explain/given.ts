@@ -48,6 +48,7 @@ function podOf({ pod }: Mount): PodFacts {
     uid: pod.uid,
     serviceAccountName: pod.serviceAccountName ?? 'default',
     fsGroup: pod.fsGroup,
+    fsGroupChangePolicy: pod.fsGroupChangePolicy ?? '',
     seLinuxOptions: pod.seLinuxOptions && new Map(Object.entries(pod.seLinuxOptions)),
     seLinuxChangePolicy: pod.seLinuxChangePolicy ?? '',
   }

@@ -19,8 +19,6 @@ export interface PublishParameters {
   secrets: PublishKey[]
   /** undefined: the driver gets none. */
   tokens: { tokens: Tokens; way: 'volume_context' | 'secrets'; why: TokenTransport } | undefined
-  /** Why there are no tokens. */
-  noTokens: 'no-driver' | 'none-asked' | 'block' | undefined
 }
 
 /** Why the tokens are passed in secrets or in volume_context. */
@@ -56,8 +54,7 @@ export function buildPublishParameters(driver: StoredDriver | undefined, facts: 
     const publishKey: PublishKey = { key: TOKENS_KEY, value: tokens.tokens, from: 'tokens' }
     put(tokens.way === 'secrets' ? secrets : context, publishKey)
   }
-  const noTokens = tokens ? undefined : reasonOf(driver)
-  return { volumeContext: [...context.values()], secrets: [...secrets.values()], tokens, noTokens }
+  return { volumeContext: [...context.values()], secrets: [...secrets.values()], tokens }
 }
 
 function put(map: Map<string, PublishKey>, publishKey: PublishKey): void {
@@ -80,9 +77,4 @@ function tokensOf(driver: StoredDriver | undefined, { volume, versions }: MountF
   if (value === true && versions.kubelet >= READS_IN_SECRETS) return { tokens, way: 'secrets', why: 'in-secrets' }
   if (value === true) return { tokens, way: 'volume_context', why: 'old-kubelet' }
   return { tokens, way: 'volume_context', why: value === false ? 'off' : 'unset' }
-}
-
-function reasonOf(driver: StoredDriver | undefined): PublishParameters['noTokens'] {
-  if (!driver) return 'no-driver'
-  return driver.tokenRequests.length === 0 ? 'none-asked' : 'block'
 }

@@ -3,7 +3,7 @@ import { type ClaimedVolume, claimNameOfVolume, findClassOfClaim } from '../../.
 import type { ClaimSpec, PersistentVolume, Storage, StorageClass } from '../../../cluster/storage.ts'
 import { findNearestWord } from '../../../kubernetes/nearest.ts'
 import { atEntry, atValue } from '../../../yaml/path.ts'
-import { quoteIfNeeded } from '../../quoting.ts'
+import { formatShortList, quoteIfNeeded } from '../../quoting.ts'
 import type { SourceWords } from '../../source-words.ts'
 import { findDefaultFsType } from '../cluster/default-fs-type.ts'
 import type { PlacedAt, Unresolved, VolumeFacts } from './facts.ts'
@@ -45,8 +45,58 @@ export function resolveClaimedVolume(
       missing: `the PersistentVolume or StorageClass of ${quoteIfNeeded(claimKey)}`,
       at: claimAt,
     }
+  if (storageClass.provisioner === NO_PROVISIONER) return resolveStaticVolume(volume, spec, storageClass, storage)
   return withDefaultFsType(provisionedFacts(volume, spec, storageClass), cluster)
 }
+
+/** A class with this provisioner creates no volumes. Its claims bind to existing PersistentVolumes. */
+const NO_PROVISIONER = 'kubernetes.io/no-provisioner'
+
+/**
+ * Resolves a claim of a class without a provisioner to the PersistentVolumes that it can bind to. If there are several,
+ * they must be mounted alike, and the volume's name and handle stay unknown.
+ */
+function resolveStaticVolume(
+  volume: ClaimedVolume,
+  spec: ClaimSpec,
+  { name, object, path }: StorageClass,
+  storage: Storage,
+): VolumeFacts | Unresolved {
+  const candidates = storage.volumes.filter(
+    candidate => candidate.className === name && canBind(spec, candidate, storage),
+  )
+  const [first, ...others] = candidates
+  if (first && others.every(candidate => toMountKey(candidate) === toMountKey(first))) {
+    const facts = boundFacts(volume, first)
+    return 'problem' in facts || others.length === 0 ? facts : { ...facts, pvName: undefined, handle: undefined }
+  }
+  const formatChoice = ({ source }: SourceWords) =>
+    first
+      ? `one of ${formatShortList(candidates.map(candidate => candidate.name))}`
+      : `a PersistentVolume that is not in ${source}`
+  return {
+    problem: words =>
+      `StorageClass ${quoteIfNeeded(name)} has no provisioner, so no CSI driver creates the volume. The claim binds to ${formatChoice(words)}.`,
+    missing: "the claim's binding to a PersistentVolume",
+    at: { object, place: atValue([...path, 'provisioner']) },
+  }
+}
+
+/** Checks whether a PersistentVolume is free and has the claim's modes. Capacity and selectors are not read. */
+const canBind = (
+  spec: ClaimSpec,
+  { name, claim, isBlock, accessModes }: PersistentVolume,
+  { claims }: Storage,
+): boolean =>
+  (spec.volumeName === '' || spec.volumeName === name) &&
+  claim === '' &&
+  !claims.some(volumeClaim => volumeClaim.spec.volumeName === name) &&
+  isBlock === spec.isBlock &&
+  spec.accessModes.every(mode => accessModes.includes(mode))
+
+/** Returns a key that is equal for PersistentVolumes that are mounted alike, and for all that are not CSI volumes. */
+const toMountKey = ({ csi, accessModes, mountOptions }: PersistentVolume): string =>
+  csi ? JSON.stringify([csi.driver, csi.fsType, csi.secret, [...csi.attributes], accessModes, mountOptions]) : ''
 
 /** The external-provisioner sets its default fsType on a file system volume whose class has none. */
 function withDefaultFsType(volume: VolumeFacts, cluster: ManifestCluster): VolumeFacts {

@@ -91,6 +91,7 @@ function podFacts({ pod, volume }: Mount, storage: PodStorage): PodFacts {
     uid: pod.uid ?? (storage.uid || undefined),
     serviceAccountName: pod.serviceAccountName ?? storage.serviceAccountName,
     fsGroup: pod.fsGroup ?? storage.fsGroup,
+    fsGroupChangePolicy: pod.fsGroupChangePolicy ?? storage.fsGroupChangePolicy,
     seLinuxOptions: options ?? storage.seLinuxOptionsFor(volume.name),
     seLinuxChangePolicy: pod.seLinuxChangePolicy ?? storage.seLinuxChangePolicy,
     at: { object: storage.workload.object, place: atKey(storage.path) },

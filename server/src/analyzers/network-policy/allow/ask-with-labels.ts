@@ -2,11 +2,14 @@
  * Asks the user to repeat a request with pod labels. Policies select pods by label, so an edit needs labels even if no
  * file has them.
  */
+
 import { listAnd } from '../../../base/wording.ts'
 import { formatNamespacedName } from '../../../objects/applied-to.ts'
 import type { Labels } from '../../../objects/selectors.ts'
+import { INTERNET } from '../../../request/well-known-ends.ts'
 import type { PodEndpoint } from '../evaluate/endpoint.ts'
 import type { Evaluator } from '../evaluate/evaluator.ts'
+import { isTheInternet } from '../evaluate/public-addresses.ts'
 import { SIDES, selectPolicies, type TrafficSide } from '../evaluate/selection.ts'
 import { formatLabels } from '../explain/resolve-ends.ts'
 import { formatNeededPort, type NeededConnection } from './needed.ts'
@@ -34,7 +37,8 @@ export function formatRequestWithLabels(
 ): string {
   const titles = sides.map(side => needed[ENDS[side].selectedEnd].title)
   const { from, to, ports } = withSuggestedLabels(needed, sides, evaluator)
-  const request = [from.title, '->', to.title, ...ports.slice(0, 1).map(formatNeededPort)].join(' ')
+  const [source, destination] = [from, to].map(end => (isTheInternet(end) ? INTERNET : end.title))
+  const request = [source, '->', destination, ...ports.slice(0, 1).map(formatNeededPort)].join(' ')
   return `No file shows the labels of ${listAnd(titles)}. Name the pods by their labels, as in "${request}"`
 }
 

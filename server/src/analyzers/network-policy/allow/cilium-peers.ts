@@ -1,10 +1,12 @@
 /** Writes an end of a connection as a peer of a Cilium rule. */
+
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import type { Json } from '../../../yaml/change.ts'
 import { API_SERVER_ENTITY, isApiServer } from '../api-server.ts'
 import { isDroppedByCilium, NAMESPACE_KEY } from '../cilium/labels.ts'
 import type { Endpoint, PodEndpoint } from '../evaluate/endpoint.ts'
 import { isNodeEndpoint } from '../evaluate/locations.ts'
+import { isTheInternet } from '../evaluate/public-addresses.ts'
 import { choosePodLabels, type PodChoice, writePodSelector, writeSingleAddressCidr } from './selectors.ts'
 import { type DenyingSide, ENDS } from './sides.ts'
 
@@ -48,6 +50,7 @@ function entitiesOf(end: Endpoint): string[] {
   if (isApiServer(end)) return [API_SERVER_ENTITY]
   if (isNodeEndpoint(end)) return ['host', 'remote-node']
   if (end.locations?.includes('ingress')) return ['ingress']
+  if (isTheInternet(end)) return ['world']
   // Cilium cannot match a source by DNS name.
   return end.type === 'address' && end.hostName ? ['world'] : []
 }

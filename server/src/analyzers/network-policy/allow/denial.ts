@@ -35,7 +35,7 @@ export function findConnectionDenial(
 ): Denial | undefined {
   const { cluster } = context
   const evaluator = createEvaluatorForObjects(objects, context)
-  const places = indexPolicyPlaces(objects, object => readNetworkPolicyObject(object, context))
+  const places = indexPolicyPlaces(objects, object => readNetworkPolicyObject(object, context), evaluator.index)
   for (const connection of listNeededConnections(requests, cluster, places)) {
     // Skip a misspelled name: the answer already suggests the correction, and a typo must not open a whole namespace.
     if (findUnknownEnds(connection.request, connection, cluster).some(({ isMistake }) => isMistake)) continue

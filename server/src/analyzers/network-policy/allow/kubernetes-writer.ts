@@ -1,10 +1,12 @@
 /** Writes rules of NetworkPolicies. */
+
 import { NAMESPACE_NAME_LABEL } from '../../../cluster/read-namespace.ts'
 import { labelsAddedToSelectors } from '../../../objects/object.ts'
 import type { Labels } from '../../../objects/selectors.ts'
 import type { Json } from '../../../yaml/change.ts'
 import { buildDnsRule } from '../dns.ts'
 import type { PodEndpoint } from '../evaluate/endpoint.ts'
+import { isTheInternet, PRIVATE_NETWORKS } from '../evaluate/public-addresses.ts'
 import { directionOfSide } from '../evaluate/selection.ts'
 import { rulesForDirection } from '../model.ts'
 import { appendNetworkRules, peersPath } from '../parts.ts'
@@ -51,6 +53,7 @@ export function createKubernetesWriter(denyingSide: DenyingSide, context: EditCo
  */
 function writePeer(denying: DenyingSide, context: EditContext, addedLabels: Labels): Json | undefined {
   const { selectedEnd, peer, mayDifferInNamespace } = denying
+  if (isTheInternet(peer)) return { ipBlock: { cidr: '0.0.0.0/0', except: PRIVATE_NETWORKS } }
   if (peer.type === 'address') return peer.ip && { ipBlock: { cidr: writeSingleAddressCidr(peer.ip) } }
   if (peer.hostNetwork) return undefined
   const podSelector = writePeerSelector(peer, choosePeerLabels(peer, denying, context), addedLabels)

@@ -2,7 +2,7 @@
 import { memoizeByObject } from '../../../base/memoize.ts'
 import { readPodTexts } from '../../../cluster/read-containers.ts'
 import { NAMESPACE_NAME_LABEL } from '../../../cluster/read-namespace.ts'
-import type { LabelSelector, SelectorRequirement } from '../../../objects/selectors.ts'
+import { type LabelSelector, meetsRequirement, type SelectorRequirement } from '../../../objects/selectors.ts'
 import { allHold, holdsOnlyIf, type Truth } from '../../truth.ts'
 import type { PodEndpoint } from '../evaluate/endpoint.ts'
 import { createEqualsRequirement } from '../evaluate/selector.ts'
@@ -44,6 +44,8 @@ export interface EndpointSelector {
   entity: string | undefined
   /** The conditions on the name of the cluster. */
   when: Truth
+  /** A condition only holds because the cluster is assumed to have the default name. */
+  assumesClusterName: boolean
 }
 
 /**
@@ -65,6 +67,7 @@ export function splitEndpointSelector(selector: LabelSelector): EndpointSelector
     namespaceSelector: listRequirements(namespaceSelector).length > 0 ? namespaceSelector : undefined,
     entity,
     when: allHold(listRequirements(clusterSelector).map(matchClusterName)),
+    assumesClusterName: listRequirements(clusterSelector).some(({ operator }) => operator !== 'Exists'),
   }
 }
 
@@ -73,9 +76,16 @@ function namespaceKeyOf(key: string): string | undefined {
   return key.startsWith(NAMESPACE_LABELS) ? key.slice(NAMESPACE_LABELS.length) : undefined
 }
 
-/** Evaluates a requirement on the cluster name label. The label always exists, but its value is unknown. */
-function matchClusterName({ operator, values }: SelectorRequirement): Truth {
-  if (operator !== 'In' && operator !== 'NotIn') return operator === 'Exists'
+const DEFAULT_CLUSTER = new Map([[CLUSTER_KEY, 'default']])
+
+/**
+ * Evaluates a requirement on the cluster's name, which is assumed to be Cilium's default. A requirement for another name
+ * suggests that a cluster has that name, so it is conditional instead of false.
+ */
+function matchClusterName(requirement: SelectorRequirement): Truth {
+  const { operator, values } = requirement
+  if (meetsRequirement(DEFAULT_CLUSTER, requirement)) return true
+  if (operator !== 'In' && operator !== 'NotIn') return false
   const holds = `the cluster is ${operator === 'In' ? '' : 'not '}named ${values.join(' or ')}`
   return holdsOnlyIf("Cilium's name for the cluster", holds, true)
 }

@@ -96,7 +96,7 @@ function readNodes(_: StructReader, place: Place): Peer[] {
  */
 function readEndpoints(item: StructReader, place: Place, { isClusterWide }: RuleContext): Peer[] {
   const selector = splitEndpointSelector(readLabelSelector(item))
-  const { podSelector, when } = selector
+  const { podSelector, when, assumesClusterName } = selector
   if (selector.entity !== undefined && !isKnownEntity(selector.entity))
     return [entity(place, 'all', matchUnknownPart({ title: `the unknown entity ${quoteValue(selector.entity)}` }))]
   if (selector.entity !== undefined) return [entity(place, selector.entity, when)]
@@ -104,7 +104,7 @@ function readEndpoints(item: StructReader, place: Place, { isClusterWide }: Rule
   const mayBeAny = isClusterWide || incomplete
   const namespaceSelector =
     selector.namespaceSelector ?? (mayBeAny ? createEmptySelector(item.path, incomplete) : undefined)
-  return [createPeer({ ...place, podSelector, namespaceSelector, when, incomplete })]
+  return [createPeer({ ...place, podSelector, namespaceSelector, when, assumesClusterName, incomplete })]
 }
 
 /**

@@ -88,6 +88,7 @@ function readSpec(spec: StructReader, context: Context, isPartlyUnknown: boolean
       tier: 'NetworkPolicy' as const,
       namespaceSelector: selectorParts.namespaceSelector,
       when: allHold([selectorParts.when, selectsPods]),
+      assumesClusterName: selectorParts.assumesClusterName,
       isolates: isolatedDirections,
       isForNodes: nodeSelector !== undefined,
       unknownParts: context.unknownParts,

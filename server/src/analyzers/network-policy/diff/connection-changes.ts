@@ -25,7 +25,11 @@ import { listWorkloadChanges } from './workload-changes.ts'
 export function* diffConnections({ changes, except, ...compared }: Compared): Task<DiffDraft> {
   const versions = mapVersions(version => networkVersion(compared[version]))
   const { objects, context } = compared.before
-  const places = indexPolicyPlaces(objects, object => readNetworkPolicyObject(object, context))
+  const places = indexPolicyPlaces(
+    objects,
+    object => readNetworkPolicyObject(object, context),
+    versions.before.evaluator.index,
+  )
   const intendedConnections = listNeededConnections(except, context.cluster, places)
   const comparison = {
     ...versions,

@@ -2,11 +2,12 @@ import type { ConnectionOutcome } from '../../../api/explanation.ts'
 import type { Editing } from '../../editing.ts'
 import type { ExplanationDraft } from '../../explanation.ts'
 import { formatShortList, unquoted } from '../../quoting.ts'
-import { listExampleConnections } from './examples/examples.ts'
+import { listExampleConnections } from './examples.ts'
 import { listNetworkPolicyHints } from './hints.ts'
 import { networkPolicyHover } from './hover.ts'
 import { outlineNetworkPolicy } from './outline.ts'
 import { listNetworkRefactorings } from './refactorings.ts'
+import { listConnectionValues } from './request-values.ts'
 import { summarizeNetworkPolicy } from './summary.ts'
 import { CONDITION, TEMPLATES } from './templates.ts'
 import { suggestNetworkPolicyKeys, suggestNetworkPolicyValues } from './values/values.ts'
@@ -28,7 +29,6 @@ const SNIPPETS: Readonly<Record<string, string>> = {
 /** The editor features for NetworkPolicies. */
 export const editing: Partial<Editing> = {
   summary: summarizeNetworkPolicy,
-  forms: ['connection'],
   hover: networkPolicyHover,
   refactorings: listNetworkRefactorings,
   values: suggestNetworkPolicyValues,
@@ -37,6 +37,7 @@ export const editing: Partial<Editing> = {
   snippets: () => SNIPPETS,
   templates: TEMPLATES,
   examples: listExampleConnections,
+  requestValues: listConnectionValues,
   answer,
   hints: listNetworkPolicyHints,
 }

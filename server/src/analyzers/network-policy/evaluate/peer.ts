@@ -16,6 +16,7 @@ import {
   type PodEndpoint,
 } from './endpoint.ts'
 import { isNodeEndpoint, matchEntity, matchLocations, WORLD } from './locations.ts'
+import { containsPublicAddresses } from './public-addresses.ts'
 import { matchSelector } from './selector.ts'
 
 export interface PeerContext {
@@ -120,6 +121,8 @@ function matchBlock(block: IPBlock, end: Endpoint, isIncomplete: boolean): Truth
   if (!parseIpBlock(block).cidr) return isIncomplete && [FILLED_IN]
   // Most network plugins never match the cluster IP of kube-apiserver.
   if (isApiServer(end) && isOnlyApiServiceIp(block)) return false
+  const hasHost = matchHostName(block, end)
+  if (hasHost !== undefined) return isIncomplete ? dependsOnTemplate(hasHost) : hasHost
   // The address is unknown, so only a block that contains every possible address certainly matches.
   if (end.type === 'address' ? end.unknown : end.mayMatchIpBlocks) {
     if (end.type === 'address' ? hasAllIpv4(block) : hasAllPodAddresses(block))
@@ -130,6 +133,19 @@ function matchBlock(block: IPBlock, end: Endpoint, isIncomplete: boolean): Truth
     ]
   }
   return addressesOfEndpoint(end).some(ip => isInIpBlock(block, ip)) && (!isIncomplete || dependsOnTemplate(true))
+}
+
+/**
+ * Matches a block against a host name, which is assumed to have a public address. Returns undefined for other ends,
+ * and if it depends on which public address that is.
+ */
+export function matchHostName(block: IPBlock, end: Endpoint): boolean | undefined {
+  const { cidr, except } = parseIpBlock(block)
+  if (!cidr || end.type !== 'address' || !end.hostName) return undefined
+  return containsPublicAddresses(
+    cidr,
+    except.flatMap(range => range ?? []),
+  )
 }
 
 /**

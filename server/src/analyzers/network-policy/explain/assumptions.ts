@@ -5,8 +5,10 @@ import type { IpAddress } from '../../../kubernetes/ip.ts'
 import { isApiServer } from '../api-server.ts'
 import { isInAmbientMesh, isTunneled, TUNNEL } from '../evaluate/ambient-mesh.ts'
 import { isSameAddress } from '../evaluate/endpoint.ts'
+import { hasAllIpv4, matchHostName } from '../evaluate/peer.ts'
+import { isTheInternet } from '../evaluate/public-addresses.ts'
 import { actionOfRule } from '../model.ts'
-import type { NetworkPolicyRuleResult, SideResult } from './results.ts'
+import type { NetworkPolicyRuleResult, PeerResult, PolicyResult, SideResult } from './results.ts'
 
 export type Assumption = ConnectionOutcome['assumes'][number]
 
@@ -23,6 +25,8 @@ export function assumptionsOfSide(side: SideResult, cluster: ManifestCluster): A
     ...(restsOnServiceIp(side, cluster) ? (['service-ip'] as const) : []),
     ...(restsOnApiServer(side) ? (['apiserver-node'] as const) : []),
     ...(restsOnCilium(side) ? (['cilium-defaults'] as const) : []),
+    ...(restsOnClusterName(side) ? (['cilium-cluster-name'] as const) : []),
+    ...(restsOnPublicAddress(side) ? (['public-address'] as const) : []),
     ...(restsOnMesh(side) ? (['ambient-mesh'] as const) : []),
   ]
 }
@@ -36,6 +40,37 @@ const restsOnCilium = ({ policies }: SideResult): boolean =>
     ({ indexed: { api, policy }, rules }) =>
       api === 'cilium' && (policy.extension || rules.some(({ rule }) => rule.peers.some(({ ipBlock }) => ipBlock))),
   )
+
+/** Checks whether each deciding rule, or else each isolating policy, only applies in a cluster named "default". */
+function restsOnClusterName({ why, verdict, ruling, policies }: SideResult): boolean {
+  if (why !== 'policies' || verdict === 'depends') return false
+  const policyNeedsName = ({ indexed }: PolicyResult) => indexed.policy.extension?.assumesClusterName === true
+  if (verdict === 'denied' && !ruling)
+    return policies.filter(({ selects, isolates }) => isolates && selects === true).every(policyNeedsName)
+  const peersNeedName = ({ peers }: NetworkPolicyRuleResult) =>
+    peers.length > 0 && peers.every(({ peer, matches }) => matches !== true || peer.assumesClusterName)
+  const matchingRules = policies.flatMap(policy =>
+    policy.rules.filter(({ matches }) => matches === true).map(evaluation => ({ policy, evaluation })),
+  )
+  const decidingRules = ruling ? [ruling] : matchingRules
+  return (
+    decidingRules.length > 0 &&
+    decidingRules.every(({ policy, evaluation }) => policyNeedsName(policy) || peersNeedName(evaluation))
+  )
+}
+
+/**
+ * Checks whether a private address of a host could change the verdict: a rule for the verdict only matches public
+ * addresses, or a rule against it only matches private ones.
+ */
+function restsOnPublicAddress({ otherEnd, verdict, policies }: SideResult): boolean {
+  if (verdict === 'depends') return false
+  const isDecisive = ({ peer: { ipBlock } }: PeerResult, isForVerdict: boolean) =>
+    ipBlock !== undefined && !hasAllIpv4(ipBlock) && matchHostName(ipBlock, otherEnd) === isForVerdict
+  const rules = policies.flatMap(({ rules }) => rules).filter(rule => rule.isReached && rule.portMatches !== false)
+  const isForVerdict = ({ rule }: NetworkPolicyRuleResult) => (actionOfRule(rule) === 'Deny') === (verdict === 'denied')
+  return rules.some(rule => rule.peers.some(peer => isDecisive(peer, isForVerdict(rule))))
+}
 
 /**
  * Checks whether the verdict depends on where kube-apiserver connects from. It does not if a rule allows every source.
@@ -74,13 +109,14 @@ function restsOnPodIp(side: SideResult): boolean {
   if (side.verdict === 'denied' || side.policies.some(({ indexed }) => indexed.api !== 'kubernetes')) return false
   const matchesWithoutPodIp = ({ peers }: NetworkPolicyRuleResult) =>
     peers.length === 0 || peers.some(({ matches, onPodIp }) => matches !== false && !onPodIp)
-  return !hasRuleForPort(matchesWithoutPodIp)
+  return hasRuleForPort(({ peers }) => peers.some(({ onPodIp }) => onPodIp)) && !hasRuleForPort(matchesWithoutPodIp)
 }
 
 /** The address is that of the pod's own node, or the answer would change if it were another address of that node. */
 function restsOnNode({ selectedEnd, otherEnd: peer, why, verdict }: SideResult): boolean {
   if (why === 'node-local') return true
-  return verdict === 'denied' && selectedEnd.type === 'pod' && selectedEnd.hostIPs.length > 0 && peer.type === 'address'
+  const mayBeNode = peer.type === 'address' && !isTheInternet(peer)
+  return verdict === 'denied' && selectedEnd.type === 'pod' && selectedEnd.hostIPs.length > 0 && mayBeNode
 }
 
 /** An ipBlock is compared with a Service address, while most plugins see the address of a pod. */

@@ -11,7 +11,7 @@ import { listNameMistakeReasons } from '../../unknown-names.ts'
 import { createEvaluator } from '../evaluate/evaluator.ts'
 import { indexPolicies, policiesByNamespace } from '../evaluate/policies.ts'
 import type { NetworkPolicy } from '../model.ts'
-import { indexPolicyPlaces } from '../policy-places.ts'
+import { indexPolicyPlaces, type PolicyPlaces } from '../policy-places.ts'
 import { evaluateAnyPort } from './any-port.ts'
 import { withLikelyLabels } from './likely-labels.ts'
 import { describeOppositeVerdicts, type Reevaluate } from './opposite-assumptions.ts'
@@ -22,7 +22,7 @@ import { type SuggestedConnection, suggestConnections } from './suggested-ends.t
 import { buildSideStep } from './trace/side-step.ts'
 import { listDenyingPolicies, policyAllows } from './trace/side-words.ts'
 import { describeConnectionVerdict, describeDenialCause, findDecidingSides, type ShownCase } from './trace/verdict.ts'
-import { findUnknownEnds, withSuggestedEnds } from './unknown-ends.ts'
+import { findUnknownEnds, suggestLabeledPods, withSuggestedEnds } from './unknown-ends.ts'
 
 /**
  * Returns a function that evaluates and explains a connection request. If the request omits a namespace, each candidate
@@ -36,7 +36,7 @@ export function createConnectionExplainer(
   const objectsIn = policiesByNamespace(objects)
   const readOnce = memoize(read)
   const evaluator = createEvaluator(indexPolicies(objectsIn, readOnce, cluster))
-  const places = once(() => indexPolicyPlaces(objects, readOnce))
+  const places = once(() => indexPolicyPlaces(objects, readOnce, evaluator.index))
   const readNamespaces = new Set<string>()
   const evaluate = (connection: Connection, adjustPod?: AdjustPod): EvaluatedConnection => {
     const { protocol = 'TCP', port } = connection
@@ -59,7 +59,7 @@ export function createConnectionExplainer(
     const chosenAnswer = chooseAnswer(answers)
     const object = chosenAnswer && (findDecidingObject(chosenAnswer.evaluated) ?? objects[0] ?? findAnyObject(cluster))
     if (!object) return []
-    const draft = explanationOf(request, chosenAnswer, { evaluate, object, cluster })
+    const draft = explanationOf(request, chosenAnswer, { evaluate, object, cluster, places: places() })
     const notes = () => [
       ...otherCausesOfFailure(chosenAnswer.evaluated, evaluator, cluster),
       ...chosenAnswer.assumptions,
@@ -102,6 +102,7 @@ interface ExplanationContext {
   /** The object that the answer is attributed to. */
   object: KubernetesObject
   cluster: ManifestCluster
+  places: PolicyPlaces
 }
 
 /**
@@ -110,7 +111,7 @@ interface ExplanationContext {
  */
 function explanationOf(request: Connection, answer: AnswerForNamespace, context: ExplanationContext): ExplanationDraft {
   const { evaluated, connection, condition } = answer
-  const { evaluate, object, cluster } = context
+  const { evaluate, object, cluster, places } = context
   const unknownEnds = findUnknownEnds(
     withResolvedNamespaceEnds(request, connection),
     evaluated.resolvedConnection,
@@ -129,8 +130,12 @@ function explanationOf(request: Connection, answer: AnswerForNamespace, context:
     kind: 'network-policy',
     object,
     reason() {
-      const areLabelsIrrelevant = [evaluated.egress, evaluated.ingress].every(({ verdict }) => verdict !== 'depends')
-      const names = { unknown: unknownEnds, meant: withSuggestedEnds(request, unknownEnds), areLabelsIrrelevant }
+      const doLabelsMatter = [evaluated.egress, evaluated.ingress].some(({ verdict }) => verdict === 'depends')
+      const decides = doLabelsMatter || condition !== ''
+      const unknown = unknownEnds
+        .filter(({ mayBeUnread }) => decides || !mayBeUnread)
+        .map(end => suggestLabeledPods(end, request[end.side], connection[end.side], places))
+      const names = { unknown, meant: withSuggestedEnds(request, unknown), decides }
       const reevaluate: Reevaluate = adjustPod => evaluate(connection, adjustPod)
       const oppositeVerdicts =
         outcome.allowed === 'depends' ? {} : describeOppositeVerdicts(evaluated, reevaluate, cluster)

@@ -5,10 +5,11 @@
  */
 
 import type { Connection, End } from '../../../api/request.ts'
-import type { LabelSelector, Labels } from '../../../objects/selectors.ts'
+import type { Labels } from '../../../objects/selectors.ts'
 import type { PodEndpoint } from '../evaluate/endpoint.ts'
-import { type IndexedPolicy, isTemplatedSelector } from '../evaluate/policies.ts'
+import type { IndexedPolicy } from '../evaluate/policies.ts'
 import type { Peer } from '../model.ts'
+import { listPodsByLabelValue, listRequiredLabels } from '../policy-places.ts'
 import type { EvaluatedConnection } from './outcome.ts'
 import { formatLabels } from './resolve-ends.ts'
 import type { SideResult } from './results.ts'
@@ -84,18 +85,14 @@ function findLabelsByName(
 function findLabelsNamed(name: string, policies: readonly IndexedPolicy[]): ExampleLabels | undefined {
   const peers = policies.flatMap(({ policy }) => [...policy.ingress, ...policy.egress].flatMap(rule => rule.peers))
   const hasName = (labels: Labels) => [...labels.values()].includes(name)
-  const podSelectors = [...policies.map(({ policy }) => policy.podSelector), ...peers.map(peer => peer.podSelector)]
   const sameNamePolicies = policies.filter(({ policy }) => policy.metadata.name === name)
   const podLabels =
-    podSelectors.map(requiredLabels).find(hasName) ??
-    sameNamePolicies.map(({ policy }) => requiredLabels(policy.podSelector)).find(labels => labels.size > 0)
+    listPodsByLabelValue(name, policies)[0]?.labels ??
+    sameNamePolicies.map(({ policy }) => listRequiredLabels(policy.podSelector)).find(labels => labels.size > 0)
   if (podLabels) return { podLabels }
-  const namespaceLabels = peers.map(peer => requiredLabels(peer.namespaceSelector)).find(hasName)
+  const namespaceLabels = peers.map(peer => listRequiredLabels(peer.namespaceSelector)).find(hasName)
   return namespaceLabels && { namespaceLabels }
 }
-
-const requiredLabels = (selector: LabelSelector | undefined): Labels =>
-  selector && !isTemplatedSelector(selector) ? selector.matchLabels : new Map()
 
 /**
  * Takes the labels from the rule that can allow the connection. This is only needed if the other side would lead the answer with
@@ -118,8 +115,8 @@ function readLabelsOfRule({ policies }: SideResult, selected: EndName, peerEnd: 
   const rule = policy?.rules.find(({ matches }) => matches !== false)
   const peer: Peer | undefined = rule?.peers.find(({ matches }) => matches !== false)?.peer
   return {
-    [selected]: { podLabels: requiredLabels(policy?.indexed.policy.podSelector) },
-    [peerEnd]: { podLabels: requiredLabels(peer?.podSelector) },
+    [selected]: { podLabels: listRequiredLabels(policy?.indexed.policy.podSelector) },
+    [peerEnd]: { podLabels: listRequiredLabels(peer?.podSelector) },
   }
 }
 

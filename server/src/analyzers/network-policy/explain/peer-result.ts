@@ -1,5 +1,5 @@
 import { containsIp } from '../../../kubernetes/cidr.ts'
-import { formatIp } from '../../../kubernetes/ip.ts'
+import { formatIp, type IpAddress } from '../../../kubernetes/ip.ts'
 import {
   type LabelSelector,
   type Labels,
@@ -14,11 +14,13 @@ import { matchLocations, WORLD } from '../evaluate/locations.ts'
 import {
   hasAllIpv4,
   isInIpBlock,
+  matchHostName,
   matchPeer,
   type PeerContext,
   parseIpBlock,
   withLabelsForApi,
 } from '../evaluate/peer.ts'
+import { isTheInternet } from '../evaluate/public-addresses.ts'
 import type { PolicyApi } from '../kinds.ts'
 import type { IPBlock, Peer, PeerTarget } from '../model.ts'
 import type { FailedRequirement, PeerResult } from './results.ts'
@@ -80,6 +82,8 @@ function blockCause(block: IPBlock, mayMatch: boolean, end: Endpoint, { api }: P
   if (isApiServer(end) && isOnlyApiServiceIp(block)) return { at, cause: { type: 'cluster-ip', cidr: block.cidr } }
   if (api === 'cilium' && matchLocations(end, WORLD) === false)
     return { at, cause: { type: 'inside-cluster', cidr: block.cidr } }
+  if (matchHostName(block, end) && !hasAllIpv4(block))
+    return { at, cause: { type: 'in-block', cidr: block.cidr, address: `the public address of ${end.title}` } }
   if (!mayMatch && end.type === 'address' && end.hostName)
     return { at, cause: { type: 'outside', cidr: block.cidr, address: `the IPv4 address of ${end.title}` } }
   if (end.type === 'address' ? end.unknown : mayMatch && addressesOfEndpoint(end).length === 0) {
@@ -89,13 +93,18 @@ function blockCause(block: IPBlock, mayMatch: boolean, end: Endpoint, { api }: P
   if (end.type === 'address' && !end.ip) return { at, cause: { type: 'not-an-address', address: end.title } }
   const addresses = addressesOfEndpoint(end)
   if (addresses.length === 0) return { at, cause: { type: 'no-pod-ip', cidr: block.cidr } }
+  const formatAddress = (ip: IpAddress) => (isTheInternet(end) ? end.title : formatIp(ip))
   const matchingIp = addresses.find(ip => isInIpBlock(block, ip))
-  if (matchingIp) return { at, cause: { type: 'in-block', cidr: block.cidr, address: formatIp(matchingIp) } }
+  if (matchingIp) return { at, cause: { type: 'in-block', cidr: block.cidr, address: formatAddress(matchingIp) } }
   const exceptedIp = addresses.find(ip => containsIp(cidr, ip))
   if (!exceptedIp)
-    return { at, cause: { type: 'outside', cidr: block.cidr, address: addresses.map(formatIp).join(', ') } }
+    return { at, cause: { type: 'outside', cidr: block.cidr, address: addresses.map(formatAddress).join(', ') } }
   const exceptIndex = except.findIndex(exception => exception && containsIp(exception, exceptedIp))
-  const cause = { type: 'excepted', except: block.except[exceptIndex] ?? '', address: formatIp(exceptedIp) } as const
+  const cause = {
+    type: 'excepted',
+    except: block.except[exceptIndex] ?? '',
+    address: formatAddress(exceptedIp),
+  } as const
   return { at: [...block.path, 'except', exceptIndex], cause }
 }
 

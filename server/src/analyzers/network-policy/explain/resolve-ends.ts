@@ -9,11 +9,13 @@ import { FILES_NAMESPACE, formatNamespacedName } from '../../../objects/applied-
 import { canDifferFromText } from '../../../objects/object.ts'
 import { type Labels, selectsLabels } from '../../../objects/selectors.ts'
 import { ANY_POD } from '../../../request/connection.ts'
+import { INTERNET, KUBELET } from '../../../request/well-known-ends.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { API_SERVER, API_SERVER_NAMESPACE, findApiService, isApiService, isUsualApiServiceIp } from '../api-server.ts'
 import { DNS_POD, isClusterDnsName } from '../dns-pod.ts'
 import { isTunneled, TUNNEL } from '../evaluate/ambient-mesh.ts'
 import { type Endpoint, isSameAddress, type PodEndpoint } from '../evaluate/endpoint.ts'
+import { THE_INTERNET } from '../evaluate/public-addresses.ts'
 import { NODES, OWN_NODE } from '../reach/named-ends.ts'
 
 /** Changes what is assumed about the pods at the ends of a connection. */
@@ -57,6 +59,7 @@ export const resolveDestination = ({ to, port }: Connection, cluster: ManifestCl
  * source.
  */
 function endpointOf(end: End, cluster: ManifestCluster, port?: number): ResolvedEnd {
+  if ('ip' in end && end.ip === INTERNET) return { end: THE_INTERNET }
   if ('ip' in end && end.entity) return { end: entityEndpoint(end.ip, end.entity) }
   if ('ip' in end) return addressEndpoint(end.ip, cluster, port)
   if ('service' in end) return serviceEndpoint(end.namespace ?? cluster.namespace, end.service, cluster)
@@ -91,8 +94,6 @@ function endpointOf(end: End, cluster: ManifestCluster, port?: number): Resolved
     },
   }
 }
-
-export const KUBELET = 'kubelet'
 
 /**
  * Resolves a name that has no namespace: the kubelet or an external host. A kubelet only connects to the pods of its
@@ -303,7 +304,7 @@ const isSamePort = (a: ContainerPort, b: ContainerPort): boolean =>
  * Resolves a Service port to its targetPort: a number, an unresolved name, or "" if unknown. A port that the Service
  * lacks is taken as a pod port.
  */
-function resolveTargetPort(
+export function resolveTargetPort(
   { ports, incomplete }: Service,
   pods: PodEndpoint,
   { protocol, port }: Pick<Required<Connection>, 'protocol' | 'port'>,

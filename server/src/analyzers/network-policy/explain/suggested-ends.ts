@@ -1,4 +1,5 @@
 import type { Connection, End } from '../../../api/request.ts'
+import { distinctBy } from '../../../base/distinct-by.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import { listAnd } from '../../../base/wording.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
@@ -8,24 +9,25 @@ import { WORKLOAD_KINDS } from '../../../cluster/pod-places.ts'
 import type { Workload } from '../../../cluster/workload.ts'
 import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
 import { ANY_POD } from '../../../request/connection.ts'
+import { WELL_KNOWN_ENDS } from '../../../request/well-known-ends.ts'
 import { formatNamespaceName } from '../../quoting.ts'
-import { API_SERVER, API_SERVER_NAMESPACE } from '../api-server.ts'
 import type { PolicyPlaces } from '../policy-places.ts'
-import { formatLabels, KUBELET } from './resolve-ends.ts'
+import { resolveNodePort } from './node-port.ts'
+import { formatLabels } from './resolve-ends.ts'
 
 /** A connection that a request can mean. */
 export interface SuggestedConnection {
   connection: Connection
   /** "db is in shop"; "" if it is certain. */
   condition: string
-  /** How an end without a namespace was read, if no workload has its name: "(role=db) is assumed to be in shop". */
+  /** How an end or a nodePort was read: "(role=db) is assumed to be in shop". */
   assumptions: string[]
 }
 
 /**
- * Lists the connections that a request can mean, one for each candidate namespace of an end that names none. Two such
- * ends are placed in the same namespace if possible. An unknown name can also be in a namespace that no file names;
- * that candidate comes last.
+ * Lists the connections that a request can mean, one for each candidate namespace of an end that names none. Each end
+ * is first in its likeliest namespace; after that, two such ends share a namespace if possible. An unknown name can
+ * also be in a namespace that no file names; that candidate comes last.
  */
 export function suggestConnections(
   connection: Connection,
@@ -37,12 +39,18 @@ export function suggestConnections(
     .map(end => asNamespace(end, cluster, places))
   const namespacesByEnd = listCandidateNamespaces(ends, connection.from, cluster, places)
   const ambiguousNamespaces = new Set(namespacesByEnd.filter(isAmbiguous).flat())
-  // If neither end is ambiguous, there is one suggestion, with no preferred namespace ("").
-  const preferredNamespaces = ambiguousNamespaces.size > 0 ? [...ambiguousNamespaces] : ['']
-  return preferredNamespaces.map(preferredNamespace => {
-    const placedEnds = ends.map((end, i) => placeEnd(end, namespacesByEnd[i] ?? [], preferredNamespace))
-    return buildSuggestion(connection, placedEnds, namespacesByEnd)
-  })
+  const placements = [undefined, ...ambiguousNamespaces].map(preferredNamespace =>
+    ends.map((end, i) => placeEnd(end, namespacesByEnd[i] ?? [], preferredNamespace)),
+  )
+  return distinctBy(placements, placedEnds => JSON.stringify(placedEnds))
+    .map(placedEnds => buildSuggestion(connection, placedEnds, namespacesByEnd))
+    .map(suggestion => withPortBehindNodePort(suggestion, cluster))
+}
+
+function withPortBehindNodePort(suggestion: SuggestedConnection, cluster: ManifestCluster): SuggestedConnection {
+  const resolved = resolveNodePort(suggestion.connection, cluster)
+  if (!resolved) return suggestion
+  return { ...suggestion, connection: resolved.connection, assumptions: [...suggestion.assumptions, resolved.note] }
 }
 
 /** The candidate namespaces of the source and of the destination. */
@@ -50,7 +58,8 @@ type NamespacesByEnd = readonly (readonly string[])[]
 
 /**
  * Lists the namespaces that each end can be in. An unknown end is in the default namespace, unless there is none and
- * the objects name their own namespaces. Then it can be next to the opposite end, next to any policy, or elsewhere.
+ * the objects name their own namespaces. Then it can be where a selector has its name as a label value, next to the
+ * opposite end, next to any policy, or elsewhere.
  */
 function listCandidateNamespaces(
   ends: readonly End[],
@@ -67,18 +76,25 @@ function listCandidateNamespaces(
       (hasOnlyExplicitNamespaces ? findNamespacesByLabels(end, cluster, places) : undefined),
   )
   if (!hasOnlyExplicitNamespaces) return knownNamespacesByEnd.map(namespaces => namespaces ?? [cluster.namespace])
-  const fallbacks = [
-    ...knownNamespacesByEnd.flatMap(namespaces => namespaces ?? []),
-    ...places.namespaces,
-    FILES_NAMESPACE,
-  ]
-  return knownNamespacesByEnd.map(namespaces => namespaces ?? [...new Set(fallbacks)])
+  const known = knownNamespacesByEnd.flatMap(namespaces => namespaces ?? [])
+  const likelyByEnd = ends.map((end, i) => (knownNamespacesByEnd[i] ? [] : listLikelyNamespaces(end, known, places)))
+  const fallbacks = [...known, ...likelyByEnd.flat(), ...places.namespaces, FILES_NAMESPACE]
+  return knownNamespacesByEnd.map(
+    (namespaces, i) => namespaces ?? [...new Set([...(likelyByEnd[i] ?? []), ...fallbacks])],
+  )
+}
+
+/** The namespaces in which a selector has an end's name as a label value, with the `preferred` ones first. */
+function listLikelyNamespaces(end: End, preferred: readonly string[], places: PolicyPlaces): string[] {
+  const pods = 'podName' in end ? places.findPodsByLabelValue(end.podName) : []
+  const namespaces = pods.flatMap(({ namespace }) => namespace ?? [])
+  return [...preferred.filter(namespace => namespaces.includes(namespace)), ...namespaces]
 }
 
 /** Puts an end into the preferred namespace if that is a candidate, or else into its first candidate. */
-function placeEnd(end: End, candidates: readonly string[], preferred: string): End {
+function placeEnd(end: End, candidates: readonly string[], preferred: string | undefined): End {
   if (candidates.length === 0) return end
-  return { ...end, namespace: candidates.includes(preferred) ? preferred : (candidates[0] ?? '') }
+  return { ...end, namespace: candidates.find(candidate => candidate === preferred) ?? candidates[0] ?? '' }
 }
 
 /**
@@ -173,12 +189,6 @@ const hasObjects = (namespace: string, cluster: ManifestCluster, ofPolicies: rea
   cluster.workloadsIn(namespace).length > 0 ||
   cluster.servicesIn(namespace).length > 0
 
-/** The components of Kubernetes that a request can name although no file has them. */
-const COMPONENT_HOMES = new Map<string | undefined, readonly string[]>([
-  [API_SERVER.title, [API_SERVER_NAMESPACE]],
-  [KUBELET, []],
-])
-
 /**
  * Returns the source's namespaces for a Service that is named without one, as DNS would resolve it. Returns undefined
  * if they are unknown.
@@ -197,8 +207,15 @@ function findKnownNamespaces(end: End, cluster: ManifestCluster): readonly strin
   const lists = [cluster.workloads, cluster.services].map(objects => objects.filter(object => object.name === name))
   const named = lists.find(({ length }) => length > 0) ?? cluster.workloads.filter(workload => isPodOf(end, workload))
   const homes = new Set(named.map(({ namespace }) => namespace))
-  if (homes.size === 0) return COMPONENT_HOMES.get(name)
+  if (homes.size === 0) return findComponentNamespaces(name)
   return homes.has(cluster.namespace) ? [cluster.namespace] : [...homes]
+}
+
+/** The namespaces of a component such as kube-apiserver, which a request can name although no file has it. */
+function findComponentNamespaces(name: string | undefined): readonly string[] | undefined {
+  const wellKnown = WELL_KNOWN_ENDS.get(name)
+  // The parser has already replaced the short names, unless the files define them.
+  return wellKnown && !wellKnown.end ? [wellKnown.namespace ?? []].flat() : undefined
 }
 
 const isPodOf = (end: End, workload: Workload): boolean =>

@@ -8,9 +8,17 @@ import { canBecomeText } from '../../../yaml/placeholder.ts'
 import { describeUnknownName, type UnknownName } from '../../unknown-names.ts'
 import { isClusterDnsName } from '../dns-pod.ts'
 import type { Endpoint } from '../evaluate/endpoint.ts'
+import type { PolicyPlaces } from '../policy-places.ts'
+import { formatLabels } from './resolve-ends.ts'
 import type { ResolvedConnection } from './side-result.ts'
 
-export type UnknownEnd = UnknownName & { side: 'from' | 'to' }
+export interface UnknownEnd extends UnknownName {
+  side: 'from' | 'to'
+  /** A source that could not be read may define it. */
+  mayBeUnread?: boolean
+  /** The pods that `suggestion` names by their labels. */
+  meantPods?: End
+}
 
 /**
  * Finds the ends that the request names but that are in no file. A name that both ends have is reported once. `request`
@@ -29,21 +37,39 @@ export function findUnknownEnds(
     .map(unknownName => ({ ...unknownName, isFromLiveCluster: cluster.isFromLiveCluster }))
 }
 
+/**
+ * Suggests the pods that have an unknown end's name as a label value, such as shop/(role=db) for "db". The pods in the
+ * namespace of the `placed` end are preferred, and required if the request names that namespace.
+ */
+export function suggestLabeledPods(unknown: UnknownEnd, asked: End, placed: End, places: PolicyPlaces): UnknownEnd {
+  if (unknown.isMistake || !('podName' in asked) || !('podName' in placed)) return unknown
+  const candidates = places.findPodsByLabelValue(asked.podName)
+  const pods =
+    candidates.find(({ namespace }) => namespace === placed.namespace) ??
+    candidates.find(({ namespace }) => namespace === undefined || asked.namespace === undefined)
+  if (!pods) return unknown
+  const namespace = pods.namespace ?? asked.namespace ?? FILES_NAMESPACE
+  return {
+    ...unknown,
+    suggestion: formatNamespacedName(namespace, `(${formatLabels(pods.labels)})`),
+    meantPods: { ...(namespace !== FILES_NAMESPACE && { namespace }), podLabels: Object.fromEntries(pods.labels) },
+  }
+}
+
 /** Replaces each unknown end with its suggested correction, if it has one. */
 export function withSuggestedEnds(asked: Connection, unknown: readonly UnknownEnd[]): Connection {
   const endAt = (side: UnknownEnd['side']): End => {
-    const meant = unknown.find(end => end.side === side)?.meant
-    if (!meant) return asked[side]
+    const { meant, meantPods } = unknown.find(end => end.side === side) ?? {}
+    if (meantPods || !meant) return meantPods ?? asked[side]
     return { ...(meant.namespace !== FILES_NAMESPACE && { namespace: meant.namespace }), podName: meant.name }
   }
   return { ...asked, from: endAt('from'), to: endAt('to') }
 }
 
 /**
- * Reports an end whose name is in no file, with a suggested name or kind. Empty if an unread source or a template may
- * define the name.
+ * Reports an end whose name is in no file, with a suggested name or kind. Empty if a template may define the name.
  */
-function unknownEnd(end: End, endpoint: Endpoint, cluster: ManifestCluster): UnknownName[] {
+function unknownEnd(end: End, endpoint: Endpoint, cluster: ManifestCluster): Omit<UnknownEnd, 'side'>[] {
   // An end with labels needs no workload, because policies only match labels.
   if ('ip' in end || endpoint.type !== 'pod' || !endpoint.unknown || 'podLabels' in end || isAnyPod(end)) return []
   const requestedName = writtenNameOf(end)
@@ -52,11 +78,13 @@ function unknownEnd(end: End, endpoint: Endpoint, cluster: ManifestCluster): Unk
   const services = 'workload' in end ? [] : cluster.services
   if (isClusterDnsName(endpoint.namespace, name)) return []
   if (services.some(service => service.namespace === endpoint.namespace && service.name === name)) return []
-  if (mayBeInGap(cluster, ['Service', ...WORKLOAD_KINDS], namespace)) return []
   const knownObjects = [...(isService ? [] : cluster.workloads), ...services]
   // A template that is not rendered can write this name.
   if (knownObjects.some(knownObject => knownObject.name !== name && canBecomeText(knownObject.name, name))) return []
   const title = namespace === undefined ? name : `${namespace}/${name}`
+  // Without all sources, a similar name does not indicate a typo.
+  if (mayBeInGap(cluster, ['Service', ...WORKLOAD_KINDS], namespace))
+    return [{ title, suggestion: undefined, meant: undefined, isMistake: false, mayBeUnread: true }]
   const unknownName = describeUnknownName(isService ? `Service ${title}` : title, { namespace, name }, knownObjects)
   const workloadOfOtherKind =
     'workload' in end && cluster.workloadsIn(endpoint.namespace).find(workload => workload.name === name)

@@ -1,15 +1,11 @@
-import type { Task } from '../../../base/task.ts'
-import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import type { Workload } from '../../../cluster/workload.ts'
 import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
 import { atEntry } from '../../../yaml/path.ts'
 import { displayText } from '../../../yaml/placeholder.ts'
 import type { EndpointDraft, ReachScope } from '../../reach.ts'
 import type { PodEndpoint } from '../evaluate/endpoint.ts'
-import type { IndexedPolicy } from '../evaluate/policies.ts'
-import { formatUniqueWorkloadTitles, listReachEndpoints } from './endpoints.ts'
-import type { SelectorPod } from './unseen-peers.ts'
-import { findUnseenSelectedPods, type UnseenSelectedPod } from './unseen-selected-pods.ts'
+import type { KnownEnds } from './known-ends.ts'
+import type { UnseenSelectedPod } from './unseen-selected-pods.ts'
 
 /** A workload, or pods that only a policy's podSelector describes. */
 export interface ReachMember {
@@ -22,30 +18,20 @@ export interface ReachMember {
  * Lists the members of the reachability matrix: all workloads, and a placeholder pod for each policy selector that
  * matches none. Members in the requested scope, such as one namespace, come first.
  */
-export function* listReachMembers(
-  cluster: ManifestCluster,
-  policies: readonly IndexedPolicy[],
-  scope: ReachScope,
-): Task<{ members: ReachMember[]; workloadPods: PodEndpoint[]; selectorPods: SelectorPod[] }> {
-  const { workloads, pods, inScope: inScopeCount } = listReachEndpoints(cluster, scope)
-  const titles = formatUniqueWorkloadTitles(workloads)
-  const placeholders = yield* findUnseenSelectedPods(policies, pods, cluster)
+export function listReachMembers({ workloads, selectedPods }: KnownEnds, scope: ReachScope): ReachMember[] {
   const members = [
-    ...workloads.flatMap((workload, i) => {
-      const pod = pods[i]
-      return pod ? { pod, end: workloadEnd(workload, titles[i] ?? ''), isInScope: i < inScopeCount } : []
-    }),
-    ...placeholders.map(placeholder => ({
-      pod: placeholder.pod,
-      end: selectedPodEnd(placeholder),
-      isInScope: scope.isIn({ kind: '', namespace: placeholder.pod.namespace, name: '' }),
+    ...workloads.map(({ pod, workload, title }) => ({
+      pod,
+      end: workloadEnd(workload, title),
+      isInScope: scope.isIn(workload),
+    })),
+    ...selectedPods.map(selected => ({
+      pod: selected.pod,
+      end: selectedPodEnd(selected),
+      isInScope: scope.isIn({ kind: '', namespace: selected.pod.namespace, name: '' }),
     })),
   ]
-  return {
-    members: members.sort((a, b) => Number(b.isInScope) - Number(a.isInScope)),
-    workloadPods: pods,
-    selectorPods: placeholders.map(({ pod }) => pod),
-  }
+  return members.sort((a, b) => Number(b.isInScope) - Number(a.isInScope))
 }
 
 const workloadEnd = (

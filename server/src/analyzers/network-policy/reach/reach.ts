@@ -3,19 +3,17 @@ import { memoize } from '../../../base/memoize.ts'
 import { flatMapTask, type Task } from '../../../base/task.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import type { EndpointDraft, ReachDraft, ReachScope } from '../../reach.ts'
-import { isDnsWorkload } from '../dns.ts'
-import { DNS_POD } from '../dns-pod.ts'
 import { isInAmbientMesh } from '../evaluate/ambient-mesh.ts'
 import type { PodEndpoint } from '../evaluate/endpoint.ts'
 import type { Evaluator } from '../evaluate/evaluator.ts'
 import { SIDES } from '../evaluate/selection.ts'
 import { findPodDistinctions } from './distinctions.ts'
-import { OTHER_POD } from './endpoints.ts'
+import { listIndexedPolicies, listKnownEnds } from './known-ends.ts'
 import { listReachMembers, type ReachMember } from './members.ts'
 import { evaluateClassPairs, type Pairs } from './pairs.ts'
 import { classifyPods, groupPodClasses, type PodClass, withUnselectedAccount } from './pod-classes.ts'
+import { selectShownPlaceholders } from './shown-placeholders.ts'
 import { createSideTable } from './sides.ts'
-import { createUnseenPeerPods } from './unseen-peers.ts'
 import { createVerdictTable } from './verdicts.ts'
 
 interface ScopedMembers {
@@ -34,19 +32,15 @@ export function* computeNetworkReach(
   scope: ReachScope,
 ): Task<ReachDraft> {
   const { index } = evaluator
-  const policies = [...policyNamespaces.toSorted().flatMap(index.inNamespace), ...index.adminAndCiliumPolicies]
-  const { members, workloadPods, selectorPods } = yield* listReachMembers(cluster, policies, scope)
+  const knownEnds = yield* listKnownEnds(listIndexedPolicies(index, policyNamespaces), cluster)
+  const members = listReachMembers(knownEnds, scope)
   const requestedCount = members.filter(({ isInScope }) => isInScope).length
-  const assumedDnsPods = cluster.workloads.some(isDnsWorkload) ? [] : [DNS_POD]
-  const placeholderPeers = yield* createUnseenPeerPods(
-    [...workloadPods, ...assumedDnsPods, OTHER_POD],
-    selectorPods,
-    index,
-  )
-  const unmatchedPeers = [...placeholderPeers, ...assumedDnsPods, OTHER_POD]
-  const pods = [...members.map(({ pod }) => pod), ...unmatchedPeers.map(withUnselectedAccount)]
+  const { placeholders } = knownEnds
+  const pods = [...members.map(({ pod }) => pod), ...placeholders.map(({ pod }) => withUnselectedAccount(pod))]
   const podClasses = classifyPods(pods, findPodDistinctions(pods, index))
-  const affordableCount = Math.min(requestedCount, Math.ceil(INPUT_LIMITS.reachPairs / podClasses.length))
+  const memberClasses = podClasses.slice(0, members.length)
+  const columnCount = members.length + new Set(podClasses).size - new Set(memberClasses).size
+  const affordableCount = Math.min(requestedCount, Math.ceil(INPUT_LIMITS.reachPairs / columnCount))
   const [distinctClasses, scopeClassCount] = [
     [...new Set(podClasses)],
     new Set(podClasses.slice(0, affordableCount)).size,
@@ -56,14 +50,13 @@ export function* computeNetworkReach(
   const pairs = yield* evaluateClassPairs(distinctClasses, scopeClassCount, { evaluator, sides, verdicts })
   const inScopeCount = yield* countInScope(podClasses.slice(0, affordableCount), distinctClasses, pairs, scope)
   const scopedMembers = { members, inScope: inScopeCount }
-  // The last pod is OTHER_POD, which stands for all remaining pods. Placeholders with the same verdicts are hidden.
-  const catchAllClass = podClasses.at(-1)
-  const classesInScope = new Set(podClasses.slice(0, inScopeCount))
-  const isShown = yield* flatMapTask(podClasses.entries(), ([i, pods]) => [
-    i < members.length || pods === catchAllClass || isUnlikeOthers(pods, catchAllClass, classesInScope, pairs),
-  ])
-  const shownPlaceholders = unmatchedPeers.filter((_, i) => isShown[members.length + i])
-  const shownClasses = podClasses.filter((_, i) => isShown[i])
+  const originalPods = [...members, ...placeholders].map(({ pod }) => pod)
+  const classesByPod = new Map(originalPods.map((pod, i) => [pod, podClasses[i]]))
+  const classesInScope = [...new Set(podClasses.slice(0, inScopeCount))]
+  const shownPlaceholders = yield* selectShownPlaceholders(placeholders, verdicts.verdicts, pod =>
+    listVerdictsWith(classesByPod.get(pod), classesInScope, pairs),
+  )
+  const shownClasses = [...memberClasses, ...shownPlaceholders.flatMap(pod => classesByPod.get(pod) ?? [])]
   const verdictMatrix = yield* matrixOf(shownClasses, inScopeCount, pairs)
   const endDrafts = buildEndDrafts(scopedMembers, shownPlaceholders, shownClasses, verdictMatrix, pairs)
   return {
@@ -83,22 +76,9 @@ export function* computeNetworkReach(
   }
 }
 
-/**
- * Checks whether a placeholder for pods outside the files needs its own entry, because its traffic with some workload
- * in the scope differs from that of the catch-all "pods of other namespaces".
- */
-const isUnlikeOthers = (
-  placeholderClass: PodClass,
-  catchAllClass: PodClass | undefined,
-  classesInScope: ReadonlySet<PodClass>,
-  { between: verdictBetween }: Pairs,
-): boolean =>
-  catchAllClass !== undefined &&
-  [...classesInScope].some(
-    podClass =>
-      verdictBetween(podClass, placeholderClass) !== verdictBetween(podClass, catchAllClass) ||
-      verdictBetween(placeholderClass, podClass) !== verdictBetween(catchAllClass, podClass),
-  )
+/** Lists the verdicts between a class of pods and each of the other classes, in both directions. */
+const listVerdictsWith = (pods: PodClass | undefined, others: readonly PodClass[], { between }: Pairs): number[] =>
+  pods ? [...others.map(peer => between(peer, pods)), ...others.map(peer => between(pods, peer))] : []
 
 /**
  * Returns how many of the requested workloads can be shown before their possible connections exceed `mostConnections`.

@@ -1,44 +1,12 @@
-import type { Task } from '../../../base/task.ts'
 import { NAMESPACE_NAME_LABEL } from '../../../cluster/read-namespace.ts'
 import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
 import type { LabelSelector } from '../../../objects/selectors.ts'
 import { displayText } from '../../../yaml/placeholder.ts'
-import { holdsAsWritten } from '../../truth.ts'
 import { formatNamespaceSelector, formatPodSelector } from '../editor/selector-words.ts'
 import { createPodEndpoint, type PodEndpoint } from '../evaluate/endpoint.ts'
-import { matchPeer } from '../evaluate/peer.ts'
-import { CLUSTER_WIDE, type IndexedPolicy, type PolicyIndex } from '../evaluate/policies.ts'
+import { CLUSTER_WIDE, type IndexedPolicy } from '../evaluate/policies.ts'
 import { createEmptySelector, createPeer, type Peer } from '../model.ts'
-import { allPolicyRules } from '../parts.ts'
 import { minimalLabelsForSelector } from '../selected-pods.ts'
-
-/**
- * Creates a placeholder pod for each peer that no known pod matches, such as pods from other repositories. A
- * cluster-wide policy's own selector is treated as a peer, because it need not name a namespace.
- */
-export function* createUnseenPeerPods(
-  knownPods: readonly PodEndpoint[],
-  existingPlaceholders: readonly SelectorPod[],
-  index: PolicyIndex,
-): Task<PodEndpoint[]> {
-  const seenKeys = new Set(existingPlaceholders.map(({ key }) => key))
-  const pods: PodEndpoint[] = []
-  const namespaces = new Set([...knownPods, ...existingPlaceholders].map(pod => pod.namespace))
-  for (const indexed of new Set([...namespaces].flatMap(index.around))) {
-    const { policy, namespace, api } = indexed
-    const subjectPeers = namespace === CLUSTER_WIDE ? [createPolicySelectorPeer(indexed)] : []
-    for (const peer of [...allPolicyRules(policy).flatMap(rule => rule.peers), ...subjectPeers]) {
-      yield
-      const matches = (pod: PodEndpoint) => holdsAsWritten(matchPeer(peer, pod, { namespace, api }))
-      const pod = createPodForPeer(peer, namespace)
-      // The conditions of a selector can contradict each other.
-      if (!pod || seenKeys.has(pod.key) || !matches(pod) || knownPods.some(matches)) continue
-      seenKeys.add(pod.key)
-      pods.push(pod)
-    }
-  }
-  return pods
-}
 
 /** A pod with only the labels that a selector requires. Equivalent selectors have the same `key`. */
 export type SelectorPod = PodEndpoint & { key: string }
@@ -51,10 +19,13 @@ export function createPolicySelectorPeer({ policy: { podSelector, extension }, n
 }
 
 /** Splits a peer into one for each value of an In operator, because each value can select different pods. */
-export const splitPeerByValue = (peer: Peer): Peer[] => [
-  ...variantsOf(peer.podSelector).map(podSelector => ({ ...peer, podSelector })),
-  ...variantsOf(peer.namespaceSelector).map(namespaceSelector => ({ ...peer, namespaceSelector })),
-]
+export function splitPeerByValue(peer: Peer): Peer[] {
+  const variants = [
+    ...variantsOf(peer.podSelector).map(podSelector => ({ ...peer, podSelector })),
+    ...variantsOf(peer.namespaceSelector).map(namespaceSelector => ({ ...peer, namespaceSelector })),
+  ]
+  return variants.length > 0 ? variants : [peer]
+}
 
 function variantsOf(selector: LabelSelector | undefined): LabelSelector[] {
   if (!selector) return []
@@ -64,8 +35,11 @@ function variantsOf(selector: LabelSelector | undefined): LabelSelector[] {
       ? requirement.values.map(value => requirements.with(i, { ...requirement, values: [value] }))
       : [],
   )
-  return variants.length > 0 ? variants.map(matchExpressions => ({ ...selector, matchExpressions })) : [selector]
+  return variants.map(matchExpressions => ({ ...selector, matchExpressions }))
 }
+
+export const formatOtherPods = (namespace: string): string =>
+  `other pods in ${namespace === FILES_NAMESPACE ? "the policy's namespace" : displayText(namespace)}`
 
 /**
  * Creates a placeholder pod with the minimal labels that match a peer, and a title such as "pods with app=web in shop"
@@ -88,7 +62,8 @@ export function createPodForPeer(
     ...createPodEndpoint({ namespace, namespaceLabels, labels, ports: [] }),
     title:
       namespaceText === FILES_NAMESPACE ? `${podsText} in the policy's namespace` : `${podsText} in ${namespaceText}`,
-    key: `${podsText} ${namespace !== '' && namespaceLabels.size === 1 ? namespace : namespaceText}`,
+    // The text of a long selector is shortened.
+    key: `${podsText} ${[...labels]} ${namespace !== '' && namespaceLabels.size === 1 ? namespace : namespaceText}`,
     portsKnown: false,
     unknown: true,
   }

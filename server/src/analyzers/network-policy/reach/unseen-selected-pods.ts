@@ -1,14 +1,18 @@
 import { groupBy } from '../../../base/group-by.ts'
 import type { Task } from '../../../base/task.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
-import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
 import { selectsAll } from '../../../objects/selectors.ts'
-import { displayText } from '../../../yaml/placeholder.ts'
 import { holdsAsWritten } from '../../truth.ts'
 import type { PodEndpoint } from '../evaluate/endpoint.ts'
 import { matchPeer } from '../evaluate/peer.ts'
 import { CLUSTER_WIDE, type IndexedPolicy, isTemplatedSelector } from '../evaluate/policies.ts'
-import { createPodForPeer, createPolicySelectorPeer, type SelectorPod, splitPeerByValue } from './unseen-peers.ts'
+import {
+  createPodForPeer,
+  createPolicySelectorPeer,
+  formatOtherPods,
+  type SelectorPod,
+  splitPeerByValue,
+} from './unseen-peers.ts'
 
 /** Pods that a policy applies to, but that no workload in the files creates. */
 export interface UnseenSelectedPod {
@@ -54,7 +58,6 @@ function renameCatchAlls(selectedEnds: readonly UnseenSelectedPod[]): UnseenSele
   return selectedEnds.map(({ pod, indexed }) => {
     const hasNeighbors = (byNamespace.get(pod.namespace)?.length ?? 0) > 1
     if (!hasNeighbors || !selectsAll(indexed.policy.podSelector)) return { pod, indexed }
-    const place = pod.namespace === FILES_NAMESPACE ? "the policy's namespace" : displayText(pod.namespace)
-    return { pod: { ...pod, title: `other pods in ${place}` }, indexed }
+    return { pod: { ...pod, title: formatOtherPods(pod.namespace) }, indexed }
   })
 }

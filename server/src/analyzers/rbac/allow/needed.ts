@@ -18,6 +18,8 @@ export function findMissingPermissions(
   context: CheckContext,
 ): RequestAttributes[] {
   const isHeld = (permission: RequestAttributes) => authorize(permission, index).allowed
+  const { fallbackSubresource: subresource } = request
+  if (subresource !== undefined && isHeld(toAuthorizationAttributes({ ...request, subresource }))) return []
   const listPermissionsForVerb = (verb: string) => {
     const attributes = toAuthorizationAttributes({ ...request, verb })
     return [attributes, ...[findAdditionalPermission(attributes, context) ?? []].flat().map(({ asked }) => asked)]

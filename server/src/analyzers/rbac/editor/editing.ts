@@ -17,9 +17,9 @@ import { rbacHover } from './hover.ts'
 import { suggestRbacMetadataKeys, suggestRbacMetadataValues } from './metadata-words.ts'
 import { suggestRbacNamespaces } from './namespace-values.ts'
 import { readUnguardedRbac } from './read-one.ts'
-import { suggestBucketLabels, suggestRbacRequestNames } from './request-words.ts'
+import { listRbacRequestValues, suggestRbacRequestNames } from './request-values.ts'
 import { suggestRoleRuleValues } from './rule-values.ts'
-import { listRbacQuestions, summarizeRbacObject } from './summary.ts'
+import { summarizeRbacObject } from './summary.ts'
 import { TEMPLATES } from './templates.ts'
 
 /** The answer at the end of a line: "allowed · Role shop/reader rule 1", "denied", "denied by the webhook". */
@@ -123,9 +123,8 @@ export const editing: Partial<Editing> = {
   snippets: () => SNIPPETS,
   templates: TEMPLATES,
   summary: summarizeRbacObject,
-  questions: listRbacQuestions,
   requestNames: suggestRbacRequestNames,
-  requestLabels: suggestBucketLabels,
+  requestValues: listRbacRequestValues,
   examples: listRbacExampleRequests,
   answer,
 }

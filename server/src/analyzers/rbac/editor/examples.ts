@@ -1,6 +1,6 @@
 import type { ApiRequest } from '../../../api/request.ts'
 import { DISPLAY_LIMITS } from '../../../base/limits.ts'
-import { impliedGroups } from '../../../kubernetes/identities.ts'
+import { impliedGroups, userOfAccount } from '../../../kubernetes/identities.ts'
 import { isDns1123Label } from '../../../kubernetes/names.ts'
 import { findResourceInGroup, resourcesInGroup } from '../../../kubernetes/resources.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
@@ -10,48 +10,78 @@ import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { CheckContext } from '../../context.ts'
 import { namespaceOfRbacObject, userOfAccountSubject } from '../defaults.ts'
 import { getDeployedRbacIndex } from '../deployed-index.ts'
-import { type AnyBinding, isBindingModel, isRoleModel, type PolicyRule, type Subject } from '../model.ts'
-import { toLocatedObject } from '../rbac-index.ts'
+import {
+  type AnyBinding,
+  type IndexedBinding,
+  type IndexedRole,
+  isBindingModel,
+  isRoleModel,
+  type PolicyRule,
+  type Subject,
+  toPolicyRule,
+} from '../model.ts'
+import { type RbacIndex, toLocatedObject } from '../rbac-index.ts'
 import { readBucketAnnotation } from '../sdewan/annotation.ts'
 import type { BucketEntry } from '../sdewan/entries.ts'
+import { readGuardedObject } from '../sdewan/guarded-object.ts'
 import { resourcesMatchingKeys } from '../sdewan/keys.ts'
-import { type BucketNames, resolveBucketNames } from '../sdewan/names.ts'
+import { type BucketNames, resolveBucketNames, suggestPlural } from '../sdewan/names.ts'
 import { READ_VERBS, ruleHasGuardedGroup } from '../sdewan/own-resources.ts'
 import { readUnguardedRbac } from './read-one.ts'
 
 type Sender = Pick<ApiRequest, 'user' | 'groups'>
 
-/** Example requests that a role allows, or that a binding allows for its subjects. */
+/** Example requests that a role allows, that a binding allows for its subjects, or that an account may send. */
 export function listRbacExampleRequests(object: KubernetesObject, context: CheckContext): ApiRequest[] {
   const model = readUnguardedRbac(object, context)
-  if (!model) return []
+  if (!model) return listGuardedExamples(object, context)
   const index = getDeployedRbacIndex(object, context)
-  const locatedObject = toLocatedObject(object, model)
-  if (isRoleModel(model)) {
-    const role = { ...locatedObject, model }
-    const [binding] = index.bindingsOf(role)
-    const sender = binding ? findFirstSender(binding.model) : undefined
-    const rules = index.rulesOf(role).map(({ rule }) => rule)
-    const bucketNames = resolveBucketNames(context.bucketPermission)
-    const bucketEntries = readBucketAnnotation(object, bucketNames.annotation)?.entries ?? []
-    // Writes that the label-permission webhook also checks come first.
-    const guardedWrites = rules.flatMap(rule => narrowToGuardedWrite(rule, bucketEntries, bucketNames) ?? [])
-    const otherRules = rules.filter(rule => narrowToGuardedWrite(rule, bucketEntries, bucketNames) === undefined)
-    // An unbound role is still being written, so its examples keep the order of its rules.
-    const exampleRules = binding
-      ? [...guardedWrites, ...otherRules]
-      : rules.map(rule => narrowToGuardedWrite(rule, bucketEntries, bucketNames) ?? rule)
-    return requestsFor(exampleRules, sender, binding?.namespace || locatedObject.namespace).map(request =>
-      withBucket(request, bucketEntries, bucketNames),
-    )
-  }
-  if (!isBindingModel(model)) return []
-  const rules = index.grantedRules({ ...locatedObject, model }).map(({ rule }) => rule)
-  return requestsFor(rules, findFirstSender(model), locatedObject.namespace)
+  if (isRoleModel(model)) return listRoleExamples(toLocatedObject(object, model), index, context)
+  const listGrantedRules = (binding: IndexedBinding) => index.grantedRules(binding).map(({ rule }) => rule)
+  const { namespace } = toLocatedObject(object, model)
+  if (isBindingModel(model))
+    return requestsFor(listGrantedRules(toLocatedObject(object, model)), findFirstSender(model), namespace)
+  const { name } = model.metadata
+  if (name === '' || hasPlaceholder(name + namespace)) return []
+  const user = userOfAccount(namespace, name)
+  const [binding] = index.boundUser(user).map(subject => subject.binding)
+  const rules = binding ? listGrantedRules(binding) : []
+  return requestsFor(rules, { user, groups: impliedGroups(user) }, binding?.namespace || namespace)
 }
 
-const requestsFor = (rules: readonly PolicyRule[], who: Sender | undefined, namespace: string): ApiRequest[] =>
-  rules.slice(0, DISPLAY_LIMITS.items).flatMap(rule => requestFor(rule, who ?? defaultUser(), namespace) ?? [])
+function listRoleExamples(role: IndexedRole, index: RbacIndex, { bucketPermission }: CheckContext): ApiRequest[] {
+  const [binding] = index.bindingsOf(role)
+  const sender = binding ? findFirstSender(binding.model) : undefined
+  const rules = index.rulesOf(role).map(({ rule }) => rule)
+  const bucketNames = resolveBucketNames(bucketPermission)
+  const bucketEntries = readBucketAnnotation(role.object, bucketNames.annotation)?.entries ?? []
+  // Writes that the label-permission webhook also checks come first.
+  const guardedWrites = rules.flatMap(rule => narrowToGuardedWrite(rule, bucketEntries, bucketNames) ?? [])
+  const otherRules = rules.filter(rule => narrowToGuardedWrite(rule, bucketEntries, bucketNames) === undefined)
+  return requestsFor([...guardedWrites, ...otherRules], sender, binding?.namespace || role.namespace).map(request =>
+    withBucket(request, bucketEntries, bucketNames),
+  )
+}
+
+/** The request that creates an object which the label-permission webhook guards. */
+function listGuardedExamples(object: KubernetesObject, { bucketPermission }: CheckContext): ApiRequest[] {
+  const names = resolveBucketNames(bucketPermission)
+  const { of: kind, metadata, incomplete } = readGuardedObject(object)
+  const resource = suggestPlural(kind, names)
+  if (incomplete || resource === undefined) return []
+  const bucket = metadata.labels.get(names.label)
+  const target = { apiGroup: names.group, resource, namespace: metadata.namespace || 'default' }
+  return [{ ...defaultUser(), verb: 'create', ...target, ...(bucket && { labels: { [names.label]: bucket } }) }]
+}
+
+const GET_PODS = toPolicyRule({ verbs: ['get'], apiGroups: [''], resources: ['pods'] })
+
+/** Returns a request for each rule. If the rules give none, the form still needs a request to start from. */
+function requestsFor(rules: readonly PolicyRule[], who: Sender | undefined, namespace: string): ApiRequest[] {
+  const toRequest = (rule: PolicyRule) => requestFor(rule, who ?? defaultUser(), namespace) ?? []
+  const requests = rules.slice(0, DISPLAY_LIMITS.items).flatMap(toRequest)
+  return requests.length > 0 ? requests : [GET_PODS].flatMap(toRequest)
+}
 
 /**
  * Narrows a rule to the writes for which the role's label-permission annotation (`entries`) lists a bucket, meaning an
@@ -99,8 +129,6 @@ function requestFor(rule: PolicyRule, sender: Sender, namespace: string): ApiReq
   if (!requestTarget || hasPlaceholder(resourceName ?? '')) return undefined
   const [resource = '', subresource] = requestTarget.resource.split('/')
   const isNamespaced = findResourceInGroup(requestTarget.group, resource)?.namespaced ?? true
-  const isNameless = NAMELESS_VERBS.includes(verb) && subresource === undefined
-  const name = resourceName ?? (isNameless ? undefined : 'example')
   return {
     ...sender,
     verb,
@@ -108,7 +136,7 @@ function requestFor(rule: PolicyRule, sender: Sender, namespace: string): ApiReq
     resource,
     ...(subresource !== undefined && { subresource }),
     ...(isNamespaced && { namespace: isDns1123Label(namespace) ? namespace : 'default' }),
-    ...(name !== undefined && { name }),
+    ...(resourceName !== undefined && { name: resourceName }),
   }
 }
 

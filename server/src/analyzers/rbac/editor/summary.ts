@@ -1,15 +1,13 @@
 import { formatMore, formatQuantity } from '../../../base/wording.ts'
-import type { KubernetesObject } from '../../../objects/object.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import type { CheckContext } from '../../context.ts'
-import type { Editing, Question } from '../../editing.ts'
+import type { Editing } from '../../editing.ts'
 import { joinShortList, quoteIfNeeded, unquoted } from '../../quoting.ts'
 import { namespaceOfRbacObject } from '../defaults.ts'
 import { getDeployedRbacIndex } from '../deployed-index.ts'
 import { type AnyRole, isBindingModel, isRoleModel, type LocatedObject, type ServiceAccount } from '../model.ts'
 import { type RbacIndex, toLocatedObject } from '../rbac-index.ts'
 import { readGuardedObject } from '../sdewan/guarded-object.ts'
-import { resolveBucketNames, suggestPlural } from '../sdewan/names.ts'
+import { resolveBucketNames } from '../sdewan/names.ts'
 import { formatRoleRule, formatSubject } from '../words.ts'
 import { readUnguardedRbac } from './read-one.ts'
 
@@ -72,24 +70,3 @@ const listed = (words: readonly string[]): string => joinShortList([...new Set(w
 
 const userOf = (account: ServiceAccount): string =>
   `system:serviceaccount:${namespaceOfRbacObject(account)}:${account.metadata.name}`
-
-export const listRbacQuestions: Editing['questions'] = (object, context) => {
-  const model = readUnguardedRbac(object, context)
-  if (!model) return guardedQuestions(object, context)
-  if (model.kind !== 'ServiceAccount') return []
-  const { name } = model.metadata
-  return model.incomplete || name === ''
-    ? []
-    : [{ title: `What can ${name} do?`, page: 'permissions', about: userOf(model) }]
-}
-
-function guardedQuestions(object: KubernetesObject, { bucketPermission }: CheckContext): Question[] {
-  const names = resolveBucketNames(bucketPermission)
-  const { of, metadata, incomplete } = readGuardedObject(object)
-  const { name, namespace, labels } = metadata
-  const resource = suggestPlural(of, names)
-  if (incomplete || resource === undefined || name === '') return []
-  const bucket = labels.get(names.label)
-  const flags = `${namespace && ` -n ${namespace}`}${bucket ? ` -l ${names.label}=${bucket}` : ''}`
-  return [{ title: `Can ${name} be created by...`, start: `create ${resource}.${names.group} ${name}${flags} --as ` }]
-}

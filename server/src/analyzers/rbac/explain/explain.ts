@@ -74,10 +74,25 @@ export function createRbacExplainer(
       explainWithUnknownGroups(requestVariant, index, explain),
     )
     yield
-    const { fallbackVerb } = request
-    if (fallbackVerb === undefined || !('allowed' in answer.outcome) || answer.outcome.allowed === true) return [answer]
-    return [explain({ ...request, verb: fallbackVerb })]
+    return [withFallback(answer, request, explain)]
   }
+}
+
+/**
+ * Tries the request's fallback if the request is not allowed. A denied fallback subresource is not shown, because
+ * nodes/proxy grants far more than the request needs.
+ */
+function withFallback(
+  answer: ExplanationDraft,
+  request: ApiRequest,
+  explain: (request: ApiRequest) => ExplanationDraft,
+): ExplanationDraft {
+  const { fallbackVerb, fallbackSubresource } = request
+  if (answer.kind !== 'rbac' || answer.outcome.allowed === true) return answer
+  if (fallbackVerb !== undefined) return explain({ ...request, verb: fallbackVerb })
+  if (fallbackSubresource === undefined) return answer
+  const fallbackAnswer = explain({ ...request, subresource: fallbackSubresource })
+  return fallbackAnswer.kind === 'rbac' && fallbackAnswer.outcome.allowed === true ? fallbackAnswer : answer
 }
 
 /** Explains an audit event with status 403 whose cause the files cannot show. "Allowed" would contradict the event. */

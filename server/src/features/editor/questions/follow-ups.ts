@@ -1,15 +1,12 @@
-import { analyzers } from '../../../analyzers/index.ts'
 import type { ExplainOptions, Explanation } from '../../../api/explanation.ts'
-import type { ApiRequest, Request } from '../../../api/request.ts'
+import type { ApiRequest } from '../../../api/request.ts'
 import type { TargetDefinition } from '../../../api/target.ts'
 import { impliedGroups } from '../../../kubernetes/identities.ts'
 import { formatRequestTitle } from '../../../request/format-request.ts'
-import { mainRequest, parseRequest } from '../../../request/parse-request.ts'
 import { formatRequestLine } from '../../../request/request-line.ts'
-import { createCheckContext, type FeatureOptions } from '../../../workspace/feature-options.ts'
 import { folderPath } from '../../../workspace/kustomize/kustomization.ts'
-import { getRequestFiles } from '../../../workspace/request-files.ts'
 import type { Snapshot } from '../../../workspace/snapshot.ts'
+import type { RequestAnswers } from '../../query/command-answers.ts'
 
 /** Another request that the user may have meant. */
 export interface FollowUp {
@@ -45,24 +42,10 @@ export function suggestToggles(
     })
 }
 
-/** Suggests follow-up queries for the answer to the main request in `text`. */
-export function suggestFollowUps(
-  text: string,
-  { request, explanations }: { request: Request; explanations: readonly Explanation[] },
-  snapshot: Snapshot,
-  options: FeatureOptions,
-): FollowUp[] {
-  const corrected = explanations.flatMap(withSuggestedNames)
-  if (!('verb' in request)) return corrected
+/** Suggests other requests that the user may have meant. */
+export function suggestFollowUps({ request, explanations }: RequestAnswers<Explanation>): FollowUp[] {
   const isAudited = explanations.some(({ kind }) => kind === 'audit-policy')
-  const isUnlabeled = explanations.some(
-    ({ kind, outcome }) => kind === 'rbac' && outcome.bucketPermission?.by === 'unlabelled',
-  )
-  return [
-    ...corrected,
-    ...(isAudited ? asSender(request) : []),
-    ...(isUnlabeled ? suggestLabeledRequests(text, snapshot, options) : []),
-  ]
+  return [...explanations.flatMap(withSuggestedNames), ...(isAudited && 'verb' in request ? asSender(request) : [])]
 }
 
 function withSuggestedNames({ suggestion }: Explanation): FollowUp[] {
@@ -87,22 +70,4 @@ function asSender({ actingAs, verb, apiGroup, resource, subresource, namespace, 
   return [
     { title: `Ask for ${user} as the sender`, request: formatRequestLine({ user, groups, verb, ...requestTarget }) },
   ]
-}
-
-/**
- * Suggests a variant of the request for each label that can change the answer. Returns [] if the request already has
- * labels.
- */
-export function suggestLabeledRequests(text: string, snapshot: Snapshot, options: FeatureOptions): FollowUp[] {
-  const files = getRequestFiles(snapshot)
-  const read = (line: string) => mainRequest(parseRequest(line, files, options.namespace, options.kubernetesVersion))
-  const labeled = (label: string) => `${text.trim()} -l ${label}`
-  const request = read(text)
-  // In a kubectl command, -l selects objects instead.
-  if (!request || request.labels || !read(labeled('a=b'))?.labels) return []
-  return analyzers
-    .flatMap(analyzer =>
-      analyzer.editing.requestLabels(request, createCheckContext({ ...options, snapshot }, analyzer)),
-    )
-    .map(label => ({ title: `Ask with ${label}`, request: labeled(label) }))
 }

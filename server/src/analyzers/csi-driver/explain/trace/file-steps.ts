@@ -1,24 +1,27 @@
 import { formatMinor } from '../../../../kubernetes/version.ts'
 import type { StepDraft } from '../../../explanation.ts'
 import { quoteIfNeeded as format } from '../../../quoting.ts'
-import type { PublishParameters, TokenTransport } from '../publish-parameters.ts'
+import type { TokenTransport } from '../publish-parameters.ts'
 import { formatFsGroupReason, formatSeLinuxReason } from '../reasons.ts'
 import { formatDefaultSuffix, locateDriverField, markDecidingStep, type ShownMounted } from './shown-mount.ts'
 
 /**
- * Builds the trace step that says who applies the pod's fsGroup. The result is "depends" if an unknown driver
- * capability or fsType could change that.
+ * Builds the trace step that says who applies the pod's fsGroup, if it has one. The result is "depends" if an unknown
+ * driver capability or fsType could change that.
  */
-export function buildFsGroupStep(simulation: ShownMounted): StepDraft {
+export function buildFsGroupSteps(simulation: ShownMounted): StepDraft[] {
   const { fsGroup } = simulation.mounted
   const group = simulation.facts.pod.fsGroup
+  if (group === undefined) return []
   const resultIfCertain = fsGroup.by === 'none' ? 'not-reached' : 'match'
-  return {
-    label: group === undefined ? 'fsGroup' : `fsGroup ${group}`,
-    result: fsGroup.unlessDriver || fsGroup.unlessFsType ? 'depends' : resultIfCertain,
-    reason: `${BY[fsGroup.by]}: ${formatFsGroupReason(fsGroup)}`,
-    ...locateDriverField(simulation, 'fsGroupPolicy'),
-  }
+  return [
+    {
+      label: `fsGroup ${group}`,
+      result: fsGroup.unlessDriver || fsGroup.unlessFsType ? 'depends' : resultIfCertain,
+      reason: `${BY[fsGroup.by]}: ${formatFsGroupReason(fsGroup)}`,
+      ...locateDriverField(simulation, 'fsGroupPolicy'),
+    },
+  ]
 }
 
 const BY = { kubelet: 'applied by the kubelet', driver: 'applied by the driver', none: 'not applied' } as const
@@ -39,61 +42,38 @@ export function buildRepublishStep(simulation: ShownMounted): StepDraft {
   const place = locateDriverField(simulation, 'requiresRepublish')
   const label = 'republish'
   if (republish === undefined) return { label, result: 'not-reached', reason: 'not for raw block volumes', ...place }
-  const lifetimes = [...(simulation.mounted.handover.tokens?.tokens.values() ?? [])]
-  const expiryNote =
-    lifetimes.length > 0 ? `, so the driver gets no new tokens after ${Math.min(...lifetimes)} seconds` : ''
   return {
     label,
     result: republish ? 'match' : 'not-reached',
     reason: republish
-      ? formatRepeated(simulation)
-      : `NodePublishVolume is called once${formatDefaultSuffix(simulation, 'requiresRepublish')}${expiryNote}`,
+      ? 'NodePublishVolume is repeated every 60 to 90 seconds while the pod runs'
+      : `NodePublishVolume is called once${formatDefaultSuffix(simulation, 'requiresRepublish')}`,
     ...place,
   }
 }
 
-/** SetUpAt of the kubelet applies fsGroup each time. */
-function formatRepeated({ mounted }: ShownMounted): string {
-  const again =
-    mounted.fsGroup.by === 'kubelet'
-      ? ', and fsGroup is applied again (unless fsGroupChangePolicy is OnRootMismatch)'
-      : ''
-  return `NodePublishVolume is repeated every 60 to 90 seconds while the pod runs${again}`
-}
-
-/** Which tokens the driver gets, and how they are passed. */
-export function buildTokenStep(simulation: ShownMounted): StepDraft {
-  const { tokens, noTokens: noTokensReason } = simulation.mounted.handover
-  const label = 'tokens'
-  if (!tokens)
-    return {
-      label,
-      result: 'not-reached',
-      reason: NONE[noTokensReason ?? 'none-asked'],
-      ...locateDriverField(simulation, 'tokenRequests'),
-    }
+/** Builds the trace step for the tokens that the driver gets, if there are any. */
+export function buildTokenSteps(simulation: ShownMounted): StepDraft[] {
+  const { tokens } = simulation.mounted.handover
+  if (!tokens) return []
   const { kubelet } = simulation.facts.versions
-  return {
-    label,
-    result: tokens.why === 'old-kubelet' ? 'no-match' : 'match',
-    reason: formatWay(tokens.why, formatMinor(kubelet)),
-    ...locateDriverField(simulation, tokens.why === 'unset' ? 'tokenRequests' : 'serviceAccountTokenInSecrets'),
-    ...markDecidingStep(
-      tokens.why === 'old-kubelet' ? `ignored by kubelet ${formatMinor(kubelet)}` : `tokens in ${tokens.way}`,
-    ),
-    steps: [...tokens.tokens].map(([audience, seconds]) => ({
-      label: audience === '' ? '"" (the API server)' : format(audience),
-      result: 'match',
-      reason: `for service account ${format(simulation.facts.pod.serviceAccountName)}, bound to the pod, valid for ${seconds} seconds`,
-      ...locateDriverField(simulation, 'tokenRequests'),
-    })),
-  }
-}
-
-const NONE: Readonly<Record<NonNullable<PublishParameters['noTokens']>, string>> = {
-  'no-driver': 'none, because there is no CSIDriver',
-  'none-asked': 'the driver requests none',
-  block: 'none for raw block volumes',
+  return [
+    {
+      label: 'tokens',
+      result: tokens.why === 'old-kubelet' ? 'no-match' : 'match',
+      reason: formatWay(tokens.why, formatMinor(kubelet)),
+      ...locateDriverField(simulation, tokens.why === 'unset' ? 'tokenRequests' : 'serviceAccountTokenInSecrets'),
+      ...markDecidingStep(
+        tokens.why === 'old-kubelet' ? `ignored by kubelet ${formatMinor(kubelet)}` : `tokens in ${tokens.way}`,
+      ),
+      steps: [...tokens.tokens].map(([audience, seconds]) => ({
+        label: audience === '' ? '"" (the API server)' : format(audience),
+        result: 'match',
+        reason: `for service account ${format(simulation.facts.pod.serviceAccountName)}, bound to the pod, valid for ${seconds} seconds`,
+        ...locateDriverField(simulation, 'tokenRequests'),
+      })),
+    },
+  ]
 }
 
 function formatWay(why: TokenTransport, kubelet: string): string {

@@ -3,15 +3,14 @@ import { atEntry } from '../../../../yaml/path.ts'
 import type { StepDraft } from '../../../explanation.ts'
 import { quoteIfNeeded as format } from '../../../quoting.ts'
 import { buildAttachAndStageSteps, buildLifecycleStep } from './around-steps.ts'
-import { buildFsGroupStep, buildRepublishStep, buildSeLinuxStep, buildTokenStep } from './file-steps.ts'
+import { buildFsGroupSteps, buildRepublishStep, buildSeLinuxStep, buildTokenSteps } from './file-steps.ts'
 import { buildPublishStep } from './publish-step.ts'
 import { formatMountSource, locateDriverField, markDecidingStep, type ShownMount } from './shown-mount.ts'
-import { ignoresFsGroup } from './verdict.ts'
 
 /**
- * Builds the trace from admitting the CSIDriver to mounting the volume. Steps that explain missing tokens or an ignored
- * fsGroup move to the front. Skipped steps are "not-reached", because "no-match" would make a correct setting look like
- * a mistake.
+ * Builds the trace: first the causes of what the reason says about tokens and fsGroup, then the steps from admitting
+ * the CSIDriver to mounting the volume. Skipped steps are "not-reached", because "no-match" would make a correct setting
+ * look like a mistake.
  */
 export function buildMountTrace(simulation: ShownMount): StepDraft[] {
   const { preview } = simulation
@@ -20,22 +19,20 @@ export function buildMountTrace(simulation: ShownMount): StepDraft[] {
   const lifecycleStep = buildLifecycleStep(simulation, preview)
   if (!preview.mounted) return [admissionStep, lifecycleStep, ...versionStep(simulation)]
   const successfulMount = { ...simulation, mounted: preview.mounted }
-  const [tokenStep, fsGroupStep] = [buildTokenStep(successfulMount), buildFsGroupStep(successfulMount)]
-  const promotedSteps = [
+  const causeSteps = [
     ...(simulation.taken.dropped.includes('spec.serviceAccountTokenInSecrets') ? [admissionStep] : []),
-    ...(tokenStep.result === 'match' ? [] : [tokenStep]),
-    ...(ignoresFsGroup(simulation, preview.mounted) ? [fsGroupStep] : []),
+    ...buildTokenSteps(successfulMount),
+    ...buildFsGroupSteps(successfulMount),
   ]
-  const steps = [
+  const mountSteps = [
     admissionStep,
     lifecycleStep,
     ...buildAttachAndStageSteps(successfulMount),
     buildPublishStep(successfulMount),
-    tokenStep,
-    fsGroupStep,
     buildSeLinuxStep(successfulMount),
+    buildRepublishStep(successfulMount),
   ]
-  return [...new Set([...promotedSteps, ...steps]), buildRepublishStep(successfulMount), ...versionStep(simulation)]
+  return [...new Set([...causeSteps, ...mountSteps]), ...versionStep(simulation)]
 }
 
 /** Returns a step that lists the results by API server and kubelet version, or [] if all versions agree. */

@@ -6,8 +6,9 @@ import { atEntry } from '../../../../yaml/path.ts'
 import type { ExplanationDraft, Reason } from '../../../explanation.ts'
 import { quoteIfNeeded as format, formatShortList } from '../../../quoting.ts'
 import { createClusterWords, FILES_WORDS } from '../../../source-words.ts'
-import type { Unresolved } from '../facts.ts'
+import type { PodFacts, Unresolved } from '../facts.ts'
 import type { Mounted } from '../preview.ts'
+import type { Tokens, TokenTransport } from '../publish-parameters.ts'
 import type { ShownMount } from './shown-mount.ts'
 
 /** "vault.csi.example.com gets tokens for vault in secrets" */
@@ -34,40 +35,58 @@ function sentencesOf(simulation: ShownMount): string[] {
       : 'has no CSIDriver, which inline volumes need'
     return [`${driver} ${cause}`, `The kubelet reports: ${lifecycle.error ?? ''}`]
   }
-  const { fsGroup, attachment } = mounted
-  const fsGroupCaveat = ignoresFsGroup(simulation, mounted)
-    ? `, but the kubelet ${fsGroup.unlessFsType ? 'might' : 'does'} not apply fsGroup ${facts.pod.fsGroup}`
-    : ''
+  return [...describeTokensAndPodInfo(simulation, mounted), ...describeFsGroup(facts.pod, mounted)]
+}
+
+/** Says whether the driver gets tokens and pod info, where the tokens are, and when they expire. */
+function describeTokensAndPodInfo(shown: ShownMount, { handover, republish }: Mounted): string[] {
+  const driver = format(shown.facts.volume.driver)
+  const podInfo = handover.volumeContext.some(({ from }) => from === 'pod-info') ? 'pod info' : 'no pod info'
+  if (!handover.tokens) {
+    const suffix = shown.facts.volume.isBlock ? ' for a raw block volume' : ''
+    return [`${driver} gets ${podInfo} and no tokens${suffix}`]
+  }
+  const { tokens, way } = handover.tokens
+  const cause = findIgnoredSecretsCause(shown, handover.tokens.why)
+  const audiences = formatShortList([...tokens.keys()], name => (name === '' ? 'the API server' : format(name)))
   return [
-    ...misplacedTokens(simulation, mounted),
-    `${driver} gets ${formatTokens(mounted)}${fsGroupCaveat}`,
-    `It gets ${hasPodInfo(mounted) ? '' : 'no '}pod info, and the volume is ${attachment.volumeAttachment ? 'attached first' : 'not attached'}`,
+    cause ? `The tokens are in ${way}, because ${cause}` : `${driver} gets tokens for ${audiences} in ${way}`,
+    formatExpiry(tokens, republish === true),
+    `The driver gets ${podInfo}`,
   ]
 }
 
-export const ignoresFsGroup = ({ facts }: ShownMount, { fsGroup }: Mounted): boolean =>
-  facts.pod.fsGroup !== undefined && fsGroup.by === 'none'
+/** Names the component that drops or ignores serviceAccountTokenInSecrets, if one does. */
+function findIgnoredSecretsCause({ taken, facts: { versions } }: ShownMount, why: TokenTransport): string | undefined {
+  const field = 'serviceAccountTokenInSecrets'
+  if (taken.dropped.includes(`spec.${field}`)) return `kube-apiserver ${formatMinor(versions.apiserver)} drops ${field}`
+  return why === 'old-kubelet' ? `kubelet ${formatMinor(versions.kubelet)} ignores ${field}` : undefined
+}
+
+function formatExpiry(tokens: Tokens, isRenewed: boolean): string {
+  const lifetimes = new Set([Math.min(...tokens.values()), Math.max(...tokens.values())])
+  const renewal = isRenewed ? 'renewed (requiresRepublish)' : 'not renewed (no requiresRepublish)'
+  return `They expire after ${[...lifetimes].join(' to ')} seconds and are ${renewal}`
+}
 
 /**
- * Returns a warning if the CSIDriver asks for tokens in secrets, but kube-apiserver drops the field or the kubelet
- * ignores it.
+ * Says who applies the pod's fsGroup, and at what cost. The kubelet does so after each NodePublishVolume, and only it
+ * reads fsGroupChangePolicy (SetUpAt in csi_mounter.go, skipPermissionChange in volume_linux.go).
  */
-function misplacedTokens({ taken, facts: { versions } }: ShownMount, { handover: { tokens } }: Mounted): string[] {
-  const isDropped = taken.dropped.includes('spec.serviceAccountTokenInSecrets')
-  if (!tokens || !(isDropped || tokens.why === 'old-kubelet')) return []
-  const cause = isDropped
-    ? `kube-apiserver ${formatMinor(versions.apiserver)} drops`
-    : `kubelet ${formatMinor(versions.kubelet)} ignores`
-  return [`The tokens are not in secrets, because ${cause} serviceAccountTokenInSecrets`]
+function describeFsGroup(pod: PodFacts, { fsGroup, republish }: Mounted): string[] {
+  if (pod.fsGroup === undefined) return []
+  const group = `fsGroup ${pod.fsGroup}`
+  if (fsGroup.by === 'driver') return [`The driver applies ${group} itself, so fsGroupChangePolicy has no effect`]
+  if (fsGroup.by === 'none') return [`The kubelet ${fsGroup.unlessFsType ? 'might' : 'does'} not apply ${group}`]
+  const exception = fsGroup.unlessDriver ? ', unless the driver has VOLUME_MOUNT_GROUP' : ''
+  const walk = (when: string) => `The kubelet applies ${group} to every file ${when}${exception}`
+  if (pod.fsGroupChangePolicy === 'OnRootMismatch')
+    return [walk("only if the volume's root does not match (OnRootMismatch)")]
+  return [
+    walk(republish ? 'on each mount and republish' : 'on each mount'),
+    "With many files, this is slow. Set fsGroupChangePolicy: OnRootMismatch in the pod's securityContext",
+  ]
 }
-
-function formatTokens({ handover: { tokens, noTokens } }: Mounted): string {
-  if (!tokens) return noTokens === 'block' ? 'no tokens for a raw block volume' : 'no tokens'
-  const audiences = [...tokens.tokens.keys()]
-  return `tokens for ${formatShortList(audiences, audience => (audience === '' ? 'the API server' : format(audience)))} in ${tokens.way}`
-}
-
-const hasPodInfo = ({ handover }: Mounted): boolean => handover.volumeContext.some(({ from }) => from === 'pod-info')
 
 /**
  * Explains a mount that does not resolve to a CSI volume. Points at `fallbackObject` if the failure has no location.

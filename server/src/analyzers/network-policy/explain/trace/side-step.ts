@@ -16,7 +16,7 @@ import type { ResolvedConnection } from '../side-result.ts'
 import { buildMisspelledPolicyStep, findMisspelledPolicies } from './misspelled-policies.ts'
 import { formatUnmetByNamespace, formatUnmetRequirement } from './peer-words.ts'
 import { buildNetworkRuleStep, EFFECTS } from './rule-step.ts'
-import { formatPolicyRank, formatSide, policyAllows } from './side-words.ts'
+import { formatPolicyRank, formatSide, listDenyingPolicies, policyAllows } from './side-words.ts'
 
 const RESULTS = { allowed: 'match', denied: 'no-match', depends: 'depends' } as const
 
@@ -32,13 +32,21 @@ export function buildSideStep(
 ): StepDraft {
   const { verdict, policies, others: listNonSelectingPolicies } = sideResult
   const closestRule = findClosestNetworkRule(sideResult)
-  const decidingPolicy = sideResult.ruling?.policy ?? policies.find(policyAllows) ?? closestRule?.policy
+  const policyOfRule = sideResult.ruling?.policy ?? policies.find(policyAllows) ?? closestRule?.policy
+  // A denial that names no rule names the isolating policies.
+  const namedPolicies = policyOfRule || verdict !== 'denied' ? [] : listDenyingPolicies(sideResult)
+  const decidingPolicy = policyOfRule ?? namedPolicies[0]
   const rank = (policyResult: PolicyResult) =>
     2 * TIERS.indexOf(policyResult.indexed.tier) -
     Number(policyResult === decidingPolicy && policyResult.indexed.api !== 'admin')
   const sortedPolicies = policies.toSorted((a, b) => rank(a) - rank(b))
+  // The reason links to the first policy, unless a later one is marked, as after the policies of the Admin tier.
+  const markedPolicies = sortedPolicies[0] === decidingPolicy ? [] : namedPolicies
   const steps = [
-    ...sortedPolicies.map(policy => policyStep(policy, sideResult, resolvedRequest, closestRule?.evaluation)),
+    ...sortedPolicies.map(policy => ({
+      ...policyStep(policy, sideResult, resolvedRequest, closestRule?.evaluation),
+      ...(markedPolicies.includes(policy) && { decides: true as const }),
+    })),
     ...sideResult.rejected.map(rejectedStep),
     ...buildNonSelectingSteps(listNonSelectingPolicies(), sideResult, cluster),
   ]
@@ -48,7 +56,7 @@ export function buildSideStep(
     label: sideTitle(sideResult),
     result: RESULTS[verdict],
     reason: reasonOf(sideResult),
-    ...sidePlace(sideResult, fallbackObject),
+    ...sidePlace(decidingPolicy ?? policies[0], sideResult, fallbackObject),
     ...(steps.length > 0 && { steps }),
   }
 }
@@ -66,10 +74,10 @@ const sideTitle = ({ side, selectedEnd }: SideResult): string => `${side} of ${s
 
 /** Returns the source location of a side's step: the deciding policy's selector, or else the pod's labels. */
 function sidePlace(
-  { policies, selectedEnd, ruling }: SideResult,
+  policy: PolicyResult | undefined,
+  { selectedEnd }: SideResult,
   fallback: KubernetesObject,
 ): { object: KubernetesObject; at: Place } {
-  const policy = ruling?.policy ?? policies.find(policyAllows) ?? policies[0]
   if (policy) return { object: policy.indexed.object, at: atEntry(policy.indexed.policy.podSelector.path) }
   const workload = selectedEnd.type === 'pod' ? selectedEnd.workload : undefined
   if (workload) return { object: workload.object, at: atEntry([...workload.podPath, 'labels']) }

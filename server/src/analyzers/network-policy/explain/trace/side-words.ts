@@ -1,7 +1,7 @@
 import { formatShortList, unquoted } from '../../../quoting.ts'
 import { isTunneled, TUNNEL } from '../../evaluate/ambient-mesh.ts'
 import { addressesOfEndpoint, isLoopback } from '../../evaluate/endpoint.ts'
-import type { IndexedPolicy } from '../../evaluate/policies.ts'
+import { CLUSTER_WIDE, type IndexedPolicy } from '../../evaluate/policies.ts'
 import { actionOfRule, type NetworkPolicyRule, networkRuleLabel } from '../../model.ts'
 import type { Assumption } from '../assumptions.ts'
 import type { PlacedRule, PolicyResult, SideResult } from '../results.ts'
@@ -43,9 +43,12 @@ export function formatSide(sideResult: SideResult): string | undefined {
   }
 }
 
-/** Lists the isolating policies that a denial is attributed to. */
-export const listDenyingPolicies = ({ by, policies }: SideResult): PolicyResult[] =>
-  by ? [by] : policies.filter(({ selects, isolates }) => isolates && selects === true)
+/** Lists the isolating policies that a denial is attributed to, those of the pod's namespace first. */
+export function listDenyingPolicies({ by, policies }: SideResult): PolicyResult[] {
+  if (by) return [by]
+  const rank = ({ indexed }: PolicyResult) => Number(indexed.namespace === CLUSTER_WIDE)
+  return policies.filter(({ selects, isolates }) => isolates && selects === true).sort((a, b) => rank(a) - rank(b))
+}
 
 export const policyAllows = (evaluation: PolicyResult): boolean => evaluation.allows === true
 
@@ -98,6 +101,10 @@ export function formatAssumption(
       return "the source is assumed to be another node; with Konnectivity, kube-apiserver connects through an agent's pod"
     case 'cilium-defaults':
       return 'the network plugin is assumed to be Cilium 1.17 or later, with its default options'
+    case 'cilium-cluster-name':
+      return `Cilium's cluster is assumed to be named "default"`
+    case 'public-address':
+      return `the host ${peer.title} is assumed to have a public address`
     case 'ambient-mesh':
       return isTunneled(selectedEnd, peer)
         ? `both pods are in Istio's ambient mode, so the traffic arrives on port ${TUNNEL.port}, assuming no waypoint`

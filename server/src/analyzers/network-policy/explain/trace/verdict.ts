@@ -3,7 +3,7 @@ import { capitalize } from '../../../../base/wording.ts'
 import type { ManifestCluster } from '../../../../cluster/cluster.ts'
 import type { Reason } from '../../../explanation.ts'
 import { formatConditions } from '../../../truth.ts'
-import { type UnknownName, withUnknownNames } from '../../../unknown-names.ts'
+import { leadWithUnknownNames, type UnknownName, withUnknownNames } from '../../../unknown-names.ts'
 import { assumptionsOfSide } from '../assumptions.ts'
 import { findClosestNetworkRule } from '../closest-rule.ts'
 import type { OppositeVerdicts } from '../opposite-assumptions.ts'
@@ -50,8 +50,8 @@ interface UnknownEnds {
   unknown: readonly UnknownName[]
   /** The connection with the similar names that the files have. */
   meant: Connection
-  /** The verdict is the same for any labels of these ends. */
-  areLabelsIrrelevant: boolean
+  /** The verdict depends on the labels or namespaces of these ends. */
+  decides: boolean
 }
 
 /**
@@ -60,7 +60,7 @@ interface UnknownEnds {
  */
 export function describeConnectionVerdict(
   { evaluated, conditions: caseConditions }: ShownCase,
-  { unknown: unknownEnds, meant: suggestedRequest, areLabelsIrrelevant }: UnknownEnds,
+  { unknown: unknownEnds, meant: suggestedRequest, decides }: UnknownEnds,
   opposites: OppositeVerdicts,
   cluster: ManifestCluster,
 ): Reason {
@@ -102,8 +102,9 @@ export function describeConnectionVerdict(
     ...(conditions.length > 0 &&
       !isUndecidable && { likely: ports ? `${likelyVerdict} on ${ports.words}` : likelyVerdict }),
   }
+  if (decides) return leadWithUnknownNames(reason, unknownEnds, suggestedRequest)
   const labelsSuffix = `; ${unknownEnds.length > 1 ? 'their' : 'its'} labels do not matter`
-  return withUnknownNames(reason, unknownEnds, suggestedRequest, areLabelsIrrelevant ? labelsSuffix : '')
+  return withUnknownNames(reason, unknownEnds, suggestedRequest, labelsSuffix)
 }
 
 /** Returns notes on a side's Pass rules, and on a matching rule whose layer 7 filters are not evaluated. */

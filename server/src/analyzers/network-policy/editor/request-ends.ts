@@ -1,0 +1,134 @@
+/** Converts the ends that the files know to the words of a request line. */
+import type { End } from '../../../api/request.ts'
+import { distinctBy } from '../../../base/distinct-by.ts'
+import { runSync } from '../../../base/task.ts'
+import { EMPTY_CLUSTER, type ManifestCluster } from '../../../cluster/cluster.ts'
+import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
+import type { KubernetesObject } from '../../../objects/object.ts'
+import type { Labels } from '../../../objects/selectors.ts'
+import { ANY_POD, formatEnd, parseConnectionEnd } from '../../../request/connection.ts'
+import { WELL_KNOWN_ENDS } from '../../../request/well-known-ends.ts'
+import { displayText, hasPlaceholder } from '../../../yaml/placeholder.ts'
+import type { CheckContext } from '../../context.ts'
+import type { RequestValue } from '../../editing.ts'
+import { holdsAsWritten } from '../../truth.ts'
+import type { Endpoint } from '../evaluate/endpoint.ts'
+import { matchPeer } from '../evaluate/peer.ts'
+import { type IndexedPolicy, indexPolicies, namespacesWithPolicies, policiesByNamespace } from '../evaluate/policies.ts'
+import { matchPolicySelector, sideOfDirection } from '../evaluate/selection.ts'
+import { resolveDestination } from '../explain/resolve-ends.ts'
+import { type NetworkPolicyRule, networkRuleLabel, type Peer } from '../model.ts'
+import { readNetworkPolicyObject } from '../policy-of.ts'
+import { type KnownAddress, type KnownEnds, listIndexedPolicies, listKnownEnds } from '../reach/known-ends.ts'
+import { matchesSelector, type Placeholder, type SelectorInUse } from '../reach/placeholders.ts'
+
+/** An end that a request line can name. */
+export interface RequestEnd extends RequestValue {
+  type: 'workload' | 'selected' | 'named' | 'fixed' | 'namespace'
+  endpoint: Endpoint
+}
+
+/** Lists the known ends that a request can name, the most specific first. */
+export function listRequestEnds(policies: readonly IndexedPolicy[], cluster: ManifestCluster): RequestEnd[] {
+  const { workloads, selectedPods, placeholders, addresses } = runSync(listKnownEnds(policies, cluster))
+  const pods = [...selectedPods, ...placeholders.filter(({ selector }) => selector)].map(({ pod }) => pod)
+  const namespaces = [...new Set(['default', ...pods.map(({ namespace }) => namespace).filter(Boolean)])]
+  const ends = [
+    ...workloads.flatMap(toWorkloadEnd),
+    ...selectedPods.flatMap(({ pod, indexed }) =>
+      toPodsEnd(pod, { type: 'selected', detail: `selected by ${formatPolicyName(indexed)}` }, cluster),
+    ),
+    ...placeholders.flatMap(placeholder => toPlaceholderEnd(placeholder, namespaces, cluster)),
+    ...addresses.flatMap(address => toAddressEnd(address, cluster)),
+    ...listWellKnownEnds(cluster),
+    ...namespaces.flatMap(namespace => toPodsEnd({ namespace, labels: new Map() }, { type: 'namespace' }, cluster)),
+  ]
+  return distinctBy(ends, ({ text }) => text)
+}
+
+export function parseRequestEnd(text: string): End | undefined {
+  const end = parseConnectionEnd({ text, offset: 0, quoted: false })
+  return 'problem' in end || hasPlaceholder(text) ? undefined : end
+}
+
+export const resolveRequestEnd = (end: End, cluster: ManifestCluster): Endpoint =>
+  resolveDestination({ from: end, to: end }, cluster).end
+
+/** Returns nothing if a request cannot have the text, such as a name that a template fills in. */
+function createEnd(value: Omit<RequestEnd, 'endpoint'>, cluster: ManifestCluster): RequestEnd[] {
+  const end = parseRequestEnd(value.text)
+  return end ? [{ ...value, endpoint: resolveRequestEnd(end, cluster) }] : []
+}
+
+const toWorkloadEnd = ({ workload, pod, title }: KnownEnds['workloads'][number]): RequestEnd[] =>
+  parseRequestEnd(title) ? [{ type: 'workload', text: title, detail: workload.kind, endpoint: pod }] : []
+
+/** Names pods by their labels. Without labels, they are any pod of the namespace. */
+function toPodsEnd(
+  { namespace, labels }: { namespace: string; labels: Labels },
+  origin: Pick<RequestEnd, 'type' | 'detail'>,
+  cluster: ManifestCluster,
+): RequestEnd[] {
+  const place = namespace === FILES_NAMESPACE ? {} : { namespace }
+  if (labels.size > 0)
+    return createEnd({ ...origin, text: formatEnd({ ...place, podLabels: Object.fromEntries(labels) }) }, cluster)
+  const text = formatEnd({ ...place, podName: ANY_POD })
+  return createEnd({ ...origin, text, label: `Any other pod in ${namespace}` }, cluster)
+}
+
+/** Returns nothing if known pods match the selector, because they are better examples. */
+function toPlaceholderEnd(placeholder: Placeholder, namespaces: string[], cluster: ManifestCluster): RequestEnd[] {
+  const { pod, selector, knownPods } = placeholder
+  if (!selector?.indexed || knownPods.length > 0) return []
+  const { role, indexed, rule } = selector
+  const isSelectedIn = (namespace: string) =>
+    matchesSelector(selector, { ...pod, namespace, namespaceLabels: cluster.namespaceLabels(namespace) })
+  // A request cannot give the labels of a namespace. A policy still needs an end for its own pods.
+  const namespace = pod.namespace || namespaces.find(isSelectedIn) || (role === 'selected' && 'default')
+  if (!namespace) return []
+  const detail = rule ? formatRuleName(rule, indexed) : `${ROLE_WORDS[role]} ${formatPolicyName(indexed)}`
+  return toPodsEnd({ ...pod, namespace }, { type: role === 'selected' ? role : 'named', detail }, cluster)
+}
+
+const ROLE_WORDS: Partial<Record<SelectorInUse['role'], string>> = { selected: 'selected by', excluded: 'excluded by' }
+
+function toAddressEnd({ address, range, indexed, rule }: KnownAddress, cluster: ManifestCluster): RequestEnd[] {
+  const ruleName = formatRuleName(rule, indexed)
+  const detail = address === range ? ruleName : `in ${displayText(range)}, ${ruleName}`
+  return createEnd({ type: 'named', text: address, detail }, cluster)
+}
+
+/** Lists the ends that every cluster has. A workload or Service hides an end of the same name that has no namespace. */
+function listWellKnownEnds(cluster: ManifestCluster): RequestEnd[] {
+  const takenNames = new Set([...cluster.workloads, ...cluster.services].map(({ name }) => name))
+  return [...WELL_KNOWN_ENDS].flatMap(([podName = '', { label, namespace, listensOn, end = { podName } }]) => {
+    if (label === undefined || (takenNames.has(podName) && namespace === undefined)) return []
+    const text = formatEnd(takenNames.has(podName) ? { namespace, podName } : end)
+    const changes = listensOn && { sets: { port: `${listensOn.protocol} ${listensOn.port}` } }
+    return [{ type: 'fixed', text, label, ...changes, endpoint: resolveRequestEnd({ namespace, ...end }, cluster) }]
+  })
+}
+
+const formatPolicyName = ({ policy, title }: IndexedPolicy): string => displayText(policy.metadata.name) || title
+
+/** "egress rule 1 of db-policy" */
+export const formatRuleName = (rule: NetworkPolicyRule, indexed: IndexedPolicy): string =>
+  `${sideOfDirection(rule.direction)} ${networkRuleLabel(rule)} of ${formatPolicyName(indexed)}`
+
+export const clusterOfContext = ({ deployed }: CheckContext): ManifestCluster => deployed?.().cluster ?? EMPTY_CLUSTER
+
+/** Reads policy objects of any kind. A Cilium policy has one result for each spec. */
+export function readIndexedPolicies(objects: readonly KubernetesObject[], context: CheckContext): IndexedPolicy[] {
+  const read = (object: KubernetesObject) => readNetworkPolicyObject(object, context)
+  const index = indexPolicies(policiesByNamespace(objects), read, clusterOfContext(context))
+  return listIndexedPolicies(index, namespacesWithPolicies(objects))
+}
+
+export function selectsEnd(indexed: IndexedPolicy, end: Endpoint): boolean {
+  if (end.type !== 'pod' || (indexed.namespace && indexed.namespace !== end.namespace)) return false
+  // Selectors may ignore a pod with hostNetwork, but its labels still show which workload the policy is for.
+  return holdsAsWritten(matchPolicySelector(indexed, end.hostNetwork ? { ...end, hostNetwork: false } : end))
+}
+
+export const isPeerEnd = (peer: Peer, { namespace, api }: IndexedPolicy, end: Endpoint): boolean =>
+  holdsAsWritten(matchPeer(peer, end, { namespace, api }))

@@ -1,0 +1,125 @@
+/** The form of Explain Match: which fields a request has, and the request that results from changing one. */
+
+import type { RequestValue } from '../../../analyzers/editing.ts'
+import type { Request } from '../../../api/request.ts'
+import { formatMinor } from '../../../kubernetes/version.ts'
+import {
+  type ApiFields,
+  type FieldChanges,
+  type FieldId,
+  type RequestFields,
+  writeRequestFields,
+} from '../../../request/request-fields.ts'
+import { resolveResourceName } from '../../../request/resource-words.ts'
+import { resolveVersionRange } from '../../../workspace/options.ts'
+import { getOpenRequestFiles } from '../../../workspace/request-files.ts'
+import { type FormContext, listFieldValues } from './field-values.ts'
+
+/** A field as the form shows it. */
+export interface FormField {
+  id: FieldId
+  label: string
+  value: string
+  /** The request leaves it out, so `value` describes the default. */
+  isDefault: boolean
+  /** What the user can enter. */
+  prompt: string
+}
+
+/** A value of a field, with the request line that results from choosing it. */
+export interface FieldChoice {
+  label: string
+  detail?: string | undefined
+  /** Other words that find it in the list. */
+  keywords?: readonly string[] | undefined
+  request: string
+  isCurrent: boolean
+}
+
+/** A request, and its fields. */
+export interface Form {
+  request: Request
+  fields: RequestFields
+}
+
+const END = 'a workload, labels such as app=web, an address or a host name'
+
+const FIELDS: Readonly<Record<FieldId, { label: string; prompt: string; defaultValue?: string }>> = {
+  who: { label: 'Who', prompt: 'a user, NAMESPACE/ACCOUNT, or "group NAME"', defaultValue: 'any user' },
+  verb: { label: 'Verb', prompt: 'an API verb, or exec, logs, port-forward or scale' },
+  resource: { label: 'Resource', prompt: 'a resource, a subresource or a URL path' },
+  name: { label: 'Name', prompt: 'the name of one object', defaultValue: 'none' },
+  namespace: { label: 'Namespace', prompt: 'the name of a namespace', defaultValue: 'any' },
+  bucket: { label: 'Bucket', prompt: "the object's bucket", defaultValue: 'none' },
+  from: { label: 'From', prompt: END },
+  to: { label: 'To', prompt: END },
+  port: { label: 'Port', prompt: 'a port, such as 443 or UDP 53', defaultValue: 'any' },
+  pod: { label: 'Pod', prompt: 'a pod or workload that uses the driver', defaultValue: 'a sample pod' },
+  volume: { label: 'Volume', prompt: 'a volume of the pod', defaultValue: 'PVC' },
+  apiserver: { label: 'API server', prompt: 'the version of kube-apiserver' },
+  kubelet: { label: 'Kubelet', prompt: "the version of the node's kubelet" },
+}
+
+export const isFieldId = (text: string): text is FieldId => Object.hasOwn(FIELDS, text)
+
+/** Lists the fields that apply to a request, in the order of the form. */
+export function listFormFields(form: Form, context: FormContext): FormField[] {
+  const texts: FieldChanges = form.fields
+  const version = texts.apiserver || formatMinor(resolveVersionRange(context.options.kubernetesVersion).to)
+  return listFieldIds(form, context).map(id => {
+    const { label, prompt, defaultValue = version } = FIELDS[id]
+    const text = texts[id] ?? ''
+    return { id, label, prompt, value: formatValue(id, text, texts) || defaultValue, isDefault: text === '' }
+  })
+}
+
+function listFieldIds(form: Form, context: FormContext): FieldId[] {
+  const { fields } = form
+  if ('from' in fields) return ['from', 'to', 'port']
+  if ('pod' in fields) return ['pod', 'volume', 'apiserver', 'kubelet']
+  if (fields.resource.startsWith('/')) return ['who', 'verb', 'resource']
+  const ids: FieldId[] = ['who', 'verb', 'resource', 'name']
+  if (isNamespaced(fields, context)) ids.push('namespace')
+  if (listFieldValues('bucket', form, context).length > 0) ids.push('bucket')
+  return ids
+}
+
+/** These verbs are checked in the namespace of a RoleBinding or pod, even for cluster-scoped objects. */
+const NAMESPACED_VERBS: readonly string[] = ['bind', 'use']
+
+function isNamespaced({ verb, resource }: ApiFields, { snapshot, options }: FormContext): boolean {
+  const [parent = ''] = resource.split('/')
+  const { namespaced } = resolveResourceName(parent, getOpenRequestFiles(snapshot, options).resource)
+  return namespaced || NAMESPACED_VERBS.includes(verb)
+}
+
+function formatValue(id: FieldId, text: string, { driver }: FieldChanges): string {
+  if (id === 'bucket') return text.replaceAll(/[^,]*=/g, '')
+  return id === 'pod' && driver && text ? `a sample pod with ${text}` : text
+}
+
+/** Lists the values that a field can be set to. */
+export const listFieldChoices = (id: FieldId, form: Form, context: FormContext): FieldChoice[] =>
+  listFieldValues(id, form, context).map(value => toChoice(id, value, form.fields))
+
+/** Sets a field to a typed text. A text that the list has, such as "exec", also sets the other fields of that value. */
+export function chooseTypedValue(id: FieldId, typed: string, form: Form, context: FormContext): FieldChoice {
+  const values = listFieldValues(id, form, context)
+  const listed = values.find(({ text, label }) => text === typed || label === typed)
+  return toChoice(id, listed ?? readTypedValue(id, typed, values), form.fields)
+}
+
+function readTypedValue(id: FieldId, text: string, values: readonly RequestValue[]): RequestValue {
+  if (id === 'from' || id === 'to') return { text: text.replaceAll(/\s+/g, '') }
+  if (id === 'pod') return { text, sets: { driver: '' } }
+  if (id !== 'bucket' || text.includes('=')) return { text }
+  const [labelKey] = values[0]?.text.split('=') ?? []
+  return { text: `${labelKey}=${text}` }
+}
+
+function toChoice(id: FieldId, value: RequestValue, fields: RequestFields): FieldChoice {
+  const { text, label, detail, keywords, sets } = value
+  const current: FieldChanges = fields
+  const request = writeRequestFields({ ...fields, [id]: text, ...sets })
+  return { label: label ?? text, detail, keywords, request, isCurrent: current[id] === text }
+}

@@ -1,0 +1,31 @@
+import type { Position } from '../../../api/text.ts'
+import { readPodStorage } from '../../../cluster/read-pod-storage.ts'
+import { readWorkload } from '../../../cluster/read-workload.ts'
+import type { Workload } from '../../../cluster/workload.ts'
+import { applyToNamespace, FILES_NAMESPACE, formatNamespacedName } from '../../../objects/applied-to.ts'
+import type { KubernetesObject } from '../../../objects/object.ts'
+import { rangeOfPlace } from '../../../objects/ranges.ts'
+import { atEntry, type Path } from '../../../yaml/path.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
+
+/**
+ * Returns a sample request about a workload: the mount of the volume at the position, a connection to the port there,
+ * or else its DNS lookups. The position is relative to the object's ranges. Undefined for other kinds of object.
+ */
+export function findWorkloadSample(object: KubernetesObject, position: Position): string | undefined {
+  const workload = readWorkload(applyToNamespace(object, FILES_NAMESPACE))
+  const sample = workload?.name ? formatSample(workload, position) : undefined
+  return sample === undefined || hasPlaceholder(sample) ? undefined : sample
+}
+
+function formatSample(workload: Workload, { line }: Position): string {
+  const isOnLine = ({ path }: { path: Path }): boolean => {
+    const { start, end } = rangeOfPlace(workload.object, atEntry(path))
+    return start.line <= line && line <= end.line
+  }
+  const name = formatNamespacedName(workload.namespace, workload.name)
+  const volume = readPodStorage(workload).volumes.find(volume => volume.source !== 'other' && isOnLine(volume))
+  if (volume) return `mount ${name} volume ${volume.name}`
+  const port = workload.ports.find(port => port.port > 0 && isOnLine(port))
+  return port ? `internet -> ${name} ${port.protocol} ${port.port}` : `${name} -> dns`
+}

@@ -1,0 +1,115 @@
+/** Answers the requests behind the form of Explain Match: the sample for an object, and the lists of the fields. */
+
+import type { Task } from '../../base/task.ts'
+import {
+  filterPolicies,
+  findDeployedObjectsAt,
+  findObjectsFromDocument,
+} from '../../features/editor/deployed-objects.ts'
+import { findPolicyAt } from '../../features/editor/object-at.ts'
+import {
+  chooseTypedValue,
+  type FieldChoice,
+  isFieldId,
+  listFieldChoices,
+} from '../../features/editor/questions/form.ts'
+import { findWorkloadSample } from '../../features/editor/questions/workload-sample.ts'
+import { requestExamplesTask } from '../../features/editor/request-examples.ts'
+import { findManifestAt } from '../../features/editor/workload-at-position.ts'
+import type { FeatureOptions } from '../../workspace/feature-options.ts'
+import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+import { asDeployed, type SupportedObject } from '../../workspace/supported-objects.ts'
+import { type OpenTarget, openTarget, targetWithNames } from '../../workspace/target-selection/open-target.ts'
+import { documentAt } from '../../yaml/position.ts'
+import { readOptionalTextParam, readPositionParam, readTextParam } from '../params.ts'
+import type { Sample } from '../protocol.ts'
+import { awaitQueryContext, type QueryContext } from '../query-context.ts'
+import type { OpenText } from '../session.ts'
+import { parseQuestion, readForm } from './parse-question.ts'
+import { isRequestedKind, isStandalone, listRequestedObjects, selectRequestedDocuments } from './requested-objects.ts'
+
+/** Answers whichrule/sample. */
+export const handleSample = async (text: OpenText, params: unknown): Promise<Task<Sample | null>> =>
+  findSample(await awaitQueryContext(text), text, params)
+
+/** Finds a request about the policy or workload at a position. In a chart or overlay, it has the built object's names. */
+function* findSample(context: QueryContext, text: OpenText, params: unknown): Task<Sample | null> {
+  const { session, uri, stream } = text
+  const position = session.converter.position(stream, readPositionParam(params))
+  const document = documentAt(stream, position)
+  if (!document) return null
+  const settings = { ...context.options, findKustomizeUse: context.snapshot.findKustomizeUse }
+  const deployed = yield* openTarget(context.snapshot, context.options)
+  const isBuilt = deployed.chosen.some(({ source }) => source !== 'files')
+  const built = isBuilt ? findDeployedObjectsAt(deployed, document, position) : []
+  const written = findPolicyAt(uri, stream, position, settings)
+  // For an audit policy inside a ConfigMap, the built object is the ConfigMap.
+  const [policy = written] = written && isStandalone(written) ? [] : filterPolicies(deployed, built)
+  if (policy?.analyzer.editing.answersRequests) {
+    const [request] = yield* requestExamplesTask([policy], { ...context.options, snapshot: context.snapshot, deployed })
+    return { kind: policy.analyzer.id, document: document.index, request }
+  }
+  const manifest = findManifestAt(uri, stream, position)
+  // The ranges of a built object are relative to the first line of its document.
+  const request = built[0]
+    ? findWorkloadSample(built[0], { ...position, line: position.line - document.line })
+    : manifest && findWorkloadSample(asDeployed(manifest, settings), position)
+  return request === undefined ? null : { document: document.index, request }
+}
+
+/** Answers whichrule/fieldChoices. */
+export const handleFieldChoices = async (text: OpenText, params: unknown): Promise<Task<FieldChoice[]>> =>
+  listChoices(await awaitQueryContext(text), text, params)
+
+function* listChoices(context: QueryContext, text: OpenText, params: unknown): Task<FieldChoice[]> {
+  const { snapshot, options } = context
+  const [line, field] = [readTextParam(params, 'request'), readTextParam(params, 'field')]
+  const { objects, deployed } = yield* findOpenPolicies(context, text, params)
+  const form = readForm(parseQuestion(line, context), text, params)
+  if (!form || !isFieldId(field)) return []
+  const names = deployed ?? (yield* targetWithNames(snapshot, options))
+  const formContext = { snapshot, options: { ...options, deployed: names }, open: objects[0] }
+  const typed = readOptionalTextParam(params, 'value')
+  return typed === undefined
+    ? listFieldChoices(field, form, formContext)
+    : [chooseTypedValue(field, typed, form, formContext)]
+}
+
+/** Answers whichrule/requestExamples, for users who do not know how to write a request. */
+export const handleRequestExamples = async (text: OpenText, params: unknown): Promise<Task<string[]>> =>
+  listExampleRequests(await awaitQueryContext(text), text, params)
+
+function* listExampleRequests(context: QueryContext, text: OpenText, params: unknown): Task<string[]> {
+  const { objects, deployed } = yield* findOpenPolicies(context, text, params)
+  return yield* requestExamplesTask(objects, { ...context.options, snapshot: context.snapshot, deployed })
+}
+
+/**
+ * Finds the policies of the requested documents, and their target if they need one. It prefers the deployed policies,
+ * because a chart or an overlay can change the names in the file.
+ */
+function* findOpenPolicies(
+  { snapshot, options }: QueryContext,
+  { uri, stream }: OpenText,
+  params: unknown,
+): Task<{ objects: SupportedObject[] } & Pick<FeatureOptions, 'deployed'>> {
+  const documents = selectRequestedDocuments(stream, params)
+  const written = listRequestedObjects(uri, documents, params)
+  const standalone = written.filter(isStandalone)
+  if (standalone.length > 0 && standalone.length === written.length) return { objects: standalone }
+  const deployed = yield* targetWithNames(snapshot, options)
+  if (!canDifferWhenDeployed(uri, snapshot, deployed)) return { objects: written, deployed }
+  const builtObjects = documents.flatMap(({ document }) => findObjectsFromDocument(deployed, document))
+  const built = filterPolicies(deployed, builtObjects).filter(
+    policy => !isStandalone(policy) && isRequestedKind(policy, params),
+  )
+  return { objects: built.length > 0 ? [...standalone, ...built] : written, deployed }
+}
+
+/**
+ * Whether the deployed objects can differ from the file's text. They cannot if the file and all chosen targets are
+ * plain files, without kustomize or Helm.
+ */
+const canDifferWhenDeployed = (uri: string, snapshot: Snapshot, deployed: OpenTarget): boolean =>
+  !snapshot.project().isPlain(resolvePath(uri)) || deployed.chosen.some(({ source }) => source !== 'files')

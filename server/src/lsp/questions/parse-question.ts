@@ -1,0 +1,50 @@
+import type { ParsedRequest, Request } from '../../api/request.ts'
+import type { Form } from '../../features/editor/questions/form.ts'
+import { ANY_NAMESPACE } from '../../request/normalize.ts'
+import { parseRequest } from '../../request/parse-request.ts'
+import { readRequestFields, WHO_CAN } from '../../request/request-fields.ts'
+import { getOpenRequestFiles } from '../../workspace/request-files.ts'
+import { readTextParam } from '../params.ts'
+import type { QueryContext } from '../query-context.ts'
+import type { OpenText } from '../session.ts'
+import { listStandaloneObjects } from './requested-objects.ts'
+
+/** Parses a request, or a question that starts with "who can". */
+export function parseQuestion(text: string, context: QueryContext): ParsedRequest {
+  if (WHO_CAN.test(text)) return parseAccessQuestion(text, context)
+  const { snapshot, options } = context
+  return parseRequest(text, getOpenRequestFiles(snapshot, options), options.namespace, options.kubernetesVersion)
+}
+
+/**
+ * Parses the request of a question about who has access. Without a namespace, it is about any. Without a verb it
+ * assumes "get", because that answer also lists who can list or watch.
+ */
+export function parseAccessQuestion(question: string, { snapshot, options }: QueryContext): ParsedRequest {
+  const { namespace = ANY_NAMESPACE, kubernetesVersion } = options
+  const parse = (line: string) =>
+    parseRequest(line, getOpenRequestFiles(snapshot, options), namespace, kubernetesVersion)
+  // Spaces replace the first words, so that a problem keeps its offset.
+  const line = question.replace(WHO_CAN, words => ' '.repeat(words.length)).replace(/\?\s*$/, '')
+  const asWritten = parse(line)
+  if ('requests' in asWritten) return asWritten
+  const withVerb = parse(`get ${line}`)
+  return 'requests' in withVerb ? withVerb : asWritten
+}
+
+/** Returns the form for a parsed text, or undefined unless it is one request that fields can express. */
+export function readForm(parsed: ParsedRequest, { uri, stream }: OpenText, params: unknown): Form | undefined {
+  const [only, ...others] = 'requests' in parsed ? parsed.requests : []
+  if (!only || others.length > 0) return undefined
+  const isAboutAudit = listStandaloneObjects(uri, stream, params).length > 0
+  const request = isAboutAudit ? only : asImpersonatedUser(only)
+  const fields = readRequestFields(request, readTextParam(params, 'request'))
+  return fields && { request, fields }
+}
+
+/** RBAC evaluates the user of kubectl's --as, whereas an audit policy matches the sender. */
+function asImpersonatedUser(request: Request): Request {
+  if (!('verb' in request) || !request.actingAs) return request
+  const { actingAs, ...rest } = request
+  return { ...rest, user: actingAs.name, groups: actingAs.groups }
+}

@@ -1,0 +1,40 @@
+/** Selects the objects of a file that the parameters `kind` and `document` of a request name. */
+
+import { type SupportedObject, supportedObjects } from '../../workspace/supported-objects.ts'
+import type { StreamDocument, YamlStream } from '../../yaml/document.ts'
+import { isNonNegativeInteger, isObject } from '../params.ts'
+
+/**
+ * Lists the requested objects that are evaluated without other objects, such as audit policies. Their ranges count from
+ * their document's first line.
+ */
+export const listStandaloneObjects = (uri: string, stream: YamlStream, params: unknown): SupportedObject[] =>
+  listRequestedObjects(
+    uri,
+    selectRequestedDocuments(stream, params).map(streamDocument => ({ ...streamDocument, offset: 0, line: 0 })),
+    params,
+  ).filter(isStandalone)
+
+/** Whether an object is independent of all others, as an audit policy is. */
+export const isStandalone = ({ analyzer }: SupportedObject): boolean => !analyzer.relations
+
+/** Returns the document with the index `params.document`, or all documents if there is no such parameter. */
+export function selectRequestedDocuments({ documents }: YamlStream, params: unknown): readonly StreamDocument[] {
+  const { document } = isObject(params) ? params : {}
+  return isNonNegativeInteger(document) ? documents.slice(document, document + 1) : documents
+}
+
+export const listRequestedObjects = (
+  uri: string,
+  documents: readonly StreamDocument[],
+  params: unknown,
+): SupportedObject[] =>
+  documents
+    .flatMap(streamDocument => supportedObjects(uri, streamDocument))
+    .filter(object => isRequestedKind(object, params))
+
+/** Whether an object has the kind `params.kind`. Without that parameter, every kind counts as requested. */
+export function isRequestedKind({ analyzer }: Pick<SupportedObject, 'analyzer'>, params: unknown): boolean {
+  const { kind } = isObject(params) ? params : {}
+  return typeof kind !== 'string' || analyzer.id === kind
+}

@@ -1,0 +1,157 @@
+/** Changes each field of Explain Match, for each kind, with the keyboard alone. */
+import assert from 'node:assert/strict'
+import { fileURLToPath } from 'node:url'
+import { test } from 'vitest'
+import { inWindow } from './in-window.ts'
+import { eventually, type VsCode } from './vscode/index.ts'
+
+const folder = fileURLToPath(new URL('form', import.meta.url))
+
+interface Tour {
+  file: string
+  /** The fields of the sample request. */
+  sample: Readonly<Record<string, string>>
+  answer: RegExp
+  changes: readonly Change[]
+}
+
+/** `shown` has the fields that change, if that is not only this field to the typed text. */
+type Change = readonly [label: string, typed: string, answer: RegExp, shown?: Readonly<Record<string, string>>]
+
+const TOURS: readonly Tour[] = [
+  {
+    file: 'audit.yaml',
+    sample: { Who: 'system:kube-proxy', Verb: 'watch', Resource: 'pods', Name: 'none', Namespace: 'shop' },
+    answer: /^Not logged.*Rule 1/s,
+    changes: [
+      ['Who', 'anon', /^Logged at level Metadata/, { Who: 'system:anonymous' }],
+      ['Verb', 'update', /^Logged at level Metadata/],
+      ['Resource', 'cm', /^Logged at level Metadata/, { Resource: 'configmaps' }],
+      ['Name', 'settings', /^Logged at level Request.*Rule 2/s],
+      ['Namespace', 'edge', /^Logged at level Metadata/],
+    ],
+  },
+  {
+    file: 'role.yaml',
+    sample: { Who: 'jane', Verb: 'list', Resource: 'pods', Name: 'none', Namespace: 'shop' },
+    answer: /^Allowed.*Rule 1/s,
+    changes: [
+      ['Verb', 'delete', /^Denied/],
+      ['Resource', 'exec', /^Denied/, { Verb: 'create', Resource: 'pods/exec' }],
+      ['Name', 'web-0', /^Allowed.*Rule 2/s],
+      ['Who', 'everyone', /^Who can create pods\/exec.*User jane/s, { Who: 'everyone who can' }],
+      ['Namespace', 'edge', /^Who can create pods\/exec.*No one/s],
+      ['Who', 'jane', /^Denied/],
+    ],
+  },
+  {
+    file: 'sdewan.yaml',
+    sample: {
+      Who: 'ines',
+      Verb: 'create',
+      Resource: 'mwan3rules.batch.sdewan.akraino.org',
+      Name: 'none',
+      Namespace: 'edge',
+      Bucket: 'app-intent',
+    },
+    answer: /^Allowed.*webhook also allows/s,
+    changes: [
+      ['Bucket', 'basic', /^Denied.*webhook denies bucket basic/s],
+      ['Verb', 'get', /^Allowed/],
+    ],
+  },
+  {
+    file: 'network-policy.yaml',
+    sample: { From: 'shop/web', To: 'shop/(role=db)', Port: 'TCP 5432' },
+    answer: /^Allowed.*Ingress rule 1/s,
+    changes: [
+      ['Port', '80', /^Denied.*not TCP 80/s, { Port: 'TCP 80' }],
+      ['To', 'internet', /^Allowed/],
+      ['From', 'role=db', /^Denied/, { From: 'shop/(role=db)' }],
+      ['To', 'dns', /^Denied/, { To: 'kube-system/kube-dns', Port: 'UDP 53' }],
+    ],
+  },
+  {
+    file: 'cilium.yaml',
+    sample: { From: 'mail/(app=courier)', To: 'internet', Port: 'TCP 443' },
+    answer: /^Allowed.*mail\/courier/s,
+    changes: [
+      ['Port', '25', /^Denied/, { Port: 'TCP 25' }],
+      ['To', 'example.com', /^Denied/],
+      ['From', 'web', /^Allowed/, { From: 'shop/web' }],
+    ],
+  },
+  {
+    file: 'csi-driver.yaml',
+    sample: { Pod: 'shop/web', Volume: 'creds', 'API server': '1.37', Kubelet: '1.37' },
+    answer: /^Mounted.*in secrets/s,
+    changes: [
+      ['Kubelet', '1.34', /^Mounted.*volume_context/s],
+      ['API server', '1.34', /^Mounted.*volume_context/s],
+      ['Pod', 'sample', /^Mounted/, { Pod: 'a sample pod', Volume: 'PVC' }],
+      ['Volume', 'inline', /^Mounted/],
+    ],
+  },
+]
+
+test('each field of each kind changes the answer, and keeps the other fields', async () => {
+  await inWindow({ folder, file: 'audit.yaml' }, async code => {
+    for (const tour of TOURS) await takeTour(code, tour)
+    await cancelList(code)
+    await enterInvalidValue(code)
+    await fillFromText(code)
+  })
+})
+
+async function takeTour(code: VsCode, { file, sample, answer, changes }: Tour): Promise<void> {
+  await code.open(file)
+  await eventually(async () => assert.match((await code.lenses())[0] ?? '', /^Explain match/))
+  await code.run('Whichrule: Explain Match')
+  const fields = { ...sample }
+  await seeForm(code, fields, answer)
+  await code.form.whenFocused(Object.keys(sample)[0] ?? '')
+  for (const [label, typed, newAnswer, shown = { [label]: typed }] of changes) {
+    await code.form.change(label, typed)
+    await seeForm(code, Object.assign(fields, shown), newAnswer)
+  }
+  await code.screenshot(`form-${file.replace('.yaml', '')}`)
+}
+
+const seeForm = (code: VsCode, fields: Tour['sample'], answer: RegExp): Promise<void> =>
+  eventually(async () => {
+    const names = Object.entries(fields).map(field => field.join(': '))
+    assert.deepEqual(await code.form.read(), names)
+    assert.match((await code.answerPage.locator('section').allTextContents()).join().replace(/^\W+/, ''), answer)
+  })
+
+async function cancelList(code: VsCode): Promise<void> {
+  const fields = await code.form.read()
+  await code.form.open('Kubelet', 'Space')
+  await code.page.keyboard.press('Escape')
+  await code.form.whenFocused('Kubelet')
+  assert.deepEqual(await code.form.read(), fields)
+}
+
+/** The list stays open, and the arrow keys then select a valid value. */
+async function enterInvalidValue(code: VsCode): Promise<void> {
+  const { keyboard } = code.page
+  await code.form.open('Kubelet')
+  await keyboard.type('x')
+  await keyboard.press('Enter')
+  await eventually(async () => assert.match((await code.input.read()).rows[0] ?? '', /^As typed.*version/))
+  await code.screenshot('form-invalid')
+  await keyboard.press('Backspace')
+  await code.page.locator('.quick-input-list .focused', { hasText: '1.34' }).waitFor()
+  await keyboard.press('ArrowDown')
+  await keyboard.press('Enter')
+  await code.form.whenFocused('Kubelet')
+  await eventually(async () => assert.ok((await code.form.read()).includes('Kubelet: 1.33')))
+}
+
+async function fillFromText(code: VsCode): Promise<void> {
+  await code.page.keyboard.press('Tab')
+  await code.page.keyboard.press('Enter')
+  await code.input.answer('User "jane" cannot list resource "secrets" in API group "" in the namespace "shop"')
+  await seeForm(code, { Who: 'jane', Verb: 'list', Resource: 'secrets', Name: 'none', Namespace: 'shop' }, /^Denied/)
+  await code.form.whenFocused('Who')
+}
