@@ -21,7 +21,13 @@ import type { Node } from '../../yaml/tree.ts'
 import { withoutAddedLabels } from './changes.ts'
 import { type FileEdit, findDocumentOffset, mapStrings, placeEditsInFile } from './file-edit.ts'
 import { createReleaseNameMask } from './release.ts'
-import { findEnclosingBlocks, findKeyInTemplate, insertAfterTemplateKey, isInRangeLoop } from './template.ts'
+import {
+  findEnclosingBlocks,
+  findKeyInTemplate,
+  insertAfterTemplateKey,
+  isInRangeLoop,
+  type TemplateKey,
+} from './template.ts'
 
 type Value = { [key: string]: Json }
 
@@ -77,7 +83,8 @@ export function findPlacesForObjects(
 
 /**
  * Adds new objects to a chart's template, inside the same conditional block as a neighbor. A neighbor with the same
- * apiVersion is preferred, because a chart can have one toggle for all RBAC objects.
+ * apiVersion is preferred, because a chart can have one toggle for all RBAC objects. Of those, the one with the fewest
+ * conditions is used, so that the new objects do not depend on an unrelated toggle.
  */
 function addObjectsToTemplate(
   newObjects: readonly NewObject[],
@@ -92,9 +99,11 @@ function addObjectsToTemplate(
     neighbor,
     key: findKeyInTemplate(neighbor, [...neighbor.path, 'metadata'], snapshot),
   }))
-  for (const { neighbor, key } of keys.toSorted(
-    (a, b) => Number(isInRangeLoop(a.key)) - Number(isInRangeLoop(b.key)),
-  )) {
+  const countBlocks = (key: TemplateKey | undefined) => (key ? findEnclosingBlocks(key).length : 0)
+  keys.sort(
+    (a, b) => Number(isInRangeLoop(a.key)) - Number(isInRangeLoop(b.key)) || countBlocks(a.key) - countBlocks(b.key),
+  )
+  for (const { neighbor, key } of keys) {
     if (!key || neighbor.path.length > 0 || findEnclosingBlocks(key).some(block => block.startsWith('define'))) continue
     const { hide, reveal } = createReleaseNameMask(
       chartNeighbors,

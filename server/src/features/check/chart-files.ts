@@ -39,7 +39,11 @@ export function withConditionNote(
     object.document.text,
     findDocumentBranches(file).get(object.outer) ?? [],
   )(findStartOffset(report))
-  const conditions = blocks.flatMap(block => /^(?:if|with) (.*\.Values\..*)$/.exec(block)?.[1] ?? [])
+  const values = blocks
+    .filter(block => /^(?:if|with) /.test(block))
+    .flatMap(block => block.match(/\.Values(?:\.\w+)+/g) ?? [])
+  // In "and .Values.rbac .Values.rbac.create", the first only guards the second.
+  const conditions = [...new Set(values)].filter(value => !values.some(longer => longer.startsWith(`${value}.`)))
   if (conditions.length === 0) return report
   return {
     ...report,

@@ -4,6 +4,7 @@
  */
 import type { Finding } from '../../analyzers/finding.ts'
 import { joinShortList } from '../../analyzers/quoting.ts'
+import { distinctBy } from '../../base/distinct-by.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
@@ -133,10 +134,13 @@ export function mergeRenderedFindings(
       : []
   })
   const lines = new Set(templateReports.map(identifyLine))
-  // Deduplicate, because several objects can include the same named template.
-  const outputOnlyReports = groupBy(
-    renderedReports.filter(report => !lines.has(identifyLine(report))),
-    report => `${findStartOffset(report)} ${report.finding.message}`,
+  // Several objects can include one named template, and several values can render it. The shortest message assumes the fewest values.
+  const outputOnlyReports = distinctBy(
+    renderedReports.filter(report => !lines.has(identifyLine(report))).toSorted(byMessageLength),
+    report => `${findStartOffset(report)} ${report.finding.rule}`,
   )
-  return [...mergedReports, ...[...outputOnlyReports.values()].flatMap(matchingReports => matchingReports.slice(0, 1))]
+  return [...mergedReports, ...outputOnlyReports]
 }
+
+const byMessageLength = (a: SourceFinding, b: SourceFinding): number =>
+  a.finding.message.length - b.finding.message.length

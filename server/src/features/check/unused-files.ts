@@ -22,8 +22,8 @@ export function findLoweredSeverity({ severity, kind, uri }: Problem, snapshot: 
   if (kind === 'config' || (severity !== 'error' && severity !== 'warning')) return undefined
   if (snapshot.memo(createOlderCopyTest)(uri))
     return { severity: 'information', note: 'This file has a newer version.' }
-  const isInDisabledFile = severity === 'error' && isAppliedToCluster(kind) && snapshot.memo(createDisabledTest)(uri)
-  return isInDisabledFile ? { severity: 'warning', note: 'No target applies this file.' } : undefined
+  if (!isAppliedToCluster(kind) || !snapshot.memo(createDisabledTest)(uri)) return undefined
+  return { severity: severity === 'error' ? 'warning' : 'information', note: 'No target applies this file.' }
 }
 
 /**

@@ -12,7 +12,7 @@ import { formatSubjectName } from '../../granted-rule.ts'
 import type { IndexedBinding } from '../model.ts'
 import { RBAC_GROUP } from '../names.ts'
 import type { RbacIndex } from '../rbac-index.ts'
-import { bindsOnlyUser, type Grantee, subjectOfUser } from './grantee.ts'
+import { bindsOnlyUser, type Grantee, rulesOnResource, subjectOfUser } from './grantee.ts'
 
 /**
  * Builds an edit that grants the rules through a new role and binding. `metadata` is merged into the role's metadata.
@@ -43,7 +43,12 @@ export function buildNewRoleCandidateEdit(
   return {
     title: `Grant ${rulesText} to ${formatSubjectName(subject)} (new ${kind}${namespaceSuffix})`,
     edits: [
-      { values, near: findInsertionNeighbors(grantee, cluster), account: parseServiceAccountUser(user), items: rules },
+      {
+        values,
+        near: findInsertionNeighbors(rules, grantee, cluster),
+        account: parseServiceAccountUser(user),
+        items: rules,
+      },
     ],
   }
 }
@@ -56,26 +61,30 @@ export const listTakenNames = ({ roles, bindings }: RbacIndex): Set<string> =>
 
 /**
  * Returns the objects next to which the new role could be inserted, best first. A binding that also has other subjects
- * may belong to another application, so it is only a fallback.
+ * may belong to another application, so it is only a fallback. If a role already names the resource, its binding is
+ * the one to follow.
  */
 function findInsertionNeighbors(
+  rules: readonly GrantedRule[],
   { user, groups, namespace, index }: Grantee,
   cluster: ManifestCluster,
 ): KubernetesObject[] {
   const explicitGroups = groups.filter(group => !impliedGroups(user).includes(group))
   const bindings = [...explicitGroups.flatMap(index.boundGroup), ...index.boundUser(user)].map(({ binding }) => binding)
   const exclusiveBindings = bindings.filter(binding => bindsOnlyUser(user, binding))
+  const namesResource = (binding: IndexedBinding) => {
+    const { role } = index.roleOf(binding)
+    return role !== undefined && rules.some(rule => rulesOnResource(role, rule, true).length > 0)
+  }
+  const blamedBindings = exclusiveBindings.filter(namesResource)
+  const candidates = (blamedBindings.length > 0 ? blamedBindings : exclusiveBindings).toReversed()
   const inNamespace = (binding: IndexedBinding) => binding.namespace === namespace
   const account = parseServiceAccountUser(user)
   const accountObjects = account ? objectsOfAccount(account, index, cluster) : []
   const fallbackBindings =
     accountObjects.length > 0 ? [] : [...bindings.filter(inNamespace).slice(-1), ...bindings.slice(-1)]
-  const rankedBindings = [
-    ...exclusiveBindings.filter(inNamespace).slice(-1),
-    ...exclusiveBindings.slice(-1),
-    ...fallbackBindings,
-  ]
-  return [...rankedBindings.map(({ object }) => object), ...accountObjects]
+  const rankedBindings = new Set([...candidates.filter(inNamespace), ...candidates, ...fallbackBindings])
+  return [...Array.from(rankedBindings, ({ object }) => object), ...accountObjects]
 }
 
 /** The ServiceAccount, and the workloads that run with it. */
