@@ -23,7 +23,7 @@ main.addEventListener('click', ({ target }) => {
 addEventListener('keydown', ({ key }) => {
   if (key === 'Escape') editor.postMessage({ command: '${FOCUS_EDITOR}' })
 })
-let focusedKey
+let focusedKey = null
 main.addEventListener('focusin', ({ target }) => {
   focusedKey = keyOf(target)
 })
@@ -34,7 +34,7 @@ function restoreFocus() {
 }
 addEventListener('focus', restoreFocus)
 function focusFirstField() {
-  focusedKey = undefined
+  focusedKey = null
   document.activeElement.blur()
   scrollTo(0, 0)
   restoreFocus()
