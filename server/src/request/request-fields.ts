@@ -66,12 +66,13 @@ function readMountFields({ isPodAssumed, pod, volume, cluster = {}, node }: Moun
 
 function readApiFields(request: ApiRequest, line: string): ApiFields {
   const attributes = normalizeRequest(request)
-  const { verb, resourceRequest, path, name, namespace } = attributes
+  const { verb, resourceRequest, path, namespace } = attributes
   return {
     who: WHO_CAN.test(line) ? EVERYONE : formatWho(attributes.user, attributes.groups, request),
     verb,
     resource: resourceRequest ? formatResource(attributes) : path,
-    name,
+    // The authorizer does not get the name of a create request, but the next verb gets it back.
+    name: request.name ?? '',
     namespace: namespace === ANY_NAMESPACE ? '' : readNamespace(namespace, line),
     bucket: Object.entries(request.labels ?? {})
       .map(pair => pair.join('='))

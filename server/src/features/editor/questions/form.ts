@@ -5,6 +5,7 @@ import type { Request } from '../../../api/request.ts'
 import { formatMinor } from '../../../kubernetes/version.ts'
 import {
   type ApiFields,
+  EVERYONE,
   type FieldChanges,
   type FieldId,
   type RequestFields,
@@ -80,7 +81,8 @@ function listFieldIds(form: Form, context: FormContext): FieldId[] {
   if (fields.resource.startsWith('/')) return ['who', 'verb', 'resource']
   const ids: FieldId[] = ['who', 'verb', 'resource', 'name']
   if (isNamespaced(fields, context)) ids.push('namespace')
-  if (listFieldValues('bucket', form, context).length > 0) ids.push('bucket')
+  // The list of everyone who can is about RBAC alone, without the webhook.
+  if (fields.who !== EVERYONE && listFieldValues('bucket', form, context).length > 0) ids.push('bucket')
   return ids
 }
 
