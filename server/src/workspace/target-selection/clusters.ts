@@ -70,7 +70,7 @@ export function* selectTargets(snapshot: Snapshot, asked: Query, options: Explai
   yield
 
   const isPicked = options.target !== undefined
-  const candidates = { chosen: without(chosen, bundles), additions: relevant, isPicked }
+  const candidates = { chosen: without(chosen, bundles), additions: relevant, isPicked, isRead }
   const { groups, isComplete } = yield* groupForQuery(
     candidates,
     query,

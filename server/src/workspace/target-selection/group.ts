@@ -1,10 +1,20 @@
 /** Rule 2: joins targets into groups that can share a cluster. `explain`, `check` and `diff` all use `groupTargets`. */
 
+import { distinctBy } from '../../base/distinct-by.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoize } from '../../base/memoize.ts'
 import type { Task } from '../../base/task.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
 import { isEntryPoint, type Target } from '../target.ts'
-import { createJoiner, type Definer, type ListDefinitions, listAllDefinitions } from './conflicts.ts'
+import {
+  createJoiner,
+  type Definer,
+  identifyInCluster,
+  type ListDefinitions,
+  listAllDefinitions,
+  type ReadTest,
+} from './conflicts.ts'
+import { appliedObjects } from './contents.ts'
 import { definesParticipant, hasAnyParticipant, isAboutEverything, type Query } from './query.ts'
 
 /** Targets that can share a cluster. */
@@ -88,6 +98,7 @@ interface Candidates {
   additions: readonly Target[]
   /** The user has picked the chosen targets by name. */
   isPicked: boolean
+  isRead: ReadTest
 }
 
 /**
@@ -96,7 +107,7 @@ interface Candidates {
  * only binds the account is not an installation of it.
  */
 export function* groupForQuery(
-  { chosen, additions, isPicked }: Candidates,
+  { chosen, additions, isPicked, isRead }: Candidates,
   query: Query,
   definitionsOf: ListDefinitions,
 ): Task<Groups<Target>> {
@@ -116,8 +127,23 @@ export function* groupForQuery(
     minimizesGroups: false,
   })
   const chosenSet = new Set(chosen)
-  const joined = groups
+  const joined = distinctBy(
+    groups.map(group => withoutCopies(group, chosenSet, isRead)),
+    group => group.map(target => joinable.indexOf(target)).join(),
+  )
     .filter(group => group.some(target => chosenSet.has(target)))
     .filter(group => group.length > 1 || !group.some(target => alone.has(target)))
   return { groups: [...joined, ...Array.from(alone, target => [target])], isComplete }
+}
+
+/** Removes the targets that add nothing to a group, because its chosen targets define all objects that the query reads there. */
+function withoutCopies(group: readonly Target[], chosen: ReadonlySet<Target>, isRead: ReadTest): Target[] {
+  const definitions = group.filter(target => chosen.has(target)).map(listAllDefinitions)
+  const isDefined = (object: KubernetesObject) =>
+    definitions.some(keys => keys.has(object.memo(identifyInCluster) ?? ''))
+  return group.filter(target => {
+    if (chosen.has(target) || target.gaps.length > 0) return true
+    const readObjects = appliedObjects(target).filter(object => isRead(object, target))
+    return readObjects.length === 0 || !readObjects.every(isDefined)
+  })
 }
