@@ -1,4 +1,5 @@
 import type { Who } from '../api/permissions.ts'
+import type { FieldErrorType } from '../api/problem.ts'
 import type { ApiRequest, Request, RequestBody } from '../api/request.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import type { Task } from '../base/task.ts'
@@ -8,8 +9,10 @@ import type { Workload } from '../cluster/workload.ts'
 import type { Minor } from '../kubernetes/version.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import type { ObjectError } from '../request/object-error.ts'
+import { nodeAt } from '../yaml/locate.ts'
 import { atValue, type Path } from '../yaml/path.ts'
 import { countExpandedValues } from '../yaml/size.ts'
+import { hasPlaceholderInCapitals } from '../yaml/template/script-placeholder.ts'
 import type { MappingNode } from '../yaml/tree.ts'
 import type { Denial } from './candidate-edit.ts'
 import type { CheckContext, ExplainContext } from './context.ts'
@@ -170,14 +173,27 @@ export const defineAnalyzer = <Model>(definition: AnalyzerDefinition<Model>): An
   ...defineObjectSupport(definition),
 })
 
+/** Whether kube-apiserver rejects a value that someone still has to fill in, such as SERVICE_NAME in a name. */
+function rejectsPlaceholder({ apiServer, at }: Finding, object: KubernetesObject): boolean {
+  if (!apiServer?.fatal || at.part !== 'value' || !FORMAT_ERRORS.has(apiServer.type)) return false
+  const value = nodeAt(object.root, at.path.slice(object.path.length))
+  return value?.type === 'scalar' && hasPlaceholderInCapitals(value.text)
+}
+
+const FORMAT_ERRORS: ReadonlySet<FieldErrorType> = new Set(['Invalid', 'NotSupported', 'Decode'])
+
 /** Derives `validate`, `check` and `risks` from an analyzer's parser (`read`) and lint rules. */
 export function defineObjectSupport<Model>(definition: SupportDefinition<Model>): ObjectSupport {
+  const read: typeof definition.read = (object, context) => {
+    const { model, findings } = definition.read(object, context)
+    return { model, findings: findings.filter(finding => !rejectsPlaceholder(finding, object)) }
+  }
   return {
     ...definition,
     editing: { ...SCHEMA_ONLY, ...definition.editing },
-    validate: (object, context) => definition.read(object, context).findings,
+    validate: (object, context) => read(object, context).findings,
     check(object, context) {
-      const { model, findings } = definition.read(object, context)
+      const { model, findings } = read(object, context)
       // After a syntax error the content is partly guessed, so rules are not run on it.
       if (object.document.problems.length > 0) return findings
       if (countExpandedValues(object.root) > INPUT_LIMITS.objectValues) return [...findings, tooLarge(object)]

@@ -17,7 +17,12 @@ const EMPTY = ['netpol/empty-list']
 
 describe('an empty list in a rule', () => {
   const CASES: [name: string, text: string, expected: string[]][] = [
-    ['is the only problem of an open database', ingress('- from: []\n  ports: [{port: 5432}]'), EMPTY],
+    ['is the only problem of an open database', ingress('- from:\n  ports: [{port: 5432}]'), EMPTY],
+    [
+      'hides no warning if it is on purpose',
+      ingress('- from: []\n  ports: [{port: 5432}]'),
+      ['netpol/sensitive-port-open', ...EMPTY],
+    ],
     ['is the only problem of a rule for everything', ingress('- from:'), EMPTY],
     ['is reported next to a template value', ingress('- from: []\n  ports:\n  - port: {{ .port }}'), EMPTY],
     [

@@ -1,5 +1,5 @@
 import { truncate } from '../../base/wording.ts'
-import { type Cidr, formatNetwork, parseCidr } from '../../kubernetes/cidr.ts'
+import { type Cidr, containsIp, formatNetwork, hasHostBits, parseCidr } from '../../kubernetes/cidr.ts'
 import { formatIp, parseIp } from '../../kubernetes/ip.ts'
 import type { FixPlan } from '../../yaml/change.ts'
 import type { Path } from '../../yaml/path.ts'
@@ -29,20 +29,31 @@ function formatCidrAdvice(text: string): string {
   return 'Use an address, "/" and a prefix length, such as 192.0.2.0/24 or 2001:db8::/32.'
 }
 
-function looseMessage({ cidr, reason }: Extract<CidrError, { fault: 'cidr-not-strict' }>): string {
+function looseMessage({ cidr, outer, reason }: Extract<CidrError, { fault: 'cidr-not-strict' }>): string {
   switch (reason) {
     case 'zeros':
-      return `${REJECTS}: "${truncate(cidr.text, 50)}" has leading zeros, which some programs read as octal. Use ${formatNetwork(cidr)}.`
+      return `${REJECTS}: "${truncate(cidr.text, 50)}" has leading zeros, which some programs read as octal. ${formatCanonicalAdvice(cidr, outer)}`
     case 'mapped':
-      return `${REJECTS}: "${truncate(cidr.text, 50)}" is an IPv4 range in IPv6 notation. Use ${formatNetwork(cidr)}.`
+      return `${REJECTS}: "${truncate(cidr.text, 50)}" is an IPv4 range in IPv6 notation. ${formatCanonicalAdvice(cidr, outer)}`
     case 'host-bits':
       return `${REJECTS}: "${truncate(cidr.text, 50)}" is ambiguous. For the range, use ${formatNetwork(cidr)}; for one address, ${formatSingleAddressCidr(cidr)}.`
   }
 }
 
+/** Says how to replace a range that is not in canonical form. `outer` is the range of which it is an exception, if any. */
+export const formatCanonicalAdvice = (cidr: Cidr, outer: Cidr | undefined): string =>
+  isValidIfCanonical(cidr, outer) ? `Use ${formatNetwork(cidr)}.` : 'Remove this exception.'
+
+/** An exception such as ::ffff:0:0/96 stays invalid as 0.0.0.0/0, because that is not inside any range. */
+function isValidIfCanonical(cidr: Cidr, outer: Cidr | undefined): boolean {
+  return !outer || (cidr.prefix > outer.prefix && containsIp(outer, { family: cidr.family, value: cidr.first }))
+}
+
 function outsideMessage({ except, cidr }: Extract<CidrError, { fault: 'except-outside' }>): string {
   const [inner, outer] = [formatNetwork(except), formatNetwork(cidr)]
   if (inner === outer) return `${REJECTS}: the exception excludes all of ${outer}.`
+  if (except.mapped && cidr.family === 6)
+    return `${REJECTS}: ${except.text} counts as IPv4, so it cannot be inside ${outer}. Remove this exception.`
   if (except.family !== cidr.family)
     return `${REJECTS}: ${inner} cannot be inside ${outer}, because one is IPv4 and the other IPv6.`
   if (except.first <= cidr.first && cidr.last <= except.last) {
@@ -62,16 +73,20 @@ export function cidrErrorFixes(error: CidrError): FixPlan[] {
       return suggestion === undefined ? [] : [replaceValueFix(error, suggestion)]
     }
     case 'cidr-not-strict':
-      return canonicalCidrFixes(error.cidr, error.at.path)
-    case 'except-outside': {
-      const title = `Remove the exception ${formatNetwork(error.except)}`
-      return [{ title, changes: [{ op: 'remove', path: error.at.path }] }]
-    }
+      return canonicalCidrFixes(error.cidr, error.at.path, error.outer)
+    case 'except-outside':
+      return [removeException(error.except, error.at.path)]
   }
 }
 
+const removeException = ({ text }: Cidr, path: Path): FixPlan => ({
+  title: `Remove the exception ${text}`,
+  changes: [{ op: 'remove', path }],
+})
+
 /** Returns fixes that write the CIDR in canonical form and, if it has host bits, as a single address. */
-export function canonicalCidrFixes(cidr: Cidr, path: Path): FixPlan[] {
+export function canonicalCidrFixes(cidr: Cidr, path: Path, outer?: Cidr): FixPlan[] {
+  if (!hasHostBits(cidr) && !isValidIfCanonical(cidr, outer)) return [removeException(cidr, path)]
   const texts = [formatNetwork(cidr), ...(cidr.address.value === cidr.first ? [] : [formatSingleAddressCidr(cidr)])]
   return texts.map((value, i) => ({
     title: `Change to ${value}`,

@@ -92,8 +92,12 @@ export function findIsolatingPolicies(
     ({ policy }) => !policy.podSelector.incomplete,
   )
   if (policies.some(({ policy, object }) => policy.incomplete || !isFinalObject(object))) return undefined
+  if (policies.some(({ policy }) => rulesForDirection(policy, direction).some(hasEmptyRange))) return undefined
   return policies.filter(({ policy }) => isolatesDirection(policy, direction))
 }
+
+/** kube-apiserver rejects an ipBlock without a range, so the user has to fill one in, and it can allow any address. */
+const hasEmptyRange = ({ peers }: NetworkPolicyRule): boolean => peers.some(({ ipBlock }) => ipBlock?.cidr === '')
 
 /** Like `findIsolatingPolicies`, for a workload's pods, including the labels that their controller adds. */
 export function policiesIsolatingWorkload(

@@ -94,6 +94,8 @@ const IN_NAMESPACE = String.raw`(?=[_<@%#({])(?<=^[ -]{0,80}namespace: ["']?[a-z
 const AS_VALUE = String.raw`(?=[@%#{])(?<=^[ -]{0,80}(?:name|namespace|cidr|port): )(?:(?![^}\n]{0,60}: )${SCRIPT_PLACEHOLDER.source}|#@ .{1,200})`
 /** "$NAME" of a shell and "%s" of printf in a name or a namespace. `bare-variables.ts` finds "$NAME" in other values. */
 const NAME_VARIABLE = /(?=[$%])(?<=\bname(?:space)?: ["']?[\w.-]{0,63})(?:\$[A-Z][A-Z0-9_]*|%s\b)/
+/** A Jinja variable with custom delimiters, "#{ name }#", which YAML would read as a comment. */
+const HASH_VARIABLE = /#\{(?![{%#])[^\n]{1,200}?\}#/
 const DIRECTIVE =
   /<\/?#(?<!# .{0,200})(?:if|list|else|elseif|assign)\b[^<\n]{0,200}?>(?![^<(\n]{0,80}\))|<#--[^<]{0,2000}?-->/
 /** Go templates that generate other templates have square brackets. */
@@ -105,7 +107,7 @@ const FIRST_CHARACTER = /[_<@%#({$[\ue000]/g
 
 /** A whole part, or the start of one in braces. */
 const START = new RegExp(
-  `(?<placeholder>${IN_NAMESPACE}|${AS_VALUE}|${NAME_VARIABLE.source})|[{${PLACEHOLDER}]|${DIRECTIVE.source}|${SQUARE.source}`,
+  `(?<placeholder>${IN_NAMESPACE}|${AS_VALUE}|${NAME_VARIABLE.source}|${HASH_VARIABLE.source})|[{${PLACEHOLDER}]|${DIRECTIVE.source}|${SQUARE.source}`,
   'my',
 )
 
@@ -120,7 +122,8 @@ function findStart(text: string, from: number): RegExpExecArray | undefined {
 }
 
 /** A cheap prefilter, because most texts have no template parts. */
-const MARKS = /\{[{%#]|[$\ue000]|<\/?#|\[\[|%s\b|: [@%#]|(?:name|cidr|port): \{|namespace: ["']?[a-z\d-]{0,63}[_<@%#({]/
+const MARKS =
+  /\{[{%#]|#\{|[$\ue000]|<\/?#|\[\[|%s\b|: [@%#]|(?:name|cidr|port): \{|namespace: ["']?[a-z\d-]{0,63}[_<@%#({]/
 
 /**
  * Finds the template syntax in a text, such as "{{ … }}", "{% … %}" and variables, in order. An unclosed bracket counts

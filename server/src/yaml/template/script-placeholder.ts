@@ -24,3 +24,9 @@ const NOT_OF_GO = '(?!<nil>|<no value>)'
 export const SCRIPT_PLACEHOLDER = new RegExp(`${NOT_OF_GO}(?:${FORMS.map(form => form.join('')).join('|')})`)
 
 export const hasScriptPlaceholder = (text: string): boolean => SCRIPT_PLACEHOLDER.test(text)
+
+/**
+ * Whether a text has a word in capitals with an underscore, such as SERVICE_NAME. Many fields accept such a word, so it
+ * is only a placeholder in an invalid value.
+ */
+export const hasPlaceholderInCapitals = (text: string): boolean => /\b[A-Z][A-Z\d]*_[A-Z\d][A-Z\d_]*\b/.test(text)

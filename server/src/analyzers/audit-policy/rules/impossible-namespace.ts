@@ -3,6 +3,7 @@ import { isDns1123Label } from '../../../kubernetes/names.ts'
 import { findResourceInGroup, isBuiltInGroup, resourcesInGroup } from '../../../kubernetes/resources.ts'
 import { atEntry, atKey, atValue } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
+import { hasPlaceholderInCapitals } from '../../../yaml/template/script-placeholder.ts'
 import { auditPolicyExample } from '../../access-lists/examples.ts'
 import { replaceListItem } from '../../lists.ts'
 import { defineCheck, defineRule } from '../../rule.ts'
@@ -40,7 +41,11 @@ const invalidName = defineCheck<AuditPolicy>()({
 })
 
 const isImpossible = (namespace: string): boolean =>
-  namespace !== '' && !namespace.includes('*') && !hasPlaceholder(namespace) && !isDns1123Label(namespace)
+  namespace !== '' &&
+  !namespace.includes('*') &&
+  !hasPlaceholder(namespace) &&
+  !hasPlaceholderInCapitals(namespace) &&
+  !isDns1123Label(namespace)
 
 const clusterScopedResource = defineCheck<AuditPolicy>()({
   messages: {

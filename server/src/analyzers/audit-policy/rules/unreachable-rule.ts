@@ -8,6 +8,8 @@ import { defineRule } from '../../rule.ts'
 import { auditRuleCovers } from '../cover/covers.ts'
 import { mapFirstCoveringRules } from '../cover/first-covering.ts'
 import { STAGES } from '../levels.ts'
+import { isCertainLeak } from '../lint/credentials/credential-fixes.ts'
+import { findCredentialLeaks } from '../lint/credentials/credential-leaks.ts'
 import type { AuditPolicy, AuditRule } from '../model.ts'
 
 export default defineRule<AuditPolicy>()({
@@ -19,7 +21,7 @@ export default defineRule<AuditPolicy>()({
     ignores:
       'Rules whose requests are matched by several earlier rules together, and policies that a template can add rules to. At the rules that never apply, the severity is hint.',
     fixes:
-      'Removes the rules that never apply, or moves them before the rule that hides them. Only the author knows which one is right.',
+      'Removes the rules that never apply, or moves them before the rule that hides them, unless they would then log credentials. Only the author knows which one is right.',
     bad: auditPolicyExample(
       'level: Metadata',
       `level: None
@@ -38,6 +40,7 @@ resources:
   messages: {
     one: 'Rule {rules} never applies, because this rule matches all of its requests first. Move this rule below it, or remove rule {rules}.',
     many: 'Rules {rules} never apply, because this rule matches all of their requests first. Move this rule below them, or remove them.',
+    leak: 'This rule matches all requests of {rules} first. Moving it below would log the bodies of {credential}, so remove or narrow {rules}.',
     faded: 'This rule never applies: rule {by} matches all of its requests first{how}.',
   },
   check(policy, { report, version }) {
@@ -50,17 +53,16 @@ resources:
       if (!by || by.hasMisspelledKey) continue
       // A rule with equivalent conditions is not moved up, because it would shadow `by` in turn.
       const movable = new Set(dead.filter(rule => !recordsSame(rule, by) && !auditRuleCovers(rule, by, version)))
-      const isMoved = movable.size > 0 && !hidesOthers(movable, dead, policy, version)
+      const leakIfMoved = (rules: readonly AuditRule[]) => findLeakIfMoved(rules, by, policy, version)
+      const isMoved = movable.size > 0 && !hidesOthers(movable, dead, policy, version) && !leakIfMoved([...movable])
       const fixes = [...(isMoved ? [moveBefore([...movable], by)] : []), removal(dead, by)]
-      report(
-        dead.length === 1 ? 'one' : 'many',
-        atEntry(by.path),
-        { rules: formatIndexRanges(dead.map(({ index }) => index)) },
-        { fixes },
-      )
+      const credential = leakIfMoved(dead)
+      const rules = formatIndexRanges(dead.map(({ index }) => index))
+      if (credential) report('leak', atEntry(by.path), { rules: named(dead), credential }, { fixes })
+      else report(dead.length === 1 ? 'one' : 'many', atEntry(by.path), { rules }, { fixes })
       for (const rule of dead) {
         const how = rule.level === by.level || by.level === '' ? '' : `, at level ${by.level}`
-        const moveFixes = movable.has(rule) ? [moveBefore([rule], by)] : []
+        const moveFixes = movable.has(rule) && !leakIfMoved([rule]) ? [moveBefore([rule], by)] : []
         report(
           'faded',
           atEntry(rule.path),
@@ -86,6 +88,20 @@ function hidesOthers(
 ): boolean {
   const rules = Array.from(new Set([...moved, ...dead]), (rule, index) => ({ ...rule, index }))
   return [...mapFirstCoveringRules({ ...policy, rules }, version).values()].some(first => first < moved.size)
+}
+
+/** Returns the name of a credential that the rules would log if they were moved before the rule that shadows them. */
+function findLeakIfMoved(
+  moved: readonly AuditRule[],
+  by: AuditRule,
+  policy: AuditPolicy,
+  version: Minor,
+): string | undefined {
+  // A rule at the same level logs the same bodies already.
+  if (moved.every(({ level }) => level === by.level)) return undefined
+  const rules = [...policy.rules.slice(0, by.index), ...moved].map((rule, index) => ({ ...rule, index }))
+  const leaks = findCredentialLeaks({ ...policy, rules }, version).leaks.flat()
+  return leaks.find(leak => leak.rule.index >= by.index && isCertainLeak(leak))?.credential.name
 }
 
 const removal = (dead: readonly AuditRule[], by: AuditRule): FixPlan => ({

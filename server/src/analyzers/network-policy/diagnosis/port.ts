@@ -57,7 +57,10 @@ export function diagnosePorts(rule: NetworkPolicyRule, context: PolicyInCluster)
   const destinations = { rule, pods, exposedPorts: listExposedPorts(pods, context) }
   return singlePorts
     .filter(port => !isServed(port, destinations))
-    .flatMap(port => findServicePort(port, destinations, context) ?? findWrongNumber(port, destinations, context) ?? [])
+    .flatMap(port => {
+      const mistakes = findServicePorts(port, destinations, context)
+      return mistakes.length > 0 ? mistakes : (findWrongNumber(port, destinations, context) ?? [])
+    })
 }
 
 /**
@@ -120,20 +123,21 @@ function isServed(port: PolicyPort, { pods, exposedPorts }: Destinations): boole
 
 /**
  * Detects a rule that lists a Service's port, although policies see the targetPort. The type is "spare" if the rule
- * also allows the targetPort.
+ * also allows the targetPort. Several Services can have the port, so there is one mistake for each targetPort.
  */
-function findServicePort(
+function findServicePorts(
   port: PolicyPort,
   { rule, exposedPorts }: Destinations,
   context: PolicyInCluster,
-): PortMistake | undefined {
+): PortMistake[] {
   const protocol = protocolOfPort(port)
-  const intendedPort = exposedPorts.find(
-    ({ servicePort }) => servicePort.port === port.port && servicePort.protocol === protocol,
-  )
-  if (!intendedPort) return undefined
-  const type = opensPort(rule, protocol, intendedPort.number) ? 'spare' : 'service'
-  return { type, port, meant: intendedPort, isCertain: !selectsWholeNamespace(rule, context) }
+  return exposedPorts
+    .filter(({ servicePort }) => servicePort.port === port.port && servicePort.protocol === protocol)
+    .filter(({ number }, i, ports) => ports.findIndex(exposed => exposed.number === number) === i)
+    .map(meant => {
+      const type = opensPort(rule, protocol, meant.number) ? 'spare' : 'service'
+      return { type, port, meant, isCertain: !selectsWholeNamespace(rule, context) }
+    })
 }
 
 /**

@@ -29,13 +29,13 @@ export function findEmptyPorts({ policy, object }: PolicyContext): PolicyPort[] 
 
 /**
  * Finds the rules with a list that is written but empty, such as `from: []`, and the keys of those lists. Skips lists
- * that a template may fill.
+ * that a template may fill, and lists that are empty on purpose.
  */
 export function findEmptyRuleLists({ policy, object }: PolicyContext): ReadonlyMap<NetworkPolicyRule, ListKey[]> {
   const emptyKeysByRule = new Map<NetworkPolicyRule, ListKey[]>()
   if (hasUnknownChanges(object) || object.document.problems.length > 0) return emptyKeysByRule
   for (const direction of DIRECTIONS.filter(candidate => isolatesDirection(policy, candidate))) {
-    const keys: ListKey[] = [direction === 'Ingress' ? 'from' : 'to', 'ports']
+    const keys: ListKey[] = [peersKeyOf({ direction }), 'ports']
     const rules = rulesForDirection(policy, direction).flatMap(rule => {
       const node = valueBelow(object.root, rule.path.slice(object.path.length))
       return node?.type === 'mapping' ? [{ rule, node, fields: fieldsOf(node).all }] : []
@@ -43,7 +43,7 @@ export function findEmptyRuleLists({ policy, object }: PolicyContext): ReadonlyM
     // Items that are not indented enough leave their list empty, and are reported as unknown fields.
     if (rules.some(({ fields }) => fields.some(({ key }) => !keys.some(listKey => listKey === key)))) continue
     for (const { rule, node, fields } of rules) {
-      if (allowsAnyResolver(rule, object)) continue
+      if (allowsAnyPeerOnPurpose(rule, object)) continue
       const emptyKeys = keys.filter(key => {
         const value = deref(fields.find(field => field.key === key)?.value)
         if (value?.type === 'sequence') return value.items.length === 0 && !value.open
@@ -55,14 +55,22 @@ export function findEmptyRuleLists({ policy, object }: PolicyContext): ReadonlyM
   return emptyKeysByRule
 }
 
-/** Whether a rule has a literal "to: []" or "to:", and only DNS ports, which is a common way to allow any resolver. */
-function allowsAnyResolver({ path, ports }: NetworkPolicyRule, object: KubernetesObject): boolean {
-  if (ports.length === 0 || !ports.every(isOnlyForDns)) return false
-  const list = deref(valueBelow(object.root, [...path.slice(object.path.length), 'to']))
-  const isEmpty = list?.type === 'sequence' ? list.items.length === 0 : list !== undefined && isUnsetNode(list)
-  // A template that prints an empty value has the same output, but its author expected destinations.
-  return list !== undefined && isEmpty && isWrittenLiterally(object, list)
+export const peersKeyOf = ({ direction }: Pick<NetworkPolicyRule, 'direction'>) =>
+  direction === 'Ingress' ? 'from' : 'to'
+
+/**
+ * Whether a rule has a literal "to: []" or "from: []" next to ports, which is a common way to write "anyone, on these
+ * ports". A key without a value only counts in a rule for any DNS resolver.
+ */
+export function allowsAnyPeerOnPurpose(rule: NetworkPolicyRule, object: KubernetesObject): boolean {
+  const list = deref(valueBelow(object.root, [...rule.path.slice(object.path.length), peersKeyOf(rule)]))
+  if (!list || rule.ports.length === 0) return false
+  const isEmpty =
+    list.type === 'sequence' ? list.items.length === 0 && !list.open : isUnsetNode(list) && isDnsEgressRule(rule)
+  // A template that prints an empty value has the same output, but its author expected peers.
+  return isEmpty && isWrittenLiterally(object, list)
 }
 
-const isOnlyForDns = (port: PolicyPort): boolean =>
-  port.endPort === undefined && (isDnsPort(port, 'UDP') || isDnsPort(port, 'TCP'))
+export const isDnsEgressRule = ({ direction, ports }: NetworkPolicyRule): boolean =>
+  direction === 'Egress' &&
+  ports.every(port => port.endPort === undefined && (isDnsPort(port, 'UDP') || isDnsPort(port, 'TCP')))

@@ -1,11 +1,18 @@
+import { hasUnknownChanges } from '../../../objects/object.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atEntry, atKey } from '../../../yaml/path.ts'
 import { defineRule } from '../../rule.ts'
-import { protocolOfPort } from '../defaults.ts'
-import { findEmptyPorts, findEmptyRuleLists } from '../lint/empty-lists.ts'
+import { isolatesDirection, protocolOfPort } from '../defaults.ts'
+import {
+  allowsAnyPeerOnPurpose,
+  findEmptyPorts,
+  findEmptyRuleLists,
+  isDnsEgressRule,
+  peersKeyOf,
+} from '../lint/empty-lists.ts'
 import { networkPolicyExample } from '../lint/example.ts'
 import type { NetworkPolicy, NetworkPolicyRule } from '../model.ts'
-import { SECTIONS } from '../parts.ts'
+import { allPolicyRules, SECTIONS } from '../parts.ts'
 import type { PolicyContext } from '../policy-context.ts'
 
 const example = (from: string): string =>
@@ -23,10 +30,10 @@ export default defineRule<PolicyContext>()({
     finds: 'A "from", "to", "ports" or "port" that is written but empty, and therefore allows everything.',
     why: 'An empty list looks as if it allowed nothing, but Kubernetes treats it like a missing one: every peer, or every port. This often happens when a template loops over an empty value, or when the last item is removed.',
     ignores:
-      'A literal "to: []" with only DNS ports, which means any resolver. Lists that a template or a patch may fill in, and directions that the policy does not isolate. Check the rendered output of a template to find its empty lists.',
+      'A literal "to: []" with only DNS ports, which means any resolver. Next to other ports, a literal "to: []" or "from: []" is usually intended, so the severity is information. Also ignored are lists that a template or a patch may fill in, and directions that the policy does not isolate. Check the rendered output of a template to find its empty lists.',
     fixes:
       'Removes the rule, so that it allows nothing, or removes the key if allowing everything is intended. Not applied automatically.',
-    bad: example(' []'),
+    bad: example(''),
     good: example('\n      - podSelector: {}'),
   },
   messages: {
@@ -35,17 +42,24 @@ export default defineRule<PolicyContext>()({
     ports: 'An empty "ports" allows every port. List the ports, or remove the key if that is intended.',
     port: 'An empty port allows every {protocol} port. Enter the port, or write only "protocol: {protocol}" if that is intended.',
   },
-  check({ policy }, { report, memo }) {
+  check({ policy, object }, { report, memo }) {
     for (const port of memo(findEmptyPorts)) report('port', atEntry(port.path), { protocol: protocolOfPort(port) })
     for (const [rule, keys] of memo(findEmptyRuleLists)) {
-      for (const key of keys) {
-        const path = [...rule.path, key]
-        const removeKey: FixPlan = { title: `Remove "${key}" (allows the same)`, changes: [{ op: 'remove', path }] }
-        report(key, atKey(path), {}, { fixes: [...removeRule(rule, policy), removeKey] })
-      }
+      for (const key of keys) report(key, atKey([...rule.path, key]), {}, { fixes: listFixes(rule, key, policy) })
+    }
+    if (hasUnknownChanges(object)) return
+    for (const rule of allPolicyRules(policy).filter(({ direction }) => isolatesDirection(policy, direction))) {
+      if (!allowsAnyPeerOnPurpose(rule, object) || isDnsEgressRule(rule)) continue
+      const key = peersKeyOf(rule)
+      report(key, atKey([...rule.path, key]), {}, { severity: 'information', fixes: listFixes(rule, key, policy) })
     }
   },
 })
+
+const listFixes = (rule: NetworkPolicyRule, key: string, policy: NetworkPolicy): FixPlan[] => [
+  ...removeRule(rule, policy),
+  { title: `Remove "${key}" (allows the same)`, changes: [{ op: 'remove', path: [...rule.path, key] }] },
+]
 
 function removeRule({ direction, index, path }: NetworkPolicyRule, { policyTypes, egress }: NetworkPolicy): FixPlan[] {
   // Without policyTypes, removing the last egress rule would end the isolation.

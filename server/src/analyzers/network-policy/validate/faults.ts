@@ -8,7 +8,7 @@ export type NetworkPolicyFault =
   | { fault: 'peer-mixed'; peer: Peer }
   | { fault: 'cidr-missing'; block: IPBlock }
   | { fault: 'cidr-invalid'; cidr: string }
-  | { fault: 'cidr-not-strict'; cidr: Cidr; reason: 'zeros' | 'mapped' | 'host-bits' }
+  | { fault: 'cidr-not-strict'; cidr: Cidr; outer?: Cidr; reason: 'zeros' | 'mapped' | 'host-bits' }
   | { fault: 'except-outside'; except: Cidr; cidr: Cidr }
   | { fault: 'protocol-unknown'; protocol: string }
   | { fault: 'port-range'; port: number }

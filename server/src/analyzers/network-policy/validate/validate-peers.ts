@@ -63,7 +63,7 @@ const exceptErrors = (
     const exceptPath = `${path}.except[${i}]`
     const at = atValue([...block.path, 'except', i])
     const except = parseCidr(text)
-    const errors = cidrErrors(text, except, exceptPath, at, options)
+    const errors = cidrErrors(text, except, exceptPath, at, options).map(error => ({ ...error, outer: cidr }))
     if (!except || !cidr || isStrictSubnet(except, cidr)) return errors
     const error = invalidValueError(exceptPath, at, text, 'must be a strict subset of `cidr`')
     return [...errors, { fault: 'except-outside' as const, except, cidr, ...error }]

@@ -4,7 +4,7 @@ import { goQuote } from '../../../kubernetes/go-text.ts'
 import { formatIp } from '../../../kubernetes/ip.ts'
 import { atValue, type Path } from '../../../yaml/path.ts'
 import type { Finding } from '../../finding.ts'
-import { canonicalCidrFixes, formatSingleAddressCidr } from '../cidr-words.ts'
+import { canonicalCidrFixes, formatCanonicalAdvice, formatSingleAddressCidr } from '../cidr-words.ts'
 import type { NetworkPolicy } from '../model.ts'
 
 /** A CIDR range exactly as the policy has it. */
@@ -13,6 +13,8 @@ export interface WrittenCidr {
   at: Path
   /** The field path in messages of kube-apiserver. */
   path: string
+  /** The range of which it is an exception. */
+  outer?: string
 }
 
 /** The ranges of all peers, including exceptions. */
@@ -26,7 +28,7 @@ export function listPolicyCidrs({ ingress, egress }: NetworkPolicy): WrittenCidr
         const blockCidrs = cidr === '' ? [] : [{ text: cidr, at: [...at, 'cidr'], path: `${path}.cidr` }]
         return [
           ...blockCidrs,
-          ...except.map((text, k) => ({ text, at: [...at, 'except', k], path: `${path}.except[${k}]` })),
+          ...except.map((text, k) => ({ text, at: [...at, 'except', k], path: `${path}.except[${k}]`, outer: cidr })),
         ]
       }),
     )
@@ -43,7 +45,7 @@ export const cidrWarnings = (policy: NetworkPolicy): Finding[] =>
 type WarningKind = NonNullable<ApiServerVerdict['warningKind']>
 
 /** Returns kube-apiserver's warnings for a CIDR that it accepts, such as 10.0.0.1/8, which has host bits set. */
-function warningsFor(cidr: Cidr, { at, path }: WrittenCidr): Finding[] {
+function warningsFor(cidr: Cidr, { at, path, outer = '' }: WrittenCidr): Finding[] {
   // Nearly all ranges are ordinary IPv4 ranges, and need none of the texts below.
   if (cidr.strict && cidr.written.bits === 32 && !hasHostBits(cidr)) return []
   const quotedCidr = goQuote(cidr.text)
@@ -64,7 +66,7 @@ function warningsFor(cidr: Cidr, { at, path }: WrittenCidr): Finding[] {
         warningKind,
         suggest,
       },
-      fixes: canonicalCidrFixes(cidr, at),
+      fixes: canonicalCidrFixes(cidr, at, parseCidr(outer)),
     })
   if (hasHostBits(cidr)) {
     const singleAddressCidr = `${formatIp(cidr.address)}/${cidr.written.bits}`
@@ -73,7 +75,7 @@ function warningsFor(cidr: Cidr, { at, path }: WrittenCidr): Finding[] {
   }
   if (!cidr.strict || cidr.mapped) {
     const serverMessage = `non-standard CIDR value ${quotedCidr} will be considered invalid in a future Kubernetes release: use ${goQuote(network)}`
-    warn('nonstandard', nonstandard(cidr), serverMessage, [network])
+    warn('nonstandard', nonstandard(cidr, parseCidr(outer)), serverMessage, [network])
   }
   if (findings.length === 0 && cidr.written.bits === 128 && cidr.text !== network) {
     const serverMessage = `IPv6 CIDR value ${quotedCidr} should be in RFC 5952 canonical format (${goQuote(network)})`
@@ -85,11 +87,11 @@ function warningsFor(cidr: Cidr, { at, path }: WrittenCidr): Finding[] {
 const ambiguous = (cidr: Cidr): string =>
   `The cluster reads "${cidr.text}" as the range ${formatNetwork(cidr)}, and Kubernetes 1.36 and later rejects it. For one address, use ${formatSingleAddressCidr(cidr)}.`
 
-function nonstandard(cidr: Cidr): string {
+function nonstandard(cidr: Cidr, outer: Cidr | undefined): string {
   const what = cidr.mapped
     ? 'is an IPv4 range in IPv6 notation'
     : 'has leading zeros, which some programs read as octal'
-  return `"${cidr.text}" ${what}. Kubernetes 1.36 and later rejects it. Use ${formatNetwork(cidr)}.`
+  return `"${cidr.text}" ${what}. Kubernetes 1.36 and later rejects it. ${formatCanonicalAdvice(cidr, outer)}`
 }
 
 const noncanonical = (cidr: Cidr): string =>

@@ -14,7 +14,7 @@ import type { RbacContext } from '../rbac-context.ts'
 import { removeRoleRuleItems } from './edit-rule.ts'
 import { findAbsentResources } from './gone.ts'
 import type { RuleOfRole, RuleResources } from './resource-rules.ts'
-import { isKnownVerb, isVerbForAnyResource, verbsOfResource } from './verbs.ts'
+import { findGroupOfSpecialVerb, isKnownVerb, isVerbForAnyResource, verbsOfResource } from './verbs.ts'
 
 /** Verbs that no resource of a rule supports, or a resource or a whole rule for which no verb is supported. */
 interface UnsupportedVerbs {
@@ -30,6 +30,8 @@ const MESSAGES = {
   verb: '{verbs} {grants} nothing here: "{item}"{group} supports {has}.',
   item: 'This rule {matches} nothing on "{item}"{group}, which supports {has}.',
   rule: 'This rule {matches} nothing: "{item}"{group} supports {has}.',
+  group:
+    'This rule {matches} nothing on "{item}": "{verb}" is only checked in the API group "{group}". Use that group.',
 }
 
 /**
@@ -101,9 +103,15 @@ function describeDeadItem(
   const isCopiedByHabit =
     isCopiedToStatus(rule, item) || (rule.verbs.every(verb => READS.has(verb)) && rule.verbs.length === READS.size)
   const at = atValue([...rule.path, 'resources', index])
+  const isMistake = extent === 'rule' && !isCopiedByHabit
+  // Naming the supported verbs would steer from constrained impersonation to the much stronger verb impersonate.
+  for (const verb of rule.verbs.filter(name => name.startsWith('impersonate:'))) {
+    const group = findGroupOfSpecialVerb(verb, item)
+    if (group !== undefined) return { what: 'group', at, data: { item, verb, group }, fixes: [], isMistake }
+  }
   const supportedText = (supportedVerbs?.size ?? 0) < 4 ? formatSupported(supportedVerbs) : `no ${quotedOr(rule.verbs)}`
   const data = { item, group: formatGroupSuffix(rule), has: supportedText }
-  return { what: extent, at, data, fixes: [], isMistake: extent === 'rule' && !isCopiedByHabit }
+  return { what: extent, at, data, fixes: [], isMistake }
 }
 
 /** Finds the verbs that no resource of the rule supports, and reports them as one problem. */

@@ -47,4 +47,10 @@ const specialFor = (group: string, resource: string): string[] =>
       : [],
   )
 
+/** Finds the API group in which authorizers check a special verb on a resource, such as impersonate:user-info on users. */
+export const findGroupOfSpecialVerb = (verb: string, item: string): string | undefined =>
+  specialVerbs
+    .flatMap(special => (special.verb === verb && special.resources !== 'any' ? special.resources : []))
+    .find(({ resource }) => resource === item)?.group
+
 export const isReadVerb = (verb: string): boolean => verb === 'get' || verb === 'list' || verb === 'watch'

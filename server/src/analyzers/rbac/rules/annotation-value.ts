@@ -1,4 +1,5 @@
 import { atValue } from '../../../yaml/path.ts'
+import { hasPlaceholderInCapitals } from '../../../yaml/template/script-placeholder.ts'
 import { quoteValue } from '../../quoting.ts'
 import { defineRule } from '../../rule.ts'
 import { listRbacAnnotations } from '../annotations/annotations-of.ts'
@@ -13,7 +14,7 @@ export default defineRule<RbacContext>()({
   docs: {
     finds: 'A value that a well-known annotation of a role, binding or service account does not support.',
     why: 'The API server accepts any text. The tool that reads the annotation ignores an unknown value or fails: a pod gets no cloud identity, a hook does not run, an option has no effect.',
-    ignores: 'Values that a template or another tool fills in, such as $(ROLE_ARN).',
+    ignores: 'Empty values, and values that a template, a tool or a user fills in, such as $(ROLE_ARN) or ACCOUNT_ID.',
     fixes: 'Changes it to the intended value, if that is clear: different case, or a Helm value used for Argo CD.',
     bad: accountExample('eks.amazonaws.com/role-arn: uploads'),
     good: accountExample('eks.amazonaws.com/role-arn: arn:aws:iam::123456789012:role/uploads'),
@@ -25,7 +26,7 @@ export default defineRule<RbacContext>()({
     for (const { key, value, path } of listRbacAnnotations(model)) {
       const known = findKnownAnnotation(key)
       const problem = known?.value && !known.label ? findAnnotationValueProblem(value, known.value) : undefined
-      if (!problem) continue
+      if (!problem || value === '' || hasPlaceholderInCapitals(problem.odd ?? value)) continue
       const { better, takes, odd = value, why } = problem
       const changes = [{ op: 'set' as const, path, value: better ?? '' }]
       const fixes = better === undefined ? [] : [{ title: `Change to ${quoteValue(better)}`, preferred: true, changes }]
