@@ -265,10 +265,10 @@ it('The name in a patch can be a placeholder', () => {
   )
 })
 
-it('A placeholder in a base is only an error if an overlay keeps it', () => {
+it('An invalid value in a base is only an error if an overlay keeps it', () => {
   const files = {
     'base/kustomization.yaml': 'resources: [a.yaml]',
-    'base/a.yaml': ALLOW.replace('[{}]', '[{ from: [{ ipBlock: { cidr: PATCH_ME } }] }]'),
+    'base/a.yaml': ALLOW.replace('[{}]', '[{ from: [{ ipBlock: { cidr: patch-me } }] }]'),
     'prod/kustomization.yaml': 'resources: [../base]\npatches: [{ path: a.yaml }]',
     'prod/a.yaml': ALLOW,
   }

@@ -144,7 +144,7 @@ const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
   ['a name for sed', `${ACCOUNT}  name: ##NAME##`],
   [
     'a word instead of an ARN',
-    `${ACCOUNT}  name: bot\n  annotations: {eks.amazonaws.com/role-arn: ROLE_ARN}`,
+    `${ACCOUNT}  name: bot\n  annotations: {eks.amazonaws.com/role-arn: ARN}`,
     'warning rbac/annotation-value',
   ],
   ['a starter chart', `${ACCOUNT}  name: <CHARTNAME>-worker`],
@@ -235,7 +235,7 @@ const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
   ],
   ['the permission of Jenkins in OpenShift', role('jenkins', 'view', '', 'build.openshift.io')],
   ['a name that a script replaces', `${ACCOUNT}  name: app-__NAME__`],
-  ['a word for a namespace', `${ACCOUNT}  name: bot\n  namespace: MY_NAMESPACE`, 'error apiserver/invalid'],
+  ['a word for a namespace', `${ACCOUNT}  name: bot\n  namespace: NAMESPACE`, 'error apiserver/invalid'],
   ['a strong account that a script names', bind(BOT.replace('bot', '__APP__'), 'cluster-admin'), WARNING],
   [
     'a comment of Helm with "---"',
