@@ -131,7 +131,7 @@ function describeDrift(
   const finding: Finding = {
     rule: 'rbac/chart-lacks-permission',
     severity: 'warning',
-    message: `Chart ${release.chart.name} does not grant ${permissionsText}, which the operator has in ${origin}. Its users get a 403.`,
+    message: `Chart ${release.chart.name} does not grant ${permissionsText}, which the operator has in ${origin}. A request that needs this gets a 403.`,
     at: {
       path: [],
       part: 'value',
