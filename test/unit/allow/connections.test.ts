@@ -192,4 +192,21 @@ describe('Pods whose labels no file shows', () => {
     assert.ok(refusal(text, 'shop/web -> shop/courier 9090').endsWith(`as in "${suggestion}"`))
     assert.match(firstEdit(text, suggestion).title, /in CiliumNetworkPolicy shop\/courier$/)
   })
+
+  it('get the request for the pods that are denied, and the one with their name first', () => {
+    const text = ['cart', 'till'].map(app => cilium(app, 'egress', 'toEntities: [host]')).join('')
+    const allowing = cilium('bank', 'egress', 'toEntities: [world]')
+    const adviceFor = (name: string) => refusal(allowing + text, `shop/${name} -> 192.0.2.1 443`)
+    assert.match(adviceFor('job'), /"shop\/\(app=cart\) -> 192.0.2.1 TCP 443". .* denied for shop\/\(app=till\)$/)
+    assert.match(adviceFor('till'), /"shop\/\(app=till\) -> /)
+  })
+
+  it.each(['shop/courier -> 192.0.2.1 443', 'ops/job -> shop/courier 9090', 'shop/courier -> shop/ledger 9090'])(
+    'need no labels for %s if the whole namespace is isolated',
+    request => {
+      const { title, verdicts } = firstEdit(ISOLATED, request)
+      assert.match(title, /all pods of namespace shop .*no file shows the labels of shop\/courier/)
+      assert.deepEqual(verdicts, [true])
+    },
+  )
 })

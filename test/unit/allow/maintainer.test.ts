@@ -1,4 +1,4 @@
-/** The first edit is the one that a maintainer would merge. test/cases/commands/allow has further cases. */
+/** Which edit comes first. test/cases/commands/allow has further cases. */
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { type AllowOptions, openWorkspace } from '../../../server/src/index.ts'

@@ -32,7 +32,7 @@ const OPTIONS = {
 
 export const allowCommand: Command<typeof OPTIONS> = {
   name: 'allow',
-  summary: 'find the edit that allows a request',
+  summary: 'propose a narrow edit that allows a request',
   examples: [
     'whichrule allow list configmaps -n shop --as shop/web',
     "whichrule allow 'shop/web -> db/postgres 5432' --write",

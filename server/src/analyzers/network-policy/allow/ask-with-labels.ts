@@ -1,79 +1,83 @@
-/**
- * Asks the user to repeat a request with pod labels. Policies select pods by label, so an edit needs labels even if no
- * file has them.
- */
+/** Asks the user to repeat a request with pod labels, if they decide which policy denies the connection. */
 
-import { listAnd } from '../../../base/wording.ts'
+import { distinctBy } from '../../../base/distinct-by.ts'
+import { listAnd, listFirstNames } from '../../../base/wording.ts'
 import { formatNamespacedName } from '../../../objects/applied-to.ts'
 import type { Labels } from '../../../objects/selectors.ts'
 import { INTERNET } from '../../../request/well-known-ends.ts'
 import type { PodEndpoint } from '../evaluate/endpoint.ts'
 import type { Evaluator } from '../evaluate/evaluator.ts'
+import { isTemplatedSelector } from '../evaluate/policies.ts'
 import { isTheInternet } from '../evaluate/public-addresses.ts'
-import { SIDES, selectPolicies, type TrafficSide } from '../evaluate/selection.ts'
+import { SIDES, type TrafficSide } from '../evaluate/selection.ts'
 import { formatLabels } from '../explain/resolve-ends.ts'
+import { createPodForPeer, createPolicySelectorPeer, splitPeerByValue } from '../reach/unseen-peers.ts'
 import { formatNeededPort, type NeededConnection } from './needed.ts'
 import { lacksLabels } from './selectors.ts'
-import { ENDS, findDenyingSides } from './sides.ts'
+import { ENDS, findDenyingSide } from './sides.ts'
 
-/**
- * Returns advice to add labels to the request if an end has no known labels and its policies deny the connection, or
- * would deny it with the suggested labels.
- */
-export function whySelectedEndIsUnknown(needed: NeededConnection, evaluator: Evaluator): string | undefined {
-  const isDenied = (side: TrafficSide, connection: NeededConnection) =>
-    findDenyingSides(connection, evaluator).some(denying => denying.side === side)
-  const sides = SIDES.filter(side => lacksLabels(needed[ENDS[side].selectedEnd])).filter(
-    side => isDenied(side, needed) || isDenied(side, withSuggestedLabels(needed, [side], evaluator)),
-  )
-  return sides.length > 0 ? formatRequestWithLabels(needed, sides, evaluator) : undefined
+/** An end without known labels, and the labeled pods that it can be, the likeliest first. */
+interface LabelChoice {
+  side: TrafficSide
+  pods: PodEndpoint[]
 }
 
-/** Formats that advice, with an example request that has labels for the selected ends of `sides`. */
-export function formatRequestWithLabels(
-  needed: NeededConnection,
-  sides: readonly TrafficSide[],
-  evaluator: Evaluator,
-): string {
-  const titles = sides.map(side => needed[ENDS[side].selectedEnd].title)
-  const { from, to, ports } = withSuggestedLabels(needed, sides, evaluator)
-  const [source, destination] = [from, to].map(end => (isTheInternet(end) ? INTERNET : end.title))
-  const request = [source, '->', destination, ...ports.slice(0, 1).map(formatNeededPort)].join(' ')
-  return `No file shows the labels of ${listAnd(titles)}. Name the pods by their labels, as in "${request}"`
+/** Returns the request to type if an end has no known labels, and is only denied if it has certain labels. */
+export function askForDecidingLabels(needed: NeededConnection, evaluator: Evaluator): string | undefined {
+  const choices = SIDES.map(side => ({ side, pods: listDeniedPods(side, needed, evaluator) }))
+  return formatRequestWithLabels(needed, choices)
+}
+
+/** Returns the form of the request that gets an exact edit, if an end has no known labels. */
+export function askForAllLabels(needed: NeededConnection): string | undefined {
+  const choices = SIDES.map(side => {
+    const end = needed[ENDS[side].selectedEnd]
+    return { side, pods: end.type === 'pod' && lacksLabels(end) ? [withLabels(end, new Map([['KEY', 'VALUE']]))] : [] }
+  })
+  return formatRequestWithLabels(needed, choices)
 }
 
 /**
- * Returns a copy of the connection with guessed labels on the client (side "egress"), the server ("ingress"), or both.
+ * Lists the labeled pods that an end without known labels can be, and that this side denies. The list is empty if the
+ * side also denies a pod without labels, because the edit is then for the whole namespace. As in `explain`, pods with
+ * the end's name as a label value come first.
  */
-function withSuggestedLabels(
-  connection: NeededConnection,
-  sides: readonly TrafficSide[],
-  evaluator: Evaluator,
-): NeededConnection {
-  const labeledConnection = { ...connection }
-  for (const side of sides) {
-    const pod = connection[ENDS[side].selectedEnd]
-    if (pod.type === 'address') continue
-    const labels = suggestLabels(pod, evaluator)
-    const title = formatNamespacedName(pod.namespace, `(${formatLabels(labels)})`)
-    labeledConnection[ENDS[side].selectedEnd] = { ...pod, title, labels, unknown: false }
-  }
-  return labeledConnection
+function listDeniedPods(side: TrafficSide, needed: NeededConnection, evaluator: Evaluator): PodEndpoint[] {
+  const { selectedEnd } = ENDS[side]
+  const end = needed[selectedEnd]
+  const isDenied = (pod: PodEndpoint) =>
+    findDenyingSide(side, { ...needed, [selectedEnd]: pod }, evaluator) !== undefined
+  if (end.type === 'address' || !lacksLabels(end) || isDenied(end)) return []
+  const hasName = ({ labels }: PodEndpoint) => [...labels.values()].includes(end.name ?? '')
+  return listSelectedPods(side, end, evaluator)
+    .filter(isDenied)
+    .sort((a, b) => Number(hasName(b)) - Number(hasName(a)))
 }
 
-/**
- * Guesses a pod's labels from the podSelector of a policy whose name or label value is a prefix of the pod's name:
- * "almanac" for "almanac-0". This is a heuristic, so the labels are only shown as an example, and no edit relies on
- * them.
- */
-function suggestLabels(pod: PodEndpoint, { index }: Evaluator): Labels {
-  const { name = '' } = pod
-  const lengthInName = (word: string) => (`${name}-`.startsWith(`${word}-`) ? word.length : 0)
-  const namesakes = selectPolicies(pod, index)
-    .map(({ indexed: { policy } }) => ({
-      labels: policy.podSelector.matchLabels,
-      length: Math.max(...[policy.metadata.name, ...policy.podSelector.matchLabels.values()].map(lengthInName)),
-    }))
-    .filter(({ labels, length }) => labels.size > 0 && length > 0)
-  return namesakes.sort((a, b) => b.length - a.length)[0]?.labels ?? new Map([['KEY', 'VALUE']])
+/** Returns a copy of the pod for each set of labels with which a policy selects it. */
+function listSelectedPods(side: TrafficSide, pod: PodEndpoint, evaluator: Evaluator): PodEndpoint[] {
+  const pods = evaluator
+    .policies(side, pod)
+    .filter(({ indexed }) => !isTemplatedSelector(indexed.policy.podSelector))
+    .flatMap(({ indexed }) => splitPeerByValue(createPolicySelectorPeer(indexed)))
+    .flatMap(peer => createPodForPeer(peer, pod.namespace) ?? [])
+    .map(({ labels }) => withLabels(pod, labels))
+  return distinctBy(pods, ({ title }) => title)
+}
+
+function withLabels(pod: PodEndpoint, labels: Labels): PodEndpoint {
+  return { ...pod, title: formatNamespacedName(pod.namespace, `(${formatLabels(labels)})`), labels, unknown: false }
+}
+
+/** Formats the request with the first pod of each choice, and names the other pods. */
+function formatRequestWithLabels(needed: NeededConnection, choices: readonly LabelChoice[]): string | undefined {
+  const titles = choices.flatMap(({ side, pods }) => (pods.length > 0 ? needed[ENDS[side].selectedEnd].title : []))
+  if (titles.length === 0) return undefined
+  const [source, destination] = choices
+    .map(({ side, pods }) => pods[0] ?? needed[ENDS[side].selectedEnd])
+    .map(end => (isTheInternet(end) ? INTERNET : end.title))
+  const request = [source, '->', destination, ...needed.ports.slice(0, 1).map(formatNeededPort)].join(' ')
+  const advice = `No file shows the labels of ${listAnd(titles)}. Name the pods by their labels, as in "${request}"`
+  const otherTitles = choices.flatMap(({ pods }) => pods.slice(1).map(({ title }) => title))
+  return otherTitles.length > 0 ? `${advice}. It is also denied for ${listFirstNames(otherTitles)}` : advice
 }

@@ -71,7 +71,7 @@ export function listConnectionCandidateEdits(
   sides: readonly DenyingSide[],
   context: EditContext,
 ): CandidateEdit[] {
-  if (sides.some(({ peer }) => lacksLabels(peer))) return listPreferredEdits(connection, sides, context)
+  if ([connection.from, connection.to].some(lacksLabels)) return listPreferredEdits(connection, sides, context)
   const editsOfSides = sides.map(side => listSideEdits(side, context))
   const narrowCandidateEdits = joinSides(connection, editsOfSides)
   // A dns rule opens more than the request, but no narrower edit works. So the edits are also offered as ordinary
@@ -149,8 +149,8 @@ export function formatCandidateEditTitle(
   edits: readonly SideEdit[],
 ): string {
   const connection = `${listAnd(ports.map(formatNeededPort))} from ${formatEnd(from)} to ${formatEnd(to)}`
-  const unlabeled = [from, to].find(lacksLabels)
-  const note = unlabeled ? ` (no file shows the labels of ${unlabeled.title})` : ''
+  const unlabeled = [from, to].filter(lacksLabels).map(({ title }) => title)
+  const note = unlabeled.length > 0 ? ` (no file shows the labels of ${listAnd(unlabeled)})` : ''
   return `Allow ${connection} in ${formatPlaces(edits)}${note}`
 }
 

@@ -7,11 +7,10 @@ import type { Request } from '../../../api/request.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import type { Denial, DeniedSide } from '../../candidate-edit.ts'
 import type { ExplainContext } from '../../context.ts'
-import { SIDES } from '../evaluate/selection.ts'
 import { findUnknownEnds } from '../explain/unknown-ends.ts'
 import { createEvaluatorForObjects, readNetworkPolicyObject } from '../policy-of.ts'
 import { indexPolicyPlaces } from '../policy-places.ts'
-import { formatRequestWithLabels, whySelectedEndIsUnknown } from './ask-with-labels.ts'
+import { askForAllLabels, askForDecidingLabels } from './ask-with-labels.ts'
 import {
   listCandidateEditsInLists,
   listCandidateEditsWithDns,
@@ -22,9 +21,8 @@ import {
 import { editsPolicyWithDns, findMissingDns } from './missing-dns.ts'
 import { listNeededConnections, type NeededConnection } from './needed.ts'
 import { describeDenyingRule, whyRuleIsUnwritable } from './refusals.ts'
-import { lacksLabels } from './selectors.ts'
 import type { DenyingSide } from './sides.ts'
-import { ENDS, findDenyingSides } from './sides.ts'
+import { findDenyingSides } from './sides.ts'
 import type { EditContext } from './writer.ts'
 
 /** Finds the first requested connection that network policies deny, with the edits that could allow it. */
@@ -62,7 +60,7 @@ function findDenial(
   const { evaluator } = context
   const denyingSides = findDenyingSides(connection, evaluator)
   const refusal =
-    describeDenyingRule(denyingSides, ['Admin', 'NetworkPolicy']) ?? whySelectedEndIsUnknown(connection, evaluator)
+    describeDenyingRule(denyingSides, ['Admin', 'NetworkPolicy']) ?? askForDecidingLabels(connection, evaluator)
   if (refusal !== undefined) return { candidateEdits: [], reason: refusal }
   if (denyingSides.length === 0) return undefined
   const missingFact = whyRuleIsUnwritable(connection, denyingSides)
@@ -74,10 +72,6 @@ function findDenial(
         : candidateEdit,
   )
   if (missingFact !== undefined) return { candidateEdits: corrections, reason: missingFact }
-  // Without the labels of a peer, there is no exact edit.
-  const unlabeledSides = SIDES.filter(side => lacksLabels(connection[ENDS[side].selectedEnd]))
-  const whyInexact =
-    unlabeledSides.length > 0 ? formatRequestWithLabels(connection, unlabeledSides, evaluator) : undefined
   return {
     candidateEdits: [
       ...corrections,
@@ -85,7 +79,7 @@ function findDenial(
       ...listConnectionCandidateEdits(connection, denyingSides, context),
       ...listCandidateEditsInLists(connection, denyingSides, context),
     ],
-    reason: describeDenyingRule(denyingSides, ['Baseline']) ?? whyInexact,
+    reason: describeDenyingRule(denyingSides, ['Baseline']) ?? askForAllLabels(connection),
   }
 }
 

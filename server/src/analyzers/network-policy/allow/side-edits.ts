@@ -15,6 +15,7 @@ import { matchPolicySelector, type SelectedPolicy, selectPolicies } from '../eva
 import { endpointOfWorkload } from '../explain/resolve-ends.ts'
 import { policyApiOf } from '../kinds.ts'
 import type { NetworkPolicyRule } from '../model.ts'
+import { allPolicyRules } from '../parts.ts'
 import { needsCiliumRule } from './cilium-peers.ts'
 import { createCiliumWriter } from './cilium-writer.ts'
 import { chooseSelectedLabels } from './conventions.ts'
@@ -75,10 +76,14 @@ const filterSelectingAsWritten = (policies: readonly SelectedPolicy[]): IndexedP
 
 const isCiliumPolicy = ({ object }: IndexedPolicy): boolean => policyApiOf(object) === 'cilium'
 
-/** Whether a policy that selects the pod is for no other workload. */
+/**
+ * Whether a policy that selects the pod is for no other workload. A pod without known labels represents its whole
+ * namespace, so any policy of that namespace counts, except a default deny.
+ */
 function isDedicated(indexed: IndexedPolicy, pod: PodEndpoint, cluster: ManifestCluster): boolean {
   const { podSelector, extension } = indexed.policy
   const isClusterWide = indexed.namespace === CLUSTER_WIDE
+  if (lacksLabels(pod)) return !isClusterWide && allPolicyRules(indexed.policy).length > 0
   if (selectsAll(podSelector) || (isClusterWide && !extension?.namespaceSelector)) return false
   const workloads = isClusterWide ? cluster.workloads : cluster.workloadsIn(pod.namespace)
   const otherWorkloads = workloads.filter(workload => workload !== pod.workload)
@@ -91,7 +96,7 @@ function isDedicated(indexed: IndexedPolicy, pod: PodEndpoint, cluster: Manifest
 /**
  * Returns the `dedicatedPolicies` (those that select only this workload) that can take a rule for another peer. If the
  * author's convention is one policy per rule, there are none. A DNS-only policy is reserved for DNS, unless no other
- * policy isolates the pod.
+ * policy isolates the pod. A policy without rules stays empty if a policy with rules isolates the pod.
  */
 function listGeneralPolicies(
   dedicatedPolicies: readonly IndexedPolicy[],
@@ -103,9 +108,9 @@ function listGeneralPolicies(
   if (ports.some(({ port }) => port === 53) && policiesWithRules.some(isForDns))
     return policiesWithRules.filter(isForDns)
   if (policiesWithRules.length > 1 && policiesWithRules.every(({ policy }) => policy[side].length === 1)) return []
-  return isolatingPolicies.length > 1 && policiesWithRules.some(isForDns)
-    ? policiesWithRules.filter(policy => !isForDns(policy))
-    : dedicatedPolicies
+  if (isolatingPolicies.length > 1 && policiesWithRules.some(isForDns))
+    return policiesWithRules.filter(policy => !isForDns(policy))
+  return isolatingPolicies.some(({ policy }) => policy[side].length > 0) ? policiesWithRules : dedicatedPolicies
 }
 
 const isOnlyForDns = (rule: NetworkPolicyRule): boolean =>

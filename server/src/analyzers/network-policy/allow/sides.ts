@@ -44,7 +44,7 @@ export function findDenyingSides(needed: NeededConnection, evaluator: Evaluator)
  * Evaluates the client's egress or the server's ingress for a connection. Returns the denied ports and the reasons, or
  * undefined if all needed ports are allowed. `selectedEnd` is the pod whose policies are evaluated.
  */
-function findDenyingSide(
+export function findDenyingSide(
   side: TrafficSide,
   connection: NeededConnection,
   evaluator: Evaluator,
