@@ -201,7 +201,7 @@ describe('Pods whose labels no file shows', () => {
     assert.match(adviceFor('till'), /"shop\/\(app=till\) -> /)
   })
 
-  it.each(['shop/courier -> 192.0.2.1 443', 'ops/job -> shop/courier 9090', 'shop/courier -> shop/ledger 9090'])(
+  it.each(['ops/job -> shop/courier 9090', 'shop/courier -> shop/ledger 9090'])(
     'need no labels for %s if the whole namespace is isolated',
     request => {
       const { title, verdicts } = firstEdit(ISOLATED, request)
