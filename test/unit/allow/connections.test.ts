@@ -201,10 +201,10 @@ describe('Pods whose labels no file shows', () => {
     assert.match(adviceFor('till'), /"shop\/\(app=till\) -> /)
   })
 
-  it.each(['ops/job -> shop/courier 9090', 'shop/courier -> shop/ledger 9090'])(
+  it.each(['shop/courier -> 192.0.2.1 443', 'ops/job -> shop/courier 9090', 'shop/courier -> shop/ledger 9090'])(
     'need no labels for %s if the whole namespace is isolated',
     request => {
-      const { title, verdicts } = firstEdit(ISOLATED, request)
+      const { title, verdicts } = firstEdit(PODS + denyAll('shop/deny', 'Ingress, Egress'), request)
       assert.match(title, /all pods of namespace shop .*no file shows the labels of shop\/courier/)
       assert.deepEqual(verdicts, [true])
     },
