@@ -7,6 +7,7 @@ import { adminKindOf, USUAL_VERSIONS } from './admin/schema.ts'
 import { admin, storeAdminPolicy } from './admin/support.ts'
 import ciliumDnsBlocked from './cilium/dns-blocked.ts'
 import missingDnsRule from './cilium/missing-dns-rule.ts'
+import misspelledField from './cilium/misspelled-field.ts'
 import { type PolicyApi, policyApiOf } from './kinds.ts'
 import { createPolicyContext, type PolicyContext } from './policy-context.ts'
 import { readLatestNetworkPolicy } from './read.ts'
@@ -16,12 +17,13 @@ import dnsBlocked from './rules/dns-blocked/rule.ts'
 import { ciliumOwnPods } from './rules/selects-no-pods/own-pods.ts'
 import selectsNoPods from './rules/selects-no-pods/rule.ts'
 
-/** Cilium's fields change with its releases, so its policies are not validated. */
+/** Cilium's fields change with its releases, so its policies are not validated, apart from typos in field names. */
 const cilium = defineObjectSupport<PolicyContext>({
   rules: [
     defineRule<PolicyContext>()({ ...dnsBlocked, checks: [ciliumDnsBlocked, missingDnsRule] }),
     defineRule<PolicyContext>()({ ...callerBlocked, checks: [apiClient] }),
     defineRule<PolicyContext>()({ ...selectsNoPods, checks: [ciliumOwnPods] }),
+    misspelledField,
   ],
   // The checks find the specs in the index.
   read: (object, context) => ({

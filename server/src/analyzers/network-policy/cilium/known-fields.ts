@@ -2,18 +2,21 @@
  * The fields and values of a Cilium policy that are evaluated or harmless (the types in pkg/policy/api in Cilium 1.20).
  * Anything else is a typo, or belongs to a newer version.
  */
+import { editDistance, findNearestWord } from '../../../kubernetes/nearest.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { isUnsetNode } from '../../../objects/struct-reader.ts'
-import { deref, fieldsOf } from '../../../yaml/fields.ts'
+import { deref, fieldOf, fieldsOf } from '../../../yaml/fields.ts'
 import type { Path } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import type { Node } from '../../../yaml/tree.ts'
+import type { MappingNode, Node } from '../../../yaml/tree.ts'
 import { quoteValue } from '../../quoting.ts'
 import { holdsOnlyIf, type Truth } from '../../truth.ts'
 import type { UnknownPart } from '../model.ts'
 
 /** A struct's fields, or a test for the values of an enumeration. A list has the shape of its items. */
-type Shape = { readonly [key: string]: Shape } | ((value: string) => boolean)
+type Shape = Struct | ((value: string) => boolean)
+
+type Struct = { readonly [key: string]: Shape }
 
 /** Accepts any content, at any depth. */
 const ANY: Shape = () => true
@@ -98,8 +101,23 @@ function listInValue(node: ReturnType<typeof deref>, shape: Shape, path: Path): 
   return fieldsOf(node).all.flatMap(({ key, value }) => {
     const fieldShape = Object.hasOwn(shape, key) && shape[key]
     if (fieldShape) return listInField(value, fieldShape, [...path, key])
-    return hasPlaceholder(key) ? [] : { path: [...path, key], title: `the unknown field ${quoteValue(key)}` }
+    if (hasPlaceholder(key)) return []
+    return {
+      path: [...path, key],
+      title: `the unknown field ${quoteValue(key)}`,
+      typo: findFieldTypo(key, node, shape),
+    }
   })
+}
+
+/** Finds the field that is at most two letters from `key`. Renaming needs a free name, and content that fits the field. */
+function findFieldTypo(key: string, parent: MappingNode, struct: Struct): UnknownPart['typo'] {
+  const meant = findNearestWord(key, Object.keys(struct))
+  const shape = meant && struct[meant]
+  if (!shape || editDistance(key.toLowerCase(), meant.toLowerCase(), 2) === undefined) return undefined
+  const value = deref(fieldOf(parent, key)?.value)
+  const fits = (typeof shape === 'function' || value?.type !== 'scalar') && listInField(value, shape, []).length === 0
+  return { meant, canRename: fits && !fieldOf(parent, meant) }
 }
 
 export const isPartInside = (part: { path: Path }, path: Path): boolean =>

@@ -5,7 +5,12 @@ import { mayBeInGap } from '../../../cluster/gap.ts'
 import { WORKLOAD_KINDS } from '../../../cluster/pod-places.ts'
 import type { Workload } from '../../../cluster/workload.ts'
 import { isLabelKey, isLabelValue } from '../../../kubernetes/names.ts'
-import { type AddedLabels, hasUnknownChanges, listSelectorAdditions } from '../../../objects/object.ts'
+import {
+  type AddedLabels,
+  hasUnknownChanges,
+  type KubernetesObject,
+  listSelectorAdditions,
+} from '../../../objects/object.ts'
 import type { LabelSelector } from '../../../objects/selectors.ts'
 import { valueBelow } from '../../../yaml/template/written.ts'
 import { areInOneFile } from '../../context.ts'
@@ -41,19 +46,20 @@ export function diagnosePolicySelector(context: PolicyInCluster): PolicySelector
  * have it either, because kustomize does not label them.
  */
 function findAddedLabel({ policy, object, cluster }: PolicyInCluster): PolicySelectorMistake | undefined {
-  const { matchLabels, path, incomplete } = policy.podSelector
-  if (incomplete) return undefined
+  const isOnNoPod = (label: Label) => !cluster.memo(collectPodLabels).has(formatLabelEntry(label))
+  const added = listAddedLabels(policy.podSelector, object).find(({ label }) => isOnNoPod(label))
+  return added && { type: 'added-label', ...added }
+}
+
+/** Lists the labels that a selector only has because kustomize adds them. */
+export function listAddedLabels({ matchLabels, path, incomplete }: LabelSelector, object: KubernetesObject) {
+  if (incomplete) return []
   const isWritten = (key: string) => valueBelow(object.document.root ?? object.root, [...path, 'matchLabels', key])
-  for (const addedBy of listSelectorAdditions(object)) {
-    const label = addedBy.added.find(
-      ([key, value]) =>
-        matchLabels.get(key) === value &&
-        !isWritten(key) &&
-        !cluster.memo(collectPodLabels).has(formatLabelEntry([key, value])),
-    )
-    if (label) return { type: 'added-label', label, addedBy }
-  }
-  return undefined
+  return listSelectorAdditions(object).flatMap(addedBy =>
+    addedBy.added
+      .filter(([key, value]) => matchLabels.get(key) === value && !isWritten(key))
+      .map(label => ({ label, addedBy })),
+  )
 }
 
 const collectPodLabels = ({ workloads }: ManifestCluster): ReadonlySet<string> =>

@@ -8,6 +8,7 @@ import { createReader } from '../../../objects/struct-reader.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { formatShortList, unquoted } from '../../quoting.ts'
 import { formatLabelEntry, type Label, type LabelTypo, writeTypoCorrection } from '../diagnosis/label-typo.ts'
+import type { Peer } from '../model.ts'
 
 export const correctTypoFix = (typo: LabelTypo): FixPlan => ({
   title: `Select ${formatLabelEntry(typo.meant)}`,
@@ -45,3 +46,18 @@ export const formatLabelsPhrase = (labels: readonly Label[]): string =>
  */
 export const spareSelectorsFixes = ({ source }: AddedLabels): FixPlan[] =>
   source ? [{ title: 'Do not add the labels to selectors', changes: source.sparingSelectors }] : []
+
+/**
+ * Returns the fix that rewrites a podSelector as matchExpressions without the added labels. kustomize only changes matchLabels.
+ */
+export function useExpressionsFix({ path, podSelector }: Peer, addedLabels: ReadonlyMap<string, string>): FixPlan {
+  const { matchLabels = new Map(), matchExpressions = [] } = podSelector ?? {}
+  const value = [
+    ...matchExpressions.map(({ key, operator, values }) => ({ key, operator, ...(values.length > 0 && { values }) })),
+    ...[...matchLabels]
+      .filter(([key]) => !addedLabels.has(key))
+      .map(([key, value]) => ({ key, operator: 'In', values: [value] })),
+  ]
+  const changes = [{ op: 'set' as const, path: [...path, 'podSelector'], value: { matchExpressions: value } }]
+  return { title: 'Use matchExpressions, which kustomize does not change', preferred: true, changes }
+}

@@ -8,6 +8,7 @@ import { diagnosePolicySelector } from '../diagnosis/policy-selector.ts'
 import { isDnsSelector } from '../dns.ts'
 import { DNS_LABELS } from '../dns-pod.ts'
 import { networkPolicyExample } from '../lint/example.ts'
+import { useExpressionsFix } from '../lint/selector-fixes.ts'
 import type { Peer } from '../model.ts'
 import type { PolicyContext } from '../policy-context.ts'
 
@@ -69,29 +70,16 @@ const withOwnLabels = defineCheck<PolicyContext>()({
       }
       const [first] = added
       if (first && !isReported())
-        report('added', atKey(path), { key: first[0], value: first[1] }, { fixes: [withExpressions(peer)] })
+        report('added', atKey(path), { key: first[0], value: first[1] }, { fixes: [useExpressionsFix(peer, added)] })
     }
   },
 })
 
 /** Whether the peer selects pods by a label that only the DNS pods have. */
-const isForDns = ({ podSelector }: Peer): boolean =>
+export const isForDns = ({ podSelector }: Peer): boolean =>
   podSelector !== undefined &&
   !podSelector.incomplete &&
   Array.from(DNS_LABELS).some(([key, value]) => podSelector.matchLabels.get(key) === value)
-
-/**
- * Returns the fix that rewrites a podSelector as matchExpressions, because kustomize only adds labels to matchLabels.
- */
-function withExpressions({ path, podSelector }: Peer): FixPlan {
-  const { matchLabels = new Map(), matchExpressions = [] } = podSelector ?? {}
-  const value = [
-    ...matchExpressions.map(({ key, operator, values }) => ({ key, operator, ...(values.length > 0 && { values }) })),
-    ...Array.from(matchLabels, ([key, value]) => ({ key, operator: 'In', values: [value] })),
-  ]
-  const changes = [{ op: 'set' as const, path: [...path, 'podSelector'], value: { matchExpressions: value } }]
-  return { title: 'Use matchExpressions, which kustomize does not change', preferred: true, changes }
-}
 
 const example = (peer: string): string =>
   networkPolicyExample(

@@ -79,7 +79,7 @@ export function findPermissionDenial(
 
   const grantee = { user, groups: firstNeed.permission.groups, namespace, index }
   const factory = createGrantEditFactory(grantee, context)
-  const advice = adviseToLimitNamespaces(firstNeed.permission, grantee)
+  const advice = adviseToLimitNamespaces(firstNeed.permission, grantee, context)
   const sidecarNeeds = findSidecarNeeds(needs, grantee, context)
   const corrections = findResourceCorrections(
     needs.map(({ permission }) => permission),

@@ -8,6 +8,7 @@ import { groupBy } from '../../../base/group-by.ts'
 import { parseServiceAccountUser } from '../../../kubernetes/identities.ts'
 import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
+import type { CheckContext } from '../../context.ts'
 import { formatShortList, unquoted } from '../../quoting.ts'
 import { joinGrantedRules } from '../diff/join-rules.ts'
 import { toSingleRule } from '../diff/single-permissions.ts'
@@ -116,9 +117,14 @@ function keepsName({ request, permission }: Need, role: IndexedRole | undefined)
  * Returns advice if a service account's cluster-wide request is already allowed in some namespaces. Applications often
  * have a setting to watch one namespace, which is then a better fix than a wider role.
  */
-export function adviseToLimitNamespaces(permission: RequestAttributes, { user, index }: Grantee): string | undefined {
+export function adviseToLimitNamespaces(
+  permission: RequestAttributes,
+  { user, index }: Grantee,
+  { listDefinitions }: CheckContext,
+): string | undefined {
   if (permission.namespace !== '' || !permission.resourceRequest || !parseServiceAccountUser(user)) return undefined
-  if (isClusterScopedItem(toPolicyRule(toSingleRule(permission, false)), permission.resource)) return undefined
+  const rule = toPolicyRule(toSingleRule(permission, false))
+  if (isClusterScopedItem(rule, permission.resource, listDefinitions)) return undefined
   const namespaces = [...new Set(index.boundUser(user).map(({ binding }) => binding.namespace))].filter(
     namespace => namespace !== '' && authorize({ ...permission, namespace }, index).allowed,
   )

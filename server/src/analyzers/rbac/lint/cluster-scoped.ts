@@ -2,22 +2,29 @@ import { findResourceInGroup, isKnownGroup, resourcesNamed } from '../../../kube
 import { findVirtualResource } from '../../../kubernetes/well-known.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { withoutSubresource } from '../../access-lists/access-lists.ts'
+import type { CheckContext } from '../../context.ts'
 import type { PolicyRule } from '../model.ts'
 
 /** Names that only authorizers use. They are always checked without a namespace. */
 const VIRTUAL = new Set(['users', 'groups', 'uids', 'signers'])
 
+type ListDefinitions = CheckContext['listDefinitions']
+
 /** Whether requests for an item have no namespace, in every group of the rule that has it; false if that is not known. */
-export function isClusterScopedItem({ apiGroups }: PolicyRule, item: string): boolean {
+export function isClusterScopedItem(
+  { apiGroups }: PolicyRule,
+  item: string,
+  listDefinitions?: ListDefinitions,
+): boolean {
   const name = withoutSubresource(item)
   if (name === '*' || hasPlaceholder(item)) return false
   // system:basic-user grants these reviews to everyone, so their scope does not matter.
   if (name.startsWith('selfsubject')) return false
-  const namespacedFlags = apiGroups.flatMap(group => scopesIn(group, item, name))
+  const namespacedFlags = apiGroups.flatMap(group => scopesIn(group, item, name, listDefinitions))
   return namespacedFlags.length > 0 && namespacedFlags.every(namespaced => !namespaced)
 }
 
-function scopesIn(group: string, item: string, name: string): boolean[] {
+function scopesIn(group: string, item: string, name: string, listDefinitions: ListDefinitions): boolean[] {
   if (group === '*') {
     const namespacedFlags = resourcesNamed(name).map(({ namespaced }) => namespaced)
     return namespacedFlags.length > 0 ? namespacedFlags : [true]
@@ -25,7 +32,9 @@ function scopesIn(group: string, item: string, name: string): boolean[] {
   if (findVirtualResource(group, item) && (VIRTUAL.has(item) || item.startsWith('userextras/'))) return [false]
   const resource = findResourceInGroup(group, name)
   if (resource) return [resource.namespaced]
-  return isKnownGroup(group) ? [] : [true]
+  if (isKnownGroup(group)) return []
+  const definitions = listDefinitions?.().filter(crd => crd.group === group && crd.resource === name) ?? []
+  return definitions.length > 0 && !hasPlaceholder(group) ? definitions.map(({ namespaced }) => namespaced) : [true]
 }
 
 const OBJECT_VERBS: ReadonlySet<string> = new Set(['get', 'update', 'patch', 'delete'])

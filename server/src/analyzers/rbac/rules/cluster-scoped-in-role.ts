@@ -29,7 +29,7 @@ const inRole = defineCheck<RbacContext>()({
       const { rule } = roleRule
       const listed = new Set(rule.resources)
       rule.resources.forEach((item, index) => {
-        if (!isClusterScopedItem(rule, item)) return
+        if (!isClusterScopedItem(rule, item, context.context.listDefinitions)) return
         const at = atValue([...rule.path, 'resources', index])
         const namespacedVerbs = findNamespacedVerbs(rule, item)
         const verbs = namespacedVerbs
@@ -106,7 +106,7 @@ export default defineRule<RbacContext>()({
       'A cluster-scoped resource or a URL that is granted only in a namespace: nodes in a Role, or in the ClusterRole of a RoleBinding.',
     why: 'Roles and RoleBindings grant access only in their own namespace. Requests for nodes, persistentvolumes or URLs such as /metrics have no namespace, so they are denied. Use a ClusterRole with a ClusterRoleBinding.',
     ignores:
-      'What is checked in a namespace: get, update, patch and delete of the Namespace itself, "use" of security policies, "bind" on clusterroles. Also selfsubjectrulesreviews and similar, which everyone can create, and unknown custom resources. The severity is hint if a related ClusterRole grants the same, and information if a RoleBinding loses only some rules of its role.',
+      'What is checked in a namespace: get, update, patch and delete of the Namespace itself, "use" of security policies, "bind" on clusterroles. Also selfsubjectrulesreviews and similar, which everyone can create, and custom resources, unless a Role lists one whose CRD is in the files. The severity is hint if a related ClusterRole grants the same, and information if a RoleBinding loses only some rules of its role.',
     fixes: 'Removes the resource from a Role. Not applied automatically, because the access may be needed.',
     bad: roleExample([roleRuleExample('[""]', '[pods, nodes]', '[get, list]')], { kind: 'Role' }),
     good: roleExample([roleRuleExample('[""]', '[pods]', '[get, list]')], { kind: 'Role' }),
