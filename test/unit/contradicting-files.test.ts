@@ -30,6 +30,12 @@ kind: Role
 metadata: { name: booth, namespace: road }
 rules: [{ apiGroups: [toll.example.com], resources: [tariffs], verbs: [get] }]
 `
+  const binding = `apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: { name: booth, namespace: road }
+roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: booth }
+subjects: [{ kind: User, name: ada }]
+`
   const crd = (scope: string) => `apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata: { name: tariffs.toll.example.com }
@@ -42,7 +48,14 @@ spec: { group: toll.example.com, scope: ${scope}, names: { plural: tariffs, kind
     [[], 0],
   ])('with the scopes %j has %i problems', (scopes, expected) => {
     const crds = Object.fromEntries(scopes.map(scope => [`${scope}/crd.yaml`, crd(scope)]))
-    assert.equal(count('rbac/cluster-scoped-in-role', { 'role.yaml': role, ...crds }), expected)
+    assert.equal(
+      count('rbac/cluster-scoped-in-role', { 'role.yaml': role, 'binding.yaml': binding, ...crds }),
+      expected,
+    )
+  })
+
+  it('is not reported in an unbound Role', () => {
+    assert.equal(count('rbac/cluster-scoped-in-role', { 'role.yaml': role, 'crd.yaml': crd('Cluster') }), 0)
   })
 })
 

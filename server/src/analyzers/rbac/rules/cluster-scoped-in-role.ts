@@ -1,3 +1,4 @@
+import type { Definition } from '../../../cluster/read-definition.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atEntry, atValue } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
@@ -11,7 +12,7 @@ import { roleRuleCovers } from '../lint/covers.ts'
 import { removeRoleRuleItems } from '../lint/edit-rule.ts'
 import { listClusterWideRules } from '../lint/other-rules.ts'
 import { hasTooManyResourcePairs, listResourceRules, type RuleOfRole } from '../lint/resource-rules.ts'
-import type { PolicyRule } from '../model.ts'
+import { isRoleModel, type PolicyRule } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
 import { toLocatedObject } from '../rbac-index.ts'
 
@@ -29,7 +30,7 @@ const inRole = defineCheck<RbacContext>()({
       const { rule } = roleRule
       const listed = new Set(rule.resources)
       rule.resources.forEach((item, index) => {
-        if (!isClusterScopedItem(rule, item, context.context.listDefinitions)) return
+        if (!isClusterScopedItem(rule, item, () => memo(listDefinitionsIfBound))) return
         const at = atValue([...rule.path, 'resources', index])
         const namespacedVerbs = findNamespacedVerbs(rule, item)
         const verbs = namespacedVerbs
@@ -55,6 +56,13 @@ const inRole = defineCheck<RbacContext>()({
     }
   },
 })
+
+/** Operators ship unbound admin, editor and viewer roles for each of their CRDs. No one depends on these roles. */
+function listDefinitionsIfBound({ object, model, context }: RbacContext): readonly Definition[] {
+  if (!isRoleModel(model)) return []
+  const bindings = getDeployedRbacIndex(object, context).bindingsOf(toLocatedObject(object, model))
+  return bindings.length > 0 ? (context.listDefinitions?.() ?? []) : []
+}
 
 function removal(roleRule: RuleOfRole, index: number): FixPlan[] {
   const changes = removeRoleRuleItems(roleRule, 'resources', [index])
@@ -106,7 +114,7 @@ export default defineRule<RbacContext>()({
       'A cluster-scoped resource or a URL that is granted only in a namespace: nodes in a Role, or in the ClusterRole of a RoleBinding.',
     why: 'Roles and RoleBindings grant access only in their own namespace. Requests for nodes, persistentvolumes or URLs such as /metrics have no namespace, so they are denied. Use a ClusterRole with a ClusterRoleBinding.',
     ignores:
-      'What is checked in a namespace: get, update, patch and delete of the Namespace itself, "use" of security policies, "bind" on clusterroles. Also selfsubjectrulesreviews and similar, which everyone can create, and custom resources, unless a Role lists one whose CRD is in the files. The severity is hint if a related ClusterRole grants the same, and information if a RoleBinding loses only some rules of its role.',
+      'What is checked in a namespace: get, update, patch and delete of the Namespace itself, "use" of security policies, "bind" on clusterroles. Also selfsubjectrulesreviews and similar, which everyone can create, and custom resources, unless a bound Role lists one whose CRD is in the files. The severity is hint if a related ClusterRole grants the same, and information if a RoleBinding loses only some rules of its role.',
     fixes: 'Removes the resource from a Role. Not applied automatically, because the access may be needed.',
     bad: roleExample([roleRuleExample('[""]', '[pods, nodes]', '[get, list]')], { kind: 'Role' }),
     good: roleExample([roleRuleExample('[""]', '[pods]', '[get, list]')], { kind: 'Role' }),
