@@ -15,7 +15,7 @@ import { withoutUnknownValues } from './new-objects.ts'
 import { type AskedCluster, findQuestionAnalyzer, type Question } from './question.ts'
 import { proposeValues, type ValuesCandidateEdit } from './values.ts'
 
-/** The kinds of edit, in the order in which a maintainer would consider them. See `compareEdits`. */
+/** The kinds of edit, the best first. See `compareEdits`. */
 export const PREFERENCES = [
   'correction',
   'toggle',
@@ -49,8 +49,6 @@ export interface ProposedEdit {
   poorPlacements: number
   /** How many candidate edits are written in a base, where an overlay would be better. */
   baseEditCount: number
-  /** The approximate number of added lines. */
-  lines: number
 }
 
 /** A denial, and where it was found. */
@@ -181,17 +179,11 @@ function withFileEdits(edit: ProposedEdit, { edits, isInBase }: Placement): Prop
     snapshot: snapshot.withFiles(files),
     texts: new Map([...edit.texts, ...texts]),
     baseEditCount: edit.baseEditCount + Number(isInBase),
-    lines: edit.lines + edits.reduce((sum, { newText }) => sum + countLines(newText), 0),
   }
 }
 
 function withPrintedObjects(edit: ProposedEdit, candidateEdit: CandidateEdit): ProposedEdit {
   const values = candidateEdit.edits.flatMap(objectEdit => ('values' in objectEdit ? objectEdit.values : []))
   const printed = values.map(value => printDocument(createPrintableDocument(withoutUnknownValues(value)), {}))
-  return { ...edit, printed: [...edit.printed, ...printed], lines: edit.lines + countLines(printed.join('')) }
+  return { ...edit, printed: [...edit.printed, ...printed] }
 }
-
-/**
- * Counts non-empty lines. Document separators are skipped, so that a new file and an appended document rank equally.
- */
-const countLines = (text: string): number => text.match(/^(?!---).*\S/gm)?.length ?? 0

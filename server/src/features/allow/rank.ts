@@ -12,7 +12,7 @@ const CRITERIA: readonly ((edit: VerifiedEdit) => number)[] = [
   ({ preference }) => Number(preference !== 'correction'),
   // 2. It fits the repository and introduces no `check` warning.
   ({ poorPlacements, hasNewWarning }) => poorPlacements + Number(hasNewWarning),
-  // 3. It is the kind of edit that a maintainer would write.
+  // 3. It is a preferred kind of edit.
   ({ preference }) => PREFERENCES.indexOf(preference),
   // 4. It has fewer side effects. For an edit of the denying object, only effects that its title does not state count.
   edit => countOpenings(edit.preference === 'object at fault' ? findUnstatedEffects(edit) : edit.alsoOpens),
@@ -20,11 +20,9 @@ const CRITERIA: readonly ((edit: VerifiedEdit) => number)[] = [
   ({ printed }) => printed.length,
   // 6. It changes the queried overlay rather than its base.
   ({ baseEditCount }) => baseEditCount,
-  // 7. It is shorter. Edits of the denying object keep the analyzer's order.
-  ({ preference, lines }) => (preference === 'object at fault' ? 0 : lines),
 ]
 
-/** Compares two edits. The edit that a maintainer would rather merge sorts first. */
+/** Compares two edits. The better one sorts first, and a tie keeps the analyzer's order. */
 export const compareEdits = (a: VerifiedEdit, b: VerifiedEdit): number =>
   CRITERIA.map(criterion => criterion(a) - criterion(b)).find(difference => difference !== 0) ?? 0
 
