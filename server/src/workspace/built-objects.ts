@@ -172,9 +172,8 @@ function createClusterFinder(snapshot: Snapshot): (target: Target) => TargetClus
     return { siblings, shared: once(() => readCluster(siblings)), plain: once(() => readCluster(plain)) }
   })
   function* listTargetsWithCharts(target: Target, siblings: readonly Target[], releaseOptions: ReleaseOptions) {
-    // An entry point already includes its charts. Any other target may be applied to the cluster of any entry point.
-    if (entryPoints.includes(target)) return siblings
-    if (entryPoints.length > 0) return [...entryPoints, ...siblings]
+    // Any target may be applied to the cluster of any entry point, and so may a chart that no entry point installs.
+    if (entryPoints.length > 0 && !entryPoints.includes(target)) return [...entryPoints, ...siblings]
     if (isChart(target)) return [...builtTargets, target]
     const releases = (yield* mapTask(charts, chart => listCheckedReleases(chart, releaseOptions))).flat()
     return [...releases.map(release => release.target), ...siblings]

@@ -3,7 +3,6 @@ import type { Connection, End } from '../../../api/request.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
-import { selectsLabels } from '../../../objects/selectors.ts'
 import { formatEnd } from '../../../request/connection.ts'
 import type { CheckContext } from '../../context.ts'
 import type { Editing, RequestValue } from '../../editing.ts'
@@ -13,8 +12,9 @@ import type { Endpoint } from '../evaluate/endpoint.ts'
 import { matchPeers } from '../evaluate/peer.ts'
 import type { IndexedPolicy } from '../evaluate/policies.ts'
 import { resolvePolicyPort } from '../evaluate/ports.ts'
+import { listServicesOfPod } from '../explain/node-port.ts'
 import { resolveDestination } from '../explain/resolve-ends.ts'
-import { createEmptySelector, type NetworkPolicyRule } from '../model.ts'
+import type { NetworkPolicyRule } from '../model.ts'
 import { allPolicyRules } from '../parts.ts'
 import {
   clusterOfContext,
@@ -130,13 +130,9 @@ export const listRulePorts = ({ ports }: NetworkPolicyRule, destination: Endpoin
 /** Lists the ports that a destination is known to listen on: its container ports, and its Services' target ports. */
 export function listDestinationPorts(destination: Endpoint, cluster: ManifestCluster): RequestPort[] {
   if (destination.type === 'address') return isApiServer(destination) ? apiServerPorts(cluster) : []
-  const services = cluster
-    .servicesIn(destination.namespace)
-    .filter(({ selector }) => selector.size > 0)
-    .filter(({ selector }) => selectsLabels({ ...createEmptySelector([]), matchLabels: selector }, destination.labels))
   return [
     ...destination.ports.flatMap(port => toRequestPort(port, `container port ${port.name}`.trim())),
-    ...services.flatMap(({ name, ports }) =>
+    ...listServicesOfPod(destination, cluster).flatMap(({ name, ports }) =>
       ports.flatMap(({ protocol, port: servicePort, targetPort = servicePort }) => {
         const port = destination.ports.find(({ name }) => name === targetPort)?.port ?? targetPort
         const detail = `Service ${name} forwards port ${servicePort} to it`

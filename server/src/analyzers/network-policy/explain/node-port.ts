@@ -37,7 +37,7 @@ export function resolveNodePort(
 const listNodePorts = ({ services }: ManifestCluster) =>
   new Set(services.flatMap(({ ports }) => ports.map(({ nodePort }) => nodePort)))
 
-const listServicesOfPod = ({ namespace, labels }: PodEndpoint, cluster: ManifestCluster): Service[] =>
+export const listServicesOfPod = ({ namespace, labels }: PodEndpoint, cluster: ManifestCluster): Service[] =>
   cluster
     .servicesIn(namespace)
     .filter(({ selector }) => selector.size > 0 && [...selector].every(([key, value]) => labels.get(key) === value))
