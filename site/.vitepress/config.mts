@@ -7,6 +7,7 @@ const SECTIONS = {
     'What does my audit policy miss?': 'audit-coverage',
     'How do I allow this?': 'allow',
     'What does this change open?': 'diff',
+    'Test your policies': 'testing',
     'Who can read this Secret?': 'secret-readers',
     'Set up audit logging': 'kube-apiserver',
     'Whichrule for operators': 'operators',

@@ -49,9 +49,10 @@ export function registerExplainCommands(context: ExtensionContext, server: Serve
         await commands.executeCommand('whichrule.selectTarget', { uri, selection: followUp.target })
       await showAnswer({ uri, kind, document, request: 'request' in followUp ? followUp.request : request })
     }),
-    registerCommand('whichrule.showWhy', (uri: string, request: string, document: number) =>
-      showAnswer({ uri, request, document }),
-    ),
+    registerCommand('whichrule.showWhy', async (uri: string, request: string, document?: number, target?: string) => {
+      if (target) await commands.executeCommand('whichrule.selectTarget', { uri, selection: { name: target } })
+      await showAnswer({ uri, request, document })
+    }),
     registerCommand(
       'whichrule.copyRequest',
       withCurrent(({ request }) => env.clipboard.writeText(request)),

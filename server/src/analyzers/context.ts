@@ -59,6 +59,4 @@ export interface ExplainContext extends CheckContext {
   cluster: ManifestCluster
   /** What an answer points to if the cluster only has policies of other kinds. */
   fallbackPolicy?: KubernetesObject | undefined
-  /** Only the result is needed, so an answer can leave out policies that cannot change it. */
-  isBrief?: boolean
 }

@@ -34,6 +34,7 @@ export interface Finding {
   fixes?: FixPlan[]
   /** See Problem. */
   request?: string
+  target?: string | undefined
   /** The denied requests that cause it, one for each missing verb. Its quick fix allows them. */
   missingRequests?: readonly ApiRequest[]
 }

@@ -70,6 +70,8 @@ export interface Problem {
   fixes: Fix[]
   /** A request whose explanation shows the cause. */
   request?: string
+  /** The configured target that `request` is about, if it is only about one. */
+  target?: string
   /**
    * For a missing permission, the service account's requests that will be denied. Pass them to `allow` to get edits.
    */

@@ -1,5 +1,6 @@
 import type { Fix, FixRisk, Problem, Severity } from '../api/problem.ts'
 import type { Range } from '../api/text.ts'
+import type { ExpectationResults } from './expectations.ts'
 
 /** The result of `check`, before it is formatted. */
 export interface CheckReport {
@@ -26,6 +27,7 @@ export interface CheckReport {
   unread: number
   /** Whether something failed, so that the report is incomplete. */
   hasFailed: boolean
+  expectations: Omit<ExpectationResults, 'problems'>
   /** The lowest severity that gives exit status 1. */
   failOn: FailOn
   /** Only set if the current folder was checked because no path was given. */

@@ -18,6 +18,8 @@ export interface Config {
   bucketPermission?: Partial<BucketPermission>
   /** By name. Paths are relative to the configuration file's folder. */
   targets?: Record<string, Target>
+  /** "REQUEST => ANSWER", for all installations. `listConfiguredExpectations` also has those of the targets. */
+  expect?: string[]
   /** Requests that audit coverage also lists, by title. */
   operations?: Record<string, readonly string[]>
   /** Globs relative to the configuration file's folder (ignore.ts). */

@@ -2,6 +2,7 @@ import { formatMinor, NEWEST, OLDEST } from '../kubernetes/version.ts'
 import { PRESETS } from '../rules/presets.ts'
 import type { RulePage } from '../rules/rule-page.ts'
 import { CONFIG_FILE, type Config, RULE_SETTINGS } from './config.ts'
+import { EXPECTATION_EXAMPLE } from './expectations.ts'
 import { settings } from './settings.ts'
 import { TARGET_EXAMPLES } from './targets.ts'
 
@@ -76,6 +77,7 @@ function valueSchemas(rules: readonly RulePage[]): { [K in keyof Config]-?: obje
       type: ['object', 'null'],
       additionalProperties: { type: ['object', 'null'], additionalProperties: false, properties: TARGET_KEYS },
     },
+    expect: { type: ['array', 'null'], items: { type: 'string', minLength: 1, examples: [EXPECTATION_EXAMPLE] } },
     operations: {
       type: ['object', 'null'],
       additionalProperties: {

@@ -8,6 +8,7 @@ import { mainRequest, parseRequest } from '../request/parse-request.ts'
 import { describeUnknownPreset, isPreset } from '../rules/presets.ts'
 import { deref, type Field, fieldsOf } from '../yaml/fields.ts'
 import { type Config, RULE_SETTINGS, type RuleSetting } from './config.ts'
+import { readExpectSetting } from './expectations.ts'
 import { expandGlobAlternatives } from './glob.ts'
 import { readTextSettings } from './read-texts.ts'
 import { invalidSetting, type Located, type SettingContext, unknownKeyFinding } from './reading.ts'
@@ -51,6 +52,11 @@ export const settings: { [K in keyof Config]-?: Setting<NonNullable<Config[K]>> 
     description:
       'The targets that problems and answers are about, by name. They replace the search for kustomizations and charts. Each is a kustomization, a Helm chart with values, or a context of kubectl. Paths are relative to the folder of this file.',
     read: (value, reading) => readMap(value, reading, (_, setting) => readTargetSetting(setting, reading)),
+  },
+  expect: {
+    description:
+      'What must stay true in every installation: a list of "REQUEST => ANSWER". A target can have such a list too. A broken expectation is an error.',
+    read: readExpectSetting,
   },
   operations: {
     description:

@@ -1,5 +1,6 @@
 import type { TargetDefinition } from '../api/target.ts'
 import { isDns1123Label } from '../kubernetes/names.ts'
+import { EXPECTATION_EXAMPLE } from './expectations.ts'
 import { type Examples, readTextSettings } from './read-texts.ts'
 import { invalidSetting, type Located, type SettingContext } from './reading.ts'
 
@@ -9,7 +10,9 @@ export interface Target extends TargetDefinition {
   context?: string | undefined
 }
 
-export const TARGET_EXAMPLES: Examples<Required<Omit<Target, 'name'>>> = {
+type TargetSetting = Omit<Target, 'name'> & { expect?: string[] }
+
+export const TARGET_EXAMPLES: Examples<Required<TargetSetting>> = {
   kustomize: 'overlays/production',
   helm: 'charts/shop',
   values: ['values-production.yaml'],
@@ -17,14 +20,17 @@ export const TARGET_EXAMPLES: Examples<Required<Omit<Target, 'name'>>> = {
   release: 'shop',
   namespace: 'shop',
   context: 'prod-eu',
+  expect: [EXPECTATION_EXAMPLE],
 }
 
 const SOURCES = ['kustomize', 'helm', 'context'] as const
 const OF_HELM = ['values', 'set', 'release'] as const
 
 export function readTargetSetting(value: Located, reading: SettingContext): Target | undefined {
-  const target = readTextSettings<Omit<Target, 'name'>>(value, reading, TARGET_EXAMPLES)
-  if (!target) return undefined
+  const setting = readTextSettings<TargetSetting>(value, reading, TARGET_EXAMPLES)
+  if (!setting) return undefined
+  // Expectations do not change what a target builds.
+  const { expect, ...target } = setting
   const problem = problemOf(target)
   if (problem === undefined) return target
   reading.report(invalidSetting(value, problem))

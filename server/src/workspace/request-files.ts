@@ -116,7 +116,7 @@ function describeNetwork(cluster: Cluster): FileNetwork {
   const explain = once(() => {
     const server = resolveServerSettings({})
     const { accepted } = admittedPolicies(cluster, analyzer, server)
-    return analyzer.questions.explain(policyObjects(accepted), { ...server, cluster: manifests, isBrief: true })
+    return analyzer.questions.explain(policyObjects(accepted), { ...server, cluster: manifests })
   })
   return {
     services: manifests.services.map(({ namespace, name, ports, addresses }) => ({

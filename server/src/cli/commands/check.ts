@@ -14,6 +14,7 @@ import { readBaselineTexts } from '../baseline/baseline.ts'
 import { checkGroupFiles } from '../check-files.ts'
 import { type Command, CommandError, type ExitStatus } from '../command.ts'
 import type { CliArguments } from '../declaration.ts'
+import { checkGroupExpectations, type ExpectationResults } from '../expectations.ts'
 import { PATHS_HELP } from '../files.ts'
 import { type FilesToCheck, readFilesToCheck } from '../files-to-check.ts'
 import { CHECK_FORMATS, checkFormats } from '../formats/index.ts'
@@ -136,6 +137,7 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
   ).map(group => withOwnFiles(group, terminal))
   const results = openGroups.map(group => checkGroup(group, { ...values, least: minSeverity }, terminal))
   reportGaps(openGroups, terminal)
+  const scope = { paths: filesToCheck.paths, target: values.target, cwd: terminal.cwd }
   if (values['dry-run']) {
     await printFixes(results, terminal)
     reportSkippedFixes(results, { ...values, least: minSeverity }, terminal)
@@ -143,6 +145,7 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
     const problems = openGroups.flatMap(originalGroup => [
       ...(originalGroup.group.config?.problems ?? []),
       ...checkGroupFiles(originalGroup, terminal),
+      ...checkGroupExpectations(originalGroup, scope).problems,
     ])
     return isFailedReport({ problems: problems.filter(isRootCause), failOn }) ? 1 : 0
   }
@@ -153,7 +156,12 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
   const defaultFolder = isDefaultFolder
     ? { ignoresStdin: values.baseline !== '-' && isStdinRedirected(terminal) }
     : undefined
-  const fullReport = { ...toReport(filesToCheck, finalResults, cliOptions, terminal), failOn, defaultFolder }
+  const expectations = finalResults.map(result => checkGroupExpectations(withFixedTexts(result), scope))
+  const fullReport = {
+    ...toReport(filesToCheck, finalResults, expectations, cliOptions, terminal),
+    failOn,
+    defaultFolder,
+  }
   // JSON has all problems. The other formats have one problem per root cause.
   const report = format === 'json' ? fullReport : { ...fullReport, problems: fullReport.problems.filter(isRootCause) }
   await terminal.out(
@@ -223,6 +231,9 @@ function withOwnFiles(opened: OpenGroup, terminal: Terminal): OpenGroup {
 
 const checkTexts = (texts: readonly SourceText[], opened: OpenGroup, terminal: Terminal): Problem[] =>
   checkGroupFiles({ ...opened, ...openFileGroup(opened.group, opened.options, texts) }, terminal)
+
+const withFixedTexts = (result: GroupResult): OpenGroup =>
+  result.fixed.size > 0 ? openFileGroup(result.group, result.options, result.texts) : result
 
 function checkGroup(opened: OpenGroup, { fix, unsafe = false, least }: FixOptions, terminal: Terminal): GroupResult {
   const { files, config } = opened.group
@@ -306,6 +317,7 @@ function reportSkippedFixes(results: readonly GroupResult[], { least, unsafe }: 
 function toReport(
   { ignored, unread }: FilesToCheck,
   results: GroupResult[],
+  expectations: readonly ExpectationResults[],
   cliOptions: CheckOptions,
   terminal: Terminal,
 ): Omit<CheckReport, 'failOn'> {
@@ -315,7 +327,7 @@ function toReport(
   const texts = results.flatMap(result => result.texts)
   const versions = groups.map(group => resolveCheckOptions(group, cliOptions).kubernetesVersion ?? formatMinor(NEWEST))
   const fileProblems = results.flatMap(result => result.problems)
-  const problems = [...configs.flatMap(config => config.problems), ...fileProblems]
+  const problems = [...[...configs, ...expectations].flatMap(source => source.problems), ...fileProblems]
   const urisWithProblems = new Set(fileProblems.map(({ uri }) => uri))
   const contextTexts = groups
     .flatMap(({ around: contextFiles }) => contextFiles.filter(({ uri }) => urisWithProblems.has(uri)))
@@ -338,6 +350,10 @@ function toReport(
     ignored: ignored.length,
     unread: unread.length,
     hasFailed: terminal.hasFailed(),
+    expectations: {
+      checked: expectations.flatMap(({ checked }) => checked),
+      skipped: expectations.reduce((sum, { skipped }) => sum + skipped, 0),
+    },
   }
 }
 

@@ -1,47 +1,59 @@
 import type { Problem } from '../../api/problem.ts'
+import { groupBy } from '../../base/group-by.ts'
+import { findExpectationProblem } from '../expectations.ts'
 import { type CheckReport, hasSeverityAtLeast, type View } from '../report.ts'
 
 /**
- * JUnit XML: a suite for each file, and a case for each problem. Errors are failures, and so are warnings with
- * --fail-on warning. Other problems are the output of a passing case. A file without problems has one passing case.
+ * JUnit XML: a suite for each file, and a case for each expectation and each other problem. Errors are failures, and so
+ * are warnings with --fail-on warning. Other problems are the output of a passing case. A file without either has one
+ * passing case.
  */
 export function formatJunitReport(
-  { problems, files, failOn }: CheckReport,
+  { problems, files, failOn, expectations }: CheckReport,
   { nameObject }: View = { color: false },
 ): string {
   const view = { nameObject, isFailure: hasSeverityAtLeast(failOn === 'warning' ? 'warning' : 'error') }
-  const suites = [...new Set([...files, ...problems.map(({ uri }) => uri)])]
-  const byFile = new Map(suites.map(uri => [uri, [] as Problem[]]))
-  for (const problem of problems) byFile.get(problem.uri)?.push(problem)
-  const lines = Array.from(byFile, ([uri, fileProblems]) => suite(uri, fileProblems, view)).flat()
-  const tests = Array.from(byFile.values(), fileProblems => Math.max(fileProblems.length, 1)).reduce(
-    (sum, n) => sum + n,
-    0,
-  )
+  const ofExpectations = expectations.checked.map(expectation => ({
+    uri: expectation.uri,
+    name: expectation.title,
+    problem: findExpectationProblem(expectation, problems),
+  }))
+  const listed = new Set(ofExpectations.map(({ problem }) => problem))
+  const ofProblems = problems.flatMap(problem => (listed.has(problem) ? [] : { uri: problem.uri, problem }))
+  const casesByFile = groupBy<TestCase, string>([...ofExpectations, ...ofProblems], ({ uri }) => uri)
+  const suites = Array.from(new Set([...files, ...casesByFile.keys()]), uri => ({
+    uri,
+    cases: casesByFile.get(uri) ?? [{ uri, name: 'no problems' }],
+  }))
+  const tests = suites.reduce((sum, { cases }) => sum + cases.length, 0)
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',
     element('testsuites', { name: 'whichrule', tests, failures: problems.filter(view.isFailure).length }),
-    ...lines,
+    ...suites.flatMap(({ uri, cases }) => suite(uri, cases, view)),
     '</testsuites>',
     '',
   ].join('\n')
+}
+
+interface TestCase {
+  uri: string
+  /** Default: the problem's rule and place. */
+  name?: string
+  problem?: Problem | undefined
 }
 
 interface JunitView extends Pick<View, 'nameObject'> {
   isFailure(problem: Problem): boolean
 }
 
-function suite(uri: string, problems: readonly Problem[], view: JunitView): string[] {
-  const tests = Math.max(problems.length, 1)
-  const cases = problems.length === 0 ? [passing(uri)] : problems.flatMap(problem => testCase(uri, problem, view))
-  const failures = problems.filter(view.isFailure).length
-  const head = element('testsuite', { name: uri, tests, failures, errors: 0, skipped: 0 })
-  return [`  ${head}`, ...cases.map(line => `    ${line}`), '  </testsuite>']
+function suite(uri: string, cases: readonly TestCase[], view: JunitView): string[] {
+  const failures = cases.filter(({ problem }) => problem && view.isFailure(problem)).length
+  const head = element('testsuite', { name: uri, tests: cases.length, failures, errors: 0, skipped: 0 })
+  return [`  ${head}`, ...cases.flatMap(each => testCase(each, view)).map(line => `    ${line}`), '  </testsuite>']
 }
 
-const passing = (uri: string): string => element('testcase', { name: 'no problems', classname: uri }, '/')
-
-function testCase(uri: string, problem: Problem, { nameObject, isFailure }: JunitView): string[] {
+function testCase({ uri, name, problem }: TestCase, { nameObject, isFailure }: JunitView): string[] {
+  if (!problem) return [element('testcase', { name: name ?? '', classname: uri }, '/')]
   const { rule, severity, message, range } = problem
   const object = nameObject?.(uri, range)
   const place = object ?? `${range.start.line + 1}:${range.start.character + 1}`
@@ -49,7 +61,7 @@ function testCase(uri: string, problem: Problem, { nameObject, isFailure }: Juni
   const inner = isFailure(problem)
     ? `${element('failure', { type: rule, message })}${details}</failure>`
     : `<system-out>${details}</system-out>`
-  return [element('testcase', { name: `${rule} at ${place}`, classname: uri }), `  ${inner}`, '</testcase>']
+  return [element('testcase', { name: name ?? `${rule} at ${place}`, classname: uri }), `  ${inner}`, '</testcase>']
 }
 
 function element(name: string, attributes: Record<string, string | number>, close: '/' | '' = ''): string {

@@ -6,6 +6,7 @@ import { memoize } from '../../base/memoize.ts'
 import { toPrintableLine } from '../../base/printable.ts'
 import { CONFIG_FILE } from '../../config/config.ts'
 import { createPaint, type Paint } from '../color.ts'
+import { findExpectationProblem } from '../expectations.ts'
 import { type CheckReport, isFailedReport, type NameObject, riskOfFixes, SEVERITIES, type View } from '../report.ts'
 import { extractExcerpt, splitLines } from './excerpt.ts'
 
@@ -23,11 +24,11 @@ export function formatTextReport(report: CheckReport, { color, nameObject }: Vie
     ...(lowestHiddenSeverity
       ? [`Not shown: ${bySeverity(hiddenProblems).join(', ')}. Add --severity ${lowestHiddenSeverity} to see more.`]
       : []),
-    ...(isFailedReport(report) && hasFiles
+    ...(isFailedReport({ ...report, problems: problems.filter(({ rule }) => !rule.startsWith('expect/')) }) && hasFiles
       ? [`To skip tests and archives, list them under "ignore" in ${CONFIG_FILE}.`]
       : []),
   ]
-  return `${blocks && `${blocks}\n`}${[paint.bold(totals(report, nameObject)), ...advice.map(paint.dim)].join('\n')}\n`
+  return `${blocks && `${blocks}\n`}${[paint.bold(totals(report, nameObject) + countExpectations(report)), ...advice.map(paint.dim)].join('\n')}\n`
 }
 
 const bySeverity = (problems: readonly Problem[]): string[] =>
@@ -147,6 +148,16 @@ function totals(
   ).length
   const encodingNote = unfixableCount === 0 ? '' : ` --fix skips ${unfixableCount} in files that are not in UTF-8.`
   return `${folderNote}${count(problems.length, 'problem')} (${bySeverity(problems).join(', ')}) in ${where}${emptyFilesNote}.${fixes}${encodingNote}`
+}
+
+/** " 4 of 5 expectations are met." */
+function countExpectations({ expectations: { checked, skipped }, problems, minor = [] }: CheckReport): string {
+  const allProblems = [...problems, ...minor]
+  const met = checked.filter(expectation => !findExpectationProblem(expectation, allProblems)).length
+  const total = count(checked.length, 'expectation')
+  const metNote = met === checked.length ? ` ${total} met.` : ` ${met} of ${total} met.`
+  const skippedNote = ` ${count(skipped, 'expectation')} in ${CONFIG_FILE} not checked, because ${skipped === 1 ? 'its' : 'their'} files were not read.`
+  return (checked.length > 0 ? metNote : '') + (skipped > 0 ? skippedNote : '')
 }
 
 /** Returns the noun for "No problems in 3 files", which must not cover the minor problems that exist. */

@@ -7,7 +7,8 @@ import { isGoFile } from '../../base/file-names.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoize } from '../../base/memoize.ts'
-import { flatMapTask, runSync, type Task } from '../../base/task.ts'
+import { flatMapTask, mapTask, runSync, type Task } from '../../base/task.ts'
+import type { Expectation } from '../../config/expectations.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { createRangeFinder } from '../../objects/ranges.ts'
 import { createTextObject } from '../../objects/text-object.ts'
@@ -28,7 +29,8 @@ import { listMarkers } from '../markers/generated-roles.ts'
 import { DEAD_ENTRY_RULES, goFileProblems } from '../markers/go-problems.ts'
 import { markerLinksAt } from '../markers/links.ts'
 import { findingsFromMarkers } from '../markers/role-findings.ts'
-import { checkExpectations } from '../query/comments/expectations.ts'
+import { createAnswerer } from '../query/comments/answer.ts'
+import { checkExpectation, checkExpectations } from '../query/comments/expectations.ts'
 import type { CheckSettings } from './check-settings.ts'
 import { checkObjectsOfDocument } from './document-objects.ts'
 import { applyEditsToDocument, findFirstAcceptedFix } from './first-accepted.ts'
@@ -131,6 +133,29 @@ export function* checkDocumentTask(uri: string, document: StreamDocument, settin
     toProblem(report, findRisks, report.finding.rule === 'yaml/syntax' ? chooseAcceptedFix : fixes => fixes),
   ])
   return problems
+}
+
+/** Returns the problems of these expectations of a configuration, which are about the snapshot or one of its targets. */
+export function* checkConfiguredExpectations(
+  uri: string,
+  document: StreamDocument,
+  expectations: readonly Expectation[],
+  { snapshot, ...options }: CheckOptions & { snapshot: Snapshot },
+): Task<Problem[]> {
+  if (document.document.problems.length > 0) return []
+  const findings = yield* mapTask(expectations, expectation => {
+    // The objects of a live cluster are the whole snapshot.
+    const target = snapshot.settings.targets?.find(({ name }) => name === expectation.target)?.name
+    return checkExpectation(expectation, createAnswerer(snapshot, { ...options, target }))
+  })
+  const enabled = findings.flat().flatMap(finding => applyConfiguredSeverity(finding, options))
+  return locateTextFindings(uri, document, 'config', enabled).map(located =>
+    toProblem(
+      located,
+      createRiskFinder(document, options, () => []),
+      fixes => fixes,
+    ),
+  )
 }
 
 /** The synchronous version of `checkDocumentTask`. */

@@ -54,6 +54,7 @@ export function toProblem(
   if (related) problem.related = related.map(place => toRelated(place, object, toRange))
   if (tags) problem.tags = [...tags]
   if (request !== undefined) problem.request = request
+  if (finding.target !== undefined) problem.target = finding.target
   if (missingRequests) problem.missingRequests = missingRequests
   return addLazyFixes(problem, () =>
     choose(plans.flatMap(plan => toFix(object, plan))).map(fix => withFixSafety(fix, findRisks)),

@@ -1,4 +1,5 @@
 import type { Position } from '../../api/text.ts'
+import { CONFIG_FILE } from '../../config/config.ts'
 import type { FeatureOptions } from '../../workspace/feature-options.ts'
 import type { StreamDocument, YamlDocument, YamlStream } from '../../yaml/document.ts'
 import { parseEditedDocument, staysReadable } from '../../yaml/parse-document.ts'
@@ -6,6 +7,7 @@ import { documentAt, offsetAt } from '../../yaml/position.ts'
 import { completeAtCursor, labelWithoutDash } from './completion/at-cursor.ts'
 import { commentCompletions } from './completion/comments.ts'
 import type { Completion } from './completion/completion.ts'
+import { completeInConfiguration } from './completion/configuration.ts'
 import { findCursors } from './completion/cursor.ts'
 import { newObjectCompletions } from './completion/new-object.ts'
 import { indentFollowingLines } from './completion/snippet.ts'
@@ -18,7 +20,9 @@ export function completeAtPosition(
   options: FeatureOptions = {},
 ): Completion[] {
   const place = documentAt(stream, position)
-  return place ? completeInDocument(uri, place, position, options) : []
+  if (!place) return []
+  if (uri.endsWith(`/${CONFIG_FILE}`)) return completeInConfiguration(place, position, options)
+  return completeInDocument(uri, place, position, options)
 }
 
 /**

@@ -1,7 +1,6 @@
 /** Computes the answers to a request as drafts, which refer to object paths instead of source ranges. */
 
 import type { Analyzer } from '../../analyzers/analyzer.ts'
-import type { ExplainContext } from '../../analyzers/context.ts'
 import type { AnalyzerId, ExplanationDraft, StepDraft } from '../../analyzers/explanation.ts'
 import { analyzers } from '../../analyzers/index.ts'
 import { emptyProvenance, titleOfTarget } from '../../api/answer-notes.ts'
@@ -42,10 +41,7 @@ import {
 import { withEvidence, withoutVerdict } from './unfounded-answers.ts'
 import { formatAnswer, formatVerdict } from './verdict.ts'
 
-export interface AnswerOptions
-  extends ExplainOptions,
-    Pick<ExplainContext, 'isBrief'>,
-    Pick<SnapshotQuery<unknown>, 'askingFile'> {
+export interface AnswerOptions extends ExplainOptions, Pick<SnapshotQuery<unknown>, 'askingFile'> {
   /** The analyzers that answer. Default: all. */
   asked?: readonly Analyzer[]
   /** The audit policies that answer. Default: all in the snapshot. */
@@ -299,11 +295,9 @@ type Explainer = ReturnType<Analyzer['questions']['explain']>
 
 /** Returns a cluster's evaluator. It is cached on the cluster, so later requests do not decode the objects again. */
 function getExplainer(cluster: Cluster, analyzer: Analyzer, options: AnswerOptions): Explainer {
-  const { kubernetesVersion, isBrief = false } = options
+  const { kubernetesVersion } = options
   const { gates, bucketPermission } = resolveServerSettings(options)
-  return cluster.memo(createExplainers)(analyzer)(
-    JSON.stringify({ kubernetesVersion, gates, bucketPermission, isBrief }),
-  )
+  return cluster.memo(createExplainers)(analyzer)(JSON.stringify({ kubernetesVersion, gates, bucketPermission }))
 }
 
 /** Creates a cluster's evaluator cache, keyed by analyzer and serialized settings. */

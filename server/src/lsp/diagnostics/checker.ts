@@ -1,8 +1,9 @@
 import type { Diagnostic } from 'vscode-languageserver'
 import type { CheckOptions, Problem } from '../../api/problem.ts'
 import { runSync, type Task } from '../../base/task.ts'
+import { listConfiguredExpectations } from '../../config/expectations.ts'
 import { readConfig } from '../../config/read-config.ts'
-import { checkDocumentTask } from '../../features/check/diagnostics.ts'
+import { checkConfiguredExpectations, checkDocumentTask } from '../../features/check/diagnostics.ts'
 import { findFinishedProblems } from '../../features/check/unfinished.ts'
 import { hasExpectations } from '../../features/query/comments/read.ts'
 import { ruleIds } from '../../rules/index.ts'
@@ -133,7 +134,17 @@ function* findProblems(
       findOld: old,
       onCrossDocumentRead,
     })
-  return streamDocument.index === 0 ? readConfig({ uri, text: streamDocument.document.text }, ruleIds).problems : []
+  if (streamDocument.index > 0) return []
+  const { problems } = readConfig({ uri, text: streamDocument.document.text }, ruleIds)
+  if (!snapshot || isIncomplete) return problems
+  // A live cluster is not read for a check, and a new target only exists once the configuration is saved.
+  const expectations = listConfiguredExpectations(streamDocument.document).filter(
+    ({ target }) => target === undefined || snapshot.settings.targets?.some(({ name }) => name === target),
+  )
+  return [
+    ...problems,
+    ...(yield* checkConfiguredExpectations(uri, streamDocument, expectations, { ...options, snapshot })),
+  ]
 }
 
 export interface LookupSources {

@@ -185,30 +185,53 @@ function offerPermissionFix(text: OpenText, located: LocatedProblem): PendingAct
  * Offers "Show why" for a problem that is about a request. Only the extension has the command that shows an
  * explanation.
  */
-function offerExplanation({ session, uri }: OpenText, located: LocatedProblem): PendingAction[] {
-  const { request } = located.problem
-  if (request === undefined || !session.hasCommands) return []
+function offerExplanation(text: OpenText, located: LocatedProblem): PendingAction[] {
+  const question = findQuestion(text, located)
+  if (!question || !text.session.hasCommands) return []
+  const { uri, request, document } = question
+  const { target } = located.problem
   const title = 'Show why'
-  const command = { title, command: 'whichrule.showWhy', arguments: [uri, request, located.streamDocument.index] }
+  const command = {
+    title,
+    command: 'whichrule.showWhy',
+    arguments: [uri, request, document, ...(target ? [target] : [])],
+  }
   return [{ ...createQuickFix(title, located), command }]
 }
 
+/** Returns the request of an unmet expectation, and where to ask it. An audit policy only answers in its own file. */
+function findQuestion(text: OpenText, located: LocatedProblem) {
+  const { request, related: [decidingRule] = [], kind } = located.problem
+  if (request === undefined) return undefined
+  const isAboutOtherPolicy = kind === 'config' && findExpectedLevel(text, located) !== undefined
+  return isAboutOtherPolicy && decidingRule
+    ? { uri: decidingRule.uri, request }
+    : { uri: text.uri, request, document: located.streamDocument.index }
+}
+
+/** The range of an unmet expectation is its answer, such as "allowed" or "Metadata". */
+function readExpectedAnswer({ stream }: OpenText, { problem: { range }, streamDocument }: LocatedProblem): string {
+  return streamLineText(stream, streamDocument.line + range.start.line).slice(
+    range.start.character,
+    range.end.character,
+  )
+}
+
+const findExpectedLevel = (text: OpenText, located: LocatedProblem) =>
+  AUDIT_LEVELS.find(level => level === readExpectedAnswer(text, located))
+
 /**
- * Offers to change the policies so that an "expect" comment holds. The extension previews the edit, because it can be
+ * Offers to change the policies so that an expectation holds. The extension previews the edit, because it can be
  * dangerous. Other clients get the best edit directly.
  */
 function offerToMeetExpectation(text: OpenText, locatedProblem: LocatedProblem): PendingAction[] {
-  const { problem, streamDocument } = locatedProblem
-  const { request, range } = problem
-  // Only the problem of an unmet "# expect:" comment has a request.
-  if (request === undefined) return []
-  // The problem's range is the comment's expected result, such as "allowed" or "Metadata".
-  const line = streamLineText(text.stream, streamDocument.line + range.start.line)
-  const expectedAnswer = line.slice(range.start.character, range.end.character)
-  const level = AUDIT_LEVELS.find(auditLevel => auditLevel === expectedAnswer)
+  const question = findQuestion(text, locatedProblem)
+  // An edit for one target needs that target to be selected, which "Show why" does.
+  if (!question || locatedProblem.problem.target !== undefined) return []
+  const expectedAnswer = readExpectedAnswer(text, locatedProblem)
+  const level = findExpectedLevel(text, locatedProblem)
   if (!level && expectedAnswer !== 'allowed' && expectedAnswer !== 'mounted') return []
   const title = level ? `Log this request at level ${level}` : 'Allow this request'
-  const question = { uri: text.uri, request, document: streamDocument.index }
   const action = createQuickFix(title, locatedProblem)
   if (!text.session.hasCommands) return [{ ...action, search: () => findBestAllowEdit(text, { ...question, level }) }]
   const command = { title, command: 'whichrule.meetExpectation', arguments: level ? [question, level] : [question] }

@@ -1,24 +1,31 @@
-import type { ExplainContext } from '../../../analyzers/context.ts'
 import type { AnalyzerId, ExplanationDraft } from '../../../analyzers/explanation.ts'
 import { analyzers } from '../../../analyzers/index.ts'
 import type { Request, RequestProblem } from '../../../api/request.ts'
-import { mapTask, type Task } from '../../../base/task.ts'
+import { completedTask, mapTask, type Task } from '../../../base/task.ts'
 import type { SourceDocument } from '../../../objects/source-documents.ts'
 import { parseRequest } from '../../../request/parse-request.ts'
 import type { FeatureOptions } from '../../../workspace/feature-options.ts'
 import { resolvePath } from '../../../workspace/kustomize/kustomization.ts'
 import { getOpenRequestFiles } from '../../../workspace/request-files.ts'
-import { createSnapshot } from '../../../workspace/snapshot.ts'
+import { createSnapshot, type Snapshot } from '../../../workspace/snapshot.ts'
 import { fileOfStream } from '../../../workspace/source-file.ts'
 import type { SupportedObject } from '../../../workspace/supported-objects.ts'
-import { answerRequest } from '../answers.ts'
+import { type AnswerOptions, answerRequest } from '../answers.ts'
 import { type CommandAnswers, moveAuditToSentRequests } from '../command-answers.ts'
 import { decideCommand } from '../overall.ts'
 import { answerWord } from './answer-words.ts'
+import { findUnknownNames } from './unknown-names.ts'
 
-export type CommentAnswer = { problem: RequestProblem } | CommandAnswers<ExplanationDraft>
+export type CommentAnswer = { problem: RequestProblem } | AnsweredRequests
 
-type CommentOptions = FeatureOptions & Pick<ExplainContext, 'isBrief'>
+export interface AnsweredRequests extends CommandAnswers<ExplanationDraft> {
+  /** The analyzers that were asked. */
+  asked: readonly AnalyzerId[]
+  /** Lists the service accounts and workloads in the main request that no file has. */
+  findUnknownNames(): Task<string[]>
+}
+
+export type Answerer = (request: string) => Task<CommentAnswer>
 
 /**
  * Returns a function that answers the request in a comment. `objects` are the policies that the document's comments
@@ -27,8 +34,8 @@ type CommentOptions = FeatureOptions & Pick<ExplainContext, 'isBrief'>
 export function createCommentAnswerer(
   objects: readonly SupportedObject[],
   { uri, document }: SourceDocument,
-  options: CommentOptions,
-): (request: string) => Task<CommentAnswer> {
+  options: FeatureOptions,
+): Answerer {
   const { snapshot = createSnapshot([fileOfStream(uri, { documents: [document] })], options) } = options
   const documentAnalyzers = analyzers.filter(candidateAnalyzer =>
     objects.some(({ analyzer }) => analyzer === candidateAnalyzer),
@@ -36,29 +43,25 @@ export function createCommentAnswerer(
   const auditPolicies = objects.filter(({ analyzer }) => !analyzer.relations)
   // Comments in a template are evaluated against its chart, with that template enabled.
   const openFile = snapshot.project().charts.isOfChart(resolvePath(uri)) ? uri : undefined
-  return function* (text) {
-    const parsed = parseRequest(
-      text,
-      getOpenRequestFiles(snapshot, { ...options, openFile }),
-      options.namespace,
-      options.kubernetesVersion,
-    )
+  return createAnswerer(snapshot, { ...options, openFile, askingFile: uri, asked: documentAnalyzers, auditPolicies })
+}
+
+/** Returns a function that parses a request line and answers it. */
+export const createAnswerer = (snapshot: Snapshot, options: AnswerOptions): Answerer =>
+  function* (text) {
+    const { namespace, kubernetesVersion } = options
+    const parsed = parseRequest(text, getOpenRequestFiles(snapshot, options), namespace, kubernetesVersion)
     if ('problem' in parsed) return parsed
     const answers = yield* mapTask(parsed.requests, function* (request) {
-      return {
-        request,
-        explanations: yield* answerRequest(request, snapshot, {
-          ...options,
-          openFile,
-          askingFile: uri,
-          asked: documentAnalyzers,
-          auditPolicies,
-        }),
-      }
+      return { request, explanations: yield* answerRequest(request, snapshot, options) }
     })
-    return moveAuditToSentRequests(answers, parsed.main)
+    const main = parsed.requests[parsed.main ?? 0]
+    return {
+      ...moveAuditToSentRequests(answers, parsed.main),
+      asked: (options.asked ?? analyzers).map(({ id }) => id),
+      findUnknownNames: () => (main ? findUnknownNames(main, snapshot, options) : completedTask([])),
+    }
   }
-}
 
 /** A policy's answer to a comment, reduced to one of `ANSWER_WORDS`. */
 export interface AnswerSummary {

@@ -5,7 +5,7 @@ import { findWrittenPlace, type KubernetesObject } from '../../../objects/object
 import type { FeatureOptions } from '../../../workspace/feature-options.ts'
 import { supportedObjects } from '../../../workspace/supported-objects.ts'
 import type { StreamDocument } from '../../../yaml/document.ts'
-import { createCommentAnswerer, summarizeAnswers } from './answer.ts'
+import { type AnswerSummary, createCommentAnswerer, summarizeAnswers } from './answer.ts'
 import { findRequestComments } from './read.ts'
 
 /**
@@ -23,12 +23,14 @@ export function findAnsweringPlaces(
     const comment = comments.find(({ request }) => host.toRange(request).start.line === line)
     const answer = comment && runSync(createCommentAnswerer(objects, { uri, document }, options)(comment.request.text))
     if (!answer || 'problem' in answer) return []
-    return summarizeAnswers(answer).flatMap(({ word, explanation: { kind, object, trace } }) =>
-      kind === 'network-policy' && word === 'denied'
-        ? placesOf(trace(), object, 'policy', 'no-match')
-        : placesOf(trace(), object, 'rule', 'match'),
-    )
+    return summarizeAnswers(answer).flatMap(findDecidingPlaces)
   })
+}
+
+/** Returns the matching rules or, for a denial, the policies that deny it or the rules that do not allow it. */
+export function findDecidingPlaces({ word, explanation: { kind, object, trace } }: AnswerSummary): ObjectPlace[] {
+  if (word !== 'denied') return placesOf(trace(), object, 'rule', 'match')
+  return placesOf(trace(), object, kind === 'network-policy' ? 'policy' : 'rule', 'no-match')
 }
 
 const isRule = ({ at }: Pick<StepDraft, 'at'>): boolean =>

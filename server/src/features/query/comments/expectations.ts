@@ -1,27 +1,35 @@
-import type { Finding } from '../../../analyzers/finding.ts'
+import type { AnalyzerId } from '../../../analyzers/explanation.ts'
+import type { Finding, RelatedPath } from '../../../analyzers/finding.ts'
 import { quoteValue } from '../../../analyzers/quoting.ts'
+import { withPeriod } from '../../../api/answer-notes.ts'
 import { INPUT_LIMITS } from '../../../base/limits.ts'
 import { once } from '../../../base/memoize.ts'
 import type { Task } from '../../../base/task.ts'
 import { formatCount } from '../../../base/wording.ts'
+import type { Expectation, ExpectationPart } from '../../../config/expectations.ts'
 import { findNearestWord } from '../../../kubernetes/nearest.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { formatRequestTitle } from '../../../request/format-request.ts'
 import { parseRequest } from '../../../request/parse-request.ts'
 import type { FeatureOptions } from '../../../workspace/feature-options.ts'
+import type { Snapshot } from '../../../workspace/snapshot.ts'
 import type { ReadSettings, SupportedObject } from '../../../workspace/supported-objects.ts'
 import type { StreamDocument } from '../../../yaml/document.ts'
 import type { SpanEdit } from '../../../yaml/edit/span-edit.ts'
+import { atKey } from '../../../yaml/path.ts'
 import type { Span } from '../../../yaml/tree.ts'
+import { findAnsweringAnalyzers } from '../answers.ts'
 import {
+  type AnsweredRequests,
+  type Answerer,
   type AnswerSummary,
-  type CommentAnswer,
   createCommentAnswerer,
   labelOfAnswer,
   summarizeAnswers,
 } from './answer.ts'
 import { ANSWER_WORDS } from './answer-words.ts'
-import { findRequestComments, hasExpectations, policiesOfFile, type RequestComment } from './read.ts'
+import { findDecidingPlaces } from './definition.ts'
+import { type CommentScope, findRequestComments, hasExpectations, policiesOfFile, type RequestComment } from './read.ts'
 
 /** The findings for the comments in one text. Their spans are offsets in the document of `host`. */
 export interface ExpectationProblems {
@@ -42,23 +50,13 @@ export function* checkExpectations(
   if (!hasExpectations(document.document)) return []
   const problems: ExpectationProblems[] = []
   let expectationCount = 0
-  for (const { host, comments, objects: policies } of findRequestComments(uri, document, documentPolicies)) {
-    // A comment in a document without policies is about the file's other policies. There, a malformed "expect:" is
-    // ignored, because it may be meant for another tool.
-    const answeringPolicies = policies.length > 0 ? policies : policiesOfFile(uri, options.snapshot)
-    const expectations = comments.filter(
-      comment => comment.keyword.text === 'expect' && (policies.length > 0 || isWellFormed(comment)),
-    )
-    // An analyzer with `relations`, such as RBAC, needs objects from other files.
-    const canEvaluate =
-      options.snapshot || (policies.length > 0 && policies.every(({ analyzer }) => !analyzer.relations))
-    if (expectations.length === 0 || !canEvaluate || host.document.problems.length > 0) continue
-    const getAnswerer = once(() =>
-      createCommentAnswerer(answeringPolicies, { uri, document }, { ...options, isBrief: true }),
-    )
+  const scopes = listExpectationComments(uri, document, documentPolicies, options.snapshot)
+  for (const { host, comments, objects: policies } of scopes) {
+    const getAnswerer = once(() => createCommentAnswerer(policies, { uri, document }, options))
     const findings: Finding[] = []
-    for (const comment of expectations) {
-      if (answeringPolicies.length === 0) findings.push(invalidExpectation(comment.request, MISPLACED))
+    for (const comment of comments) {
+      if (policies.length === 0) findings.push(invalidExpectation(comment.request, MISPLACED))
+      else if (comment.request.text === '') findings.push(invalidExpectation(comment.keyword, NO_REQUEST))
       else if (++expectationCount <= INPUT_LIMITS.requestComments)
         findings.push(...(yield* checkExpectation(comment, getAnswerer())))
       else return [...problems, { host, findings: [...findings, invalidExpectation(comment.keyword, TOO_MANY)] }]
@@ -68,6 +66,27 @@ export function* checkExpectations(
   }
   return problems
 }
+
+/** Lists the `# expect:` comments of a document that can be evaluated, with the policies that they are about. */
+export const listExpectationComments = (
+  uri: string,
+  document: StreamDocument,
+  documentPolicies: readonly SupportedObject[],
+  snapshot: Snapshot | undefined,
+): CommentScope[] =>
+  findRequestComments(uri, document, documentPolicies).flatMap(({ host, comments, objects: policies }) => {
+    // A comment in a document without policies is about the file's other policies. There, a malformed "expect:" is
+    // ignored, because it may be meant for another tool.
+    const expectations = comments.filter(
+      comment => comment.keyword.text === 'expect' && (policies.length > 0 || isWellFormed(comment)),
+    )
+    // An analyzer with `relations`, such as RBAC, needs objects from other files.
+    const canEvaluate = snapshot || (policies.length > 0 && policies.every(({ analyzer }) => !analyzer.relations))
+    if (expectations.length === 0 || !canEvaluate || host.document.problems.length > 0) return []
+    return { host, comments: expectations, objects: policies.length > 0 ? policies : policiesOfFile(uri, snapshot) }
+  })
+
+const NO_REQUEST = 'Add a request and its answer: "# expect: REQUEST => ANSWER".'
 
 const TOO_MANY = `This and the later expectations are not checked: the document has more than ${formatCount(INPUT_LIMITS.requestComments)}. Move some to other documents.`
 
@@ -81,30 +100,40 @@ const isWellFormed = ({ request, expected }: RequestComment): boolean =>
   Object.values(ANSWER_WORDS).some(words => words.includes(expected?.text ?? '')) &&
   !('problem' in parseRequest(request.text))
 
-/**
- * Checks one "# expect: REQUEST => ANSWER" comment. Returns a finding if the comment is invalid or the actual answer
- * differs.
- */
-function* checkExpectation(comment: RequestComment, ask: (request: string) => Task<CommentAnswer>): Task<Finding[]> {
-  const { keyword, request, expected } = comment
-  if (request.text === '')
-    return [invalidExpectation(keyword, 'Add a request and its answer: "# expect: REQUEST => ANSWER".')]
+/** Checks one "REQUEST => ANSWER". Returns a finding if it is invalid or the actual answer differs. */
+export function* checkExpectation(expectation: Expectation, ask: Answerer): Task<Finding[]> {
+  const { request, expected } = expectation
   const answer = yield* ask(request.text)
   if ('problem' in answer) {
     const { offset, message } = answer.problem
     return [invalidExpectation({ start: Math.min(request.start + offset, request.end - 1), end: request.end }, message)]
   }
-  const summaries = summarizeAnswers(answer)
-  const [firstSummary] = summaries
-  if (!firstSummary) return [invalidExpectation(request, 'The policies in this document do not answer such requests.')]
+  const verdicts = listVerdicts(answer)
+  const [firstVerdict] = verdicts
+  if (!firstVerdict) return [invalidExpectation(request, 'No policy here answers such requests.')]
   // The expected word selects the kind of policy: "Metadata" is only compared with an audit policy's answer.
-  const comparableSummaries = summaries.filter(({ kind }) => ANSWER_WORDS[kind].includes(expected?.text ?? ''))
-  if (!expected || comparableSummaries.length === 0) return [invalidAnswer(comment, summaries, firstSummary)]
-  const mismatchedSummary = comparableSummaries.find(({ word }) => word !== expected.text)
-  return mismatchedSummary
-    ? [unmetExpectation(request.text, expected, mismatchedSummary, answer.answers.length > 1)]
-    : []
+  const comparable = verdicts.filter(({ kind }) => ANSWER_WORDS[kind].includes(expected?.text ?? ''))
+  if (!expected || comparable.length === 0) return [invalidAnswer(expectation, verdicts, firstVerdict)]
+  // An audit policy matches names as text, so it needs no account in the files.
+  const [unknownName] = comparable.some(({ kind }) => kind === 'audit-policy') ? [] : yield* answer.findUnknownNames()
+  if (unknownName) return [invalidExpectation(request, `This tests nothing, because no file has the ${unknownName}.`)]
+  const mismatch = comparable.find(({ word }) => word !== expected.text)
+  return mismatch ? [unmetExpectation({ ...expectation, expected }, mismatch, answer.answers.length > 1)] : []
 }
+
+type Verdict = Omit<AnswerSummary, 'explanation'> & Partial<AnswerSummary>
+
+/** Lists the verdicts. If the files have no policy at all, a connection is allowed. If they have no role, a request is denied. */
+function listVerdicts(answer: AnsweredRequests): Verdict[] {
+  const summaries = summarizeAnswers(answer)
+  const request = answer.answers[answer.main]?.request
+  const kind = request && findAnsweringAnalyzers(request).at(-1)
+  const word = kind && DEFAULT_WORDS[kind]
+  const isMissing = kind && answer.asked.includes(kind) && !summaries.some(summary => summary.kind === kind)
+  return word && isMissing ? [...summaries, { kind, word, request }] : summaries
+}
+
+const DEFAULT_WORDS: Readonly<Partial<Record<AnalyzerId, string>>> = { 'network-policy': 'allowed', rbac: 'denied' }
 
 const invalidExpectation = (span: Span, message: string): Finding => ({
   rule: 'expect/invalid',
@@ -117,11 +146,7 @@ const invalidExpectation = (span: Span, message: string): Finding => ({
  * The finding for an expected answer that is missing or misspelled. The fix inserts the nearest word, or the current
  * answer.
  */
-function invalidAnswer(
-  { request, expected }: RequestComment,
-  summaries: readonly AnswerSummary[],
-  currentAnswer: AnswerSummary,
-) {
+function invalidAnswer({ request, expected }: Expectation, summaries: readonly Verdict[], currentAnswer: Verdict) {
   const validWords = [...new Set(summaries.flatMap(({ kind }) => ANSWER_WORDS[kind]))]
   const validWordsText = `${validWords.slice(0, -1).join(', ')} or ${validWords.at(-1)}`
   if (!expected?.text) {
@@ -146,18 +171,28 @@ const editFix = (title: string, edit: SpanEdit) => ({ title, changes: [], edits:
  * deciding request.
  */
 function unmetExpectation(
-  text: string,
-  expected: Span & { text: string },
-  { explanation, word, request }: AnswerSummary,
+  { request: { text }, expected, target }: Expectation & { expected: ExpectationPart },
+  { explanation, ...verdict }: Verdict,
   isCommand: boolean,
 ): Finding {
-  const about = isCommand ? ` to ${quoteValue(formatRequestTitle(request))}` : ''
+  const about = isCommand ? ` to ${quoteValue(formatRequestTitle(verdict.request))}` : ''
+  const label = explanation ? labelOfAnswer(explanation) : `${verdict.word} · no policy applies`
   return {
     rule: 'expect/unmet',
     severity: 'error',
-    message: `Expected "${expected.text}", but the answer${about} is "${labelOfAnswer(explanation)}".`,
+    message: `Expected "${expected.text}", but the answer${about} is "${label}".`,
     at: { path: [], part: 'value', span: expected },
+    related: explanation && linkToReason({ ...verdict, explanation }),
     request: text,
-    fixes: [editFix('Accept the new answer', { span: expected, newText: word })],
+    target,
+    fixes: [editFix('Accept the new answer', { span: expected, newText: verdict.word })],
   }
+}
+
+/** Gives the reason at the deciding rule. If no audit rule matches, the policy itself decides. */
+function linkToReason(summary: AnswerSummary): RelatedPath[] | undefined {
+  const { kind, object, reason } = summary.explanation
+  const wholePolicy = kind === 'audit-policy' ? { object, at: atKey([...object.path, 'rules']) } : undefined
+  const [place = wholePolicy] = findDecidingPlaces(summary)
+  return place && [{ ...place, message: withPeriod(reason().text) }]
 }

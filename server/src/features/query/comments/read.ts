@@ -1,23 +1,16 @@
 import { groupBy } from '../../../base/group-by.ts'
+import type { Expectation, ExpectationPart } from '../../../config/expectations.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { createTextObject } from '../../../objects/text-object.ts'
 import type { Snapshot } from '../../../workspace/snapshot.ts'
 import { type SupportedObject, supportedObjects } from '../../../workspace/supported-objects.ts'
 import type { StreamDocument, YamlDocument } from '../../../yaml/document.ts'
-import type { Comment, Span } from '../../../yaml/tree.ts'
-
-/** A part of a comment without the spaces around it; the span is in the document. */
-export interface CommentPart extends Span {
-  text: string
-}
+import type { Comment } from '../../../yaml/tree.ts'
 
 /** `# explain: REQUEST`, or `# expect: REQUEST => ANSWER`. */
-export interface RequestComment {
+export interface RequestComment extends Expectation {
   /** "explain" or "expect" */
-  keyword: CommentPart
-  request: CommentPart
-  /** undefined without "=>". */
-  expected: CommentPart | undefined
+  keyword: ExpectationPart
 }
 
 /** Checks with a quick text search whether a document may have "expect" comments. Most documents have none. */
@@ -87,7 +80,7 @@ function readComment(comment: Comment): RequestComment[] {
   const [head = '', marks = '', word = ''] = KEYWORD.exec(text) ?? MISSPELLED_EXPECT.exec(text) ?? []
   if (word === '') return []
   const keyword = word.toLowerCase()
-  const part = (from: number, to: number): CommentPart => {
+  const part = (from: number, to: number): ExpectationPart => {
     const inside = text.slice(from, to)
     const start = comment.start + from + (inside.length - inside.trimStart().length)
     return { text: inside.trim(), start, end: start + inside.trim().length }
