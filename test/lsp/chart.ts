@@ -36,7 +36,7 @@ export async function openChart(files: Record<string, string | Uint8Array> = {},
     {
       host: where === 'node' ? createNodeEnvironment(undefined) : {},
       workspaceFolders: [root],
-      initializationOptions: { codeLens: true, files: where === 'browser' },
+      initializationOptions: { codeLens: true, commands: true, files: where === 'browser' },
     },
     connection => {
       connection.onRequest(FilesRequest, async () => ({ uris: [...(await nodeFiles.list([root]))] }))

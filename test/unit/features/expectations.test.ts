@@ -101,9 +101,9 @@ const cases: Case[] = [
   },
   {
     it: 'a connection that depends on something unknown',
-    text: `# expect: shop/web -> shop/db 5432 => allowed\n# expect: shop/web -> shop/db 5432 => depends\n${NETWORK}`,
+    text: `# expect: shop/* -> shop/db 5432 => allowed\n# expect: shop/* -> shop/db 5432 => depends\n${NETWORK}`,
     others: [pod('db')],
-    unmet: ['allowed: Expected "allowed", but the answer is "depends on the labels of shop/web".'],
+    unmet: ['allowed: Expected "allowed", but the answer is "depends on the labels of shop/*".'],
   },
   {
     it: 'an audit policy that depends on a template',
@@ -137,7 +137,7 @@ const cases: Case[] = [
   {
     it: 'a connection above a policy that knows none',
     text: `# expect: shop/web -> shop/db 5432 => allowed\n${AUDIT}`,
-    unmet: ['shop/web -> shop/db 5432: The policies in this document do not answer such requests.'],
+    unmet: ['shop/web -> shop/db 5432: No policy here answers such requests.'],
   },
   {
     it: 'the answer of another kind of policy',
@@ -210,7 +210,7 @@ it('The last of many policies can decide about a pod that is in no file', () => 
   const last = NETWORK.replace('{matchLabels: {app: db}}', '{}').replace('5432', '80')
   others.push(NETWORK.replaceAll('db', 'cache').replace('5432', '82'))
   const comments = ['82 => depends', '80 => allowed', '81 => denied', '5432 => depends'].map(
-    end => `# expect: shop/web -> shop/x ${end}\n`,
+    end => `# expect: shop/web -> shop/* ${end}\n`,
   )
   const text = comments.join('') + [...others, last, pod('web')].join('---\n')
   assert.deepEqual(

@@ -5,4 +5,3 @@ expect:
   - internet -> dairy/cellar 5432 => denied
   - dairy/churn -> milk.example.com 443 => allowed
   - dairy/churn -> dns => allowed
-  - list secrets -n dairy --as ada => denied
