@@ -130,6 +130,8 @@ const outermost = (lines: readonly LineRange[]): LineRange[] =>
 export function findDecidingSteps(explanation: Explanation): TraceStep[] {
   const steps = findMarkedSteps(explanation)
   if (explanation.word === 'Denied') return rankDenyingSteps(steps)
+  // The trace of a mount starts with the cause of its reason, also if that is a field without effect.
+  if (explanation.word === 'Mounted') return steps
   return [...steps.filter(isMatchingRule), ...steps.filter(isNear), ...steps.filter(isMatch)]
 }
 

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
+import { listCauses } from '../../../client/src/explain/content.ts'
 import { buildMarksByUri } from '../../../client/src/explain/marks.ts'
 import type { TraceStep } from '../../../server/src/api/explanation.ts'
 import { explain } from '../../../server/src/index.ts'
@@ -38,3 +39,14 @@ for (const { without, asked = '', notes, crossed } of CASES) {
     )
   })
 }
+
+test.each(['', 'kubelet 1.34', 'apiserver 1.34'])(
+  'the reason of a mount "%s" links to the field for its tokens',
+  asked => {
+    const files = editorFiles('mounts').map(({ uri, text }) => ({ uri, text: text.replace('OnMont', 'OnMount') }))
+    const [answer = assert.fail()] = explain(files, `mount shop/web volume creds ${asked}`)
+    const { uri, range } = listCauses(answer)[0]?.place ?? assert.fail()
+    const line = files.find(file => file.uri === uri)?.text.split('\n')[range.start.line]
+    assert.match(line ?? '', new RegExp(TOGGLE))
+  },
+)

@@ -56,13 +56,17 @@ export function buildRepublishStep(simulation: ShownMounted): StepDraft {
 export function buildTokenSteps(simulation: ShownMounted): StepDraft[] {
   const { tokens } = simulation.mounted.handover
   if (!tokens) return []
+  const isDropped = simulation.taken.dropped.includes('spec.serviceAccountTokenInSecrets')
   const { kubelet } = simulation.facts.versions
   return [
     {
       label: 'tokens',
       result: tokens.why === 'old-kubelet' ? 'no-match' : 'match',
       reason: formatWay(tokens.why, formatMinor(kubelet)),
-      ...locateDriverField(simulation, tokens.why === 'unset' ? 'tokenRequests' : 'serviceAccountTokenInSecrets'),
+      ...locateDriverField(
+        simulation,
+        tokens.why === 'unset' && !isDropped ? 'tokenRequests' : 'serviceAccountTokenInSecrets',
+      ),
       ...markDecidingStep(
         tokens.why === 'old-kubelet' ? `ignored by kubelet ${formatMinor(kubelet)}` : `tokens in ${tokens.way}`,
       ),
