@@ -1,4 +1,4 @@
-import { closeSync, mkdtempSync, openSync, readFileSync, rmSync, writeSync } from 'node:fs'
+import { closeSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync, writeSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { root } from '../../scripts/paths.ts'
@@ -16,11 +16,34 @@ export async function logFigures(): Promise<ProgramFigures[]> {
   const folder = mkdtempSync(join(tmpdir(), 'whichrule-bench-'))
   const log = join(folder, 'audit.log')
   try {
-    writeAuditLog(log, SIZE)
+    writeAuditLog(log, SIZE, VARIED)
     return [
       measure('JSON.parse for each line', [`${root}/test/bench/parse-lines.mjs`, log], 3),
       measure('whichrule coverage --log', [COMMAND, 'coverage', POLICY, '--log', log], 3),
       await measureDuckDb(log),
+    ]
+  } finally {
+    rmSync(folder, { recursive: true })
+  }
+}
+
+const ACCESS = `apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata: { name: viewers }
+roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view }
+subjects: [{ kind: Group, name: "system:serviceaccounts" }]
+`
+
+/** Measures replaying 100 MB of events against RBAC files, compared with only parsing the lines. */
+export function replayFigures(): ProgramFigures[] {
+  const folder = mkdtempSync(join(tmpdir(), 'whichrule-bench-'))
+  const [log, access] = [join(folder, 'audit.log'), join(folder, 'access.yaml')]
+  try {
+    writeAuditLog(log, 100_000_000, REPETITIVE)
+    writeFileSync(access, ACCESS)
+    return [
+      measure('JSON.parse for each line', [`${root}/test/bench/parse-lines.mjs`, log], 1),
+      measure('whichrule explain --requests', [COMMAND, 'explain', '--requests', log, access], 1),
     ]
   } finally {
     rmSync(folder, { recursive: true })
@@ -41,17 +64,25 @@ const ACCOUNTS = ['shop:web', 'argocd:controller', 'monitoring:prometheus', 'kub
 const RESOURCES = ['pods', 'services', 'configmaps', 'secrets', 'endpoints', 'serviceaccounts']
 const NAMESPACES = ['shop', 'payments', 'search', 'monitoring', 'ingress', 'argocd']
 
+/** How many different requests a log has. Controllers repeat the same few. */
+const VARIED = 2 ** 30
+const REPETITIVE = 1000
+
 /** Writes an audit log with this many bytes: leases and states of nodes, and what components and people read and write. */
-function writeAuditLog(file: string, size: number): void {
+function writeAuditLog(file: string, size: number, requestCount: number): void {
   const random = randomFrom(1)
   const descriptor = openSync(file, 'w')
   for (let written = 0; written < size; ) {
-    written += writeSync(descriptor, `${Array.from({ length: 1000 }, () => event(random)).join('\n')}\n`)
+    written += writeSync(
+      descriptor,
+      `${Array.from({ length: 1000 }, () => event(random, randomFrom(1 + random(requestCount)))).join('\n')}\n`,
+    )
   }
   closeSync(descriptor)
 }
 
-function event(random: Random): string {
+/** `random` chooses the request, and `noise` the ids and times, which differ between its repeats. */
+function event(noise: Random, random: Random): string {
   const pick = (words: readonly string[]) => words[random(words.length)] ?? ''
   const node = `worker-${random(60)}`
   const namespace = pick(NAMESPACES)
@@ -71,11 +102,11 @@ function event(random: Random): string {
       }
   const verb = isLease ? 'update' : pick(['get', 'get', 'watch', 'patch', 'list'])
   const path = `/${group === '' ? 'api' : `apis/${group}`}/v1/namespaces/${place}/${resource}/${name}`
-  const time = `2026-03-01T${10 + random(10)}:${10 + random(50)}:${10 + random(50)}.${100_000 + random(900_000)}Z`
+  const time = `2026-03-01T${10 + noise(10)}:${10 + noise(50)}:${10 + noise(50)}.${100_000 + noise(900_000)}Z`
   return JSON.stringify({
     ...{ kind: 'Event', apiVersion: 'audit.k8s.io/v1', level: 'Metadata' },
-    ...{ auditID: `${1e7 + random(9e7)}-3b2e-46bd-a122-b9e0dcb288ca`, stage: 'ResponseComplete' },
-    ...{ requestURI: `${path}?resourceVersion=${random(1e8)}&timeout=10s`, verb, user },
+    ...{ auditID: `${1e7 + noise(9e7)}-3b2e-46bd-a122-b9e0dcb288ca`, stage: 'ResponseComplete' },
+    ...{ requestURI: `${path}?resourceVersion=${noise(1e8)}&timeout=10s`, verb, user },
     ...{
       sourceIPs: [`10.0.${random(4)}.${random(250)}`],
       userAgent: 'kubelet/v1.35.2 (linux/amd64) kubernetes/1a2b3c4',

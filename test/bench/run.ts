@@ -4,7 +4,7 @@
  */
 
 import { installedPackage } from '../install/npm-packages.ts'
-import { logFigures } from './audit-log.ts'
+import { logFigures, replayFigures } from './audit-log.ts'
 import { chartFigures } from './chart.ts'
 import { allowFigures, diffFigures } from './diff.ts'
 import { evaluationFigures } from './evaluation.ts'
@@ -86,6 +86,14 @@ if (words.length === 0 || words.includes('allow')) {
       diff: diff.toFixed(),
       ratio: ratio(allow, diff),
     })),
+  )
+}
+
+if (words.length === 0 || words.includes('replay')) {
+  console.log('Replaying an audit log of 100 MB, which may cost 5 times JSON.parse for each line (ms of CPU)')
+  const figures = replayFigures()
+  console.table(
+    figures.map(({ program, cpu }) => ({ program, CPU: cpu.toFixed(), ratio: ratio(cpu, figures[0]?.cpu ?? 0) })),
   )
 }
 

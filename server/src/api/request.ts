@@ -119,8 +119,13 @@ export interface ConnectionRequest extends Connection {
    * edits.
    */
   isPasted?: boolean
-  /** True if a flow log shows that a policy dropped the connection. A timeout does not count. */
+  /**
+   * True if a flow log shows that a policy dropped the connection, or would have without Cilium's audit mode. A timeout
+   * does not count.
+   */
   wasDenied?: boolean
+  /** True if a flow log shows that a packet passed. In Cilium's audit mode, `wasDenied` can also be true. */
+  wasAllowed?: boolean
   /**
    * Set if the connection was inferred from an error that names no source. The answer lists this text among its
    * assumptions.

@@ -23,6 +23,7 @@ import {
   clusterQuestionOfFile,
   clusterQuestionOfRequests,
   type RequestContext,
+  type RequestLine,
   readDistinctRequests,
 } from './requests.ts'
 import { expandTargetOption, filterGroupsByTarget } from './target.ts'
@@ -34,7 +35,7 @@ export const QUESTION_OPTIONS = {
   requests: {
     value: 'FILE|-',
     isPath: true,
-    description: 'A log, or a file with one request per line. Other lines and repeats are skipped.',
+    description: 'A log or one request per line, also gzipped. Other lines and repeats are skipped.',
   },
   ...INPUT_OPTIONS,
   ...CLUSTER_OPTIONS,
@@ -82,7 +83,7 @@ export async function openQuestions(command: string, args: Arguments, terminal: 
   const { namespace, kubernetesVersion } = chosen[0]?.options ?? {}
   const context = { files: getRequestFiles(together.snapshot), namespace, kubernetesVersion }
   const parsedTexts = requestTexts.map(text => readRequest(text, context, command === 'explain'))
-  const lines =
+  const lines: Iterable<RequestLine> | AsyncIterable<RequestLine> =
     requestsFile === undefined
       ? parsedTexts.filter(parsed => 'requests' in parsed)
       : readDistinctRequests(requestsFile, terminal, context, command === 'allow')

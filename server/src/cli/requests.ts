@@ -3,10 +3,13 @@ import type { ParsedRequest, Request } from '../api/request.ts'
 import { formatQuantity } from '../base/wording.ts'
 import { findAnsweringAnalyzers } from '../features/query/answers.ts'
 import { isDns1123Label } from '../kubernetes/names.ts'
+import { unzipped } from '../node/audit-log/gzip.ts'
 import { describeSystemError, openRegularFile } from '../node/files/read-file.ts'
 import type { ClusterQuestion } from '../node/targets/cluster.ts'
-import { flowKey, isDeniedFlow } from '../request/flow/flow.ts'
-import { readHubbleFlows } from '../request/flow/parse.ts'
+import { readDocumentRequests } from '../request/document/parse.ts'
+import { flowKey, isDeniedFlow, isPassedFlow } from '../request/flow/flow.ts'
+import { readJsonFlow } from '../request/flow/json.ts'
+import { parseFlows, parseJsonLine, readHubbleFlows } from '../request/flow/parse.ts'
 import type { RequestFiles } from '../request/kubectl/objects.ts'
 import { parseObjectError } from '../request/object-error.ts'
 import { isErrorText, parseRequest } from '../request/parse-request.ts'
@@ -19,7 +22,13 @@ import type { Terminal } from './terminal.ts'
 import { emptyPipeError, streamOfDescriptor } from './text-file.ts'
 
 /** The requests of one text. */
-export type RequestLine = Exclude<ParsedRequest, { problem: unknown }>
+export type RequestLine = Exclude<ParsedRequest, { problem: unknown }> & { occurrences?: Occurrences }
+
+/**
+ * How often a request appears in `--requests`, and how often the log shows that it passed or was denied. The numbers
+ * grow until all lines are read.
+ */
+type Occurrences = Record<'all' | 'allowed' | 'denied', number>
 
 /** What the meaning of a request can depend on. */
 export interface RequestContext {
@@ -31,51 +40,78 @@ export interface RequestContext {
 
 /**
  * Reads the requests in `--requests`, without duplicates. Other lines are only counted, because most log lines are not
- * requests. With `prefersErrors`, a log that contains errors yields only the errors.
+ * requests. With `onlyDenials`, forwarded flows are skipped, and a log that contains errors yields only the errors.
  */
 export async function* readDistinctRequests(
   source: string,
   terminal: Terminal,
   context: RequestContext,
-  prefersErrors = false,
+  onlyDenials = false,
 ): AsyncGenerator<RequestLine> {
-  const seen = new Set<string>()
+  const seen = new Map<string, Occurrences>()
   let skippedCount = 0
   let skippedExample = { text: '', isError: false }
   // A pod can log its own traffic, such as "GET /login".
   const bufferedLines: { number: number; text: string }[] = []
-  if (prefersErrors) for await (const line of textLines(source, terminal)) bufferedLines.push(line)
+  if (onlyDenials) for await (const line of textLines(source, terminal)) bufferedLines.push(line)
   const hasErrors = bufferedLines.some(({ text }) => isErrorText(text))
-  for await (const { number, text } of prefersErrors ? bufferedLines : textLines(source, terminal)) {
-    const parsed = parseLogLine(text, context, hasErrors)
-    if ('problem' in parsed) {
-      // An error that cannot be answered matters more than the first line of a log.
-      const isError = isErrorText(text)
-      if (skippedCount++ === 0 || (isError && !skippedExample.isError))
-        skippedExample = { text: `Line ${number}: ${parsed.problem.message}`, isError }
-      continue
+  for await (const { number, text } of onlyDenials ? bufferedLines : textLines(source, terminal)) {
+    for (const parsed of parseLogLine(text, context, onlyDenials, hasErrors)) {
+      if ('problem' in parsed) {
+        // An error that cannot be answered matters more than the first line of a log.
+        const isFirstError: boolean = !skippedExample.isError && isErrorText(text)
+        if (skippedCount++ === 0 || isFirstError)
+          skippedExample = { text: `Line ${number}: ${parsed.problem.message}`, isError: isFirstError }
+        continue
+      }
+      const occurrences = countOccurrence(seen, parsed.requests, onlyDenials)
+      if (occurrences.all === 1) yield { ...parsed, occurrences }
     }
-    const key = parsed.requests.map(repeatKey).join('\n')
-    if (!seen.has(key)) yield parsed
-    seen.add(key)
   }
   if (skippedCount === 0) return
   if (seen.size === 0) throw new CommandError(`${source} has no request. ${skippedExample.text}`)
   terminal.err(`whichrule: skipped ${formatQuantity(skippedCount, 'line')} without a request. ${skippedExample.text}`)
 }
 
-function parseLogLine(text: string, context: RequestContext, hasErrors: boolean): ParsedRequest {
-  const flows = readHubbleFlows(text)
-  if (flows.length > 0 && !flows.some(isDeniedFlow))
-    return requestProblem(0, 'In a log of flows, only the connections that a policy dropped count.')
-  if (hasErrors && !isErrorText(text)) return requestProblem(0, 'In a log with errors, only the errors count.')
-  return parseRequest(text, context.files, context.namespace, context.kubernetesVersion)
+/**
+ * Parses a line, with one result for each event of a list. JSON is parsed only once, and not by the YAML parser, which
+ * is too slow for a log.
+ */
+function parseLogLine(
+  text: string,
+  context: RequestContext,
+  onlyDenials: boolean,
+  hasErrors: boolean,
+): ParsedRequest[] {
+  const json = parseJsonLine(text)
+  const flows = json ? [readJsonFlow(json) ?? []].flat() : readHubbleFlows(text)
+  if (flows.length > 0 && !flows.some(isDeniedFlow)) {
+    if (onlyDenials) return [requestProblem(0, 'In a log of flows, only the connections that a policy denied count.')]
+    if (!flows.some(isPassedFlow)) return [requestProblem(0, 'The flow shows no policy verdict, or no direction.')]
+  }
+  if (hasErrors && !isErrorText(text)) return [requestProblem(0, 'In a log with errors, only the errors count.')]
+  const document = json && flows.length === 0 ? readDocumentRequests(json) : undefined
+  if (document && 'requests' in document) return document.requests.map(request => ({ requests: [request] }))
+  return [parseFlows(flows) ?? parseRequest(text, context.files, context.namespace, context.kubernetesVersion)]
 }
 
-const repeatKey = (request: Request): string =>
-  'from' in request && request.wasDenied ? flowKey(request) : JSON.stringify(request)
+/** Adds a line's requests to the counts of their repeats, and returns these counts. */
+function countOccurrence(seen: Map<string, Occurrences>, requests: Request[], onlyDenials: boolean): Occurrences {
+  const key = requests.map(request => repeatKey(request, onlyDenials)).join('\n')
+  const occurrences = seen.get(key) ?? { all: 0, allowed: 0, denied: 0 }
+  if (occurrences.all++ === 0) seen.set(key, occurrences)
+  if (requests.some(request => 'wasAllowed' in request)) occurrences.allowed++
+  else if (requests.some(request => 'wasDenied' in request)) occurrences.denied++
+  return occurrences
+}
 
-/** Yields the input's lines, numbered from 1, except empty lines and # comments. */
+/** Only the later stages of an audit event have `wasAllowed`. It changes the edit for a request, but not the answer. */
+function repeatKey(request: Request, isForEdit: boolean): string {
+  if ('from' in request && (request.wasDenied || request.wasAllowed)) return flowKey(request)
+  return JSON.stringify(isForEdit ? request : { ...request, wasAllowed: undefined })
+}
+
+/** Yields the input's lines, numbered from 1, except empty lines and # comments. The input can be gzipped. */
 async function* textLines(source: string, terminal: Terminal): AsyncGenerator<{ number: number; text: string }> {
   let number = 0
   let isEmpty = true
@@ -84,7 +120,7 @@ async function* textLines(source: string, terminal: Terminal): AsyncGenerator<{ 
       parseFileDescriptor(source) ?? openRegularFile(resolve(terminal.cwd, source)),
       terminal.stdin,
     )
-    for await (const line of readRequestLines(stream)) {
+    for await (const line of readRequestLines(unzipped(stream as AsyncIterable<Uint8Array>))) {
       number++
       const text = line.trim()
       if (text !== '') isEmpty = false
@@ -107,7 +143,7 @@ function unquoted(text: string): string {
 }
 
 /** Only line feeds end a line, because JSON strings can contain other line separators. */
-async function* readRequestLines(stream: AsyncIterable<Buffer | string>): AsyncGenerator<string> {
+async function* readRequestLines(stream: AsyncIterable<Uint8Array | string>): AsyncGenerator<string> {
   const decoder = new TextDecoder()
   /** The parts of an incomplete line. They are joined only once, because a line can have many chunks. */
   let partialLine: string[] = []

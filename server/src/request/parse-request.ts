@@ -42,7 +42,7 @@ export function parseRequest(
   const escalationRequests = parseEscalationErrors(lines.join(' '), explicitNamespace ?? '')
   if (escalationRequests.length > 0) return { requests: escalationRequests }
   const pastedResult =
-    parseFlows(text) ??
+    parseFlows(readHubbleFlows(text)) ??
     explainObjectError(lines.join(''), files, kubernetesVersion || undefined) ??
     readPodError(lines.join(''), files, explicitNamespace) ??
     describeUnusableError(text)
@@ -59,7 +59,7 @@ export function parseRequest(
 const widenUnknownScope = (request: ApiRequest): ApiRequest =>
   request.hasUnknownNamespace ? { ...request, namespace: ANY_NAMESPACE } : request
 
-/** Checks whether the text is a recognized error message, or a Hubble flow that a policy dropped. */
+/** Checks whether the text is a recognized error message, or a Hubble flow that a policy denied. */
 export const isErrorText = (text: string): boolean =>
   isPodError(text) ||
   parseObjectError(text) !== undefined ||

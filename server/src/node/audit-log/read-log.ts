@@ -5,18 +5,16 @@
 import { once } from 'node:events'
 import { availableParallelism } from 'node:os'
 import { Worker } from 'node:worker_threads'
-import { createGunzip } from 'node:zlib'
 import type { LogCoverage } from '../../api/coverage.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import type { AcceptedPolicy } from '../../features/query/coverage.ts'
 import { describeSystemError } from '../files/read-file.ts'
 import type { EventCounts } from './count-events.ts'
+import { unzipped } from './gzip.ts'
 import { createLogTally } from './tally.ts'
 
 /** Bytes that a worker gets at once. */
 const PART = 4_000_000
-/** Compressed bytes that are unpacked at once. They can become a thousand times as many. */
-const PACKED_PART = 64_000
 
 export interface LogReader {
   /** The built audit-log-worker.ts. */
@@ -110,40 +108,3 @@ function findPartEnd(chunk: Uint8Array, bufferedBytes: number): number {
 }
 
 const LINE_FEED = 10
-
-/** Decompresses a stream if it starts with the gzip magic bytes. Standard input has no file extension to go by. */
-async function* unzipped(stream: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
-  const iterator = stream[Symbol.asyncIterator]()
-  const { value: firstChunk, done } = await iterator.next()
-  if (done) return
-  const replayStream = async function* () {
-    try {
-      yield firstChunk
-      yield* { [Symbol.asyncIterator]: () => iterator }
-    } finally {
-      await iterator.return?.()
-    }
-  }
-  if (firstChunk[0] !== 0x1f || firstChunk[1] !== 0x8b) yield* replayStream()
-  else yield* gunzipped(replayStream())
-}
-
-/** Decompresses a gzip stream. Unlike `pipe`, this also yields the data before an error. */
-async function* gunzipped(stream: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
-  const gunzip = createGunzip({ chunkSize: 1_000_000 })
-  let chunks: Uint8Array[] = []
-  gunzip.on('data', chunk => chunks.push(chunk))
-  const errorPromise = new Promise<Error>(resolve => gunzip.on('error', resolve))
-  const runAndDrain = async function* (step: (done: () => void) => void) {
-    const error = await Promise.race([errorPromise, new Promise<undefined>(resolve => step(() => resolve(undefined)))])
-    const outputChunks = chunks
-    chunks = []
-    yield* outputChunks
-    if (error) throw error
-  }
-  for await (const chunk of stream) {
-    for (let at = 0; at < chunk.length; at += PACKED_PART)
-      yield* runAndDrain(done => gunzip.write(chunk.subarray(at, at + PACKED_PART), done))
-  }
-  yield* runAndDrain(done => gunzip.on('end', done).end())
-}

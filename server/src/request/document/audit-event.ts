@@ -31,7 +31,8 @@ export function readAuditEventRequest(event: JsonObject): ApiRequest | Misread {
   const actingAs = name === '' ? {} : { actingAs: { name, groups: readTextListField(impersonatedUser, 'groups') } }
   const wasDenied = readTextField(readObjectField(event, 'annotations'), 'authorization.k8s.io/decision') === 'forbid'
   const outcome = { ...(wasDenied && { wasDenied }), ...(!wasDenied && hasPassed(event) && { wasAllowed: true }) }
-  return { ...user, ...actingAs, verb, path, ...eventObject, ...(labels && { labels }), ...outcome }
+  // This runs for each event of a log, and spreading these objects takes longer than parsing the event.
+  return Object.assign({}, user, actingAs, { verb, path }, eventObject, labels && { labels }, outcome)
 }
 
 /** Checks that the response code is neither 401 nor 403. False for stage RequestReceived, which has no code yet. */

@@ -39,7 +39,7 @@ function readDocument(text: string, offset: number): { requests: Request[] } | R
   const [broken] = problems
   if (broken) return requestProblem(offset + broken.start, `Invalid YAML or JSON: ${broken.message}.`)
   if (root === undefined) return { requests: [] }
-  const read = readValue(nodeToValue(root))
+  const read = readDocumentRequests(nodeToValue(root))
   if (!('misread' in read)) return read
   const { at, message } = read.misread
   return requestProblem(offset + spanOfPlace(root, at).start, message)
@@ -49,7 +49,7 @@ function readDocument(text: string, offset: number): { requests: Request[] } | R
  * Converts a parsed document to one request, or to one per item of a list such as an EventList. A `misread` result is
  * an error with the path of the invalid field.
  */
-function readValue(value: unknown): { requests: Request[] } | Misread {
+export function readDocumentRequests(value: unknown): { requests: Request[] } | Misread {
   if (!isRequestMapping(value))
     return misreadKey([], `A request must be a mapping, or a line such as ${EXAMPLES.verb}.`)
   if (!isList(value)) {

@@ -11,7 +11,11 @@ export interface Flow {
   /** As Hubble writes it, such as TCP or ICMPv4. */
   protocol: string
   isReply: boolean
-  isDroppedByPolicy: boolean
+  /**
+   * What the policies did. 'audited' means that only Cilium's audit mode let the packet pass. Undefined for other drops,
+   * and for a forwarded packet that may be a reply, because its destination may be the client.
+   */
+  verdict: 'forwarded' | 'audited' | 'dropped' | undefined
 }
 
 export interface FlowEnd {
@@ -28,7 +32,11 @@ export interface FlowEnd {
  * Checks whether a policy denied the flow. Replies do not count: policies are stateful, so a dropped reply means that
  * the connection is no longer tracked.
  */
-export const isDeniedFlow = ({ isDroppedByPolicy, isReply }: Flow): boolean => isDroppedByPolicy && !isReply
+export const isDeniedFlow = ({ verdict, isReply }: Flow): boolean =>
+  (verdict === 'dropped' || verdict === 'audited') && !isReply
+
+/** Checks whether the packet passed the policies, or their audit mode. */
+export const isPassedFlow = ({ verdict }: Flow): boolean => verdict === 'forwarded' || verdict === 'audited'
 
 /** The connection that a packet belongs to. */
 export function connectionOfFlow(flow: Flow): ConnectionRequest | Rejected {
@@ -39,7 +47,8 @@ export function connectionOfFlow(flow: Flow): ConnectionRequest | Rejected {
   if ('problem' in from) return from
   const to = endOf(server)
   if ('problem' in to) return to
-  return { from, to, ...service, isPasted: true, ...(isDeniedFlow(flow) && { wasDenied: true }) }
+  const outcome = { ...(isDeniedFlow(flow) && { wasDenied: true }), ...(isPassedFlow(flow) && { wasAllowed: true }) }
+  return { from, to, ...service, isPasted: true, ...outcome }
 }
 
 const toWord = (text: string): Word => ({ text, offset: 0, quoted: false })

@@ -27,8 +27,14 @@ export function readJsonFlow(value: JsonObject): Flow | undefined {
     destination: readFlowEnd(flow, header, 'destination'),
     protocol,
     isReply: flow.is_reply === true || (flags.SYN === true && flags.ACK === true),
-    isDroppedByPolicy: flow.verdict === 'DROPPED' && POLICY_REASONS.includes(flow.drop_reason_desc ?? flow.drop_reason),
+    verdict: readVerdict(flow, 'is_reply' in flow || flags.SYN === true),
   }
+}
+
+function readVerdict(flow: JsonObject, isDirectionKnown: boolean): Flow['verdict'] {
+  if (flow.verdict === 'AUDIT') return 'audited'
+  if (flow.verdict === 'DROPPED' && POLICY_REASONS.includes(flow.drop_reason_desc ?? flow.drop_reason)) return 'dropped'
+  return isDirectionKnown && (flow.verdict === 'FORWARDED' || flow.verdict === 'REDIRECTED') ? 'forwarded' : undefined
 }
 
 type Side = 'source' | 'destination'

@@ -7,13 +7,13 @@ import { readTextFlows } from './text.ts'
 
 /** The flows of Hubble in a text: lines, one JSON object, or one JSON object in each line. */
 export function readHubbleFlows(text: string): Flow[] {
-  const whole = parseObject(text)
-  const objects = whole ? [whole] : text.split('\n').map(parseObject).filter(isRequestMapping)
+  const whole = parseJsonLine(text)
+  const objects = whole ? [whole] : text.split('\n').map(parseJsonLine).filter(isRequestMapping)
   return objects.length > 0 ? objects.flatMap(object => readJsonFlow(object) ?? []) : readTextFlows(text)
 }
 
 /** Parses a JSON object, skipping any prefix such as the file name that grep prints. */
-function parseObject(text: string): JsonObject | undefined {
+export function parseJsonLine(text: string): JsonObject | undefined {
   if (!text.includes('"') || !text.trimEnd().endsWith('}')) return undefined
   try {
     const value: unknown = JSON.parse(text.slice(text.indexOf('{')))
@@ -25,10 +25,9 @@ function parseObject(text: string): JsonObject | undefined {
 
 /**
  * Converts Hubble flows to deduplicated connections. If a policy denied any flow, only denied flows are returned.
- * Returns undefined if the text has no flows.
+ * Returns undefined if there are no flows.
  */
-export function parseFlows(text: string): ParsedRequest | undefined {
-  const flows = readHubbleFlows(text)
+export function parseFlows(flows: readonly Flow[]): ParsedRequest | undefined {
   const results = (flows.some(isDeniedFlow) ? flows.filter(isDeniedFlow) : flows).map(connectionOfFlow)
   const connections = results.filter((result): result is ConnectionRequest => !('problem' in result))
   if (connections.length === 0) return results.find(result => 'problem' in result)

@@ -35,15 +35,21 @@ function readFlow(before: readonly string[], arrow: string, after: readonly stri
   if (leftName === undefined || rightName === undefined) return undefined
   const [left, right] = [readFlowEnd(leftName, leftIdentity), readFlowEnd(rightName, rest[0])]
   const details = rest.join(' ')
-  const isDroppedByPolicy = POLICY_DROP.test(details)
+  const verdict = readVerdict(details, arrow !== '<>' || details.includes('TCP Flags: SYN'))
   const hasProtocolOrPort = right.port !== '' || PROTOCOL.test(details)
-  const hasVerdict = isDroppedByPolicy || VERDICT.test(details)
+  const hasVerdict = verdict !== undefined || VERDICT.test(details)
   const hasIdentity = [left, right].some(({ identities }) => identities.length > 0)
   const hasOnlyEnds = before.length === 1 && after.length === 1 && (arrow !== '->' || left.port !== '')
   if (!hasProtocolOrPort || !(hasVerdict || hasIdentity || hasOnlyEnds)) return undefined
   const [source, destination] = arrow === '<-' ? [right, left] : [left, right]
   const isReply = arrow === '<-' || details.includes(SECOND_PACKET)
-  return { source, destination, protocol: protocolIn(details), isReply, isDroppedByPolicy }
+  return { source, destination, protocol: protocolIn(details), isReply, verdict }
+}
+
+function readVerdict(details: string, isDirectionKnown: boolean): Flow['verdict'] {
+  if (/\bAUDITED\b/.test(details)) return 'audited'
+  if (POLICY_DROP.test(details)) return 'dropped'
+  return isDirectionKnown && /\b(?:FORWARDED|ALLOWED|REDIRECTED)\b/.test(details) ? 'forwarded' : undefined
 }
 
 /**
