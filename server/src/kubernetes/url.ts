@@ -44,6 +44,7 @@ const spaced = (text: string): string => text.replaceAll('+', ' ')
 
 /** undefined if a "%" is not followed by two hexadecimal digits. Invalid UTF-8 becomes U+FFFD. */
 function percentDecode(text: string): string | undefined {
+  if (!text.includes('%')) return text
   if (/%(?![0-9A-Fa-f]{2})/.test(text)) return undefined
   return text.replace(/(?:%[0-9A-Fa-f]{2})+/g, decodeBytes)
 }

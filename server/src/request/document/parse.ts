@@ -77,7 +77,8 @@ const isList = (value: JsonObject): boolean =>
 const defaultsOfItems = (list: JsonObject): JsonObject =>
   readTextField(list, 'kind') === 'EventList' ? { apiVersion: list.apiVersion, kind: 'Event' } : {}
 
-const asPasted = (read: Request | Misread): Request | Misread => ('verb' in read ? { ...read, isPasted: true } : read)
+const asPasted = (read: Request | Misread): Request | Misread =>
+  'verb' in read ? Object.assign(read, { isPasted: true }) : read
 
 function readOne(value: JsonObject): Request | Misread {
   const kind = readTextField(value, 'kind')
