@@ -156,7 +156,7 @@ function countExpectations({ expectations: { checked, skipped }, problems, minor
   const met = checked.filter(expectation => !findExpectationProblem(expectation, allProblems)).length
   const total = count(checked.length, 'expectation')
   const metNote = met === checked.length ? ` ${total} met.` : ` ${met} of ${total} met.`
-  const skippedNote = ` ${count(skipped, 'expectation')} in ${CONFIG_FILE} not checked, because ${skipped === 1 ? 'its' : 'their'} files were not read.`
+  const skippedNote = ` ${count(skipped, 'expectation')} in ${CONFIG_FILE} not checked: run "whichrule check" in its folder, or pass the --target.`
   return (checked.length > 0 ? metNote : '') + (skipped > 0 ? skippedNote : '')
 }
 

@@ -25,7 +25,8 @@ export interface AnsweredRequests extends CommandAnswers<ExplanationDraft> {
   findUnknownNames(): Task<string[]>
 }
 
-export type Answerer = (request: string) => Task<CommentAnswer>
+/** If installations disagree, `row` names the one to explain. */
+export type Answerer = (request: string, row?: string) => Task<CommentAnswer>
 
 /**
  * Returns a function that answers the request in a comment. `objects` are the policies that the document's comments
@@ -48,12 +49,12 @@ export function createCommentAnswerer(
 
 /** Returns a function that parses a request line and answers it. */
 export const createAnswerer = (snapshot: Snapshot, options: AnswerOptions): Answerer =>
-  function* (text) {
+  function* (text, row) {
     const { namespace, kubernetesVersion } = options
     const parsed = parseRequest(text, getOpenRequestFiles(snapshot, options), namespace, kubernetesVersion)
     if ('problem' in parsed) return parsed
     const answers = yield* mapTask(parsed.requests, function* (request) {
-      return { request, explanations: yield* answerRequest(request, snapshot, options) }
+      return { request, explanations: yield* answerRequest(request, snapshot, { ...options, row }) }
     })
     const main = parsed.requests[parsed.main ?? 0]
     return {

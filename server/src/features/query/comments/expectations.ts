@@ -1,11 +1,11 @@
 import type { AnalyzerId } from '../../../analyzers/explanation.ts'
 import type { Finding, RelatedPath } from '../../../analyzers/finding.ts'
 import { quoteValue } from '../../../analyzers/quoting.ts'
-import { withPeriod } from '../../../api/answer-notes.ts'
+import { titleOfTarget, withPeriod } from '../../../api/answer-notes.ts'
 import { INPUT_LIMITS } from '../../../base/limits.ts'
 import { once } from '../../../base/memoize.ts'
 import type { Task } from '../../../base/task.ts'
-import { formatCount } from '../../../base/wording.ts'
+import { formatCount, listFirstNames } from '../../../base/wording.ts'
 import type { Expectation, ExpectationPart } from '../../../config/expectations.ts'
 import { findNearestWord } from '../../../kubernetes/nearest.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
@@ -28,7 +28,7 @@ import {
   summarizeAnswers,
 } from './answer.ts'
 import { ANSWER_WORDS } from './answer-words.ts'
-import { findDecidingPlaces } from './definition.ts'
+import { findDecidingPlaces, findNamedRules } from './definition.ts'
 import { type CommentScope, findRequestComments, hasExpectations, policiesOfFile, type RequestComment } from './read.ts'
 
 /** The findings for the comments in one text. Their spans are offsets in the document of `host`. */
@@ -118,7 +118,18 @@ export function* checkExpectation(expectation: Expectation, ask: Answerer): Task
   const [unknownName] = comparable.some(({ kind }) => kind === 'audit-policy') ? [] : yield* answer.findUnknownNames()
   if (unknownName) return [invalidExpectation(request, `This tests nothing, because no file has the ${unknownName}.`)]
   const mismatch = comparable.find(({ word }) => word !== expected.text)
-  return mismatch ? [unmetExpectation({ ...expectation, expected }, mismatch, answer.answers.length > 1)] : []
+  if (!mismatch) return []
+  const cause = (yield* findDisagreeingRow(expectation, mismatch, ask)) ?? mismatch
+  return [unmetExpectation({ ...expectation, expected }, mismatch, cause, answer.answers.length > 1)]
+}
+
+/** If installations disagree, explains the first one that has another answer than the expected one. */
+function* findDisagreeingRow({ request, expected }: Expectation, { kind, explanation }: Verdict, ask: Answerer) {
+  const row = explanation?.table?.find(({ word }) => word.toLowerCase() !== expected?.text)
+  const answer = row && (yield* ask(request.text, row.targets[0]))
+  if (!answer || 'problem' in answer) return undefined
+  const summary = summarizeAnswers(answer).find(summary => summary.kind === kind)
+  return summary && { ...summary, word: row.word.toLowerCase() }
 }
 
 type Verdict = Omit<AnswerSummary, 'explanation'> & Partial<AnswerSummary>
@@ -172,27 +183,37 @@ const editFix = (title: string, edit: SpanEdit) => ({ title, changes: [], edits:
  */
 function unmetExpectation(
   { request: { text }, expected, target }: Expectation & { expected: ExpectationPart },
-  { explanation, ...verdict }: Verdict,
+  verdict: Verdict,
+  { explanation, ...cause }: Verdict,
   isCommand: boolean,
 ): Finding {
+  const where = target === undefined ? '' : ` in ${target}`
   const about = isCommand ? ` to ${quoteValue(formatRequestTitle(verdict.request))}` : ''
-  const label = explanation ? labelOfAnswer(explanation) : `${verdict.word} · no policy applies`
   return {
     rule: 'expect/unmet',
     severity: 'error',
-    message: `Expected "${expected.text}", but the answer${about} is "${label}".`,
+    message: `Expected "${expected.text}"${where}, but the answer${about} is ${describeVerdict(verdict)}.`,
     at: { path: [], part: 'value', span: expected },
-    related: explanation && linkToReason({ ...verdict, explanation }),
+    related: explanation && linkToReason({ ...cause, explanation }),
     request: text,
     target,
     fixes: [editFix('Accept the new answer', { span: expected, newText: verdict.word })],
   }
 }
 
+function describeVerdict({ word, explanation }: Verdict): string {
+  if (!explanation) return `"${word} · no policy applies"`
+  const rows = explanation.table?.map(
+    ({ verdict, targets }) => `"${verdict}" in ${listFirstNames(targets, titleOfTarget)}`,
+  )
+  return rows?.join(', and ') ?? `"${labelOfAnswer(explanation)}"`
+}
+
 /** Gives the reason at the deciding rule. If no audit rule matches, the policy itself decides. */
 function linkToReason(summary: AnswerSummary): RelatedPath[] | undefined {
-  const { kind, object, reason } = summary.explanation
+  const { kind, object, reason, trace } = summary.explanation
   const wholePolicy = kind === 'audit-policy' ? { object, at: atKey([...object.path, 'rules']) } : undefined
-  const [place = wholePolicy] = findDecidingPlaces(summary)
+  const namedRules = summary.word === 'denied' ? findNamedRules(trace(), object) : []
+  const [place = wholePolicy] = [...namedRules, ...findDecidingPlaces(summary)]
   return place && [{ ...place, message: withPeriod(reason().text) }]
 }

@@ -1,0 +1,2 @@
+expect:
+  - dairy/churn -> dairy/cellar 5433 => allowed

@@ -1,0 +1,10 @@
+expect:
+  - get secrets -n dairy --as dairy/ladle => denied
+targets:
+  default:
+    helm: ladle
+    namespace: dairy
+  wide:
+    helm: ladle
+    namespace: dairy
+    values: [on.yaml]
