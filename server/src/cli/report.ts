@@ -1,6 +1,5 @@
 import type { Fix, FixRisk, Problem, Severity } from '../api/problem.ts'
 import type { Range } from '../api/text.ts'
-import type { ExpectationResults } from './expectations.ts'
 
 /** The result of `check`, before it is formatted. */
 export interface CheckReport {
@@ -33,6 +32,33 @@ export interface CheckReport {
   /** Only set if the current folder was checked because no path was given. */
   defaultFolder?: { ignoresStdin: boolean } | undefined
 }
+
+export interface CheckedExpectation {
+  uri: string
+  range: Range
+  /** "shop/web -> shop/db 5432 => allowed", followed by its target. */
+  title: string
+}
+
+export interface ExpectationResults {
+  checked: CheckedExpectation[]
+  /** The number of those in the configuration whose files the command did not read. */
+  skipped: number
+  /** The problems in the configuration. Those of comments are among the problems of their files. */
+  problems: Problem[]
+}
+
+/** Finds the problem of a broken or invalid expectation. */
+export const findExpectationProblem = (
+  { uri, range }: CheckedExpectation,
+  problems: readonly Problem[],
+): Problem | undefined =>
+  problems.find(problem => {
+    const { line } = problem.range.start
+    return (
+      problem.rule.startsWith('expect/') && problem.uri === uri && range.start.line <= line && line <= range.end.line
+    )
+  })
 
 export const FAIL_ON = ['error', 'warning', 'never'] as const
 

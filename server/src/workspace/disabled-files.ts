@@ -1,6 +1,6 @@
 /** Finds the files that are not applied to any cluster. */
 import { runSync } from '../base/task.ts'
-import { resolvePath } from './kustomize/kustomization.ts'
+import { isKustomization, resolvePath } from './kustomize/kustomization.ts'
 import type { Project } from './project.ts'
 import type { Snapshot } from './snapshot.ts'
 import { isEnabled, type Target } from './target.ts'
@@ -25,11 +25,15 @@ export function createDisabledTest(snapshot: Snapshot): (uri: string) => boolean
  * Lists the files that a target really applies. `files` also contains its optional parts, which are only read to report
  * their effect.
  */
-function listUsedFiles({ files, resources }: Target, project: Project): string[] {
+function listUsedFiles({ path: root, files, resources }: Target, project: Project): string[] {
   const listPaths = (isOptional: boolean) =>
     resources.flatMap(({ object, optional }) =>
       (optional !== undefined) === isOptional ? resolvePath(object.uri) : [],
     )
   const optionalFiles = new Set(listPaths(true))
-  return [...listPaths(false), ...[...files].filter(path => !optionalFiles.has(path) && !project.isLeftOut(path))]
+  // Other kustomizations include a kustomization by its folder.
+  const isUsedFolder = (folder: string) => folder === root || project.isIncluded(folder)
+  const isUsed = (path: string) =>
+    isKustomization(path) ? isUsedFolder(resolvePath(path, '..')) : !optionalFiles.has(path) && !project.isLeftOut(path)
+  return [...listPaths(false), ...[...files].filter(isUsed)]
 }

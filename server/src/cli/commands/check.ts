@@ -11,10 +11,9 @@ import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
 import { hasSupportedObjects } from '../../workspace/supported-objects.ts'
 import { parseStream } from '../../yaml/stream.ts'
 import { readBaselineTexts } from '../baseline/baseline.ts'
-import { checkGroupFiles } from '../check-files.ts'
+import { checkGroupExpectations, checkGroupFiles } from '../check-files.ts'
 import { type Command, CommandError, type ExitStatus } from '../command.ts'
 import type { CliArguments } from '../declaration.ts'
-import { checkGroupExpectations, type ExpectationResults } from '../expectations.ts'
 import { PATHS_HELP } from '../files.ts'
 import { type FilesToCheck, readFilesToCheck } from '../files-to-check.ts'
 import { CHECK_FORMATS, checkFormats } from '../formats/index.ts'
@@ -32,6 +31,7 @@ import {
   parseNamespaceOption,
   parseVersionOption,
 } from '../options.ts'
+import type { ExpectationResults } from '../report.ts'
 import {
   type CheckReport,
   FAIL_ON,

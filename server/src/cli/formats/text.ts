@@ -6,8 +6,15 @@ import { memoize } from '../../base/memoize.ts'
 import { toPrintableLine } from '../../base/printable.ts'
 import { CONFIG_FILE } from '../../config/config.ts'
 import { createPaint, type Paint } from '../color.ts'
-import { findExpectationProblem } from '../expectations.ts'
-import { type CheckReport, isFailedReport, type NameObject, riskOfFixes, SEVERITIES, type View } from '../report.ts'
+import {
+  type CheckReport,
+  findExpectationProblem,
+  isFailedReport,
+  type NameObject,
+  riskOfFixes,
+  SEVERITIES,
+  type View,
+} from '../report.ts'
 import { extractExcerpt, splitLines } from './excerpt.ts'
 
 /** For people: one block for each problem. Its first line is "file:line:column: severity: message [rule]". */
