@@ -56,20 +56,16 @@ export function buildRepublishStep(simulation: ShownMounted): StepDraft {
 export function buildTokenSteps(simulation: ShownMounted): StepDraft[] {
   const { tokens } = simulation.mounted.handover
   if (!tokens) return []
-  const isDropped = simulation.taken.dropped.includes('spec.serviceAccountTokenInSecrets')
-  const { kubelet } = simulation.facts.versions
+  const kubelet = formatMinor(simulation.facts.versions.kubelet)
+  const ignoredBy = findIgnoringComponent(simulation, tokens.why)
+  const field = tokens.why === 'unset' && !ignoredBy ? 'tokenRequests' : 'serviceAccountTokenInSecrets'
   return [
     {
       label: 'tokens',
-      result: tokens.why === 'old-kubelet' ? 'no-match' : 'match',
-      reason: formatWay(tokens.why, formatMinor(kubelet)),
-      ...locateDriverField(
-        simulation,
-        tokens.why === 'unset' && !isDropped ? 'tokenRequests' : 'serviceAccountTokenInSecrets',
-      ),
-      ...markDecidingStep(
-        tokens.why === 'old-kubelet' ? `ignored by kubelet ${formatMinor(kubelet)}` : `tokens in ${tokens.way}`,
-      ),
+      result: ignoredBy ? 'no-match' : 'match',
+      reason: formatWay(tokens.why, kubelet),
+      ...locateDriverField(simulation, field),
+      ...markDecidingStep(ignoredBy ? `ignored by ${ignoredBy}` : `tokens in ${tokens.way}`),
       steps: [...tokens.tokens].map(([audience, seconds]) => ({
         label: audience === '' ? '"" (the API server)' : format(audience),
         result: 'match',
@@ -78,6 +74,13 @@ export function buildTokenSteps(simulation: ShownMounted): StepDraft[] {
       })),
     },
   ]
+}
+
+/** Names the component that is too old for serviceAccountTokenInSecrets: "kubelet 1.34". */
+function findIgnoringComponent({ taken, facts: { versions } }: ShownMounted, why: TokenTransport): string | undefined {
+  if (taken.dropped.includes('spec.serviceAccountTokenInSecrets'))
+    return `kube-apiserver ${formatMinor(versions.apiserver)}`
+  return why === 'old-kubelet' ? `kubelet ${formatMinor(versions.kubelet)}` : undefined
 }
 
 function formatWay(why: TokenTransport, kubelet: string): string {
