@@ -143,6 +143,8 @@ async function enterInvalidValue(code: VsCode): Promise<void> {
   await keyboard.press('Backspace')
   await code.page.locator('.quick-input-list .focused', { hasText: '1.34' }).waitFor()
   await keyboard.press('ArrowDown')
+  // Enter ignores the selected row for STALE_ROWS_MS after a keystroke, and nothing on the screen shows when that ends.
+  await code.page.waitForTimeout(500)
   await keyboard.press('Enter')
   await code.form.whenFocused('Kubelet')
   await eventually(async () => assert.ok((await code.form.read()).includes('Kubelet: 1.33')))

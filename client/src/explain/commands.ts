@@ -117,7 +117,7 @@ function registerAskingCommands(
 async function returnOnEscape<T>(pick: () => Promise<T>): Promise<T> {
   const setEditing = (isEditing: boolean) =>
     commands.executeCommand('setContext', 'whichrule.editingRequest', isEditing)
-  setEditing(true)
+  await setEditing(true)
   return await pick().finally(() => setEditing(false))
 }
 
