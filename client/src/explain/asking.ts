@@ -30,7 +30,7 @@ export async function findObjectToExplain(
   // A file that only has workloads does not start the server.
   await server.start()
   if (editor && isGoDocument(editor.document)) return { uri, kind: 'rbac' }
-  // Without an editor there is no cursor, so the text box can open without waiting for the server.
+  // A sample request needs a cursor position.
   if (!editor && positionArgument === undefined) return { uri }
   const params = { textDocument: { uri }, position: { line, character } }
   return { uri, ...(await server.ask<Sample | null>('whichrule/sample', params)) }

@@ -27,8 +27,8 @@ export const WELCOME_HTML = `<p>See which rule matches a request, and why the ot
 ${buttonHtml(PASTE_TITLE, { command: ANSWER_COMMANDS.explainText }, 'secondary')}</p>`
 
 /**
- * Renders the form and the answer. `editsHtml` replaces the buttons that request edits. `advice` lists the manual steps after an
- * applied edit.
+ * Renders the form and the answer. `editsHtml` replaces the buttons that request edits. `advice` lists the manual
+ * steps after an applied edit.
  */
 export function answerHtml(
   explained: Explained,

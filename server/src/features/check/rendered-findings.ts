@@ -134,7 +134,8 @@ export function mergeRenderedFindings(
       : []
   })
   const lines = new Set(templateReports.map(identifyLine))
-  // Several objects can include one named template, and several values can render it. The shortest message assumes the fewest values.
+  // Several objects can include one named template, and several values can render it.
+  // The shortest message assumes the fewest values.
   const outputOnlyReports = distinctBy(
     renderedReports.filter(report => !lines.has(identifyLine(report))).toSorted(byMessageLength),
     report => `${findStartOffset(report)} ${report.finding.rule}`,

@@ -25,7 +25,7 @@ export function parseJsonLine(text: string): JsonObject | undefined {
 
 /**
  * Converts Hubble flows to deduplicated connections. If a policy denied any flow, only denied flows are returned.
- * Returns undefined if there are no flows.
+ * An empty list gives undefined, so that the caller can try other formats.
  */
 export function parseFlows(flows: readonly Flow[]): ParsedRequest | undefined {
   const results = (flows.some(isDeniedFlow) ? flows.filter(isDeniedFlow) : flows).map(connectionOfFlow)

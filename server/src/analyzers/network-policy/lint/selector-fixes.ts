@@ -48,7 +48,8 @@ export const spareSelectorsFixes = ({ source }: AddedLabels): FixPlan[] =>
   source ? [{ title: 'Do not add the labels to selectors', changes: source.sparingSelectors }] : []
 
 /**
- * Returns the fix that rewrites a podSelector as matchExpressions without the added labels. kustomize only changes matchLabels.
+ * Returns the fix that rewrites a podSelector as matchExpressions without the added labels. kustomize only changes
+ * matchLabels.
  */
 export function useExpressionsFix({ path, podSelector }: Peer, addedLabels: ReadonlyMap<string, string>): FixPlan {
   const { matchLabels = new Map(), matchExpressions = [] } = podSelector ?? {}
