@@ -98,6 +98,7 @@ test('each field of each kind changes the answer, and keeps the other fields', a
   await inWindow({ folder, file: 'audit.yaml' }, async code => {
     for (const tour of TOURS) await takeTour(code, tour)
     await cancelList(code)
+    await acceptEmptyText(code)
     await enterInvalidValue(code)
     await fillFromText(code)
   })
@@ -128,6 +129,15 @@ async function cancelList(code: VsCode): Promise<void> {
   const fields = await code.form.read()
   await code.form.open('Kubelet', 'Space')
   await code.page.keyboard.press('Escape')
+  await code.form.whenFocused('Kubelet')
+  assert.deepEqual(await code.form.read(), fields)
+}
+
+/** Enter right after the text is deleted keeps the value, which is not the first of its list. */
+async function acceptEmptyText(code: VsCode): Promise<void> {
+  const fields = await code.form.read()
+  await code.form.open('Kubelet')
+  for (const key of ['x', 'Backspace', 'Enter']) await code.page.keyboard.press(key)
   await code.form.whenFocused('Kubelet')
   assert.deepEqual(await code.form.read(), fields)
 }

@@ -28,8 +28,8 @@ export function askForFieldValue(
   const showItems = (problem?: string) => {
     const items = listItems(choices, picker.value.trim(), problem)
     picker.items = items
-    const current = picker.value === '' ? items.find(({ choice }) => choice?.isCurrent) : undefined
-    picker.activeItems = current ? [current] : items.slice(0, 1)
+    const defaultItem = findDefaultItem(items, picker.value.trim())
+    picker.activeItems = defaultItem ? [defaultItem] : []
   }
   const loaded = requestChoices(server, question, field).then(serverChoices => {
     choices = serverChoices
@@ -40,7 +40,7 @@ export function askForFieldValue(
     const isStale = picker.busy || Date.now() - lastKeystrokeTime < STALE_ROWS_MS
     await loaded
     const typed = picker.value.trim()
-    const item = (isStale ? undefined : picker.selectedItems[0]) ?? listItems(choices, typed)[0]
+    const item = (isStale ? undefined : picker.selectedItems[0]) ?? findDefaultItem(listItems(choices, typed), typed)
     if (!item || item.choice) return item?.choice?.request
     const result = await applyTypedValue(server, question, field, typed)
     if (typeof result === 'string') return result
@@ -58,6 +58,12 @@ export function askForFieldValue(
     picker.onDidHide(() => resolve(undefined))
     picker.show()
   }).finally(() => picker.dispose())
+}
+
+/** Returns the row that Enter accepts: the field's current value if nothing is typed, or else the first row. */
+function findDefaultItem(items: readonly FieldItem[], typed: string): FieldItem | undefined {
+  const current = typed === '' ? items.find(({ choice }) => choice?.isCurrent) : undefined
+  return current ?? items[0]
 }
 
 /** Lists the choices that match the typed text, and then the text itself. A problem with that text comes first. */
