@@ -6,7 +6,8 @@ export function activate(context: ExtensionContext): void {
   activateExtension(context, {
     async open(options) {
       const { LanguageClient, TransportKind } = await import('./language-client.node.ts')
-      const module = context.asAbsolutePath('server/dist/lsp/server.js')
+      // This script starts the bundle with a code cache.
+      const module = context.asAbsolutePath('server/bin/whichrule-language-server.cjs')
       const client = new LanguageClient('whichrule', 'Whichrule', { module, transport: TransportKind.ipc }, options)
       return { client, end: () => client.dispose() }
     },

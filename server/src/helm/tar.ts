@@ -56,9 +56,15 @@ function readNumber(header: Uint8Array, field: Field): number {
 
 function verifyChecksum(header: Uint8Array): void {
   const [start, length] = FIELDS.checksum
-  const bytes = Uint8Array.from(header).fill(SPACE, start, start + length)
-  const sums = [bytes, new Int8Array(bytes.buffer)].map(numbers => [...numbers].reduce((sum, byte) => sum + byte))
+  const bytes = new Uint8Array(header).fill(SPACE, start, start + length)
+  const sums = [bytes, new Int8Array(bytes.buffer)].map(sumOf)
   if (!sums.includes(readNumber(header, 'checksum'))) throw new Error('invalid checksum')
+}
+
+function sumOf(bytes: Uint8Array | Int8Array): number {
+  let sum = 0
+  for (const byte of bytes) sum += byte
+  return sum
 }
 
 function readPrefix(header: Uint8Array): string {

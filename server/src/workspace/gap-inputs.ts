@@ -39,11 +39,16 @@ export const identityOfGap = ({ reason, cause, scope, inputs = [] }: Gap): unkno
 
 /** The keys whose values differ, such as "image.tag". A list counts as one value. */
 export function findChangedInputKeys(before: readonly GapInput[], after: readonly GapInput[]): string[] {
+  // Comparing the text of a values file is much faster than parsing it.
+  if (before.length === after.length && before.every((input, i) => isSameText(input, after[i]))) return []
   const [old, current] = [collectValuesByPath(before), collectValuesByPath(after)]
   return [...new Set([...current.keys(), ...old.keys()])]
     .filter(key => !isSameValues(old.get(key), current.get(key)))
     .sort()
 }
+
+const isSameText = (a: GapInput, b: GapInput | undefined): boolean =>
+  !('node' in a) && JSON.stringify(a) === JSON.stringify(b)
 
 const isSameValues = (a: readonly (Node | string)[] = [], b: readonly (Node | string)[] = []): boolean =>
   a.length === b.length && a.every((value, i) => isSameValue(value, b[i]))

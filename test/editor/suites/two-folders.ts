@@ -15,7 +15,7 @@ childProcess.fork = (module: string | URL, ...more: readonly unknown[]) => {
   started.push(String(module))
   return Reflect.apply(fork, childProcess, [module, ...more])
 }
-const servers = (): number => started.filter(module => module.endsWith('server.js')).length
+const servers = (): number => started.filter(module => module.endsWith('language-server.cjs')).length
 
 const open = async (path: string, folder: number): Promise<TextDocument> =>
   (await window.showTextDocument(await workspace.openTextDocument(inFolder(path, folder)))).document

@@ -33,6 +33,8 @@ const CONTENTS = [
   'package.json',
   'package.nls.json',
   'readme.md',
+  'server/bin/start.cjs',
+  'server/bin/whichrule-language-server.cjs',
   'server/dist/lsp/audit-log-worker.js',
   'server/dist/lsp/server.js',
   'skills/whichrule/SKILL.md',

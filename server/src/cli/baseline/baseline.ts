@@ -22,7 +22,10 @@ const GIT = 'git:'
 
 export interface Baseline
   extends Terminal,
-    Pick<EarlierTree, 'findChangedSubmodules' | 'findChangeExtent' | 'findUnseenChanges' | 'listLeftOutFiles'> {
+    Pick<
+      EarlierTree,
+      'findChangedSubmodules' | 'findChangeExtent' | 'listEditedFiles' | 'findUnseenChanges' | 'listLeftOutFiles'
+    > {
   isFromDisk(path: string): boolean
   /** Whether both versions of a path are one place on the disk, so that it cannot have changed. */
   isSamePlace(path: string): boolean
@@ -73,6 +76,7 @@ export function openBaseline(option: string, input: string | undefined, terminal
     },
     findChangedSubmodules: tree.findChangedSubmodules,
     findChangeExtent: tree.findChangeExtent,
+    listEditedFiles: tree.listEditedFiles,
     findUnseenChanges: tree.findUnseenChanges,
     listLeftOutFiles: tree.listLeftOutFiles,
     requireComplete() {
@@ -111,6 +115,7 @@ function folderTree(baselineFolder: string, input: string, failure: Failure): Ea
     placeOnDisk: path => realPathOf(DISK, toDiskPath(path)),
     findChangedSubmodules: () => [],
     findChangeExtent: () => 'paths',
+    listEditedFiles: () => undefined,
     findUnseenChanges: () => [],
     listLeftOutFiles: () => [],
     entries: path => DISK.entries(toDiskPath(path)),

@@ -3,9 +3,9 @@
  * nothing.
  */
 
-import { basename, dirname } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { memoize } from '../../base/memoize.ts'
-import { realPathOf } from '../../node/files/boundary.ts'
+import { isPathWithin, realPathOf } from '../../node/files/boundary.ts'
 import { joinChildPath } from '../../node/files/walk.ts'
 import { listAllFilesInBothVersions, type ReadVersions } from './both-versions.ts'
 
@@ -14,6 +14,21 @@ import { listAllFilesInBothVersions, type ReadVersions } from './both-versions.t
  * caller only reads a listed file if it can matter.
  */
 export function listOtherChangedPaths(versions: ReadVersions, isInSnapshots: (path: string) => boolean): string[] {
+  return (listEditedPaths(versions) ?? searchChangedPaths(versions)).filter(path => !isInSnapshots(path))
+}
+
+/** Saves searching both versions if the input is the whole repository. Like the search, it leaves out skipped folders. */
+function listEditedPaths({ after, baseline, skippedFolders }: ReadVersions): string[] | undefined {
+  const [root, ...otherInputs] = after.paths
+  if (root === undefined || otherInputs.length > 0) return undefined
+  const isSkipped = (path: string) => [...skippedFolders.keys()].some(folder => isPathWithin(folder, path))
+  return baseline
+    .listEditedFiles()
+    ?.map(path => join(root, path))
+    .filter(path => !isSkipped(path))
+}
+
+function searchChangedPaths(versions: ReadVersions): string[] {
   const { after, baseline } = versions
   const realFolderOf = memoize((folder: string) => realPathOf(after.reader.tree, folder))
   // The file can be unchanged while a symbolic link in its path now points elsewhere.
@@ -22,5 +37,5 @@ export function listOtherChangedPaths(versions: ReadVersions, isInSnapshots: (pa
     baseline.tree.realPath(path) === joinChildPath(realFolderOf(dirname(path)), basename(path))
   const files = after.paths.flatMap(folder => listAllFilesInBothVersions(folder, versions))
   const paths = new Set(files.filter(({ isFile }) => isFile).map(({ path }) => path))
-  return [...paths].filter(path => !isInSnapshots(path) && !isUnchanged(path))
+  return [...paths].filter(path => !isUnchanged(path))
 }

@@ -1,7 +1,7 @@
 /** A read-only `FileTree` that shows the disk as if a Git revision were checked out. Blobs are read on demand. */
 
 import { existsSync } from 'node:fs'
-import { basename, dirname, join, resolve, sep } from 'node:path'
+import { basename, dirname, join, relative, resolve, sep } from 'node:path'
 import { isManifestFileName } from '../../base/file-names.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoize, once } from '../../base/memoize.ts'
@@ -40,6 +40,11 @@ export interface EarlierTree extends FileTree {
   /** The submodules that are now at another commit, and that are not checked out. */
   findChangedSubmodules(): string[]
   findChangeExtent(): ChangeExtent
+  /**
+   * Lists all changed files, relative to the repository's root. Returns undefined unless only contents changed, and no link
+   * can lead to a file by another path.
+   */
+  listEditedFiles(): string[] | undefined
   /** Finds changed files whose content on disk differs from the committed content. `canMatter` receives real paths. */
   findUnseenChanges(canMatter: (path: string) => boolean): UnseenChange[]
   /** The files that a sparse checkout lacks. They are in neither version. */
@@ -117,13 +122,19 @@ function createRevisionTree(root: string, commit: string, source: RevisionSource
   const listing = listRevision(root, commit, source)
   const { folders, leftOutFiles, leftOutEntries, entryAt, isOnDisk: isOutsideGit, isUnchanged } = listing
   const realPath = createLinkResolver(listing)
+  const trackedFiles = once(() => listTrackedFiles(folders))
+  const extent = once(() =>
+    isInputWholeRepository ? findChangeExtent(trackedFiles(), workTree, isUnchanged) : 'paths',
+  )
   return {
     realPath,
     placeOnDisk: path => (isOutsideGit(realPath(path)) ? realPath(path) : undefined),
     findChangedSubmodules: () => findChangedSubmodules(root, listing, source),
-    findChangeExtent: once(() =>
-      isInputWholeRepository ? findChangeExtent(listTrackedFiles(folders), workTree, isUnchanged) : 'paths',
-    ),
+    findChangeExtent: extent,
+    listEditedFiles() {
+      if (extent() === 'paths' || trackedFiles().some(({ type }) => type !== 'file')) return undefined
+      return trackedFiles().flatMap(({ path }) => (isUnchanged(path) ? [] : relative(root, path)))
+    },
     findUnseenChanges(canMatter) {
       const idAt = (path: string) => (entryAt(path) ?? leftOutEntries.get(path))?.id
       return findUnseenChanges({ idAt, isUnchanged }, workTree, canMatter)

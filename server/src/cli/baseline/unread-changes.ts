@@ -123,10 +123,10 @@ function unseenChanges(referencedPaths: readonly ReferencedPath[], versions: Rea
     ...files,
     ...contextFiles.filter(({ uri }) => isReadInFolder(resolve(baseline.cwd, uri), versions)),
   ])
-  const inputPaths = new Set(inputs.map(({ uri }) => toRealPath(resolve(baseline.cwd, uri))))
+  const inputPaths = once(() => new Set(inputs.map(({ uri }) => toRealPath(resolve(baseline.cwd, uri)))))
   const realCwd = toRealPath(baseline.cwd)
   const canMatter = (path: string) =>
-    inputPaths.has(path) || (isReadInFolder(path, versions) && folders.some(folder => isPathWithin(folder, path)))
+    inputPaths().has(path) || (isReadInFolder(path, versions) && folders.some(folder => isPathWithin(folder, path)))
   return baseline
     .findUnseenChanges(canMatter)
     .map(({ path, reason }) => ({ path: resolve(baseline.cwd, relative(realCwd, path)), reason }))

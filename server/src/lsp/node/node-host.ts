@@ -65,7 +65,7 @@ function toLocalFile(uri: string): { uri: string; path: string } | undefined {
 function findDocsBase(script: string): string | undefined {
   const realScript = tryRealPath(script)
   if (realScript === undefined) return undefined
-  const root = ['..', '../../..', '../../../..']
+  const root = ['..', '../..', '../../..', '../../../..']
     .map(up => join(dirname(realScript), up))
     .find(folder => existsSync(join(folder, 'docs', 'rules')))
   return root === undefined ? undefined : pathToFileURL(root).href

@@ -29,20 +29,39 @@ export function readRenderedObjects(
   budget: RepositoryBudget,
 ): KubernetesObject[] | undefined {
   const isWhole = fileAt(output.origin.file.path)?.isWhole
-  const documents = cutDocuments(output.text)
-    .map(({ start, end }) => ({ start, text: output.text.slice(start, end) }))
-    .filter(({ text }) => isWhole || mayMatter(text, output.origin.file))
-  if (!documents.every(({ text }) => budget.charge('output', estimateValues(text)))) return undefined
-  const cachedDocuments = lastDocuments.get(output.origin.file)
-  const documentsByText = new Map(
-    documents.map(({ text }) => [text, cachedDocuments?.get(text) ?? parseDocument(text)]),
-  )
-  lastDocuments.set(output.origin.file, documentsByText)
-  return documents.flatMap(({ start, text }) => {
+  const documents = listPrintedDocuments(output).filter(({ document }) => isWhole || document.matters)
+  if (!documents.every(({ document }) => budget.charge('output', document.countValues()))) return undefined
+  return documents.flatMap(({ start, document }) => {
     const toSourceSpan = (span: Span) =>
       findWrittenSpan(output.originOf({ start: start + span.start, end: start + span.end }), fileAt)
-    return readDocumentObjects(documentsByText.get(text) as YamlDocument, toSourceSpan, output.origin, fileAt)
+    return readDocumentObjects(document.parse(), toSourceSpan, output.origin, fileAt)
   })
+}
+
+/** What is known about one document of a template's output. */
+interface PrintedDocument {
+  text: string
+  matters: boolean
+  countValues(): number
+  parse(): YamlDocument
+}
+
+/** Each template's last documents. Most are the same in the next release or after a keystroke, and so are all CRDs. */
+const lastDocuments = new WeakMap<ChartFile, ReadonlyMap<string, PrintedDocument>>()
+
+function listPrintedDocuments({ text: output, origin: { file } }: Output) {
+  const documents = cutDocuments(output).map(({ start, end }) => {
+    const text = output.slice(start, end)
+    const document = lastDocuments.get(file)?.get(text) ?? {
+      text,
+      matters: mayMatter(text, file),
+      countValues: once(() => estimateValues(text)),
+      parse: once(() => parseDocument(text)),
+    }
+    return { start, document }
+  })
+  lastDocuments.set(file, new Map(documents.map(({ document }) => [document.text, document])))
+  return documents
 }
 
 /**
@@ -86,9 +105,6 @@ function estimateValues(text: string): number {
   return count
 }
 
-/** Caches each template's last parsed documents by their text. Most stay the same after a keystroke in another file. */
-const lastDocuments = new WeakMap<ChartFile, ReadonlyMap<string, YamlDocument>>()
-
 type ToWritten = (span: Span) => WrittenSpan | undefined
 
 /**
@@ -103,7 +119,7 @@ function readDocumentObjects(
 ): KubernetesObject[] {
   const { text } = document
   const wholeSpan = { start: 0, end: text.length }
-  const sourceLines = once(() => splitIntoLines(text, wholeSpan).flatMap(line => toSourceSpan(line) ?? []))
+  const sourceLines = once(() => [...splitIntoLines(text, wholeSpan)].flatMap(line => toSourceSpan(line) ?? []))
   const [firstLine] = splitIntoLines(text, document.root ?? wholeSpan)
   const firstLineSource = (firstLine && toSourceSpan(firstLine)) ?? findWrittenSpan(template, fileAt)
   if (!firstLineSource) return []
@@ -111,7 +127,7 @@ function readDocumentObjects(
   const rendered = {
     documents: once(() => new Set([outer, ...sourceLines().map(({ object }) => object.outer)])),
     sourceOf: (span: Span) =>
-      joinSpans(splitIntoLines(text, span).flatMap(line => toSourceSpan(line) ?? [])) ?? firstLineSource,
+      joinSpans([...splitIntoLines(text, span)].flatMap(line => toSourceSpan(line) ?? [])) ?? firstLineSource,
   }
   const toRange = (span: Span) => {
     const source = rendered.sourceOf(span)
@@ -136,13 +152,12 @@ export function isInstalledByHelm({ document }: KubernetesObject): boolean {
   return events.length > 0 && events.every(event => INSTALLED_HOOK.test(event))
 }
 
-/** Splits a span into one trimmed span per non-empty line. */
-function splitIntoLines(text: string, { start, end }: Span): Span[] {
-  const lines = Array.from(text.slice(start, end).matchAll(/\S(?:.*\S)?/g), ({ index, 0: { length } }) => ({
-    start: start + index,
-    end: start + index + length,
-  }))
-  return lines.length > 0 ? lines : [{ start: Math.max(start - 1, 0), end: start }]
+/** Splits a span into one trimmed span per non-empty line. It is lazy, because a CRD has thousands. */
+function* splitIntoLines(text: string, { start, end }: Span): Generator<Span, undefined> {
+  const spanText = text.slice(start, end)
+  if (!/\S/.test(spanText)) yield { start: Math.max(start - 1, 0), end: start }
+  for (const { index, 0: line } of spanText.matchAll(/\S(?:.*\S)?/g))
+    yield { start: start + index, end: start + index + line.length }
 }
 
 /** Extends the first span to the end of the last span in the same source document. */

@@ -12,6 +12,8 @@ import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import { isWorkload } from '../../cluster/pod-places.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { Labels } from '../../objects/selectors.ts'
+import type { InstallableChart } from '../charts/chart-target.ts'
+import { mayPrintScalar } from '../charts/scalar-search.ts'
 import { getClusterPart } from '../cluster.ts'
 import { readObjectName } from '../kustomize/resource.ts'
 import type { Target } from '../target.ts'
@@ -33,9 +35,12 @@ const isNetworkPolicy = ({ kind = '' }: KubernetesObject): boolean => NETWORK_PO
 /** Whether network policies can select an object by its labels. */
 const isSelectable = (object: KubernetesObject): boolean => object.kind === 'Namespace' || isWorkload(object)
 
+const affectsRoles = (changed: readonly DeployedObject[]): boolean =>
+  changed.some(({ object }) => isRbacObject(object) || listUses(object).length > 0)
+
 /** Lists the policy kinds that can be relevant to these changed objects. */
 export const listKindsForChanges = (changed: readonly DeployedObject[]): string[] => [
-  ...(changed.some(({ object }) => isRbacObject(object) || listUses(object).length > 0) ? ROLES_AND_BINDINGS : []),
+  ...(affectsRoles(changed) ? ROLES_AND_BINDINGS : []),
   ...(changed.some(({ object }) => isNetworkPolicy(object) || isSelectable(object)) ? NETWORK_POLICY_KINDS : []),
 ]
 
@@ -104,16 +109,40 @@ function createRbacChangeTest(changed: readonly KubernetesObject[], targets: rea
  */
 function createNetworkChangeTest(changedObjects: readonly DeployedObject[]): (candidate: DeployedObject) => boolean {
   const policies = changedObjects.filter(({ object }) => isNetworkPolicy(object))
-  const selectedPods = policies.flatMap(policy =>
-    listWorkloads(policy.target).filter(workload => canSelect(policy, workload)),
-  )
-  const affectedObjects = [...changedObjects.filter(({ object }) => isSelectable(object)), ...new Set(selectedPods)]
+  const affectedObjects = listAffectedObjects(changedObjects)
   return candidate => {
     if (isNetworkPolicy(candidate.object))
       return affectedObjects.some(affectedObject => refersTo(candidate, affectedObject))
     return isSelectable(candidate.object) && policies.some(policy => refersTo(policy, candidate))
   }
 }
+
+/** Lists the changed workloads and Namespaces, and the workloads that a changed policy selects. */
+function listAffectedObjects(changedObjects: readonly DeployedObject[]): DeployedObject[] {
+  const policies = changedObjects.filter(({ object }) => isNetworkPolicy(object))
+  const selectedPods = policies.flatMap(policy =>
+    listWorkloads(policy.target).filter(workload => canSelect(policy, workload)),
+  )
+  return [...changedObjects.filter(({ object }) => isSelectable(object)), ...new Set(selectedPods)]
+}
+
+/**
+ * Finds the charts that are worth rendering for a change. The pods of a chart can be in any namespace, so another chart's
+ * policy can only name them by a label, and must have its value. All charts count for roles, whose names are computed.
+ */
+export function findChartsForChanges(
+  charts: readonly InstallableChart[],
+  changed: readonly DeployedObject[],
+): readonly InstallableChart[] {
+  const affectedObjects = listAffectedObjects(changed)
+  if (affectsRoles(changed) || affectedObjects.some(hasOwnNamespace)) return charts
+  const values = affectedObjects.flatMap(({ object }) => listLabels(object).flatMap(labels => [...labels.values()]))
+  const scalars = [...new Set([...values, ...OPERATORS_WITHOUT_VALUE])]
+  return charts.filter(({ chart, isNamed }) => isNamed || mayPrintScalar(chart, scalars, NETWORK_POLICY_KINDS))
+}
+
+/** These operators of a selector match a label without naming its value. */
+const OPERATORS_WITHOUT_VALUE = ['Exists', 'NotIn']
 
 const listWorkloads = memoizeByObject((target: Target): DeployedObject[] =>
   appliedObjects(target)
@@ -126,11 +155,13 @@ const listWorkloads = memoizeByObject((target: Target): DeployedObject[] =>
  * for a chart's pods, because they can be in any namespace.
  */
 function refersTo(policy: DeployedObject, selectable: DeployedObject): boolean {
-  const { object, target } = selectable
+  const { object } = selectable
   if (listLabels(object).some(labels => namesLabels(policy.object, labels))) return true
-  const hasOwnNamespace = !isAssumedNamespace(readObjectName(object).namespace, target)
-  return hasOwnNamespace && isWorkload(object) && canSelect(policy, selectable)
+  return hasOwnNamespace(selectable) && isWorkload(object) && canSelect(policy, selectable)
 }
+
+const hasOwnNamespace = ({ object, target }: DeployedObject): boolean =>
+  !isAssumedNamespace(readObjectName(object).namespace, target)
 
 function canSelect(policy: DeployedObject, { object, target }: DeployedObject): boolean {
   const namespaces = [findDeployedNamespace(object, target)]

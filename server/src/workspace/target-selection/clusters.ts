@@ -15,6 +15,7 @@
 import { isNamedParticipant, type Participant } from '../../analyzers/reads.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import type { Task } from '../../base/task.ts'
+import { type ChartTarget, isChart } from '../charts/chart-target.ts'
 import type { Snapshot } from '../snapshot.ts'
 import { isEnabled, isEntryPoint, type Target } from '../target.ts'
 import { chooseTargets, findOperatorBundles } from './choose.ts'
@@ -51,6 +52,8 @@ export interface TargetSelection {
   selected: readonly Target[]
   /** The enabled Flux and Argo CD entry points in the files. */
   entryPoints: readonly Target[]
+  /** All releases that were rendered for the query, also those that are in no cluster. */
+  releases: readonly ChartTarget[]
 }
 
 /** Finds the clusters for a query. Each `yield` lets the language server handle other work. */
@@ -92,6 +95,7 @@ export function* selectTargets(snapshot: Snapshot, asked: Query, options: Explai
     isComplete,
     selected,
     entryPoints: enabled.filter(isEntryPoint),
+    releases: listed.targets.filter(isChart),
   }
 }
 

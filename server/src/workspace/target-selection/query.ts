@@ -23,6 +23,8 @@ export interface Query {
   request?: Request | undefined
   /** If true, charts are skipped unless they are selected or open. */
   skipsCharts?: boolean
+  /** The releases that were found for this query before an edit. They replace the search through all charts. */
+  releases?: readonly ChartTarget[] | undefined
 }
 
 /**
