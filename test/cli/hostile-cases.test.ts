@@ -9,7 +9,7 @@ const TIME_LIMIT_SECONDS = 60
 const HEAP_MEGABYTES = 512
 const STACK_FRAME = /^\s+at .*:\d+:\d+\)?$/m
 
-for (const id of listCases().filter(name => name.startsWith('safety/')))
+for (const id of listCases().filter(name => name.includes('/hostile-input/')))
   test(id, () => runCase(id, ({ repository }, args) => runWithLimits(repository, args)))
 
 async function runWithLimits(cwd: string, args: string[]): Promise<CommandResult> {

@@ -12,7 +12,7 @@ const FOLDER = 'memory:/driver'
 
 /** Opens the workload of a case, and waits for its warning. */
 async function openCase(name: string, workloadPath: string) {
-  const folder = join(root, 'test/cases/commands/permissions', name)
+  const folder = join(root, 'test/cases/commands/check/csi-sidecars', name)
   const paths = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter(path =>
     statSync(join(folder, path)).isFile(),
   )

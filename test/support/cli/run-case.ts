@@ -1,6 +1,6 @@
 /** Runs a case of test/cases/commands, whose README describes the format. */
 import assert from 'node:assert/strict'
-import { readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { root } from '../../../scripts/paths.ts'
 import { type CaseFolder, type CaseSetup, createCaseFolder, findEdits, readTexts } from './case-folder.ts'
@@ -48,9 +48,13 @@ type RunCommand = (folder: CaseFolder, args: string[]) => Promise<CommandResult>
 
 const CASES = `${root}/test/cases/commands`
 
-/** The ids of all cases, such as "diff/binding-defined-twice". */
-export const listCases = (): string[] =>
-  listFolders(CASES).flatMap(area => listFolders(join(CASES, area)).map(name => `${area}/${name}`))
+/** The ids of all cases, such as "diff/manifests/binding-defined-twice". */
+export const listCases = (): string[] => listFolders(CASES).flatMap(findCases)
+
+function findCases(id: string): string[] {
+  if (existsSync(join(CASES, id, 'case.json'))) return [id]
+  return listFolders(join(CASES, id)).flatMap(name => findCases(`${id}/${name}`))
+}
 
 function listFolders(folder: string): string[] {
   const entries = readdirSync(folder, { withFileTypes: true })

@@ -1,6 +1,6 @@
 /**
  * Tests when `allow` corrects a mistake, when it adds a list entry, and which scope it grants.
- * test/cases/commands/repair has further cases.
+ * test/cases/commands/allow has further cases.
  */
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'

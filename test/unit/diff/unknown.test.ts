@@ -1,6 +1,6 @@
 /**
  * `diff` never treats an unknown change as harmless, and does not report known harmless changes.
- * test/cases/commands/gate has further cases.
+ * test/cases/commands/diff has further cases.
  */
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
