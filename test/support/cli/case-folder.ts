@@ -15,6 +15,7 @@ import {
 import { tmpdir } from 'node:os'
 import { join, relative, sep } from 'node:path'
 import { onTestFinished } from 'vitest'
+import { root } from '../../../scripts/paths.ts'
 import { ENVIRONMENT } from './run-scenario.ts'
 
 export interface CaseFolder {
@@ -26,30 +27,37 @@ export interface CaseFolder {
 /** The text of each file and the target of each link, by the path from the repository. */
 export type Texts = Map<string, string>
 
-/** The keys of case.json that describe files which are created at test time. */
+/** The keys of case.json that describe its files. */
 export interface CaseSetup {
+  base?: string
+  deleted?: string[]
   links?: Record<string, string>
   expand?: string[]
 }
 
+export const CASES = `${root}/test/cases/commands`
+
 const REPEATED_BLOCK = /^# repeat (\d+) times\r?\n(.*?)^# end repeat\r?\n/gms
 
 /** Copies a case into a temporary Git repository, which is deleted after the test. */
-export function createCaseFolder(source: string, { links = {}, expand = [] }: CaseSetup): CaseFolder {
+export function createCaseFolder(source: string, { base, deleted = [], links = {}, expand = [] }: CaseSetup): CaseFolder {
   const top = mkdtempSync(join(tmpdir(), 'whichrule-case-'))
   onTestFinished(() => rmSync(top, { recursive: true }))
   const repository = existsSync(join(source, 'repo')) ? join(top, 'repo') : top
-  const hasVersions = existsSync(join(source, 'before'))
-  copyFiles(hasVersions ? join(source, 'before') : source, top)
+  const [before, after] = [join(source, 'before'), join(source, 'after')]
+  if (base) copyFiles(join(CASES, 'bases', base), repository)
+  copyFiles(existsSync(before) ? before : source, top)
   for (const [path, target] of Object.entries(links)) symlinkSync(target, join(repository, path))
   for (const path of expand) expandRepeatedBlocks(join(repository, path))
   commitAll(repository)
-  if (hasVersions) replaceWorkTree(repository, join(source, 'after'))
+  for (const path of deleted) rmSync(join(repository, path), { recursive: true })
+  if (existsSync(after)) copyFiles(after, repository)
   return { top, repository }
 }
 
 function copyFiles(from: string, to: string): void {
-  cpSync(from, to, { recursive: true, verbatimSymlinks: true, filter: path => path !== join(from, 'case.json') })
+  const skipped = [join(from, 'case.json'), join(from, 'after')]
+  cpSync(from, to, { recursive: true, verbatimSymlinks: true, filter: path => !skipped.includes(path) })
 }
 
 /** Generates a large file from a short one, so that the large file does not have to be committed. */
@@ -67,11 +75,6 @@ function commitAll(repository: string): void {
   git('init', '--template=')
   git('add', '--all', '--force')
   git('commit', '--allow-empty', '--message', 'before')
-}
-
-function replaceWorkTree(repository: string, source: string): void {
-  for (const name of readdirSync(repository)) if (name !== '.git') rmSync(join(repository, name), { recursive: true })
-  copyFiles(source, repository)
 }
 
 export function readTexts({ top, repository }: CaseFolder): Texts {

@@ -2,8 +2,7 @@
 import assert from 'node:assert/strict'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { root } from '../../../scripts/paths.ts'
-import { type CaseFolder, type CaseSetup, createCaseFolder, findEdits, readTexts } from './case-folder.ts'
+import { CASES, type CaseFolder, type CaseSetup, createCaseFolder, findEdits, readTexts } from './case-folder.ts'
 
 type Verdict = boolean | 'depends'
 
@@ -45,8 +44,6 @@ export interface CommandResult {
 }
 
 type RunCommand = (folder: CaseFolder, args: string[]) => Promise<CommandResult>
-
-const CASES = `${root}/test/cases/commands`
 
 /** The ids of all cases, such as "diff/manifests/binding-defined-twice". */
 export const listCases = (): string[] => listFolders(CASES).flatMap(findCases)
