@@ -15,7 +15,7 @@ const SLOW = [
   'test/fuzz/random.test.ts',
   'test/lsp/long-answers.test.ts',
   'test/cli/{action,completion,hostile-cases,installed}.test.ts',
-  'test/unit/{notices,yaml/bounds,rbac/growth,helm/growth}.test.ts',
+  'test/unit/{repository/license-notices,yaml/bounds,rbac/growth,helm/growth}.test.ts',
   'test/editor/{two-folders,web-host}.test.ts',
   'test/unit/**/{hostile*,sql-property}.test.ts',
 ]

@@ -4,7 +4,7 @@ const POSIX_TESTS = [
   'test/lsp/{boundary,node-files,unread-files}.test.ts',
   'test/unit/cli/{boundary,changed-paths,chart-files,exclude,kustomize-files,unread-changes}.test.ts',
   'test/unit/download/{download,repository}.test.ts',
-  'test/unit/{open-tab,security}.test.ts',
+  'test/unit/{scripts/open-tab,repository/security}.test.ts',
 ]
 
 export const IS_WINDOWS = process.platform === 'win32'

@@ -40,7 +40,10 @@ export const CASES = `${root}/test/cases/commands`
 const REPEATED_BLOCK = /^# repeat (\d+) times\r?\n(.*?)^# end repeat\r?\n/gms
 
 /** Copies a case into a temporary Git repository, which is deleted after the test. */
-export function createCaseFolder(source: string, { base, deleted = [], links = {}, expand = [] }: CaseSetup): CaseFolder {
+export function createCaseFolder(
+  source: string,
+  { base, deleted = [], links = {}, expand = [] }: CaseSetup,
+): CaseFolder {
   const top = mkdtempSync(join(tmpdir(), 'whichrule-case-'))
   onTestFinished(() => rmSync(top, { recursive: true }))
   const repository = existsSync(join(source, 'repo')) ? join(top, 'repo') : top

@@ -18,7 +18,7 @@ import {
   role,
   SPECS,
   subjectIn,
-} from '../features/random-repositories.ts'
+} from '../workspace/target-selection/random-repositories.ts'
 
 /** Without this, `allow` installs a chart in the namespace of the request, and `diff` in "default". */
 const OPTIONS = { namespace: 'shop' }

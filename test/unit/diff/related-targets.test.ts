@@ -10,7 +10,7 @@ import {
   pod,
   policy,
   toFolder,
-} from '../features/random-repositories.ts'
+} from '../workspace/target-selection/random-repositories.ts'
 import { singleConnections, singlePermissions } from './meaning.ts'
 
 /** The chart changes, and the other files stay the same. */

@@ -1,0 +1,83 @@
+import assert from 'node:assert/strict'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { test } from 'vitest'
+import { readConfig } from '../../../server/src/config/read-config.ts'
+import { settings } from '../../../server/src/config/settings.ts'
+import { KNOWN_VERSIONS } from '../../../server/src/kubernetes/version.ts'
+import { parseRequest } from '../../../server/src/request/parse-request.ts'
+import { ruleIds } from '../../../server/src/rules/index.ts'
+import { parseScenario } from '../../support/cli/scenario.ts'
+
+const root = fileURLToPath(new URL('../../../', import.meta.url))
+const read = (path: string): string => readFileSync(root + path, 'utf8')
+
+/** The fenced blocks of a page in one of these languages. */
+function blocks(page: string, ...languages: string[]): string[] {
+  return [...page.matchAll(/^```(\w+)\n([\s\S]*?)^```$/gm)].flatMap(([, language = '', body = '']) =>
+    languages.includes(language) ? [body] : [],
+  )
+}
+
+const requestsPage = read('docs/requests.md')
+const lines = blocks(requestsPage, 'text').flatMap(body =>
+  body.split('\n').filter(line => line !== '' && !line.startsWith('#')),
+)
+
+for (const request of [...lines, ...blocks(requestsPage, 'yaml', 'json')]) {
+  test(`docs/requests.md: ${request.split('\n')[0]} is read`, () => {
+    const parsed = parseRequest(request.startsWith('"') ? JSON.parse(request) : request)
+    assert.ok('requests' in parsed && parsed.requests.length > 0, JSON.stringify(parsed))
+  })
+}
+
+test('README names the supported versions', () => {
+  assert.ok(read('README.md').includes(`kube-apiserver ${KNOWN_VERSIONS} `), KNOWN_VERSIONS)
+})
+
+test('the configuration in docs/cli.md is right', () => {
+  const [text = ''] = blocks(read('docs/cli.md'), 'yaml').filter(body => body.includes('kubernetesVersion'))
+  const { config, problems } = readConfig({ uri: 'docs/cli.md', text }, ruleIds)
+  assert.deepEqual(problems, [])
+  assert.deepEqual(Object.keys(config), Object.keys(settings))
+})
+
+const scenarios = readdirSync(`${root}test/cli/scenarios`).map(name =>
+  parseScenario(read(`test/cli/scenarios/${name}`)),
+)
+
+// cli/documented-commands.test.ts runs the commands that are about examples/.
+for (const [, command = '', printed = ''] of read('docs/cli.md').matchAll(
+  /^\$ (whichrule (?!.*examples\/).*)\n([\s\S]*?)(?=^\$ |^```$)/gm,
+)) {
+  test(`docs/cli.md shows what "${command}" prints`, () => {
+    const outputs = scenarios
+      .filter(({ commands }) => commands.join() === command)
+      .map(({ expected }) => expected.stdout)
+    assert.ok(outputs.includes(printed), `no scenario runs this command with this output:\n${outputs.join('\n')}`)
+  })
+}
+
+const pages = [
+  'README.md',
+  'SECURITY.md',
+  'CONTRIBUTING.md',
+  'ARCHITECTURE.md',
+  ...readdirSync(`${root}docs`, { recursive: true, encoding: 'utf8' }).map(
+    name => `docs/${name.replaceAll('\\', '/')}`,
+  ),
+]
+
+for (const page of pages.filter(name => name.endsWith('.md'))) {
+  test(`every link of ${page} leads somewhere`, () => {
+    const linkTargets = [...read(page).matchAll(/\]\(([^)#\s]+)(?:#[^)]*)?\)/g)].map(
+      ([, linkTarget = '']) => linkTarget,
+    )
+    const local = linkTargets.filter(linkTarget => !/^[a-z]+:/.test(linkTarget))
+    assert.deepEqual(
+      local.filter(linkTarget => !existsSync(join(root, dirname(page), linkTarget))),
+      [],
+    )
+  })
+}
