@@ -13,7 +13,7 @@ test('a server ends, and its scratch folder is deleted, when the process that st
   const port = await findFreePort()
   const scratch = mkdtempSync(join(tmpdir(), 'whichrule-scratch-'))
   const server = JSON.stringify(`net.createServer().listen(${port}, '${LOOPBACK}'); process.on('SIGTERM', () => {})`)
-  const script = `import { spawnTied } from './spawn-tied.ts'
+  const script = `import { spawnTied } from './scripts/spawn-tied.ts'
     spawnTied(process.execPath, ['--eval', ${server}], ${JSON.stringify({ log: join(scratch, 'log'), scratch })})`
   const parent = spawn(process.execPath, ['--import', 'tsx', '--input-type=module', '--eval', script], { cwd: root })
   const reach = async () => {
