@@ -17,9 +17,9 @@ import {
   type TraceStep,
 } from '../../server/src/index.ts'
 import { formatRequestTitle } from '../../server/src/request/format-request.ts'
+import { fileOfText } from '../../server/src/workspace/files/source-file.ts'
 import { getRequestFiles } from '../../server/src/workspace/request-files.ts'
-import { createSnapshot } from '../../server/src/workspace/snapshot.ts'
-import { fileOfText } from '../../server/src/workspace/source-file.ts'
+import { createSnapshot } from '../../server/src/workspace/snapshot/snapshot.ts'
 
 type Result = TraceStep['result']
 type Reveal = (range: Range) => void

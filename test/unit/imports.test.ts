@@ -30,6 +30,12 @@ const MAY_IMPORT: Readonly<Record<string, string>> = {
   client: 'api base kubernetes lsp vscode vscode-languageclient',
 }
 
+/** The folders of workspace/, from the bottom up. The files next to them are entry points, and no layer imports them. */
+const WORKSPACE_LAYERS = 'files targets charts project kustomize gitops snapshot target-selection answers'.split(' ')
+
+/** The folders of analyzers/ that belong to no analyzer. */
+const COMMON_TO_ANALYZERS = ['contract', 'shared', 'validation']
+
 /** The lists of all analyzers, and the features that are about one of them. */
 const KNOW_ANALYZERS = [
   'server/src/analyzers/index.ts',
@@ -63,7 +69,8 @@ function folderOf(file: string): string {
   if (top.startsWith('node:')) return 'node:'
   if (top !== 'server') return top
   if (folder.endsWith('.ts')) return ''
-  return folder === 'analyzers' && !inner.endsWith('.ts') && inner !== 'validation' ? `analyzers/${inner}` : folder
+  const isOfAnalyzer = folder === 'analyzers' && !inner.endsWith('.ts') && !COMMON_TO_ANALYZERS.includes(inner)
+  return isOfAnalyzer ? `analyzers/${inner}` : folder
 }
 
 test('Folders import only what they may know', () => {
@@ -85,6 +92,29 @@ test('Folders import only what they may know', () => {
     )
   })
   assert.deepEqual(crossings, [])
+})
+
+/** The imports from one layer of a folder to a later one. A file or folder that is not in `layers` is above them all. */
+function listUpwardImports(folder: string, layers: readonly string[]): string[] {
+  const isInFolder = (file: string) => file.startsWith(`server/src/${folder}/`)
+  const levelOf = (file: string) => [...layers, file.split('/')[3]].indexOf(file.split('/')[3])
+  return files
+    .filter(isInFolder)
+    .flatMap(file =>
+      (imports.get(file) ?? [])
+        .filter(name => isInFolder(name) && levelOf(name) > levelOf(file))
+        .map(name => `${file} imports ${name}`),
+    )
+}
+
+test('workspace/ reads from the bottom up', () => {
+  const folders = readdirSync(`${root}server/src/workspace`).filter(name => !name.endsWith('.ts'))
+  assert.deepEqual(folders.sort(), WORKSPACE_LAYERS.toSorted(), 'ARCHITECTURE.md and this test have to list each layer')
+  assert.deepEqual(listUpwardImports('workspace', WORKSPACE_LAYERS), [])
+})
+
+test("The analyzers' contract and shared helpers know no analyzer, and the contract no helper", () => {
+  assert.deepEqual(listUpwardImports('analyzers', ['contract', 'shared']), [])
 })
 
 test('No file imports itself through others', () => {

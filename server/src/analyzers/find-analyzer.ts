@@ -7,8 +7,8 @@ import { findNearestWord } from '../kubernetes/nearest.ts'
 import { isBuiltInGroup, isExtraGroup } from '../kubernetes/resources.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import { fieldOf } from '../yaml/fields.ts'
-import type { Analyzer, CustomKinds } from './analyzer.ts'
-import type { CheckContext } from './context.ts'
+import type { Analyzer, CustomKinds } from './contract/analyzer.ts'
+import type { CheckContext } from './contract/context.ts'
 import { HOST_PLACES } from './hosts.ts'
 
 /** What the detection of objects depends on, in addition to the objects. */

@@ -1,5 +1,5 @@
 import * as audit from './audit-policy/hosts.ts'
-import type { HostPlace } from './host-place.ts'
+import type { HostPlace } from './contract/host-place.ts'
 import * as server from './kube-apiserver/hosts.ts'
 
 /** All places where other objects can contain supported objects. */

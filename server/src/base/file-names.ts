@@ -1,5 +1,3 @@
-/** Which folders and files are read. The command line, the language server and the extension all decide it here. */
-
 import { prefilter } from './prefilter.ts'
 
 export const PACKAGES_FOLDER = 'node_modules'
@@ -98,3 +96,20 @@ export const mayMatterInGo = prefilter(
 export const mayHaveGoMarkers = prefilter((text: string) =>
   /builder:+ ?rbac|\+ ?k\w+:rbac|builder:\w+:groups=/i.test(text),
 )
+
+export const CHART_FILE = 'Chart.yaml'
+
+/** Matches at each path segment where the remainder is a valid path inside a chart or one of its subcharts. */
+const START_OF_CHART = /(?<=^|\/)(?=(?:charts\/[^/]+\/)*(?:templates\/|crds\/|Chart\.yaml$|values\.yaml$))/g
+
+/** The folders in which a Chart.yaml would make this file part of a chart or of its subcharts. */
+export function chartFoldersAround(path: string): string[] {
+  return Array.from(path.matchAll(START_OF_CHART), ({ index }) => path.slice(0, Math.max(index - 1, 0)))
+}
+
+export const isChartFile = (path: string): boolean => `/${path}`.endsWith(`/${CHART_FILE}`)
+
+export const KUSTOMIZATION_FILES = ['kustomization.yaml', 'kustomization.yml', 'Kustomization']
+
+export const isKustomization = (uri: string): boolean =>
+  KUSTOMIZATION_FILES.includes(uri.slice(Math.max(uri.lastIndexOf('/'), uri.lastIndexOf('\\')) + 1))

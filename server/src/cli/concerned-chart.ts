@@ -1,6 +1,6 @@
 /** Infers --helm from the query when --set, --values or --release is given without it. */
 
-import { formatShortList, unquoted } from '../analyzers/quoting.ts'
+import { formatShortList, unquoted } from '../analyzers/shared/quoting.ts'
 import { runSync } from '../base/task.ts'
 import { findConcernedCharts } from '../features/query/concerned-charts.ts'
 import { parseRequest } from '../request/parse-request.ts'

@@ -1,12 +1,12 @@
 /** Limits the total size of the files found in folders, because they are all in memory at once. */
 
 import { resolve } from 'node:path'
+import { CHART_FILE, chartFoldersAround } from '../base/file-names.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import { memoize } from '../base/memoize.ts'
 import { isFileAt } from '../node/files/walk.ts'
-import { CHART_FILE, chartFoldersAround } from '../workspace/charts/chart-paths.ts'
-import { resolvePath } from '../workspace/kustomize/kustomization.ts'
-import { createManifestSizeLimiter } from '../workspace/manifest-room.ts'
+import { createManifestSizeLimiter } from '../workspace/files/manifests.ts'
+import { resolvePath } from '../workspace/files/paths.ts'
 import type { Terminal } from './terminal.ts'
 
 const describeTotal = (what: string, limit: number): string =>

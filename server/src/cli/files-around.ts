@@ -5,6 +5,13 @@
 
 import { basename, dirname, join, posix, resolve } from 'node:path'
 import { distinctBy } from '../base/distinct-by.ts'
+import {
+  CHART_FILE,
+  chartFoldersAround,
+  isChartFile,
+  isKustomization,
+  KUSTOMIZATION_FILES,
+} from '../base/file-names.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import { memoize } from '../base/memoize.ts'
 import { prefilter } from '../base/prefilter.ts'
@@ -13,10 +20,8 @@ import type { ChartReader } from '../node/files/chart-files.ts'
 import { decodeText } from '../node/files/decode.ts'
 import type { FileTree } from '../node/files/tree.ts'
 import { isFileAt, joinChildPath } from '../node/files/walk.ts'
-import { CHART_FILE, chartFoldersAround } from '../workspace/charts/chart-paths.ts'
-import { isChartFile } from '../workspace/charts/find-charts.ts'
-import { isKustomization, KUSTOMIZATION_FILES, resolvePath } from '../workspace/kustomize/kustomization.ts'
-import { fileOfText, type SourceFile } from '../workspace/source-file.ts'
+import { resolvePath } from '../workspace/files/paths.ts'
+import { fileOfText, type SourceFile } from '../workspace/files/source-file.ts'
 import type { InputFile } from './files.ts'
 import { parseKustomizationInputs } from './kustomize-files.ts'
 import { kustomizeFileAt, readTargetFiles, type TargetFiles } from './target-files.ts'

@@ -1,13 +1,9 @@
 /** Finds kustomize resources and patches that the search by extension misses. kustomize accepts any file name. */
 
-import { isManifestFileName } from '../base/file-names.ts'
-import {
-  isKustomization,
-  listKustomizationInputs,
-  readKustomization,
-  resolvePath,
-} from '../workspace/kustomize/kustomization.ts'
-import { fileOfText } from '../workspace/source-file.ts'
+import { isKustomization, isManifestFileName } from '../base/file-names.ts'
+import { resolvePath } from '../workspace/files/paths.ts'
+import { fileOfText } from '../workspace/files/source-file.ts'
+import { listKustomizationInputs, readKustomization } from '../workspace/project/kustomization.ts'
 
 const splitWords = (text: string): string[] => text.match(/[^\s"',:[\]{}/\\]+/g) ?? []
 

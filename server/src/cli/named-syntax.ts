@@ -6,7 +6,7 @@ import { createRiskFinder } from '../features/fix/fix-safety.ts'
 import { createRangeFinder } from '../objects/ranges.ts'
 import { createTextObject } from '../objects/text-object.ts'
 import { applyConfiguredSeverity } from '../rules/severity.ts'
-import type { SourceFile } from '../workspace/source-file.ts'
+import type { SourceFile } from '../workspace/files/source-file.ts'
 import type { StreamDocument } from '../yaml/document.ts'
 
 /**

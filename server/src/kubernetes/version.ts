@@ -56,3 +56,31 @@ export const minorOfVersion = (version: string): Minor => Number(version.slice(v
 
 /** The supported versions, for messages. */
 export const KNOWN_VERSIONS = `${formatMinor(OLDEST)} to ${formatMinor(NEWEST)}`
+
+/**
+ * Resolves the Kubernetes versions to check. The precedence is the user's setting, the version of the object's cluster,
+ * and the newest version. Callers have already rejected unsupported version strings.
+ */
+export function resolveVersionRange(
+  text: string | undefined,
+  object?: { clusterVersion?: Minor | undefined },
+): VersionRange {
+  const { clusterVersion = NEWEST } = object ?? {}
+  return (text === undefined ? undefined : parseVersionRange(text)) ?? { from: clusterVersion, to: clusterVersion }
+}
+
+export const listMinors = ({ from, to }: VersionRange): Minor[] =>
+  Array.from({ length: to - from + 1 }, (_, i) => from + i)
+
+/** Formats [33, 34, 36] as "1.33-1.34, 1.36". */
+export function formatMinors(minors: readonly Minor[]): string {
+  const runs: [Minor, Minor][] = []
+  for (const minor of minors) {
+    const last = runs.at(-1)
+    if (last && last[1] === minor - 1) last[1] = minor
+    else runs.push([minor, minor])
+  }
+  return runs
+    .map(([from, to]) => (from === to ? formatMinor(from) : `${formatMinor(from)}-${formatMinor(to)}`))
+    .join(', ')
+}

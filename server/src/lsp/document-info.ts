@@ -1,8 +1,13 @@
 import { flatMapTask, type Task } from '../base/task.ts'
-import { describeNewerVersion, type Minor } from '../kubernetes/version.ts'
+import {
+  describeNewerVersion,
+  formatMinors,
+  listMinors,
+  type Minor,
+  resolveVersionRange,
+} from '../kubernetes/version.ts'
 import { rangeOfPlace } from '../objects/ranges.ts'
-import { formatMinors, listMinors, resolveVersionRange } from '../workspace/options.ts'
-import { supportedObjects } from '../workspace/supported-objects.ts'
+import { supportedObjects } from '../workspace/snapshot/supported-objects.ts'
 import type { Converter } from './convert.ts'
 import { cachePerDocumentSettings, type PerDocument } from './per-document.ts'
 import type { DocumentInfo, ObjectInfo } from './protocol.ts'

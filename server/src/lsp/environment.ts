@@ -1,6 +1,6 @@
 import type { FindDownload, RemoteSource } from '../api/download.ts'
 import type { LogReader } from '../node/audit-log/read-log.ts'
-import type { SourceFile } from '../workspace/source-file.ts'
+import type { SourceFile } from '../workspace/files/source-file.ts'
 import type { FindConfiguration } from './files/configurations.ts'
 import type { FileSource } from './files/file-source.ts'
 import type { DownloadResult, MissingSource } from './protocol.ts'

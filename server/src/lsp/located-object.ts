@@ -1,5 +1,5 @@
 import type { KubernetesObject } from '../objects/object.ts'
-import type { Snapshot } from '../workspace/snapshot.ts'
+import type { Snapshot } from '../workspace/snapshot/snapshot.ts'
 import type { StreamDocument } from '../yaml/document.ts'
 import { type Converter, streamOfDocument } from './convert.ts'
 import { moveRange } from './diagnostics/to-diagnostic.ts'

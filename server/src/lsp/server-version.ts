@@ -1,9 +1,9 @@
 import type { CheckOptions } from '../api/problem.ts'
 import { memoize, memoizeByObject } from '../base/memoize.ts'
 import { formatMinor, type Minor } from '../kubernetes/version.ts'
-import { withServerVersion } from '../workspace/server-version.ts'
-import type { Snapshot } from '../workspace/snapshot.ts'
-import { supportedObjects } from '../workspace/supported-objects.ts'
+import { withServerVersion } from '../workspace/snapshot/audit-setup.ts'
+import type { Snapshot } from '../workspace/snapshot/snapshot.ts'
+import { supportedObjects } from '../workspace/snapshot/supported-objects.ts'
 
 /** The options for a file. If it is the audit policy of a kube-apiserver, all features use the version of that server. */
 export function optionsWithApiServerVersion(uri: string, snapshot: Snapshot, options: CheckOptions): CheckOptions {

@@ -3,6 +3,7 @@ import type { Path } from '../yaml/path.ts'
 import { hasPlaceholder } from '../yaml/placeholder.ts'
 import { isMergeKey } from '../yaml/resolve.ts'
 import type { Item, MappingNode, Node } from '../yaml/tree.ts'
+import type { KubernetesObject } from './object.ts'
 
 /**
  * Reads the fields of one struct like the Go decoder: null means unset, and a null list item is an empty one. Values of the
@@ -195,3 +196,9 @@ const isEmptyStruct = (mapping: MappingNode): boolean =>
 /** Missing or null, and not filled in by a template. */
 export const isUnsetNode = (node: ValueNode): boolean =>
   node === undefined || (node.type === 'scalar' && node.value === null && !hasPlaceholder(node.text))
+
+/** Returns a reader for a nested struct. A missing struct reads as empty. */
+export const structAt = (owner: StructReader, ...keys: string[]): StructReader =>
+  keys.reduce((outer, key) => outer.struct(key) ?? createReader(undefined, [...outer.path, key]), owner)
+
+export const readSpec = ({ root, path }: KubernetesObject): StructReader => structAt(createReader(root, path), 'spec')

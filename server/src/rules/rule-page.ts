@@ -1,4 +1,4 @@
-import type { RuleDocs, RuleInfo } from '../analyzers/rule.ts'
+import type { RuleDocs, RuleInfo } from '../analyzers/contract/rule.ts'
 import type { Preset } from '../api/problem.ts'
 
 /**

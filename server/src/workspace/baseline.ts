@@ -1,4 +1,4 @@
-import type { Analyzer } from '../analyzers/analyzer.ts'
+import type { Analyzer } from '../analyzers/contract/analyzer.ts'
 import { objectsOfDocument } from '../analyzers/objects.ts'
 import type { SourceText } from '../api/text.ts'
 import { once } from '../base/memoize.ts'
@@ -8,7 +8,7 @@ import { nodeAt } from '../yaml/locate.ts'
 import { parseStream } from '../yaml/stream.ts'
 import type { Node } from '../yaml/tree.ts'
 import { createCheckContext, type FeatureOptions } from './feature-options.ts'
-import { supportedObjects } from './supported-objects.ts'
+import { supportedObjects } from './snapshot/supported-objects.ts'
 
 /** Returns the version of a policy before the change, or undefined if it did not exist. */
 export interface FindOld {

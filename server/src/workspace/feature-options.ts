@@ -1,9 +1,8 @@
-import type { Analyzer } from '../analyzers/analyzer.ts'
-import type { CheckContext } from '../analyzers/context.ts'
+import type { Analyzer } from '../analyzers/contract/analyzer.ts'
+import { type CheckContext, resolveServerSettings } from '../analyzers/contract/context.ts'
 import type { CheckOptions } from '../api/problem.ts'
 import type { KubernetesObject } from '../objects/object.ts'
-import { resolveServerSettings } from './options.ts'
-import type { Snapshot } from './snapshot.ts'
+import type { Snapshot } from './snapshot/snapshot.ts'
 import type { OpenTarget } from './target-selection/open-target.ts'
 
 /** The options of editor features. For a version range they use its newest version, as explain does. */

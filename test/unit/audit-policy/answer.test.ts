@@ -5,7 +5,7 @@ import { auditRuleCovers } from '../../../server/src/analyzers/audit-policy/cove
 import { evaluateAuditRule } from '../../../server/src/analyzers/audit-policy/evaluate/answer.ts'
 import { auditRuleMatches } from '../../../server/src/analyzers/audit-policy/evaluate/conditions.ts'
 import type { AuditRule } from '../../../server/src/analyzers/audit-policy/model.ts'
-import { hasConditions } from '../../../server/src/analyzers/truth.ts'
+import { hasConditions } from '../../../server/src/analyzers/contract/truth.ts'
 import { PLACEHOLDER } from '../../../server/src/yaml/placeholder.ts'
 import { anyRequest, anyRule, RUNS } from './arbitraries.ts'
 import { ruleOf } from './policy-of.ts'

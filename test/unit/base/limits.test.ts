@@ -199,7 +199,7 @@ const EXCEPTIONS: Record<string, readonly string[]> = {
   ],
   'a longer path of a patch is a gap, because it would overflow the stack': ['workspace/kustomize/json-patch.ts'],
   'beyond it all lines of a template count as changed, so more is compared': ['workspace/charts/changed-statements.ts'],
-  'follows from INPUT_LIMITS.documentProblems': ['analyzers/finding.ts'],
+  'follows from INPUT_LIMITS.documentProblems': ['analyzers/contract/finding.ts'],
 }
 
 it('limits are only declared in base/limits.ts', () => {

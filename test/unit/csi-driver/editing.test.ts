@@ -8,7 +8,7 @@ import { listRequestExamples } from '../../../server/src/features/editor/request
 import { listDocumentSymbols } from '../../../server/src/features/editor/symbols.ts'
 import { explain } from '../../../server/src/index.ts'
 import type { FeatureOptions } from '../../../server/src/workspace/feature-options.ts'
-import { supportedObjects } from '../../../server/src/workspace/supported-objects.ts'
+import { supportedObjects } from '../../../server/src/workspace/snapshot/supported-objects.ts'
 import { parseStream } from '../../../server/src/yaml/stream.ts'
 import { snapshotOf } from '../../support/snapshot.ts'
 import { cursorIn } from '../editing/cursor.ts'

@@ -3,7 +3,7 @@
  * with resourceNames.
  */
 import { describe, expect, it } from 'vitest'
-import { UNKNOWN_DANGER } from '../../../server/src/analyzers/granted-rule.ts'
+import { UNKNOWN_DANGER } from '../../../server/src/analyzers/shared/granted-rule.ts'
 import { formatDiffTotals } from '../../../server/src/output/diff/plan.ts'
 import { diffAfter, type Files, linesOf } from './project.ts'
 

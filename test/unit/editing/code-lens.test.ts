@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { findLensPlaces } from '../../../server/src/features/editor/code-lens.ts'
 import { listRequestExamples } from '../../../server/src/features/editor/request-examples.ts'
-import { supportedObjects } from '../../../server/src/workspace/supported-objects.ts'
+import { supportedObjects } from '../../../server/src/workspace/snapshot/supported-objects.ts'
 import { parseStream } from '../../../server/src/yaml/stream.ts'
 import { policy } from './cursor.ts'
 

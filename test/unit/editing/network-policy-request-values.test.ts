@@ -4,7 +4,7 @@ import { listConnectionValues } from '../../../server/src/analyzers/network-poli
 import { findLensPlaces } from '../../../server/src/features/editor/code-lens.ts'
 import { listRequestExamples } from '../../../server/src/features/editor/request-examples.ts'
 import { createCheckContext } from '../../../server/src/workspace/feature-options.ts'
-import { supportedObjects } from '../../../server/src/workspace/supported-objects.ts'
+import { supportedObjects } from '../../../server/src/workspace/snapshot/supported-objects.ts'
 import { parseStream } from '../../../server/src/yaml/stream.ts'
 import { snapshotOf } from '../../support/snapshot.ts'
 

@@ -4,8 +4,8 @@ import { runSync } from '../../../server/src/base/task.ts'
 import { explainInput } from '../../../server/src/features/query/explain.ts'
 import { listConnections } from '../../../server/src/features/query/reach.ts'
 import { openWorkspace } from '../../../server/src/index.ts'
-import { createSnapshot } from '../../../server/src/workspace/snapshot.ts'
-import { fileOfText } from '../../../server/src/workspace/source-file.ts'
+import { fileOfText } from '../../../server/src/workspace/files/source-file.ts'
+import { createSnapshot } from '../../../server/src/workspace/snapshot/snapshot.ts'
 
 const REQUEST = 'shop/web -> shop/db 5432'
 const policy = (ingress: string) =>

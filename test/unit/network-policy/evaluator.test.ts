@@ -9,7 +9,7 @@ import {
   subtractPorts,
   unionOfPorts,
 } from '../../../server/src/analyzers/network-policy/evaluate/port-set.ts'
-import { PROTOCOLS } from '../../../server/src/analyzers/port-ranges.ts'
+import { PROTOCOLS } from '../../../server/src/analyzers/shared/port-ranges.ts'
 
 describe('There is one evaluator of connections', () => {
   const folder = new URL('../../../server/src/analyzers/network-policy/', import.meta.url)

@@ -1,12 +1,12 @@
 /** What the CSI sidecars need, in warnings and in the hover. */
 import assert from 'node:assert/strict'
 import { describe, test } from 'vitest'
-import { createDeployedObjects } from '../../../server/src/analyzers/deployed-objects.ts'
+import { createDeployedObjects } from '../../../server/src/analyzers/contract/deployed-objects.ts'
 import rbac from '../../../server/src/analyzers/rbac/analyzer.ts'
 import { buildManifestCluster, clusterPartOfObjects } from '../../../server/src/cluster/cluster.ts'
 import { check } from '../../../server/src/index.ts'
 import { NEWEST } from '../../../server/src/kubernetes/version.ts'
-import { fileOfText } from '../../../server/src/workspace/source-file.ts'
+import { fileOfText } from '../../../server/src/workspace/files/source-file.ts'
 
 const RBAC = 'apiVersion: rbac.authorization.k8s.io/v1'
 const READ_ALL = '{apiGroups: ["*"], resources: ["*"], verbs: [get, list, watch]}'

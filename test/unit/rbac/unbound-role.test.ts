@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { listRequestExamples } from '../../../server/src/features/editor/request-examples.ts'
 import { explain, parseRequest } from '../../../server/src/index.ts'
-import { supportedObjects } from '../../../server/src/workspace/supported-objects.ts'
+import { supportedObjects } from '../../../server/src/workspace/snapshot/supported-objects.ts'
 import { parseStream } from '../../../server/src/yaml/stream.ts'
 
 const role = (kind: string, rules: string, metadata = ''): string =>

@@ -3,9 +3,9 @@ import { readFileSync } from 'node:fs'
 import { test } from 'vitest'
 import { formatRequestTitle } from '../../../server/src/request/format-request.ts'
 import { parseRequest } from '../../../server/src/request/parse-request.ts'
+import { fileOfText } from '../../../server/src/workspace/files/source-file.ts'
 import { getRequestFiles } from '../../../server/src/workspace/request-files.ts'
-import { createSnapshot } from '../../../server/src/workspace/snapshot.ts'
-import { fileOfText } from '../../../server/src/workspace/source-file.ts'
+import { createSnapshot } from '../../../server/src/workspace/snapshot/snapshot.ts'
 
 const workload = (metadata: string, arg: string, volume: string) =>
   `apiVersion: apps/v1\nkind: StatefulSet\nmetadata: {${metadata}}\nspec: {template: {spec: {containers: [{name: c, args: ["${arg}"]}], volumes: [{name: ${volume}}]}}}\n`

@@ -3,9 +3,9 @@ import { test } from 'vitest'
 import { formatRequestTitle } from '../../../server/src/request/format-request.ts'
 import { normalizeRequest } from '../../../server/src/request/normalize.ts'
 import { parseRequest } from '../../../server/src/request/parse-request.ts'
+import { fileOfText } from '../../../server/src/workspace/files/source-file.ts'
 import { getRequestFiles } from '../../../server/src/workspace/request-files.ts'
-import { createSnapshot } from '../../../server/src/workspace/snapshot.ts'
-import { fileOfText } from '../../../server/src/workspace/source-file.ts'
+import { createSnapshot } from '../../../server/src/workspace/snapshot/snapshot.ts'
 
 const text = `apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole

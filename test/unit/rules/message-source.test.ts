@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { defineRule } from '../../../server/src/analyzers/rule.ts'
+import { defineRule } from '../../../server/src/analyzers/contract/rule.ts'
 import { NEWEST } from '../../../server/src/kubernetes/version.ts'
 import { atValue } from '../../../server/src/yaml/path.ts'
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
-import { formatFieldDocs } from '../../../server/src/analyzers/schema-docs.ts'
 import { schemasByKind } from '../../../server/src/analyzers/schemas.ts'
+import { formatFieldDocs } from '../../../server/src/analyzers/shared/schema-docs.ts'
 import { ADMIN_KINDS } from '../../../server/src/cluster/network-policy-kinds.ts'
 import { asServed, check } from '../../../server/src/index.ts'
 import { formatMinor, type Minor, minorOfVersion, NEWEST, OLDEST } from '../../../server/src/kubernetes/version.ts'

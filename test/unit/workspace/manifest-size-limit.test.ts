@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { it } from 'vitest'
 import { INPUT_LIMITS } from '../../../server/src/base/limits.ts'
-import { createManifestSizeLimiter } from '../../../server/src/workspace/manifest-room.ts'
+import { createManifestSizeLimiter } from '../../../server/src/workspace/files/manifests.ts'
 
 const FILLER = 'x'.repeat(INPUT_LIMITS.manifestsLength)
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { it } from 'vitest'
-import { createSnapshot } from '../../../server/src/workspace/snapshot.ts'
-import { fileOfText } from '../../../server/src/workspace/source-file.ts'
+import { fileOfText } from '../../../server/src/workspace/files/source-file.ts'
+import { createSnapshot } from '../../../server/src/workspace/snapshot/snapshot.ts'
 
 const ROLE = 'apiVersion: rbac.authorization.k8s.io/v1\nkind: Role\nmetadata: {name: reader}\n'
 const service = (i: number) => `apiVersion: v1\nkind: Service\nmetadata: {name: s${i}, namespace: shop}\n`

@@ -7,7 +7,7 @@ import type { GroupResource } from '../../kubernetes/resource-table.ts'
 import type { Minor } from '../../kubernetes/version.ts'
 import type { FixPlan } from '../../yaml/change.ts'
 import type { Path } from '../../yaml/path.ts'
-import { type Check, type CheckDefinition, createRuleMemo, defineCheck, type Memo } from '../rule.ts'
+import { type Check, type CheckDefinition, createRuleMemo, defineCheck, type Memo } from '../contract/rule.ts'
 import type { IdentityList, Suggestion } from './identities.ts'
 
 /**

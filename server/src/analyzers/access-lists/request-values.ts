@@ -3,7 +3,7 @@ import { urlVerbs } from '../../kubernetes/well-known.ts'
 import { formatResource } from '../../request/format-request.ts'
 import type { FieldId } from '../../request/request-fields.ts'
 import { LINE_VERBS } from '../../request/verb-line.ts'
-import type { RequestValue } from '../editing.ts'
+import type { RequestValue } from '../contract/editing.ts'
 
 /** The lists that the rules of roles and of audit policies have in common. */
 interface RuleLists {

@@ -7,7 +7,7 @@
 import { completedTask, flatMapTask } from '../../base/task.ts'
 import { deref, fieldsOf } from '../../yaml/fields.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
-import { defineAnalyzer } from '../analyzer.ts'
+import { defineAnalyzer } from '../contract/analyzer.ts'
 import { diffAuditPolicies } from './compare/diff.ts'
 import { editing } from './editor/editing.ts'
 import { explainAuditPolicy } from './explain.ts'

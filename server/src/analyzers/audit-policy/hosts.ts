@@ -1,4 +1,4 @@
-import type { HostPlace } from '../host-place.ts'
+import type { HostPlace } from '../contract/host-place.ts'
 
 const AUDIT_POLICY = { apiVersion: 'audit.k8s.io/v1', kind: 'Policy' }
 

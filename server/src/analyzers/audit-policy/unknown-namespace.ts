@@ -1,7 +1,7 @@
 import type { ApiRequest } from '../../api/request.ts'
 import { isScopeCutOff } from '../../request/normalize.ts'
-import type { ExplanationDraft } from '../explanation.ts'
-import { joinShortList } from '../quoting.ts'
+import type { ExplanationDraft } from '../contract/explanation.ts'
+import { joinShortList } from '../shared/quoting.ts'
 import type { AuditPolicy } from './model.ts'
 
 /** Represents any namespace that no rule lists. It is deliberately not a valid name. */

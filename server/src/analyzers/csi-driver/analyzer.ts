@@ -1,6 +1,6 @@
 import { deref, fieldOf } from '../../yaml/fields.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
-import { defineAnalyzer } from '../analyzer.ts'
+import { defineAnalyzer } from '../contract/analyzer.ts'
 import { schemaOfKind } from '../schemas.ts'
 import { analyzeDriver } from './analyze.ts'
 import { findMountDenial } from './denial.ts'

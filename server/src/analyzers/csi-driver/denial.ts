@@ -4,8 +4,8 @@
  */
 import type { Request } from '../../api/request.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import type { CandidateEdit, Denial } from '../candidate-edit.ts'
-import type { ExplainContext } from '../context.ts'
+import type { CandidateEdit, Denial } from '../contract/candidate-edit.ts'
+import type { ExplainContext } from '../contract/context.ts'
 import { addLifecycleMode } from './advice-parts.ts'
 import { driversByName, readDriverWithDefaults } from './driver-of.ts'
 import { isVolumeFullySpecified, mountFactsOfRequest } from './explain/given.ts'

@@ -1,6 +1,6 @@
 import type { ApiServerVerdict } from '../../api/problem.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { type AreTogether, areInOneFile, type CheckContext } from '../context.ts'
+import { type AreTogether, areInOneFile, type CheckContext } from '../contract/context.ts'
 import type { Analysis } from './analyze.ts'
 import { createDriverContext, type DriverContext } from './cluster/driver-context.ts'
 import { withoutClearedFields } from './gated-fields.ts'

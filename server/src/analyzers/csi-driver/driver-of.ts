@@ -1,7 +1,7 @@
 import { groupBy } from '../../base/group-by.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { createReader } from '../../objects/struct-reader.ts'
-import type { CheckContext } from '../context.ts'
+import type { CheckContext } from '../contract/context.ts'
 import { listClearedFields, type Serving, withoutClearedFields } from './gated-fields.ts'
 import type { CsiDriver } from './model.ts'
 import { readDriver } from './read.ts'

@@ -1,6 +1,6 @@
 import type { ApiServerVerdict } from '../../api/problem.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import type { Finding } from '../finding.ts'
+import type { Finding } from '../contract/finding.ts'
 import { type ServedAs, typeHeaderFindings } from '../validation/cluster-header.ts'
 
 const BETA = 'storage.k8s.io/v1beta1'

@@ -2,7 +2,7 @@
 
 import { canScopeHold } from '../../cluster/gap.ts'
 import { isWorkload } from '../../cluster/pod-places.ts'
-import type { Reads } from '../reads.ts'
+import type { Reads } from '../contract/reads.ts'
 
 export const STORAGE_KINDS = ['CSIDriver', 'StorageClass', 'PersistentVolume', 'PersistentVolumeClaim']
 

@@ -1,5 +1,5 @@
 import type { KubernetesObject } from '../../objects/object.ts'
-import { pathsOfKey, type Reference, referenceByName } from '../reference.ts'
+import { pathsOfKey, type Reference, referenceByName } from '../contract/reference.ts'
 
 /** Finds an object's references to CSIDrivers and StorageClasses. */
 export const findDriverReferences = (object: KubernetesObject): Reference[] => [

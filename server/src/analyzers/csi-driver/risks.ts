@@ -1,6 +1,5 @@
-import { areModelsEqual } from '../compare-lists.ts'
-import { findRisksBeyondCorrection } from '../corrections.ts'
-import type { Risk } from '../risk.ts'
+import { findRisksBeyondCorrection, type Risk } from '../contract/risk.ts'
+import { areModelsEqual } from '../shared/compare-lists.ts'
 import type { DriverRuleContext } from './driver-context.ts'
 import { type StoredDriver, toStoredDriver } from './served.ts'
 

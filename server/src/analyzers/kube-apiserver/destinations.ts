@@ -2,7 +2,7 @@ import { type Minor, NEWEST, OLDEST } from '../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { atEntry } from '../../yaml/path.ts'
 import { displayText, hasPlaceholder } from '../../yaml/placeholder.ts'
-import type { ExplanationDraft, StepDraft } from '../explanation.ts'
+import type { ExplanationDraft, StepDraft } from '../contract/explanation.ts'
 import { readKubeconfig } from './kubeconfig.ts'
 import { findServersUsingFile, findWebhookKubeconfigs, readServerContext } from './named-files.ts'
 import {

@@ -1,4 +1,4 @@
-import type { HostPlace } from '../host-place.ts'
+import type { HostPlace } from '../contract/host-place.ts'
 
 /** The apiVersion has no version, because the format of extraArgs depends on the version of the enclosing object. */
 const CLUSTER_CONFIGURATION = { apiVersion: 'kubeadm.k8s.io/', kind: 'ClusterConfiguration' }

@@ -1,6 +1,6 @@
 import { isSameObject, type KubernetesObject } from '../../objects/object.ts'
 import { atEntry } from '../../yaml/path.ts'
-import type { Reference } from '../reference.ts'
+import type { Reference } from '../contract/reference.ts'
 import { isKubeconfig } from './kubeconfig.ts'
 import { type FileFlag, findServersUsingFile, readServerContext } from './named-files.ts'
 

@@ -2,7 +2,7 @@ import type { IpAddress } from '../../kubernetes/ip.ts'
 import type { ObjectMeta } from '../../objects/object-meta.ts'
 import type { LabelSelector } from '../../objects/selectors.ts'
 import type { Path } from '../../yaml/path.ts'
-import type { Truth } from '../truth.ts'
+import type { Truth } from '../contract/truth.ts'
 
 /**
  * A NetworkPolicy as kube-apiserver has it after decoding, before defaults: absent, null and empty lists are the same; item

@@ -2,12 +2,11 @@ import type { ManifestCluster } from '../../cluster/cluster.ts'
 import { mayBeInGap } from '../../cluster/gap.ts'
 import { labelsOfRunningPods } from '../../cluster/pod-labels.ts'
 import type { Workload } from '../../cluster/workload.ts'
-import type { KubernetesObject } from '../../objects/object.ts'
-import { canDifferFromText, isFinalObject } from '../../objects/object.ts'
+import { canDifferFromText, isFinalObject, type KubernetesObject } from '../../objects/object.ts'
 import { selectsAll } from '../../objects/selectors.ts'
 import { PLACEHOLDER } from '../../yaml/placeholder.ts'
-import type { AreTogether } from '../context.ts'
-import { holdsAsWritten } from '../truth.ts'
+import type { AreTogether } from '../contract/context.ts'
+import { holdsAsWritten } from '../contract/truth.ts'
 import { isolatesDirection } from './defaults.ts'
 import type { Reason } from './evaluate/decision.ts'
 import { createPodEndpoint, type Endpoint, type PodEndpoint } from './evaluate/endpoint.ts'
@@ -16,13 +15,12 @@ import type { IndexedPolicy, PolicyIndex } from './evaluate/policies.ts'
 import { reasonsAtPort } from './evaluate/port-set.ts'
 import { findUnevaluatedPolicy, type SelectedPolicy, selectPolicies, sideOfDirection } from './evaluate/selection.ts'
 import { UNMATCHED_PEERS } from './lint/sample-ends.ts'
-import type { PodLookup } from './lookup.ts'
-import { createPodLookup } from './lookup.ts'
-import type { NetworkPolicy } from './model.ts'
+import { createPodLookup, type PodLookup } from './lookup.ts'
 import {
   type Action,
   actionOfRule,
   type Direction,
+  type NetworkPolicy,
   type NetworkPolicyRule,
   rulesForDirection,
   type Tier,

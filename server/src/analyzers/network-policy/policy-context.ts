@@ -1,10 +1,9 @@
 import { memoize } from '../../base/memoize.ts'
 import { EMPTY_CLUSTER, type ManifestCluster } from '../../cluster/cluster.ts'
-import type { KubernetesObject } from '../../objects/object.ts'
-import { isSameObject } from '../../objects/object.ts'
+import { isSameObject, type KubernetesObject } from '../../objects/object.ts'
 import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
-import { type AreTogether, areInOneFile, type CheckContext } from '../context.ts'
-import type { DeployedObjects } from '../deployed-objects.ts'
+import { type AreTogether, areInOneFile, type CheckContext } from '../contract/context.ts'
+import type { DeployedObjects } from '../contract/deployed-objects.ts'
 import { createEvaluator } from './evaluate/evaluator.ts'
 import {
   type IndexedPolicy,
@@ -16,8 +15,7 @@ import {
 import { type BlockedRoutes, createBlockedRoutes } from './lint/blocked-routes.ts'
 import { findLeadingPolicy, findUnprotectedNamespace, type NamespaceWithoutPolicies } from './lint/coverage.ts'
 import type { NetworkPolicy } from './model.ts'
-import type { ClusterContext as PodContext } from './pod-policies.ts'
-import { createContextOfEvaluator } from './pod-policies.ts'
+import { createContextOfEvaluator, type ClusterContext as PodContext } from './pod-policies.ts'
 import { readLatestNetworkPolicy } from './read.ts'
 
 /** A policy with the context that the lint rules need. */

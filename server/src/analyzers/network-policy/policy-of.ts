@@ -1,6 +1,6 @@
 import { isGateEnabled } from '../../kubernetes/feature-gates.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import type { CheckContext, ExplainContext } from '../context.ts'
+import type { CheckContext, ExplainContext } from '../contract/context.ts'
 import { createEvaluator, type Evaluator } from './evaluate/evaluator.ts'
 import { indexPolicies, policiesByNamespace } from './evaluate/policies.ts'
 import type { NetworkPolicy } from './model.ts'

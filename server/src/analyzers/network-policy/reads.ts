@@ -14,7 +14,7 @@ import { type Labels, meetsRequirement } from '../../objects/selectors.ts'
 import { createReader, type StructReader } from '../../objects/struct-reader.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { listMappings } from '../../yaml/walk.ts'
-import { type GapQuestion, type Reads, toPodsParticipant } from '../reads.ts'
+import { type GapQuestion, type Reads, toPodsParticipant } from '../contract/reads.ts'
 import { listUnknownParts } from './cilium/known-fields.ts'
 
 export const networkPolicyReads: Reads = {

@@ -1,5 +1,5 @@
-import { defineAnalyzer } from '../analyzer.ts'
-import { validateOnce } from '../context.ts'
+import { defineAnalyzer } from '../contract/analyzer.ts'
+import { validateOnce } from '../contract/context.ts'
 import { schemaOfKind } from '../schemas.ts'
 import { findPermissionDenial } from './allow/denial.ts'
 import { analyzeRbacObject } from './analyze.ts'

@@ -1,6 +1,6 @@
 import type { KubernetesObject } from '../../objects/object.ts'
-import type { CheckContext } from '../context.ts'
-import type { DeployedObjects } from '../deployed-objects.ts'
+import type { CheckContext } from '../contract/context.ts'
+import type { DeployedObjects } from '../contract/deployed-objects.ts'
 import { indexRbac, type RbacIndex } from './rbac-index.ts'
 import { isGuardedByAnyWebhook, isGuardedObject } from './sdewan/guarded-object.ts'
 

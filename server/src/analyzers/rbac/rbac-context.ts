@@ -1,5 +1,5 @@
 import type { KubernetesObject } from '../../objects/object.ts'
-import type { CheckContext } from '../context.ts'
+import type { CheckContext } from '../contract/context.ts'
 import type { AnyObject } from './model.ts'
 import type { SupersededErrors } from './sdewan/superseded.ts'
 

@@ -1,6 +1,6 @@
 import type { KubernetesObject } from '../../objects/object.ts'
 import { createReader } from '../../objects/struct-reader.ts'
-import { pathsOfKey, type Reference, referenceByName } from '../reference.ts'
+import { pathsOfKey, type Reference, referenceByName } from '../contract/reference.ts'
 
 const KINDS_OF_RESOURCES = new Map([
   ['roles', 'Role'],

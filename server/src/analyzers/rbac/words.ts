@@ -1,6 +1,6 @@
 import { formatNamespacedName } from '../../objects/applied-to.ts'
-import { formatPermission } from '../permission-words.ts'
-import { formatShortList, quoteIfNeeded, unquoted } from '../quoting.ts'
+import { formatPermission } from '../shared/permission-words.ts'
+import { formatShortList, quoteIfNeeded, unquoted } from '../shared/quoting.ts'
 import type { PolicyRule, Subject } from './model.ts'
 
 /** What a rule grants, for a sentence: "get, list and watch on pods and pods/log (core)", "get on /metrics". */

@@ -5,7 +5,7 @@ import type { Change, FixPlan } from '../../yaml/change.ts'
 import { deref, fieldOf } from '../../yaml/fields.ts'
 import { atEntry, atValue } from '../../yaml/path.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
-import type { Finding } from '../finding.ts'
+import type { Finding } from '../contract/finding.ts'
 
 /** The apiVersion and kinds under which the objects are served. */
 export interface ServedAs {

@@ -14,7 +14,7 @@ import { atEntry, atKey, atValue, formatPath, type Path, type Place } from '../.
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import type { Node, ScalarNode, SequenceNode } from '../../yaml/tree.ts'
 import { nodeToValue } from '../../yaml/value.ts'
-import { type Finding, MAX_FINDINGS } from '../finding.ts'
+import { type Finding, MAX_FINDINGS } from '../contract/finding.ts'
 import { fieldErrorToVerdict, rejectionFinding, replaceValueFixes } from './rejection.ts'
 import { type DecodedObject, toDecodedJson } from './to-decoded-json.ts'
 

@@ -1,11 +1,10 @@
 import type { KubernetesObject } from '../../objects/object.ts'
-import type { Schema } from '../../objects/schema-terms.ts'
-import { schemaAt } from '../../objects/schema-terms.ts'
+import { type Schema, schemaAt } from '../../objects/schema-terms.ts'
 import type { FixPlan } from '../../yaml/change.ts'
 import { deref } from '../../yaml/fields.ts'
 import { atValue, formatPath, type Path } from '../../yaml/path.ts'
 import type { Node } from '../../yaml/tree.ts'
-import type { Finding } from '../finding.ts'
+import type { Finding } from '../contract/finding.ts'
 import { convertScalar } from './rename-field.ts'
 import type { RequiredType, StructureProblem } from './structure.ts'
 

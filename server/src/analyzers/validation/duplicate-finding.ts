@@ -1,6 +1,6 @@
 import type { KubernetesObject } from '../../objects/object.ts'
 import { atKey, formatPath } from '../../yaml/path.ts'
-import type { Finding } from '../finding.ts'
+import type { Finding } from '../contract/finding.ts'
 import type { StructureProblem } from './structure.ts'
 
 type DuplicateField = Extract<StructureProblem, { type: 'DuplicateField' }>

@@ -5,7 +5,7 @@ import { isUnsetNode } from '../../objects/struct-reader.ts'
 import { deref, fieldsOf } from '../../yaml/fields.ts'
 import { atKey } from '../../yaml/path.ts'
 import { valueBelow } from '../../yaml/template/written.ts'
-import type { Finding } from '../finding.ts'
+import type { Finding } from '../contract/finding.ts'
 
 /**
  * Reports matchLabels entries with a null value, which kubectl apply drops. `selected` names the selected objects in

@@ -1,7 +1,7 @@
 import { truncate } from '../../base/wording.ts'
 import { ANNOTATIONS_LIMIT, type ObjectMetaError } from '../../objects/validate-object-meta.ts'
 import type { FixPlan } from '../../yaml/change.ts'
-import type { Finding } from '../finding.ts'
+import type { Finding } from '../contract/finding.ts'
 import { rejectionFinding, replaceValueFix } from './rejection.ts'
 import { invalidLabelMessage, suggestValidLabel } from './selector-rejections.ts'
 

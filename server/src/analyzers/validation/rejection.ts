@@ -1,7 +1,7 @@
 import type { ApiServerVerdict } from '../../api/problem.ts'
 import type { FieldError } from '../../kubernetes/field-error.ts'
 import type { FixPlan } from '../../yaml/change.ts'
-import type { Finding } from '../finding.ts'
+import type { Finding } from '../contract/finding.ts'
 
 const RULES: Readonly<Record<FieldError['type'], string>> = {
   Required: 'apiserver/required',

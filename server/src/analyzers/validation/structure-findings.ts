@@ -1,6 +1,6 @@
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { Schema } from '../../objects/schema-terms.ts'
-import type { Finding } from '../finding.ts'
+import type { Finding } from '../contract/finding.ts'
 import { wrongTypeFinding } from './decode-finding.ts'
 import { duplicateKeyFinding } from './duplicate-finding.ts'
 import type { StructureProblem } from './structure.ts'

@@ -7,7 +7,7 @@ import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { isMergeKey } from '../../yaml/resolve.ts'
 import type { Entry, MappingNode, Node, Span } from '../../yaml/tree.ts'
 import { nodeToValue } from '../../yaml/value.ts'
-import { MAX_FINDINGS } from '../finding.ts'
+import { MAX_FINDINGS } from '../contract/finding.ts'
 
 /** Problems that the Kubernetes decoder finds before validation. Paths start at the object. */
 export type StructureProblem =

@@ -6,7 +6,7 @@ import type { FixPlan } from '../../yaml/change.ts'
 import { deref, fieldOf, fieldsOf } from '../../yaml/fields.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import { atKey, formatPath, type Path } from '../../yaml/path.ts'
-import type { Finding } from '../finding.ts'
+import type { Finding } from '../contract/finding.ts'
 import { adaptRenameFix } from './rename-field.ts'
 import type { StructureProblem } from './structure.ts'
 

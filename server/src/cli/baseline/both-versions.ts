@@ -1,12 +1,11 @@
 /** File system queries that cover both the baseline and the current files. */
 
 import { join, relative } from 'node:path'
-import { isJsonnetFile, isManifestFileName } from '../../base/file-names.ts'
+import { CHART_FILE, chartFoldersAround, isJsonnetFile, isManifestFileName } from '../../base/file-names.ts'
 import { withForwardSlashes } from '../../node/files/configuration.ts'
 import type { FileTree, SkipReason } from '../../node/files/tree.ts'
 import { type FoundFile, isFileAt, joinChildPath, listFilesBelow } from '../../node/files/walk.ts'
 import { VERSIONS, type Versions } from '../../objects/changes.ts'
-import { CHART_FILE, chartFoldersAround } from '../../workspace/charts/chart-paths.ts'
 import type { FilesToCheck } from '../files-to-check.ts'
 import type { Baseline } from './baseline.ts'
 import type { FindReferences } from './references.ts'

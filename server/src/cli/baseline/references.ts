@@ -2,19 +2,14 @@
 
 import { posix } from 'node:path'
 import type { SourceText } from '../../api/text.ts'
-import type { StructReader } from '../../objects/struct-reader.ts'
-import { isChartFile } from '../../workspace/charts/find-charts.ts'
-import { deployerKindOf, mayHaveEntryPoint, readSpec, structAt } from '../../workspace/gitops/kinds.ts'
+import { isChartFile, isKustomization } from '../../base/file-names.ts'
+import { readSpec, type StructReader, structAt } from '../../objects/struct-reader.ts'
+import { deployerKindOf, mayHaveEntryPoint } from '../../workspace/files/deployers.ts'
+import { resolvePath } from '../../workspace/files/paths.ts'
+import { fileOfText } from '../../workspace/files/source-file.ts'
 import { literalPathPart } from '../../workspace/gitops/repository.ts'
-import { listGeneratorFiles } from '../../workspace/kustomize/generators.ts'
-import { listHelmChartItems } from '../../workspace/kustomize/helm-charts.ts'
-import {
-  isKustomization,
-  listKustomizationInputs,
-  readKustomization,
-  resolvePath,
-} from '../../workspace/kustomize/kustomization.ts'
-import { fileOfText } from '../../workspace/source-file.ts'
+import { listGeneratorFiles, listHelmChartItems } from '../../workspace/project/generator-inputs.ts'
+import { listKustomizationInputs, readKustomization } from '../../workspace/project/kustomization.ts'
 
 export interface Reference {
   /** A file or folder, relative to the same base as the referring file's `uri`, except for `gitops`. */

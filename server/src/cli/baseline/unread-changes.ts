@@ -15,8 +15,8 @@ import { decodeText } from '../../node/files/decode.ts'
 import { describeSystemError } from '../../node/files/read-file.ts'
 import { isFileAt } from '../../node/files/walk.ts'
 import { mapVersions, VERSIONS, type Version } from '../../objects/changes.ts'
-import { fileOfText, isSameFile, type SourceFile } from '../../workspace/source-file.ts'
-import { mayBeManifest } from '../../workspace/supported-objects.ts'
+import { mayBeManifest } from '../../workspace/files/manifests.ts'
+import { fileOfText, isSameFile, type SourceFile } from '../../workspace/files/source-file.ts'
 import type { FilesToCheck } from '../files-to-check.ts'
 import {
   isReadInFolder,

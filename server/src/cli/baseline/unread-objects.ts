@@ -7,9 +7,9 @@ import type { SourceText } from '../../api/text.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { once } from '../../base/memoize.ts'
 import { isReadByAnswers } from '../../features/diff/account.ts'
-import { createSnapshot } from '../../workspace/snapshot.ts'
-import { fileOfText, type SourceFile, wholeFile } from '../../workspace/source-file.ts'
-import { mayBeManifest } from '../../workspace/supported-objects.ts'
+import { mayBeManifest } from '../../workspace/files/manifests.ts'
+import { fileOfText, type SourceFile, wholeFile } from '../../workspace/files/source-file.ts'
+import { createSnapshot } from '../../workspace/snapshot/snapshot.ts'
 
 const emptySnapshot = once(() => createSnapshot([], {}))
 

@@ -7,8 +7,8 @@ import { fixTexts } from '../../features/fix/fix-texts.ts'
 import { formatMinor, KNOWN_VERSIONS, NEWEST } from '../../kubernetes/version.ts'
 import { runUninterrupted } from '../../node/files/uninterrupted.ts'
 import { PRESETS } from '../../rules/presets.ts'
-import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
-import { hasSupportedObjects } from '../../workspace/supported-objects.ts'
+import { resolvePath } from '../../workspace/files/paths.ts'
+import { hasSupportedObjects } from '../../workspace/snapshot/supported-objects.ts'
 import { parseStream } from '../../yaml/stream.ts'
 import { readBaselineTexts } from '../baseline/baseline.ts'
 import { checkGroupExpectations, checkGroupFiles } from '../check-files.ts'
@@ -31,9 +31,9 @@ import {
   parseNamespaceOption,
   parseVersionOption,
 } from '../options.ts'
-import type { ExpectationResults } from '../report.ts'
 import {
   type CheckReport,
+  type ExpectationResults,
   FAIL_ON,
   filterReportBySeverity,
   hasSeverityAtLeast,

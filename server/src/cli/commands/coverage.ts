@@ -1,4 +1,4 @@
-import { formatShortList } from '../../analyzers/quoting.ts'
+import { formatShortList } from '../../analyzers/shared/quoting.ts'
 import { acceptAuditPolicy, coverage as coverageOf, findAuditPolicy } from '../../features/query/coverage.ts'
 import { formatCoverageLimits } from '../../features/query/coverage-rows.ts'
 import { buildAuditLogQuery, ENGINES } from '../../node/audit-log/sql.ts'

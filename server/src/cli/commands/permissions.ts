@@ -3,7 +3,7 @@ import { listHolders, listPermissions } from '../../features/query/permissions.t
 import { ANY_NAMESPACE } from '../../request/normalize.ts'
 import { mainRequest, parseRequest } from '../../request/parse-request.ts'
 import { getRequestFiles } from '../../workspace/request-files.ts'
-import type { Snapshot } from '../../workspace/snapshot.ts'
+import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { type Command, CommandError, type ExitStatus } from '../command.ts'
 import type { CliArguments } from '../declaration.ts'
 import { PATHS_HELP } from '../files.ts'

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
-import { joinShortList } from '../../analyzers/quoting.ts'
+import { joinShortList } from '../../analyzers/shared/quoting.ts'
 import type { Reach } from '../../api/reach.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { formatCommandLine } from '../../base/shell.ts'

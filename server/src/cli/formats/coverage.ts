@@ -1,4 +1,4 @@
-import { formatDecidingRule, formatRecordedLevel } from '../../analyzers/recordings.ts'
+import { formatDecidingRule, formatRecordedLevel } from '../../analyzers/shared/recordings.ts'
 import type { Coverage } from '../../api/coverage.ts'
 import { toPrintableLine } from '../../base/printable.ts'
 import { groupCoverageRows } from '../../features/query/coverage-rows.ts'

@@ -9,7 +9,7 @@ import type { Request } from '../../api/request.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import { mapTask, runSync, type Task } from '../../base/task.ts'
 import { formatRequestTitle } from '../../request/format-request.ts'
-import { renewBudget, type Snapshot, snapshotForTarget } from '../../workspace/snapshot.ts'
+import { renewBudget, type Snapshot, snapshotForTarget } from '../../workspace/snapshot/snapshot.ts'
 import { readRequestInput } from '../query/explain.ts'
 import { describeEdit } from './describe.ts'
 import { logLess, NOT_DENIED, wasAuthorized } from './log-less.ts'
@@ -18,8 +18,7 @@ import { createOriginFinder, explainRefusal } from './pasted-text.ts'
 import { type Copy, findDenyingCopies, groupIntoQuestions, type Question, resolveAccount } from './question.ts'
 import { countOpenings } from './rank.ts'
 import { isAllowedEverywhere, searchEdits } from './search.ts'
-import type { Search, VerifiedEdit } from './verified-edit.ts'
-import { createEmptyEdit } from './verified-edit.ts'
+import { createEmptyEdit, type Search, type VerifiedEdit } from './verified-edit.ts'
 
 interface AllowSettings extends AllowOptions {
   /** True if the requests were read from a file or a pipe. */

@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../base/group-by.ts'
 import { findWrittenPlace, type KubernetesObject, labelsAddedToSelectors } from '../../objects/object.ts'
-import type { Snapshot } from '../../workspace/snapshot.ts'
+import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import type { Change, Json } from '../../yaml/change.ts'
 import { renderBlockItem } from '../../yaml/edit/render.ts'
 import { detectStyleAround } from '../../yaml/edit/style.ts'

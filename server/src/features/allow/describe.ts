@@ -1,19 +1,18 @@
 /** Describes an edit for the user: its grants, its side effects, and the copies that it does not fix. */
 
-import type { CandidateEdit } from '../../analyzers/candidate-edit.ts'
-import { formatPermissions, formatSubjectName } from '../../analyzers/granted-rule.ts'
-import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
+import type { CandidateEdit } from '../../analyzers/contract/candidate-edit.ts'
+import { formatPermissions, formatSubjectName } from '../../analyzers/shared/granted-rule.ts'
+import { formatShortList, unquoted } from '../../analyzers/shared/quoting.ts'
 import type { AllowEdit } from '../../api/allow.ts'
 import type { Diff, PermissionChange } from '../../api/diff.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { listAnd } from '../../base/wording.ts'
-import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
-import type { Snapshot } from '../../workspace/snapshot.ts'
-import { isEnabled } from '../../workspace/target.ts'
+import { resolvePath } from '../../workspace/files/paths.ts'
+import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
+import { isEnabled } from '../../workspace/targets/target.ts'
 import { findOtherDenyingTargets } from './question.ts'
-import type { Search, VerifiedEdit } from './verified-edit.ts'
-import { findUnstatedEffects } from './verified-edit.ts'
+import { findUnstatedEffects, type Search, type VerifiedEdit } from './verified-edit.ts'
 
 /**
  * Converts a verified edit to the public `AllowEdit`, with sentences about its purpose, affected targets, side effects

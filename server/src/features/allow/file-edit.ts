@@ -1,10 +1,9 @@
 /** Utilities for editing source files. */
 import { groupBy } from '../../base/group-by.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { toFolderPrefix } from '../../workspace/charts/find-charts.ts'
 import { installedChartOf } from '../../workspace/charts/install.ts'
-import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
-import type { Snapshot } from '../../workspace/snapshot.ts'
+import { resolvePath, toFolderPrefix } from '../../workspace/files/paths.ts'
+import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import type { Json } from '../../yaml/change.ts'
 import { applyEdits, type SpanEdit } from '../../yaml/edit.ts'
 import type { Path } from '../../yaml/path.ts'

@@ -1,19 +1,21 @@
 /** Converts edits of built objects to edits of the files that they are built from. */
 
-import type { NewObjects, ObjectEdit } from '../../analyzers/candidate-edit.ts'
-import { type ChangedObject, zipAlternatives } from '../../analyzers/candidate-edit.ts'
+import {
+  type ChangedObject,
+  type NewObjects,
+  type ObjectEdit,
+  zipAlternatives,
+} from '../../analyzers/contract/candidate-edit.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { destinationOf } from '../../cluster/gap.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { createReader } from '../../objects/struct-reader.ts'
-import { toFolderPrefix } from '../../workspace/charts/find-charts.ts'
 import { installedChartOf } from '../../workspace/charts/install.ts'
-import { type Kustomization, resolvePath } from '../../workspace/kustomize/kustomization.ts'
-import { readObjectName } from '../../workspace/kustomize/resource.ts'
-import type { Snapshot } from '../../workspace/snapshot.ts'
-import type { Target } from '../../workspace/target.ts'
-import { isEntryPoint } from '../../workspace/target.ts'
-import { appliedObjects } from '../../workspace/target-selection/contents.ts'
+import { resolvePath, toFolderPrefix } from '../../workspace/files/paths.ts'
+import type { Kustomization } from '../../workspace/project/kustomization.ts'
+import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
+import { readObjectName } from '../../workspace/targets/resource.ts'
+import { appliedObjects, isEntryPoint, type Target } from '../../workspace/targets/target.ts'
 import { findGeneratedRole } from '../markers/generated-roles.ts'
 import { editMarkers } from '../markers/marker-edits.ts'
 import { writeChanges } from './changes.ts'

@@ -1,13 +1,18 @@
 /** Decides whether an edit that works also fits the repository. docs/allow.md has these rules for users. */
 
-import { type CandidateEdit, type Denial, type DeniedSide, objectsOfEdit } from '../../analyzers/candidate-edit.ts'
+import {
+  type CandidateEdit,
+  type Denial,
+  type DeniedSide,
+  objectsOfEdit,
+} from '../../analyzers/contract/candidate-edit.ts'
 import type { CheckOptions } from '../../api/problem.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { type InstalledChart, installedChartOf } from '../../workspace/charts/install.ts'
-import { readObjectName } from '../../workspace/kustomize/resource.ts'
-import type { Snapshot } from '../../workspace/snapshot.ts'
+import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
+import { readObjectName } from '../../workspace/targets/resource.ts'
 import { checkDocumentTask } from '../check/diagnostics.ts'
 import { findKeyInTemplate } from './template.ts'
 

@@ -8,7 +8,7 @@ import type { ExplainOptions } from '../../api/explanation.ts'
 import type { ApiRequest, Request } from '../../api/request.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { formatRequestTitle } from '../../request/format-request.ts'
-import type { Snapshot } from '../../workspace/snapshot.ts'
+import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { logRequest } from './log.ts'
 
 export const NOT_DENIED = 'The event was not denied, so no permission is missing'

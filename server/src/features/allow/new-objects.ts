@@ -1,13 +1,13 @@
 /** Chooses where to write new objects. */
 
-import { type NewObject, type NewObjects, pickUnusedName } from '../../analyzers/candidate-edit.ts'
+import { type NewObject, type NewObjects, pickUnusedName } from '../../analyzers/contract/candidate-edit.ts'
 import { dependsOnTargetNamespace, FILES_NAMESPACE } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { createReader } from '../../objects/struct-reader.ts'
 import { type InstalledChart, installedChartOf } from '../../workspace/charts/install.ts'
-import type { Kustomization } from '../../workspace/kustomize/kustomization.ts'
-import { readObjectName } from '../../workspace/kustomize/resource.ts'
-import type { Snapshot } from '../../workspace/snapshot.ts'
+import type { Kustomization } from '../../workspace/project/kustomization.ts'
+import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
+import { readObjectName } from '../../workspace/targets/resource.ts'
 import type { Change, Json } from '../../yaml/change.ts'
 import { isSameJson } from '../../yaml/edit/difference.ts'
 import { detectLineEnding } from '../../yaml/edit/lines.ts'

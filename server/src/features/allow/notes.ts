@@ -1,6 +1,6 @@
 /** Notes that accompany the edits: assumptions and remaining manual steps. */
 
-import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
+import { formatShortList, unquoted } from '../../analyzers/shared/quoting.ts'
 import type { AllowOptions } from '../../api/allow.ts'
 import { formatTargetLines } from '../../api/answer-notes.ts'
 import { findTableRow } from '../../api/installations.ts'
@@ -8,8 +8,8 @@ import type { Request } from '../../api/request.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { canBeDownloaded, destinationOf } from '../../cluster/gap.ts'
 import { formatKindAndName } from '../../objects/changes.ts'
-import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
-import type { Snapshot } from '../../workspace/snapshot.ts'
+import { resolvePath } from '../../workspace/files/paths.ts'
+import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { listParticipants } from '../../workspace/target-selection/participants.ts'
 import { createBindingTest } from '../../workspace/target-selection/relevance.ts'
 import { adviseOnMarkers } from '../markers/marker-edits.ts'

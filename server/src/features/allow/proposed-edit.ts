@@ -1,11 +1,11 @@
 /** Applies the candidate edits for a denial to in-memory copies of the files. */
 
-import type { CandidateEdit, Denial } from '../../analyzers/candidate-edit.ts'
+import type { CandidateEdit, Denial } from '../../analyzers/contract/candidate-edit.ts'
 import type { Request } from '../../api/request.ts'
 import type { Task } from '../../base/task.ts'
-import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
-import type { Snapshot } from '../../workspace/snapshot.ts'
-import { fileOfText } from '../../workspace/source-file.ts'
+import { resolvePath } from '../../workspace/files/paths.ts'
+import { fileOfText } from '../../workspace/files/source-file.ts'
+import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { listPolicyKinds } from '../../workspace/target-selection/contents.ts'
 import { createPrintableDocument, printDocument } from '../../yaml/print.ts'
 import { applyFileEdits } from './file-edit.ts'

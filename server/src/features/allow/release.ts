@@ -3,7 +3,7 @@
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { type InstalledChart, installedChartOf, renderForReleaseName } from '../../workspace/charts/install.ts'
-import type { Snapshot } from '../../workspace/snapshot.ts'
+import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import type { Json } from '../../yaml/change.ts'
 import { lineEnd } from '../../yaml/edit/lines.ts'
 import { fieldOf } from '../../yaml/fields.ts'

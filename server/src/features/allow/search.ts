@@ -1,11 +1,11 @@
 /** Removes denials one at a time until the selected cluster allows the requests. */
 
-import type { ExplanationDraft } from '../../analyzers/explanation.ts'
+import type { ExplanationDraft } from '../../analyzers/contract/explanation.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import { findTableRow } from '../../api/installations.ts'
 import type { Request } from '../../api/request.ts'
 import { mapTask, type Task } from '../../base/task.ts'
-import { renewBudget, type Snapshot } from '../../workspace/snapshot.ts'
+import { renewBudget, type Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { answerRequest } from '../query/answers.ts'
 import { formatVerdict } from '../query/verdict.ts'
 import { findAskedCluster, type Question } from './question.ts'

@@ -1,9 +1,9 @@
 /** Inserts lines into Helm templates. Works on the text, because the parsed tree lacks the template's conditions. */
 
 import { findWrittenPlace, type KubernetesObject } from '../../objects/object.ts'
-import { toFolderPrefix } from '../../workspace/charts/find-charts.ts'
 import { installedChartOf } from '../../workspace/charts/install.ts'
-import type { Snapshot } from '../../workspace/snapshot.ts'
+import { toFolderPrefix } from '../../workspace/files/paths.ts'
+import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { detectLineEnding, lineEnd, lineStart } from '../../yaml/edit/lines.ts'
 import { applySpanEdits, deletion } from '../../yaml/edit/span-edit.ts'
 import { keyName } from '../../yaml/key.ts'

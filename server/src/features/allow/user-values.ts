@@ -1,10 +1,10 @@
 /** Writes chart values to the file or inline field in which the user keeps them. */
 import { groupBy } from '../../base/group-by.ts'
-import { toFolderPrefix } from '../../workspace/charts/find-charts.ts'
 import type { InlineValues, InstalledChart } from '../../workspace/charts/install.ts'
 import { nestValues, type ValueChange } from '../../workspace/charts/policy-templates.ts'
-import type { Snapshot } from '../../workspace/snapshot.ts'
-import type { SourceFile } from '../../workspace/source-file.ts'
+import { toFolderPrefix } from '../../workspace/files/paths.ts'
+import type { SourceFile } from '../../workspace/files/source-file.ts'
+import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import type { Change } from '../../yaml/change.ts'
 import { detectLineEnding } from '../../yaml/edit/lines.ts'
 import { editsForChanges } from '../../yaml/edit.ts'
@@ -12,8 +12,7 @@ import { nodeAt } from '../../yaml/locate.ts'
 import { parseDocument } from '../../yaml/parse-document.ts'
 import type { Path } from '../../yaml/path.ts'
 import { createPrintableDocument, printDocument } from '../../yaml/print.ts'
-import type { Node } from '../../yaml/tree.ts'
-import { isCollection } from '../../yaml/tree.ts'
+import { isCollection, type Node } from '../../yaml/tree.ts'
 import { type FileEdit, placeEditsInFile } from './file-edit.ts'
 
 /** The location of a values mapping in a document. The mapping may not exist yet. */

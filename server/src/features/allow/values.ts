@@ -1,6 +1,6 @@
 /** Finds edits that only change a chart's values, by flipping a toggle or extending a list that a template renders. */
 
-import { type CandidateEdit, type Denial, objectsOfEdit } from '../../analyzers/candidate-edit.ts'
+import { type CandidateEdit, type Denial, objectsOfEdit } from '../../analyzers/contract/candidate-edit.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { listAnd } from '../../base/wording.ts'
@@ -13,7 +13,7 @@ import {
   type ValueChange,
   type ValueSearch,
 } from '../../workspace/charts/policy-templates.ts'
-import type { Snapshot } from '../../workspace/snapshot.ts'
+import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import type { Change, Json } from '../../yaml/change.ts'
 import type { FileEdit } from './file-edit.ts'
 import { namesRelease, withoutReleaseLabels } from './release.ts'

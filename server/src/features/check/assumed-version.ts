@@ -1,4 +1,4 @@
-import type { Finding } from '../../analyzers/finding.ts'
+import type { Finding } from '../../analyzers/contract/finding.ts'
 import { once } from '../../base/memoize.ts'
 import { CONFIG_FILE } from '../../config/config.ts'
 import { formatMinor, type Minor, NEWEST, OLDEST } from '../../kubernetes/version.ts'

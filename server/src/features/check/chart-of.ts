@@ -1,7 +1,7 @@
-import { documentAsObject } from '../../analyzers/whole-object.ts'
 import { type Chart, readChartObject } from '../../cluster/chart.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import type { Snapshot } from '../../workspace/snapshot.ts'
+import { documentAsObject } from '../../objects/whole-object.ts'
+import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 
 /** Finds the chart whose templates folder contains the object's file. */
 export function findChartOfTemplate({ uri }: KubernetesObject, { files }: Snapshot): Chart | undefined {

@@ -1,6 +1,6 @@
 import type { CheckOptions } from '../../api/problem.ts'
 import type { FindOld } from '../../workspace/baseline.ts'
-import type { Snapshot } from '../../workspace/snapshot.ts'
+import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 
 export interface CheckSettings extends CheckOptions {
   /** All known files. Without a snapshot, the document is checked in isolation. */

@@ -1,10 +1,10 @@
 /** The file that --audit-policy-file names has to be a policy, even if it would be a valid manifest of another kind. */
 
-import type { Finding } from '../../analyzers/finding.ts'
+import type { Finding } from '../../analyzers/contract/finding.ts'
 import { isManifestFileName } from '../../base/file-names.ts'
 import { createReader, isUnsetNode } from '../../objects/struct-reader.ts'
-import type { Snapshot } from '../../workspace/snapshot.ts'
-import type { SupportedObject } from '../../workspace/supported-objects.ts'
+import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
+import type { SupportedObject } from '../../workspace/snapshot/supported-objects.ts'
 import type { StreamDocument } from '../../yaml/document.ts'
 import { deref, fieldOf } from '../../yaml/fields.ts'
 import { parseFirstDocument } from '../../yaml/open-file.ts'

@@ -1,4 +1,4 @@
-import type { Finding, RelatedPath } from '../../analyzers/finding.ts'
+import type { Finding, RelatedPath } from '../../analyzers/contract/finding.ts'
 import type { Fix, Problem, ProposedFix } from '../../api/problem.ts'
 import type { Range } from '../../api/text.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'

@@ -2,15 +2,15 @@
  * Combines the two checks of a Helm template: the rendered output is checked with the chart's other objects, and the
  * template text is checked in isolation.
  */
-import type { Finding } from '../../analyzers/finding.ts'
-import { joinShortList } from '../../analyzers/quoting.ts'
+import type { Finding } from '../../analyzers/contract/finding.ts'
+import { joinShortList } from '../../analyzers/shared/quoting.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { findDocumentBranches } from '../../workspace/answers/template-conditions.ts'
 import type { BuiltObject } from '../../workspace/built-objects.ts'
-import type { SourceFile } from '../../workspace/source-file.ts'
+import type { SourceFile } from '../../workspace/files/source-file.ts'
 import type { YamlDocument } from '../../yaml/document.ts'
 import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
 import { nodeAt, spanOfPlace } from '../../yaml/locate.ts'

@@ -1,4 +1,4 @@
-import type { Finding } from '../../analyzers/finding.ts'
+import type { Finding } from '../../analyzers/contract/finding.ts'
 import { ruleIds } from '../../rules/index.ts'
 import type { StreamDocument } from '../../yaml/document.ts'
 import { lineAt } from '../../yaml/lines.ts'

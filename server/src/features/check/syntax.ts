@@ -1,4 +1,4 @@
-import type { Finding } from '../../analyzers/finding.ts'
+import type { Finding } from '../../analyzers/contract/finding.ts'
 import type { FixPlan } from '../../yaml/change.ts'
 import type { YamlDocument } from '../../yaml/document.ts'
 import { doubleQuoted } from '../../yaml/edit/quote.ts'

@@ -1,4 +1,4 @@
-import type { Finding } from '../../analyzers/finding.ts'
+import type { Finding } from '../../analyzers/contract/finding.ts'
 import { canBeForeignObject } from '../../analyzers/objects.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoize, once } from '../../base/memoize.ts'

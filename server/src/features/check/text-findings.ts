@@ -1,11 +1,11 @@
 /** Finds text-level problems that prevent kubectl or kube-apiserver from reading a document's objects. */
 
-import type { Analyzer } from '../../analyzers/analyzer.ts'
+import type { Analyzer } from '../../analyzers/contract/analyzer.ts'
+import type { Finding } from '../../analyzers/contract/finding.ts'
 import { hasWordsOfSupportedObject } from '../../analyzers/find-analyzer.ts'
-import type { Finding } from '../../analyzers/finding.ts'
 import { analyzers } from '../../analyzers/index.ts'
 import type { CheckOptions } from '../../api/problem.ts'
-import { isForcedAuditPolicy } from '../../workspace/supported-objects.ts'
+import { isForcedAuditPolicy } from '../../workspace/snapshot/supported-objects.ts'
 import type { StreamDocument } from '../../yaml/document.ts'
 import { searchedTextOf } from '../../yaml/schemas.ts'
 import { missingSeparatorFindings } from './missing-separator.ts'

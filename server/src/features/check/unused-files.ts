@@ -4,9 +4,9 @@
  */
 import { analyzers } from '../../analyzers/index.ts'
 import type { Problem } from '../../api/problem.ts'
-import { createDisabledTest } from '../../workspace/disabled-files.ts'
-import { createOlderCopyTest } from '../../workspace/older-copies.ts'
-import type { Snapshot } from '../../workspace/snapshot.ts'
+import { createDisabledTest } from '../../workspace/snapshot/disabled-files.ts'
+import { createOlderCopyTest } from '../../workspace/snapshot/older-copies.ts'
+import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 
 export interface LoweredSeverity {
   severity: 'warning' | 'information'

@@ -4,17 +4,18 @@
  */
 
 import type { NotCompared } from '../../api/diff.ts'
+import { isChartFile, isKustomization } from '../../base/file-names.ts'
 import { hideCredentials } from '../../base/hide-credentials.ts'
 import { remoteSourceOf } from '../../cluster/gap.ts'
 import { formatKindAndName, type ObjectChanges, type Versions } from '../../objects/changes.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { listRemoteDependencies, type RemoteDependency } from '../../workspace/charts/dependencies.ts'
-import { isChartFile } from '../../workspace/charts/find-charts.ts'
+import { resolvePath } from '../../workspace/files/paths.ts'
 import { listSourceAddresses, type SourceAddress } from '../../workspace/gitops/addresses.ts'
-import { listHelmChartItems } from '../../workspace/kustomize/helm-charts.ts'
-import { isKustomization, type Kustomization, resolvePath } from '../../workspace/kustomize/kustomization.ts'
-import type { Snapshot } from '../../workspace/snapshot.ts'
-import type { Target } from '../../workspace/target.ts'
+import { listHelmChartItems } from '../../workspace/project/generator-inputs.ts'
+import type { Kustomization } from '../../workspace/project/kustomization.ts'
+import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
+import type { Target } from '../../workspace/targets/target.ts'
 import { nodeToValue } from '../../yaml/value.ts'
 import { findChangedFiles } from './changed-files.ts'
 

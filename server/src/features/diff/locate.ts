@@ -1,6 +1,6 @@
 /** Maps the causes of a diff entry to targets and source ranges. */
 
-import type { EntryDraft } from '../../analyzers/diff.ts'
+import type { EntryDraft } from '../../analyzers/contract/diff.ts'
 import type { DiffLocation } from '../../api/diff.ts'
 import { memoize } from '../../base/memoize.ts'
 import { FILES_NAMESPACE } from '../../objects/applied-to.ts'
@@ -8,10 +8,10 @@ import { type Cause, formatKindAndName, VERSIONS, type Versions } from '../../ob
 import { findWrittenPlace, type KubernetesObject } from '../../objects/object.ts'
 import { createRangeFinder } from '../../objects/ranges.ts'
 import { findOriginObjects, findSourcePaths } from '../../workspace/answers/origins.ts'
-import { readObjectName } from '../../workspace/kustomize/resource.ts'
-import type { Snapshot } from '../../workspace/snapshot.ts'
-import { collectAssumptions } from '../../workspace/target.ts'
+import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import type { ChosenCluster } from '../../workspace/target-selection/chosen-cluster.ts'
+import { readObjectName } from '../../workspace/targets/resource.ts'
+import { collectAssumptions } from '../../workspace/targets/target.ts'
 import { displayText } from '../../yaml/placeholder.ts'
 import type { DiffSettings } from './settings.ts'
 

@@ -1,8 +1,8 @@
 /** A chart whose folder was renamed is still the same chart, and its files are compared with their earlier versions. */
 
 import { mapVersions, otherVersion, type Version, type Versions } from '../../objects/changes.ts'
-import { isInsideFolder } from '../../workspace/gitops/repository.ts'
-import type { Snapshot } from '../../workspace/snapshot.ts'
+import { isInsideFolder } from '../../workspace/files/paths.ts'
+import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 
 /** Maps a path to the other version, following a chart folder that was renamed. Charts are matched by name. */
 export function findPathInOtherVersion(path: string, version: Version, snapshots: Versions<Snapshot>): string {

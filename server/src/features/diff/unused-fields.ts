@@ -1,11 +1,12 @@
 /** Reports changes to the Flux and Argo CD fields that Whichrule does not evaluate, also in objects that build nothing here. */
 
-import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
+import { formatShortList, unquoted } from '../../analyzers/shared/quoting.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { formatKindAndName, mapVersions, type ObjectChanges, type Versions } from '../../objects/changes.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { deployerKindOf, isFluxSource } from '../../workspace/gitops/kinds.ts'
-import { DEPLOYER_FIELDS, type KnownFields, LIMITING_FIELDS, listUnknownFields } from '../../workspace/known-fields.ts'
+import { deployerKindOf, isFluxSource } from '../../workspace/files/deployers.ts'
+import { DEPLOYER_FIELDS, LIMITING_FIELDS } from '../../workspace/gitops/known-fields.ts'
+import { type KnownFields, listUnknownFields } from '../../workspace/kustomize/known-fields.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import { nodeToValue } from '../../yaml/value.ts'
 import type { ChangedObjectReason } from './changed-sources.ts'

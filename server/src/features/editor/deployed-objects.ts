@@ -2,7 +2,7 @@
 
 import type { Position } from '../../api/text.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import type { SupportedObject } from '../../workspace/supported-objects.ts'
+import type { SupportedObject } from '../../workspace/snapshot/supported-objects.ts'
 import type { OpenTarget } from '../../workspace/target-selection/open-target.ts'
 import type { StreamDocument, YamlDocument } from '../../yaml/document.ts'
 import { spotAt } from '../../yaml/spot.ts'

@@ -1,9 +1,8 @@
 import type { KubernetesObject } from '../../objects/object.ts'
-import { supportedObjects } from '../../workspace/supported-objects.ts'
+import { supportedObjects } from '../../workspace/snapshot/supported-objects.ts'
 import type { StreamDocument, YamlDocument, YamlStream } from '../../yaml/document.ts'
 import { lineAt } from '../../yaml/lines.ts'
-import type { Node, Span } from '../../yaml/tree.ts'
-import { childrenOf, isCollection } from '../../yaml/tree.ts'
+import { childrenOf, isCollection, type Node, type Span } from '../../yaml/tree.ts'
 import { isOwnLine } from '../check/suppression/comment.ts'
 
 /** Whole lines, counted from 0 in the file. The first one stays visible. */

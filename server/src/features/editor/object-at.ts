@@ -1,7 +1,10 @@
 import type { Position } from '../../api/text.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import type { ReadSettings } from '../../workspace/supported-objects.ts'
-import { type SupportedObject, supportedObjects } from '../../workspace/supported-objects.ts'
+import {
+  type ReadSettings,
+  type SupportedObject,
+  supportedObjects,
+} from '../../workspace/snapshot/supported-objects.ts'
 import type { StreamDocument, YamlStream } from '../../yaml/document.ts'
 import { offsetInEmbedded } from '../../yaml/embedded.ts'
 import { documentAt, offsetAt } from '../../yaml/position.ts'

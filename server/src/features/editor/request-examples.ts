@@ -4,7 +4,7 @@ import { flatMapTask, runSync, type Task } from '../../base/task.ts'
 import { formatRequestTitle } from '../../request/format-request.ts'
 import { findShortRequestLine } from '../../request/request-line.ts'
 import { createCheckContext, type FeatureOptions } from '../../workspace/feature-options.ts'
-import type { SupportedObject } from '../../workspace/supported-objects.ts'
+import type { SupportedObject } from '../../workspace/snapshot/supported-objects.ts'
 
 /** Returns example request lines that the given policies apply to. */
 export const listRequestExamples = (objects: readonly SupportedObject[], options?: FeatureOptions): string[] =>

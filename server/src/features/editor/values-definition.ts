@@ -1,12 +1,11 @@
 /** Implements Go to Definition from ".Values.web.port" in a template to the values files. */
 
-import type { ObjectPlace } from '../../analyzers/reference.ts'
+import type { ObjectPlace } from '../../analyzers/contract/reference.ts'
 import type { Position } from '../../api/text.ts'
-import { toFolderPrefix } from '../../workspace/charts/find-charts.ts'
 import { type InstalledChart, installedChartOf } from '../../workspace/charts/install.ts'
 import { findWrittenSpan } from '../../workspace/charts/rendered-objects.ts'
-import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
-import type { Project } from '../../workspace/project.ts'
+import { resolvePath, toFolderPrefix } from '../../workspace/files/paths.ts'
+import type { Project } from '../../workspace/project/project.ts'
 import type { OpenTarget } from '../../workspace/target-selection/open-target.ts'
 import type { YamlDocument } from '../../yaml/document.ts'
 import { deref } from '../../yaml/fields.ts'

@@ -1,10 +1,14 @@
-import { findRisksBeyondCorrection } from '../../analyzers/corrections.ts'
-import type { Risk } from '../../analyzers/risk.ts'
+import { resolveServerSettings } from '../../analyzers/contract/context.ts'
+import { findRisksBeyondCorrection, type Risk } from '../../analyzers/contract/risk.ts'
 import type { CheckOptions, FixRisk } from '../../api/problem.ts'
+import { listMinors, resolveVersionRange } from '../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { rangeOfPlace } from '../../objects/ranges.ts'
-import { listMinors, resolveServerSettings, resolveVersionRange } from '../../workspace/options.ts'
-import { isForcedAuditPolicy, type SupportedObject, supportedObjects } from '../../workspace/supported-objects.ts'
+import {
+  isForcedAuditPolicy,
+  type SupportedObject,
+  supportedObjects,
+} from '../../workspace/snapshot/supported-objects.ts'
 import type { StreamDocument } from '../../yaml/document.ts'
 import { parseFirstDocument } from '../../yaml/open-file.ts'
 import { parseStream } from '../../yaml/stream.ts'

@@ -14,8 +14,8 @@ import { memoizeByObject } from '../../base/memoize.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { failedTemplateOf } from '../../cluster/gap.ts'
 import { type ChartTarget, compareChartVersions, toReleaseOptions } from '../../workspace/charts/chart-target.ts'
-import type { Snapshot } from '../../workspace/snapshot.ts'
-import { appliedObjects } from '../../workspace/target-selection/contents.ts'
+import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
+import { appliedObjects } from '../../workspace/targets/target.ts'
 import { type GeneratedRole, listGeneratedRoles } from './generated-roles.ts'
 
 export interface ChartCopy {

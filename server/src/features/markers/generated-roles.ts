@@ -13,9 +13,9 @@ import { isGoFile, isGoSource, mayHaveGoMarkers } from '../../base/file-names.ts
 import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject, once } from '../../base/memoize.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
-import type { Snapshot } from '../../workspace/snapshot.ts'
-import type { SourceFile } from '../../workspace/source-file.ts'
+import { resolvePath } from '../../workspace/files/paths.ts'
+import type { SourceFile } from '../../workspace/files/source-file.ts'
+import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
 import type { Span } from '../../yaml/tree.ts'
 

@@ -1,6 +1,6 @@
 /** The problems in Go files: markers without effect, markers that the generated role lacks, and calls without a permission. */
 
-import type { Finding } from '../../analyzers/finding.ts'
+import type { Finding } from '../../analyzers/contract/finding.ts'
 import { analyzerById } from '../../analyzers/index.ts'
 import {
   explainIgnoredMarker,
@@ -22,9 +22,9 @@ import type { GrantedRule } from '../../api/request.ts'
 import type { Definition } from '../../cluster/read-definition.ts'
 import { ruleDocsPath } from '../../rules/rule-page.ts'
 import { applyConfiguredSeverity } from '../../rules/severity.ts'
-import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
-import type { Snapshot } from '../../workspace/snapshot.ts'
-import { fileOfText } from '../../workspace/source-file.ts'
+import { resolvePath } from '../../workspace/files/paths.ts'
+import { fileOfText } from '../../workspace/files/source-file.ts'
+import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import type { Change } from '../../yaml/change.ts'
 import type { SpanEdit } from '../../yaml/edit/span-edit.ts'
 import { checkPolicy } from '../check/object-findings.ts'

@@ -1,6 +1,6 @@
 /** Links the rules of a generated role to their kubebuilder markers. */
 
-import type { StepDraft } from '../../analyzers/explanation.ts'
+import type { StepDraft } from '../../analyzers/contract/explanation.ts'
 import { LIST_ARGUMENTS } from '../../analyzers/rbac/markers/parse.ts'
 import { indexRbac } from '../../analyzers/rbac/rbac-index.ts'
 import type { TraceStep } from '../../api/explanation.ts'
@@ -8,7 +8,7 @@ import type { GrantedRule, Request } from '../../api/request.ts'
 import type { Position, Range } from '../../api/text.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { createReader } from '../../objects/struct-reader.ts'
-import type { Snapshot } from '../../workspace/snapshot.ts'
+import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import type { YamlStream } from '../../yaml/document.ts'
 import type { Path } from '../../yaml/path.ts'
 import { spotAt } from '../../yaml/spot.ts'

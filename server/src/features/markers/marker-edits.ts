@@ -3,7 +3,7 @@
  * edit.
  */
 
-import type { ObjectEdit } from '../../analyzers/candidate-edit.ts'
+import type { ObjectEdit } from '../../analyzers/contract/candidate-edit.ts'
 import { joinGrantedRules } from '../../analyzers/rbac/diff/join-rules.ts'
 import { isEffectiveMarker } from '../../analyzers/rbac/markers/parse.ts'
 import { createGrantTest, splitGrantedRules } from '../../analyzers/rbac/markers/permissions.ts'
@@ -14,7 +14,7 @@ import { groupBy } from '../../base/group-by.ts'
 import type { Task } from '../../base/task.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { installedChartOf } from '../../workspace/charts/install.ts'
-import type { Snapshot } from '../../workspace/snapshot.ts'
+import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import type { FileEdit } from '../allow/file-edit.ts'
 import { type ChartCopy, createChartTest, findChartCopies } from './chart-copy.ts'
 import {

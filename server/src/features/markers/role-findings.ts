@@ -3,7 +3,7 @@
  * chart that grants less than the generated role.
  */
 
-import type { Finding } from '../../analyzers/finding.ts'
+import type { Finding } from '../../analyzers/contract/finding.ts'
 import { listRoleExtensions } from '../../analyzers/rbac/allow/extend-role.ts'
 import { joinGrantedRules } from '../../analyzers/rbac/diff/join-rules.ts'
 import { isEffectiveMarker } from '../../analyzers/rbac/markers/parse.ts'
@@ -21,8 +21,8 @@ import { memoize } from '../../base/memoize.ts'
 import { mapTask, onceTask, type Task } from '../../base/task.ts'
 import { findWrittenPlace, type KubernetesObject } from '../../objects/object.ts'
 import { createTextObject } from '../../objects/text-object.ts'
-import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
-import type { Snapshot } from '../../workspace/snapshot.ts'
+import { resolvePath } from '../../workspace/files/paths.ts'
+import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import type { StreamDocument, YamlDocument } from '../../yaml/document.ts'
 import { lineStart } from '../../yaml/edit/lines.ts'
 import { atEntry, atKey } from '../../yaml/path.ts'

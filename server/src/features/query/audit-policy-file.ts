@@ -1,8 +1,8 @@
 import { loadAuditPolicyDocument } from '../../analyzers/audit-policy/loading/load.ts'
-import { documentAsObject } from '../../analyzers/whole-object.ts'
 import type { AuditPolicyFile } from '../../api/audit-policy-file.ts'
 import type { CheckOptions, Problem } from '../../api/problem.ts'
-import { resolveVersionRange } from '../../workspace/options.ts'
+import { resolveVersionRange } from '../../kubernetes/version.ts'
+import { documentAsObject } from '../../objects/whole-object.ts'
 import { parseFirstDocument } from '../../yaml/open-file.ts'
 import { checkDocument } from '../check/diagnostics.ts'
 

@@ -1,4 +1,4 @@
-import type { AnalyzerId, ExplanationDraft } from '../../analyzers/explanation.ts'
+import type { AnalyzerId, ExplanationDraft } from '../../analyzers/contract/explanation.ts'
 import type { Request } from '../../api/request.ts'
 import { formatRequestTitle } from '../../request/format-request.ts'
 

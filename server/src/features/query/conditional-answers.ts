@@ -1,13 +1,13 @@
 /** Qualifies answers with the unknowns that they depend on, and with relevant objects that kube-apiserver rejects. */
 
-import { type ExplanationDraft, type Reason, type StepDraft, withNotes } from '../../analyzers/explanation.ts'
+import { type ExplanationDraft, type Reason, type StepDraft, withNotes } from '../../analyzers/contract/explanation.ts'
 import type { InstallationTable, VerdictWord } from '../../api/explanation.ts'
 import { groupBy } from '../../base/group-by.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { Answer } from '../../workspace/answers/ask.ts'
 import { type Condition, hasFile, isDefinite, type Row } from '../../workspace/answers/rows.ts'
-import { readObjectName } from '../../workspace/kustomize/resource.ts'
-import { isBindingObject } from '../../workspace/target-selection/participants.ts'
+import { isBindingObject } from '../../workspace/snapshot/declared-participants.ts'
+import { readObjectName } from '../../workspace/targets/resource.ts'
 import { atValue } from '../../yaml/path.ts'
 import { chooseVerdictWord, formatAnswer } from './verdict.ts'
 

@@ -2,13 +2,11 @@ import type { RemoteSource } from '../../api/download.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import type { Task } from '../../base/task.ts'
-import type { Gap } from '../../cluster/gap.ts'
-import { remoteSourceOf } from '../../cluster/gap.ts'
-import { keyOfSource } from '../../workspace/downloads.ts'
-import { deployerKindOf } from '../../workspace/gitops/kinds.ts'
-import type { Snapshot } from '../../workspace/snapshot.ts'
-import type { Target } from '../../workspace/target.ts'
-import { isEnabled, isEntryPoint } from '../../workspace/target.ts'
+import { type Gap, remoteSourceOf } from '../../cluster/gap.ts'
+import { deployerKindOf } from '../../workspace/files/deployers.ts'
+import { keyOfSource } from '../../workspace/files/downloads.ts'
+import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
+import { isEnabled, isEntryPoint, type Target } from '../../workspace/targets/target.ts'
 
 /**
  * Lists the remote sources that `whichrule download` has to fetch. Once downloaded, they can reference further sources.

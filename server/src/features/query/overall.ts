@@ -1,4 +1,4 @@
-import type { ExplanationDraft } from '../../analyzers/explanation.ts'
+import type { ExplanationDraft } from '../../analyzers/contract/explanation.ts'
 import type { Explanation, RbacOutcome, VerdictWord } from '../../api/explanation.ts'
 import type { ApiRequest, Request } from '../../api/request.ts'
 import { formatRequestTitle } from '../../request/format-request.ts'

@@ -1,4 +1,4 @@
-import type { ReachScope } from '../../analyzers/reach.ts'
+import type { ReachScope } from '../../analyzers/contract/reach.ts'
 import type { ManifestCluster } from '../../cluster/cluster.ts'
 import type { Workload } from '../../cluster/workload.ts'
 

@@ -3,9 +3,9 @@
  * the cluster's real behavior.
  */
 
-import { type ExplanationDraft, type Reason, withNotes } from '../../analyzers/explanation.ts'
-import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
-import type { Participant } from '../../analyzers/reads.ts'
+import { type ExplanationDraft, type Reason, withNotes } from '../../analyzers/contract/explanation.ts'
+import type { Participant } from '../../analyzers/contract/reads.ts'
+import { formatShortList, unquoted } from '../../analyzers/shared/quoting.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { listOr } from '../../base/wording.ts'
 import type { Gap } from '../../cluster/gap.ts'
@@ -13,7 +13,7 @@ import type { Answer } from '../../workspace/answers/ask.ts'
 import { describeUnreadToolFiles } from '../../workspace/answers/provenance.ts'
 import type { Condition } from '../../workspace/answers/rows.ts'
 import { isChart } from '../../workspace/charts/chart-target.ts'
-import type { Snapshot } from '../../workspace/snapshot.ts'
+import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 
 /** The `dependsOn` entry for an answer without a matching target. */
 export const NOT_IN_FILES = 'objects that are not in these files'

@@ -6,7 +6,7 @@ import {
 } from 'vscode-languageserver'
 import { formatCount } from '../../base/wording.ts'
 import { listTargets } from '../../features/query/targets.ts'
-import type { SourceFile } from '../../workspace/source-file.ts'
+import type { SourceFile } from '../../workspace/files/source-file.ts'
 import type { CheckWorkspaceResult } from '../protocol.ts'
 import { findGoFileDiagnostics } from '../questions/markers.ts'
 import { requestCancelledError } from '../requests.ts'

@@ -2,7 +2,7 @@ import { CONFIG_FILE, type Config } from '../../config/config.ts'
 import { compileIgnoreList } from '../../config/ignore.ts'
 import { readConfig } from '../../config/read-config.ts'
 import { ruleIds } from '../../rules/index.ts'
-import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
+import { resolvePath } from '../../workspace/files/paths.ts'
 
 export interface ConfigurationFile {
   /** Percent-encoded like the client's URIs. */

@@ -5,10 +5,9 @@
 
 import type { TargetDefinition } from '../../api/target.ts'
 import type { Target } from '../../config/targets.ts'
-import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
-import { createSnapshot, type Snapshot, type SnapshotSettings } from '../../workspace/snapshot.ts'
-import type { SourceFile } from '../../workspace/source-file.ts'
-import { unreadFile } from '../../workspace/source-file.ts'
+import { resolvePath } from '../../workspace/files/paths.ts'
+import { type SourceFile, unreadFile } from '../../workspace/files/source-file.ts'
+import { createSnapshot, type Snapshot, type SnapshotSettings } from '../../workspace/snapshot/snapshot.ts'
 import type { ConfigurationFile } from './configurations.ts'
 import { uriNextTo } from './file-kinds.ts'
 

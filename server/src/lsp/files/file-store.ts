@@ -8,13 +8,13 @@ import {
   isGoFile,
   isGoSource,
   isInGoVendorFolder,
+  isKustomization,
   isManifestFileName,
   isSkippedFolder,
   mayMatterInGo,
 } from '../../base/file-names.ts'
 import { CONFIG_FILE } from '../../config/config.ts'
-import { isKustomization } from '../../workspace/kustomize/kustomization.ts'
-import { editedFile, type SourceFile } from '../../workspace/source-file.ts'
+import { editedFile, type SourceFile } from '../../workspace/files/source-file.ts'
 import { PREVIEW_SCHEME, RENDERED_SCHEME } from '../protocol.ts'
 import type { FindConfiguration } from './configurations.ts'
 import type { OpenDocuments } from './documents.ts'

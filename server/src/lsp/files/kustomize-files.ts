@@ -1,13 +1,9 @@
 /** Tracks kustomize resources and patches that the listing by extension misses. kustomize accepts any file name. */
 
-import { isManifestFileName } from '../../base/file-names.ts'
+import { isManifestFileName, KUSTOMIZATION_FILES } from '../../base/file-names.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
-import {
-  KUSTOMIZATION_FILES,
-  listKustomizationInputs,
-  readKustomization,
-} from '../../workspace/kustomize/kustomization.ts'
-import type { SourceFile } from '../../workspace/source-file.ts'
+import type { SourceFile } from '../../workspace/files/source-file.ts'
+import { listKustomizationInputs, readKustomization } from '../../workspace/project/kustomization.ts'
 import { encodeUriSegment } from './file-kinds.ts'
 
 /** The files without a manifest extension that kustomizations reference. They need not exist. */

@@ -1,6 +1,5 @@
 import type { Task } from '../../base/task.ts'
-import type { Snapshot } from '../../workspace/snapshot.ts'
-import { preloadWritten } from '../../workspace/snapshot.ts'
+import { preloadWritten, type Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import type { Environment } from '../environment.ts'
 import type { Progress } from '../progress.ts'
 import { createPause, runCancellable, waitInWorkQueue } from '../turn.ts'

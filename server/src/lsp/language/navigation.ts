@@ -5,7 +5,7 @@ import {
   type ReferenceParams,
   type WorkspaceEdit,
 } from 'vscode-languageserver'
-import type { ObjectPlace } from '../../analyzers/reference.ts'
+import type { ObjectPlace } from '../../analyzers/contract/reference.ts'
 import type { Position } from '../../api/text.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import { groupBy } from '../../base/group-by.ts'
@@ -17,7 +17,7 @@ import { markerLinksAtPosition } from '../../features/markers/links.ts'
 import { findAnsweringPlaces } from '../../features/query/comments/definition.ts'
 import { findWrittenPlace, type KubernetesObject } from '../../objects/object.ts'
 import { rangeOfPlace } from '../../objects/ranges.ts'
-import type { Snapshot } from '../../workspace/snapshot.ts'
+import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import type { OpenTarget } from '../../workspace/target-selection/open-target.ts'
 import type { StreamDocument } from '../../yaml/document.ts'
 import { documentAtLine } from '../convert.ts'

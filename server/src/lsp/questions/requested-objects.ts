@@ -1,6 +1,6 @@
 /** Selects the objects of a file that the parameters `kind` and `document` of a request name. */
 
-import { type SupportedObject, supportedObjects } from '../../workspace/supported-objects.ts'
+import { type SupportedObject, supportedObjects } from '../../workspace/snapshot/supported-objects.ts'
 import type { StreamDocument, YamlStream } from '../../yaml/document.ts'
 import { isNonNegativeInteger, isObject } from '../params.ts'
 

@@ -1,4 +1,4 @@
-import { formatDecidingRule, formatRecordedLevel } from '../../analyzers/recordings.ts'
+import { formatDecidingRule, formatRecordedLevel } from '../../analyzers/shared/recordings.ts'
 import type { LogCoverage, LogSuggestion, LogVolume } from '../../api/coverage.ts'
 import { formatIndexRanges } from '../../base/wording.ts'
 import { isLoggedSource } from './tally.ts'

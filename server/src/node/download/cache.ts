@@ -13,7 +13,7 @@ import { homedir } from 'node:os'
 import { isAbsolute, join, resolve, sep } from 'node:path'
 import type { DownloadedFile, FindDownload, RemoteSource } from '../../api/download.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
-import { keyOfSource } from '../../workspace/downloads.ts'
+import { keyOfSource } from '../../workspace/files/downloads.ts'
 import { readRegularFile } from '../files/read-file.ts'
 import { titleOfSource } from './source.ts'
 

@@ -1,14 +1,13 @@
 /** Reads chart files lazily, because most of them, such as images and READMEs, are never needed. */
 
 import { posix, resolve } from 'node:path'
+import { CHART_FILE, isChartFile } from '../../base/file-names.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoize, once } from '../../base/memoize.ts'
 import { type Chart, loadHelmChart } from '../../helm/chart.ts'
 import { createRepositoryBudget } from '../../helm/repository-budget.ts'
-import { CHART_FILE } from '../../workspace/charts/chart-paths.ts'
-import { isChartFile } from '../../workspace/charts/find-charts.ts'
-import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
-import { fileOfText, type SourceFile, unreadFile } from '../../workspace/source-file.ts'
+import { resolvePath } from '../../workspace/files/paths.ts'
+import { fileOfText, type SourceFile, unreadFile } from '../../workspace/files/source-file.ts'
 import type { CheckPath } from './boundary.ts'
 import { withForwardSlashes } from './configuration.ts'
 import { decodeText } from './decode.ts'

@@ -1,6 +1,6 @@
 /** Converts kubectl's output for a live cluster to the virtual file that the engine reads. */
 import { isBuiltInGroup } from '../../kubernetes/resources.ts'
-import type { StoredCluster } from '../../workspace/source-file.ts'
+import type { StoredCluster } from '../../workspace/files/source-file.ts'
 
 export interface ServedResource {
   /** With its group: "deployments.apps". */

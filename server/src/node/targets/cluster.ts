@@ -1,10 +1,10 @@
 /** Reads a running cluster with kubectl. It only lists objects, and never Secrets or ConfigMaps. */
 
-import type { AnalyzerId } from '../../analyzers/explanation.ts'
+import type { AnalyzerId } from '../../analyzers/contract/explanation.ts'
 import { listAnd, listOr } from '../../base/wording.ts'
 import { formatMinor, OLDEST } from '../../kubernetes/version.ts'
-import type { StoredCluster } from '../../workspace/source-file.ts'
-import { createUnlistedGap } from '../../workspace/unlisted.ts'
+import type { StoredCluster } from '../../workspace/files/source-file.ts'
+import { createUnlistedGap } from '../../workspace/files/unlisted.ts'
 import {
   definitionsFromDiscovery,
   parseApiResourcesTable,

@@ -1,4 +1,4 @@
-import { formatPortRanges } from '../../analyzers/port-ranges.ts'
+import { formatPortRanges } from '../../analyzers/shared/port-ranges.ts'
 import type { Reach, ReachSide, ReachVerdict } from '../../api/reach.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { cutList, NAMES_LIMIT } from '../../base/wording.ts'

@@ -1,8 +1,8 @@
 /**
  * Formats changed connections for a diff report. New and newly isolated pods get a list of their allowed connections.
  */
-import { formatPortRanges, invertPortRanges } from '../../analyzers/port-ranges.ts'
-import { quoteIfNeeded } from '../../analyzers/quoting.ts'
+import { formatPortRanges, invertPortRanges } from '../../analyzers/shared/port-ranges.ts'
+import { quoteIfNeeded } from '../../analyzers/shared/quoting.ts'
 import type { AllowedPeers, ConnectionChange, WorkloadChange } from '../../api/diff.ts'
 import type { PortRange } from '../../api/explanation.ts'
 import { distinctBy } from '../../base/distinct-by.ts'

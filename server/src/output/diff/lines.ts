@@ -1,7 +1,7 @@
 /** Formats diff entries as report lines. */
-import { formatPermissions, formatSubjectName } from '../../analyzers/granted-rule.ts'
-import { quoteIfNeeded } from '../../analyzers/quoting.ts'
-import { formatAuditChange } from '../../analyzers/recordings.ts'
+import { formatPermissions, formatSubjectName } from '../../analyzers/shared/granted-rule.ts'
+import { quoteIfNeeded } from '../../analyzers/shared/quoting.ts'
+import { formatAuditChange } from '../../analyzers/shared/recordings.ts'
 import type { AuditChange, Diff, DiffEntry, DriverChange, PermissionChange } from '../../api/diff.ts'
 import { listAnd } from '../../base/wording.ts'
 

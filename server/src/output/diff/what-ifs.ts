@@ -1,6 +1,6 @@
 /** Summarizes the entries of what-ifs. */
-import { formatPermissions } from '../../analyzers/granted-rule.ts'
-import { formatPortRanges } from '../../analyzers/port-ranges.ts'
+import { formatPermissions } from '../../analyzers/shared/granted-rule.ts'
+import { formatPortRanges } from '../../analyzers/shared/port-ranges.ts'
 import { formatFileLine } from '../../api/answer-notes.ts'
 import type { ConnectionChange, Diff } from '../../api/diff.ts'
 import { PHRASES_LIMIT, shortenList } from '../../base/wording.ts'

@@ -3,11 +3,11 @@
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { Task } from '../../base/task.ts'
 import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
-import type { Snapshot } from '../snapshot.ts'
-import type { SourceFile } from '../source-file.ts'
-import { isEntryPoint } from '../target.ts'
+import type { SourceFile } from '../files/source-file.ts'
+import type { Snapshot } from '../snapshot/snapshot.ts'
 import type { ChosenCluster } from '../target-selection/chosen-cluster.ts'
-import { createRepetitionTest } from '../target-selection/conflicts.ts'
+import { createRepetitionTest } from '../targets/conflicts.ts'
+import { isEntryPoint } from '../targets/target.ts'
 
 /** Matches the setting in Cilium's chart values or in the cilium-config ConfigMap, unless it is commented out. */
 const AUDIT_MODE = /^[^#\n]{0,200}?\b(?:policyAuditMode|policy-audit-mode)["']?: *["']?true\b/m

@@ -3,8 +3,8 @@
 import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { isSameObject, type KubernetesObject } from '../../objects/object.ts'
-import { readObjectName } from '../kustomize/resource.ts'
 import type { ChosenCluster } from '../target-selection/chosen-cluster.ts'
+import { readObjectName } from '../targets/resource.ts'
 
 const objectsByDocument = memoizeByObject(({ sources }: ChosenCluster) => groupBy(sources.keys(), ({ outer }) => outer))
 

@@ -1,16 +1,16 @@
 /** Finds the gaps (sources that could not be read) that can change an answer. */
 
-import type { AnalyzerId } from '../../analyzers/explanation.ts'
-import type { GapQuestion, Participant } from '../../analyzers/reads.ts'
-import { isNamedParticipant } from '../../analyzers/reads.ts'
+import type { AnalyzerId } from '../../analyzers/contract/explanation.ts'
+import { type GapQuestion, isNamedParticipant, type Participant } from '../../analyzers/contract/reads.ts'
 import type { ConnectionOutcome } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
 import { canScopeHold, type Gap, IN_ALL_NAMESPACES, scopeOfDestination } from '../../cluster/gap.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { readObjectName } from '../kustomize/resource.ts'
-import type { Target } from '../target.ts'
+import { listDeclaredParticipants } from '../snapshot/declared-participants.ts'
 import { READS } from '../target-selection/contents.ts'
-import { findMatches, listDeclaredParticipants, targetsContaining } from '../target-selection/participants.ts'
+import { findMatches, targetsContaining } from '../target-selection/participants.ts'
+import { readObjectName } from '../targets/resource.ts'
+import type { Target } from '../targets/target.ts'
 
 export interface QueryWithOutcome {
   analyzer: AnalyzerId

@@ -1,17 +1,17 @@
 /** A row is a query's result in one cluster. An answer is a list of rows. */
 
-import { joinShortList } from '../../analyzers/quoting.ts'
+import { joinShortList } from '../../analyzers/shared/quoting.ts'
 import { titleOfTarget } from '../../api/answer-notes.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import type { Gap } from '../../cluster/gap.ts'
 import { FILES_NAMESPACE_REASON } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { isChart } from '../charts/chart-target.ts'
-import type { Cluster } from '../cluster.ts'
-import { resolvePath } from '../kustomize/kustomization.ts'
-import type { Snapshot } from '../snapshot.ts'
-import type { Target } from '../target.ts'
+import { resolvePath } from '../files/paths.ts'
+import type { Cluster } from '../snapshot/cluster.ts'
+import type { Snapshot } from '../snapshot/snapshot.ts'
 import type { ChosenCluster } from '../target-selection/chosen-cluster.ts'
+import type { Target } from '../targets/target.ts'
 
 /** A fact that an answer depends on, but that the files do not determine. */
 export interface Condition {

@@ -1,13 +1,13 @@
 /** Infers from a query which namespace the files are applied to. Objects without a namespace end up there. */
 
-import type { Participant } from '../../analyzers/reads.ts'
+import type { Participant } from '../../analyzers/contract/reads.ts'
 import type { Request } from '../../api/request.ts'
 import { dependsOnTargetNamespace, FILES_NAMESPACE } from '../../objects/applied-to.ts'
 import { isChart } from '../charts/chart-target.ts'
-import type { Cluster } from '../cluster.ts'
-import { readObjectName } from '../kustomize/resource.ts'
+import type { Cluster } from '../snapshot/cluster.ts'
 import type { ChosenCluster } from '../target-selection/chosen-cluster.ts'
 import { findMatches, listParticipants } from '../target-selection/participants.ts'
+import { readObjectName } from '../targets/resource.ts'
 
 /**
  * Lists the namespaces that objects without `metadata.namespace` may be applied to, most likely first. For example, a

@@ -7,9 +7,9 @@ import type { KubernetesObject } from '../../objects/object.ts'
 import { keepTakenBranches } from '../../objects/taken-part.ts'
 import type { YamlDocument } from '../../yaml/document.ts'
 import { type Branch, createBranchFinder } from '../../yaml/template/branches.ts'
-import { type Cluster, createCluster } from '../cluster.ts'
-import type { Snapshot } from '../snapshot.ts'
-import type { SourceFile } from '../source-file.ts'
+import type { SourceFile } from '../files/source-file.ts'
+import { type Cluster, createCluster } from '../snapshot/cluster.ts'
+import type { Snapshot } from '../snapshot/snapshot.ts'
 import type { Condition } from './rows.ts'
 
 export const WITH_CONDITIONS: Condition = {

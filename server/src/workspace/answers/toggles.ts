@@ -3,17 +3,17 @@
  * them.
  */
 
-import { joinShortList } from '../../analyzers/quoting.ts'
+import { joinShortList } from '../../analyzers/shared/quoting.ts'
 import type { ValuesToggle } from '../../api/target.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import type { Task } from '../../base/task.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { isChart } from '../charts/chart-target.ts'
 import { canPrintKind } from '../charts/template-kinds.ts'
-import { resolvePath } from '../kustomize/kustomization.ts'
-import type { Snapshot } from '../snapshot.ts'
-import { isEnabled, isEntryPoint } from '../target.ts'
+import { resolvePath } from '../files/paths.ts'
+import type { Snapshot } from '../snapshot/snapshot.ts'
 import { type ChosenCluster, joinTargets } from '../target-selection/chosen-cluster.ts'
+import { isEnabled, isEntryPoint } from '../targets/target.ts'
 
 /** A variant of a cluster in which a disabled file, template or rule is enabled. */
 export interface Toggle {

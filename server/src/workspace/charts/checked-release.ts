@@ -10,9 +10,9 @@ import { mapTask, type Task } from '../../base/task.ts'
 import type { ChartFile } from '../../helm/types.ts'
 import { withTextAt } from '../../objects/changed-tree.ts'
 import { createKubernetesObject } from '../../objects/object.ts'
-import { resolvePath } from '../kustomize/kustomization.ts'
-import { type Resource, readObjectName } from '../kustomize/resource.ts'
-import type { Target } from '../target.ts'
+import { resolvePath } from '../files/paths.ts'
+import { type Resource, readObjectName } from '../targets/resource.ts'
+import type { Target } from '../targets/target.ts'
 import type { ChartTarget, InstallableChart, ReleaseOptions } from './chart-target.ts'
 
 export interface CheckedRelease {

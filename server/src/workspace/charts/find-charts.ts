@@ -1,17 +1,16 @@
 /** Finds the charts among the files. Nothing is parsed before a chart is needed. */
 
 import type { RemoteChart } from '../../api/download.ts'
-import { isManifestFileName } from '../../base/file-names.ts'
+import { CHART_FILE, isChartFile, isManifestFileName } from '../../base/file-names.ts'
 import { memoize, once } from '../../base/memoize.ts'
 import type { Reuse } from '../../base/reuse.ts'
 import { flatMapTask, type Task } from '../../base/task.ts'
 import { type Chart, loadHelmChart } from '../../helm/chart.ts'
 import type { ChartFiles } from '../../helm/load.ts'
 import { createRepositoryBudget, type RepositoryBudget } from '../../helm/repository-budget.ts'
-import type { Downloads } from '../downloads.ts'
-import { listPathPrefixes, resolvePath } from '../kustomize/kustomization.ts'
-import type { SourceFile } from '../source-file.ts'
-import { CHART_FILE } from './chart-paths.ts'
+import type { Downloads } from '../files/downloads.ts'
+import { listPathPrefixes, resolvePath, toFolderPrefix } from '../files/paths.ts'
+import type { SourceFile } from '../files/source-file.ts'
 
 export interface Charts {
   /** The folders with a Chart.yaml. */
@@ -25,12 +24,7 @@ export interface Charts {
   budget: RepositoryBudget
 }
 
-export const isChartFile = (path: string): boolean => `/${path}`.endsWith(`/${CHART_FILE}`)
-
 const OF_CHART = /^(?:templates\/|crds\/|Chart\.yaml$|values\.yaml$)/
-
-/** Returns the prefix shared by all paths in a folder. */
-export const toFolderPrefix = (folder: string): string => (folder === '' ? '' : `${folder}/`)
 
 /**
  * Removes the files of nested charts from the paths that Flux or Argo CD applies from a folder. If the folder itself is
@@ -38,13 +32,6 @@ export const toFolderPrefix = (folder: string): string => (folder === '' ? '' : 
  */
 export const withoutNestedCharts = (paths: string[], folder: string, { isOfChart }: Charts): string[] =>
   isOfChart(toFolderPrefix(folder)) ? paths : paths.filter(path => !isOfChart(path))
-
-/** Returns `path` relative to `folder`. Both must be absolute paths or URIs. */
-export function relativePath(folder: string, path: string): string {
-  const [from, to] = [folder.split('/'), path.split('/')]
-  const shared = [...from, undefined].findIndex((step, i) => step === undefined || step !== to[i])
-  return [...from.slice(shared).map(() => '..'), ...to.slice(shared)].join('/') || '.'
-}
 
 /**
  * Indexes the folders with a Chart.yaml. A chart is loaded on first use and keeps its identity until one of its files

@@ -3,8 +3,8 @@ import { findWrittenPlace, type KubernetesObject } from '../../objects/object.ts
 import { spanOfPlace } from '../../yaml/locate.ts'
 import { atValue, type Path } from '../../yaml/path.ts'
 import type { Node } from '../../yaml/tree.ts'
-import { resolvePath } from '../kustomize/kustomization.ts'
-import type { FileAt } from './rendered-objects.ts'
+import { resolvePath } from '../files/paths.ts'
+import type { FileAt } from '../files/source-file.ts'
 
 /**
  * Creates a values layer from the field at `path` of an object, with source positions. If the values were parsed from a

@@ -2,8 +2,8 @@ import { memoizeByObject } from '../../base/memoize.ts'
 import { buildCallGraph, listOperands } from '../../helm/call-graph.ts'
 import type { Chart } from '../../helm/chart.ts'
 import { matchesGlob } from '../../helm/pattern.ts'
-import { listAncestorFolders } from '../gitops/repository.ts'
-import { type Charts, toFolderPrefix } from './find-charts.ts'
+import { listAncestorFolders, toFolderPrefix } from '../files/paths.ts'
+import type { Charts } from './find-charts.ts'
 
 /**
  * Checks whether a template of the enclosing chart references a file by path or glob, as in `.Files.Get

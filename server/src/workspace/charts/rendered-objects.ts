@@ -12,11 +12,9 @@ import { cutDocuments } from '../../yaml/cut.ts'
 import type { YamlDocument } from '../../yaml/document.ts'
 import { parseDocument } from '../../yaml/parse-document.ts'
 import type { Span } from '../../yaml/tree.ts'
-import type { SourceFile } from '../source-file.ts'
-import { mayBeManifest } from '../supported-objects.ts'
+import { mayBeManifest } from '../files/manifests.ts'
+import type { FileAt, SourceFile } from '../files/source-file.ts'
 import { findPlainKinds } from './plain-documents.ts'
-
-export type FileAt = (path: string) => SourceFile | undefined
 
 /** The hook events that Helm knows. It skips an object with an unknown event (Helm 4.2, pkg/release/v1/hook.go). */
 const TEST_HOOK = /^test(?:-success)?$/

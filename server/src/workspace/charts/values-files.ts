@@ -1,20 +1,20 @@
 /** Guesses which files are values files of a chart, such as values-prod.yaml or ci/rbac.yaml. Nothing declares this. */
 
+import { isKustomization } from '../../base/file-names.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { prefilter } from '../../base/prefilter.ts'
 import type { Chart } from '../../helm/chart.ts'
 import type { ChartFile } from '../../helm/types.ts'
 import { createReader } from '../../objects/struct-reader.ts'
 import { parseStream } from '../../yaml/stream.ts'
-import { listAncestorFolders } from '../gitops/repository.ts'
-import { isKustomization } from '../kustomize/kustomization.ts'
-import type { Project } from '../project.ts'
+import { listAncestorFolders } from '../files/paths.ts'
+import type { Charts } from './find-charts.ts'
 
 /**
  * Guesses whether a file is a values file of a chart. Inside the chart's folder, the chart must read at least one of
  * its top-level keys. Outside all charts, it must read more than half.
  */
-export function isValuesFileOf(chart: Chart, file: ChartFile, { charts }: Project): boolean {
+export function isValuesFileOf(chart: Chart, file: ChartFile, { charts }: { charts: Charts }): boolean {
   const { path } = file
   if (!/\.ya?ml$/.test(path) || charts.isOfChart(path) || isKustomization(path)) return false
   const chartAround = listAncestorFolders(path).find(folder => charts.folders.has(folder))

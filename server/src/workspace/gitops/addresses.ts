@@ -2,9 +2,9 @@
 
 import type { RemoteSource } from '../../api/download.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import type { StructReader } from '../../objects/struct-reader.ts'
+import { readSpec, type StructReader, structAt } from '../../objects/struct-reader.ts'
+import { deployerKindOf } from '../files/deployers.ts'
 import { readArgoRepository, readGitRepository } from './git-source.ts'
-import { deployerKindOf, readSpec, structAt } from './kinds.ts'
 import { withNestedGenerators } from './repository.ts'
 
 export interface SourceAddress {

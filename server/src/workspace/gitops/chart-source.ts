@@ -3,11 +3,10 @@
 import type { RemoteChart, RemoteRepository } from '../../api/download.ts'
 import { parseRemoteArtifact, parseRemoteChart } from '../../helm/remote-chart.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import type { StructReader } from '../../objects/struct-reader.ts'
-import { readObjectName } from '../kustomize/resource.ts'
+import { readSpec, type StructReader, structAt } from '../../objects/struct-reader.ts'
+import { readObjectName } from '../targets/resource.ts'
 import { formatApplicationTitle } from './application.ts'
 import { readGitRepository } from './git-source.ts'
-import { readSpec, structAt } from './kinds.ts'
 import type { SourceReference } from './repository.ts'
 
 export type FindSource = (reference: SourceReference) => KubernetesObject | undefined

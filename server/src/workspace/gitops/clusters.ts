@@ -2,9 +2,9 @@
 
 import { groupBy } from '../../base/group-by.ts'
 import { mapTask, type Task } from '../../base/task.ts'
-import { groupTargets } from '../target-selection/group.ts'
+import { isInsideFolder, listAncestorFolders } from '../files/paths.ts'
+import { groupTargets } from '../targets/group.ts'
 import { listPartResources, type Part } from './follow.ts'
-import { isInsideFolder, listAncestorFolders } from './repository.ts'
 import type { Start } from './starts.ts'
 
 /** A start (a file, folder or chart with applications), with all applications that it reaches. */

@@ -2,17 +2,17 @@
 
 import { parseGitIgnore } from '../../base/git-ignore.ts'
 import { memoize, memoizeByObject } from '../../base/memoize.ts'
-import type { Task } from '../../base/task.ts'
-import { flatMapTask, onceTask } from '../../base/task.ts'
+import { flatMapTask, onceTask, type Task } from '../../base/task.ts'
 import type { GapCause, GapInput } from '../../cluster/gap.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { createReader, type StructReader } from '../../objects/struct-reader.ts'
+import { createReader, readSpec, type StructReader, structAt } from '../../objects/struct-reader.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
-import { toFolderPrefix, withoutNestedCharts } from '../charts/find-charts.ts'
-import { fieldInputs } from '../gap-inputs.ts'
-import { type Resource, readObjectName } from '../kustomize/resource.ts'
-import type { Project } from '../project.ts'
+import { withoutNestedCharts } from '../charts/find-charts.ts'
+import { joinPath, listAncestorFolders, toFolderPrefix } from '../files/paths.ts'
+import type { Project } from '../project/project.ts'
+import { fieldInputs } from '../targets/gap-inputs.ts'
+import { type Resource, readObjectName } from '../targets/resource.ts'
 import {
   type Application,
   type Applied,
@@ -25,8 +25,7 @@ import {
 } from './application.ts'
 import { readSourceReference } from './chart-source.ts'
 import { readGitRepository } from './git-source.ts'
-import { readSpec, structAt } from './kinds.ts'
-import { joinPath, listAncestorFolders, type Repository, type Source } from './repository.ts'
+import type { Repository, Source } from './repository.ts'
 import { maskNestedVariables, substituteVariables, type Variables } from './substitute.ts'
 
 /** Identifies a remote destination cluster by the name in "kubeConfig". Returns "" for the local cluster. */

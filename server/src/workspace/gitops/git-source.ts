@@ -2,9 +2,8 @@
 
 import type { RemoteRepository } from '../../api/download.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import type { StructReader } from '../../objects/struct-reader.ts'
+import { readSpec, type StructReader, structAt } from '../../objects/struct-reader.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
-import { readSpec, structAt } from './kinds.ts'
 
 const COMMIT = /^[\da-f]{40}$/
 

@@ -3,23 +3,21 @@
 import type { RemoteChart, RemoteSource } from '../../api/download.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { Task } from '../../base/task.ts'
-import type { GapInput } from '../../cluster/gap.ts'
-import { scopeOfDestination } from '../../cluster/gap.ts'
+import { type GapInput, scopeOfDestination } from '../../cluster/gap.ts'
 import type { Chart } from '../../helm/chart.ts'
 import type { ChartFile, ValuesLayer } from '../../helm/types.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import type { StructReader } from '../../objects/struct-reader.ts'
-import { createReader } from '../../objects/struct-reader.ts'
+import { createReader, readSpec, type StructReader, structAt } from '../../objects/struct-reader.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import { parseDocument } from '../../yaml/parse-document.ts'
 import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
 import { readInlineValues } from '../charts/inline-values.ts'
-import { fieldInputs, versionInput } from '../gap-inputs.ts'
+import { joinPath, resolvePath } from '../files/paths.ts'
 import { readImageChange, withChangedImages } from '../kustomize/images.ts'
-import { resolvePath } from '../kustomize/kustomization.ts'
 import { applyPatch, readPatches } from '../kustomize/patches.ts'
-import { type Resource, readObjectName } from '../kustomize/resource.ts'
-import type { Project } from '../project.ts'
+import type { Project } from '../project/project.ts'
+import { fieldInputs, versionInput } from '../targets/gap-inputs.ts'
+import { type Resource, readObjectName } from '../targets/resource.ts'
 import {
   type Application,
   type Applied,
@@ -31,8 +29,6 @@ import {
 } from './application.ts'
 import { findChartSource, readChartReference } from './chart-source.ts'
 import { findDestinationCluster, formatValuesSourceTitle, readConfigData } from './flux.ts'
-import { readSpec, structAt } from './kinds.ts'
-import { joinPath } from './repository.ts'
 
 /** Reads a Flux HelmRelease, using the chart in this repository if there is one, and a remote chart otherwise. */
 export function readHelmRelease(object: KubernetesObject, { repository, project }: Reading): Application {

@@ -9,14 +9,13 @@ import { memoize, memoizeByObject } from '../../base/memoize.ts'
 import type { Reuse } from '../../base/reuse.ts'
 import type { GapInput } from '../../cluster/gap.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import type { StructReader } from '../../objects/struct-reader.ts'
-import { toFolderPrefix } from '../charts/find-charts.ts'
-import { fieldInputs } from '../gap-inputs.ts'
-import { hasScheme, listFolders, listPathPrefixes, resolvePath } from '../kustomize/kustomization.ts'
-import { readObjectName } from '../kustomize/resource.ts'
-import type { Project } from '../project.ts'
-import type { SourceFile } from '../source-file.ts'
-import { deployerKindOf, isFluxSource, readSpec, structAt } from './kinds.ts'
+import { readSpec, type StructReader, structAt } from '../../objects/struct-reader.ts'
+import { deployerKindOf, isFluxSource } from '../files/deployers.ts'
+import { isInsideFolder, joinPath, listAncestorFolders, listFolders, resolvePath } from '../files/paths.ts'
+import type { SourceFile } from '../files/source-file.ts'
+import type { Project } from '../project/project.ts'
+import { fieldInputs } from '../targets/gap-inputs.ts'
+import { readObjectName } from '../targets/resource.ts'
 
 /** An Argo CD repository URL, or a Flux "sourceRef". */
 export type Source = string | StructReader
@@ -41,17 +40,6 @@ export interface Repository {
   /** The addresses and revisions of all sources of that kind and name. */
   inputsOfSource(reference: SourceReference): GapInput[]
 }
-
-/** Resolves `path` against `root`. `root` comes from `resolvePath`, so it is escaped to prevent a second decoding. */
-export const joinPath = (root: string, path: string): string =>
-  resolvePath(hasScheme(root) ? root.replaceAll('%', '%25') : root || '.', path)
-
-export const isInsideFolder = (path: string, folder: string): boolean =>
-  path === folder || path.startsWith(toFolderPrefix(folder))
-
-/** Lists the ancestor folders of a path, nearest first. */
-export const listAncestorFolders = (path: string): string[] =>
-  [...new Set(['', ...listPathPrefixes(path).slice(0, -1)])].reverse()
 
 /** Normalizes a Git URL by removing the scheme, user, port and ".git". Returns undefined for a URL with variables. */
 function normalizeUrl(url: string): string | undefined {

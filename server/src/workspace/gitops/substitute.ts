@@ -6,14 +6,14 @@
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { createScalarNode } from '../../objects/changed-tree.ts'
 import { createKubernetesObject, type PatchedValue } from '../../objects/object.ts'
-import { createReader } from '../../objects/struct-reader.ts'
+import { createReader, structAt } from '../../objects/struct-reader.ts'
 import { parseDocument } from '../../yaml/parse-document.ts'
 import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
+import { replaceScalars } from '../../yaml/replace-scalars.ts'
 import { resolvePlainScalar } from '../../yaml/resolve.ts'
 import type { Node, ScalarNode } from '../../yaml/tree.ts'
-import { type Resource, withAssumptions, withRoot } from '../kustomize/resource.ts'
-import { deployerKindOf, structAt } from './kinds.ts'
-import { replaceScalars } from './replace-scalars.ts'
+import { deployerKindOf } from '../files/deployers.ts'
+import { type Resource, withAssumptions, withRoot } from '../targets/resource.ts'
 
 export interface Variables {
   values: ReadonlyMap<string, string>

@@ -9,25 +9,33 @@ import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoizeByObject, once } from '../../base/memoize.ts'
 import type { Reuse } from '../../base/reuse.ts'
 import { mapTask, type Task } from '../../base/task.ts'
-import type { Gap, GapInput } from '../../cluster/gap.ts'
-import { IN_ALL_NAMESPACES, remoteSourceOf, scopeOfDestination } from '../../cluster/gap.ts'
+import { type Gap, type GapInput, IN_ALL_NAMESPACES, remoteSourceOf, scopeOfDestination } from '../../cluster/gap.ts'
 import { changeFieldAt } from '../../objects/changed-tree.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { createReader } from '../../objects/struct-reader.ts'
 import { nodeAt } from '../../yaml/locate.ts'
+import { replaceScalars } from '../../yaml/replace-scalars.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
-import { fieldInputs } from '../gap-inputs.ts'
-import { replaceScalars } from '../gitops/replace-scalars.ts'
-import { describeUnknownKustomizationFields } from '../known-fields.ts'
-import type { Project } from '../project.ts'
+import { formatFolderTitle } from '../files/paths.ts'
+import { listGeneratorFiles } from '../project/generator-inputs.ts'
+import { type Kustomization, PATCHES } from '../project/kustomization.ts'
+import type { Project } from '../project/project.ts'
+import { fieldInputs } from '../targets/gap-inputs.ts'
+import {
+  type Build,
+  createGapForSource,
+  gapsOfUnread,
+  type Resource,
+  withRoot,
+  withUnknownChange,
+} from '../targets/resource.ts'
 import { findBuildFailures, findKustomizationSyntaxError } from './failures.ts'
-import { listGeneratorFiles, withGeneratedResources } from './generators.ts'
+import { withGeneratedResources } from './generators.ts'
 import { inflateCharts } from './helm-charts.ts'
-import { formatFolderTitle, type Kustomization, PATCHES } from './kustomization.ts'
+import { describeUnknownKustomizationFields } from './known-fields.ts'
 import { finishBuild } from './output.ts'
 import { withWordsAsStrings } from './patches.ts'
 import { applyReplacements } from './replacements.ts'
-import { type Build, createGapForSource, gapsOfUnread, type Resource, withRoot, withUnknownChange } from './resource.ts'
 import { type BuiltTransformers, readKustomizationChanges, runStage } from './stages.ts'
 
 /**

@@ -1,14 +1,14 @@
 /** Finds the mistakes for which kustomize rejects a build. */
 
 import { groupBy } from '../../base/group-by.ts'
-import type { Gap } from '../../cluster/gap.ts'
-import { IN_ALL_NAMESPACES, IN_TARGET } from '../../cluster/gap.ts'
+import { type Gap, IN_ALL_NAMESPACES, IN_TARGET } from '../../cluster/gap.ts'
 import { CLUSTER_WIDE_KINDS } from '../../cluster/network-policy-kinds.ts'
-import type { Project } from '../project.ts'
-import { identifyInCluster } from '../target-selection/conflicts.ts'
-import { formatFolderTitle, type Kustomization, resolvePath } from './kustomization.ts'
+import { formatFolderTitle, resolvePath } from '../files/paths.ts'
+import type { Kustomization } from '../project/kustomization.ts'
+import type { Project } from '../project/project.ts'
+import { identifyInCluster } from '../targets/conflicts.ts'
+import { type Build, createGapForSource, type Resource, readObjectName } from '../targets/resource.ts'
 import { applyPatch, findMissingPatchTarget, type Patch } from './patches.ts'
-import { type Build, createGapForSource, type Resource, readObjectName } from './resource.ts'
 
 /**
  * Returns the first object that a patch names but the build lacks. Patches are replayed in order, because an earlier

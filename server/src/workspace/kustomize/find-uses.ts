@@ -4,10 +4,10 @@ import { memoize, memoizeByObject } from '../../base/memoize.ts'
 import type { Reuse } from '../../base/reuse.ts'
 import { createKubernetesObject, type KubernetesObject } from '../../objects/object.ts'
 import { PLACEHOLDER } from '../../yaml/placeholder.ts'
-import type { Project } from '../project.ts'
-import type { SourceFile } from '../source-file.ts'
-import type { Targets } from '../targets.ts'
-import { resolvePath } from './kustomization.ts'
+import { resolvePath } from '../files/paths.ts'
+import type { SourceFile } from '../files/source-file.ts'
+import type { Project } from '../project/project.ts'
+import type { Target } from '../targets/target.ts'
 import { applyKustomizeUse, type FindKustomizeUse, type KustomizeUse } from './kustomize-use.ts'
 import { withAddedLabels } from './labels.ts'
 
@@ -15,7 +15,7 @@ import { withAddedLabels } from './labels.ts'
  * Creates a lookup from a file's URI to the namespace and labels that all overlays including the file agree on. The
  * namespace is "" if they disagree. The lookup returns undefined for a file that no kustomization includes.
  */
-export function findKustomizeUses(project: Project, { built: builtTargets }: Targets): FindKustomizeUse {
+export function findKustomizeUses(project: Project, builtTargets: readonly Target[]): FindKustomizeUse {
   const inclusions = builtTargets.flatMap(({ source, resources }) => {
     if (source === 'files') return []
     const written = resources.flatMap(({ object, names }) =>

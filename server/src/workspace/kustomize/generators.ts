@@ -2,7 +2,6 @@
  * Implements "configMapGenerator" and "secretGenerator" (kustomize 5.7, api/kv). Generated objects matter because roles
  * can list their names, and Flux reads their data.
  */
-import { memoizeByObject } from '../../base/memoize.ts'
 import { changeFieldAt, createScalarNode, withTextAt, withTextFields } from '../../objects/changed-tree.ts'
 import { createKubernetesObject } from '../../objects/object.ts'
 import { createReader } from '../../objects/struct-reader.ts'
@@ -10,40 +9,11 @@ import { createTextObject } from '../../objects/text-object.ts'
 import { keyName } from '../../yaml/key.ts'
 import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
-import type { FileAt } from '../charts/rendered-objects.ts'
-import { type Kustomization, resolvePath } from './kustomization.ts'
+import type { FileAt } from '../files/source-file.ts'
+import { readGenerators, splitAssignment } from '../project/generator-inputs.ts'
+import type { Kustomization } from '../project/kustomization.ts'
+import { type ObjectName, type Resource, toResource, withRoot } from '../targets/resource.ts'
 import { withMetadata } from './labels.ts'
-import { type ObjectName, type Resource, toResource, withRoot } from './resource.ts'
-
-const GENERATORS = { configMapGenerator: 'ConfigMap', secretGenerator: 'Secret' }
-
-function splitAssignment(text: string): [string, string] {
-  const [key = '', ...rest] = text.split('=')
-  return [key, rest.join('=')]
-}
-
-const readGenerators = memoizeByObject(({ object }: Kustomization) => {
-  const written = createReader(object.root, [])
-  const at = (path: string) => resolvePath(object.uri, `../${path}`)
-  return Object.entries(GENERATORS).flatMap(([key, kind]) =>
-    written.items(key).map(({ node }) => {
-      const item = createReader(node, [])
-      const files = item.texts('files').map(splitAssignment)
-      const options = [written.struct('generatorOptions'), item.struct('options')]
-      return {
-        item,
-        kind,
-        options: options.filter(option => option !== undefined),
-        hash: options.some(option => option?.bool('disableNameSuffixHash')) ? '' : `-${PLACEHOLDER}`,
-        envs: [...item.texts('envs'), item.text('env')].filter(Boolean).map(at),
-        files: files.map(([key, path]) => ({ key: key.replace(/.*\//, ''), path: at(path || key) })),
-      }
-    }),
-  )
-})
-
-export const listGeneratorFiles = (kustomization: Kustomization): string[] =>
-  readGenerators(kustomization).flatMap(({ envs, files }) => [...envs, ...files.map(({ path }) => path)])
 
 type DataGenerator = ReturnType<typeof readGenerators>[number]
 

@@ -1,53 +1,20 @@
 /** "helmCharts" of a kustomization: kustomize 5.8, plugin/builtin/helmchartinflationgenerator. */
 
-import type { RemoteChart } from '../../api/download.ts'
-import { memoizeByObject } from '../../base/memoize.ts'
 import type { Reuse } from '../../base/reuse.ts'
 import { completedTask, mapTask, onceTask, type Task } from '../../base/task.ts'
-import type { Gap, GapCause } from '../../cluster/gap.ts'
-import { scopeOfDestination } from '../../cluster/gap.ts'
-import { parseRemoteChart } from '../../helm/remote-chart.ts'
+import { type Gap, type GapCause, scopeOfDestination } from '../../cluster/gap.ts'
 import type { ValuesLayer } from '../../helm/types.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { createReader, type StructReader } from '../../objects/struct-reader.ts'
+import type { StructReader } from '../../objects/struct-reader.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import type { Charts } from '../charts/find-charts.ts'
 import { readInlineValues } from '../charts/inline-values.ts'
 import { installRelease } from '../charts/install.ts'
-import type { FileAt } from '../charts/rendered-objects.ts'
-import { fieldInputs, inputsOfValues, versionInput } from '../gap-inputs.ts'
-import { structAt } from '../gitops/kinds.ts'
-import type { SourceFile } from '../source-file.ts'
-import { type Kustomization, resolvePath } from './kustomization.ts'
-import { type Build, createGapForSource, withAssumptions } from './resource.ts'
-
-interface HelmChartItem {
-  item: StructReader
-  /** The local folder in which kustomize looks for the chart before downloading it. */
-  folder: string
-  remote: RemoteChart | undefined
-  valuesFiles: readonly string[]
-}
-
-export const listHelmChartItems = memoizeByObject(({ object }: Kustomization): HelmChartItem[] => {
-  const written = createReader(object.root, [])
-  const inFolder = (path: string) => resolvePath(object.uri, `../${path}`)
-  const home = structAt(written, 'helmGlobals').text('chartHome') || 'charts'
-  return written.structs('helmCharts').map(item => {
-    const [name, version] = [item.text('name'), item.text('version')]
-    const below = version !== '' && item.text('repo') !== '' ? `${name}-${version}/${name}` : name
-    const valuesFiles = [item.text('valuesFile'), ...item.texts('additionalValuesFiles')].filter(Boolean)
-    const remote = parseRemoteChart(item.text('repo'), name, version)
-    return { item, remote, folder: inFolder(`${home}/${below}`), valuesFiles: valuesFiles.map(inFolder) }
-  })
-})
-
-/** Lists the files of a kustomization's local or downloaded charts, and its values files. */
-export const listHelmChartFiles = (kustomization: Kustomization, charts: Charts): string[] =>
-  listHelmChartItems(kustomization).flatMap(({ folder, remote, valuesFiles }) => {
-    const chart = charts.at(folder) ?? charts.downloaded(remote)
-    return [...(chart?.files ?? []).map(({ path }) => path), ...valuesFiles]
-  })
+import type { FileAt, SourceFile } from '../files/source-file.ts'
+import { listHelmChartItems } from '../project/generator-inputs.ts'
+import type { Kustomization } from '../project/kustomization.ts'
+import { fieldInputs, inputsOfValues, versionInput } from '../targets/gap-inputs.ts'
+import { type Build, createGapForSource, withAssumptions } from '../targets/resource.ts'
 
 type Files = { charts: Charts; fileAt: FileAt }
 

@@ -4,10 +4,10 @@ import { changeEachItem, changeFieldAt, type FieldChange, replaceTexts } from '.
 import { createReader, type StructReader } from '../../objects/struct-reader.ts'
 import { isDeepTree } from '../../yaml/deep.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
+import type { Kustomization } from '../project/kustomization.ts'
+import { type Resource, withRoot } from '../targets/resource.ts'
 import { changeFields, IMAGE_FIELDS } from './field-specs.ts'
-import type { Kustomization } from './kustomization.ts'
 import { matchesPattern } from './patch-target.ts'
-import { type Resource, withRoot } from './resource.ts'
 
 /** An item of `images`. Fields that are not set are "". */
 export interface ImageChange {

@@ -8,7 +8,7 @@ import { changeFieldAt, replaceTexts } from '../../objects/changed-tree.ts'
 import { type AddedLabels, createKubernetesObject, type KubernetesObject } from '../../objects/object.ts'
 import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
-import { hasPatchDirective, toPartialMapping } from './directives.ts'
+import { hasPatchDirective, toPartialMapping } from '../project/directives.ts'
 import { replaceSubjectAccounts } from './names.ts'
 
 export interface KustomizeUse {

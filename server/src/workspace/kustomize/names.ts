@@ -9,10 +9,10 @@ import {
 } from '../../objects/changed-tree.ts'
 import { createKubernetesObject, type KubernetesObject } from '../../objects/object.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
+import type { Kustomization } from '../project/kustomization.ts'
+import { type ObjectName, type Resource, withRenameRecorded, withRoot, withUnknownChange } from '../targets/resource.ts'
 import { changeFields, isNamespacedForKustomize, NAMESPACE_FIELDS } from './field-specs.ts'
-import type { Kustomization } from './kustomization.ts'
 import { overridesLabelsInPart, withAddedAnnotations, withAddedLabels } from './labels.ts'
-import { type ObjectName, type Resource, withRenameRecorded, withRoot, withUnknownChange } from './resource.ts'
 
 /** kustomize 5.7, plugin/builtin/prefixtransformer */
 const KINDS_WITHOUT_PREFIX = ['CustomResourceDefinition', 'APIService', 'Namespace']

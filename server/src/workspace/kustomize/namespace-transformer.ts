@@ -3,9 +3,9 @@
 import { inDefaultNamespace, inTargetNamespace, isNamespaced } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { StructReader } from '../../objects/struct-reader.ts'
+import { type ObjectName, type Resource, withRenameRecorded, withRoot, withUnknownChange } from '../targets/resource.ts'
 import { replaceSubjectAccounts } from './names.ts'
 import { canFieldMatter } from './patches.ts'
-import { type ObjectName, type Resource, withRenameRecorded, withRoot, withUnknownChange } from './resource.ts'
 
 /** For each value of "setRoleBindingSubjects", the service accounts that get the namespace. */
 const MOVED_ACCOUNTS = new Map<string, (account: ObjectName) => boolean>([

@@ -6,9 +6,9 @@ import { createReader } from '../../objects/struct-reader.ts'
 import { isDeepTree } from '../../yaml/deep.ts'
 import { keyName } from '../../yaml/key.ts'
 import type { Node } from '../../yaml/tree.ts'
+import { type Build, type Resource, withRoot, withUnknownChange } from '../targets/resource.ts'
 import { canFieldMatter } from './patches.ts'
 import { createReferenceUpdater, serializeRenamings } from './references.ts'
-import { type Build, type Resource, withRoot, withUnknownChange } from './resource.ts'
 
 /**
  * Runs the final steps that kustomize applies only to the outermost kustomization: appends hashes, updates references

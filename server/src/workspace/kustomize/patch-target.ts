@@ -4,8 +4,8 @@ import { type LabelOperator, parseLabelSelector } from '../../kubernetes/label-s
 import { type Labels, meetsRequirement } from '../../objects/selectors.ts'
 import { createReader, type StructReader } from '../../objects/struct-reader.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
+import type { Resource } from '../targets/resource.ts'
 import { isNamespacedForKustomize } from './field-specs.ts'
-import type { Resource } from './resource.ts'
 
 /**
  * Checks whether a patch's target selects a resource (kustomize 5.7, api/resmap: Select). Returns undefined if a

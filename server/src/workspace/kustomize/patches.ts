@@ -1,7 +1,7 @@
 import { memoizeByObject } from '../../base/memoize.ts'
 import { textOfField, withTextAt } from '../../objects/changed-tree.ts'
 import { findWrittenPlace, type KubernetesObject, type PatchedValue } from '../../objects/object.ts'
-import { createReader, type StructReader } from '../../objects/struct-reader.ts'
+import { createReader, type StructReader, structAt } from '../../objects/struct-reader.ts'
 import { createTextObject } from '../../objects/text-object.ts'
 import type { Json } from '../../yaml/change.ts'
 import { isDeepTree } from '../../yaml/deep.ts'
@@ -10,21 +10,28 @@ import { isSameJson } from '../../yaml/edit/difference.ts'
 import { deref, fieldOf, fieldsOf } from '../../yaml/fields.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import { atValue, type Path } from '../../yaml/path.ts'
+import { replaceScalars } from '../../yaml/replace-scalars.ts'
 import { parseStream } from '../../yaml/stream.ts'
 import type { MappingNode, Node, ScalarNode, SequenceNode } from '../../yaml/tree.ts'
 import { nodeToValue } from '../../yaml/value.ts'
-import { mayHaveDeployer, structAt } from '../gitops/kinds.ts'
-import { withoutPlaceholders } from '../gitops/literal.ts'
-import { replaceScalars } from '../gitops/replace-scalars.ts'
-import type { Project } from '../project.ts'
-import { isReadKind } from '../target-selection/conflicts.ts'
+import { mayHaveDeployer } from '../files/deployers.ts'
+import { withoutPlaceholders } from '../files/literal.ts'
+import { resolvePath } from '../files/paths.ts'
+import type { Kustomization } from '../project/kustomization.ts'
+import type { Project } from '../project/project.ts'
+import { isReadKind } from '../targets/conflicts.ts'
+import {
+  type Resource,
+  withNameForgotten,
+  withRenameRecorded,
+  withRoot,
+  withUnknownChange,
+} from '../targets/resource.ts'
 import { changeFields, hasFields, isNamespacedForKustomize, LABEL_FIELDS } from './field-specs.ts'
 import { applyJsonPatch, type PatchResult } from './json-patch.ts'
-import { type Kustomization, resolvePath } from './kustomization.ts'
 import { overridesLabelsInPart } from './labels.ts'
 import { applyMergePatch, readPatchDirective } from './merge-patch.ts'
 import { isPatchTarget } from './patch-target.ts'
-import { type Resource, withNameForgotten, withRenameRecorded, withRoot, withUnknownChange } from './resource.ts'
 
 /** An item of "patches", "replacements" or "transformers": one document in a file or in the kustomization. */
 export interface Patch {

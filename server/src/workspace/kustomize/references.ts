@@ -4,9 +4,9 @@ import { changeFieldAt, type FieldChange, replaceTexts, textOfField, withTextAt 
 import type { KubernetesObject } from '../../objects/object.ts'
 import { createReader } from '../../objects/struct-reader.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
+import { type ObjectName, type Resource, readObjectName, withRoot, withUnknownChange } from '../targets/resource.ts'
 import { changeFields, isNamespacedForKustomize, REFERENCE_FIELDS } from './field-specs.ts'
 import { replaceSubjectAccounts } from './names.ts'
-import { type ObjectName, type Resource, readObjectName, withRoot, withUnknownChange } from './resource.ts'
 
 /** Returns a cache key that is equal for builds whose references are updated in the same way. */
 export const serializeRenamings = (resources: readonly Resource[]): string => resources.map(describeNames).join()

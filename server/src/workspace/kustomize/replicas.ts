@@ -3,9 +3,9 @@
 import { createScalarNode } from '../../objects/changed-tree.ts'
 import { createReader } from '../../objects/struct-reader.ts'
 import { nodeAt } from '../../yaml/locate.ts'
+import type { Kustomization } from '../project/kustomization.ts'
+import { type Resource, withRoot } from '../targets/resource.ts'
 import { changeFields, REPLICA_FIELDS } from './field-specs.ts'
-import type { Kustomization } from './kustomization.ts'
-import { type Resource, withRoot } from './resource.ts'
 
 /** Sets the replica count of a workload that an item names, by its current or any earlier name. */
 export function withReplicaCount(resource: Resource, kustomization: Kustomization): Resource {

@@ -2,13 +2,13 @@
 
 import type { Task } from '../../base/task.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import type { Project } from '../project.ts'
+import type { Kustomization } from '../project/kustomization.ts'
+import type { Project } from '../project/project.ts'
+import type { Resource } from '../targets/resource.ts'
 import { listImageChanges, withChangedImages } from './images.ts'
-import type { Kustomization } from './kustomization.ts'
 import { renameResource } from './names.ts'
 import { applyPatch, applyPatchWithoutNameHistory, type Patch, readPatches } from './patches.ts'
 import { withReplicaCount } from './replicas.ts'
-import type { Resource } from './resource.ts'
 import { applyConfiguration, applyTransformer } from './transformers.ts'
 
 /**

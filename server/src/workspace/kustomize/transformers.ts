@@ -1,10 +1,10 @@
 import { createReader, type StructReader } from '../../objects/struct-reader.ts'
+import { type Resource, withRoot, withUnknownChange } from '../targets/resource.ts'
 import { readImageChange, withChangedImages } from './images.ts'
 import { withMetadata } from './labels.ts'
 import { applyNamespaceTransformer } from './namespace-transformer.ts'
 import { isPatchTarget } from './patch-target.ts'
 import { canFieldMatter, type Patch } from './patches.ts'
-import { type Resource, withRoot, withUnknownChange } from './resource.ts'
 
 /**
  * These transformers only change replica counts and the names of generated objects, unless "fieldSpecs" names other

@@ -1,15 +1,14 @@
 /** Determines which of a cluster's policies kube-apiserver would store. */
 
-import type { Analyzer } from '../../analyzers/analyzer.ts'
+import type { Analyzer } from '../../analyzers/contract/analyzer.ts'
+import type { ServerSettings } from '../../analyzers/contract/context.ts'
 import { memoize } from '../../base/memoize.ts'
 import { onceTask, type Task } from '../../base/task.ts'
 import { canDifferFromText, createKubernetesObject, type KubernetesObject } from '../../objects/object.ts'
 import { isAtScriptPlaceholder } from '../../objects/script-placeholders.ts'
-import { createReader } from '../../objects/struct-reader.ts'
+import { createReader, structAt } from '../../objects/struct-reader.ts'
 import { keyName } from '../../yaml/key.ts'
-import { type Cluster, createCluster } from '../cluster.ts'
-import { structAt } from '../gitops/kinds.ts'
-import type { ServerSettings } from '../options.ts'
+import { type Cluster, createCluster } from '../snapshot/cluster.ts'
 
 export interface AdmittedPolicies {
   /** The cluster with the analyzer's policies that kube-apiserver accepts and that no later duplicate replaces. */

@@ -2,11 +2,11 @@ import { memoize, once } from '../../base/memoize.ts'
 import { createReuse } from '../../base/reuse.ts'
 import type { Gap } from '../../cluster/gap.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import type { Cluster } from '../cluster.ts'
-import type { Resource } from '../kustomize/resource.ts'
-import type { Snapshot } from '../snapshot.ts'
-import type { Target } from '../target.ts'
-import { identifyInCluster } from './conflicts.ts'
+import type { Cluster } from '../snapshot/cluster.ts'
+import type { Snapshot } from '../snapshot/snapshot.ts'
+import { identifyInCluster } from '../targets/conflicts.ts'
+import type { Resource } from '../targets/resource.ts'
+import type { Target } from '../targets/target.ts'
 
 /** Targets that share a cluster, with their objects. */
 export interface ChosenCluster {

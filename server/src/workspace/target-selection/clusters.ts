@@ -12,16 +12,16 @@
  * "e2e/old-release.yaml with platform/roles".
  */
 
-import { isNamedParticipant, type Participant } from '../../analyzers/reads.ts'
+import { isNamedParticipant, type Participant } from '../../analyzers/contract/reads.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import type { Task } from '../../base/task.ts'
 import { type ChartTarget, isChart } from '../charts/chart-target.ts'
-import type { Snapshot } from '../snapshot.ts'
-import { isEnabled, isEntryPoint, type Target } from '../target.ts'
+import type { Snapshot } from '../snapshot/snapshot.ts'
+import { type TargetGroup, without } from '../targets/group.ts'
+import { isEnabled, isEntryPoint, type Target } from '../targets/target.ts'
 import { chooseTargets, findOperatorBundles } from './choose.ts'
 import { type ChosenCluster, joinTargets } from './chosen-cluster.ts'
-import { createDefinitionLister } from './conflicts.ts'
-import { groupForQuery, type TargetGroup, without } from './group.ts'
+import { createDefinitionLister, groupForQuery } from './group.ts'
 import { listTargetsFor } from './list.ts'
 import { createOrder } from './order.ts'
 import {

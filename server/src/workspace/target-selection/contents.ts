@@ -1,31 +1,23 @@
 /** Reads the objects and namespaces of a target for target selection. */
 
+import type { AnalyzerId } from '../../analyzers/contract/explanation.ts'
+import type { Reads } from '../../analyzers/contract/reads.ts'
 import { csiDriverReads } from '../../analyzers/csi-driver/reads.ts'
-import type { AnalyzerId } from '../../analyzers/explanation.ts'
 import { networkPolicyReads } from '../../analyzers/network-policy/reads.ts'
 import { rbacReads } from '../../analyzers/rbac/reads.ts'
-import type { Reads } from '../../analyzers/reads.ts'
-import { memoizeByObject } from '../../base/memoize.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { isChart } from '../charts/chart-target.ts'
-import { getClusterPart } from '../cluster.ts'
-import { readObjectName } from '../kustomize/resource.ts'
-import { isClusterServiceVersion } from '../operator-bundles.ts'
-import type { Target } from '../target.ts'
-import { isApplied, isEntryPoint } from '../target.ts'
+import { isClusterServiceVersion } from '../files/operator-bundles.ts'
+import { getClusterPart } from '../snapshot/cluster.ts'
+import { readObjectName } from '../targets/resource.ts'
+import { appliedObjects, isEntryPoint, type Target } from '../targets/target.ts'
 
 /** Stands for the namespace of an object that can be applied to any namespace. */
 export const ANYWHERE = ''
 
 export const canBeSameNamespace = (a: string, b: string): boolean =>
   a === b || [a, b].some(namespace => namespace === ANYWHERE || hasPlaceholder(namespace))
-
-/** Returns a target's enabled objects, including objects embedded in strings. */
-export const appliedObjects = memoizeByObject((target: Target): KubernetesObject[] => [
-  ...target.resources.flatMap(resource => (isApplied(resource, target) ? resource.object : [])),
-  ...(target.embedded ?? []),
-])
 
 /**
  * Returns an object's namespace, or `ANYWHERE` if it is missing, has a placeholder, or is a release namespace that the

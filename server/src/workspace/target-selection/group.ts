@@ -1,95 +1,18 @@
-/** Rule 2: joins targets into groups that can share a cluster. `explain`, `check` and `diff` all use `groupTargets`. */
+/** Rule 2: joins the targets of a query into the groups that become its rows. */
 
+import type { Participant } from '../../analyzers/contract/reads.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoize } from '../../base/memoize.ts'
 import type { Task } from '../../base/task.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { isEntryPoint, type Target } from '../target.ts'
-import {
-  createJoiner,
-  type Definer,
-  identifyInCluster,
-  type ListDefinitions,
-  listAllDefinitions,
-  type ReadTest,
-} from './conflicts.ts'
-import { appliedObjects } from './contents.ts'
+import { identifyInCluster, type ListDefinitions, listAllDefinitions, listDefinitions } from '../targets/conflicts.ts'
+import { type Groups, groupTargets } from '../targets/group.ts'
+import { appliedObjects, isEntryPoint, type Target } from '../targets/target.ts'
+import { isAssumedNamespace } from './contents.ts'
+import { findMatches } from './participants.ts'
 import { definesParticipant, hasAnyParticipant, isAboutEverything, type Query } from './query.ts'
-
-/** Targets that can share a cluster. */
-export type TargetGroup = readonly Target[]
-
-export interface Groups<T> {
-  /** Each group keeps its targets in input order. */
-  groups: (readonly T[])[]
-  /** False if the limit has left a target without a group. */
-  isComplete: boolean
-}
-
-interface Grouping<T> {
-  /** Default: every object counts. */
-  definitionsOf?: ListDefinitions<T>
-  /** Default: as many as fit into memory. */
-  maxGroups?: number
-  /**
-   * By default, equally near targets that have no group yet are taken first, so that few groups cover all. If false,
-   * they are taken in input order, so that each target is tried with the likeliest others.
-   */
-  minimizesGroups?: boolean
-  /** The targets that are in every group. */
-  required?: readonly T[]
-}
-
-/**
- * Puts each target into a group. A target that is in no group yet starts one, and takes along all that do not conflict
- * with it, nearest first. An entry point starts no group, but can be taken along.
- */
-export function* groupTargets<T extends Definer>(targets: readonly T[], grouping: Grouping<T> = {}): Task<Groups<T>> {
-  const {
-    definitionsOf = listAllDefinitions,
-    maxGroups = findMaxGroups(targets),
-    required = [],
-    minimizesGroups = true,
-  } = grouping
-  const ungrouped = new Set(targets.filter(({ source }) => required.length > 0 || source !== 'entry point'))
-  const candidates = [...required, ...targets]
-  if (ungrouped.size === 0 || candidates.length === 1)
-    return { groups: ungrouped.size > 0 ? [candidates] : [], isComplete: true }
-  const join = yield* createJoiner(candidates, definitionsOf)
-  const groups: T[][] = []
-  for (const first of ungrouped) {
-    if (groups.length >= maxGroups) return { groups, isComplete: false }
-    if (!join([...required, first]).has(first)) continue
-    const queue = minimizesGroups ? [...new Set([...ungrouped, ...targets])] : targets
-    const members = join([...required, first, ...sortByNearness(queue, first)])
-    for (const target of members) ungrouped.delete(target)
-    groups.push(candidates.filter(target => members.has(target)))
-    yield
-  }
-  return { groups, isComplete: true }
-}
-
-export function without(targets: readonly Target[], excluded: readonly Target[]): Target[] {
-  const excludedSet = new Set(excluded)
-  return targets.filter(target => !excludedSet.has(target))
-}
-
-const findMaxGroups = (targets: readonly Definer[]): number =>
-  Math.max(2, INPUT_LIMITS.builtObjects / targets.reduce((sum, { resources }) => sum + resources.length, 1))
-
-/** Sorts targets by the folder names that they share with `origin`, so that web/prod prefers db/prod to db/dev. */
-function sortByNearness<T extends Definer>(targets: readonly T[], origin: T): T[] {
-  const names = new Set(origin.path.split('/'))
-  const countShared = memoize(({ path }: T) => path.split('/').filter(name => names.has(name)).length)
-  return targets.toSorted((a, b) => countShared(b) - countShared(a))
-}
-
-/** Groups targets without a query, for `check` and `diff`. Every object counts for conflicts. */
-export function* groupAllTargets(targets: readonly Target[]): Task<TargetGroup[]> {
-  const { groups } = yield* groupTargets(targets.filter(target => !isEntryPoint(target)))
-  return [...targets.filter(isEntryPoint).map(entryPoint => [entryPoint]), ...groups]
-}
+import type { ReadTest } from './relevance.ts'
 
 interface Candidates {
   /** The targets that the query is about. Each group has one of them. */
@@ -146,4 +69,24 @@ function withoutCopies(group: readonly Target[], chosen: ReadonlySet<Target>, is
     const readObjects = appliedObjects(target).filter(object => isRead(object, target))
     return readObjects.length === 0 || !readObjects.every(isDefined)
   })
+}
+
+/**
+ * Creates a function that lists a target's conflict keys for one query. In plain files, only the objects that it reads
+ * count. A name without a namespace means one account or workload, so targets that have it in different namespaces conflict.
+ */
+export const createDefinitionLister = (isRead: ReadTest, participants: readonly Participant[] = []): ListDefinitions =>
+  memoize((target: Target) => {
+    const ofObjects =
+      target.source === 'files' ? listDefinitions(target, object => isRead(object, target)) : listAllDefinitions(target)
+    const ofNames = participants.flatMap(participant => defineUnplacedName(participant, target))
+    return ofNames.length > 0 ? new Map([...ofObjects, ...ofNames]) : ofObjects
+  })
+
+function defineUnplacedName(participant: Participant, target: Target): [key: string, value: string][] {
+  if (participant.namespace !== undefined || participant.name === undefined) return []
+  const namespaces = findMatches(participant, target)
+    .filter(({ namespace, selector }) => namespace !== '' && !selector && !isAssumedNamespace(namespace, target))
+    .map(({ namespace }) => namespace)
+  return new Set(namespaces).size === 1 ? [[`namespace of ${participant.name}`, namespaces[0] ?? '']] : []
 }

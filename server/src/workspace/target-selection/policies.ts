@@ -1,17 +1,18 @@
 /** Determines which of a target's network policies can select an end of a connection. */
 
+import type { Participant } from '../../analyzers/contract/reads.ts'
 import { canSelectLabels, requiresLabel } from '../../analyzers/network-policy/reads.ts'
-import type { Participant } from '../../analyzers/reads.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import { isNamespaced } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { Labels } from '../../objects/selectors.ts'
 import { isChart } from '../charts/chart-target.ts'
-import { getClusterPart } from '../cluster.ts'
-import type { Target } from '../target.ts'
-import { ANYWHERE, appliedObjects, canBeSameNamespace, findDeployedNamespace } from './contents.ts'
-import { type DeclaredParticipant, findMatches, listDeclaredParticipants } from './participants.ts'
+import { getClusterPart } from '../snapshot/cluster.ts'
+import { type DeclaredParticipant, listDeclaredParticipants } from '../snapshot/declared-participants.ts'
+import { appliedObjects, type Target } from '../targets/target.ts'
+import { ANYWHERE, canBeSameNamespace, findDeployedNamespace } from './contents.ts'
+import { findMatches } from './participants.ts'
 
 /** The known facts about the pods at one end of a connection. */
 export interface EndPods {

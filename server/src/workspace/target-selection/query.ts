@@ -1,17 +1,16 @@
 /** Defines the query for target selection, and checks which targets have its participants. */
 
-import type { AnalyzerId } from '../../analyzers/explanation.ts'
-import type { Participant } from '../../analyzers/reads.ts'
-import { isNamedParticipant } from '../../analyzers/reads.ts'
+import type { AnalyzerId } from '../../analyzers/contract/explanation.ts'
+import { isNamedParticipant, type Participant } from '../../analyzers/contract/reads.ts'
 import type { Request } from '../../api/request.ts'
 import { canScopeHold } from '../../cluster/gap.ts'
 import { formatIp, parseIp } from '../../kubernetes/ip.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { type ChartTarget, isChart } from '../charts/chart-target.ts'
-import { getClusterPart } from '../cluster.ts'
-import { readObjectName } from '../kustomize/resource.ts'
-import type { Target } from '../target.ts'
-import { ANYWHERE, appliedObjects, findDeployedNamespace, isAssumedNamespace } from './contents.ts'
+import { getClusterPart } from '../snapshot/cluster.ts'
+import { readObjectName } from '../targets/resource.ts'
+import { appliedObjects, type Target } from '../targets/target.ts'
+import { ANYWHERE, findDeployedNamespace, isAssumedNamespace } from './contents.ts'
 import { findMatches } from './participants.ts'
 import { canSelectEnd, describeEnd, listNetworkPolicies } from './policies.ts'
 

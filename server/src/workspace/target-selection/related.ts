@@ -1,9 +1,9 @@
 /** Finds the targets that contribute relevant objects to a cluster. Target selection and the diff share this search. */
 
-import type { Participant } from '../../analyzers/reads.ts'
+import type { Participant } from '../../analyzers/contract/reads.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import type { ChartTarget, InstallableChart, ReleaseOptions } from '../charts/chart-target.ts'
-import type { Target } from '../target.ts'
+import type { Target } from '../targets/target.ts'
 import { deployForParticipants, inOtherNamespace } from './releases.ts'
 
 export interface RelatedSearch<Test> {

@@ -8,16 +8,16 @@
  * 3. So the release must be "diary". It wins because it has more of the query's participants than the default release.
  */
 
-import type { Participant } from '../../analyzers/reads.ts'
-import { isNamedParticipant } from '../../analyzers/reads.ts'
+import { isNamedParticipant, type Participant } from '../../analyzers/contract/reads.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import { prefilter } from '../../base/prefilter.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { findNearestWord } from '../../kubernetes/nearest.ts'
 import type { ChartTarget, InstallableChart, ReleaseOptions } from '../charts/chart-target.ts'
-import { readObjectName } from '../kustomize/resource.ts'
+import { listDeclaredParticipants } from '../snapshot/declared-participants.ts'
+import { readObjectName } from '../targets/resource.ts'
 import { listPolicyKinds } from './contents.ts'
-import { findMatchesInAnyNamespace, listDeclaredParticipants, listPossibleNames } from './participants.ts'
+import { findMatchesInAnyNamespace, listPossibleNames } from './participants.ts'
 import { listNetworkPolicies } from './policies.ts'
 import { hasParticipant, isAccountOrPods, isSelectedByLabels } from './query.ts'
 

@@ -4,7 +4,7 @@ import { completeAtPosition } from '../../../../server/src/features/editor/compl
 import { hoverAt } from '../../../../server/src/features/editor/hover.ts'
 import { listRequestExamples } from '../../../../server/src/features/editor/request-examples.ts'
 import { openWorkspace } from '../../../../server/src/features/workspace.ts'
-import { supportedObjects } from '../../../../server/src/workspace/supported-objects.ts'
+import { supportedObjects } from '../../../../server/src/workspace/snapshot/supported-objects.ts'
 import { parseStream } from '../../../../server/src/yaml/stream.ts'
 import { snapshotOf } from '../../../support/snapshot.ts'
 import { chosen } from '../../editing/completing.ts'

@@ -3,8 +3,8 @@ import { describe, test } from 'vitest'
 import { runSync } from '../../../../server/src/base/task.ts'
 import { findMissingSources } from '../../../../server/src/features/query/missing-sources.ts'
 import { type FindDownload, openWorkspace } from '../../../../server/src/index.ts'
-import { createSnapshot } from '../../../../server/src/workspace/snapshot.ts'
-import { fileOfText } from '../../../../server/src/workspace/source-file.ts'
+import { fileOfText } from '../../../../server/src/workspace/files/source-file.ts'
+import { createSnapshot } from '../../../../server/src/workspace/snapshot/snapshot.ts'
 
 type Files = Record<string, string>
 

@@ -3,7 +3,7 @@ import { findResourceInGroup, isBuiltInGroup } from '../../../kubernetes/resourc
 import type { Minor } from '../../../kubernetes/version.ts'
 import { atValue } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import { correctItemFix } from '../../lists.ts'
+import { correctItemFix } from '../../shared/lists.ts'
 import { defineListCheck, type ResourceList, withoutSubresource } from '../access-lists.ts'
 import { servedGroupsOfList } from '../dead-groups.ts'
 import { type DeadPattern, diagnoseDeadPattern } from '../dead-pattern.ts'

@@ -2,7 +2,7 @@ import { groupBy } from '../../../base/group-by.ts'
 import { appendMore, formatMore } from '../../../base/wording.ts'
 import { atEntry, atValue } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import { removeListItem } from '../../lists.ts'
+import { removeListItem } from '../../shared/lists.ts'
 import { defineListCheck, type Repeatable } from '../access-lists.ts'
 
 export const repeatedEntryCheck = defineListCheck({

@@ -9,8 +9,8 @@ import {
 } from '../../../kubernetes/resources.ts'
 import { formatMinor, type Minor } from '../../../kubernetes/version.ts'
 import { describeRequestlessGroup, isOpenGroup, suggestApiGroup } from '../../../kubernetes/well-known.ts'
-import type { ValueSuggestion } from '../../editing.ts'
-import { formatShortList, unquoted } from '../../quoting.ts'
+import type { ValueSuggestion } from '../../contract/editing.ts'
+import { formatShortList, unquoted } from '../../shared/quoting.ts'
 import type { ListForm } from '../access-lists.ts'
 
 /** The resources of an API group in a version. */

@@ -8,7 +8,7 @@ import {
   wellKnownServiceAccounts,
   wellKnownUsers,
 } from '../../../kubernetes/well-known.ts'
-import type { ValueSuggestion } from '../../editing.ts'
+import type { ValueSuggestion } from '../../contract/editing.ts'
 
 const NODE = 'system:node:'
 const BOOTSTRAP = 'system:bootstrap:'

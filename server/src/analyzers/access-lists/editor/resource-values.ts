@@ -1,6 +1,6 @@
 import { type ApiResource, isServedAt } from '../../../kubernetes/resources.ts'
 import type { Minor } from '../../../kubernetes/version.ts'
-import type { ValueSuggestion } from '../../editing.ts'
+import type { ValueSuggestion } from '../../contract/editing.ts'
 import type { ListForm } from '../access-lists.ts'
 
 export type SuggestedValue = Pick<ValueSuggestion, 'value' | 'detail'>

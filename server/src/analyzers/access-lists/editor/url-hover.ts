@@ -2,7 +2,7 @@ import { escapeMarkdown, inlineCode, joinParagraphs, listFirstBullets } from '..
 import { computeUrlReach, urlPatternMatches, urlPatternPrefix } from '../../../kubernetes/url-patterns.ts'
 import { type Minor, minorOfVersion } from '../../../kubernetes/version.ts'
 import { nonResourceURLs, type WellKnownUrl } from '../../../kubernetes/well-known.ts'
-import type { ValueSuggestion } from '../../editing.ts'
+import type { ValueSuggestion } from '../../contract/editing.ts'
 
 /** What an entry in nonResourceURLs matches, and what kube-apiserver serves there. */
 export function urlHover(url: string, version: Minor): string {

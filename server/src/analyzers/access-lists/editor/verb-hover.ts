@@ -1,6 +1,6 @@
 import { escapeMarkdown, inlineCode, joinParagraphs } from '../../../base/markdown.ts'
 import { suggestVerb } from '../../../kubernetes/well-known.ts'
-import type { ValueSuggestion } from '../../editing.ts'
+import type { ValueSuggestion } from '../../contract/editing.ts'
 import type { RequestKind } from '../access-lists.ts'
 
 /** The HTTP request and the meaning of a verb. */

@@ -1,6 +1,6 @@
 import type { AuditStage } from '../../../api/explanation.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import { joinShortList } from '../../quoting.ts'
+import { joinShortList } from '../../shared/quoting.ts'
 import { isUrlRule } from '../evaluate/conditions.ts'
 import { levelOfAuditRule } from '../evaluate/evaluate.ts'
 import { STAGES } from '../levels.ts'

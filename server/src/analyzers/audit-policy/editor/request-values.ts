@@ -1,7 +1,7 @@
 import { formatWho } from '../../../request/request-fields.ts'
 import { DEFAULT_USER } from '../../../request/user.ts'
 import { listRuleValues } from '../../access-lists/request-values.ts'
-import type { Editing, RequestValue } from '../../editing.ts'
+import type { Editing, RequestValue } from '../../contract/editing.ts'
 import type { AuditRule } from '../model.ts'
 import { auditPolicyOfObject } from './policy-of.ts'
 

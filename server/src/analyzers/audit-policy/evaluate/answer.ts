@@ -1,7 +1,7 @@
 import type { Minor } from '../../../kubernetes/version.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import { IF_FILLED_IN, type Truth } from '../../truth.ts'
+import { IF_FILLED_IN, type Truth } from '../../contract/truth.ts'
 import type { AuditRule } from '../model.ts'
 import { auditRuleMatches, CONDITIONS, type ConditionName, type RuleCondition } from './conditions.ts'
 

@@ -4,7 +4,7 @@ import type { FixPlan } from '../../../yaml/change.ts'
 import { deref, fieldsOf } from '../../../yaml/fields.ts'
 import { atEntry, atKey, atValue, type Path } from '../../../yaml/path.ts'
 import type { MappingNode } from '../../../yaml/tree.ts'
-import type { Finding } from '../../finding.ts'
+import type { Finding } from '../../contract/finding.ts'
 
 const API_VERSION = 'audit.k8s.io/v1'
 

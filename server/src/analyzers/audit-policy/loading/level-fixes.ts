@@ -3,7 +3,7 @@ import type { FixPlan } from '../../../yaml/change.ts'
 import { deref } from '../../../yaml/fields.ts'
 import type { Path } from '../../../yaml/path.ts'
 import type { Node } from '../../../yaml/tree.ts'
-import { correctItemFix, isListed, removeListItem, type TextList } from '../../lists.ts'
+import { correctItemFix, isListed, removeListItem, type TextList } from '../../shared/lists.ts'
 import { LEVELS, STAGES } from '../levels.ts'
 
 /** Words for "do not log"; most of them are false in YAML. */

@@ -1,6 +1,6 @@
 import { atKey } from '../../../yaml/path.ts'
 import { auditPolicyExample } from '../../access-lists/examples.ts'
-import { defineRule } from '../../rule.ts'
+import { defineRule } from '../../contract/rule.ts'
 import type { AuditPolicy } from '../model.ts'
 
 export default defineRule<AuditPolicy>()({

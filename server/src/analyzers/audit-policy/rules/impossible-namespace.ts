@@ -5,8 +5,8 @@ import { atEntry, atKey, atValue } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { hasPlaceholderInCapitals } from '../../../yaml/template/script-placeholder.ts'
 import { auditPolicyExample } from '../../access-lists/examples.ts'
-import { replaceListItem } from '../../lists.ts'
-import { defineCheck, defineRule } from '../../rule.ts'
+import { defineCheck, defineRule } from '../../contract/rule.ts'
+import { replaceListItem } from '../../shared/lists.ts'
 import type { AuditPolicy, AuditRule, GroupResources } from '../model.ts'
 
 const invalidName = defineCheck<AuditPolicy>()({

@@ -1,4 +1,4 @@
-import { compareRulesById, type Rule } from '../../rule.ts'
+import { compareRulesById, type Rule } from '../../contract/rule.ts'
 import type { AuditPolicy } from '../model.ts'
 import blindSpot from './blind-spot/rule.ts'
 import credentialsLogged from './credentials-logged.ts'

@@ -4,7 +4,7 @@ import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { malformedIdentityCheck } from '../../access-lists/checks/malformed-identity.ts'
 import { auditPolicyExample } from '../../access-lists/examples.ts'
 import { findIdentityMistake, type IdentityList } from '../../access-lists/identities.ts'
-import { defineCheck, defineRule } from '../../rule.ts'
+import { defineCheck, defineRule } from '../../contract/rule.ts'
 import { accessListsOfAuditPolicy } from '../lists.ts'
 import type { AuditPolicy } from '../model.ts'
 

@@ -1,6 +1,6 @@
 import { atValue } from '../../../yaml/path.ts'
 import { auditPolicyExample } from '../../access-lists/examples.ts'
-import { defineRule } from '../../rule.ts'
+import { defineRule } from '../../contract/rule.ts'
 import { findLostOutcomes } from '../lint/stages/lost-outcomes.ts'
 import { removeOmittedStageFix } from '../lint/stages/stages.ts'
 import type { AuditPolicy } from '../model.ts'

@@ -4,7 +4,7 @@ import { atKey } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { auditPolicyExample } from '../../access-lists/examples.ts'
 import { hasOnlyPlainResources, NEVER_NAMED, RARELY_NAMED } from '../../access-lists/nameless-verbs.ts'
-import { defineRule } from '../../rule.ts'
+import { defineRule } from '../../contract/rule.ts'
 import type { AuditPolicy, AuditRule, GroupResources } from '../model.ts'
 
 export default defineRule<AuditPolicy>()({

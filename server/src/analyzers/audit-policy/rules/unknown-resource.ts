@@ -3,7 +3,7 @@ import { unknownGroupCheck } from '../../access-lists/checks/unknown-group.ts'
 import { unknownResourceCheck } from '../../access-lists/checks/unknown-resource.ts'
 import { wrongGroupCheck } from '../../access-lists/checks/wrong-group.ts'
 import { auditResourcesExample } from '../../access-lists/examples.ts'
-import { defineRule } from '../../rule.ts'
+import { defineRule } from '../../contract/rule.ts'
 import { accessListsOfAuditPolicy } from '../lists.ts'
 import type { AuditPolicy } from '../model.ts'
 

@@ -1,8 +1,8 @@
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atValue } from '../../../yaml/path.ts'
 import { auditPolicyExample } from '../../access-lists/examples.ts'
-import { removeListItem, type TextList } from '../../lists.ts'
-import { defineRule } from '../../rule.ts'
+import { defineRule } from '../../contract/rule.ts'
+import { removeListItem, type TextList } from '../../shared/lists.ts'
 import { changeUrlFix, findSurprisingUrls, type UrlSurprise } from '../lint/urls/url-surprises.ts'
 import type { AuditPolicy } from '../model.ts'
 

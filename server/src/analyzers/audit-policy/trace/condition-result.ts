@@ -1,5 +1,5 @@
 import type { Path } from '../../../yaml/path.ts'
-import type { Truth } from '../../truth.ts'
+import type { Truth } from '../../contract/truth.ts'
 import type { ConditionName } from '../evaluate/conditions.ts'
 import type { GroupResources } from '../model.ts'
 

@@ -1,5 +1,5 @@
-import { formatApiGroup, formatShortList, joinShortList, quoteIfNeeded } from '../../quoting.ts'
-import { hasConditions } from '../../truth.ts'
+import { hasConditions } from '../../contract/truth.ts'
+import { formatApiGroup, formatShortList, joinShortList, quoteIfNeeded } from '../../shared/quoting.ts'
 import type { Failed, Matched, MatchedCondition } from './condition-result.ts'
 
 /** "verbs: get is not among create, update" */

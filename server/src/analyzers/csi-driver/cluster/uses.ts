@@ -3,7 +3,7 @@ import { readPodStorage } from '../../../cluster/read-pod-storage.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { atEntry, atValue, type Path, type Place } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import { quoteIfNeeded } from '../../quoting.ts'
+import { quoteIfNeeded } from '../../shared/quoting.ts'
 
 /** A place in the files that refers to a driver by name. */
 export interface DriverUse {

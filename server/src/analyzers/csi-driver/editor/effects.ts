@@ -1,5 +1,5 @@
 import { formatMinor, type Minor } from '../../../kubernetes/version.ts'
-import { joinShortList } from '../../quoting.ts'
+import { joinShortList } from '../../shared/quoting.ts'
 import type { DriverOf } from '../driver-of.ts'
 import { tokenLifetimeSeconds } from '../served.ts'
 

@@ -1,4 +1,4 @@
-import type { Template } from '../../editing.ts'
+import type { Template } from '../../contract/editing.ts'
 
 const driver = (spec: string): string => `apiVersion: storage.k8s.io/v1
 kind: CSIDriver

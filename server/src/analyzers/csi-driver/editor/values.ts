@@ -1,5 +1,5 @@
-import type { CheckContext } from '../../context.ts'
-import type { Editing, ValueSuggestion } from '../../editing.ts'
+import type { CheckContext } from '../../contract/context.ts'
+import type { Editing, ValueSuggestion } from '../../contract/editing.ts'
 import { createDriverContext } from '../cluster/driver-context.ts'
 import { DEFAULT_TOKEN, SHORTEST_TOKEN } from '../words.ts'
 

@@ -1,8 +1,8 @@
 import type { Minor } from '../../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import type { Place } from '../../../yaml/path.ts'
-import type { SourceWords } from '../../source-words.ts'
-import type { Condition } from '../../truth.ts'
+import type { SourceWords } from '../../contract/source-words.ts'
+import type { Condition } from '../../contract/truth.ts'
 
 /** Creates a condition on a runtime fact that no file shows: "the driver has VOLUME_MOUNT_GROUP". */
 export const createRuntimeCondition = (fact: string): Condition => ({ on: `whether ${fact}`, holds: () => fact })

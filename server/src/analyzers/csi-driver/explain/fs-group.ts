@@ -1,5 +1,5 @@
 import type { Minor } from '../../../kubernetes/version.ts'
-import type { Truth } from '../../truth.ts'
+import type { Truth } from '../../contract/truth.ts'
 import type { StoredDriver } from '../served.ts'
 import { createRuntimeCondition, type MountFacts } from './facts.ts'
 import { evaluateDriverCapability } from './lifecycle.ts'

@@ -1,4 +1,4 @@
-import type { Truth } from '../../truth.ts'
+import type { Truth } from '../../contract/truth.ts'
 import type { StoredDriver } from '../served.ts'
 import { createRuntimeCondition, type MountFacts } from './facts.ts'
 

@@ -1,6 +1,6 @@
 import type { MountOutcome, PublishedVolume, PublishValue } from '../../../api/explanation.ts'
-import { quoteIfNeeded } from '../../quoting.ts'
-import { FILLED_IN, hasConditions, type Truth } from '../../truth.ts'
+import { FILLED_IN, hasConditions, type Truth } from '../../contract/truth.ts'
+import { quoteIfNeeded } from '../../shared/quoting.ts'
 import type { AdmissionResult } from './admission.ts'
 import type { MountFacts } from './facts.ts'
 import type { FsGroup } from './fs-group.ts'

@@ -1,6 +1,6 @@
 import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
-import type { Truth } from '../../truth.ts'
+import type { Truth } from '../../contract/truth.ts'
 import type { StoredDriver } from '../served.ts'
 import type { MountFacts } from './facts.ts'
 import { type FsGroup, resolveFsGroup } from './fs-group.ts'

@@ -3,8 +3,8 @@ import { type ClaimedVolume, claimNameOfVolume, findClassOfClaim } from '../../.
 import type { ClaimSpec, PersistentVolume, Storage, StorageClass } from '../../../cluster/storage.ts'
 import { findNearestWord } from '../../../kubernetes/nearest.ts'
 import { atEntry, atValue } from '../../../yaml/path.ts'
-import { formatShortList, quoteIfNeeded } from '../../quoting.ts'
-import type { SourceWords } from '../../source-words.ts'
+import type { SourceWords } from '../../contract/source-words.ts'
+import { formatShortList, quoteIfNeeded } from '../../shared/quoting.ts'
 import { findDefaultFsType } from '../cluster/default-fs-type.ts'
 import type { PlacedAt, Unresolved, VolumeFacts } from './facts.ts'
 

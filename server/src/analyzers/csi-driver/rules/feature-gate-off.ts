@@ -1,7 +1,7 @@
 import { formatMinor } from '../../../kubernetes/version.ts'
 import type { Schema } from '../../../objects/schema-terms.ts'
 import { atEntry } from '../../../yaml/path.ts'
-import { defineRule } from '../../rule.ts'
+import { defineRule } from '../../contract/rule.ts'
 import { findFieldTemplateGuards } from '../advice-parts.ts'
 import type { DriverRuleContext } from '../driver-context.ts'
 import { exampleDriver } from '../example.ts'

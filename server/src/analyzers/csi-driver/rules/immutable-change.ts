@@ -1,6 +1,6 @@
 import { formatMinor } from '../../../kubernetes/version.ts'
 import type { Change } from '../../../yaml/change.ts'
-import { defineRule } from '../../rule.ts'
+import { defineRule } from '../../contract/rule.ts'
 import { fieldErrorToVerdict } from '../../validation/rejection.ts'
 import type { DriverRuleContext } from '../driver-context.ts'
 import type { ImmutableField } from '../faults.ts'

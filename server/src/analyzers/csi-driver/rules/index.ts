@@ -1,4 +1,4 @@
-import type { Rule } from '../../rule.ts'
+import type { Rule } from '../../contract/rule.ts'
 import type { DriverRuleContext } from '../driver-context.ts'
 import attachWithoutAttacher from './attach-without-attacher.ts'
 import featureGateOff from './feature-gate-off.ts'

@@ -1,4 +1,4 @@
-import { defineRule } from '../../rule.ts'
+import { defineRule } from '../../contract/rule.ts'
 import { addLifecycleMode, fieldOrSpecPlace, lifecycleModesOfDriver } from '../advice-parts.ts'
 import type { DriverRuleContext } from '../driver-context.ts'
 import { exampleDriver } from '../example.ts'

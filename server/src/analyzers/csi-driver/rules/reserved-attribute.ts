@@ -1,6 +1,6 @@
 import { atKey, atValue } from '../../../yaml/path.ts'
-import { quoteIfNeeded } from '../../quoting.ts'
-import { defineRule } from '../../rule.ts'
+import { defineRule } from '../../contract/rule.ts'
+import { quoteIfNeeded } from '../../shared/quoting.ts'
 import { isDriverFieldOff } from '../advice-parts.ts'
 import type { DriverUse } from '../cluster/uses.ts'
 import type { DriverRuleContext } from '../driver-context.ts'

@@ -1,8 +1,8 @@
 import { withPrereleases } from '../../../kubernetes/helm-prerelease.ts'
 import { atEntry } from '../../../yaml/path.ts'
 import { findTemplateParts } from '../../../yaml/template/find-parts.ts'
-import { quoteIfNeeded } from '../../quoting.ts'
-import { defineRule } from '../../rule.ts'
+import { defineRule } from '../../contract/rule.ts'
+import { quoteIfNeeded } from '../../shared/quoting.ts'
 import type { DriverRuleContext } from '../driver-context.ts'
 import { exampleDriver, TOKEN_SPEC } from '../example.ts'
 

@@ -1,5 +1,5 @@
 import { atEntry, atValue } from '../../../yaml/path.ts'
-import { defineRule } from '../../rule.ts'
+import { defineRule } from '../../contract/rule.ts'
 import type { DriverRuleContext } from '../driver-context.ts'
 import { exampleDriver, TOKEN_SPEC } from '../example.ts'
 

@@ -1,5 +1,5 @@
 import { atKey } from '../../../yaml/path.ts'
-import { defineRule } from '../../rule.ts'
+import { defineRule } from '../../contract/rule.ts'
 import type { DriverRuleContext } from '../driver-context.ts'
 import { driverFieldPath, driverSpecPath } from '../model.ts'
 import { driverWarnings, supportsTokensInSecrets } from '../warnings.ts'

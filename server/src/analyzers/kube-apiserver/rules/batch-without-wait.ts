@@ -1,5 +1,5 @@
 import { atEntry } from '../../../yaml/path.ts'
-import { defineRule } from '../../rule.ts'
+import { defineRule } from '../../contract/rule.ts'
 import { apiServerExample, BATCH_FLAGS, LOG_FLAG, POLICY_FLAG, WAIT_FLAG } from '../examples.ts'
 import { parseFlagValue } from '../parse-value.ts'
 import { BACKENDS, flagValueOrDefault, isServerFlagSet, type ServerContext } from '../review.ts'

@@ -1,5 +1,5 @@
 import { atEntry } from '../../../yaml/path.ts'
-import { defineRule } from '../../rule.ts'
+import { defineRule } from '../../contract/rule.ts'
 import { apiServerExample, LOG_FLAG, LOG_MOUNT, POLICY_FLAG } from '../examples.ts'
 import {
   findMountOfPath,

@@ -1,4 +1,4 @@
-import type { Rule } from '../../rule.ts'
+import type { Rule } from '../../contract/rule.ts'
 import type { ServerContext } from '../review.ts'
 import batchWithoutWait from './batch-without-wait.ts'
 import fileNotMounted from './file-not-mounted.ts'

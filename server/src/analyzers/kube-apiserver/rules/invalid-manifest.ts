@@ -1,6 +1,6 @@
 import type { Change } from '../../../yaml/change.ts'
 import { atEntry, atKey, atValue } from '../../../yaml/path.ts'
-import { defineCheck, defineRule } from '../../rule.ts'
+import { defineCheck, defineRule } from '../../contract/rule.ts'
 import { apiServerExample, LOG_FLAG, POLICY_FLAG } from '../examples.ts'
 import type { Mount } from '../model.ts'
 import { type ServerContext, trimTrailingSlashes } from '../review.ts'

@@ -1,6 +1,6 @@
 import { findNearestWord } from '../../../kubernetes/nearest.ts'
 import { atEntry } from '../../../yaml/path.ts'
-import { defineRule } from '../../rule.ts'
+import { defineRule } from '../../contract/rule.ts'
 import { apiServerExample, LOG_FLAG, POLICY_FLAG } from '../examples.ts'
 import { AUDIT_FLAGS, type FlagType, findFlagDefinition } from '../flags.ts'
 import type { ServerContext } from '../review.ts'

@@ -1,6 +1,6 @@
 import type { StructReader } from '../../../objects/struct-reader.ts'
 import { atEntry, atKey } from '../../../yaml/path.ts'
-import { defineCheck } from '../../rule.ts'
+import { defineCheck } from '../../contract/rule.ts'
 import { listKubeconfigEntries } from '../kubeconfig.ts'
 import type { ServerContext } from '../review.ts'
 

@@ -1,5 +1,5 @@
 import { atEntry } from '../../../yaml/path.ts'
-import { defineRule } from '../../rule.ts'
+import { defineRule } from '../../contract/rule.ts'
 import { apiServerExample, LOG_FLAG, POLICY_FLAG, POLICY_MOUNT } from '../examples.ts'
 import {
   findMountOfPath,

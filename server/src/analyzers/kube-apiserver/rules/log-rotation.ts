@@ -1,6 +1,6 @@
 import { minorOfVersion } from '../../../kubernetes/version.ts'
 import { atEntry } from '../../../yaml/path.ts'
-import { defineCheck, defineRule } from '../../rule.ts'
+import { defineCheck, defineRule } from '../../contract/rule.ts'
 import { apiServerExample, LOG_FLAG, POLICY_FLAG } from '../examples.ts'
 import { flagValueOrDefault, isServerFlagSet, resolveFileFlag, type ServerContext } from '../review.ts'
 import { setFlagFixes } from '../setup.ts'

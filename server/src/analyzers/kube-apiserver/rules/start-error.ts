@@ -1,4 +1,4 @@
-import type { Rule } from '../../rule.ts'
+import type { Rule } from '../../contract/rule.ts'
 import type { ServerContext } from '../review.ts'
 
 const VERDICT = { type: 'Invalid', path: '', stage: 'validation', fatal: true } as const

@@ -1,7 +1,7 @@
 import type { StructReader } from '../../../objects/struct-reader.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atEntry, atKey } from '../../../yaml/path.ts'
-import { defineCheck, defineRule } from '../../rule.ts'
+import { defineCheck, defineRule } from '../../contract/rule.ts'
 import { apiServerExample, POLICY_FLAG, WEBHOOK_FLAG } from '../examples.ts'
 import { listKubeconfigEntries } from '../kubeconfig.ts'
 import { findMountOfPath, type ServerContext } from '../review.ts'

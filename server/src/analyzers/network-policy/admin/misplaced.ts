@@ -6,7 +6,7 @@ import { deref } from '../../../yaml/fields.ts'
 import { nodeAt } from '../../../yaml/locate.ts'
 import type { Path } from '../../../yaml/path.ts'
 import type { Node } from '../../../yaml/tree.ts'
-import type { Finding } from '../../finding.ts'
+import type { Finding } from '../../contract/finding.ts'
 import type { FindMisplaced, Misplaced } from '../../validation/unknown-field.ts'
 import { findMisplacedInSelector, isFieldUnset, jsonAtPath } from '../validate/misplaced.ts'
 

@@ -5,8 +5,8 @@ import { readObjectMeta } from '../../../objects/object-meta.ts'
 import { type LabelSelector, readLabelSelector, selectsLabels } from '../../../objects/selectors.ts'
 import { createReader, type StructReader } from '../../../objects/struct-reader.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import { quoteValue } from '../../quoting.ts'
-import { dependsOnTemplate, holdsOnlyIf } from '../../truth.ts'
+import { dependsOnTemplate, holdsOnlyIf } from '../../contract/truth.ts'
+import { quoteValue } from '../../shared/quoting.ts'
 import {
   type Action,
   createEmptySelector,

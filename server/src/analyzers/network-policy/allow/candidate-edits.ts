@@ -5,7 +5,7 @@
 
 import type { ConnectionChange } from '../../../api/diff.ts'
 import { listAnd } from '../../../base/wording.ts'
-import type { CandidateEdit } from '../../candidate-edit.ts'
+import type { CandidateEdit } from '../../contract/candidate-edit.ts'
 import type { Endpoint } from '../evaluate/endpoint.ts'
 import { writeDnsLookupRules } from './cilium-writer.ts'
 import { findSideCorrection } from './corrections.ts'

@@ -5,8 +5,8 @@
 
 import type { Request } from '../../../api/request.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
-import type { Denial, DeniedSide } from '../../candidate-edit.ts'
-import type { ExplainContext } from '../../context.ts'
+import type { Denial, DeniedSide } from '../../contract/candidate-edit.ts'
+import type { ExplainContext } from '../../contract/context.ts'
 import { findUnknownEnds } from '../explain/unknown-ends.ts'
 import { createEvaluatorForObjects, readNetworkPolicyObject } from '../policy-of.ts'
 import { indexPolicyPlaces } from '../policy-places.ts'
@@ -21,8 +21,7 @@ import {
 import { editsPolicyWithDns, findMissingDns } from './missing-dns.ts'
 import { listNeededConnections, type NeededConnection } from './needed.ts'
 import { describeDenyingRule, whyRuleIsUnwritable } from './refusals.ts'
-import type { DenyingSide } from './sides.ts'
-import { findDenyingSides } from './sides.ts'
+import { type DenyingSide, findDenyingSides } from './sides.ts'
 import type { EditContext } from './writer.ts'
 
 /** Finds the first requested connection that network policies deny, with the edits that could allow it. */

@@ -1,7 +1,7 @@
 /** Whether an edit also has to allow DNS, so that the client can resolve the destination's name. */
 import { mayBeInGap } from '../../../cluster/gap.ts'
 import { NETWORK_POLICY_KINDS } from '../../../cluster/network-policy-kinds.ts'
-import type { CandidateEdit } from '../../candidate-edit.ts'
+import type { CandidateEdit } from '../../contract/candidate-edit.ts'
 import { findDnsDenial, isRuleForDns, mayReachDns, needsNames } from '../dns.ts'
 import { DNS_POD } from '../dns-pod.ts'
 import { createContextOfEvaluator, isDecidedElsewhere } from '../pod-policies.ts'

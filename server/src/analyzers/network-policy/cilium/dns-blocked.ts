@@ -1,7 +1,7 @@
 import { once } from '../../../base/memoize.ts'
 import { isFinalObject } from '../../../objects/object.ts'
 import { atKey } from '../../../yaml/path.ts'
-import { defineCheck } from '../../rule.ts'
+import { defineCheck } from '../../contract/rule.ts'
 import { mayReachDns } from '../dns.ts'
 import { CLUSTER_WIDE, type IndexedPolicy } from '../evaluate/policies.ts'
 import type { NetworkPolicyRule } from '../model.ts'

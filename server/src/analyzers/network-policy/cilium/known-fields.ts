@@ -9,8 +9,8 @@ import { deref, fieldOf, fieldsOf } from '../../../yaml/fields.ts'
 import type { Path } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { MappingNode, Node } from '../../../yaml/tree.ts'
-import { quoteValue } from '../../quoting.ts'
-import { holdsOnlyIf, type Truth } from '../../truth.ts'
+import { holdsOnlyIf, type Truth } from '../../contract/truth.ts'
+import { quoteValue } from '../../shared/quoting.ts'
 import type { UnknownPart } from '../model.ts'
 
 /** A struct's fields, or a test for the values of an enumeration. A list has the shape of its items. */

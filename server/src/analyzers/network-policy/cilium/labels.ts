@@ -3,7 +3,7 @@ import { memoizeByObject } from '../../../base/memoize.ts'
 import { readPodTexts } from '../../../cluster/read-containers.ts'
 import { NAMESPACE_NAME_LABEL } from '../../../cluster/read-namespace.ts'
 import { type LabelSelector, meetsRequirement, type SelectorRequirement } from '../../../objects/selectors.ts'
-import { allHold, holdsOnlyIf, type Truth } from '../../truth.ts'
+import { allHold, holdsOnlyIf, type Truth } from '../../contract/truth.ts'
 import type { PodEndpoint } from '../evaluate/endpoint.ts'
 import { createEqualsRequirement } from '../evaluate/selector.ts'
 

@@ -1,5 +1,5 @@
 import { atKey } from '../../../yaml/path.ts'
-import { defineRule } from '../../rule.ts'
+import { defineRule } from '../../contract/rule.ts'
 import type { PolicyContext } from '../policy-context.ts'
 import { listUnknownParts } from './known-fields.ts'
 

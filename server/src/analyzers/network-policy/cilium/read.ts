@@ -4,7 +4,7 @@ import { canDifferFromText, type KubernetesObject } from '../../../objects/objec
 import { readObjectMeta } from '../../../objects/object-meta.ts'
 import { type LabelSelector, readLabelSelector } from '../../../objects/selectors.ts'
 import { createReader, type StructReader } from '../../../objects/struct-reader.ts'
-import { allHold, dependsOnTemplate, holdsOnlyIf } from '../../truth.ts'
+import { allHold, dependsOnTemplate, holdsOnlyIf } from '../../contract/truth.ts'
 import {
   createEmptySelector,
   createPeer,

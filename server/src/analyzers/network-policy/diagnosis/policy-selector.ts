@@ -13,7 +13,7 @@ import {
 } from '../../../objects/object.ts'
 import type { LabelSelector } from '../../../objects/selectors.ts'
 import { valueBelow } from '../../../yaml/template/written.ts'
-import { areInOneFile } from '../../context.ts'
+import { areInOneFile } from '../../contract/context.ts'
 import { namespaceOfPolicy } from '../defaults.ts'
 import { selectPolicies } from '../evaluate/selection.ts'
 import { type PolicyInCluster, runningPodOfWorkload } from '../pod-policies.ts'

@@ -4,7 +4,7 @@ import type { PortRange } from '../../../api/explanation.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import { memoizeByObject, once } from '../../../base/memoize.ts'
 import { mapVersions, otherVersion, type Version, type Versions } from '../../../objects/changes.ts'
-import { joinPortRanges } from '../../port-ranges.ts'
+import { joinPortRanges } from '../../shared/port-ranges.ts'
 import type { Endpoint, PodEndpoint } from '../evaluate/endpoint.ts'
 import type { Evaluator } from '../evaluate/evaluator.ts'
 import {

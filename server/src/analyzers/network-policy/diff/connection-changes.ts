@@ -2,7 +2,7 @@
 
 import { flatMapTask, type Task } from '../../../base/task.ts'
 import { mapVersions } from '../../../objects/changes.ts'
-import type { Compared, DiffDraft } from '../../diff.ts'
+import type { Compared, DiffDraft } from '../../contract/diff.ts'
 import { listNeededConnections } from '../allow/needed.ts'
 import { namespacesWithPolicies } from '../evaluate/policies.ts'
 import { createEvaluatorForObjects, readNetworkPolicyObject } from '../policy-of.ts'

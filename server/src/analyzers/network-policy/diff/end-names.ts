@@ -1,7 +1,7 @@
 import type { AllowedPeers, ConnectionEnd } from '../../../api/diff.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import { formatIp } from '../../../kubernetes/ip.ts'
-import { joinShortList, unquoted } from '../../quoting.ts'
+import { joinShortList, unquoted } from '../../shared/quoting.ts'
 import { type AddressGroup, joinIpRanges } from '../reach/address-groups.ts'
 import { formatAddresses, hasAddressExceptions } from '../reach/address-words.ts'
 import type { Member } from './ends.ts'

@@ -1,7 +1,7 @@
 /** The changed policies whose effect the list of connections does not show. */
 import { type ObjectChanges, VERSIONS, type Versions } from '../../../objects/changes.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
-import type { DiffDraft } from '../../diff.ts'
+import type { DiffDraft } from '../../contract/diff.ts'
 import type { IndexedPolicy } from '../evaluate/policies.ts'
 import { hasLearnedNames } from '../evaluate/selection.ts'
 import { allPolicyRules } from '../parts.ts'

@@ -9,7 +9,7 @@ import {
   type Version,
   type Versions,
 } from '../../../objects/changes.ts'
-import { joinPortRanges } from '../../port-ranges.ts'
+import { joinPortRanges } from '../../shared/port-ranges.ts'
 import { type Reason, uncertainPorts } from '../evaluate/decision.ts'
 import {
   EVERY_PORT,

@@ -3,7 +3,7 @@
  */
 import type { ConnectionChange } from '../../../api/diff.ts'
 import type { ObjectChanges } from '../../../objects/changes.ts'
-import type { EntryDraft } from '../../diff.ts'
+import type { EntryDraft } from '../../contract/diff.ts'
 import type { Endpoint, PodEndpoint } from '../evaluate/endpoint.ts'
 import { subtractPorts } from '../evaluate/port-set.ts'
 import { SIDES, type TrafficSide } from '../evaluate/selection.ts'

@@ -2,7 +2,7 @@ import { inlineCode, joinParagraphs } from '../../../base/markdown.ts'
 import { appendMore, cutList, ITEMS_LIMIT } from '../../../base/wording.ts'
 import { type Cidr, formatNetwork, parseCidr } from '../../../kubernetes/cidr.ts'
 import { countAddresses, formatIpRange, type IpRange, rangesOfCidr } from '../../../kubernetes/ip-ranges.ts'
-import { formatShortList, unquoted } from '../../quoting.ts'
+import { formatShortList, unquoted } from '../../shared/quoting.ts'
 import type { IPBlock } from '../model.ts'
 import { describeIncompleteness } from './partly-read.ts'
 

@@ -2,8 +2,8 @@ import type { KubernetesObject } from '../../../objects/object.ts'
 import { selectsAll } from '../../../objects/selectors.ts'
 import { createReader } from '../../../objects/struct-reader.ts'
 import { atKey, atValue, type Place } from '../../../yaml/path.ts'
-import type { CheckContext } from '../../context.ts'
-import type { Hint } from '../../editing.ts'
+import type { CheckContext } from '../../contract/context.ts'
+import type { Hint } from '../../contract/editing.ts'
 import { isolatesDirection, protocolOfPort } from '../defaults.ts'
 import {
   type Direction,

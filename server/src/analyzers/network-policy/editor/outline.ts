@@ -1,6 +1,6 @@
 import { nodeAt } from '../../../yaml/locate.ts'
 import { atEntry, atKey, atValue, type Path } from '../../../yaml/path.ts'
-import type { Editing, Outline } from '../../editing.ts'
+import type { Editing, Outline } from '../../contract/editing.ts'
 import { isolatesDirection } from '../defaults.ts'
 import { type Direction, type NetworkPolicy, type NetworkPolicyRule, rulesForDirection } from '../model.ts'
 import { DIRECTIONS, hasDirectionSection, policySpecPath, sectionPath } from '../parts.ts'

@@ -1,6 +1,6 @@
 import { cutList, PHRASES_LIMIT } from '../../../base/wording.ts'
 import { formatNetwork, parseCidr } from '../../../kubernetes/cidr.ts'
-import { formatShortList, quoteIfNeeded, unquoted } from '../../quoting.ts'
+import { formatShortList, quoteIfNeeded, unquoted } from '../../shared/quoting.ts'
 import { formatPolicyPort } from '../explain/trace/port-words.ts'
 import type { IPBlock, NetworkPolicy, NetworkPolicyRule, Peer } from '../model.ts'
 import { formatNamespaceSelector, formatPodSelector } from './selector-words.ts'

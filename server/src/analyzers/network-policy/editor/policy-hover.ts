@@ -1,5 +1,5 @@
 import { escapeMarkdown, joinParagraphs } from '../../../base/markdown.ts'
-import { formatShortList, quoteIfNeeded } from '../../quoting.ts'
+import { formatShortList, quoteIfNeeded } from '../../shared/quoting.ts'
 import { isolatesDirection } from '../defaults.ts'
 import { type Direction, rulesForDirection } from '../model.ts'
 import { DIRECTIONS } from '../parts.ts'

@@ -1,7 +1,7 @@
 import { escapeMarkdown, joinParagraphs } from '../../../base/markdown.ts'
 import type { ContainerPort, Workload } from '../../../cluster/workload.ts'
 import { portNameProblem } from '../../../kubernetes/names.ts'
-import { formatShortList, quoteIfNeeded } from '../../quoting.ts'
+import { formatShortList, quoteIfNeeded } from '../../shared/quoting.ts'
 import { protocolOfPort } from '../defaults.ts'
 import { formatPolicyPort } from '../explain/trace/port-words.ts'
 import type { Direction, NetworkPolicyRule, PolicyPort } from '../model.ts'

@@ -2,7 +2,7 @@ import { PHRASES_LIMIT, shortenList } from '../../../base/wording.ts'
 import { NAMESPACE_NAME_LABEL } from '../../../cluster/read-namespace.ts'
 import type { LabelSelector, SelectorRequirement } from '../../../objects/selectors.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import { formatShortList, joinShortList, quoteIfNeeded } from '../../quoting.ts'
+import { formatShortList, joinShortList, quoteIfNeeded } from '../../shared/quoting.ts'
 
 /** "pods with app=web and a label tier", "every pod" */
 export function formatPodSelector(selector: LabelSelector): string {

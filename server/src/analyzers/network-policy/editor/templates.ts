@@ -1,4 +1,4 @@
-import type { Template } from '../../editing.ts'
+import type { Template } from '../../contract/editing.ts'
 
 const policy = (name: string, spec: string): string => `apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

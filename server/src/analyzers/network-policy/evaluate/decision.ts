@@ -1,4 +1,4 @@
-import { allHold, type Truth } from '../../truth.ts'
+import { allHold, type Truth } from '../../contract/truth.ts'
 import type { Action, NetworkPolicyRule } from '../model.ts'
 import { includesPort, intersectPorts, type Port, type PortSet, unionOfPorts } from './port-set.ts'
 import type { SelectedPolicy } from './selection.ts'

@@ -1,5 +1,5 @@
 import { canBecomeText, hasPlaceholder, PLACEHOLDER } from '../../../yaml/placeholder.ts'
-import { allHold, anyHolds, holdsOnlyIf, IF_FILLED_IN, type Truth } from '../../truth.ts'
+import { allHold, anyHolds, holdsOnlyIf, IF_FILLED_IN, type Truth } from '../../contract/truth.ts'
 import type { Endpoint } from './endpoint.ts'
 import { matchLocations, WORLD } from './locations.ts'
 

@@ -1,5 +1,5 @@
 import type { ReachPorts } from '../../../api/reach.ts'
-import { HIGHEST, invertPortRanges, LOWEST, PROTOCOLS } from '../../port-ranges.ts'
+import { HIGHEST, invertPortRanges, LOWEST, PROTOCOLS } from '../../shared/port-ranges.ts'
 
 export type Protocol = ReachPorts['protocol']
 

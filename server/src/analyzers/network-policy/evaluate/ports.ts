@@ -1,5 +1,5 @@
-import { HIGHEST, LOWEST, PROTOCOLS } from '../../port-ranges.ts'
-import { dependsOnTemplate, FILLED_IN, type Truth } from '../../truth.ts'
+import { dependsOnTemplate, FILLED_IN, type Truth } from '../../contract/truth.ts'
+import { HIGHEST, LOWEST, PROTOCOLS } from '../../shared/port-ranges.ts'
 import { protocolOfPort } from '../defaults.ts'
 import type { NetworkPolicyRule, PolicyPort } from '../model.ts'
 import type { Endpoint } from './endpoint.ts'

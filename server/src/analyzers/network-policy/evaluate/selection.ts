@@ -1,6 +1,6 @@
 import type { OtherPolicy } from '../../../cluster/other-policy.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import { allHold, dependsOnTemplate, FILLED_IN, holdsOnlyIf, type Truth } from '../../truth.ts'
+import { allHold, dependsOnTemplate, FILLED_IN, holdsOnlyIf, type Truth } from '../../contract/truth.ts'
 import { isolatesDirection } from '../defaults.ts'
 import { type Direction, rulesForDirection, TIERS } from '../model.ts'
 import type { Lookups } from './domains.ts'

@@ -7,8 +7,8 @@ import {
   selectsLabels,
 } from '../../../objects/selectors.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import { quoteValue } from '../../quoting.ts'
-import { type Condition, dependsOnTemplate, type Truth } from '../../truth.ts'
+import { type Condition, dependsOnTemplate, type Truth } from '../../contract/truth.ts'
+import { quoteValue } from '../../shared/quoting.ts'
 
 /** Labels of a pod or namespace, and what is unknown about them. */
 export interface Labeled {

@@ -1,7 +1,7 @@
 /**
  * Adjusts the policies' decision for special cases: loopback, the pod's own node, hostNetwork and other policy engines.
  */
-import { type Condition, FILLED_IN, holdsOnlyIf } from '../../truth.ts'
+import { type Condition, FILLED_IN, holdsOnlyIf } from '../../contract/truth.ts'
 import { combineCases, type PortDecision, uncertainPorts } from './decision.ts'
 import { type Endpoint, isLoopback, isSameAddress, type PodEndpoint } from './endpoint.ts'
 import { locationCondition, locationsOfEndpoint } from './locations.ts'

@@ -5,7 +5,7 @@
 
 import { groupBy } from '../../../base/group-by.ts'
 import { memoize } from '../../../base/memoize.ts'
-import { allHold, type Condition, holdsOnlyIf } from '../../truth.ts'
+import { allHold, type Condition, holdsOnlyIf } from '../../contract/truth.ts'
 import { adminKindOf, USUAL_VERSIONS } from '../admin/schema.ts'
 import { type Action, TIERS, type Tier } from '../model.ts'
 import { combineCases, type PortDecision, type Reason, uncertainPorts } from './decision.ts'

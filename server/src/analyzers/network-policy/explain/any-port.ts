@@ -2,7 +2,7 @@
 
 import type { Connection } from '../../../api/request.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
-import { formatPortRanges, joinPortRanges } from '../../port-ranges.ts'
+import { formatPortRanges, joinPortRanges } from '../../shared/port-ranges.ts'
 import { apiServerPorts, isApiServer } from '../api-server.ts'
 import { applyMeshTunnel, isTunneled } from '../evaluate/ambient-mesh.ts'
 import { uncertainPorts } from '../evaluate/decision.ts'

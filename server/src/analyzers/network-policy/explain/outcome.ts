@@ -1,7 +1,7 @@
 import type { ConnectionOutcome } from '../../../api/explanation.ts'
 import type { Connection } from '../../../api/request.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
-import { holdsOnlyIf } from '../../truth.ts'
+import { holdsOnlyIf } from '../../contract/truth.ts'
 import { apiServerPorts, dialsApiService } from '../api-server.ts'
 import { type Verdict, verdictAtPort } from '../evaluate/decision.ts'
 import type { Evaluator } from '../evaluate/evaluator.ts'

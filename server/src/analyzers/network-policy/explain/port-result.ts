@@ -1,5 +1,5 @@
 import type { Connection } from '../../../api/request.ts'
-import { anyHolds } from '../../truth.ts'
+import { anyHolds } from '../../contract/truth.ts'
 import { protocolOfPort } from '../defaults.ts'
 import type { Endpoint } from '../evaluate/endpoint.ts'
 import { reasonsAtPort } from '../evaluate/port-set.ts'

@@ -1,6 +1,6 @@
 import type { SelectorRequirement } from '../../../objects/selectors.ts'
 import type { Path } from '../../../yaml/path.ts'
-import type { Condition, Truth } from '../../truth.ts'
+import type { Condition, Truth } from '../../contract/truth.ts'
 import type { Verdict } from '../evaluate/decision.ts'
 import type { Endpoint } from '../evaluate/endpoint.ts'
 import type { IndexedPolicy } from '../evaluate/policies.ts'

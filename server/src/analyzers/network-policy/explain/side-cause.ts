@@ -1,5 +1,5 @@
 /** Finds the rule, policy or special case that causes the verdict for one side and one port. */
-import { allHold, anyHolds, type Condition, hasConditions, holdsAsWritten } from '../../truth.ts'
+import { allHold, anyHolds, type Condition, hasConditions, holdsAsWritten } from '../../contract/truth.ts'
 import { type Reason, truthOfReason, verdictAtPort } from '../evaluate/decision.ts'
 import { type Port, reasonsAtPort } from '../evaluate/port-set.ts'
 import type { SideDecision } from '../evaluate/side-decision.ts'

@@ -1,5 +1,5 @@
 import type { Connection } from '../../../api/request.ts'
-import { allHold, anyHolds, holdsAsWritten } from '../../truth.ts'
+import { allHold, anyHolds, holdsAsWritten } from '../../contract/truth.ts'
 import { type Reason, truthOfReason, verdictAtPort } from '../evaluate/decision.ts'
 import type { Endpoint } from '../evaluate/endpoint.ts'
 import { peerAsSeenFrom } from '../evaluate/locations.ts'

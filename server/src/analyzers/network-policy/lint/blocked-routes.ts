@@ -2,7 +2,7 @@ import { groupBy } from '../../../base/group-by.ts'
 import { memoize, memoizeByObject } from '../../../base/memoize.ts'
 import type { Route, Workload } from '../../../cluster/workload.ts'
 import { isSameObject, type KubernetesObject } from '../../../objects/object.ts'
-import type { AreTogether } from '../../context.ts'
+import type { AreTogether } from '../../contract/context.ts'
 import type { IndexedPolicy } from '../evaluate/policies.ts'
 import {
   type ClusterContext,

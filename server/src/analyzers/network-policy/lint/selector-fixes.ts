@@ -6,7 +6,7 @@ import type { AddedLabels } from '../../../objects/object.ts'
 import type { LabelSelector } from '../../../objects/selectors.ts'
 import { createReader } from '../../../objects/struct-reader.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
-import { formatShortList, unquoted } from '../../quoting.ts'
+import { formatShortList, unquoted } from '../../shared/quoting.ts'
 import { formatLabelEntry, type Label, type LabelTypo, writeTypoCorrection } from '../diagnosis/label-typo.ts'
 import type { Peer } from '../model.ts'
 

@@ -1,6 +1,6 @@
 import { formatIp } from '../../../kubernetes/ip.ts'
 import { formatIpRange, type IpRange } from '../../../kubernetes/ip-ranges.ts'
-import { formatShortList, unquoted } from '../../quoting.ts'
+import { formatShortList, unquoted } from '../../shared/quoting.ts'
 
 /** "any address", "10.0.0.0/8", "any IPv4 address but 10.0.0.0/8", "10.0.0.1, 10.0.0.3 and 7 more". */
 export function formatAddresses(ranges: readonly IpRange[]): string {

@@ -3,7 +3,7 @@ import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import { withNameLabel } from '../../../cluster/read-namespace.ts'
 import type { Workload } from '../../../cluster/workload.ts'
 import { formatNamespacedName } from '../../../objects/applied-to.ts'
-import type { ReachScope } from '../../reach.ts'
+import type { ReachScope } from '../../contract/reach.ts'
 import { createPodEndpoint, type PodEndpoint } from '../evaluate/endpoint.ts'
 import { endpointOfWorkload } from '../explain/resolve-ends.ts'
 

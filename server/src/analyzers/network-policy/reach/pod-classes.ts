@@ -1,4 +1,4 @@
-import type { ReachDraft } from '../../reach.ts'
+import type { ReachDraft } from '../../contract/reach.ts'
 import { ACCOUNT_KEY } from '../cilium/labels.ts'
 import type { PodEndpoint } from '../evaluate/endpoint.ts'
 import { getOrAdd } from '../evaluate/policy-set.ts'

@@ -1,5 +1,5 @@
 import type { ReachVerdict } from '../../../api/reach.ts'
-import { joinPortRanges } from '../../port-ranges.ts'
+import { joinPortRanges } from '../../shared/port-ranges.ts'
 import { combineSides, uncertainPorts } from '../evaluate/decision.ts'
 import { intersectPorts, subtractPorts } from '../evaluate/port-set.ts'
 import { classifyPortCoverage, type NumberedSide, toReachPorts } from './sides.ts'

@@ -1,5 +1,5 @@
 import { atEntry, atKey } from '../../../yaml/path.ts'
-import { defineCheck, defineRule } from '../../rule.ts'
+import { defineCheck, defineRule } from '../../contract/rule.ts'
 import { isolatesDirection } from '../defaults.ts'
 import { isDnsPort } from '../dns.ts'
 import { findEmptyRuleLists } from '../lint/empty-lists.ts'

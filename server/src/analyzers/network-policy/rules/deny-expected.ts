@@ -1,6 +1,6 @@
 import { memoize, memoizeByObject } from '../../../base/memoize.ts'
 import { joinDocuments } from '../../access-lists/examples.ts'
-import { defineRule } from '../../rule.ts'
+import { defineRule } from '../../contract/rule.ts'
 import { isolatesDirection, namespaceOfPolicy } from '../defaults.ts'
 import { coversSelector } from '../lint/covers.ts'
 import { networkPolicyExample } from '../lint/example.ts'

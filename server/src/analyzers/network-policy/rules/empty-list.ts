@@ -1,7 +1,7 @@
 import { hasUnknownChanges } from '../../../objects/object.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atEntry, atKey } from '../../../yaml/path.ts'
-import { defineRule } from '../../rule.ts'
+import { defineRule } from '../../contract/rule.ts'
 import { isolatesDirection, protocolOfPort } from '../defaults.ts'
 import {
   allowsAnyPeerOnPurpose,

@@ -1,6 +1,6 @@
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atKey, type Path } from '../../../yaml/path.ts'
-import { defineRule } from '../../rule.ts'
+import { defineRule } from '../../contract/rule.ts'
 import { namespaceOfPolicy } from '../defaults.ts'
 import { coversSelector } from '../lint/covers.ts'
 import { networkPolicyExample } from '../lint/example.ts'

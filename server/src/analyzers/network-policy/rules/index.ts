@@ -1,4 +1,4 @@
-import type { Rule } from '../../rule.ts'
+import type { Rule } from '../../contract/rule.ts'
 import type { PolicyContext } from '../policy-context.ts'
 import allowsEverything from './allows-everything.ts'
 import callerBlocked from './caller-blocked/rule.ts'

@@ -1,6 +1,6 @@
 import { atKey } from '../../../yaml/path.ts'
 import { joinDocuments } from '../../access-lists/examples.ts'
-import { defineRule } from '../../rule.ts'
+import { defineRule } from '../../contract/rule.ts'
 import { diagnosePeer } from '../diagnosis/peer.ts'
 import { diagnosePolicySelector } from '../diagnosis/policy-selector.ts'
 import { networkPolicyExample, WEB_DEPLOYMENT } from '../lint/example.ts'

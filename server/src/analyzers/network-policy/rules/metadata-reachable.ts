@@ -1,6 +1,6 @@
 import { parseCidr } from '../../../kubernetes/cidr.ts'
 import { atValue } from '../../../yaml/path.ts'
-import { defineRule } from '../../rule.ts'
+import { defineRule } from '../../contract/rule.ts'
 import { isolatesDirection } from '../defaults.ts'
 import { opensPort } from '../evaluate/ports.ts'
 import { createBlockRangeTest } from '../lint/covers.ts'

@@ -1,7 +1,7 @@
 import { isFinalObject } from '../../../objects/object.ts'
 import { meetsRequirement } from '../../../objects/selectors.ts'
 import { atValue } from '../../../yaml/path.ts'
-import { defineRule } from '../../rule.ts'
+import { defineRule } from '../../contract/rule.ts'
 import { isolatesDirection, namespaceOfPolicy } from '../defaults.ts'
 import { listOptOutConditions } from '../lint/coverage.ts'
 import { networkPolicyExample } from '../lint/example.ts'

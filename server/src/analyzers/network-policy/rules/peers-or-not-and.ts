@@ -1,5 +1,5 @@
 import { atEntry } from '../../../yaml/path.ts'
-import { defineRule } from '../../rule.ts'
+import { defineRule } from '../../contract/rule.ts'
 import { namespaceOfPolicy } from '../defaults.ts'
 import { networkPolicyExample } from '../lint/example.ts'
 import { findFirstOrPair, findOrPairEvidence, joinOrPairFix } from '../lint/or-pair.ts'

@@ -1,6 +1,6 @@
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atKey } from '../../../yaml/path.ts'
-import { defineRule } from '../../rule.ts'
+import { defineRule } from '../../contract/rule.ts'
 import { isolatesDirection } from '../defaults.ts'
 import { networkPolicyExample } from '../lint/example.ts'
 import { type Direction, type NetworkPolicy, rulesForDirection } from '../model.ts'

@@ -1,6 +1,6 @@
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atEntry } from '../../../yaml/path.ts'
-import { defineRule } from '../../rule.ts'
+import { defineRule } from '../../contract/rule.ts'
 import { findEmptyRuleLists } from '../lint/empty-lists.ts'
 import { networkPolicyExample } from '../lint/example.ts'
 import { findExposedPorts } from '../lint/exposure.ts'

@@ -1,6 +1,6 @@
 import { atValue } from '../../../yaml/path.ts'
 import { joinDocuments } from '../../access-lists/examples.ts'
-import { defineRule } from '../../rule.ts'
+import { defineRule } from '../../contract/rule.ts'
 import { writePortCorrection } from '../diagnosis/corrections.ts'
 import { diagnosePorts } from '../diagnosis/port.ts'
 import { WEB_DEPLOYMENT, webPortPolicyExample, webServiceExample } from '../lint/example.ts'

@@ -1,7 +1,7 @@
 import { listAnd, listOr } from '../../../base/wording.ts'
 import { findNearestWord } from '../../../kubernetes/nearest.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
-import type { Finding } from '../../finding.ts'
+import type { Finding } from '../../contract/finding.ts'
 import { rejectionFinding, replaceValueFixes } from '../../validation/rejection.ts'
 import { cidrErrorFixes, describeCidrError } from '../cidr-words.ts'
 import { describeEndPortError, describePortNameError, portErrorFixes } from '../port-words.ts'

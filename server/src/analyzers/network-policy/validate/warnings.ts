@@ -3,7 +3,7 @@ import { type Cidr, formatNetwork, hasHostBits, parseCidr } from '../../../kuber
 import { goQuote } from '../../../kubernetes/go-text.ts'
 import { formatIp } from '../../../kubernetes/ip.ts'
 import { atValue, type Path } from '../../../yaml/path.ts'
-import type { Finding } from '../../finding.ts'
+import type { Finding } from '../../contract/finding.ts'
 import { canonicalCidrFixes, formatCanonicalAdvice, formatSingleAddressCidr } from '../cidr-words.ts'
 import type { NetworkPolicy } from '../model.ts'
 

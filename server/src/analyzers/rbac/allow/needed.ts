@@ -1,7 +1,7 @@
 import type { ApiRequest } from '../../../api/request.ts'
 import { findBodyCheck, isRequestBody } from '../../../request/body.ts'
 import { type RequestAttributes, toAuthorizationAttributes } from '../../../request/normalize.ts'
-import type { CheckContext } from '../../context.ts'
+import type { CheckContext } from '../../contract/context.ts'
 import { listSignerPermissions } from '../evaluate/admission.ts'
 import { authorize } from '../evaluate/decide.ts'
 import { checkEscalation } from '../evaluate/escalation.ts'

@@ -5,7 +5,7 @@
 
 import { distinctBy } from '../../../base/distinct-by.ts'
 import { type RequestAttributes, toAuthorizationAttributes } from '../../../request/normalize.ts'
-import type { ExplainContext } from '../../context.ts'
+import type { ExplainContext } from '../../contract/context.ts'
 import { type ComparedPermission, joinIntoRequirements } from '../requirements/compare.ts'
 import { listAccountDenials } from '../requirements/denials.ts'
 import { formatMissingRequirements } from '../requirements/requirement.ts'

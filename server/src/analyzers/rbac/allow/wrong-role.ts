@@ -3,7 +3,7 @@
 import type { GrantedRule } from '../../../api/request.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
 import type { Change } from '../../../yaml/change.ts'
-import type { CandidateEdit } from '../../candidate-edit.ts'
+import type { CandidateEdit } from '../../contract/candidate-edit.ts'
 import { findUnboundRoles } from '../evaluate/decide.ts'
 import type { IndexedBinding, IndexedRole, PolicyRule } from '../model.ts'
 import type { RbacIndex } from '../rbac-index.ts'

@@ -1,7 +1,7 @@
 import { escapeMarkdown, inlineCode, joinParagraphs } from '../../../base/markdown.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import type { Spot } from '../../../yaml/spot.ts'
-import type { KeySuggestion } from '../../editing.ts'
+import type { KeySuggestion } from '../../contract/editing.ts'
 import type { AnyObject } from '../model.ts'
 import { findKnownAnnotation, KNOWN_ANNOTATIONS } from './table.ts'
 import type { ValueSyntax } from './value-syntax.ts'

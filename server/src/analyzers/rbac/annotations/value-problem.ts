@@ -1,7 +1,7 @@
 import { findNearestWord } from '../../../kubernetes/nearest.ts'
 import { deref, fieldOf } from '../../../yaml/fields.ts'
 import { parseDocument } from '../../../yaml/parse-document.ts'
-import { formatShortList, joinShortList, unquoted } from '../../quoting.ts'
+import { formatShortList, joinShortList, unquoted } from '../../shared/quoting.ts'
 import type { ValueSyntax } from './value-syntax.ts'
 
 /** Why a value is not valid. */

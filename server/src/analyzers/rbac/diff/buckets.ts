@@ -5,7 +5,7 @@
 import type { GrantedRule } from '../../../api/request.ts'
 import { distinctBy } from '../../../base/distinct-by.ts'
 import type { Suspect, Version } from '../../../objects/changes.ts'
-import { FILLED_IN } from '../../truth.ts'
+import { FILLED_IN } from '../../contract/truth.ts'
 import { toPolicyRule } from '../model.ts'
 import type { RbacIndex } from '../rbac-index.ts'
 import { readBucketAnnotation } from '../sdewan/annotation.ts'

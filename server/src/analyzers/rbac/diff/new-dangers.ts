@@ -4,7 +4,7 @@ import type { GrantedRule } from '../../../api/request.ts'
 import { isBuiltInGroup, resourcesNamed } from '../../../kubernetes/resources.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { withoutSubresource } from '../../access-lists/access-lists.ts'
-import { type Danger, UNKNOWN_DANGER } from '../../granted-rule.ts'
+import { type Danger, UNKNOWN_DANGER } from '../../shared/granted-rule.ts'
 import { roleRuleCovers } from '../lint/covers.ts'
 import { EVERYBODY } from '../lint/escalating-grants.ts'
 import {

@@ -11,7 +11,7 @@ import {
   type Version,
   type Versions,
 } from '../../../objects/changes.ts'
-import type { Compared, DiffDraft, EntryDraft } from '../../diff.ts'
+import type { Compared, DiffDraft, EntryDraft } from '../../contract/diff.ts'
 import { findMissingBuckets } from '../allow/buckets.ts'
 import { findMissingPermissions } from '../allow/needed.ts'
 import { USER_FACING_ROLES } from '../default-roles.ts'

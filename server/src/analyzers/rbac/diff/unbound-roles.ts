@@ -1,5 +1,5 @@
 import type { ObjectChanges, Versions } from '../../../objects/changes.ts'
-import { formatShortList, unquoted } from '../../quoting.ts'
+import { formatShortList, unquoted } from '../../shared/quoting.ts'
 import { serializeRoleRule } from '../aggregate.ts'
 import { findAggregationTarget } from '../default-roles.ts'
 import type { IndexedRole } from '../model.ts'

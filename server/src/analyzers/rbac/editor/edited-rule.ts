@@ -1,4 +1,4 @@
-import type { CheckContext } from '../../context.ts'
+import type { CheckContext } from '../../contract/context.ts'
 import type { AnyRole, PolicyRule } from '../model.ts'
 import type { RbacIndex } from '../rbac-index.ts'
 

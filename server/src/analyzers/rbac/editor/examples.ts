@@ -7,7 +7,7 @@ import type { KubernetesObject } from '../../../objects/object.ts'
 import { resolveResourceName } from '../../../request/resource-words.ts'
 import { DEFAULT_USER, defaultUser } from '../../../request/user.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import type { CheckContext } from '../../context.ts'
+import type { CheckContext } from '../../contract/context.ts'
 import { namespaceOfRbacObject, userOfAccountSubject } from '../defaults.ts'
 import { getDeployedRbacIndex } from '../deployed-index.ts'
 import {

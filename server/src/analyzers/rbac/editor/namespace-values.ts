@@ -1,6 +1,6 @@
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import type { CheckContext } from '../../context.ts'
-import type { ValueSuggestion } from '../../editing.ts'
+import type { CheckContext } from '../../contract/context.ts'
+import type { ValueSuggestion } from '../../contract/editing.ts'
 import type { RbacIndex } from '../rbac-index.ts'
 
 /** Suggests `preferredNamespaces`, then the namespaces that the files mention, then those that every cluster has. */

@@ -1,5 +1,5 @@
 import type { KubernetesObject } from '../../../objects/object.ts'
-import type { CheckContext } from '../../context.ts'
+import type { CheckContext } from '../../contract/context.ts'
 import type { RbacObject } from '../model.ts'
 import { readRbac } from '../read.ts'
 import { isGuardedObject } from '../sdewan/guarded-object.ts'

@@ -9,7 +9,7 @@ import {
   resourceSuggestions,
   type SuggestedValue,
 } from '../../access-lists/editor/resource-values.ts'
-import type { ValueSuggestion } from '../../editing.ts'
+import type { ValueSuggestion } from '../../contract/editing.ts'
 import { ROLE_FORM } from '../lists.ts'
 import type { AnyRole } from '../model.ts'
 import { resolveBucketNames } from '../sdewan/names.ts'

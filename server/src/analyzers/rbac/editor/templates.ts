@@ -1,4 +1,4 @@
-import type { Template } from '../../editing.ts'
+import type { Template } from '../../contract/editing.ts'
 
 const object = (kind: string, name: string, rest: string, metadata = ''): string =>
   `apiVersion: rbac.authorization.k8s.io/v1

@@ -2,7 +2,7 @@
 import type { GrantedRule, RequestBody } from '../../../api/request.ts'
 import { findBodyCheck } from '../../../request/body.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
-import { FILLED_IN } from '../../truth.ts'
+import { FILLED_IN } from '../../contract/truth.ts'
 import type { GrantedRole, RbacIndex } from '../rbac-index.ts'
 
 export type RoleRef = NonNullable<RequestBody['roleRef']>

@@ -1,5 +1,5 @@
 import type { Path } from '../../../yaml/path.ts'
-import type { Truth } from '../../truth.ts'
+import type { Truth } from '../../contract/truth.ts'
 import type { EffectiveRule } from '../aggregate.ts'
 import type { IndexedBinding, IndexedRole, RuleList, Subject } from '../model.ts'
 import type { GrantedRole } from '../rbac-index.ts'

@@ -9,7 +9,7 @@ import { formatNamespacedName } from '../../../objects/applied-to.ts'
 import { toAuthorizationAttributes } from '../../../request/normalize.ts'
 import { DEFAULT_USER } from '../../../request/user.ts'
 import { canBecomeText } from '../../../yaml/placeholder.ts'
-import { describeUnknownName, type UnknownName } from '../../unknown-names.ts'
+import { describeUnknownName, type UnknownName } from '../../shared/unknown-names.ts'
 import { listDefaultGrants } from '../evaluate/decide.ts'
 import type { RbacIndex } from '../rbac-index.ts'
 

@@ -1,8 +1,8 @@
 import type { ApiRequest } from '../../../api/request.ts'
 import { isImpliedGroup } from '../../../kubernetes/identities.ts'
 import { normalizeRequest } from '../../../request/normalize.ts'
-import type { ExplanationDraft } from '../../explanation.ts'
-import { formatShortList, quoteIfNeeded } from '../../quoting.ts'
+import type { ExplanationDraft } from '../../contract/explanation.ts'
+import { formatShortList, quoteIfNeeded } from '../../shared/quoting.ts'
 import { authorize, MASTERS } from '../evaluate/decide.ts'
 import type { RbacIndex } from '../rbac-index.ts'
 

@@ -2,7 +2,7 @@ import { findResourceInGroup, isKnownGroup, resourcesNamed } from '../../../kube
 import { findVirtualResource } from '../../../kubernetes/well-known.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { withoutSubresource } from '../../access-lists/access-lists.ts'
-import type { CheckContext } from '../../context.ts'
+import type { CheckContext } from '../../contract/context.ts'
 import type { PolicyRule } from '../model.ts'
 
 /** Names that only authorizers use. They are always checked without a namespace. */

@@ -1,6 +1,6 @@
 import { normalizeRequest } from '../../../request/normalize.ts'
-import type { Finding } from '../../finding.ts'
-import { createRuleMemo, type Rule } from '../../rule.ts'
+import type { Finding } from '../../contract/finding.ts'
+import { createRuleMemo, type Rule } from '../../contract/rule.ts'
 import { roleRuleAllows } from '../evaluate/match.ts'
 import { isRoleModel, type PolicyRule } from '../model.ts'
 import { RBAC_GROUP } from '../names.ts'

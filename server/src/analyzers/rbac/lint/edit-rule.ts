@@ -1,5 +1,5 @@
 import type { Change, Json } from '../../../yaml/change.ts'
-import type { TextList } from '../../lists.ts'
+import type { TextList } from '../../shared/lists.ts'
 import type { AnyRole, PolicyRule, RuleList } from '../model.ts'
 import type { RuleOfRole } from './resource-rules.ts'
 

@@ -6,7 +6,7 @@
 
 import { memoizeByObject } from '../../../base/memoize.ts'
 import { canBecomeText, hasPlaceholder } from '../../../yaml/placeholder.ts'
-import { formatGrantedVerbs } from '../../permission-words.ts'
+import { formatGrantedVerbs } from '../../shared/permission-words.ts'
 import { patternsForResource } from '../evaluate/match.ts'
 import type { PolicyRule } from '../model.ts'
 import table from './escalations.json' with { type: 'json' }

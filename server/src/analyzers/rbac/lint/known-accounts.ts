@@ -1,5 +1,5 @@
 import type { KubernetesObject } from '../../../objects/object.ts'
-import type { DeployedObjects } from '../../deployed-objects.ts'
+import type { DeployedObjects } from '../../contract/deployed-objects.ts'
 import { indexDeployedRbac } from '../deployed-index.ts'
 import type { AnyBinding, Subject } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'

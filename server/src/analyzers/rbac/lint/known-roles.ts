@@ -1,7 +1,7 @@
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import { isOpenShiftRole } from '../../../cluster/read-access.ts'
 import { hasPlaceholder, PLACEHOLDER } from '../../../yaml/placeholder.ts'
-import type { DeployedObjects } from '../../deployed-objects.ts'
+import type { DeployedObjects } from '../../contract/deployed-objects.ts'
 import { isDefaultRoleName } from '../default-roles.ts'
 import { indexDeployedRbac } from '../deployed-index.ts'
 import type { IndexedRole } from '../model.ts'

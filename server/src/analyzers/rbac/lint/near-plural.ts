@@ -7,7 +7,7 @@ import type { GroupResource } from '../../../kubernetes/resource-table.ts'
 import { findResourceInGroup, isBuiltInGroup } from '../../../kubernetes/resources.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { withoutSubresource } from '../../access-lists/access-lists.ts'
-import type { CheckContext } from '../../context.ts'
+import type { CheckContext } from '../../contract/context.ts'
 import type { RbacContext } from '../rbac-context.ts'
 import { listResourceRules, type RuleOfRole } from './resource-rules.ts'
 

@@ -1,5 +1,5 @@
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import { areInOneFile } from '../../context.ts'
+import { areInOneFile } from '../../contract/context.ts'
 import { userOfAccountSubject } from '../defaults.ts'
 import { getDeployedRbacIndex } from '../deployed-index.ts'
 import { type IndexedRole, isRoleModel, type PolicyRule } from '../model.ts'

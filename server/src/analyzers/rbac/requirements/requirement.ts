@@ -2,7 +2,7 @@
 
 import type { GrantedRule } from '../../../api/request.ts'
 import { listAnd } from '../../../base/wording.ts'
-import { formatPermissions } from '../../granted-rule.ts'
+import { formatPermissions } from '../../shared/granted-rule.ts'
 
 export interface Requirement {
   rule: GrantedRule

@@ -1,6 +1,6 @@
 import { atKey } from '../../../yaml/path.ts'
 import { roleExample, roleRuleExample } from '../../access-lists/examples.ts'
-import { defineRule } from '../../rule.ts'
+import { defineRule } from '../../contract/rule.ts'
 import type { RbacContext } from '../rbac-context.ts'
 
 const SELECTOR = `aggregationRule:

@@ -1,4 +1,4 @@
-import { defineRule } from '../../rule.ts'
+import { defineRule } from '../../contract/rule.ts'
 import { clusterRoleExample } from '../annotations/examples.ts'
 import { findLeftoverMetadata } from '../annotations/left-overs.ts'
 import type { RbacContext } from '../rbac-context.ts'

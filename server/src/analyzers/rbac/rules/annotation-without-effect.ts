@@ -6,7 +6,7 @@ import { createReader, type StructReader } from '../../../objects/struct-reader.
 import type { Change } from '../../../yaml/change.ts'
 import { deref, fieldOf } from '../../../yaml/fields.ts'
 import { atKey } from '../../../yaml/path.ts'
-import { defineCheck, defineRule } from '../../rule.ts'
+import { defineCheck, defineRule } from '../../contract/rule.ts'
 import { listRbacAnnotations } from '../annotations/annotations-of.ts'
 import { accountExample, clusterRoleExample } from '../annotations/examples.ts'
 import { findKnownAnnotation, isOnlyForAccounts, KNOWN_ANNOTATIONS, MISTAKEN } from '../annotations/table.ts'

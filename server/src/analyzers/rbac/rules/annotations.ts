@@ -1,4 +1,4 @@
-import type { Rule } from '../../rule.ts'
+import type { Rule } from '../../contract/rule.ts'
 import type { RbacContext } from '../rbac-context.ts'
 import annotationLeftOver from './annotation-left-over.ts'
 import annotationValue from './annotation-value.ts'

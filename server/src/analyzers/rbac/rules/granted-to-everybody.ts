@@ -1,6 +1,6 @@
 import { atValue } from '../../../yaml/path.ts'
 import { bindingExample } from '../../access-lists/examples.ts'
-import { defineRule } from '../../rule.ts'
+import { defineRule } from '../../contract/rule.ts'
 import { getDeployedRbacIndex } from '../deployed-index.ts'
 import { EVERYBODY, listBindingEscalations } from '../lint/escalating-grants.ts'
 import { describePermission } from '../lint/escalations.ts'

@@ -1,4 +1,4 @@
-import type { Rule } from '../../rule.ts'
+import type { Rule } from '../../contract/rule.ts'
 import type { RbacContext } from '../rbac-context.ts'
 import { sdewanRules } from '../sdewan/rules/index.ts'
 import { annotationRules } from './annotations.ts'

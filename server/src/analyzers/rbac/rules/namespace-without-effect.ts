@@ -1,7 +1,7 @@
 import { atEntry } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { bindingExample } from '../../access-lists/examples.ts'
-import { defineRule } from '../../rule.ts'
+import { defineRule } from '../../contract/rule.ts'
 import { suggestAccount } from '../lint/known-accounts.ts'
 import { isCertainSubject } from '../lint/set-subject.ts'
 import { isBindingModel } from '../model.ts'

@@ -1,4 +1,4 @@
-import { compareRulesById, type Rule } from '../../rule.ts'
+import { compareRulesById, type Rule } from '../../contract/rule.ts'
 import { withDeadEntryCaveat } from '../lint/dead-entries.ts'
 import type { RbacContext } from '../rbac-context.ts'
 import aggregatedRulesOverwritten from './aggregated-rules-overwritten.ts'

@@ -11,7 +11,7 @@ import {
   findFaultyResources,
   type UnservedTime,
 } from '../../access-lists/faulty-items.ts'
-import { defineRule } from '../../rule.ts'
+import { defineRule } from '../../contract/rule.ts'
 import { removeRoleRuleItems } from '../lint/edit-rule.ts'
 import { type AbsentItem, findAbsentResources } from '../lint/gone.ts'
 import type { RuleOfRole, RuleResources } from '../lint/resource-rules.ts'

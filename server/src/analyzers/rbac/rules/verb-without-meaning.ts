@@ -1,5 +1,5 @@
 import { roleExample, roleRuleExample } from '../../access-lists/examples.ts'
-import { defineRule } from '../../rule.ts'
+import { defineRule } from '../../contract/rule.ts'
 import { createUnsupportedVerbsCheck } from '../lint/unsupported-verbs.ts'
 import type { RbacContext } from '../rbac-context.ts'
 

@@ -1,5 +1,5 @@
 import { memoize } from '../../../base/memoize.ts'
-import type { DeployedObjects } from '../../deployed-objects.ts'
+import type { DeployedObjects } from '../../contract/deployed-objects.ts'
 import { getDeployedRbacIndex, indexDeployedRbac } from '../deployed-index.ts'
 import type { IndexedBinding, IndexedRole } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'

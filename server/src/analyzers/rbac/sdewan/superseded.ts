@@ -1,8 +1,8 @@
 import type { ApiServerVerdict } from '../../../api/problem.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import type { Path } from '../../../yaml/path.ts'
-import type { CheckContext } from '../../context.ts'
-import type { Finding } from '../../finding.ts'
+import type { CheckContext } from '../../contract/context.ts'
+import type { Finding } from '../../contract/finding.ts'
 import { findMisplacedAnnotations } from './misplaced-annotations.ts'
 import { resolveBucketNames } from './names.ts'
 

@@ -1,5 +1,5 @@
 import type { FixPlan } from '../../../yaml/change.ts'
-import { quoteValue } from '../../quoting.ts'
+import { quoteValue } from '../../shared/quoting.ts'
 import type { Annotation } from './annotation.ts'
 import type { BucketEntry, BucketValue } from './entries.ts'
 import { editAnnotationJson, removeBucketValue, replaceJsonSpan } from './json-edits.ts'

@@ -1,7 +1,7 @@
 import { objectsOfDocument } from '../../../analyzers/objects.ts'
 import type { Position, Range } from '../../../api/text.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
-import { type SupportedObject, supportedObjects } from '../../../workspace/supported-objects.ts'
+import { type SupportedObject, supportedObjects } from '../../../workspace/snapshot/supported-objects.ts'
 import type { StreamDocument } from '../../../yaml/document.ts'
 import { deref } from '../../../yaml/fields.ts'
 import { nodeAt } from '../../../yaml/locate.ts'

@@ -1,4 +1,4 @@
-import { formatSchemaDescription, formatSchemaType } from '../../../analyzers/schema-docs.ts'
+import { formatSchemaDescription, formatSchemaType } from '../../../analyzers/shared/schema-docs.ts'
 import type { Schema } from '../../../objects/schema-terms.ts'
 import { createCheckContext, type FeatureOptions } from '../../../workspace/feature-options.ts'
 import type { Quote } from '../../../yaml/edit/quote.ts'

@@ -1,4 +1,4 @@
-import type { Analyzer } from '../../../analyzers/analyzer.ts'
+import type { Analyzer } from '../../../analyzers/contract/analyzer.ts'
 import { analyzers } from '../../../analyzers/index.ts'
 import { groupOfApiVersion } from '../../../cluster/pod-places.ts'
 import { fieldsOf } from '../../../yaml/fields.ts'

@@ -1,4 +1,4 @@
-import type { StringCompletion } from '../../../analyzers/editing.ts'
+import type { StringCompletion } from '../../../analyzers/contract/editing.ts'
 import { createCheckContext, type FeatureOptions } from '../../../workspace/feature-options.ts'
 import { doubleQuoted } from '../../../yaml/edit/quote.ts'
 import { hostSpan } from '../../../yaml/embedded/runs.ts'

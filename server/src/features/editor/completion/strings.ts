@@ -1,4 +1,4 @@
-import type { ValueSuggestion } from '../../../analyzers/editing.ts'
+import type { ValueSuggestion } from '../../../analyzers/contract/editing.ts'
 import { escapeMarkdown } from '../../../base/markdown.ts'
 import type { Schema } from '../../../objects/schema-terms.ts'
 import { createCheckContext, type FeatureOptions } from '../../../workspace/feature-options.ts'

@@ -4,8 +4,8 @@ import type { TargetDefinition } from '../../../api/target.ts'
 import { impliedGroups } from '../../../kubernetes/identities.ts'
 import { formatRequestTitle } from '../../../request/format-request.ts'
 import { formatRequestLine } from '../../../request/request-line.ts'
-import { folderPath } from '../../../workspace/kustomize/kustomization.ts'
-import type { Snapshot } from '../../../workspace/snapshot.ts'
+import { folderPath } from '../../../workspace/files/paths.ts'
+import type { Snapshot } from '../../../workspace/snapshot/snapshot.ts'
 import type { RequestAnswers } from '../../query/command-answers.ts'
 
 /** Another request that the user may have meant. */

@@ -1,8 +1,8 @@
 /** The form of Explain Match: which fields a request has, and the request that results from changing one. */
 
-import type { RequestValue } from '../../../analyzers/editing.ts'
+import type { RequestValue } from '../../../analyzers/contract/editing.ts'
 import type { Request } from '../../../api/request.ts'
-import { formatMinor } from '../../../kubernetes/version.ts'
+import { formatMinor, resolveVersionRange } from '../../../kubernetes/version.ts'
 import {
   type ApiFields,
   EVERYONE,
@@ -12,7 +12,6 @@ import {
   writeRequestFields,
 } from '../../../request/request-fields.ts'
 import { resolveResourceName } from '../../../request/resource-words.ts'
-import { resolveVersionRange } from '../../../workspace/options.ts'
 import { getOpenRequestFiles } from '../../../workspace/request-files.ts'
 import { type FormContext, listFieldValues } from './field-values.ts'
 

@@ -1,7 +1,7 @@
-import type { RequestPart } from '../../../analyzers/editing.ts'
+import type { RequestPart } from '../../../analyzers/contract/editing.ts'
 import { analyzers } from '../../../analyzers/index.ts'
 import { createCheckContext, type FeatureOptions } from '../../../workspace/feature-options.ts'
-import type { Snapshot } from '../../../workspace/snapshot.ts'
+import type { Snapshot } from '../../../workspace/snapshot/snapshot.ts'
 
 /** The users, groups or namespaces in the files. */
 export function listRequestNames(snapshot: Snapshot, part: RequestPart, { deployed }: FeatureOptions): string[] {

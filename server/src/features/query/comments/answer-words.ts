@@ -1,4 +1,4 @@
-import type { AnalyzerId, ExplanationDraft } from '../../../analyzers/explanation.ts'
+import type { AnalyzerId, ExplanationDraft } from '../../../analyzers/contract/explanation.ts'
 import { chooseVerdictWord } from '../verdict.ts'
 
 const ACCESS = ['allowed', 'denied', 'depends']

@@ -1,7 +1,7 @@
 import type { Position, TextEdit } from '../../../api/text.ts'
 import { runSync } from '../../../base/task.ts'
 import type { FeatureOptions } from '../../../workspace/feature-options.ts'
-import { supportedObjects } from '../../../workspace/supported-objects.ts'
+import { supportedObjects } from '../../../workspace/snapshot/supported-objects.ts'
 import type { StreamDocument } from '../../../yaml/document.ts'
 import { toHostFileEdits } from '../../../yaml/embedded.ts'
 import { createCommentAnswerer, summarizeAnswers } from './answer.ts'

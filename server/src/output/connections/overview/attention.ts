@@ -1,7 +1,7 @@
 /**
  * Finds the connections that the overview highlights: one-sided rules, and destinations that are open to all sources.
  */
-import { joinPortRanges } from '../../../analyzers/port-ranges.ts'
+import { joinPortRanges } from '../../../analyzers/shared/port-ranges.ts'
 import type { ReachSide, ReachVerdict } from '../../../api/reach.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import { listVerdictDependencies } from '../words.ts'

@@ -1,4 +1,4 @@
-import { formatShortList, unquoted } from '../../../analyzers/quoting.ts'
+import { formatShortList, unquoted } from '../../../analyzers/shared/quoting.ts'
 import type { Reach, ReachVerdict, ReachWorkload } from '../../../api/reach.ts'
 
 /** What a node of the picture represents. */

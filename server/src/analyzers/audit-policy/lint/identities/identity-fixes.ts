@@ -1,6 +1,6 @@
 import type { Change, FixPlan } from '../../../../yaml/change.ts'
 import type { IdentityList, Suggestion } from '../../../access-lists/identities.ts'
-import { isListed, removeListItem, replaceListItem } from '../../../lists.ts'
+import { isListed, removeListItem, replaceListItem } from '../../../shared/lists.ts'
 import type { AuditRule } from '../../model.ts'
 import { auditRuleToJson } from '../rule-value.ts'
 

@@ -2,7 +2,7 @@ import type { RequestInfo } from '../../../../kubernetes/request-info.ts'
 import { findResourceInGroup, isBuiltInGroup, isKnownGroup, joinSubresource } from '../../../../kubernetes/resources.ts'
 import { type UrlReach, urlPatternPrefix } from '../../../../kubernetes/url-patterns.ts'
 import type { Change, FixPlan, Json } from '../../../../yaml/change.ts'
-import { removeListItem } from '../../../lists.ts'
+import { removeListItem } from '../../../shared/lists.ts'
 import type { AuditRule } from '../../model.ts'
 import { auditRuleToJson } from '../rule-value.ts'
 

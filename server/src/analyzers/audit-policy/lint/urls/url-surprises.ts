@@ -10,7 +10,7 @@ import { type Minor, minorOfVersion } from '../../../../kubernetes/version.ts'
 import { nonResourceURLs } from '../../../../kubernetes/well-known.ts'
 import type { FixPlan } from '../../../../yaml/change.ts'
 import { hasPlaceholder } from '../../../../yaml/placeholder.ts'
-import { isListed, replaceListItem, type TextList } from '../../../lists.ts'
+import { isListed, replaceListItem, type TextList } from '../../../shared/lists.ts'
 import { isUrlRule } from '../../evaluate/conditions.ts'
 import type { AuditPolicy, AuditRule } from '../../model.ts'
 

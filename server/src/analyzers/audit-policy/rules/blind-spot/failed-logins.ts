@@ -1,6 +1,6 @@
 import type { ApiRequest } from '../../../../api/request.ts'
 import { atValue, formatPath } from '../../../../yaml/path.ts'
-import { defineCheck } from '../../../rule.ts'
+import { defineCheck } from '../../../contract/rule.ts'
 import { compileAuditPolicy } from '../../evaluate/evaluate.ts'
 import { findOmittedStagePath, removeOmittedStageFix } from '../../lint/stages/stages.ts'
 import type { AuditPolicy } from '../../model.ts'

@@ -5,7 +5,7 @@ import type { Minor } from '../../../../kubernetes/version.ts'
 import type { RequestAttributes } from '../../../../request/normalize.ts'
 import type { FixPlan } from '../../../../yaml/change.ts'
 import { atEntry, atKey, type Path } from '../../../../yaml/path.ts'
-import { defineCheck } from '../../../rule.ts'
+import { defineCheck } from '../../../contract/rule.ts'
 import { isAdministrator } from '../../coverage/named-scopes.ts'
 import { listAuditOperations, type SenderType } from '../../coverage/operations.ts'
 import {

@@ -1,5 +1,5 @@
 import { auditPolicyExample } from '../../../access-lists/examples.ts'
-import { defineRule } from '../../../rule.ts'
+import { defineRule } from '../../../contract/rule.ts'
 import type { AuditPolicy } from '../../model.ts'
 import { failedLoginsCheck } from './failed-logins.ts'
 import { noCatchAllCheck } from './no-catch-all.ts'

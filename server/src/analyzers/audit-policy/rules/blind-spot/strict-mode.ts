@@ -1,5 +1,5 @@
 import { atValue } from '../../../../yaml/path.ts'
-import { defineCheck } from '../../../rule.ts'
+import { defineCheck } from '../../../contract/rule.ts'
 import { findOmittedStagePath, isLoggingRule, removeOmittedStageFix } from '../../lint/stages/stages.ts'
 import type { AuditPolicy } from '../../model.ts'
 

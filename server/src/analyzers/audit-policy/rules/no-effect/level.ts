@@ -1,7 +1,7 @@
 import { listAnd } from '../../../../base/wording.ts'
 import { LONG_RUNNING_SUBRESOURCES } from '../../../../kubernetes/long-running.ts'
 import { atValue } from '../../../../yaml/path.ts'
-import { defineCheck } from '../../../rule.ts'
+import { defineCheck } from '../../../contract/rule.ts'
 import { isUrlRule } from '../../evaluate/conditions.ts'
 import type { AuditPolicy, AuditRule } from '../../model.ts'
 

@@ -1,5 +1,5 @@
 import { atKey, atValue } from '../../../../yaml/path.ts'
-import { defineCheck } from '../../../rule.ts'
+import { defineCheck } from '../../../contract/rule.ts'
 import { computeLongRunningShare } from '../../lint/stages/long-running-share.ts'
 import { removeOmittedStageFix } from '../../lint/stages/stages.ts'
 import type { AuditPolicy } from '../../model.ts'

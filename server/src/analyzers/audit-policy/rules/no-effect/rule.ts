@@ -1,6 +1,6 @@
 import { repeatedEntryCheck } from '../../../access-lists/checks/repeated-entry.ts'
 import { auditPolicyExample } from '../../../access-lists/examples.ts'
-import { defineRule } from '../../../rule.ts'
+import { defineRule } from '../../../contract/rule.ts'
 import { accessListsOfAuditPolicy } from '../../lists.ts'
 import type { AuditPolicy } from '../../model.ts'
 import { levelWithoutBodyCheck } from './level.ts'

@@ -1,6 +1,6 @@
 import { listAnd } from '../../../../base/wording.ts'
-import type { StepDraft } from '../../../explanation.ts'
-import { hasConditions, type Truth } from '../../../truth.ts'
+import type { StepDraft } from '../../../contract/explanation.ts'
+import { hasConditions, type Truth } from '../../../contract/truth.ts'
 import type { Attachment } from '../lifecycle.ts'
 import type { Preview } from '../preview.ts'
 import {

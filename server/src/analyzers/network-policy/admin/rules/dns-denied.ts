@@ -1,5 +1,5 @@
 import { atEntry } from '../../../../yaml/path.ts'
-import { defineCheck } from '../../../rule.ts'
+import { defineCheck } from '../../../contract/rule.ts'
 import { findDnsDenial } from '../../dns.ts'
 import { isDecidedElsewhere } from '../../pod-policies.ts'
 import type { PolicyContext } from '../../policy-context.ts'

@@ -1,6 +1,6 @@
 import { isFinalObject } from '../../../../objects/object.ts'
 import { atEntry } from '../../../../yaml/path.ts'
-import { defineRule } from '../../../rule.ts'
+import { defineRule } from '../../../contract/rule.ts'
 import { hasAllIpv4 } from '../../evaluate/peer.ts'
 import { type IndexedPolicy, priorityOfPolicy } from '../../evaluate/policies.ts'
 import { coversPeer, coversPeers, coversPorts } from '../../lint/covers.ts'

@@ -2,8 +2,8 @@ import { DISPLAY_LIMITS } from '../../../../base/limits.ts'
 import { escapeMarkdown, inlineCode } from '../../../../base/markdown.ts'
 import { NAMESPACE_NAME_LABEL } from '../../../../cluster/read-namespace.ts'
 import { hasPlaceholder } from '../../../../yaml/placeholder.ts'
-import type { KeySuggestion, ValueSuggestion } from '../../../editing.ts'
-import { formatShortList, unquoted } from '../../../quoting.ts'
+import type { KeySuggestion, ValueSuggestion } from '../../../contract/editing.ts'
+import { formatShortList, unquoted } from '../../../shared/quoting.ts'
 import type { LabeledObject, SelectorPlace } from './selectable-objects.ts'
 
 /** Labels that controllers set for a single pod or a single revision. */

@@ -1,6 +1,6 @@
 import type { Path } from '../../../../yaml/path.ts'
-import type { ValueSuggestion } from '../../../editing.ts'
-import { formatShortList, unquoted } from '../../../quoting.ts'
+import type { ValueSuggestion } from '../../../contract/editing.ts'
+import { formatShortList, unquoted } from '../../../shared/quoting.ts'
 import { protocolOfPort } from '../../defaults.ts'
 import type { NetworkPolicyRule } from '../../model.ts'
 import { allPolicyRules } from '../../parts.ts'

@@ -1,4 +1,4 @@
-import { formatShortList, quoteIfNeeded } from '../../../quoting.ts'
+import { formatShortList, quoteIfNeeded } from '../../../shared/quoting.ts'
 import { protocolOfPort } from '../../defaults.ts'
 import type { Endpoint } from '../../evaluate/endpoint.ts'
 import type { PolicyPort } from '../../model.ts'

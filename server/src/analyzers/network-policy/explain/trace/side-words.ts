@@ -1,4 +1,4 @@
-import { formatShortList, unquoted } from '../../../quoting.ts'
+import { formatShortList, unquoted } from '../../../shared/quoting.ts'
 import { isTunneled, TUNNEL } from '../../evaluate/ambient-mesh.ts'
 import { addressesOfEndpoint, isLoopback } from '../../evaluate/endpoint.ts'
 import { CLUSTER_WIDE, type IndexedPolicy } from '../../evaluate/policies.ts'

@@ -1,6 +1,6 @@
 import { isApiClient } from '../../../../cluster/api-client.ts'
 import { atEntry } from '../../../../yaml/path.ts'
-import { defineCheck } from '../../../rule.ts'
+import { defineCheck } from '../../../contract/rule.ts'
 import { API_SERVER_ENTITY, findApiService } from '../../api-server.ts'
 import { isolatesDirection } from '../../defaults.ts'
 import type { PolicyContext } from '../../policy-context.ts'

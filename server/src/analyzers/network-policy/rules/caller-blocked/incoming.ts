@@ -1,6 +1,6 @@
 import type { ManifestCluster } from '../../../../cluster/cluster.ts'
 import { atEntry } from '../../../../yaml/path.ts'
-import { defineCheck } from '../../../rule.ts'
+import { defineCheck } from '../../../contract/rule.ts'
 import { API_SERVER_ENTITY } from '../../api-server.ts'
 import { namespaceOfPolicy } from '../../defaults.ts'
 import { allowCallerFixes, formatBlockedPorts, missingIngressPlace } from '../../lint/allow-caller.ts'

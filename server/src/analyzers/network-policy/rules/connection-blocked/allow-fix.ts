@@ -4,7 +4,7 @@
 
 import { isSameObject } from '../../../../objects/object.ts'
 import type { FixPlan } from '../../../../yaml/change.ts'
-import type { NewObject } from '../../../candidate-edit.ts'
+import type { NewObject } from '../../../contract/candidate-edit.ts'
 import { formatCandidateEditTitle } from '../../allow/candidate-edits.ts'
 import { listSideEdits, type SideEdit } from '../../allow/side-edits.ts'
 import { ENDS } from '../../allow/sides.ts'

@@ -1,7 +1,7 @@
 import { isApiClient } from '../../../../cluster/api-client.ts'
 import type { FixPlan } from '../../../../yaml/change.ts'
 import { atKey } from '../../../../yaml/path.ts'
-import { defineCheck } from '../../../rule.ts'
+import { defineCheck } from '../../../contract/rule.ts'
 import { isolatesDirection, namespaceOfPolicy } from '../../defaults.ts'
 import { allowDnsFix, isDnsPort, mayReachDns, needsNames } from '../../dns.ts'
 import { coversSelector } from '../../lint/covers.ts'

@@ -1,7 +1,7 @@
 import { selectsAll } from '../../../../objects/selectors.ts'
 import { atKey, atValue } from '../../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../../yaml/placeholder.ts'
-import { defineCheck } from '../../../rule.ts'
+import { defineCheck } from '../../../contract/rule.ts'
 import { isolatesDirection } from '../../defaults.ts'
 import { buildDnsRuleNextTo } from '../../dns.ts'
 import { canReachDns } from '../../lint/dns-reach.ts'

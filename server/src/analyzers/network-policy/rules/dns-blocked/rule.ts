@@ -1,5 +1,5 @@
 import { joinDocuments } from '../../../access-lists/examples.ts'
-import { defineRule } from '../../../rule.ts'
+import { defineRule } from '../../../contract/rule.ts'
 import missingDnsRule from '../../cilium/missing-dns-rule.ts'
 import { networkPolicyExample, WEB_DEPLOYMENT } from '../../lint/example.ts'
 import type { PolicyContext } from '../../policy-context.ts'

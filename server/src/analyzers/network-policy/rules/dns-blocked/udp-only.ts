@@ -1,5 +1,5 @@
 import { atEntry } from '../../../../yaml/path.ts'
-import { defineCheck } from '../../../rule.ts'
+import { defineCheck } from '../../../contract/rule.ts'
 import { isolatesDirection } from '../../defaults.ts'
 import { isDnsPort } from '../../dns.ts'
 import { canReachDns } from '../../lint/dns-reach.ts'

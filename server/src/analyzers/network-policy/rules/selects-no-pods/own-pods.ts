@@ -2,10 +2,9 @@ import type { Workload } from '../../../../cluster/workload.ts'
 import type { AddedLabels } from '../../../../objects/object.ts'
 import type { LabelSelector } from '../../../../objects/selectors.ts'
 import { atKey } from '../../../../yaml/path.ts'
-import { defineCheck, type RuleContext } from '../../../rule.ts'
+import { defineCheck, type RuleContext } from '../../../contract/rule.ts'
 import { namespaceOfPolicy } from '../../defaults.ts'
-import type { Label } from '../../diagnosis/label-typo.ts'
-import { formatLabelEntry } from '../../diagnosis/label-typo.ts'
+import { formatLabelEntry, type Label } from '../../diagnosis/label-typo.ts'
 import { diagnosePolicySelector, findMissedNamesake } from '../../diagnosis/policy-selector.ts'
 import { CLUSTER_WIDE } from '../../evaluate/policies.ts'
 import { matchPolicySelector } from '../../evaluate/selection.ts'
@@ -17,8 +16,7 @@ import {
   spareSelectorsFixes,
 } from '../../lint/selector-fixes.ts'
 import { runningPodOfWorkload } from '../../pod-policies.ts'
-import type { PolicyContext } from '../../policy-context.ts'
-import { isOtherPolicy } from '../../policy-context.ts'
+import { isOtherPolicy, type PolicyContext } from '../../policy-context.ts'
 
 const messages = {
   typo: 'In {source}, this policy selects no pods in namespace "{namespace}". Did you mean "{suggestion}"?',

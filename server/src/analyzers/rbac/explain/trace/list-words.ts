@@ -1,5 +1,5 @@
-import { formatApiGroup, formatShortList, quoteIfNeeded, quoteValue } from '../../../quoting.ts'
-import { hasConditions } from '../../../truth.ts'
+import { hasConditions } from '../../../contract/truth.ts'
+import { formatApiGroup, formatShortList, quoteIfNeeded, quoteValue } from '../../../shared/quoting.ts'
 import type { ListResult, NearRule } from '../../evaluate/results.ts'
 
 /** Why a list of a rule does not match: "watch is not among get, list", "pods does not include pods/log". */

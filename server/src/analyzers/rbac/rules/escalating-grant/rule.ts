@@ -1,5 +1,5 @@
 import { bindingExample, joinDocuments, roleExample, roleRuleExample } from '../../../access-lists/examples.ts'
-import { defineRule } from '../../../rule.ts'
+import { defineRule } from '../../../contract/rule.ts'
 import { ESCALATIONS } from '../../lint/escalations.ts'
 import type { RbacContext } from '../../rbac-context.ts'
 import getConnects from './get-connects.ts'

@@ -1,4 +1,4 @@
-import type { CheckContext } from '../../../context.ts'
+import type { CheckContext } from '../../../contract/context.ts'
 import type { RbacIndex } from '../../rbac-index.ts'
 import { readBucketAnnotation } from '../annotation.ts'
 import { isGuardedObject, readGuardedObject } from '../guarded-object.ts'

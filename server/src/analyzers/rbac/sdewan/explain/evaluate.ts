@@ -1,7 +1,7 @@
 import type { ApiRequest } from '../../../../api/request.ts'
 import type { KubernetesObject } from '../../../../objects/object.ts'
 import { normalizeRequest, type RequestAttributes } from '../../../../request/normalize.ts'
-import type { CheckContext } from '../../../context.ts'
+import type { CheckContext } from '../../../contract/context.ts'
 import type { IndexedRole } from '../../model.ts'
 import type { RbacIndex } from '../../rbac-index.ts'
 import { type Annotation, readBucketAnnotation } from '../annotation.ts'

@@ -1,6 +1,6 @@
 import type { RbacOutcome } from '../../../../api/explanation.ts'
 import { capitalize } from '../../../../base/wording.ts'
-import { type Reason, withNotes } from '../../../explanation.ts'
+import { type Reason, withNotes } from '../../../contract/explanation.ts'
 import type { BucketResult } from './results.ts'
 
 /** The decision of RBAC, and then of the webhook if it is called. */

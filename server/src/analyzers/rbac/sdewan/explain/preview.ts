@@ -1,6 +1,6 @@
 import { atKey, atValue } from '../../../../yaml/path.ts'
-import type { StepDraft } from '../../../explanation.ts'
-import { quoteIfNeeded } from '../../../quoting.ts'
+import type { StepDraft } from '../../../contract/explanation.ts'
+import { quoteIfNeeded } from '../../../shared/quoting.ts'
 import type { IndexedRole } from '../../model.ts'
 import type { Annotation } from '../annotation.ts'
 import { entryAllowsBucket, evaluateBucketEntry } from './evaluate-binding.ts'

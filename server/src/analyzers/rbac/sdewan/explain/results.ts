@@ -1,5 +1,5 @@
 import type { RbacOutcome } from '../../../../api/explanation.ts'
-import type { StepDraft } from '../../../explanation.ts'
+import type { StepDraft } from '../../../contract/explanation.ts'
 import type { IndexedBinding, IndexedRole } from '../../model.ts'
 import type { Annotation } from '../annotation.ts'
 import type { BucketEntry } from '../entries.ts'

@@ -1,6 +1,6 @@
 import { atKey, atValue, type Place } from '../../../../yaml/path.ts'
-import type { StepDraft } from '../../../explanation.ts'
-import { quoteIfNeeded } from '../../../quoting.ts'
+import type { StepDraft } from '../../../contract/explanation.ts'
+import { quoteIfNeeded } from '../../../shared/quoting.ts'
 import { entryAllowsBucket } from './evaluate-binding.ts'
 import type { BindingResult, EvaluatedBinding, EvaluatedEntry } from './results.ts'
 

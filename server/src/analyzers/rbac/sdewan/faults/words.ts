@@ -1,4 +1,4 @@
-import { quoteIfNeeded } from '../../../quoting.ts'
+import { quoteIfNeeded } from '../../../shared/quoting.ts'
 import type { FaultGroup, FaultType } from './fault.ts'
 
 interface FaultWords {

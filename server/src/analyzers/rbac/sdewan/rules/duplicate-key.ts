@@ -1,6 +1,6 @@
 import type { FixPlan } from '../../../../yaml/change.ts'
-import { quoteValue } from '../../../quoting.ts'
-import { defineRule } from '../../../rule.ts'
+import { defineRule } from '../../../contract/rule.ts'
+import { quoteValue } from '../../../shared/quoting.ts'
 import type { RbacContext } from '../../rbac-context.ts'
 import type { Annotation } from '../annotation.ts'
 import { bucketAnnotationOfRole, createBucketContext } from '../bucket-context.ts'

@@ -1,4 +1,4 @@
-import type { Rule } from '../../../rule.ts'
+import type { Rule } from '../../../contract/rule.ts'
 import type { RbacContext } from '../../rbac-context.ts'
 import annotationWrongPlace from './annotation-wrong-place.ts'
 import bindingIgnored from './binding-ignored.ts'

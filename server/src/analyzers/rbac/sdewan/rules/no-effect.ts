@@ -1,5 +1,5 @@
-import { quoteValue } from '../../../quoting.ts'
-import { defineRule } from '../../../rule.ts'
+import { defineRule } from '../../../contract/rule.ts'
+import { quoteValue } from '../../../shared/quoting.ts'
 import type { RbacContext } from '../../rbac-context.ts'
 import { bucketAnnotationOfRole, createBucketContext } from '../bucket-context.ts'
 import { isNullNode } from '../entries.ts'

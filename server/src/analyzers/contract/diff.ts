@@ -1,0 +1,28 @@
+import type { AuditChange, ConnectionChange, DriverChange, PermissionChange } from '../../api/diff.ts'
+import type { Request } from '../../api/request.ts'
+import type { Cause, ObjectChanges, Versions } from '../../objects/changes.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import type { ExplainContext } from './context.ts'
+
+/** Two versions of a cluster, as one analyzer sees them. */
+export interface Compared extends Versions<{ objects: readonly KubernetesObject[]; context: ExplainContext }> {
+  changes: ObjectChanges
+  /** The requests that the change is meant to allow. The access that they need is omitted from the diff. */
+  except: readonly Request[]
+}
+
+/** An entry of a diff before it has ranges. */
+export type EntryDraft<Entry> = Omit<Entry, 'target' | 'location' | 'relatedLocations'> & {
+  causes: readonly [Cause, ...Cause[]]
+  /** The entry belongs to the target of this object. Default: that of its first cause. */
+  owner?: KubernetesObject | undefined
+}
+
+export interface DiffDraft {
+  permissions?: EntryDraft<PermissionChange>[]
+  connections?: EntryDraft<ConnectionChange>[]
+  audit?: EntryDraft<AuditChange>[]
+  drivers?: EntryDraft<DriverChange>[]
+  notes?: string[]
+  notCompared?: { reason: string; cause: Cause }[]
+}

@@ -1,0 +1,69 @@
+import type { FixRisk } from '../../api/problem.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import { deref, fieldsOf } from '../../yaml/fields.ts'
+import type { Path } from '../../yaml/path.ts'
+import type { MappingNode, Node } from '../../yaml/tree.ts'
+import { nodeToValue } from '../../yaml/value.ts'
+
+/**
+ * A side effect of a fix that needs the author's decision, such as granting more. `at` is the affected path in the old
+ * object.
+ */
+export interface Risk {
+  would: FixRisk
+  at: Path
+}
+
+/** They only determine the kind of an object. */
+const HEADER: readonly string[] = ['apiVersion', 'kind']
+
+/**
+ * Returns a risk for each place where an edit adds, removes or restructures content, instead of only correcting keys
+ * and values. It is used for objects that the API server rejects, which have no behavior to compare.
+ */
+export function findRisksBeyondCorrection(before: MappingNode, after: MappingNode, path: Path): Risk[] {
+  const risks: Risk[] = []
+  const pendingPairs: { old: Node; now: Node; path: Path }[] = [{ old: before, now: after, path }]
+  for (let pair = pendingPairs.pop(); pair; pair = pendingPairs.pop()) {
+    const [oldNode, newNode] = [deref(pair.old), deref(pair.now)]
+    const childPairs = oldNode && newNode && matchingParts(oldNode, newNode, pair.path, pair.path === path)
+    if (childPairs) pendingPairs.push(...childPairs)
+    else risks.push({ would: 'change more than a word', at: pair.path })
+  }
+  return risks
+}
+
+/** For a policy whose versions are not compared: any change of its content may allow more. */
+export const treatAnyChangeAsRisk = (before: KubernetesObject, after: KubernetesObject): Risk[] =>
+  JSON.stringify(nodeToValue(before.root)) === JSON.stringify(nodeToValue(after.root))
+    ? []
+    : [{ would: 'allow more', at: before.path }]
+
+/** Pairs the children of two nodes by position; undefined if the nodes differ in shape. */
+function matchingParts(oldNode: Node, newNode: Node, path: Path, isRoot: boolean) {
+  if (oldNode.type === 'scalar' && newNode.type === 'scalar') return []
+  if (oldNode.type === 'mapping' && newNode.type === 'mapping') {
+    const oldFields = fieldsOf(oldNode)
+    const isNewHeader = (key: string) => isRoot && HEADER.includes(key) && !oldFields.get(key)
+    const newFields = fieldsOf(newNode).all.filter(({ key }) => !isNewHeader(key))
+    if (newFields.length !== oldFields.all.length) return undefined
+    return oldFields.all.flatMap(({ key, value }, i) => {
+      const newValue = newFields[i]?.value
+      return newValue ? [{ old: value, now: newValue, path: [...path, key] }] : []
+    })
+  }
+  if (oldNode.type === 'sequence' && newNode.type === 'sequence') {
+    if (oldNode.items.length !== newNode.items.length) return undefined
+    return oldNode.items.flatMap(({ value }, i) => {
+      const newValue = newNode.items[i]?.value
+      return newValue ? [{ old: value, now: newValue, path: [...path, i] }] : []
+    })
+  }
+  return isWrapped(oldNode, newNode) ? [] : undefined
+}
+
+/** `get` as `[get]`. */
+function isWrapped(old: Node, now: Node): boolean {
+  const only = now.type === 'sequence' && now.items.length === 1 ? deref(now.items[0]?.value) : undefined
+  return old.type === 'scalar' && only?.type === 'scalar' && only.text === old.text
+}

@@ -1,0 +1,17 @@
+/** How a request is logged, for the coverage of an audit policy and for a diff. */
+import type { Recording } from '../../api/coverage.ts'
+import type { AuditChange } from '../../api/diff.ts'
+import type { AuditOutcome } from '../../api/explanation.ts'
+import { formatRequest } from '../../request/format-request.ts'
+
+export const toRecording = ({ level, ruleIndex }: AuditOutcome): Recording => ({ level, rule: ruleIndex })
+
+export const formatRecordedLevel = ({ level }: Recording): string => (level === 'None' ? 'not logged' : level)
+export const formatDecidingRule = ({ rule }: Recording): string => (rule < 0 ? 'no rule' : `rule ${rule + 1}`)
+
+export function formatAuditChange({ request, before, after, detail }: AuditChange): string {
+  const [was, is] = [before, after].map(
+    recording => `${formatRecordedLevel(recording)} (${formatDecidingRule(recording)})`,
+  )
+  return `${formatRequest(request)}: ${was} before, ${is} now${detail ? `, with ${detail}` : ''}`
+}

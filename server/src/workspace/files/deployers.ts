@@ -1,0 +1,44 @@
+/** Recognizes deployers: the Flux, Argo CD and Kyverno objects that make a controller apply more objects. */
+import type { KubernetesObject } from '../../objects/object.ts'
+
+const GROUPS = {
+  Kustomization: 'kustomize.toolkit.fluxcd.io',
+  FluxInstance: 'fluxcd.controlplane.io',
+  HelmRelease: 'helm.toolkit.fluxcd.io',
+  Application: 'argoproj.io',
+  ApplicationSet: 'argoproj.io',
+} as const
+
+/**
+ * Returns the kind of a Flux or Argo CD object that applies other objects. Returns undefined for other kinds and for
+ * embedded objects.
+ */
+export function deployerKindOf({ apiVersion, kind, outerPath }: KubernetesObject): keyof typeof GROUPS | undefined {
+  const deployerKind = kind as keyof typeof GROUPS
+  return outerPath.length === 0 &&
+    Object.hasOwn(GROUPS, deployerKind) &&
+    apiVersion?.startsWith(`${GROUPS[deployerKind]}/`)
+    ? deployerKind
+    : undefined
+}
+
+/** Names the tool that reconciles a Flux or Argo CD object. */
+export const nameGitOpsTool = ({ apiVersion }: KubernetesObject): string =>
+  apiVersion?.startsWith(`${GROUPS.Application}/`) ? 'Argo CD' : 'Flux'
+
+/** A text prefilter for Flux Kustomizations, FluxInstances, Applications and ApplicationSets. */
+export const mayHaveEntryPoint = (text: string): boolean =>
+  text.includes('kustomize.toolkit.fluxcd.io/v') ||
+  (text.includes('fluxcd.controlplane.io/v') && text.includes('FluxInstance')) ||
+  (text.includes('argoproj.io/v') && /kind["']?: *["']?Application/.test(text))
+
+/** Like `mayHaveEntryPoint`, but also matches HelmReleases, Flux sources, ResourceSets and Kyverno generate rules. */
+export const mayHaveDeployer = (text: string): boolean =>
+  text.includes('.toolkit.fluxcd.io/v') ||
+  text.includes('fluxcd.controlplane.io/v') ||
+  mayHaveEntryPoint(text) ||
+  (text.includes('kyverno.io/v') && text.includes('generate'))
+
+export const isFluxSource = ({ apiVersion, kind }: KubernetesObject): boolean =>
+  apiVersion?.startsWith('source.toolkit.fluxcd.io/') === true &&
+  ['GitRepository', 'HelmRepository', 'OCIRepository', 'HelmChart'].includes(kind ?? '')

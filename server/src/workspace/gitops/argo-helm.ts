@@ -1,0 +1,119 @@
+/** Reads the release name, namespace and values of an Argo CD Application that installs a chart. */
+
+import type { GapInput } from '../../cluster/gap.ts'
+import type { ValuesLayer } from '../../helm/types.ts'
+import { createReader, type StructReader, structAt } from '../../objects/struct-reader.ts'
+import { nodeAt } from '../../yaml/locate.ts'
+import { parseDocument } from '../../yaml/parse-document.ts'
+import { readInlineValues } from '../charts/inline-values.ts'
+import { joinPath, resolvePath } from '../files/paths.ts'
+import type { SourceFile } from '../files/source-file.ts'
+import { fieldInputs, inputsOfValues, versionInput } from '../targets/gap-inputs.ts'
+import type { Context } from './application.ts'
+import {
+  type ArgoApplication,
+  findOverrideFiles,
+  listSources,
+  readDestinationNamespace,
+  readOverride,
+} from './argo-spec.ts'
+import { readArgoRepository } from './git-source.ts'
+
+/**
+ * Reads the release settings of a Helm source. As in Argo CD, parameters override inline values, which override values
+ * files. `unknown` lists the paths of values that could not be read, and `inputs` are cache dependencies.
+ */
+export function readRelease(source: StructReader, folder: string, application: ArgoApplication, context: Context) {
+  const { object, name, inputs } = application
+  const helm = structAt(source, 'helm')
+  const files = helm
+    .texts('valueFiles')
+    .map(valuesFilePath => substituteBuildEnvironment(valuesFilePath, application))
+    .flatMap(valuesFilePath => findValuesFile(valuesFilePath, { source, folder }, application, context))
+  const key = helm.given('valuesObject') ? 'valuesObject' : 'values'
+  const path = [...helm.path, key]
+  const inlineValues =
+    key === 'values' ? parseDocument(helm.text(key)).root : nodeAt(object.root, path.slice(object.path.length))
+  const overrides = findOverrideFiles(folder, name, context)
+  const parameterSource = overrides.flatMap(file => readOverride(file).helm ?? []).at(-1) ?? helm
+  const values: ValuesLayer[] = [
+    ...files.flatMap(file => (typeof file === 'string' ? [] : { file })),
+    ...(inlineValues ? [readInlineValues(object, path, inlineValues, context.project)] : []),
+    ...parameterSource.structs('parameters').map(toSetArgument),
+  ]
+  const fileParameters = helm.items('fileParameters').map(({ node }) => createReader(node, []).text('path'))
+  return {
+    object,
+    valuesPath: [...source.path, 'helm', inlineValues ? key : 'valuesObject'],
+    title: `Application ${name}`,
+    name: helm.text('releaseName') || name,
+    namespace: helm.text('namespace') || readDestinationNamespace(application) || 'default',
+    values,
+    skipCrds: helm.bool('skipCrds'),
+    unknown: [...files.filter(file => typeof file === 'string'), ...fileParameters],
+    inputs: [...inputs, ...overrides],
+  }
+}
+
+/** Replaces the variables of Argo CD's build environment that the Application determines. Others stay as they are. */
+function substituteBuildEnvironment(text: string, application: ArgoApplication): string {
+  return text.replace(/\$\{ARGOCD_APP_(NAME|NAMESPACE)\}|\$ARGOCD_APP_(NAME|NAMESPACE)\b/g, (_, inBraces, bare) =>
+    (inBraces ?? bare) === 'NAME' ? application.name : readDestinationNamespace(application),
+  )
+}
+
+/**
+ * Resolves an item of "valueFiles", which is relative to the chart, the repository root ("/values.yaml") or another
+ * source ("$values/shop.yaml"). Returns the written path for a missing file, or nothing if ignoreMissingValueFiles
+ * applies.
+ */
+function findValuesFile(
+  writtenPath: string,
+  { source, folder }: { source: StructReader; folder: string },
+  { object, spec }: ArgoApplication,
+  { project, repository }: Context,
+): (SourceFile | string)[] {
+  const [, ref, path = writtenPath] = /^(?:\$([^/]*))?\/(.*)/.exec(writtenPath) ?? []
+  const referencedSource =
+    ref === undefined ? source : listSources(spec).find(candidate => candidate.text('ref') === ref)
+  const repositoryRoot =
+    referencedSource &&
+    (repository.rootOf(
+      object,
+      referencedSource.text('repoURL'),
+      referencedSource.text('path') || resolvePath(path, '..'),
+    ) ??
+      project.downloads.folderOf(referencedSource.given('chart') ? undefined : readArgoRepository(referencedSource)))
+  const baseFolder = path === writtenPath || referencedSource?.given('chart') ? folder : repositoryRoot
+  const file = baseFolder === undefined ? undefined : project.fileAt(joinPath(baseFolder, path))
+  if (file) return [file]
+  // A URL, a glob or a variable can stand for a file that exists.
+  const canBeIgnored = baseFolder !== undefined && !/:\/\/|[*?[$]/.test(path)
+  return canBeIgnored && structAt(source, 'helm').bool('ignoreMissingValueFiles') ? [] : [writtenPath]
+}
+
+/**
+ * Lists the settings of an Argo CD source that could not be read, which a diff compares in place of its objects. They
+ * include values files, which can change while the Application stays the same.
+ */
+export function inputsOfSource(source: StructReader, application: ArgoApplication, context: Context): GapInput[] {
+  const { name, namespace, values, unknown } = readRelease(source, NO_FOLDER, application, context)
+  const path = source.path.slice(application.object.path.length)
+  return [
+    versionInput(source.text('targetRevision')),
+    ...['repoURL', 'chart', 'path'].map(key => ({ name: key, text: source.text(key) })),
+    ...fieldInputs(application.object, path, ['kustomize', 'directory', 'plugin']),
+    { name: 'release', text: [name, namespace, ...unknown].join() },
+    ...inputsOfValues(values),
+  ]
+}
+
+/** A sentinel folder that contains no files. */
+const NO_FOLDER = '\0'
+
+/** Converts a Helm parameter to a --set argument. Argo CD escapes commas in the value, unless it is a list. */
+function toSetArgument(parameter: StructReader): ValuesLayer {
+  const value = parameter.text('value')
+  const escaped = value.startsWith('{') && value.endsWith('}') ? value : value.replace(/(?<!\\),/g, '\\,')
+  return { set: `${parameter.text('name')}=${escaped}`, isString: parameter.bool('forceString') === true }
+}

@@ -1,0 +1,115 @@
+/**
+ * The fields of Flux and Argo CD that are evaluated or harmless. Any other field is a gap, so a new release of these tools
+ * cannot bring a silent wrong answer. Source: their CRDs of August 2026.
+ */
+
+import type { KubernetesObject } from '../../objects/object.ts'
+import { nodeAt } from '../../yaml/locate.ts'
+import { nodeToValue } from '../../yaml/value.ts'
+import { deployerKindOf } from '../files/deployers.ts'
+import {
+  below,
+  describeSetFields,
+  fields,
+  IMAGE,
+  type KnownFields,
+  listUnknownFields,
+  PATCH,
+} from '../kustomize/known-fields.ts'
+
+/** Harmless fields that control when objects are applied. */
+const TIMING = 'interval retryInterval timeout dependsOn'
+
+const FLUX_KUSTOMIZATION_FIELDS = [
+  ...fields('path sourceRef targetNamespace namePrefix nameSuffix commonMetadata.labels kubeConfig'),
+  ...fields('components ignoreMissingComponents postBuild.substitute'),
+  ...below('postBuild.substituteFrom', 'kind name optional'),
+  ...below('patches', ...PATCH),
+  ...below('images', IMAGE),
+  // Harmless:
+  ...fields(TIMING, 'decryption prune deletionPolicy force wait healthChecks healthCheckExprs ignore validation'),
+  ...fields('buildMetadata commonMetadata.annotations'),
+]
+
+const HELM_ACTION = [
+  'timeout remediation strategy crds serverSideApply disableTakeOwnership',
+  'disableWait disableWaitForJobs disableOpenAPIValidation disableSchemaValidation',
+]
+
+const HELM_RELEASE_FIELDS = [
+  ...fields('chartRef releaseName targetNamespace values kubeConfig install.skipCRDs'),
+  ...['install', 'upgrade'].map(action => `${action}.disableHooks`),
+  ...below('valuesFrom', 'kind name valuesKey targetPath optional'),
+  ...below('chart.spec', 'chart version sourceRef valuesFiles ignoreMissingValuesFiles'),
+  ...below('postRenderers.kustomize', ...below('patches', ...PATCH), ...below('images', IMAGE)),
+  // Harmless:
+  ...fields(TIMING, 'storageNamespace rollback uninstall test driftDetection maxHistory persistentClient'),
+  ...fields('waitStrategy healthCheckExprs commonMetadata.annotations'),
+  ...below('chart', 'metadata spec.interval spec.reconcileStrategy'),
+  ...below('install', ...HELM_ACTION, 'createNamespace replace'),
+  ...below('upgrade', ...HELM_ACTION, 'force cleanupOnFail chartNameChangeStrategy'),
+]
+
+const ARGO_SOURCE_FIELDS = [
+  'repoURL targetRevision path chart ref plugin',
+  ...below('directory', 'recurse include exclude jsonnet'),
+  ...below('helm', 'releaseName namespace skipCrds valueFiles ignoreMissingValueFiles values valuesObject'),
+  ...below('helm', 'parameters fileParameters'),
+  ...below('kustomize', 'namespace namePrefix nameSuffix commonLabels labelWithoutSelector labelIncludeTemplates'),
+  ...below('kustomize', 'components patches images'),
+  // Harmless:
+  'name tagPrefix',
+  ...below('helm', 'version passCredentials skipTests skipSchemaValidation'),
+  ...below('kustomize', 'version replicas ignoreMissingComponents forceCommonLabels'),
+  ...below('kustomize', 'commonAnnotations commonAnnotationsEnvsubst forceCommonAnnotations'),
+]
+
+const APPLICATION_FIELDS = [
+  ...below('destination', 'name server namespace'),
+  ...below('syncPolicy', 'syncOptions managedNamespaceMetadata.labels'),
+  ...below('source', ...ARGO_SOURCE_FIELDS),
+  ...below('sources', ...ARGO_SOURCE_FIELDS),
+  // Harmless:
+  ...fields('info revisionHistoryLimit ignoreDifferences'),
+  ...below('syncPolicy', 'automated retry managedNamespaceMetadata.annotations'),
+]
+
+/** A generator that cannot be evaluated from files, such as "plugin", has a gap of its own. */
+const ARGO_GENERATORS = [
+  'list git selector clusterDecisionResource plugin pullRequest scmProvider',
+  ...below('clusters', 'selector template values'),
+]
+
+const APPLICATION_SET_FIELDS = [
+  ...fields('goTemplate goTemplateOptions template.metadata'),
+  ...below('template.spec', ...APPLICATION_FIELDS),
+  ...below('generators', ...ARGO_GENERATORS, 'merge.mergeKeys'),
+  ...['matrix', 'merge'].flatMap(outer =>
+    below(`generators.${outer}`, 'template', ...below('generators', ...ARGO_GENERATORS, 'matrix merge')),
+  ),
+  // Harmless:
+  ...fields('syncPolicy strategy preservedFields ignoreApplicationDifferences applyNestedSelectors'),
+]
+
+/** The known fields of Flux and Argo CD objects by kind, relative to "spec". */
+export const DEPLOYER_FIELDS: Readonly<Record<string, KnownFields>> = {
+  Kustomization: FLUX_KUSTOMIZATION_FIELDS,
+  HelmRelease: HELM_RELEASE_FIELDS,
+  Application: APPLICATION_FIELDS,
+  ApplicationSet: APPLICATION_SET_FIELDS,
+}
+
+/**
+ * Fields that only restrict what is applied. They are harmless in one version of the files, but a change to them can lift
+ * a restriction.
+ */
+export const LIMITING_FIELDS = fields(
+  'project template.spec.project serviceAccountName suspend verify chart.spec.verify',
+)
+
+/** Like `describeUnknownKustomizationFields`, for an object of Flux or Argo CD. */
+export function describeUnknownDeployerFields(object: KubernetesObject): string | undefined {
+  const known = DEPLOYER_FIELDS[deployerKindOf(object) ?? '']
+  const spec = nodeToValue(nodeAt(object.root, ['spec']))
+  return known && describeSetFields(listUnknownFields(spec, [...known, ...LIMITING_FIELDS]))
+}

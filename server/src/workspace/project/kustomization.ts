@@ -1,0 +1,205 @@
+import type { RemoteResources } from '../../api/download.ts'
+import { isKustomization } from '../../base/file-names.ts'
+import { hasAmbiguousLogin, hideCredentials } from '../../base/hide-credentials.ts'
+import type { Reuse } from '../../base/reuse.ts'
+import type { Gap } from '../../cluster/gap.ts'
+import type { AddedLabels, KubernetesObject } from '../../objects/object.ts'
+import type { SourceDocument } from '../../objects/source-documents.ts'
+import type { StructReader } from '../../objects/struct-reader.ts'
+import { createTextObject } from '../../objects/text-object.ts'
+import { documentAsObject } from '../../objects/whole-object.ts'
+import type { Change } from '../../yaml/change.ts'
+import { hasPlaceholder } from '../../yaml/placeholder.ts'
+import { nodeToValue } from '../../yaml/value.ts'
+import { formatFolderTitle, resolvePath } from '../files/paths.ts'
+import { versionInput } from '../targets/gap-inputs.ts'
+import { createGapForSource } from '../targets/resource.ts'
+
+/** A parsed kustomization.yaml. All paths are normalized by `resolvePath`. */
+export interface Kustomization {
+  folder: string
+  /** "" if it sets none. */
+  namespace: string
+  prefix: string
+  suffix: string
+  labels: readonly AddedLabels[]
+  annotations: AddedLabels['added']
+  /** The names in "vars". */
+  vars: readonly string[]
+  /** The included files and folders. */
+  resources: readonly string[]
+  /** The folders of components, which can change all resources of this kustomization. */
+  components: readonly string[]
+  /** The files and folders in comments such as "#- ../network-policy", which users can enable. */
+  commented: readonly string[]
+  /** The files with patches and other changes. */
+  patches: readonly string[]
+  /** The gaps for remote resources, remote components and generator plugins. */
+  remote: readonly Gap[]
+  isComponent: boolean
+  object: KubernetesObject
+  /**
+   * Set if Flux or Argo CD edited the kustomization. `patches` is the struct whose "patches" are appended. Several
+   * applications can edit one folder, so each has its own cache.
+   */
+  edit?: { object: KubernetesObject; patches: StructReader; reuse: Reuse }
+}
+
+export const emptyKustomization = (folder: string, object: KubernetesObject): Kustomization => ({
+  folder,
+  object,
+  namespace: '',
+  prefix: '',
+  suffix: '',
+  vars: [],
+  isComponent: false,
+  labels: [],
+  annotations: [],
+  resources: [],
+  components: [],
+  commented: [],
+  patches: [],
+  remote: [],
+})
+
+export function readKustomization({ uri, document }: SourceDocument): Kustomization[] {
+  if (!isKustomization(uri)) return []
+  const isBroken = document.document.problems.length > 0
+  const object = documentAsObject(uri, document) ?? (isBroken ? createTextObject(uri, document) : undefined)
+  return object ? [toKustomization(object)] : []
+}
+
+/**
+ * Reads a kustomization.yaml. List items that are commented out are kept too, because they show which files are
+ * disabled.
+ */
+export function toKustomization(object: KubernetesObject): Kustomization {
+  const { uri, document } = object
+  const rawFields = asRecord(nodeToValue(object.root))
+  // kustomize ignores the case of keys.
+  const fields = new Map(
+    Object.entries(rawFields)
+      .reverse()
+      .map(([key, value]) => [key.toLowerCase(), value]),
+  )
+  const field = (key: string) => fields.get(key.toLowerCase())
+  const listPaths = (keys: readonly string[]) => [...new Set(keys.flatMap(key => readLocalPaths(field(key), uri)))]
+  const commentedOutPaths = document.comments.flatMap(({ text }) => /^# *- +([\w./-]+) *$/.exec(text)?.[1] ?? [])
+  return {
+    folder: resolvePath(uri, '..'),
+    namespace: asText(field('namespace')),
+    prefix: asText(field('namePrefix')),
+    suffix: asText(field('nameSuffix')),
+    labels: readLabels(rawFields, object),
+    annotations: toPairs(field('commonAnnotations')),
+    vars: asList(field('vars')).map(item => asText(asRecord(item).name)),
+    resources: listPaths(['resources', 'bases']),
+    components: listPaths(['components']),
+    commented: commentedOutPaths.map(path => resolvePath(uri, `../${path}`)),
+    patches: listPaths(PATCHES),
+    remote: listRemoteGaps(field, rawFields.generators, object),
+    isComponent: rawFields.kind === 'Component',
+    object,
+  }
+}
+
+/**
+ * Resolves the local paths in a list whose items are strings or mappings with "path". Skips URLs and inline patches.
+ */
+const readLocalPaths = (list: unknown, uri: string): string[] =>
+  asList(list).flatMap(item => {
+    const path = typeof item === 'string' ? item : asText(asRecord(item).path)
+    return path === '' || path.includes('\n') || REMOTE.test(path) ? [] : [resolvePath(uri, `../${path}`)]
+  })
+
+/** Lists the gaps for a kustomization's external inputs: remote resources, remote components and generator plugins. */
+function listRemoteGaps(field: (key: string) => unknown, generators: unknown, object: KubernetesObject): Gap[] {
+  const listUrls = (key: string) =>
+    asList(field(key))
+      .map(asText)
+      .filter(path => REMOTE.test(path))
+  const title = formatFolderTitle(resolvePath(object.uri, '..'))
+  return [
+    ...['resources', 'bases'].flatMap(listUrls).map(url => createRemoteGap(url, toRemoteResources(url))),
+    // A component changes its parent's resources, so it cannot be downloaded and built alone.
+    ...listUrls('components').map(url => createRemoteGap(url, undefined)),
+    ...asList(generators).map(() => createGapForSource(`the generators of ${title}`, { type: 'unsupported' })),
+  ].map(gap => ({ ...gap, object }))
+}
+
+/** All files and folders that a kustomization needs. */
+export const listKustomizationInputs = ({ resources, components, patches }: Kustomization): string[] => [
+  ...resources,
+  ...components,
+  ...patches,
+]
+
+const createRemoteGap = (url: string, source: RemoteResources | undefined): Gap => ({
+  ...createGapForSource(hideCredentials(url).replace(/\?.*/, ''), { type: 'remote', source }),
+  // The id hides the text before an ambiguous "@", which may be the host and path, so compare the full URL in that
+  // case.
+  inputs: [versionInput(readRevision(url)), ...(hasAmbiguousLogin(url) ? [{ name: 'url', text: url }] : [])],
+})
+
+/** "ref" wins over "version": kustomize 5.7, api/internal/git/repospec.go. */
+const readRevision = (url: string): string =>
+  /[?&]ref=([^&]+)/.exec(url)?.[1] ?? /[?&]version=([^&]*)/.exec(url)?.[1] ?? ''
+
+const toRemoteResources = (url: string): RemoteResources | undefined =>
+  hasPlaceholder(url) || url.includes('${') ? undefined : { type: 'resources', url }
+
+/** URLs and Git repositories. */
+const REMOTE = /:|^github\.com\/|\?ref=/
+
+/** Fields that change parts of objects. */
+export const PATCHES = [
+  'patches',
+  'patchesStrategicMerge',
+  'patchesJson6902',
+  'replacements',
+  'transformers',
+  'configurations',
+]
+
+/**
+ * Reads "labels" and "commonLabels", in the order in which kustomize adds them. Labels that also go into selectors come
+ * with `sparingSelectors`: the edits to kustomization.yaml with which a fix keeps them out of selectors.
+ */
+function readLabels(rawFields: Record<string, unknown>, object: KubernetesObject): AddedLabels[] {
+  const keyOf = (field: string) =>
+    Object.keys(rawFields).find(key => key.toLowerCase() === field.toLowerCase()) ?? field
+  const [listKey, commonKey] = [keyOf('labels'), keyOf('commonLabels')]
+  const labelSets = asList(rawFields[listKey]).map((item, index): AddedLabels => {
+    const { pairs, includeSelectors, includeTemplates } = asRecord(item)
+    if (includeSelectors !== true)
+      return { to: includeTemplates === true ? 'templates' : 'objects', added: toPairs(pairs) }
+    const sparingSelectors = [{ op: 'remove' as const, path: [listKey, index, 'includeSelectors'] }]
+    return {
+      to: 'selectors',
+      added: toPairs(pairs),
+      source: { object, path: [listKey, index, 'pairs'], sparingSelectors },
+    }
+  })
+  const commonPairs = toPairs(rawFields[commonKey])
+  const item = { pairs: Object.fromEntries(commonPairs) }
+  const addition: Change =
+    listKey in rawFields
+      ? { op: 'append', path: [listKey], value: item }
+      : { op: 'insert', path: [], key: listKey, value: [item] }
+  const sparingSelectors: Change[] = [{ op: 'remove', path: [commonKey] }, addition]
+  const commonLabelSet: AddedLabels = {
+    to: 'selectors',
+    added: commonPairs,
+    source: { object, path: [commonKey], sparingSelectors },
+  }
+  return [...labelSets, commonLabelSet].filter(labels => labels.added.length > 0)
+}
+
+const toPairs = (pairs: unknown) => Object.entries(asRecord(pairs)).map(([key, value]) => [key, asText(value)] as const)
+
+const asList = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : [])
+
+const asRecord = (value: unknown): Record<string, unknown> =>
+  typeof value === 'object' && value !== null ? { ...value } : {}
+
+const asText = (value: unknown): string => (typeof value === 'string' ? value : '')

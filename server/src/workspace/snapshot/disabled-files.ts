@@ -1,0 +1,41 @@
+/** Finds the files that are not applied to any cluster. */
+
+import { isKustomization } from '../../base/file-names.ts'
+import { runSync } from '../../base/task.ts'
+import { resolvePath } from '../files/paths.ts'
+import type { Project } from '../project/project.ts'
+import { isEnabled, type Target } from '../targets/target.ts'
+import type { Snapshot } from './snapshot.ts'
+
+/**
+ * Creates a predicate for disabled files, for use with `snapshot.memo`. A file is disabled if no target applies it,
+ * because a kustomization omits it or names it only in a comment, or because it belongs to an unused component or
+ * application.
+ */
+export function createDisabledTest(snapshot: Snapshot): (uri: string) => boolean {
+  const project = snapshot.project()
+  const { built } = runSync(snapshot.targets())
+  const readFiles = new Set(built.flatMap(({ files }) => [...files]))
+  const usedFiles = new Set(built.filter(isEnabled).flatMap(target => listUsedFiles(target, project)))
+  return uri => {
+    const path = resolvePath(uri)
+    return readFiles.has(path) && !usedFiles.has(path) && !project.charts.isOfChart(path)
+  }
+}
+
+/**
+ * Lists the files that a target really applies. `files` also contains its optional parts, which are only read to report
+ * their effect.
+ */
+function listUsedFiles({ path: root, files, resources }: Target, project: Project): string[] {
+  const listPaths = (isOptional: boolean) =>
+    resources.flatMap(({ object, optional }) =>
+      (optional !== undefined) === isOptional ? resolvePath(object.uri) : [],
+    )
+  const optionalFiles = new Set(listPaths(true))
+  // Other kustomizations include a kustomization by its folder.
+  const isUsedFolder = (folder: string) => folder === root || project.isIncluded(folder)
+  const isUsed = (path: string) =>
+    isKustomization(path) ? isUsedFolder(resolvePath(path, '..')) : !optionalFiles.has(path) && !project.isLeftOut(path)
+  return [...listPaths(false), ...[...files].filter(isUsed)]
+}

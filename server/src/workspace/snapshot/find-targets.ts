@@ -1,0 +1,252 @@
+/**
+ * Finds the targets of a snapshot, with one function per kind of source. The output of kubectl or Helm and live
+ * clusters are modeled as virtual files.
+ */
+
+import type { TargetDefinition } from '../../api/target.ts'
+import { groupBy } from '../../base/group-by.ts'
+import { memoize, memoizeByObject } from '../../base/memoize.ts'
+import { createReuse, type Reuse } from '../../base/reuse.ts'
+import { flatMapTask, mapTask, onceTask, type Task } from '../../base/task.ts'
+import { formatMinor, resolveVersionRange } from '../../kubernetes/version.ts'
+import { inDefaultNamespace } from '../../objects/applied-to.ts'
+import { createKubernetesObject } from '../../objects/object.ts'
+import { findInstallableChart, type InstallableChart } from '../charts/chart-target.ts'
+import { findTopCharts } from '../charts/find-charts.ts'
+import { folderPath, isInsideFolder, resolvePath } from '../files/paths.ts'
+import { type EntrySettings, findEntryPoints } from '../gitops/entry-points.ts'
+import { withApplications } from '../gitops/installed-charts.ts'
+import { createKustomizeBuilder } from '../kustomize/build.ts'
+import type { Kustomization } from '../project/kustomization.ts'
+import { groupPlainFiles } from '../project/plain-files.ts'
+import { embeddedInFiles, listInputPaths, type Project } from '../project/project.ts'
+import { findSharedKeys, listAllDefinitions } from '../targets/conflicts.ts'
+import { groupAllTargets, type TargetGroup } from '../targets/group.ts'
+import { createGapForSource, gapsOfUnread, type Resource } from '../targets/resource.ts'
+import type { Target } from '../targets/target.ts'
+import { preloadObjects } from './declared-participants.ts'
+
+export interface Targets {
+  /** The entry points, and then the other targets that nothing includes. Without charts. */
+  built: readonly Target[]
+  /** The charts that nothing else includes. They are only rendered when they are needed. */
+  charts: readonly InstallableChart[]
+  /** The charts that a kustomization or an application installs. */
+  includedCharts: readonly InstallableChart[]
+  /** Builds a kustomization that another one includes, as if it were applied alone. */
+  buildIncluded(kustomization: Kustomization): Task<Target>
+  /** Groups the built targets into possible clusters for check and diff. Each target is in at least one group. */
+  grouped(): Task<GroupedTargets>
+}
+
+export interface GroupedTargets {
+  groups: readonly TargetGroup[]
+  /** The cache for the groups' clusters. It is replaced when the targets or groups change. */
+  layout: Reuse
+}
+
+export interface TargetSettings {
+  /** The configured targets. They replace the discovery of kustomizations and charts. */
+  targets?: readonly TargetDefinition[] | undefined
+  /** For the charts that entry points install. */
+  kubernetesVersion?: string | undefined
+}
+
+/**
+ * Finds everything that can be applied: entry points, overlays, charts and plain files. `structure` is a token that
+ * stays the same as long as no object is added, removed or renamed.
+ */
+export function* findTargets(
+  project: Project,
+  settings: TargetSettings,
+  structure: object,
+  reuse: Reuse,
+): Task<Targets> {
+  const { targets: definitions } = settings
+  const kubernetesVersion = formatMinor(resolveVersionRange(settings.kubernetesVersion).to)
+  const { entryPoints, tools } = yield* findEntryPoints(project, { definitions, kubernetesVersion, structure }, reuse)
+  const isDeployedByGitOps = (path: string) => entryPoints.some(({ files }) => files.has(path))
+  const buildOverlay = createOverlayBuilder(project, { definitions, kubernetesVersion }, reuse)
+  const overlays = yield* mapTask(
+    project.overlays.filter(({ object }) => !isDeployedByGitOps(resolvePath(object.uri))),
+    buildOverlay,
+  )
+  const nonGitOpsTargets = [
+    ...overlays,
+    ...listOutputTargets(project),
+    ...findMissingTargetFolders(project, definitions).map(createUnknownTarget),
+    ...(yield* readPlainFiles(project, isDeployedByGitOps, structure, reuse)),
+  ]
+  const built = [
+    ...entryPoints,
+    ...(yield* mapTask(nonGitOpsTargets, target => withApplications(target, tools, reuse))),
+  ]
+  const isIncluded = (path: string) => isDeployedByGitOps(path) || overlays.some(({ files }) => files.has(path))
+  const charts = yield* listCharts(project, definitions, structure, reuse)
+  const isInstalled = ({ chart, isNamed }: InstallableChart) =>
+    !isNamed && chart.files.every(({ path }) => isIncluded(path))
+  const includedCharts = charts.filter(isInstalled)
+  return {
+    built,
+    charts: charts.filter(chart => !includedCharts.includes(chart)),
+    includedCharts,
+    *buildIncluded(kustomization) {
+      return yield* withApplications(yield* buildOverlay(kustomization), tools, reuse)
+    },
+    grouped: onceTask(() => groupBuiltTargets(built, structure, reuse)),
+  }
+}
+
+/** The charts that the user names, or else all top-level charts. */
+function* listCharts(
+  project: Project,
+  definitions: readonly TargetDefinition[] | undefined,
+  structure: object,
+  reuse: Reuse,
+): Task<InstallableChart[]> {
+  const configuredCharts = definitions?.filter(({ helm }) => helm !== undefined)
+  const discoveredFolders = configuredCharts
+    ? []
+    : yield* reuse('charts', [structure], () => onceTask(() => findTopCharts(project.charts)))()
+  return yield* flatMapTask(configuredCharts ?? discoveredFolders.map(helm => ({ helm })), definition => {
+    const chart = findInstallableChart(definition, configuredCharts !== undefined, project, reuse)
+    return chart ? [chart] : []
+  })
+}
+
+/**
+ * Groups the built targets. The groups are cached as indexes until `structure` changes, or until an edit changes an
+ * object that two targets define.
+ */
+function* groupBuiltTargets(built: readonly Target[], structure: object, reuse: Reuse): Task<GroupedTargets> {
+  yield* preloadObjects(built)
+  const paths = JSON.stringify(built.map(({ path }) => path))
+  const findIndexes = function* () {
+    const indexes = new Map(built.map((target, index) => [target, index]))
+    return (yield* groupAllTargets(built)).map(group => group.flatMap(target => indexes.get(target) ?? []))
+  }
+  const sharedKeys = reuse('shared keys', [structure, paths], () => findSharedKeys(built))
+  const sharedValues = built.flatMap((target, i) =>
+    (sharedKeys[i] ?? []).map(key => listAllDefinitions(target).get(key)),
+  )
+  const indexes = yield* reuse('groups', [structure, paths, ...sharedValues], () => onceTask(findIndexes))()
+  const plainFiles = built.map(({ source, files }) => source === 'files' && [...files])
+  return {
+    groups: indexes.map(group => group.flatMap(index => built[index] ?? [])),
+    layout: reuse('layout', [paths, JSON.stringify([plainFiles, indexes])], createReuse),
+  }
+}
+
+/** Returns the folders of the configured targets that contain no kustomization, entry point or chart. */
+export const findMissingTargetFolders = (project: Project, definitions: readonly TargetDefinition[] = []): string[] =>
+  definitions.flatMap(({ kustomize, helm }) => {
+    if (helm !== undefined) return project.charts.folders.has(folderPath(helm)) ? [] : helm
+    if (kustomize === undefined || project.kustomizationAt(folderPath(kustomize))) return []
+    return project.entryFiles().some(path => isInsideFolder(path, folderPath(kustomize))) ? [] : kustomize
+  })
+
+/** Creates a target for each virtual file with kubectl or Helm output. */
+const listOutputTargets = memoizeByObject(({ files, resourcesAt }: Project): Target[] =>
+  files.flatMap(({ path, outputOf, cluster }) => {
+    if (!outputOf) return []
+    const { name, assumptions, namespace } = outputOf
+    const resources = resourcesAt(path).map(resource => {
+      if (cluster)
+        return { ...resource, object: createKubernetesObject({ ...resource.object, isFromLiveCluster: true }) }
+      return namespace === undefined
+        ? resource
+        : { ...resource, object: inDefaultNamespace(resource.object, namespace) }
+    })
+    return { source: 'output', path: name, files: new Set([path]), resources, gaps: cluster?.gaps ?? [], assumptions }
+  }),
+)
+
+const createUnknownTarget = (path: string): Target => ({
+  source: 'files',
+  path,
+  files: new Set(),
+  resources: [],
+  gaps: [createGapForSource(path, { type: 'unsupported' })],
+  assumptions: [],
+})
+
+/** Makes targets of the files that no kustomization, chart or application reaches. Files are grouped by folder. */
+function* readPlainFiles(project: Project, isReached: (path: string) => boolean, structure: object, reuse: Reuse) {
+  const paths = project.plainFiles.filter(path => !isReached(path))
+  const group = () =>
+    flatMapTask(
+      groupBy(paths, path => resolvePath(path, '..')),
+      ([folder, files]) => groupPlainFiles(folder, files, project),
+    )
+  const folders = yield* reuse('folders', [structure, ...paths], () => onceTask(group))()
+  return yield* flatMapTask(folders, ({ path, files }): Target[] => {
+    const resources = files.map(project.resourcesAt)
+    const gaps = files.flatMap(file => gapsOfUnread(project.fileAt(file)))
+    const common = { source: 'files', path, gaps, assumptions: [] } as const
+    return [
+      reuse(`files ${path}`, [...resources, ...gaps], () => ({
+        ...common,
+        files: new Set(files),
+        resources: resources.flat(),
+        embedded: embeddedInFiles(files, project),
+      })),
+    ]
+  })
+}
+
+/** Returns a function that builds a kustomization as a target. */
+function createOverlayBuilder(
+  project: Project,
+  { definitions, kubernetesVersion }: Omit<EntrySettings, 'structure'>,
+  reuse: Reuse,
+): (overlay: Kustomization) => Task<Target> {
+  const build = createKustomizeBuilder(project, kubernetesVersion, reuse)
+  return overlay => {
+    const definition = definitions?.find(
+      ({ kustomize }) => kustomize !== undefined && folderPath(kustomize) === overlay.folder,
+    )
+    const path = definition?.name ?? overlay.folder
+    const inputs = project.filesFor(overlay)
+    function* deploy(): Task<Target> {
+      const built = yield* build(overlay)
+      const files = new Set(listInputPaths(inputs))
+      return {
+        assumptions: [],
+        ...built,
+        source: 'kustomization',
+        path,
+        files,
+        resources: built.resources.map(resource => placeResource(resource, overlay, definition?.namespace)),
+        embedded: embeddedInFiles(files, project),
+        isDisabled: overlay.isComponent,
+      }
+    }
+    return reuse(`overlay ${path}`, inputs, () => onceTask(deploy))()
+  }
+}
+
+/**
+ * Applies the configured default namespace to a resource, and marks it as disabled if it belongs to an unused
+ * component.
+ */
+function placeResource(
+  resource: Resource,
+  { folder, isComponent }: Kustomization,
+  namespace: string | undefined,
+): Resource {
+  const placed =
+    namespace === undefined ? resource : { ...resource, object: inDefaultNamespace(resource.object, namespace) }
+  return isComponent ? { optional: folder, ...placed } : placed
+}
+
+/**
+ * Creates a function that returns the display name of a target or part. URIs and absolute paths become relative to the
+ * common ancestor of `paths`.
+ */
+export function createTargetNamer(paths: readonly string[]): (path: string) => string {
+  const [first = ''] = paths
+  const steps = /^\/|:/.test(first) ? first.split('/').slice(0, -1) : []
+  while (!paths.every(path => path.startsWith(steps.map(step => `${step}/`).join('')))) steps.pop()
+  const top = steps.map(step => `${step}/`).join('')
+  return memoize(path => (`${path}/`.startsWith(top) ? path.slice(top.length) : path.replace(/^untitled:/, '')) || '.')
+}

@@ -1,0 +1,105 @@
+/** Compares the inputs of a gap (a source that could not be read), such as the version and values of a remote chart. */
+
+import { groupBy } from '../../base/group-by.ts'
+import type { Gap, GapInput } from '../../cluster/gap.ts'
+import type { ValuesLayer } from '../../helm/types.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import { deref, fieldsOf } from '../../yaml/fields.ts'
+import { nodeAt } from '../../yaml/locate.ts'
+import { parseDocument } from '../../yaml/parse-document.ts'
+import type { Path } from '../../yaml/path.ts'
+import { hasSameValue } from '../../yaml/same-content.ts'
+import type { Node } from '../../yaml/tree.ts'
+
+/**
+ * The only input whose old and new text a diff prints. For other inputs it prints only the keys, because values can be
+ * secret.
+ */
+export const VERSION = 'version'
+
+export const versionInput = (text: string): GapInput => ({ name: VERSION, text })
+
+export const valuesTextInput = (yaml: string): GapInput => ({ name: '', yaml })
+
+export const fieldInputs = (object: KubernetesObject, path: Path, keys: readonly string[]): GapInput[] =>
+  keys.map(name => ({ name, node: nodeAt(object.root, [...path, name]) }))
+
+export function inputsOfValues(layers: readonly ValuesLayer[]): GapInput[] {
+  return layers.map(layer => {
+    if ('file' in layer) return valuesTextInput(layer.file.text())
+    return 'root' in layer ? { name: '', node: layer.root } : { name: layer.set.replace(/=.*/s, ''), text: layer.set }
+  })
+}
+
+/** Flattens a gap into a list of cache dependencies that can be compared by identity. */
+export const identityOfGap = ({ reason, cause, scope, inputs = [] }: Gap): unknown[] => [
+  JSON.stringify([reason, cause, scope]),
+  ...inputs.flatMap(input => Object.values(input).flat()),
+]
+
+/** The keys whose values differ, such as "image.tag". A list counts as one value. */
+export function findChangedInputKeys(before: readonly GapInput[], after: readonly GapInput[]): string[] {
+  // Comparing the text of a values file is much faster than parsing it.
+  if (before.length === after.length && before.every((input, i) => isSameText(input, after[i]))) return []
+  const [old, current] = [collectValuesByPath(before), collectValuesByPath(after)]
+  return [...new Set([...current.keys(), ...old.keys()])]
+    .filter(key => !isSameValues(old.get(key), current.get(key)))
+    .sort()
+}
+
+const isSameText = (a: GapInput, b: GapInput | undefined): boolean =>
+  !('node' in a) && JSON.stringify(a) === JSON.stringify(b)
+
+const isSameValues = (a: readonly (Node | string)[] = [], b: readonly (Node | string)[] = []): boolean =>
+  a.length === b.length && a.every((value, i) => isSameValue(value, b[i]))
+
+const isSameValue = (a: Node | string, b: Node | string | undefined): boolean =>
+  typeof a === 'object' && typeof b === 'object' ? hasSameValue(a, b) : a === b
+
+/**
+ * Flattens the settings of an unreadable source, such as a remote chart's version and values, into a map by dotted
+ * path, so that a diff can compare them. Several inputs can set the same path, so each path has a list.
+ */
+function collectValuesByPath(inputs: readonly GapInput[]): Map<string, (Node | string)[]> {
+  const leaves = inputs.flatMap(input =>
+    leavesOfInput(input).filter(({ path }) => input.only?.some(step => path.split('.').includes(step)) ?? true),
+  )
+  return new Map(
+    Array.from(
+      groupBy(leaves, ({ path }) => path),
+      ([path, leavesAtPath]) => [path, leavesAtPath.map(({ value }) => value)],
+    ),
+  )
+}
+
+interface Leaf {
+  path: string
+  value: Node | string
+}
+
+function leavesOfInput(input: GapInput): Leaf[] {
+  if ('text' in input) return [{ path: input.name, value: input.text }]
+  if ('node' in input) return listLeaves(input.name, input.node)
+  const { root, problems } = parseDocument(input.yaml)
+  return problems.length > 0 ? [{ path: input.name || 'values', value: input.yaml }] : listLeaves(input.name, root)
+}
+
+/**
+ * Flattens a tree into its scalars and lists, with their paths. Aliases and merge keys are resolved, which is safe
+ * because the parser limits aliases.
+ */
+function listLeaves(name: string, root: Node | undefined): Leaf[] {
+  const nodes = root ? [{ path: name, node: root }] : []
+  const leaves: Leaf[] = []
+  for (const { path, node } of nodes) {
+    const value = deref(node) ?? node
+    // Keep an empty map as a leaf, because it can be meaningful, as in "podSelector: {}". At the root it just means no
+    // values.
+    const isEmptyMap = value.type === 'mapping' && value.entries.length === 0 && path !== ''
+    if (value.type !== 'mapping' || isEmptyMap) leaves.push({ path, value })
+    else
+      for (const field of fieldsOf(value).all)
+        nodes.push({ path: [path, field.key].filter(Boolean).join('.'), node: field.value })
+  }
+  return leaves
+}

@@ -1,0 +1,51 @@
+import type { TargetSummary } from '../../api/target.ts'
+import { memoizeByObject } from '../../base/memoize.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import type { Build, Resource } from './resource.ts'
+
+/** Objects that are applied together. */
+export interface Target extends Build {
+  source: TargetSummary['source']
+  /**
+   * The configured name, or else the target's folder. A file path if the folder was split because its files contain
+   * duplicates.
+   */
+  path: string
+  /** The paths of the files that it is built from. */
+  files: ReadonlySet<string>
+  /** The assumptions that apply to all objects of the build. Each resource can have additional assumptions. */
+  assumptions: readonly string[]
+  /** Objects embedded in string values, such as a policy in a ConfigMap. */
+  embedded?: readonly KubernetesObject[]
+  /**
+   * True for an unused component, and for an application that the repository's self-managing cluster does not reach.
+   */
+  isDisabled?: boolean
+  /** True for an entry point that manages itself, and therefore includes all applications of its cluster. */
+  isCluster?: boolean
+  /** For an entry point, the tools that apply it: "Flux", "Argo CD". */
+  tools?: readonly string[]
+  /** The optional parts that are enabled, because they contain the open file or the query's service account. */
+  openParts?: readonly string[]
+}
+
+export const isEntryPoint = ({ source }: Target): boolean => source === 'entry point'
+
+export const isEnabled = ({ isDisabled }: Target): boolean => !isDisabled
+
+export const isApplied = ({ optional }: Resource, { openParts }: Target): boolean =>
+  optional === undefined || openParts?.includes(optional) === true
+
+/** Collects the assumptions of a target and of its objects that match `isRead` (by default, all objects). */
+export function collectAssumptions(target: Target, isRead = (_: KubernetesObject) => true): string[] {
+  const ofObjects = target.resources.flatMap(resource =>
+    resource.assumptions && isApplied(resource, target) && isRead(resource.object) ? resource.assumptions : [],
+  )
+  return [...new Set([...target.assumptions, ...ofObjects])]
+}
+
+/** Returns a target's enabled objects, including objects embedded in strings. */
+export const appliedObjects = memoizeByObject((target: Target): KubernetesObject[] => [
+  ...target.resources.flatMap(resource => (isApplied(resource, target) ? resource.object : [])),
+  ...(target.embedded ?? []),
+])
