@@ -1,3 +1,5 @@
+/** Which folders and files are read. The command line, the language server and the extension all decide it here. */
+
 import { prefilter } from './prefilter.ts'
 
 export const PACKAGES_FOLDER = 'node_modules'

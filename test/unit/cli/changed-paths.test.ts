@@ -133,3 +133,22 @@ test.each(Object.entries(rows))('%s', async (_, { files, script, listed = [] }) 
   )
   assert.equal(status, listed.length > 0 ? 1 : 0, stdout)
 })
+
+test('A whole repository in which only contents changed lists the same files as a search', async () => {
+  const paths = [
+    'deploy/a.jsonnet',
+    'deploy/node_modules/b.jsonnet',
+    'deploy/node_modules/eve.yaml',
+    'deploy/README.md',
+  ]
+  const folder = folderWith({ 'deploy/ann.yaml': binding('ann'), ...Object.fromEntries(paths.map(path => [path, ''])) })
+  const edits = paths.map(path => `cp deploy/ann.yaml ${path}`).join(' && ')
+  execFileSync('sh', ['-c', `git init -q && ${COMMIT} && ${edits}`], { cwd: folder, env: ENVIRONMENT })
+  const listReasons = async (path: string) => {
+    const diff: Diff = JSON.parse((await runIn(folder, ['diff', '--format', 'json', path])).stdout)
+    return diff.notCompared.map(({ reason }) => reason)
+  }
+  const reasons = await listReasons('.')
+  assert.deepEqual(reasons, await listReasons('deploy'))
+  assert.equal(reasons.length, 3)
+})

@@ -9,8 +9,10 @@ import { nodeToValue } from '../../yaml/value.ts'
 /** Dotted field paths without list indexes. Each path also covers its descendants. */
 export type KnownFields = readonly string[]
 
+/** Splits lines of field names at their spaces. */
 export const fields = (...lines: string[]): string[] => lines.flatMap(line => line.split(' '))
 
+/** Like `fields`, for the children of `parent`. */
 export const below = (parent: string, ...lines: string[]): string[] =>
   fields(...lines).map(field => `${parent}.${field}`)
 

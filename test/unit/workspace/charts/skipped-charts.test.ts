@@ -1,0 +1,94 @@
+/** A repository can have a hundred charts, so a command only renders those that can change its result. */
+import { expect, test, vi } from 'vitest'
+import { runSync } from '../../../../server/src/base/task.ts'
+import { allowInputs } from '../../../../server/src/features/allow/allow.ts'
+import { diffSnapshots } from '../../../../server/src/features/diff/diff.ts'
+import { explain, type SourceText } from '../../../../server/src/index.ts'
+import { fileOfText } from '../../../../server/src/workspace/files/source-file.ts'
+import type { Snapshot } from '../../../../server/src/workspace/snapshot/snapshot.ts'
+import { snapshotOfTexts } from '../../../support/snapshot.ts'
+
+const chart = (name: string, files: Record<string, string>): SourceText[] =>
+  Object.entries({ 'Chart.yaml': `apiVersion: v2\nname: ${name}\nversion: 1.0.0\n`, ...files }).map(([path, text]) => ({
+    uri: `${name}/${path}`,
+    text,
+  }))
+
+const pod = (name: string, app = name) => `apiVersion: v1
+kind: Pod
+metadata: { name: "${name}", labels: { app: "${app}" } }
+spec: { containers: [{ name: main, image: main }] }
+`
+
+const policy = (app: string, rules: string) => `apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: { name: ${app} }
+spec:
+  podSelector: { matchLabels: { app: ${app} } }
+  ${rules}
+`
+
+/** Records the releases that are requested of a chart. */
+function spyOnChart(snapshot: Snapshot, path: string) {
+  const installable = runSync(snapshot.targets()).charts.find(candidate => candidate.path === path)
+  if (!installable) throw new Error(`no chart ${path}`)
+  return vi.spyOn(installable, 'deploy')
+}
+
+const cachePolicy = (port: number) => policy('redis', `ingress: [{ ports: [{ port: ${port} }] }]`)
+
+test.each([
+  ['a value', '{ app: {{ .Values.peer }} }', 'peer: redis\n', true],
+  ['a value with a comment', '{ app: {{ .Values.peer }} }', 'peer:  redis # the cache\n', true],
+  ['a list', '{ app: {{ first .Values.peers }} }', 'peers: [redis, other]\n', true],
+  ['its template', '{ app: redis }', '', true],
+  ['a default', '{ app: {{ .Values.peer | default "redis" }} }', '', true],
+  ['a sentence only', '{ app: postgres }', 'note: not for redis users\nredis: {}\nimage: library/redis\n', false],
+])("diff renders another chart if it has the changed pods' label: %s", (_, labels, values, isRendered) => {
+  const egress = `policyTypes: [Egress]\n  egress:\n    - to:\n        - podSelector:\n            matchLabels: ${labels}`
+  const before = snapshotOfTexts([
+    ...chart('cache', { 'templates/pod.yaml': pod('redis'), 'templates/policy.yaml': cachePolicy(6379) }),
+    ...chart('shop', {
+      'values.yaml': values,
+      'templates/pod.yaml': pod('web'),
+      'templates/policy.yaml': policy('web', egress),
+    }),
+  ])
+  const deploy = spyOnChart(before, 'shop')
+  const uri = 'cache/templates/policy.yaml'
+  const after = before.withFiles([[uri, fileOfText({ uri, text: cachePolicy(6380) })]])
+  runSync(diffSnapshots({ before, after }, {}))
+  expect(deploy.mock.calls.length > 0).toBe(isRendered)
+})
+
+/** Counts how often `allow` searches another chart for a missing pod, if the denying chart has a rule for each switch. */
+function countSearches(switches: readonly string[]): number {
+  const rules = switches.map(key => `{{- if .Values.${key} }}\n    - ports: [{ port: 1 }]\n{{- end }}`)
+  const snapshot = snapshotOfTexts([
+    ...chart('cache', {
+      'values.yaml': switches.map(key => `${key}: false\n`).join(''),
+      'templates/pod.yaml': pod('redis'),
+      'templates/policy.yaml': policy('redis', `ingress:\n    - ports: [{ port: 2 }]\n${rules.join('\n')}`),
+    }),
+    ...chart('shop', { 'templates/pod.yaml': pod('web') }),
+  ])
+  const deploy = spyOnChart(snapshot, 'shop')
+  expect(allowInputs(['default/unknown -> default/redis:6379'], snapshot, {}).edits).not.toEqual([])
+  return deploy.mock.calls.filter(([{ onlyKinds }]) => onlyKinds).length
+}
+
+test('allow does not search the charts again for each edit that it tries', () => {
+  expect(countSearches(['a', 'b', 'c', 'd'])).toBe(countSearches(['a']))
+})
+
+test.each([
+  ['{{ .Release.Name }}-db', 'blog-db'],
+  ['{{ .Release.Name }}db', 'blogdb'],
+  ['db-of-{{ .Release.Name }}', 'db-of-blog'],
+])('a chart that names a pod %s is tried with the release of %s', (template, name) => {
+  const files = [
+    ...chart('storage', { 'templates/pod.yaml': pod(template), 'templates/policy.yaml': policy('x', 'ingress: []') }),
+    ...chart('shop', { 'templates/pod.yaml': pod('web') }),
+  ]
+  expect(JSON.stringify(explain(files, `default/web -> default/${name}:80`))).toContain('release blog')
+})
