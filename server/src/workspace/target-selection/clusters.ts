@@ -21,7 +21,6 @@ import { type TargetGroup, without } from '../targets/group.ts'
 import { isEnabled, isEntryPoint, type Target } from '../targets/target.ts'
 import { chooseTargets, findOperatorBundles } from './choose.ts'
 import { type ChosenCluster, joinTargets } from './chosen-cluster.ts'
-import { createDefinitionLister, groupForQuery } from './group.ts'
 import { listTargetsFor } from './list.ts'
 import { createOrder } from './order.ts'
 import {
@@ -33,6 +32,7 @@ import {
   type Query,
   withAddressesResolved,
 } from './query.ts'
+import { createDefinitionLister, groupForQuery } from './query-groups.ts'
 import { createReadTest, createRelevanceTest, hasFailedFor } from './relevance.ts'
 
 export interface TargetSelection {
