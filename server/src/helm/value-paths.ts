@@ -16,9 +16,3 @@ export function collectPathPrefixes(values: Dict): Map<Dict, string> {
   }
   return prefixes
 }
-
-/** The keys and list indexes in a path of --set: "a.b[0].c" gives "a", "b", 0 and "c". */
-export const splitSetPath = (path: string): (string | number)[] =>
-  Array.from(path.matchAll(/\[(\d+)\]|(?:\\.|[^.[\\])+/g), ([key, index]) =>
-    index === undefined ? key.replace(/\\(.)/g, '$1') : Number(index),
-  )

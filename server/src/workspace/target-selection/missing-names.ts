@@ -8,6 +8,7 @@ import { mapTask, type Task } from '../../base/task.ts'
 import { WORKLOAD_KINDS } from '../../cluster/pod-places.ts'
 import { inTargetNamespace } from '../../objects/applied-to.ts'
 import type { ChartTarget } from '../charts/chart-target.ts'
+import { mayPrintName } from '../charts/scalar-search.ts'
 import { canPrintKind } from '../charts/template-kinds.ts'
 import { resolvePath } from '../files/paths.ts'
 import { replaceSubjectAccounts } from '../kustomize/names.ts'
@@ -78,8 +79,8 @@ export function withMissingAccount(query: Query, targets: readonly Target[], { n
  * release vault. That name would otherwise be taken for a release, and the answer would be about another component.
  */
 export function* enableComponent(release: ChartTarget, missing: readonly Participant[]): Task<ChartTarget | undefined> {
-  const components = missing.filter(({ name }) => name?.startsWith(`${release.release}-`))
-  const kinds = components.flatMap(({ type }) => (type === 'account' ? ['ServiceAccount'] : WORKLOAD_KINDS))
+  const components = missing.filter(participant => mayBeComponentOf(release, participant))
+  const kinds = components.flatMap(listDefiningKinds)
   const templates = release.silent.filter(template => kinds.length > 0 && canPrintKind(template, kinds))
   for (const template of templates) {
     const { target } = (yield* release.withTemplate(template)) ?? {}
@@ -87,6 +88,14 @@ export function* enableComponent(release: ChartTarget, missing: readonly Partici
   }
   return undefined
 }
+
+function mayBeComponentOf({ release, chart }: ChartTarget, participant: Participant): boolean {
+  const { name = '' } = participant
+  return name.startsWith(`${release}-`) && mayPrintName(chart, release, name, listDefiningKinds(participant))
+}
+
+const listDefiningKinds = ({ type }: Participant): readonly string[] =>
+  type === 'account' ? ['ServiceAccount'] : WORKLOAD_KINDS
 
 /** Enables an unused application, or the optional parts that have the account. */
 function enableAccount(target: Target, account: Participant, nameOf: Snapshot['nameOf']): Target {

@@ -92,3 +92,20 @@ test.each([
   ]
   expect(JSON.stringify(explain(files, `default/web -> default/${name}:80`))).toContain('release blog')
 })
+
+test.each([
+  ['its template', '{{ .Release.Name }}-csi-provider', ''],
+  ['a format', '{{ printf `%s-csi-provider` .Release.Name }}', ''],
+  ['a value', '{{ .Release.Name }}-{{ .Values.name }}', 'name: csi-provider'],
+  ['a key', '{{ .Release.Name }}-{{ keys .Values.parts | first }}', 'parts:\n  csi-provider: {}'],
+  ['a whole name', '{{ .Values.name }}', 'name: vault-csi-provider'],
+])('a disabled pod is enabled if the chart has its name in %s', (_, name, values) => {
+  const files = chart('vault', {
+    'values.yaml': `enabled: false\n${values}\n`,
+    'templates/provider.yaml': `{{- if .Values.enabled }}\n${pod(name, 'provider')}{{- end }}\n`,
+    'templates/server.yaml': `${pod('server')}---\n${policy('server', 'ingress: []')}`,
+  })
+  expect(JSON.stringify(explain(files, 'default/vault-csi-provider -> default/server:80'))).toContain(
+    'values.yaml + enabled=true, release vault',
+  )
+})

@@ -66,12 +66,6 @@ export function findRequestComments(
   ].filter(({ comments }) => comments.length > 0)
 }
 
-/** Returns the requests of a document's "expect" comments, one per line. */
-export const listExpectedRequests = (document: YamlDocument): string =>
-  (hasExpectations(document) ? document.comments.flatMap(readComment) : [])
-    .flatMap(({ keyword, request }) => (keyword.text === 'expect' ? [request.text] : []))
-    .join('\n')
-
 /**
  * Parses "# explain: REQUEST" or "# expect: REQUEST => ANSWER" into parts with offsets. Returns [] for other comments.
  */
