@@ -36,13 +36,12 @@ export const mayPrintName = prefilter((chart: Chart, release: string, name: stri
 })
 
 const listTexts = ({ files, subcharts }: LoadedChart, kinds: readonly string[]): string[] => [
-  ...[...files].flatMap(([path, file]) =>
-    VALUES_OR_HELPER.test(path) || canPrintKind(file, kinds) ? file.text() : [],
-  ),
+  ...[...files].flatMap(([path, file]) => (DATA_OR_HELPER.test(path) || canPrintKind(file, kinds) ? file.text() : [])),
   ...subcharts.flatMap(subchart => listTexts(subchart, kinds)),
 ]
 
-const VALUES_OR_HELPER = /^values\.yaml$|^templates\/(?:.*\/)?_/
+/** The values, the other files that `.Files.Get` can print as YAML, and the helpers. */
+const DATA_OR_HELPER = /^(?!templates\/|crds\/).*\.(?:ya?ml|tpl)$|^templates\/(?:.*\/)?_/
 
 function hasWord(text: string, word: string, { before, after }: Delimiters): boolean {
   let start = text.indexOf(word)
