@@ -95,8 +95,7 @@ export function invokeFunction(name: string, { signature, run }: TemplateFunctio
       `wrong number of arguments for ${name}: expected ${isVariadic ? 'at least ' : ''}${fixedCount}, got ${rawArgs.length}`,
     )
   // "n" and "f" are numbers. Arithmetic on an unknown value, such as a random number, has an unknown result.
-  if ((signature.includes('n') || signature.includes('f')) && rawArgs.map(toPlainValue).some(isUnknownValue))
-    return PLACEHOLDER
+  if (/[nf]/.test(signature) && rawArgs.map(toPlainValue).some(isUnknownValue)) return PLACEHOLDER
   const args = rawArgs.map((arg, i) => {
     const value = toPlainValue(arg)
     spendSize(value)

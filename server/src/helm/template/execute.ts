@@ -23,7 +23,7 @@ import {
   spendKey,
   type Value,
 } from '../value.ts'
-import { type Control, type Operand, type Pipeline, parseTemplate, type Statement } from './parse.ts'
+import { type Command, type Control, type Operand, type Pipeline, parseTemplate, type Statement } from './parse.ts'
 
 export interface Template {
   body: readonly Statement[]
@@ -104,9 +104,6 @@ function tpl(frame: Frame, text: string, source: Source, dot: Result): Traced {
   }
   return withoutNoValue(executeTemplate({ body, source }, dot ?? undefined, { ...frame, find }))
 }
-
-/** Shared, because a chart evaluates millions of operands. */
-const NO_ARGUMENTS: readonly never[] = []
 
 type Jump = 'break' | 'continue' | undefined
 
@@ -203,8 +200,8 @@ function runRange(frame: Frame, control: Control, dot: Result): Jump {
  */
 function evaluatePipeline(frame: Frame, pipeline: Pipeline, dot: Result): Result {
   const { slots, commands } = pipeline
-  let piped: readonly Result[] = NO_ARGUMENTS
-  for (const { head, args } of commands) piped = [evaluateCommand(frame, head, args, dot, piped) ?? undefined]
+  let piped: Result[] = []
+  for (const command of commands) piped = [evaluateCommand(frame, command, dot, piped) ?? undefined]
   spendSteps(slots.length / 16)
   for (const slot of slots) frame.variables[slot] = piped[0]
   if (slots.length > 0) frame.tracer?.onAssignment?.(frame.variables, pipeline)
@@ -212,19 +209,13 @@ function evaluatePipeline(frame: Frame, pipeline: Pipeline, dot: Result): Result
 }
 
 function evaluateOperand(frame: Frame, head: Operand, dot: Result): Result {
-  if (head.type !== 'constant') return evaluateCommand(frame, head, NO_ARGUMENTS, dot, NO_ARGUMENTS)
+  if (head.type !== 'constant') return evaluateCommand(frame, { head, args: [] }, dot, [])
   if (typeof head.value === 'string') frame.tracer?.onConstant?.(head.value)
   return head.value ?? undefined
 }
 
 /** Evaluates one stage of a pipeline, such as `.Files.Get "a"`. `pipedArgs` has the previous stage's result, if any. */
-function evaluateCommand(
-  frame: Frame,
-  head: Operand,
-  args: readonly Operand[],
-  dot: Result,
-  pipedArgs: readonly Result[],
-): Result {
+function evaluateCommand(frame: Frame, { head, args }: Command, dot: Result, pipedArgs: readonly Result[]): Result {
   const { fields } = head
   spendSteps(1 + args.length + fields.length)
   if (head.type === 'function' && fields.length === 0) return callFunction(frame, head.name, args, dot, pipedArgs)
@@ -237,18 +228,11 @@ function evaluateCommand(
   else if (head.type === 'pipeline') result = evaluatePipeline(frame, head.pipeline, dot)
   else if (head.type === 'function') result = callFunction(frame, head.name, [], dot, [])
   const methodArgs =
-    args.length + pipedArgs.length > 0
-      ? [...args.map(arg => evaluateOperand(frame, arg, dot)), ...pipedArgs]
-      : NO_ARGUMENTS
+    args.length + pipedArgs.length > 0 ? [...args.map(arg => evaluateOperand(frame, arg, dot)), ...pipedArgs] : []
   if (fields.length === 0 && methodArgs.length > 0)
     failRendering('cannot give an argument to something that is not a function')
   for (let i = 0; i < fields.length && result !== undefined; i++)
-    result = readField(
-      frame,
-      toPlainValue(result),
-      fields[i] as string,
-      i === fields.length - 1 ? methodArgs : NO_ARGUMENTS,
-    )
+    result = readField(frame, toPlainValue(result), fields[i] as string, i === fields.length - 1 ? methodArgs : [])
   return result
 }
 
@@ -284,7 +268,7 @@ function callFunction(
     return pipedArgs.length > 0 ? pipedArgs[0] : result
   }
   const argValues = args.map(arg => evaluateOperand(frame, arg, dot))
-  if (pipedArgs.length > 0) argValues.push(pipedArgs[0])
+  argValues.push(...pipedArgs)
   frame.tracer?.onCall?.(name, argValues.map(toPlainValue))
   if (name === 'include')
     return invokeFunction(
@@ -299,13 +283,13 @@ function callFunction(
       defineFunction('sr', (text, data) => tpl(frame, text, source, data)),
       argValues,
     )
-  if (frame.onRead && (name === 'index' || name === 'get' || name === 'dig'))
-    reportKeys(frame, name, argValues.map(toPlainValue))
+  if (frame.onRead) reportKeys(frame, name, argValues.map(toPlainValue))
   return invokeFunction(name, FUNCTIONS.get(name) ?? failAsUnsupported(`the function "${name}"`), argValues)
 }
 
 /** Reports the map lookups of `index`, `get` and `dig` to `onRead`. */
 function reportKeys({ onRead, isCondition = false }: Frame, name: string, args: readonly Value[]): void {
+  if (name !== 'index' && name !== 'get' && name !== 'dig') return
   let [value, ...keys]: (Value | undefined)[] = name === 'dig' ? [args.at(-1), ...args.slice(0, -2)] : [...args]
   for (const key of keys) {
     if (!isDict(value) || typeof key !== 'string') return
