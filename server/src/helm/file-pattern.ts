@@ -1,6 +1,5 @@
 /** Matches paths like Go's filepath.Match. It has no braces and no `**`, and only `^` negates a class. */
 
-import { memoizeLast } from '../base/memoize.ts'
 import { spendSteps } from './failure.ts'
 
 type CharacterTest = (codePoint: number) => boolean
@@ -66,8 +65,7 @@ interface Rune {
 
 const FIRST_OF_EACH_SIZE = [0, 0x80, 0x800, 0x10000]
 
-/** Cached, because a .helmignore file tries each of its patterns on the same path. */
-const listRunes = memoizeLast((text): readonly Rune[] => {
+function listRunes(text: string): Rune[] {
   const runes: Rune[] = []
   for (const character of text) {
     const codePoint = character.codePointAt(0) ?? 0
@@ -76,7 +74,7 @@ const listRunes = memoizeLast((text): readonly Rune[] => {
     for (let i = 1; i < size; i++) runes.push({ codePoint: REPLACEMENT_CHARACTER, size: 1 })
   }
   return runes
-})
+}
 
 /** Whether a pattern matches a whole path. Like Go, it only notices a malformed chunk if it gets that far. */
 export function matchFilePattern(pattern: FilePattern, path: string): boolean | 'malformed' {
