@@ -61,6 +61,20 @@ test.each([
   expect(deploy.mock.calls.length > 0).toBe(isRendered)
 })
 
+test('diff renders all charts before it reports no change', () => {
+  const withTool = (text: string) => text.replace('app: "web"', 'app: "web", tool: "{{ .Release.Service }}"')
+  const denyAll = policy('all', 'ingress: []').replace('app: all', 'tool: "{{ .Release.Service }}"')
+  const before = snapshotOfTexts([
+    ...chart('shop', {
+      'templates/pod.yaml': withTool(pod('web')),
+      'templates/open.yaml': policy('web', 'ingress: [{}]'),
+    }),
+    ...chart('guard', { 'templates/policy.yaml': denyAll }),
+  ])
+  const after = before.withFiles([['shop/templates/open.yaml', undefined]])
+  expect(runSync(diffSnapshots({ before, after }, {})).connections).not.toEqual([])
+})
+
 /** Counts how often `allow` searches another chart for a missing pod, if the denying chart has a rule for each switch. */
 function countSearches(switches: readonly string[]): number {
   const rules = switches.map(key => `{{- if .Values.${key} }}\n    - ports: [{ port: 1 }]\n{{- end }}`)
