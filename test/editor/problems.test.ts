@@ -12,6 +12,9 @@ const original = readFileSync(`${folder}/mistakes.yaml`, 'utf8')
 test('a user sees what is wrong, reads about it and fixes it', async () => {
   await inWindow({ folder, file: 'mistakes.yaml' }, async code => {
     await eventually(async () => assert.deepEqual(await squiggles(code), squigglesAtFirst))
+    // The lenses move the lines when they appear, and the pointer would then be on another word. They must appear before
+    // the Problems panel takes the focus, because VS Code then cancels its request for them (codelensController.ts).
+    await eventually(async () => assert.notDeepEqual(await code.lenses(), []))
     await listed(code)
     await readAbout(code)
     await fix(code)
@@ -54,8 +57,6 @@ async function listed(code: VsCode): Promise<void> {
 }
 
 async function readAbout(code: VsCode): Promise<void> {
-  // The lenses move the lines when they appear, and the pointer would then be on another word.
-  await eventually(async () => assert.notDeepEqual(await code.lenses(), []))
   await eventually(async () =>
     assert.match(await code.hover('verb'), /this rule matches every verb\. Did you mean "verbs"\?/),
   )
