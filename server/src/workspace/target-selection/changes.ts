@@ -12,8 +12,6 @@ import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import { isWorkload } from '../../cluster/pod-places.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { Labels } from '../../objects/selectors.ts'
-import type { InstallableChart } from '../charts/chart-target.ts'
-import { mayPrintScalar } from '../charts/scalar-search.ts'
 import { getClusterPart } from '../snapshot/cluster.ts'
 import { isBindingObject } from '../snapshot/declared-participants.ts'
 import { readObjectName } from '../targets/resource.ts'
@@ -34,12 +32,9 @@ const isNetworkPolicy = ({ kind = '' }: KubernetesObject): boolean => NETWORK_PO
 /** Whether network policies can select an object by its labels. */
 const isSelectable = (object: KubernetesObject): boolean => object.kind === 'Namespace' || isWorkload(object)
 
-const affectsRoles = (changed: readonly DeployedObject[]): boolean =>
-  changed.some(({ object }) => isRbacObject(object) || listUses(object).length > 0)
-
 /** Lists the policy kinds that can be relevant to these changed objects. */
 export const listKindsForChanges = (changed: readonly DeployedObject[]): string[] => [
-  ...(affectsRoles(changed) ? ROLES_AND_BINDINGS : []),
+  ...(changed.some(({ object }) => isRbacObject(object) || listUses(object).length > 0) ? ROLES_AND_BINDINGS : []),
   ...(changed.some(({ object }) => isNetworkPolicy(object) || isSelectable(object)) ? NETWORK_POLICY_KINDS : []),
 ]
 
@@ -108,40 +103,16 @@ function createRbacChangeTest(changed: readonly KubernetesObject[], targets: rea
  */
 function createNetworkChangeTest(changedObjects: readonly DeployedObject[]): (candidate: DeployedObject) => boolean {
   const policies = changedObjects.filter(({ object }) => isNetworkPolicy(object))
-  const affectedObjects = listAffectedObjects(changedObjects)
+  const selectedPods = policies.flatMap(policy =>
+    listWorkloads(policy.target).filter(workload => canSelect(policy, workload)),
+  )
+  const affectedObjects = [...changedObjects.filter(({ object }) => isSelectable(object)), ...new Set(selectedPods)]
   return candidate => {
     if (isNetworkPolicy(candidate.object))
       return affectedObjects.some(affectedObject => refersTo(candidate, affectedObject))
     return isSelectable(candidate.object) && policies.some(policy => refersTo(policy, candidate))
   }
 }
-
-/** Lists the changed workloads and Namespaces, and the workloads that a changed policy selects. */
-function listAffectedObjects(changedObjects: readonly DeployedObject[]): DeployedObject[] {
-  const policies = changedObjects.filter(({ object }) => isNetworkPolicy(object))
-  const selectedPods = policies.flatMap(policy =>
-    listWorkloads(policy.target).filter(workload => canSelect(policy, workload)),
-  )
-  return [...changedObjects.filter(({ object }) => isSelectable(object)), ...new Set(selectedPods)]
-}
-
-/**
- * Finds the charts that are worth rendering for a change. The pods of a chart can be in any namespace, so another chart's
- * policy can only name them by a label, and must have its value. All charts count for roles, whose names are computed.
- */
-export function findChartsForChanges(
-  charts: readonly InstallableChart[],
-  changed: readonly DeployedObject[],
-): readonly InstallableChart[] {
-  const affectedObjects = listAffectedObjects(changed)
-  if (affectsRoles(changed) || affectedObjects.some(hasOwnNamespace)) return charts
-  const values = affectedObjects.flatMap(({ object }) => listLabels(object).flatMap(labels => [...labels.values()]))
-  const scalars = [...new Set([...values, ...OPERATORS_WITHOUT_VALUE])]
-  return charts.filter(({ chart, isNamed }) => isNamed || mayPrintScalar(chart, scalars, NETWORK_POLICY_KINDS))
-}
-
-/** These operators of a selector match a label without naming its value. */
-const OPERATORS_WITHOUT_VALUE = ['Exists', 'NotIn']
 
 const listWorkloads = memoizeByObject((target: Target): DeployedObject[] =>
   appliedObjects(target)

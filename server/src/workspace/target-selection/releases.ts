@@ -73,10 +73,12 @@ export function* guessReleases(
 
 /**
  * Saves rendering the probe. A name that a chart builds from another release name shares a part with a name in the default
- * release, as "blog-redis" does with "redis" and "blogdb" with "shopdb".
+ * release, as "blog-redis" does with "redis" and "blogdb" with "shopdb". The fullname helper omits a part that the release
+ * name contains, so "blog-db" can also belong to "mongodb".
  */
 const mayBeOfRelease = prefilter(({ name, labels }: Participant, byDefault: ChartTarget): boolean => {
   if (name === undefined || labels !== undefined) return true
+  if (name.split('-').some(part => byDefault.release.includes(part))) return true
   const names = [byDefault.chart.name, ...listDeclaredParticipants(byDefault).map(declared => declared.name)]
   const parts = names.flatMap(known => [...known.split(byDefault.release), ...known.split('-')])
   return parts.some(part => part !== '' && name.includes(part))

@@ -35,30 +35,21 @@ function spyOnChart(snapshot: Snapshot, path: string) {
   return vi.spyOn(installable, 'deploy')
 }
 
-const cachePolicy = (port: number) => policy('redis', `ingress: [{ ports: [{ port: ${port} }] }]`)
-
-test.each([
-  ['a value', '{ app: {{ .Values.peer }} }', 'peer: redis\n', true],
-  ['a value with a comment', '{ app: {{ .Values.peer }} }', 'peer:  redis # the cache\n', true],
-  ['a list', '{ app: {{ first .Values.peers }} }', 'peers: [redis, other]\n', true],
-  ['its template', '{ app: redis }', '', true],
-  ['a default', '{ app: {{ .Values.peer | default "redis" }} }', '', true],
-  ['a sentence only', '{ app: postgres }', 'note: not for redis users\nredis: {}\nimage: library/redis\n', false],
-])("diff renders another chart if it has the changed pods' label: %s", (_, labels, values, isRendered) => {
-  const egress = `policyTypes: [Egress]\n  egress:\n    - to:\n        - podSelector:\n            matchLabels: ${labels}`
+test("diff lists the pods of another chart whose policy computes the changed pods' label", () => {
+  const ingressOn = (port: number) => policy('sales-redis', `ingress: [{ ports: [{ port: ${port} }] }]`)
+  const peer = '{ podSelector: { matchLabels: { app: "{{ .Values.team }}-{{ .Values.store }}" } } }'
   const before = snapshotOfTexts([
-    ...chart('cache', { 'templates/pod.yaml': pod('redis'), 'templates/policy.yaml': cachePolicy(6379) }),
+    ...chart('cache', { 'templates/pod.yaml': pod('sales-redis'), 'templates/policy.yaml': ingressOn(6379) }),
     ...chart('shop', {
-      'values.yaml': values,
+      'values.yaml': 'team: sales\nstore: redis\n',
       'templates/pod.yaml': pod('web'),
-      'templates/policy.yaml': policy('web', egress),
+      'templates/policy.yaml': policy('web', `policyTypes: [Egress]\n  egress: [{ to: [${peer}] }]`),
     }),
   ])
-  const deploy = spyOnChart(before, 'shop')
   const uri = 'cache/templates/policy.yaml'
-  const after = before.withFiles([[uri, fileOfText({ uri, text: cachePolicy(6380) })]])
-  runSync(diffSnapshots({ before, after }, {}))
-  expect(deploy.mock.calls.length > 0).toBe(isRendered)
+  const after = before.withFiles([[uri, fileOfText({ uri, text: ingressOn(6380) })]])
+  const { connections } = runSync(diffSnapshots({ before, after }, {}))
+  expect(connections.flatMap(({ from }) => from.workloads ?? [])).toContain('default/web')
 })
 
 test('diff renders all charts before it reports no change', () => {
@@ -107,6 +98,27 @@ test.each([
   expect(JSON.stringify(explain(files, `default/web -> default/${name}:80`))).toContain('release blog')
 })
 
+test('a chart is tried with another release if its own release name hides the part that it adds', () => {
+  const fullname = '{{ .Release.Name }}{{ if not (contains `db` .Release.Name) }}-db{{ end }}'
+  const files = [
+    ...chart('mongodb', { 'templates/pod.yaml': pod(fullname), 'templates/policy.yaml': policy('x', 'ingress: []') }),
+    ...chart('shop', { 'templates/pod.yaml': pod('{{ .Release.Name }}') }),
+    ...chart('tool', { 'templates/pod.yaml': pod('{{ .Release.Name }}') }),
+  ]
+  expect(JSON.stringify(explain(files, 'default/shop -> default/blog-db:80'))).toContain('release blog,')
+})
+
+/** A chart whose pod with this name is disabled. */
+const vault = (name: string, values: string): SourceText[] =>
+  chart('vault', {
+    'values.yaml': `enabled: false\n${values}\n`,
+    'templates/provider.yaml': `{{- if .Values.enabled }}\n${pod(name, 'provider')}{{- end }}\n`,
+    'templates/server.yaml': `${pod('server')}---\n${policy('server', 'ingress: []')}`,
+  })
+
+const FROM_PROVIDER = 'default/vault-csi-provider -> default/server:80'
+const WITH_PROVIDER = 'values.yaml + enabled=true, release vault,'
+
 test.each([
   ['its template', '{{ .Release.Name }}-csi-provider', ''],
   ['a format', '{{ printf `%s-csi-provider` .Release.Name }}', ''],
@@ -114,12 +126,21 @@ test.each([
   ['a key', '{{ .Release.Name }}-{{ keys .Values.parts | first }}', 'parts:\n  csi-provider: {}'],
   ['a whole name', '{{ .Values.name }}', 'name: vault-csi-provider'],
 ])('a disabled pod is enabled if the chart has its name in %s', (_, name, values) => {
-  const files = chart('vault', {
-    'values.yaml': `enabled: false\n${values}\n`,
-    'templates/provider.yaml': `{{- if .Values.enabled }}\n${pod(name, 'provider')}{{- end }}\n`,
-    'templates/server.yaml': `${pod('server')}---\n${policy('server', 'ingress: []')}`,
-  })
-  expect(JSON.stringify(explain(files, 'default/vault-csi-provider -> default/server:80'))).toContain(
-    'values.yaml + enabled=true, release vault',
-  )
+  expect(JSON.stringify(explain(vault(name, values), FROM_PROVIDER))).toContain(WITH_PROVIDER)
+})
+
+const withComputedName = vault('{{ .Release.Name }}-{{ kebabcase .Values.part }}', 'part: csiProvider')
+
+test('a disabled pod with a computed name is enabled before its name is taken for a release', () => {
+  const files = [...withComputedName, { uri: 'vault/templates/main.yaml', text: pod('{{ .Release.Name }}') }]
+  expect(JSON.stringify(explain(files, FROM_PROVIDER))).toContain(WITH_PROVIDER)
+})
+
+test('a disabled pod with a computed name gets no verdict if no release can have its name', () => {
+  const server = policy('server', 'ingress: [{ from: [{ podSelector: { matchLabels: { app: provider } } }] }]')
+  const files = [
+    ...withComputedName,
+    { uri: 'vault/templates/open.yaml', text: server.replace('name: server', 'name: open') },
+  ]
+  expect(explain(files, FROM_PROVIDER).map(({ word }) => word)).toEqual(['Depends'])
 })
