@@ -8,7 +8,6 @@ import { mapTask, type Task } from '../../base/task.ts'
 import { WORKLOAD_KINDS } from '../../cluster/pod-places.ts'
 import { inTargetNamespace } from '../../objects/applied-to.ts'
 import type { ChartTarget } from '../charts/chart-target.ts'
-import { mentionsName } from '../charts/name-search.ts'
 import { canPrintKind } from '../charts/template-kinds.ts'
 import { resolvePath } from '../files/paths.ts'
 import { replaceSubjectAccounts } from '../kustomize/names.ts'
@@ -79,7 +78,7 @@ export function withMissingAccount(query: Query, targets: readonly Target[], { n
  * release vault. That name would otherwise be taken for a release, and the answer would be about another component.
  */
 export function* enableComponent(release: ChartTarget, missing: readonly Participant[]): Task<ChartTarget | undefined> {
-  const components = listComponents(release, missing)
+  const components = missing.filter(({ name }) => name?.startsWith(`${release.release}-`))
   const kinds = components.flatMap(listDefiningKinds)
   const templates = release.silent.filter(template => kinds.length > 0 && canPrintKind(template, kinds))
   for (const template of templates) {
@@ -88,15 +87,6 @@ export function* enableComponent(release: ChartTarget, missing: readonly Partici
   }
   return undefined
 }
-
-/** Checks whether `enableComponent` is likely to succeed. It can take seconds in a chart with large subcharts. */
-export const mentionsComponent = (release: ChartTarget, missing: readonly Participant[]): boolean =>
-  listComponents(release, missing).some(component =>
-    mentionsName(release.chart, release.release, component.name ?? '', listDefiningKinds(component)),
-  )
-
-const listComponents = ({ release }: ChartTarget, missing: readonly Participant[]): Participant[] =>
-  missing.filter(({ name }) => name?.startsWith(`${release}-`))
 
 const listDefiningKinds = ({ type }: Participant): readonly string[] =>
   type === 'account' ? ['ServiceAccount'] : WORKLOAD_KINDS

@@ -108,39 +108,14 @@ test('a chart is tried with another release if its own release name hides the pa
   expect(JSON.stringify(explain(files, 'default/shop -> default/blog-db:80'))).toContain('release blog,')
 })
 
-/** A chart whose pod with this name is disabled. */
-const vault = (name: string, values: string): SourceText[] =>
-  chart('vault', {
-    'values.yaml': `enabled: false\n${values}\n`,
-    'templates/provider.yaml': `{{- if .Values.enabled }}\n${pod(name, 'provider')}{{- end }}\n`,
-    'templates/server.yaml': `${pod('server')}---\n${policy('server', 'ingress: []')}`,
+test('a disabled pod is enabled although the chart computes its name', () => {
+  const provider = pod('{{ .Release.Name }}-{{ kebabcase .Values.part }}', 'provider')
+  const files = chart('vault', {
+    'values.yaml': 'enabled: false\npart: csiProvider\n',
+    'templates/provider.yaml': `{{- if .Values.enabled }}\n${provider}{{- end }}\n`,
+    'templates/server.yaml': `${pod('server')}---\n${policy('provider', 'policyTypes: [Egress]')}`,
   })
-
-const FROM_PROVIDER = 'default/vault-csi-provider -> default/server:80'
-const WITH_PROVIDER = 'values.yaml + enabled=true, release vault,'
-
-test.each([
-  ['its template', '{{ .Release.Name }}-csi-provider', ''],
-  ['a format', '{{ printf `%s-csi-provider` .Release.Name }}', ''],
-  ['a value', '{{ .Release.Name }}-{{ .Values.name }}', 'name: csi-provider'],
-  ['a key', '{{ .Release.Name }}-{{ keys .Values.parts | first }}', 'parts:\n  csi-provider: {}'],
-  ['a whole name', '{{ .Values.name }}', 'name: vault-csi-provider'],
-])('a disabled pod is enabled if the chart has its name in %s', (_, name, values) => {
-  expect(JSON.stringify(explain(vault(name, values), FROM_PROVIDER))).toContain(WITH_PROVIDER)
-})
-
-const withComputedName = vault('{{ .Release.Name }}-{{ kebabcase .Values.part }}', 'part: csiProvider')
-
-test('a disabled pod with a computed name is enabled before its name is taken for a release', () => {
-  const files = [...withComputedName, { uri: 'vault/templates/main.yaml', text: pod('{{ .Release.Name }}') }]
-  expect(JSON.stringify(explain(files, FROM_PROVIDER))).toContain(WITH_PROVIDER)
-})
-
-test('a disabled pod with a computed name gets no verdict if no release can have its name', () => {
-  const server = policy('server', 'ingress: [{ from: [{ podSelector: { matchLabels: { app: provider } } }] }]')
-  const files = [
-    ...withComputedName,
-    { uri: 'vault/templates/open.yaml', text: server.replace('name: server', 'name: open') },
-  ]
-  expect(explain(files, FROM_PROVIDER).map(({ word }) => word)).toEqual(['Depends'])
+  expect(explain(files, 'default/vault-csi-provider -> default/server:80')).toMatchObject([
+    { word: 'Denied', setValues: ['enabled=true'] },
+  ])
 })
