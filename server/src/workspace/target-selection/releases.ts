@@ -10,7 +10,6 @@
 
 import { isNamedParticipant, type Participant } from '../../analyzers/contract/reads.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
-import { prefilter } from '../../base/prefilter.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { findNearestWord } from '../../kubernetes/nearest.ts'
 import type { ChartTarget, InstallableChart, ReleaseOptions } from '../charts/chart-target.ts'
@@ -54,7 +53,6 @@ export function* guessReleases(
   const { participants, missing } = guess
   if (chart.definition.release !== undefined || missing.length === 0) return []
   const byDefault = yield* deployForParticipants(chart, participants, releaseOptions)
-  if (!guess.acceptsBareName && !missing.some(participant => mayBeOfRelease(participant, byDefault))) return []
   const probe = yield* chart.deploy({ ...releaseOptions, release: PROBE, namespace: undefined })
   const releases = yield* mapTask(listReleaseNames(guess, probe, byDefault), release =>
     deployForParticipants(chart, participants, { ...releaseOptions, release }),
@@ -70,19 +68,6 @@ export function* guessReleases(
   const best = releases.filter(release => participantsIn(release).length === most)
   return distinctBy(best, release => JSON.stringify(participantsIn(release)))
 }
-
-/**
- * Saves rendering the probe. A name that a chart builds from another release name shares a part with a name in the default
- * release, as "blog-redis" does with "redis" and "blogdb" with "shopdb". The fullname helper omits a part that the release
- * name contains, so "blog-db" can also belong to "mongodb".
- */
-const mayBeOfRelease = prefilter(({ name, labels }: Participant, byDefault: ChartTarget): boolean => {
-  if (name === undefined || labels !== undefined) return true
-  if (name.split('-').some(part => byDefault.release.includes(part))) return true
-  const names = [byDefault.chart.name, ...listDeclaredParticipants(byDefault).map(declared => declared.name)]
-  const parts = names.flatMap(known => [...known.split(byDefault.release), ...known.split('-')])
-  return parts.some(part => part !== '' && name.includes(part))
-})
 
 /** Lists the release names that the missing participants suggest, shortest first. */
 function listReleaseNames(

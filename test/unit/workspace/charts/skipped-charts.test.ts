@@ -98,21 +98,29 @@ test.each([
   expect(JSON.stringify(explain(files, `default/web -> default/${name}:80`))).toContain('release blog')
 })
 
-test('a chart is tried with another release if its own release name hides the part that it adds', () => {
-  const fullname = '{{ .Release.Name }}{{ if not (contains `db` .Release.Name) }}-db{{ end }}'
+test.each([
+  ['omits a part', '{{ .Release.Name }}{{ if not (contains `db` .Release.Name) }}-db{{ end }}', 'blog-db'],
+  ['shortens the release name', '{{ .Release.Name | trunc 5 }}db', 'blogdb'],
+])('a chart is tried with another release although its default release %s', (_, fullname, name) => {
   const files = [
     ...chart('mongodb', { 'templates/pod.yaml': pod(fullname), 'templates/policy.yaml': policy('x', 'ingress: []') }),
     ...chart('shop', { 'templates/pod.yaml': pod('{{ .Release.Name }}') }),
     ...chart('tool', { 'templates/pod.yaml': pod('{{ .Release.Name }}') }),
   ]
-  expect(JSON.stringify(explain(files, 'default/shop -> default/blog-db:80'))).toContain('release blog,')
+  expect(JSON.stringify(explain(files, `default/shop -> default/${name}:80`))).toContain('release blog,')
 })
 
-test('a disabled pod is enabled although the chart computes its name', () => {
-  const provider = pod('{{ .Release.Name }}-{{ kebabcase .Values.part }}', 'provider')
+test.each([
+  ['its template', '{{ .Release.Name }}-csi-provider', ''],
+  ['a format', '{{ printf `%s-csi-provider` .Release.Name }}', ''],
+  ['a value', '{{ .Release.Name }}-{{ .Values.name }}', 'name: csi-provider'],
+  ['a key', '{{ .Release.Name }}-{{ keys .Values.parts | first }}', 'parts:\n  csi-provider: {}'],
+  ['a whole name', '{{ .Values.name }}', 'name: vault-csi-provider'],
+  ['a function', '{{ .Release.Name }}-{{ kebabcase .Values.part }}', 'part: csiProvider'],
+])('a disabled pod is enabled if its name comes from %s', (_, name, values) => {
   const files = chart('vault', {
-    'values.yaml': 'enabled: false\npart: csiProvider\n',
-    'templates/provider.yaml': `{{- if .Values.enabled }}\n${provider}{{- end }}\n`,
+    'values.yaml': `enabled: false\n${values}\n`,
+    'templates/provider.yaml': `{{- if .Values.enabled }}\n${pod(name, 'provider')}{{- end }}\n`,
     'templates/server.yaml': `${pod('server')}---\n${policy('provider', 'policyTypes: [Egress]')}`,
   })
   expect(explain(files, 'default/vault-csi-provider -> default/server:80')).toMatchObject([
