@@ -15,7 +15,7 @@ import { settings } from './settings.ts'
 
 /** Reads a configuration file. Each mistake is reported at its place, and the other settings apply. */
 export function readConfig(source: SourceText, ruleIds: ReadonlySet<string>): { config: Config; problems: Problem[] } {
-  const [first] = parseStream(source.text).documents
+  const [first, ...others] = parseStream(source.text).documents
   if (!first) return { config: {}, problems: [] }
   const findings: ConfigFinding[] = []
   const config = readSettings(first, { ruleIds, report: finding => findings.push(finding) })
@@ -27,7 +27,22 @@ export function readConfig(source: SourceText, ruleIds: ReadonlySet<string>): { 
   }))
   // After a syntax error, parts of the file are guessed, so nothing else is reported.
   const problems = (syntax.length > 0 ? syntax : findings).map(finding => toProblem(source.uri, first, finding))
-  return { config, problems: problems.flatMap(problem => applyConfiguredSeverity(problem, config)) }
+  return {
+    config,
+    problems: [
+      ...problems.flatMap(problem => applyConfiguredSeverity(problem, config)),
+      ...others.flatMap(document => findExtraDocumentProblems(source.uri, document)),
+    ],
+  }
+}
+
+/** Reports a document after the first, unless it is empty. Its settings and expectations would be ignored. */
+export function findExtraDocumentProblems(uri: string, document: StreamDocument): Problem[] {
+  const root = deref(document.document.root)
+  if (!root || (root.type === 'scalar' && root.value === null)) return []
+  const message = 'Only the first YAML document of the configuration is read. Move these settings into it.'
+  const span = (root.type === 'mapping' && root.entries[0]?.key) || root
+  return [toProblem(uri, document, { rule: 'config/invalid-value', message, path: [], span })]
 }
 
 function readSettings({ document }: StreamDocument, context: SettingContext): Config {

@@ -2,11 +2,11 @@ import type { ApiRequest } from '../api/request.ts'
 import { impliedGroups } from '../kubernetes/identities.ts'
 import { createUser, DEFAULT_USER } from './user.ts'
 
-/**
- * In a who-has-access query, means "in at least one namespace". In contrast, "" means a single request across all
- * namespaces.
- */
+/** Means "in at least one namespace". In contrast, "" means a single request across all namespaces. */
 export const ANY_NAMESPACE = '*'
+
+/** A name that is unknown on purpose, in any place: "--as other", "-n other", "shop/(app=other)". */
+export const OTHER = 'other'
 
 /**
  * A complete request: the API server's authorizer attributes when it evaluates the audit policy. Strings that do not apply

@@ -142,13 +142,13 @@ export function* checkConfiguredExpectations(
   { snapshot, ...options }: CheckOptions & { snapshot: Snapshot },
 ): Task<Problem[]> {
   if (document.document.problems.length > 0) return []
-  const findings = yield* mapTask(expectations, expectation => {
+  const findings = yield* mapTask(expectations, function* (expectation) {
     // The objects of a live cluster are the whole snapshot.
     const target = snapshot.settings.targets?.find(({ name }) => name === expectation.target)?.name
-    return checkExpectation(expectation, createAnswerer(snapshot, { ...options, target }))
+    const found = yield* checkExpectation(expectation, createAnswerer(snapshot, { ...options, target }))
+    return found.map(finding => ({ ...finding, target: expectation.target }))
   })
-  const enabled = findings.flat().flatMap(finding => applyConfiguredSeverity(finding, options))
-  return locateTextFindings(uri, document, 'config', enabled).map(located =>
+  return locateTextFindings(uri, document, 'config', findings.flat()).map(located =>
     toProblem(
       located,
       createRiskFinder(document, options, () => []),

@@ -51,7 +51,9 @@ export function* checkExpectations(
   const problems: ExpectationProblems[] = []
   let expectationCount = 0
   const scopes = listExpectationComments(uri, document, documentPolicies, options.snapshot)
-  for (const { host, comments, objects: policies } of scopes) {
+  for (const { host, comments, objects: policies } of scopes.filter(
+    ({ host }) => host.document.problems.length === 0,
+  )) {
     const getAnswerer = once(() => createCommentAnswerer(policies, { uri, document }, options))
     const findings: Finding[] = []
     for (const comment of comments) {
@@ -67,7 +69,7 @@ export function* checkExpectations(
   return problems
 }
 
-/** Lists the `# expect:` comments of a document that can be evaluated, with the policies that they are about. */
+/** Lists the `# expect:` comments of a document, with the policies that they are about. */
 export const listExpectationComments = (
   uri: string,
   document: StreamDocument,
@@ -82,7 +84,7 @@ export const listExpectationComments = (
     )
     // An analyzer with `relations`, such as RBAC, needs objects from other files.
     const canEvaluate = snapshot || (policies.length > 0 && policies.every(({ analyzer }) => !analyzer.relations))
-    if (expectations.length === 0 || !canEvaluate || host.document.problems.length > 0) return []
+    if (expectations.length === 0 || !canEvaluate) return []
     return { host, comments: expectations, objects: policies.length > 0 ? policies : policiesOfFile(uri, snapshot) }
   })
 

@@ -1,0 +1,101 @@
+/**
+ * Lists the expectations of a document, for a summary or a test view. An expectation is met if it has no `skipReason`,
+ * and a complete check of its document gives it no problem.
+ */
+
+import type { CheckOptions, Problem } from '../../api/problem.ts'
+import type { Range } from '../../api/text.ts'
+import { INPUT_LIMITS } from '../../base/limits.ts'
+import { type Expectation, listConfiguredExpectations } from '../../config/expectations.ts'
+import { resolvePath } from '../../workspace/files/paths.ts'
+import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
+import { supportedObjects } from '../../workspace/snapshot/supported-objects.ts'
+import type { StreamDocument } from '../../yaml/document.ts'
+import { rangeOfSpan } from '../../yaml/lines.ts'
+import { listExpectationComments } from '../query/comments/expectations.ts'
+import { hasExpectations } from '../query/comments/read.ts'
+
+export interface ListedExpectation {
+  uri: string
+  range: Range
+  /** "shop/web -> shop/db 5432 => allowed" */
+  text: string
+  /** The name of the configured target that it is about. */
+  target?: string | undefined
+  /** Set if it is not evaluated: "the document has a syntax error". */
+  skipReason?: string | undefined
+}
+
+const SYNTAX_ERROR = 'the document has a syntax error'
+
+/** Lists the `# expect:` comments of a document. */
+export function listCommentExpectations(
+  uri: string,
+  document: StreamDocument,
+  { snapshot, ...options }: CheckOptions & { snapshot: Snapshot },
+): ListedExpectation[] {
+  if (!hasExpectations(document.document)) return []
+  const scopes = listExpectationComments(uri, document, supportedObjects(uri, document, options), snapshot)
+  const comments = scopes.flatMap(({ host, comments }) => comments.map(comment => ({ host, comment })))
+  const isAssertion = snapshot.project().isAssertion(resolvePath(uri))
+  return comments.map(({ host, comment }, index) => {
+    const expectation = { uri, range: host.toRange(spanOf(comment)), text: formatExpectation(comment) }
+    if (isAssertion) return { ...expectation, skipReason: 'the file belongs to another test tool' }
+    if (host.document.problems.length > 0) return { ...expectation, skipReason: SYNTAX_ERROR }
+    // The first comment over the limit has a problem instead.
+    if (index > INPUT_LIMITS.requestComments) return { ...expectation, skipReason: 'the document has too many' }
+    return expectation
+  })
+}
+
+/** Lists the expectations of a configuration. Those of a target that the snapshot lacks, such as a live cluster, are skipped. */
+export function listExpectationsOfConfig(
+  uri: string,
+  document: StreamDocument,
+  snapshot: Snapshot,
+): ListedExpectation[] {
+  return listConfiguredExpectations(document.document).map(configured => {
+    const { target } = configured
+    const expectation = describeConfiguredExpectation(uri, document, configured)
+    const hasTarget = target === undefined || snapshot.settings.targets?.some(({ name }) => name === target)
+    return hasTarget ? expectation : { skipReason: `target ${target} was not read`, ...expectation }
+  })
+}
+
+export const describeConfiguredExpectation = (
+  uri: string,
+  document: StreamDocument,
+  expectation: Expectation,
+): ListedExpectation => ({
+  uri,
+  range: rangeOfSpan(document, spanOf(expectation)),
+  text: formatExpectation(expectation),
+  target: expectation.target,
+  ...(document.document.problems.length > 0 && { skipReason: SYNTAX_ERROR }),
+})
+
+const spanOf = ({ request, expected = request }: Expectation) => ({ start: request.start, end: expected.end })
+
+const formatExpectation = ({ request, expected }: Expectation): string =>
+  [request.text, expected?.text].filter(Boolean).join(' => ')
+
+/** Finds the problem of a broken or invalid expectation. A flow sequence can have several expectations on one line. */
+export function findExpectationProblem(
+  { uri, range, target }: ListedExpectation,
+  problems: readonly Problem[],
+): Problem | undefined {
+  const isOnItsLines = ({ range: { start } }: Problem) => range.start.line <= start.line && start.line <= range.end.line
+  const isInItsColumns = ({ kind, range: { start } }: Problem) =>
+    kind === 'comment' ||
+    range.start.line < range.end.line ||
+    (range.start.character <= start.character && start.character <= range.end.character)
+  // Targets can share a list through a YAML anchor.
+  return problems.find(
+    problem =>
+      problem.rule.startsWith('expect/') &&
+      problem.uri === uri &&
+      problem.target === target &&
+      isOnItsLines(problem) &&
+      isInItsColumns(problem),
+  )
+}
