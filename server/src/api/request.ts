@@ -56,6 +56,7 @@ export interface ApiRequest {
   apiVersion?: string
   resource?: string
   subresource?: string
+  /** "*" asks whether any namespace allows the request. */
   namespace?: string
   /**
    * True if the namespace is only known at run time, as for requests about all pods on a node, or if an error is cut
@@ -200,10 +201,11 @@ export interface Mount {
 /**
  * The parsed requests, or the parse error. `main` is the index of a kubectl command's primary request, and defaults to
  * 0. `afterNotFound` has the extra requests that the command sends if an object is missing. The command needs no
- * permission for them, so answers omit them.
+ * permission for them, so answers omit them. `mayBeSubresource` is set if a word after a slash was taken as the object's
+ * name, as in "pods/exce", although the resource has subresources.
  */
 export type ParsedRequest =
-  | { requests: Request[]; main?: number; afterNotFound?: ApiRequest[] }
+  | { requests: Request[]; main?: number; afterNotFound?: ApiRequest[]; mayBeSubresource?: true }
   | { problem: RequestProblem }
 
 export interface RequestProblem {

@@ -1,21 +1,26 @@
 import { dirname, resolve } from 'node:path'
 import type { Problem } from '../api/problem.ts'
-import type { Range } from '../api/text.ts'
+import { quoteForShell } from '../base/shell.ts'
 import { runSync } from '../base/task.ts'
 import { type Expectation, listConfiguredExpectations } from '../config/expectations.ts'
 import { withPermissionFixes } from '../features/allow/permission-fix.ts'
 import { checkConfiguredExpectations, checkSnapshot } from '../features/check/diagnostics.ts'
-import { listExpectationComments } from '../features/query/comments/expectations.ts'
+import {
+  describeConfiguredExpectation,
+  findExpectationProblem,
+  type ListedExpectation,
+  listCommentExpectations,
+} from '../features/check/expectations.ts'
 import { hasExpectations } from '../features/query/comments/read.ts'
+import type { ConfigFile } from '../node/files/configuration.ts'
 import type { SourceFile } from '../workspace/files/source-file.ts'
-import { supportedObjects } from '../workspace/snapshot/supported-objects.ts'
-import { rangeOfSpan } from '../yaml/lines.ts'
+import { createSnapshot } from '../workspace/snapshot/snapshot.ts'
 import { parseStream } from '../yaml/stream.ts'
 import { isInFolders } from './files-around.ts'
 import type { OpenGroup } from './group.ts'
 import { findUnreportedSyntaxErrors } from './named-syntax.ts'
 import { BUILDING, runWithProgress } from './progress.ts'
-import type { CheckedExpectation, ExpectationResults } from './report.ts'
+import type { ExpectationResult } from './report.ts'
 import type { Terminal } from './terminal.ts'
 
 /** Each batch scans the whole file list, so a fixed batch count avoids quadratic time. */
@@ -54,62 +59,59 @@ export function checkGroupFiles(openGroup: OpenGroup, terminal: Pick<Terminal, '
 export interface CheckScope {
   /** Absolute paths. */
   paths: readonly string[]
+  /** False if an option selects or defines a target, or if the objects come from a pipe. */
+  isAboutFiles: boolean
   /** The value of --target. */
   target: string | undefined
+  /** Reads all files of a folder, as if it were the only PATH. */
+  openFolder(folder: string): Promise<OpenGroup[]>
   cwd: string
 }
 
-/** Checks the expectations of a group's configuration, and lists them with those of its comments. */
-export function checkGroupExpectations(opened: OpenGroup, scope: CheckScope): ExpectationResults {
-  const { group, snapshot, options } = opened
-  const comments = listCommentExpectations(opened)
-  const [document] = parseStream(group.config?.text ?? '').documents
-  if (!group.config || !document) return { checked: comments, skipped: 0, problems: [] }
-  const { uri } = group.config
-  // With only some of the files, a request would be denied or allowed for the wrong reason.
-  const hasAllFiles =
-    group.input !== 'options' &&
-    scope.target === undefined &&
-    isInFolders(dirname(resolve(scope.cwd, uri)), scope.paths)
-  const isRead = ({ target }: Expectation): boolean => {
-    if (target === undefined) return hasAllFiles
-    return scope.target === undefined
-      ? !!group.definitions?.some(({ name }) => name === target)
-      : scope.target === target
-  }
-  const configured = listConfiguredExpectations(document.document)
-  const expectations = configured.filter(isRead)
-  return {
-    checked: [
-      ...expectations.map(each => describeExpectation(each, uri, rangeOfSpan(document, spanOf(each)))),
-      ...comments,
-    ],
-    skipped: configured.length - expectations.length,
-    problems: runSync(checkConfiguredExpectations(uri, document, expectations, { ...options, snapshot })),
-  }
+/**
+ * Evaluates the expectations of a configuration against its whole folder, whichever paths were checked: with only some
+ * files, a request would be denied or allowed for the wrong reason. `checked` is its group, if one was checked.
+ */
+export async function checkConfigExpectations(
+  { uri, text }: ConfigFile,
+  checked: OpenGroup | undefined,
+  scope: CheckScope,
+): Promise<ExpectationResult[]> {
+  const [document] = parseStream(text).documents
+  const expectations = document ? listConfiguredExpectations(document.document) : []
+  if (!document || expectations.length === 0) return []
+  const folder = dirname(resolve(scope.cwd, uri))
+  const needsFolder = scope.isAboutFiles && !(checked && isInFolders(folder, scope.paths))
+  const opened = needsFolder ? (await scope.openFolder(folder)).find(({ group }) => group.config?.uri === uri) : checked
+  const { options = {}, snapshot = createSnapshot([]) } = opened ?? {}
+  const evaluated = expectations.filter(expectation => !findSkipReason(expectation, opened, scope))
+  const problems = runSync(checkConfiguredExpectations(uri, document, evaluated, { ...options, snapshot }))
+  return expectations.map(expectation => {
+    const listed = describeConfiguredExpectation(uri, document, expectation)
+    return withProblem({ skipReason: findSkipReason(expectation, opened, scope), ...listed }, problems)
+  })
 }
 
-function listCommentExpectations({ group, snapshot, options }: OpenGroup): CheckedExpectation[] {
-  const files = [...snapshot.files.values()].filter(
-    file => !group.unchecked.has(file) && hasExpectations({ text: file.text() }),
-  )
-  return files.flatMap(({ uri, stream }) =>
-    stream().documents.flatMap(document =>
-      listExpectationComments(uri, document, supportedObjects(uri, document, options), snapshot).flatMap(
-        ({ host, comments }) =>
-          comments.map(comment => describeExpectation(comment, uri, host.toRange(spanOf(comment)))),
-      ),
-    ),
-  )
+function findSkipReason({ target }: Expectation, opened: OpenGroup | undefined, scope: CheckScope): string | undefined {
+  if (opened && target !== undefined && target === scope.target) return undefined
+  const isBuilt = target === undefined || opened?.group.definitions?.some(({ name }) => name === target)
+  if (scope.isAboutFiles && isBuilt) return undefined
+  if (target === undefined) return 'only a part of the files was read. Run "whichrule check" in its folder'
+  return `target ${target} was not read. Run "whichrule check --target ${quoteForShell(target)}"`
 }
 
-const spanOf = ({ request, expected = request }: Expectation) => ({ start: request.start, end: expected.end })
-
-function describeExpectation(
-  { request, expected, target }: Expectation,
-  uri: string,
-  range: Range,
-): CheckedExpectation {
-  const text = [request.text, expected?.text].filter(Boolean).join(' => ')
-  return { uri, range, title: target === undefined ? text : `${text} (${target})` }
+/** Lists the expectations in the comments of a group's files. `problems` are those of these files. */
+export function listGroupExpectations(
+  { group, snapshot, options }: OpenGroup,
+  problems: readonly Problem[],
+): ExpectationResult[] {
+  return [...snapshot.files.values()]
+    .filter(file => !group.unchecked.has(file) && hasExpectations({ text: file.text() }))
+    .flatMap(({ uri, stream }) =>
+      stream().documents.flatMap(document => listCommentExpectations(uri, document, { ...options, snapshot })),
+    )
+    .map(expectation => withProblem(expectation, problems))
 }
+
+const withProblem = (expectation: ListedExpectation, problems: readonly Problem[]): ExpectationResult =>
+  expectation.skipReason ? expectation : { ...expectation, problem: findExpectationProblem(expectation, problems) }

@@ -1,5 +1,8 @@
 import type { Fix, FixRisk, Problem, Severity } from '../api/problem.ts'
 import type { Range } from '../api/text.ts'
+import { groupBy } from '../base/group-by.ts'
+import { formatQuantity } from '../base/wording.ts'
+import type { ListedExpectation } from '../features/check/expectations.ts'
 
 /** The result of `check`, before it is formatted. */
 export interface CheckReport {
@@ -26,39 +29,33 @@ export interface CheckReport {
   unread: number
   /** Whether something failed, so that the report is incomplete. */
   hasFailed: boolean
-  expectations: Omit<ExpectationResults, 'problems'>
+  expectations: readonly ExpectationResult[]
   /** The lowest severity that gives exit status 1. */
   failOn: FailOn
   /** Only set if the current folder was checked because no path was given. */
   defaultFolder?: { ignoresStdin: boolean } | undefined
 }
 
-export interface CheckedExpectation {
-  uri: string
-  range: Range
-  /** "shop/web -> shop/db 5432 => allowed", followed by its target. */
-  title: string
+/** It is met if it has neither a `skipReason` nor a `problem`. The problem is also among those of the report. */
+export type ExpectationResult = ListedExpectation & { problem?: Problem | undefined }
+
+/** "shop/web -> shop/db 5432 => allowed (production)" */
+export const formatExpectationTitle = ({ text, target }: ListedExpectation): string =>
+  target === undefined ? text : `${text} (${target})`
+
+export function statusOfExpectation({ skipReason, problem }: ExpectationResult): 'met' | 'failed' | 'skipped' {
+  if (skipReason !== undefined) return 'skipped'
+  return problem ? 'failed' : 'met'
 }
 
-export interface ExpectationResults {
-  checked: CheckedExpectation[]
-  /** The number of those in the configuration whose files the command did not read. */
-  skipped: number
-  /** The problems in the configuration. Those of comments are among the problems of their files. */
-  problems: Problem[]
-}
-
-/** Finds the problem of a broken or invalid expectation. */
-export const findExpectationProblem = (
-  { uri, range }: CheckedExpectation,
-  problems: readonly Problem[],
-): Problem | undefined =>
-  problems.find(problem => {
-    const { line } = problem.range.start
-    return (
-      problem.rule.startsWith('expect/') && problem.uri === uri && range.start.line <= line && line <= range.end.line
-    )
+/** Describes the skipped expectations in one sentence for each file and reason, at the first of them. */
+export function describeSkippedExpectations(expectations: readonly ExpectationResult[]) {
+  const skipped = expectations.filter(({ skipReason }) => skipReason !== undefined)
+  return Array.from(groupBy(skipped, ({ uri, skipReason }) => `${uri} ${skipReason}`).values(), alike => {
+    const [{ uri, range, skipReason }] = alike as [ExpectationResult]
+    return { uri, range, message: `Skipped ${formatQuantity(alike.length, 'expectation')} in ${uri}: ${skipReason}.` }
   })
+}
 
 export const FAIL_ON = ['error', 'warning', 'never'] as const
 

@@ -86,7 +86,7 @@ export type GapInput = {
 /** Describes the objects that a query or rule reads. An omitted field matches everything. */
 export interface ObjectsRead {
   kinds?: readonly string[]
-  /** "" and a name with placeholders can be any namespace. */
+  /** "", "*" and a name with placeholders can be any namespace. */
   namespaces?: readonly string[]
   /** Only NetworkPolicies for this direction: "ingress". */
   policyType?: string
@@ -105,7 +105,7 @@ export function canScopeHold(scope: GapScope, { kinds, namespaces, policyType }:
  * empty or unknown, or if the source's namespaces are not resolved yet ('target').
  */
 function includesNamespace(namespaces: GapNamespaces, name: string): boolean {
-  if (name === '' || name === FILES_NAMESPACE || hasPlaceholder(name)) return true
+  if (['', '*', FILES_NAMESPACE].includes(name) || hasPlaceholder(name)) return true
   switch (namespaces.type) {
     case 'destination':
       return canBecomeText(namespaces.name, name)

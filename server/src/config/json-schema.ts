@@ -1,6 +1,7 @@
 import { formatMinor, NEWEST, OLDEST } from '../kubernetes/version.ts'
 import { PRESETS } from '../rules/presets.ts'
 import type { RulePage } from '../rules/rule-page.ts'
+import { hasFixedSeverity } from '../rules/severity.ts'
 import { CONFIG_FILE, type Config, RULE_SETTINGS } from './config.ts'
 import { EXPECTATION_EXAMPLE } from './expectations.ts'
 import { settings } from './settings.ts'
@@ -24,7 +25,11 @@ export function buildConfigSchema(rules: readonly RulePage[]): object {
 
 /** The schema of each key of "rules". */
 export const buildRuleSchemas = (rules: readonly RulePage[]): object =>
-  Object.fromEntries(rules.map(rule => [rule.id, { description: describeRuleKey(rule), enum: RULE_SETTINGS }]))
+  Object.fromEntries(
+    rules
+      .filter(({ id }) => !hasFixedSeverity(id))
+      .map(rule => [rule.id, { description: describeRuleKey(rule), enum: RULE_SETTINGS }]),
+  )
 
 const describeRuleKey = ({ docs, preset, severity }: RulePage): string =>
   `${docs.finds} (default: ${severity}${preset ? ` with the preset ${preset}` : ''})`

@@ -9,6 +9,7 @@ import { rangeOfSpan } from '../yaml/lines.ts'
 import { formatPath } from '../yaml/path.ts'
 import { parseStream } from '../yaml/stream.ts'
 import type { Span } from '../yaml/tree.ts'
+import { listMappings } from '../yaml/walk.ts'
 import type { Config } from './config.ts'
 import { type ConfigFinding, invalidSetting, type SettingContext, unknownKeyFinding } from './reading.ts'
 import { settings } from './settings.ts'
@@ -30,7 +31,10 @@ export function readConfig(source: SourceText, ruleIds: ReadonlySet<string>): { 
   return {
     config,
     problems: [
-      ...problems.flatMap(problem => applyConfiguredSeverity(problem, config)),
+      // `rules` can turn off the YAML rules for manifests. Here, they show that settings or expectations are lost.
+      ...problems.flatMap(problem =>
+        problem.severity === 'error' ? problem : applyConfiguredSeverity(problem, config),
+      ),
       ...others.flatMap(document => findExtraDocumentProblems(source.uri, document)),
     ],
   }
@@ -57,12 +61,11 @@ function readSettings({ document }: StreamDocument, context: SettingContext): Co
     )
     return {}
   }
-  const fields = fieldsOf(root)
-  for (const { key, first } of fields.duplicates) {
+  for (const { key, first } of listMappings(root).flatMap(mapping => fieldsOf(mapping).duplicates)) {
     const message = `"${key}" is repeated below, and only the last one counts.`
     context.report({ rule: 'yaml/duplicate-key', message, path: [key], span: first.key })
   }
-  const entries = fields.all.map(field => [field.key, readSetting(field, context)] as const)
+  const entries = fieldsOf(root).all.map(field => [field.key, readSetting(field, context)] as const)
   return Object.fromEntries(entries.filter(([, value]) => value !== undefined))
 }
 

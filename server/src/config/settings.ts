@@ -6,6 +6,7 @@ import { isDns1123Label } from '../kubernetes/names.ts'
 import { describeNewerVersion, KNOWN_VERSIONS, parseVersionRange, versionProblem } from '../kubernetes/version.ts'
 import { mainRequest, parseRequest } from '../request/parse-request.ts'
 import { describeUnknownPreset, isPreset } from '../rules/presets.ts'
+import { describeFixedSeverity, hasFixedSeverity } from '../rules/severity.ts'
 import { deref, type Field, fieldsOf } from '../yaml/fields.ts'
 import { type Config, RULE_SETTINGS, type RuleSetting } from './config.ts'
 import { readExpectSetting } from './expectations.ts'
@@ -128,6 +129,10 @@ function readGate(field: Field, value: Located, { report }: SettingContext): boo
 function readRule(field: Field, value: Located, { report, ruleIds }: SettingContext): RuleSetting | undefined {
   if (!ruleIds.has(field.key)) {
     report(unknownKeyFinding({ text: field.key, path: value.path, span: field.entry.key }, ruleIds, 'rule'))
+    return undefined
+  }
+  if (hasFixedSeverity(field.key)) {
+    report(invalidSetting(value, describeFixedSeverity(field.key)))
     return undefined
   }
   // An unquoted `off` is a boolean in YAML 1.1, but means the word here.

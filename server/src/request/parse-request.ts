@@ -87,6 +87,12 @@ export function mainRequest(parsed: ParsedRequest): ApiRequest | undefined {
   return request && 'verb' in request ? request : undefined
 }
 
+/** Checks whether a text leaves the namespace of its main request to the default, in whichever form it is written. */
+export const usesDefaultNamespace = (text: string, files: RequestFiles): boolean =>
+  mainRequest(parseRequest(text, files, INVALID_NAMESPACE))?.namespace === INVALID_NAMESPACE
+
+const INVALID_NAMESPACE = '-'
+
 /**
  * Returns a clearer error if parsing failed after the first line. `errorOffset` is the offset of the failure. A trailing
  * backslash continues a line.
@@ -147,9 +153,12 @@ function resolveShortAccountName(
     user,
     doubt: ambiguityMessage,
     ...accountDetails
-  } = files.user(typedName, request.namespace || defaultNamespace)
+  } = files.user(typedName, request.namespace?.replace(ANY_NAMESPACE, '') || defaultNamespace)
   if (ambiguityMessage !== undefined) return requestProblem(offset, ambiguityMessage)
   if (user === typedName) return parseResult
   const hasOwnGroups = groups.join() !== impliedGroups(typedName).join()
-  return { requests: [{ ...request, ...createUser(user, hasOwnGroups ? groups : undefined), ...accountDetails }] }
+  return {
+    ...parseResult,
+    requests: [{ ...request, ...createUser(user, hasOwnGroups ? groups : undefined), ...accountDetails }],
+  }
 }

@@ -73,7 +73,7 @@ function readApiFields(request: ApiRequest, line: string): ApiFields {
     resource: resourceRequest ? formatResource(attributes) : path,
     // The authorizer does not get the name of a create request, but the next verb gets it back.
     name: request.name ?? '',
-    namespace: namespace === ANY_NAMESPACE ? '' : readNamespace(namespace, line),
+    namespace: namespace === ANY_NAMESPACE && WHO_CAN.test(line) ? '' : readNamespace(namespace, line),
     bucket: Object.entries(request.labels ?? {})
       .map(pair => pair.join('='))
       .join(','),

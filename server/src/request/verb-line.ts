@@ -4,7 +4,7 @@ import { findNearestWord } from '../kubernetes/nearest.ts'
 import { isBuiltInGroup } from '../kubernetes/resources.ts'
 import { findVirtualResource, resourceVerbs, specialVerbs, suggestVerb, urlVerbs } from '../kubernetes/well-known.ts'
 import { type Arguments, flagValue, isBooleanFlagOn, parseFlags, parseFlagTable } from './flags.ts'
-import { toAccessReviewRequest } from './normalize.ts'
+import { ANY_NAMESPACE, toAccessReviewRequest } from './normalize.ts'
 import { EXAMPLES, FORMS, type Rejected, requestProblem } from './problem.ts'
 import {
   correctGroupFirstResource,
@@ -48,12 +48,13 @@ export function parseVerbLine(
   const args = parseFlags(targetWords, FLAGS, line.length)
   if ('problem' in args) return args
   const user = userWords.length > 0 ? readUserWords(userWords, line.length) : userOf(args, defaultUser())
-  if (inClause && !inClause.namespace) return requestProblem(line.length, 'A namespace is missing after "in".')
+  if (inClause && inClause.namespace === undefined)
+    return requestProblem(line.length, 'A namespace is missing after "in".')
   return requestFor(
     verb.text,
     args,
     user,
-    inClause?.namespace?.text ?? flagValue(args, '--namespace') ?? defaultNamespace,
+    inClause?.namespace ?? flagValue(args, '--namespace') ?? defaultNamespace,
     find,
   )
 }
@@ -77,16 +78,11 @@ export function parseCanI(
   }
   if (!LINE_VERBS.has(verb.text)) return unknownVerb(line, verb, resource)
   const namespace = flagValue(args, '--namespace') ?? defaultNamespace
-  const parsed = requestFor(
-    verb.text,
-    { ...args, positional: withoutSubresource(resource, objects, find) },
-    user,
-    namespace,
-    find,
-  )
-  return 'problem' in parsed
-    ? parsed
-    : { requests: parsed.requests.map(request => ('verb' in request ? toAccessReviewRequest(request) : request)) }
+  const positional = withoutSubresource(resource, objects, find)
+  const parsed = requestFor(verb.text, { ...args, positional }, user, namespace, find)
+  if ('problem' in parsed) return parsed
+  const requests = parsed.requests.map(request => ('verb' in request ? toAccessReviewRequest(request) : request))
+  return { ...parsed, requests, ...(positional.length > objects.length && { mayBeSubresource: true }) }
 }
 
 /**
@@ -125,13 +121,20 @@ function requestFor(
     namespace: targetNamespace(verb, requestTarget, args, lineNamespace),
     name,
   }
-  return { requests: [{ ...user, isResourceRequest: true, verb, ...attributes, ...labels }] }
+  return {
+    requests: [{ ...user, isResourceRequest: true, verb, ...attributes, ...labels }],
+    ...(mayBeSubresource(args.positional, requestTarget) && { mayBeSubresource: true }),
+  }
 }
+
+/** "pods/exce" is read as an object's name. "secrets/exce" can only be one, because Secrets have no subresources. */
+const mayBeSubresource = ([first]: readonly Word[], { name, subresource, known }: RequestedObject): boolean =>
+  name !== '' && subresource === '' && first?.text.includes('/') === true && known?.subresources.size !== 0
 
 interface Clauses {
   requestWords: Word[]
   /** "in shop" */
-  place: { namespace: Word | undefined } | undefined
+  place: { namespace: string | undefined } | undefined
   /** "as alice groups dev" */
   who: Word[]
 }
@@ -147,9 +150,17 @@ function splitClauses(words: readonly Word[]): Clauses {
   const userWords = asIndex < 0 ? [] : words.slice(asIndex)
   const inIndex = wordsWithQuotedValues.slice(0, targetWords.length).findIndex(isKeyword('in'))
   if (inIndex < 0) return { requestWords: targetWords, place: undefined, who: userWords }
-  const [, namespace] = targetWords.splice(inIndex, 2)
-  return { requestWords: targetWords, place: { namespace }, who: userWords }
+  const phrase = targetWords.slice(inIndex + 1, inIndex + 3).map(({ text }) => text)
+  const meaning = NAMESPACE_PHRASES.get(phrase.join(' '))
+  const [, namespace] = targetWords.splice(inIndex, meaning === undefined ? 2 : 3)
+  return { requestWords: targetWords, place: { namespace: meaning ?? namespace?.text }, who: userWords }
 }
+
+/** The titles of answers use these words, so people type them. */
+const NAMESPACE_PHRASES: ReadonlyMap<string, string> = new Map([
+  ['any namespace', ANY_NAMESPACE],
+  ['all namespaces', ''],
+])
 
 const takesValue = (word: Word | undefined): boolean => word !== undefined && FLAGS.get(word.text)?.takes === 'value'
 

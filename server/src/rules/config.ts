@@ -6,7 +6,7 @@ export const configRules: readonly RulePage[] = [
     severity: 'error',
     exampleFile: '.whichrule.yaml',
     docs: {
-      finds: 'An unknown key, an unknown rule id or an invalid value in .whichrule.yaml.',
+      finds: 'An unknown key, an unknown rule id, an invalid value or a second YAML document in .whichrule.yaml.',
       why: 'The line has no effect, so the intended setting or rule keeps its default.',
       fixes:
         'Changes it to the most similar key, rule id or preset, or to the intended severity: warning for "warn", information for "info", off for "none".',

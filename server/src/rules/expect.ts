@@ -24,7 +24,7 @@ export const expectRules: readonly RulePage[] = [
         'An expectation whose request has another answer: an "# expect:" comment, or an item of "expect" in .whichrule.yaml.',
       why: 'An expectation says what the policies must do: which requests are logged, which connections are allowed, what a user can do. A change has broken this promise, in this file or in a related one. An answer that depends on something unknown is not "allowed" or "denied"; expect "depends" if that is intended.',
       fixes:
-        'Replaces the expected answer, if the change is intended. An editor can also change the policies to allow or log the request.',
+        'Replaces the expected answer, if the change is intended and the new answer is definite. An editor can also change the policies to allow or log the request.',
       bad: `${PROMISE}\n${HEAD}  - level: Metadata\n    omitStages: [RequestReceived]\n`,
       good: `${PROMISE}\n${WITH_DEPLOYMENTS}`,
     },
@@ -34,7 +34,7 @@ export const expectRules: readonly RulePage[] = [
     severity: 'error',
     docs: {
       finds: 'An expectation that cannot be checked.',
-      why: 'It looks like a test, but tests nothing: its request or its answer cannot be read, it names a service account or workload that no file has, no policy answers it, or its document has too many expectations. The form is "# expect: REQUEST => ANSWER".',
+      why: 'It looks like a test, but tests nothing: its request or its answer cannot be read, it has a name that neither the files nor Kubernetes know, a denial names no user, no policy answers it, or its document has too many expectations. Write "other" for a name that is unknown on purpose.',
       fixes: 'Adds the missing answer, or corrects a misspelled one.',
       bad: `${PROMISE.toLowerCase()}\n${WITH_DEPLOYMENTS}`,
       good: `${PROMISE}\n${WITH_DEPLOYMENTS}`,

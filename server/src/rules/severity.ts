@@ -11,8 +11,14 @@ interface Configurable {
 
 type Configuration = Pick<CheckOptions, 'rules' | 'presets'>
 
+/** A broken expectation is always an error. So is a mistake in the configuration, which can make it lose expectations. */
+export const hasFixedSeverity = (rule: string): boolean => rule.startsWith('expect/') || rule === 'config/invalid-value'
+
+export const describeFixedSeverity = (rule: string): string =>
+  `${rule} is always an error, so this has no effect. Remove it.`
+
 const findConfiguredSeverity = (rule: string, { rules = {} }: Configuration) =>
-  Object.hasOwn(rules, rule) ? rules[rule] : undefined
+  Object.hasOwn(rules, rule) && !hasFixedSeverity(rule) ? rules[rule] : undefined
 
 /**
  * Checks whether the configuration disables a problem. An explicit severity enables a rule even if the rule's preset is

@@ -161,10 +161,10 @@ const cases: Case[] = [
   },
   { it: 'words in other files', text: '# expect: a list => of words\nkind: ConfigMap\napiVersion: v1\n', unmet: [] },
   {
-    it: 'settings',
+    it: 'settings, which cannot turn it off',
     text: `# expect: get pods => None\n${AUDIT}`,
     options: { rules: { 'expect/unmet': 'off' } },
-    unmet: [],
+    unmet: ['None: Expected "None", but ...'],
   },
 ]
 

@@ -218,11 +218,17 @@ test('invalid YAML in a configuration is reported, and its readable part applies
   )
 })
 
-test('a configuration may change the severity of what is said about itself', () => {
-  const { problems } = read('a: 1\nrules:\n  config/invalid-value: hint\n')
+test('a configuration cannot hide its own errors', () => {
+  const { problems } = read(
+    'a: 1\nrules:\n  config/invalid-value: hint\n  yaml/duplicate-key: off\ntargets: {a: {helm: a}, a: {helm: b}}',
+  )
   assert.deepEqual(
     problems.map(({ rule, severity }) => [rule, severity]),
-    [['config/invalid-value', 'hint']],
+    [
+      ['yaml/duplicate-key', 'error'],
+      ['config/invalid-value', 'error'],
+      ['config/invalid-value', 'error'],
+    ],
   )
 })
 

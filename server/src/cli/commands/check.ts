@@ -1,20 +1,24 @@
+import { relative, resolve } from 'node:path'
 import type { CheckOptions, Preset, Problem, Severity } from '../../api/problem.ts'
 import type { SourceText } from '../../api/text.ts'
+import { distinctBy } from '../../base/distinct-by.ts'
 import { isGoFile } from '../../base/file-names.ts'
 import { listOr } from '../../base/wording.ts'
+import { CONFIG_FILE } from '../../config/config.ts'
 import { isRootCause } from '../../features/fix/fix-rounds.ts'
 import { fixTexts } from '../../features/fix/fix-texts.ts'
 import { formatMinor, KNOWN_VERSIONS, NEWEST } from '../../kubernetes/version.ts'
+import type { ConfigFile } from '../../node/files/configuration.ts'
 import { runUninterrupted } from '../../node/files/uninterrupted.ts'
 import { PRESETS } from '../../rules/presets.ts'
 import { resolvePath } from '../../workspace/files/paths.ts'
 import { hasSupportedObjects } from '../../workspace/snapshot/supported-objects.ts'
 import { parseStream } from '../../yaml/stream.ts'
 import { readBaselineTexts } from '../baseline/baseline.ts'
-import { checkGroupExpectations, checkGroupFiles } from '../check-files.ts'
+import { type CheckScope, checkConfigExpectations, checkGroupFiles, listGroupExpectations } from '../check-files.ts'
 import { type Command, CommandError, type ExitStatus } from '../command.ts'
 import type { CliArguments } from '../declaration.ts'
-import { PATHS_HELP } from '../files.ts'
+import { PATHS_HELP, parseFileDescriptor } from '../files.ts'
 import { type FilesToCheck, readFilesToCheck } from '../files-to-check.ts'
 import { CHECK_FORMATS, checkFormats } from '../formats/index.ts'
 import { type FileChange, formatPatch } from '../formats/patch.ts'
@@ -33,7 +37,7 @@ import {
 } from '../options.ts'
 import {
   type CheckReport,
-  type ExpectationResults,
+  type ExpectationResult,
   FAIL_ON,
   filterReportBySeverity,
   hasSeverityAtLeast,
@@ -42,6 +46,8 @@ import {
   SEVERITIES,
 } from '../report.ts'
 import {
+  createCliConfigFinder,
+  definesTarget,
   expandTargetOption,
   filterGroupsByTarget,
   isExternalTarget,
@@ -122,10 +128,8 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
   }
   rejectConflictingOptions(values, positionals)
   const paths = pathsOrDefault(positionals, values)
-  const filesToCheck = await readFilesToCheck(paths, terminal, values, cliOptions, {
-    needsMarkers: true,
-    exclude: parseExcludeOption(values.exclude),
-  })
+  const exclude = parseExcludeOption(values.exclude)
+  const filesToCheck = await readFilesToCheck(paths, terminal, values, cliOptions, { needsMarkers: true, exclude })
   const presets = filesToCheck.groups.flatMap(group => resolveCheckOptions(group, cliOptions).presets ?? [])
   const minSeverity = severity ?? (format === 'json' ? 'hint' : leastSeverity(presets))
   const baseline =
@@ -137,16 +141,15 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
   ).map(group => withOwnFiles(group, terminal))
   const results = openGroups.map(group => checkGroup(group, { ...values, least: minSeverity }, terminal))
   reportGaps(openGroups, terminal)
-  const scope = { paths: filesToCheck.paths, target: values.target, cwd: terminal.cwd }
+  const scope = createCheckScope(paths, { ...values, exclude }, cliOptions, terminal)
   if (values['dry-run']) {
     await printFixes(results, terminal)
     reportSkippedFixes(results, { ...values, least: minSeverity }, terminal)
     // Nothing was written, so the exit status describes the unchanged files.
-    const problems = openGroups.flatMap(originalGroup => [
-      ...(originalGroup.group.config?.problems ?? []),
-      ...checkGroupFiles(originalGroup, terminal),
-      ...checkGroupExpectations(originalGroup, scope).problems,
-    ])
+    const problems = [
+      ...(await checkConfigurations(openGroups, scope, terminal)).problems,
+      ...openGroups.flatMap(originalGroup => checkGroupFiles(originalGroup, terminal)),
+    ]
     return isFailedReport({ problems: problems.filter(isRootCause), failOn }) ? 1 : 0
   }
   const finalResults: GroupResult[] = []
@@ -156,9 +159,9 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
   const defaultFolder = isDefaultFolder
     ? { ignoresStdin: values.baseline !== '-' && isStdinRedirected(terminal) }
     : undefined
-  const expectations = finalResults.map(result => checkGroupExpectations(withFixedTexts(result), scope))
+  const configurations = await checkConfigurations(finalResults.map(withFixedTexts), scope, terminal)
   const fullReport = {
-    ...toReport(filesToCheck, finalResults, expectations, cliOptions, terminal),
+    ...toReport(filesToCheck, finalResults, configurations, cliOptions, terminal),
     failOn,
     defaultFolder,
   }
@@ -172,6 +175,53 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
     format,
   )
   return isFailedReport(report) ? 1 : 0
+}
+
+function createCheckScope(
+  paths: readonly string[],
+  { exclude, ...values }: TargetValues & { exclude: readonly string[] },
+  cliOptions: CheckOptions,
+  terminal: Terminal,
+): CheckScope {
+  const isPiped = paths.some(path => parseFileDescriptor(path) !== undefined)
+  const options = { ...cliOptions, as: undefined }
+  return {
+    paths: paths.filter(path => parseFileDescriptor(path) === undefined).map(path => resolve(terminal.cwd, path)),
+    isAboutFiles: !isPiped && !definesTarget(values) && values.target === undefined,
+    target: values.target,
+    cwd: terminal.cwd,
+    async openFolder(folder) {
+      const { groups } = await readFilesToCheck([relative(terminal.cwd, folder) || '.'], terminal, {}, options, {
+        exclude,
+      })
+      return groups.map(group => openFileGroup(group, options))
+    },
+  }
+}
+
+interface CheckedConfigurations {
+  files: ConfigFile[]
+  expectations: ExpectationResult[]
+  /** Those of the settings and of the expectations. */
+  problems: Problem[]
+}
+
+/** Checks the nearest configuration of each file and of each PATH. All files of a PATH can be ignored. */
+async function checkConfigurations(
+  groups: readonly OpenGroup[],
+  scope: CheckScope,
+  terminal: Terminal,
+): Promise<CheckedConfigurations> {
+  const findConfig = createCliConfigFinder({ ...terminal, fail: () => {} }, scope.paths)
+  const ofPaths = scope.paths.flatMap(path => findConfig({ path: resolve(path, CONFIG_FILE) }) ?? [])
+  const files = distinctBy([...groups.flatMap(({ group }) => group.config ?? []), ...ofPaths], ({ uri }) => uri)
+  const expectations: ExpectationResult[] = []
+  for (const file of files) {
+    const checkedGroup = groups.find(({ group }) => group.config === file)
+    expectations.push(...(await checkConfigExpectations(file, checkedGroup, scope)))
+  }
+  const problems = [...files.flatMap(file => file.problems), ...expectations.flatMap(({ problem }) => problem ?? [])]
+  return { files, expectations, problems }
 }
 
 interface ModeOptions extends TargetValues, Omit<FixOptions, 'least'> {
@@ -317,17 +367,16 @@ function reportSkippedFixes(results: readonly GroupResult[], { least, unsafe }: 
 function toReport(
   { ignored, unread }: FilesToCheck,
   results: GroupResult[],
-  expectations: readonly ExpectationResults[],
+  configurations: CheckedConfigurations,
   cliOptions: CheckOptions,
   terminal: Terminal,
 ): Omit<CheckReport, 'failOn'> {
   const groups = results.map(({ group }) => group)
   const files = groups.flatMap(group => group.files)
-  const configs = groups.flatMap(({ config }) => (config ? [config] : []))
   const texts = results.flatMap(result => result.texts)
   const versions = groups.map(group => resolveCheckOptions(group, cliOptions).kubernetesVersion ?? formatMinor(NEWEST))
   const fileProblems = results.flatMap(result => result.problems)
-  const problems = [...[...configs, ...expectations].flatMap(source => source.problems), ...fileProblems]
+  const problems = [...configurations.problems, ...fileProblems]
   const urisWithProblems = new Set(fileProblems.map(({ uri }) => uri))
   const contextTexts = groups
     .flatMap(({ around: contextFiles }) => contextFiles.filter(({ uri }) => urisWithProblems.has(uri)))
@@ -335,7 +384,7 @@ function toReport(
   return {
     kubernetesVersion: [...new Set(versions)].join(', ') || (cliOptions.kubernetesVersion ?? formatMinor(NEWEST)),
     problems,
-    texts: new Map([...configs, ...texts, ...contextTexts].map(({ uri, text }) => [uri, text])),
+    texts: new Map([...configurations.files, ...texts, ...contextTexts].map(({ uri, text }) => [uri, text])),
     // A prefilter decides which Go files are kept, so only those with a problem are counted.
     files: files.map(({ uri }) => uri).filter(uri => !isGoFile(uri) || problems.some(problem => problem.uri === uri)),
     writable: new Set(files.filter(({ writable }) => writable).map(({ uri }) => uri)),
@@ -350,10 +399,10 @@ function toReport(
     ignored: ignored.length,
     unread: unread.length,
     hasFailed: terminal.hasFailed(),
-    expectations: {
-      checked: expectations.flatMap(({ checked }) => checked),
-      skipped: expectations.reduce((sum, { skipped }) => sum + skipped, 0),
-    },
+    expectations: [
+      ...configurations.expectations,
+      ...results.flatMap(result => listGroupExpectations(withFixedTexts(result), result.problems)),
+    ],
   }
 }
 

@@ -1,15 +1,25 @@
 import type { Problem, Severity } from '../../api/problem.ts'
-import type { CheckReport, View } from '../report.ts'
+import { type CheckReport, describeSkippedExpectations, type View } from '../report.ts'
 
 const COMMAND: Record<Severity, string> = { error: 'error', warning: 'warning', information: 'notice', hint: 'notice' }
 
+type Annotation = Pick<Problem, 'uri' | 'range' | 'rule' | 'severity' | 'message' | 'versions'>
+
 /** Workflow commands of GitHub Actions: annotations next to the changed lines. */
-export function formatGithubReport({ problems }: CheckReport, { nameObject }: View = { color: false }): string {
-  return problems.map(problem => `${workflowCommand(problem, nameObject?.(problem.uri, problem.range))}\n`).join('')
+export function formatGithubReport(
+  { problems, expectations }: CheckReport,
+  { nameObject }: View = { color: false },
+): string {
+  const skipped = describeSkippedExpectations(expectations).map(
+    (note): Annotation => ({ ...note, rule: 'Skipped expectations', severity: 'warning' }),
+  )
+  return [...problems, ...skipped]
+    .map(each => `${workflowCommand(each, nameObject?.(each.uri, each.range))}\n`)
+    .join('')
 }
 
 /** Formats one problem as an annotation. `object` names an object in a live cluster, which has no file to annotate. */
-function workflowCommand({ uri, range, rule, severity, message, versions }: Problem, object?: string): string {
+function workflowCommand({ uri, range, rule, severity, message, versions }: Annotation, object?: string): string {
   const { start, end } = range
   const place: [string, string | number][] = [
     ['file', uri],

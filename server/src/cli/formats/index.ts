@@ -1,4 +1,10 @@
-import type { CheckFormat, CheckReport, View } from '../report.ts'
+import {
+  type CheckFormat,
+  type CheckReport,
+  type ExpectationResult,
+  statusOfExpectation,
+  type View,
+} from '../report.ts'
 import { VERSION } from '../version.ts'
 import { formatGithubReport } from './github.ts'
 import { formatJsonOutput } from './json.ts'
@@ -21,12 +27,24 @@ export const CHECK_FORMATS = Object.keys(checkFormats) as CheckFormatName[]
 
 /** For programs: the problems as the library returns them. */
 export function formatJsonReport(
-  { kubernetesVersion, problems, files, documents }: CheckReport,
+  { kubernetesVersion, problems, files, documents, expectations }: CheckReport,
   view: View = { color: false },
 ): string {
   return formatJsonOutput(
-    { whichrule: VERSION, kubernetesVersion, problems, files: files.length, documents: documents() },
+    {
+      whichrule: VERSION,
+      kubernetesVersion,
+      problems,
+      files: files.length,
+      documents: documents(),
+      ...(expectations.length > 0 && { expectations: expectations.map(toJsonExpectation) }),
+    },
     view,
     2,
   )
+}
+
+function toJsonExpectation(expectation: ExpectationResult) {
+  const { problem, ...fields } = expectation
+  return { ...fields, status: statusOfExpectation(expectation) }
 }

@@ -1,6 +1,6 @@
 import type { Problem } from '../../api/problem.ts'
 import { groupBy } from '../../base/group-by.ts'
-import { type CheckReport, findExpectationProblem, hasSeverityAtLeast, type View } from '../report.ts'
+import { type CheckReport, formatExpectationTitle, hasSeverityAtLeast, type View } from '../report.ts'
 
 /**
  * JUnit XML: a suite for each file, and a case for each expectation and each other problem. Errors are failures, and so
@@ -12,10 +12,9 @@ export function formatJunitReport(
   { nameObject }: View = { color: false },
 ): string {
   const view = { nameObject, isFailure: hasSeverityAtLeast(failOn === 'warning' ? 'warning' : 'error') }
-  const ofExpectations = expectations.checked.map(expectation => ({
-    uri: expectation.uri,
-    name: expectation.title,
-    problem: findExpectationProblem(expectation, problems),
+  const ofExpectations = expectations.map(expectation => ({
+    ...expectation,
+    name: formatExpectationTitle(expectation),
   }))
   const listed = new Set(ofExpectations.map(({ problem }) => problem))
   const ofProblems = problems.flatMap(problem => (listed.has(problem) ? [] : { uri: problem.uri, problem }))
@@ -39,6 +38,7 @@ interface TestCase {
   /** Default: the problem's rule and place. */
   name?: string
   problem?: Problem | undefined
+  skipReason?: string | undefined
 }
 
 interface JunitView extends Pick<View, 'nameObject'> {
@@ -47,12 +47,16 @@ interface JunitView extends Pick<View, 'nameObject'> {
 
 function suite(uri: string, cases: readonly TestCase[], view: JunitView): string[] {
   const failures = cases.filter(({ problem }) => problem && view.isFailure(problem)).length
-  const head = element('testsuite', { name: uri, tests: cases.length, failures, errors: 0, skipped: 0 })
+  const skipped = cases.filter(({ skipReason }) => skipReason !== undefined).length
+  const head = element('testsuite', { name: uri, tests: cases.length, failures, errors: 0, skipped })
   return [`  ${head}`, ...cases.flatMap(each => testCase(each, view)).map(line => `    ${line}`), '  </testsuite>']
 }
 
-function testCase({ uri, name, problem }: TestCase, { nameObject, isFailure }: JunitView): string[] {
-  if (!problem) return [element('testcase', { name: name ?? '', classname: uri }, '/')]
+function testCase({ uri, name, problem, skipReason }: TestCase, { nameObject, isFailure }: JunitView): string[] {
+  const attributes = { name: name ?? '', classname: uri }
+  if (skipReason !== undefined)
+    return [element('testcase', attributes), `  ${element('skipped', { message: skipReason }, '/')}`, '</testcase>']
+  if (!problem) return [element('testcase', attributes, '/')]
   const { rule, severity, message, range } = problem
   const object = nameObject?.(uri, range)
   const place = object ?? `${range.start.line + 1}:${range.start.character + 1}`

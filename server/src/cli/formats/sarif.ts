@@ -7,7 +7,7 @@ import { rulePages } from '../../rules/index.ts'
 import { formatRuleMarkdown } from '../../rules/markdown.ts'
 import { type RulePage, ruleDocsPath } from '../../rules/rule-page.ts'
 import { STDIN_URI } from '../files.ts'
-import { type CheckReport, isFailedReport, pathInObject, type View } from '../report.ts'
+import { type CheckReport, describeSkippedExpectations, isFailedReport, pathInObject, type View } from '../report.ts'
 import { VERSION } from '../version.ts'
 import { splitLines } from './excerpt.ts'
 
@@ -24,12 +24,23 @@ const LEVEL: Record<Severity, 'error' | 'warning' | 'note'> = {
 export function formatSarifReport(report: CheckReport, view: View = { color: false }): string {
   const index = new Map(rulePages.map(({ id }, i) => [id, i]))
   const fingerprints = fingerprintsOf(report, view)
+  const notifications = describeSkippedExpectations(report.expectations).map(({ uri, range, message }) => ({
+    level: 'warning',
+    message: { text: message },
+    locations: [location(uri, range, '', view)],
+  }))
   const run = {
     tool: {
       driver: { name: 'Whichrule', version: VERSION, semanticVersion: VERSION, rules: rulePages.map(descriptor) },
     },
     columnKind: 'utf16CodeUnits',
-    invocations: [{ executionSuccessful: !report.hasFailed, exitCode: exitCodeOf(report) }],
+    invocations: [
+      {
+        executionSuccessful: !report.hasFailed,
+        exitCode: exitCodeOf(report),
+        ...(notifications.length > 0 && { toolExecutionNotifications: notifications }),
+      },
+    ],
     artifacts: report.files.filter(uri => !view.nameObject?.(uri)).map(uri => ({ location: { uri: sarifUri(uri) } })),
     results: report.problems.map((problem, i) => ({
       ruleId: problem.rule,

@@ -8,11 +8,12 @@ import { CONFIG_FILE } from '../../config/config.ts'
 import { createPaint, type Paint } from '../color.ts'
 import {
   type CheckReport,
-  findExpectationProblem,
+  describeSkippedExpectations,
   isFailedReport,
   type NameObject,
   riskOfFixes,
   SEVERITIES,
+  statusOfExpectation,
   type View,
 } from '../report.ts'
 import { extractExcerpt, splitLines } from './excerpt.ts'
@@ -24,6 +25,7 @@ export function formatTextReport(report: CheckReport, { color, nameObject }: Vie
   const blocks = formatProblemBlocks(problems, texts, paint, nameObject)
   const lowestHiddenSeverity = SEVERITIES.findLast(level => hiddenProblems.some(({ severity }) => severity === level))
   const hasFiles = report.writable.size + report.notUtf8.size > 0
+  const skipped = describeSkippedExpectations(report.expectations).map(({ message }) => toPrintableLine(message))
   const advice = [
     ...(report.defaultFolder?.ignoresStdin
       ? ['Standard input was ignored. To check it, run "whichrule check -".']
@@ -35,7 +37,7 @@ export function formatTextReport(report: CheckReport, { color, nameObject }: Vie
       ? [`To skip tests and archives, list them under "ignore" in ${CONFIG_FILE}.`]
       : []),
   ]
-  return `${blocks && `${blocks}\n`}${[paint.bold(totals(report, nameObject) + countExpectations(report)), ...advice.map(paint.dim)].join('\n')}\n`
+  return `${blocks && `${blocks}\n`}${[paint.bold(totals(report, nameObject) + formatExpectationCount(report)), ...skipped, ...advice.map(paint.dim)].join('\n')}\n`
 }
 
 const bySeverity = (problems: readonly Problem[]): string[] =>
@@ -157,14 +159,14 @@ function totals(
   return `${folderNote}${count(problems.length, 'problem')} (${bySeverity(problems).join(', ')}) in ${where}${emptyFilesNote}.${fixes}${encodingNote}`
 }
 
-/** " 4 of 5 expectations are met." */
-function countExpectations({ expectations: { checked, skipped }, problems, minor = [] }: CheckReport): string {
-  const allProblems = [...problems, ...minor]
-  const met = checked.filter(expectation => !findExpectationProblem(expectation, allProblems)).length
-  const total = count(checked.length, 'expectation')
-  const metNote = met === checked.length ? ` ${total} met.` : ` ${met} of ${total} met.`
-  const skippedNote = ` ${count(skipped, 'expectation')} in ${CONFIG_FILE} not checked: run "whichrule check" in its folder, or pass the --target.`
-  return (checked.length > 0 ? metNote : '') + (skipped > 0 ? skippedNote : '')
+/** " 4 of 5 expectations met." */
+function formatExpectationCount({ expectations }: CheckReport): string {
+  const statuses = expectations.map(statusOfExpectation).filter(status => status !== 'skipped')
+  const met = statuses.filter(status => status === 'met').length
+  const total = count(statuses.length, 'expectation')
+  if (statuses.length === 0) return ''
+  if (met === 0) return ` ${total} not met.`
+  return met === statuses.length ? ` ${total} met.` : ` ${met} of ${total} met.`
 }
 
 /** Returns the noun for "No problems in 3 files", which must not cover the minor problems that exist. */

@@ -142,13 +142,13 @@ export function* checkConfiguredExpectations(
   { snapshot, ...options }: CheckOptions & { snapshot: Snapshot },
 ): Task<Problem[]> {
   if (document.document.problems.length > 0) return []
-  const findings = yield* mapTask(expectations, function* (expectation) {
+  const findingsOfEach = yield* mapTask(expectations, function* (expectation) {
     // The objects of a live cluster are the whole snapshot.
     const target = snapshot.settings.targets?.find(({ name }) => name === expectation.target)?.name
-    const found = yield* checkExpectation(expectation, createAnswerer(snapshot, { ...options, target }))
-    return found.map(finding => ({ ...finding, target: expectation.target }))
+    const findings = yield* checkExpectation(expectation, createAnswerer(snapshot, { ...options, target }))
+    return findings.map(finding => ({ ...finding, target: expectation.target }))
   })
-  return locateTextFindings(uri, document, 'config', findings.flat()).map(located =>
+  return locateTextFindings(uri, document, 'config', findingsOfEach.flat()).map(located =>
     toProblem(
       located,
       createRiskFinder(document, options, () => []),

@@ -6,6 +6,7 @@ import { describeNewerVersion, parseVersionRange, versionProblem } from '../../k
 import { ruleById, ruleIds } from '../../rules/index.ts'
 import { describeUnknownPreset, isPreset } from '../../rules/presets.ts'
 import { ruleDocsPath } from '../../rules/rule-page.ts'
+import { describeFixedSeverity, hasFixedSeverity } from '../../rules/severity.ts'
 
 const SETTINGS: ReadonlySet<unknown> = new Set(RULE_SETTINGS)
 
@@ -50,6 +51,7 @@ function ruleProblem(uri: string, id: string, setting: string): Problem[] {
     const hint = guess === undefined ? '' : ` Did you mean "${guess}"?`
     return [toProblem(uri, `This has no effect: there is no rule "${id}".${hint}`)]
   }
+  if (hasFixedSeverity(id)) return [toProblem(uri, describeFixedSeverity(id))]
   if (SETTINGS.has(setting)) return []
   const known = [...SETTINGS].join(', ')
   return [toProblem(uri, `"${setting}" is not a severity for ${id}. Use ${known}.`)]

@@ -2,8 +2,10 @@
  * Lowers the severity of problems in files that are never applied, so that they do not fail a check. A user who opens
  * the file or passes it as an argument still sees the real severity.
  */
+
 import { analyzers } from '../../analyzers/index.ts'
 import type { Problem } from '../../api/problem.ts'
+import { hasFixedSeverity } from '../../rules/severity.ts'
 import { createDisabledTest } from '../../workspace/snapshot/disabled-files.ts'
 import { createOlderCopyTest } from '../../workspace/snapshot/older-copies.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
@@ -18,8 +20,11 @@ export interface LoweredSeverity {
  * Returns the lower severity for a problem in an outdated or disabled file, or undefined if the problem keeps its
  * severity.
  */
-export function findLoweredSeverity({ severity, kind, uri }: Problem, snapshot: Snapshot): LoweredSeverity | undefined {
-  if (kind === 'config' || (severity !== 'error' && severity !== 'warning')) return undefined
+export function findLoweredSeverity(
+  { rule, severity, kind, uri }: Problem,
+  snapshot: Snapshot,
+): LoweredSeverity | undefined {
+  if (kind === 'config' || hasFixedSeverity(rule) || (severity !== 'error' && severity !== 'warning')) return undefined
   if (snapshot.memo(createOlderCopyTest)(uri))
     return { severity: 'information', note: 'This file has a newer version.' }
   if (!isAppliedToCluster(kind) || !snapshot.memo(createDisabledTest)(uri)) return undefined

@@ -18,7 +18,13 @@ import type { KubernetesObject } from '../../objects/object.ts'
 import { isLoopbackConnection } from '../../request/connection.ts'
 import { type Answer, askSnapshot } from '../../workspace/answers/ask.ts'
 import type { SnapshotQuery } from '../../workspace/answers/context.ts'
-import { describeRowCondition, isDefinite, isSameResult, type Row } from '../../workspace/answers/rows.ts'
+import {
+  type Condition,
+  describeRowCondition,
+  isDefinite,
+  isSameResult,
+  type Row,
+} from '../../workspace/answers/rows.ts'
 import { hasObjectWithoutNamespace, listRequestNamespaces } from '../../workspace/answers/target-namespaces.ts'
 import { findStoredCluster } from '../../workspace/files/source-file.ts'
 import { withServerVersion } from '../../workspace/snapshot/audit-setup.ts'
@@ -49,7 +55,11 @@ export interface AnswerOptions extends ExplainOptions, Pick<SnapshotQuery<unknow
 }
 
 /** An answer. `about` lazily computes its provenance: the targets and assumptions that it is based on. */
-export type DeployedAnswer = ExplanationDraft & { about(): Task<AnswerProvenance> }
+export type DeployedAnswer = ExplanationDraft & {
+  about(): Task<AnswerProvenance>
+  /** Set if a gap can change the verdict of the shown row. */
+  gapCondition?: Condition | undefined
+}
 
 /** The analyzers that answer a request, in the order of their answers. */
 export function findAnsweringAnalyzers(request: Request): AnalyzerId[] {
@@ -98,7 +108,9 @@ function* askTargets(request: Request, analyzer: Analyzer, snapshot: Snapshot, o
       assumptions: [requestAssumptions, describeResolvedAccounts(request, answer), provenance.assumptions].flat(),
     }
   }
-  return qualifyDrafts(shownDrafts, answer, question, snapshot, options).map(draft => ({ ...draft, about }))
+  const gapCondition = answer.shown.conditions.find(({ holdsIf }) => holdsIf === undefined)
+  const drafts = qualifyDrafts(shownDrafts, answer, question, snapshot, options)
+  return drafts.map(draft => ({ ...draft, about, gapCondition }))
 }
 
 /** States which account a short name means in each row: "account test/web in overlays/dev". */

@@ -116,7 +116,7 @@ function toExplanation(
     locatedObjects.set(builtObject, locatedObject)
     return locatedObject
   }
-  const { object, trace, reason: _, about: __, ...result } = answer
+  const { object, trace, reason: _, about: __, gapCondition: ___, ...result } = answer
   const steps = trace().map(step => toStep(object, step, locateWithCache, furtherSteps))
   return {
     ...result,

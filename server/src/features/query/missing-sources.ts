@@ -1,8 +1,9 @@
+import { DOWNLOAD_ADVICE } from '../../api/answer-notes.ts'
 import type { RemoteSource } from '../../api/download.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import type { Task } from '../../base/task.ts'
-import { type Gap, remoteSourceOf } from '../../cluster/gap.ts'
+import { canBeDownloaded, type Gap, remoteSourceOf } from '../../cluster/gap.ts'
 import { deployerKindOf } from '../../workspace/files/deployers.ts'
 import { keyOfSource } from '../../workspace/files/downloads.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
@@ -38,4 +39,18 @@ export function createAppliedTest(targets: readonly Target[]): (gap: Gap, target
   const hasCluster = targets.some(target => target.isCluster && isEnabled(target))
   return ({ object }, target) =>
     isEnabled(target) && (!hasCluster || isEntryPoint(target) || !object || !deployerKindOf(object))
+}
+
+/**
+ * Says how an expectation can get what was not read in these targets, in a sentence without a period. Without `gaps`,
+ * the cause is a change to an object that only the real tool can compute.
+ */
+export function adviseOnGaps(gaps: readonly Gap[], targets: readonly Target[]): string {
+  if (gaps.some(canBeDownloaded)) return DOWNLOAD_ADVICE
+  if (gaps.some(({ cause }) => cause.type === 'dependency')) return 'Run "helm dependency build"'
+  const canKubectlBuild =
+    gaps.every(({ cause }) => cause.type === 'unsupported') && targets.some(({ source }) => source === 'kustomization')
+  return canKubectlBuild
+    ? 'To let kubectl build it, move the expectation to a target, and run "whichrule check --target NAME --external"'
+    : 'For details, run "whichrule targets"'
 }

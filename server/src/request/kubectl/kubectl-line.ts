@@ -55,6 +55,7 @@ export function parseKubectlLine(
     const sentAs = impersonating(review.request, commandLine)
     const groups = sentAs.actingAs?.groups
     return {
+      ...canIResult,
       requests: canIResult.requests.map(request => ({
         ...request,
         ...('groups' in request && groups && { groups }),

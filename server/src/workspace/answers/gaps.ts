@@ -156,7 +156,7 @@ function describeUnknowns(
   }))
 }
 
-function summarizeGaps(gaps: readonly Gap[]): string | undefined {
+export function summarizeGaps(gaps: readonly Gap[]): string | undefined {
   const [first, ...further] = new Set(gaps.map(({ reason }) => reason))
   if (further.length === 0) return first
   return `${first} and ${further.length === 1 ? further[0] : formatMore(further.length, 'source')}`
@@ -169,7 +169,7 @@ const canApplyTo = ({ kind }: KubernetesObject, request: Request | undefined): b
   !(request && 'verb' in request && !request.namespace && (kind === 'Role' || kind === 'RoleBinding'))
 
 /** Returns a condition for the first object with an unknown change. Falls back to `otherReason`. */
-function describeGap(objects: readonly KubernetesObject[], otherReason: string | undefined): Condition[] {
+export function describeGap(objects: readonly KubernetesObject[], otherReason: string | undefined): Condition[] {
   const changed = objects.find(({ changedBy }) => changedBy !== undefined)
   const reason = changed
     ? `the changes that ${formatFolderTitle(changed.changedBy ?? '')} makes to ${changed.kind} ${readObjectName(changed).name}`

@@ -6,6 +6,7 @@ import type { ConnectionOutcome } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
 import { canScopeHold, type Gap, IN_ALL_NAMESPACES, scopeOfDestination } from '../../cluster/gap.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
+import { ANY_NAMESPACE } from '../../request/normalize.ts'
 import { listDeclaredParticipants } from '../snapshot/declared-participants.ts'
 import { READS } from '../target-selection/contents.ts'
 import { findMatches, targetsContaining } from '../target-selection/participants.ts'
@@ -42,6 +43,23 @@ export function findRelevantGaps(targets: readonly Target[], kinds: readonly str
         .flatMap(({ type, namespace }) => (type === 'pods' && namespace !== '' ? namespace : [])),
   }
   const gaps = READS[analyzer]?.findDecidingGaps(candidates, question) ?? candidates
+  return withLikelyCausesFirst(gaps, participants)
+}
+
+/** Finds the gaps that may have an account or workload which no target defines. `kinds` are those that can define it. */
+export function findGapsWithParticipant(
+  targets: readonly Target[],
+  kinds: readonly string[],
+  participant: Participant,
+): Gap[] {
+  const namespaces = [participant.namespace ?? '']
+  const gaps = resolveGapScopes(targets, [participant]).filter(({ scope }) =>
+    canScopeHold(scope, { kinds, namespaces }),
+  )
+  return withLikelyCausesFirst(gaps, [participant])
+}
+
+function withLikelyCausesFirst(gaps: readonly Gap[], participants: readonly Participant[]): Gap[] {
   // Every name contains the empty string, so "/" stands in for a missing name.
   const isLikelyCause = ({ object }: Gap) =>
     object && participants.some(({ name }) => name?.includes(readObjectName(object).name || '/'))
@@ -61,7 +79,7 @@ export function mayAffectParticipants(
   const namespace = readObjectName(object)[object.kind === 'Namespace' ? 'name' : 'namespace']
   if (participants.length === 0) return true
   if (namespace === '') return participants.some(({ name }) => name && object.document.text.includes(name))
-  if (request && 'verb' in request) return namespace === request.namespace
+  if (request && 'verb' in request) return [namespace, ANY_NAMESPACE].includes(request.namespace ?? '')
   const namespaces = participants.flatMap(participant => listPossibleNamespaces(participant, targets))
   return canScopeHold(scopeOfDestination(namespace), { namespaces })
 }

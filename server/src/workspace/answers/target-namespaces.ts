@@ -3,6 +3,7 @@
 import type { Participant } from '../../analyzers/contract/reads.ts'
 import type { Request } from '../../api/request.ts'
 import { dependsOnTargetNamespace, FILES_NAMESPACE } from '../../objects/applied-to.ts'
+import { ANY_NAMESPACE, OTHER } from '../../request/normalize.ts'
 import { isChart } from '../charts/chart-target.ts'
 import type { Cluster } from '../snapshot/cluster.ts'
 import type { ChosenCluster } from '../target-selection/chosen-cluster.ts'
@@ -69,4 +70,4 @@ export const listRequestNamespaces = (request: Request): string[] =>
   [
     'verb' in request ? request.namespace : undefined,
     ...listParticipants(request).map(participant => participant.namespace),
-  ].flatMap(name => name || [])
+  ].flatMap(name => (name && ![ANY_NAMESPACE, OTHER].includes(name) ? name : []))

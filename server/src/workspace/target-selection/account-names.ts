@@ -7,6 +7,7 @@ import { ANONYMOUS, impliedGroups, userOfAccount } from '../../kubernetes/identi
 import { isDns1123Label, isDns1123Subdomain } from '../../kubernetes/names.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { createReader } from '../../objects/struct-reader.ts'
+import { ANY_NAMESPACE } from '../../request/normalize.ts'
 import { createUser, type MeantUser } from '../../request/user.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { type InstallableChart, toReleaseOptions } from '../charts/chart-target.ts'
@@ -58,7 +59,7 @@ export function withAccountOf<R extends Request>(targets: readonly Target[], req
   if (!('verb' in request) || !request.hasUnknownAccountNamespace) return request
   const account = listParticipants(request).find(({ type }) => type === 'account')
   const accounts = targets.flatMap(target => (account ? findMatches(account, target) : []))
-  const [namespace] = listCandidateNamespaces(accounts, request.namespace || 'default')
+  const [namespace] = listCandidateNamespaces(accounts, request.namespace?.replace(ANY_NAMESPACE, '') || 'default')
   if (namespace === undefined) return request
   const ownGroups = request.groups?.filter(group => !impliedGroups(String(request.user)).includes(group)) ?? []
   const user = createUser(userOfAccount(namespace, account?.name ?? ''), ownGroups.length > 0 ? ownGroups : undefined)

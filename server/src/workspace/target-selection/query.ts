@@ -6,6 +6,7 @@ import type { Request } from '../../api/request.ts'
 import { canScopeHold } from '../../cluster/gap.ts'
 import { formatIp, parseIp } from '../../kubernetes/ip.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
+import { OTHER } from '../../request/normalize.ts'
 import { type ChartTarget, isChart } from '../charts/chart-target.ts'
 import { getClusterPart } from '../snapshot/cluster.ts'
 import { readObjectName } from '../targets/resource.ts'
@@ -27,11 +28,12 @@ export interface Query {
 }
 
 /**
- * Checks whether a query gives no hint about which targets matter. This holds for a human user, a volume mount, and a
- * list that names no service account or workload.
+ * Checks whether a query gives no hint about which targets matter. This holds for a human user, an account that is
+ * unknown on purpose, a volume mount, and a list that names no service account or workload.
  */
 export const isAboutEverything = ({ analyzer, participants, request }: Query): boolean =>
   analyzer === 'csi-driver' ||
+  participants.some(({ type, namespace, name }) => type === 'account' && [namespace, name].includes(OTHER)) ||
   !participants.some(
     participant => isAccountOrPods(participant) && (request !== undefined || isNamedParticipant(participant)),
   )

@@ -12,6 +12,7 @@ import { isNamedParticipant, type Participant } from '../../analyzers/contract/r
 import { distinctBy } from '../../base/distinct-by.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { findNearestWord } from '../../kubernetes/nearest.ts'
+import { OTHER } from '../../request/normalize.ts'
 import type { ChartTarget, InstallableChart, ReleaseOptions } from '../charts/chart-target.ts'
 import { listDeclaredParticipants } from '../snapshot/declared-participants.ts'
 import { readObjectName } from '../targets/resource.ts'
@@ -159,10 +160,11 @@ function readReleaseName(text: string, probed: string): string[] {
  */
 export function* deployForParticipants(
   chart: InstallableChart,
-  participants: readonly Participant[],
+  allParticipants: readonly Participant[],
   releaseOptions: ReleaseOptions,
 ): Task<ChartTarget> {
   if (releaseOptions.namespace !== undefined) return yield* chart.deploy(releaseOptions)
+  const participants = allParticipants.filter(({ namespace }) => namespace !== OTHER)
   const isPerson = participants.some(({ type }) => type === 'user')
   const namespace = participants.find(
     participant => participant.namespace && (isAccountOrPods(participant) || isPerson),

@@ -106,7 +106,7 @@ describe('The namespace of a kustomization', () => {
     assert.deepEqual(worst(files), [])
     const request = 'list pods -n web --as system:serviceaccount:storage:operator'
     assert.equal(isAllowed(files, request), true)
-    assert.equal(isAllowed(files, request.replace('storage', 'other')), 'depends')
+    assert.equal(isAllowed(files, request.replace('storage', 'billing')), 'depends')
   })
   it('replaces the namespace in files, also in the subjects of bindings', () => {
     const system = OPERATOR.replaceAll('name: operator }', 'name: operator, namespace: system }')
@@ -117,7 +117,7 @@ describe('The namespace of a kustomization', () => {
     }
     assert.deepEqual(worst(files), [])
     assert.equal(isAllowed(files, 'list pods -n web --as system:serviceaccount:storage:operator'), true)
-    assert.equal(isAllowed(files, 'list pods -n web --as system:serviceaccount:other:operator'), 'depends')
+    assert.equal(isAllowed(files, 'list pods -n web --as system:serviceaccount:billing:operator'), 'depends')
     // The base writes this namespace, so it can be applied alone.
     assert.equal(isAllowed(files, 'list pods -n web --as system:serviceaccount:system:operator'), true)
   })

@@ -8,6 +8,7 @@ import { listAnd, withoutPeriod } from '../../../base/wording.ts'
 import { parseServiceAccountUser } from '../../../kubernetes/identities.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
+import { ANY_NAMESPACE } from '../../../request/normalize.ts'
 import { DEFAULT_USER } from '../../../request/user.ts'
 import { type CandidateEdit, type Denial, zipAlternatives } from '../../contract/candidate-edit.ts'
 import type { ExplainContext } from '../../contract/context.ts'
@@ -40,6 +41,7 @@ import { buildRoleRefCandidateEdits } from './wrong-role.ts'
 import { buildSubjectCandidateEdits } from './wrong-subject.ts'
 
 const NO_USER = 'It names no user. Add one with --as'
+const NO_NAMESPACE = 'An edit needs one namespace. Name it with -n, or use -A for all'
 
 /**
  * Returns the first denial among the requests, with the candidate edits that would remove it. A denial covers one
@@ -73,6 +75,7 @@ export function findPermissionDenial(
   const needs = allNeeds.filter(({ permission }) => permission.user === user && permission.namespace === namespace)
   const denial = { key: `${user} ${namespace}`, requests: needs.map(({ request }) => request), candidateEdits: [] }
   if (user === undefined || user === DEFAULT_USER) return { ...denial, reason: NO_USER }
+  if (namespace === ANY_NAMESPACE) return { ...denial, reason: NO_NAMESPACE }
   const unknownAccounts = findUnknownAccount(user, index, context.cluster)
   if (listNameMistakeReasons(unknownAccounts).length > 0)
     return { ...denial, reason: formatUnknownNames(unknownAccounts) }
@@ -291,6 +294,7 @@ function bucketDenial(
   const { user, namespace, resource, bucket } = write
   const denial = { key: `${user} ${namespace} ${resource} ${bucket}`, requests: [request], candidateEdits: [] }
   if (user === DEFAULT_USER) return { ...denial, reason: NO_USER }
+  if (namespace === ANY_NAMESPACE) return { ...denial, reason: NO_NAMESPACE }
   const grantee = { user, groups: [], namespace, index }
   const bucketText = `bucket ${bucket} of ${resource}`
   const existingRoleEdits = findExactRoles(grantee).map(role => ({

@@ -119,7 +119,8 @@ export function findUnboundRoles(
   index: RbacIndex,
   includesNearMisses: boolean,
 ): UnboundRole[] {
-  const isInScope = ({ namespace }: IndexedRole) => namespace === '' || namespace === request.namespace
+  const isInScope = ({ namespace }: IndexedRole) =>
+    namespace === '' || [namespace, ANY_NAMESPACE].includes(request.namespace)
   const unboundRoles = index.roles
     .filter(
       role => (includesNearMisses || isInScope(role)) && index.bindingsOf(role).length === 0 && !isStoredDefault(role),
@@ -226,7 +227,7 @@ function subjectsOf({ user, groups }: RequestAttributes, index: RbacIndex): Read
 /** A RoleBinding applies only to requests in its namespace, never to requests without one. */
 export function matchBindingNamespace({ namespace, model, object }: IndexedBinding, request: RequestAttributes): Truth {
   if (hasPlaceholder(object.kind ?? '') && (namespace === '' || namespace !== request.namespace)) return IF_FILLED_IN
-  if (model.kind === 'ClusterRoleBinding' || namespace === request.namespace) return true
+  if (model.kind === 'ClusterRoleBinding' || [namespace, ANY_NAMESPACE].includes(request.namespace)) return true
   return hasPlaceholder(namespace) && request.namespace !== '' ? IF_FILLED_IN : false
 }
 

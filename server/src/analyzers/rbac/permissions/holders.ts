@@ -106,7 +106,7 @@ function holdersOfVerb(
   const dependsOn = new Set<string>()
   const evaluateRole = createRoleEvaluator(request, index)
   for (const binding of index.bindings) {
-    const namespaceMatch = request.namespace === ANY_NAMESPACE || matchBindingNamespace(binding, request)
+    const namespaceMatch = matchBindingNamespace(binding, request)
     if (namespaceMatch === false) continue
     const { given: grantedRole, rule: allowingRule, answer } = evaluateRole(binding)
     if (answer === false) continue

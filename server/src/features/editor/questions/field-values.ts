@@ -10,6 +10,7 @@ import { type ApiResource, builtInResources, isServedAt } from '../../../kuberne
 import { formatMinor, NEWEST, OLDEST, resolveVersionRange } from '../../../kubernetes/version.ts'
 import { listWordsForVerb, nonResourceURLs, resourceVerbs, urlVerbs } from '../../../kubernetes/well-known.ts'
 import { formatResource } from '../../../request/format-request.ts'
+import { ANY_NAMESPACE } from '../../../request/normalize.ts'
 import {
   ALL_NAMESPACES,
   EVERYONE,
@@ -135,7 +136,7 @@ function listNamespaces({ who }: FieldChanges, { snapshot, options, open }: Form
   return [
     ...names.filter(isDns1123Label).map(text => ({ text })),
     { text: ALL_NAMESPACES, label: 'All namespaces', detail: 'one request for the whole cluster' },
-    ...(who === EVERYONE ? [{ text: '', label: 'Any namespace' }] : []),
+    { text: who === EVERYONE ? '' : ANY_NAMESPACE, label: 'Any namespace' },
   ]
 }
 

@@ -1,28 +1,35 @@
 import type { AnalyzerId, ExplanationDraft } from '../../../analyzers/contract/explanation.ts'
 import { analyzers } from '../../../analyzers/index.ts'
 import type { Request, RequestProblem } from '../../../api/request.ts'
-import { completedTask, mapTask, type Task } from '../../../base/task.ts'
+import { mapTask, onceTask, type Task } from '../../../base/task.ts'
 import type { SourceDocument } from '../../../objects/source-documents.ts'
-import { parseRequest } from '../../../request/parse-request.ts'
+import { ANY_NAMESPACE } from '../../../request/normalize.ts'
+import { parseRequest, usesDefaultNamespace } from '../../../request/parse-request.ts'
 import type { FeatureOptions } from '../../../workspace/feature-options.ts'
 import { resolvePath } from '../../../workspace/files/paths.ts'
 import { fileOfStream } from '../../../workspace/files/source-file.ts'
 import { getOpenRequestFiles } from '../../../workspace/request-files.ts'
 import { createSnapshot, type Snapshot } from '../../../workspace/snapshot/snapshot.ts'
 import type { SupportedObject } from '../../../workspace/snapshot/supported-objects.ts'
-import { type AnswerOptions, answerRequest } from '../answers.ts'
+import { type AnswerOptions, answerRequest, type DeployedAnswer } from '../answers.ts'
 import { type CommandAnswers, moveAuditToSentRequests } from '../command-answers.ts'
 import { decideCommand } from '../overall.ts'
 import { answerWord } from './answer-words.ts'
-import { findUnknownNames } from './unknown-names.ts'
+import { findNameScope, type NameScope } from './unknown-names.ts'
 
 export type CommentAnswer = { problem: RequestProblem } | AnsweredRequests
 
-export interface AnsweredRequests extends CommandAnswers<ExplanationDraft> {
+export interface AnsweredRequests extends CommandAnswers<DeployedAnswer> {
   /** The analyzers that were asked. */
   asked: readonly AnalyzerId[]
-  /** Lists the service accounts and workloads in the main request that no file has. */
-  findUnknownNames(): Task<string[]>
+  /** The main request of the text. */
+  request: Request
+  /** As in `ParsedRequest`. */
+  mayBeSubresource: boolean
+  /** Whether neither the text nor the options give the request's namespace, so that it is "default". */
+  isNamespaceOmitted(): boolean
+  findNameScope(): Task<NameScope>
+  answerInAnyNamespace(): Task<AnsweredRequests>
 }
 
 /** If installations disagree, `row` names the one to explain. */
@@ -51,24 +58,36 @@ export function createCommentAnswerer(
 export const createAnswerer = (snapshot: Snapshot, options: AnswerOptions): Answerer =>
   function* (text, row) {
     const { namespace, kubernetesVersion } = options
-    const parsed = parseRequest(text, getOpenRequestFiles(snapshot, options), namespace, kubernetesVersion)
+    const files = getOpenRequestFiles(snapshot, options)
+    const parsed = parseRequest(text, files, namespace, kubernetesVersion)
     if ('problem' in parsed) return parsed
-    const answers = yield* mapTask(parsed.requests, function* (request) {
-      return { request, explanations: yield* answerRequest(request, snapshot, { ...options, row }) }
-    })
-    const main = parsed.requests[parsed.main ?? 0]
-    return {
-      ...moveAuditToSentRequests(answers, parsed.main),
-      asked: (options.asked ?? analyzers).map(({ id }) => id),
-      findUnknownNames: () => (main ? findUnknownNames(main, snapshot, options) : completedTask([])),
+    const request = parsed.requests[parsed.main ?? 0] as Request
+    const getNameScope = onceTask(() => findNameScope(request, snapshot, options))
+    function* answer(requests: readonly Request[], main: number | undefined): Task<AnsweredRequests> {
+      const answers = yield* mapTask(requests, function* (request) {
+        return { request, explanations: yield* answerRequest(request, snapshot, { ...options, row }) }
+      })
+      return {
+        ...moveAuditToSentRequests(answers, main),
+        asked: (options.asked ?? analyzers).map(({ id }) => id),
+        request,
+        mayBeSubresource: 'mayBeSubresource' in parsed,
+        isNamespaceOmitted: () => namespace === undefined && usesDefaultNamespace(text, files),
+        findNameScope: getNameScope,
+        answerInAnyNamespace: () => answer(requests.map(inAnyNamespace), main),
+      }
     }
+    return yield* answer(parsed.requests, parsed.main)
   }
+
+const inAnyNamespace = (request: Request): Request =>
+  'verb' in request && request.namespace ? { ...request, namespace: ANY_NAMESPACE } : request
 
 /** A policy's answer to a comment, reduced to one of `ANSWER_WORDS`. */
 export interface AnswerSummary {
   kind: AnalyzerId
   word: string
-  explanation: ExplanationDraft
+  explanation: DeployedAnswer
   request: Request
 }
 
@@ -76,7 +95,7 @@ export interface AnswerSummary {
  * Returns a comment's verdicts, one per answering analyzer and policy. For a command with several requests, the
  * deciding request is used.
  */
-export const summarizeAnswers = ({ answers, main }: CommandAnswers<ExplanationDraft>): AnswerSummary[] =>
+export const summarizeAnswers = ({ answers, main }: CommandAnswers<DeployedAnswer>): AnswerSummary[] =>
   analyzers.flatMap(({ id }) => {
     const analyzerAnswers = answers.map(({ request, explanations }) => ({
       request,

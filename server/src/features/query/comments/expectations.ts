@@ -19,6 +19,7 @@ import type { SpanEdit } from '../../../yaml/edit/span-edit.ts'
 import { atKey } from '../../../yaml/path.ts'
 import type { Span } from '../../../yaml/tree.ts'
 import { findAnsweringAnalyzers } from '../answers.ts'
+import { adviseOnGaps } from '../missing-sources.ts'
 import {
   type AnsweredRequests,
   type Answerer,
@@ -30,6 +31,7 @@ import {
 import { ANSWER_WORDS } from './answer-words.ts'
 import { findDecidingPlaces, findNamedRules } from './definition.ts'
 import { type CommentScope, findRequestComments, hasExpectations, policiesOfFile, type RequestComment } from './read.ts'
+import { describeTypo, describeVagueDenial } from './typos.ts'
 
 /** The findings for the comments in one text. Their spans are offsets in the document of `host`. */
 export interface ExpectationProblems {
@@ -116,18 +118,34 @@ export function* checkExpectation(expectation: Expectation, ask: Answerer): Task
   // The expected word selects the kind of policy: "Metadata" is only compared with an audit policy's answer.
   const comparable = verdicts.filter(({ kind }) => ANSWER_WORDS[kind].includes(expected?.text ?? ''))
   if (!expected || comparable.length === 0) return [invalidAnswer(expectation, verdicts, firstVerdict)]
-  // An audit policy matches names as text, so it needs no account in the files.
-  const [unknownName] = comparable.some(({ kind }) => kind === 'audit-policy') ? [] : yield* answer.findUnknownNames()
-  if (unknownName) return [invalidExpectation(request, `This tests nothing, because no file has the ${unknownName}.`)]
   const mismatch = comparable.find(({ word }) => word !== expected.text)
+  const mistake = yield* describeMistake(answer, expected.text, comparable)
+  if (mistake !== undefined) return [invalidExpectation(request, mistake)]
   if (!mismatch) return []
   const cause = (yield* findDisagreeingRow(expectation, mismatch, ask)) ?? mismatch
-  return [unmetExpectation({ ...expectation, expected }, mismatch, cause, answer.answers.length > 1)]
+  const finding = unmetExpectation({ ...expectation, expected }, mismatch, cause, answer.answers.length > 1)
+  const gap = cause.word === 'depends' ? cause.explanation?.gapCondition : undefined
+  if (!gap) return [finding]
+  const advice = adviseOnGaps(gap.gaps ?? [], (yield* answer.findNameScope()).rowTargets)
+  const where = mismatch.explanation?.table ? `In ${titleOfTarget(cause.explanation?.shown?.name ?? '')}, the` : 'The'
+  return [{ ...finding, message: `${where} answer depends on ${gap.reason}. ${advice}.` }]
 }
 
-/** If installations disagree, explains the first one that has another answer than the expected one. */
+/** Returns the message about a request that does not test what it seems to, such as one with a typo. */
+function* describeMistake(answer: AnsweredRequests, expected: string, verdicts: readonly Verdict[]) {
+  // An audit policy matches names as text, so it needs none of them in the files.
+  if (verdicts.some(({ kind }) => kind === 'audit-policy')) return undefined
+  // Roles only add, so a wrong name cannot make "allowed" pass. It can be why there is no verdict.
+  const isDecidedByRbac = verdicts.every(({ kind, word }) => kind === 'rbac' && word !== 'depends')
+  if (isDecidedByRbac && expected === 'allowed') return undefined
+  const isMetDenial = expected === 'denied' && verdicts.every(({ word }) => word === 'denied')
+  return (yield* describeTypo(answer)) ?? (isMetDenial ? yield* describeVagueDenial(answer) : undefined)
+}
+
+/** If installations disagree, explains the first one that has another answer than the expected one, a definite one if possible. */
 function* findDisagreeingRow({ request, expected }: Expectation, { kind, explanation }: Verdict, ask: Answerer) {
-  const row = explanation?.table?.find(({ word }) => word.toLowerCase() !== expected?.text)
+  const rows = explanation?.table?.filter(({ word }) => word.toLowerCase() !== expected?.text) ?? []
+  const row = rows.find(({ word }) => word !== 'Depends') ?? rows[0]
   const answer = row && (yield* ask(request.text, row.targets[0]))
   if (!answer || 'problem' in answer) return undefined
   const summary = summarizeAnswers(answer).find(summary => summary.kind === kind)
@@ -163,17 +181,18 @@ function invalidAnswer({ request, expected }: Expectation, summaries: readonly V
   const validWords = [...new Set(summaries.flatMap(({ kind }) => ANSWER_WORDS[kind]))]
   const validWordsText = `${validWords.slice(0, -1).join(', ')} or ${validWords.at(-1)}`
   if (!expected?.text) {
-    const answer = `=> ${currentAnswer.word}`
+    const answer = `=> ${currentAnswer.word === 'depends' ? validWords[0] : currentAnswer.word}`
     const span = { start: request.end, end: expected?.end ?? request.end }
     return {
       ...invalidExpectation(request, `Add the expected answer, such as "${answer}": ${validWordsText}.`),
       fixes: [editFix(`Add "${answer}"`, { span, newText: ` ${answer}` })],
     }
   }
-  const word = findNearestWord(expected.text, validWords) ?? currentAnswer.word
+  const word =
+    findNearestWord(expected.text, validWords) ?? (currentAnswer.word === 'depends' ? undefined : currentAnswer.word)
   return {
     ...invalidExpectation(expected, `${quoteValue(expected.text)} is not a possible answer. Use ${validWordsText}.`),
-    fixes: [editFix(`Change to "${word}"`, { span: expected, newText: word })],
+    fixes: word === undefined ? [] : [editFix(`Change to "${word}"`, { span: expected, newText: word })],
   }
 }
 
@@ -199,7 +218,9 @@ function unmetExpectation(
     related: explanation && linkToReason({ ...cause, explanation }),
     request: text,
     target,
-    fixes: [editFix('Accept the new answer', { span: expected, newText: verdict.word })],
+    // "depends" would stay met whatever the policies say.
+    fixes:
+      verdict.word === 'depends' ? [] : [editFix('Accept the new answer', { span: expected, newText: verdict.word })],
   }
 }
 

@@ -31,18 +31,19 @@ export function toExpectation(
     const comment = comments.find(
       ({ keyword }) => keyword.text === 'explain' && host.toRange(keyword).start.line === line,
     )
-    const answer =
-      comment &&
-      objects.length > 0 &&
-      runSync(createCommentAnswerer(objects, { uri, document }, options)(comment.request.text))
-    if (!answer || 'problem' in answer) return []
+    if (!comment || objects.length === 0) return []
+    const ask = createCommentAnswerer(objects, { uri, document }, options)
     const { keyword, request } = comment
-    return [...new Set(summarizeAnswers(answer).map(({ word }) => word))].flatMap(word => {
+    const answer = runSync(ask(request.text))
+    const words = 'problem' in answer ? [] : new Set(summarizeAnswers(answer).map(({ word }) => word))
+    return [...words].flatMap(word => {
+      const text = writeExpectedRequest(request.text, word, options)
       const edits = toHostFileEdits(host, [
         { span: keyword, newText: 'expect' },
-        { span: { start: request.end, end: request.end }, newText: ` => ${word}` },
+        { span: request, newText: `${text} => ${word}` },
       ])
-      return edits.length > 0 ? [{ title: `Expect this answer: ${word}`, edits }] : []
+      const isOffered = edits.length > 0 && word !== 'depends' && runSync(isMet(text, word, ask))
+      return isOffered ? [{ title: `Expect this answer: ${word}`, edits }] : []
     })
   })
 }
@@ -59,17 +60,24 @@ export function* proposeExpectation(
 ): Task<string | undefined> {
   if (shown.word === 'Depends') return undefined
   const word = 'level' in shown.outcome ? shown.outcome.level : shown.word.toLowerCase()
-  const line = writeExpectedRequest(text, snapshot, options)
+  const line = writeExpectedRequest(text, word, { ...options, snapshot })
   return (yield* isMet(line, word, createAnswerer(snapshot, options))) ? `${line} => ${word}` : undefined
 }
 
-/** Rewrites a request as one line, without the details of a pasted text, and with `other` for any user or pod. */
-function writeExpectedRequest(text: string, snapshot: Snapshot, options: CheckOptions): string {
-  const parsed = parseRequest(text, getRequestFiles(snapshot), options.namespace, options.kubernetesVersion)
+/** Rewrites a pasted text as one line, and writes `other` for any user or pod. Other lines stay as they were typed. */
+function writeExpectedRequest(
+  text: string,
+  word: string,
+  { snapshot, namespace, kubernetesVersion }: FeatureOptions,
+): string {
+  const parsed = parseRequest(text, snapshot && getRequestFiles(snapshot), namespace, kubernetesVersion)
   const [request, ...others] = 'requests' in parsed ? parsed.requests : []
-  const isPlain = request && others.length === 0 && !('verb' in request && (request.actingAs || request.sentAs))
-  const fields = isPlain ? readRequestFields(withOther(request), text) : undefined
-  return fields ? writeRequestFields(fields) : text.replaceAll(/\s+/g, ' ').trim()
+  const line = text.replaceAll(/\s+/g, ' ').trim()
+  if (!request || others.length > 0 || ('verb' in request && (request.actingAs || request.sentAs))) return line
+  const expectedRequest = word === 'allowed' || word === 'denied' ? withOther(request) : request
+  const [fields, writtenFields] = [expectedRequest, request].map(each => readRequestFields(each, text))
+  const isUnchanged = !('isPasted' in request) && JSON.stringify(fields) === JSON.stringify(writtenFields)
+  return fields && !isUnchanged ? writeRequestFields(fields) : line
 }
 
 function withOther(request: Request): Request {

@@ -1,0 +1,65 @@
+/** Decides whether a mistake in its request keeps an expectation from testing anything. */
+
+import { withPeriod } from '../../../api/answer-notes.ts'
+import type { Task } from '../../../base/task.ts'
+import { OTHER } from '../../../request/normalize.ts'
+import { isDefaultUser } from '../../../request/user.ts'
+import { listParticipants } from '../../../workspace/target-selection/participants.ts'
+import { adviseOnGaps } from '../missing-sources.ts'
+import { type AnsweredRequests, summarizeAnswers } from './answer.ts'
+import {
+  findUnknownNamespace,
+  findUnknownPods,
+  findUnknownSubject,
+  type NameScope,
+  type UnknownName,
+} from './unknown-names.ts'
+import { findUnknownResource } from './unknown-resources.ts'
+
+/** Returns the message about the first unknown name in a request for RBAC, a connection or a mount. */
+export function* describeTypo(answer: AnsweredRequests): Task<string | undefined> {
+  const { request, mayBeSubresource } = answer
+  if ('isPodAssumed' in request) return undefined
+  const scope = yield* answer.findNameScope()
+  const unknownName =
+    'verb' in request
+      ? (findUnknownSubject(request, scope) ?? findUnknownResource(request, mayBeSubresource, scope))
+      : listParticipants(request)
+          .flatMap(pods => findUnknownPods(pods, scope) ?? [])
+          .at(-1)
+  return unknownName && formatUnknownName(unknownName, scope)
+}
+
+function formatUnknownName({ title, suggestion, deliberateForm, gapCondition }: UnknownName, scope: NameScope): string {
+  const question = suggestion === undefined ? [] : [`Did you mean ${suggestion}?`]
+  const sentences = gapCondition
+    ? [
+        `The ${title} may come from ${gapCondition.reason}`,
+        adviseOnGaps(gapCondition.gaps ?? [], scope.rowTargets),
+        ...question,
+      ]
+    : [
+        `This tests nothing, because no file has the ${title}`,
+        ...question,
+        ...(deliberateForm ? [`If it is unknown on purpose, write "${deliberateForm}"`] : []),
+      ]
+  return sentences.map(withPeriod).join(' ')
+}
+
+/**
+ * Returns the message about a request that RBAC may only deny because it has no subject, or because its namespace is
+ * missing or unknown. The namespace does not matter if every namespace denies the request.
+ */
+export function* describeVagueDenial(answer: AnsweredRequests): Task<string | undefined> {
+  const { request } = answer
+  if (!('verb' in request)) return undefined
+  if (isDefaultUser(request) && !request.actingAs)
+    return `This tests nothing, because it names no user. Add "--as NAME", or "--as ${OTHER}" for any authenticated user.`
+  const unknownNamespace = findUnknownNamespace(request.namespace, yield* answer.findNameScope())
+  if (!unknownNamespace && !answer.isNamespaceOmitted()) return undefined
+  const verdicts = summarizeAnswers(yield* answer.answerInAnyNamespace())
+  if (verdicts.every(({ kind, word }) => kind !== 'rbac' || word === 'denied')) return undefined
+  const cause = unknownNamespace ? `No file has the ${unknownNamespace.title}` : 'This names no namespace'
+  const question = unknownNamespace?.suggestion ? `Did you mean ${unknownNamespace.suggestion}? ` : ''
+  return `${cause}, and not every namespace denies the request. ${question}Name one with -n, or write "-n ${OTHER}".`
+}

@@ -1,0 +1,3 @@
+expect:
+  - list pods -n shop --as shop/web => allowed
+ignore: [deploy]

@@ -1,0 +1,4 @@
+rules: {yaml/syntax: "off"}
+expect:
+  - list pods -n shop --as shop/web => allowed
+ignore: [a
