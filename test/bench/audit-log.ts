@@ -6,7 +6,7 @@ import { acceptAuditPolicy, findAuditPolicy } from '../../server/src/features/qu
 import { buildAuditLogQuery } from '../../server/src/node/audit-log/sql.ts'
 import { openEngine } from '../install/sql-engines.ts'
 import { type Random, randomFrom } from '../support/random.ts'
-import { COMMAND, measure, type ProgramFigures } from './programs.ts'
+import { COMMAND, type MemoryFigures, measure, measureWithMemory, type ProgramFigures } from './programs.ts'
 
 const SIZE = 500_000_000
 const POLICY = `${root}/examples/audit-policies/documentation-policy.yaml`
@@ -16,7 +16,7 @@ export async function logFigures(): Promise<ProgramFigures[]> {
   const folder = mkdtempSync(join(tmpdir(), 'whichrule-bench-'))
   const log = join(folder, 'audit.log')
   try {
-    writeAuditLog(log, SIZE, VARIED)
+    writeAuditLog(log, SIZE)
     return [
       measure('JSON.parse for each line', [`${root}/test/bench/parse-lines.mjs`, log], 3),
       measure('whichrule coverage --log', [COMMAND, 'coverage', POLICY, '--log', log], 3),
@@ -31,19 +31,23 @@ const ACCESS = `apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata: { name: viewers }
 roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view }
-subjects: [{ kind: Group, name: "system:serviceaccounts" }]
+subjects:
+  - { kind: Group, name: "system:serviceaccounts:shop" }
+  - { kind: Group, name: "system:serviceaccounts:monitoring" }
+  - { kind: ServiceAccount, name: controller, namespace: argocd }
 `
 
-/** Measures replaying 100 MB of events against RBAC files, compared with only parsing the lines. */
-export function replayFigures(): ProgramFigures[] {
+/** Measures replaying 200 MB of events against RBAC files, compared with only parsing the lines. */
+export function replayFigures(): MemoryFigures[] {
   const folder = mkdtempSync(join(tmpdir(), 'whichrule-bench-'))
   const [log, access] = [join(folder, 'audit.log'), join(folder, 'access.yaml')]
   try {
-    writeAuditLog(log, 100_000_000, REPETITIVE)
+    writeAuditLog(log, 200_000_000)
     writeFileSync(access, ACCESS)
     return [
-      measure('JSON.parse for each line', [`${root}/test/bench/parse-lines.mjs`, log], 1),
-      measure('whichrule explain --requests', [COMMAND, 'explain', '--requests', log, access], 1),
+      measureWithMemory('readline and JSON.parse', [`${root}/test/bench/read-lines.mjs`, log]),
+      measureWithMemory('whichrule explain --requests', [COMMAND, 'explain', '--requests', log, access]),
+      measureWithMemory('whichrule allow --requests', [COMMAND, 'allow', '--requests', log, access]),
     ]
   } finally {
     rmSync(folder, { recursive: true })
@@ -64,18 +68,14 @@ const ACCOUNTS = ['shop:web', 'argocd:controller', 'monitoring:prometheus', 'kub
 const RESOURCES = ['pods', 'services', 'configmaps', 'secrets', 'endpoints', 'serviceaccounts']
 const NAMESPACES = ['shop', 'payments', 'search', 'monitoring', 'ingress', 'argocd']
 
-/** How many different requests a log has. Controllers repeat the same few. */
-const VARIED = 2 ** 30
-const REPETITIVE = 1000
-
 /** Writes an audit log with this many bytes: leases and states of nodes, and what components and people read and write. */
-function writeAuditLog(file: string, size: number, requestCount: number): void {
+function writeAuditLog(file: string, size: number): void {
   const random = randomFrom(1)
   const descriptor = openSync(file, 'w')
   for (let written = 0; written < size; ) {
     written += writeSync(
       descriptor,
-      `${Array.from({ length: 1000 }, () => event(random, randomFrom(1 + random(requestCount)))).join('\n')}\n`,
+      `${Array.from({ length: 1000 }, () => event(random, randomFrom(1 + random(2 ** 30)))).join('\n')}\n`,
     )
   }
   closeSync(descriptor)

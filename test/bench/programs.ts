@@ -41,6 +41,25 @@ export function measure(program: string, args: readonly string[], times: number)
   return { program, cpu: (cpuTimeOfPrograms() - cpu) / times, elapsed: (performance.now() - start) / times }
 }
 
+export interface MemoryFigures extends ProgramFigures {
+  /** The peak resident set size, in MiB. */
+  memory: number
+}
+
+const PRINT_PEAK_MEMORY = `data:text/javascript,import { writeSync } from 'node:fs'
+;process.on('exit', () => writeSync(3, String(process.resourceUsage().maxRSS)))`
+
+/** Like `measure`, for one run, whose peak memory is also measured. */
+export function measureWithMemory(program: string, args: readonly string[]): MemoryFigures {
+  const cpu = cpuTimeOfPrograms()
+  const start = performance.now()
+  const { output } = spawnSync(process.execPath, ['--import', PRINT_PEAK_MEMORY, ...args], {
+    stdio: ['ignore', 'ignore', 'ignore', 'pipe'],
+  })
+  const memory = Number(String(output[3])) / 1024
+  return { program, cpu: cpuTimeOfPrograms() - cpu, elapsed: performance.now() - start, memory }
+}
+
 /** Of all programs that have ended: the fields cutime and cstime, in hundredths of a second. */
 export function cpuTimeOfPrograms(): number {
   const fields = readFileSync('/proc/self/stat', 'utf8')

@@ -90,10 +90,17 @@ if (words.length === 0 || words.includes('allow')) {
 }
 
 if (words.length === 0 || words.includes('replay')) {
-  console.log('Replaying an audit log of 100 MB, which may cost 5 times JSON.parse for each line (ms of CPU)')
+  console.log(
+    'Replaying an audit log of 200 MB (ms of CPU). explain may cost twice the baseline, and both commands 300 MiB',
+  )
   const figures = replayFigures()
   console.table(
-    figures.map(({ program, cpu }) => ({ program, CPU: cpu.toFixed(), ratio: ratio(cpu, figures[0]?.cpu ?? 0) })),
+    figures.map(({ program, cpu, memory }) => ({
+      program,
+      CPU: cpu.toFixed(),
+      ratio: ratio(cpu, figures[0]?.cpu ?? 0),
+      MiB: memory.toFixed(),
+    })),
   )
 }
 

@@ -9,3 +9,6 @@ export interface BucketPermission {
   /** The plural names of the guarded resources, as in the webhook configuration. */
   resources: readonly string[]
 }
+
+/** The default of `group`. */
+export const SDEWAN_GROUP = 'batch.sdewan.akraino.org'

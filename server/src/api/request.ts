@@ -144,13 +144,23 @@ export type Entity = 'host' | 'remote-node' | 'ingress'
  * One end of a connection. A name without a namespace resolves to a workload or Service in the files, and falls back to
  * the namespace that the files are applied to. If it matches in several namespaces, the answer can be "depends".
  * `podName` can also name a workload, or a Service if no workload has that name. A `service` without a namespace is in
- * the source's namespace.
+ * the source's namespace. With `podName` or `workload`, `namespaceLabels` only apply if the files lack the Namespace.
  */
 export type End =
   /** `ip` can also be "internet": a public address that no rule singles out. */
   | { ip: string; entity?: Entity }
-  | { namespace?: string; podName: string; podLabels?: Record<string, string> }
-  | { namespace?: string; workload: { kind: string; name: string }; podLabels?: Record<string, string> }
+  | {
+      namespace?: string
+      podName: string
+      podLabels?: Record<string, string>
+      namespaceLabels?: Record<string, string>
+    }
+  | {
+      namespace?: string
+      workload: { kind: string; name: string }
+      podLabels?: Record<string, string>
+      namespaceLabels?: Record<string, string>
+    }
   | { namespace?: string; podLabels: Record<string, string>; namespaceLabels?: Record<string, string> }
   | { namespace?: string; service: string }
 

@@ -18,7 +18,7 @@ export async function readAuditLogs(
   const emptyFiles: string[] = []
   const log = await computeLogCoverage(policy, files, {
     worker,
-    open: file => withProgress(file, terminal, () => emptyFiles.push(file)),
+    open: file => streamWithProgress(file, terminal, () => emptyFiles.push(file)),
     fail: terminal.fail,
   })
   terminal.progress('')
@@ -28,7 +28,11 @@ export async function readAuditLogs(
 }
 
 /** Streams a file or pipe, and shows how much has been read. Calls `onEmpty` if it had no data. */
-async function* withProgress(file: string, terminal: Terminal, onEmpty: () => void): AsyncGenerator<Uint8Array> {
+export async function* streamWithProgress(
+  file: string,
+  terminal: Terminal,
+  onEmpty?: () => void,
+): AsyncGenerator<Uint8Array> {
   const descriptor = parseFileDescriptor(file) ?? openRegularFile(resolve(terminal.cwd, file))
   const { size } = fstatSync(descriptor)
   let read = 0
@@ -38,5 +42,5 @@ async function* withProgress(file: string, terminal: Terminal, onEmpty: () => vo
     terminal.progress(`Reading ${file}: ${share}`)
     yield chunk
   }
-  if (read === 0) onEmpty()
+  if (read === 0) onEmpty?.()
 }

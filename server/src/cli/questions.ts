@@ -1,14 +1,21 @@
 /** The options and input handling that `explain` and `allow` share. */
 
-import type { ParsedRequest, RequestProblem } from '../api/request.ts'
+import { SDEWAN_GROUP } from '../api/bucket-permission.ts'
+import type { Explanation } from '../api/explanation.ts'
+import type { ApiRequest, ParsedRequest, Request, RequestProblem } from '../api/request.ts'
+import { runSync, type Task } from '../base/task.ts'
+import { type CommandAnswers, moveAuditToSentRequests } from '../features/query/command-answers.ts'
+import { explainRequest } from '../features/query/explain.ts'
+import { findLogScope } from '../features/query/log-scope.ts'
 import { parseRequest } from '../request/parse-request.ts'
 import { getRequestFiles } from '../workspace/request-files.ts'
 import { CommandError } from './command.ts'
 import { withConcernedChart } from './concerned-chart.ts'
 import type { CliArguments } from './declaration.ts'
 import { readFilesToCheck } from './files-to-check.ts'
-import { openFileGroup, openGroupsAsCluster } from './group.ts'
+import { type OpenGroup, openFileGroup, openGroupsAsCluster } from './group.ts'
 import { INPUT_OPTIONS } from './input-options.ts'
+import { type LogEntry, RequestLog } from './log/request-log.ts'
 import { withNamedChart } from './named-chart.ts'
 import {
   BUCKET_OPTIONS,
@@ -19,13 +26,7 @@ import {
   requireSingleVersion,
 } from './options.ts'
 import { listRequestFlags, REQUEST_OPTIONS, withRequestFlags } from './request-arguments.ts'
-import {
-  clusterQuestionOfFile,
-  clusterQuestionOfRequests,
-  type RequestContext,
-  type RequestLine,
-  readDistinctRequests,
-} from './requests.ts'
+import { clusterQuestionOfFile, clusterQuestionOfRequests, type RequestContext } from './requests.ts'
 import { expandTargetOption, filterGroupsByTarget } from './target.ts'
 import type { Terminal } from './terminal.ts'
 
@@ -83,12 +84,32 @@ export async function openQuestions(command: string, args: Arguments, terminal: 
   const { namespace, kubernetesVersion } = chosen[0]?.options ?? {}
   const context = { files: getRequestFiles(together.snapshot), namespace, kubernetesVersion }
   const parsedTexts = requestTexts.map(text => readRequest(text, context, command === 'explain'))
-  const lines: Iterable<RequestLine> | AsyncIterable<RequestLine> =
-    requestsFile === undefined
-      ? parsedTexts.filter(parsed => 'requests' in parsed)
-      : readDistinctRequests(requestsFile, terminal, context, command === 'allow')
+  const typedEntries = parsedTexts
+    .filter(parsed => 'requests' in parsed)
+    .map((parsed): LogEntry => ({ ...parsed, kind: 'typed', count: 1, names: new Set() }))
+  const log = requestsFile === undefined ? undefined : openRequestLog(requestsFile, context, together)
   const explainedErrors = parsedTexts.flatMap(parsed => ('problem' in parsed ? parsed.problem : []))
-  return { lines, explainedErrors, chosen, together }
+  return { typedEntries, log, explainedErrors, chosen, together }
+}
+
+function openRequestLog(source: string, context: RequestContext, { snapshot, options, target }: OpenGroup): RequestLog {
+  const findScope = (request: ApiRequest) => runSync(findLogScope(request, snapshot, { ...options, target }))
+  const guardedGroup = options.bucketPermission?.group || SDEWAN_GROUP
+  return new RequestLog(source, { ...context, findScope, guardedGroup })
+}
+
+/** Answers the requests of an entry with each group's files. `run` executes the queries. */
+export function answerEntry(
+  { requests, main }: LogEntry,
+  groups: readonly OpenGroup[],
+  run: (task: Task<Explanation[]>) => Explanation[] = runSync,
+): CommandAnswers<Explanation> {
+  const explain = (request: Request) =>
+    groups.flatMap(({ snapshot, options, target }) => run(explainRequest(request, snapshot, { ...options, target })))
+  return moveAuditToSentRequests(
+    requests.map(request => ({ request, explanations: explain(request) })),
+    main,
+  )
 }
 
 /** Parses a request of the command line. With `acceptsCauses`, an error whose causes are in the files is not a failure. */

@@ -1,6 +1,5 @@
 import { resolve } from 'node:path'
-import type { AllowEdit } from '../../api/allow.ts'
-import type { Request } from '../../api/request.ts'
+import type { Allowance, AllowEdit } from '../../api/allow.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { allowRequests } from '../../features/allow/allow.ts'
 import { decodeText } from '../../node/files/decode.ts'
@@ -11,11 +10,14 @@ import type { CliArguments } from '../declaration.ts'
 import { PATHS_HELP, parseFileDescriptor } from '../files.ts'
 import { ALLOW_FORMATS, formatAllowance } from '../formats/allow.ts'
 import type { FileChange } from '../formats/patch.ts'
+import { formatBrokenEvents, formatRefusedPeople, formatUnknownUsers } from '../formats/replay.ts'
 import { reportGaps } from '../gaps.ts'
 import type { OpenGroup } from '../group.ts'
+import { compareWithLog, hasAccessVerdict, judgeEntry, selectGrants } from '../log/replay.ts'
+import type { RequestLog } from '../log/request-log.ts'
 import { formatOption } from '../options.ts'
-import { runWithProgress } from '../progress.ts'
-import { openQuestions, QUESTION_OPTIONS } from '../questions.ts'
+import { iterateWithProgress, runWithProgress } from '../progress.ts'
+import { answerEntry, openQuestions, QUESTION_OPTIONS } from '../questions.ts'
 import { expandTargetOption, isExternalTarget } from '../target.ts'
 import type { Terminal } from '../terminal.ts'
 import { type TextFile, writeTextFile } from '../text-file.ts'
@@ -45,13 +47,13 @@ export const allowCommand: Command<typeof OPTIONS> = {
   ],
   options: OPTIONS,
   exitStatus:
-    '0 the edit allows every request, or none is needed, 1 no edit allows at least one of them, or --write leaves something to apply, 2 the command failed, or a file could not be read or written.',
+    '0 the edit allows every request, or none is needed, 1 no edit allows at least one of them, the files deny a request that worked in the log, or --write leaves something to apply, 2 the command failed, or a file could not be read or written.',
   run,
 }
 
 /**
  * Runs `whichrule allow`: prints the best edit that allows the requests, and applies it with --write. Returns 1 if a
- * request stays denied, or if --write could not apply the whole edit.
+ * request stays denied, also one that worked in a log, or if --write could not apply the whole edit.
  */
 async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Promise<ExitStatus> {
   const { values, positionals } = args
@@ -59,22 +61,30 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
   const isPiped = positionals.some(word => parseFileDescriptor(word) !== undefined)
   if (values.write && (isPiped || isExternalTarget(expandTargetOption(values, terminal))))
     throw new CommandError('--write cannot be used with objects from standard input, --external or --context.')
-  const { lines, chosen: selectedGroups, together: mergedGroup } = await openQuestions('allow', args, terminal)
-  const requests: Request[] = []
-  for await (const line of lines) requests.push(...line.requests)
-  if (requests.length === 0) throw new CommandError(`${values.requests} has no request.`)
+  const {
+    typedEntries,
+    log,
+    chosen: selectedGroups,
+    together: mergedGroup,
+  } = await openQuestions('allow', args, terminal)
+  const { requests, hasBrokenEvents } = log
+    ? await readGrants(log, selectedGroups, terminal)
+    : { requests: typedEntries.flatMap(entry => entry.requests), hasBrokenEvents: false }
   const brokenConfig = selectedGroups.find(({ group }) => group.config?.isComplete === false)?.group.config
   if (brokenConfig && values.write)
     throw new CommandError(`correct ${brokenConfig.uri} first, because it can exclude files.`)
   // A file that cannot be read can change what an edit opens.
   if (terminal.hasFailed()) return 2
   const { snapshot, options, target } = mergedGroup
-  const isLog = values.requests !== undefined
-  const allowance = runWithProgress(
+  const isLog = log !== undefined
+  const searchResult = runWithProgress(
     allowRequests(requests, snapshot, { ...options, target, isLog, exact: values.exact }),
     'Looking for an edit',
     terminal,
   )
+  // "Already allowed" would be a claim about the whole log.
+  const allowance =
+    searchResult.isAllowed && (hasBrokenEvents || requests.length === 0) ? NOTHING_TO_GRANT : searchResult
   const changes = (allowance.edits[0]?.files ?? []).map(({ uri, text }) => ({
     file: fileAt(uri, mergedGroup, terminal),
     text,
@@ -86,10 +96,32 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
   else if (values.write) await runUninterrupted(() => write(changes, terminal))
   if (format === 'json') await terminal.out(`${JSON.stringify(allowance)}\n`, format)
   else await terminal.out(formatAllowance(allowance, changes, terminal), 'patch')
-  const isUnfinished = refusal !== undefined || (values.write && edit?.objects !== undefined)
+  const isUnfinished = hasBrokenEvents || refusal !== undefined || (values.write && edit?.objects !== undefined)
   if (allowance.remaining.length === 0) return isUnfinished ? 1 : 0
   reportGaps(selectedGroups, terminal)
   return 1
+}
+
+const NOTHING_TO_GRANT: Allowance = {
+  edits: [],
+  isAllowed: false,
+  advice: ['The log has no refused request to grant.'],
+  remaining: [],
+}
+
+/** Reads a log, and returns the requests to grant. Reports the events that get no edit, although the files deny them. */
+async function readGrants(log: RequestLog, groups: readonly OpenGroup[], terminal: Terminal) {
+  for await (const _ of log.read(terminal));
+  const { requests, worked, refusedToPeople } = selectGrants(log)
+  const judged = Array.from(iterateWithProgress(worked, 'Replaying requests', terminal), entry =>
+    judgeEntry(entry, answerEntry(entry, groups)),
+  )
+  const { broken } = compareWithLog(judged)
+  const notes = [...formatUnknownUsers(log.unknownUsers), ...formatRefusedPeople(refusedToPeople)]
+  for (const line of [...notes, ...(broken.length > 0 ? formatBrokenEvents(broken) : [])]) terminal.err(line)
+  if (requests.length === 0 && !hasAccessVerdict(judged))
+    throw new CommandError('the log has no request to grant, and none that a policy in these files applies to.')
+  return { requests, hasBrokenEvents: broken.length > 0 }
 }
 
 /**

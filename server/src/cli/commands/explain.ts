@@ -1,17 +1,17 @@
-import type { Request } from '../../api/request.ts'
-import { moveAuditToSentRequests } from '../../features/query/command-answers.ts'
-import { explainRequest } from '../../features/query/explain.ts'
+import { runSync, type Task } from '../../base/task.ts'
 import type { Command, ExitStatus } from '../command.ts'
 import type { CliArguments } from '../declaration.ts'
 import { PATHS_HELP } from '../files.ts'
 import { formatErrorCauses } from '../formats/error-causes.ts'
 import { EXPLANATION_FORMATS, formatAnswers } from '../formats/explanation.ts'
-import { type AnsweredLine, chooseLineVerdict, formatReplaySummary, hasFailingDenial } from '../formats/replay.ts'
+import { formatReplaySummary, formatUnknownUsers } from '../formats/replay.ts'
 import { reportGaps } from '../gaps.ts'
 import { createObjectNamer } from '../group.ts'
+import { hasAccessVerdict, hasFailingDenial, isLoggedEvent, type JudgedEntry, judgeEntry } from '../log/replay.ts'
+import type { RequestLog } from '../log/request-log.ts'
 import { formatOption } from '../options.ts'
 import { runWithProgress } from '../progress.ts'
-import { openQuestions, QUESTION_OPTIONS } from '../questions.ts'
+import { answerEntry, openQuestions, QUESTION_OPTIONS } from '../questions.ts'
 import type { Terminal } from '../terminal.ts'
 
 const OPTIONS = {
@@ -21,7 +21,7 @@ const OPTIONS = {
     choices: ['denied'],
     description: 'Fail if a request is denied. In a log, only those that it shows as allowed count.',
   },
-  verbose: { description: 'Also say why each other rule does not match.' },
+  verbose: { description: 'Also say why each other rule does not match. For a log, print every answer.' },
   ...QUESTION_OPTIONS,
 } as const
 
@@ -43,42 +43,49 @@ export const explainCommand: Command<typeof OPTIONS> = {
   ],
   options: OPTIONS,
   exitStatus:
-    '0 every request was answered, 1 the files contain no policy for at least one of them, or --fail-on applies, 2 the command failed, a file could not be read, or --requests has no request.',
+    '0 every request was answered, 1 the files contain no policy for at least one of them, or --fail-on applies, 2 the command failed, a file could not be read, or --requests has no request to answer.',
   run,
 }
 
 /** Runs `whichrule explain`. Returns 1 if no policy applies to a request; a denial only fails with --fail-on. */
 async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Promise<ExitStatus> {
   const format = args.values.format ?? 'text'
-  const { lines, explainedErrors, chosen: selectedGroups } = await openQuestions('explain', args, terminal)
-  const answer = (request: Request) =>
-    selectedGroups.flatMap(({ snapshot, options, target }) =>
-      runWithProgress(explainRequest(request, snapshot, { ...options, target }), 'Explaining the request', terminal),
-    )
+  const { typedEntries, log, explainedErrors, chosen: groups } = await openQuestions('explain', args, terminal)
   const isVerbose = args.values.verbose === true
-  const view = { ...terminal, isVerbose, nameObject: createObjectNamer(selectedGroups.map(({ group }) => group)) }
+  const view = { ...terminal, isVerbose, nameObject: createObjectNamer(groups.map(({ group }) => group)) }
+  // While a log is read, the progress line shows its percentage.
+  const runQuery = log ? runSync : <T>(task: Task<T>) => runWithProgress(task, 'Explaining the request', terminal)
   const failsOnDenial = args.values['fail-on'] === 'denied'
-  const answeredLines: AnsweredLine[] = []
+  const judged: JudgedEntry[] = []
   let status: ExitStatus = 0
   let separator = ''
   for (const error of explainedErrors) await terminal.out(formatErrorCauses(format, error, view.nameObject), format)
-  for await (const line of lines) {
-    const answeredRequests = line.requests.map(request => ({ request, explanations: answer(request) }))
-    const { answers, main: mainIndex } = moveAuditToSentRequests(answeredRequests, line.main)
-    answeredLines.push({ ...line, word: chooseLineVerdict({ answers, main: mainIndex }) })
-    for (const part of formatAnswers(format, answers, mainIndex, view)) {
+  for await (const entry of log?.read(terminal) ?? typedEntries) {
+    const { answers, main } = answerEntry(entry, groups, runQuery)
+    judged.push(judgeEntry(entry, { answers, main }))
+    const isPrinted = isVerbose || format !== 'text' || !isLoggedEvent(entry)
+    for (const part of isPrinted ? formatAnswers(format, answers, main, view) : []) {
       await terminal.out(separator + part, format)
       separator = format === 'text' ? '\n' : ''
     }
     if (answers.some(({ explanations }) => explanations.length === 0)) status = 1
     if (terminal.isClosed() && !failsOnDenial) break
   }
-  if (status === 1) reportGaps(selectedGroups, terminal)
-  const isFailing = failsOnDenial && hasFailingDenial(answeredLines)
-  if (args.values.requests !== undefined && answeredLines.length > 0) {
-    const summary = formatReplaySummary(answeredLines)
-    if (format === 'text') await terminal.out(`\n${summary.join('\n')}\n`, format)
-    else if (isFailing) for (const line of summary) terminal.err(line)
-  }
+  if (status === 1) reportGaps(groups, terminal)
+  const isUntested = judged.some(({ entry }) => isLoggedEvent(entry)) && !hasAccessVerdict(judged)
+  const isFailing = failsOnDenial && (hasFailingDenial(judged) || isUntested)
+  if (log) await printSummary(judged, log, { format, separator, isFailing }, terminal)
   return isFailing ? 1 : status
+}
+
+/** Prints the summary of `--requests`. With JSON, standard error only says why the command fails, or what it left out. */
+async function printSummary(
+  judged: readonly JudgedEntry[],
+  log: RequestLog,
+  { format, separator, isFailing }: { format: string; separator: string; isFailing: boolean },
+  terminal: Terminal,
+): Promise<void> {
+  const summary = formatReplaySummary(judged, log)
+  if (format === 'text') return terminal.out(`${separator}${summary.join('\n')}\n`, format)
+  for (const line of isFailing ? summary : formatUnknownUsers(log.unknownUsers)) terminal.err(line)
 }

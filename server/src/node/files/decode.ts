@@ -1,4 +1,5 @@
 import { isUtf8 } from 'node:buffer'
+import { TextDecoder } from 'node:util'
 import { memoizeByObject } from '../../base/memoize.ts'
 
 export interface DecodedText {
@@ -18,6 +19,26 @@ export const decodeText = memoizeByObject((bytes: Buffer): DecodedText => {
   const { text, byteOrderMark } = unmark(bytes.toString('utf8'))
   return { text, byteOrderMark, writable: isUtf8(bytes) }
 })
+
+/** Like `decodeText`, for a stream: converts UTF-16 to UTF-8, and passes other input through. */
+export async function* transcodeToUtf8(stream: AsyncIterable<Uint8Array>): AsyncGenerator<Buffer> {
+  let head: Buffer | undefined = Buffer.alloc(0)
+  let decoder: TextDecoder | undefined
+  for await (const chunk of stream) {
+    let bytes = Buffer.from(chunk.buffer, chunk.byteOffset, chunk.length)
+    if (head) {
+      // A pipe can split the byte order mark.
+      head = Buffer.concat([head, bytes])
+      if (head.length < 2) continue
+      const utf16 = detectUtf16(head)
+      decoder = utf16 && new TextDecoder(utf16)
+      bytes = head
+      head = undefined
+    }
+    yield decoder ? Buffer.from(decoder.decode(bytes, { stream: true })) : bytes
+  }
+  if (head) yield head
+}
 
 function detectUtf16(bytes: Buffer): 'utf-16le' | 'utf-16be' | undefined {
   if (bytes[0] === 0xff && bytes[1] === 0xfe) return 'utf-16le'

@@ -29,14 +29,18 @@ export function readAuditEventRequest(event: JsonObject): ApiRequest | Misread {
   const impersonatedUser = readObjectField(event, 'impersonatedUser')
   const name = readTextField(impersonatedUser, 'username')
   const actingAs = name === '' ? {} : { actingAs: { name, groups: readTextListField(impersonatedUser, 'groups') } }
-  const wasDenied = readTextField(readObjectField(event, 'annotations'), 'authorization.k8s.io/decision') === 'forbid'
+  const wasDenied = isForbidden(event)
   const outcome = { ...(wasDenied && { wasDenied }), ...(!wasDenied && hasPassed(event) && { wasAllowed: true }) }
-  // This runs for each event of a log, and spreading these objects takes longer than parsing the event.
+  // This can run for each event of a log, and spreading these objects takes longer than parsing the event.
   return Object.assign({}, user, actingAs, { verb, path }, eventObject, labels && { labels }, outcome)
 }
 
+/** Checks whether the authorizer denied the request. */
+export const isForbidden = (event: JsonObject): boolean =>
+  readTextField(readObjectField(event, 'annotations'), 'authorization.k8s.io/decision') === 'forbid'
+
 /** Checks that the response code is neither 401 nor 403. False for stage RequestReceived, which has no code yet. */
-function hasPassed(event: JsonObject): boolean {
+export function hasPassed(event: JsonObject): boolean {
   const { code } = readObjectField(event, 'responseStatus')
   return typeof code === 'number' && code !== 401 && code !== 403
 }

@@ -26,6 +26,7 @@ export interface FlowEnd {
   /** Cilium's reserved identities, such as "world". A node can also be "kube-apiserver". */
   identities: readonly string[]
   podLabels?: Record<string, string> | undefined
+  namespaceLabels?: Record<string, string> | undefined
 }
 
 /**
@@ -36,7 +37,7 @@ export const isDeniedFlow = ({ verdict, isReply }: Flow): boolean =>
   (verdict === 'dropped' || verdict === 'audited') && !isReply
 
 /** Checks whether the packet passed the policies, or their audit mode. */
-export const isPassedFlow = ({ verdict }: Flow): boolean => verdict === 'forwarded' || verdict === 'audited'
+const isPassedFlow = ({ verdict }: Flow): boolean => verdict === 'forwarded' || verdict === 'audited'
 
 /** The connection that a packet belongs to. */
 export function connectionOfFlow(flow: Flow): ConnectionRequest | Rejected {
@@ -59,7 +60,7 @@ const ENTITIES: readonly Entity[] = ['host', 'remote-node', 'ingress']
  * Converts an endpoint of a Hubble flow to a connection's source or destination. A pod name loses its generated suffix,
  * so that it matches the workload in the files.
  */
-function endOf({ name, identities, podLabels }: FlowEnd): End | Rejected {
+function endOf({ name, identities, podLabels, namespaceLabels }: FlowEnd): End | Rejected {
   if (identities.includes('kube-apiserver')) return { podName: 'kube-apiserver' }
   const end = parseConnectionEnd(toWord(name))
   if ('problem' in end || 'service' in end) return end
@@ -68,7 +69,7 @@ function endOf({ name, identities, podLabels }: FlowEnd): End | Rejected {
     return { ...end, ...(entity && { entity }) }
   }
   const podName = 'podName' in end && { podName: end.podName.replace(REVISION_SUFFIX, '') }
-  return { ...end, ...podName, ...(podLabels && { podLabels }) }
+  return { ...end, ...podName, ...(podLabels && { podLabels }), ...(namespaceLabels && { namespaceLabels }) }
 }
 
 /** The characters of the names that Kubernetes generates (k8s.io/apimachinery pkg/util/rand). */
@@ -85,3 +86,13 @@ const RANDOM_SUFFIXES = new RegExp(`-${GENERATED}{5}(?= )`, 'g')
 
 /** Returns a deduplication key that is equal for all flows between two workloads on one port. */
 export const flowKey = (connection: Connection): string => formatConnection(connection).replace(RANDOM_SUFFIXES, '-*')
+
+/** Like `flowKey`, but also distinguishes the flows' verdicts, and the labels that policies select. */
+export function labeledFlowKey(connection: ConnectionRequest): string {
+  const { from, to, wasAllowed, wasDenied } = connection
+  const labels = [from, to].map(end => [
+    'podLabels' in end && end.podLabels,
+    'namespaceLabels' in end && end.namespaceLabels,
+  ])
+  return JSON.stringify([flowKey(connection), wasAllowed, wasDenied, labels])
+}

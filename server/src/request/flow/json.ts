@@ -48,7 +48,10 @@ function readFlowEnd(flow: JsonObject, header: JsonObject, side: Side): FlowEnd 
     name: podName ?? addressNameOf(flow, side),
     port: typeof port === 'number' ? String(port) : '',
     identities: withPrefix('reserved:', labels),
-    podLabels: podName === undefined ? undefined : podLabelsIn(labels),
+    ...(podName !== undefined && {
+      podLabels: parseLabels(withPrefix('k8s:', labels).filter(label => !ADDED_LABEL.test(label))),
+      namespaceLabels: parseLabels(withPrefix('k8s:io.cilium.k8s.namespace.labels.', labels)),
+    }),
   }
 }
 
@@ -75,14 +78,12 @@ function addressNameOf(flow: JsonObject, side: Side): string {
 /** Cilium adds labels for the namespace, the account and the cluster, which the pod itself does not have. */
 const ADDED_LABEL = /^io\.(?:cilium\.k8s|kubernetes\.pod)\./
 
-/**
- * Extracts the pod's own labels. Returns undefined if there are none, so that the labels from the manifests are used.
- */
-function podLabelsIn(labels: readonly string[]): Record<string, string> | undefined {
-  const pairs = withPrefix('k8s:', labels)
+/** Parses KEY=VALUE labels. Returns undefined if there are none, so that the labels from the manifests are used. */
+function parseLabels(labels: readonly string[]): Record<string, string> | undefined {
+  const pairs = labels
     .map(label => label.split('='))
     .map(([key = '', value = '']) => [key, value] as const)
-    .filter(([key, value]) => !ADDED_LABEL.test(key) && isLabelKey(key) && isLabelValue(value))
+    .filter(([key, value]) => isLabelKey(key) && isLabelValue(value))
   return pairs.length > 0 ? Object.fromEntries(pairs) : undefined
 }
 

@@ -68,31 +68,30 @@ function endpointOf(end: End, cluster: ManifestCluster, port?: number): Resolved
   const { namespace = cluster.namespace } = end
   const { podLabels } = end
   const requestLabels = podLabels && new Map(Object.entries(podLabels))
+  // A flow has the labels that its namespace had at the time. A Namespace in the files may be the change to test.
+  const observedLabels = cluster.namespaces.has(namespace) ? undefined : end.namespaceLabels
   if ('workload' in end) {
     const { kind, name } = end.workload
     const workload = findNamedWorkload(cluster.workloadsIn(namespace), kind, name)
-    return {
-      end: resolvePodEndpoint(
-        { title: formatNamespacedName(namespace, name), name, namespace, workload, requestLabels },
-        cluster,
-      ),
-    }
+    const title = formatNamespacedName(namespace, name)
+    const pod = resolvePodEndpoint({ title, name, namespace, workload, requestLabels }, cluster)
+    return withNamespaceLabels({ end: pod }, observedLabels)
   }
-  if ('podName' in end) return namedEnd(namespace, end.podName, requestLabels, cluster)
+  if ('podName' in end)
+    return withNamespaceLabels(namedEnd(namespace, end.podName, requestLabels, cluster), observedLabels)
   const labels = requestLabels ?? new Map<string, string>()
   const workload = findWorkloadByLabels(cluster.workloadsIn(namespace), labels)
   const title = formatNamespacedName(namespace, labels.size > 0 ? `(${formatLabels(labels)})` : ANY_POD)
   const pod = resolvePodEndpoint({ title, namespace, workload, requestLabels: labels }, cluster)
-  const { namespaceLabels } = end
-  if (!namespaceLabels) return { end: pod }
-  return {
-    end: {
-      ...pod,
-      isNamespaceIncomplete: false,
-      isNamespaceAssumed: false,
-      namespaceLabels: withNameLabel(namespace, new Map(Object.entries(namespaceLabels))),
-    },
-  }
+  return withNamespaceLabels({ end: pod }, end.namespaceLabels)
+}
+
+/** Replaces the labels of a pod's namespace with those of the request, if it has any. */
+function withNamespaceLabels(resolved: ResolvedEnd, labels: Record<string, string> | undefined): ResolvedEnd {
+  const { end } = resolved
+  if (!labels || end.type !== 'pod') return resolved
+  const namespaceLabels = withNameLabel(end.namespace, new Map(Object.entries(labels)))
+  return { ...resolved, end: { ...end, isNamespaceIncomplete: false, isNamespaceAssumed: false, namespaceLabels } }
 }
 
 /**

@@ -1,4 +1,4 @@
-import type { BucketPermission } from '../../../api/bucket-permission.ts'
+import { type BucketPermission, SDEWAN_GROUP } from '../../../api/bucket-permission.ts'
 
 /** The names that a label-permission webhook uses, and the resources that it is called for. */
 export interface BucketNames extends BucketPermission {
@@ -13,7 +13,7 @@ export interface BucketNames extends BucketPermission {
 export const SDEWAN: BucketNames = {
   annotation: 'sdewan-bucket-type-permission',
   label: 'sdewan-bucket-type',
-  group: 'batch.sdewan.akraino.org',
+  group: SDEWAN_GROUP,
   resources: [
     ...['mwan3policies', 'mwan3rules'],
     ...['firewallzones', 'firewallforwardings', 'firewallrules', 'firewallsnats', 'firewalldnats'],

@@ -1,0 +1,88 @@
+/**
+ * What an event of an audit log means. Most events are repeats, and reading a request costs more than parsing its JSON,
+ * so repeats are recognized by the raw fields.
+ */
+import type { ApiRequest } from '../../api/request.ts'
+import { hasPassed, isForbidden } from './audit-event.ts'
+import { requestToAnswerForEvent } from './forbidden-event.ts'
+import {
+  isRequestMapping,
+  type JsonObject,
+  type Misread,
+  readObjectField,
+  readTextField,
+  readTextListField,
+} from './value.ts'
+
+/** What a log shows about a request or connection. */
+export type LoggedOutcome = 'worked' | 'refused'
+
+/** Returns the events of an audit Event or EventList, and none for other JSON. */
+export function listLoggedEvents(json: JsonObject): JsonObject[] {
+  if (!readTextField(json, 'apiVersion').startsWith('audit.k8s.io/')) return []
+  if (json.kind === 'EventList' && Array.isArray(json.items)) return json.items.filter(isRequestMapping)
+  return json.kind === 'Event' ? [json] : []
+}
+
+/** Returns undefined for an event that says nothing about authorization: stage RequestReceived, or status 401. */
+export function readEventOutcome(event: JsonObject): LoggedOutcome | undefined {
+  if (isForbidden(event) || readStatusCode(event) === 403) return 'refused'
+  return hasPassed(event) ? 'worked' : undefined
+}
+
+const readStatusCode = (event: JsonObject): unknown => readObjectField(event, 'responseStatus').code
+
+/** Lists the verbs that kube-apiserver authorized. A patch or update that creates its object also needs "create". */
+export function listAuthorizedVerbs(event: JsonObject): string[] {
+  const verb = readTextField(event, 'verb')
+  return (verb === 'patch' || verb === 'update') && readStatusCode(event) === 201 ? [verb, 'create'] : [verb]
+}
+
+/** Reads the request for one of the event's authorized verbs. */
+export function readLoggedRequest(event: JsonObject, verb = readTextField(event, 'verb')): ApiRequest | Misread {
+  const request = requestToAnswerForEvent(event)
+  if ('misread' in request) return request
+  const impliedCreate = verb !== readTextField(event, 'verb') && { verb, isNameAuthorized: true, sentAs: request }
+  return { ...request, ...impliedCreate, isPasted: true }
+}
+
+/** Returns the name of the user that authorization evaluates, which can be an impersonated user. */
+export const readEventUserName = (event: JsonObject): string =>
+  readTextField(readObjectField(event, 'impersonatedUser'), 'username') ||
+  readTextField(readObjectField(event, 'user'), 'username')
+
+/** Checks whether two events have the same user and groups, also the impersonated ones. */
+export const haveSameSender = (a: JsonObject, b: JsonObject): boolean =>
+  isSameUser(a.user, b.user) && isSameUser(a.impersonatedUser, b.impersonatedUser)
+
+function isSameUser(a: unknown, b: unknown): boolean {
+  if (!isRequestMapping(a) || !isRequestMapping(b)) return a === b
+  const [groups, otherGroups] = [readTextListField(a, 'groups'), readTextListField(b, 'groups')]
+  const hasSameGroups = groups.length === otherGroups.length && groups.every((group, i) => group === otherGroups[i])
+  return a.username === b.username && hasSameGroups
+}
+
+export const readEventObjectName = (event: JsonObject): string =>
+  readTextField(readObjectField(event, 'objectRef'), 'name')
+
+/** The names and labels that a policy can distinguish. */
+export interface EventDetails {
+  isNameListed(name: string): boolean
+  /** The API group in which all names and labels count, because the label-permission webhook reads them. */
+  guardedGroup: string
+}
+
+/** Returns a key that is equal for the events of one sender, verb and outcome that the files cannot tell apart. */
+export function eventTargetKey(event: JsonObject, { isNameListed, guardedGroup }: EventDetails): string {
+  // After authorization, only the message of a 403 says what was missing.
+  const message =
+    !isForbidden(event) && readStatusCode(event) === 403 && readObjectField(event, 'responseStatus').message
+  if (!isRequestMapping(event.objectRef))
+    return JSON.stringify([readTextField(event, 'requestURI').split('?', 1), message])
+  const { apiGroup, resource, subresource, namespace } = event.objectRef
+  const name = readEventObjectName(event)
+  const isGuarded = apiGroup === guardedGroup
+  const nameKey = name === '' || isGuarded || isNameListed(name) ? name : null
+  const labels = isGuarded && [readObjectField(event.requestObject, 'metadata').labels, 'requestObject' in event]
+  return JSON.stringify([apiGroup, resource, subresource, namespace, nameKey, labels, message])
+}
