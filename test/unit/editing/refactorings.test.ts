@@ -159,9 +159,9 @@ const connection = (comment: string): string =>
 const expectations: Case[] = [
   {
     it: 'the answer to a comment becomes an expectation',
-    text: connection('expl|ain: 10.0.0.7 -> shop/web 80'),
+    text: connection('expl|ain: 10.0.0.7 -> shop/(app=web) 80'),
     choose: 'Expect this answer: denied',
-    after: connection('expect: 10.0.0.7 -> shop/web 80 => denied'),
+    after: connection('expect: 10.0.0.7 -> shop/(app=web) 80 => denied'),
   },
   {
     it: 'the same in a string',
