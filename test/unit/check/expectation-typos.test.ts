@@ -134,6 +134,25 @@ describe('With a source that was not read', () => {
   })
 })
 
+it("A target's expectation is not met by another target", () => {
+  const files = {
+    'studio/kustomization.yaml': 'resources: [app.yaml]\n',
+    'studio/app.yaml': STUDIO,
+    'annex/kustomization.yaml': 'namespace: annex\nnamePrefix: annex-\nresources: [../studio]\n',
+  }
+  const targets = ['studio', 'annex'].map(name => ({ name, kustomize: name }))
+  const snapshot = snapshotOf(files).withDefinitions(targets)
+  const expect = ['list secrets -n studio --as studio/glazer => allowed']
+  const [document] = parseStream(JSON.stringify({ targets: { studio: { expect }, annex: { expect } } })).documents
+  assert.ok(document)
+  const expectations = listConfiguredExpectations(document.document)
+  const problems = runSync(checkConfiguredExpectations('.whichrule.yaml', document, expectations, { snapshot }))
+  assert.deepEqual(
+    problems.map(({ target }) => target),
+    ['annex'],
+  )
+})
+
 describe('The line that is proposed as a test', () => {
   const forbidden =
     'pods is forbidden: User "system:serviceaccount:studio:glazer" cannot list resource "pods" in API group "" in the namespace "studio"'

@@ -66,7 +66,9 @@ export function* selectTargets(snapshot: Snapshot, asked: Query, options: Explai
   const chosen = order.sort(chooseTargets(listed, query).map(target => [target])).flat()
   yield
 
-  const others = chosen.length === 0 ? [] : without(enabled, chosen)
+  // A configured target is complete. If another one joined it, its answers would differ from those of "--target".
+  const isConfigured = selected.length > 0 && snapshot.settings.targets?.some(({ name }) => name === options.target)
+  const others = chosen.length === 0 || isConfigured ? [] : without(enabled, chosen)
   const isRead = createReadTest([...chosen, ...others], query)
   const relevant = others.filter(createRelevanceTest(query, isRead))
   const bundles = selected.length > 0 ? [] : findOperatorBundles(chosen, query)

@@ -59,7 +59,8 @@ export function* describeVagueDenial(answer: AnsweredRequests): Task<string | un
   if (!unknownNamespace && !answer.isNamespaceOmitted()) return undefined
   const verdicts = summarizeAnswers(yield* answer.answerInAnyNamespace())
   if (verdicts.every(({ kind, word }) => kind !== 'rbac' || word === 'denied')) return undefined
-  const cause = unknownNamespace ? `No file has the ${unknownNamespace.title}` : 'This names no namespace'
-  const question = unknownNamespace?.suggestion ? `Did you mean ${unknownNamespace.suggestion}? ` : ''
-  return `${cause}, and not every namespace denies the request. ${question}Name one with -n, or write "-n ${OTHER}".`
+  const consequence = 'and not every namespace denies the request'
+  if (!unknownNamespace) return `This names no namespace, ${consequence}. Name one with -n, or write "-n ${OTHER}".`
+  const question = unknownNamespace.suggestion ? `Did you mean ${unknownNamespace.suggestion}? ` : ''
+  return `No role, policy or workload has the ${unknownNamespace.title}, ${consequence}. ${question}If it is unknown on purpose, write "-n ${OTHER}".`
 }

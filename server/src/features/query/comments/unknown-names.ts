@@ -174,6 +174,8 @@ function findUnknownParticipant(noun: string, participant: Participant, scope: N
     name: declared.name,
     namespace: declared.namespace || (namespace ?? ''),
   }))
+  if (declarations.some(declared => declared.name === name && declared.namespace === namespace))
+    return { title: `${noun} ${formatName(participant)} in this target` }
   const similar =
     findSimilarlyNamed({ namespace, name }, declarations) ??
     declarations.find(declared => declared.name === name && declared.namespace !== namespace)
