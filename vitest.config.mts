@@ -78,7 +78,7 @@ export default defineConfig({
         globalSetup: WITH_WINDOWS,
       }),
       project('oldest-editor', {
-        include: ['test/editor/{explain-match,problems,in-host,last-commit,web-host}.test.ts'],
+        include: ['test/editor/{explain-match,expectations,problems,in-host,last-commit,web-host}.test.ts'],
         globalSetup: WITH_WINDOWS,
         provide: { vscodeVersion: oldestVersion },
       }),

@@ -25,6 +25,30 @@ export async function applyEditsInWorkspace(files: readonly FileEdits[]): Promis
   return true
 }
 
+/**
+ * Replaces the text of a .whichrule.yaml, which is created if needed. With 'unless edited', a file with unsaved edits
+ * of the user is not saved. Returns undefined if `rewrite` has no result, or if the file cannot be changed.
+ */
+export async function rewriteConfiguration<Result extends { text: string }>(
+  uri: Uri,
+  save: 'always' | 'unless edited',
+  rewrite: (text: string) => Promise<Result | null | undefined>,
+): Promise<Result | undefined> {
+  const creation = new WorkspaceEdit()
+  creation.createFile(uri, { ignoreIfExists: true })
+  await workspace.applyEdit(creation)
+  const document = await workspace.openTextDocument(uri)
+  const { version, isDirty } = document
+  const result = await rewrite(document.getText())
+  if (!result) return undefined
+  if (document.version !== version) return await rewriteConfiguration(uri, save, rewrite)
+  const edit = new WorkspaceEdit()
+  edit.replace(uri, new Range(0, 0, document.lineCount, 0), result.text)
+  if (result.text !== document.getText() && !(await workspace.applyEdit(edit))) return undefined
+  if (save === 'always' || !isDirty) await document.save()
+  return result
+}
+
 /** Compares a document with a text. Line endings are ignored, because VS Code normalizes them. */
 export const hasDocumentText = (document: TextDocument | undefined, text: string | undefined): boolean =>
   document?.getText().replaceAll('\r', '') === text?.replaceAll('\r', '')

@@ -27,6 +27,7 @@ import { showLanguageStatus } from './status.ts'
 import { createCompletionMiddleware } from './suggestions.ts'
 import { registerTargetCommands } from './target/targets.ts'
 import { registerTemplateCompletions, snippetFilesOfExtension, suggestFirstValue } from './templates.ts'
+import { showExpectationsAsTests } from './testing/tests.ts'
 import { provideWalkthroughFiles } from './walkthrough/files.ts'
 import { offerWalkthrough } from './walkthrough/steps.ts'
 
@@ -54,6 +55,7 @@ export function activateExtension(context: ExtensionContext, launcher: ServerLau
   registerMarkerFixes(context, server)
   registerPermissionCommands(context, server)
   offerWorkspaceCheck(context, server)
+  showExpectationsAsTests(context, server)
   registerCoverageCommand(context, server, policies, launcher.runsPrograms)
   if (launcher.runsPrograms) registerAuditLogCommand(context, server, policies)
   registerReachCommand(context, server)

@@ -10,7 +10,7 @@ import {
   workspace,
 } from 'vscode'
 import type { BaseLanguageClient, LanguageClientOptions, ProgressType, ShowMessageParams } from 'vscode-languageclient'
-import type { DownloadCapabilities } from '../../server/src/lsp/protocol.ts'
+import type { DownloadCapabilities, ExpectationResult } from '../../server/src/lsp/protocol.ts'
 import { toEditorUri } from './download/files.ts'
 import { type NotificationLevel, notify } from './notifications.ts'
 import { handleFileRequests } from './workspace-files.ts'
@@ -56,6 +56,8 @@ export interface Server {
   readonly onDidStart: Event<void>
   /** Answers can be different, because the server has started, or because of settings, the target or files that are not open. */
   readonly onDidChangeAnswers: Event<void>
+  /** Has all expectations of the workspace, after one of them or its result has changed. */
+  readonly onDidChangeExpectations: Event<ExpectationResult[]>
   /** Writes a line to the output channel, without showing it. */
   logError(line: string): void
   showOutput(): void
@@ -71,6 +73,7 @@ export function createServerHandle(
 ): Server {
   const startEmitter = new EventEmitter<void>()
   const answersEmitter = new EventEmitter<void>()
+  const expectationsEmitter = new EventEmitter<ExpectationResult[]>()
   let output: LogOutputChannel | undefined
   let server: Promise<RunningServer | undefined> | undefined
   let downloadCache: string | undefined
@@ -90,6 +93,7 @@ export function createServerHandle(
     const { client } = runningServer
     handleFileRequests(client)
     client.onNotification('whichrule/answersChanged', () => answersEmitter.fire())
+    client.onNotification('whichrule/expectations', ({ expectations }) => expectationsEmitter.fire(expectations))
     // The language client's own handler would show the links in the server's messages.
     client.onNotification('window/showMessage', ({ type, message }: ShowMessageParams) => {
       void notify(LEVEL_BY_MESSAGE_TYPE[type] ?? 'information', message)
@@ -127,6 +131,7 @@ export function createServerHandle(
   context.subscriptions.push(
     startEmitter,
     answersEmitter,
+    expectationsEmitter,
     trustListener,
     { dispose: stopServer },
     { dispose: () => output?.dispose() },
@@ -156,6 +161,7 @@ export function createServerHandle(
     },
     onDidStart: startEmitter.event,
     onDidChangeAnswers: answersEmitter.event,
+    onDidChangeExpectations: expectationsEmitter.event,
     logError: line => output?.error(line),
     showOutput: () => output?.show(),
   }

@@ -1,15 +1,15 @@
-import { type ExtensionContext, type TextDocument, workspace } from 'vscode'
+import { type ExtensionContext, type TextDocument, type Uri, workspace } from 'vscode'
 import { isRelevantGoDocument, LANGUAGES } from './languages.ts'
 import { shouldStartServer } from './own-text.ts'
 import { serializeRuns } from './serially.ts'
-import { hasSavedRole } from './workspace-files.ts'
+import { hasSavedExpectations, hasSavedRole } from './workspace-files.ts'
 
 /** Edited documents are searched at most this often, because a search reads the whole text. */
 const SEARCH_INTERVAL_MS = 200
 
 /**
  * Calls `start` once: when a file with supported objects is opened, or an open one gets its first, or when a Go file with
- * markers is opened or saved in a workspace with roles.
+ * markers is opened or saved in a workspace with roles. With expectations in a configuration, it needs no open file.
  */
 export function startServerWhenNeeded(context: ExtensionContext, start: () => void): void {
   let timer: ReturnType<typeof setTimeout> | undefined
@@ -33,6 +33,7 @@ export function startServerWhenNeeded(context: ExtensionContext, start: () => vo
   ]
   context.subscriptions.push(...watchers)
   checkDocuments(workspace.textDocuments)
+  if (!isStarted) void hasSavedExpectations(isEnabled).then(isFound => isFound && startOnce())
 
   function checkDocuments(documents: readonly TextDocument[]): void {
     if (documents.some(wantsServer)) startOnce()
@@ -52,8 +53,8 @@ export function startServerWhenNeeded(context: ExtensionContext, start: () => vo
   }
 }
 
-const isEnabled = (document: TextDocument): boolean =>
-  workspace.getConfiguration('whichrule', document).get('enable', true)
+const isEnabled = (scope: TextDocument | Uri): boolean =>
+  workspace.getConfiguration('whichrule', scope).get('enable', true)
 
 const wantsServer = (document: TextDocument): boolean =>
   LANGUAGES.includes(document.languageId) &&

@@ -1,7 +1,8 @@
 import { FileType, Uri, workspace } from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
-import { isManifestFileName } from '../../server/src/base/file-names.ts'
+import { isManifestFileName, SKIPPED_FOLDERS_GLOB } from '../../server/src/base/file-names.ts'
 import { mayHaveRole } from '../../server/src/lsp/files/file-kinds.ts'
+import { configurationUriIn } from '../../server/src/lsp/files/shared-uris.ts'
 import { createWorkspaceFiles, type FileAccess } from './files.ts'
 
 /** Answers the server's questions about files, which it only asks if it cannot read them itself. */
@@ -19,6 +20,21 @@ export async function hasSavedRole(): Promise<boolean> {
     if (content && 'text' in content && mayHaveRole(content.text)) return true
   }
   return false
+}
+
+/**
+ * Whether a saved .whichrule.yaml that `isEnabled` accepts may have expectations. The top folders are read first,
+ * because a file system without search never finds anything.
+ */
+export async function hasSavedExpectations(isEnabled: (uri: Uri) => boolean): Promise<boolean> {
+  const files = createWorkspaceFiles(access)
+  async function hasAny(uris: readonly string[]): Promise<boolean> {
+    const enabledUris = uris.filter(uri => isEnabled(Uri.parse(uri)))
+    const contents = await Promise.all(enabledUris.map(uri => files.read(uri).catch(() => null)))
+    return contents.some(content => content && 'text' in content && /^[^#\n]*\bexpect\b/m.test(content.text))
+  }
+  if (await hasAny(access.folders().map(configurationUriIn))) return true
+  return await hasAny(await access.find(configurationUriIn('**'), SKIPPED_FOLDERS_GLOB).catch(() => []))
 }
 
 const access: FileAccess = {

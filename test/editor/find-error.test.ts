@@ -28,7 +28,7 @@ test('in a Go repository without an open file, a 403 in the terminal is a link t
     await code.page.keyboard.press('F1')
     await code.input.type('>Whichrule: Request')
     await eventually(async () => assert.equal((await code.input.read()).value, '>Whichrule: Request'))
-    assert.doesNotMatch((await code.input.read()).rows.join(), /(Copy|Edit|Pin) Request/)
+    assert.doesNotMatch((await code.input.read()).rows.join(), /(Copy|Edit) Request/)
     await code.page.keyboard.press('Escape')
 
     await code.open('internal/controller/backup.go')

@@ -1,7 +1,20 @@
 import assert from 'node:assert/strict'
-import { test } from 'vitest'
+import { rmSync } from 'node:fs'
+import { fileURLToPath, pathToFileURL } from 'node:url'
+import { test, vi } from 'vitest'
 import type { CodeAction, CompletionList, Diagnostic } from 'vscode-languageserver'
-import { openChart } from './chart.ts'
+import { createNodeEnvironment } from '../../server/src/lsp/node/node-host.ts'
+import {
+  type Answers,
+  CheckExpectationsRequest,
+  CheckWorkspaceRequest,
+  type ExpectationProposal,
+  type ExpectationResult,
+  ExpectationsNotification,
+} from '../../server/src/lsp/protocol.ts'
+import { folderWith } from '../support/cli/in-process.ts'
+import { PLAIN, startClient, type TestClient, VSCODE } from '../support/lsp/client.ts'
+import { openChart, POLICY } from './chart.ts'
 
 const CONFIG = '.whichrule.yaml'
 const ROLE = 'people/role.yaml'
@@ -26,8 +39,8 @@ subjects: [{kind: User, name: ada}]
   [AUDIT]: 'apiVersion: audit.k8s.io/v1\nkind: Policy\nrules:\n  - level: Metadata\n',
 }
 
-async function open(configuration = FILES[CONFIG]) {
-  const project = await openChart({ ...FILES, [CONFIG]: configuration })
+async function open(configuration = FILES[CONFIG], where?: 'browser') {
+  const project = await openChart({ ...FILES, [CONFIG]: configuration }, where)
   const { client, uriOf, ask, current } = project
   async function firstDiagnostic(): Promise<Diagnostic> {
     await current(CONFIG)
@@ -40,8 +53,26 @@ async function open(configuration = FILES[CONFIG]) {
     const actions = await ask<CodeAction[]>('textDocument/codeAction', CONFIG, params)
     return actions.find(({ title }) => title === 'Show why')?.command?.arguments
   }
-  return { ...project, firstDiagnostic, showWhyArguments }
+  async function propose(path: string, request: string) {
+    const { answers, deciding } = await ask<Answers>('whichrule/explain', path, { request })
+    const shown = answers[deciding]?.explanations[0]
+    return ask<ExpectationProposal | null>('whichrule/proposeExpectation', path, { request, shown })
+  }
+  const results = async () => summarize(await runTests(client))
+  return { ...project, firstDiagnostic, showWhyArguments, propose, results }
 }
+
+const runTests = ({ connection }: TestClient) => connection.sendRequest(CheckExpectationsRequest, {})
+
+/** The line and the state of each expectation. */
+const summarize = (results: readonly ExpectationResult[]): string[] =>
+  results.map(({ range, failure, skipReason }) => `${range.start.line + 1} ${failure?.code ?? skipReason ?? 'met'}`)
+
+/** The rules of the last diagnostics that were sent for a file. */
+const listPushed = ({ published }: TestClient, path: string) =>
+  published.findLast(({ uri }) => uri.endsWith(`/${path}`))?.diagnostics.map(({ code }) => code) ?? []
+
+const eventually = (assertion: () => void): Promise<void> => vi.waitFor(assertion, { timeout: 60_000 })
 
 test('An unsaved edit in another file breaks an expectation on its line, which links to the rule', async () => {
   const { problems, edit, firstDiagnostic, showWhyArguments, placeOf, uriOf } = await open()
@@ -73,6 +104,7 @@ test.each([
   ['expect:\n  - get pods -n lab --as ada\n', '2 expect/invalid'],
   ['expect:\n  - get pods -n lab --as ada => alowed\n', '2 expect/invalid'],
   ['expect:\n  - fetch pods => allowed\n', '2 expect/invalid'],
+  ['expect: []\n---\nexpect: []\n', '3 config/invalid-value'],
   ['expect:\n  - >-\n    get pods -n lab\n    --as ada => denied\n', '4 expect/unmet'],
 ])('%j has the problem %s', async (configuration, problem) => {
   assert.deepEqual(await (await open(configuration)).problems(CONFIG), [problem])
@@ -95,4 +127,88 @@ test.each([
     items.some(item => item.label === label),
     items.map(item => item.label).join(),
   )
+})
+
+test.each([undefined, 'browser'] as const)('Results and problems follow edits of other files (%s)', async where => {
+  const { client, edit, placeOf, results } = await open(FILES[CONFIG], where)
+  assert.deepEqual(await results(), ['2 met', '3 met'])
+  const sent: ExpectationResult[][] = []
+  client.connection.onNotification(ExpectationsNotification, ({ expectations }) => void sent.push(expectations))
+  edit(ROLE, 'kind: Role', '# Without an effect.\nkind: Role')
+  await results()
+  assert.equal(sent.length, 0)
+
+  edit(ROLE, '[get]', '[list]')
+  await eventually(() => assert.deepEqual(sent.map(summarize), [['2 expect/unmet', '3 met']]))
+  const links = sent[0]?.[0]?.failure?.relatedInformation?.map(({ location }) => placeOf(location))
+  assert.deepEqual(links, [`${ROLE}:5`])
+  assert.deepEqual(listPushed(client, CONFIG), ['expect/unmet'])
+
+  edit(ROLE, '[list]', '[get]')
+  await eventually(() => assert.deepEqual(listPushed(client, CONFIG), []))
+  edit(CONFIG, FILES[CONFIG], '')
+  await eventually(() => assert.deepEqual(sent.at(-1), []))
+})
+
+test('Comments in a closed file are tests until it is deleted, and its other problems are not sent', async () => {
+  const { client, save, uriOf, results } = await open('')
+  assert.deepEqual(await results(), [])
+  const comments = '# expect: get pods => None\n# expect: get pods => Metadata\n'
+  await save(AUDIT, `kind: Other\n---\n${comments}${FILES[AUDIT]}  - level: None\n`)
+  await eventually(() => assert.deepEqual(listPushed(client, AUDIT), ['expect/unmet']))
+  assert.deepEqual(await results(), ['3 expect/unmet', '4 met'])
+  rmSync(fileURLToPath(uriOf(AUDIT)))
+  await client.connection.sendNotification('workspace/didChangeWatchedFiles', {
+    changes: [{ uri: uriOf(AUDIT), type: 3 }],
+  })
+  await eventually(() => assert.deepEqual(listPushed(client, AUDIT), []))
+  assert.deepEqual(await results(), [])
+})
+
+test('An expectation that is not evaluated is skipped', async () => {
+  const { edit, results } = await open('targets:\n  live:\n    context: prod\n    expect: [get pods => None]\n')
+  assert.deepEqual(await results(), ['4 target live was not read'])
+  edit(CONFIG, 'None]', 'None]\nignore: [')
+  assert.deepEqual(await results(), ['4 the document has a syntax error'])
+})
+
+test.each([
+  ['pulls', VSCODE, []],
+  ['does not pull', PLAIN, ['expect/unmet']],
+])('Another client that %s diagnostics gets a broken expectation once', async (_, capabilities, whileOpen) => {
+  const text = FILES[CONFIG].replace('allowed', 'denied')
+  const folder = pathToFileURL(folderWith({ ...FILES, [CONFIG]: text })).href
+  const uri = `${folder}/${CONFIG}`
+  const client = await startClient({ capabilities, host: createNodeEnvironment(undefined), workspaceFolders: [folder] })
+  await eventually(() => assert.deepEqual(listPushed(client, CONFIG), ['expect/unmet']))
+  client.open(text, uri)
+  if (capabilities === PLAIN) await client.pushed(1, uri)
+  await runTests(client)
+  assert.deepEqual(listPushed(client, CONFIG), whileOpen)
+  await client.connection.sendNotification('textDocument/didClose', { textDocument: { uri } })
+  await runTests(client)
+  assert.deepEqual(listPushed(client, CONFIG), ['expect/unmet'])
+  assert.equal((await client.connection.sendRequest(CheckWorkspaceRequest, {})).errors, 1)
+})
+
+test('An answer is proposed as a test, under the selected target if the configuration names it', async () => {
+  const { propose, select, uriOf } = await open(
+    'targets:\n  store:\n    helm: shop\n    release: shop\n    namespace: shop\n',
+  )
+  const request = 'get secrets db -n lab --as ada'
+  const proposal = { configuration: uriOf(CONFIG), expectation: `${request} => Metadata` }
+  assert.deepEqual(await propose(AUDIT, request), proposal)
+  await select(POLICY, { name: 'store' })
+  assert.equal((await propose(POLICY, 'get configmaps -n shop --as shop/shop-app'))?.target, 'store')
+})
+
+test('No test is proposed for a typo, or in a file outside the folders', async () => {
+  const { client, propose } = await open()
+  assert.equal(await propose(ROLE, 'get pods -n lab --as lab/nobody'), null)
+  const textDocument = { uri: 'whichrule-walkthrough:/audit.yaml' }
+  client.open(FILES[AUDIT], textDocument.uri)
+  const params = { textDocument, request: 'get pods --as ada' }
+  const { answers } = await client.connection.sendRequest<Answers>('whichrule/explain', params)
+  const shown = answers[0]?.explanations[0]
+  assert.equal(await client.connection.sendRequest('whichrule/proposeExpectation', { ...params, shown }), null)
 })

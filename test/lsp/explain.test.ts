@@ -95,7 +95,7 @@ test('The version of the settings counts', async () => {
   const info = await client.connection.sendRequest<DocumentInfo>('whichrule/document', { textDocument: { uri: URI } })
   assert.deepEqual(info, {
     kubernetesVersion: '1.33-1.35',
-    objects: [{ kind: 'audit-policy', title: 'Audit policy', document: 0, start: { line: 0, character: 0 } }],
+    objects: [{ kind: 'audit-policy', title: 'Audit policy' }],
   })
 })
 
@@ -110,27 +110,6 @@ test('The version that the cluster around a policy names counts, unless the sett
   }
   assert.equal(await versionWith(), '1.34')
   assert.equal(await versionWith('1.36'), '1.36')
-})
-
-test('The contents of a file are reported at their current places', async () => {
-  const client = await startClient()
-  client.open(`${POLICY}---\n${POLICY}`)
-  const objects = async () => {
-    const params = { textDocument: { uri: URI } }
-    const info = await client.connection.sendRequest<DocumentInfo>('whichrule/document', params)
-    return info.objects.map(({ document, start }) => [document, start.line])
-  }
-  assert.deepEqual(await objects(), [
-    [0, 0],
-    [1, 8],
-  ])
-  client.change(2, [
-    { range: { start: { line: 0, character: 0 }, end: { line: 0, character: 0 } }, text: '---\n# a\n---\n' },
-  ])
-  assert.deepEqual(await objects(), [
-    [1, 3],
-    [2, 11],
-  ])
 })
 
 test('Examples for a policy are requests, those that its rules decide about', async () => {

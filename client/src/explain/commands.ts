@@ -1,22 +1,11 @@
-import {
-  commands,
-  EndOfLine,
-  type ExtensionContext,
-  env,
-  l10n,
-  type Position,
-  Uri,
-  WorkspaceEdit,
-  workspace,
-} from 'vscode'
+import { commands, type ExtensionContext, env, type Position } from 'vscode'
 import type { Range } from '../../../server/src/api/text.ts'
-import type { DocumentInfo } from '../../../server/src/lsp/protocol.ts'
 import { registerAllowCommands } from '../allow/commands.ts'
 import { createEditOffers } from '../allow/offers.ts'
 import { resolveAskedUri } from '../asked-uri.ts'
-import { notify } from '../notifications.ts'
 import type { Policies } from '../policies.ts'
 import type { Server } from '../server.ts'
+import { offerAddingTest } from '../testing/add-test.ts'
 import { completeSteps } from '../walkthrough/steps.ts'
 import { createRequestPrompt, findObjectToExplain } from './asking.ts'
 import { askForFieldValue } from './change-field.ts'
@@ -25,7 +14,6 @@ import { registerExplainDecorations } from './decorate.ts'
 import { type Explained, type ExplainedRequest, visibleExplanations } from './explained.ts'
 import { FORM_COMMANDS } from './form.ts'
 import { offerExplainingText } from './from-text.ts'
-import { formatPinComment } from './pin.ts'
 import { revealDecidingRule, revealRange } from './reveal.ts'
 import { createExplainSession, type ExplainSession } from './session.ts'
 import { type AnswerFocus, createExplainView, type ExplainView } from './view.ts'
@@ -35,10 +23,11 @@ export function registerExplainCommands(context: ExtensionContext, server: Serve
   const session = createExplainSession(context, server, policies)
   registerExplainDecorations(context, session)
   const offers = createEditOffers(context, session)
-  const showAnswer = createShowing(createExplainView(context, session, offers, server.canDownload), session)
+  const view = createExplainView(context, session, offers, server.canDownload)
+  const showAnswer = createShowing(view, session)
+  offerAddingTest(context, server, session, view.showTestButton)
   registerAllowCommands(context, server, { session, offers, show: showAnswer })
   registerAskingCommands(context, server, session, showAnswer)
-  const withCurrent = (run: (current: Explained) => unknown) => () => session.current && run(session.current)
   const { registerCommand } = commands
   context.subscriptions.push(
     session.onDidChange(setContexts),
@@ -53,14 +42,7 @@ export function registerExplainCommands(context: ExtensionContext, server: Serve
       if (target) await commands.executeCommand('whichrule.selectTarget', { uri, selection: { name: target } })
       await showAnswer({ uri, request, document })
     }),
-    registerCommand(
-      'whichrule.copyRequest',
-      withCurrent(({ request }) => env.clipboard.writeText(request)),
-    ),
-    registerCommand(
-      'whichrule.pinRequest',
-      withCurrent(current => pin(current, server)),
-    ),
+    registerCommand('whichrule.copyRequest', () => session.current && env.clipboard.writeText(session.current.request)),
     registerCommand('whichrule.chooseRequest', (answer: number) => session.choose(answer)),
     registerCommand('whichrule.chooseInstallation', async (name: string) => {
       await session.chooseInstallation(name)
@@ -133,31 +115,6 @@ function createShowing(view: ExplainView, session: ExplainSession): ShowAnswer {
 }
 
 function setContexts(explained: Explained | undefined): void {
-  const language = workspace.textDocuments.find(({ uri }) => uri.toString() === explained?.uri)?.languageId
   commands.executeCommand('setContext', 'whichrule.explaining', explained !== undefined)
-  commands.executeCommand('setContext', 'whichrule.canPin', language === 'yaml' || language === 'helm')
   if (explained) completeSteps(explained.request, visibleExplanations(explained))
-}
-
-/**
- * Inserts the request as a comment above the policy that it was evaluated against, or above the file's first policy if
- * `kind` and `document` are undefined.
- */
-async function pin({ uri, request, kind, document }: Explained, server: Server): Promise<void> {
-  const info = await server.ask<DocumentInfo>('whichrule/document', { textDocument: { uri } })
-  const object = info?.objects.find(
-    objectInfo =>
-      (kind ?? objectInfo.kind) === objectInfo.kind && (document ?? objectInfo.document) === objectInfo.document,
-  )
-  // Comments are only answered in the documents of policies, roles and drivers.
-  if (!object) return void notify('information', l10n.t('To pin this request, ask it in a policy, role or driver.'))
-  const textDocument = await workspace.openTextDocument(Uri.parse(uri, true))
-  const line = textDocument.lineAt(object.start.line)
-  const edit = new WorkspaceEdit()
-  edit.insert(
-    textDocument.uri,
-    line.range.start,
-    formatPinComment(request, line.text, textDocument.eol === EndOfLine.CRLF ? '\r\n' : '\n'),
-  )
-  await workspace.applyEdit(edit)
 }

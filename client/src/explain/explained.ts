@@ -45,7 +45,7 @@ function chosenOf({ answers, deciding }: Answers, before: Explained | undefined)
 export const visibleExplanations = ({ result }: Explained): readonly Explanation[] =>
   'problem' in result ? [] : (result.answers[result.chosen]?.explanations.map(narrowToShown) ?? [])
 
-const findDecidingExplanation = ({ result }: Explained): Explanation | undefined =>
+export const findDecidingExplanation = ({ result }: Explained): Explanation | undefined =>
   'problem' in result ? undefined : result.answers[result.deciding]?.explanations[0]
 
 /** Whether a denied request has become allowed. With a table, both verdicts are those of the same installation. */

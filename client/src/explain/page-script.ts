@@ -1,6 +1,9 @@
 export const FOCUS_EDITOR = 'workbench.action.focusActiveEditorGroup'
 
-/** The message that moves the focus to the first field. Every other message is the HTML of the page. */
+/**
+ * The message that moves the focus to the first field. A boolean shows or hides "Add as Test". Every other message is
+ * the HTML of the page.
+ */
 export const FOCUS_FIRST_FIELD = 'focusFirstField'
 
 /**
@@ -49,6 +52,10 @@ function replaceContent(html) {
   const verdict = [...main.querySelectorAll('h1 .label, header p')].slice(0, 2).map(part => part.textContent).join(', ')
   if (announcement.textContent !== verdict) announcement.textContent = verdict
 }
-addEventListener('message', ({ data }) => (data === '${FOCUS_FIRST_FIELD}' ? focusFirstField() : replaceContent(data)))
+addEventListener('message', ({ data }) => {
+  if (typeof data === 'boolean') main.classList.toggle('can-add-test', data)
+  else if (data === '${FOCUS_FIRST_FIELD}') focusFirstField()
+  else replaceContent(data)
+})
 editor.postMessage('ready')
 `

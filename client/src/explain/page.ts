@@ -16,6 +16,7 @@ export const ANSWER_COMMANDS = {
   explainText: 'whichrule.explainText',
   allow: 'whichrule.allow',
   log: 'whichrule.logAtLevel',
+  addAsTest: 'whichrule.addAsTest',
   followUp: 'whichrule.followUp',
   chooseRequest: 'whichrule.chooseRequest',
   chooseInstallation: 'whichrule.chooseInstallation',
@@ -42,11 +43,14 @@ export function answerHtml(
   if (holders) return form + renderHolders(holders, canDownload)
   const content = buildAnswerContent(explained, canDownload)
   if ('problem' in content) return form + paragraphHtml(content.problem)
-  const buttons = [...(editsHtml ? [] : editButtons(explained)), ...content.followUps.map(followUpButton)]
+  const buttons = [...(editsHtml ? [] : editButtons(explained)), ...content.followUps.map(followUpButton), TEST_BUTTON]
   const actions = (editsHtml ?? adviceHtml(advice)) + buttonsHtml(buttons)
   const verdicts = content.verdicts.map((verdict, index) => verdictHtml(verdict, index, index === 0 ? actions : ''))
   return form + verdicts.join('')
 }
+
+/** It is hidden until the server proposes an expectation, and comes last so that no other button moves then. */
+const TEST_BUTTON = `<span class="add-test">${buttonHtml('Add as Test', { command: ANSWER_COMMANDS.addAsTest }, 'secondary')}</span>`
 
 const editButtons = (explained: Explained): string[] => [
   ...(canAllow(explained) ? [buttonHtml('Allow This', { command: ANSWER_COMMANDS.allow })] : []),

@@ -10,13 +10,14 @@ export async function revealDecidingRule(explanations: readonly Explanation[]): 
   const editor =
     window.visibleTextEditors.find(({ document }) => document.uri.toString() === place.uri) ??
     (await window.showTextDocument(Uri.parse(place.uri, true), { viewColumn: besidePages(), preserveFocus: true }))
-  const range = rangeOf(place.range)
+  const range = toEditorRange(place.range)
   // VS Code treats a rule near the edge as hidden, and would scroll the first rules of a short policy out of view.
   const isVisible = editor.visibleRanges.some(visible => visible.contains(range))
   if (!isVisible) editor.revealRange(range, TextEditorRevealType.InCenterIfOutsideViewport)
 }
 
-const rangeOf = ({ start, end }: PlainRange): Range => new Range(start.line, start.character, end.line, end.character)
+export const toEditorRange = ({ start, end }: PlainRange): Range =>
+  new Range(start.line, start.character, end.line, end.character)
 
 /** Reveals a range, preferably in an editor that already shows the file. The webview keeps the keyboard focus. */
 export async function revealRange(uri: string, place: PlainRange): Promise<void> {
@@ -26,7 +27,7 @@ export async function revealRange(uri: string, place: PlainRange): Promise<void>
     viewColumn: visibleEditor?.viewColumn ?? besidePages(),
     preserveFocus: true,
   })
-  const range = rangeOf(place)
+  const range = toEditorRange(place)
   // A whole rule is shown but not selected.
   editor.selection = range.isSingleLine
     ? new Selection(range.start, range.end)

@@ -12,6 +12,8 @@ import type { ExplainSession } from './session.ts'
 export interface ExplainView {
   /** Brings the view to the front and focuses it. Escape returns to the editor. */
   show(focus: AnswerFocus): Promise<void>
+  /** Shows or hides "Add as Test". The page is not rendered again, which could swallow a click. */
+  showTestButton(isShown: boolean): void
 }
 
 /** Which control of the page gets the focus. */
@@ -40,6 +42,7 @@ export function createExplainView(
 ): ExplainView {
   let view: WebviewView | undefined
   let shownHtml: string | undefined
+  let hasTestButton = false
 
   function update(): void {
     const edits = offers.current && editsHtml(offers.current)
@@ -48,6 +51,11 @@ export function createExplainView(
       : WELCOME_HTML
     if (html !== shownHtml) view?.webview.postMessage(html)
     shownHtml = html
+  }
+
+  function showTestButton(isShown: boolean): void {
+    hasTestButton = isShown
+    view?.webview.postMessage(isShown)
   }
 
   function resolveWebviewView(newView: WebviewView): void {
@@ -60,6 +68,7 @@ export function createExplainView(
       // The page has loaded, which it does again if the user moves the view.
       shownHtml = undefined
       update()
+      showTestButton(hasTestButton)
     })
     newView.webview.options = OPTIONS
     newView.webview.html = renderPageHtml({ title: 'Answer', nonce: newNonce(), body: '', script: ANSWER_SCRIPT })
@@ -75,6 +84,7 @@ export function createExplainView(
     offers.onDidChange(update),
   )
   return {
+    showTestButton,
     async show(focus) {
       if (focus === 'first field') view?.webview.postMessage(FOCUS_FIRST_FIELD)
       // Unlike `view.show`, this command can be awaited until the editor has been resized.

@@ -1,7 +1,8 @@
 /** The target picker's follow-up prompts: a release's values files, name and namespace, and saving a target. */
-import { l10n, type QuickPickItem, Range, Uri, WorkspaceEdit, window, workspace } from 'vscode'
+import { l10n, type QuickPickItem, Uri, window, workspace } from 'vscode'
 import { isDns1123Label, isDns1123Subdomain } from '../../../server/src/kubernetes/names.ts'
 import type { SelectedTarget } from '../../../server/src/lsp/protocol.ts'
+import { rewriteConfiguration } from '../apply-files.ts'
 import { askForText, notify } from '../notifications.ts'
 import type { Server } from '../server.ts'
 import { lastUriSegment, suggestTargetName } from './texts.ts'
@@ -90,14 +91,10 @@ export async function saveTarget(
   })
   if (name === undefined) return
   const selection = { ...unnamedSelection, name: name.trim() }
-  const creation = new WorkspaceEdit()
-  creation.createFile(configUri, { ignoreIfExists: true })
-  await workspace.applyEdit(creation)
-  const editor = await window.showTextDocument(configUri)
-  const { document } = editor
-  const params = { textDocument, selection, text: document.getText() }
-  const updatedConfig = await server.ask<{ text: string } | null>('whichrule/saveTarget', params)
-  if (!updatedConfig) return void notify('error', l10n.t('The target is not saved. Fix the errors in this file first.'))
-  await editor.edit(edit => edit.replace(new Range(0, 0, document.lineCount, 0), updatedConfig.text))
-  if (await document.save()) await select(selection)
+  const saved = await rewriteConfiguration(configUri, 'always', text =>
+    server.ask<{ text: string } | null>('whichrule/saveTarget', { textDocument, selection, text }),
+  )
+  await window.showTextDocument(configUri)
+  if (saved) await select(selection)
+  else notify('error', l10n.t('The target is not saved. Fix the errors in this file first.'))
 }

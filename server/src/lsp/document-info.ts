@@ -6,7 +6,6 @@ import {
   type Minor,
   resolveVersionRange,
 } from '../kubernetes/version.ts'
-import { rangeOfPlace } from '../objects/ranges.ts'
 import { supportedObjects } from '../workspace/snapshot/supported-objects.ts'
 import type { Converter } from './convert.ts'
 import { cachePerDocumentSettings, type PerDocument } from './per-document.ts'
@@ -20,13 +19,11 @@ interface ObjectWithVersions extends ObjectInfo {
 
 /** The supported objects in a document. */
 export const createObjectInventory = (converter: Converter): PerDocument<ObjectWithVersions[]> =>
-  cachePerDocumentSettings(converter, ({ uri, streamDocument, fileContext, toClient }) =>
+  cachePerDocumentSettings(converter, ({ uri, streamDocument, fileContext }) =>
     supportedObjects(uri, streamDocument).map(({ object, analyzer: { id } }) => ({
       kind: id,
       title: formatKind(id),
-      document: object.index,
       minors: listMinors(resolveVersionRange(fileContext.kubernetesVersion, object)),
-      start: toClient(rangeOfPlace(object, { path: object.path, part: 'value' })).start,
     })),
   )
 
@@ -40,13 +37,7 @@ const formatKind = (id: string): string =>
 /** Answers whichrule/document: the objects in a file, and the Kubernetes versions that apply to them. */
 export function* handleDocumentInfo({ session, uri, stream, options }: OpenText): Task<DocumentInfo> {
   const inventory = session.memo(createObjectInventory)
-  const objects = yield* flatMapTask(stream.documents, streamDocument =>
-    inventory.get(uri, streamDocument, options).map(({ start, ...object }) => ({
-      ...object,
-      document: streamDocument.index,
-      start: { line: start.line + streamDocument.line, character: start.character },
-    })),
-  )
+  const objects = yield* flatMapTask(stream.documents, streamDocument => inventory.get(uri, streamDocument, options))
   const objectMinors = [...new Set(objects.flatMap(({ minors }) => minors))].sort((a, b) => a - b)
   const checkedMinors =
     objectMinors.length > 0 ? objectMinors : listMinors(resolveVersionRange(options.kubernetesVersion))

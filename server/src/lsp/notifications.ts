@@ -41,6 +41,7 @@ export function handleNotifications(connection: Connection, session: Session): P
   connection.onNotification(InitializedNotification.type, () => {
     registerForChanges(connection, session)
     session.workspace.restart(session.folders)
+    session.workspaceProblems.update()
   })
   handleOpenFileChanges(connection, session, updates)
   handleWorkspaceChanges(connection, session, updates)
@@ -76,6 +77,7 @@ function handleOpenFileChanges(connection: Connection, session: Session, updates
     if (typeof uri !== 'string' || typeof text !== 'string' || isGoFile(uri)) return
     documents.open(uri, readVersion(version), text)
     scopes.forget(uri)
+    workspaceProblems.opened(uri)
     publisher?.changed(uri)
     checkGoFiles()
   })

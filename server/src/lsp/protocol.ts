@@ -1,9 +1,10 @@
-import { NotificationType, RequestType, type WorkDoneProgressParams } from 'vscode-languageserver'
+import { type Diagnostic, NotificationType, RequestType, type WorkDoneProgressParams } from 'vscode-languageserver'
 import type { Explanation } from '../api/explanation.ts'
 import type { Holders, Permissions } from '../api/permissions.ts'
 import type { Request, RequestProblem } from '../api/request.ts'
 import type { TargetDefinition, TargetSummary } from '../api/target.ts'
 import type { Position, Range, TextEdit } from '../api/text.ts'
+import type { ListedExpectation } from '../features/check/expectations.ts'
 import type { FollowUp, TargetFollowUp } from '../features/editor/questions/follow-ups.ts'
 import type { FieldChoice, FormField } from '../features/editor/questions/form.ts'
 import type { Overall } from '../features/query/overall.ts'
@@ -269,7 +270,7 @@ export const WorkloadsRequest = new RequestType<
   void
 >('whichrule/workloads')
 
-/** The contents of an open file, for the status, menus, and comments above an object. */
+/** The contents of an open file, for the status and menus. */
 export interface DocumentInfo {
   /** "1.36", or a range "1.33-1.36". */
   kubernetesVersion: string
@@ -282,10 +283,6 @@ export interface ObjectInfo {
   /** The id of its kind, and the kind in words: "Audit policy". */
   kind: string
   title: string
-  /** The 0-based index of its document in the file. */
-  document: number
-  /** The line of its first key. */
-  start: Position
 }
 
 export const DocumentInfoRequest = new RequestType<{ textDocument: { uri: string } }, DocumentInfo | null, void>(
@@ -379,6 +376,51 @@ export interface CheckWorkspaceResult {
 export const CheckWorkspaceRequest = new RequestType<WorkDoneProgressParams, CheckWorkspaceResult, void>(
   'whichrule/checkWorkspace',
 )
+
+/** An expectation is met if it has neither a `skipReason` nor a `failure`. */
+export interface ExpectationResult extends ListedExpectation {
+  failure?: Diagnostic | undefined
+}
+
+/** Sent to the extension with all expectations of the workspace, whenever one of them or its result has changed. */
+export const ExpectationsNotification = new NotificationType<{ expectations: ExpectationResult[] }>(
+  'whichrule/expectations',
+)
+
+/** Reads the files again, and returns all expectations of the workspace. */
+export const CheckExpectationsRequest = new RequestType<Record<string, never>, ExpectationResult[], void>(
+  'whichrule/checkExpectations',
+)
+
+/** `shown` is from the first explanation of the deciding request in the answer of whichrule/explain. */
+export type ProposeParams = InFile<{ request: string; shown: Pick<Explanation, 'kind' | 'word' | 'outcome'> }>
+
+export interface ExpectationProposal {
+  /** The URI of the file's .whichrule.yaml, even if it does not exist yet. */
+  configuration: string
+  /** "REQUEST => ANSWER" */
+  expectation: string
+  /** The configured target that it belongs under. */
+  target?: string | undefined
+}
+
+/** Returns the expectation for an answer, or null if a check would not find it met. */
+export const ProposeExpectationRequest = new RequestType<ProposeParams, ExpectationProposal | null, void>(
+  'whichrule/proposeExpectation',
+)
+
+/** The whole new text, and the range of the expectation in it, in UTF-16 units. */
+export interface AddedExpectation {
+  text: string
+  range: Range
+}
+
+/** Adds an expectation to the `text` of a .whichrule.yaml. The result is null if the text cannot be edited. */
+export const AddExpectationRequest = new RequestType<
+  { text: string } & Omit<ExpectationProposal, 'configuration'>,
+  AddedExpectation | null,
+  void
+>('whichrule/addExpectation')
 
 /** A remote chart, resource or Git repository that is not in the cache. No member has credentials. */
 export interface MissingSource {

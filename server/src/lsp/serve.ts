@@ -6,6 +6,7 @@ import type { Environment } from './environment.ts'
 import { handleNotifications } from './notifications.ts'
 import { type DownloadCapabilities, WalkthroughDiffRequest } from './protocol.ts'
 import { handleWalkthroughDiff } from './questions/diff.ts'
+import { registerExpectationRequests } from './questions/expectations.ts'
 import { registerTargetRequests } from './questions/targets.ts'
 import { createRequestRouter, createResponseError } from './requests.ts'
 import { type ConnectionState, createServerSession } from './session.ts'
@@ -21,6 +22,7 @@ export function serveLanguageClient(connection: Connection, host: Environment): 
     const requests = createRequestRouter(connection, session, lifecycle)
     registerFileRequests(requests, session)
     requests.answer(WalkthroughDiffRequest, (_, token) => handleWalkthroughDiff(session, token))
+    registerExpectationRequests(requests, session)
     registerTargetRequests(requests, session, handleNotifications(connection, session).refreshAll)
     return {
       capabilities: { ...buildServerCapabilities(session.client), ...downloadCapabilities(host) },

@@ -93,10 +93,11 @@ export function createServerSession(connection: Connection, host: Environment, p
     initial: initializationOptions,
     ask: client.answersConfiguration ? askForSettings : undefined,
   })
+  const hasCommands = isObject(initializationOptions) && initializationOptions.commands === true
   const lookupSources = { workspace, selections, baselines, converter }
   return {
     client,
-    hasCommands: isObject(initializationOptions) && initializationOptions.commands === true,
+    hasCommands,
     host,
     converter,
     documents,
@@ -109,7 +110,14 @@ export function createServerSession(connection: Connection, host: Environment, p
     checker,
     writer,
     reports: createDiagnosticReports(client, { ...lookupSources, documents, checker, writer }),
-    workspaceProblems: createWorkspaceProblems(connection, { ...lookupSources, documents, scopes, checker }),
+    workspaceProblems: createWorkspaceProblems(connection, {
+      ...lookupSources,
+      documents,
+      scopes,
+      checker,
+      client,
+      hasCommands,
+    }),
     memo: createMemo(converter),
     folders: readFolderUris(params),
   }

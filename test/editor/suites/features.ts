@@ -7,10 +7,13 @@ import {
   commands,
   DiagnosticTag,
   type DocumentSymbol,
+  env,
   type FoldingRange,
+  languages,
   Position,
   type TextDocument,
-  type Uri,
+  Uri,
+  WorkspaceEdit,
   window,
   workspace,
 } from 'vscode'
@@ -231,23 +234,22 @@ describe('a policy that is written', () => {
 // The answer's webview takes the focus whenever it has loaded. "undo" goes to the focused view, so no test from here on uses it.
 describe('Explain', () => {
   it('shows why an expectation is not met', async () => {
-    const { document, fixes } = await openUnmetExpectation()
+    const { fixes } = await openUnmetExpectation()
     const command = fixes.find(({ title }) => title === 'Show why')?.command
     assert.ok(command)
     // VS Code can release an action's arguments before its command runs, so the command must work without them.
     await commands.executeCommand(command.command)
     await eventually(async () => {
-      await commands.executeCommand('whichrule.pinRequest')
-      assert.match(document.getText(), /^# explain: get pods$/m)
+      await commands.executeCommand('whichrule.copyRequest')
+      assert.equal(await env.clipboard.readText(), 'get pods')
     })
     await commands.executeCommand('whichrule.dismiss')
   })
 
-  it('explains a request again, and pins it as a comment', async () => {
+  it('explains a request again, and adds it as a test that another file can break', async () => {
     const document = await open('policy.yaml')
     await reported(await open('mistakes.yaml'))
     await open('policy.yaml')
-    const before = document.getText()
     await commands.executeCommand('whichrule.showWhy', document.uri.toString(), 'get secrets db -n shop --as alice', 0)
     const asked = commands.executeCommand('whichrule.explainAgain')
     let done = false
@@ -259,16 +261,18 @@ describe('Explain', () => {
       assert.ok(done)
     })
     await ended
+    const configuration = Uri.joinPath(document.uri, '../.whichrule.yaml')
     await eventually(async () => {
-      await commands.executeCommand('whichrule.pinRequest')
-      assert.ok(document.getText() !== before)
+      await commands.executeCommand('whichrule.addAsTest')
+      const text = new TextDecoder().decode(await workspace.fs.readFile(configuration))
+      assert.equal(text, 'expect:\n  - get secrets db -n shop --as alice => Metadata\n')
     })
-    const added = document
-      .getText()
-      .split('\n')
-      .filter(line => !before.split('\n').includes(line))
-    assert.equal(added.length, 1)
-    assert.match(added[0] ?? '', /^# explain: \S+/)
+    await commands.executeCommand('workbench.action.closeActiveEditor')
+    const edit = new WorkspaceEdit()
+    edit.insert(document.uri, new Position(5, 0), '  - level: None\n')
+    await workspace.applyEdit(edit)
+    await eventually(() => assert.deepEqual(languages.getDiagnostics(configuration).map(ruleOf), ['expect/unmet']))
+    await workspace.fs.delete(configuration)
     await commands.executeCommand('whichrule.dismiss')
   })
 })

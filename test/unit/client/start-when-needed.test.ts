@@ -20,7 +20,10 @@ vi.mock('vscode', () => {
     },
   }
 })
-vi.mock('../../../client/src/workspace-files.ts', () => ({ hasSavedRole: async () => false }))
+vi.mock('../../../client/src/workspace-files.ts', () => ({
+  hasSavedRole: async () => false,
+  hasSavedExpectations: async () => false,
+}))
 
 const POLICY = 'apiVersion: audit.k8s.io/v1\nkind: Policy\n'
 

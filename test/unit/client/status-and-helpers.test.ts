@@ -1,39 +1,22 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { formatPinComment } from '../../../client/src/explain/pin.ts'
 import { serializeRuns } from '../../../client/src/serially.ts'
 import { formatLanguageStatus, formatProblemCount } from '../../../client/src/status-text.ts'
 import { disableMarkdownLinks } from '../../../client/src/without-links.ts'
 
-const object = (title: string, document: number) => ({
-  kind: 'audit-policy',
-  title,
-  document,
-  start: { line: 0, character: 0 },
-})
+const object = { kind: 'audit-policy', title: 'Audit policy' }
 
 test('the status names the contents of the file and the Kubernetes version', () => {
   const kubernetesVersion = '1.36'
+  assert.equal(formatLanguageStatus({ kubernetesVersion, objects: [object] }), 'Audit policy · Kubernetes 1.36')
   assert.equal(
-    formatLanguageStatus({ kubernetesVersion, objects: [object('Audit policy', 0)] }),
-    'Audit policy · Kubernetes 1.36',
-  )
-  assert.equal(
-    formatLanguageStatus({ kubernetesVersion, objects: [object('Audit policy', 0), object('Audit policy', 1)] }),
+    formatLanguageStatus({ kubernetesVersion, objects: [object, object] }),
     'Audit policy (2) · Kubernetes 1.36',
   )
 })
 
 test('problems are counted as people count', () =>
   assert.deepEqual([0, 1, 2].map(formatProblemCount), ['no problems', '1 problem', '2 problems']))
-
-test('a pinned request is one comment, at the indentation of its policy', () => {
-  assert.equal(formatPinComment('GET /healthz', 'apiVersion: audit.k8s.io/v1', '\n'), '# explain: GET /healthz\n')
-  assert.equal(
-    formatPinComment('kind: Event\nverb: get\n', '    apiVersion: a', '\r\n'),
-    '    # explain: kind: Event verb: get\r\n',
-  )
-})
 
 test('work that is asked for while it runs is done once more, not at the same time', async () => {
   const steps: string[] = []

@@ -2,7 +2,7 @@ import type { Diagnostic } from 'vscode-languageserver'
 import type { CheckOptions, Problem } from '../../api/problem.ts'
 import { runSync, type Task } from '../../base/task.ts'
 import { listConfiguredExpectations } from '../../config/expectations.ts'
-import { readConfig } from '../../config/read-config.ts'
+import { findExtraDocumentProblems, readConfig } from '../../config/read-config.ts'
 import { checkConfiguredExpectations, checkDocumentTask } from '../../features/check/diagnostics.ts'
 import { findFinishedProblems } from '../../features/check/unfinished.ts'
 import { hasExpectations } from '../../features/query/comments/read.ts'
@@ -115,10 +115,7 @@ const isSameDiagnostics = (a: readonly Diagnostic[], b: readonly Diagnostic[]): 
 export const checkSingleDocument = (uri: string, text: string, options: CheckOptions): Problem[] =>
   parseStream(text).documents.flatMap(streamDocument => runSync(findProblems(uri, streamDocument, { options })))
 
-/**
- * Returns the problems of a manifest's or a configuration's document. Only the first document of a configuration is
- * checked.
- */
+/** Returns the problems of a manifest's or a configuration's document. */
 function* findProblems(
   uri: string,
   streamDocument: StreamDocument,
@@ -133,7 +130,7 @@ function* findProblems(
       findOld: old,
       onCrossDocumentRead,
     })
-  if (streamDocument.index > 0) return []
+  if (streamDocument.index > 0) return findExtraDocumentProblems(uri, streamDocument)
   const { problems } = readConfig({ uri, text: streamDocument.document.text }, ruleIds)
   if (!snapshot || isIncomplete) return problems
   // A live cluster is not read for a check, and a new target only exists once the configuration is saved.

@@ -1,0 +1,145 @@
+import assert from 'node:assert/strict'
+import { readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { test } from 'vitest'
+import { folderWith } from '../support/cli/in-process.ts'
+import { inWindow } from './in-window.ts'
+import { eventually, type VsCode } from './vscode/index.ts'
+
+const CONFIG = '.whichrule.yaml'
+const REQUEST = 'list pods -n shop --as ada'
+const size = { width: 1440, height: 900, scale: 1 }
+
+const ROLE = `apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata: {name: reader, namespace: shop}
+rules:
+  - apiGroups: [""]
+    resources: [pods]
+    verbs: [get, list]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: {name: reader, namespace: shop}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: reader}
+subjects: [{apiGroup: rbac.authorization.k8s.io, kind: User, name: ada}]
+`
+
+test('a person adds an answer as a test, breaks it in another file, and follows its link', async () => {
+  await inWindow({ folder: folderWith({ 'role.yaml': ROLE }), file: 'role.yaml', size }, async code => {
+    await code.explainText(REQUEST)
+    await code.answerButton('Add as Test').waitFor()
+    await code.form.whenFocused('Who')
+    assert.equal(await testingIcon(code).count(), 0)
+    await code.screenshot('test-answer')
+
+    await code.answerButton('Add as Test').click()
+    await seeGutter(code, ['passed'])
+    assert.equal(readFileSync(join(code.folder, CONFIG), 'utf8'), `expect:\n  - ${REQUEST} => allowed\n`)
+    await code.screenshot('test-added')
+    await code.run('View: Close Editor')
+
+    await code.open('role.yaml')
+    await code.replace(', list', '')
+    await testingIcon(code).locator('..').locator('.badge-content', { hasText: '1' }).waitFor()
+    await code.whenFocused()
+    await seeNothingOpened(code)
+    await seeBrokenInProblems(code, 1)
+    await code.screenshot('test-broken-while-closed')
+
+    await code.open(CONFIG)
+    await seeGutter(code, ['failed'])
+    await seeBrokenInProblems(code, 1)
+    await testingIcon(code).click()
+    await seeTests(code, [/\.whichrule\.yaml \(Failed\)/, /list pods .* \(Failed\)/])
+    await code.screenshot('test-cross')
+
+    await testRows(code).last().click()
+    const link = code.page.locator('.test-output-peek .multiCallStackFrame', { hasText: 'Deciding rule' })
+    await link.waitFor()
+    await code.screenshot('test-failure')
+    await link.getByRole('button', { name: 'Open File' }).click()
+    await code.page.locator('.tab.active', { hasText: 'role.yaml' }).waitFor()
+    await code.whenCursorAt('Ln 5, ')
+    await code.screenshot('test-link')
+
+    await code.run('File: Revert File')
+    await seeTests(code, [/\(Passed\)/, /\(Passed\)/])
+    await seeBrokenInProblems(code, 0)
+  })
+})
+
+test('tests appear without an open file, can be run, and disappear with their configuration', async () => {
+  const configuration = `expect:
+  - ${REQUEST} => allowed
+  - delete pods -n shop --as ada => allowed
+targets:
+  production:
+    context: prod
+    expect:
+      - ${REQUEST} => denied
+`
+  const folder = folderWith({ 'shop/role.yaml': ROLE, [`shop/${CONFIG}`]: configuration })
+  await inWindow({ folder, size }, async code => {
+    await testingIcon(code).locator('..').locator('.badge-content', { hasText: '1' }).waitFor()
+    await seeNothingOpened(code)
+    await seeBrokenInProblems(code, 1)
+    await code.open(`shop/${CONFIG}`)
+    await seeGutter(code, ['passed', 'failed', 'skipped'])
+    await testingIcon(code).click()
+    const rows = [/shop\/\.whichrule\.yaml/, /list .*\(Passed\)/, /delete .*\(Failed\)/, /production/, /\(Skipped\)/]
+    await seeTests(code, rows)
+    await code.screenshot('test-tree')
+
+    await code.run('Test: Clear All Results')
+    await seeGutter(code, ['run', 'run', 'run'])
+    await code.run('Test: Run All Tests')
+    await seeGutter(code, ['passed', 'failed', 'skipped'])
+    await code.screenshot('test-run')
+
+    await code.run('View: Close All Editors')
+    const path = join(code.folder, 'shop', CONFIG)
+    // The file watcher can start late, so the file is deleted until that is noticed.
+    await eventually(async () => {
+      writeFileSync(path, '')
+      rmSync(path)
+      await testingIcon(code).waitFor({ state: 'hidden', timeout: 10_000 })
+    })
+    await seeBrokenInProblems(code, 0)
+  })
+})
+
+const testingIcon = ({ page }: VsCode) => page.locator('.activitybar .codicon-test-view-icon')
+
+const testRows = ({ page }: VsCode) => page.locator('.test-explorer .monaco-list-row')
+
+/** Expands the tree of the Testing view, and compares its rows as a screen reader names them. */
+const seeTests = (code: VsCode, patterns: RegExp[]): Promise<void> =>
+  eventually(async () => {
+    const collapsed = testRows(code).and(code.page.locator('[aria-expanded="false"]'))
+    if ((await collapsed.count()) > 0) await collapsed.first().locator('.monaco-tl-twistie').click()
+    const labels = await testRows(code).evaluateAll(rows => rows.map(row => row.ariaLabel ?? ''))
+    assert.equal(labels.length, patterns.length, labels.join())
+    for (const [index, pattern] of patterns.entries()) assert.match(labels[index] ?? '', pattern)
+  })
+
+const seeGutter = ({ page }: VsCode, states: string[]): Promise<void> =>
+  eventually(async () => {
+    const icons = await page
+      .locator('.editor-instance .testing-run-glyph')
+      .evaluateAll(all => all.map(icon => ({ top: icon.getBoundingClientRect().top, classes: icon.className })))
+    const sorted = icons.sort((a, b) => a.top - b.top)
+    assert.deepEqual(
+      sorted.map(({ classes }) => /codicon-testing-(\w+)-icon/.exec(classes)?.[1]),
+      states,
+    )
+  })
+
+const seeBrokenInProblems = (code: VsCode, count: number): Promise<void> =>
+  eventually(async () => assert.equal((await code.problems()).filter(row => row.includes('expect/')).length, count))
+
+/** By default, VS Code opens Test Results for a run, and older versions open a peek view for a failure. */
+async function seeNothingOpened({ page }: VsCode): Promise<void> {
+  const opened = page.locator('.test-output-peek, .test-explorer, .part.panel .checked:has-text("Test Results")')
+  assert.equal(await opened.count(), 0)
+}
