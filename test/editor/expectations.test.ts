@@ -36,12 +36,13 @@ test('a person adds an answer as a test, breaks it in another file, and follows 
     await code.answerButton('Add as Test').click()
     await seeGutter(code, ['passed'])
     assert.equal(readFileSync(join(code.folder, CONFIG), 'utf8'), `expect:\n  - ${REQUEST} => allowed\n`)
+    await code.whenCursorAt('Ln 2, ')
     await code.screenshot('test-added')
     await code.run('View: Close Editor')
 
     await code.open('role.yaml')
     await code.replace(', list', '')
-    await testingIcon(code).locator('..').locator('.badge-content', { hasText: '1' }).waitFor()
+    await code.page.locator('.test-error-content-widget, .test-message-inline-content').first().waitFor()
     await code.whenFocused()
     await seeNothingOpened(code)
     await seeBrokenInProblems(code, 1)
@@ -55,12 +56,12 @@ test('a person adds an answer as a test, breaks it in another file, and follows 
     await code.screenshot('test-cross')
 
     await testRows(code).last().click()
-    const link = code.page.locator('.test-output-peek .multiCallStackFrame', { hasText: 'Deciding rule' })
+    const link = code.page.locator('.test-output-peek .multiCallStackFrame', { hasText: 'role.yaml' })
     await link.waitFor()
     await code.screenshot('test-failure')
     await link.getByRole('button', { name: 'Open File' }).click()
     await code.page.locator('.tab.active', { hasText: 'role.yaml' }).waitFor()
-    await code.whenCursorAt('Ln 5, ')
+    await code.whenCursorAt('Ln 7, ')
     await code.screenshot('test-link')
 
     await code.run('File: Revert File')
@@ -81,7 +82,8 @@ targets:
 `
   const folder = folderWith({ 'shop/role.yaml': ROLE, [`shop/${CONFIG}`]: configuration })
   await inWindow({ folder, size }, async code => {
-    await testingIcon(code).locator('..').locator('.badge-content', { hasText: '1' }).waitFor()
+    await code.page.locator('.part.statusbar [aria-label*="Errors: 1"]').first().waitFor()
+    await testingIcon(code).waitFor()
     await seeNothingOpened(code)
     await seeBrokenInProblems(code, 1)
     await code.open(`shop/${CONFIG}`)

@@ -36,7 +36,7 @@ export function showExpectationsAsTests(context: ExtensionContext, server: Serve
     }
     controller ??= createController(server)
     const currentTests = replaceItems(controller, server, results)
-    // Each run stays in the history of Test Results, so a test that has only moved gets none.
+    // Each run stays in the history of Test Results, so there is only one if an outcome or a link has changed.
     const outcomes = JSON.stringify(
       currentTests.map(({ item, result }) => [item.id, result.skipReason, result.failure]),
     )
@@ -77,6 +77,7 @@ const isWithin = (item: TestItem | undefined, ancestors: readonly TestItem[]): b
 /** Rebuilds the tree of files, targets and expectations. An ID contains no line, so a test keeps its state when it moves. */
 function replaceItems(controller: TestController, server: Server, results: readonly ExpectationResult[]): Test[] {
   const itemsById = new Map<string, TestItem>()
+  const fileItems = new Set<TestItem>()
   function findOrAdd(parent: TestItem | undefined, key: unknown[], label: string, uri: string): TestItem {
     const id = JSON.stringify(key)
     const item = itemsById.get(id) ?? controller.createTestItem(id, label, server.uriOf(uri))
@@ -87,6 +88,7 @@ function replaceItems(controller: TestController, server: Server, results: reado
   const newTests = results.map(result => {
     const { uri, target, text, range, skipReason } = result
     const file = findOrAdd(undefined, [uri], workspace.asRelativePath(server.uriOf(uri)), uri)
+    fileItems.add(file)
     const parent = target === undefined ? file : findOrAdd(file, [uri, target], target, uri)
     let repetition = 0
     while (itemsById.has(JSON.stringify([uri, target, text, repetition]))) repetition++
@@ -95,7 +97,7 @@ function replaceItems(controller: TestController, server: Server, results: reado
     item.description = skipReason && l10n.t('Skipped: {0}', skipReason)
     return { item, result }
   })
-  controller.items.replace([...itemsById.values()].filter(({ parent }) => !parent))
+  controller.items.replace([...fileItems])
   return newTests
 }
 
@@ -108,10 +110,10 @@ function reportResults(run: TestRun, server: Server, reportedTests: readonly Tes
   run.end()
 }
 
-/** The message is plain text, because it quotes files. Its stack frames are the links to the deciding rule. */
+/** The message is plain text, because it quotes files. Its stack frames link to the deciding rule, and show it there too. */
 function toTestMessage(failure: NonNullable<ExpectationResult['failure']>, uri: string, server: Server): TestMessage {
   const { message, range, relatedInformation = [] } = failure
-  const testMessage = new TestMessage([message, ...relatedInformation.map(related => related.message)].join('\n'))
+  const testMessage = new TestMessage([message, ...relatedInformation.map(related => related.message)].join(' '))
   testMessage.location = new Location(server.uriOf(uri), toEditorRange(range))
   testMessage.stackTrace = relatedInformation.map(
     ({ location }) =>
