@@ -247,10 +247,8 @@ describe('Explain', () => {
   })
 
   it('explains a request again, and adds it as a test that another file can break', async () => {
-    const document = await open('policy.yaml')
-    await reported(await open('mistakes.yaml'))
-    await open('policy.yaml')
-    await commands.executeCommand('whichrule.showWhy', document.uri.toString(), 'get secrets db -n shop --as alice', 0)
+    const document = await open('network/policy.yaml')
+    await commands.executeCommand('whichrule.showWhy', document.uri.toString(), '10.0.0.7 -> shop/web TCP 80', 0)
     const asked = commands.executeCommand('whichrule.explainAgain')
     let done = false
     const ended = asked.then(() => {
@@ -261,17 +259,22 @@ describe('Explain', () => {
       assert.ok(done)
     })
     await ended
-    const configuration = Uri.joinPath(document.uri, '../.whichrule.yaml')
+    const configuration = Uri.joinPath(document.uri, '../../.whichrule.yaml')
     await eventually(async () => {
       await commands.executeCommand('whichrule.addAsTest')
       const text = new TextDecoder().decode(await workspace.fs.readFile(configuration))
-      assert.equal(text, 'expect:\n  - get secrets db -n shop --as alice => Metadata\n')
+      assert.match(text, /^expect:\n {2}- 10\.0\.0\.7 -> shop\/web .*80 => denied\n$/)
     })
     await commands.executeCommand('workbench.action.closeActiveEditor')
-    const edit = new WorkspaceEdit()
-    edit.insert(document.uri, new Position(5, 0), '  - level: None\n')
-    await workspace.applyEdit(edit)
+    const replace = (from: string, to: string) => {
+      const edit = new WorkspaceEdit()
+      edit.replace(document.uri, rangeOf(document, from), to)
+      return workspace.applyEdit(edit)
+    }
+    await replace('192.0.2.0/24', '10.0.0.0/24')
     await eventually(() => assert.deepEqual(languages.getDiagnostics(configuration).map(ruleOf), ['expect/unmet']))
+    await replace('10.0.0.0/24', '192.0.2.0/24')
+    await eventually(() => assert.deepEqual(languages.getDiagnostics(configuration), []))
     await workspace.fs.delete(configuration)
     await commands.executeCommand('whichrule.dismiss')
   })
