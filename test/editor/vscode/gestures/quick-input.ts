@@ -25,6 +25,8 @@ export const quickInput = (page: Page) => {
       await input.fill(`>${title}`, { timeout: 5_000 }).catch(() => undefined)
     }, row(title))
     await row(title).click()
+    // The pointer would rest on a tab, whose tooltip can take the focus.
+    await page.mouse.move(0, 0)
   }
 
   /** Opens a file by its path in the folder, and waits until its editor is active. */
