@@ -15,6 +15,11 @@ export interface WorkspaceOptions extends CheckOptions {
    * CD entry points, and the kustomizations and charts that nothing else includes.
    */
   targets?: readonly TargetDefinition[] | undefined
+  /**
+   * The root of the repository, in the form of the files' URIs, without percent-encoding or a final slash: '' for relative
+   * paths. If it is set, plain files in `testdata/`, `tests/` and a top-level `test/` are test data, which no cluster has.
+   */
+  repository?: string | undefined
   /** Looks up downloaded remote charts and resources. Without it, every remote source is reported as unread (a gap). */
   findDownload?: FindDownload | undefined
 }

@@ -1,14 +1,14 @@
-import { basename, dirname, join, relative, resolve } from 'node:path'
+import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:path'
 import type { CheckOptions } from '../api/problem.ts'
 import { CHART_FILE, findOtherToolByFileName, isChartFile, isManifestFileName } from '../base/file-names.ts'
 import { groupBy } from '../base/group-by.ts'
 import { compileIgnoreList } from '../config/ignore.ts'
-import { createPathCheck, realPathOf } from '../node/files/boundary.ts'
+import { createPathCheck, createWorkTreeFinder, isPathWithin, realPathOf } from '../node/files/boundary.ts'
 import { type ChartReader, createChartReader } from '../node/files/chart-files.ts'
 import { type ConfigFile, withForwardSlashes } from '../node/files/configuration.ts'
 import { isFileAt } from '../node/files/walk.ts'
 import type { ClusterQuestion } from '../node/targets/cluster.ts'
-import { resolvePath } from '../workspace/files/paths.ts'
+import { folderPath, resolvePath } from '../workspace/files/paths.ts'
 import { fileOfText, type SourceFile, savedFile } from '../workspace/files/source-file.ts'
 import { CommandError, type OnMissing, unlessMissing } from './command.ts'
 import { readExternalTarget } from './external.ts'
@@ -100,6 +100,7 @@ export async function readFilesToCheck(
     groups.push({
       ...withBuildFiles(group, inputs.builds.get(config)),
       input: inputOf(pathArguments, inputs.candidates, targets),
+      testDataSettings: findTestDataSettings(pathArguments, cwd),
     })
   }
   noteNewerVersions(
@@ -301,6 +302,14 @@ function inputOf(
   if (targets.length > 0) return 'options'
   const [file] = files
   return file && words.length === 1 && files.length === 1 && !file.depth ? { file: file.uri } : 'folders'
+}
+
+/** Finds the repository of the first path, in the form of that path. Without Git, it is the boundary of `createPathCheck`. */
+function findTestDataSettings(words: readonly string[], cwd: string): FileGroup['testDataSettings'] {
+  const [first = ''] = words
+  const path = resolve(cwd, first)
+  const root = createWorkTreeFinder()(path) ?? (isPathWithin(cwd, path) ? cwd : path)
+  return { repository: folderPath(isAbsolute(first) ? root : relative(cwd, root)), namedPaths: words.map(folderPath) }
 }
 
 const folderOf = ({ helm, kustomize }: NamedTarget): string => helm ?? kustomize ?? ''

@@ -9,6 +9,7 @@ import type { ConfigFile } from '../node/files/configuration.ts'
 import { resolvePath } from '../workspace/files/paths.ts'
 import { fileOfText, type SourceFile } from '../workspace/files/source-file.ts'
 import { describeSearchedPlace } from '../workspace/files/unlisted.ts'
+import type { TestDataSettings } from '../workspace/project/test-data.ts'
 import { createSnapshot, type Snapshot, type SnapshotSettings } from '../workspace/snapshot/snapshot.ts'
 import { isEnabled } from '../workspace/targets/target.ts'
 import { openUserCache } from './cache.ts'
@@ -27,6 +28,7 @@ export interface FileGroup {
   /** Explicit targets, which replace automatic discovery. */
   definitions: readonly TargetDefinition[] | undefined
   input?: SnapshotSettings['input']
+  testDataSettings?: TestDataSettings | undefined
 }
 
 export interface OpenGroup {
@@ -45,7 +47,13 @@ export function openFileGroup(
 ): OpenGroup {
   const options = resolveCheckOptions(group, given)
   const files = [...texts.map(text => fileOfText(text, options)), ...group.around]
-  const settings = { ...options, targets: group.definitions, input: group.input, findDownload: openUserCache() }
+  const settings = {
+    ...options,
+    ...group.testDataSettings,
+    targets: group.definitions,
+    input: group.input,
+    findDownload: openUserCache(),
+  }
   return { group, options, snapshot: createSnapshot(files, settings) }
 }
 
@@ -64,6 +72,7 @@ export function openGroupsAsCluster(
   const mergedGroup = {
     config: groups[0]?.config,
     input: groups[0]?.input,
+    testDataSettings: groups[0]?.testDataSettings,
     files,
     around: findMissingFiles(files, contextFiles),
     unchecked: new Set(groups.flatMap(group => [...group.unchecked])),

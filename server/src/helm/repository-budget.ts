@@ -16,6 +16,7 @@ export interface RepositoryBudget {
   /** The archives that were already charged. Many charts can depend on the same archive. */
   unpacked: Set<ChartFile>
   isExceeded(): boolean
+  spentSteps(): number
   /**
    * Resets the spent amounts for the next query. Pass `measure` if the files have changed. It returns their total
    * bytes, and is called often.
@@ -50,6 +51,7 @@ export function createRepositoryBudget(): RepositoryBudget {
     },
     unpacked: unpackedArchives,
     isExceeded: () => isExceeded,
+    spentSteps: () => spent.steps,
     renew(measure) {
       spent = { steps: 0, output: 0, unpackedBytes: 0 }
       unpackedArchives.clear()

@@ -9,6 +9,8 @@ import type { DownloadResult, MissingSource } from './protocol.ts'
 export interface Environment {
   /** The nearest configuration above a file; undefined if there is none, or no file system. */
   configurationFor: FindConfiguration
+  /** The URI of the Git work tree around a file; absent in a browser. */
+  findRepository?(uri: string): string | undefined
   /** The files related to the open ones; absent if only the client can read them. */
   files?: FileSource
   /** Sets the URIs of the open folders. Without Git, they are the boundary: no path outside of them is read. */

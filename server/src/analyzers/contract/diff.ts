@@ -1,7 +1,8 @@
 import type { AuditChange, ConnectionChange, DriverChange, PermissionChange } from '../../api/diff.ts'
 import type { Request } from '../../api/request.ts'
-import type { Cause, ObjectChanges, Versions } from '../../objects/changes.ts'
+import type { Cause, ObjectChanges, Version, Versions } from '../../objects/changes.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
+import type { Path } from '../../yaml/path.ts'
 import type { ExplainContext } from './context.ts'
 
 /** Two versions of a cluster, as one analyzer sees them. */
@@ -25,4 +26,14 @@ export interface DiffDraft {
   drivers?: EntryDraft<DriverChange>[]
   notes?: string[]
   notCompared?: { reason: string; cause: Cause }[]
+  /** Absent if the comparison is exact, so that a change without entries has no effect. */
+  findChangedPolicies?(): ChangedPolicy[]
+}
+
+/** A policy that grants or admits something in one version, and is not known to do so in the other. */
+export interface ChangedPolicy {
+  version: Version
+  object: KubernetesObject
+  /** The paths of the rules that differ, from the object's root. Empty if more than its rules differ. */
+  rules: readonly Path[]
 }

@@ -7,6 +7,7 @@ import type { TargetDefinition } from '../../api/target.ts'
 import type { Target } from '../../config/targets.ts'
 import { resolvePath } from '../../workspace/files/paths.ts'
 import { type SourceFile, unreadFile } from '../../workspace/files/source-file.ts'
+import type { TestDataSettings } from '../../workspace/project/test-data.ts'
 import { createSnapshot, type Snapshot, type SnapshotSettings } from '../../workspace/snapshot/snapshot.ts'
 import type { ConfigurationFile } from './configurations.ts'
 import { uriNextTo } from './file-kinds.ts'
@@ -34,11 +35,16 @@ export interface FileGroup {
  * Creates the store for the files that share a .whichrule.yaml, and are analyzed together. `put` queues a change, and
  * `snapshot` applies the queued changes. `configurationUri` is where the configuration is, or would be.
  */
-export function createFileGroup(configurationUri: string, configuration: ConfigurationFile | undefined): FileGroup {
+export function createFileGroup(
+  configurationUri: string,
+  configuration: ConfigurationFile | undefined,
+  testDataSettings: TestDataSettings,
+): FileGroup {
   const definitions = readTargetDefinitions(configuration).filter(
     ({ context: kubectlContext }) => kubectlContext === undefined,
   )
   const settings = {
+    ...testDataSettings,
     root: resolvePath(configurationUri, '..'),
     targets: definitions.length > 0 ? definitions : undefined,
   }

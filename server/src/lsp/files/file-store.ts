@@ -14,7 +14,10 @@ import {
   mayMatterInGo,
 } from '../../base/file-names.ts'
 import { CONFIG_FILE } from '../../config/config.ts'
+import { folderPath } from '../../workspace/files/paths.ts'
 import { editedFile, type SourceFile } from '../../workspace/files/source-file.ts'
+import type { TestDataSettings } from '../../workspace/project/test-data.ts'
+import type { Environment } from '../environment.ts'
 import { PREVIEW_SCHEME, RENDERED_SCHEME } from '../protocol.ts'
 import type { FindConfiguration } from './configurations.ts'
 import type { OpenDocuments } from './documents.ts'
@@ -101,7 +104,7 @@ function isReachedBySearch(relativePath: string): boolean {
  */
 export function createFileStore(
   folders: readonly string[],
-  findLocalConfiguration: FindConfiguration,
+  host: Pick<Environment, 'configurationFor' | 'findRepository'>,
   documents: OpenDocuments,
   isDownloaded: (uri: string) => boolean,
 ): FileStore {
@@ -116,7 +119,7 @@ export function createFileStore(
 
   const folderPrefixes = folders.map(folder => folder.replace(/\/?$/, '/'))
   const configurationFor = (uri: string) =>
-    isDownloaded(uri) ? undefined : (findLocalConfiguration(uri) ?? files.configurationFor?.(uri))
+    isDownloaded(uri) ? undefined : (host.configurationFor(uri) ?? files.configurationFor?.(uri))
   const isIgnored = (uri: string): boolean => configurationFor(uri)?.ignores(uri) === true
   /**
    * Whether a file is not ignored, or is in a chart that is not ignored. A chart needs all of its files, also those
@@ -141,9 +144,15 @@ export function createFileStore(
     return `${folder}${CONFIG_FILE}`
   }
 
+  /** To open a folder is to name it. Without Git, it is also the repository. */
+  function findTestDataSettings(groupName: string): TestDataSettings {
+    const root = host.findRepository?.(groupName) ?? folderPrefixes.find(prefix => groupName.startsWith(prefix))
+    return { repository: root && folderPath(root), namedPaths: folders.map(folderPath) }
+  }
+
   function groupOf(uri: string): FileGroup {
     const name = groupNameOf(uri)
-    const group = groups.get(name) ?? createFileGroup(name, configurationFor(uri))
+    const group = groups.get(name) ?? createFileGroup(name, configurationFor(uri), findTestDataSettings(name))
     groups.set(name, group)
     return group
   }

@@ -103,7 +103,7 @@ export function watchWorkspace({
   const kustomizeFileListeners: (() => void)[] = []
   const kubernetesVersions = new Map<string, string | undefined>()
   const createReading = (folders: readonly string[], hasAnsweredEarly = false): Reading => ({
-    store: createFileStore(folders, host.configurationFor, documents, downloadCache.contains),
+    store: createFileStore(folders, host, documents, downloadCache.contains),
     isRead: false,
     hasAnsweredEarly,
   })

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 import { pathToFileURL } from 'node:url'
+import { createWorkTreeFinder } from '../../node/files/boundary.ts'
 import { createConfigFinder } from '../../node/files/configuration.ts'
 import type { Environment } from '../environment.ts'
 import { uriNextTo } from '../files/file-kinds.ts'
@@ -35,6 +36,11 @@ export function createNodeEnvironment(
   }
   return {
     configurationFor,
+    findRepository(uri) {
+      const file = toLocalFile(uri)
+      const root = file && createWorkTreeFinder()(file.path)
+      return root && uriNextTo(uri, relative(dirname(file.path), root))
+    },
     files: {
       list: nodeFiles.list,
       async read(uri) {

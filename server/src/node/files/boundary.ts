@@ -59,7 +59,7 @@ export function createPathCheck(tree: FileTree, { cwd, named: userPaths }: UserP
 }
 
 /** Finds the nearest folder with .git. A link in a work tree belongs to that work tree, also if it leads to another one. */
-function createWorkTreeFinder(): (path: string) => string | undefined {
+export function createWorkTreeFinder(): (path: string) => string | undefined {
   const find: (path: string) => { workTree?: string; isBehindLink?: boolean } = memoize((path: string) => {
     const outer = path === dirname(path) ? {} : find(dirname(path))
     if (outer.isBehindLink || (outer.workTree !== undefined && isLink(path))) return { ...outer, isBehindLink: true }

@@ -92,7 +92,7 @@ const sidesOf = (entries: readonly ConnectionChange[]): Side[] =>
 
 function deselectionLines(entries: readonly ConnectionChange[]): DraftLine[] {
   if (entries.length === 0) return []
-  const text = `no longer isolated for ${listAnd(sidesOf(entries))}, if such pods exist (no file shows any)`
+  const text = `no longer isolated for ${listAnd(sidesOf(entries))}, if such pods exist`
   return [{ sign: '~', text, counts: 'deselected' }]
 }
 

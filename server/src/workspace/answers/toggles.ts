@@ -13,7 +13,7 @@ import { canPrintKind } from '../charts/template-kinds.ts'
 import { resolvePath } from '../files/paths.ts'
 import type { Snapshot } from '../snapshot/snapshot.ts'
 import { type ChosenCluster, joinTargets } from '../target-selection/chosen-cluster.ts'
-import { isEnabled, isEntryPoint } from '../targets/target.ts'
+import { isEnabled, standsAlone } from '../targets/target.ts'
 
 /** A variant of a cluster in which a disabled file, template or rule is enabled. */
 export interface Toggle {
@@ -42,7 +42,7 @@ export function* findDisabledParts(
   kinds: readonly string[],
 ): Task<Toggles> {
   const { built } = yield* snapshot.targets()
-  const unusedComponents = built.filter(target => !isEnabled(target) && !isEntryPoint(target))
+  const unusedComponents = built.filter(target => !isEnabled(target) && !standsAlone(target))
   const targets = [...new Set([...clusterTargets, ...unusedComponents])]
   const optional = new Set(
     targets.flatMap(({ resources }) =>

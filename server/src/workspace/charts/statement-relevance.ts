@@ -5,6 +5,7 @@ import { mayHaveTokenSecret } from '../../cluster/account-use.ts'
 import { WORKLOAD_KINDS } from '../../cluster/pod-places.ts'
 import type { CallGraph, PlacedStatement } from '../../helm/call-graph.ts'
 import type { ChartFile } from '../../helm/types.ts'
+import { isDeployerKind } from '../files/deployers.ts'
 import { findPlainKinds } from './plain-documents.ts'
 import { findTemplateKinds } from './template-kinds.ts'
 import { isAtReadField } from './workload-fields.ts'
@@ -57,7 +58,7 @@ const ACTION = /\{\{.*?(?:\}\}|$)/gs
 
 /**
  * Classifies template text by the most important object that it can print. A document of unknown kind counts as a
- * policy.
+ * policy, and so does an application, which can install one.
  */
 export function classifyText(text: string): Content {
   const kinds = findTemplateKinds(text)
@@ -65,7 +66,7 @@ export function classifyText(text: string): Content {
     .replace(ACTION, '')
     .split(/^---/m)
     .some(document => findPlainKinds(document) === undefined)
-  const isPolicy = (kind: string) => /Role|NetworkPolicy|CSIDriver/.test(kind)
+  const isPolicy = (kind: string) => /Role|NetworkPolicy|CSIDriver/.test(kind) || isDeployerKind(kind)
   if (mayHaveTokenSecret(text)) return 'policy'
   if (!kinds || hidesKind || kinds.some(isPolicy) || text.includes('audit.k8s.io')) return 'policy'
   return kinds.some(kind => [...WORKLOAD_KINDS, 'Service', 'Namespace'].includes(kind)) ? 'workload' : 'nothing'

@@ -9,17 +9,18 @@ const GROUPS = {
   ApplicationSet: 'argoproj.io',
 } as const
 
+export const isDeployerKind = (kind: string): kind is keyof typeof GROUPS => Object.hasOwn(GROUPS, kind)
+
 /**
  * Returns the kind of a Flux or Argo CD object that applies other objects. Returns undefined for other kinds and for
  * embedded objects.
  */
-export function deployerKindOf({ apiVersion, kind, outerPath }: KubernetesObject): keyof typeof GROUPS | undefined {
-  const deployerKind = kind as keyof typeof GROUPS
-  return outerPath.length === 0 &&
-    Object.hasOwn(GROUPS, deployerKind) &&
-    apiVersion?.startsWith(`${GROUPS[deployerKind]}/`)
-    ? deployerKind
-    : undefined
+export function deployerKindOf({
+  apiVersion,
+  kind = '',
+  outerPath,
+}: KubernetesObject): keyof typeof GROUPS | undefined {
+  return outerPath.length === 0 && isDeployerKind(kind) && apiVersion?.startsWith(`${GROUPS[kind]}/`) ? kind : undefined
 }
 
 /** Names the tool that reconciles a Flux or Argo CD object. */

@@ -1,6 +1,7 @@
 /** Reads the release name, namespace and values of an Argo CD Application that installs a chart. */
 
 import type { GapInput } from '../../cluster/gap.ts'
+import { matchesGlob } from '../../helm/pattern.ts'
 import type { ValuesLayer } from '../../helm/types.ts'
 import { createReader, type StructReader, structAt } from '../../objects/struct-reader.ts'
 import { nodeAt } from '../../yaml/locate.ts'
@@ -30,6 +31,8 @@ export function readRelease(source: StructReader, folder: string, application: A
     .texts('valueFiles')
     .map(valuesFilePath => substituteBuildEnvironment(valuesFilePath, application))
     .flatMap(valuesFilePath => findValuesFile(valuesFilePath, { source, folder }, application, context))
+  const unknownFiles = files.filter(file => 'candidates' in file)
+  const candidates = unknownFiles.flatMap(({ candidates }) => candidates)
   const key = helm.given('valuesObject') ? 'valuesObject' : 'values'
   const path = [...helm.path, key]
   const inlineValues =
@@ -37,7 +40,7 @@ export function readRelease(source: StructReader, folder: string, application: A
   const overrides = findOverrideFiles(folder, name, context)
   const parameterSource = overrides.flatMap(file => readOverride(file).helm ?? []).at(-1) ?? helm
   const values: ValuesLayer[] = [
-    ...files.flatMap(file => (typeof file === 'string' ? [] : { file })),
+    ...files.flatMap(file => ('candidates' in file ? [] : { file })),
     ...(inlineValues ? [readInlineValues(object, path, inlineValues, context.project)] : []),
     ...parameterSource.structs('parameters').map(toSetArgument),
   ]
@@ -50,8 +53,9 @@ export function readRelease(source: StructReader, folder: string, application: A
     namespace: helm.text('namespace') || readDestinationNamespace(application) || 'default',
     values,
     skipCrds: helm.bool('skipCrds'),
-    unknown: [...files.filter(file => typeof file === 'string'), ...fileParameters],
-    inputs: [...inputs, ...overrides],
+    unknown: [...unknownFiles.map(({ writtenPath }) => writtenPath), ...fileParameters],
+    unknownInputs: inputsOfValues(candidates.map(file => ({ file }))),
+    inputs: [...inputs, ...overrides, ...candidates],
   }
 }
 
@@ -62,17 +66,22 @@ function substituteBuildEnvironment(text: string, application: ArgoApplication):
   )
 }
 
+/** An item of "valueFiles" that names no file. Only newer versions of Argo CD expand a glob to its `candidates`. */
+interface UnknownValuesFile {
+  writtenPath: string
+  candidates: readonly SourceFile[]
+}
+
 /**
  * Resolves an item of "valueFiles", which is relative to the chart, the repository root ("/values.yaml") or another
- * source ("$values/shop.yaml"). Returns the written path for a missing file, or nothing if ignoreMissingValueFiles
- * applies.
+ * source ("$values/shop.yaml"). Returns nothing for a missing file if ignoreMissingValueFiles applies.
  */
 function findValuesFile(
   writtenPath: string,
   { source, folder }: { source: StructReader; folder: string },
   { object, spec }: ArgoApplication,
   { project, repository }: Context,
-): (SourceFile | string)[] {
+): (SourceFile | UnknownValuesFile)[] {
   const [, ref, path = writtenPath] = /^(?:\$([^/]*))?\/(.*)/.exec(writtenPath) ?? []
   const referencedSource =
     ref === undefined ? source : listSources(spec).find(candidate => candidate.text('ref') === ref)
@@ -89,7 +98,15 @@ function findValuesFile(
   if (file) return [file]
   // A URL, a glob or a variable can stand for a file that exists.
   const canBeIgnored = baseFolder !== undefined && !/:\/\/|[*?[$]/.test(path)
-  return canBeIgnored && structAt(source, 'helm').bool('ignoreMissingValueFiles') ? [] : [writtenPath]
+  if (canBeIgnored && structAt(source, 'helm').bool('ignoreMissingValueFiles')) return []
+  const isGlob = baseFolder !== undefined && /[*?[]/.test(path)
+  return [{ writtenPath, candidates: isGlob ? listMatchingFiles(joinPath(baseFolder, path), project) : [] }]
+}
+
+function listMatchingFiles(glob: string, { files }: Context['project']): SourceFile[] {
+  const prefix = glob.replace(/[*?[].*/s, '')
+  const pattern = glob.slice(prefix.length).replaceAll('**/', '**')
+  return files.filter(({ path }) => path.startsWith(prefix) && matchesGlob(pattern, path.slice(prefix.length)))
 }
 
 /**
@@ -97,13 +114,14 @@ function findValuesFile(
  * include values files, which can change while the Application stays the same.
  */
 export function inputsOfSource(source: StructReader, application: ArgoApplication, context: Context): GapInput[] {
-  const { name, namespace, values, unknown } = readRelease(source, NO_FOLDER, application, context)
+  const { name, namespace, values, unknown, unknownInputs } = readRelease(source, NO_FOLDER, application, context)
   const path = source.path.slice(application.object.path.length)
   return [
     versionInput(source.text('targetRevision')),
     ...['repoURL', 'chart', 'path'].map(key => ({ name: key, text: source.text(key) })),
     ...fieldInputs(application.object, path, ['kustomize', 'directory', 'plugin']),
     { name: 'release', text: [name, namespace, ...unknown].join() },
+    ...unknownInputs,
     ...inputsOfValues(values),
   ]
 }

@@ -20,6 +20,7 @@ import { createKustomizeBuilder } from '../kustomize/build.ts'
 import type { Kustomization } from '../project/kustomization.ts'
 import { groupPlainFiles } from '../project/plain-files.ts'
 import { embeddedInFiles, listInputPaths, type Project } from '../project/project.ts'
+import { findTestFolder, type TestDataSettings } from '../project/test-data.ts'
 import { findSharedKeys, listAllDefinitions } from '../targets/conflicts.ts'
 import { groupAllTargets, type TargetGroup } from '../targets/group.ts'
 import { createGapForSource, gapsOfUnread, type Resource } from '../targets/resource.ts'
@@ -45,7 +46,7 @@ export interface GroupedTargets {
   layout: Reuse
 }
 
-export interface TargetSettings {
+export interface TargetSettings extends TestDataSettings {
   /** The configured targets. They replace the discovery of kustomizations and charts. */
   targets?: readonly TargetDefinition[] | undefined
   /** For the charts that entry points install. */
@@ -75,7 +76,7 @@ export function* findTargets(
     ...overlays,
     ...listOutputTargets(project),
     ...findMissingTargetFolders(project, definitions).map(createUnknownTarget),
-    ...(yield* readPlainFiles(project, isDeployedByGitOps, structure, reuse)),
+    ...(yield* readPlainFiles(project, isDeployedByGitOps, settings, structure, reuse)),
   ]
   const built = [
     ...entryPoints,
@@ -171,7 +172,13 @@ const createUnknownTarget = (path: string): Target => ({
 })
 
 /** Makes targets of the files that no kustomization, chart or application reaches. Files are grouped by folder. */
-function* readPlainFiles(project: Project, isReached: (path: string) => boolean, structure: object, reuse: Reuse) {
+function* readPlainFiles(
+  project: Project,
+  isReached: (path: string) => boolean,
+  settings: TestDataSettings,
+  structure: object,
+  reuse: Reuse,
+) {
   const paths = project.plainFiles.filter(path => !isReached(path))
   const group = () =>
     flatMapTask(
@@ -182,7 +189,17 @@ function* readPlainFiles(project: Project, isReached: (path: string) => boolean,
   return yield* flatMapTask(folders, ({ path, files }): Target[] => {
     const resources = files.map(project.resourcesAt)
     const gaps = files.flatMap(file => gapsOfUnread(project.fileAt(file)))
-    const common = { source: 'files', path, gaps, assumptions: [] } as const
+    // If the user names one file of a folder, that file is not test data, and its siblings join it.
+    const testFolders = files.map(file => findTestFolder(file, settings))
+    const testFolder = testFolders.includes(undefined) ? undefined : testFolders[0]
+    const common = {
+      source: 'files',
+      path,
+      gaps,
+      assumptions: [],
+      testFolder,
+      isDisabled: testFolder !== undefined,
+    } as const
     return [
       reuse(`files ${path}`, [...resources, ...gaps], () => ({
         ...common,

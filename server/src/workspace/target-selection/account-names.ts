@@ -14,7 +14,7 @@ import { type InstallableChart, toReleaseOptions } from '../charts/chart-target.
 import type { SourceFile } from '../files/source-file.ts'
 import type { DeclaredParticipant } from '../snapshot/declared-participants.ts'
 import type { Snapshot } from '../snapshot/snapshot.ts'
-import { isEnabled, type Target } from '../targets/target.ts'
+import { isEnabled, isTestData, type Target } from '../targets/target.ts'
 import { findMatches, listParticipants } from './participants.ts'
 import { guessReleases } from './releases.ts'
 
@@ -99,11 +99,13 @@ function* findAccountsNamed(name: string, snapshot: Snapshot): Task<DeclaredPart
     return guessed ?? (yield* chart.deploy(releaseOptions))
   })
   // Clear the release namespace so that the query can supply it, unless the user configured it.
-  return releases.map((release, i) =>
+  const accountsInCharts = releases.map((release, i) =>
     findMatches(participant, release).map(account =>
       account.namespace === release.namespace && !likelyCharts[i]?.definition.namespace
         ? { ...account, namespace: '' }
         : account,
     ),
   )
+  if (accountsInCharts.some(({ length }) => length > 0)) return accountsInCharts
+  return built.filter(isTestData).map(target => findMatches(participant, target))
 }

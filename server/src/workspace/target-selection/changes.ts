@@ -9,7 +9,7 @@ import { memoize, memoizeByObject } from '../../base/memoize.ts'
 import { isAccessBinding } from '../../cluster/access.ts'
 import { type AccountUse, listAccountUses } from '../../cluster/account-use.ts'
 import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
-import { isWorkload } from '../../cluster/pod-places.ts'
+import { isWorkload, WORKLOAD_KINDS } from '../../cluster/pod-places.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { Labels } from '../../objects/selectors.ts'
 import { getClusterPart } from '../snapshot/cluster.ts'
@@ -36,6 +36,7 @@ const isSelectable = (object: KubernetesObject): boolean => object.kind === 'Nam
 export const listKindsForChanges = (changed: readonly DeployedObject[]): string[] => [
   ...(changed.some(({ object }) => isRbacObject(object) || listUses(object).length > 0) ? ROLES_AND_BINDINGS : []),
   ...(changed.some(({ object }) => isNetworkPolicy(object) || isSelectable(object)) ? NETWORK_POLICY_KINDS : []),
+  ...(changed.some(({ object, target }) => isNetworkPolicy(object) && target.source !== 'chart') ? WORKLOAD_KINDS : []),
 ]
 
 /**

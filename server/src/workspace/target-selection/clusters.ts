@@ -34,6 +34,7 @@ import {
 } from './query.ts'
 import { createDefinitionLister, groupForQuery } from './query-groups.ts'
 import { createReadTest, createRelevanceTest, hasFailedFor } from './relevance.ts'
+import { findApplicableTestData, findNeedlessTestData } from './test-data.ts'
 
 export interface TargetSelection {
   /** The rows of the answer, most likely first. Never empty. */
@@ -58,9 +59,11 @@ export interface TargetSelection {
 
 /** Finds the clusters for a query. Each `yield` lets the language server handle other work. */
 export function* selectTargets(snapshot: Snapshot, asked: Query, options: ExplainOptions): Task<TargetSelection> {
-  const listed = yield* listTargetsFor(snapshot, asked, options)
+  const allListed = yield* listTargetsFor(snapshot, asked, options)
+  const query = withAddressesResolved(asked, allListed.targets)
+  const testData = findNeedlessTestData(allListed, query)
+  const listed = { ...allListed, targets: without(allListed.targets, testData) }
   const { selected } = listed
-  const query = withAddressesResolved(asked, listed.targets)
   const enabled = listed.targets.filter(isEnabled)
   const order = createOrder(query, listed.openFile)
   const chosen = order.sort(chooseTargets(listed, query).map(target => [target])).flat()
@@ -86,10 +89,11 @@ export function* selectTargets(snapshot: Snapshot, asked: Query, options: Explai
 
   const clusters = (rows.length > 0 ? rows : [enabled]).map(group => joinGroup(snapshot, group))
   const included = rows.flat()
+  const applicableTestData = selected.length > 0 ? [] : findApplicableTestData(testData, chosen, query)
   return {
     clusters,
     likeliest: clusters.filter(({ targets }) => order.isAsLikely(targets, rows[0] ?? targets)),
-    notIncluded: without([...chosen, ...relevant], included).filter(
+    notIncluded: without([...chosen, ...relevant, ...applicableTestData], included).filter(
       target => selected.length === 0 || !hasAnyParticipant(target, query),
     ),
     failed: selected.length > 0 ? [] : without(enabled, included).filter(target => hasFailedFor(query, target)),

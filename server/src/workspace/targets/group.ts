@@ -4,7 +4,7 @@ import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoize } from '../../base/memoize.ts'
 import type { Task } from '../../base/task.ts'
 import { createJoiner, type Definer, type ListDefinitions, listAllDefinitions } from './conflicts.ts'
-import { isEntryPoint, type Target } from './target.ts'
+import { standsAlone, type Target } from './target.ts'
 
 /** Targets that can share a cluster. */
 export type TargetGroup = readonly Target[]
@@ -76,6 +76,6 @@ function sortByNearness<T extends Definer>(targets: readonly T[], origin: T): T[
 
 /** Groups targets without a query, for `check` and `diff`. Every object counts for conflicts. */
 export function* groupAllTargets(targets: readonly Target[]): Task<TargetGroup[]> {
-  const { groups } = yield* groupTargets(targets.filter(target => !isEntryPoint(target)))
-  return [...targets.filter(isEntryPoint).map(entryPoint => [entryPoint]), ...groups]
+  const { groups } = yield* groupTargets(targets.filter(target => !standsAlone(target)))
+  return [...targets.filter(standsAlone).map(target => [target]), ...groups]
 }

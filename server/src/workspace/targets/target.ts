@@ -18,9 +18,12 @@ export interface Target extends Build {
   /** Objects embedded in string values, such as a policy in a ConfigMap. */
   embedded?: readonly KubernetesObject[]
   /**
-   * True for an unused component, and for an application that the repository's self-managing cluster does not reach.
+   * True for an unused component, for test data, and for an application that the repository's self-managing cluster
+   * does not reach.
    */
   isDisabled?: boolean
+  /** Set for test data: the path of the folder that makes it so, such as `tests`. */
+  testFolder?: string | undefined
   /** True for an entry point that manages itself, and therefore includes all applications of its cluster. */
   isCluster?: boolean
   /** For an entry point, the tools that apply it: "Flux", "Argo CD". */
@@ -30,6 +33,11 @@ export interface Target extends Build {
 }
 
 export const isEntryPoint = ({ source }: Target): boolean => source === 'entry point'
+
+export const isTestData = ({ testFolder }: Target): boolean => testFolder !== undefined
+
+/** Whether `check` and `diff` never group a target with others. */
+export const standsAlone = (target: Target): boolean => isEntryPoint(target) || isTestData(target)
 
 export const isEnabled = ({ isDisabled }: Target): boolean => !isDisabled
 

@@ -3,6 +3,7 @@
 import { flatMapTask, type Task } from '../../../base/task.ts'
 import { mapVersions } from '../../../objects/changes.ts'
 import type { Compared, DiffDraft } from '../../contract/diff.ts'
+import { findChangedPolicies } from '../../shared/policy-sets.ts'
 import { listNeededConnections } from '../allow/needed.ts'
 import { namespacesWithPolicies } from '../evaluate/policies.ts'
 import { createEvaluatorForObjects, readNetworkPolicyObject } from '../policy-of.ts'
@@ -11,8 +12,8 @@ import { createVersionViews } from './allowed-peers.ts'
 import { buildEndClasses, type NetworkVersion } from './ends.ts'
 import { mergeRowsIntoEntries } from './entries.ts'
 import { createGapFinder } from './gaps.ts'
-import { findRowsWithMoreLabels } from './more-labels.ts'
 import { listUncomparedPolicies } from './not-compared.ts'
+import { readNetworkPolicySet } from './policy-sets.ts'
 import { findRemovedNamespaces, listKeptEnds } from './removed-namespaces.ts'
 import { findChangedRows } from './rows.ts'
 import { createInfluences } from './suspects.ts'
@@ -46,9 +47,8 @@ export function* diffConnections({ changes, except, ...compared }: Compared): Ta
   const views = createVersionViews(podClasses, versions)
   const { gapsOf, notes } = createGapFinder(versions.after.cluster.gaps)
   const portChanges = yield* findChangedRows(classesInBothVersions, comparison)
-  const hypotheticalChanges = yield* findRowsWithMoreLabels(classesInBothVersions, portChanges, comparison)
   const connections = [
-    ...(yield* mergeRowsIntoEntries([...portChanges, ...hypotheticalChanges], {
+    ...(yield* mergeRowsIntoEntries(portChanges, {
       ...comparison,
       kept: classesInBothVersions,
       views,
@@ -57,7 +57,16 @@ export function* diffConnections({ changes, except, ...compared }: Compared): Ta
     })),
     ...(yield* flatMapTask(podClasses, podClass => listWorkloadChanges(podClass, views, changes))),
   ]
-  return { connections, notCompared: listUncomparedPolicies(versions, changes), notes: notes() }
+  return {
+    connections,
+    notCompared: listUncomparedPolicies(versions, changes),
+    notes: notes(),
+    findChangedPolicies: () =>
+      findChangedPolicies(
+        mapVersions(version => compared[version].objects),
+        () => readNetworkPolicySet,
+      ),
+  }
 }
 
 const networkVersion = ({ objects, context }: Compared['after']): NetworkVersion => ({

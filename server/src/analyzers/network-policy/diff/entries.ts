@@ -76,16 +76,26 @@ export function* mergeRowsIntoEntries(rows: readonly Row[], context: Context): T
     const groups = similarRows.flatMap(({ addresses }) => addresses ?? [])
     const externalPeer = groups.length > 0 ? endOfAddressGroups(groups) : undefined
     const key = `${changeKey(first)} ${JSON.stringify(externalPeer ?? pods.map(idOf))}`
-    return { ...first, pods, groups, outside: externalPeer, isolated: isolations.get(first), key }
+    return {
+      ...first,
+      causes: mergeCauses(first, similarRows),
+      pods,
+      groups,
+      outside: externalPeer,
+      isolated: isolations.get(first),
+      key,
+    }
   })
   const namer = createPodNamer(context.kept.flatMap(({ members }) => members))
-  const dangers = yield* findDangers(
-    rowsWithMergedPeers.filter(row => !row.isHypothetical),
-    context,
-  )
+  const dangers = yield* findDangers(rowsWithMergedPeers, context)
   const rowsWithDangers = rowsWithMergedPeers.map(row => ({ ...row, danger: dangers.get(row) }))
   const byEntry = groupBy(rowsWithDangers, ({ key, danger }) => `${key} ${danger}`)
   return [...byEntry.values()].flatMap(similarRows => entryOf(similarRows, namer, context) ?? [])
+}
+
+/** Merged rows have the same first cause. Their others can differ, such as the egress rule of each peer. */
+function mergeCauses({ causes: [first] }: ExplainedRow, rows: readonly ExplainedRow[]): Entry['causes'] {
+  return [first, ...new Set(rows.flatMap(({ causes }) => causes.slice(1)))]
 }
 
 const portsKey = memoizeByObject(({ side, before, after }: PortChange) => JSON.stringify([side, before, after]))
@@ -148,20 +158,9 @@ function isLikeNeighbors({ change, pods }: Row, rowsOfSelectedEnd: readonly Row[
  * `change.before` has the closed ports, and `change.after` the opened ports.
  */
 function entryOf(rows: readonly JoinedRow[], namer: PodNamer, context: Context): Entry | undefined {
-  const [
-    {
-      change,
-      causes,
-      dependsOn,
-      pods,
-      danger,
-      outside: externalPeer,
-      selectedEnd,
-      isolated: isolatedPods,
-      isDeselected,
-      isIncidental,
-    },
-  ] = rows as [JoinedRow]
+  const [first] = rows as [JoinedRow]
+  const { change, dependsOn, pods, danger, selectedEnd, isDeselected, isIncidental } = first
+  const { outside: externalPeer, isolated: isolatedPods } = first
   const [members, peers] = [rows.flatMap(row => row.selectedEnd.members), pods.flatMap(end => end.members)]
   // A pod always reaches itself.
   if (members.length * peers.length === 1 && members[0] === peers[0] && members[0]?.pod.podName !== undefined)
@@ -176,7 +175,7 @@ function entryOf(rows: readonly JoinedRow[], namer: PodNamer, context: Context):
     side: change.side,
     before: change.before,
     after: change.after,
-    causes,
+    causes: mergeCauses(first, rows),
     // All entries about the same newly isolated pods share an owner, so they are listed under one chart or overlay.
     owner: (isolatedPods?.selectedEnd ?? selectedEnd).after.workload?.object,
     ...(isolatedPods && { isolation: isolatedPods.isolation }),

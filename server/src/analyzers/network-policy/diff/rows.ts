@@ -28,8 +28,6 @@ export interface Row {
   change: PortChange
   pods: EndClass[]
   addresses?: AddressGroup
-  /** One end is a pod that may not exist, because it has to match two selectors. Such a row is never a danger. */
-  isHypothetical?: true
 }
 
 /** Finds all changed connections, between pods and with addresses. `ends` must exist in both versions. */

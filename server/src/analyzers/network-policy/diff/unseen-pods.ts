@@ -40,7 +40,7 @@ export function createUnseenPods(
 }
 
 /** Creates a pod with the minimal labels for each distinct selector in the policies. */
-export function listSelectorPods(policies: readonly IndexedPolicy[]): Required<UnseenPod>[] {
+function listSelectorPods(policies: readonly IndexedPolicy[]): Required<UnseenPod>[] {
   const selectorPods = policies.flatMap(namedBy => {
     const { policy, namespace, api } = namedBy
     const peers = [createPolicySelectorPeer(namedBy), ...allPolicyRules(policy).flatMap(rule => rule.peers)]

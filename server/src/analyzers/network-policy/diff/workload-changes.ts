@@ -2,7 +2,7 @@
  * Reports an added or removed workload as one entry that lists its peers. Such an entry is never marked as dangerous.
  */
 import type { ConnectionChange } from '../../../api/diff.ts'
-import type { ObjectChanges } from '../../../objects/changes.ts'
+import type { ObjectChanges, Suspect } from '../../../objects/changes.ts'
 import type { EntryDraft } from '../../contract/diff.ts'
 import type { Endpoint, PodEndpoint } from '../evaluate/endpoint.ts'
 import { subtractPorts } from '../evaluate/port-set.ts'
@@ -31,6 +31,10 @@ export function listWorkloadChanges(
   const [pod, view] = [podClass[version], views[version]()]
   const links = { egress: listPeerLinks(pod, 'egress', view), ingress: listPeerLinks(pod, 'ingress', view) }
   const isolatedSides = SIDES.filter(side => isolatingPoliciesAsWritten(pod, side, view.evaluator).length > 0)
+  const [cause] = changes.causes([{ version, object: workload.object, path: [...workload.metadata.path, 'name'] }])
+  const policyCauses = SIDES.flatMap(side => listPolicySuspects(pod, side, links[side], view))
+    .filter(changes.differs)
+    .map(suspect => changes.causes([suspect])[0])
   const dependsOn = [
     ...new Set(SIDES.flatMap(side => links[side].flatMap(({ gap: unknownFacts }) => unknownFacts ?? []))),
   ]
@@ -49,8 +53,23 @@ export function listWorkloadChanges(
         isolatedSides,
       },
       ...(dependsOn.length > 0 && { dependsOn }),
-      causes: changes.causes([{ version, object: workload.object, path: [...workload.metadata.path, 'name'] }]),
+      causes: [cause, ...new Set(policyCauses)],
     },
+  ]
+}
+
+/** Lists the selectors of the policies that isolate `pod`, and the rules on both sides that allow its connections. */
+function listPolicySuspects(pod: PodEndpoint, side: TrafficSide, links: readonly Link[], view: View): Suspect[] {
+  const { version, evaluator } = view
+  const decisions = new Set(links.flatMap(({ peer }) => Object.values(decideBothSides(pod, side, peer, evaluator))))
+  const reasons = new Set([...decisions].flatMap(allowedPortsAsWritten).flatMap(({ reasons }) => reasons))
+  return [
+    ...isolatingPoliciesAsWritten(pod, side, evaluator).map(({ object, policy }) => ({
+      version,
+      object,
+      path: policy.podSelector.path,
+    })),
+    ...[...reasons].flatMap(({ indexed: { object }, rule }) => (rule ? { version, object, path: rule.path } : [])),
   ]
 }
 

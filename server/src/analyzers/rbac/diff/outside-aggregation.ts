@@ -15,7 +15,7 @@ import { type Grant, holderOfRole } from './grants.ts'
 export function groupOutsideGrants(indexes: Versions<RbacIndex>): Versions<ReadonlyMap<string, Grant[]>> {
   const selectors = VERSIONS.flatMap(version => listSelectors(indexes[version]))
   const isForOutside = ([key, value]: [string, string]) =>
-    /aggregat/i.test(key) && value !== 'false' && !selectors.some(selector => namesLabel(selector, key, value))
+    AGGREGATION_KEY.test(key) && value !== 'false' && !selectors.some(selector => namesLabel(selector, key, value))
   return mapVersions(version => {
     const index = indexes[version]
     const clusterRoles = index.roles.filter(({ model }) => model.kind === 'ClusterRole')
@@ -32,6 +32,16 @@ export function groupOutsideGrants(indexes: Versions<RbacIndex>): Versions<Reado
     )
     return groupBy(grants, ({ holder }) => holder)
   })
+}
+
+const AGGREGATION_KEY = /aggregat/i
+
+/** Returns a predicate for the label keys by which a ClusterRole may be aggregated. */
+export function createSelectableTest(indexes: Versions<RbacIndex>): (key: string) => boolean {
+  const selectedKeys = VERSIONS.flatMap(version => listSelectors(indexes[version])).flatMap(
+    ({ matchLabels, matchExpressions }) => [...matchLabels.keys(), ...matchExpressions.map(({ key }) => key)],
+  )
+  return key => AGGREGATION_KEY.test(key) || selectedKeys.includes(key)
 }
 
 const listSelectors = ({ roles, defaults }: RbacIndex): LabelSelector[] =>

@@ -45,8 +45,8 @@ import {
 import { joinGrantedRules } from './join-rules.ts'
 import { describeNewDanger } from './new-dangers.ts'
 import { groupOutsideGrants } from './outside-aggregation.ts'
+import { findChangedRolesAndBindings } from './policy-sets.ts'
 import { toSingleRule } from './single-permissions.ts'
-import { noteUnboundRoles } from './unbound-roles.ts'
 
 type Entry = EntryDraft<PermissionChange>
 
@@ -97,7 +97,9 @@ export function* diffPermissions(compared: Compared): Task<DiffDraft> {
       ...findAccountGaps(newUses, indexes.after, grants.after, compared),
       ...(firstSkippedField ? [{ reason: OVER_BUDGET, cause: changes.causes([firstSkippedField])[0] }] : []),
     ],
-    notes: noteUnboundRoles(indexes, grants.after, changes),
+    // Beyond the budget, a missing entry says nothing.
+    findChangedPolicies: () =>
+      firstSkippedField ? [] : findChangedRolesAndBindings(indexes, comparison.names.annotation),
   }
 }
 

@@ -1,0 +1,24 @@
+/** Recognizes test data by its folder, as Go and Semgrep do. This is the only folder name that decides anything. */
+
+import { isInsideFolder, listAncestorFolders, toFolderPrefix } from '../files/paths.ts'
+
+export interface TestDataSettings {
+  /** The path of the repository's root. Only folders below it count. Without it, nothing is test data. */
+  repository?: string | undefined
+  /** The paths that the user passed. */
+  namedPaths?: readonly string[] | undefined
+}
+
+/**
+ * Returns the outermost folder `testdata/`, `tests/` or top-level `test/` around a file, unless the user named that folder
+ * or a path in it.
+ */
+export function findTestFolder(path: string, { repository, namedPaths = [] }: TestDataSettings): string | undefined {
+  if (repository === undefined || !path.includes('test')) return undefined
+  const isTestFolder = (folder: string) =>
+    folder === `${toFolderPrefix(repository)}test` ||
+    (/(?:^|\/)(?:tests|testdata)$/.test(folder) && !isInsideFolder(repository, folder))
+  const folder = listAncestorFolders(path).findLast(isTestFolder)
+  if (folder === undefined) return undefined
+  return namedPaths.some(named => isInsideFolder(named, folder) && isInsideFolder(path, named)) ? undefined : folder
+}
