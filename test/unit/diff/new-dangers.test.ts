@@ -1,5 +1,6 @@
 /** Which changes of roles and audit policies are new dangers. */
 import { describe, expect, it } from 'vitest'
+import type { DiffOptions } from '../../../server/src/api/diff.ts'
 import { buildDiffBlocks } from '../../../server/src/output/diff/plan.ts'
 import { diffAfter } from './project.ts'
 
@@ -32,6 +33,19 @@ function isDangerousGain(before: string, added: string): boolean {
   expect(permissions).not.toEqual([])
   return permissions.some(({ danger }) => danger !== undefined)
 }
+
+it.each<[string, string, DiffOptions, boolean]>([
+  ['get pods', 'get pods/exec', { kubernetesVersion: '1.34' }, true],
+  ['get pods', 'get pods/exec web-0', { kubernetesVersion: '1.34' }, true],
+  ['get pods', 'get pods/exec', { kubernetesVersion: '1.35' }, false],
+  ['get pods', 'get pods/exec', { featureGates: { AuthorizePodWebsocketUpgradeCreatePermission: false } }, true],
+  ['create pods/exec', 'get pods/exec', { kubernetesVersion: '1.34' }, false],
+  ['get pods/exec', 'create pods/exec', { kubernetesVersion: '1.34' }, false],
+  ['get pods/exec', 'create pods/exec', { kubernetesVersion: '1.35' }, true],
+])('"get" on pods/exec counts where it runs commands: %s, then %s, with %j', (before, added, options, isDanger) => {
+  const { permissions } = diffAfter({ 'a.yaml': grant([before]) }, { 'a.yaml': grant([before, added]) }, options)
+  expect(permissions.map(({ danger }) => danger !== undefined)).toEqual([isDanger])
+})
 
 describe('a gained permission', () => {
   it.each([

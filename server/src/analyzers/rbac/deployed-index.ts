@@ -28,9 +28,10 @@ export const indexDeployedRbac = ({ objects }: DeployedObjects): RbacIndex =>
 /** Leaves out the objects that a label-permission webhook guards. */
 export const indexUnguardedRbac = (
   objects: readonly KubernetesObject[],
-  { bucketPermission, version }: Pick<CheckContext, 'bucketPermission' | 'version'>,
+  { bucketPermission, version, gates }: Pick<CheckContext, 'bucketPermission' | 'version' | 'gates'>,
 ): RbacIndex =>
   indexRbac(
     objects.filter(object => !isGuardedObject(object, bucketPermission)),
     version,
+    gates,
   )

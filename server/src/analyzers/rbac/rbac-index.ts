@@ -1,5 +1,6 @@
 import { groupBy } from '../../base/group-by.ts'
 import { memoize, once } from '../../base/memoize.ts'
+import { findFurtherVerb } from '../../kubernetes/further-verbs.ts'
 import { type Minor, NEWEST } from '../../kubernetes/version.ts'
 import { formatNamespacedName } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
@@ -76,6 +77,8 @@ export interface RbacIndex {
   rulesOf(role: Pick<IndexedRole, 'model'>): readonly EffectiveRule[]
   /** The roles that every cluster has, by title. */
   defaults: ReadonlyMap<string, DefaultRole>
+  /** Whether "get" on pods/exec runs commands over a WebSocket, without "create". */
+  canExecWithGet: boolean
   /** The bindings that grant a role. */
   bindingsOf(role: IndexedRole): readonly IndexedBinding[]
   /** The subjects with exactly that name, including service accounts by their user name, in the order of `bindings`. */
@@ -104,8 +107,12 @@ export function toLocatedObject<Model extends RbacObject>(
 
 const readPlaced = (object: KubernetesObject): LocatedObject => toLocatedObject(object, readRbac(object))
 
-/** Builds the index that resolves roleRefs, aggregation and subjects. `version` selects the default roles. */
-export function indexRbac(objects: readonly KubernetesObject[], version: Minor = NEWEST): RbacIndex {
+/** Builds the index that resolves roleRefs, aggregation and subjects. `version` and `gates` describe the cluster. */
+export function indexRbac(
+  objects: readonly KubernetesObject[],
+  version: Minor = NEWEST,
+  gates: Readonly<Record<string, boolean>> = {},
+): RbacIndex {
   // Only roles are parsed eagerly. A hover needs just its binding's role, and a large repository has thousands of
   // bindings.
   const mayBeRole = ({ kind }: KubernetesObject) =>
@@ -173,6 +180,7 @@ export function indexRbac(objects: readonly KubernetesObject[], version: Minor =
     role: (namespace, name) => rolesByKey.get(objectKey(namespace === '' ? 'ClusterRole' : 'Role', namespace, name)),
     rulesOf: role => aggregate(role.model).rules,
     defaults,
+    canExecWithGet: !findFurtherVerb('get', '', 'pods/exec', version, gates),
     bindingsOf: role => bindingsByRole().get(keyOfRole(role)) ?? [],
     roleOf,
     resolve,

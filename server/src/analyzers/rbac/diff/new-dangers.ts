@@ -19,7 +19,7 @@ import { type PolicyRule, toPolicyRule } from '../model.ts'
 import type { RbacIndex } from '../rbac-index.ts'
 import { holderOfAccount } from './account-uses.ts'
 import { type Grant, subjectOfHolder } from './grants.ts'
-import { bindsUnknownRole, describeDangerOfHolder, listRuleEscalations } from './single-permissions.ts'
+import { bindsUnknownRole, describeDangerOfHolder, listRuleEscalations, withImpliedExec } from './single-permissions.ts'
 
 /** Who gains a permission, and where. */
 export interface Recipient extends Pick<Grant, 'holder' | 'namespace'> {
@@ -96,7 +96,10 @@ function hadEffect(escalation: Escalation, rule: PolicyRule, recipient: Recipien
 }
 
 const hasEffect = (rules: readonly PolicyRule[], wanted: Escalation, { namespace, index }: Recipient): boolean =>
-  findEscalations(rules, createNameLimiter(index)).some(
+  findEscalations(
+    rules.flatMap(rule => withImpliedExec(rule, index)),
+    createNameLimiter(index),
+  ).some(
     ({ escalation }) =>
       effectOfEscalation(escalation) === effectOfEscalation(wanted) && canGrantEscalation(namespace, escalation),
   )

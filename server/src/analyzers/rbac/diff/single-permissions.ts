@@ -103,9 +103,16 @@ export function listRuleEscalations(
   listHeldRules: () => readonly PolicyRule[],
   index: RbacIndex,
 ): Escalation[] {
-  return findEscalations([rule, ...(needsOtherRules(rule) ? listHeldRules() : [])], createNameLimiter(index))
-    .filter(permission => permission.rule === rule && canGrantEscalation(namespace, permission.escalation))
+  const ownRules = withImpliedExec(rule, index)
+  return findEscalations([...ownRules, ...(needsOtherRules(rule) ? listHeldRules() : [])], createNameLimiter(index))
+    .filter(permission => ownRules.includes(permission.rule) && canGrantEscalation(namespace, permission.escalation))
     .map(({ escalation }) => escalation)
+}
+
+/** Returns a rule, and also "create" on pods/exec if its "get" has the same effect. The table only lists "create". */
+export function withImpliedExec(rule: PolicyRule, { canExecWithGet }: RbacIndex): PolicyRule[] {
+  const getExec = { ...rule, apiGroups: [''], resources: ['pods/exec'], verbs: ['get'], nonResourceURLs: [] }
+  return canExecWithGet && roleRuleCovers(rule, getExec) ? [rule, { ...getExec, verbs: ['create'] }] : [rule]
 }
 
 /** The danger of every permission of a holder that is anonymous, or that a template can make anonymous. */
