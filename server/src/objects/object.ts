@@ -163,3 +163,10 @@ export function isWrittenLiterally({ rendered, uri, document }: KubernetesObject
   const written = source.object.document.text.slice(source.span.start, source.span.end)
   return source.object.uri === uri && written !== '' && written === document.text.slice(value.start, value.end)
 }
+
+/** Whether a key that has no value is written that way, so that no template code after it could have printed one. */
+export function isBareKey(object: KubernetesObject, key: Span): boolean {
+  const source = object.rendered?.sourceOf(key) ?? { object, span: key }
+  const textAfterKey = source.object.document.text.slice(source.span.end)
+  return isWrittenLiterally(object, key) && !/^:(?:\s|#.*\r?\n)*\{\{(?!-?\s*end\b)/.test(textAfterKey)
+}

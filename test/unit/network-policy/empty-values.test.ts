@@ -17,7 +17,6 @@ const EMPTY = ['netpol/empty-list']
 
 describe('an empty list in a rule', () => {
   const CASES: [name: string, text: string, expected: string[]][] = [
-    ['is the only problem of an open database', ingress('- from:\n  ports: [{port: 5432}]'), EMPTY],
     [
       'hides no warning if it is on purpose',
       ingress('- from: []\n  ports: [{port: 5432}]'),
@@ -35,6 +34,20 @@ describe('an empty list in a rule', () => {
     ['may be filled in within brackets', ingress('- from: [{{ .a }}]'), []],
   ]
   for (const [name, text, expected] of CASES) it(name, () => assert.deepEqual(rulesIn(text), expected))
+
+  it.each([
+    ['from:', 'information'],
+    ['from: # anyone', 'information'],
+    ['from: {{ toYaml .Values.peers }}', 'warning'],
+    ['from:\n  # the clients\n  {{- range .Values.peers }}\n  - podSelector: {}\n  {{- end }}', 'warning'],
+  ])('next to ports in a chart: %j has the severity %s', (from, severity) => {
+    const chart = { 'Chart.yaml': 'apiVersion: v2\nname: web\nversion: 1.0.0', 'values.yaml': 'peers:' }
+    const problems = problemsIn('', { ...chart, 'templates/a.yaml': ingress(`- ${from}\n  ports: [{port: 80}]`) })
+    assert.deepEqual(
+      problems.filter(({ rule }) => rule === EMPTY[0]).map(problem => problem.severity),
+      [severity],
+    )
+  })
 
   it('is not the cause if its item is not indented', () =>
     assert.deepEqual(

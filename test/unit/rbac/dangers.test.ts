@@ -118,7 +118,7 @@ const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
   ],
   ['a leftover next to real resources', role('pods, external', 'get'), 'hint rbac/unknown-resource'],
   ['a kind next to its plural', role('pods, Pod', 'get'), 'hint rbac/unknown-resource'],
-  ['nodes in a Role', role('nodes', 'get').replace('ClusterRole', 'Role'), 'warning rbac/cluster-scoped-in-role'],
+  ['nodes in a Role', role('nodes', 'get').replace('ClusterRole', 'Role'), 'information rbac/cluster-scoped-in-role'],
   [
     'nodes in a Role and in its ClusterRole',
     role('nodes', 'get') + role('nodes', 'get').replace('ClusterRole', 'Role'),
@@ -137,9 +137,9 @@ const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
   [
     'nodes in a Role while others have them',
     role('nodes', 'get') + bind(TEAM) + LOCAL_NODES,
-    'warning rbac/cluster-scoped-in-role',
+    'information rbac/cluster-scoped-in-role',
   ],
-  ['only an unknown resource', role('external', 'get'), 'warning rbac/unknown-resource'],
+  ['only an unknown resource', role('external', 'get'), 'information rbac/unknown-resource'],
   ['no name', ACCOUNT, 'error apiserver/required'],
   ['a name for sed', `${ACCOUNT}  name: ##NAME##`],
   [

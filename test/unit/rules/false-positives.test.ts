@@ -88,14 +88,6 @@ const PAIRS: [problem: string, reported: string, quiet: string, files: (word: st
     }),
   ],
   [
-    'warning rbac/unknown-resource',
-    '',
-    ', {apiGroups: [""], resources: [pods], verbs: [get]}',
-    more => ({
-      a: rbac('Role', 'name: a', `rules: [{apiGroups: [extensions], resources: [ingresses], verbs: [get]}${more}]`),
-    }),
-  ],
-  [
     'information netpol/metadata-reachable',
     '443',
     '80',
@@ -166,7 +158,7 @@ const PAIRS: [problem: string, reported: string, quiet: string, files: (word: st
     name => ({ a: policy(DENY, 'deny', `"${name}"`) + policy(`${DENY}, ingress: [{}]`, 'open', `"${name}"`) }),
   ],
   [
-    'warning rbac/cluster-scoped-in-role',
+    'information rbac/cluster-scoped-in-role',
     'other',
     'own',
     chart => ({

@@ -45,10 +45,12 @@ export const unknownResourceCheck = defineListCheck({
           break
         }
         case 'unknown': {
-          // Next to other resources, a name that resembles none is usually a leftover that no request needs.
-          const isLeftover = grants && !suggestion && list.resources.length > 1
-          const isHarmless = !fault.sure || isLeftover || (suggestion !== '' && isGranted(suggestion))
-          const severity = isHarmless ? 'hint' : 'warning'
+          // In a role, a name that resembles no resource is usually a leftover, especially next to other resources.
+          const isLeftover = grants && !suggestion
+          const isHarmless =
+            !fault.sure || (isLeftover && list.resources.length > 1) || (suggestion !== '' && isGranted(suggestion))
+          const visibleSeverity = isLeftover ? 'information' : 'warning'
+          const severity = isHarmless ? 'hint' : visibleSeverity
           report(suggestion ? 'near' : 'none', at, { item, Groups: haveGroups(list), suggestion }, { fixes, severity })
           break
         }

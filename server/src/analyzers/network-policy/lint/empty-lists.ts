@@ -1,4 +1,4 @@
-import { hasUnknownChanges, isWrittenLiterally, type KubernetesObject } from '../../../objects/object.ts'
+import { hasUnknownChanges, isBareKey, isWrittenLiterally, type KubernetesObject } from '../../../objects/object.ts'
 import { isUnsetNode } from '../../../objects/struct-reader.ts'
 import { deref, fieldOf, fieldsOf } from '../../../yaml/fields.ts'
 import { valueBelow } from '../../../yaml/template/written.ts'
@@ -59,16 +59,18 @@ export const peersKeyOf = ({ direction }: Pick<NetworkPolicyRule, 'direction'>) 
   direction === 'Ingress' ? 'from' : 'to'
 
 /**
- * Whether a rule has a literal "to: []" or "from: []" next to ports, which is a common way to write "anyone, on these
- * ports". A key without a value only counts in a rule for any DNS resolver.
+ * Whether a rule has a literal "from: []" or a bare "from:" next to ports, which is a common way to write "anyone, on
+ * these ports"; likewise "to". A template that prints no peers has the same output, but its author expected peers.
  */
 export function allowsAnyPeerOnPurpose(rule: NetworkPolicyRule, object: KubernetesObject): boolean {
-  const list = deref(valueBelow(object.root, [...rule.path.slice(object.path.length), peersKeyOf(rule)]))
-  if (!list || rule.ports.length === 0) return false
-  const isEmpty =
-    list.type === 'sequence' ? list.items.length === 0 && !list.open : isUnsetNode(list) && isDnsEgressRule(rule)
-  // A template that prints an empty value has the same output, but its author expected peers.
-  return isEmpty && isWrittenLiterally(object, list)
+  const node = valueBelow(object.root, rule.path.slice(object.path.length))
+  if (node?.type !== 'mapping' || rule.ports.length === 0) return false
+  const field = fieldsOf(node).get(peersKeyOf(rule))
+  const list = deref(field?.value)
+  if (!field || !list) return false
+  if (list.type === 'sequence') return list.items.length === 0 && !list.open && isWrittenLiterally(object, list)
+  // A third key is usually a peer that is not indented enough.
+  return isUnsetNode(list) && fieldsOf(node).all.length === 2 && isBareKey(object, field.entry.key)
 }
 
 export const isDnsEgressRule = ({ direction, ports }: NetworkPolicyRule): boolean =>

@@ -17,6 +17,7 @@ import type { RbacContext } from '../rbac-context.ts'
 import { toLocatedObject } from '../rbac-index.ts'
 
 const inRole = defineCheck<RbacContext>()({
+  severity: 'information',
   messages: {
     found:
       'A Role cannot grant access to cluster-scoped resources such as {item}. Use a ClusterRole and a ClusterRoleBinding.',
@@ -48,10 +49,7 @@ const inRole = defineCheck<RbacContext>()({
           return
         }
         const data = { item, verbs: joinShortList(verbs, 'and') }
-        report(namespacedVerbs ? 'namespaces' : 'found', at, data, {
-          fixes,
-          severity: isWhole ? 'warning' : 'information',
-        })
+        report(namespacedVerbs ? 'namespaces' : 'found', at, data, { fixes })
       })
     }
   },
@@ -114,7 +112,7 @@ export default defineRule<RbacContext>()({
       'A cluster-scoped resource or a URL that is granted only in a namespace: nodes in a Role, or in the ClusterRole of a RoleBinding.',
     why: 'Roles and RoleBindings grant access only in their own namespace. Requests for nodes, persistentvolumes or URLs such as /metrics have no namespace, so they are denied. Use a ClusterRole with a ClusterRoleBinding.',
     ignores:
-      'What is checked in a namespace: get, update, patch and delete of the Namespace itself, "use" of security policies, "bind" on clusterroles. Also selfsubjectrulesreviews and similar, which everyone can create, and custom resources, unless a bound Role lists one whose CRD is in the files. The severity is hint if a related ClusterRole grants the same, and information if a RoleBinding loses only some rules of its role.',
+      'What is checked in a namespace: get, update, patch and delete of the Namespace itself, "use" of security policies, "bind" on clusterroles. Also selfsubjectrulesreviews and similar, which everyone can create, and custom resources, unless a bound Role lists one whose CRD is in the files. Only a RoleBinding that loses all rules of its ClusterRole is a warning. The rest is information, or a hint if a related ClusterRole grants the same.',
     fixes: 'Removes the resource from a Role. Not applied automatically, because the access may be needed.',
     bad: roleExample([roleRuleExample('[""]', '[pods, nodes]', '[get, list]')], { kind: 'Role' }),
     good: roleExample([roleRuleExample('[""]', '[pods]', '[get, list]')], { kind: 'Role' }),

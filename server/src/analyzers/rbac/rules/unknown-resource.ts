@@ -25,17 +25,17 @@ import {
   type RuleOfRole,
 } from '../lint/resource-rules.ts'
 import { roleGroupMoveFixes } from '../lint/right-groups.ts'
-import { isReadVerb } from '../lint/verbs.ts'
 import { accessListsOfRole } from '../lists.ts'
 import { isRoleModel, type PolicyRule } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
 import { toLocatedObject } from '../rbac-index.ts'
 
 const movedGroup = defineCheck<RbacContext>()({
+  severity: 'information',
   messages: {
     moved: '"{item}" {matches} nothing here: it was removed from group "{group}" in Kubernetes {minor}. Use {right}.',
   },
-  check({ context }, { report, version, memo }) {
+  check(_, { report, version, memo }) {
     const byRule = new Map<RuleOfRole['rule'], Moved[]>()
     for (const item of memo(accessListsOfRole).memo(findAbsentResources).filter(isMoved)) {
       byRule.set(item.rule, [...(byRule.get(item.rule) ?? []), item])
@@ -43,13 +43,6 @@ const movedGroup = defineCheck<RbacContext>()({
     for (const [rule, items] of byRule) {
       const [first] = items
       if (!first) continue
-      // Many roles are copied from one for Prometheus, which rarely looks for Ingresses.
-      const isLeftover =
-        context.isVersionAssumed &&
-        rule.verbs.every(isReadVerb) &&
-        items.every(({ item }) => withoutSubresource(item) === 'ingresses') &&
-        byRule.size === 1 &&
-        first.role.rules.length > 1
       const listed = new Set(rule.resources)
       const moves = items.map(({ index, home }) => ({ index, to: home }))
       const fixes = roleGroupMoveFixes(first, moves, version)
@@ -58,10 +51,7 @@ const movedGroup = defineCheck<RbacContext>()({
         const gone = findResourceInGroup(group, withoutSubresource(item))?.removed ?? groupRemovedIn(group) ?? version
         const data = { item, right: formatApiGroupPhrase(home.group), group, minor: formatMinor(gone) }
         const at = atValue([...rule.path, 'resources', index])
-        report('moved', at, data, {
-          fixes: index === first.index ? fixes : [],
-          ...(isLeftover && { severity: 'information' }),
-        })
+        report('moved', at, data, { fixes: index === first.index ? fixes : [] })
       }
     }
   },
@@ -148,7 +138,7 @@ export default defineRule<RbacContext>()({
       'An API group, resource or pattern that no request has: group "core" or "apps/v1", "Pod", "pods/*", ingresses in extensions, exec in resourceNames.',
     why: 'Groups and resources are compared literally with the URL of the request. A group has no version, and the core group is "". A resource is a lowercase plural, as "kubectl api-resources" lists it, and is granted only in the group that serves it now. A subresource follows a slash. The only patterns are "*" and "*/status". Kubernetes accepts anything else, but the intended requests are denied.',
     ignores:
-      'Groups of custom resources, except for uppercase letters, typos in well-known ones, and near misses of the plural of a CRD in the repository, which are information; names that only authorizers use (nodes/metrics, signers, "…/finalizers"). The severity is hint or information if the entry is probably a leftover, for example because the role also grants what it means.',
+      'Groups of custom resources, except for uppercase letters, typos in well-known ones, and near misses of the plural of a CRD in the repository, which are information; names that only authorizers use (nodes/metrics, signers, "…/finalizers"). The severity is information or hint if the entry is probably a leftover: Kubernetes removed the resource from its group or never had it, or the role also grants what it means.',
     fixes:
       'Changes it to the intended group, name or pattern, or moves the resource to a rule for its group. This changes what the role grants, so it is not applied automatically.',
     bad: roleExample([
