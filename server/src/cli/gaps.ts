@@ -3,9 +3,9 @@
  */
 
 import { DOWNLOAD_ADVICE } from '../api/answer-notes.ts'
-import { DISPLAY_LIMITS } from '../base/limits.ts'
 import { once } from '../base/memoize.ts'
 import { quoteForShell } from '../base/shell.ts'
+import { formatQuantity } from '../base/wording.ts'
 import { canBeDownloaded, failedTemplateOf, type Gap, isBuildError } from '../cluster/gap.ts'
 import { createAppliedTest } from '../features/query/missing-sources.ts'
 import { listAllGaps, loadAllTargets } from '../features/query/targets.ts'
@@ -29,41 +29,27 @@ export const targetsOfGroup = (opened: OpenGroup, terminal: Terminal): Target[] 
   ).filter(target => isSelectedTarget(opened, target))
 
 /**
- * Warns about sources that could not be read ("gaps"), such as a failing template. Prints only a few and a total,
- * starting with the first gap of each chart or overlay. Sources that a controller fetches are common, so they are only
- * counted.
+ * Warns in one line about the sources that could not be read ("gaps"). It names one, preferably a build error, and
+ * counts the others. Sources that a controller fetches are common, so they are only counted.
  */
 export function reportGaps(groups: readonly OpenGroup[], terminal: Terminal): void {
-  const { err } = terminal
-  const targetGaps = groups.flatMap(openGroup =>
-    targetsOfGroup(openGroup, terminal).map(target => ({
-      opened: openGroup,
-      target,
-      gaps: gapsToReport(target, openGroup),
-    })),
-  )
-  // Kinds that could not be listed in a live cluster share one warning.
-  const unlistedKinds = targetGaps.flatMap(({ gaps }) => listUnlistedKinds(gaps))
-  if (unlistedKinds.length > 0) err(`whichrule: ${describeUnlisted(unlistedKinds).note}.`)
-  const listedTargetGaps = targetGaps.filter(({ gaps }) => listUnlistedKinds(gaps).length === 0)
-  const printedGaps = listedTargetGaps
-    .flatMap(({ gaps, ...owner }) =>
-      gaps.filter(gap => isBuildError(gap) || !gap.object).map((gap, rank) => ({ ...owner, gap, rank })),
-    )
-    .sort((a, b) => a.rank - b.rank || Number(!isBuildError(a.gap)) - Number(!isBuildError(b.gap)))
-    .slice(0, DISPLAY_LIMITS.names)
-  for (const { gap, target, opened: openGroup } of printedGaps) err(describe(gap, target, openGroup))
-  const count = listedTargetGaps.flatMap(({ gaps }) => gaps).length
-  if (count > printedGaps.length)
-    err(`whichrule: the targets have ${count === 1 ? '1 gap' : `${count} gaps`}. For details, run "whichrule targets".`)
-  const isApplied = createAppliedTest(targetGaps.map(({ target }) => target))
-  const needsDownload = listedTargetGaps.some(({ target, gaps }) =>
-    gaps.some(gap => canBeDownloaded(gap) && isApplied(gap, target)),
-  )
-  if (needsDownload) adviseDownload(terminal)
+  const targets = groups.flatMap(opened => targetsOfGroup(opened, terminal).map(target => ({ opened, target })))
+  const allGaps = targets.flatMap(owner => gapsToReport(owner.target, owner.opened).map(gap => ({ ...owner, gap })))
+  // Kinds that could not be listed in a live cluster share one sentence.
+  const unlistedKinds = listUnlistedKinds(allGaps.map(({ gap }) => gap))
+  const gaps = allGaps.filter(({ gap }) => gap.cause.type !== 'unlisted')
+  const named = gaps.find(({ gap }) => isBuildError(gap)) ?? gaps.find(({ gap }) => !gap.object)
+  const count = new Set(gaps.map(({ gap }) => gap.reason)).size - (named ? 1 : 0)
+  const sources = formatQuantity(count, named ? 'more source' : 'source')
+  const isApplied = createAppliedTest(targets.map(({ target }) => target))
+  const sentences = [
+    unlistedKinds.length > 0 && `${describeUnlisted(unlistedKinds).note}.`,
+    named && describe(named.gap, named.target, named.opened),
+    count > 0 && `${sources} could not be read; see "whichrule targets".`,
+    gaps.some(({ gap, target }) => canBeDownloaded(gap) && isApplied(gap, target)) && `${DOWNLOAD_ADVICE}.`,
+  ].filter(Boolean)
+  if (sentences.length > 0) terminal.err(`whichrule: ${sentences.join(' ')}`)
 }
-
-export const adviseDownload = ({ err }: Terminal): void => err(`whichrule: ${DOWNLOAD_ADVICE}.`)
 
 /**
  * Lists the unreadable sources of a chart or overlay, except in kustomizations and templates that were only loaded as
@@ -89,7 +75,7 @@ function gapsToReport(target: Target, { snapshot, group }: OpenGroup): Gap[] {
 function describe(gap: Gap, { source, path }: Target, { snapshot, group }: OpenGroup): string {
   const name = snapshot.nameOf(path)
   const folder = quoteForShell(name)
-  const warning = `whichrule: ${name} is incomplete without ${gap.reason}.`
+  const warning = `${name} is incomplete without ${gap.reason}.`
   if (source === 'chart' && gap.cause.type === 'dependency') {
     const isChartOnlyInput =
       !group.definitions && snapshot.project().files.every(file => isInsideFolder(file.path, path))

@@ -110,14 +110,13 @@ test('links do not lead a template out of its work tree', async () => {
   assert.deepEqual(namesIn(await runIn(folder, ['served', '--helm', 'repository/shop'])), ['ainside'])
 })
 
-test('check names a few of many gaps', async () => {
+test('check names one of many gaps, in one line', async () => {
   const files = Array.from({ length: 20 }, (_, i) => [
     [`${i}/Chart.yaml`, chart(`chart${i}`)],
     [`${i}/templates/all.yaml`, '{{ fail "no" }}'],
   ])
   const { stderr, status } = await runWith(Object.fromEntries(files.flat()), 'check')
-  assert.equal(stderr.match(/\n/g)?.length, 5)
-  assert.match(stderr, /have 20 gaps/)
+  assert.match(stderr, /^.*chart0.* 19 more sources could not be read; see "whichrule targets"\.\n$/)
   assert.equal(status, 0)
 })
 

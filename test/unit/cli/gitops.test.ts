@@ -47,5 +47,5 @@ test('check says why the chart of a release fails, and counts charts that are el
     },
     'check',
   )
-  assert.match(stderr, /^.*templates\/binding\.yaml:3: no name.*\n.*have 2 gaps.*\n$/)
+  assert.match(stderr, /^.*templates\/binding\.yaml:3: no name.* 1 more source .*\n$/)
 })

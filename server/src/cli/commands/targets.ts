@@ -1,3 +1,4 @@
+import { DOWNLOAD_ADVICE } from '../../api/answer-notes.ts'
 import type { TargetSummary } from '../../api/target.ts'
 import { toPrintableLine } from '../../base/printable.ts'
 import { listTargets } from '../../features/query/targets.ts'
@@ -6,7 +7,6 @@ import type { Command, ExitStatus } from '../command.ts'
 import type { CliArguments } from '../declaration.ts'
 import { PATHS_HELP } from '../files.ts'
 import { readFilesToCheck } from '../files-to-check.ts'
-import { adviseDownload } from '../gaps.ts'
 import { openFileGroup } from '../group.ts'
 import { INPUT_OPTIONS } from '../input-options.ts'
 import { withNamedChart } from '../named-chart.ts'
@@ -63,7 +63,8 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
   if (targets.length === 0) terminal.err('whichrule: no targets in these files.')
   const text = targets.map(target => targetText(target, terminal)).join('')
   await terminal.out(format === 'json' ? `${JSON.stringify({ targets })}\n` : text, format)
-  if (format === 'text' && targets.some(({ needsDownload }) => needsDownload)) adviseDownload(terminal)
+  if (format === 'text' && targets.some(({ needsDownload }) => needsDownload))
+    terminal.err(`whichrule: ${DOWNLOAD_ADVICE}.`)
   return targets.length > 0 ? 0 : 1
 }
 
