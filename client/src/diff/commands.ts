@@ -58,7 +58,12 @@ async function compareWorkspace(
   const problems = folders.flatMap(folder => problemOf(folder, repositoryRoots) ?? [])
   const diff =
     problems.length === folders.length
-      ? { totals: l10n.t('Nothing to compare with'), blocks: [], notes: folders.length > 0 ? [] : [NO_FOLDER] }
+      ? {
+          totals: l10n.t('Nothing to compare with'),
+          blocks: [],
+          uncertainBlocks: [],
+          notes: folders.length > 0 ? [] : [NO_FOLDER],
+        }
       : await server.ask<DiffResult | null>('whichrule/diff', {}, token)
   if (!diff) return undefined
   const untrackedNotes =

@@ -9,25 +9,39 @@ import { escapeHtml, notesHtml, renderPageHtml, type SentencePart, sentencePartH
  */
 export function renderDiffPage(
   title: string,
-  { totals, blocks, notes }: DiffResult,
+  { totals, blocks, uncertainBlocks, notes }: DiffResult,
   nonce: string,
   linkTo: (location: DiffLocation) => SentencePart,
 ): string {
-  const hasSeveralTargets = new Set(blocks.flatMap(({ targets }) => targets)).size > 1
-  const blockHtml = ({ location, targets, lines }: Block) => {
+  const hasSeveralTargets = new Set([...blocks, ...uncertainBlocks].flatMap(({ targets }) => targets)).size > 1
+  const listHtml = ({ label, items }: NonNullable<Block['list']>) => {
+    const names = items.map(({ name, location }) => sentencePartHtml({ ...(location && linkTo(location)), text: name }))
+    return `<p>${escapeHtml(label)}: ${names.join(', ')}</p>`
+  }
+  const blockHtml = ({ location, targets, lines, list }: Block) => {
     const cause = [
       location && `${escapeHtml(location.object)}${location.isRemoved ? ' (removed)' : ''}`,
       location && sentencePartHtml(linkTo(location)),
-      hasSeveralTargets && escapeHtml(`in ${targets.join(', ')}`),
+      hasSeveralTargets && targets.length > 0 && escapeHtml(`in ${targets.join(', ')}`),
+    ].filter(Boolean)
+    return [
+      cause.length > 0 && `<p class="notes cause">${cause.join(' · ')}</p>`,
+      ...lines.map(lineHtml),
+      list && listHtml(list),
     ]
-    return [`<p class="notes cause">${cause.filter(Boolean).join(' · ')}</p>`, ...lines.map(lineHtml)]
   }
-  const blocksByHeading = groupBy(blocks, ({ titles }) => titles.map(escapeHtml).join('<br>'))
-  const sections = [...blocksByHeading].flatMap(([heading, sectionBlocks]) => [
-    `<h2>${heading}</h2>`,
-    ...sectionBlocks.flatMap(blockHtml),
-  ])
-  const body = [`<h1>${escapeHtml(totals)}</h1>`, notesHtml(notes.map(escapeHtml)), ...sections]
+  const sectionHtml = (sectionBlocks: readonly Block[], tag: 'h2' | 'h3') =>
+    [...groupBy(sectionBlocks, ({ titles }) => titles.map(escapeHtml).join('<br>'))].flatMap(([heading, alike]) => [
+      heading && `<${tag}>${heading}</${tag}>`,
+      ...alike.flatMap(blockHtml),
+    ])
+  const body = [
+    `<h1>${escapeHtml(totals)}</h1>`,
+    ...sectionHtml(blocks, 'h2'),
+    uncertainBlocks.length > 0 && '<h2>Not certain</h2>',
+    ...sectionHtml(uncertainBlocks, 'h3'),
+    notesHtml(notes.map(escapeHtml)),
+  ].filter(Boolean)
   return renderPageHtml({ title, nonce, body: body.join('\n') })
 }
 

@@ -109,6 +109,7 @@ body { color: var(--vscode-foreground); font-family: var(--vscode-font-family); 
 pre { overflow-x: auto; }
 h1 { font-size: 1.3em; margin: 1em 0 0.5em; }
 h2 { font-size: 1.1em; margin: 1.5em 0 0.3em; }
+h3 { font-size: 1em; margin: 1em 0 0.3em; }
 table { border-collapse: collapse; margin: 0 0 0.8em; width: 100%; }
 th, td { border-bottom: 1px solid var(--vscode-editorWidget-border, transparent); padding: 0.2em 0.8em 0.2em 0; text-align: left; vertical-align: top; }
 th { color: var(--vscode-descriptionForeground); font-weight: normal; }

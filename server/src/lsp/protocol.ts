@@ -493,6 +493,8 @@ export const BaselineNotification = new NotificationType<{ files: Record<string,
 export interface DiffResult {
   totals: string
   blocks: Block[]
+  /** Possible dangers, objects that show no effect, and changes that were not compared. */
+  uncertainBlocks: Block[]
   notes: string[]
 }
 

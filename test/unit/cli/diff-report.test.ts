@@ -42,6 +42,7 @@ const WHAT_IF = { ...DANGER, onlyWith: 'vault.enabled=true' }
 const UNKNOWN = gain('nodes', { danger: 'do anything', isDangerUnknown: true, location: at(200) })
 const REMOTE: NotCompared = { target: '', reason: 'the chart tug', needsDownload: true }
 const UNREACHED: NotCompared = { target: '', reason: 'a disabled line' }
+const NO_EFFECT: NotCompared = { target: '', reason: 'Role shop/reader', location: at(0), showsNoEffect: true }
 const INVALID: NotCompared = { target: '', reason: 'a broken file', isError: true }
 
 function report(parts: Partial<Diff>, view: Partial<DiffView> = {}): string {
@@ -64,6 +65,7 @@ describe('the exit status', () => {
     ['a danger in a what-if', { permissions: [WHAT_IF] }, [1, 1, 1, 0]],
     ['a danger that may not be one', { permissions: [UNKNOWN] }, [1, 1, 1, 0]],
     ['a remote chart', { notCompared: [REMOTE] }, [1, 1, 1, 0]],
+    ['an object without a visible effect', { notCompared: [NO_EFFECT] }, [1, 1, 1, 0]],
     ['an invalid file', { notCompared: [INVALID] }, [2, 2, 2, 2]],
   ])('for %s', (_, parts, statuses) => {
     expect(LEVELS.map(failOn => decideVerdict(diffOf(parts), failOn).status)).toEqual(statuses)
@@ -84,6 +86,50 @@ it('prints the error of an unread source once', () => {
   expect(report({ permissions, notCompared: [{ target: '', reason: error }] }).split('set the key')).toHaveLength(2)
 })
 
+describe('the order of a report', () => {
+  it.each<FailOn | undefined>(['danger', undefined])('is the same with --fail-on %s', failOn => {
+    const parts = { permissions: [UNKNOWN, gain('pods'), DANGER], notCompared: [REMOTE, NO_EFFECT, INVALID] }
+    expect(report(parts, { failOn })).toMatch(/^Broken.*secrets.*pods.*Not certain.*nodes.*no effect.*the chart tug/s)
+  })
+
+  it('has one entry for each cause that was not compared', () => {
+    const notCompared = times(150, i => ({
+      target: '',
+      reason: `${i}.yaml, which is ignored`,
+      sharedCause: { id: 'ignored', name: `${i}.yaml` },
+    }))
+    expect(report({ notCompared })).toMatch(
+      /\? 0\.yaml, which is ignored\n +same cause: 1\.yaml, .* and 137 more\n\n150 /,
+    )
+    expect(report({ notCompared }, { isVerbose: true })).toContain('149.yaml')
+  })
+
+  it.each(['text', 'markdown'] as const)('keeps the change before many different omissions in %s', format => {
+    const notCompared = times(150, i => ({ target: '', reason: `the chart c${i}` }))
+    const text = report({ permissions: [gain('pods')], notCompared }, { format })
+    expect(text).toMatch(/on pods.*Not certain.*the chart c0/s)
+    expect(text.includes('the chart c149')).toBe(format === 'markdown')
+  })
+})
+
+describe('objects without a visible effect', () => {
+  const notCompared = [{ ...NO_EFFECT, reason: 'NetworkPolicy shop/db' }, NO_EFFECT, { ...NO_EFFECT, target: 'prod' }]
+
+  it('share one line under "Not certain"', () => {
+    expect(report({ notCompared }).trimEnd().split('\n\n')).toEqual([
+      'Not certain. Review this by hand; it does not fail the check.',
+      'Changed, but these files show no effect: NetworkPolicy shop/db, Role shop/reader',
+      '2 changes without a visible effect',
+    ])
+  })
+
+  it('have their own reason for a failure', () => {
+    const text = report({ notCompared }, { failOn: 'possible-danger' })
+    expect(text).toMatch(/^Changed, but these files.*Failed: 2 changes without a visible effect/s)
+    expect(text).not.toContain('compared')
+  })
+})
+
 describe('what-ifs', () => {
   it('take one line each, and are not counted as dangerous', () => {
     const permissions = [
@@ -93,10 +139,9 @@ describe('what-ifs', () => {
       gain('events', { onlyWith: 'a=true', change: 'lost' }),
     ]
     expect(report({ permissions }).trimEnd().split('\n\n')).toEqual([
+      'With a=true: nothing opens',
       'Not certain. Review this by hand; it does not fail the check.',
       'With vault.enabled=true: get and list on secrets (dangerous); get and list on pods. See rbac.yaml:1',
-      'The following changes do not fail the check.',
-      'With a=true: nothing opens',
       '2 what-ifs',
     ])
   })
@@ -140,7 +185,7 @@ describe('a failing report', () => {
       { permissions: [...dangers, UNKNOWN, ...harmless], notCompared: [REMOTE] },
       { format: 'markdown' },
     )
-    expect(text).toMatch(/user99.*secrets.*Not certain.*nodes.*the chart tug\n\nLeft out: \d+ lines\. /s)
+    expect(text).toMatch(/user99.*secrets.*things0.*Not certain.*nodes.*the chart tug\n\nLeft out: \d+ lines/s)
   })
 
   it('gives only advice that applies', () => {
@@ -153,9 +198,11 @@ describe('a failing report', () => {
     const parts = { permissions: [...harmless, DANGER], notCompared: [REMOTE] }
     const [short, full] = [report(parts, { format }), report(parts, { format, isVerbose: true })]
     expect(countLines(short)).toBeLessThanOrEqual(60)
-    expect(short).toMatch(/secrets.*the chart tug.*things0.*Failed:/s)
+    expect(short).toMatch(/secrets.*things0.*the chart tug.*Failed:/s)
     // The notice and the empty line above it are not in the full report.
-    expect(short).toContain(`Left out: ${countLines(full) - countLines(short) + 2} lines. --verbose`)
+    expect(short).toContain(
+      `Left out: ${countLines(full) - countLines(short) + 2} lines, with changes that do not fail`,
+    )
     expect(full).toContain('things99')
   })
 

@@ -5,7 +5,7 @@ import type { Diff, DiffLocation } from '../../api/diff.ts'
 import type { Range } from '../../api/text.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import type { Task } from '../../base/task.ts'
-import { filterDiff, formatDiffTotals, listDiffEntries } from '../../output/diff/plan.ts'
+import { formatDiffTotals, listDiffEntries, selectChanges } from '../../output/diff/plan.ts'
 import type { StreamDocument } from '../../yaml/document.ts'
 import { isNonNegativeInteger, isObject } from '../params.ts'
 import { diffOfFileGroup } from '../questions/diff.ts'
@@ -48,12 +48,11 @@ export function resolveChangeLens(text: OpenText, lens: CodeLens): Promise<Task<
 const SHOW_CHANGES = 'Show what changed'
 
 function formatLensTitle(diff: Diff, isInObject: (place: DiffLocation | undefined) => boolean): string {
-  const objectDiff = filterDiff(diff, ({ location, relatedLocations }) =>
-    [location, ...relatedLocations].some(isInObject),
+  const objectDiff = selectChanges(diff, change =>
+    [change.location, ...('relatedLocations' in change ? change.relatedLocations : [])].some(isInObject),
   )
-  const notCompared = diff.notCompared.filter(({ location }) => isInObject(location))
   const isEmpty = (changes: Diff) => listDiffEntries(changes).length + changes.notCompared.length === 0
-  if (!isEmpty({ ...objectDiff, notCompared })) return formatTotalsThatFit({ ...objectDiff, notCompared })
+  if (!isEmpty(objectDiff)) return formatTotalsThatFit(objectDiff)
   // The effect of this change can be listed at another object, such as the workload of a new policy. So the lens only
   // says that there is none if the whole diff is empty.
   return diff.notes.length === 0 && isEmpty(diff) ? 'No change in effect' : SHOW_CHANGES

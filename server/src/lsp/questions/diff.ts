@@ -6,7 +6,7 @@ import { mapTask, onceTask, type Task } from '../../base/task.ts'
 import { diffSnapshots } from '../../features/diff/diff.ts'
 import { mapVersions } from '../../objects/changes.ts'
 import type { Locate } from '../../objects/object.ts'
-import { buildDiffBlocks, formatDiffTotals, listDiffNotes } from '../../output/diff/plan.ts'
+import { buildDiffSections, formatDiffTotals, listDiffNotes } from '../../output/diff/plan.ts'
 import { isSameFile, type SourceFile } from '../../workspace/files/source-file.ts'
 import { type Snapshot, withAllFiles } from '../../workspace/snapshot/snapshot.ts'
 import { isWalkthroughUri } from '../files/shared-uris.ts'
@@ -47,7 +47,13 @@ async function diffFiles(
   )
   if (!diffs) throw requestCancelledError()
   const diff = concatenateDiffs(diffs)
-  return { totals: formatDiffTotals(diff), blocks: buildDiffBlocks(diff), notes: listDiffNotes(diff) }
+  const { failing, passing, possibleDangers, omissions } = buildDiffSections(diff)
+  return {
+    totals: formatDiffTotals(diff),
+    blocks: [...failing, ...passing],
+    uncertainBlocks: [...possibleDangers, ...omissions],
+    notes: listDiffNotes(diff),
+  }
 }
 
 const concatenateDiffs = (diffs: readonly Diff[]): Diff => ({

@@ -13,6 +13,8 @@ export interface Block {
   location: DiffLocation | undefined
   targets: string[]
   lines: Line[]
+  /** Objects or files that are only named, in one line: "same cause: Role shop/a, Role shop/b". */
+  list?: { label: string; items: { name: string; location: DiffLocation | undefined }[] }
 }
 
 export interface DraftBlock extends Omit<Block, 'lines'> {

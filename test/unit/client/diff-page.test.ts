@@ -1,0 +1,22 @@
+/** The page that shows what changed. */
+import { expect, it } from 'vitest'
+import { renderDiffPage } from '../../../client/src/diff/page.ts'
+import { buildDiffSections } from '../../../server/src/output/diff/plan.ts'
+import { diffAfter } from '../diff/project.ts'
+
+const BINDING = `apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata: { name: ann }
+roleRef: { kind: ClusterRole, name: view }
+subjects: [{ kind: User, name: ann }]`
+
+it('starts with the change, and links the objects without a visible effect under "Not certain"', () => {
+  const diff = diffAfter({}, { 'a.yaml': BINDING })
+  const location = diff.permissions[0]?.location
+  const notCompared = [{ target: '', reason: 'Role <a>', ...(location && { location }), showsNoEffect: true as const }]
+  const { passing, omissions } = buildDiffSections({ ...diff, notCompared })
+  const result = { totals: '', blocks: passing, uncertainBlocks: omissions, notes: ['A note.'] }
+  expect(renderDiffPage('', result, '', place => ({ text: place.uri, place }))).toMatch(
+    /User ann.*Not certain<\/h2>\n<p>Changed, but these files show no effect: <a [^>]+>Role &lt;a&gt;<\/a><\/p>.*A note/s,
+  )
+})
