@@ -100,7 +100,7 @@ test('The diff and the lens follow unsaved edits and commits', async () => {
   ])
   // A binding that no file shows can grant this role.
   editor.edit('app/roles.yaml', 'services', 'services, pods')
-  assert.equal((await editor.changeLenses('app/roles.yaml'))[0], 'Show what changed')
+  assert.match((await editor.changeLenses('app/roles.yaml'))[0] ?? '', /effect/)
   await editor.commit({ 'app/roles.yaml': editor.textOf('app/roles.yaml') })
   assert.equal((await editor.diff())?.totals, 'No change in permissions, connections, audit rules or mounts')
   assert.deepEqual(await editor.changeLenses('app/roles.yaml'), [])

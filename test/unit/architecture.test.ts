@@ -6,7 +6,7 @@ import { test } from 'vitest'
 import { root } from '../../scripts/paths.ts'
 import { groupBy } from '../../server/src/base/group-by.ts'
 import { capitalize } from '../../server/src/base/wording.ts'
-import { check, explain } from '../../server/src/index.ts'
+import { explain, openWorkspace } from '../../server/src/index.ts'
 import { PRESETS } from '../../server/src/rules/presets.ts'
 
 const read = (path: string): string => readFileSync(posix.join(root, path), 'utf8')
@@ -190,19 +190,20 @@ test('no regular expression is built from user input', () => {
 })
 
 /** Other tools treat folders with these names in a special way. */
-const TELLING_NAMES = ['examples', 'test', 'e2e', 'prod', 'dev', 'old', 'vendor']
+const TELLING_NAMES = ['examples', 'ci', 'e2e', 'prod', 'dev', 'old', 'vendor']
 
-test('the problems of a file do not depend on the name of its folder', () => {
+test('the problems of a file do not depend on the name of its folder, unless it is test data', () => {
   const text = ['rbac/rbac-escalating-grant.yaml', 'audit-policy/literal-wildcard.yaml']
     .map(path => read(`test/fixtures/${path}`))
     .join('---\n')
   const problemsIn = (folder: string) =>
-    check([{ uri: `file:///${folder}/${folder}.yaml`, text }], { presets: PRESETS }).map(
-      ({ rule, severity, range }) => `${range.start.line} ${severity} ${rule}`,
-    )
+    openWorkspace([{ uri: `file:///shop/${folder}/a.yaml`, text }], { presets: PRESETS, repository: 'file:///shop' })
+      .check()
+      .map(({ rule, severity, range }) => `${range.start.line} ${severity} ${rule}`)
   const expected = problemsIn('a')
   assert.notDeepEqual(expected, [])
-  for (const name of TELLING_NAMES) assert.deepEqual(problemsIn(name), expected, name)
+  for (const name of [...TELLING_NAMES, 'apps/test']) assert.deepEqual(problemsIn(name), expected, name)
+  for (const name of ['test', 'apps/tests', 'testdata/a']) assert.notDeepEqual(problemsIn(name), expected, name)
 })
 
 test('the name of a folder does not decide between two alternatives', () => {

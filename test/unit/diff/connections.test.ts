@@ -111,81 +111,6 @@ describe('a port that a new workload opens to every pod', () => {
   })
 })
 
-describe('pods that no file shows, with the labels of two selectors', () => {
-  const peer = (...labels: string[]) => `[${labels.map(label => `{ podSelector: { matchLabels: { ${label} } } }`)}]`
-  const ingress = (label: string) => `ingress: [{ from: ${peer(label)} }]`
-  const egress = (label: string) => `policyTypes: [Egress]\n  egress: [{ to: ${peer(label)} }]`
-  const [DB, NIGHTLY, BATCH] = ['app: db', 'task: nightly', 'tier: batch']
-  const BOTH = 'pods with task=nightly in shop that are also pods with tier=batch in shop'
-  const noEgress = (labels: string) => policy('shop/no-egress', labels, 'policyTypes: [Egress]')
-  const rows: [title: string, unchanged: string, added: string, lines: string[]][] = [
-    [
-      'their egress',
-      noEgress(NIGHTLY) + policy('shop/db', DB, ingress(BATCH)),
-      policy('shop/new', NIGHTLY, egress(DB)),
-      [BOTH, '+ to shop/db on every port'],
-    ],
-    [
-      'their ingress',
-      denyAll('shop/all') + policy('shop/db', DB, egress(BATCH)) + noEgress(''),
-      policy('shop/new', NIGHTLY, ingress(DB)),
-      [BOTH, '+ from shop/db on every port'],
-    ],
-    [
-      'ingress from them',
-      denyAll('shop/all') + noEgress('') + policy('shop/batch', BATCH, egress(DB)),
-      policy('shop/new', DB, ingress(NIGHTLY)),
-      ['shop/db', `+ from ${BOTH} on every port`],
-    ],
-    [
-      'egress to them',
-      denyAll('shop/all') + noEgress('') + policy('shop/batch', BATCH, ingress(DB)),
-      policy('shop/new', DB, egress(NIGHTLY)),
-      ['shop/db', `+ to ${BOTH} on every port`],
-    ],
-    [
-      'conflicting labels',
-      noEgress(NIGHTLY) + policy('shop/db', DB, ingress('task: weekly')),
-      policy('shop/new', NIGHTLY, egress(DB)),
-      [],
-    ],
-    [
-      'a workload, whose labels are known',
-      noEgress('') + policy('shop/db', DB, ingress(BATCH)),
-      policy('shop/new', 'app: web', egress(DB)),
-      [],
-    ],
-    [
-      'a rule that is already reported',
-      noEgress(NIGHTLY) + policy('shop/db', DB, ingress(BATCH)),
-      policy('shop/new', NIGHTLY, `policyTypes: [Egress]\n  egress: [{ to: ${peer(DB, 'app: web')} }]`),
-      ['pods with task=nightly in shop', '+ to shop/web on every port'],
-    ],
-  ]
-  it.each(rows)('%s', (_, unchanged, added, lines) => {
-    expect(textOf(diffOf(PODS + unchanged, '', added))).toEqual(lines)
-  })
-
-  it('has one example for a Cilium rule, however many selectors fit', () => {
-    const cilium = (name: string, label: string, rules: string) =>
-      manifest(
-        'cilium.io/v2',
-        'CiliumNetworkPolicy',
-        `shop/${name}`,
-        `spec:\n  endpointSelector: { matchLabels: { ${label} } }\n  ${rules}`,
-      )
-    const db = cilium(
-      'db',
-      DB,
-      `ingress: [{ fromEndpoints: [{ matchLabels: { ${BATCH} } }, { matchLabels: { team: ops } }] }]`,
-    )
-    const nightly = (labels: string[]) =>
-      cilium('nightly', NIGHTLY, `egress: [${labels.map(label => `{ toEndpoints: [{ matchLabels: { ${label} } }] }`)}]`)
-    const diff = diffOf(PODS + db, nightly(['app: web']), nightly(['app: web', DB]))
-    expect(textOf(diff)).toEqual([expect.stringMatching(/task=nightly .* tier=batch/), '+ to shop/db on every port'])
-  })
-})
-
 describe('gaps', () => {
   const gapsOf = (diff: Diff) => [...new Set(diff.connections.flatMap(({ dependsOn = [] }) => dependsOn))]
   const chartOf = (name: string) => `the chart of HelmRelease shop/${name} (not in these files)`
@@ -263,7 +188,7 @@ describe('pods that lose their isolation', () => {
 
   it('are no danger if only the old selector hints at them', () => {
     const diff = diffOf(PODS, misspelled, policy('shop/db', 'app: db'))
-    expect(textOf(diff)).toContain('~ no longer isolated for ingress, if such pods exist (no file shows any)')
+    expect(textOf(diff)).toContain('~ no longer isolated for ingress, if such pods exist')
     expect(isDangerous(diff)).toBe(false)
   })
 

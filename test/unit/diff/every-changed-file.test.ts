@@ -59,7 +59,10 @@ describe('a change behind a value is shown with its value', () => {
         '{kind: "{{ if .Values.vault }}Cluster{{ end }}Role",',
       ),
     }
-    assert.deepEqual(summaryOf(compare(before, { [ROLE]: chosen(role(rule('nodes'))) })), ['+nodes with vault=true'])
+    assert.deepEqual(summaryOf(compare(before, { [ROLE]: chosen(role(rule('nodes'))) })), [
+      '+nodes with vault=true',
+      '? Role default/web',
+    ])
   })
 
   test('a choice within a line', () => {

@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest'
 import { UNKNOWN_DANGER } from '../../../server/src/analyzers/shared/granted-rule.ts'
 import { formatDiffTotals } from '../../../server/src/output/diff/plan.ts'
-import { diffAfter, type Files, linesOf } from './project.ts'
+import { diffAfter, type Files, linesOf, withoutNoEffect } from './project.ts'
 
 const RBAC = 'apiVersion: rbac.authorization.k8s.io/v1'
 const rule = (verbs: string, resources: string, group = '""', names = '') =>
@@ -85,7 +85,7 @@ describe('an account with a dangerous permission', () => {
     ['an account that is renamed with its workload', { ...RENAMED, 'ops-pod.yaml': pod('admin', 'admin', 'app:2') }],
     ['further uses of a weak account', { 'new.yaml': `${pod('new', 'web')}---\n${token('new', 'web')}` }],
   ])('is quiet for %s', (_, edits) => {
-    expect(diffAfter(FILES, edits)).toMatchObject({ permissions: [], notCompared: [] })
+    expect(withoutNoEffect(diffAfter(FILES, edits))).toMatchObject({ permissions: [], notCompared: [] })
   })
 
   it.each([token('new', 'ops'), pod('new', 'ops')])('is listed if a value switches the use on: %#', text => {

@@ -16,6 +16,12 @@ export const sourcesOf = (files: Files) =>
 export const diffAfter = (before: Files, edits: Files, options: DiffOptions = {}): Diff =>
   diff(sourcesOf({ ...before, ...edits }), sourcesOf(before), options)
 
+/** For the tests that are only about entries and omissions. */
+export const withoutNoEffect = (found: Diff): Diff => ({
+  ...found,
+  notCompared: found.notCompared.filter(({ showsNoEffect }) => !showsNoEffect),
+})
+
 /** Each line as people read it: "policy.yaml:4 Audit log + …". */
 export const linesOf = (found: Diff): string[] =>
   buildDiffBlocks(found).flatMap(({ location, titles, lines }) => {

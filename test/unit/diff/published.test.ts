@@ -5,7 +5,7 @@ import { it } from 'vitest'
 import type { ConnectionEnd, PortRange } from '../../../server/src/index.ts'
 import { findOutsideData } from '../../support/outside-data.ts'
 import { type Connection, edgesOf, hasPort, isIn, PROTOCOLS } from './meaning.ts'
-import { diffAfter } from './project.ts'
+import { diffAfter, withoutNoEffect } from './project.ts'
 
 interface Pair extends Record<'id' | 'before' | 'after', string> {
   changes: (Record<'from' | 'to', string> & Record<'before' | 'after', string[]>)[]
@@ -24,7 +24,7 @@ function rangeOf(text: string): PortRange {
 }
 
 it.each(pairs)('$id', ({ before, after, changes }) => {
-  const { connections, notCompared, notes } = diffAfter({ 'a.yaml': before }, { 'a.yaml': after })
+  const { connections, notCompared, notes } = withoutNoEffect(diffAfter({ 'a.yaml': before }, { 'a.yaml': after }))
   assert.deepEqual([notCompared, notes, connections.filter(one => one.dependsOn)], [[], [], []])
   const unpaired = connections.flatMap(({ workload, from }) => (workload ? from.name : []))
   const expected: Connection[] = changes.map(one => ({

@@ -4,7 +4,7 @@ import { describe, it } from 'vitest'
 import type { DriverChange, GrantedRule, TargetDefinition } from '../../../server/src/index.ts'
 import { listDiffEntries } from '../../../server/src/output/diff/plan.ts'
 import { type Connection, edgesOf, type Permission, singleConnections, singlePermissions } from './meaning.ts'
-import { diffAfter, type Files, sourcesOf } from './project.ts'
+import { diffAfter, type Files, sourcesOf, withoutNoEffect } from './project.ts'
 
 const table = (name: string) =>
   JSON.parse(readFileSync(new URL(`../../cases/changes/${name}.json`, import.meta.url), 'utf8'))
@@ -34,7 +34,7 @@ describe('projects before and after a change', () => {
     const fieldsOf = (all: typeof expect.drivers) =>
       all.map(one => `${one.driver} ${one.field} ${one.mustRecreate}`).sort()
     assert.deepEqual(fieldsOf(found.drivers), fieldsOf(expect.drivers))
-    assert.deepEqual([found.audit, found.notCompared], [[], []])
+    assert.deepEqual([found.audit, withoutNoEffect(found).notCompared], [[], []])
 
     const entries = listDiffEntries(found)
     const expected = [...expect.permissions, ...expect.connections]

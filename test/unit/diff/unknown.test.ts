@@ -27,7 +27,9 @@ const downloadAll: FindDownload = () => ({
 
 function reasonsFor(before: Files, changed: Files, findDownload?: FindDownload): string[] {
   const workspace = openWorkspace(textsOf({ ...before, ...changed }), findDownload && { findDownload })
-  return workspace.diff(textsOf(before)).notCompared.map(({ reason }) => reason)
+  return workspace
+    .diff(textsOf(before))
+    .notCompared.flatMap(({ reason, showsNoEffect }) => (showsNoEffect ? [] : reason))
 }
 
 const replaced = (files: Files, path: string, from: string, to: string): Files => {
