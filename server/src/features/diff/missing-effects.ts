@@ -3,30 +3,37 @@
  * found nothing. Such an object must cause an entry, or be not compared, or else it is listed.
  */
 
-import type { ChangedPolicy } from '../../analyzers/contract/diff.ts'
+import type { ChangedPolicy, DiffDraft } from '../../analyzers/contract/diff.ts'
 import { ROLES_AND_BINDINGS } from '../../analyzers/rbac/reads.ts'
-import type { NotCompared } from '../../api/diff.ts'
+import type { Diff, NotCompared } from '../../api/diff.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import { memoize } from '../../base/memoize.ts'
-import type { Cause, ObjectChanges, Version } from '../../objects/changes.ts'
+import type { Cause, ObjectChanges, Version, Versions } from '../../objects/changes.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
+import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { readObjectName } from '../../workspace/targets/resource.ts'
 import type { Path } from '../../yaml/path.ts'
+import { isInvalidManifest } from './account.ts'
+import { type ChangedGap, findHidingGaps } from './changed-gaps.ts'
+import type { Variant } from './comparison.ts'
+import type { createClusterLocator } from './locate.ts'
+import { hasEntries } from './merge.ts'
 
-/** What one comparison knows about the changed objects. */
-export interface Findings {
+/** The result of one comparison, before it has ranges. */
+interface ComparisonResult {
+  drafts: readonly DiffDraft[]
+  variant: Variant | undefined
   changes: ObjectChanges
-  changedPolicies: readonly ChangedPolicy[]
-  entryCauses: readonly Cause[]
-  omissionCauses: readonly Cause[]
-  describe(cause: Cause): Pick<NotCompared, 'target' | 'location'> & { reason: string }
+  gaps: readonly ChangedGap[]
+  omissions: readonly { cause: Cause }[]
+  locator: Pick<ReturnType<typeof createClusterLocator>, 'targetOf' | 'locationOf'>
 }
 
 /** Collects over all comparisons of a diff, because an object can have its effect in only one of them. */
 export interface EffectTracker {
-  add(findings: Findings): void
+  add(result: ComparisonResult): void
   /** A role or binding that only loses something is only listed if the diff would otherwise say "No change". */
-  listWithoutEffect(isDiffEmpty: boolean): NotCompared[]
+  listWithoutEffect(diff: Diff): NotCompared[]
 }
 
 /** A changed object, or one new rule of it. */
@@ -38,31 +45,49 @@ interface Edit {
   item: NotCompared
 }
 
-export function createEffectTracker(): EffectTracker {
+export function createEffectTracker(snapshots: Versions<Snapshot>): EffectTracker {
   const edits: Edit[] = []
   const causePathsIn = memoize((_source: string): Path[] => [])
   const hasEffect = ({ source, path }: Pick<Edit, 'source' | 'path'>) =>
     causePathsIn(source).some(causePath => overlaps(causePath, path))
-  return {
-    add({ changes, changedPolicies, entryCauses, omissionCauses, describe }) {
-      for (const cause of new Set(entryCauses))
-        causePathsIn(identifySource(cause, changes)).push(cause.at.path.slice(cause.object.path.length))
-      for (const cause of omissionCauses) causePathsIn(identifySource(cause, changes)).push([])
-      for (const policy of changedPolicies) {
-        const { version, object } = policy
-        const source = identifySource(policy, changes)
-        const onlyLoses = version === 'before' && ROLES_AND_BINDINGS.includes(object.kind ?? '')
-        for (const path of listEditedPaths(policy, changes).filter(path => !hasEffect({ source, path }))) {
-          const [cause] = changes.causes([{ version, object, path: [...object.path, ...path] }])
-          edits.push({ source, path, onlyLoses, item: { ...describe(cause), showsNoEffect: true } })
-        }
+
+  function add({ drafts, variant, changes, gaps, omissions, locator }: ComparisonResult): void {
+    const entries = drafts.flatMap(({ permissions = [], connections = [] }) => [...permissions, ...connections])
+    for (const cause of new Set(entries.flatMap(({ causes }) => causes)))
+      causePathsIn(identifySource(cause, changes)).push(cause.at.path.slice(cause.object.path.length))
+    for (const { cause } of [...omissions, ...gaps]) if (cause) causePathsIn(identifySource(cause, changes)).push([])
+    // A what-if with entries already has its line.
+    if (variant?.isWhatIf && entries.length > 0) return
+    const changedPolicies = drafts.flatMap(draft => draft.findChangedPolicies?.() ?? [])
+    for (const policy of changedPolicies.filter(policy => findHidingGaps(policy, gaps, changes).length === 0)) {
+      const { version, object } = policy
+      const source = identifySource(policy, changes)
+      const onlyLoses = version === 'before' && ROLES_AND_BINDINGS.includes(object.kind ?? '')
+      for (const path of listEditedPaths(policy, changes).filter(path => !hasEffect({ source, path }))) {
+        const [cause] = changes.causes([{ version, object, path: [...object.path, ...path] }])
+        const location = locator.locationOf(cause)
+        const item = { target: locator.targetOf(cause.object), reason: location.object, location }
+        edits.push({ source, path, onlyLoses, item: { ...item, showsNoEffect: true } })
       }
-    },
-    listWithoutEffect(isDiffEmpty) {
-      const items = edits.filter(edit => !hasEffect(edit) && (isDiffEmpty || !edit.onlyLoses)).map(({ item }) => item)
-      return distinctBy(items, ({ reason, location }) => `${reason} ${location?.uri}`)
-    },
+    }
   }
+
+  function listWithoutEffect(diff: Diff): NotCompared[] {
+    const isDiffEmpty = !hasEntries(diff) && diff.notCompared.length === 0
+    const items = edits.filter(edit => !hasEffect(edit) && (isDiffEmpty || !edit.onlyLoses)).map(({ item }) => item)
+    return distinctBy(
+      items.filter(item => !isInInvalidFile(item, snapshots)),
+      ({ reason, location }) => `${reason} ${location?.uri}`,
+    )
+  }
+
+  return { add, listWithoutEffect }
+}
+
+/** Such a file is listed as not compared. */
+function isInInvalidFile({ location }: NotCompared, snapshots: Versions<Snapshot>): boolean {
+  const file = location && snapshots.after.files.get(location.uri)
+  return file !== undefined && isInvalidManifest(file, snapshots)
 }
 
 /** Each new rule of an existing policy needs an entry of its own, so that a visible edit hides no other. */
