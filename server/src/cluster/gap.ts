@@ -35,7 +35,12 @@ export type GapCause =
   /** Some Helm values are unknown. The objects rendered without them have `title` as their `changedBy`. */
   | { type: 'values'; title: string }
   /** Only the real tool can build it. `paths` are the files that say what it contains. */
-  | { type: 'unsupported'; paths?: readonly string[] }
+  | {
+      type: 'unsupported'
+      paths?: readonly string[]
+      /** Set for an unknown change of one object: what makes it, and the object's title. */
+      change?: { by: string; title: string }
+    }
   /** A rule generates objects from other objects in the cluster. */
   | { type: 'generation' }
   /** The source was skipped because it exceeded a limit. */

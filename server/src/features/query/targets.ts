@@ -47,7 +47,10 @@ export function listAllGaps(
       ? {
           id: `changes ${object.changedBy} ${object.kind} ${readObjectName(object).name}`,
           reason: `the changes that ${formatFolderTitle(object.changedBy)} makes to ${object.kind} ${readObjectName(object).name}`,
-          cause: { type: 'unsupported' },
+          cause: {
+            type: 'unsupported',
+            change: { by: object.changedBy, title: `${object.kind} ${readObjectName(object).name}` },
+          },
           scope: IN_TARGET,
           inputs: inputsIn(object.changedBy),
         }

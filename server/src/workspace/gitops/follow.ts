@@ -238,7 +238,7 @@ export function withUnknownSettings(
     const gap: Gap = {
       id: `changes ${changedBy} ${title}`,
       reason,
-      cause: { type: 'unsupported' },
+      cause: { type: 'unsupported', change: { by: changedBy, title } },
       scope: IN_TARGET,
       object,
     }

@@ -1,0 +1,2 @@
+resources: [roles.yaml]
+transformers: [stamp.yaml]
