@@ -217,21 +217,27 @@ interface Project {
   after: Record<string, string | null>
   expect: Record<string, unknown[]>
   failOn?: Record<string, number>
+  showsNoEffect?: true
 }
 
 const table = new URL('../cases/changes/diff-projects.json', import.meta.url)
 const projects: Project[] = JSON.parse(readFileSync(table, 'utf8')).cases
 
-test.each(projects)('the exit status for $id', async ({ args = [], before, after, expect, failOn = {} }) => {
-  const added = Object.entries(after).flatMap(([name, text]) => (text === null ? [] : [[`new/${name}`, text] as const]))
-  const files = new Map([...Object.entries(before).map(([name, text]) => [`old/${name}`, text] as const), ...added])
-  const removed = Object.keys(after).filter(name => after[name] === null)
-  const options = ['', ...Object.keys(failOn).map(level => `--fail-on ${level}`)]
-  const script = [
-    `cd old; git init -q; git add .; git commit -qm first; rm -f ${removed.join(' ')}; cp -r ../new/. .`,
-    ...options.map(option => `whichrule diff ${args.join(' ')} ${option} > /dev/null; echo $?`),
-  ]
-  const { stdout } = (await runScenario({ ...parseScenario(''), files, commands: [script.join('\n')] })).expected
-  const hasEntry = Object.values(expect).some(list => list.length > 0)
-  assert.deepEqual(stdout.trim().split('\n').map(Number), [Number(hasEntry), ...Object.values(failOn)])
-})
+test.each(projects)(
+  'the exit status for $id',
+  async ({ args = [], before, after, expect, showsNoEffect, failOn = {} }) => {
+    const added = Object.entries(after).flatMap(([name, text]) =>
+      text === null ? [] : [[`new/${name}`, text] as const],
+    )
+    const files = new Map([...Object.entries(before).map(([name, text]) => [`old/${name}`, text] as const), ...added])
+    const removed = Object.keys(after).filter(name => after[name] === null)
+    const options = ['', ...Object.keys(failOn).map(level => `--fail-on ${level}`)]
+    const script = [
+      `cd old; git init -q; git add .; git commit -qm first; rm -f ${removed.join(' ')}; cp -r ../new/. .`,
+      ...options.map(option => `whichrule diff ${args.join(' ')} ${option} > /dev/null; echo $?`),
+    ]
+    const { stdout } = (await runScenario({ ...parseScenario(''), files, commands: [script.join('\n')] })).expected
+    const isChanged = showsNoEffect || Object.values(expect).some(list => list.length > 0)
+    assert.deepEqual(stdout.trim().split('\n').map(Number), [Number(isChanged), ...Object.values(failOn)])
+  },
+)

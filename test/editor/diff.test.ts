@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
-import { cpSync, mkdtempSync, rmSync } from 'node:fs'
+import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -24,6 +24,7 @@ test('a user sees what has changed since the last commit, and goes to the lines 
     await commit(code)
     await editRole(code)
     await deleteBinding(code)
+    await saveRole(code)
     await commit(code)
   })
 })
@@ -61,7 +62,8 @@ async function editRole(code: VsCode): Promise<void> {
 
 /** The link leads to the committed version, which does not count as one of the files. */
 async function deleteBinding(code: VsCode): Promise<void> {
-  const totals = '-12 permissions for ines, edge/builder'
+  // Without its binding, the edit of the role has no effect.
+  const totals = '-12 permissions for ines, edge/builder, 1 change without a visible effect'
   rmSync(join(code.folder, 'binding.yaml'))
   await code.run('Whichrule: Show What Changed')
   await seeTotals(code, totals)
@@ -70,4 +72,11 @@ async function deleteBinding(code: VsCode): Promise<void> {
   await code.run('Whichrule: Show What Changed')
   await seeTotals(code, totals)
   await code.screenshot('diff-removed')
+}
+
+async function saveRole(code: VsCode): Promise<void> {
+  await code.run('View: Focus First Editor Group')
+  await code.open('role.yaml')
+  await code.page.keyboard.press('Control+S')
+  await eventually(async () => assert.match(readFileSync(join(code.folder, 'role.yaml'), 'utf8'), /secrets/))
 }

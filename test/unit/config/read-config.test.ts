@@ -219,9 +219,7 @@ test('invalid YAML in a configuration is reported, and its readable part applies
 })
 
 test('a configuration cannot hide its own errors', () => {
-  const { problems } = read(
-    'a: 1\nrules:\n  config/invalid-value: hint\ntargets: {a: {helm: a}, a: {helm: b}}',
-  )
+  const { problems } = read('a: 1\nrules:\n  config/invalid-value: hint\ntargets: {a: {helm: a}, a: {helm: b}}')
   assert.deepEqual(
     problems.map(({ rule, severity }) => [rule, severity]),
     [

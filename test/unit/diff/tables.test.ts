@@ -16,6 +16,8 @@ interface Project {
   before: Files
   after: Files
   targets?: TargetDefinition[]
+  /** An object changes without an entry. */
+  showsNoEffect?: true
   failOn?: { opened?: number; danger?: number }
   expect: {
     permissions: InTarget<Permission>[]
@@ -25,30 +27,34 @@ interface Project {
 }
 
 describe('projects before and after a change', () => {
-  it.each<Project>(table('diff-projects').cases)('$id', ({ before, after, targets, failOn = {}, expect }) => {
-    const chart = targets?.find(one => one.helm)
-    const found = diffAfter(before, after, { target: chart && { ...chart, helm: `file:///project/${chart.helm}` } })
-    assert.deepEqual(singlePermissions(found.permissions), singlePermissions(expect.permissions))
-    const edges = edgesOf([...found.connections, ...expect.connections])
-    assert.deepEqual(singleConnections(found.connections, edges), singleConnections(expect.connections, edges))
-    const fieldsOf = (all: typeof expect.drivers) =>
-      all.map(one => `${one.driver} ${one.field} ${one.mustRecreate}`).sort()
-    assert.deepEqual(fieldsOf(found.drivers), fieldsOf(expect.drivers))
-    assert.deepEqual([found.audit, withoutNoEffect(found).notCompared], [[], []])
+  it.each<Project>(table('diff-projects').cases)(
+    '$id',
+    ({ before, after, targets, showsNoEffect = false, failOn = {}, expect }) => {
+      const chart = targets?.find(one => one.helm)
+      const found = diffAfter(before, after, { target: chart && { ...chart, helm: `file:///project/${chart.helm}` } })
+      assert.deepEqual(singlePermissions(found.permissions), singlePermissions(expect.permissions))
+      const edges = edgesOf([...found.connections, ...expect.connections])
+      assert.deepEqual(singleConnections(found.connections, edges), singleConnections(expect.connections, edges))
+      const fieldsOf = (all: typeof expect.drivers) =>
+        all.map(one => `${one.driver} ${one.field} ${one.mustRecreate}`).sort()
+      assert.deepEqual(fieldsOf(found.drivers), fieldsOf(expect.drivers))
+      assert.deepEqual([found.audit, withoutNoEffect(found).notCompared], [[], []])
+      assert.equal(found.notCompared.length > 0, showsNoEffect)
 
-    const entries = listDiffEntries(found)
-    const expected = [...expect.permissions, ...expect.connections]
-    assert.equal(entries.length > 0, expected.length + expect.drivers.length > 0)
-    const uris = [before, after].flatMap(sourcesOf).map(({ uri }) => uri)
-    for (const { location, target, dependsOn } of entries) {
-      assert.ok(uris.includes(location.uri) && dependsOn === undefined)
-      assert.ok(target.includes(expected[0]?.target ?? ''))
-    }
-    const opened =
-      found.permissions.some(one => one.change === 'gained') || found.connections.some(one => one.after.length > 0)
-    const statuses = { opened: Number(opened), danger: Number(entries.some(one => one.danger)) }
-    assert.deepEqual({ ...statuses, ...failOn }, statuses)
-  })
+      const entries = listDiffEntries(found)
+      const expected = [...expect.permissions, ...expect.connections]
+      assert.equal(entries.length > 0, expected.length + expect.drivers.length > 0)
+      const uris = [before, after].flatMap(sourcesOf).map(({ uri }) => uri)
+      for (const { location, target, dependsOn } of entries) {
+        assert.ok(uris.includes(location.uri) && dependsOn === undefined)
+        assert.ok(target.includes(expected[0]?.target ?? ''))
+      }
+      const opened =
+        found.permissions.some(one => one.change === 'gained') || found.connections.some(one => one.after.length > 0)
+      const statuses = { opened: Number(opened), danger: Number(entries.some(one => one.danger)) }
+      assert.deepEqual({ ...statuses, ...failOn }, statuses)
+    },
+  )
 })
 
 const boundToAlice = (rules: GrantedRule[]): Files => ({
