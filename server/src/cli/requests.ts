@@ -25,8 +25,8 @@ export const clusterQuestionOfRequests = (texts: readonly string[]): ClusterQues
   texts.reduce(withNeedsOf, NOTHING)
 
 /**
- * Like `clusterQuestionOfRequests`, for `--requests`. A pipe is streamed and cannot be read twice, so it needs all
- * kinds. So does an audit log, which is too large to read twice.
+ * Like `clusterQuestionOfRequests`, for `--requests`. Asks for all kinds if the input is a pipe, which can only be read
+ * once, or an audit log, which would take too long to read twice.
  */
 export async function clusterQuestionOfFile(source: string, terminal: Terminal): Promise<ClusterQuestion> {
   if (parseFileDescriptor(source) !== undefined) return {}

@@ -11,7 +11,7 @@ interface Configurable {
 
 type Configuration = Pick<CheckOptions, 'rules' | 'presets'>
 
-/** A broken expectation is always an error. So is a mistake in the configuration, which can make it lose expectations. */
+/** Whether a rule is always an error. An invalid configuration counts, because its expectations may not be read. */
 export const hasFixedSeverity = (rule: string): boolean => rule.startsWith('expect/') || rule === 'config/invalid-value'
 
 export const describeFixedSeverity = (rule: string): string =>

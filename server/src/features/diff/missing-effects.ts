@@ -56,7 +56,7 @@ export function createEffectTracker(snapshots: Versions<Snapshot>): EffectTracke
     for (const cause of new Set(entries.flatMap(({ causes }) => causes)))
       causePathsIn(identifySource(cause, changes)).push(cause.at.path.slice(cause.object.path.length))
     for (const { cause } of [...omissions, ...gaps]) if (cause) causePathsIn(identifySource(cause, changes)).push([])
-    // A what-if with entries already has its line.
+    // A what-if with entries is already in the report, so its other changes are not listed.
     if (variant?.isWhatIf && entries.length > 0) return
     const changedPolicies = drafts.flatMap(draft => draft.findChangedPolicies?.() ?? [])
     for (const policy of changedPolicies.filter(policy => findHidingGaps(policy, gaps, changes).length === 0)) {
@@ -84,7 +84,7 @@ export function createEffectTracker(snapshots: Versions<Snapshot>): EffectTracke
   return { add, listWithoutEffect }
 }
 
-/** Such a file is listed as not compared. */
+/** Whether an item is in a file with invalid YAML, which is already listed as not compared. */
 function isInInvalidFile({ location }: NotCompared, snapshots: Versions<Snapshot>): boolean {
   const file = location && snapshots.after.files.get(location.uri)
   return file !== undefined && isInvalidManifest(file, snapshots)

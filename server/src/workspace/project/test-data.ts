@@ -1,4 +1,4 @@
-/** Recognizes test data by its folder, as Go and Semgrep do. This is the only folder name that decides anything. */
+/** Recognizes test data by its folder, as Go and Semgrep do. */
 
 import { isInsideFolder, listAncestorFolders, toFolderPrefix } from '../files/paths.ts'
 

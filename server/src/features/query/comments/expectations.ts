@@ -135,7 +135,7 @@ export function* checkExpectation(expectation: Expectation, ask: Answerer): Task
 function* describeMistake(answer: AnsweredRequests, expected: string, verdicts: readonly Verdict[]) {
   // An audit policy matches names as text, so it needs none of them in the files.
   if (verdicts.some(({ kind }) => kind === 'audit-policy')) return undefined
-  // Roles only add, so a wrong name cannot make "allowed" pass. It can be why there is no verdict.
+  // RBAC has no deny rules, so a typo cannot make "allowed" pass. A typo can cause "depends", so that is still checked.
   const isDecidedByRbac = verdicts.every(({ kind, word }) => kind === 'rbac' && word !== 'depends')
   if (isDecidedByRbac && expected === 'allowed') return undefined
   const isMetDenial = expected === 'denied' && verdicts.every(({ word }) => word === 'denied')
