@@ -21,7 +21,6 @@ import { type Policies, watchPolicies } from './policies.ts'
 import { registerReachCommand } from './reach/commands.ts'
 import { openRulePage, rulePageUri } from './rule-page.ts'
 import { createServerHandle, type ServerLauncher } from './server.ts'
-import { registerShowBindingsCommand } from './show-bindings.ts'
 import { startServerWhenNeeded } from './start-when-needed.ts'
 import { showLanguageStatus } from './status.ts'
 import { createCompletionMiddleware } from './suggestions.ts'
@@ -50,7 +49,6 @@ export function activateExtension(context: ExtensionContext, launcher: ServerLau
   indentNewLines(context, policies)
   registerTypingCorrections(context, server, policies)
   registerExplainCommands(context, server, policies)
-  registerShowBindingsCommand(context, server)
   reportSavedGoFiles(context, server)
   registerMarkerFixes(context, server)
   registerPermissionCommands(context, server)

@@ -1,9 +1,10 @@
 import {
+  chooseAnswerResult,
   formatHeadline,
-  formatTargetLines,
-  RESULT_OF_WORD,
+  formatProvenanceLine,
   SIGNS,
   withPeriod,
+  withRemedy,
 } from '../../server/src/api/answer-notes.ts'
 import type { FoldedRow, OutlineRow, StepRow } from '../../server/src/api/outline.ts'
 import { summarizeCommand } from '../../server/src/features/query/overall.ts'
@@ -39,14 +40,20 @@ export function answerTo(request: string, file: SourceText): { verdicts: HTMLEle
 }
 
 function verdictOf(answer: Explanation, request: string): HTMLElement {
-  const result = RESULT_OF_WORD[answer.word]
+  const result = chooseAnswerResult(answer)
+  const reasonNotes = answer.reasonNotes.map(withPeriod)
+  // A leaning starts with what was not read, and its first note is the reason.
+  const reasons = [
+    withRemedy(withPeriod(answer.reason), answer.remedy),
+    ...reasonNotes.splice(0, answer.likely ? 1 : 0),
+  ]
   const sign = element('span', { ariaHidden: 'true' }, `${SIGNS[result]} `)
   return element(
     'div',
     { className: `verdict ${result}` },
     element('p', {}, element('strong', {}, sign, formatHeadline(answer)), ' ', element('code', {}, request)),
-    element('p', {}, withPeriod(answer.reason)),
-    ...[...formatTargetLines(answer), ...answer.reasonNotes.map(withPeriod)].map(line =>
+    ...reasons.map(reason => element('p', {}, reason)),
+    ...[...reasonNotes, ...answer.notes, ...formatProvenanceLine(answer)].map(line =>
       element('p', { className: 'dim' }, line),
     ),
   )

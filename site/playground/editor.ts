@@ -64,10 +64,11 @@ export function openEditor(parent: HTMLElement, onChange: () => void) {
       view.dispatch({ selection: { anchor: offsetOf(start) }, scrollIntoView: true })
       view.focus()
     },
-    show(problems: readonly Problem[], { matching = [], denying = [], notes = [] }: Partial<Marks> = {}) {
+    show(problems: readonly Problem[], { matching = [], denying = [], neutral = [], notes = [] }: Partial<Marks> = {}) {
       const marked = [
         ...matching.map(lines => highlight(lines, 'match')),
         ...denying.map(lines => highlight(lines, 'denied')),
+        ...neutral.map(lines => highlight(lines, 'neutral')),
         ...notes.map(({ line, text, tone }) =>
           Decoration.line({ class: tone, attributes: { 'data-note': text } }).range(offsetOf({ line, character: 0 })),
         ),

@@ -100,7 +100,7 @@ test('allow only reads the errors of a log that has some', () => {
 test('allow has status 2 for a log without requests, and for --write without files', () => {
   const { run } = project('verb-in-place')
   const log = run('echo Starting | whichrule allow --requests -')
-  assert.match(log.stderr, /has no request to answer\. Line 1: Enter a request .* -> .*"mount /)
+  assert.match(log.stderr, /has no request to answer\. Line 1: Whichrule does not understand this/)
   const piped = run(`cat *.yaml | whichrule allow 'get pods' --write -`)
   assert.deepEqual([log.status, piped.status], [2, 2])
 })

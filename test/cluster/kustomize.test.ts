@@ -1,4 +1,4 @@
-/** Our builder gives the objects the same namespaces, labels and images as the real kustomize. */
+/** Our builder gives the objects the same names, namespaces, labels and images as the real kustomize. */
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
@@ -66,11 +66,27 @@ const IMAGES = [
   '{name: tool, newName: toolbox}, {name: toolbox, newTag: "3"}',
 ]
 
-const IMAGE_TRANSFORMER =
-  'transformers:\n  - |-\n    apiVersion: builtin\n    kind: ImageTagTransformer\n    metadata: {name: tag}\n    imageTag: {name: tool, newTag: "2"}'
+const transformer = (kind: string, fields: string) =>
+  `transformers:\n  - |-\n    apiVersion: builtin\n    kind: ${kind}Transformer\n    metadata: {name: change, namespace: new}\n    ${fields}`
 
-const namespaceTransformer = (fields: string) =>
-  `transformers:\n  - |-\n    apiVersion: builtin\n    kind: NamespaceTransformer\n    metadata: {name: move, namespace: new}\n    ${fields}`
+const namespaceTransformer = (fields: string) => transformer('Namespace', fields)
+
+const AFFIXED_FIELDS = [
+  '{path: metadata/name}',
+  '{path: metadata/name, kind: ServiceAccount}',
+  '{path: metadata/name, group: batch, version: v1}',
+  '{path: spec/jobTemplate/spec/template/spec/containers/name, kind: CronJob}',
+  '{path: metadata/labels/example.com\\/tier, kind: CronJob, create: true}',
+  '{path: metadata/labels/tier}',
+]
+
+const PATCHES = [
+  `target: {kind: ClusterRoleBinding}\n    patch: '[{"op": "remove", "path": "/subjects/0"}]'`,
+  `target: {name: db}\n    patch: '[{"op": "replace", "path": "/metadata/name", "value": "store"}]'`,
+  "patch: '{apiVersion: v1, kind: ServiceAccount, metadata: {name: db, namespace: old, labels: {a: b}}}'",
+  "target: {kind: CronJob}\n    patch: '{apiVersion: batch/v1, kind: CronJob, metadata: {name: any}, $patch: delete}'",
+  "target: {name: db}\n    options: {allowNameChange: true}\n    patch: '{apiVersion: v1, kind: ServiceAccount, metadata: {name: store}}'",
+]
 
 const labelPatch = (name: string) =>
   `patches:\n  - target: {name: '${name}'}\n    patch: '[{"op": "add", "path": "/metadata/labels", "value": {"a": "b"}}]'`
@@ -85,10 +101,18 @@ const CHANGES = [
     namespaceTransformer(
       `unsetOnly: ${isUnsetOnly}\n    fieldSpecs: [{path: metadata/name, kind: Namespace, create: true}]`,
     ),
+    namespaceTransformer(
+      `unsetOnly: ${isUnsetOnly}\n    fieldSpecs: [{path: spec/a/b, kind: CronJob, create: true}, {path: roleRef/name}, {path: spec/c}]`,
+    ),
   ]),
   ...['.*-app-.*', 'web-[a-z]+-\\d', 'db|web', '(?i)DB', '^d.$', 'app'].map(labelPatch),
   ...IMAGES.map(items => `images: [${items}]`),
-  IMAGE_TRANSFORMER,
+  transformer('ImageTag', 'imageTag: {name: tool, newTag: "2"}'),
+  ...AFFIXED_FIELDS.map(spec => transformer('PrefixSuffix', `prefix: a-\n    suffix: -z\n    fieldSpecs: [${spec}]`)),
+  ...['Prefix', 'Suffix'].map(kind =>
+    transformer(kind, 'prefix: a-\n    suffix: -z\n    fieldSpecs: [{path: metadata/name}]'),
+  ),
+  ...PATCHES.map(fields => transformer('Patch', fields)),
 ]
 
 function buildWithKustomize(files: Record<string, string>): unknown[] {

@@ -59,7 +59,7 @@ test('Places are lines of the output, and answers name the target and what Helm 
   const request = 'default/ticketing-worker -> default/ticketing-cache 6379'
   const { stdout: answer } = run('ticketing', ['explain', request, '--external', '--helm', 'chart'])
   assert.match(answer, /Denied.*<helm template chart>/s)
-  assert.match(answer, /In chart\n.*chart ticketing with values\.yaml, release ticketing, namespace default/)
+  assert.match(answer, /In chart · Assumes: chart ticketing with values\.yaml, release ticketing, namespace default/)
 })
 
 test('served prints the same objects with and without --external', () => {

@@ -47,7 +47,7 @@ test('an answer starts at the rule that decides, and a folded row has the others
   })
 })
 
-test('a person clicks a suggested name, looks at two edits, and follows a lens to its binding', async () => {
+test('a person clicks a suggested name, looks at two edits, and applies the second', async () => {
   await inWindow({ folder: folderNamed('many-rules'), file: 'rbac.yaml' }, async code => {
     await code.explainText('delete pods web-0 -n shop --as shop/wbe')
     await seeVerdict(code, 'Depends')
@@ -67,10 +67,6 @@ test('a person clicks a suggested name, looks at two edits, and follows a lens t
     await edits.nth(1).getByRole('button', { name: 'Apply' }).press('Enter')
     await seeVerdict(code, 'Allowed with your edit')
     assert.match(await code.save('rbac.yaml'), /resourceNames: \[web-0\]/)
-
-    await code.goTo(1, 1)
-    await eventually(() => code.clickLens('Used by 1 binding'))
-    await code.page.locator('.tab.active', { hasText: 'binding.yaml' }).waitFor()
   })
 })
 

@@ -43,8 +43,8 @@ const rows = async (code: VsCode): Promise<string[]> =>
   )
 
 async function askFromLens(code: VsCode): Promise<void> {
-  await eventually(async () => assert.deepEqual(await code.lenses(), ['Explain match · Selects web']))
-  await eventually(() => code.clickLens('Selects web'))
+  await eventually(async () => assert.deepEqual(await code.lenses(), ['Explain match']))
+  await eventually(() => code.clickLens('Explain match'))
   await code.form.change('To', 'postgres')
   await code.form.change('Port', '5432')
 }
@@ -58,8 +58,8 @@ async function readAnswer(code: VsCode): Promise<void> {
       '  db/from-shop | no rule allows it · from-shop.yaml',
     ])
   })
-  await code.page.locator('.tab.active', { hasText: 'from-shop.yaml' }).waitFor()
   await code.screenshot('connection')
+  assert.equal(await code.page.locator('.tab').count(), 1, 'A changed field opens no other file.')
 }
 
 /** The answer is drawn into every text that it speaks of. */
@@ -68,6 +68,7 @@ async function followIntoAnotherFile(code: VsCode): Promise<void> {
     await code.clickRule('rule 2', 'TCP 5433')
     await code.whenCursorAt('Ln 28, ')
   })
+  await code.page.locator('.tab.active', { hasText: 'from-shop.yaml' }).waitFor()
   await eventually(async () =>
     assert.deepEqual((await notes(code)).slice(-2), ['16 ✗ not for shop/web', '28 ✗ not for TCP 5432']),
   )

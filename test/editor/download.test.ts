@@ -10,7 +10,7 @@ const BUTTON = 'Download Remote Charts'
 
 const labelsOf = async (code: VsCode): Promise<string[]> => (await code.answer()).map(({ label }) => label)
 
-test('a person gets Depends, downloads the chart, and follows the verdict into its read-only template', async () => {
+test('a person gets a leaning, downloads the chart, and follows the verdict into its read-only template', async () => {
   // The language server inherits its environment from VS Code, so this test starts its own.
   vi.stubEnv('PATH', join(FIXTURE, 'bin') + delimiter + process.env.PATH)
   vi.stubEnv('WHICHRULE_CACHE', join(folderWith({}), 'cache'))
@@ -27,7 +27,7 @@ test('a person gets Depends, downloads the chart, and follows the verdict into i
 })
 
 async function askWithoutChart(code: VsCode): Promise<void> {
-  await eventually(async () => assert.equal((await code.lenses()).length, 3))
+  await eventually(async () => assert.equal((await code.lenses()).length, 2))
   await code.run('Whichrule: Show User Permissions...')
   await eventually(async () => assert.match((await code.input.read()).placeholder, /^NAMESPACE\/ACCOUNT/))
   await code.input.answer('shop/kiln')
@@ -35,8 +35,10 @@ async function askWithoutChart(code: VsCode): Promise<void> {
   await eventually(() => code.clickLens('Explain match'))
   await code.form.change('Verb', 'list')
   await code.form.change('Resource', 'pods')
-  await eventually(async () => assert.equal((await labelsOf(code))[0], 'Depends'))
-  assert(await code.answerButton(BUTTON).isVisible())
+  await eventually(async () => assert.equal((await labelsOf(code))[0], 'Denied by these files'))
+  assert.match((await labelsOf(code))[1] ?? '', /^Not read: .*kiln/)
+  const readTop = async (name: string) => (await code.answerButton(name).boundingBox())?.y
+  assert.equal(await readTop(BUTTON), await readTop('Allow This'))
   assert.doesNotMatch(JSON.stringify(await code.answer()), /whichrule download/)
   await code.screenshot('download-button')
 }

@@ -8,9 +8,7 @@ const folder = fileURLToPath(new URL('workspace', import.meta.url))
 
 test('a person asks which rule matches, and sees why the others do not', async () => {
   await inWindow({ folder, file: 'policy.yaml' }, async code => {
-    await eventually(async () =>
-      assert.match((await code.lenses()).join('|'), /^Explain match\|Records \d+ of \d+ sensitive operations[^|]*$/),
-    )
+    await eventually(async () => assert.deepEqual(await code.lenses(), ['Explain match']))
     await answerInComment(code)
     await askFromPalette(code)
     await readAnswer(code)
@@ -147,7 +145,7 @@ async function keepAnswer(code: VsCode): Promise<void> {
   await code.goTo(1, 1)
   await code.run('View: Revert and Close Editor')
   await code.open('configmap.yaml')
-  await eventually(async () => assert.equal((await code.lenses()).length, 2))
+  await eventually(async () => assert.equal((await code.lenses()).length, 1))
   await code.screenshot('kept')
   await code.answerButton('Ask for jun as the sender').click()
   await eventually(async () => assert.match(await headline(), /^Logged at level Metadata .* · jun.*\nRule 3 /))
@@ -168,7 +166,7 @@ async function seeWhatDecides(code: VsCode): Promise<void> {
 /** A lens that comes back into view still has the command from before the last edit. */
 async function askFromOldLens(code: VsCode): Promise<void> {
   await code.goTo(1, 1)
-  await eventually(async () => assert.match((await code.lenses()).join(), /Records/))
+  await eventually(async () => assert.deepEqual(await code.lenses(), ['Explain match']))
   await code.page.keyboard.press('Control+End')
   await code.type('#')
   // Nothing on the screen shows when VS Code releases the old lenses.

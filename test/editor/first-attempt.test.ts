@@ -45,7 +45,7 @@ const ATTEMPTS: Attempt[] = [
     word: 'csi',
     snippet: 'CSIDriver with tokens in secrets',
     mistake: { correct: 'Ephemeral', wrong: 'ephemeral' },
-    answer: /^Mounted/,
+    answer: /^Can be mounted/,
   },
 ]
 

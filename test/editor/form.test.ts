@@ -84,12 +84,12 @@ const TOURS: readonly Tour[] = [
   {
     file: 'csi-driver.yaml',
     sample: { Pod: 'shop/web', Volume: 'creds', 'API server': '1.37', Kubelet: '1.37' },
-    answer: /^Mounted.*in secrets/s,
+    answer: /^Can be mounted.*in secrets/s,
     changes: [
-      ['Kubelet', '1.34', /^Mounted.*volume_context/s],
-      ['API server', '1.34', /^Mounted.*volume_context/s],
-      ['Pod', 'sample', /^Mounted/, { Pod: 'a sample pod', Volume: 'PVC' }],
-      ['Volume', 'inline', /^Mounted/],
+      ['Kubelet', '1.34', /^Can be mounted.*volume_context/s],
+      ['API server', '1.34', /^Can be mounted.*volume_context/s],
+      ['Pod', 'sample', /^Can be mounted/, { Pod: 'a sample pod', Volume: 'PVC' }],
+      ['Volume', 'inline', /^Can be mounted/],
     ],
   },
 ]
@@ -106,7 +106,7 @@ test('each field of each kind changes the answer, and keeps the other fields', a
 
 async function takeTour(code: VsCode, { file, sample, answer, changes }: Tour): Promise<void> {
   await code.open(file)
-  await eventually(async () => assert.match((await code.lenses())[0] ?? '', /^Explain match/))
+  await eventually(async () => assert.equal((await code.lenses())[0], 'Explain match'))
   await code.run('Whichrule: Explain Match')
   const fields = { ...sample }
   await seeForm(code, fields, answer)

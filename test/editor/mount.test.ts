@@ -36,12 +36,12 @@ async function fix(code: VsCode): Promise<void> {
 }
 
 async function preview(code: VsCode): Promise<void> {
-  await eventually(() => code.clickLens('Used by web'))
+  await eventually(() => code.clickLens('Explain match'))
   await eventually(async () => {
     const rows = [...(await code.answer()), ...(await code.rules())].map(
       ({ label, description }) => `${label} | ${description}`,
     )
-    assert.match(rows.join('\n'), /^Mounted .*\nvault\.csi\.example\.com gets tokens for vault in secrets/)
+    assert.match(rows.join('\n'), /^Can be mounted .*\nvault\.csi\.example\.com gets tokens for vault in secrets/)
     assert.ok(
       rows.some(row => row.startsWith('csi.storage.k8s.io/pod.name | web')),
       rows.join('\n'),

@@ -22,12 +22,7 @@ async function seeColours(code: VsCode): Promise<void> {
 }
 
 async function seeWhoMay(code: VsCode): Promise<void> {
-  await eventually(async () =>
-    assert.deepEqual(await code.lenses(), [
-      'Explain match',
-      'Used by 1 binding, for User ines and ServiceAccount edge/builder',
-    ]),
-  )
+  await eventually(async () => assert.deepEqual(await code.lenses(), ['Explain match']))
   await code.run('Whichrule: Show Who Has Access')
   await code.form.change('Resource', 'mwan3rules')
   await code.form.change('Verb', 'create')
@@ -42,7 +37,7 @@ async function seeWhoMay(code: VsCode): Promise<void> {
 
 async function seeWhatAccountMay(code: VsCode): Promise<void> {
   await code.open('account.yaml')
-  await eventually(async () => assert.deepEqual(await code.lenses(), ['Explain match · Bound to Role edge/app-intent']))
+  await eventually(async () => assert.deepEqual(await code.lenses(), ['Explain match']))
   await code.run('Whichrule: Show User Permissions...')
   await code.input.pick('edge/builder')
   await cell(code).waitFor()

@@ -36,9 +36,7 @@ test('a person asks in a template, selects values and a release, and finds them 
     await shows(code, 'blog-prod')
     assert.match(readFileSync(join(code.folder, '.whichrule.yaml'), 'utf8'), /blog-prod:\n +helm: shop\n +values:/)
     await code.open('shop/templates/rbac.yaml')
-    await eventually(async () =>
-      assert.equal((await code.lenses())[0], 'Explain match · Bound to Role default/blog-reader'),
-    )
+    await eventually(async () => assert.equal((await code.lenses())[0], 'Explain match'))
     await code.run('Whichrule: Show User Permissions...')
     await code.input.pick('default/blog-app')
     await code.page.locator('.tab', { hasText: 'Permissions of' }).waitFor()
@@ -47,7 +45,7 @@ test('a person asks in a template, selects values and a release, and finds them 
 
 async function askInTemplate(code: VsCode): Promise<void> {
   await shows(code, 'shop')
-  await eventually(async () => assert.deepEqual(await code.lenses(), ['Explain match · Selects shop-db']))
+  await eventually(async () => assert.match(await code.hover('podSelector'), /shop-db/))
   await code.explainText('blog-web -> blog-db 6432')
   await says(code, /^Denied/)
 }
@@ -62,7 +60,7 @@ async function selectRelease(code: VsCode): Promise<void> {
   await choose(code, 'Release Name...')
   await eventually(async () => assert.match((await code.input.read()).message, /each question can tell it/))
   await code.input.answer('blog')
-  await eventually(async () => assert.deepEqual(await code.lenses(), ['Explain match · Selects blog-db']))
+  await eventually(async () => assert.match(await code.hover('podSelector'), /blog-db/))
   await eventually(async () =>
     assert.match((await code.lines()).find(({ line }) => line === 13)?.decorations.join() ?? '', /^✓/),
   )

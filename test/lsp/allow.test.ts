@@ -107,6 +107,14 @@ test('A client that cannot resolve gets the edit at once, and the extension gets
   assert.deepEqual(own.first?.command?.arguments, [{ uri: URI, request: LIST, document: 0 }])
 })
 
+test('An unmet expectation about a mount has no quick fix that allows it', async () => {
+  const driver = 'apiVersion: storage.k8s.io/v1\nkind: CSIDriver\nmetadata: {name: disk.example.com}\nspec: {}\n'
+  const volumes = '[{name: data, csi: {driver: disk.example.com}}]'
+  const pod = `apiVersion: v1\nkind: Pod\nmetadata: {name: web, namespace: shop}\nspec: {volumes: ${volumes}}\n`
+  const { first } = await actionsOf(`# expect: mount shop/web volume data => mounted\n${driver}---\n${pod}`)
+  assert.match(first?.title ?? '', /^Accept/)
+})
+
 test('Fix All allows nothing', async () => {
   const { resolve } = await actionsOf(EXPECTING, {}, 'source.fixAll')
   assert.equal(applyEdit(EXPECTING, (await resolve()).edit), EXPECTING)

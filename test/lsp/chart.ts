@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { onTestFinished } from 'vitest'
-import type { CodeLens, Location } from 'vscode-languageserver'
+import type { CodeLens, Hover, Location, MarkupContent } from 'vscode-languageserver'
 import { nodeFiles } from '../../server/src/lsp/node/node-files.ts'
 import { createNodeEnvironment } from '../../server/src/lsp/node/node-host.ts'
 import {
@@ -97,6 +97,11 @@ export async function openChart(files: Record<string, string | Uint8Array> = {},
       const lenses = await ask<CodeLens[]>('textDocument/codeLens', path)
       const resolve = (lens: CodeLens) => client.connection.sendRequest<CodeLens>('codeLens/resolve', lens)
       return (await Promise.all(lenses.map(resolve))).map(({ command }) => command?.title)
+    },
+    async hover(path: string, part: string) {
+      await current(path)
+      const hover = await ask<Hover | null>('textDocument/hover', path, { position: positionOf(path, part) })
+      return (hover?.contents as MarkupContent | undefined)?.value ?? ''
     },
     definition: async (path: string, part: string) =>
       (await ask<Location[]>('textDocument/definition', path, { position: positionOf(path, part) })).map(placeOf),

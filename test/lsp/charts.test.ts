@@ -89,15 +89,9 @@ test('A problem is at the line that prints it, and follows the other files of th
   assert.deepEqual(await problems(HELPERS), ['6 apiserver/invalid'])
 })
 
-test('Lenses and hints are about the rendered objects', async () => {
-  const { lenses, edit, ask, client, uriOf } = await openChart()
-  assert.deepEqual(await lenses(POLICY), ['Selects shop-db'])
-  assert.deepEqual(await lenses(RBAC), [
-    'Bound to Role default/shop-reader',
-    'Explain match',
-    'Used by 1 binding, for ServiceAccount default/shop-app',
-    'Grants get on configmaps (core)',
-  ])
+test('Hovers and hints are about the rendered objects', async () => {
+  const { hover, edit, ask, client, uriOf } = await openChart()
+  assert.match(await hover(POLICY, 'podSelector:\n    matchLabels'), /shop-db/)
   edit(VALUES, 'enabled: false\n  extraIngress: []', 'enabled: true\n  extraIngress:\n    - {}')
   const range = { start: { line: 0, character: 0 }, end: { line: 30, character: 0 } }
   const hints = await ask<InlayHint[]>('textDocument/inlayHint', VALUES, { range })
@@ -107,8 +101,8 @@ test('Lenses and hints are about the rendered objects', async () => {
   )
   client.asked.length = 0
   client.change(2, [{ text: '' }], uriOf(VALUES))
-  assert.deepEqual(await lenses(POLICY), ['Explain match'])
-  assert.ok(client.asked.includes('workspace/codeLens/refresh'))
+  assert.doesNotMatch(await hover(POLICY, 'podSelector:\n    matchLabels'), /shop-db/)
+  assert.ok(client.asked.includes('workspace/inlayHint/refresh'))
 })
 
 test('A hover is about what the line prints', async () => {
@@ -204,12 +198,17 @@ test('An answer offers the value that switches a policy on, and selecting it cha
   assert.equal((await explain(WORKLOADS, request)).allowed, false)
 })
 
-test('A lens names an account with the prefix that kustomize gives it', async () => {
+test('The sample request of a role names its account with the prefix that kustomize gives it', async () => {
   const rbac = 'rbac.authorization.k8s.io/v1'
   const subject = '{ kind: ServiceAccount, name: manager }'
-  const { lenses } = await openChart({
+  const { ask } = await openChart({
     'operator/kustomization.yaml': 'namespace: ops\nnamePrefix: oven-\nresources: [role.yaml, access.yaml]\n',
-    'operator/role.yaml': manifest(rbac, 'ClusterRole', 'manager', 'rules: []'),
+    'operator/role.yaml': manifest(
+      rbac,
+      'ClusterRole',
+      'manager',
+      'rules: [{ apiGroups: [""], resources: [pods], verbs: [get] }]',
+    ),
     'operator/access.yaml':
       manifest('v1', 'ServiceAccount', 'manager', '') +
       manifest(
@@ -219,8 +218,6 @@ test('A lens names an account with the prefix that kustomize gives it', async ()
         `roleRef: { kind: ClusterRole, name: manager }\nsubjects: [${subject}]`,
       ),
   })
-  assert.deepEqual(await lenses('operator/role.yaml'), [
-    'Explain match',
-    'Used by 1 binding, for ServiceAccount ops/oven-manager',
-  ])
+  const sample = await ask<Sample>('whichrule/sample', 'operator/role.yaml', { position: { line: 0, character: 0 } })
+  assert.match(sample.request ?? '', /ops.oven-manager/)
 })

@@ -55,7 +55,7 @@ test('A mount is explained across the open files, with links to each of them', a
   const [explanation] = result.answers[0]?.explanations ?? []
   assert.equal(
     explanation?.verdict,
-    'Mounted: vault.csi.example.com gets tokens for vault in secrets. They expire after 3600 seconds and are renewed (requiresRepublish). The driver gets pod info. The kubelet does not apply fsGroup 2000',
+    'Can be mounted: vault.csi.example.com gets tokens for vault in secrets. They expire after 3600 seconds and are renewed (requiresRepublish). The driver gets pod info. The kubelet does not apply fsGroup 2000',
   )
   const publish = explanation.trace.find(({ label }) => label === 'NodePublishVolume')
   const context = publish?.steps?.find(({ label }) => label === 'volume_context')

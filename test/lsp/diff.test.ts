@@ -58,21 +58,15 @@ test('A new file has no lens about changes', async () => {
   assert.deepEqual(await editor.changeLenses('app/roles.yaml'), [])
 })
 
-test('The lenses of a line start with "Explain match", and fit into 100 columns without losing a warning', async () => {
+test('The lens of a change follows "Explain match", and keeps its warning if the totals are too long', async () => {
   const files = {
     'role.yaml': role('web', 'pods'),
     'binding.yaml': binding('web').replace('Account, name: web', `Account, name: ${'w'.repeat(60)}`),
   }
   const editor = await openChanged(files, { 'role.yaml': files['role.yaml'] })
-  const line = (await editor.lenses('role.yaml')).map(title => `> ${title}`).join(' | ')
-  assert.match(line, /^> Explain match \| .*…$/)
-  assert.equal(line.length, 100)
+  assert.deepEqual(await editor.lenses('role.yaml'), ['Explain match'])
   editor.edit('role.yaml', 'pods', 'pods, secrets')
-  assert.deepEqual(await editor.lenses('role.yaml'), [
-    'Explain match',
-    'Used by 1 binding, for S…',
-    'Show dangerous changes',
-  ])
+  assert.deepEqual(await editor.lenses('role.yaml'), ['Explain match', 'Show dangerous changes'])
 })
 
 test('The lens is silent while its object has a syntax error', async () => {

@@ -3,14 +3,7 @@ import { cpSync, existsSync, readFileSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { test, vi } from 'vitest'
-import {
-  CancellationTokenSource,
-  CodeLensRequest,
-  CodeLensResolveRequest,
-  ErrorCodes,
-  LSPErrorCodes,
-  WorkDoneProgress,
-} from 'vscode-languageserver'
+import { CancellationTokenSource, ErrorCodes, LSPErrorCodes, WorkDoneProgress } from 'vscode-languageserver'
 import type { TraceStep } from '../../server/src/api/explanation.ts'
 import { createNodeDownloads } from '../../server/src/lsp/node/node-downloads.ts'
 import { createNodeEnvironment } from '../../server/src/lsp/node/node-host.ts'
@@ -20,6 +13,7 @@ import {
   DownloadRequest,
   ExplainRequest,
   MissingSourcesRequest,
+  SampleRequest,
   WorkloadsRequest,
 } from '../../server/src/lsp/protocol.ts'
 import { type Files, folderWith } from '../support/cli/in-process.ts'
@@ -199,17 +193,13 @@ test("a problem that the user's values cause appears at these values after the d
   assert.deepEqual(await editor.problems(uri), ['17 rbac/unknown-verb'])
 })
 
-test("the lenses in the user's files count the objects of a downloaded chart", async () => {
+test("an account's sample request uses the role of a downloaded chart", async () => {
   const { connection, textDocument, download } = await openEditor()
-  const titles = async () => {
-    const lenses = (await connection.sendRequest(CodeLensRequest.type, { textDocument })) ?? []
-    const resolved = await Promise.all(lenses.map(lens => connection.sendRequest(CodeLensResolveRequest.type, lens)))
-    return resolved.map(({ command }) => command?.title)
-  }
-  const unbound = 'No bindings'
-  assert.deepEqual(await titles(), [unbound, 'Explain match', unbound])
+  const params = { textDocument, position: { line: 0, character: 0 } }
+  const readSample = async () => (await connection.sendRequest(SampleRequest, params))?.request ?? ''
+  const before = await readSample()
   await download()
-  assert.deepEqual(await titles(), ['Bound to Role shop/kiln', 'Explain match', unbound])
+  assert.notEqual(await readSample(), before)
 })
 
 const WRONG_KIND = `apiVersion: rbac.authorization.k8s.io/v1

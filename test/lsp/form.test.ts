@@ -109,8 +109,8 @@ const SAMPLES: [place: Place, kind: string | undefined, fields: string, verdict:
   ],
   ['networkPolicy', 'network-policy', 'From: shop/cart, To: shop/(app=db), Port: TCP 5432', 'Allowed'],
   ['containerPort', undefined, 'From: internet, To: shop/cart, Port: TCP 8080', 'Allowed'],
-  ['driver', 'csi-driver', `Pod: shop/cart, Volume: keys, ${VERSIONS}`, 'Mounted'],
-  ['volume', undefined, `Pod: shop/cart, Volume: certs, ${VERSIONS}`, 'Mounted'],
+  ['driver', 'csi-driver', `Pod: shop/cart, Volume: keys, ${VERSIONS}`, 'Can be mounted'],
+  ['volume', undefined, `Pod: shop/cart, Volume: certs, ${VERSIONS}`, 'Can be mounted'],
 ]
 test.each(SAMPLES)('The sample for the %s is about that object', async (place, kind, fields, verdict) => {
   const form = await openForm(place)

@@ -130,13 +130,7 @@ test('After any number of edits outline, folding and lenses are those of the tex
       assert.deepEqual(symbols.map(nameAndPlace), listDocumentSymbols(URI, stream).map(nameAndPlace), where)
       assert.deepEqual(await about<FoldingRange>('foldingRange'), findFoldingRanges(stream), where)
       const lenses = (await about<CodeLens>('codeLens')).map(({ range }) => range)
-      assert.deepEqual(
-        lenses,
-        findLensPlaces(URI, stream).flatMap(({ range, summaryLeadsTo }) =>
-          summaryLeadsTo === 'question' ? [range] : [range, range],
-        ),
-        where,
-      )
+      assert.deepEqual(lenses, findLensPlaces(URI, stream), where)
     }
   }
 })

@@ -89,7 +89,7 @@ test('If the selected target is gone, the open file selects again', async () => 
 })
 
 test('Values files are offered from the chart and around it, and any other can be selected', async () => {
-  const { ask, uriOf, select, explain, edit, problems, lenses, current } = await openChart({
+  const { ask, uriOf, select, explain, edit, problems, hover, current } = await openChart({
     '.hidden/port': 'db: { port: 1 }\n',
   })
   const helm = uriOf('shop')
@@ -98,7 +98,7 @@ test('Values files are offered from the chart and around it, and any other can b
   await select(POLICY, { helm, values, release: 'blog', namespace: 'news' })
   const isAllowed = async (port: number) => (await explain(VALUES, `news/blog-web -> news/blog-db ${port}`)).allowed
   assert.deepEqual([await isAllowed(5432), await isAllowed(6432)], [false, true])
-  assert.deepEqual(await lenses(POLICY), ['Selects blog-db'])
+  assert.match(await hover(POLICY, 'podSelector:\n    matchLabels'), /blog-db/)
   assert.match(
     (await current(POLICY)).assumptions.join(),
     /\+ ..\/envs\/prod.yaml \+ ci\/policy-values.yaml, release blog/,
@@ -180,12 +180,12 @@ spec:
     path: shop
     helm: { valueFiles: [ci/policy-values.yaml, ../envs/prod.yaml], valuesObject: { rbac: { rules: [] } } }
 `
-  const { current, explain, edit, lenses, ask, select, definition } = await openChart({
+  const { current, explain, edit, hover, ask, select, definition } = await openChart({
     'clusters/eu/blog.yaml': release,
   })
   const [offer] = await ask<TargetOffer[]>('whichrule/targets', POLICY)
   assert.deepEqual([offer?.source, (await current(POLICY)).names], ['entry point', [offer?.title]])
-  assert.deepEqual(await lenses(POLICY), ['Selects blog-db'])
+  assert.match(await hover(POLICY, 'podSelector:\n    matchLabels'), /blog-db/)
   assert.deepEqual(await definition(POLICY, 'port }}'), ['envs/prod.yaml:2'])
   assert.deepEqual(await definition(RBAC, 'toYaml'), ['clusters/eu/blog.yaml:9'])
   await select(POLICY, offer?.selection ?? null)

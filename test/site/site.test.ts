@@ -7,6 +7,7 @@ import { command } from '../../scripts/install/command.ts'
 import { root } from '../../scripts/paths.ts'
 import { launchBrowser } from '../editor/vscode/browser.ts'
 import { findPrograms } from '../install/programs.ts'
+import { editorFiles } from '../unit/client/editor-files.ts'
 
 const SITE = 'http://localhost/whichrule/'
 
@@ -54,7 +55,12 @@ test('The first screen has a picture, and a button for the playground', async ()
 
 test.each(['light', 'dark'] as const)('The playground has an example of each kind, in %s colors', async colorScheme => {
   const { page, verdict } = await open('playground/', { colorScheme })
-  const examples = { NetworkPolicy: '✗ Denied', RBAC: '✓ Allowed', CSIDriver: '✓ Mounted', 'Audit policy': '✓ Logged' }
+  const examples = {
+    NetworkPolicy: '✗ Denied',
+    RBAC: '✓ Allowed',
+    CSIDriver: '✓ Can be mounted',
+    'Audit policy': '✓ Logged',
+  }
   const tones = new Set<string>()
   for (const [name, headline] of Object.entries(examples)) {
     await page.getByRole('button', { name, exact: true }).click()
@@ -85,6 +91,17 @@ test('The playground answers about pasted text, and shares it by a link without 
   await other.verdict('✓ Logged at level Request')
   assert.match((await other.page.locator('.cm-content').textContent()) ?? '', /# <b> & ü\+%/)
   assert.deepEqual(other.requests, requests)
+})
+
+test('The playground shows a leaning with what was not read, and then its reason', async () => {
+  const { page, verdict } = await open('playground/')
+  const files = [...editorFiles('many-rules'), ...editorFiles('remote-chart/workspace')]
+  await page.getByRole('textbox', { name: 'Manifests' }).press('Control+a')
+  await page.keyboard.insertText(files.map(({ text }) => text).join('---\n'))
+  await page.getByLabel('Request', { exact: true }).fill('delete pods -n shop --as shop/web')
+  await verdict('? Denied by these files')
+  const lines = await page.locator('.verdict p:not(.dim)').allInnerTexts()
+  assert.match(lines.slice(1).join('\n'), /^Not read: .*whichrule download.*\nRule 4 of Role shop\/web/)
 })
 
 test('The playground explains the request at which a kubectl command fails', async () => {

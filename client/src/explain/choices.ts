@@ -1,14 +1,16 @@
 import {
+  chooseAnswerResult,
   formatHeadline,
   formatHolderName,
   formatSource,
-  RESULT_OF_WORD,
+  formatTargetNames,
   SIGNS,
-  titleOfTarget,
+  withRemedy,
 } from '../../../server/src/api/answer-notes.ts'
 import type { Explanation } from '../../../server/src/api/explanation.ts'
 import { capitalize, listFirstNames } from '../../../server/src/base/wording.ts'
 import type { Answers, ExplainResult } from '../../../server/src/lsp/protocol.ts'
+import { remedyWithoutButton } from '../download/texts.ts'
 
 /** A row of the text box, as data. */
 export interface RequestChoice {
@@ -67,17 +69,24 @@ function formatPreview({ text: summary, holders, answers, deciding }: Answers): 
     return listFirstNames([...new Set(holders.holders.map(formatHolderName))]) || `no one in ${formatSource(holders)}`
   const verdicts = (answers[deciding]?.explanations ?? []).map(
     explanation =>
-      `${SIGNS[RESULT_OF_WORD[explanation.word]]} ${formatHeadline(explanation)} · ${formatReason(explanation)}`,
+      `${SIGNS[chooseAnswerResult(explanation)]} ${formatHeadline(explanation)} · ${formatReason(explanation)}`,
   )
   const text = verdicts.join(' · ') || 'no policy in this file applies'
   return answers.length > 1 ? `${text} (request ${deciding + 1} of ${answers.length})` : text
 }
 
-/** If installations disagree, lists their verdicts, because the reason is only about one of them. */
-const formatReason = ({ table, reason }: Explanation): string =>
-  table
-    ?.map(({ verdict, targets }) => `${capitalize(verdict)} in ${listFirstNames(targets, titleOfTarget)}`)
-    .join(' · ') ?? reason
+/**
+ * Formats the reason, after what was not read if the answer is a leaning. If installations disagree, lists their
+ * verdicts, because the reason is only about one of them.
+ */
+function formatReason(explanation: Explanation): string {
+  const { table, likely, reason, reasonNotes } = explanation
+  if (table)
+    return table.map(({ verdict, targets }) => `${capitalize(verdict)} in ${formatTargetNames(targets)}`).join(' · ')
+  // The answer itself offers the download.
+  const remedy = remedyWithoutButton(explanation, true)
+  return [withRemedy(reason, remedy), ...(likely ? reasonNotes.slice(0, 1) : [])].join(' · ')
+}
 
 /** "get ▸podz -n shop" */
 const markedAt = (text: string, offset: number): string => `${text.slice(0, offset)}▸${text.slice(offset)}`

@@ -14,9 +14,9 @@ import { registerExplainDecorations } from './decorate.ts'
 import { type Explained, type ExplainedRequest, visibleExplanations } from './explained.ts'
 import { FORM_COMMANDS } from './form.ts'
 import { offerExplainingText } from './from-text.ts'
-import { revealDecidingRule, revealRange } from './reveal.ts'
+import { revealDecidingRule, revealRange, scrollToVisibleCause } from './reveal.ts'
 import { createExplainSession, type ExplainSession } from './session.ts'
-import { type AnswerFocus, createExplainView, type ExplainView } from './view.ts'
+import { createExplainView, type ExplainView } from './view.ts'
 
 /** "Explain Match": its commands, its view, and the notes in the editor. */
 export function registerExplainCommands(context: ExtensionContext, server: Server, policies: Policies): void {
@@ -87,7 +87,7 @@ function registerAskingCommands(
       const { result, isAllowedByEdit: _, ...question } = session.current
       const field = 'problem' in result ? undefined : result.fields?.find(field => field.id === id)
       const request = field && (await returnOnEscape(() => askForFieldValue(server, question, field)))
-      if (request !== undefined) await show({ ...question, request }, 'unchanged')
+      if (request !== undefined) await show({ ...question, request }, 'changed field')
     }),
   )
 }
@@ -103,14 +103,19 @@ async function returnOnEscape<T>(pick: () => Promise<T>): Promise<T> {
   return await pick().finally(() => setEditing(false))
 }
 
-type ShowAnswer = (question: ExplainedRequest, focus?: AnswerFocus) => Promise<void>
+type ShowAnswer = (question: ExplainedRequest, trigger?: 'new question' | 'changed field') => Promise<void>
 
-/** Explains a request in the view and in the editor. */
+/**
+ * Explains a request in the view and in the editor. After a changed field, the focus and the open file stay, because the
+ * user is still working on the request.
+ */
 function createShowing(view: ExplainView, session: ExplainSession): ShowAnswer {
-  return async (question, focus = 'first field') => {
+  return async (question, trigger = 'new question') => {
+    const isNew = trigger === 'new question'
     await session.ask(question)
-    await view.show(focus)
-    if (session.current) await revealDecidingRule(visibleExplanations(session.current))
+    await view.show(isNew ? 'first field' : 'unchanged')
+    const reveal = isNew ? revealDecidingRule : scrollToVisibleCause
+    if (session.current) await reveal(visibleExplanations(session.current))
   }
 }
 

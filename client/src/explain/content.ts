@@ -1,22 +1,23 @@
 /** Builds the view model of the answer page. page.ts renders it as HTML. */
 
 import {
+  chooseAnswerResult,
   formatFileLine,
   formatHeadline,
-  formatTargetNotes,
-  RESULT_OF_WORD,
+  formatProvenanceLine,
   titleOfTarget,
   withPeriod,
+  withRemedy,
 } from '../../../server/src/api/answer-notes.ts'
 import type { Explanation, InstallationTable, TraceStep } from '../../../server/src/api/explanation.ts'
-import { attributeToShown, findTableRow, narrowToShown } from '../../../server/src/api/installations.ts'
+import { attributeToShown, narrowToShown } from '../../../server/src/api/installations.ts'
 import { type OutlineRow, outlineAnswer, type StepRow } from '../../../server/src/api/outline.ts'
-import { listSentences } from '../../../server/src/api/sentences.ts'
+import { listSentences, type Sentence } from '../../../server/src/api/sentences.ts'
 import type { Range } from '../../../server/src/api/text.ts'
 import { isGoFile } from '../../../server/src/base/file-names.ts'
-import { capitalize, listAnd } from '../../../server/src/base/wording.ts'
+import { listAnd } from '../../../server/src/base/wording.ts'
 import type { Answers } from '../../../server/src/lsp/protocol.ts'
-import { withDownloadButton } from '../download/texts.ts'
+import { remedyWithoutButton, withDownloadButton } from '../download/texts.ts'
 import type { Answered, Explained } from './explained.ts'
 import { shortestUniqueFileNames } from './file-names.ts'
 import { findDecidingSteps } from './marks.ts'
@@ -36,8 +37,10 @@ export interface Verdict extends InstallationTable {
   /** Further sentences, and what would change the verdict. */
   reasonNotes: string[]
   hasDownloadButton: boolean
-  /** The target and the assumptions. */
-  notes: readonly string[]
+  /** The targets and the assumptions in one line. */
+  provenance: string | undefined
+  /** Folded below `provenance`, because they do not change the verdict. */
+  details: readonly string[]
   rows: TreeRow[]
 }
 
@@ -92,23 +95,18 @@ export function buildAnswerContent(explained: Explained, canDownload = false): A
 function withInstallations(verdict: Verdict, explanation: Explanation, selectedName: string | undefined): Verdict {
   const { table, shown } = explanation
   if (!shown) return verdict
-  if (shown.hasOpenFile || shown.name === selectedName) {
-    // A command that only fails under a condition keeps its "Depends".
-    const headline = formatShownHeadline(explanation, verdict.result === 'depends')
-    return { ...verdict, table, shown, headline }
-  }
-  const causes = verdict.causes.map((cause, index) =>
-    index === 0 ? { ...cause, sentence: attributeToShown(cause.sentence, explanation) } : cause,
-  )
+  if (shown.hasOpenFile || shown.name === selectedName)
+    return { ...verdict, table, shown, headline: withShownName(verdict.headline, explanation) }
+  const causes = rewordFirstCause(verdict.causes, sentence => attributeToShown(sentence, explanation))
   return { ...verdict, table, shown, causes, result: 'depends', headline: formatHeadline(explanation), qualifier: '' }
 }
 
-/** Formats the shown installation's verdict and name, "Denied in overlays/prod", or else the ordinary headline. */
-function formatShownHeadline(explanation: Explanation, isUncertain = false): string {
-  const row = findTableRow(explanation)
-  if (!row || !explanation.shown) return formatHeadline(explanation)
-  return `${isUncertain ? 'Depends' : capitalize(row.verdict)} in ${titleOfTarget(explanation.shown.name)}`
-}
+/** Adds the shown installation to its headline, if there is a table: "Denied in overlays/prod". */
+const withShownName = (headline: string, { shown }: InstallationTable): string =>
+  shown ? `${headline} in ${titleOfTarget(shown.name)}` : headline
+
+const rewordFirstCause = (causes: readonly Cause[], reword: (sentence: string) => string): Cause[] =>
+  causes.map((cause, index) => (index === 0 ? { ...cause, sentence: reword(cause.sentence) } : cause))
 
 const NOT_APPLIED = 'It is not applied to a cluster yet.'
 
@@ -128,7 +126,10 @@ const creditEdit = (verdict: Verdict, { clusterDifference = [] }: Explanation): 
  */
 function forCommand(deciding: Explanation, { text, condition }: Pick<Answers, 'text' | 'condition'>): Explanation {
   if (deciding.kind !== 'rbac') return deciding
-  if (condition) return { ...deciding, word: 'Depends', reason: `It can fail if ${condition}. ${deciding.reason}` }
+  if (condition) {
+    const reason = `It can fail if ${condition}. ${deciding.reason}`
+    return { ...deciding, word: 'Depends', likely: undefined, reason }
+  }
   return text !== undefined && deciding.word === 'Allowed'
     ? { ...deciding, reasonNotes: [text, ...deciding.reasonNotes] }
     : deciding
@@ -136,24 +137,22 @@ function forCommand(deciding: Explanation, { text, condition }: Pick<Answers, 't
 
 /** Converts an explanation to a section of the answer view: headline, causes, notes and the tree of rules. */
 function toVerdict(explanation: Explanation, subtitle: string, canDownload: boolean): Verdict {
-  const { notes, hasButton } = withDownloadButton(
-    formatTargetNotes({ ...explanation, notes: [] }),
-    explanation,
-    canDownload,
-  )
+  const { notes, hasButton } = withDownloadButton(explanation.omissions ?? [], explanation, canDownload)
+  const remedy = remedyWithoutButton(explanation, hasButton)
   const causes = listCauses(explanation)
   const sentences = [...explanation.reasonNotes, ...describeSetValues(explanation), ...explanation.notes].map(
     withPeriod,
   )
   return {
-    result: RESULT_OF_WORD[explanation.word],
+    result: chooseAnswerResult(explanation),
     headline: formatHeadline(explanation),
     qualifier: chooseQualifier(explanation),
     about: subtitle,
-    causes,
+    causes: rewordFirstCause(causes, sentence => withRemedy(sentence, remedy)),
     reasonNotes: sentences.filter(note => !causes.some(({ sentence }) => sentence === note)),
     hasDownloadButton: hasButton,
-    notes,
+    provenance: formatProvenanceLine(explanation)[0],
+    details: notes.filter(note => note !== remedy),
     rows: stepRows(explanation),
   }
 }
@@ -179,28 +178,37 @@ const GENERATED = 'This rule is generated from a marker.'
 const isMarkerNote = ({ role, uri }: TraceStep): boolean => role === 'note' && isGoFile(uri)
 
 /**
- * Lists a verdict's causes with their locations: the main reason, the egress or ingress side that denies a connection,
- * and the Go markers that generated the deciding rule.
+ * Lists a verdict's causes with their locations. A leaning starts with what was not read, which has no location.
  */
 export function listCauses(explanation: Explanation): Cause[] {
-  const [reason, ...reasonNotes] = listSentences(explanation)
-  const denyingEnds = reasonNotes.filter(({ step }) => step)
-  const [decidingStep] = denyingEnds.length === 0 ? findDecidingSteps(explanation) : []
+  const sentences = listSentences(explanation)
+  const unread = sentences.splice(0, explanation.likely ? 1 : 0)
   const fileNames = shortestUniqueFileNames(urisIn(explanation.trace))
-  const markers = (decidingStep?.steps ?? []).filter(isMarkerNote).map(step => ({ text: GENERATED, step }))
-  return [{ step: decidingStep, ...reason }, ...denyingEnds, ...markers].map(({ text, step }) => {
+  return [...unread, ...locateReasons(sentences, explanation)].map(({ text, step }) => {
     if (!step) return { sentence: text }
     const { uri, range } = step
     return { sentence: text, place: { uri, range, name: formatFileLine(fileNames.get(uri) ?? uri, range) } }
   })
 }
 
+/**
+ * Selects the sentences that link to a step: the main reason, the egress or ingress side that denies a connection, and
+ * the Go markers that generated the deciding rule.
+ */
+function locateReasons([reason, ...notes]: readonly Sentence[], explanation: Explanation): Sentence[] {
+  if (!reason) return []
+  const denyingEnds = notes.filter(({ step }) => step)
+  const [decidingStep] = denyingEnds.length === 0 ? findDecidingSteps(explanation) : []
+  const markers = (decidingStep?.steps ?? []).filter(isMarkerNote).map(step => ({ text: GENERATED, step }))
+  return [{ step: decidingStep, ...reason }, ...denyingEnds, ...markers]
+}
+
 /** One of the requests that a command sends. */
 function requestRow({ title, explanations: [first] }: Answered, answer: number, open: boolean): TreeRow {
   if (!first) return { label: title, description: '', sign: 'not-reached', open: false, answer, children: [] }
   const shown = narrowToShown(first)
-  const sign = RESULT_OF_WORD[shown.word]
-  return { label: title, description: formatShownHeadline(first), sign, open, answer, children: stepRows(shown) }
+  const description = withShownName(formatHeadline(shown), first)
+  return { label: title, description, sign: chooseAnswerResult(shown), open, answer, children: stepRows(shown) }
 }
 
 function stepRows(explanation: Explanation): TreeRow[] {

@@ -17,7 +17,7 @@ import type { ExplainSession } from './session.ts'
 /** Notes are only drawn within this many lines of the visible range, to keep policies with thousands of rules fast. */
 const MARGIN = 80
 
-const NOTHING: Marks = { matching: [], denying: [], faded: [], notes: [] }
+const NOTHING: Marks = { matching: [], denying: [], neutral: [], faded: [], notes: [] }
 
 /** Shows the answer in every editor that has one of the files open. */
 export function registerExplainDecorations(context: ExtensionContext, session: ExplainSession): void {
@@ -31,10 +31,11 @@ export function registerExplainDecorations(context: ExtensionContext, session: E
 
   const draw = (editor: TextEditor) => {
     if (editedDocuments.has(editor.document)) return
-    const { matching, denying, faded, notes } = marksByUri.get(editor.document.uri.toString()) ?? NOTHING
+    const { matching, denying, neutral, faded, notes } = marksByUri.get(editor.document.uri.toString()) ?? NOTHING
     const visibleNotes = notes.filter(note => note.line < editor.document.lineCount && isInView(editor, note))
     editor.setDecorations(types.matching, matching.map(rangeOf))
     editor.setDecorations(types.denying, denying.map(rangeOf))
+    editor.setDecorations(types.neutralRule, neutral.map(rangeOf))
     editor.setDecorations(types.faded, faded.map(rangeOf))
     for (const tone of TONES)
       editor.setDecorations(
@@ -75,6 +76,8 @@ const ruleType = (background: string, foreground: string) =>
 const decorationTypes = () => ({
   matching: ruleType('whichrule.matchBackground', 'whichrule.matchForeground'),
   denying: ruleType('whichrule.deniedBackground', 'whichrule.deniedForeground'),
+  neutralRule: ruleType('editor.inactiveSelectionBackground', 'whichrule.reasonForeground'),
+  neutral: noteType('editor.foreground'),
   denied: noteType('whichrule.deniedForeground'),
   faded: window.createTextEditorDecorationType({ opacity: '0.5' }),
   match: noteType('whichrule.matchForeground'),

@@ -1,4 +1,5 @@
-import type { Explanation, TraceStep } from '../../../server/src/api/explanation.ts'
+import { verdictOfFiles } from '../../../server/src/api/answer-notes.ts'
+import type { Explanation, Headline, TraceStep } from '../../../server/src/api/explanation.ts'
 import { findTableRow, narrowToShown } from '../../../server/src/api/installations.ts'
 import type { Answers, ExplainResult, TitledExplanation } from '../../../server/src/lsp/protocol.ts'
 
@@ -53,14 +54,13 @@ export function hasBecomeAllowed(before: Explained, after: Explained): boolean {
   const [oldAnswer, newAnswer] = [before, after].map(findDecidingExplanation)
   if (!oldAnswer || !newAnswer) return false
   const oldVerdict = findTableRow(oldAnswer, newAnswer.shown?.name ?? after.row) ?? oldAnswer
-  return oldVerdict.word === 'Denied' && narrowToShown(newAnswer).word === 'Allowed'
+  return isDenied(oldVerdict) && narrowToShown(newAnswer).word === 'Allowed'
 }
 
-/** Whether an edit could allow the request. */
-export const canAllow = (explained: Explained): boolean => !visibleExplanations(explained).every(isOpen)
+/** Whether the files deny the request, so that an edit could allow it. */
+export const canAllow = (explained: Explained): boolean => visibleExplanations(explained).some(isDenied)
 
-const isOpen = ({ outcome }: Explanation): boolean =>
-  'level' in outcome || ('allowed' in outcome ? outcome.allowed : outcome.published) === true
+const isDenied = (headline: Headline): boolean => verdictOfFiles(headline) === 'Denied'
 
 export const canLog = (explained: Explained): boolean =>
   visibleExplanations(explained).some(({ kind }) => kind === 'audit-policy')

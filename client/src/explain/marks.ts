@@ -1,12 +1,13 @@
-import { RESULT_OF_WORD, SIGNS } from '../../../server/src/api/answer-notes.ts'
-import type { Explanation, TraceStep } from '../../../server/src/api/explanation.ts'
+import { RESULT_OF_WORD, SIGNS, verdictOfFiles } from '../../../server/src/api/answer-notes.ts'
+import type { Explanation, TraceStep, VerdictWord } from '../../../server/src/api/explanation.ts'
 import { listVisibleRows, outlineAnswer } from '../../../server/src/api/outline.ts'
 
 /** The decorations of one file. Lines count from 0, and spans include their last line. */
 export interface Marks {
   matching: LineRange[]
-  /** A rule that matches, and so keeps the request out of the log. */
   denying: LineRange[]
+  /** An audit rule that matches, and sets the level None. */
+  neutral: LineRange[]
   faded: LineRange[]
   notes: Note[]
 }
@@ -26,7 +27,7 @@ export interface Note {
 }
 
 /** In order of importance. */
-export const TONES = ['denied', 'match', 'near', 'other'] as const
+export const TONES = ['denied', 'match', 'neutral', 'near', 'other'] as const
 
 export type Tone = (typeof TONES)[number]
 
@@ -34,7 +35,9 @@ export type Tone = (typeof TONES)[number]
  * Returns the top-level steps that explain the verdict. For example, if ingress denies a connection, the allowing
  * egress step is dropped.
  */
-function decidingBranches({ word, trace }: Explanation): TraceStep[] {
+function decidingBranches(explanation: Explanation): TraceStep[] {
+  const { trace } = explanation
+  const word = verdictOfFiles(explanation)
   if (word === 'Not logged' || RESULT_OF_WORD[word] === 'match') return trace
   const notAllowing = trace.filter(({ result }) => result !== 'match')
   // The steps of "Depends" can show the case in which everything allows the request.
@@ -79,7 +82,7 @@ export function buildMarksByUri(explanations: readonly Explanation[]): Map<strin
     findMarkedSteps(explanation).map(step => ({
       ...step,
       brief: briefOf(step, explanation),
-      tone: toneOf(step, explanation),
+      tone: toneOf(step, verdictOfFiles(explanation)),
     })),
   )
   const uris = new Set(steps.map(({ uri }) => uri))
@@ -94,12 +97,12 @@ function briefOf({ brief, label, reason, result }: TraceStep, { kind }: Explanat
 }
 
 /** Only a request that gets through has green marks. */
-function toneOf({ role, result, near, denies }: TraceStep, { word }: Explanation): Tone {
+function toneOf({ role, result, near, denies }: TraceStep, word: VerdictWord): Tone {
   if (denies) return 'denied'
   const verdict = RESULT_OF_WORD[word]
   if (result === 'match' && verdict === 'match') return 'match'
-  if (result === 'match') return word === 'Not logged' ? 'denied' : 'other'
-  const isDenied = result === 'no-match' && verdict === 'no-match' && word !== 'Not logged'
+  if (result === 'match') return word === 'Not logged' ? 'neutral' : 'other'
+  const isDenied = result === 'no-match' && verdict === 'no-match'
   if (isDenied && (near || role === 'policy' || word === 'Not mounted')) return 'denied'
   return near || result === 'depends' ? 'near' : 'other'
 }
@@ -107,7 +110,13 @@ function toneOf({ role, result, near, denies }: TraceStep, { word }: Explanation
 function marksOfText(steps: readonly TonedStep[]): Marks {
   const matches = (tone: Tone) => outermost(steps.filter(step => isMatch(step) && step.tone === tone).map(stepLines))
   const faded = steps.filter(({ result }) => result === 'not-reached').map(stepLines)
-  return { matching: matches('match'), denying: matches('denied'), faded, notes: notesOf(steps) }
+  return {
+    matching: matches('match'),
+    denying: matches('denied'),
+    neutral: matches('neutral'),
+    faded,
+    notes: notesOf(steps),
+  }
 }
 
 /** A matching rule with its conditions, but not the policy that contains it. */
@@ -129,9 +138,10 @@ const outermost = (lines: readonly LineRange[]): LineRange[] =>
  */
 export function findDecidingSteps(explanation: Explanation): TraceStep[] {
   const steps = findMarkedSteps(explanation)
-  if (explanation.word === 'Denied') return rankDenyingSteps(steps)
+  const word = verdictOfFiles(explanation)
+  if (word === 'Denied') return rankDenyingSteps(steps)
   // The trace of a mount starts with the cause of its reason, also if that is a field without effect.
-  if (explanation.word === 'Mounted') return steps
+  if (word === 'Can be mounted') return steps
   return [...steps.filter(isMatchingRule), ...steps.filter(isNear), ...steps.filter(isMatch)]
 }
 

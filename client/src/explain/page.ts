@@ -1,6 +1,7 @@
 /** The HTML of an answer: the verdict, its causes, what would change it, and all the rest folded. */
 
 import { RESULT_OF_WORD, SIGNS, titleOfTarget } from '../../../server/src/api/answer-notes.ts'
+import { DISPLAY_LIMITS } from '../../../server/src/base/limits.ts'
 import { capitalize } from '../../../server/src/base/wording.ts'
 import { adviceHtml } from '../allow/page.ts'
 import { DOWNLOAD } from '../download/texts.ts'
@@ -43,11 +44,18 @@ export function answerHtml(
   if (holders) return form + renderHolders(holders, canDownload)
   const content = buildAnswerContent(explained, canDownload)
   if ('problem' in content) return form + paragraphHtml(content.problem)
-  const buttons = [...(editsHtml ? [] : editButtons(explained)), ...content.followUps.map(followUpButton), TEST_BUTTON]
-  const actions = (editsHtml ?? adviceHtml(advice)) + buttonsHtml(buttons)
+  const buttons = [
+    ...(editsHtml ? [] : editButtons(explained)),
+    ...content.followUps.map(followUpButton),
+    ...(content.verdicts.some(({ hasDownloadButton }) => hasDownloadButton) ? [DOWNLOAD_BUTTON] : []),
+    TEST_BUTTON,
+  ]
+  const actions = `${editsHtml ?? adviceHtml(advice)}<p class="buttons">${buttons.join('')}</p>`
   const verdicts = content.verdicts.map((verdict, index) => verdictHtml(verdict, index, index === 0 ? actions : ''))
   return form + verdicts.join('')
 }
+
+const DOWNLOAD_BUTTON = buttonHtml(DOWNLOAD.title, { command: DOWNLOAD.command }, 'secondary')
 
 /** It is hidden until the server proposes an expectation, and comes last so that no other button moves then. */
 const TEST_BUTTON = `<span class="add-test">${buttonHtml('Add as Test', { command: ANSWER_COMMANDS.addAsTest }, 'secondary')}</span>`
@@ -60,12 +68,8 @@ const editButtons = (explained: Explained): string[] => [
 const followUpButton = (followUp: FollowUp): string =>
   buttonHtml(followUp.title, { command: ANSWER_COMMANDS.followUp, parameters: [followUp] }, 'secondary')
 
-const buttonsHtml = (buttons: readonly string[]): string =>
-  buttons.length > 0 ? `<p class="buttons">${buttons.join('')}</p>` : ''
-
 function verdictHtml(verdict: Verdict, index: number, actionsHtml: string): string {
-  const { result, headline, qualifier, about, causes, reasonNotes, hasDownloadButton, notes, rows } = verdict
-  const download = buttonHtml(DOWNLOAD.title, { command: DOWNLOAD.command }, 'secondary')
+  const { result, headline, qualifier, about, causes, reasonNotes, rows } = verdict
   return [
     `<section><header class="row"><h1><span class="${result}" aria-hidden="true">${SIGNS[result]}</span> `,
     `<span class="label"><span class="${result}">${escapeHtml(headline)}</span>${qualifier && ` ${qualifier}`}</span></h1>`,
@@ -74,9 +78,8 @@ function verdictHtml(verdict: Verdict, index: number, actionsHtml: string): stri
     ...causes.map(cause => causeHtml(cause, result)),
     ...reasonNotes.map(paragraphHtml),
     actionsHtml,
-    buttonsHtml(hasDownloadButton ? [download] : []),
     rows.length > 0 ? foldHtml(`rules ${index}`, labelHtml('All rules'), rowsHtml(rows, `${index}`)) : '',
-    foldedNotesHtml(notes, index),
+    provenanceHtml(verdict, index),
     '</section>',
   ].join('')
 }
@@ -87,10 +90,19 @@ function installationsHtml({ table, shown }: Verdict): string {
   const rows = table.map(({ verdict, word, targets }) => {
     const result = RESULT_OF_WORD[word]
     const sign = `<span aria-hidden="true">${SIGNS[result]}</span>`
-    const links = targets.map(name => installationLinkHtml(name, name === shown?.name))
-    return `<tr><th scope="row" class="${result}">${sign} ${escapeHtml(capitalize(verdict))}</th><td>${links.join(' ')}</td></tr>`
+    const links = installationLinksHtml(targets, shown?.name, `installations ${verdict}`)
+    return `<tr><th scope="row" class="${result}">${sign} ${escapeHtml(capitalize(verdict))}</th><td>${links}</td></tr>`
   })
   return `<table class="installations" aria-label="Verdicts by installation">${rows.join('')}</table>`
+}
+
+/** Renders the first names of a table row, and folds the others. The fold is open if it has the shown installation. */
+function installationLinksHtml(names: readonly string[], shownName: string | undefined, foldId: string): string {
+  const links = names.map(name => installationLinkHtml(name, name === shownName))
+  const foldedLinks = links.splice(DISPLAY_LIMITS.targetsInLine)
+  if (foldedLinks.length === 0) return links.join(' ')
+  const isOpen = names.slice(links.length).some(name => name === shownName)
+  return links.join(' ') + foldHtml(foldId, `${foldedLinks.length} more`, foldedLinks.join('<br>'), isOpen)
 }
 
 function installationLinkHtml(name: string, isShown: boolean): string {
@@ -103,11 +115,11 @@ function causeHtml({ sentence, place }: Cause, result: Verdict['result']): strin
   return `<div class="row block for-${result}">${labelHtml(sentence)}${link}</div>`
 }
 
-/** The first note, which names the target, stays visible. */
-function foldedNotesHtml([first, ...more]: readonly string[], index: number): string {
-  if (first === undefined) return ''
-  if (more.length === 0) return `<p class="row notes">${labelHtml(first)}</p>`
-  return foldHtml(`notes ${index}`, labelHtml(first), notesHtml(more.map(escapeHtml)))
+/** Renders the line with the targets and assumptions, which unfolds to the details. */
+function provenanceHtml({ provenance, details }: Verdict, index: number): string {
+  if (details.length > 0)
+    return foldHtml(`notes ${index}`, labelHtml(provenance ?? 'Details'), notesHtml(details.map(escapeHtml)))
+  return provenance === undefined ? '' : `<p class="row notes">${labelHtml(provenance)}</p>`
 }
 
 const paragraphHtml = (text: string): string => `<p class="row">${labelHtml(text)}</p>`

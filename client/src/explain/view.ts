@@ -17,7 +17,7 @@ export interface ExplainView {
 }
 
 /** Which control of the page gets the focus. */
-export type AnswerFocus = 'first field' | 'unchanged'
+type AnswerFocus = 'first field' | 'unchanged'
 
 export const ANSWER_VIEW_ID = 'whichrule.explain'
 

@@ -171,11 +171,13 @@ section a:hover, .vscode-high-contrast section a { text-decoration: underline; }
 .installations { width: auto; margin: 0.5em 0; }
 .installations :is(th, td) { border: 0; padding: 0.1em 0.6em 0.1em 0; vertical-align: baseline; overflow-wrap: anywhere; }
 .installations th { min-width: 6em; }
+.installations summary { padding: 0 0.4em; color: var(--vscode-descriptionForeground); }
 .installations a { display: inline-block; padding: 0 0.4em; border-radius: 2px; }
 .installations [aria-current="true"] { font-weight: bold; color: var(--vscode-foreground); background: var(--vscode-list-inactiveSelectionBackground); }
 .block { padding-left: 0.7em; border-left: 3px solid currentcolor; }
 .for-match { border-color: var(--vscode-charts-green); }
 .for-no-match { border-color: var(--vscode-errorForeground); }
+.for-not-reached { border-color: var(--vscode-descriptionForeground); }
 .for-depends { border-color: var(--vscode-editorWarning-foreground); }
 h1 .depends, th.depends, .sign-near, .sign-depends, .side-effect { color: var(--vscode-editorWarning-foreground); }
 .sign-match { color: var(--vscode-charts-green); }

@@ -1,6 +1,7 @@
 /** Formatting for answers that the command line and the editor client share. */
 
-import type { Explanation, TraceStep, VerdictWord } from './explanation.ts'
+import { DISPLAY_LIMITS } from '../base/limits.ts'
+import type { Explanation, Headline, TraceStep, VerdictWord } from './explanation.ts'
 import type { Holder } from './permissions.ts'
 import type { AnswerProvenance } from './target.ts'
 import type { Range } from './text.ts'
@@ -11,11 +12,7 @@ import type { Range } from './text.ts'
  */
 export const formatTargetNotes = ({ targets, context, assumptions, notes }: AnswerProvenance): string[] => [
   ...(targets.length > 0
-    ? [
-        context === undefined
-          ? `In ${targets.map(titleOfTarget).join(', ')}`
-          : `Read from the cluster of context ${context}`,
-      ]
+    ? [context === undefined ? `In ${formatTargetNames(targets)}` : `Read from the cluster of context ${context}`]
     : []),
   ...(assumptions.length > 0 ? [`Assumes: ${assumptions.join('; ')}`] : []),
   ...notes,
@@ -27,7 +24,21 @@ export const formatTargetLines = (about: AnswerProvenance): string[] => [
   ...(about.needsDownload ? [DOWNLOAD_ADVICE] : []),
 ]
 
+/** Formats the targets and assumptions of a request's answer in one line, if there are any. */
+export const formatProvenanceLine = (about: AnswerProvenance): string[] => {
+  const parts = formatTargetNotes({ ...about, notes: [] })
+  return parts.length > 0 ? [parts.join(' · ')] : []
+}
+
 export const titleOfTarget = (name: string): string => (name === '.' ? 'the current folder' : name)
+
+/** Lists at most three targets or installations: "overlays/dev, overlays/prod and 5 more". */
+export function formatTargetNames(names: readonly string[]): string {
+  const titles = names.map(titleOfTarget)
+  if (titles.length <= DISPLAY_LIMITS.targetsInLine) return titles.join(', ')
+  const shown = titles.slice(0, DISPLAY_LIMITS.targetsInLine - 1)
+  return `${shown.join(', ')} and ${titles.length - shown.length} more`
+}
 
 export const DOWNLOAD_ADVICE = 'To read the remote charts and resources, run "whichrule download"'
 
@@ -65,15 +76,24 @@ export const formatBindingVia = ({ via, onlyIn }: { via: string; onlyIn?: readon
   onlyIn ? `${via}, only in ${onlyIn.join(' and ')}` : via
 
 /** Maps each verdict to the step result whose symbol and color it shares. */
-export const RESULT_OF_WORD: Readonly<Record<VerdictWord, Exclude<TraceStep['result'], 'not-reached'>>> = {
+export const RESULT_OF_WORD: Readonly<Record<VerdictWord, TraceStep['result']>> = {
   Allowed: 'match',
   Logged: 'match',
-  Mounted: 'match',
+  'Can be mounted': 'match',
   Denied: 'no-match',
-  'Not logged': 'no-match',
+  'Not logged': 'not-reached',
   'Not mounted': 'no-match',
   Depends: 'depends',
 }
+
+/** Chooses an answer's symbol and color. "Not logged" is only neutral if a rule sets the level None on purpose. */
+export function chooseAnswerResult({ kind, word, outcome }: Explanation): TraceStep['result'] {
+  const hasNoRule = kind === 'audit-policy' && word === 'Not logged' && outcome.ruleIndex === -1
+  return hasNoRule ? 'no-match' : RESULT_OF_WORD[word]
+}
+
+/** Returns the verdict of the files that were read, even if another source can still change it. */
+export const verdictOfFiles = ({ word, likely }: Headline): VerdictWord => likely ?? word
 
 export const SIGNS: Readonly<Record<TraceStep['result'], string>> = {
   match: '✓',
@@ -85,9 +105,20 @@ export const SIGNS: Readonly<Record<TraceStep['result'], string>> = {
 /** Appends a period, unless the text ends with a period or a question mark. */
 export const withPeriod = (text: string): string => (/[.?]$/.test(text) ? text : `${text}.`)
 
-/** Formats a verdict's headline, such as "Logged at level Metadata". */
-export const formatHeadline = ({ word, extent }: Pick<Explanation, 'word' | 'extent'>): string =>
-  extent ? `${word} ${extent}` : word
+/** Appends the remedy, if there is one, to the sentence that says what was not read. */
+export const withRemedy = (sentence: string, remedy: string | undefined): string =>
+  remedy === undefined ? sentence : `${withPeriod(sentence)} ${withPeriod(remedy)}`
+
+/** Formats a verdict's headline, such as "Logged at level Metadata" or "Denied by these files". */
+export function formatHeadline({
+  word,
+  likely,
+  extent,
+  context,
+}: Headline & Pick<AnswerProvenance, 'context'>): string {
+  const source = context === undefined ? 'these files' : 'the readable objects'
+  return [likely ?? word, extent, likely && `by ${source}`].filter(Boolean).join(' ')
+}
 
 /**
  * Strips the cache folder and hash from a downloaded file's path, leaving "app-1.2.0/templates/rbac.yaml". The pattern

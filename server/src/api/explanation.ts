@@ -27,13 +27,23 @@ export interface ExplainOptions {
   row?: string | undefined
 }
 
-export type VerdictWord = 'Allowed' | 'Denied' | 'Depends' | 'Logged' | 'Not logged' | 'Mounted' | 'Not mounted'
+export type VerdictWord = 'Allowed' | 'Denied' | 'Depends' | 'Logged' | 'Not logged' | 'Can be mounted' | 'Not mounted'
+
+export interface Headline {
+  word: VerdictWord
+  /**
+   * The verdict of the files that were read, if `word` is "Depends" only because of a source that was not, such as a
+   * remote chart. Absent if no file defines the service account, or if a limit ended the evaluation.
+   */
+  likely?: VerdictWord | undefined
+  /** A qualifier that follows the verdict: "at level Metadata", "on TCP 80", "on the installation". */
+  extent?: string | undefined
+}
 
 /** The installations that share a verdict. */
-export interface TableRow {
-  /** "allowed", "allowed on TCP 80", "denied" or "depends". */
+export interface TableRow extends Headline {
+  /** "allowed", "allowed on TCP 80", "denied", "denied by these files" or "depends". */
   verdict: string
-  word: VerdictWord
   /** The installations, each named after its targets: "overlays/prod", "overlays/prod with policies". */
   targets: string[]
 }
@@ -52,7 +62,7 @@ export interface Suggestion {
   request: Request
 }
 
-interface ExplanationOf<K extends string, O> extends AnswerProvenance, InstallationTable {
+interface ExplanationOf<K extends string, O> extends Headline, AnswerProvenance, InstallationTable {
   kind: K
   /**
    * The file of the deciding object, or of the first if there are several. `document` is its 0-based index in that
@@ -60,19 +70,20 @@ interface ExplanationOf<K extends string, O> extends AnswerProvenance, Installat
    */
   uri: string
   document: number
-  word: VerdictWord
-  /** A qualifier that follows `word`: "at level Metadata", "on TCP 80", "on the installation". */
-  extent?: string
+  /** If `word` is "Depends": the installations that deny the request whatever was not read. */
+  deniedIn?: string[]
   /**
    * The main reason for the verdict: one sentence of up to about 100 characters, without a final period or file
-   * locations.
+   * locations. With `likely`, it says what was not read, and the first of `reasonNotes` explains that verdict.
    */
   reason: string
+  /** If `word` is "Depends" because of a source that was not read: how to provide it. */
+  remedy?: string
   /** Further sentences, such as what is assumed about a network plugin. */
   reasonNotes: string[]
   /** For a pasted denial that the files allow: the entries of `reasonNotes` that say how the cluster can differ. */
   clusterDifference?: string[]
-  /** `word`, `extent`, `table`, `reason` and `reasonNotes` combined in one line. */
+  /** The headline, `table`, `reason` and `reasonNotes` combined in one line. */
   verdict: string
   /** Set if a name in the request looks like a typo: the similar names from the files, and the corrected request. */
   suggestion?: Suggestion

@@ -12,11 +12,12 @@ export const findTableRow = ({ table, shown }: InstallationTable, name = shown?.
  * trace explain. The table and the list of all targets are removed. An answer without a table is unchanged.
  */
 export function narrowToShown(explanation: Explanation): Explanation {
-  const word = findTableRow(explanation)?.word
-  if (!word) return explanation
-  const { table: _, shown: __, extent: ___, ...rest } = explanation
+  const row = findTableRow(explanation)
+  if (!row) return explanation
+  const { word, likely, extent } = row
+  const { table: _, shown: __, ...rest } = explanation
   const allowed = word === 'Depends' ? 'depends' : word === 'Allowed'
-  return { ...rest, word, targets: [], outcome: { ...rest.outcome, allowed } } as Explanation
+  return { ...rest, word, likely, extent, targets: [], outcome: { ...rest.outcome, allowed } } as Explanation
 }
 
 /** Names the installation that a reason is about, if there is a table: "In overlays/prod: No binding grants it." */

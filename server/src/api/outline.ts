@@ -22,17 +22,17 @@ export interface FoldedRow {
   children: StepRow[]
 }
 
-type Answer = Pick<Explanation, 'kind' | 'word' | 'trace'>
+type Answer = Pick<Explanation, 'kind' | 'word' | 'likely' | 'trace'>
 
 /**
  * Builds the display tree for an answer. At each level, deciding steps come first, then near misses and notes. The
  * remaining steps collapse into one row.
  */
 export function outlineAnswer(answer: Answer): OutlineRow[] {
-  const { kind, word, trace } = answer
+  const { kind, word, likely = word, trace } = answer
   // A mount's steps are not alternatives. Each describes one input of the driver, so all are shown.
   if (kind === 'csi-driver') return trace.map(step => listStep(step, RESULT_OF_WORD[word]))
-  return outlineSteps(trace, findDecidingResult(answer), word !== 'Allowed')
+  return outlineSteps(trace, findDecidingResult(answer), likely !== 'Allowed')
 }
 
 /** Returns the step rows that are visible before the user expands anything. */

@@ -147,7 +147,7 @@ export type Entity = 'host' | 'remote-node' | 'ingress'
  * the source's namespace. With `podName` or `workload`, `namespaceLabels` only apply if the files lack the Namespace.
  */
 export type End =
-  /** `ip` can also be "internet": a public address that no rule singles out. */
+  /** `ip` can also be "internet": all DNS names, half of IPv4, or a range as large as global IPv6. */
   | { ip: string; entity?: Entity }
   | {
       namespace?: string
@@ -171,6 +171,8 @@ export type End =
 export interface Mount {
   /** True if the query only names `volume.driver`, so the pod and its volume are placeholders. */
   isPodAssumed?: boolean
+  /** Set for a pasted error: the step that failed in the cluster. The verdict is then "Not mounted". */
+  failedStep?: 'attach' | 'stage' | 'publish'
   pod: {
     namespace: string
     name: string

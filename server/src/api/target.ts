@@ -50,7 +50,7 @@ export interface AnswerProvenance {
   /** The names of the targets that the answer is about, such as "overlays/prod". Empty if the files are read as written. */
   targets: string[]
   /** The kubectl context, if the answer is based only on a live cluster. */
-  context?: string
+  context?: string | undefined
   /** The answer's assumptions: "chart shop with values.yaml, release blog, namespace blog". */
   assumptions: string[]
   /**
@@ -58,6 +58,8 @@ export interface AnswerProvenance {
    * networkPolicy.enabled=true: denied".
    */
   notes: string[]
+  /** For a request, notes on the targets that were left out, and are not known to change the verdict. */
+  omissions?: string[]
   /** For a list, the names of the omitted targets. A note then names both the omitted and the listed targets. */
   notShown?: string[]
   /** The arguments of --set in `assumptions`: "rbac.create=true". */

@@ -160,16 +160,16 @@ export const DISPLAY_LIMITS = {
   picturedWorkloads: 6,
   /** What a picture of connections shows. */
   picture: { nodes: 32, edges: 64 },
+  /** The targets or installations in one line of an answer. */
+  targetsInLine: 3,
   /** The characters of a quoted value or a name. */
   valueLength: 60,
   /** The characters of a text at the end of a line. */
   hintLength: 120,
   /** The characters that fit next to the side bar: in the editor of a window of 1,000 pixels, and in the panel of one of 800. */
   narrowColumns: 60,
-  /** The characters of the code lenses of one line. With "Explain match", the icons and the separators, they are 100. */
-  lensTitles: { summary: 80, summaryNextToChange: 25, change: 50 },
+  /** The characters of the lens for an uncommitted change, which follows "Explain match". */
+  changeLensLength: 50,
   /** The characters of a message. */
   messageLength: 1_000,
-  /** The characters of an audit policy whose code lens shows its coverage. A longer one would delay the next keystroke. */
-  coverageLensLength: 15_000,
 } as const

@@ -123,7 +123,8 @@ function namesIn(snapshot: Snapshot): Map<string, string> {
 
 /**
  * Keeps the file groups that contain the chart or overlay that --target names, by name or path, and adds its name.
- * Throws if no group does. Without --target, keeps all groups.
+ * A kustomization that is only part of other targets becomes the group's one target. Throws if no group has the name.
+ * Without --target, keeps all groups.
  */
 export function filterGroupsByTarget<T extends { snapshot: Snapshot }>(
   groups: readonly T[],
@@ -133,7 +134,7 @@ export function filterGroupsByTarget<T extends { snapshot: Snapshot }>(
   const matchingGroups = groups.flatMap(group => {
     const names = namesIn(group.snapshot)
     const target = [...names.values()].includes(targetOption) ? targetOption : names.get(folderPath(targetOption))
-    return target === undefined ? [] : { ...group, target }
+    return target === undefined ? withKustomizationAsTarget(group, folderPath(targetOption)) : { ...group, target }
   })
   if (matchingGroups.length > 0) return matchingGroups
   const names = groups.flatMap(({ snapshot }) => [...namesIn(snapshot).values()])
@@ -141,4 +142,10 @@ export function filterGroupsByTarget<T extends { snapshot: Snapshot }>(
   const guess = findNearestWord(targetOption, names) ?? (otherMatches.length === 0 ? partialMatch : undefined)
   const hint = guess === undefined ? '"whichrule targets" lists them.' : `Did you mean ${guess}?`
   throw new CommandError(`no target ${targetOption} in these files or in ${CONFIG_FILE}. ${hint}`)
+}
+
+function withKustomizationAsTarget<T extends { snapshot: Snapshot }>(group: T, folder: string) {
+  const { snapshot } = group
+  if (!snapshot.project().kustomizationAt(folder)) return []
+  return [{ ...group, snapshot: snapshot.withDefinitions([{ kustomize: folder }]), target: snapshot.nameOf(folder) }]
 }

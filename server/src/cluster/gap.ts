@@ -28,8 +28,11 @@ export type GapCause =
   | { type: 'missing'; path: string }
   /** A file exists, and was skipped. */
   | { type: 'unread' }
-  /** The real tool fails too. For a chart, `template` is the text of the template. */
-  | { type: 'failure'; template?: string | undefined }
+  /**
+   * The real tool fails too. For a chart, `template` is the text of the template. With `needsValues`, Helm stops at
+   * `required` or `fail`, and the target still has the template's objects.
+   */
+  | { type: 'failure'; template?: string | undefined; needsValues?: boolean }
   /** kustomize rejects a build whose objects were all read. Its scope is empty, so it only becomes a note. */
   | { type: 'rejected'; folder: string; mistake: string }
   /** Some Helm values are unknown. The objects rendered without them have `title` as their `changedBy`. */
@@ -168,6 +171,8 @@ export const listUnknownValues = (gaps: readonly Gap[]): string[] =>
 
 /** Checks whether a gap comes from a failed build or an exceeded limit, as opposed to an unavailable source. */
 export const isBuildError = ({ cause }: Gap): boolean => ['failure', 'rejected', 'limit'].includes(cause.type)
+
+export const needsValues = ({ cause }: Gap): boolean => cause.type === 'failure' && cause.needsValues === true
 
 /** The text of the template that fails. */
 export const failedTemplateOf = ({ cause }: Gap): string | undefined =>

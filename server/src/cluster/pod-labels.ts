@@ -7,7 +7,7 @@ import { createBranchFinder } from '../yaml/template/branches.ts'
 import { valueBelow } from '../yaml/template/written.ts'
 import type { Workload } from './workload.ts'
 
-const POD_NAME = 'statefulset.kubernetes.io/pod-name'
+export const POD_NAME = 'statefulset.kubernetes.io/pod-name'
 const POD_INDEX = 'apps.kubernetes.io/pod-index'
 const JOB_NAMES = ['job-name', 'batch.kubernetes.io/job-name']
 

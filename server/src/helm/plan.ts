@@ -5,7 +5,7 @@ import { type Instance, instantiateRelease } from './coalesce.ts'
 import { RenderError, spendSteps } from './failure.ts'
 import type { LoadedChart } from './load.ts'
 import { createChartObject, createFilesObject, createSharedObjects, sourceOfFileInChart } from './objects.ts'
-import { type Environment, executeTemplate, type Template, type Tracer, withoutNoValue } from './template/execute.ts'
+import { type Environment, executeTemplate, type Template, withoutNoValue } from './template/execute.ts'
 import { isBlankTemplate, parseTemplate } from './template/parse.ts'
 import type { Traced } from './trace.ts'
 import type { ChartFile, Release } from './types.ts'
@@ -111,15 +111,14 @@ export const mayDefine = memoizeByObject((file: ChartFile): boolean => /\b(?:def
 export function runTemplate(
   template: PlannedTemplate,
   definitions: Definitions,
-  onRead?: Environment['onRead'],
-  tracer?: Tracer,
+  observers: Pick<Environment, 'onRead' | 'onStop' | 'tracer'>,
 ): Traced {
   const { file, chart, name, basePath, scope, isPartial } = template
   const { body, error } = parseTemplateFile(file)
   const source = sourceOfFileInChart(chart, file)
   if (error) throw new RenderError(error.message, 'failure', source.locate(error.span))
   scope.set('Template', { value: createDict({ Name: name, BasePath: basePath }, 'common.Values') })
-  const environment = { find: (name: string) => definitions.get(name), onRead, tracer, depth: 0 }
+  const environment = { find: (name: string) => definitions.get(name), ...observers, depth: 0 }
   return withoutNoValue(executeTemplate({ body: isPartial ? [] : body, source }, scope, environment))
 }
 

@@ -1,10 +1,10 @@
+import { distinctBy } from '../base/distinct-by.ts'
 import { DISPLAY_LIMITS } from '../base/limits.ts'
 import { once } from '../base/memoize.ts'
 import type { Task } from '../base/task.ts'
 import { truncate } from '../base/wording.ts'
 import { PLACEHOLDER } from '../yaml/placeholder.ts'
 import type { Span } from '../yaml/tree.ts'
-import { canPrintContent, withoutSilentCalls } from './can-print.ts'
 import { attemptWithBudget, createRenderBudget, RenderError, toRenderError } from './failure.ts'
 import type { LoadedChart } from './load.ts'
 import { sourceOfFileInChart } from './objects.ts'
@@ -105,26 +105,41 @@ function gapsOfCharts({ instances }: Plan): RenderingGap[] {
   })
 }
 
+interface TemplateRun {
+  text: Traced
+  /** The errors of `required` and `fail`, at which Helm would have stopped. */
+  stops: RenderError[]
+}
+
 /**
- * Runs a template and classifies its failure. A missing dependency is blamed if the template includes an undefined
+ * Runs a template and classifies its errors. A missing dependency is blamed if the template includes an undefined
  * name, or reads that dependency's values, which lack their defaults.
  */
 function runOrExplain(
   template: PlannedTemplate,
   definitions: Definitions,
   missingDependencies: ReadonlySet<unknown>,
-): Traced {
+): TemplateRun {
   let readsMissingDependency = false
   const onRead = (_: unknown, key: string) => {
     readsMissingDependency ||= missingDependencies.has(key)
   }
-  try {
-    return runTemplate(template, definitions, missingDependencies.size > 0 ? onRead : undefined)
-  } catch (thrown) {
-    const { message, kind, origin } = toRenderError(thrown)
-    if (kind === 'unsupported') throw new RenderError(message, kind, origin)
+  const classify = ({ message, kind, origin }: RenderError): RenderError => {
+    if (kind === 'unsupported') return new RenderError(message, kind, origin)
     const isCausedByDependency = readsMissingDependency || (kind === 'dependency' && missingDependencies.size > 0)
-    throw new RenderError(message, isCausedByDependency ? 'dependency' : 'failure', origin)
+    return new RenderError(message, isCausedByDependency ? 'dependency' : 'failure', origin)
+  }
+  const stops: RenderError[] = []
+  const onStop = (error: RenderError) => void stops.push(classify(error))
+  try {
+    const text = runTemplate(template, definitions, {
+      onRead: missingDependencies.size > 0 ? onRead : undefined,
+      onStop,
+    })
+    return { text, stops: distinctBy(stops, ({ message }) => message) }
+  } catch (thrown) {
+    // A later error may only follow from the missing value, and Helm would not have reached it.
+    throw stops[0] ?? classify(toRenderError(thrown))
   }
 }
 
@@ -201,25 +216,23 @@ export function* renderLoadedChart(
     if (renderResult instanceof RenderError) {
       isEmptyByFile.set(file, false)
       const affectsOnlyThisTemplate = !isPartial && budget.steps >= 0
-      const { body, error } = parseTemplateFile(file)
-      const printsNothing = name.endsWith('NOTES.txt') || (!error && !canPrintContent(body, definitions))
-      gaps.push({
-        ...gapOf(renderResult, originOf(chart, file)),
-        ...(affectsOnlyThisTemplate && {
-          template: file.text(),
-          printingText: printsNothing ? '' : withoutSilentCalls(file.text(), definitions),
-        }),
-      })
+      gaps.push({ ...gapOf(renderResult, originOf(chart, file)), ...(affectsOnlyThisTemplate && { template: file }) })
       if (budget.steps < 0) break
-    } else if (!isPartial && !name.endsWith('NOTES.txt') && !isBlankTemplate(parseTemplateFile(file).body)) {
+    } else {
+      const { text, stops } = renderResult
+      const isManifest = !isPartial && !name.endsWith('NOTES.txt') && !isBlankTemplate(parseTemplateFile(file).body)
       // Charges only for storing the text. The caller that parses it is charged for its nodes.
-      if (!repositoryBudget.charge('output', renderResult.text.length / 64)) {
+      if (isManifest && !repositoryBudget.charge('output', text.text.length / 64)) {
         gaps.push({ origin: originOf(chart, file), reason: OVER_BUDGET.output, cause: 'unsupported' })
         break
       }
-      const hasContent = hasRenderedContent(renderResult.text)
-      isEmptyByFile.set(file, !hasContent && isEmptyByFile.get(file) !== false)
-      if (hasContent) outputs.push(outputOf(separateDocuments(renderResult), originOf(chart, file)))
+      const hasContent = isManifest && hasRenderedContent(text.text)
+      const output = hasContent ? outputOf(separateDocuments(text), originOf(chart, file)) : undefined
+      if (output) outputs.push(output)
+      if (isManifest) isEmptyByFile.set(file, !output && stops.length === 0 && isEmptyByFile.get(file) !== false)
+      gaps.push(
+        ...stops.map(stop => ({ ...gapOf(stop, originOf(chart, file)), template: file, continued: { output } })),
+      )
     }
     yield
   }

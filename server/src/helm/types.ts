@@ -78,13 +78,10 @@ export interface RenderingGap {
   reason: string
   /** A template fails as it does in Helm, it uses what is not supported here, or a dependency is missing. */
   cause: 'failure' | 'unsupported' | 'dependency'
-  /** The text of the template whose output is missing; absent if more than one template is concerned. */
-  template?: string
-  /**
-   * `template` without its calls of helpers that print nothing. It is "" if the template prints no objects with any values:
-   * it is NOTES.txt, or only validates them.
-   */
-  printingText?: string
+  /** The template whose output is missing or uncertain; absent if more than one template is concerned. */
+  template?: ChartFile
+  /** Set if Helm stops at `required` or `fail`, and the template was still rendered. `output` is absent if it is empty. */
+  continued?: { output: Output | undefined }
   /** The name or alias of a missing dependency. */
   dependency?: string
   /** Where it can be downloaded. */
@@ -92,7 +89,7 @@ export interface RenderingGap {
 }
 
 export interface Rendering {
-  /** The non-empty outputs. If a template fails, the others are still rendered. */
+  /** The non-empty outputs. If a template fails, the others are still rendered. `required` and `fail` do not end one. */
   outputs: readonly Output[]
   gaps: readonly RenderingGap[]
   /** For each dependency that is taken from elsewhere in the repository: its name and that folder. */

@@ -4,7 +4,6 @@ import { isChart, isFileOfChart } from '../workspace/charts/chart-target.ts'
 import { resolvePath } from '../workspace/files/paths.ts'
 import { type Snapshot, snapshotForTarget } from '../workspace/snapshot/snapshot.ts'
 import { type OpenTarget, openTarget } from '../workspace/target-selection/open-target.ts'
-import type { Target } from '../workspace/targets/target.ts'
 import { targetOptionForFiles } from './selection.ts'
 import type { OpenText } from './session.ts'
 
@@ -41,7 +40,7 @@ export function currentQueryContext({ session, uri, options }: OpenText, snapsho
 }
 
 /**
- * Renders the Helm release that an open template or values file belongs to, so that lenses, hints and links can use the
+ * Renders the Helm release that an open template or values file belongs to, so that hovers, hints and links can use the
  * real object names. Prefers the user's selection. Returns undefined for other files, and while files are still being
  * read.
  */
@@ -63,23 +62,3 @@ export function* openChartTarget(text: OpenText): Task<OpenTarget | undefined> {
   const target = containsFile ? selectedTarget : yield* openTarget(snapshot, { ...options, openFile: uri })
   return isInChartFolder || target.chosen.some(isChart) ? target : undefined
 }
-
-/**
- * Returns the built overlay of an open file if the file's text alone would mislead: kustomize adds a name prefix or
- * suffix, or downloaded sources add objects. Otherwise returns undefined.
- */
-export function* targetWithOtherNames(text: OpenText): Task<OpenTarget | undefined> {
-  const { uri, options, fileContext } = text
-  if (fileContext.isIncomplete) return undefined
-  const { snapshot } = fileContext
-  const { built: builtTargets } = yield* snapshot.targets()
-  const isDownloaded = (path: string) => snapshot.project().fileAt(path)?.download !== undefined
-  const targetsWithFile = builtTargets.filter(({ files }) => files.has(resolvePath(uri)))
-  const hasDownloads = targetsWithFile.some(({ files }) => [...files].some(isDownloaded))
-  return hasDownloads || targetsWithFile.some(hasRenamedObjects)
-    ? yield* openTarget(snapshot, { ...options, openFile: uri })
-    : undefined
-}
-
-const hasRenamedObjects = ({ resources }: Target): boolean =>
-  resources.some(({ prefixes, suffixes }) => prefixes !== '' || suffixes !== '')

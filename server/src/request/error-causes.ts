@@ -17,7 +17,6 @@ export function explainObjectError(
 ): Rejected | undefined {
   const error = parseObjectError(text)
   if (!error) return undefined
-  if (error.type === 'audit-policy' && error.isUnreadable) return requestProblem(0, UNREADABLE_POLICY)
   const causes = preferNamedFile(files?.findCauses?.(error, kubernetesVersion) ?? [], error)
   if (causes.length === 0) return requestProblem(0, describeMissingObject(error))
   const sentences = causes.map(({ uri, range, message }) => `${fileNameOf(uri)}:${range.start.line + 1}: ${message}`)
@@ -32,7 +31,10 @@ function preferNamedFile(causes: readonly ErrorCause[], error: ObjectError): Err
 
 const fileNameOf = (uri: string): string => uri.slice(uri.lastIndexOf('/') + 1)
 
-const describeMissingObject = (error: ObjectError): string =>
-  error.type === 'immutable'
-    ? `${error.kind} "${error.name}" is not in these files. To change an immutable field, delete and recreate the ${error.kind}.`
+function describeMissingObject(error: ObjectError): string {
+  if (error.type === 'immutable')
+    return `${error.kind} "${error.name}" is not in these files. To change an immutable field, delete and recreate the ${error.kind}.`
+  return error.isUnreadable
+    ? UNREADABLE_POLICY
     : 'These files have no audit policy that kube-apiserver rejects. Check the Kubernetes version, and compare the file on the node with them.'
+}

@@ -1,7 +1,7 @@
 import type { ApiRequest } from '../api/request.ts'
 import { hasFixedGroups } from '../kubernetes/identities.ts'
 import { findResourceInGroup } from '../kubernetes/resources.ts'
-import { type Rejected, requestProblem } from './problem.ts'
+import { AUDIT_POLICY_IS_A_FILE, CHECK_ADVICE, type Rejected, requestProblem } from './problem.ts'
 import { createUser } from './user.ts'
 
 /**
@@ -125,8 +125,7 @@ function listIn(rule: string, list: string): string[] {
  */
 export const LABEL_WEBHOOK = /(?:User\([^()]*\)|Your roles) don['’]?t have the permission/i
 
-export const NOT_UNDERSTOOD =
-  'Whichrule does not understand this error, so it cannot say what rejected the request. To check RBAC, enter the request, such as "create pods -n shop --as alice".'
+export const NOT_UNDERSTOOD = `Whichrule does not understand this error. To check RBAC, enter the request, such as "create pods -n shop --as alice". ${CHECK_ADVICE}`
 
 /** Advice for errors that contain no complete request. The first matching pattern wins. */
 const REJECTIONS: readonly [RegExp, string][] = [
@@ -174,6 +173,7 @@ const REJECTIONS: readonly [RegExp, string][] = [
     /admission webhook \\*"[^"]*" denied the request/,
     'An admission webhook rejected this request, not RBAC. Its message says why.',
   ],
+  [/no matches for kind \\*"?Policy\\*"? in version \\*"?audit\.k8s\.io\//, AUDIT_POLICY_IS_A_FILE],
   [/is forbidden: |^\s*(?:Error from server\b|[Ee]rror: )/, NOT_UNDERSTOOD],
 ]
 

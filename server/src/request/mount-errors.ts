@@ -3,12 +3,17 @@
  * instead of the pod's volume.
  */
 
-import type { ParsedRequest } from '../api/request.ts'
+import type { Mount, ParsedRequest } from '../api/request.ts'
 import type { FilePod, FileVolume, RequestFiles } from './kubectl/objects.ts'
 import { createSampleMount } from './mount.ts'
 import { EXAMPLES, requestProblem } from './problem.ts'
 
 const MOUNT = /\b(?:Mount|Attach|Map)Volume\.[\w ]{1,40}?failed ?for ?volume ?\\*"?([\w.-]+)/
+/** The operations before NodePublishVolume, as operation_generator.go of Kubernetes 1.36 names them. */
+const EARLY_STEPS: readonly [RegExp, Mount['failedStep']][] = [
+  [/\bAttachVolume\.|Volume\.WaitForAttach/, 'attach'],
+  [/Volume\.(?:MountDevice|SetUpDevice)/, 'stage'],
+]
 /** As in the kubelet's log, and in kubectl get events. */
 const POD = /\bpod(?: \\*"|=\\*"|\/)(?:([a-z0-9-]+)\/)?([a-z0-9.-]+)/
 /** The external-provisioner names a PersistentVolume after the UID of its claim, which no file has. */
@@ -42,16 +47,18 @@ export function readMountError(
   defaultNamespace: string | undefined,
 ): ParsedRequest {
   const error = parseMountError(text)
+  const failedStep = EARLY_STEPS.find(([operation]) => operation.test(text))?.[1] ?? 'publish'
   const mounts = findFailedVolumes(error, files?.pods?.(defaultNamespace) ?? []).map(({ pod, volume, podName }) => ({
     pod: {
       namespace: pod.namespace ?? error.namespace ?? defaultNamespace ?? 'default',
       name: error.podName ?? podName ?? pod.name,
     },
     volume: { name: volume.name },
+    failedStep,
   }))
   if (mounts.length > 0) return { requests: mounts }
   const driver = files?.objectsOfKind?.('CSIDriver').find(({ name }) => error.words.has(name))
-  if (driver) return { requests: [createSampleMount(driver.name)] }
+  if (driver) return { requests: [{ ...createSampleMount(driver.name), failedStep }] }
   return requestProblem(
     0,
     `No such pod in the files has a volume or PersistentVolume "${error.volumeName}". Name the pod and its volume, as in "${EXAMPLES.mount}".`,

@@ -22,3 +22,8 @@ export const EXAMPLES = {
 
 /** For a text that is in none of the forms. */
 export const FORMS = `Enter a request such as "get pods web-0 -n shop --as alice", "${EXAMPLES.connection}" or "${EXAMPLES.mount}", or paste an error.`
+
+export const CHECK_ADVICE = 'To find errors, run "whichrule check".'
+
+export const AUDIT_POLICY_IS_A_FILE =
+  "An audit policy is not applied to a cluster: it is a file for kube-apiserver's --audit-policy-file."

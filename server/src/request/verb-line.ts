@@ -5,7 +5,7 @@ import { isBuiltInGroup } from '../kubernetes/resources.ts'
 import { findVirtualResource, resourceVerbs, specialVerbs, suggestVerb, urlVerbs } from '../kubernetes/well-known.ts'
 import { type Arguments, flagValue, isBooleanFlagOn, parseFlags, parseFlagTable } from './flags.ts'
 import { ANY_NAMESPACE, toAccessReviewRequest } from './normalize.ts'
-import { EXAMPLES, FORMS, type Rejected, requestProblem } from './problem.ts'
+import { CHECK_ADVICE, EXAMPLES, FORMS, type Rejected, requestProblem } from './problem.ts'
 import {
   correctGroupFirstResource,
   describeUngroupedResource,
@@ -280,7 +280,9 @@ function unknownVerb(line: string, verb: Word | undefined, next: Word | undefine
   const guess = findNearestWord(text, [...LINE_VERBS, 'kubectl'])
   return requestProblem(
     offset,
-    guess === undefined ? FORMS : `"${text}" is not a verb. Did you mean "${repaired(line, offset, text, guess)}"?`,
+    guess === undefined
+      ? `Whichrule does not understand this. ${FORMS} ${CHECK_ADVICE}`
+      : `"${text}" is not a verb. Did you mean "${repaired(line, offset, text, guess)}"?`,
   )
 }
 

@@ -3,7 +3,7 @@
 import type { Connection, End } from '../api/request.ts'
 import type { RequestFiles } from './kubectl/objects.ts'
 
-/** In place of an IP address: a public address that no rule singles out. */
+/** In place of an IP address: most public addresses or names. */
 export const INTERNET = 'internet'
 
 export const KUBELET = 'kubelet'
@@ -21,13 +21,13 @@ interface WellKnownEnd {
 
 const PUBLIC_ADDRESS: WellKnownEnd = { end: { ip: INTERNET } }
 
-const CLUSTER_DNS: WellKnownEnd = {
+export const CLUSTER_DNS = {
   end: { namespace: 'kube-system', podName: 'kube-dns' },
   namespace: 'kube-system',
   listensOn: { protocol: 'UDP', port: 53 },
-}
+} as const satisfies WellKnownEnd
 
-export const WELL_KNOWN_ENDS: ReadonlyMap<string | undefined, WellKnownEnd> = new Map([
+export const WELL_KNOWN_ENDS: ReadonlyMap<string | undefined, WellKnownEnd> = new Map<string, WellKnownEnd>([
   [INTERNET, { ...PUBLIC_ADDRESS, label: 'The internet' }],
   ['world', PUBLIC_ADDRESS],
   ['dns', CLUSTER_DNS],

@@ -220,7 +220,7 @@ describe('a policy that is written', () => {
       const lenses = await commands.executeCommand<CodeLens[]>('vscode.executeCodeLensProvider', document.uri, 9)
       assert.deepEqual(
         lenses.map(({ command }) => command?.title.split(/\s/, 2).join(' ')),
-        ['$(play) Explain', '$(table) Records'],
+        ['$(play) Explain'],
       )
     })
   })

@@ -154,23 +154,8 @@ table('buckets', [
 
 const MOUNT = 'mount shop/web volume certs'
 const POD = workload('shop/web', 'volumes: [{ name: certs, csi: { driver: certs.example.com } }]')
-const withDriver = (spec: string) =>
-  POD + manifest('storage.k8s.io/v1', 'CSIDriver', 'certs.example.com', `spec: { ${spec} }`)
-const MODE = 'Add the mode Ephemeral to CSIDriver certs.example.com (the field is immutable, so recreate the object)'
 
-table('mounts', [
-  [POD, MOUNT, 'Add CSIDriver certs.example.com with the mode Ephemeral'],
-  [withDriver('attachRequired: false'), MOUNT, MODE],
-  [withDriver('volumeLifecycleModes: [Persistent]'), MOUNT, MODE],
-  [withDriver('fsGroupPolicy: x'), MOUNT, /^None: .*rejects the CSIDriver/],
-])
-
-it('A driver keeps its default mode', () => {
-  for (const text of [POD, withDriver('attachRequired: false'), withDriver('volumeLifecycleModes: []')]) {
-    const [edit] = openWorkspace(sourcesOf(text)).allow(MOUNT).edits
-    assert.match(edit?.files[0]?.text ?? '', /Persistent\W+Ephemeral/)
-  }
-})
+table('mounts', [[POD, MOUNT, /^None: There are no edits for mounts/]])
 
 it('A request that impersonates needs the permissions of both users', () => {
   const request = { user: 'alice', actingAs: { name: 'bob' }, verb: 'list', resource: 'pods', namespace: 'shop' }
@@ -179,10 +164,10 @@ it('A request that impersonates needs the permissions of both users', () => {
   assert.match(edits[0]?.title ?? '', /^Grant impersonate on users named bob to alice .*Grant list on pods to bob/)
 })
 
-it('A request that depends on something unknown remains, also if another one gets an edit', () => {
-  const { edits, remaining } = openWorkspace(sourcesOf(POD)).allow([MOUNT, `${MOUNT}-2`])
+it('A request without an edit remains, also if another one gets an edit', () => {
+  const { edits, remaining } = openWorkspace(sourcesOf(PLACED)).allow([MOUNT, 'list secrets -n shop --as alice'])
   assert.equal(edits.length, 1)
-  assert.match(remaining[0]?.reason ?? '', /has no volume certs-2/)
+  assert.match(remaining[0]?.reason ?? '', /no edits for mounts/)
 })
 
 const WEB_AND_DB = workload('shop/web') + workload('shop/db')

@@ -8,7 +8,7 @@ import { meaningOf, permissionFacts } from './meaning.ts'
 
 type Need = Partial<
   Record<'subject' | 'verb' | 'group' | 'resource' | 'namespace' | 'name' | 'path' | 'from' | 'to' | 'protocol', string>
-> & { port?: number; bucket?: string; driver?: string }
+> & { port?: number; bucket?: string }
 
 interface Row extends Partial<Record<'partOfRequest' | 'mayOpen', Need[]>> {
   id: string
@@ -93,15 +93,12 @@ function judgeMeaning(row: Row, edit: AllowEdit, isFirst: boolean, targets: read
       opened.filter(one => !isAmong(one, [...mayOpen, ...otherNames].map(factOf))),
       [],
     )
-  if (needs[0]?.driver) assert.match(edit.title, /recreate/i)
 }
 
-/** Buckets and mounts are not among the facts. */
+/** Buckets are not among the facts. */
 function isMet(need: Need, { request = '' }: Row, { facts, workspace }: ReturnType<typeof meaningOf>): boolean {
-  if (!need.bucket && !need.driver) return isAmong(factOf(need), facts)
-  const results = [...workspace.explain(request)].map(({ outcome }) =>
-    'published' in outcome ? outcome.published : 'allowed' in outcome && outcome.allowed,
-  )
+  if (!need.bucket) return isAmong(factOf(need), facts)
+  const results = [...workspace.explain(request)].map(({ outcome }) => 'allowed' in outcome && outcome.allowed)
   return results.length > 0 && results.every(one => one === true)
 }
 

@@ -80,3 +80,16 @@ test('the name of an installation is escaped', () => {
   assert.deepEqual(readCurrent(explained), ['overlays/&quot;&lt;i&gt;'])
   assert.doesNotMatch(answerHtml(explained, false), /<i>/)
 })
+
+test('a row of the table lists three installations, and folds the others', () => {
+  const prodFiles = FILES.filter(({ uri }) => uri.startsWith(PROD))
+  const copies = [1, 2, 3, 4].flatMap(n =>
+    prodFiles.map(({ uri, text }) => ({ uri: uri.replace(PROD, PROD + n), text })),
+  )
+  const readCells = (row: string) =>
+    answerHtml(ask({ row }, [...FILES, ...copies]), false).match(/<td>.*?<\/td>/g) ?? []
+  const [visible, folded] = readCells(DEV).at(-1)?.split('<details') ?? []
+  assert.deepEqual([visible?.match(/<a /g)?.length, folded?.match(/<a /g)?.length], [3, 2])
+  assert.match(folded ?? '', /^ data-id="[^"]*"><summary class="row">2 more</)
+  assert.match(readCells(`${PROD}4`).join(), /<details [^>]* open>.*aria-current="true"/)
+})

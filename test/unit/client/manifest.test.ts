@@ -58,7 +58,6 @@ test('every command in VS Code exists, and all except those of rows in views, of
       'whichrule.changeField',
       'whichrule.followUp',
       'whichrule.selectTarget',
-      'whichrule.showBindings',
       'whichrule.reveal',
       'whichrule.showWhy',
       'whichrule.meetExpectation',

@@ -54,9 +54,9 @@ test('if several reasons belong to one line, that of the matching rule is shown'
   )
 })
 
-test('the rule that keeps a request out of the log is red', () => {
-  const { matching, denying } = marks(POLICY.replace('Metadata', 'None'), LOG)
-  assert.deepEqual([matching, denying], [[], [{ first: 5, last: 7 }]])
+test('the rule that keeps a request out of the log is neutral', () => {
+  const { matching, denying, neutral } = marks(POLICY.replace('Metadata', 'None'), LOG)
+  assert.deepEqual([matching, denying, neutral], [[], [], [{ first: 5, last: 7 }]])
 })
 
 test('nothing is highlighted or fades if no rule matches', () => {
@@ -113,7 +113,7 @@ const across: [what: string, folder: string, request: string, drawn: string[]][]
       'driver.yaml:8 other ✗ dropped by kube-apiserver 1.37',
       'driver.yaml:9 match ✓ allows inline volumes',
       'pod.yaml:15-18',
-      'pod.yaml:15 match ✓ mounted',
+      'pod.yaml:15 match ✓ can be mounted',
     ],
   ],
 ]

@@ -7,7 +7,7 @@ import { explain } from '../../../server/src/index.ts'
 import { editorFiles } from './editor-files.ts'
 
 const MODE = 'volumeLifecycleModes ✓ allows inline volumes'
-const VOLUME = 'name ✓ mounted'
+const VOLUME = 'name ✓ can be mounted'
 const TOGGLE = 'serviceAccountTokenInSecrets'
 
 /** `without` is a key that the CSIDriver does not have. `crossed` has the labels of the steps that do not match. */

@@ -125,20 +125,20 @@ function mounted(line: string): Explanation & { kind: 'csi-driver' } {
 const steps = (all: readonly TraceStep[]): TraceStep[] => all.flatMap(step => [step, ...steps(step.steps ?? [])])
 
 const walksFiles = (group: number) =>
-  `Mounted: disk.csi.example.com gets no pod info and no tokens. The kubelet applies fsGroup ${group} to every file on each mount, unless the driver has VOLUME_MOUNT_GROUP. With many files, this is slow. Set fsGroupChangePolicy: OnRootMismatch in the pod's securityContext`
+  `Can be mounted: disk.csi.example.com gets no pod info and no tokens. The kubelet applies fsGroup ${group} to every file on each mount, unless the driver has VOLUME_MOUNT_GROUP. With many files, this is slow. Set fsGroupChangePolicy: OnRootMismatch in the pod's securityContext`
 
 const verdicts: [line: string, verdict: string][] = [
   [
     'mount shop/web volume creds',
-    'Mounted: vault.csi.example.com gets tokens for vault in secrets. They expire after 3600 seconds and are not renewed (no requiresRepublish). The driver gets pod info. The kubelet does not apply fsGroup 2000',
+    'Can be mounted: vault.csi.example.com gets tokens for vault in secrets. They expire after 3600 seconds and are not renewed (no requiresRepublish). The driver gets pod info. The kubelet does not apply fsGroup 2000',
   ],
   [
     'mount shop/web-5d9f7c-abcde volume data kubelet 1.34',
-    'Mounted: The tokens are in volume_context, because kubelet 1.34 ignores serviceAccountTokenInSecrets. They expire after 3600 seconds and are not renewed (no requiresRepublish). The driver gets pod info. The kubelet does not apply fsGroup 2000',
+    'Can be mounted: The tokens are in volume_context, because kubelet 1.34 ignores serviceAccountTokenInSecrets. They expire after 3600 seconds and are not renewed (no requiresRepublish). The driver gets pod info. The kubelet does not apply fsGroup 2000',
   ],
   [
     'mount shop/web volume creds apiserver 1.34',
-    'Mounted: The tokens are in volume_context, because kube-apiserver 1.34 drops serviceAccountTokenInSecrets. They expire after 3600 seconds and are not renewed (no requiresRepublish). The driver gets pod info. The kubelet does not apply fsGroup 2000',
+    'Can be mounted: The tokens are in volume_context, because kube-apiserver 1.34 drops serviceAccountTokenInSecrets. They expire after 3600 seconds and are not renewed (no requiresRepublish). The driver gets pod info. The kubelet does not apply fsGroup 2000',
   ],
   ['mount shop/web volume scratch', walksFiles(2000)],
   ['mount shop/db-0 volume files', walksFiles(3000)],
@@ -312,5 +312,5 @@ test('a template is explained as written', () => {
     [{ uri: 'file:///driver.yaml', text }, ...texts.slice(1)],
     'mount shop/web volume creds',
   )
-  assert.match(explanation?.verdict ?? '', /^Mounted: vault.*\. Template values can change the answer\./)
+  assert.match(explanation?.verdict ?? '', /^Can be mounted: vault.*\. Template values can change the answer\./)
 })

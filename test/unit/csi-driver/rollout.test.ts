@@ -62,10 +62,10 @@ describe('the rollout of tokens in secrets', () => {
   it('an older kubelet hands the tokens on as before', () => {
     const texts = [read('step-5-switch.yaml'), read('pods.yaml')]
     const way = (line: string) => explain(texts, line)[0]?.verdict
-    assert.match(way('mount shop/web volume creds') ?? '', /^Mounted: vault\S+ gets tokens for vault in secrets/)
+    assert.match(way('mount shop/web volume creds') ?? '', /^Can be mounted: vault\S+ gets tokens for vault in secrets/)
     assert.match(
       way('mount shop/web volume creds kubelet 1.34') ?? '',
-      /^Mounted: .* in volume_context, because kubelet 1.34 ignores/,
+      /^Can be mounted: .* in volume_context, because kubelet 1.34 ignores/,
     )
   })
 })
@@ -93,7 +93,7 @@ describe('the other examples of CSIDrivers', () => {
     .filter(text => !text.startsWith('#') && text !== '')) {
     it(`"${line}" is answered`, () => {
       const texts = [read('step-5-switch.yaml'), read('pods.yaml')]
-      assert.match(explain(texts, line)[0]?.verdict ?? '', /^Mounted: /)
+      assert.match(explain(texts, line)[0]?.verdict ?? '', /^Can be mounted: /)
     })
   }
 })

@@ -211,7 +211,7 @@ it('does not take the objects of a repaired template for certain gains', () => {
   const chart = { 'chart/Chart.yaml': 'apiVersion: v2\nname: shop\nversion: 1.0.0\n' }
   const access = `${role()}---\n${binding()}`
   const { permissions } = diffAfter(
-    { ...chart, 'chart/templates/access.yaml': `{{ fail "no" }}\n${access}` },
+    { ...chart, 'chart/templates/access.yaml': `{{ .Values.a.b }}\n${access}` },
     { 'chart/templates/access.yaml': access },
   )
   expect(permissions.map(({ change, dependsOn }) => [change, dependsOn?.length])).toEqual([['gained', 1]])

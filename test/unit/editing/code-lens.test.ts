@@ -13,7 +13,7 @@ const setIn = (text: string, by: number): string => text.replaceAll(/^(?=.)/gm, 
 function lenses(text: string): string[] {
   const lines = text.split('\n')
   return findLensPlaces('file:///policy.yaml', parseStream(text)).map(
-    ({ range }) => `${range.start.line}: ${lines[range.start.line]?.slice(range.start.character)}`,
+    range => `${range.start.line}: ${lines[range.start.line]?.slice(range.start.character)}`,
   )
 }
 

@@ -107,6 +107,6 @@ describe('inlay hints', () => {
 
   it('a text that is not a request is answered with the nearest form', () => {
     const [hint] = answered(ask('frobnicate pods'))
-    assert.match(hint ?? '', /→ Enter a request such as "get pods/)
+    assert.match(hint ?? '', /→ Whichrule does not understand this\. Enter a request such as "get pods/)
   })
 })

@@ -36,9 +36,20 @@ describe('expressions', () => {
         new Set(rendering.gaps.map(({ cause }) => cause)),
         new Set(result === undefined ? ['failure'] : []),
       )
+      // Rendering goes on after "required" and "fail".
+      if (rendering.gaps.some(({ continued }) => continued)) return
       assert.deepEqual(objectsOf(rendering), result === undefined ? [] : [JSON.stringify({ result })])
     })
   }
+
+  it('a missing required value is unknown, and each stop is a gap', () => {
+    const rendering = open(expressionChart('{{ fail "a" }}x{{ required "b" .Values.b }}')).render()
+    assert.deepEqual(objectsOf(rendering), [JSON.stringify({ result: `x${PLACEHOLDER}` })])
+    assert.deepEqual(
+      rendering.gaps.map(({ reason }) => reason),
+      ['a', 'b'],
+    )
+  })
 
   for (const expression of [
     'randAlphaNum 16 | b64enc | trunc 8',
@@ -140,7 +151,7 @@ describe('dependencies outside of charts/', () => {
     }
     const { gaps } = open({ ...chart('shop', 'shop', '1.0.0', needs('')), ...templates }).render()
     assert.deepEqual(
-      gaps.map(({ cause, template }) => [cause, template]),
+      gaps.map(({ cause, template }) => [cause, template?.text()]),
       [
         ['dependency', undefined],
         ['failure', '{{ .Values.a.b }}'],

@@ -45,9 +45,7 @@ test('an answer says why an event is lost', () => {
 
 test('an answer does not invent a place for the event', () => {
   assert.deepEqual(destinations(LOG.replace('/var/log', '$(LOGS)')), ['written to {{…}}/audit/audit.log'])
-  assert.deepEqual(destinations(LOG.replace('/var/log', '/etc/ssl/certs')), [
-    'nothing is written: kube-apiserver does not start with this --audit-log-path',
-  ])
+  assert.deepEqual(destinations(LOG.replace('/var/log', '/etc/ssl/certs')), ['nothing is written'])
 })
 
 test('a request that is not logged goes nowhere, and other servers have other policies', () => {

@@ -43,13 +43,24 @@ describe('public addresses', () => {
     assert.equal(outcomeOf(toBlock(block), 'shop/web -> example.com 443').assumes.includes('public-address'), isAssumed)
   })
 
+  it.each<[string[], boolean]>([
+    [['cidr: "::/0"'], true],
+    [['cidr: 64.0.0.0/2', 'cidr: 128.0.0.0/2'], true],
+    [['cidr: 0.0.0.0/0, except: [29.0.0.0/8]'], true],
+    [['cidr: 0.0.0.0/2'], false],
+  ])('are the internet if the allowed ranges are large enough: %j', (blocks, isAllowed) => {
+    const text = withEgress(blocks.map(block => `{to: [{ipBlock: {${block}}}], ports: [{port: 443}]}`).join(', '))
+    assertAnswers(text, { 'shop/web -> internet 443': isAllowed, 'shop/web -> internet 80': false })
+    assert.equal(answerTo(text, 'shop/web -> internet').extent, isAllowed ? 'on TCP 443' : undefined)
+  })
+
   it('never shows the sample address of the internet', () => {
     for (const block of [PUBLIC, 'cidr: 10.0.0.0/8'])
       assert.doesNotMatch(JSON.stringify(answerTo(toBlock(block), 'shop/web -> internet 443')), /29\.47\./)
   })
 })
 
-describe('a nodePort', () => {
+describe('the port or nodePort of a Service', () => {
   const service = `{apiVersion: v1, kind: Service, metadata: {name: front, namespace: shop},
     spec: {type: NodePort, selector: {app: db}, ports: [{port: 80, targetPort: sql, nodePort: 31080}]}}`
 
@@ -57,8 +68,14 @@ describe('a nodePort', () => {
     const text = withPods(networkPolicy(`podSelector: {}, ingress: [{ports: [{port: ${port}}]}]`), service)
     const isAllowed = port === 5432
     assertAnswers(text, { 'internet -> shop/front 31080': isAllowed, 'internet -> shop/db 31080': isAllowed })
-    assertAnswers(text, { 'internet -> shop/web 31080': !isAllowed })
+    assertAnswers(text, { 'internet -> shop/web 31080': !isAllowed, 'internet -> shop/db 80': isAllowed })
   })
+})
+
+it('Pods that are only known by their name label have a short title', () => {
+  const text = networkPolicy('podSelector: {matchLabels: {app.kubernetes.io/name: cache}}')
+  const { reason } = answerTo(text, 'internet -> shop/(app.kubernetes.io/name=cache) 80')
+  assert.match(reason, /denies all ingress of shop\/cache$/)
 })
 
 describe('a name that no file has', () => {

@@ -72,6 +72,9 @@ describe('an allowed connection', () => {
 
   it('names the policy, also if the ends can be in any namespace', () => {
     const policy = networkPolicy('podSelector: {}, ingress: [{from: [{podSelector: {}}]}]')
-    assert.equal(answerTo(policy, '(app=web) -> (app=db) 80').reason, 'Ingress rule 1 of shop/plain allows it')
+    assert.equal(
+      answerTo(policy, '(app=web) -> (app=db) 80').reason,
+      'Ingress rule 1 of shop/plain allows it, from every pod in shop',
+    )
   })
 })

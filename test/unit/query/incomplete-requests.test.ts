@@ -66,7 +66,7 @@ describe('a connection without a port', () => {
     [
       'web -> db',
       true,
-      /^Allowed on TCP 5432, TCP 9090: Ingress rule 1 of shop\/db allows it\. The reason is for TCP 5432, as an example/,
+      /^Allowed on TCP 5432, TCP 9090: Ingress rule 1 of shop\/db allows it, from pods with app=web in shop\. The reason is for TCP 5432, as an example/,
     ],
     ['db -> web', true, /^Allowed on every port: No policy isolates/],
     ['db -> cache', false, /^Denied: No ingress rule of shop\/cache allows it/],

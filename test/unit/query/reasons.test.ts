@@ -56,7 +56,8 @@ const REASONS = {
   'get pods -n shop --as shop/jobs': 'Denied: No binding applies to this user or their groups',
   'shop/web -> shop/db 5432': 'Denied: Ingress rule 2 of shop/db allows TCP 5432, but not from shop/web',
   'shop/web -> shop/db 80': 'Denied: Ingress rule 1 of shop/db allows TCP 9090, not TCP 80',
-  'shop/web -> shop/db 9090': 'Allowed: Egress rule 2 of shop/web and ingress rule 1 of shop/db allow it',
+  'shop/web -> shop/db 9090':
+    'Allowed: Egress rule 2 of shop/web and ingress rule 1 of shop/db allow it, from pods with app=web in shop',
 }
 
 for (const [request, expected] of Object.entries(REASONS))

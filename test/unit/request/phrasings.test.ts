@@ -62,7 +62,7 @@ test.each([
   ['wget: download timed out', /names neither end/],
   ["Error from server (Your roles don't have the permission)", /^The label webhook rejected/],
   ["Error from server: the kiln isn't hot", /does not understand this error/],
-  ["the pods' volume didn't mount", /^Enter a request/],
+  ["the pods' volume didn't mount", / Enter a request/],
   ["get pods 'web", /is not closed/],
   ['write secrets --as alice', /It corresponds to create/],
   ['scale', /It corresponds to patch/],

@@ -80,7 +80,7 @@ const odd: [line: string, start: string][] = [
   ['kubctl get pods', '0: "kubctl" is not a verb. Did you mean "kubectl get pods"?'],
   [
     'something else',
-    '0: Enter a request such as "get pods web-0 -n shop --as alice", "shop/web -> db/postgres TCP 5432" or "mount ',
+    '0: Whichrule does not understand this. Enter a request such as "get pods web-0 -n shop --as alice", "sho',
   ],
   ['GET api/v1/pods', '4: "api/v1/pods" is not a URL path, which starts with "/".'],
   ['get', '3: A resource is missing after "get"'],

@@ -142,7 +142,11 @@ export interface AuditSetup {
   /** The Kubernetes version of the servers that use the file. */
   versionFor(uri: string, servers: readonly KubernetesObject[]): Minor | undefined
   /** Further steps for the answer of an audit policy, which tell where its events end up. */
-  traceDestinations(servers: readonly KubernetesObject[], answer: ExplanationDraft): StepDraft[]
+  traceDestinations(
+    servers: readonly KubernetesObject[],
+    answer: ExplanationDraft,
+    kubernetesVersion: string | undefined,
+  ): StepDraft[]
 }
 
 export interface CustomKinds {

@@ -29,8 +29,6 @@ export interface Editing {
   snippets(object: KubernetesObject): Readonly<Record<string, string>>
   /** Complete new objects, as snippets. */
   templates: readonly Template[]
-  /** What the object does, for the code lens above it: "Selects cart and orders"; undefined if nothing is certain. */
-  summary(object: KubernetesObject, context: CheckContext): string | undefined
   /** Names in the kind's objects that can be typed in a request. */
   requestNames(part: RequestPart, context: CheckContext): string[]
   /** The values that the kind's objects offer for a field of a request, those of the open object first. */
@@ -111,7 +109,6 @@ export const SCHEMA_ONLY: Editing = {
   refactorings: () => [],
   snippets: () => ({}),
   templates: [],
-  summary: () => undefined,
   requestNames: () => [],
   requestValues: () => [],
   answersRequests: true,

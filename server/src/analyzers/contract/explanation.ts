@@ -1,4 +1,4 @@
-import type { Explanation, InstallationTable, StepRole, Suggestion } from '../../api/explanation.ts'
+import type { Explanation, Headline, InstallationTable, StepRole, Suggestion } from '../../api/explanation.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { Place } from '../../yaml/path.ts'
 import { hasConditions, type Truth } from './truth.ts'
@@ -50,7 +50,7 @@ export interface Reason {
   /** What decides, in about 100 characters at most. It does not repeat the word of the verdict. */
   text: string
   notes?: readonly string[]
-  /** If the outcome is open: the answer that `text` explains, such as "denied". */
+  /** If the outcome is open: what happens under `conditions`, such as "is denied". `text` explains it. */
   likely?: string
   /** The assumptions under which `text` is true: "these files are applied to shop". */
   conditions?: readonly string[]
@@ -75,5 +75,10 @@ export type ExplanationDraft = {
     outcome: Extract<Explanation, { kind: K }>['outcome']
     trace(): StepDraft[]
     clusterDifference?: string[]
+    /** The verdict of the files that were read, if only a gap can change it. */
+    leaning?: Headline | undefined
+    deniedIn?: string[]
+    /** For an allowed connection: whether the client still cannot resolve the destination's name. */
+    isDnsBlocked?(): boolean
   } & InstallationTable
 }[AnsweringAnalyzer]

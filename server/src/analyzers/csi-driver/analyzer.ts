@@ -3,7 +3,6 @@ import type { MappingNode } from '../../yaml/tree.ts'
 import { defineAnalyzer } from '../contract/analyzer.ts'
 import { schemaOfKind } from '../schemas.ts'
 import { analyzeDriver } from './analyze.ts'
-import { findMountDenial } from './denial.ts'
 import { diffDrivers } from './diff.ts'
 import { createDriverRuleContext, type DriverRuleContext } from './driver-context.ts'
 import { editing } from './editor/editing.ts'
@@ -37,7 +36,6 @@ export default defineAnalyzer<DriverRuleContext>({
   questions: {
     explain: createMountExplainer,
     diff: diffDrivers,
-    denial: findMountDenial,
     findErrorCauses: findImmutableFieldCauses,
   },
   relations: {

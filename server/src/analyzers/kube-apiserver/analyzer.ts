@@ -27,7 +27,7 @@ import {
 import { readApiServerFlags } from './read-flags.ts'
 import { findFlagFileReferences } from './references.ts'
 import { isFlagFileRead, resolveFileFlag, type ServerContext } from './review.ts'
-import { rules } from './rules/index.ts'
+import { findStartErrors, rules } from './rules/index.ts'
 import { kubeconfigSchema } from './schema.ts'
 import { readApiServer } from './server-of.ts'
 import { variablesToPlaceholders } from './variables.ts'
@@ -54,6 +54,10 @@ export default defineAnalyzer<ServerContext>({
   editing,
   questions: {
     explain: () => () => flatMapTask([], () => []),
+    findErrorCauses(object, error, version) {
+      const context = error.type === 'audit-policy' && error.isUnreadable ? object.memo(readServerContext) : undefined
+      return context ? findStartErrors(context, version) : []
+    },
   },
   relations: {
     partitionKey: () => '',

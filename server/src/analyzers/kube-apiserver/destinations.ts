@@ -1,26 +1,23 @@
-import { type Minor, NEWEST, OLDEST } from '../../kubernetes/version.ts'
+import { resolveVersionRange } from '../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { atEntry } from '../../yaml/path.ts'
 import { displayText, hasPlaceholder } from '../../yaml/placeholder.ts'
 import type { ExplanationDraft, StepDraft } from '../contract/explanation.ts'
+import type { Finding } from '../contract/finding.ts'
 import { readKubeconfig } from './kubeconfig.ts'
 import { findServersUsingFile, findWebhookKubeconfigs, readServerContext } from './named-files.ts'
-import {
-  findMountOfPath,
-  findPathMistake,
-  isBelowMountedFile,
-  pathOnNode,
-  resolveFileFlag,
-  type ServerContext,
-  STREAMS,
-} from './review.ts'
-import { findRemovedGates, validateAuditFlags } from './validate.ts'
+import { findMountOfPath, pathOnNode, resolveFileFlag, type ServerContext, STREAMS } from './review.ts'
+import { findStartErrors } from './rules/index.ts'
 
 /**
  * Builds trace steps that show where a logged request's events go, for each server that uses the policy. Servers in the
  * policy's own document take precedence.
  */
-export function buildAuditBackendSteps(servers: readonly KubernetesObject[], answer: ExplanationDraft): StepDraft[] {
+export function buildAuditBackendSteps(
+  servers: readonly KubernetesObject[],
+  answer: ExplanationDraft,
+  kubernetesVersion: string | undefined,
+): StepDraft[] {
   if (answer.kind !== 'audit-policy' || answer.outcome.level === 'None') return []
   const policy = answer.object
   const serversInSameDocument = servers.filter(({ outer }) => outer === policy.outer)
@@ -30,9 +27,10 @@ export function buildAuditBackendSteps(servers: readonly KubernetesObject[], ans
     serversInSameDocument.length > 0 ? serversInSameDocument : servers,
   ).flatMap(object => {
     const context = object.memo(readServerContext)
-    return context
-      ? stepsOf(context, webhookOf(object, servers), object.clusterVersion ?? OLDEST).map(step => ({ ...step, object }))
-      : []
+    if (!context) return []
+    const [error] = findStartErrors(context, resolveVersionRange(kubernetesVersion, object).to)
+    const steps = error ? [toStartErrorStep(error)] : stepsOf(context, webhookOf(object, servers))
+    return steps.map(step => ({ ...step, object }))
   })
 }
 
@@ -54,28 +52,6 @@ function webhookOf(server: KubernetesObject, objects: readonly KubernetesObject[
   return url && displayText(url.replace(/\/\/[^/]*@/, '//').replace(/\?.*/, ''))
 }
 
-/**
- * Returns the flag or stray argument that prevents kube-apiserver from starting, if any. Values are validated with the
- * newest defaults, because every version's defaults are valid.
- */
-function findFatalArgument(context: ServerContext, version: Minor): string | undefined {
-  const { flags, server } = context
-  const flagWithUnusablePath = ['audit-policy-file', 'audit-webhook-config-file', 'audit-log-path'].find(name => {
-    if (name !== 'audit-log-path' && findPathMistake(flags.given.get(name)?.text ?? '')) return true
-    const file = resolveFileFlag(context, name)
-    if (!file || server.incomplete) return false
-    const mount = findMountOfPath(file.value, context)
-    if (file.value.endsWith('/') || (mount && isBelowMountedFile(file.value, mount))) return true
-    // A static pod cannot mount a volume that needs the API. The log must be writable; input files must be mounted.
-    return mount?.needsApi || mount?.source === 'none' || (name === 'audit-log-path' ? mount?.readOnly : !mount)
-  })
-  if (findRemovedGates(flags, version).length > 0) return '--feature-gates'
-  const [unparsableFlag] = flags.bad
-  if (unparsableFlag?.fault === 'word') return `argument: ${unparsableFlag.text}`
-  const name = unparsableFlag?.name ?? validateAuditFlags(flags.given, NEWEST)[0]?.flag ?? flagWithUnusablePath
-  return name && `--${name}`
-}
-
 /** Describes where the log file ends up: on the node, in a shared volume, or only in the container. */
 function describeLogLocation(written: string, context: ServerContext): string {
   const log = resolveFileFlag(context, 'audit-log-path')?.value
@@ -88,23 +64,24 @@ function describeLogLocation(written: string, context: ServerContext): string {
   return `${log} in the container${isLost ? ', and lost with the pod' : ''}`
 }
 
-/** Builds a trace step for each of a server's audit backends, or a step that says why nothing is written. */
-function stepsOf(context: ServerContext, webhookUrl: string | undefined, version: Minor): StepDraft[] {
+/** The step for an error of `check` that keeps a server from starting. Its `cause` also becomes a note of the answer. */
+const toStartErrorStep = ({ message, at }: Finding): StepDraft => ({
+  role: 'rule',
+  label: 'audit log',
+  result: 'no-match',
+  reason: 'nothing is written',
+  brief: 'kube-apiserver does not start',
+  cause: message,
+  at,
+})
+
+/** Builds a trace step for each of a server's audit backends, or a step that says that it has none. */
+function stepsOf(context: ServerContext, webhookUrl: string | undefined): StepDraft[] {
   const { flags, server } = context
   const steps: StepDraft[] = []
   const addStep = (name: string, label: string, reason: string, result: StepDraft['result'] = 'match') => {
     const path = flags.given.get(name)?.path ?? server.path
     steps.push({ role: 'rule', label, result, reason: displayText(reason), at: atEntry(path) })
-  }
-  const fatalArgument = findFatalArgument(context, version)
-  if (fatalArgument !== undefined) {
-    addStep(
-      fatalArgument.slice(2),
-      'audit log',
-      `nothing is written: kube-apiserver does not start with this ${fatalArgument}`,
-      'no-match',
-    )
-    return steps
   }
   const log = flags.given.get('audit-log-path')
   if (log?.text)

@@ -68,7 +68,6 @@ export function withOtherPolicyApis(analyzer: Analyzer, applyPolicyDefaults: Sto
       values: (object, ...rest) => supportFor(object).editing.values(object, ...rest),
       keys: (object, ...rest) => supportFor(object).editing.keys(object, ...rest),
       refactorings: (object, ...rest) => supportFor(object).editing.refactorings(object, ...rest),
-      summary: (object, ...rest) => supportFor(object).editing.summary(object, ...rest),
       hints: (object, ...rest) => supportFor(object).editing.hints(object, ...rest),
     },
   }

@@ -80,7 +80,7 @@ export function leadWithUnknownNames(reason: Reason, names: readonly UnknownName
   if (names.length === 0 || names.some(({ isMistake }) => isMistake))
     return withUnknownNames(reason, names, meantRequest)
   const { text, notes = [], likely, conditions = [] } = reason
-  const likelyCase = likely === undefined ? [] : [`It is ${likely} if ${listAnd(conditions)}`]
+  const likelyCase = likely === undefined ? [] : [`It ${likely} if ${listAnd(conditions)}`]
   return {
     text: formatUnknownNames(names),
     suggestion: buildNameSuggestion(names, meantRequest),

@@ -166,9 +166,18 @@ function compare(
   const before = withAllFiles(sharedSnapshot, [...oldVersion.snapshot.files.values()]).withDefinitions(
     oldVersion.group.definitions,
   )
-  const target = filterGroupsByTarget([newVersion, { snapshot: before }], values.target)[0]?.target
+  // The target may exist in only one version.
+  const versions = [
+    { isOld: false, snapshot: newVersion.snapshot },
+    { isOld: true, snapshot: before },
+  ]
+  const selected = filterGroupsByTarget(versions, values.target)
+  const snapshots = {
+    before: selected.find(({ isOld }) => isOld)?.snapshot ?? before,
+    after: selected.find(({ isOld }) => !isOld)?.snapshot ?? newVersion.snapshot,
+  }
   return runWithProgress(
-    diffSnapshots({ before, after: newVersion.snapshot }, { ...newVersion.options, target, unreadChanges }),
+    diffSnapshots(snapshots, { ...newVersion.options, target: selected[0]?.target, unreadChanges }),
     'Comparing the versions',
     terminal,
   )

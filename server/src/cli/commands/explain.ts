@@ -21,7 +21,10 @@ const OPTIONS = {
     choices: ['denied'],
     description: 'Fail if a request is denied. In a log, only those that it shows as allowed count.',
   },
-  verbose: { description: 'Also say why each other rule does not match. For a log, print every answer.' },
+  verbose: {
+    description:
+      'Also say why each other rule does not match, and which targets were left out. For a log, print every answer.',
+  },
   ...QUESTION_OPTIONS,
 } as const
 

@@ -1,10 +1,14 @@
 import {
+  chooseAnswerResult,
+  DOWNLOAD_ADVICE,
   formatFileLine,
   formatHeadline,
-  formatTargetLines,
+  formatProvenanceLine,
+  formatTargetNames,
   RESULT_OF_WORD,
   SIGNS,
   titleOfTarget,
+  withRemedy,
 } from '../../api/answer-notes.ts'
 import type { Explanation, TraceStep } from '../../api/explanation.ts'
 import { attributeToShown, narrowToShown } from '../../api/installations.ts'
@@ -13,7 +17,7 @@ import type { Request } from '../../api/request.ts'
 import { listSentences, type Sentence } from '../../api/sentences.ts'
 import { toPrintableLine } from '../../base/printable.ts'
 import { quoteForShell } from '../../base/shell.ts'
-import { capitalize, listFirstNames } from '../../base/wording.ts'
+import { capitalize } from '../../base/wording.ts'
 import { summarizeCommand } from '../../features/query/overall.ts'
 import { createColumn } from '../../output/columns.ts'
 import { formatRequestTitle } from '../../request/format-request.ts'
@@ -63,9 +67,8 @@ export function formatAnswers(
 }
 
 /** Says how to allow a denied request, or how to get one verdict instead of a table. */
-function suggestNextStep({ word, table = [], targets }: Explanation): string | undefined {
-  if (word === 'Denied' || word === 'Not mounted')
-    return 'To get the edit that allows it, run "whichrule allow" with the same request.'
+function suggestNextStep({ word, likely = word, table = [], targets }: Explanation): string | undefined {
+  if (likely === 'Denied') return 'To get the edit that allows it, run "whichrule allow" with the same request.'
   // An installation of several targets has no name that --target accepts.
   const name = table.flatMap(row => row.targets).find(installation => targets.includes(installation))
   return name && toPrintableLine(`To get one verdict, add --target ${quoteForShell(name)}`)
@@ -82,16 +85,25 @@ function text({ request, explanations }: AnsweredRequest, view: View): string {
   const source = view.nameObject ? 'that was read' : 'in these files'
   if (explanations.length === 0) return `${paint.bold(title)}\n└ no policy ${source} applies to this request\n`
   const blocks = explanations.map(explanation => {
-    const result = RESULT_OF_WORD[explanation.word]
+    const result = chooseAnswerResult(explanation)
     const shown = narrowToShown(explanation)
     const [reason, ...reasonNotes] = listSentences(shown)
-    const sentences = [{ ...reason, text: attributeToShown(reason.text, explanation) }, ...reasonNotes]
+    const { remedy, needsDownload, omissions = [] } = explanation
+    const sentences = [
+      { ...reason, text: withRemedy(attributeToShown(reason.text, explanation), remedy) },
+      ...reasonNotes,
+    ]
+    const details = [
+      ...formatProvenanceLine(shown),
+      ...(view.isVerbose ? omissions : []),
+      ...(needsDownload && !remedy ? [DOWNLOAD_ADVICE] : []),
+    ]
     return [
       `${paint.bold(paint.result(result, `${SIGNS[result]} ${formatHeadline(explanation)}`))}  ${title}`,
       ...formatTable(explanation, paint, view),
       ...sentences.map(sentence => formatSentence(sentence, paint, view)),
       ...explanation.notes.map(toPrintableLine),
-      ...formatTargetLines({ ...shown, notes: [] }).map(line => paint.dim(toPrintableLine(line))),
+      ...details.map(line => paint.dim(toPrintableLine(line))),
       ...drawTree(toBranches(outlineAnswer(shown), paint, view)),
       '',
     ].join('\n')
@@ -104,8 +116,7 @@ function formatTable({ table = [] }: Explanation, paint: Paint, { isVerbose }: V
   const padVerdict = createColumn(table.map(({ verdict }) => verdict))
   return table.map(({ verdict, word, targets }) => {
     const result = RESULT_OF_WORD[word]
-    const titles = targets.map(titleOfTarget)
-    const names = toPrintableLine(isVerbose ? titles.join(', ') : listFirstNames(titles))
+    const names = toPrintableLine(isVerbose ? targets.map(titleOfTarget).join(', ') : formatTargetNames(targets))
     return `  ${paint.result(result, `${SIGNS[result]} ${padVerdict(capitalize(verdict))}`)}   ${names}`
   })
 }

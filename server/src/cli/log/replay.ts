@@ -1,8 +1,7 @@
 /** Compares what a log shows with the answers of the files. */
-import { formatHeadline, titleOfTarget } from '../../api/answer-notes.ts'
+import { formatHeadline, formatTargetNames } from '../../api/answer-notes.ts'
 import type { Explanation } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
-import { listFirstNames } from '../../base/wording.ts'
 import type { CommandAnswers } from '../../features/query/command-answers.ts'
 import { decideCommand } from '../../features/query/overall.ts'
 import { parseServiceAccountUser } from '../../kubernetes/identities.ts'
@@ -16,7 +15,7 @@ export const ENTRY_VERDICTS = [
   'Not mounted',
   'Depends',
   'Allowed',
-  'Mounted',
+  'Can be mounted',
   'Not logged',
   'Logged',
   'Unanswered',
@@ -39,14 +38,13 @@ export function judgeEntry(entry: LogEntry, { answers, main }: CommandAnswers<Ex
   const explanations = answers
     .filter(({ request }) => !('verb' in request && request.isOptional))
     .flatMap(answer => answer.explanations)
-  const deniedIn = explanations.flatMap(({ table = [] }) => table.filter(row => row.word === 'Denied'))
-  if (isLoggedEvent(entry) && deniedIn.length > 0) {
-    const targets = deniedIn.flatMap(row => row.targets)
-    return { entry, word: 'Denied', reason: `Denied in ${listFirstNames(targets, titleOfTarget)}` }
-  }
+  const deniedIn = explanations.flatMap(explanation => explanation.deniedIn ?? [])
+  if (isLoggedEvent(entry) && deniedIn.length > 0)
+    return { entry, word: 'Denied', reason: `Denied in ${formatTargetNames(deniedIn)}` }
   const [deciding] = ENTRY_VERDICTS.flatMap(verdict => explanations.filter(({ word }) => word === verdict))
   if (!deciding) return { entry, word: 'Unanswered', reason: '' }
-  const reason = deciding.extent ? `${formatHeadline(deciding)}: ${deciding.reason}` : deciding.reason
+  const headline = formatHeadline(deciding)
+  const reason = headline === deciding.word ? deciding.reason : `${headline}: ${deciding.reason}`
   return { entry, word: decideCommand(answers, main).condition ? 'Depends' : deciding.word, reason }
 }
 

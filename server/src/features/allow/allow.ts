@@ -9,7 +9,9 @@ import type { Request } from '../../api/request.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import { mapTask, runSync, type Task } from '../../base/task.ts'
 import { formatRequestTitle } from '../../request/format-request.ts'
+import { CLUSTER_DNS } from '../../request/well-known-ends.ts'
 import { renewBudget, type Snapshot, snapshotForTarget } from '../../workspace/snapshot/snapshot.ts'
+import { answerRequest } from '../query/answers.ts'
 import { readRequestInput } from '../query/explain.ts'
 import { describeEdit } from './describe.ts'
 import { logLess, NOT_DENIED, wasAuthorized } from './log-less.ts'
@@ -53,7 +55,8 @@ export function* allowRequests(
     else refusals.push({ request: formatRequestTitle(request), reason })
   }
   const isPasted = acceptedRequests.some(request => originOf(request) !== 'typed')
-  const allowance = yield* findEdits(acceptedRequests, {
+  const lookups = isFromLog || options.exact ? [] : yield* listBlockedLookups(acceptedRequests, snapshot, options)
+  const allowance = yield* findEdits([...acceptedRequests, ...lookups], {
     start: createEmptyEdit(snapshot),
     options,
     isPasted,
@@ -61,6 +64,17 @@ export function* allowRequests(
   })
   if (refusals.length === 0) return allowance
   return { ...allowance, isAllowed: false, remaining: [...refusals, ...allowance.remaining] }
+}
+
+/** Returns a request for the cluster DNS for each connection whose port is open, but whose client cannot resolve names. */
+function* listBlockedLookups(requests: readonly Request[], snapshot: Snapshot, options: AllowOptions): Task<Request[]> {
+  const connections = requests.filter(request => 'from' in request)
+  const lookups = yield* mapTask(connections, function* (connection) {
+    const answers = yield* answerRequest(connection, snapshot, options)
+    const isBlocked = answers.some(answer => answer.isDnsBlocked?.())
+    return isBlocked ? [{ from: connection.from, to: CLUSTER_DNS.end, ...CLUSTER_DNS.listensOn }] : []
+  })
+  return lookups.flat()
 }
 
 /**

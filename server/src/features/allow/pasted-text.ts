@@ -23,10 +23,11 @@ export function createOriginFinder(requests: readonly Request[], isLog: boolean)
 const isPasted = (request: Request): boolean => 'isPasted' in request && request.isPasted === true
 
 /**
- * Returns the reason why it is unsafe to generate an edit for a request, without a final period. Returns undefined if
- * it is safe.
+ * Returns the reason why a request gets no edit, without a final period. Usually, an edit would be unsafe. Returns
+ * undefined for other requests.
  */
 export function explainRefusal(request: Request, origin: RequestOrigin): string | undefined {
+  if ('volume' in request) return NO_MOUNT_EDITS
   if (stringsIn(request).some(text => TEMPLATE_CODE.test(text))) return 'One of its names would be template code'
   if (origin === 'typed' || !('verb' in request)) return undefined
   if (isScopeCutOff(request))
@@ -37,6 +38,9 @@ export function explainRefusal(request: Request, origin: RequestOrigin): string 
     return 'No edit from a log grants a wildcard. If you mean it, paste this error alone'
   return undefined
 }
+
+const NO_MOUNT_EDITS =
+  'There are no edits for mounts. Run "whichrule explain" for the cause, or "whichrule check" for fixes'
 
 /** Matches the start of a Go template or Jinja action or comment, or of a Flux, shell or kustomize variable. */
 const TEMPLATE_CODE = /\{[{%#]|\$[{(]/

@@ -163,9 +163,8 @@ const withCandidateEdit = (
 
 /** Identifies the user of a request, or the source of a connection. */
 export function senderOfRequest(request: Request | undefined): string {
-  if (!request) return ''
+  if (!request || 'volume' in request) return ''
   if ('from' in request) return JSON.stringify(request.from)
-  if ('volume' in request) return `${request.pod.namespace}/${request.pod.name}`
   const sender = request.actingAs ?? request.user
   return typeof sender === 'string' ? sender : (sender?.name ?? '')
 }

@@ -1,12 +1,12 @@
 /** Removes denials one at a time until the selected cluster allows the requests. */
 
-import type { ExplanationDraft } from '../../analyzers/contract/explanation.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import { findTableRow } from '../../api/installations.ts'
 import type { Request } from '../../api/request.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { renewBudget, type Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { answerRequest } from '../query/answers.ts'
+import { readAllowedOutcome } from '../query/conditional-answers.ts'
 import { formatVerdict } from '../query/verdict.ts'
 import { findAskedCluster, type Question } from './question.ts'
 import { removeDenial } from './remove-denial.ts'
@@ -139,7 +139,7 @@ function* verdictUnlessAllowed(
   const answers = yield* answerRequest(evaluatedRequest, snapshot, { ...options, auditPolicies: [] })
   if (answers.length === 0) return 'The files have no objects that decide it'
   const denyingAnswer = answers.findLast(answer => {
-    const result = readResult(answer)
+    const result = readAllowedOutcome(answer)
     return result === false || (result === 'depends' && !isAfterEdit && findTableRow(answer)?.word !== 'Allowed')
   })
   return denyingAnswer && formatVerdict(denyingAnswer).verdict
@@ -148,8 +148,5 @@ function* verdictUnlessAllowed(
 /** Checks whether every installation allows a request. */
 export function* isAllowedEverywhere(request: Request, snapshot: Snapshot, options: ExplainOptions): Task<boolean> {
   const answers = yield* answerRequest(request, snapshot, { ...options, auditPolicies: [] })
-  return answers.length > 0 && answers.every(answer => readResult(answer) === true)
+  return answers.length > 0 && answers.every(answer => readAllowedOutcome(answer) === true)
 }
-
-const readResult = ({ outcome }: ExplanationDraft) =>
-  'published' in outcome ? outcome.published : 'allowed' in outcome && outcome.allowed

@@ -1,88 +1,35 @@
 import type { Analyzer } from '../../analyzers/contract/analyzer.ts'
 import { analyzers } from '../../analyzers/index.ts'
 import { objectsOfDocument } from '../../analyzers/objects.ts'
-import type { CoverageOptions } from '../../api/coverage.ts'
 import type { CheckOptions } from '../../api/problem.ts'
-import type { Position, Range } from '../../api/text.ts'
-import { DISPLAY_LIMITS } from '../../base/limits.ts'
-import { formatMore } from '../../base/wording.ts'
+import type { Range } from '../../api/text.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { rangeOfPlace } from '../../objects/ranges.ts'
-import { createCheckContext, type FeatureOptions } from '../../workspace/feature-options.ts'
-import { type SupportedObject, supportedObjects } from '../../workspace/snapshot/supported-objects.ts'
-import type { OpenTarget } from '../../workspace/target-selection/open-target.ts'
-import { readObjectName } from '../../workspace/targets/resource.ts'
+import { supportedObjects } from '../../workspace/snapshot/supported-objects.ts'
 import type { StreamDocument, YamlStream } from '../../yaml/document.ts'
-import { displayText, hasPlaceholder } from '../../yaml/placeholder.ts'
-import { computeCoverage } from '../query/coverage.ts'
-import { formatCoveragePhrase } from '../query/coverage-rows.ts'
-import { filterPolicies, findDeployedObjectsAt } from './deployed-objects.ts'
+import { hasPlaceholder } from '../../yaml/placeholder.ts'
 
-export interface LensPlace {
-  range: Range
-  /** What a click on the object's summary opens. */
-  summaryLeadsTo: 'question' | 'coverage' | 'bindings'
-}
-
-/**
- * Returns a code lens position for each object that can be queried. Unlike the lens titles, the positions do not depend
- * on other objects.
- */
-export const findLensPlaces = (uri: string, stream: YamlStream, options: CheckOptions = {}): LensPlace[] =>
+/** Returns a code lens position for each object that can be queried. The positions do not depend on other objects. */
+export const findLensPlaces = (uri: string, stream: YamlStream, options: CheckOptions = {}): Range[] =>
   stream.documents.flatMap(document => {
     const policies = supportedObjects(uri, document, options).filter(
       ({ object, analyzer }) => hasKind(object, analyzer) && analyzer.editing.answersRequests,
     )
     if (policies.length === 0) return findLensesForTemplatedKinds(uri, document)
-    return policies.map(({ object, analyzer }) => ({
-      range: startOf(object),
-      summaryLeadsTo: findSummaryTarget(object, analyzer),
-    }))
+    return policies.map(({ object }) => startOf(object))
   })
 
 /**
  * Returns the lens positions for templates whose kind is only known after rendering, such as either ClusterRole or
  * Role.
  */
-function findLensesForTemplatedKinds(uri: string, streamDocument: StreamDocument): LensPlace[] {
+function findLensesForTemplatedKinds(uri: string, streamDocument: StreamDocument): Range[] {
   const { template, text } = streamDocument.document
   const isInText = ({ group, kinds }: Analyzer) => text.includes(`${group}/`) && kinds.some(kind => text.includes(kind))
   if (!template || !analyzers.some(analyzer => analyzer.storage && isInText(analyzer))) return []
   return objectsOfDocument(uri, streamDocument)
     .filter(({ kind, outerPath }) => outerPath.length === 0 && (kind === undefined || hasPlaceholder(kind)))
-    .map(object => ({ range: startOf(object), summaryLeadsTo: 'question' }))
-}
-
-function findSummaryTarget({ kind }: KubernetesObject, analyzer: Analyzer): LensPlace['summaryLeadsTo'] {
-  if (analyzer.id === 'audit-policy') return 'coverage'
-  return kind === 'Role' || kind === 'ClusterRole' ? 'bindings' : 'question'
-}
-
-/** Returns a short summary of an object's effect for its code lens, or undefined if nothing is certain. */
-export function summarizePolicy(
-  { object, analyzer }: SupportedObject,
-  options: FeatureOptions & CoverageOptions,
-): string | undefined {
-  const hasCoverage =
-    analyzer.id === 'audit-policy' && object.root.end - object.root.start <= DISPLAY_LIMITS.coverageLensLength
-  const coverage = hasCoverage ? computeCoverage([object], options) : undefined
-  const summary = coverage
-    ? formatCoveragePhrase(coverage)
-    : analyzer.editing.summary(object, createCheckContext(options, analyzer, object))
-  return summary && displayText(summary)
-}
-
-/** Summarizes the policies that a template renders at a position. */
-export function summarizeRenderedPolicy(
-  at: StreamDocument,
-  position: Position,
-  options: FeatureOptions & { deployed: OpenTarget },
-): string | undefined {
-  const { deployed } = options
-  const [first, ...others] = filterPolicies(deployed, findDeployedObjectsAt(deployed, at, position))
-  const summary = first && summarizePolicy(first, options)
-  if (!summary || others.length === 0) return summary
-  return `${readObjectName(first.object).name}: ${summary} · ${formatMore(others.length, 'object')}`
+    .map(startOf)
 }
 
 /**

@@ -2,7 +2,12 @@
 
 import type { Analyzer } from '../../analyzers/contract/analyzer.ts'
 import { resolveServerSettings } from '../../analyzers/contract/context.ts'
-import type { AnalyzerId, ExplanationDraft, StepDraft } from '../../analyzers/contract/explanation.ts'
+import {
+  type AnalyzerId,
+  type ExplanationDraft,
+  type StepDraft,
+  withNotes,
+} from '../../analyzers/contract/explanation.ts'
 import { analyzers } from '../../analyzers/index.ts'
 import { emptyProvenance, titleOfTarget } from '../../api/answer-notes.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
@@ -37,6 +42,7 @@ import type { Target } from '../../workspace/targets/target.ts'
 import {
   buildTable,
   listRowDrafts,
+  listSharedConditions,
   readAllowedOutcome,
   serializeAllowedPorts,
   withConditions,
@@ -44,6 +50,7 @@ import {
   withRejection,
   withTable,
 } from './conditional-answers.ts'
+import { isForAnyUser } from './overall.ts'
 import { withEvidence, withoutVerdict } from './unfounded-answers.ts'
 import { formatAnswer, formatVerdict } from './verdict.ts'
 
@@ -61,7 +68,7 @@ export type DeployedAnswer = ExplanationDraft & {
   gapCondition?: Condition | undefined
 }
 
-/** The analyzers that answer a request, in the order of their answers. */
+/** The analyzers that answer a request. The last one decides whether it succeeds. */
 export function findAnsweringAnalyzers(request: Request): AnalyzerId[] {
   if ('volume' in request) return ['csi-driver']
   return 'verb' in request ? ['audit-policy', 'rbac'] : ['network-policy']
@@ -84,9 +91,10 @@ export function* answerRequest(request: Request, snapshot: Snapshot, options: An
   const answers = applicableAnalyzers.flatMap((analyzer, i) =>
     isAudited && analyzer.relations && !hasObjects(analyzer) ? [] : (answersByAnalyzer[i] ?? []),
   )
-  // A user who pastes a 403 wants to know why it was denied, so the audit level comes last.
+  // The audit level comes last, so that a denied request does not start with a tick. A request without a user is a
+  // question for the audit policy.
   const isAudit = ({ kind }: DeployedAnswer) => Number(kind === 'audit-policy')
-  return 'wasDenied' in request && request.wasDenied ? answers.toSorted((a, b) => isAudit(a) - isAudit(b)) : answers
+  return isForAnyUser(request) ? answers : answers.toSorted((a, b) => isAudit(a) - isAudit(b))
 }
 
 /**
@@ -108,7 +116,7 @@ function* askTargets(request: Request, analyzer: Analyzer, snapshot: Snapshot, o
       assumptions: [requestAssumptions, describeResolvedAccounts(request, answer), provenance.assumptions].flat(),
     }
   }
-  const gapCondition = answer.shown.conditions.find(({ holdsIf }) => holdsIf === undefined)
+  const gapCondition = listSharedConditions(answer, question.isSame).find(({ holdsIf }) => holdsIf === undefined)
   const drafts = qualifyDrafts(shownDrafts, answer, question, snapshot, options)
   return drafts.map(draft => ({ ...draft, about, gapCondition }))
 }
@@ -134,17 +142,21 @@ function qualifyDrafts(
   snapshot: Snapshot,
   { openFile }: AnswerOptions,
 ): ExplanationDraft[] {
-  const { shown, rejected, hasNoTarget } = answer
-  const { isObserved, isFinal, participants, verdictWordOf } = question
+  const { rows, rejected, hasNoTarget } = answer
+  const { isObserved, isFinal, isSame, participants, verdictWordOf } = question
   const noteRejection = (drafts: ExplanationDraft[]) => (rejected ? withRejection(drafts, rejected) : drafts)
   if (isObserved) return noteRejection(drafts).map(draft => withEvidence(draft, answer, snapshot))
   if (hasNoTarget && !isFinal?.(drafts))
     return drafts.map(draft => withoutVerdict(draft, participants, answer, snapshot))
   if (!verdictWordOf) return noteRejection(listMountDrafts(drafts, answer, question))
   const table = buildTable(answer, verdictWordOf, openFile)
-  return noteRejection(drafts.map(draft => withConditions(draft, shown.conditions))).map(draft =>
-    withTable(draft, table),
-  )
+  const conditions = listSharedConditions(answer, isSame)
+  const deniedIn = rows.filter(row => isDefinite(row) && verdictWordOf(row.value) === 'denied').map(({ name }) => name)
+  const isDeniedInSome = deniedIn.length > 0 && deniedIn.length < rows.length
+  return noteRejection(drafts.map(draft => withConditions(draft, conditions))).map(draft => ({
+    ...withTable(draft, table),
+    ...(isDeniedInSome && { deniedIn: [...new Set(deniedIn)] }),
+  }))
 }
 
 /** A mount has no verdict of one word, so each distinct result is an answer of its own, with its row as a condition. */
@@ -205,6 +217,7 @@ function createQuestion(
       ...common,
       isSame: (a, b) => verdictsOf(a) === verdictsOf(b),
       weightOf: answers => answers.length,
+      isObserved: request.failedStep && (() => true),
     }
   }
   // Without roles nothing is allowed, and without policies everything is.
@@ -251,19 +264,25 @@ function* askAuditPolicies(request: Request, analyzer: Analyzer, snapshot: Snaps
   const sentAs = 'verb' in request ? request.sentAs : undefined
   return (yield* askWritten(sentAs ?? request, analyzer, cluster, options)).map((answer): DeployedAnswer => {
     const getDestinationSteps = once(() =>
-      analyzers.flatMap(otherAnalyzer => traceAuditDestinations(otherAnalyzer, answer, snapshot)),
+      analyzers.flatMap(otherAnalyzer => traceAuditDestinations(otherAnalyzer, answer, snapshot, options)),
     )
     return {
       ...answer,
+      reason: () => withNotes(answer.reason(), ...getDestinationSteps().flatMap(({ cause }) => cause ?? [])),
       trace: () => [...answer.trace(), ...getDestinationSteps()],
       about: () => completedTask(emptyProvenance()),
     }
   })
 }
 
-function traceAuditDestinations(analyzer: Analyzer, answer: ExplanationDraft, snapshot: Snapshot): StepDraft[] {
+function traceAuditDestinations(
+  analyzer: Analyzer,
+  answer: ExplanationDraft,
+  snapshot: Snapshot,
+  { kubernetesVersion }: AnswerOptions,
+): StepDraft[] {
   const objects = analyzer.auditSetup ? snapshot.written().deployed(analyzer).objects : []
-  return objects.length > 0 ? (analyzer.auditSetup?.traceDestinations(objects, answer) ?? []) : []
+  return objects.length > 0 ? (analyzer.auditSetup?.traceDestinations(objects, answer, kubernetesVersion) ?? []) : []
 }
 
 /**

@@ -1,15 +1,22 @@
 /** Qualifies answers with the unknowns that they depend on, and with relevant objects that kube-apiserver rejects. */
 
 import { type ExplanationDraft, type Reason, type StepDraft, withNotes } from '../../analyzers/contract/explanation.ts'
-import type { InstallationTable, VerdictWord } from '../../api/explanation.ts'
+import type { Headline, InstallationTable } from '../../api/explanation.ts'
 import { groupBy } from '../../base/group-by.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { Answer } from '../../workspace/answers/ask.ts'
-import { type Condition, hasFile, isDefinite, type Row } from '../../workspace/answers/rows.ts'
+import {
+  type Condition,
+  hasFile,
+  hasVerdict,
+  isDefinite,
+  keepsVerdict,
+  type Row,
+} from '../../workspace/answers/rows.ts'
 import { isBindingObject } from '../../workspace/snapshot/declared-participants.ts'
 import { readObjectName } from '../../workspace/targets/resource.ts'
 import { atValue } from '../../yaml/path.ts'
-import { chooseVerdictWord, formatAnswer } from './verdict.ts'
+import { chooseVerdictWord, formatAnswer, formatInSentence, toLeaning } from './verdict.ts'
 
 export const readAllowedOutcome = (answer: ExplanationDraft | undefined): boolean | 'depends' | undefined =>
   answer?.kind === 'rbac' || answer?.kind === 'network-policy' ? answer.outcome.allowed : undefined
@@ -30,42 +37,63 @@ export const listDependsOn = (conditions: readonly Condition[], ofEvaluator: rea
 export function withConditions(answer: ExplanationDraft, conditions: readonly Condition[]): ExplanationDraft {
   if (conditions.length === 0 || answer.kind === 'audit-policy') return answer
   const dependsOn = listDependsOn(conditions, answer.outcome.dependsOn)
+  const headline = chooseVerdictWord(answer)
+  const hasWord = headline.word !== 'Depends'
+  const likely = headline.word === 'Can be mounted' ? formatAnswer(answer) : `is ${formatAnswer(answer)}`
   const reason = () => {
     const originalReason = answer.reason()
     return {
       ...originalReason,
-      ...(chooseVerdictWord(answer).word !== 'Depends' && { likely: formatAnswer(answer) }),
+      ...(hasWord && { likely }),
       conditions: [...conditions.flatMap(({ holdsIf }) => holdsIf ?? []), ...(originalReason.conditions ?? [])],
-      gaps: conditions.flatMap(({ holdsIf, reason }) => (holdsIf === undefined ? reason : [])),
+      gaps: conditions.filter(({ holdsIf }) => holdsIf === undefined).map(formatGap),
     }
   }
   if (answer.kind === 'csi-driver')
     return { ...answer, reason, outcome: { ...answer.outcome, published: 'depends', dependsOn } }
   const dependsOutcome = { allowed: 'depends' as const, dependsOn }
+  const leaning = hasWord && keepsVerdict(conditions) ? toLeaning(headline) : undefined
   return answer.kind === 'rbac'
-    ? { ...answer, reason, outcome: { ...answer.outcome, ...dependsOutcome } }
-    : { ...answer, reason, outcome: { ...answer.outcome, ...dependsOutcome } }
+    ? { ...answer, leaning, reason, outcome: { ...answer.outcome, ...dependsOutcome } }
+    : { ...answer, leaning, reason, outcome: { ...answer.outcome, ...dependsOutcome } }
 }
 
-/** Groups the rows of an answer by their verdict. Returns undefined if all have the same. */
+const formatGap = ({ reason, note }: Condition): string => (note ? `${reason}, because ${note}` : reason)
+
+/**
+ * Groups the rows of an answer by the verdict that they have or lean to. A group is only definite if all its rows are.
+ * Returns undefined if there is one group.
+ */
 export function buildTable(
   { rows, shown }: Answer<ExplanationDraft[]>,
   formatRowVerdict: (drafts: ExplanationDraft[]) => string,
   openFile: string | undefined,
 ): InstallationTable | undefined {
-  const rowsByVerdict = groupBy(rows, row => (isDefinite(row) ? formatRowVerdict(row.value) : 'depends'))
+  const rowsByVerdict = groupBy(rows, row => (hasVerdict(row) ? formatRowVerdict(row.value) : 'depends'))
   if (rowsByVerdict.size < 2) return undefined
-  const table = Array.from(rowsByVerdict, ([verdict, alike]) => ({
-    verdict,
-    word: chooseRowWord(alike[0] ?? shown, rows),
-    targets: [...new Set(alike.map(({ name }) => name))],
-  }))
+  const table = Array.from(rowsByVerdict.values(), alike => {
+    const ofFiles = chooseRowHeadline(alike[0] ?? shown, rows)
+    const headline = ofFiles.word === 'Depends' || alike.every(isDefinite) ? ofFiles : toLeaning(ofFiles)
+    return { verdict: formatInSentence(headline), ...headline, targets: [...new Set(alike.map(({ name }) => name))] }
+  })
   return { table, shown: { name: shown.name, hasOpenFile: hasFile(shown, openFile) } }
 }
 
-function chooseRowWord(row: Row<ExplanationDraft[]>, rows: readonly Row<ExplanationDraft[]>[]): VerdictWord {
+function chooseRowHeadline(row: Row<ExplanationDraft[]>, rows: readonly Row<ExplanationDraft[]>[]): Headline {
   const [draft] = listRowDrafts(row, rows)
-  return draft && isDefinite(row) ? chooseVerdictWord(draft).word : 'Depends'
+  return draft && hasVerdict(row) ? chooseVerdictWord(draft) : { word: 'Depends' }
+}
+
+/**
+ * Returns the conditions of the shown row's verdict. A definite row takes those of a row that leans to the same verdict,
+ * because they share one headline.
+ */
+export function listSharedConditions(
+  { rows, shown }: Answer<ExplanationDraft[]>,
+  isSame: (a: ExplanationDraft[], b: ExplanationDraft[]) => boolean,
+): readonly Condition[] {
+  if (!isDefinite(shown)) return shown.conditions
+  return rows.find(row => !isDefinite(row) && hasVerdict(row) && isSame(row.value, shown.value))?.conditions ?? []
 }
 
 /** A row without policies has no draft. If another row has one, the row gets Kubernetes' default for that kind. */
@@ -81,7 +109,8 @@ export function listRowDrafts(
 /** Makes an answer depend on the installation. Its reason and trace stay those of the shown row. */
 export function withTable(answer: ExplanationDraft, table: InstallationTable | undefined): ExplanationDraft {
   if (!table) return answer
-  return { ...withConditions(answer, [{ reason: 'the installation' }]), ...table, reason: answer.reason }
+  const { reason, leaning } = answer
+  return { ...withConditions(answer, [{ reason: 'the installation' }]), ...table, reason, leaning }
 }
 
 /** Formats kind and name, such as "NetworkPolicy db". */

@@ -20,6 +20,7 @@ import { formatPlace, type Place } from '../../yaml/path.ts'
 import { markerSteps } from '../markers/links.ts'
 import { type AnswerOptions, answerRequest, type DeployedAnswer } from './answers.ts'
 import { moveAuditToSentRequests } from './command-answers.ts'
+import { findRemedy } from './missing-sources.ts'
 import { formatVerdict } from './verdict.ts'
 
 /** The title of the answers of an analyzer: "Audit". */
@@ -116,12 +117,15 @@ function toExplanation(
     locatedObjects.set(builtObject, locatedObject)
     return locatedObject
   }
-  const { object, trace, reason: _, about: __, gapCondition: ___, ...result } = answer
+  const { object, trace, reason: _, about: __, gapCondition, leaning: ___, isDnsBlocked, ...result } = answer
+  const verdict = formatVerdict(answer, provenance.context)
+  const remedy = verdict.word === 'Depends' && findRemedy(gapCondition?.gaps ?? [])
   const steps = trace().map(step => toStep(object, step, locateWithCache, furtherSteps))
   return {
     ...result,
     ...provenance,
-    ...formatVerdict(answer),
+    ...verdict,
+    ...(remedy && { remedy }),
     uri: object.uri,
     document: locateWithCache(object).object.index,
     trace: steps,

@@ -3,7 +3,7 @@ import type { RemoteSource } from '../../api/download.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import type { Task } from '../../base/task.ts'
-import { canBeDownloaded, type Gap, remoteSourceOf } from '../../cluster/gap.ts'
+import { canBeDownloaded, type Gap, needsValues, remoteSourceOf } from '../../cluster/gap.ts'
 import { deployerKindOf } from '../../workspace/files/deployers.ts'
 import { keyOfSource } from '../../workspace/files/downloads.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
@@ -41,16 +41,24 @@ export function createAppliedTest(targets: readonly Target[]): (gap: Gap, target
     isEnabled(target) && (!hasCluster || isEntryPoint(target) || !object || !deployerKindOf(object))
 }
 
-/**
- * Says how an expectation can get what was not read in these targets, in a sentence without a period. Without `gaps`,
- * the cause is a change to an object that only the real tool can compute.
- */
-export function adviseOnGaps(gaps: readonly Gap[], targets: readonly Target[]): string {
+/** Says how to provide what was not read, in a sentence without a period. Returns undefined if the user cannot. */
+export function findRemedy(gaps: readonly Gap[]): string | undefined {
   if (gaps.some(canBeDownloaded)) return DOWNLOAD_ADVICE
   if (gaps.some(({ cause }) => cause.type === 'dependency')) return 'Run "helm dependency build"'
+  return gaps.some(needsValues) ? VALUES_ADVICE : undefined
+}
+
+export const VALUES_ADVICE = 'Pass the real values with --values or --set, or define a target in .whichrule.yaml'
+
+/**
+ * Like `findRemedy`, for an expectation about these targets. Without `gaps`, the cause is a change to an object that
+ * only the real tool can compute.
+ */
+export function adviseOnGaps(gaps: readonly Gap[], targets: readonly Target[]): string {
   const canKubectlBuild =
     gaps.every(({ cause }) => cause.type === 'unsupported') && targets.some(({ source }) => source === 'kustomization')
-  return canKubectlBuild
+  const fallback = canKubectlBuild
     ? 'To let kubectl build it, move the expectation to a target, and run "whichrule check --target NAME --external"'
     : 'For details, run "whichrule targets"'
+  return findRemedy(gaps) ?? fallback
 }

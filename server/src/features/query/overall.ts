@@ -38,10 +38,12 @@ export function summarizeCommand(answers: CommandAnswers, mainIndex = 0): Overal
     : { deciding: mainIndex, text: `Allowed: all ${answers.length} requests` }
 }
 
+export const isForAnyUser = (request: Request): boolean =>
+  'verb' in request && !request.actingAs && isDefaultUser(request)
+
 /** A request without a user is a question for the audit policy, so RBAC's verdict on "any user" must not lead. */
-function isAuditQuestion({ request, explanations }: CommandAnswers[number]): boolean {
-  return 'verb' in request && !request.actingAs && isDefaultUser(request) && explanations[0]?.kind === 'audit-policy'
-}
+const isAuditQuestion = ({ request, explanations }: CommandAnswers[number]): boolean =>
+  isForAnyUser(request) && explanations[0]?.kind === 'audit-policy'
 
 /**
  * Formats why a command fails. A post-authorization check, such as escalation prevention, applies to any write, so the

@@ -14,6 +14,7 @@ import { describeUnreadToolFiles } from '../../workspace/answers/provenance.ts'
 import type { Condition } from '../../workspace/answers/rows.ts'
 import { isChart } from '../../workspace/charts/chart-target.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
+import { VALUES_ADVICE } from './missing-sources.ts'
 
 /** The `dependsOn` entry for an answer without a matching target. */
 export const NOT_IN_FILES = 'objects that are not in these files'
@@ -120,12 +121,7 @@ export function withEvidence(draft: ExplanationDraft, answer: Answer<unknown>, s
 /** Names what the files leave open, and in which the real cluster can differ: a chart's values, and unread sources. */
 function listUnverifiedInputs({ rows, gaps }: Answer<unknown>): string[] {
   const release = rows.flatMap(({ cluster }) => cluster.targets).find(isChart)
-  const valuesNotes = release
-    ? [
-        `This assumes ${release.assumptions[0]}`,
-        'Pass the real values with --values or --set, or define a target in .whichrule.yaml',
-      ]
-    : []
+  const valuesNotes = release ? [`This assumes ${release.assumptions[0]}`, VALUES_ADVICE] : []
   return [...valuesNotes, ...(gaps.length > 0 ? [`Not checked: ${formatShortList(reasonsOf(gaps), unquoted)}`] : [])]
 }
 

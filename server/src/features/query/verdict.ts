@@ -1,17 +1,13 @@
 import type { ExplanationDraft, Reason } from '../../analyzers/contract/explanation.ts'
 import { isAuditLevelUncertain } from '../../analyzers/shared/audit-caveats.ts'
 import { formatPortRanges } from '../../analyzers/shared/port-ranges.ts'
-import { formatHeadline, titleOfTarget, withPeriod } from '../../api/answer-notes.ts'
-import type { Explanation, InstallationTable } from '../../api/explanation.ts'
+import { formatHeadline, formatTargetNames, withPeriod } from '../../api/answer-notes.ts'
+import type { Explanation, Headline, InstallationTable } from '../../api/explanation.ts'
 import { attributeToShown } from '../../api/installations.ts'
 import { capitalize, listAnd } from '../../base/wording.ts'
 
 /** Derives an answer's verdict word, such as "Allowed", from its outcome, so that the two cannot disagree. */
-export function chooseVerdictWord({
-  kind,
-  outcome,
-  table,
-}: ExplanationDraft | Explanation): Pick<Explanation, 'word' | 'extent'> {
+export function chooseVerdictWord({ kind, outcome, table }: ExplanationDraft | Explanation): Headline {
   if (table) return { word: 'Depends', extent: 'on the installation' }
   if (kind === 'audit-policy') {
     if (isAuditLevelUncertain(outcome)) return { word: 'Depends' }
@@ -20,7 +16,7 @@ export function chooseVerdictWord({
   }
   if (kind === 'csi-driver') {
     if (outcome.published === 'depends') return { word: 'Depends' }
-    return { word: outcome.published ? 'Mounted' : 'Not mounted' }
+    return { word: outcome.published ? 'Can be mounted' : 'Not mounted' }
   }
   if (outcome.allowed !== true) return { word: outcome.allowed === false ? 'Denied' : 'Depends' }
   return {
@@ -30,22 +26,30 @@ export function chooseVerdictWord({
 }
 
 /** Formats a verdict for use inside a sentence: "allowed on TCP 80", "not mounted". */
-export function formatAnswer(answer: ExplanationDraft): string {
-  const { word, extent } = chooseVerdictWord(answer)
-  return [word.toLowerCase(), extent ?? []].flat().join(' ')
-}
+export const formatAnswer = (answer: ExplanationDraft): string => formatInSentence(chooseVerdictWord(answer))
+
+export const formatInSentence = (headline: Headline): string =>
+  formatHeadline(headline).replace(/^./, letter => letter.toLowerCase())
+
+/** The headline of a verdict that only a gap can change. */
+export const toLeaning = ({ word, extent }: Headline): Headline => ({
+  word: 'Depends',
+  likely: word,
+  ...(extent && { extent }),
+})
 
 /** Formats each row of a table as a sentence without a period: "Denied in overlays/prod". */
 export const formatTableRows = ({ table = [] }: InstallationTable): string[] =>
-  table.map(({ verdict, targets }) => `${capitalize(verdict)} in ${listAnd(targets.map(titleOfTarget))}`)
+  table.map(({ verdict, targets }) => `${capitalize(verdict)} in ${formatTargetNames(targets)}`)
 
-/** The texts of an answer: its headline, its reason and notes, and all of these in one line as `verdict`. */
+/** The texts of an answer: its headline, its reason and notes, and all of these in one line as `verdict`. `context` is that of a live cluster. */
 export function formatVerdict(
   answer: ExplanationDraft,
-): Pick<Explanation, 'word' | 'extent' | 'reason' | 'reasonNotes' | 'verdict' | 'suggestion'> {
-  const headline = chooseVerdictWord(answer)
+  context?: string,
+): Headline & Pick<Explanation, 'reason' | 'reasonNotes' | 'verdict' | 'suggestion'> {
+  const headline = answer.leaning && !answer.table ? answer.leaning : chooseVerdictWord(answer)
   const { suggestion, ...texts } = answer.reason()
-  const [reason, ...notes] = sentencesOf(texts)
+  const [reason, ...notes] = sentencesOf(texts, answer.leaning !== undefined)
   const rows = formatTableRows(answer)
   const line = [...rows, attributeToShown(reason, answer), ...notes].reduce(
     (before, next) => `${withPeriod(before)} ${next}`,
@@ -54,19 +58,22 @@ export function formatVerdict(
     ...headline,
     reason,
     reasonNotes: notes,
-    verdict: `${formatHeadline(headline)}: ${line}`,
+    verdict: `${formatHeadline({ ...headline, context })}: ${line}`,
     ...(suggestion && { suggestion }),
   }
 }
 
 /**
- * Converts a reason to sentences. For an uncertain answer, the first sentence states the likely result and its
- * conditions.
+ * Converts a reason to sentences. For an uncertain answer, the first sentence states the likely result with its
+ * conditions, or else what was not read.
  */
-function sentencesOf({ text, notes = [], likely, conditions = [], gaps = [] }: Reason): [string, ...string[]] {
+function sentencesOf(reason: Reason, isLeaning: boolean): [string, ...string[]] {
+  const { text, notes = [], likely, conditions = [], gaps = [] } = reason
   const [when, unknown] = [listAnd(conditions), listAnd(gaps)]
+  const assumptions = when ? [`This assumes that ${when}`] : []
   const caveats = unknown ? [`${capitalize(unknown)} can also change the answer`] : []
-  if (likely === undefined) return [text, ...(when ? [`This assumes that ${when}`] : []), ...caveats, ...notes]
-  if (when) return [`It is ${likely} if ${when}`, text, ...caveats, ...notes]
-  return [`It would be ${likely}, but ${unknown} can change that`, text, ...notes]
+  if (isLeaning) return [`Not read: ${unknown}`, text, ...assumptions, ...notes]
+  if (likely === undefined) return [text, ...assumptions, ...caveats, ...notes]
+  if (when) return [`It ${likely} if ${when}`, text, ...caveats, ...notes]
+  return [`It depends on ${unknown}`, text, ...notes]
 }

@@ -89,8 +89,6 @@ export const NUMBER_FUNCTIONS: Functions = {
   all: defineFunction('a*', values => values.every(isTruthy)),
   any: defineFunction('a*', values => values.some(isTruthy)),
   ternary: defineFunction('aab', (a, b, condition) => (condition ? a : b)),
-  required: defineFunction('sa', (message, value) => (value === null || value === '' ? failRendering(message) : value)),
-  fail: defineFunction('s', failRendering),
   kindOf: defineFunction('a', goKindOf),
   kindIs: defineFunction('sa', (kind, value) => goKindOf(value) === kind),
   typeOf: defineFunction('a', goTypeOf),

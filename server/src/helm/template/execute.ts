@@ -1,5 +1,7 @@
 /** Runs templates like text/template/exec.go with missingkey=zero, and with Helm's include and tpl. */
+
 import { INPUT_LIMITS } from '../../base/limits.ts'
+import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 import {
   failAsUnsupported,
   failRendering,
@@ -34,6 +36,8 @@ export interface Environment {
   find(name: string): Template | undefined
   /** Called for each map lookup. `isCondition` is true inside the condition of an "if". */
   onRead?: ((dict: Dict, key: string, isCondition: boolean) => void) | undefined
+  /** If set, `required` and `fail` report their error here, and the template goes on. */
+  onStop?: ((error: RenderError) => void) | undefined
   tracer?: Tracer | undefined
   depth: number
   isCondition?: boolean
@@ -63,16 +67,19 @@ interface Frame extends Environment {
   pieces: Piece[]
   /** It has printed literal text that is not only spaces. */
   hasText?: boolean
+  /** The statement that is running. */
+  statement?: Statement
 }
 
 /** Runs a Go template with `dot` as "." and "$", and returns its output with a source map. */
 export function executeTemplate({ body, source }: Template, dot: Result, environment: Environment): Traced {
-  const { find, onRead, tracer, depth, isCondition } = environment
+  const { find, onRead, onStop, tracer, depth, isCondition } = environment
   if (depth > INPUT_LIMITS.chart.depth)
     failAsUnsupported(`including more than ${INPUT_LIMITS.chart.depth} levels of templates`)
   const frame: Frame = {
     find,
     onRead,
+    onStop,
     tracer,
     depth: depth + 1,
     isCondition,
@@ -114,6 +121,7 @@ function runAll(frame: Frame, statements: readonly Statement[], dot: Result): Ju
   spendSteps(1 + statements.length)
   for (const statement of statements) {
     frame.tracer?.onStatement(statement)
+    frame.statement = statement
     try {
       const jump = run(frame, statement, dot)
       frame.tracer?.onStatementEnd?.(statement)
@@ -283,8 +291,26 @@ function callFunction(
       defineFunction('sr', (text, data) => tpl(frame, text, source, data)),
       argValues,
     )
+  if (name === 'required' || name === 'fail')
+    return invokeFunction(name, name === 'fail' ? createFail(frame) : createRequired(frame), argValues)
   if (frame.onRead) reportKeys(frame, name, argValues.map(toPlainValue))
   return invokeFunction(name, FUNCTIONS.get(name) ?? failAsUnsupported(`the function "${name}"`), argValues)
+}
+
+/** A missing value is unknown, not empty as in `helm lint`, because Helm only installs the chart once it is set. */
+const createRequired = (frame: Frame) =>
+  defineFunction('sa', (message, value) => {
+    if (value !== null && value !== '') return value
+    stop(frame, message)
+    return PLACEHOLDER
+  })
+
+const createFail = (frame: Frame) => defineFunction('s', message => stop(frame, message))
+
+function stop({ onStop, source, statement }: Frame, message: string): '' {
+  if (!onStop) failRendering(message)
+  onStop(new RenderError(message, 'failure', statement && source.locate(statement)))
+  return ''
 }
 
 /** Reports the map lookups of `index`, `get` and `dig` to `onRead`. */

@@ -61,6 +61,6 @@ function formatLensTitle(diff: Diff, isInObject: (place: DiffLocation | undefine
 /** Returns the totals, or only the action if they are too long. Cutting them would remove the warning at their end. */
 function formatTotalsThatFit(diff: Diff): string {
   const totals = formatDiffTotals(diff)
-  if (totals.length <= DISPLAY_LIMITS.lensTitles.change) return totals
+  if (totals.length <= DISPLAY_LIMITS.changeLensLength) return totals
   return listDiffEntries(diff).some(({ danger }) => danger) ? 'Show dangerous changes' : SHOW_CHANGES
 }

@@ -230,7 +230,7 @@ function offerToMeetExpectation(text: OpenText, locatedProblem: LocatedProblem):
   if (!question || locatedProblem.problem.target !== undefined) return []
   const expectedAnswer = readExpectedAnswer(text, locatedProblem)
   const level = findExpectedLevel(text, locatedProblem)
-  if (!level && expectedAnswer !== 'allowed' && expectedAnswer !== 'mounted') return []
+  if (!level && expectedAnswer !== 'allowed') return []
   const title = level ? `Log this request at level ${level}` : 'Allow this request'
   const action = createQuickFix(title, locatedProblem)
   if (!text.session.hasCommands) return [{ ...action, search: () => findBestAllowEdit(text, { ...question, level }) }]

@@ -3,7 +3,7 @@ import { INPUT_LIMITS } from '../../base/limits.ts'
 import { suggestResources } from '../../kubernetes/resources.ts'
 import type { Arguments } from '../flags.ts'
 import type { ObjectError } from '../object-error.ts'
-import { type Rejected, requestProblem } from '../problem.ts'
+import { AUDIT_POLICY_IS_A_FILE, type Rejected, requestProblem } from '../problem.ts'
 import { type FindResource, type ResolvedResource, resolveResourceName, resourceOfKind } from '../resource-words.ts'
 import type { MeantUser } from '../user.ts'
 import type { Word } from '../words.ts'
@@ -214,6 +214,8 @@ function resolveFileObjects(
   const objects: LineObject[] = []
   for (const file of files) {
     const fileObjects = workspaceFiles?.objectsAt(file.text)
+    if (fileObjects?.some(({ apiGroup }) => apiGroup === 'audit.k8s.io'))
+      return requestProblem(file.offset, AUDIT_POLICY_IS_A_FILE)
     const type = fileObjects?.length ? undefined : typeInFileName(file.text)
     if (fileObjects?.length) objects.push(...fileObjects.map(ofFile))
     else if (type) objects.push(singleObject(resolveResourceName(type), ''))

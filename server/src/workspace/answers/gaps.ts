@@ -13,6 +13,7 @@ import { describeUnlisted, listUnlistedKinds } from '../files/unlisted.ts'
 import type { ChosenCluster } from '../target-selection/chosen-cluster.ts'
 import type { TargetSelection } from '../target-selection/clusters.ts'
 import { listPolicyKinds, READS } from '../target-selection/contents.ts'
+import { definesParticipant } from '../target-selection/query.ts'
 import { findBuildErrors } from '../target-selection/relevance.ts'
 import { findMissing } from '../target-selection/rendered-charts.ts'
 import { readObjectName } from '../targets/resource.ts'
@@ -85,9 +86,25 @@ export function findGapConditions<T>(
   const listDecidingObjects = () => values.flatMap(decidingObjects)
   // Additional objects cannot change a final answer, such as "allowed" in RBAC, but an unknown change to a deciding
   // object can.
-  if (isFinal?.(value)) return describeGap(uncertainObjects.length > 0 ? listDecidingObjects() : [], undefined)
+  if (isFinal?.(value)) {
+    const conditions = describeGap(uncertainObjects.length > 0 ? listDecidingObjects() : [], undefined)
+    return conditions.map(condition => ({ ...condition, keepsVerdict: true }))
+  }
   const uncovered = withoutCoveredPolicies(uncertainObjects, cluster, query.analyzer, listDecidingObjects)
-  return [...describeUnknowns(cluster, uncovered, query), ...describeFailedTargets(failed, cluster, query)].slice(0, 1)
+  const [condition] = [...describeUnknowns(cluster, uncovered, query), ...describeFailedTargets(failed, cluster, query)]
+  return condition ? [withLeaning(condition, cluster, query)] : []
+}
+
+/**
+ * Marks a gap's condition if the files still give a verdict. They do not after a limit, or for an account that only the
+ * gap can define: a chart usually binds its own accounts, so "no binding grants it" would mostly be wrong.
+ */
+function withLeaning(condition: Condition, { targets }: ChosenCluster, { participants }: QueryWithOutcome): Condition {
+  if (condition.holdsIf !== undefined || condition.gaps?.some(({ cause }) => cause.type === 'limit')) return condition
+  // Every namespace has the account "default".
+  const accounts = participants.filter(({ type, name }) => type === 'account' && name !== 'default')
+  const areDefined = accounts.every(account => targets.some(target => definesParticipant(target, account)))
+  return areDefined ? { ...condition, keepsVerdict: true } : { ...condition, note: 'no file defines this account' }
 }
 
 /** Rule 6: an account or pod that the row lacks can be in a target that failed to build, and so can its policies. */

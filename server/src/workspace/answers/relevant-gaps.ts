@@ -29,11 +29,7 @@ export interface QueryWithOutcome {
 export function findRelevantGaps(targets: readonly Target[], kinds: readonly string[], query: QueryWithOutcome): Gap[] {
   const { analyzer, participants } = query
   if (targets.every(({ gaps }) => gaps.length === 0)) return []
-  const candidates = resolveGapScopes(targets, participants).filter(
-    gap =>
-      canScopeHold(gap.scope, { kinds }) &&
-      (gap.cause.type !== 'dependency' || canHaveParticipant(gap, participants, targets)),
-  )
+  const candidates = resolveGapScopes(targets, participants).filter(({ scope }) => canScopeHold(scope, { kinds }))
   const question: GapQuestion = {
     ...query,
     namespacesOf: participant => listPossibleNamespaces(participant, targets),
@@ -89,24 +85,6 @@ function listPossibleNamespaces(participant: Participant, targets: readonly Targ
   if (participant.namespace) return [participant.namespace]
   const namespaces = targets.flatMap(target => findMatches(participant, target)).map(({ namespace }) => namespace)
   return namespaces.length > 0 ? namespaces : ['']
-}
-
-/**
- * Checks whether a gap can contain a service account or workload that the query names and no target defines. A missing
- * chart dependency only matters for such participants, or if the query names no participant.
- */
-function canHaveParticipant(gap: Gap, participants: readonly Participant[], targets: readonly Target[]): boolean {
-  const namedParticipants = participants.filter(isNamedParticipant)
-  const isUnknown = (participant: Participant) => targets.every(target => findMatches(participant, target).length === 0)
-  return (
-    namedParticipants.length === 0 ||
-    namedParticipants.some(
-      participant =>
-        ['account', 'pods'].includes(participant.type) &&
-        canScopeHold(gap.scope, { namespaces: [participant.namespace ?? ''] }) &&
-        isUnknown(participant),
-    )
-  )
 }
 
 /**

@@ -1,8 +1,8 @@
 /** A row is a query's result in one cluster. An answer is a list of rows. */
 
-import { joinShortList } from '../../analyzers/shared/quoting.ts'
 import { titleOfTarget } from '../../api/answer-notes.ts'
 import { mapTask, type Task } from '../../base/task.ts'
+import { listAnd, shortenList } from '../../base/wording.ts'
 import type { Gap } from '../../cluster/gap.ts'
 import { FILES_NAMESPACE_REASON } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
@@ -19,8 +19,10 @@ export interface Condition {
   reason: string
   /** The case in which the answer is correct: "overlays/prod is applied". Absent for a gap. */
   holdsIf?: string
-  /** Explains why the fact is unknown, if that is not clear from `holdsIf`. */
+  /** Explains why the fact is unknown, if that is not clear from `holdsIf` or `reason`. */
   note?: string
+  /** True if the files that were read still give a verdict, which a gap may change. */
+  keepsVerdict?: boolean
   /** True if a download can resolve one of the gaps that cause this condition. */
   needsDownload?: boolean
   /** The gaps that cause this condition. Only set if it has no other cause. */
@@ -54,6 +56,12 @@ export const isSameResult = <T>(a: Row<T>, b: Row<T>, { isSame }: ClusterQuery<T
 
 export const isDefinite = ({ conditions }: Row<unknown>): boolean => conditions.length === 0
 
+export const keepsVerdict = (conditions: readonly Condition[]): boolean =>
+  conditions.every(condition => condition.keepsVerdict)
+
+/** Checks whether a row's value is definite, or only a gap can change it. */
+export const hasVerdict = ({ conditions }: Row<unknown>): boolean => keepsVerdict(conditions)
+
 export const hasFile = ({ cluster }: Row<unknown>, uri: string | undefined): boolean =>
   uri !== undefined && cluster.targets.some(({ files }) => files.has(resolvePath(uri)))
 
@@ -74,7 +82,9 @@ export function nameClusters(clusters: readonly ChosenCluster[], { nameOf }: Sna
       : nameOf(target.path)
   return clusters.map(({ targets }) => {
     const [first = '', ...others] = targets.map(nameTarget)
-    return others.length === 0 ? first : `${titleOfTarget(first)} with ${joinShortList(others, 'and', titleOfTarget)}`
+    if (others.length === 0) return first
+    const titles = shortenList(others.map(titleOfTarget), { most: 2 })
+    return `${titleOfTarget(first)} with ${listAnd(titles)}`
   })
 }
 

@@ -13,7 +13,7 @@ import { canPrintKind } from '../charts/template-kinds.ts'
 import { resolvePath } from '../files/paths.ts'
 import type { Snapshot } from '../snapshot/snapshot.ts'
 import { type ChosenCluster, joinTargets } from '../target-selection/chosen-cluster.ts'
-import { isEnabled, standsAlone } from '../targets/target.ts'
+import { isEnabled, standsAlone, type Target } from '../targets/target.ts'
 
 /** A variant of a cluster in which a disabled file, template or rule is enabled. */
 export interface Toggle {
@@ -63,7 +63,7 @@ export function* findDisabledParts(
     const enabledRelease = yield* chart.withTemplate(template)
     const title = enabledRelease?.set.join(' and ')
     // Skip the template if no values enable it, or if they make more of the chart unreadable.
-    if (!enabledRelease || title === undefined || enabledRelease.target.gaps.length > chart.gaps.length) continue
+    if (!enabledRelease || title === undefined || hasNewGap(enabledRelease.target, chart)) continue
     if (toggles.some(toggle => toggle.title === title)) continue
     const toggledTargets = targets.map(target => (target === chart ? enabledRelease.target : target))
     const values = { target: chart.path, set: enabledRelease.set }
@@ -79,6 +79,9 @@ export function* findDisabledParts(
     untried: countOverLimit(optional.size) + countOverLimit(disabledTemplates.length),
   }
 }
+
+const hasNewGap = (toggled: Target, { gaps }: Target): boolean =>
+  toggled.gaps.some(({ id }) => !gaps.some(gap => gap.id === id))
 
 /**
  * Finds the --set arguments that add a rule, peer or port to these rendered policies, and returns a variant of the
@@ -96,7 +99,7 @@ export function* findDisabledRules(
     const setArgumentLists = templates.length > 0 ? (yield* chart.findItemToggles(templates)).toggles : []
     for (const set of setArgumentLists.filter(({ length }) => length > 0).slice(0, INPUT_LIMITS.alternatives)) {
       const toggledRelease = yield* chart.withValues(set)
-      if (toggledRelease.gaps.length > chart.gaps.length) continue
+      if (hasNewGap(toggledRelease, chart)) continue
       const toggledTargets = targets.map(target => (target === chart ? toggledRelease : target))
       const values = { target: chart.path, set }
       toggles.push({ title: set.join(' and '), cluster: joinTargets(snapshot, toggledTargets, parts), values })

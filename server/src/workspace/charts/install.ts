@@ -6,7 +6,6 @@ import { groupBy } from '../../base/group-by.ts'
 import { memoize } from '../../base/memoize.ts'
 import { prefilter } from '../../base/prefilter.ts'
 import { flatMapTask, runSync, type Task } from '../../base/task.ts'
-import { listAnd } from '../../base/wording.ts'
 import { type Gap, type GapInput, IN_ALL_NAMESPACES, IN_TARGET, scopeOfDestination } from '../../cluster/gap.ts'
 import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import { WORKLOAD_KINDS } from '../../cluster/pod-places.ts'
@@ -23,10 +22,10 @@ import { inputsOfValues, versionInput } from '../targets/gap-inputs.ts'
 import { type Build, gapsOfUnread, type Resource, toResource } from '../targets/resource.ts'
 import { findAbsentApis, findDefinedApis, type ReleaseApis } from './apis.ts'
 import { isInstalledByHelm, readObjectsOfKinds, readRenderedObjects } from './rendered-objects.ts'
-import { canChangeValues, canPrintKind, findTemplateKinds } from './template-kinds.ts'
+import { canChangeValues, canPrintKind, findFileKinds, listWrittenKinds } from './template-kinds.ts'
 
 export interface Installation extends Build, ReleaseApis {
-  /** Assumptions about missing dependencies, dependencies taken from elsewhere in the project, and add-on APIs. */
+  /** Assumptions about required values, dependencies taken from elsewhere in the project, and add-on APIs. */
   assumptions: readonly string[]
   /** The templates that print nothing. */
   silent: readonly ChartFile[]
@@ -97,11 +96,16 @@ export function* installRelease(
     renderingGaps.push({ origin: overBudgetOutput.origin, reason: OVER_BUDGET.output, cause: 'unsupported' })
   const objects = parsedOutputs.flatMap(output => output.objects ?? [])
   const hasFailure = rendering.gaps.some(({ cause }) => cause === 'failure')
+  const findKinds = ({ template, continued }: RenderingGap): string[] | undefined => {
+    if (!template || !continued) return template && findFileKinds(template)
+    const printed = parsedOutputs.find((_, i) => rendering.outputs[i] === continued.output)?.objects ?? []
+    return [...listWrittenKinds(template.text()), ...printed.map(({ kind = '' }) => kind)].filter(Boolean)
+  }
   return {
     resources: parsedOutputs.flatMap(({ resources }) => resources),
     printed: groupBy(parsedOutputs, ({ origin }) => origin.file),
     gaps: [
-      ...renderingGaps.map(gap => toGap(gap, chart, release)),
+      ...renderingGaps.map(gap => toGap(gap, findKinds(gap), chart, release)),
       ...objects.flatMap(object => findSyntaxGap(object, chart, fileAt) ?? []),
       ...listUnreadGaps(chart, release),
     ],
@@ -162,7 +166,7 @@ function findSyntaxGap(
 /** Lists the assumptions of a rendering, as an answer shows them under "Assumes". */
 function listRenderingAssumptions(rendering: Rendering, release: Release): string[] {
   const { borrowed, ranges, gaps } = rendering
-  const missingDependencies = [...new Set(gaps.flatMap(({ dependency }) => dependency ?? []))]
+  const stop = gaps.find(({ continued }) => continued)
   // A template can check whether an add-on such as Cilium is installed. Only mention that if the template prints a
   // policy.
   const addOnApis = findAbsentApis(rendering, release, file => POLICY_KIND.test(file.text()))
@@ -170,9 +174,7 @@ function listRenderingAssumptions(rendering: Rendering, release: Release): strin
     ...new Set(borrowed.map(({ name }) => `chart ${name} from these files`)),
     ...ranges.map(({ name, range, version }) => `version ${version} of chart ${name} for ${range || 'the newest'}`),
     ...addOnApis.map(api => `no API ${api}`),
-    ...(missingDependencies.length > 0
-      ? [`no effect of the missing ${listAnd(missingDependencies)} on other workloads`]
-      : []),
+    ...(stop ? [`the required values are set (${stop.reason})`] : []),
   ]
 }
 
@@ -210,7 +212,8 @@ const formatOrigin = ({ file, start }: Origin, chart: Chart): string =>
  * their namespaces and kinds, and a diff compares `inputs` to tell whether they may have changed.
  */
 function toGap(
-  { origin, reason, template, dependency, remote, printingText }: RenderingGap,
+  { origin, reason, template, dependency, remote, continued }: RenderingGap,
+  kinds: readonly string[] | undefined,
   chart: Chart,
   release: Release,
 ): Gap {
@@ -228,13 +231,14 @@ function toGap(
       ],
     }
   const failedSubject = template === undefined ? `chart ${chart.name}, which` : `a template of chart ${chart.name} that`
-  const templateKinds = printingText ? findTemplateKinds(printingText) : undefined
-  const kinds = printingText === '' ? [] : templateKinds
-  const fullReason = `${failedSubject} cannot be rendered (${place}: ${reason})`
+  const fullReason = continued
+    ? `the values that chart ${chart.name} requires (${place}: ${reason})`
+    : `${failedSubject} cannot be rendered (${place}: ${reason})`
   const id = `template ${chart.name} ${toPathInChart(origin.file.path, chart)} ${reason}`
   if (Object.values(OVER_BUDGET).includes(reason))
     return { id, reason: fullReason, cause: { type: 'limit' }, scope: { ...IN_ALL_NAMESPACES, kinds } }
-  return { id, reason: fullReason, cause: { type: 'failure', template }, scope: { ...IN_TARGET, kinds } }
+  const cause = { type: 'failure', template: template?.text(), needsValues: continued !== undefined } as const
+  return { id, reason: fullReason, cause, scope: { ...IN_TARGET, kinds } }
 }
 
 /** Returns the values that a dependency receives: the values under its name, and the global values. */

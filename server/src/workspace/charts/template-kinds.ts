@@ -49,10 +49,13 @@ export const listWrittenKinds = (text: string): string[] =>
 const isTemplate = ({ path }: ChartFile): boolean =>
   /(?:^|\/)templates\//.test(path) && !/\/(?:_[^/]*|NOTES\.txt)$/.test(path)
 
-const kindsOfFile = memoizeByObject((file: ChartFile) => (isTemplate(file) ? findTemplateKinds(file.text()) : []))
+/** Like `findTemplateKinds`, for any file of a chart. */
+export const findFileKinds = memoizeByObject((file: ChartFile) =>
+  isTemplate(file) ? findTemplateKinds(file.text()) : [],
+)
 
 export const canPrintKind = (file: ChartFile, kinds: readonly string[]): boolean =>
-  kindsOfFile(file)?.some(kind => kinds.includes(kind)) ?? true
+  findFileKinds(file)?.some(kind => kinds.includes(kind)) ?? true
 
 /** Checks whether a template can mutate .Values. Such a template affects later templates, so it must always run. */
 export const canChangeValues = memoizeByObject(

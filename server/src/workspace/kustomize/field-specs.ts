@@ -5,6 +5,7 @@
 
 import { changeFieldAt, type FieldChange, withTextFields } from '../../objects/changed-tree.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
+import type { StructReader } from '../../objects/struct-reader.ts'
 import type { MappingNode, Node } from '../../yaml/tree.ts'
 
 /** A field in the objects of one kind. Without `kind` or `group`, it applies to all of them. */
@@ -27,6 +28,15 @@ const specs = (types: readonly string[], paths: readonly string[], createFrom?: 
 
 const ANY_KIND = ['']
 const CREATE = 0
+
+/** Reads an item of a transformer's "fieldSpecs" that is known to select the object. "\/" is a slash within a key. */
+export const readFieldSpec = (spec: StructReader): FieldSpec => ({
+  path: spec
+    .text('path')
+    .split(/(?<!\\)\//)
+    .map(key => key.replaceAll('\\/', '/').replace(/\[\]$/, '')),
+  ...(spec.bool('create') && { createFrom: CREATE }),
+})
 
 const below = (parent: string, paths: readonly string[]): string[] => paths.map(path => `${parent}.${path}`)
 

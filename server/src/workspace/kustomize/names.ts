@@ -11,11 +11,25 @@ import { createKubernetesObject, type KubernetesObject } from '../../objects/obj
 import type { MappingNode } from '../../yaml/tree.ts'
 import type { Kustomization } from '../project/kustomization.ts'
 import { type ObjectName, type Resource, withRenameRecorded, withRoot, withUnknownChange } from '../targets/resource.ts'
-import { changeFields, isNamespacedForKustomize, NAMESPACE_FIELDS } from './field-specs.ts'
+import { changeFields, type FieldSpec, isNamespacedForKustomize, NAMESPACE_FIELDS } from './field-specs.ts'
 import { overridesLabelsInPart, withAddedAnnotations, withAddedLabels } from './labels.ts'
 
 /** kustomize 5.7, plugin/builtin/prefixtransformer */
 const KINDS_WITHOUT_PREFIX = ['CustomResourceDefinition', 'APIService', 'Namespace']
+
+/** Adds a prefix and a suffix to the fields of `specs`, like kustomize's PrefixTransformer and SuffixTransformer. */
+export function withAffixes(resource: Resource, prefix: string, suffix: string, specs: readonly FieldSpec[]): Resource {
+  const { object, prefixes, suffixes } = resource
+  if (KINDS_WITHOUT_PREFIX.includes(object.kind ?? '')) return resource
+  const addAffixes = replaceTexts(text => prefix + text + suffix)
+  const root = changeFields(object.root, object, specs, old => addAffixes(old ?? createScalarNode('', undefined)))
+  if (!specs.some(({ path }) => path.join('/') === 'metadata/name')) return withRoot(resource, root)
+  return {
+    ...withRoot(resource, root),
+    prefixes: prefixes + (prefix && `/${prefix}`),
+    suffixes: suffixes + (suffix && `/${suffix}`),
+  }
+}
 
 /** Applies a kustomization's namespace, prefix, suffix, labels and annotations to a resource. */
 export function renameResource(resource: Resource, kustomization: Kustomization): Resource {

@@ -77,6 +77,17 @@ export function* readPatches(
   }
 }
 
+/**
+ * Reads the inline patch of a PatchTransformer, which has the same fields as an item of "patches". One with "path" is
+ * not read, because that file is no known input of the build.
+ */
+export const readPatchOfTransformer = memoizeByObject(({ root, object, at }: Patch): Patch[] => {
+  const transformer = createReader(root, at)
+  return parseInlinePatch(transformer.text('patch'), object, [...at, 'patch']).flatMap(document =>
+    toPatches(document, transformer),
+  )
+})
+
 type PatchDocument = Pick<Patch, 'object' | 'at'> & { document: YamlDocument }
 
 const parseInlinePatch = (text: string, object: KubernetesObject, at: Path): PatchDocument[] =>

@@ -1,10 +1,12 @@
 import { createReader, type StructReader } from '../../objects/struct-reader.ts'
 import { type Resource, withRoot, withUnknownChange } from '../targets/resource.ts'
+import { readFieldSpec } from './field-specs.ts'
 import { readImageChange, withChangedImages } from './images.ts'
 import { withMetadata } from './labels.ts'
+import { withAffixes } from './names.ts'
 import { applyNamespaceTransformer } from './namespace-transformer.ts'
 import { isPatchTarget } from './patch-target.ts'
-import { canFieldMatter, type Patch } from './patches.ts'
+import { applyPatch, canFieldMatter, type Patch, readPatchOfTransformer } from './patches.ts'
 
 /**
  * These transformers only change replica counts and the names of generated objects, unless "fieldSpecs" names other
@@ -16,12 +18,20 @@ const METADATA_TRANSFORMERS = new Map([
   ['AnnotationsTransformer', 'annotations'],
 ])
 
+/** The fields that each of these transformers reads. */
+const AFFIX_TRANSFORMERS = new Map([
+  ['PrefixTransformer', ['prefix']],
+  ['SuffixTransformer', ['suffix']],
+  ['PrefixSuffixTransformer', ['prefix', 'suffix']],
+])
+
 /**
- * Applies an item of "transformers" to a resource. Only namespace, image, label and annotation transformers are
- * supported. Any other transformer that can matter is recorded as an unknown change.
+ * Applies an item of "transformers" to a resource, or returns undefined if it deletes the resource. Only the builtin
+ * transformers for names, namespaces, images, labels, annotations and inline patches are supported. Any other
+ * transformer that can matter is recorded as an unknown change.
  */
-export function applyTransformer(resource: Resource, { root }: Patch, folder: string): Resource {
-  const transformer = createReader(root, [])
+export function applyTransformer(resource: Resource, item: Patch, folder: string): Resource | undefined {
+  const transformer = createReader(item.root, [])
   const [kind, patchTarget] = [transformer.text('kind'), transformer.struct('target')]
   if (patchTarget && isPatchTarget(patchTarget, resource) === false) return resource
   const specs = findFieldSpecs(resource, transformer, 'fieldSpecs')
@@ -30,18 +40,28 @@ export function applyTransformer(resource: Resource, { root }: Patch, folder: st
     const imageTag = transformer.struct('imageTag')
     return imageTag ? withChangedImages(resource, [readImageChange(imageTag)]) : resource
   }
-  if (kind === 'NamespaceTransformer' && transformer.text('apiVersion') === 'builtin')
-    return applyNamespaceTransformer(
+  if (transformer.text('apiVersion') !== 'builtin') return withUnknownChange(resource, folder)
+  if (kind === 'NamespaceTransformer')
+    return applyNamespaceTransformer(resource, transformer, specs.map(readFieldSpec), folder)
+  if (kind === 'PatchTransformer' && transformer.text('patch') !== '')
+    return readPatchOfTransformer(item).reduce<Resource | undefined>(
+      (before, patch) => before && applyPatch(before, patch, folder),
       resource,
-      transformer,
-      specs.map(spec => spec.text('path')),
-      folder,
     )
-  const metadataKey = METADATA_TRANSFORMERS.get(kind)
-  if (metadataKey === undefined) return withUnknownChange(resource, folder)
+  const affixKeys = AFFIX_TRANSFORMERS.get(kind)
+  if (affixKeys && transformer.given('fieldSpecs')) {
+    const readAffix = (key: string) => (affixKeys.includes(key) ? transformer.text(key) : '')
+    return withAffixes(resource, readAffix('prefix'), readAffix('suffix'), specs.map(readFieldSpec))
+  }
+  return applyMetadataTransformer(resource, transformer, specs) ?? withUnknownChange(resource, folder)
+}
+
+/** Applies a LabelTransformer or AnnotationsTransformer. Returns undefined for other kinds, and for further fields that can matter. */
+function applyMetadataTransformer(resource: Resource, transformer: StructReader, specs: readonly StructReader[]) {
+  const metadataKey = METADATA_TRANSFORMERS.get(transformer.text('kind'))
+  if (metadataKey === undefined) return undefined
   const targetsMetadata = (spec: StructReader) => spec.text('path') === `metadata/${metadataKey}`
-  if (specs.some(spec => !targetsMetadata(spec) && canFieldMatter(resource, spec.text('path'))))
-    return withUnknownChange(resource, folder)
+  if (specs.some(spec => !targetsMetadata(spec) && canFieldMatter(resource, spec.text('path')))) return undefined
   const hasMetadataField = createReader(resource.object.root, []).struct('metadata')?.given(metadataKey)
   if (!specs.some(spec => targetsMetadata(spec) && (hasMetadataField || spec.bool('create')))) return resource
   return withRoot(resource, withMetadata(resource.object.root, metadataKey, [...transformer.textMap(metadataKey)]))

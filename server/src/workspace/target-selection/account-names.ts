@@ -15,6 +15,7 @@ import type { SourceFile } from '../files/source-file.ts'
 import type { DeclaredParticipant } from '../snapshot/declared-participants.ts'
 import type { Snapshot } from '../snapshot/snapshot.ts'
 import { isEnabled, isTestData, type Target } from '../targets/target.ts'
+import { findInstalledBases } from './missing-names.ts'
 import { findMatches, listParticipants } from './participants.ts'
 import { guessReleases } from './releases.ts'
 
@@ -84,7 +85,8 @@ function listUserNames({ kind, root, path }: KubernetesObject): string[] {
 function* findAccountsNamed(name: string, snapshot: Snapshot): Task<DeclaredParticipant[][]> {
   const { built, charts } = yield* snapshot.targets()
   const participant = { type: 'account', name } as const
-  const accountsOutsideCharts = built.filter(isEnabled).map(target => findMatches(participant, target))
+  const bases = yield* findInstalledBases(snapshot, built, { participants: [participant] })
+  const accountsOutsideCharts = [...built.filter(isEnabled), ...bases].map(target => findMatches(participant, target))
   if (accountsOutsideCharts.some(({ length }) => length > 0)) return accountsOutsideCharts
   const isInAccountName = ({ chart }: InstallableChart) => name.includes(chart.name)
   const likelyCharts = charts.filter(chart => chart.isNamed || charts.length === 1 || isInAccountName(chart))

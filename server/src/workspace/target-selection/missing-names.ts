@@ -4,7 +4,7 @@ import type { Participant } from '../../analyzers/contract/reads.ts'
 import { isKustomization } from '../../base/file-names.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { prefilter } from '../../base/prefilter.ts'
-import { mapTask, type Task } from '../../base/task.ts'
+import type { Task } from '../../base/task.ts'
 import { WORKLOAD_KINDS } from '../../cluster/pod-places.ts'
 import { inTargetNamespace } from '../../objects/applied-to.ts'
 import type { ChartTarget } from '../charts/chart-target.ts'
@@ -21,29 +21,41 @@ import { findMatches, findMatchesInAnyNamespace } from './participants.ts'
 import { hasParticipant, isAccountOrPods, mayHaveParticipant, type Query } from './query.ts'
 
 /**
- * Finds the outermost bases that define an account or workload which all their overlays move to another namespace, or
- * only pack into an OLM bundle.
+ * Finds the included kustomizations that are an installation of their own. Such a base defines an account or workload of
+ * the query, and either sets its namespace or is the only build that has it there. Of nested bases, the outermost counts.
  */
-export function* findHiddenBases(snapshot: Snapshot, built: readonly Target[], query: Query): Task<Target[]> {
-  // A binding's subject (`isBound`) and a Service (`selector`) only refer to accounts and pods.
-  const defines = (target: Target, participant: Participant) =>
-    findMatches(participant, target).some(({ namespace, isBound, selector }) => namespace && !isBound && !selector)
+export function* findInstalledBases(snapshot: Snapshot, built: readonly Target[], query: Query): Task<Target[]> {
   const builds = built.filter(target => isEnabled(target) && target.source !== 'files')
-  const missing = query.participants
-    .filter(participant => isAccountOrPods(participant) && participant.namespace)
-    .filter(participant => !builds.some(target => defines(target, participant) && !isOperatorBundle(target)))
-  const overlays = missing.length === 0 ? [] : builds.filter(({ source }) => source === 'kustomization')
+  const participants = query.participants.filter(isAccountOrPods)
+  const missing = participants
+    .filter(({ namespace }) => namespace)
+    .filter(participant => !builds.some(target => definesInNamespace(target, participant) && !isOperatorBundle(target)))
   const project = snapshot.project()
-  const candidates = [...new Set(overlays.flatMap(({ files }) => [...files].filter(isKustomization)))]
-    .flatMap(path => project.kustomizationAt(resolvePath(path, '..')) ?? [])
-    .filter(base => project.isIncluded(base.folder) && !base.isComponent)
-    .filter(base => missing.some(({ namespace = '' }) => mentionsNamespace(base, namespace, project)))
-  const bases = (yield* mapTask(candidates, (yield* snapshot.targets()).buildIncluded)).filter(base =>
-    missing.some(participant => defines(base, participant)),
-  )
+  const listSought = (base: Kustomization) => [
+    ...participants.filter(({ name, namespace = base.namespace }) => name && namespace && namespace === base.namespace),
+    ...missing.filter(({ namespace = '' }) => mentionsNamespace(base, namespace, project)),
+  ]
+  const { buildIncluded } = yield* snapshot.targets()
+  const bases: Target[] = []
+  for (const kustomization of participants.length > 0 ? listBases(builds, project) : []) {
+    const sought = listSought(kustomization)
+    const base = sought.length > 0 ? yield* buildIncluded(kustomization) : undefined
+    if (base && sought.some(participant => definesInNamespace(base, participant))) bases.push(base)
+  }
   return bases.filter(
     base => !bases.some(outer => outer !== base && [...base.files].every(path => outer.files.has(path))),
   )
+}
+
+/** A binding's subject (`isBound`) and a Service (`selector`) only refer to accounts and pods. */
+const definesInNamespace = (target: Target, participant: Participant): boolean =>
+  findMatches(participant, target).some(({ namespace, isBound, selector }) => namespace && !isBound && !selector)
+
+function listBases(builds: readonly Target[], project: Project): Kustomization[] {
+  const overlays = builds.filter(({ source }) => source === 'kustomization')
+  return [...new Set(overlays.flatMap(({ files }) => [...files].filter(isKustomization)))]
+    .flatMap(path => project.kustomizationAt(resolvePath(path, '..')) ?? [])
+    .filter(base => project.isIncluded(base.folder) && !base.isComponent)
 }
 
 const mentionsNamespace = prefilter((kustomization: Kustomization, namespace: string, { filesFor, fileAt }: Project) =>

@@ -1,6 +1,6 @@
 /** Rule 2: joins the targets of a query into the groups that become its rows. */
 
-import type { Participant } from '../../analyzers/contract/reads.ts'
+import { isNamedParticipant, type Participant } from '../../analyzers/contract/reads.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoize } from '../../base/memoize.ts'
@@ -11,8 +11,15 @@ import { type Groups, groupTargets } from '../targets/group.ts'
 import { appliedObjects, isEntryPoint, type Target } from '../targets/target.ts'
 import { isAssumedNamespace } from './contents.ts'
 import { findMatches } from './participants.ts'
-import { definesParticipant, hasAnyParticipant, isAboutEverything, type Query } from './query.ts'
-import type { ReadTest } from './relevance.ts'
+import {
+  definesParticipant,
+  hasAnyParticipant,
+  isAboutEverything,
+  isAccountOrPods,
+  mayHaveParticipant,
+  type Query,
+} from './query.ts'
+import { isInEveryCluster, type ReadTest } from './relevance.ts'
 
 interface Candidates {
   /** The targets that the query is about. Each group has one of them. */
@@ -50,13 +57,35 @@ export function* groupForQuery(
     minimizesGroups: false,
   })
   const chosenSet = new Set(chosen)
+  const dropGapOnlyTargets = query.request && !isPicked ? createGapFilter(query, chosenSet, isRead) : undefined
   const joined = distinctBy(
-    groups.map(group => withoutCopies(group, chosenSet, isRead)),
+    groups.map(group => withoutCopies(dropGapOnlyTargets?.(group) ?? group, chosenSet, isRead)),
     group => group.map(target => joinable.indexOf(target)).join(),
   )
     .filter(group => group.some(target => chosenSet.has(target)))
     .filter(group => group.length > 1 || !group.some(target => alone.has(target)))
   return { groups: [...joined, ...Array.from(alone, target => [target])], isComplete }
+}
+
+/**
+ * Returns a function that removes the targets that only add a gap to a group. Such a target stays if the gap may have a
+ * named account or pod that the group lacks, or acts on every cluster, as a Kyverno rule does.
+ */
+function createGapFilter(query: Query, chosen: ReadonlySet<Target>, isRead: ReadTest) {
+  const named = query.participants.filter(isNamedParticipant).filter(isAccountOrPods)
+  const isAlwaysKept = memoize(
+    (target: Target) =>
+      hasAnyParticipant(target, query) ||
+      target.gaps.some(isInEveryCluster) ||
+      appliedObjects(target).some(object => isRead(object, target)),
+  )
+  return (group: readonly Target[]): readonly Target[] => {
+    const missing = named.filter(participant => !group.some(target => definesParticipant(target, participant)))
+    const kept = group.filter(
+      target => isAlwaysKept(target) || missing.some(participant => mayHaveParticipant(target, participant)),
+    )
+    return kept.some(target => chosen.has(target)) ? kept : group
+  }
 }
 
 /** Removes the targets that add nothing to a group, because its chosen targets define all objects that the query reads there. */

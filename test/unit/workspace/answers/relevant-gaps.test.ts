@@ -59,13 +59,14 @@ describe('A template that fails', () => {
     ['validate.yaml', '{{ $host := required "no host" .Values.host }}', false],
     ['validate.yaml', '{{ include "validate" . | nindent 0 }}', false],
     ['NOTES.txt', `Open {{ .Values.host }}${FAIL}`, false],
-    ['extra.yaml', `${FAIL}{{ toYaml .Values.extra }}`, true],
-    ['extra.yaml', `${FAIL}{{ include "print" . }}`, true],
+    ['extra.yaml', `${FAIL}{{ include "print" . }}`, false],
+    ['extra.yaml', `${FAIL}{{ .Values.a.b }}{{ include "print" . }}`, true],
+    ['extra.yaml', `${FAIL}{{ print "kind: RoleBinding" }}`, true],
     ['extra.yaml', `{{ if .Values.host }}\n${BINDING}{{ else }}${FAIL}{{ end }}`, true],
   ]
   for (const [name, text, isGap] of CASES) {
     it(`is ${isGap ? '' : 'not '}a gap: ${JSON.stringify(text.slice(0, 50))} in ${name}`, () =>
-      assert.match(dependsOn(withTemplate(name, text)) ?? 'no answer', isGap ? /cannot be rendered/ : /^$/))
+      assert.match(dependsOn(withTemplate(name, text)) ?? 'no answer', isGap ? /no host/ : /^$/))
   }
 })
 
@@ -89,7 +90,7 @@ describe('A gap that can only have RoleBindings', () => {
   const CASES = { 'list pods': true, 'list pods -A': false, 'list nodes': false, 'get /metrics': false }
   for (const [request, canMatter] of Object.entries(CASES)) {
     it(`${canMatter ? 'can' : 'cannot'} change who can ${request}`, () => {
-      assert.equal(/cannot be rendered/.test(workspace.whoMay(request).dependsOn.join()), canMatter)
+      assert.equal(/no host/.test(workspace.whoMay(request).dependsOn.join()), canMatter)
     })
   }
 })

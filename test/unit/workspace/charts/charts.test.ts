@@ -234,9 +234,8 @@ describe('A missing dependency', () => {
     }
     assert.match(ask('eu/shop-web -> eu/shop-cache 6379', changed).dependsOn.join(), /the dependency cache/)
   })
-  it('is an assumption for the others', () => {
-    const { allowed, assumptions } = ask('eu/shop-jobs -> eu/shop-db 5432', lacking)
-    assert.deepEqual([allowed, assumptions[1]], [false, 'no effect of the missing cache on other workloads'])
+  it('can change the verdict for the others', () => {
+    assert.match(ask('eu/shop-jobs -> eu/shop-db 5432', lacking).dependsOn.join(), /the dependency cache/)
   })
 })
 

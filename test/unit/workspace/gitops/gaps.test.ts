@@ -94,10 +94,38 @@ function assertAnswer(files: Files, request: string, expected: boolean | RegExp)
 
 for (const [title, objects, request, expected] of CASES) {
   const files = Object.fromEntries(objects.map((text, i) => [`apps/part${i}/all.yaml`, text]))
-  test(title, () => assertAnswer(files, request, expected))
+  // A folder that only adds a gap joins no row, so the plain files share one.
+  test(title, () => assertAnswer({ 'apps/all.yaml': join(...objects) }, request, expected))
   test(`${title}, in an entry point`, () =>
     assertAnswer({ ...files, 'home/sync.yaml': flux('apps', './apps') }, request, expected))
 }
+
+test('A folder that only adds a gap joins no row, and is listed as left out', () => {
+  const [answer] = open({ 'charts/all.yaml': NOTES, 'apps/all.yaml': join(PODS, DENY('notes')) }).explain(CONNECTION)
+  assert.deepEqual([answer?.word, answer?.omissions], ['Denied', ['Not included, and not fully read: charts/all.yaml']])
+})
+
+test('A Kyverno rule in another folder joins the row', () =>
+  assertAnswer({ 'rules/all.yaml': EGRESS, 'apps/all.yaml': PODS }, CONNECTION, /generates/))
+
+test('Rows that have or lean to one verdict are one answer, which is only definite if all are', () => {
+  const denied = binding('ada', 'view', 'namespace: notes')
+  const files = {
+    'dev/sync.yaml': flux('apps', './apps/dev'),
+    'prod/sync.yaml': flux('apps', './apps/prod'),
+    'apps/dev/all.yaml': denied,
+    'apps/prod/all.yaml': join(denied, NOTES),
+  }
+  const { word, likely, table, deniedIn, reason } = open(files).explain('delete pods -n notes --as ada')[0] ?? {}
+  assert.deepEqual([word, likely, table, deniedIn], ['Depends', 'Denied', undefined, ['dev']])
+  assert.match(reason ?? '', /^Not read: the chart of HelmRelease notes/)
+})
+
+test('A leaning meets no expectation', () => {
+  const text = `# expect: ${CONNECTION} => denied\n${join(DENY('notes'), NOTES, PODS)}`
+  const problems = open({ 'all.yaml': text }).check()
+  assert.match(problems.find(({ rule }) => rule === 'expect/unmet')?.message ?? '', /depends on the chart/)
+})
 
 test('A remote resource is a gap of its application, and not of the cluster', () => {
   const files = {
@@ -128,7 +156,7 @@ test('An answer by name says in which cluster it depends', () => {
   }
   assert.equal(
     open(files).explain('delete pods -n notes --as ada')[0]?.verdict,
-    'Depends on the installation: Allowed in dev. Depends in prod. In dev: ClusterRole edit allows it, through RoleBinding notes/ada',
+    'Depends on the installation: Allowed in dev. Denied by these files in prod. In dev: ClusterRole edit allows it, through RoleBinding notes/ada',
   )
 })
 

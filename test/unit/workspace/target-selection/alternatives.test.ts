@@ -48,12 +48,12 @@ const CASES: [title: string, files: Record<string, string>, reason: string, note
   [
     'A resource that was not read can change the answer',
     { 'kustomization.yaml': 'resources: [db.yaml, deny.yaml, large.yaml]', 'db.yaml': POD, 'deny.yaml': DENY },
-    'It would be denied, but the objects from large.yaml can change that',
+    'Not read: the objects from large.yaml',
   ],
   [
     'A patch that was not read can change any object',
     { ...APPS, 'apps/kustomization.yaml': 'resources: [db.yaml, deny.yaml]\npatches: [{ path: large.yaml }]' },
-    'It would be denied, but the changes that apps makes to Pod db can change that',
+    'Not read: the changes that apps makes to Pod db',
   ],
   [
     'A patch whose text an editor does not keep can change its target',
@@ -62,7 +62,7 @@ const CASES: [title: string, files: Record<string, string>, reason: string, note
       'apps/a.yaml': '',
       'apps/kustomization.yaml': 'resources: [db.yaml, deny.yaml]\npatches: [{ path: a.yaml, target: { name: deny } }]',
     },
-    'It would be denied, but the changes that apps makes to NetworkPolicy deny can change that',
+    'Not read: the changes that apps makes to NetworkPolicy deny',
   ],
   ...(['in (a, b)', 'notin (a)'] as const).map((condition, i): (typeof CASES)[number] => [
     `The target of a patch can have a label ${condition}`,
@@ -156,12 +156,12 @@ const CASES: [title: string, files: Record<string, string>, reason: string, note
       'a/kustomization.yaml': 'resources: [db.yaml]\nvars: [{ name: A }]',
       'a/db.yaml': `${POD.replace('app: db', 'app: $(A)')}---\n${DENY}`,
     },
-    'It would be denied, but the changes that a makes to Pod db can change that',
+    'Not read: the changes that a makes to Pod db',
   ],
   [
     'Remote resources can contain policies',
     { 'kustomization.yaml': 'resources: [db.yaml, "github.com/a/b?ref=v1"]', 'db.yaml': POD },
-    'It would be allowed, but the objects from github.com/a/b can change that',
+    'Not read: the objects from github.com/a/b',
   ],
 ]
 
@@ -249,7 +249,7 @@ it('A mount depends on the overlay that patches its driver', () => {
   })
   assert.deepEqual(
     explain(texts, 'mount shop/db volume a').map(({ reason }) => reason),
-    ['It is not mounted if dev is applied', 'It is mounted if prod is applied'],
+    ['It is not mounted if dev is applied', 'It can be mounted if prod is applied'],
   )
 })
 

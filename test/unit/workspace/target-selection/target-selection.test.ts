@@ -180,14 +180,14 @@ test.each([
     'broken/templates/role.yaml': `${RBAC}\nkind: ClusterRoleBinding\nmetadata: {name: {{ required "set it" .Values.name }}}`,
   }
   const answer = ask({ ...overlay('config', granting('get')), ...chart }, LIST)
-  assert.deepEqual([answer.word, answer.notes], ['Denied', notes])
+  assert.deepEqual([answer.word, answer.omissions ?? []], ['Denied', notes])
 })
 
 test('an OLM bundle gets a note instead of a row', () => {
   const bundle =
     'apiVersion: operators.coreos.com/v1alpha1\nkind: ClusterServiceVersion\nmetadata: {name: web.v1.0.0}\nspec: {install: {spec: {permissions: [{serviceAccountName: web, rules: []}]}}}'
-  const { word, notes } = ask({ ...overlay('config', granting('get')), 'bundle/web.yaml': bundle }, LIST)
-  assert.deepEqual([word, notes], ['Denied', ['Not included, and not fully read: bundle/web.yaml']])
+  const { word, omissions } = ask({ ...overlay('config', granting('get')), 'bundle/web.yaml': bundle }, LIST)
+  assert.deepEqual([word, omissions], ['Denied', ['Not included, and not fully read: bundle/web.yaml']])
 })
 
 test('the base of a kustomization that adds a ClusterServiceVersion is the row', () => {

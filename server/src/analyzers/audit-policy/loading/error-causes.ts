@@ -13,7 +13,7 @@ export function findLoadingErrorCauses(
   error: ObjectError,
   version: Minor,
 ): Pick<Finding, 'at' | 'message'>[] {
-  if (error.type !== 'audit-policy') return []
+  if (error.type !== 'audit-policy' || error.isUnreadable) return []
   const analysis = validateAuditPolicyFile(object, version)
   const rejection = describeAuditRejection(object, analysis)
   if (rejection === undefined) return []

@@ -65,3 +65,9 @@ const directoryIn = (text: string): string | undefined => DIRECTORY.exec(text)?.
 
 /** Splits a string into candidate driver names. Finds x in "--drivername=x", "x" and "exec driver --name x". */
 const namesIn = (text: string): string[] => text.split(/[\s="']/).filter(word => word !== '')
+
+const ATTACHER_IMAGE = /(?:csi|external)-attacher/
+
+/** Checks whether a workload runs the external-attacher. An image that a template fills in may be the attacher. */
+export const mayAttach = (workload: Workload): boolean =>
+  readPodTexts(workload).containers.some(({ image }) => ATTACHER_IMAGE.test(image) || hasPlaceholder(image))

@@ -7,7 +7,7 @@ import { atEntry, atKey, atValue } from '../../../yaml/path.ts'
 import type { CheckContext } from '../../contract/context.ts'
 import type { Editing, Hint, Outline } from '../../contract/editing.ts'
 import type { ExplanationDraft } from '../../contract/explanation.ts'
-import { formatShortList, joinShortList, quoteIfNeeded, unquoted } from '../../shared/quoting.ts'
+import { formatShortList, quoteIfNeeded, unquoted } from '../../shared/quoting.ts'
 import { type DriverOf, readDriverName, readDriverWithDefaults } from '../driver-of.ts'
 import { driverFieldPath } from '../model.ts'
 import { tokenLifetimeSeconds } from '../served.ts'
@@ -24,7 +24,6 @@ const SNIPPETS: Readonly<Record<string, string>> = {
 
 /** What an editor offers in a CSIDriver. */
 export const editing: Partial<Editing> = {
-  summary,
   hover: csiDriverHover,
   outline,
   values: suggestDriverValues,
@@ -62,20 +61,12 @@ function describeTokenLocation(
 const hasTokens = (values: Record<string, PublishValue> = {}): boolean =>
   Object.values(values).some(value => typeof value === 'object')
 
-const mountsOf = (object: KubernetesObject, context: CheckContext): Mount[] =>
-  listMountsOfDriver(readDriverName(object), context)
-
 /** Lists the mounts of the driver's volumes in the files, or else that of a sample pod. */
 function examples(object: KubernetesObject, context: CheckContext): Mount[] {
-  const mounts = mountsOf(object, context)
-  if (mounts.length > 0) return mounts.slice(0, DISPLAY_LIMITS.items)
   const name = readDriverName(object)
+  const mounts = listMountsOfDriver(name, context)
+  if (mounts.length > 0) return mounts.slice(0, DISPLAY_LIMITS.items)
   return isDriverName(name) ? [createSampleMount(name)] : []
-}
-
-function summary(object: KubernetesObject, context: CheckContext): string | undefined {
-  const names = [...new Set(mountsOf(object, context).map(({ pod }) => pod.name))]
-  return names.length > 0 ? `Used by ${joinShortList(names, 'and')}` : undefined
 }
 
 /** Returns inlay hints for empty audiences and for fields that kube-apiserver drops. */

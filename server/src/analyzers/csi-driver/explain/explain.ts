@@ -8,6 +8,7 @@ import { driversByName } from '../driver-of.ts'
 import { admitDriver, NOTHING_TAKEN } from './admission.ts'
 import { assumeMountFacts, withAssumedPodNote } from './assumed-pod.ts'
 import type { MountFacts } from './facts.ts'
+import { withFailedStep } from './failed-step.ts'
 import { isVolumeFullySpecified, mountFactsOfRequest } from './given.ts'
 import { toMountOutcome } from './outcome.ts'
 import { previewMount } from './preview.ts'
@@ -26,8 +27,7 @@ export function createMountExplainer(
 ): (request: Request) => Task<ExplanationDraft[]> {
   const drivers = driversByName(objects)
   const isEmpty = objects.length === 0 && context.cluster.workloads.length === 0
-  return function* (request) {
-    if (!isMountRequest(request)) return []
+  function* explainMount(request: Mount): Task<ExplanationDraft[]> {
     if (isVolumeFullySpecified(request) && !request.isPodAssumed)
       return yield* explanationsOf(mountFactsOfRequest(request, context.version, context.gates), drivers)
     if (isEmpty) return []
@@ -35,6 +35,12 @@ export function createMountExplainer(
     if ('problem' in resolved) return [explainUnresolvedMount(resolved, objects[0] ?? missingDriver(), context.cluster)]
     const answers = yield* explanationsOf(resolved, drivers)
     return request.isPodAssumed ? answers.map(answer => withAssumedPodNote(answer, resolved)) : answers
+  }
+  return function* (request) {
+    if (!isMountRequest(request)) return []
+    const { failedStep } = request
+    const answers = yield* explainMount(request)
+    return failedStep ? answers.map(answer => withFailedStep(answer, failedStep, context.cluster)) : answers
   }
 }
 

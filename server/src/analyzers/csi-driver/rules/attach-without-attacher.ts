@@ -1,12 +1,9 @@
-import { readPodTexts } from '../../../cluster/read-containers.ts'
-import type { Workload } from '../../../cluster/workload.ts'
 import { atEntry } from '../../../yaml/path.ts'
-import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { defineRule } from '../../contract/rule.ts'
 import { quoteIfNeeded } from '../../shared/quoting.ts'
 import { fieldOrSpecPlace, isDriverFieldUnset, lifecycleModesOfDriver } from '../advice-parts.ts'
 import { findDriverPlugins } from '../cluster/driver-context.ts'
-import type { Plugin } from '../cluster/plugins.ts'
+import { mayAttach, type Plugin } from '../cluster/plugins.ts'
 import type { DriverRuleContext } from '../driver-context.ts'
 import { exampleDriver } from '../example.ts'
 import { setDriverField } from '../model.ts'
@@ -85,12 +82,6 @@ export default defineRule<DriverRuleContext>()({
 /** The images of the sidecars that create, resize or snapshot volumes. They run in the driver's controller. */
 const CONTROLLER_IMAGE = /(?:csi|external)-(?:provisioner|resizer|snapshotter)/
 
-const ATTACHER_IMAGE = /(?:csi|external)-attacher/
-
 const isController = ({ workload, texts }: Plugin): boolean =>
   (workload.kind === 'Deployment' || workload.kind === 'StatefulSet') &&
   texts.containers.some(({ image }) => CONTROLLER_IMAGE.test(image))
-
-/** An image that a template fills in may be the attacher. */
-const mayAttach = (workload: Workload): boolean =>
-  readPodTexts(workload).containers.some(({ image }) => ATTACHER_IMAGE.test(image) || hasPlaceholder(image))

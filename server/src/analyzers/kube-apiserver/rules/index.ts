@@ -1,4 +1,6 @@
-import type { Rule } from '../../contract/rule.ts'
+import type { Minor } from '../../../kubernetes/version.ts'
+import type { Finding } from '../../contract/finding.ts'
+import { createRuleMemo, type Rule } from '../../contract/rule.ts'
 import type { ServerContext } from '../review.ts'
 import batchWithoutWait from './batch-without-wait.ts'
 import fileNotMounted from './file-not-mounted.ts'
@@ -22,3 +24,9 @@ export const rules: readonly Rule<ServerContext>[] = [
   withFatalErrors(webhookConfig),
   withoutEffect,
 ]
+
+/** Finds the mistakes that keep kube-apiserver from starting. Every error of these rules is one. */
+export function findStartErrors(context: ServerContext, version: Minor): Finding[] {
+  const memo = createRuleMemo(context, version)
+  return rules.flatMap(rule => rule.run(context, version, memo)).filter(({ severity }) => severity === 'error')
+}

@@ -7,6 +7,8 @@ import type { Request } from '../../../api/request.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import type { Denial, DeniedSide } from '../../contract/candidate-edit.ts'
 import type { ExplainContext } from '../../contract/context.ts'
+import { type PortDecision, type Verdict, verdictAtPort } from '../evaluate/decision.ts'
+import { withInternetExample } from '../explain/internet.ts'
 import { findUnknownEnds } from '../explain/unknown-ends.ts'
 import { createEvaluatorForObjects, readNetworkPolicyObject } from '../policy-of.ts'
 import { indexPolicyPlaces } from '../policy-places.ts'
@@ -33,7 +35,8 @@ export function findConnectionDenial(
   const { cluster } = context
   const evaluator = createEvaluatorForObjects(objects, context)
   const places = indexPolicyPlaces(objects, object => readNetworkPolicyObject(object, context), evaluator.index)
-  for (const connection of listNeededConnections(requests, cluster, places)) {
+  for (const needed of listNeededConnections(requests, cluster, places)) {
+    const connection = withInternetExample(needed, evaluator, decision => verdictAtNeededPorts(decision, needed))
     // Skip a misspelled name: the answer already suggests the correction, and a typo must not open a whole namespace.
     if (findUnknownEnds(connection.request, connection, cluster).some(({ isMistake }) => isMistake)) continue
     const denial = findDenial(connection, { evaluator, cluster })
@@ -46,6 +49,12 @@ export function findConnectionDenial(
       }
   }
   return undefined
+}
+
+/** Without a port, any allowed port is enough. */
+function verdictAtNeededPorts(decision: PortDecision, { ports: [port] }: NeededConnection): Verdict {
+  if (port) return verdictAtPort(decision, port)
+  return decision.mayAllow.length > 0 ? 'allowed' : 'denied'
 }
 
 /**

@@ -1,7 +1,7 @@
 /** Decides which opened connections are dangerous. A danger must be new, so all connections of a pod are compared. */
+
 import { groupBy } from '../../../base/group-by.ts'
 import { flatMapTask, type Task } from '../../../base/task.ts'
-import { countAddresses } from '../../../kubernetes/ip-ranges.ts'
 import { mapVersions, VERSIONS, type Version, type Versions } from '../../../objects/changes.ts'
 import {
   EVERY_PORT,
@@ -15,6 +15,7 @@ import {
 } from '../evaluate/port-set.ts'
 import { SIDES, type TrafficSide } from '../evaluate/selection.ts'
 import type { AddressGroup } from '../reach/address-groups.ts'
+import { coversInternet } from '../reach/address-groups.ts'
 import { allowedPortsAsWritten } from '../reach/sides.ts'
 import { decideBothSides, type Views } from './allowed-peers.ts'
 import type { EndClass } from './ends.ts'
@@ -190,18 +191,6 @@ function listAddressPorts(
 }
 
 const groupKey = ({ example: { title, ip } }: AddressGroup): string => `${title} ${ip?.family} ${ip?.value}`
-
-/**
- * Checks whether the addresses count as the internet: all DNS names, half of IPv4 (two halves are a common way around
- * checks for 0.0.0.0/0), or the size of the global IPv6 range.
- */
-function coversInternet(groups: readonly AddressGroup[]): boolean {
-  if (groups.some(({ example }) => example.type === 'address' && example.hostName === '*')) return true
-  const ranges = groups.flatMap(group => group.ranges)
-  return (
-    countAddresses(ranges.filter(({ family }) => family === 4)) >= 1n << 31n || countAddresses(ranges) >= 1n << 125n
-  )
-}
 
 /** 169.254.169.254 on TCP 80, where most clouds return the node's credentials. */
 const METADATA = { address: 0xa9fe_a9fen, protocol: 'TCP', port: 80 }

@@ -8,7 +8,6 @@ import { networkPolicyHover } from './hover.ts'
 import { outlineNetworkPolicy } from './outline.ts'
 import { listNetworkRefactorings } from './refactorings.ts'
 import { listConnectionValues } from './request-values.ts'
-import { summarizeNetworkPolicy } from './summary.ts'
 import { CONDITION, TEMPLATES } from './templates.ts'
 import { suggestNetworkPolicyKeys, suggestNetworkPolicyValues } from './values/values.ts'
 
@@ -28,7 +27,6 @@ const SNIPPETS: Readonly<Record<string, string>> = {
 
 /** The editor features for NetworkPolicies. */
 export const editing: Partial<Editing> = {
-  summary: summarizeNetworkPolicy,
   hover: networkPolicyHover,
   refactorings: listNetworkRefactorings,
   values: suggestNetworkPolicyValues,

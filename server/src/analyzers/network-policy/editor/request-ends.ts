@@ -1,4 +1,5 @@
 /** Converts the ends that the files know to the words of a request line. */
+
 import type { End } from '../../../api/request.ts'
 import { distinctBy } from '../../../base/distinct-by.ts'
 import { runSync } from '../../../base/task.ts'
@@ -13,6 +14,7 @@ import type { CheckContext } from '../../contract/context.ts'
 import type { RequestValue } from '../../contract/editing.ts'
 import { holdsAsWritten } from '../../contract/truth.ts'
 import type { Endpoint } from '../evaluate/endpoint.ts'
+import { formatByNameLabel } from '../evaluate/endpoint.ts'
 import { matchPeer } from '../evaluate/peer.ts'
 import { type IndexedPolicy, indexPolicies, namespacesWithPolicies, policiesByNamespace } from '../evaluate/policies.ts'
 import { matchPolicySelector, sideOfDirection } from '../evaluate/selection.ts'
@@ -70,8 +72,11 @@ function toPodsEnd(
   cluster: ManifestCluster,
 ): RequestEnd[] {
   const place = namespace === FILES_NAMESPACE ? {} : { namespace }
-  if (labels.size > 0)
-    return createEnd({ ...origin, text: formatEnd({ ...place, podLabels: Object.fromEntries(labels) }) }, cluster)
+  if (labels.size > 0) {
+    const label = formatByNameLabel(namespace, labels)
+    const text = formatEnd({ ...place, podLabels: Object.fromEntries(labels) })
+    return createEnd({ ...origin, text, ...(label && { label }) }, cluster)
+  }
   const text = formatEnd({ ...place, podName: ANY_POD })
   return createEnd({ ...origin, text, label: `Any other pod in ${namespace}` }, cluster)
 }

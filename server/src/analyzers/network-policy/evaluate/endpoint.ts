@@ -1,6 +1,6 @@
 import type { ContainerPort, Workload } from '../../../cluster/workload.ts'
 import type { IpAddress } from '../../../kubernetes/ip.ts'
-import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
+import { FILES_NAMESPACE, formatNamespacedName } from '../../../objects/applied-to.ts'
 import type { Labels } from '../../../objects/selectors.ts'
 import { displayText } from '../../../yaml/placeholder.ts'
 import type { Labeled } from './selector.ts'
@@ -69,6 +69,8 @@ export interface AddressEndpoint extends EndpointBase {
   /** The files show that a node has this address. */
   isNode?: boolean
   isApiServer?: boolean
+  /** The address or name is only an example of the internet. */
+  isInternet?: boolean
   /** The request names a loopback address. An address that only represents a range never has this. */
   isLoopback?: boolean
 }
@@ -93,6 +95,15 @@ export const createPodEndpoint = (
   incomplete: false,
   ...podFields,
 })
+
+/**
+ * Gives pods a short title if they are only known by Kubernetes' recommended name label, as those of a remote chart
+ * often are: "media/sonarr". Returns undefined for other labels.
+ */
+export function formatByNameLabel(namespace: string, labels: Labels): string | undefined {
+  const name = labels.size === 1 ? labels.get('app.kubernetes.io/name') : undefined
+  return name && displayText(formatNamespacedName(namespace, name))
+}
 
 export const labeledNamespaceOfPod = (pod: PodEndpoint): Labeled => ({
   title:

@@ -23,12 +23,13 @@ export function containsPublicAddresses(cidr: Cidr, except: readonly Cidr[]): bo
   return cidr.prefix === 0 && count === countPublicAddresses(cidr, []) ? true : undefined
 }
 
-/** No provider or example uses this address, so only rules for the internet at large match it. Answers never show it. */
+/** The default example of the internet; see `withInternetExample`. No provider uses this address, and answers never show it. */
 export const THE_INTERNET: AddressEndpoint = {
   type: 'address',
   title: 'the internet',
   ip: parseIp('29.47.113.201'),
   hostName: false,
+  isInternet: true,
 }
 
-export const isTheInternet = (end: Endpoint): boolean => end.type === 'address' && end.ip === THE_INTERNET.ip
+export const isTheInternet = (end: Endpoint): boolean => end.type === 'address' && end.isInternet === true

@@ -17,6 +17,7 @@ import {
   subtractPorts,
   unionOfPorts,
 } from '../evaluate/port-set.ts'
+import { decideInternetGroups } from './internet.ts'
 import { type EvaluatedConnection, evaluateResolvedConnection } from './outcome.ts'
 import { type AdjustPod, resolveDestination, resolveEndpoints } from './resolve-ends.ts'
 import type { ResolvedConnection } from './side-result.ts'
@@ -55,7 +56,7 @@ export function evaluateAnyPort(
   const candidatePorts = isForwarded ? declaredPorts : protocolPorts
   const portVerdicts = isForwarded
     ? decideEach(declaredPorts, evaluateAt)
-    : decideAll(resolveAt('TCP', 0), protocolPorts, evaluator)
+    : decideWithInternet(resolveAt('TCP', 0), protocolPorts, evaluator, evaluateAt)
   const example = pickExamplePort(portVerdicts, candidatePorts, declaredPorts)
   const exampleEvaluation = evaluateAt(example)
   const ports = describePorts(portVerdicts, candidatePorts, example, exampleEvaluation)
@@ -118,6 +119,25 @@ function decideEach(ports: Ports, evaluateAt: (port: PortRange<unknown>) => Eval
   const answers = ports.map(port => evaluateAt(port).outcome.allowed)
   const where = (answer: boolean | 'depends') => ports.filter((_, i) => answers[i] === answer)
   return { allowed: where(true), uncertain: where('depends'), allowedByEitherSide: [], isUniform: false }
+}
+
+/** Like `decideAll`. The example of the internet can differ by port, so each range that a rule names is evaluated. */
+function decideWithInternet(
+  connection: ResolvedConnection,
+  ports: Ports,
+  evaluator: Evaluator,
+  evaluateAt: (port: PortRange<unknown>) => EvaluatedConnection,
+): Decided {
+  const decided = decideAll(connection, ports, evaluator)
+  const ranges = decideInternetGroups(connection, evaluator).flatMap(({ decision }) => [
+    ...decision.mayAllow,
+    ...decision.mayDeny,
+  ])
+  if (ranges.length === 0) return decided
+  const distinctRanges = unionOfPorts(ranges.map((range, i) => ({ ...range, reasons: [i] })))
+  const { allowed, uncertain } = decideEach(intersectPorts(distinctRanges, ports), evaluateAt)
+  const isUniform = decided.isUniform && subtractPorts(allowed, decided.allowed).length === 0
+  return { ...decided, allowed, uncertain, isUniform }
 }
 
 /** Classifies all `ports` with a single evaluation, for a destination whose ports no Service remaps. */

@@ -15,7 +15,7 @@ import { indexPolicyPlaces, type PolicyPlaces } from '../policy-places.ts'
 import { evaluateAnyPort } from './any-port.ts'
 import { withLikelyLabels } from './likely-labels.ts'
 import { describeOppositeVerdicts, type Reevaluate } from './opposite-assumptions.ts'
-import { otherCausesOfFailure } from './other-causes.ts'
+import { isOnlyDnsBlocked, otherCausesOfFailure } from './other-causes.ts'
 import { type EvaluatedConnection, evaluateConnection } from './outcome.ts'
 import type { AdjustPod } from './resolve-ends.ts'
 import { type SuggestedConnection, suggestConnections } from './suggested-ends.ts'
@@ -60,12 +60,13 @@ export function createConnectionExplainer(
     const object = chosenAnswer && (findDecidingObject(chosenAnswer.evaluated) ?? objects[0] ?? findAnyObject(cluster))
     if (!object) return []
     const draft = explanationOf(request, chosenAnswer, { evaluate, object, cluster, places: places() })
+    const isDnsBlocked = () => isOnlyDnsBlocked(chosenAnswer.evaluated, evaluator, cluster)
     const notes = () => [
-      ...otherCausesOfFailure(chosenAnswer.evaluated, evaluator, cluster),
+      ...otherCausesOfFailure(chosenAnswer.evaluated, isDnsBlocked()),
       ...chosenAnswer.assumptions,
       ...chosenAnswer.notes,
     ]
-    return [{ ...draft, reason: () => withNotes(draft.reason(), ...notes()) }]
+    return [{ ...draft, isDnsBlocked, reason: () => withNotes(draft.reason(), ...notes()) }]
   }
 }
 

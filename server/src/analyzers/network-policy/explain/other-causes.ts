@@ -11,23 +11,27 @@ import type { EvaluatedConnection } from './outcome.ts'
 
 /**
  * Returns notes on why an allowed connection can still fail: it goes to a loopback address, or the client cannot reach
- * the cluster DNS. DNS is not blamed if a source that could not be read may have a policy that allows it.
+ * the cluster DNS.
  */
-export function otherCausesOfFailure(
-  evaluated: EvaluatedConnection,
-  evaluator: Evaluator,
-  cluster: ManifestCluster,
-): string[] {
+export function otherCausesOfFailure(evaluated: EvaluatedConnection, isDnsBlocked: boolean): string[] {
   const { from, to } = evaluated.resolvedConnection
-  if (evaluated.outcome.allowed !== true) return []
-  if (isLoopback(to))
+  if (evaluated.outcome.allowed === true && isLoopback(to))
     return [
       'If it fails, something else is wrong: nothing in the pod listens on this port, or the client lacks the address of a Service',
     ]
-  if (from.type !== 'pod' || !needsDns(evaluated) || mayBeInGap(cluster, NETWORK_POLICY_KINDS, from.namespace))
-    return []
-  if (mayReachDns(from, 'UDP', { cluster, evaluator })) return []
+  if (!isDnsBlocked) return []
   return [`But ${from.title} cannot resolve the destination's name, because its egress to the cluster DNS is denied`]
+}
+
+/** Checks whether only DNS is blocked. It is not blamed if a source that could not be read may have a policy that allows it. */
+export function isOnlyDnsBlocked(
+  evaluated: EvaluatedConnection,
+  evaluator: Evaluator,
+  cluster: ManifestCluster,
+): boolean {
+  const { from } = evaluated.resolvedConnection
+  if (evaluated.outcome.allowed !== true || from.type !== 'pod' || !needsDns(evaluated)) return false
+  return !mayBeInGap(cluster, NETWORK_POLICY_KINDS, from.namespace) && !mayReachDns(from, 'UDP', { cluster, evaluator })
 }
 
 /**
@@ -35,5 +39,7 @@ export function otherCausesOfFailure(
  * environment, and a node's from the downward API.
  */
 function needsDns({ resolvedConnection: { connection, to } }: EvaluatedConnection): boolean {
-  return !('ip' in connection.to) && !isApiServer(to) && !isNodeEndpoint(to) && connection.port !== 53
+  return (
+    !('ip' in connection.to) && !isLoopback(to) && !isApiServer(to) && !isNodeEndpoint(to) && connection.port !== 53
+  )
 }

@@ -3,11 +3,12 @@ import type { Connection } from '../../../api/request.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import { holdsOnlyIf } from '../../contract/truth.ts'
 import { apiServerPorts, dialsApiService } from '../api-server.ts'
-import { type Verdict, verdictAtPort } from '../evaluate/decision.ts'
+import { type PortDecision, type Verdict, verdictAtPort } from '../evaluate/decision.ts'
 import type { Evaluator } from '../evaluate/evaluator.ts'
 import { actionOfRule } from '../model.ts'
 import { createContextOfEvaluator } from '../pod-policies.ts'
 import { listPluginAssumptions } from './assumptions.ts'
+import { withInternetExample } from './internet.ts'
 import { isUnresolvedPortName } from './port-result.ts'
 import { type AdjustPod, resolveEndpoints } from './resolve-ends.ts'
 import type { PolicyResult, SideResult } from './results.ts'
@@ -164,10 +165,12 @@ function evaluateApiService(
  * targetPort.
  */
 export function evaluateResolvedConnection(
-  resolvedConnection: ResolvedConnection,
+  resolvedRequest: ResolvedConnection,
   evaluator: Evaluator,
   cluster: ManifestCluster,
 ): EvaluatedConnection {
+  const verdictOf = (decision: PortDecision) => verdictAtPort(decision, resolvedRequest.connection)
+  const resolvedConnection = withInternetExample(resolvedRequest, evaluator, verdictOf)
   const decision = evaluator.connection(resolvedConnection.from, resolvedConnection.to)
   const context = createContextOfEvaluator(evaluator, cluster)
   const egress = explainSideDecision('egress', decision.egress, resolvedConnection, context)
@@ -176,6 +179,6 @@ export function evaluateResolvedConnection(
     resolvedConnection,
     egress,
     ingress,
-    outcome: outcomeOf(verdictAtPort(decision, resolvedConnection.connection), egress, ingress, cluster),
+    outcome: outcomeOf(verdictOf(decision), egress, ingress, cluster),
   }
 }

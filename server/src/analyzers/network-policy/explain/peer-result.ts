@@ -70,7 +70,7 @@ function selectorCause(peer: Peer, mayMatch: boolean, end: Endpoint, context: Pe
   const unmet = isNamespaceMismatch
     ? findUnmetRequirement(end.namespaceLabels, namespaceSelector)
     : podSelector && findRequirementUnmetByPod(end, podSelector, context.api)
-  if (mayMatch || !unmet) return { at: path, cause: { type: 'selected' } }
+  if (mayMatch || !unmet) return { at: path, cause: { type: 'selected', namespace: context.namespace } }
   return { at: unmet.at, cause: { type: isNamespaceMismatch ? 'namespace-labels' : 'pod-labels', unmet } }
 }
 

@@ -1,7 +1,7 @@
 import type { Connection, End, Entity } from '../../../api/request.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import { findNamedWorkload, findWorkloadByLabels, findWorkloadOfPod } from '../../../cluster/find-workload.ts'
-import { findNumberedLabels, labelsOfRunningPods } from '../../../cluster/pod-labels.ts'
+import { findNumberedLabels, labelsOfRunningPods, POD_NAME } from '../../../cluster/pod-labels.ts'
 import { withNameLabel } from '../../../cluster/read-namespace.ts'
 import type { ContainerPort, Service, Workload } from '../../../cluster/workload.ts'
 import { isLoopbackIp, parseIp } from '../../../kubernetes/ip.ts'
@@ -14,7 +14,7 @@ import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { API_SERVER, API_SERVER_NAMESPACE, findApiService, isApiService, isUsualApiServiceIp } from '../api-server.ts'
 import { DNS_POD, isClusterDnsName } from '../dns-pod.ts'
 import { isTunneled, TUNNEL } from '../evaluate/ambient-mesh.ts'
-import { type Endpoint, isSameAddress, type PodEndpoint } from '../evaluate/endpoint.ts'
+import { type Endpoint, formatByNameLabel, isSameAddress, type PodEndpoint } from '../evaluate/endpoint.ts'
 import { THE_INTERNET } from '../evaluate/public-addresses.ts'
 import { NODES, OWN_NODE } from '../reach/named-ends.ts'
 
@@ -81,7 +81,8 @@ function endpointOf(end: End, cluster: ManifestCluster, port?: number): Resolved
     return withNamespaceLabels(namedEnd(namespace, end.podName, requestLabels, cluster), observedLabels)
   const labels = requestLabels ?? new Map<string, string>()
   const workload = findWorkloadByLabels(cluster.workloadsIn(namespace), labels)
-  const title = formatNamespacedName(namespace, labels.size > 0 ? `(${formatLabels(labels)})` : ANY_POD)
+  const shortTitle = workload ? undefined : formatByNameLabel(namespace, labels)
+  const title = shortTitle ?? formatNamespacedName(namespace, labels.size > 0 ? `(${formatLabels(labels)})` : ANY_POD)
   const pod = resolvePodEndpoint({ title, namespace, workload, requestLabels: labels }, cluster)
   return withNamespaceLabels({ end: pod }, end.namespaceLabels)
 }
@@ -151,11 +152,16 @@ function serviceEndpoint(namespace: string, name: string, cluster: ManifestClust
       isService,
     }
   const serviceSelector = { path: [], matchLabels: service.selector, matchExpressions: [], incomplete: false }
-  const workloads = cluster.workloadsIn(namespace).filter(({ labels }) => selectsLabels(serviceSelector, labels))
+  // A Service can select one pod of a StatefulSet by its name.
+  const podName = service.selector.get(POD_NAME)
+  const owner = podName === undefined ? undefined : findWorkloadOfPod(cluster.workloadsIn(namespace), podName)?.workload
+  const workloads = (owner ? [owner] : cluster.workloadsIn(namespace)).filter(candidate =>
+    selectsLabels(serviceSelector, owner ? labelsOfRunningPods(owner, podName).labels : candidate.labels),
+  )
   const [workload, ...otherWorkloads] = workloads
   if (workload && otherWorkloads.length === 0)
     return {
-      end: resolvePodEndpoint({ title, name, namespace, workload, requestLabels: undefined }, cluster),
+      end: resolvePodEndpoint({ title, name, namespace, workload, requestLabels: undefined, podName }, cluster),
       isService,
       service,
     }

@@ -23,8 +23,8 @@ export interface PeerResult {
 }
 
 export type PeerCause =
-  /** The reasons for a match. */
-  | { type: 'selected' }
+  /** The reasons for a match. `namespace` is that of the policy. */
+  | { type: 'selected'; namespace: string }
   | { type: 'in-block'; cidr: string; address: string }
   /** Selectors match pods, and this is an address. */
   | { type: 'not-a-pod' }

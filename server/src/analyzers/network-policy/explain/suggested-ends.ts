@@ -12,15 +12,15 @@ import { ANY_POD } from '../../../request/connection.ts'
 import { WELL_KNOWN_ENDS } from '../../../request/well-known-ends.ts'
 import { formatNamespaceName } from '../../shared/quoting.ts'
 import type { PolicyPlaces } from '../policy-places.ts'
-import { resolveNodePort } from './node-port.ts'
 import { formatLabels } from './resolve-ends.ts'
+import { resolveServicePort } from './service-port.ts'
 
 /** A connection that a request can mean. */
 export interface SuggestedConnection {
   connection: Connection
   /** "db is in shop"; "" if it is certain. */
   condition: string
-  /** How an end or a nodePort was read: "(role=db) is assumed to be in shop". */
+  /** How an end or a Service's port was read: "(role=db) is assumed to be in shop". */
   assumptions: string[]
 }
 
@@ -44,11 +44,11 @@ export function suggestConnections(
   )
   return distinctBy(placements, placedEnds => JSON.stringify(placedEnds))
     .map(placedEnds => buildSuggestion(connection, placedEnds, namespacesByEnd))
-    .map(suggestion => withPortBehindNodePort(suggestion, cluster))
+    .map(suggestion => withPodPort(suggestion, cluster))
 }
 
-function withPortBehindNodePort(suggestion: SuggestedConnection, cluster: ManifestCluster): SuggestedConnection {
-  const resolved = resolveNodePort(suggestion.connection, cluster)
+function withPodPort(suggestion: SuggestedConnection, cluster: ManifestCluster): SuggestedConnection {
+  const resolved = resolveServicePort(suggestion.connection, cluster)
   if (!resolved) return suggestion
   return { ...suggestion, connection: resolved.connection, assumptions: [...suggestion.assumptions, resolved.note] }
 }

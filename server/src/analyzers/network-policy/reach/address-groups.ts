@@ -1,5 +1,5 @@
 import { compareAscending } from '../../../base/compare.ts'
-import { type IpRange, rangesOfCidr } from '../../../kubernetes/ip-ranges.ts'
+import { countAddresses, type IpRange, rangesOfCidr } from '../../../kubernetes/ip-ranges.ts'
 import type { AddressEndpoint } from '../evaluate/endpoint.ts'
 import { parseIpBlock } from '../evaluate/peer.ts'
 import { directionOfSide, type SelectedPolicy, type TrafficSide } from '../evaluate/selection.ts'
@@ -82,6 +82,18 @@ const exampleOf = ({ family, first: value }: IpRange, isNode: boolean): AddressE
   ip: { family, value },
   ...(isNode ? { isNode } : { hostName: false }),
 })
+
+/**
+ * Checks whether the addresses count as the internet: all DNS names, half of IPv4 (two halves are a common way around
+ * checks for 0.0.0.0/0), or the size of the global IPv6 range.
+ */
+export function coversInternet(groups: readonly AddressGroup[]): boolean {
+  if (groups.some(({ example }) => example.type === 'address' && example.hostName === '*')) return true
+  const ranges = groups.flatMap(group => group.ranges)
+  return (
+    countAddresses(ranges.filter(({ family }) => family === 4)) >= 1n << 31n || countAddresses(ranges) >= 1n << 125n
+  )
+}
 
 /** Sorts ranges that do not overlap, and joins adjacent ones. */
 export function joinIpRanges(ranges: readonly IpRange[]): IpRange[] {

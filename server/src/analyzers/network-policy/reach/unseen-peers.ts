@@ -3,7 +3,7 @@ import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
 import type { LabelSelector } from '../../../objects/selectors.ts'
 import { displayText } from '../../../yaml/placeholder.ts'
 import { formatNamespaceSelector, formatPodSelector } from '../editor/selector-words.ts'
-import { createPodEndpoint, type PodEndpoint } from '../evaluate/endpoint.ts'
+import { createPodEndpoint, formatByNameLabel, type PodEndpoint } from '../evaluate/endpoint.ts'
 import { CLUSTER_WIDE, type IndexedPolicy } from '../evaluate/policies.ts'
 import { createEmptySelector, createPeer, type Peer } from '../model.ts'
 import { minimalLabelsForSelector } from '../selected-pods.ts'
@@ -41,15 +41,19 @@ function variantsOf(selector: LabelSelector | undefined): LabelSelector[] {
 export const formatOtherPods = (namespace: string): string =>
   `other pods in ${namespace === FILES_NAMESPACE ? "the policy's namespace" : displayText(namespace)}`
 
+/** Names the pods that a peer's selectors match: "pods with app=web in shop", "every pod in namespaces with team=ops". */
+export function formatPeerPods({ podSelector, namespaceSelector }: Peer, policyNamespace: string): string {
+  const podsText = podSelector ? formatPodSelector(podSelector) : 'every pod'
+  if (namespaceSelector) return `${podsText} in ${formatNamespaceSelector(namespaceSelector)}`
+  return `${podsText} in ${policyNamespace === FILES_NAMESPACE ? "the policy's namespace" : displayText(policyNamespace)}`
+}
+
 /**
- * Creates a placeholder pod with the minimal labels that match a peer, and a title such as "pods with app=web in shop"
- * or "every pod in namespaces with team=ops". `key` is the same whether the namespace is implied or named. Returns
- * undefined for addresses and incomplete peers.
+ * Creates a placeholder pod with the minimal labels that match a peer. `key` is the same whether the namespace is
+ * implied or named. Returns undefined for addresses and incomplete peers.
  */
-export function createPodForPeer(
-  { podSelector, namespaceSelector, ipBlock, incomplete }: Peer,
-  policyNamespace: string,
-): SelectorPod | undefined {
+export function createPodForPeer(peer: Peer, policyNamespace: string): SelectorPod | undefined {
+  const { podSelector, namespaceSelector, ipBlock, incomplete } = peer
   if (incomplete || ipBlock || (!podSelector && !namespaceSelector)) return undefined
   const namespaceLabels = namespaceSelector
     ? minimalLabelsForSelector(namespaceSelector)
@@ -58,12 +62,14 @@ export function createPodForPeer(
   const namespace = namespaceLabels.get(NAMESPACE_NAME_LABEL) ?? ''
   const podsText = podSelector ? formatPodSelector(podSelector) : 'every pod'
   const namespaceText = namespaceSelector ? formatNamespaceSelector(namespaceSelector) : displayText(namespace)
+  const isOneNamespace = namespace !== '' && namespaceLabels.size === 1
+  const isOnlyByLabels =
+    isOneNamespace && [podSelector, namespaceSelector].every(selector => !selector?.matchExpressions.length)
   return {
     ...createPodEndpoint({ namespace, namespaceLabels, labels, ports: [] }),
-    title:
-      namespaceText === FILES_NAMESPACE ? `${podsText} in the policy's namespace` : `${podsText} in ${namespaceText}`,
+    title: (isOnlyByLabels && formatByNameLabel(namespace, labels)) || formatPeerPods(peer, policyNamespace),
     // The text of a long selector is shortened.
-    key: `${podsText} ${[...labels]} ${namespace !== '' && namespaceLabels.size === 1 ? namespace : namespaceText}`,
+    key: `${podsText} ${[...labels]} ${isOneNamespace ? namespace : namespaceText}`,
     portsKnown: false,
     unknown: true,
   }

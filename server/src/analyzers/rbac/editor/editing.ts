@@ -19,7 +19,6 @@ import { suggestRbacNamespaces } from './namespace-values.ts'
 import { readUnguardedRbac } from './read-one.ts'
 import { listRbacRequestValues, suggestRbacRequestNames } from './request-values.ts'
 import { suggestRoleRuleValues } from './rule-values.ts'
-import { summarizeRbacObject } from './summary.ts'
 import { TEMPLATES } from './templates.ts'
 
 /** The answer at the end of a line: "allowed · Role shop/reader rule 1", "denied", "denied by the webhook". */
@@ -122,7 +121,6 @@ export const editing: Partial<Editing> = {
   inString: findAnnotationEditing,
   snippets: () => SNIPPETS,
   templates: TEMPLATES,
-  summary: summarizeRbacObject,
   requestNames: suggestRbacRequestNames,
   requestValues: listRbacRequestValues,
   examples: listRbacExampleRequests,

@@ -1,11 +1,11 @@
 import type { AnalyzerId } from '../../../analyzers/contract/explanation.ts'
 import type { Finding, RelatedPath } from '../../../analyzers/contract/finding.ts'
 import { quoteValue } from '../../../analyzers/shared/quoting.ts'
-import { titleOfTarget, withPeriod } from '../../../api/answer-notes.ts'
+import { formatTargetNames, titleOfTarget, withPeriod } from '../../../api/answer-notes.ts'
 import { INPUT_LIMITS } from '../../../base/limits.ts'
 import { once } from '../../../base/memoize.ts'
 import type { Task } from '../../../base/task.ts'
-import { formatCount, listFirstNames } from '../../../base/wording.ts'
+import { formatCount } from '../../../base/wording.ts'
 import type { Expectation, ExpectationPart } from '../../../config/expectations.ts'
 import { findNearestWord } from '../../../kubernetes/nearest.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
@@ -226,9 +226,7 @@ function unmetExpectation(
 
 function describeVerdict({ word, explanation }: Verdict): string {
   if (!explanation) return `"${word} · no policy applies"`
-  const rows = explanation.table?.map(
-    ({ verdict, targets }) => `"${verdict}" in ${listFirstNames(targets, titleOfTarget)}`,
-  )
+  const rows = explanation.table?.map(({ verdict, targets }) => `"${verdict}" in ${formatTargetNames(targets)}`)
   return rows?.join(', and ') ?? `"${labelOfAnswer(explanation)}"`
 }
 

@@ -21,7 +21,7 @@ export function buildPublishStep(simulation: ShownMounted): StepDraft {
     result: 'match',
     reason: `the kubelet calls ${format(facts.volume.driver)} on the pod's node`,
     ...place,
-    ...(facts.volume.at && markDecidingStep('mounted')),
+    ...(facts.volume.at && markDecidingStep('can be mounted')),
     steps: [
       parameterStep('volume_id', mounted.volumeId),
       parameterStep('target_path', mounted.targetPath),

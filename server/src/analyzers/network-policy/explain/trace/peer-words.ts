@@ -5,6 +5,7 @@ import { formatConditions, hasConditions } from '../../../contract/truth.ts'
 import { formatNamespaceName, formatShortList, quoteIfNeeded, quoteValue } from '../../../shared/quoting.ts'
 import type { Endpoint } from '../../evaluate/endpoint.ts'
 import type { Peer, PeerTarget } from '../../model.ts'
+import { formatPeerPods } from '../../reach/unseen-peers.ts'
 import type { FailedRequirement, PeerResult } from '../results.ts'
 
 /** Why a peer matches the end, or does not: "the pod matches, but the namespace has no label "team", expected team=ops". */
@@ -50,6 +51,10 @@ export function formatPeerMatchPhrase({ cause, peer, matches }: PeerResult, end:
       return 'is empty, which kube-apiserver rejects'
   }
 }
+
+/** Names all pods that a matching peer admits, as `reach` does: "every pod in namespaces with team=ops". */
+export const formatAdmittedPods = ({ peer, cause }: PeerResult): string | undefined =>
+  cause.type === 'selected' ? formatPeerPods(peer, cause.namespace) : undefined
 
 function formatInclusion(matches: PeerResult['matches']): string {
   if (matches === true) return 'includes'

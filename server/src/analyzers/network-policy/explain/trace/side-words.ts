@@ -67,14 +67,19 @@ export function formatNetworkRuleTitle(rule: NetworkPolicyRule, indexed: Indexed
 export const formatRuling = ({ policy, evaluation: { rule } }: PlacedRule): string =>
   `${formatNetworkRuleTitle(rule, policy.indexed)} ${EFFECTS[actionOfRule(rule)]}`
 
+/** Finds the policy that allows a side, and its rule. Certain matches come first. */
+export function findAllowingRule({ policies, by, ruling }: SideResult): Partial<PlacedRule> {
+  if (ruling) return ruling
+  const policy = by ?? policies.find(policyAllows) ?? policies.find(({ allows }) => allows !== false)
+  const allowing = policy?.rules.filter(({ rule, matches }) => matches !== false && actionOfRule(rule) === 'Accept')
+  return { policy, evaluation: allowing?.find(({ matches }) => matches === true) ?? allowing?.[0] }
+}
+
 /** "rule 2 of db/from-shop" */
-export function formatAllowingRule({ policies, by, ruling }: SideResult): string {
-  if (ruling) return formatNetworkRuleTitle(ruling.evaluation.rule, ruling.policy.indexed)
-  const { indexed, rules = [] } =
-    by ?? policies.find(policyAllows) ?? policies.find(({ allows }) => allows !== false) ?? {}
-  const allowing = rules.filter(({ rule, matches }) => matches !== false && actionOfRule(rule) === 'Accept')
-  const rule = allowing.find(({ matches }) => matches === true) ?? allowing[0]
-  return `${rule ? networkRuleLabel(rule.rule) : 'rules'} of ${indexed?.title ?? 'the policies'}`
+export function formatAllowingRule(side: SideResult): string {
+  const { policy, evaluation } = findAllowingRule(side)
+  if (policy && evaluation) return formatNetworkRuleTitle(evaluation.rule, policy.indexed)
+  return `rules of ${policy?.indexed.title ?? 'the policies'}`
 }
 
 /** The text for an assumption. */

@@ -10,10 +10,11 @@ import type { OppositeVerdicts } from '../opposite-assumptions.ts'
 import type { EvaluatedConnection } from '../outcome.ts'
 import type { SideResult } from '../results.ts'
 import type { ResolvedConnection } from '../side-result.ts'
-import { formatPeerMatchPhrase } from './peer-words.ts'
+import { formatAdmittedPods, formatPeerMatchPhrase } from './peer-words.ts'
 import { formatRequestedPort } from './port-words.ts'
 import { describePortMismatch, formatPeerMatch } from './rule-step.ts'
 import {
+  findAllowingRule,
   formatAllowingRule,
   formatAssumption,
   formatNetworkRuleTitle,
@@ -100,7 +101,7 @@ export function describeConnectionVerdict(
     ],
     conditions,
     ...(conditions.length > 0 &&
-      !isUndecidable && { likely: ports ? `${likelyVerdict} on ${ports.words}` : likelyVerdict }),
+      !isUndecidable && { likely: ports ? `is ${likelyVerdict} on ${ports.words}` : `is ${likelyVerdict}` }),
   }
   if (decides) return leadWithUnknownNames(reason, unknownEnds, suggestedRequest)
   const labelsSuffix = `; ${unknownEnds.length > 1 ? 'their' : 'its'} labels do not matter`
@@ -151,7 +152,9 @@ function formatAllowed(sides: readonly SideResult[]): string {
   if (passingSide?.ruling) return `${capitalize(passingSide.side)} ${formatRuling(passingSide.ruling)}`
   const rulePhrases = sides.flatMap(side => (side.why === 'policies' ? `${side.side} ${formatAllowingRule(side)}` : []))
   if (rulePhrases.length > 0)
-    return capitalize(`${rulePhrases.join(' and ')} allow${rulePhrases.length > 1 ? '' : 's'} it`)
+    return capitalize(
+      `${rulePhrases.join(' and ')} allow${rulePhrases.length > 1 ? '' : 's'} it${formatAdmittedPeer(sides)}`,
+    )
   const exemptSide = findExemptSide(sides)
   const sideText = exemptSide && formatSide(exemptSide)
   const unisolatedEnds = sides
@@ -164,6 +167,14 @@ function formatAllowed(sides: readonly SideResult[]): string {
       ? `${sentenceStart} policy isolates ${unisolatedEnds.join(' or ')}`
       : 'Policies apply only to pods, and both ends are addresses')
   )
+}
+
+/** Says which pods the allowing rule admits, for ingress if both sides have one: ", from every pod in shop". */
+function formatAdmittedPeer(sides: readonly SideResult[]): string {
+  const side = sides.findLast(({ why }) => why === 'policies')
+  const peer = side && findAllowingRule(side).evaluation?.peers.find(({ matches }) => matches !== false)
+  const pods = peer && formatAdmittedPods(peer)
+  return pods ? `, ${side.side === 'egress' ? 'to' : 'from'} ${pods}` : ''
 }
 
 /** The sentence that says why a side denies the connection; undefined if it does not. */

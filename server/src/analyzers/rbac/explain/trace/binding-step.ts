@@ -1,6 +1,6 @@
 import { FILES_NAMESPACE } from '../../../../objects/applied-to.ts'
 import type { RequestAttributes } from '../../../../request/normalize.ts'
-import { atEntry, atKey, atValue } from '../../../../yaml/path.ts'
+import { atEntry, atKey } from '../../../../yaml/path.ts'
 import { type StepDraft, truthToStepResult } from '../../../contract/explanation.ts'
 import { hasConditions } from '../../../contract/truth.ts'
 import { quoteIfNeeded } from '../../../shared/quoting.ts'
@@ -92,7 +92,7 @@ function roleStep(evaluation: BindingResult, request: RequestAttributes, isClose
     label: title,
     result,
     reason,
-    at: allowingRule ? atEntry(allowingRule.rule.path) : atValue([...role.model.metadata.path, 'name']),
+    at: allowingRule ? atEntry(allowingRule.rule.path) : atKey([...role.object.path, 'rules']),
     object: allowingRule?.from ? allowingRule.from.object : role.object,
     ...(isClosest && { decides: true }),
     ...(steps.length > 0 && { steps: steps.map(step => ({ object: role.object, ...step })) }),

@@ -1,4 +1,4 @@
-import type { Connection } from '../../../api/request.ts'
+import type { Connection, ConnectionRequest } from '../../../api/request.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import type { Service } from '../../../cluster/workload.ts'
 import { formatNamespacedName } from '../../../objects/applied-to.ts'
@@ -6,36 +6,41 @@ import type { PodEndpoint } from '../evaluate/endpoint.ts'
 import { resolveDestination, resolveTargetPort } from './resolve-ends.ts'
 
 /**
- * Replaces a nodePort in a request with the port behind it, because policies never see a nodePort. Returns undefined
- * if the port is not a nodePort of the destination, or the destination itself has this port.
+ * Replaces a Service's port or nodePort in a request with the pod's port behind it, because policies only see that one.
+ * Returns undefined if the destination itself has the port, or none of its Services has.
  */
-export function resolveNodePort(
-  connection: Connection,
+export function resolveServicePort(
+  connection: ConnectionRequest,
   cluster: ManifestCluster,
 ): { connection: Connection; note: string } | undefined {
-  const { protocol = 'TCP', port } = connection
-  if (port === undefined || !cluster.memo(listNodePorts).has(port)) return undefined
+  const { protocol = 'TCP', port, to } = connection
+  if (port === undefined || !cluster.memo(listForwardedPorts).has(port)) return undefined
   const { end, service: requestedService } = resolveDestination(connection, cluster)
   if (end.type !== 'pod') return undefined
   const declaredPorts = (requestedService ?? end).ports
   if (declaredPorts.some(declared => declared.port === port && declared.protocol === protocol)) return undefined
+  // A pod's address and a recorded flow have the port that the pod saw.
+  const mayBeServicePort = !('ip' in to) && !connection.wasAllowed && !connection.wasDenied
   for (const service of requestedService ? [requestedService] : listServicesOfPod(end, cluster)) {
-    const entry = service.ports.find(servicePort => servicePort.nodePort === port && servicePort.protocol === protocol)
+    const entries = service.ports.filter(entry => entry.protocol === protocol)
+    const entry = entries.find(entry => entry.nodePort === port || (mayBeServicePort && entry.port === port))
     if (!entry) continue
     const podPort = resolveTargetPort(service, end, { protocol, port: entry.port })
+    if (podPort === port) return undefined
     const requestPort = requestedService ? entry.port : podPort
     if (typeof requestPort !== 'number') continue
     const title = formatNamespacedName(service.namespace, service.name)
+    const field = entry.port === port ? 'port' : 'nodePort'
     return {
       connection: { ...connection, port: requestPort },
-      note: `${port} is a nodePort of Service ${title}, and policies see the pod's port ${podPort}`,
+      note: `${port} is a ${field} of Service ${title}, and policies see the pod's port ${podPort}`,
     }
   }
   return undefined
 }
 
-const listNodePorts = ({ services }: ManifestCluster) =>
-  new Set(services.flatMap(({ ports }) => ports.map(({ nodePort }) => nodePort)))
+const listForwardedPorts = ({ services }: ManifestCluster) =>
+  new Set(services.flatMap(({ ports }) => ports.flatMap(({ port, nodePort }) => [port, nodePort])))
 
 export const listServicesOfPod = ({ namespace, labels }: PodEndpoint, cluster: ManifestCluster): Service[] =>
   cluster

@@ -1,0 +1,48 @@
+/** Explains a pasted attach or mount error. It really happened, so the answer has no tick, whatever the files say. */
+
+import type { Mount } from '../../../api/request.ts'
+import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { ExplanationDraft, Reason, StepDraft } from '../../contract/explanation.ts'
+import { mayAttach } from '../cluster/plugins.ts'
+
+type FailedStep = NonNullable<Mount['failedStep']>
+
+/** For each step, its label in the trace and the start of the reason. */
+const STEPS: Readonly<Record<FailedStep, { label: string; failure: string }>> = {
+  attach: { label: 'attach', failure: 'Attaching the volume failed' },
+  stage: { label: 'NodeStageVolume', failure: 'Staging the volume on the node (NodeStageVolume) failed' },
+  publish: { label: 'NodePublishVolume', failure: 'Mounting the volume for the pod (NodePublishVolume) failed' },
+}
+
+/**
+ * Reduces an answer to the step that failed, and what the files say about that step. An answer that already names a
+ * cause is kept.
+ */
+export function withFailedStep(answer: ExplanationDraft, step: FailedStep, cluster: ManifestCluster): ExplanationDraft {
+  if (answer.kind !== 'csi-driver' || answer.outcome.published === false) return answer
+  const { label, failure } = STEPS[step]
+  const { attach } = answer.outcome
+  const reason = (): Reason => {
+    const { text, notes = [] } = answer.reason()
+    if (!attach) return { text: failure, notes: [text, ...notes] }
+    if (step === 'attach') return { text: `${failure}: ${describeAttaching(attach.volumeAttachment, cluster)}` }
+    return { text: `${failure}, and the files show no cause`, notes: step === 'publish' ? [text, ...notes] : [] }
+  }
+  const toFailure = ({ steps, brief, ...failed }: StepDraft): StepDraft => ({
+    ...failed,
+    role: 'rule',
+    result: 'no-match',
+    brief: 'failed',
+    // The error shows that the driver stages volumes, which the files leave open.
+    ...(step === 'stage' && { reason: 'the driver gets the volume attributes, but no pod info or tokens' }),
+  })
+  const trace = () => answer.trace().flatMap(candidate => (candidate.label === label ? toFailure(candidate) : []))
+  return { ...answer, reason, trace, outcome: { ...answer.outcome, published: false, dependsOn: [] } }
+}
+
+function describeAttaching(isAttached: boolean, { workloads }: ManifestCluster): string {
+  if (!isAttached) return "the cluster's CSIDriver must differ, because this one does not attach it"
+  return workloads.some(mayAttach)
+    ? "attachRequired is true, and the external-attacher's log has the cause"
+    : 'attachRequired is true, but no workload here runs an external-attacher'
+}
