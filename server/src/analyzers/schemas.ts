@@ -1,11 +1,12 @@
 import { memoize } from '../base/memoize.ts'
 import type { Minor } from '../kubernetes/version.ts'
-import { anyStructSchema, type Schema, schemaForVersion } from '../objects/schema-terms.ts'
+import { type Schema, schemaForVersion } from '../objects/schema-terms.ts'
 import { auditPolicySchema } from './audit-policy/schema.ts'
 import type { AnalyzerId } from './contract/explanation.ts'
 import { driverSchema } from './csi-driver/schema.ts'
 import { apiServerSchema, kubeconfigSchema } from './kube-apiserver/schema.ts'
 import { adminSchemas } from './network-policy/admin/schema.ts'
+import { ciliumSchema } from './network-policy/cilium/schema.ts'
 import { networkPolicySchema } from './network-policy/schema.ts'
 import { schemas as rbacSchemas } from './rbac/schema.ts'
 
@@ -15,7 +16,7 @@ export const schemasByKind: Readonly<Record<AnalyzerId, Readonly<Record<string, 
   'network-policy': {
     NetworkPolicy: networkPolicySchema,
     ...adminSchemas,
-    UncheckedPolicy: anyStructSchema('A policy that is only evaluated.'),
+    CiliumPolicy: ciliumSchema,
   },
   rbac: rbacSchemas,
   'csi-driver': { CSIDriver: driverSchema },

@@ -149,6 +149,8 @@ export interface Fix extends ProposedFix {
 export type FixRisk =
   | 'log less'
   | 'allow more'
+  /** In an admin or Cilium policy, whose fixes are not compared by their effect. */
+  | 'change what is allowed'
   | 'grant more'
   /**
    * A role loses an entry. Even an entry that matches no request matters, because escalation prevention requires it for

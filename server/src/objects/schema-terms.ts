@@ -118,6 +118,21 @@ export const withConstraints = (constraints: Constraints, schema: Schema): Schem
   'x-constraints': constraints,
 })
 
+/** A struct of a custom resource that must have exactly one field. */
+export const unionSchema = (description: string, properties: Record<string, Schema>): Schema =>
+  withConstraints({ isUnion: true }, structSchema(description, properties))
+
+/** A struct of a custom resource that must have the `required` fields. */
+export const requiredFieldsSchema = (
+  required: readonly string[],
+  description: string,
+  properties: Record<string, Schema>,
+): Schema => withConstraints({ required }, structSchema(description, properties))
+
+/** A string of a custom resource that must be one of the values. */
+export const strictEnumSchema = (description: string, values: Readonly<Record<string, string>>): Schema =>
+  withConstraints({ isEnum: true }, enumSchema(description, values))
+
 export const setByServer = (schema: Schema): Schema => ({ ...schema, readOnly: true })
 
 /** The schema keywords that limit a field to a range of Kubernetes versions. */

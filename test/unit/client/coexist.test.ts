@@ -6,7 +6,7 @@ import { type DiagnosticKey, removeRepeatedDiagnostics } from '../../../client/s
 const said = (source: string, code: string | undefined, line: number, character = 2): DiagnosticKey => ({
   source,
   code,
-  range: { start: { line, character }, end: { line } },
+  range: { start: { line, character }, end: { line, character: character + 5 } },
 })
 
 const kept = (supported: DiagnosticKey[], others: DiagnosticKey[]): DiagnosticKey[] =>
@@ -31,6 +31,23 @@ test('an unknown field that the other extension also reports is shown once', () 
   const unknown = said('whichrule', 'apiserver/unknown-field', 4)
   assert.deepEqual(kept([unknown], [said('YAML', undefined, 4)]), [])
   assert.deepEqual(kept([unknown], [said('YAML', undefined, 4, 9)]), [unknown])
+})
+
+test('a rejection that a $schema comment also finds is shown once', () => {
+  const invalid = said('whichrule', 'apiserver/invalid', 4)
+  assert.deepEqual(kept([invalid], [said('yaml-schema: https://example.com/policy.json', undefined, 4)]), [])
+})
+
+test('a problem with the content of an item or a key is shown once', () => {
+  const required = said('whichrule', 'apiserver/required', 4)
+  assert.deepEqual(kept([required], [said('YAML', undefined, 4, 4)]), [])
+  assert.deepEqual(kept([required], [said('YAML', undefined, 5, 4)]), [])
+  assert.deepEqual(kept([required], [said('YAML', undefined, 5, 2)]), [required])
+})
+
+test('one diagnostic of the other extension does not hide two problems', () => {
+  const both = [said('whichrule', 'apiserver/required', 4), said('whichrule', 'apiserver/invalid', 4)]
+  assert.deepEqual(kept(both, [said('YAML', undefined, 4)]), both)
 })
 
 test('advice stays, whatever another extension reports there', () => {

@@ -135,7 +135,7 @@ describe('what cannot be enabled is not compared', () => {
   })
 
   test('a template that fails in both versions is listed once, and is not an error', () => {
-    const failing = role('{{ fail "needs a license" }}\n')
+    const failing = role('{{ .Values.license.key }}\n')
     const { notCompared } = compare({ ...CHART, [ROLE]: failing }, { [ROLE]: `# A comment\n${failing}` })
     assert.deepEqual(
       notCompared.map(({ isError }) => isError),

@@ -211,15 +211,16 @@ const NAMES = Object.entries({
 })
 
 const REJECTED = Object.entries({
-  'a field has the wrong type': 'ingress: {}',
   'a spec has no rules': 'ingress: [], egress: []',
   'a rule has both fromEndpoints and fromCIDR': 'ingress: [{fromEndpoints: [{}], fromCIDR: [10.0.0.0/8]}]',
   'a rule has both icmps and toPorts': `ingress: [{icmps: [{}], ${onPorts('{port: "1"}')}}]`,
-  'a namespaced policy has a nodeSelector': 'nodeSelector: {}, ingress: [{}]',
+  'a port is invalid': `ingress: [{${onPorts('{port: "1-65535"}')}}]`,
+  'a selector is invalid': 'ingress: [{fromEndpoints: [{matchExpressions: [{key: app, operator: In}]}]}]',
+  'a path is not a valid regular expression': `ingress: [{${onPorts('{port: "1", protocol: TCP}', 'rules: {http: [{path: "/(?!a)"}]}')}}]`,
   'http rules have a port without': `ingress: [{${onPorts('{port: "1"}', 'rules: {http: [{}]}')}}]`,
-  'an ingress rule has dns rules': `ingress: [{${onPorts('{port: "53"}', 'rules: {dns: [{}]}')}}]`,
-  'dns rules have no port': `egress: [{${onPorts('', 'rules: {dns: [{}]}')}}]`,
-  'dns rules have a range': `egress: [{${onPorts('{port: "53", endPort: 54}', 'rules: {dns: [{}]}')}}]`,
+  'an ingress rule has dns rules': `ingress: [{${onPorts('{port: "53"}', 'rules: {dns: [{matchName: a}]}')}}]`,
+  'dns rules have no port': `egress: [{${onPorts('', 'rules: {dns: [{matchName: a}]}')}}]`,
+  'dns rules have a range': `egress: [{${onPorts('{port: "53", endPort: 54}', 'rules: {dns: [{matchName: a}]}')}}]`,
   'layer 7 rules have port 0': `ingress: [{${onPorts('{port: "0", protocol: TCP}', 'rules: {http: [{}]}')}}]`,
   'an except is not inside its cidr': 'ingress: [{fromCIDRSet: [{cidr: 10.0.0.0/8, except: [11.0.0.0/8]}]}]',
 })
@@ -307,7 +308,7 @@ const OPEN: Case[] = [
     [...NODES, ofCluster('nodeSelector: {}, ingress: [{}]')],
     { 'lab/web -> 192.168.0.2 80': 'CiliumClusterwideNetworkPolicy all', 'lab/web -> lab/agent 80': 'all' },
   ],
-  ['world-ipv4', [ofShop('ingress: [{fromEntities: [world-ipv4]}]')], { [OUT]: 'options', [IN]: false }],
+  ['world-ipv4', [ofShop('ingress: [{fromEntities: [world-ipv4]}]')], { [OUT]: '"world-ipv4"' }],
   [
     'authentication',
     [ofShop('ingress: [{fromEndpoints: [{}], authentication: {mode: required}}]')],
@@ -350,11 +351,10 @@ const UNKNOWN: Case[] = [
     { [IN]: '"next"', [FROM_LAB]: false },
   ],
   ['a reserved label', [fromPods(labels('"reserved:next": ""'))], { [IN]: 'the unknown entity "next"' }],
-  ['an operator', [fromPods('matchExpressions: [{key: app, operator: Like}]')], { [IN]: '"Like" in operator' }],
   ['a field of a peer', [egress('toCIDRSet: [{asn: 1}]')], { 'shop/web -> 203.0.113.1 80': '"asn"' }],
   [
     'a protocol',
-    [toPorts('{port: "80", protocol: QUIC}, {port: "81", protocol: tcp}')],
+    [toPorts('{port: "80", protocol: QUIC}, {port: "81", protocol: TCP}')],
     { [IN]: '"QUIC"', [ON_81]: true, 'shop/web -> shop/db 82': false },
   ],
   ['a field of a port', [toPorts('{port: "79", count: 2}, {port: "81"}')], { [IN]: '"count"', [ON_81]: true }],
@@ -417,6 +417,12 @@ describe('A policy that the agent rejects is left out as a whole, and named', ()
         verdict,
       )
     })
+})
+
+it('A policy that kube-apiserver rejects is left out, and named', () => {
+  const { outcome, verdict } = answerTo(withPods(toPorts('{port: "81", protocol: tcp}')), IN)
+  assert.equal(outcome.allowed, true)
+  assert.match(verdict, /kube-apiserver rejects CiliumNetworkPolicy a/)
 })
 
 describe('The answer under Cilium', () => {

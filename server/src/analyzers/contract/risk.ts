@@ -33,11 +33,11 @@ export function findRisksBeyondCorrection(before: MappingNode, after: MappingNod
   return risks
 }
 
-/** For a policy whose versions are not compared: any change of its content may allow more. */
+/** For a policy whose versions are not compared: any change of its content may allow or block connections. */
 export const treatAnyChangeAsRisk = (before: KubernetesObject, after: KubernetesObject): Risk[] =>
   JSON.stringify(nodeToValue(before.root)) === JSON.stringify(nodeToValue(after.root))
     ? []
-    : [{ would: 'allow more', at: before.path }]
+    : [{ would: 'change what is allowed', at: before.path }]
 
 /** Pairs the children of two nodes by position; undefined if the nodes differ in shape. */
 function matchingParts(oldNode: Node, newNode: Node, path: Path, isRoot: boolean) {

@@ -61,8 +61,6 @@ export interface UnknownPart {
   path: Path
   /** 'the unknown field "tier"' */
   title: string
-  /** The known field that an unknown field misspells. */
-  typo?: { meant: string; canRename: boolean } | undefined
 }
 
 /** Pass skips the rest of the tier. */

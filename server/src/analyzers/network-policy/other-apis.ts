@@ -1,36 +1,18 @@
-import { ADMIN_KINDS, CILIUM_KINDS, CLUSTER_WIDE_KINDS } from '../../cluster/network-policy-kinds.ts'
+import { ADMIN_KINDS, API_VERSIONS, CILIUM_KINDS, CLUSTER_WIDE_KINDS } from '../../cluster/network-policy-kinds.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { type Analyzer, defineObjectSupport, type ObjectSupport, type Storage } from '../contract/analyzer.ts'
-import { treatAnyChangeAsRisk } from '../contract/risk.ts'
-import { defineRule } from '../contract/rule.ts'
-import { adminKindOf, USUAL_VERSIONS } from './admin/schema.ts'
+import type { Analyzer, ObjectSupport, Storage } from '../contract/analyzer.ts'
+import { adminKindOf } from './admin/schema.ts'
 import { admin, storeAdminPolicy } from './admin/support.ts'
-import ciliumDnsBlocked from './cilium/dns-blocked.ts'
-import missingDnsRule from './cilium/missing-dns-rule.ts'
-import misspelledField from './cilium/misspelled-field.ts'
+import { cilium } from './cilium/support.ts'
 import { type PolicyApi, policyApiOf } from './kinds.ts'
-import { createPolicyContext, type PolicyContext } from './policy-context.ts'
-import { readLatestNetworkPolicy } from './read.ts'
-import apiClient from './rules/caller-blocked/api-client.ts'
-import callerBlocked from './rules/caller-blocked/rule.ts'
-import dnsBlocked from './rules/dns-blocked/rule.ts'
-import { ciliumOwnPods } from './rules/selects-no-pods/own-pods.ts'
-import selectsNoPods from './rules/selects-no-pods/rule.ts'
 
-/** Cilium's fields change with its releases, so its policies are not validated, apart from typos in field names. */
-const cilium = defineObjectSupport<PolicyContext>({
-  rules: [
-    defineRule<PolicyContext>()({ ...dnsBlocked, checks: [ciliumDnsBlocked, missingDnsRule] }),
-    defineRule<PolicyContext>()({ ...callerBlocked, checks: [apiClient] }),
-    defineRule<PolicyContext>()({ ...selectsNoPods, checks: [ciliumOwnPods] }),
-    misspelledField,
-  ],
-  // The checks find the specs in the index.
-  read: (object, context) => ({
-    model: createPolicyContext(object, object.memo(readLatestNetworkPolicy), context),
-    findings: [],
-  }),
-  risks: (before, after) => treatAnyChangeAsRisk(before.object, after.object),
+/** Adds the version that new objects get to each kind. */
+const withUsualVersions = ({ group, kinds }: typeof ADMIN_KINDS) => ({
+  group,
+  kinds,
+  apiVersions: Object.fromEntries(
+    Object.entries(API_VERSIONS).flatMap(([kind, [version]]) => (kinds.includes(kind) ? [[kind, version]] : [])),
+  ),
 })
 
 /**
@@ -46,9 +28,9 @@ export function withOtherPolicyApis(analyzer: Analyzer, applyPolicyDefaults: Sto
     ...analyzer,
     detection: {
       ...analyzer.detection,
-      customKinds: [{ ...ADMIN_KINDS, apiVersions: USUAL_VERSIONS }, CILIUM_KINDS],
+      customKinds: [ADMIN_KINDS, CILIUM_KINDS].map(withUsualVersions),
       schemaVariant: object =>
-        ({ kubernetes: 'NetworkPolicy', admin: adminKindOf(object), cilium: 'UncheckedPolicy' })[policyApiOf(object)],
+        ({ kubernetes: 'NetworkPolicy', admin: adminKindOf(object), cilium: 'CiliumPolicy' })[policyApiOf(object)],
     },
     // A rule can have checks for several kinds.
     rules: [...new Map(apiSupports.flatMap(({ rules }) => rules.map(rule => [rule.id, rule] as const))).values()],

@@ -33,6 +33,13 @@ export interface CustomRules {
   synonyms: ReadonlyMap<string, string>
 }
 
+/** Returns the last two steps of a path, with "[]" for a list index: "networks.[]", "[].port". */
+export const fieldPatternOf = (path: Path): string =>
+  path
+    .slice(-2)
+    .map(step => (typeof step === 'number' ? '[]' : step))
+    .join('.')
+
 /** Validates every value of the object against the schema's constraints and the custom `rules`. */
 export function constraintFindings(object: KubernetesObject, schema: Schema, rules: CustomRules): Finding[] {
   const findings: Finding[] = []

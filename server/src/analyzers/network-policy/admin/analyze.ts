@@ -16,6 +16,7 @@ import { typeHeaderFindings } from '../../validation/cluster-header.ts'
 import {
   type CustomRules,
   constraintFindings,
+  fieldPatternOf,
   type Part,
   rejectedPartFinding,
 } from '../../validation/custom-resource.ts'
@@ -87,7 +88,7 @@ const DOMAIN = /^(?:\*\.)?(?:[a-zA-Z\d](?:[-\w]*[a-zA-Z\d])?\.)+[a-zA-Z\d](?:[-\
 /** Before v1beta1, the pattern of the CRDs has "A-z", which also contains characters such as "_". */
 const ALPHA_DOMAIN = /^(?:\*\.)?(?:[A-z\d](?:[-\w]*[a-zA-Z\d])?\.)+[A-z\d](?:[-\w]*[a-zA-Z\d])?\.?$/
 
-/** Custom validations, keyed by the last two segments of the field path. "[]" stands for a list index. */
+/** Custom validations, keyed by `fieldPatternOf`. */
 const CHECKS = new Map<string, (part: Part, text: string) => Finding | false>(
   Object.entries({
     'metadata.name': (part, name) => {
@@ -132,12 +133,7 @@ const RULES: CustomRules = {
   synonyms: new Map(Object.entries({ allow: 'Accept', accept: 'Allow' })),
   check(part) {
     const { path, node } = part
-    const check = CHECKS.get(
-      path
-        .slice(-2)
-        .map(step => (typeof step === 'number' ? '[]' : step))
-        .join('.'),
-    )
+    const check = CHECKS.get(fieldPatternOf(path))
     const finding = !isUnsetNode(node) && check?.(part, node.type === 'scalar' ? node.text : '')
     return finding ? [finding] : []
   },

@@ -12,25 +12,18 @@ import {
   enumSchema,
   int32Schema,
   listSchema,
+  requiredFieldsSchema,
   type Schema,
   setByServer,
-  structSchema,
+  strictEnumSchema,
   textSchema,
+  unionSchema,
   withConstraints,
   withDefault,
 } from '../../../objects/schema-terms.ts'
 import { PROTOCOL_WORDS } from '../words.ts'
 
 type Fields = Record<string, Schema>
-
-const union = (description: string, fields: Fields) =>
-  withConstraints({ isUnion: true }, structSchema(description, fields))
-
-const requiring = (required: readonly string[], description: string, fields: Fields) =>
-  withConstraints({ required }, structSchema(description, fields))
-
-const oneOf = (description: string, values: Record<string, string>) =>
-  withConstraints({ isEnum: true }, enumSchema(description, values))
 
 const setOf = (description: string, item: Schema) =>
   withConstraints({ bounds: [1, 25], isSet: true }, listSchema(description, item))
@@ -46,10 +39,10 @@ const NAMED_PORT = textSchema('The name of a container port of the destination p
 const PROTOCOL = withDefault('TCP', enumSchema('Default: TCP.', PROTOCOL_WORDS))
 
 const portsOf = (protocol: string) =>
-  union(`${protocol} traffic. For all ports, use the range from 1 to 65535.`, {
-    destinationPort: union('Either "number" or "range".', {
+  unionSchema(`${protocol} traffic. For all ports, use the range from 1 to 65535.`, {
+    destinationPort: unionSchema('Either "number" or "range".', {
       number: NUMBER,
-      range: requiring(['start', 'end'], 'A range of at least two ports.', RANGE),
+      range: requiredFieldsSchema(['start', 'end'], 'A range of at least two ports.', RANGE),
     }),
   })
 
@@ -59,7 +52,7 @@ const V1ALPHA2 = {
   maxItems: 25,
   requiredInPods: ['podSelector'],
   portsKey: 'protocols',
-  port: union('One protocol with its ports, or a named port.', {
+  port: unionSchema('One protocol with its ports, or a named port.', {
     tcp: portsOf('TCP'),
     udp: portsOf('UDP'),
     sctp: portsOf('SCTP'),
@@ -71,9 +64,12 @@ const V1ALPHA1 = {
   maxItems: 100,
   requiredInPods: ['namespaceSelector', 'podSelector'],
   portsKey: 'ports',
-  port: union('One port, a range, or a named port.', {
-    portNumber: requiring(['port'], 'One port of one protocol.', { protocol: PROTOCOL, port: NUMBER }),
-    portRange: requiring(['start', 'end'], 'A range of ports of one protocol.', { protocol: PROTOCOL, ...RANGE }),
+  port: unionSchema('One port, a range, or a named port.', {
+    portNumber: requiredFieldsSchema(['port'], 'One port of one protocol.', { protocol: PROTOCOL, port: NUMBER }),
+    portRange: requiredFieldsSchema(['start', 'end'], 'A range of ports of one protocol.', {
+      protocol: PROTOCOL,
+      ...RANGE,
+    }),
     namedPort: NAMED_PORT,
   }),
 }
@@ -82,7 +78,7 @@ const Allow = 'Allows the traffic at this end. No later rule or tier is read, bu
 const Deny = 'Blocks the traffic. No later rule or tier can allow it.'
 const Pass = 'Skips the rest of this tier, including its other policies. The next tier decides.'
 
-const tier = oneOf('Whether the policy is read before or after NetworkPolicies.', {
+const tier = strictEnumSchema('Whether the policy is read before or after NetworkPolicies.', {
   Admin: 'Read before NetworkPolicies, which cannot override it.',
   Baseline: 'Read only if no NetworkPolicy isolates the pod in this direction.',
 })
@@ -134,7 +130,7 @@ const podFields = ({ requiredInPods }: Variant): Fields => ({
   namespaces: selector(
     'All pods in the namespaces with these labels, except hostNetwork pods. {} selects all namespaces.',
   ),
-  pods: requiring(requiredInPods, 'The pods that match both selectors, except hostNetwork pods.', {
+  pods: requiredFieldsSchema(requiredInPods, 'The pods that match both selectors, except hostNetwork pods.', {
     namespaceSelector: selector(
       `Selects namespaces by label. {}${requiredInPods.includes('namespaceSelector') ? '' : ' or missing'}: all namespaces.`,
     ),
@@ -155,15 +151,19 @@ function buildRulesSchema(variant: Variant, side: 'from' | 'to', peer: Schema): 
   const { maxItems, portsKey, port, actions } = variant
   const nonEmptyList = (description: string, item: Schema) =>
     withConstraints({ bounds: [1, maxItems] }, listSchema(description, item))
-  const rule = requiring(['action', side], 'Matches traffic if one of its peers and one of its ports match.', {
-    name: withConstraints(
-      { bounds: [0, 100] },
-      textSchema('A name for logs and messages. It does not have to be unique.'),
-    ),
-    action: oneOf('What happens to the traffic that the rule matches.', actions),
-    [side]: nonEmptyList(`The ${side === 'from' ? 'sources' : 'destinations'}. Any matching peer is enough.`, peer),
-    [portsKey]: nonEmptyList('Missing: all ports and protocols. Any match is enough.', port),
-  })
+  const rule = requiredFieldsSchema(
+    ['action', side],
+    'Matches traffic if one of its peers and one of its ports match.',
+    {
+      name: withConstraints(
+        { bounds: [0, 100] },
+        textSchema('A name for logs and messages. It does not have to be unique.'),
+      ),
+      action: strictEnumSchema('What happens to the traffic that the rule matches.', actions),
+      [side]: nonEmptyList(`The ${side === 'from' ? 'sources' : 'destinations'}. Any matching peer is enough.`, peer),
+      [portsKey]: nonEmptyList('Missing: all ports and protocols. Any match is enough.', port),
+    },
+  )
   const traffic = `Rules for traffic ${side === 'from' ? 'to' : 'from'} the subject.`
   return withConstraints(
     { bounds: [0, maxItems] },
@@ -173,30 +173,33 @@ function buildRulesSchema(variant: Variant, side: 'from' | 'to', peer: Schema): 
 
 function schemaFor(kind: AdminKind, variant: Variant): Schema {
   const pods = podFields(variant)
-  const source = union('Either "namespaces" or "pods". No peer matches traffic from outside the cluster.', pods)
-  const destination = union('A destination, with exactly one field.', { ...pods, ...ADDRESS_FIELDS, ...variant.peers })
-  return requiring(['spec'], variant.description, {
+  const source = unionSchema('Either "namespaces" or "pods". No peer matches traffic from outside the cluster.', pods)
+  const destination = unionSchema('A destination, with exactly one field.', {
+    ...pods,
+    ...ADDRESS_FIELDS,
+    ...variant.peers,
+  })
+  return requiredFieldsSchema(['spec'], variant.description, {
     apiVersion: textSchema(API_VERSIONS[kind].join(' or ')),
     kind: textSchema(kind),
     metadata: objectMeta,
-    spec: requiring([...Object.keys(variant.order), 'subject'], 'The selected pods, and the rules for their traffic.', {
-      ...variant.order,
-      subject: union(
-        'The pods that the policy applies to: either "namespaces" or "pods". It does not isolate them.',
-        pods,
-      ),
-      ingress: buildRulesSchema(variant, 'from', source),
-      egress: buildRulesSchema(variant, 'to', destination),
-    }),
+    spec: requiredFieldsSchema(
+      [...Object.keys(variant.order), 'subject'],
+      'The selected pods, and the rules for their traffic.',
+      {
+        ...variant.order,
+        subject: unionSchema(
+          'The pods that the policy applies to: either "namespaces" or "pods". It does not isolate them.',
+          pods,
+        ),
+        ingress: buildRulesSchema(variant, 'from', source),
+        egress: buildRulesSchema(variant, 'to', destination),
+      },
+    ),
     status: setByServer(anyStructSchema('The conditions of the policy; set by the network plugin.')),
   })
 }
 
-const byKind = <T>(work: (kind: AdminKind, variant: Variant) => T) =>
-  Object.fromEntries(
-    Object.entries(VARIANTS).map(([kind, variant]) => [kind, work(kind as AdminKind, variant)]),
-  ) as Record<AdminKind, T>
-
-export const adminSchemas = byKind(schemaFor)
-
-export const USUAL_VERSIONS = byKind(kind => API_VERSIONS[kind][0])
+export const adminSchemas = Object.fromEntries(
+  Object.entries(VARIANTS).map(([kind, variant]) => [kind, schemaFor(kind as AdminKind, variant)]),
+) as Record<AdminKind, Schema>

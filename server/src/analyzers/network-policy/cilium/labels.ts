@@ -96,7 +96,8 @@ const listRequirements = ({ matchLabels, matchExpressions }: LabelSelector): Sel
 ]
 
 /** Strips the source prefix "k8s:" or "any:", which does not change the meaning of a key. */
-const withoutSource = (key: string): string => (key.startsWith('k8s:') || key.startsWith('any:') ? key.slice(4) : key)
+export const withoutSource = (key: string): string =>
+  key.startsWith('k8s:') || key.startsWith('any:') ? key.slice(4) : key
 
 /** Maps the selector's keys with `rename`, and drops the conditions for which it returns undefined. */
 function mapSelectorKeys(selector: LabelSelector, rename: (key: string) => string | undefined): LabelSelector {

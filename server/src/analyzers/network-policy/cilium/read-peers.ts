@@ -10,8 +10,9 @@ import { displayText, hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { allHold, holdsOnlyIf, IF_FILLED_IN, type Truth } from '../../contract/truth.ts'
 import { quoteValue } from '../../shared/quoting.ts'
 import { createEmptySelector, createPeer, type Peer, type UnknownPart } from '../model.ts'
-import { isKnownEntity, isPartInside, matchUnknownPart } from './known-fields.ts'
 import { splitEndpointSelector } from './labels.ts'
+import { ENTITIES } from './schema.ts'
+import { isPartInside, matchUnknownPart } from './unknown-parts.ts'
 
 export interface RuleContext {
   cluster: Pick<ManifestCluster, 'services' | 'cidrGroups'>
@@ -69,20 +70,13 @@ const domain = (place: Place, pattern: string): Peer =>
 /** An item of `toFQDNs` or of `rules.dns`. A name has no wildcard, so it is also a pattern. */
 export const readFqdnPattern = (item: StructReader): string => item.text('matchName') || item.text('matchPattern')
 
-/** Creates an ipBlock peer. An address without a prefix length means that single address. */
-function block(place: Place, written: string, except: string[] = [], incomplete = false): Peer {
-  const cidr = written.includes('/') ? written : `${written}/${written.includes(':') ? 128 : 32}`
-  const ipBlock = { path: place.path, cidr, except, incomplete: incomplete || hasPlaceholder(written) }
+function block(place: Place, cidr: string, except: string[] = [], incomplete = false): Peer {
+  const ipBlock = { path: place.path, cidr, except, incomplete: incomplete || hasPlaceholder(cidr) }
   return createPeer({ ...place, ipBlock, incomplete: ipBlock.incomplete })
 }
 
-const FAMILIES: Readonly<Record<string, string>> = { 'world-ipv4': '0.0.0.0/0', 'world-ipv6': '::/0' }
-
 function readEntity(name: string, place: Place): Peer {
-  if (hasPlaceholder(name)) return entity(place, 'all', IF_FILLED_IN)
-  const cidr = Object.hasOwn(FAMILIES, name) ? FAMILIES[name] : undefined
-  if (cidr === undefined) return entity(place, name)
-  return { ...block(place, cidr), when: holdsOnlyIf(AGENT_OPTIONS, 'Cilium runs with IPv4 and IPv6', true) }
+  return hasPlaceholder(name) ? entity(place, 'all', IF_FILLED_IN) : entity(place, name)
 }
 
 function readNodes(_: StructReader, place: Place): Peer[] {
@@ -97,7 +91,7 @@ function readNodes(_: StructReader, place: Place): Peer[] {
 function readEndpoints(item: StructReader, place: Place, { isClusterWide }: RuleContext): Peer[] {
   const selector = splitEndpointSelector(readLabelSelector(item))
   const { podSelector, when, assumesClusterName } = selector
-  if (selector.entity !== undefined && !isKnownEntity(selector.entity))
+  if (selector.entity !== undefined && !Object.hasOwn(ENTITIES, selector.entity))
     return [entity(place, 'all', matchUnknownPart({ title: `the unknown entity ${quoteValue(selector.entity)}` }))]
   if (selector.entity !== undefined) return [entity(place, selector.entity, when)]
   const { incomplete } = podSelector

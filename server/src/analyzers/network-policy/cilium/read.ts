@@ -1,6 +1,6 @@
 /** Reads CiliumNetworkPolicy and CiliumClusterwideNetworkPolicy. Only layers 3 and 4 are modeled. */
 
-import { canDifferFromText, type KubernetesObject } from '../../../objects/object.ts'
+import type { KubernetesObject } from '../../../objects/object.ts'
 import { readObjectMeta } from '../../../objects/object-meta.ts'
 import { type LabelSelector, readLabelSelector } from '../../../objects/selectors.ts'
 import { createReader, type StructReader } from '../../../objects/struct-reader.ts'
@@ -14,10 +14,12 @@ import {
   type PolicyPort,
   type UnknownPart,
 } from '../model.ts'
-import { isPartInside, listUnknownParts, matchUnknownPart, PROXY_FIELDS } from './known-fields.ts'
+import { isClusterWide } from './analyze.ts'
 import { NAMESPACE_KEY, splitEndpointSelector } from './labels.ts'
 import { needsAuthentication, PEER_LISTS, type RuleContext, readFqdnPattern, withUnknownPart } from './read-peers.ts'
-import { findCiliumRejection, parseCiliumPort, SECTIONS } from './rejections.ts'
+import { listAgentRejections, listSpecs, parseCiliumPort, SECTIONS } from './rejections.ts'
+import { PROXY_FIELDS } from './schema.ts'
+import { isPartInside, listUnknownParts, matchUnknownPart } from './unknown-parts.ts'
 
 type Context = Omit<RuleContext, 'isDeny'> & { unknownParts: readonly UnknownPart[] }
 
@@ -27,8 +29,7 @@ type Context = Omit<RuleContext, 'isDeny'> & { unknownParts: readonly UnknownPar
  */
 export function readCiliumPolicies(object: KubernetesObject, cluster: Context['cluster']): NetworkPolicy[] {
   const objectReader = createReader(object.root, object.path)
-  const declaredSpecs = [...[objectReader.struct('spec') ?? []].flat(), ...objectReader.structs('specs')]
-  const isClusterWide = object.kind === 'CiliumClusterwideNetworkPolicy'
+  const declaredSpecs = listSpecs(objectReader)
   const metadata = readObjectMeta(objectReader)
   const isPartlyUnknown = object.document.problems.length > 0 || objectReader.incomplete()
   const unknownParts = listUnknownParts(object)
@@ -38,15 +39,10 @@ export function readCiliumPolicies(object: KubernetesObject, cluster: Context['c
   const policies = specs.map(spec => {
     const isForSpec = (part: UnknownPart) =>
       isPartInside(part, spec.path) || part.path.length === object.path.length + 1
-    return readSpec(spec, { cluster, isClusterWide, unknownParts: unknownParts.filter(isForSpec) }, isPartlyUnknown)
+    const context = { cluster, isClusterWide: isClusterWide(object), unknownParts: unknownParts.filter(isForSpec) }
+    return readSpec(spec, context, isPartlyUnknown)
   })
-  const isComplete = policies.every(({ incomplete }) => !incomplete)
-  const typeError = canDifferFromText(object) ? undefined : 'a field has the wrong type'
-  // An unknown field can be the selector or the rules that a spec seems to lack.
-  const evaluatedSpecs = specs.filter((_, i) => !policies[i]?.extension.unevaluatedPart)
-  const rejection = isComplete
-    ? evaluatedSpecs.map(spec => findCiliumRejection(spec, isClusterWide)).find(Boolean)
-    : typeError
+  const rejection = object.memo(listAgentRejections)[0]?.reason
   return policies.map(policy => ({
     ...policy,
     path: object.path,
@@ -154,7 +150,9 @@ function readRules(
     ...(isDeny && { action: 'Deny', label: `deny rule ${index + 1}` }),
     noMatch: unknownPart ? undefined : noMatchReasons.find(failure => failure !== false),
     when: allHold([needsAuthentication(reader), !unknownPart || matchUnknownPart(unknownPart)]),
-    filters: portGroups.flatMap(group => PROXY_FIELDS.flatMap(key => (group.given(key) ? [[...group.path, key]] : []))),
+    filters: portGroups.flatMap(group =>
+      Object.keys(PROXY_FIELDS).flatMap(key => (group.given(key) ? [[...group.path, key]] : [])),
+    ),
     lookups,
   }
   return [
@@ -208,7 +206,7 @@ const createNamedRangeRule = (rule: NetworkPolicyRule): NetworkPolicyRule => ({
 /** Port 0 is every port. An endPort that is not above the port is ignored. */
 function readPort(item: StructReader, index: number): PolicyPort {
   const [portText, lastPort] = [item.text('port'), item.int32('endPort') ?? 0]
-  const protocol = item.text('protocol').toUpperCase() || 'ANY'
+  const protocol = item.text('protocol') || 'ANY'
   const number = parseCiliumPort(portText)
   return {
     index,

@@ -5,8 +5,9 @@
 
 import { groupBy } from '../../../base/group-by.ts'
 import { memoize } from '../../../base/memoize.ts'
+import { API_VERSIONS } from '../../../cluster/network-policy-kinds.ts'
 import { allHold, type Condition, holdsOnlyIf } from '../../contract/truth.ts'
-import { adminKindOf, USUAL_VERSIONS } from '../admin/schema.ts'
+import { adminKindOf } from '../admin/schema.ts'
 import { type Action, TIERS, type Tier } from '../model.ts'
 import { combineCases, type PortDecision, type Reason, uncertainPorts } from './decision.ts'
 import { type IndexedPolicy, priorityOfPolicy } from './policies.ts'
@@ -191,7 +192,7 @@ function decideByTiers(input: TierInput): TieredDecision {
  * one kind.
  */
 const versionOf = ({ api, object }: IndexedPolicy) =>
-  api === 'admin' ? USUAL_VERSIONS[adminKindOf(object)] : undefined
+  api === 'admin' ? API_VERSIONS[adminKindOf(object)][0] : undefined
 
 /**
  * Decides all ports for one side. The API does not define how ClusterNetworkPolicy interacts with the two older kinds,

@@ -175,7 +175,7 @@ const rename = (object: KubernetesObject, path: Path, to: string): FixPlan => ({
   changes: [{ op: 'rename', path: [...object.path, ...path], to }],
 })
 
-const renameTo = (object: KubernetesObject, path: Path, to: string): Misplaced => ({
+export const renameTo = (object: KubernetesObject, path: Path, to: string): Misplaced => ({
   advice: `The field is "${to}".`,
   fixes: isFieldUnset(object, path, to) ? [{ ...rename(object, path, to), preferred: true }] : [],
 })
@@ -183,7 +183,7 @@ const renameTo = (object: KubernetesObject, path: Path, to: string): Misplaced =
 export const jsonAtPath = (object: KubernetesObject, path: Path): Json => nodeToValue(nodeAt(object.root, path)) as Json
 
 /** Returns a fix that makes a key the only item of a new list, such as moving a rule's podSelector into `from`. */
-function inNewList(object: KubernetesObject, path: Path, list: string): FixPlan[] {
+export function inNewList(object: KubernetesObject, path: Path, list: string): FixPlan[] {
   if (!isFieldUnset(object, path, list)) return []
   const key = String(path.at(-1))
   const parent = [...object.path, ...path.slice(0, -1)]
