@@ -227,7 +227,12 @@ export function* renderLoadedChart(
         break
       }
       const hasContent = isManifest && hasRenderedContent(text.text)
-      const output = hasContent ? outputOf(separateDocuments(text), originOf(chart, file)) : undefined
+      const output = hasContent
+        ? {
+            ...outputOf(separateDocuments(text), originOf(chart, file)),
+            ...(stops.length > 0 && { needsValues: true }),
+          }
+        : undefined
       if (output) outputs.push(output)
       if (isManifest) isEmptyByFile.set(file, !output && stops.length === 0 && isEmptyByFile.get(file) !== false)
       gaps.push(

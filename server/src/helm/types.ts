@@ -60,6 +60,8 @@ export interface Output {
   origin: Origin
   /** True for a file in crds/. Helm installs all of its objects, whatever hooks they name. */
   isCrdFile?: boolean
+  /** True if Helm stops in this template, at `required` or `fail`, and so never prints this text. */
+  needsValues?: boolean
   /** Random values and certificates are `PLACEHOLDER`. */
   text: string
   /**

@@ -66,6 +66,8 @@ export interface PatchedValue {
 }
 
 export interface Rendered {
+  /** True if Helm stops in its template, at `required` or `fail`. With the missing values, the object may differ. */
+  needsValues: boolean
   /** The documents of templates and values that its lines come from. */
   documents(): ReadonlySet<YamlDocument>
   sourceOf(span: Span): WrittenSpan

@@ -83,6 +83,8 @@ const resourcesByDocument = memoizeByObject(({ resources }: Target) =>
       const written = new Set([resource.object])
       for (const { patches = [] } of written) for (const { object } of patches) written.add(object)
       for (const kustomization of listSelectorChanges(resource.object)) written.add(kustomization)
+      // Helm never prints an object whose template stops, so only the template's text is checked.
+      if (resource.object.rendered?.needsValues) return []
       // Skip CRDs. Mapping their thousands of rendered lines to sources is slow, and they get no diagnostics.
       const isChecked = resource.object.kind !== 'CustomResourceDefinition'
       const documents = [...written].flatMap(({ outer, rendered }) =>

@@ -48,6 +48,7 @@ const FIXES: [broken: string, fixed: string][] = [
   [withPorts('{port: "80", protocol: tcp}'), withPorts('{port: "80", protocol: TCP}')],
   [withPorts('{port: "80-90"}'), withPorts('{port: "80", endPort: 90}')],
   [withPorts('{port: "80"}', HTTP), withPorts('{port: "80", protocol: TCP}', HTTP)],
+  ['ingressDeny: []\n  ingress: []', 'ingressDeny: []\n  ingress:\n    - {}'],
   ['ingress: [{ports: [{port: "80"}]}]', withPorts('{port: "80"}')],
   ['ingress: [{toEndpoints: [{}]}]', 'ingress: [{fromEndpoints: [{}]}]'],
   ['ingress: [{fromCIDR: [192.0.2.7]}]', 'ingress: [{fromCIDR: [192.0.2.7/32]}]'],

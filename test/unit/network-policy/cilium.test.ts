@@ -214,7 +214,7 @@ const REJECTED = Object.entries({
   'a spec has no rules': 'ingress: [], egress: []',
   'a rule has both fromEndpoints and fromCIDR': 'ingress: [{fromEndpoints: [{}], fromCIDR: [10.0.0.0/8]}]',
   'a rule has both icmps and toPorts': `ingress: [{icmps: [{}], ${onPorts('{port: "1"}')}}]`,
-  'a port is invalid': `ingress: [{${onPorts('{port: "1-65535"}')}}]`,
+  'the port "1-65535" is invalid': `ingress: [{${onPorts('{port: "1-65535"}')}}]`,
   'a selector is invalid': 'ingress: [{fromEndpoints: [{matchExpressions: [{key: app, operator: In}]}]}]',
   'a path is not a valid regular expression': `ingress: [{${onPorts('{port: "1", protocol: TCP}', 'rules: {http: [{path: "/(?!a)"}]}')}}]`,
   'http rules have a port without': `ingress: [{${onPorts('{port: "1"}', 'rules: {http: [{}]}')}}]`,

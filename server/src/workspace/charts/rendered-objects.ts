@@ -32,7 +32,7 @@ export function readRenderedObjects(
   return documents.flatMap(({ start, document }) => {
     const toSourceSpan = (span: Span) =>
       findWrittenSpan(output.originOf({ start: start + span.start, end: start + span.end }), fileAt)
-    return readDocumentObjects(document.parse(), toSourceSpan, output.origin, fileAt)
+    return readDocumentObjects(document.parse(), toSourceSpan, output, fileAt)
   })
 }
 
@@ -112,7 +112,7 @@ type ToWritten = (span: Span) => WrittenSpan | undefined
 function readDocumentObjects(
   document: YamlDocument,
   toSourceSpan: ToWritten,
-  template: Origin,
+  { origin: template, needsValues = false }: Output,
   fileAt: FileAt,
 ): KubernetesObject[] {
   const { text } = document
@@ -123,6 +123,7 @@ function readDocumentObjects(
   if (!firstLineSource) return []
   const { uri, index, outer } = firstLineSource.object
   const rendered = {
+    needsValues,
     documents: once(() => new Set([outer, ...sourceLines().map(({ object }) => object.outer)])),
     sourceOf: (span: Span) =>
       joinSpans([...splitIntoLines(text, span)].flatMap(line => toSourceSpan(line) ?? [])) ?? firstLineSource,

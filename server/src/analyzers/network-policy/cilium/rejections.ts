@@ -19,6 +19,7 @@ import { atKey, atValue, type Place } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { hasPlaceholderInCapitals } from '../../../yaml/template/script-placeholder.ts'
 import { nodeToValue } from '../../../yaml/value.ts'
+import { quoteValue } from '../../shared/quoting.ts'
 import { formatSelectorError, selectorFixes } from '../../validation/selector-rejections.ts'
 import { isClusterWide, validateAgainstSchema } from './analyze.ts'
 import { PEER_LISTS } from './read-peers.ts'
@@ -69,7 +70,9 @@ export function listAgentRejections(object: KubernetesObject): Rejection[] {
 const createFix = (title: string, ...changes: Change[]): FixPlan[] => [{ title, preferred: true, changes }]
 
 function checkHasRules(spec: StructReader): Rejection[] {
-  const paths = SECTIONS.flatMap(({ key }) => (spec.given(key) ? [[...spec.path, key]] : []))
+  const given = SECTIONS.filter(({ key }) => spec.given(key))
+  const allowing = given.filter(({ isDeny }) => !isDeny)
+  const paths = (allowing.length > 0 ? allowing : given).map(({ key }) => [...spec.path, key])
   const hasRules = SECTIONS.some(({ key }) => spec.items(key).length > 0)
   if (hasRules || !paths[0] || spec.incomplete()) return []
   const changes = paths.map((path): Change => ({ op: 'set', path, value: [{}] }))
@@ -194,7 +197,7 @@ function checkPort(item: StructReader, hasHttp: boolean, hasDns: boolean): Rejec
   const number = parseCiliumPort(text)
   const at = item.given('port') ? atValue([...item.path, 'port']) : atKey([...item.path, 'protocol'])
   const isValid = number === undefined ? !portNameProblem(text.toLowerCase()) : number <= 65535
-  if (!isValid) return { at, reason: 'a port is invalid', ...adviseOnPort(item) }
+  if (!isValid) return { at, reason: `the port ${quoteValue(text)} is invalid`, ...adviseOnPort(item) }
   if (number && ['VRRP', 'IGMP'].includes(protocol)) return { at, reason: `${protocol} has no ports` }
   if (text === '0' && (hasHttp || hasDns)) return { at, reason: 'layer 7 rules have port 0' }
   if (hasDns && number !== undefined && endPort > number) return { at, reason: 'dns rules have a range of ports' }
