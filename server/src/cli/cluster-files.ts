@@ -6,7 +6,7 @@
 import { existsSync } from 'node:fs'
 import { posix, resolve } from 'node:path'
 import type { TargetDefinition } from '../api/target.ts'
-import { isChartFile, isManifestFileName } from '../base/file-names.ts'
+import { isChartFile, isKustomization, isManifestFileName } from '../base/file-names.ts'
 import { memoizeByObject } from '../base/memoize.ts'
 import { createReuse } from '../base/reuse.ts'
 import { runSync } from '../base/task.ts'
@@ -17,8 +17,8 @@ import { listAncestorFolders, resolvePath } from '../workspace/files/paths.ts'
 import { fileOfText, type SourceFile } from '../workspace/files/source-file.ts'
 import { findEntryPoints } from '../workspace/gitops/entry-points.ts'
 import { readProject } from '../workspace/project/project.ts'
+import { findBuildFiles } from './build-files.ts'
 import { openUserCache } from './cache.ts'
-import { findOtherKustomizeFiles } from './kustomize-files.ts'
 
 /**
  * Finds the nearest ancestor with .git. The fallback is the current folder, or `folder` itself if it is outside of the
@@ -43,10 +43,15 @@ export function findEntryPointFiles(definition: TargetDefinition, reader: ChartR
   const chartFolders = new Set(
     repositoryFiles.flatMap(({ path }) => (isChartFile(path) ? resolvePath(path, '..') : [])),
   )
-  const kustomizeFiles = findOtherKustomizeFiles(repositoryFiles, file => file.text())
-  const isManifest = (file: SourceFile) => isManifestFileName(file.path) || kustomizeFiles.has(file)
+  // kustomize accepts any file name.
+  const kustomizations = repositoryFiles.flatMap(({ uri, text }) => (isKustomization(uri) ? { uri, text: text() } : []))
+  const otherNames = findBuildFiles(kustomizations, { reader, cwd, isKnown: isManifestFileName })
+  const isManifest = ({ uri }: SourceFile) => isManifestFileName(uri) || otherNames.manifests.includes(uri)
   const files = repositoryFiles.filter(
-    file => isManifest(file) || listAncestorFolders(file.path).some(folder => chartFolders.has(folder)),
+    file =>
+      isManifest(file) ||
+      otherNames.others.includes(file) ||
+      listAncestorFolders(file.path).some(folder => chartFolders.has(folder)),
   )
   const project = readProject(
     files.map(file => (isManifest(file) ? withObjects(file) : file)),

@@ -10,9 +10,10 @@ import { runHelm, runKustomize } from '../node/targets/external.ts'
 import { RenderError } from '../node/targets/run-tool.ts'
 import { describeRelease, toReleaseOptions } from '../workspace/charts/chart-target.ts'
 import type { SourceFile } from '../workspace/files/source-file.ts'
+import { listKustomizationFiles } from './build-files.ts'
 import { CommandError } from './command.ts'
 import { formatTargetOption, type NamedTarget } from './target.ts'
-import { listKustomizationFiles, loadChartOrThrow } from './target-files.ts'
+import { loadChartOrThrow } from './target-files.ts'
 import type { Terminal } from './terminal.ts'
 import type { TextFile } from './text-file.ts'
 
@@ -52,7 +53,7 @@ function requireInside(target: NamedTarget, reader: ChartReader, cwd: string): v
     const problem = boundaryErrors?.get(uri) ?? reader.checkPath(resolve(cwd, uri), resolve(cwd, uri))
     if (problem) throw refuse(uri, problem.message)
   }
-  const files = helm === undefined ? listKustomizationFiles(reader, kustomize, cwd).skipped : reader.filesIn(helm)
+  const files = helm === undefined ? listKustomizationFiles(kustomize, reader, cwd).others : reader.filesIn(helm)
   for (const { uri, unreadReason } of files) if (unreadReason !== undefined) throw refuse(uri, unreadReason)
 }
 

@@ -3,28 +3,25 @@
  * patches and templates, and the bases and dependencies that its kustomizations and charts are built from.
  */
 
-import { basename, dirname, join, posix, resolve } from 'node:path'
+import { posix, resolve } from 'node:path'
 import { distinctBy } from '../base/distinct-by.ts'
 import {
   CHART_FILE,
   chartFoldersAround,
   isChartFile,
-  isKustomization,
+  isManifestFileName,
   KUSTOMIZATION_FILES,
 } from '../base/file-names.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import { memoize } from '../base/memoize.ts'
-import { prefilter } from '../base/prefilter.ts'
-import { realPathOf } from '../node/files/boundary.ts'
 import type { ChartReader } from '../node/files/chart-files.ts'
 import { decodeText } from '../node/files/decode.ts'
 import type { FileTree } from '../node/files/tree.ts'
 import { isFileAt, joinChildPath } from '../node/files/walk.ts'
 import { resolvePath } from '../workspace/files/paths.ts'
 import { fileOfText, type SourceFile } from '../workspace/files/source-file.ts'
+import { type BuildFiles, findBuildFiles } from './build-files.ts'
 import type { InputFile } from './files.ts'
-import { parseKustomizationInputs } from './kustomize-files.ts'
-import { kustomizeFileAt, readTargetFiles, type TargetFiles } from './target-files.ts'
 import type { Terminal } from './terminal.ts'
 import { readInputFiles, type TextFile } from './text-file.ts'
 
@@ -89,15 +86,13 @@ export function findEnclosingChartFiles(files: readonly InputFile[], reader: Cha
   }
 }
 
-/** The files outside of PATH that kustomizations and charts are built from. */
-export interface BuildFiles {
+/** The files that kustomizations and charts are built from, and that the search of PATH did not list. */
+export interface ReadBuildFiles extends Pick<BuildFiles, 'others'> {
   read: TextFile[]
   ignored: InputFile[]
-  /** Unreadable files, and the files of a chart that are only read if the build needs them. */
-  others: SourceFile[]
 }
 
-export interface BuildSearch {
+export interface ListedInputs {
   /** The absolute paths of the folders in PATH. */
   folders: readonly string[]
   /** The absolute paths of all files that the command line names or contains. */
@@ -110,75 +105,22 @@ export interface BuildSearch {
 export const isInFolders = (path: string, folders: readonly string[]): boolean =>
   folders.some(folder => joinChildPath(path, '').startsWith(joinChildPath(folder, '')))
 
-const hasChartDependencies = (uri: string): boolean => isChartFile(uri) || posix.basename(uri) === 'requirements.yaml'
-
-/** A reference can only leave `folders` with enough ".." steps, so a search of a whole repository parses nothing here. */
-const mayLeaveFolders = prefilter((path: string, text: string, folders: readonly string[]): boolean => {
-  const steps = text.split('\n').reduce((most, line) => Math.max(most, line.split('..').length - 1), 0)
-  return !isInFolders(resolve(dirname(path), '../'.repeat(steps)), folders)
-})
-
-/** Checks for a kustomization or chart that may be built from files outside of `folders`. */
-export const mayNeedOtherFiles = ({ uri, path, text }: TextFile, folders: readonly string[]): boolean =>
-  path !== undefined && (isKustomization(uri) || hasChartDependencies(uri)) && mayLeaveFolders(path, text, folders)
-
-/**
- * Reads the bases, components, patches and file:// dependencies of the kustomizations and charts among `files`,
- * transitively. Missing and remote sources are skipped here, and become gaps in the build.
- */
-export async function readBuildFiles(files: readonly TextFile[], search: BuildSearch): Promise<BuildFiles> {
-  const { folders, listedPaths, isIgnored, reader, terminal } = search
-  const build: BuildFiles = { read: [], ignored: [], others: [] }
-  const visitedPaths = new Set<string>()
-  const isNew = ({ path }: { path: string }) => {
-    if (listedPaths.has(path) || isInFolders(path, folders)) return false
-    // Links can form a cycle of folders.
-    const realPath = join(realPathOf(reader.tree, dirname(path)), basename(path))
-    return !visitedPaths.has(realPath) && visitedPaths.add(realPath)
-  }
+/** Reads what the kustomizations and charts among `files` are built from, unless it is ignored. */
+export async function readBuildFiles(files: readonly TextFile[], inputs: ListedInputs): Promise<ReadBuildFiles> {
+  const { folders, listedPaths, isIgnored, reader, terminal } = inputs
   const toInput = (uri: string) => ({ uri, path: resolve(terminal.cwd, uri), limit: INPUT_LIMITS.foundFileBytes })
-  for (let referrers = files; referrers.length > 0; ) {
-    const references = referrers
-      .filter(file => mayNeedOtherFiles(file, folders))
-      .map(file => listReferencedFiles(file, search))
-    const inputs = references.flatMap(({ manifests }) => manifests.map(toInput)).filter(isNew)
-    const { read, unread } = await readInputFiles(
-      inputs.filter(file => !isIgnored(file)),
-      terminal,
-    )
-    build.read = build.read.concat(read)
-    build.ignored = build.ignored.concat(inputs.filter(isIgnored))
-    build.others = [...build.others, ...unread, ...references.flatMap(({ others }) => others)]
-    // A chart is loaded with its transitive dependencies.
-    referrers = read.filter(({ uri }) => isKustomization(uri))
-  }
-  return build
-}
-
-type ReferencedFiles = Pick<TargetFiles, 'manifests' | 'others'>
-
-function listReferencedFiles(file: TextFile, search: BuildSearch): ReferencedFiles {
-  const { reader, folders, terminal } = search
-  if (!isKustomization(file.uri)) return listDependencyFiles(resolvePath(file.uri, '..'), search)
-  const origin = dirname(resolve(terminal.cwd, file.uri))
-  const files: ReferencedFiles = { manifests: [], others: [] }
-  for (const path of parseKustomizationInputs(file.uri, file.text)) {
-    if (isInFolders(resolve(terminal.cwd, path), folders)) continue
-    const uri = kustomizeFileAt(reader.tree, path, terminal.cwd)
-    const problem = reader.checkPath(resolve(terminal.cwd, uri ?? path), origin)
-    if (problem) files.others.push(reader.skip(path, problem))
-    else if (uri !== undefined) files.manifests.push(uri)
-  }
-  return files
-}
-
-/** Omits the charts that can only replace a missing dependency, because they would become targets of their own. */
-function listDependencyFiles(helm: string, { reader, folders, terminal: { cwd } }: BuildSearch): ReferencedFiles {
-  const dependencies = (reader.load(helm)?.chart.subchartFolders ?? [])
-    .map(folder => resolve(cwd, folder))
-    .filter(folder => !isInFolders(folder, folders))
-  if (dependencies.length === 0) return { manifests: [], others: [] }
-  const { manifests, others } = readTargetFiles({ helm }, reader, cwd)
-  const isOfDependency = (uri: string) => isInFolders(resolve(cwd, uri), dependencies)
-  return { manifests: manifests.filter(isOfDependency), others: others.filter(({ uri }) => isOfDependency(uri)) }
+  const { manifests, others } = findBuildFiles(
+    files.filter(({ path }) => path !== undefined),
+    {
+      reader,
+      cwd: terminal.cwd,
+      // A manifest that the search of a folder did not list was skipped on purpose, as in node_modules.
+      isKnown: path => listedPaths.has(path) || (isManifestFileName(path) && isInFolders(path, folders)),
+      isIgnored: uri => isIgnored(toInput(uri)),
+    },
+  )
+  const manifestFiles = manifests.map(toInput)
+  const wanted = manifestFiles.filter(file => !isIgnored(file))
+  const { read, unread } = await readInputFiles(wanted, terminal)
+  return { read, ignored: manifestFiles.filter(isIgnored), others: [...unread, ...others] }
 }

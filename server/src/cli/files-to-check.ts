@@ -14,11 +14,11 @@ import { CommandError, type OnMissing, unlessMissing } from './command.ts'
 import { readExternalTarget } from './external.ts'
 import { findInputFiles, goFilesOfModule, type InputFile, isFoundGoFile } from './files.ts'
 import {
-  type BuildFiles,
-  type BuildSearch,
   findEnclosingChartFiles,
   findEnclosingKustomizations,
   isInFolders,
+  type ListedInputs,
+  type ReadBuildFiles,
   readBuildFiles,
 } from './files-around.ts'
 import { type FileGroup, findMissingFiles, resolveCheckOptions, resolveKubernetesVersion } from './group.ts'
@@ -164,7 +164,7 @@ interface Inputs {
   wanted: InputFile[]
   read: TextFile[]
   /** By the configuration of the kustomization or chart, even if a base has a configuration of its own. */
-  builds: Map<ConfigFile | undefined, BuildFiles>
+  builds: Map<ConfigFile | undefined, ReadBuildFiles>
   /** Known but not checked: unreadable files, files of other tools, and Go files outside of the searched paths. */
   skipped: SourceFile[]
 }
@@ -212,7 +212,7 @@ async function readInputs(
  * Reads the files that each group is built from. They are checked for a kustomization or chart in a PATH folder, and are
  * only context for one that is named as a file. A base of several groups is checked in the first.
  */
-async function readBuilds(groups: InputsByConfig['read'], search: BuildSearch): Promise<Inputs['builds']> {
+async function readBuilds(groups: InputsByConfig['read'], search: ListedInputs): Promise<Inputs['builds']> {
   const builds: Inputs['builds'] = new Map()
   const checkedUris = new Set<string>()
   for (const [config, files] of groups) {
@@ -334,7 +334,7 @@ function withUnread(group: FileGroup, unread: readonly SourceFile[]): FileGroup 
 }
 
 /** Adds a group's bases and dependencies. This comes last, so that the other targets that share a base are not selected. */
-function withBuildFiles(group: FileGroup, build: BuildFiles | undefined): FileGroup {
+function withBuildFiles(group: FileGroup, build: ReadBuildFiles | undefined): FileGroup {
   if (!build) return group
   const files = [...group.files, ...build.read]
   const added = findMissingFiles([...files, ...group.around], build.others)

@@ -5,12 +5,10 @@ import { compileGlob, isGlob } from '../config/glob.ts'
 import { cacheEntriesFolder, downloadCacheFolder } from '../node/download/cache.ts'
 import { createPathCheck, isPathWithin } from '../node/files/boundary.ts'
 import { withForwardSlashes } from '../node/files/configuration.ts'
-import { decodeText } from '../node/files/decode.ts'
 import { isDamagedPath } from '../node/files/read-file.ts'
 import type { FileTree } from '../node/files/tree.ts'
 import { type FoundFile, isFileAt, listFilesBelow, relativePathBelow } from '../node/files/walk.ts'
 import { CommandError, MissingError, type OnMissing, unlessMissing } from './command.ts'
-import { findOtherKustomizeFiles } from './kustomize-files.ts'
 import type { Terminal } from './terminal.ts'
 
 /** An input: a file, or an open descriptor such as standard input. */
@@ -108,10 +106,8 @@ function listFolderInputs(tree: FileTree, pathArgument: string, cwd: string): In
   const prefix = withForwardSlashes(pathArgument).replace(/\/+$/, '')
   const files = filesInNamed(tree, path, cwd)
   const otherToolSamples = sampleFilesOfOtherTools(files.map(file => file.path))
-  const kustomizeFiles = findOtherKustomizeFiles(files, file => readTextOrNothing(tree, file))
   const inputFiles = files.filter(
-    file =>
-      !file.isFile || isManifestFileName(file.path) || otherToolSamples.has(file.path) || kustomizeFiles.has(file),
+    file => !file.isFile || isManifestFileName(file.path) || otherToolSamples.has(file.path),
   )
   if (inputFiles.length === 0) throw new MissingError(`${pathArgument}: no YAML or JSON files in this folder.`)
   const goFiles = files.filter(
@@ -122,15 +118,6 @@ function listFolderInputs(tree: FileTree, pathArgument: string, cwd: string): In
     if (relativePath === '') return inputOf(withForwardSlashes(pathArgument), file, 0)
     return inputOf(prefix === '.' ? relativePath : `${prefix}/${relativePath}`, file, relativePath.split('/').length)
   })
-}
-
-/** Reads a file ahead of the others. If that fails, reading the inputs reports it. */
-function readTextOrNothing(tree: FileTree, { path, problem }: FoundFile): string {
-  try {
-    return problem === undefined ? decodeText(tree.read(path, INPUT_LIMITS.foundFileBytes)).text : ''
-  } catch {
-    return ''
-  }
 }
 
 /**

@@ -1,14 +1,18 @@
 /** Compares the items of a list of values with what a template prints from them. */
 import type { Json } from '../yaml/change.ts'
-import { parseStream } from '../yaml/stream.ts'
+import { cutDocuments } from '../yaml/cut.ts'
+import { parseDocument } from '../yaml/parse-document.ts'
 import { nodeToValue } from '../yaml/value.ts'
 
 /**
  * Counts how often each item appears in the lists of the rendered output. Matching is loose, because a template may add
- * keys, such as a protocol, or quote numbers.
+ * keys, such as a protocol, or quote numbers. With `kinds`, only the documents that name one of them count.
  */
-export function countInOutput(output: string, items: readonly Json[]): number[] {
-  const values = parseStream(output).documents.map(({ document }) => nodeToValue(document.root))
+export function countInOutput(output: string, items: readonly Json[], kinds?: readonly string[]): number[] {
+  const texts = cutDocuments(output)
+    .map(({ start, end }) => output.slice(start, end))
+    .filter(text => kinds?.some(kind => text.includes(kind)) ?? true)
+  const values = texts.map(text => nodeToValue(parseDocument(text).root))
   const printedItems = values.flatMap(listNestedItems)
   return items.map(item => printedItems.filter(printed => includesValue(printed, item)).length)
 }

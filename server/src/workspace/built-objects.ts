@@ -17,9 +17,10 @@ import { withHash } from './kustomize/output.ts'
 import { hasPatchDirective } from './project/directives.ts'
 import type { Cluster } from './snapshot/cluster.ts'
 import type { Snapshot } from './snapshot/snapshot.ts'
+import { createNamedTargetFinder } from './target-selection/arguments.ts'
 import { isAsWritten } from './target-selection/chosen-cluster.ts'
 import { type Resource, readObjectName } from './targets/resource.ts'
-import { isEnabled, isEntryPoint, type Target } from './targets/target.ts'
+import { isEnabled, isEntryPoint, isPlain, type Target } from './targets/target.ts'
 
 export interface BuiltObject {
   object: KubernetesObject
@@ -29,7 +30,7 @@ export interface BuiltObject {
   release?: CheckedRelease
   /**
    * Returns the objects of the same target, for finding contradictions. Plain files that can share a cluster count as
-   * one target.
+   * one target, and so do targets that separate arguments name.
    */
   targetCluster(): Cluster
   /** Returns the objects of all targets that can share a cluster with this target, for finding missing objects. */
@@ -148,7 +149,7 @@ function listObjects(targets: readonly Target[], enabled: Enabled): KubernetesOb
 
 /** The three clusters of a `BuiltObject`, for all objects of one target. */
 interface TargetClusters {
-  targetCluster(enabled: Enabled): Cluster
+  targetCluster(enabled: Enabled, releaseOptions: ReleaseOptions): Cluster
   shared(): Cluster
   withCharts(releaseOptions: ReleaseOptions): Task<Cluster>
 }
@@ -163,12 +164,13 @@ function createClusterFinder(snapshot: Snapshot): (target: Target) => TargetClus
   const { groups, layout } = runSync(groupTargets())
   const readCluster = createClusterCache(snapshot, builtTargets, layout)
   const entryPoints = builtTargets.filter(isEntryPoint).filter(isEnabled)
+  const findNamedTargets = createNamedTargetFinder(snapshot)
   const groupSets = groups.map(group => new Set(group))
   // Thousands of folders can be in the same groups, so their siblings are only collected once.
   const findSiblings = memoize((groupIndexes: string) => {
     const members = new Set((JSON.parse(groupIndexes) as number[]).flatMap(index => groups[index] ?? []))
     const siblings = builtTargets.filter(target => members.has(target))
-    const plain = siblings.filter(({ source }) => source === 'files')
+    const plain = siblings.filter(isPlain)
     return { siblings, shared: once(() => readCluster(siblings)), plain: once(() => readCluster(plain)) }
   })
   function* listTargetsWithCharts(target: Target, siblings: readonly Target[], releaseOptions: ReleaseOptions) {
@@ -186,9 +188,11 @@ function createClusterFinder(snapshot: Snapshot): (target: Target) => TargetClus
         ? findSiblings(JSON.stringify(indexes))
         : { siblings: [target], shared: readOwnCluster, plain: readOwnCluster }
     return {
-      targetCluster: memoize(enabledParts =>
-        target.source === 'files' ? plain() : readCluster([target], enabledParts),
-      ),
+      targetCluster(enabledParts, releaseOptions) {
+        const named = findNamedTargets(target, releaseOptions)
+        if (!isPlain(target)) return readCluster([target, ...named], enabledParts)
+        return named.length > 0 ? readCluster([...siblings.filter(isPlain), ...named]) : plain()
+      },
       shared,
       *withCharts(releaseOptions) {
         // The flags enable all disabled files, and omit the unreadable sources whose namespaces are unknown.
@@ -263,7 +267,7 @@ function toBuiltObject(
   return {
     object,
     overlay: source === 'files' ? undefined : path,
-    targetCluster: () => clusters.targetCluster(enabledParts),
+    targetCluster: () => clusters.targetCluster(enabledParts, releaseOptions),
     shared: clusters.shared,
     withCharts: () => clusters.withCharts(releaseOptions),
   }

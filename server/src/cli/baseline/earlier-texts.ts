@@ -4,9 +4,10 @@
  */
 
 import { resolve } from 'node:path'
+import type { SourceText } from '../../api/text.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { createChartReader } from '../../node/files/chart-files.ts'
-import { mayNeedOtherFiles } from '../files-around.ts'
+import { listReferencesOfFile } from '../build-files.ts'
 import type { FilesToCheck } from '../files-to-check.ts'
 import type { FileGroup } from '../group.ts'
 import { readInputFiles } from '../text-file.ts'
@@ -37,8 +38,9 @@ export async function withEarlierTexts(
   for (const { path } of editedFiles) tree.typeAt(path)
   const { read: readFiles, unread: unreadFiles } = await readInputFiles(editedFiles, baseline)
   if (unreadFiles.length > 0) return undefined
-  // An edit can add or remove a base outside of PATH.
-  if ([...editedFiles, ...readFiles].some(file => mayNeedOtherFiles(file, currentInput.paths))) return undefined
+  // An edit can add or remove a file that only a build reads.
+  const serializeReferences = (files: readonly SourceText[]) => JSON.stringify(files.map(listReferencesOfFile))
+  if (serializeReferences(editedFiles) !== serializeReferences(readFiles)) return undefined
 
   const earlierFiles = new Map(readFiles.map(file => [file.uri, file]))
   const groups = currentInput.groups.map(group => ({

@@ -11,7 +11,7 @@ import { decodeText } from '../../node/files/decode.ts'
 import type { FileTree } from '../../node/files/tree.ts'
 import type { FoundFile } from '../../node/files/walk.ts'
 import { VERSIONS } from '../../objects/changes.ts'
-import { kustomizeFileAt } from '../target-files.ts'
+import { kustomizeFileAt } from '../build-files.ts'
 import { listFilesInBothVersions, type ReadVersions, relativeUriOfPath } from './both-versions.ts'
 import type { Reference } from './references.ts'
 
@@ -84,8 +84,8 @@ function createPathFinder({ after, baseline }: ReadVersions): (reference: Refere
     const isOutermost = parent === folder || isWorkTree(folder) || after.reader.checkPath(parent, folder) !== undefined
     return isOutermost ? [folder] : [folder, ...listPossibleRoots(parent)]
   })
-  return ({ path, reader }, origin) => {
-    if (reader !== 'gitops') return [resolve(baseline.cwd, path)]
+  return ({ path, isFromRoot }, origin) => {
+    if (!isFromRoot) return [resolve(baseline.cwd, path)]
     const roots = listPossibleRoots(origin)
     return (path === '' ? roots.slice(-1) : roots).map(root => resolve(root, path))
   }

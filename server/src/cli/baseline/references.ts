@@ -2,20 +2,17 @@
 
 import { posix } from 'node:path'
 import type { SourceText } from '../../api/text.ts'
-import { isChartFile, isKustomization } from '../../base/file-names.ts'
 import { readSpec, type StructReader, structAt } from '../../objects/struct-reader.ts'
 import { deployerKindOf, mayHaveEntryPoint } from '../../workspace/files/deployers.ts'
-import { resolvePath } from '../../workspace/files/paths.ts'
 import { fileOfText } from '../../workspace/files/source-file.ts'
 import { literalPathPart } from '../../workspace/gitops/repository.ts'
-import { listGeneratorFiles, listHelmChartItems } from '../../workspace/project/generator-inputs.ts'
-import { listKustomizationInputs, readKustomization } from '../../workspace/project/kustomization.ts'
+import { listReferencesOfFile } from '../build-files.ts'
 
 export interface Reference {
-  /** A file or folder, relative to the same base as the referring file's `uri`, except for `gitops`. */
+  /** A file or folder, relative to the same base as the referring file's `uri`. */
   path: string
-  /** `gitops` is Flux or Argo CD, whose paths start at the top of a repository. */
-  reader: 'kustomize' | 'helm' | 'gitops'
+  /** The path starts at the top of a repository instead, as for Flux and Argo CD. */
+  isFromRoot?: boolean
   /** The referenced file can affect the build without containing an object, like a values file. */
   isData?: boolean
   /** A plugin builds the folder, and can read any file in it. */
@@ -37,30 +34,13 @@ export function createReferenceFinder(): FindReferences {
 }
 
 function referencesOf(file: SourceText): Reference[] {
-  if (isKustomization(file.uri)) return referencesOfKustomization(file)
-  if (isChartFile(file.uri) || posix.basename(file.uri) === 'requirements.yaml') return localDependenciesOf(file)
   // A HelmRelease only has paths if its chart is in a GitRepository.
-  return mayHaveEntryPoint(file.text) || file.text.includes('GitRepository') ? referencesOfDeployers(file) : []
-}
-
-function referencesOfKustomization(file: SourceText): Reference[] {
-  const kustomizations = fileOfText(file).documents().flatMap(readKustomization)
-  const charts = kustomizations.flatMap(listHelmChartItems)
+  const mayDeploy = mayHaveEntryPoint(file.text) || file.text.includes('GitRepository')
   return [
-    ...kustomizations.flatMap(listKustomizationInputs).map((path): Reference => ({ path, reader: 'kustomize' })),
-    ...kustomizations
-      .flatMap(listGeneratorFiles)
-      .map((path): Reference => ({ path, reader: 'kustomize', isData: true })),
-    ...charts.map(({ folder }): Reference => ({ path: folder, reader: 'helm' })),
-    ...charts.flatMap(chart => chart.valuesFiles).map((path): Reference => ({ path, reader: 'helm', isData: true })),
+    ...listReferencesOfFile(file).map(({ path, type }) => ({ path, isData: type === 'data' })),
+    ...(mayDeploy ? referencesOfDeployers(file) : []),
   ]
 }
-
-const localDependenciesOf = ({ uri, text }: SourceText): Reference[] =>
-  Array.from(text.matchAll(/file:\/\/([^\s"',}]+)/g), ([, path]) => ({
-    path: resolvePath(uri, `../${path}`),
-    reader: 'helm',
-  }))
 
 const referencesOfDeployers = (file: SourceText): Reference[] =>
   fileOfText(file)
@@ -123,4 +103,4 @@ function referencesOfGenerators(owner: StructReader): Reference[] {
  * a variable is skipped, because it comes from a generator.
  */
 const toRootReference = (path: string, isData = false): Reference[] =>
-  /^(?:\.\/)?[{$\ue000]/.test(path) ? [] : [{ path: literalPathPart(path), reader: 'gitops', isData }]
+  /^(?:\.\/)?[{$\ue000]/.test(path) ? [] : [{ path: literalPathPart(path), isFromRoot: true, isData }]

@@ -145,7 +145,7 @@ const referencedFiles = ({ reference, referrer, files }: ReferencedPath): Candid
     path,
     problem,
     // A kustomize generator can also embed code and dashboards, which do not affect the build.
-    isData: reference.isData && (reference.reader !== 'kustomize' || mayBeDataFile(path)),
+    isData: reference.isData && (reference.isFromRoot || mayBeDataFile(path)),
     reason: problem ? notRead(problem) : `is not among the compared files, although ${referrer} may read it`,
   }))
 

@@ -28,7 +28,7 @@ import {
 import type { Terminal } from '../terminal.ts'
 import { type Baseline, isTreeBaseline, openBaseline, readBaselineFiles } from './baseline.ts'
 import { openBaselineConfiguration } from './baseline-configuration.ts'
-import { withKustomizeBases } from './bases.ts'
+import { withIgnoredBuildFiles } from './bases.ts'
 import { relativeUriOfPath } from './both-versions.ts'
 import { withEarlierTexts } from './earlier-texts.ts'
 import { createReferenceFinder } from './references.ts'
@@ -109,7 +109,7 @@ export async function readBothVersions(comparison: Comparison, baseline: Baselin
   const currentInput = await readVersion({ ...terminal, configTree: configuration.configTree }, (input, error) =>
     missingInputs.set(input, error),
   )
-  const after = withKustomizeBases(currentInput, findReferences, terminal.cwd)
+  const after = withIgnoredBuildFiles(currentInput, terminal.cwd)
   const searchBaseline = () =>
     readVersion(baseline, input => {
       if (missingInputs.has(input)) throw missingInputs.get(input)
@@ -117,7 +117,7 @@ export async function readBothVersions(comparison: Comparison, baseline: Baselin
   // Fast path: if only file contents changed, the baseline reuses the current file list.
   const derivedInput = missingInputs.size === 0 ? await withEarlierTexts(currentInput, baseline) : undefined
   const baselineInput = derivedInput ?? (await searchBaseline())
-  const before = withKustomizeBases(baselineInput, findReferences, terminal.cwd)
+  const before = withIgnoredBuildFiles(baselineInput, terminal.cwd)
   baseline.requireComplete()
   return { before, after, baseline, configuration, findReferences, skippedFolders }
 }

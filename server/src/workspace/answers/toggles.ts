@@ -7,8 +7,9 @@ import { joinShortList } from '../../analyzers/shared/quoting.ts'
 import type { ValuesToggle } from '../../api/target.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import type { Task } from '../../base/task.ts'
+import type { ChartFile } from '../../helm/types.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { isChart } from '../charts/chart-target.ts'
+import { type ChartTarget, isChart } from '../charts/chart-target.ts'
 import { canPrintKind } from '../charts/template-kinds.ts'
 import { resolvePath } from '../files/paths.ts'
 import type { Snapshot } from '../snapshot/snapshot.ts'
@@ -35,11 +36,13 @@ interface Toggles {
 /**
  * Returns variants of a cluster (toggles) that each enable one source of objects of these kinds: a file or component
  * that kustomizations omit (`optional`), or a chart template that prints nothing (`silent`). Both lists are capped.
+ * The charts that are not `isRelevant` share the budget of one rendering, because an umbrella chart can take a minute.
  */
 export function* findDisabledParts(
   snapshot: Snapshot,
   { targets: clusterTargets, parts: enabledPaths }: ChosenCluster,
   kinds: readonly string[],
+  isRelevant: (chart: Target) => boolean = () => true,
 ): Task<Toggles> {
   const { built } = yield* snapshot.targets()
   const unusedComponents = built.filter(target => !isEnabled(target) && !standsAlone(target))
@@ -59,8 +62,8 @@ export function* findDisabledParts(
     title: snapshot.nameOf(part),
     cluster: joinTargets(snapshot, targets, [...enabledPaths, part]),
   }))
-  for (const { chart, template } of disabledTemplates.slice(0, INPUT_LIMITS.alternatives)) {
-    const enabledRelease = yield* chart.withTemplate(template)
+  const { tried, untried } = yield* enableTemplates(disabledTemplates, isRelevant)
+  for (const { chart, enabledRelease } of tried) {
     const title = enabledRelease?.set.join(' and ')
     // Skip the template if no values enable it, or if they make more of the chart unreadable.
     if (!enabledRelease || title === undefined || hasNewGap(enabledRelease.target, chart)) continue
@@ -69,15 +72,31 @@ export function* findDisabledParts(
     const values = { target: chart.path, set: enabledRelease.set }
     toggles.push({ title, cluster: joinTargets(snapshot, toggledTargets, enabledPaths), values })
   }
-  const countOverLimit = (count: number) => Math.max(count - INPUT_LIMITS.alternatives, 0)
   const title = joinShortList([...optional], 'and', snapshot.nameOf)
   const allFilesToggle =
     optional.size > 1 ? { title, cluster: joinTargets(snapshot, targets, [...enabledPaths, ...optional]) } : undefined
   return {
     toggles,
     together: allFilesToggle,
-    untried: countOverLimit(optional.size) + countOverLimit(disabledTemplates.length),
+    untried: Math.max(optional.size - INPUT_LIMITS.alternatives, 0) + untried,
   }
+}
+
+/** Renders a release for each disabled template in which it is enabled, within the limits. */
+function* enableTemplates(
+  templates: readonly { chart: ChartTarget; template: ChartFile }[],
+  isRelevant: (chart: Target) => boolean,
+) {
+  const tried = []
+  let remainingSteps: number = INPUT_LIMITS.chart.steps
+  for (const { chart, template } of templates.slice(0, INPUT_LIMITS.alternatives)) {
+    const isLimited = !isRelevant(chart)
+    if (isLimited && remainingSteps < 0) continue
+    const stepsBefore = chart.chart.budget.spentSteps()
+    tried.push({ chart, enabledRelease: yield* chart.withTemplate(template) })
+    if (isLimited) remainingSteps -= chart.chart.budget.spentSteps() - stepsBefore
+  }
+  return { tried, untried: templates.length - tried.length }
 }
 
 const hasNewGap = (toggled: Target, { gaps }: Target): boolean =>

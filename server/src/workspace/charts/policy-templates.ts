@@ -17,7 +17,7 @@ export {
 export function searchInTemplates({ chart, release }: InstalledChart, kinds: readonly string[]): ValueSearch {
   const files = new Set(buildCallGraph(chart.loaded).statements.map(({ file }) => file))
   const templates = [...files].filter(file => canPrintKind(file, kinds))
-  return { chart, release, templates: new Set(templates) }
+  return { chart, release, templates: new Set(templates), kinds }
 }
 
 export const formatCutSearch = ({ name }: InstalledChart['chart']): string =>

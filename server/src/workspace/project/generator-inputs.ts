@@ -7,7 +7,7 @@ import { createReader, type StructReader, structAt } from '../../objects/struct-
 import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 import type { Charts } from '../charts/find-charts.ts'
 import { resolvePath } from '../files/paths.ts'
-import type { Kustomization } from './kustomization.ts'
+import { type Kustomization, listKustomizationInputs } from './kustomization.ts'
 
 const GENERATORS = { configMapGenerator: 'ConfigMap', secretGenerator: 'Secret' }
 
@@ -59,6 +59,24 @@ export const listHelmChartItems = memoizeByObject(({ object }: Kustomization): H
     return { item, remote, folder: inFolder(`${home}/${below}`), valuesFiles: valuesFiles.map(inFolder) }
   })
 })
+
+/** A local path that a build reads. */
+export interface BuildReference {
+  path: string
+  /** A manifest can also be the folder of a kustomization. Data, such as values, can matter without having objects. */
+  type: 'manifest' | 'data' | 'chart'
+}
+
+/** Lists everything local that kustomize reads for one kustomization. Every search for the files of a build uses it. */
+export function listBuildReferences(kustomization: Kustomization): BuildReference[] {
+  const charts = listHelmChartItems(kustomization)
+  const dataFiles = [...listGeneratorFiles(kustomization), ...charts.flatMap(({ valuesFiles }) => valuesFiles)]
+  return [
+    ...listKustomizationInputs(kustomization).map(path => ({ path, type: 'manifest' as const })),
+    ...dataFiles.map(path => ({ path, type: 'data' as const })),
+    ...charts.map(({ folder }) => ({ path: folder, type: 'chart' as const })),
+  ]
+}
 
 /** Lists the files of a kustomization's local or downloaded charts, and its values files. */
 export const listHelmChartFiles = (kustomization: Kustomization, charts: Charts): string[] =>

@@ -70,7 +70,8 @@ export function* selectTargets(snapshot: Snapshot, asked: Query, options: Explai
   yield
 
   // A configured target is complete. If another one joined it, its answers would differ from those of "--target".
-  const isConfigured = selected.length > 0 && snapshot.settings.targets?.some(({ name }) => name === options.target)
+  const isConfigured =
+    selected.length > 0 && snapshot.settings.targets?.some(({ name }) => name !== undefined && name === options.target)
   const others = chosen.length === 0 || isConfigured ? [] : without(enabled, chosen)
   const isRead = createReadTest([...chosen, ...others], query)
   const relevant = others.filter(createRelevanceTest(query, isRead))

@@ -32,6 +32,8 @@ export interface Target extends Build {
   openParts?: readonly string[]
 }
 
+export const isPlain = ({ source }: Target): boolean => source === 'files'
+
 export const isEntryPoint = ({ source }: Target): boolean => source === 'entry point'
 
 export const isTestData = ({ testFolder }: Target): boolean => testFolder !== undefined
