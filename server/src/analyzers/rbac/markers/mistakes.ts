@@ -64,9 +64,13 @@ function separateFromDeclaration(marker: Marker, text: string): MarkerMistake['f
 /** The start of the comment lines directly above the line of an offset. */
 function startOfCommentLines(text: string, offset: number): number {
   let start = lineStart(text, offset)
-  while (start > 0 && text.startsWith('//', lineStart(text, start - 1))) start = lineStart(text, start - 1)
+  while (start > 0 && text.startsWith('//', previousLineStart(text, start))) start = previousLineStart(text, start)
   return start
 }
+
+/** Returns the start of the line above the one that begins at `start`. CRLF is skipped as one line break. */
+const previousLineStart = (text: string, start: number): number =>
+  lineStart(text, start - (text.endsWith('\r\n', start) ? 2 : 1))
 
 /** Returns the end of the run of consecutive marker lines, so that one empty line fixes all of them. */
 function endOfMarkerLines({ comment }: Marker, text: string): number {
