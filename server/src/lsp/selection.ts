@@ -10,6 +10,7 @@ import { editedFile } from '../workspace/files/source-file.ts'
 import { createSnapshot, type Snapshot } from '../workspace/snapshot/snapshot.ts'
 import { parseStream } from '../yaml/stream.ts'
 import type { ClusterObjects, Environment } from './environment.ts'
+import { encodeUriSegment } from './files/file-kinds.ts'
 import type { Workspace } from './files/workspace.ts'
 import { RENDERED_SCHEME, type SelectedTarget } from './protocol.ts'
 
@@ -78,7 +79,7 @@ async function readCluster(
     throw new Error(
       `The objects have more than ${INPUT_LIMITS.manifestsLength / 1_000_000} MB. The command line can read them.`,
     )
-  const uri = `${RENDERED_SCHEME}:/${encodeURIComponent(`cluster ${context}`)}.yaml`
+  const uri = `${RENDERED_SCHEME}:/${encodeUriSegment(`cluster ${context}`)}.yaml`
   const file = {
     ...editedFile(uri, parseStream(objects.text)),
     cluster: objects.cluster,

@@ -10,14 +10,18 @@ import { registerExpectationRequests } from './questions/expectations.ts'
 import { registerTargetRequests } from './questions/targets.ts'
 import { createRequestRouter, createResponseError } from './requests.ts'
 import { type ConnectionState, createServerSession } from './session.ts'
+import { withCanonicalUris } from './translate-uris.ts'
+import { createClientSpellings } from './uri-spelling.ts'
 
 /** Serves one client until it exits. Requests before initialize and after shutdown are rejected. */
-export function serveLanguageClient(connection: Connection, host: Environment): void {
+export function serveLanguageClient(clientConnection: Connection, host: Environment): void {
+  const spellings = createClientSpellings()
+  const connection = withCanonicalUris(clientConnection, spellings)
   const lifecycle: ConnectionState = { state: 'new' }
   connection.onInitialize((params: InitializeParams): InitializeResult => {
     if (lifecycle.state !== 'new')
       throw createResponseError(ErrorCodes.InvalidRequest, 'The server is already initialized.')
-    const session = createServerSession(connection, host, params)
+    const session = createServerSession(connection, host, params, spellings)
     lifecycle.state = 'running'
     const requests = createRequestRouter(connection, session, lifecycle)
     registerFileRequests(requests, session)

@@ -19,6 +19,7 @@ import { isObject, readItemUris } from './params.ts'
 import { createProgressReporter, type Progress } from './progress.ts'
 import { createSettingsScopes, type FileSettings, type Scopes } from './scopes.ts'
 import { createTargetSelections, type Selections } from './selection.ts'
+import type { ClientSpellings } from './uri-spelling.ts'
 
 /** The state of the connection. */
 export interface ConnectionState {
@@ -32,6 +33,8 @@ export interface Session {
   hasCommands: boolean
   host: Environment
   converter: Converter
+  /** Spells a URI that is embedded in a text. The connection already translates URIs in fields of their own. */
+  toClientUri(uri: string): string
   documents: OpenDocuments
   scopes: Scopes
   checker: Checker
@@ -68,7 +71,12 @@ export const SECTION = 'whichrule'
  * Creates all state for one client from its initialize request. The files of the workspace are only read later, after
  * the notification "initialized".
  */
-export function createServerSession(connection: Connection, host: Environment, params: InitializeParams): Session {
+export function createServerSession(
+  connection: Connection,
+  host: Environment,
+  params: InitializeParams,
+  { toClientUri }: ClientSpellings,
+): Session {
   const initializationOptions: unknown = params.initializationOptions
   const client = readClientCapabilities(params)
   const converter = createPositionConverter(client.encoding)
@@ -100,6 +108,7 @@ export function createServerSession(connection: Connection, host: Environment, p
     hasCommands,
     host,
     converter,
+    toClientUri,
     documents,
     workspace,
     downloadCache,

@@ -46,10 +46,7 @@ export function findChartFolders(uris: readonly string[]): ChartFolders {
 /** Splitting "scheme://host/path" at slashes yields three segments before the path. */
 const ROOT_SEGMENTS = 3
 
-/**
- * The URI of a path that is relative to a file's folder. Names are encoded like in VS Code, which opens files by exactly these
- * URIs: the only marks that stay are "-", ".", "_" and "~".
- */
+/** The URI of a path that is relative to a file's folder. */
 export function uriNextTo(file: string, path: string): string {
   const isAbsolute = /^\/|^[a-z]:/i.test(path)
   const segments = file.split('/').slice(0, isAbsolute ? ROOT_SEGMENTS : -1)
@@ -60,5 +57,6 @@ export function uriNextTo(file: string, path: string): string {
   return segments.join('/')
 }
 
+/** Encodes a name for a canonical URI. As in VS Code, the only marks that stay are "-", ".", "_" and "~". */
 export const encodeUriSegment = (name: string): string =>
   encodeURIComponent(name).replaceAll(/[!'()*]/g, mark => `%${mark.charCodeAt(0).toString(16).toUpperCase()}`)

@@ -52,7 +52,10 @@ const listOtherInputUris = memoizeByObject((kustomization: SourceFile): string[]
     .map(path => toUriNear(kustomization, path)),
 )
 
-/** Encodes a path as a URI. The folders that it shares with the file keep the client's spelling. */
+/**
+ * Encodes a path as a URI. The folders that it shares with the file are copied from the file's URI, because a path has
+ * composed accents, and the names on disk may not.
+ */
 function toUriNear(file: SourceFile, path: string): string {
   const segments = path.split('/')
   const sharedCount = file.path

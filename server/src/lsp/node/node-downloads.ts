@@ -6,9 +6,10 @@ import { summarizeFailureReason } from '../../node/download/failure-cause.ts'
 import { formatRemoteSource, hostOfSource, titleOfSource } from '../../node/download/source.ts'
 import { isPathWithin } from '../../node/files/boundary.ts'
 import type { Downloads } from '../environment.ts'
+import { normalizeUri } from '../uri-spelling.ts'
 import { pathOfFileUri } from './node-files.ts'
 
-const toUri = (path: string): string => pathToFileURL(path).href
+const toUri = (path: string): string => normalizeUri(pathToFileURL(path).href)
 
 /** The cache in a folder of this machine. */
 export function createNodeDownloads(folder: string): Downloads {

@@ -43,7 +43,7 @@ interface FoundUris {
 }
 
 interface FolderWithUri extends FoundFolder {
-  /** It is spelled like the client's URIs, and has no slash at its end. */
+  /** It has no trailing slash, even for a root. */
   uri: string
 }
 

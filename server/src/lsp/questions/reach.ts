@@ -13,7 +13,7 @@ import { relocateObject } from '../located-object.ts'
 import { isObject, readOptionalTextParam } from '../params.ts'
 import type { ReachList, ReachPart, ReachPicture, ReachResult, ReachRow } from '../protocol.ts'
 import { awaitQueryContext, type QueryContext } from '../query-context.ts'
-import type { OpenText } from '../session.ts'
+import type { OpenText, Session } from '../session.ts'
 import { toReachOverview } from './reach-overview.ts'
 
 /** Answers whichrule/reach for a file and its related files, as shown in the editor. */
@@ -35,7 +35,7 @@ function* answerReach({ snapshot, options }: QueryContext, { session }: OpenText
     locate: object => relocateObject(object, snapshot, session.converter),
     mostConnections: DISPLAY_LIMITS.listedConnections,
   })
-  return fitsInPicture(reach) ? toPicture(reach, params) : toReachOverview(reach)
+  return fitsInPicture(reach) ? toPicture(reach, params, session) : toReachOverview(reach)
 }
 
 /** One workload always has a picture, however many peers it has. */
@@ -46,12 +46,12 @@ function fitsInPicture(reach: Reach): boolean {
   return boxes.length <= DISPLAY_LIMITS.picturedWorkloads
 }
 
-function toPicture(reach: Reach, params: unknown): ReachPicture {
+function toPicture(reach: Reach, params: unknown, session: Session): ReachPicture {
   const short = shortenLists(reach)
   const notes = [...short.notes, ...reachNotes(reach, { edges: 0, workloads: reach.leftOut })]
   return {
     title: formatReachTitle(reach),
-    svg: renderPicture(reach, params, notes),
+    svg: renderPicture(reach, params, notes, session),
     lists: short.lists.map(list => toList(reach, list)),
     ...splitPageNotes(reach, notes),
   }
@@ -60,12 +60,12 @@ function toPicture(reach: Reach, params: unknown): ReachPicture {
 /**
  * Renders the connections as SVG. Lines and boxes link to their places if the client names the command that shows one.
  */
-function renderPicture(reach: Reach, params: unknown, pageNotes: readonly string[]): string {
+function renderPicture(reach: Reach, params: unknown, pageNotes: readonly string[], { toClientUri }: Session): string {
   const { revealCommand, nonce } = isObject(params) ? params : {}
   const pageOptions = typeof nonce === 'string' ? { nonce, pageNotes } : {}
   if (typeof revealCommand !== 'string') return renderReachSvg(reach, pageOptions)
   const link = (place: FileRange | undefined) =>
-    place && `command:${revealCommand}?${encodeURIComponent(JSON.stringify([place.uri, place.range]))}`
+    place && `command:${revealCommand}?${encodeURIComponent(JSON.stringify([toClientUri(place.uri), place.range]))}`
   return renderReachSvg(reach, {
     ...pageOptions,
     ruleLink: rule => link(placeOfRule(reach, rule)),

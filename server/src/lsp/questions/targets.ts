@@ -26,6 +26,7 @@ import {
 import { awaitQueryContext, type QueryContext } from '../query-context.ts'
 import type { Requests } from '../requests.ts'
 import type { OpenText, Session } from '../session.ts'
+import { pathToUri } from '../uri-spelling.ts'
 
 /**
  * Registers the requests that list, describe, select and save targets. `onSelected` is called when problems and
@@ -132,7 +133,7 @@ function* describeCurrentTarget({ session, uri }: OpenText, { snapshot, options 
 }
 
 const toSelectedTarget = (target: Target): SelectedTarget =>
-  isChart(target) ? { helm: target.path } : { kustomize: target.path }
+  isChart(target) ? { helm: pathToUri(target.path) } : { kustomize: pathToUri(target.path) }
 
 /**
  * Returns the name of a path for a menu. Answers call the top folder of the workspace ".", so it gets its real name
@@ -180,10 +181,14 @@ function* listDetectedOffers(snapshot: Snapshot): Task<TargetOffer[]> {
     if (source === 'files' || source === 'output') return []
     // A kustomize Component cannot be deployed on its own.
     if (snapshotWithoutConfig.project().kustomizationAt(path)?.isComponent) return []
-    return [{ source, title: formatTitle(path, snapshot), selection: { kustomize: path } }]
+    return [{ source, title: formatTitle(path, snapshot), selection: { kustomize: pathToUri(path) } }]
   })
   const chartOffers = charts.map(
-    ({ path }): TargetOffer => ({ source: 'chart', title: formatTitle(path, snapshot), selection: { helm: path } }),
+    ({ path }): TargetOffer => ({
+      source: 'chart',
+      title: formatTitle(path, snapshot),
+      selection: { helm: pathToUri(path) },
+    }),
   )
   return [...builtOffers, ...chartOffers]
 }
