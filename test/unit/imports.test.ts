@@ -17,7 +17,8 @@ const MAY_IMPORT: Readonly<Record<string, string>> = {
   cluster: 'api base yaml kubernetes objects',
   request: 'api base yaml kubernetes',
   analyzers: 'api base yaml kubernetes objects cluster request ajv',
-  'analyzers/*': 'api base yaml kubernetes objects cluster request analyzers analyzers/access-lists generated @noble',
+  'analyzers/*':
+    'api base yaml kubernetes objects cluster request analyzers analyzers/access-lists generated @noble re2js',
   rules: 'api base kubernetes analyzers',
   config: 'api base yaml kubernetes request rules',
   workspace: 'api base yaml helm kubernetes objects cluster request analyzers diff',

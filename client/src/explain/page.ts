@@ -1,7 +1,6 @@
 /** The HTML of an answer: the verdict, its causes, what would change it, and all the rest folded. */
 
-import { RESULT_OF_WORD, SIGNS, titleOfTarget } from '../../../server/src/api/answer-notes.ts'
-import { DISPLAY_LIMITS } from '../../../server/src/base/limits.ts'
+import { RESULT_OF_WORD, SIGNS, TARGETS_IN_LINE, titleOfTarget } from '../../../server/src/api/answer-notes.ts'
 import { capitalize } from '../../../server/src/base/wording.ts'
 import { adviceHtml } from '../allow/page.ts'
 import { DOWNLOAD } from '../download/texts.ts'
@@ -99,7 +98,7 @@ function installationsHtml({ table, shown }: Verdict): string {
 /** Renders the first names of a table row, and folds the others. The fold is open if it has the shown installation. */
 function installationLinksHtml(names: readonly string[], shownName: string | undefined, foldId: string): string {
   const links = names.map(name => installationLinkHtml(name, name === shownName))
-  const foldedLinks = links.splice(DISPLAY_LIMITS.targetsInLine)
+  const foldedLinks = links.splice(TARGETS_IN_LINE)
   if (foldedLinks.length === 0) return links.join(' ')
   const isOpen = names.slice(links.length).some(name => name === shownName)
   return links.join(' ') + foldHtml(foldId, `${foldedLinks.length} more`, foldedLinks.join('<br>'), isOpen)

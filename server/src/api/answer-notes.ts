@@ -1,6 +1,5 @@
 /** Formatting for answers that the command line and the editor client share. */
 
-import { DISPLAY_LIMITS } from '../base/limits.ts'
 import type { Explanation, Headline, TraceStep, VerdictWord } from './explanation.ts'
 import type { Holder } from './permissions.ts'
 import type { AnswerProvenance } from './target.ts'
@@ -32,11 +31,14 @@ export const formatProvenanceLine = (about: AnswerProvenance): string[] => {
 
 export const titleOfTarget = (name: string): string => (name === '.' ? 'the current folder' : name)
 
+/** The targets or installations in one line of an answer. */
+export const TARGETS_IN_LINE = 3
+
 /** Lists at most three targets or installations: "overlays/dev, overlays/prod and 5 more". */
 export function formatTargetNames(names: readonly string[]): string {
   const titles = names.map(titleOfTarget)
-  if (titles.length <= DISPLAY_LIMITS.targetsInLine) return titles.join(', ')
-  const shown = titles.slice(0, DISPLAY_LIMITS.targetsInLine - 1)
+  if (titles.length <= TARGETS_IN_LINE) return titles.join(', ')
+  const shown = titles.slice(0, TARGETS_IN_LINE - 1)
   return `${shown.join(', ')} and ${titles.length - shown.length} more`
 }
 

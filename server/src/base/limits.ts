@@ -160,8 +160,6 @@ export const DISPLAY_LIMITS = {
   picturedWorkloads: 6,
   /** What a picture of connections shows. */
   picture: { nodes: 32, edges: 64 },
-  /** The targets or installations in one line of an answer. */
-  targetsInLine: 3,
   /** The characters of a quoted value or a name. */
   valueLength: 60,
   /** The characters of a text at the end of a line. */

@@ -1,6 +1,6 @@
 /** One file has many valid URIs. The server compares URIs as strings, so it only uses one canonical spelling. */
 
-import { encodeUriSegment } from './files/file-kinds.ts'
+import { encodeUriSegment } from '../workspace/files/paths.ts'
 
 /** The scheme, the authority and the path of a URI. A query or a fragment can follow. */
 const URI_PARTS = /^([a-z][a-z\d+.-]+:)(?=\/)(\/\/[^/?#]*)?([^?#]*)/i

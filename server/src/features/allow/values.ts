@@ -2,7 +2,8 @@
 
 import { type CandidateEdit, type Denial, objectsOfEdit } from '../../analyzers/contract/candidate-edit.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
-import { mapTask, type Task } from '../../base/task.ts'
+import { memoize } from '../../base/memoize.ts'
+import { mapTask, onceTask, type Task } from '../../base/task.ts'
 import { listAnd } from '../../base/wording.ts'
 import { type InstalledChart, installedChartOf } from '../../workspace/charts/install.ts'
 import {
@@ -11,7 +12,6 @@ import {
   formatCutSearch,
   searchInTemplates,
   type ValueChange,
-  type ValueSearch,
 } from '../../workspace/charts/policy-templates.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import type { Change, Json } from '../../yaml/change.ts'
@@ -86,13 +86,17 @@ function* editsForChart(
       values,
     ),
   )
+  // Most candidate edits add the same rule, each to another role.
+  const findLists = memoize((items: string) =>
+    memoize((toggle: readonly ValueChange[]) => onceTask(() => findListValues(search, JSON.parse(items), toggle))),
+  )
   for (const candidateEdit of candidateEdits) {
     const isNewObject = candidateEdit.edits.some(edit => 'values' in edit)
     for (const exactItems of listItemsToSupply(installedChart, candidateEdit)) {
       const items = place.isDefault ? exactItems.map(item => withoutReleaseLabels(item, installedChart)) : exactItems
       const isPeerList = candidateEdit.edits.some(edit => 'object' in edit && edit.addedPeers === exactItems)
       if (place.isDefault && namesRelease(items, installedChart)) continue
-      for (const values of yield* findListChanges(search, items, isNewObject ? toggles : [])) {
+      for (const values of yield* findListChanges(findLists(JSON.stringify(items)), isNewObject ? toggles : [])) {
         const title = `${candidateEdit.title} with ${listAnd(values.map(formatPath))} in ${valuesFileName}`
         valuesEdits.push({ ...toValuesCandidateEdit({ ...candidateEdit, title }, values, candidateEdit), isPeerList })
       }
@@ -101,17 +105,18 @@ function* editsForChart(
   return valuesEdits.filter(({ fileEdits }) => fileEdits.length > 0)
 }
 
+const NO_TOGGLE: readonly ValueChange[] = []
+
 /**
- * Finds the lists in the values that would render the given items. A list can belong to a disabled object, so the
+ * Finds the lists in the values that would render the items of an edit. A list can belong to a disabled object, so the
  * search is repeated with each toggle enabled.
  */
 function* findListChanges(
-  search: ValueSearch,
-  items: readonly Json[],
+  findLists: (toggle: readonly ValueChange[]) => () => Task<ValueChange[]>,
   toggles: readonly (readonly ValueChange[])[],
 ): Task<ValueChange[][]> {
-  const byToggle = yield* mapTask([[], ...toggles], function* (values) {
-    return (yield* findListValues(search, items, values)).map(list => [...values, list])
+  const byToggle = yield* mapTask([NO_TOGGLE, ...toggles], function* (values) {
+    return (yield* findLists(values)()).map(list => [...values, list])
   })
   return distinctBy(byToggle.flat(), values => values.at(-1)?.keys.join())
 }

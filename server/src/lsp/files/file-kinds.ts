@@ -2,7 +2,9 @@
  * Recognizes files by their names, or by a search in their text. The client also uses this to list files for the
  * server.
  */
+
 import { INPUT_LIMITS } from '../../base/limits.ts'
+import { encodeUriSegment } from '../../workspace/files/paths.ts'
 
 export const isArchive = (uri: string): boolean => uri.endsWith('.tgz')
 
@@ -56,7 +58,3 @@ export function uriNextTo(file: string, path: string): string {
   }
   return segments.join('/')
 }
-
-/** Encodes a name for a canonical URI. As in VS Code, the only marks that stay are "-", ".", "_" and "~". */
-export const encodeUriSegment = (name: string): string =>
-  encodeURIComponent(name).replaceAll(/[!'()*]/g, mark => `%${mark.charCodeAt(0).toString(16).toUpperCase()}`)

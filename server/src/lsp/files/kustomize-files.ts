@@ -1,10 +1,11 @@
-/** Tracks kustomize resources and patches that the listing by extension misses. kustomize accepts any file name. */
+/** Tracks kustomize resources, patches and generator files that the listing by extension misses. kustomize accepts any file name. */
 
 import { isManifestFileName, KUSTOMIZATION_FILES } from '../../base/file-names.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
+import { encodeUriSegment } from '../../workspace/files/paths.ts'
 import type { SourceFile } from '../../workspace/files/source-file.ts'
-import { listKustomizationInputs, readKustomization } from '../../workspace/project/kustomization.ts'
-import { encodeUriSegment } from './file-kinds.ts'
+import { listBuildReferences } from '../../workspace/project/generator-inputs.ts'
+import { readKustomization } from '../../workspace/project/kustomization.ts'
 
 /** The files without a manifest extension that kustomizations reference. They need not exist. */
 export interface KustomizeFiles {
@@ -47,9 +48,9 @@ const listOtherInputUris = memoizeByObject((kustomization: SourceFile): string[]
   kustomization
     .documents()
     .flatMap(readKustomization)
-    .flatMap(listKustomizationInputs)
-    .filter(path => !isManifestFileName(path))
-    .map(path => toUriNear(kustomization, path)),
+    .flatMap(listBuildReferences)
+    .filter(({ path, type }) => type !== 'chart' && !isManifestFileName(path))
+    .map(({ path }) => toUriNear(kustomization, path)),
 )
 
 /**

@@ -7,7 +7,7 @@ import type { FindDownload, RemoteSource } from '../../api/download.ts'
 import { CHART_FILE, chartFoldersAround } from '../../base/file-names.ts'
 import { memoizeByObject, once } from '../../base/memoize.ts'
 import type { DownloadOrigin } from '../../helm/types.ts'
-import { folderPath, listFolders, resolvePath } from './paths.ts'
+import { encodeUriSegment, folderPath, listFolders, resolvePath } from './paths.ts'
 import { fileOfText, type SourceFile } from './source-file.ts'
 
 export interface Downloads {
@@ -98,7 +98,7 @@ const openDownloads = memoizeByObject((findDownload: FindDownload): Downloads =>
  */
 function uriBelow(folder: string, path: string): string {
   const isUrl = /^[a-z][\w+.-]+:/i.test(folder)
-  return `${folder.replace(/\/$/, '')}/${isUrl ? path.split('/').map(encodeURIComponent).join('/') : path}`
+  return `${folder.replace(/\/$/, '')}/${isUrl ? path.split('/').map(encodeUriSegment).join('/') : path}`
 }
 
 /**

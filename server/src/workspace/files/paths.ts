@@ -34,6 +34,10 @@ export const folderPath = (uri: string): string => resolvePath(uri.replace(/(?<!
  */
 export const hasScheme = (uri: string): boolean => /^[a-z][a-z\d+.-]+:\//i.test(uri)
 
+/** Encodes a name for a canonical URI. As in VS Code, the only marks that stay are "-", ".", "_" and "~". */
+export const encodeUriSegment = (name: string): string =>
+  encodeURIComponent(name).replaceAll(/[!'()*]/g, mark => `%${mark.charCodeAt(0).toString(16).toUpperCase()}`)
+
 function decodeUri(uri: string): string {
   if (!hasScheme(uri)) return uri
   try {
