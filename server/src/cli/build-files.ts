@@ -11,6 +11,7 @@ import {
   KUSTOMIZATION_FILES,
 } from '../base/file-names.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
+import { memoizeByObject } from '../base/memoize.ts'
 import { realPathOf } from '../node/files/boundary.ts'
 import type { ChartReader } from '../node/files/chart-files.ts'
 import { decodeText } from '../node/files/decode.ts'
@@ -41,16 +42,19 @@ export interface BuildSearch {
 export const kustomizeFileAt = (tree: FileTree, path: string, cwd: string): string | undefined =>
   [path, ...KUSTOMIZATION_FILES.map(name => posix.join(path, name))].find(uri => isFileAt(tree, resolve(cwd, uri)))
 
-/** Lists what a kustomization reads, or the file:// dependencies of a chart. Other files have no references. */
-export function listReferencesOfFile(file: SourceText): BuildReference[] {
+export const canHaveReferences = (uri: string): boolean =>
+  isKustomization(uri) || isChartFile(uri) || posix.basename(uri) === 'requirements.yaml'
+
+/** Lists what a kustomization reads, or the file:// dependencies of a chart. Both versions in a diff share the result. */
+export const listReferencesOfFile = memoizeByObject((file: SourceText): BuildReference[] => {
+  if (!canHaveReferences(file.uri)) return []
   if (isKustomization(file.uri))
     return fileOfText(file).documents().flatMap(readKustomization).flatMap(listBuildReferences)
-  if (!isChartFile(file.uri) && posix.basename(file.uri) !== 'requirements.yaml') return []
   return Array.from(file.text.matchAll(/file:\/\/([^\s"',}]+)/g), ([, path]) => ({
     path: resolvePath(file.uri, `../${path}`),
     type: 'chart',
   }))
-}
+})
 
 /**
  * Follows the references of the kustomizations and charts among `starts`, transitively. Missing and remote sources are
@@ -95,7 +99,7 @@ function createVisitCheck(tree: FileTree): (path: string, type: BuildReference['
   const visited = new Set<string>()
   return (path, type) => {
     const key = `${type} ${join(realPathOf(tree, dirname(path)), basename(path))}`
-    return !visited.has(key) && visited.add(key).size > 0
+    return !visited.has(key) && Boolean(visited.add(key))
   }
 }
 

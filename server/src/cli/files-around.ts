@@ -3,7 +3,7 @@
  * patches and templates, and the bases and dependencies that its kustomizations and charts are built from.
  */
 
-import { posix, resolve } from 'node:path'
+import { dirname, posix, resolve } from 'node:path'
 import { distinctBy } from '../base/distinct-by.ts'
 import {
   CHART_FILE,
@@ -13,14 +13,15 @@ import {
   KUSTOMIZATION_FILES,
 } from '../base/file-names.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
-import { memoize } from '../base/memoize.ts'
+import { memoize, memoizeByObject } from '../base/memoize.ts'
+import { prefilter } from '../base/prefilter.ts'
 import type { ChartReader } from '../node/files/chart-files.ts'
 import { decodeText } from '../node/files/decode.ts'
 import type { FileTree } from '../node/files/tree.ts'
 import { isFileAt, joinChildPath } from '../node/files/walk.ts'
 import { resolvePath } from '../workspace/files/paths.ts'
 import { fileOfText, type SourceFile } from '../workspace/files/source-file.ts'
-import { type BuildFiles, findBuildFiles } from './build-files.ts'
+import { type BuildFiles, canHaveReferences, findBuildFiles } from './build-files.ts'
 import type { InputFile } from './files.ts'
 import type { Terminal } from './terminal.ts'
 import { readInputFiles, type TextFile } from './text-file.ts'
@@ -97,6 +98,8 @@ export interface ListedInputs {
   folders: readonly string[]
   /** The absolute paths of all files that the command line names or contains. */
   listedPaths: ReadonlySet<string | undefined>
+  /** The files in these folders that are not named like manifests. kustomize accepts any name. */
+  otherPaths: readonly string[]
   isIgnored(file: InputFile): boolean
   reader: ChartReader
   terminal: Terminal
@@ -105,12 +108,28 @@ export interface ListedInputs {
 export const isInFolders = (path: string, folders: readonly string[]): boolean =>
   folders.some(folder => joinChildPath(path, '').startsWith(joinChildPath(folder, '')))
 
+const splitWords = (text: string): string[] => text.match(/[^\s"',:=[\]{}/\\]+/g) ?? []
+
+const listLastWords = memoizeByObject(
+  (paths: readonly string[]) => new Set(paths.map(path => splitWords(path.normalize()).at(-1))),
+)
+
+/**
+ * A file can only name an unlisted one if it has enough ".." steps to leave the folders, or the name of another file in
+ * them. So the search of a whole repository parses few kustomizations here.
+ */
+const mayNameUnlistedFile = prefilter(({ path = '', text }: TextFile, { folders, otherPaths }: ListedInputs) => {
+  const steps = text.split('\n').reduce((most, line) => Math.max(most, line.split('..').length - 1), 0)
+  if (!isInFolders(resolve(dirname(path), '../'.repeat(steps)), folders)) return true
+  return splitWords(text).some(word => listLastWords(otherPaths).has(word))
+})
+
 /** Reads what the kustomizations and charts among `files` are built from, unless it is ignored. */
 export async function readBuildFiles(files: readonly TextFile[], inputs: ListedInputs): Promise<ReadBuildFiles> {
   const { folders, listedPaths, isIgnored, reader, terminal } = inputs
   const toInput = (uri: string) => ({ uri, path: resolve(terminal.cwd, uri), limit: INPUT_LIMITS.foundFileBytes })
   const { manifests, others } = findBuildFiles(
-    files.filter(({ path }) => path !== undefined),
+    files.filter(file => file.path !== undefined && canHaveReferences(file.uri) && mayNameUnlistedFile(file, inputs)),
     {
       reader,
       cwd: terminal.cwd,

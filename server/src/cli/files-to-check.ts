@@ -179,7 +179,8 @@ async function readInputs(
   question: FilesQuestion,
   { terminal, reader, configOf, reportedUris, onMissing }: ReadContext,
 ): Promise<Inputs> {
-  const listedFiles = findInputFiles(paths, terminal, onMissing)
+  const otherPaths: string[] = []
+  const listedFiles = findInputFiles(paths, terminal, onMissing, path => otherPaths.push(path))
   const candidates = listedFiles.filter(file => !isOfOtherTool(file) && !isFoundGoFile(file))
   const isExcluded = createExcludeFilter(question.exclude ?? [], terminal)
   const isIgnored = (file: InputFile) => isExcluded(file) || configOf(file)?.ignores(file) === true
@@ -190,7 +191,14 @@ async function readInputs(
 
   const folders = paths.map(path => resolve(terminal.cwd, path)).filter(path => !isFileAt(terminal.tree, path))
   const listedPaths = new Set(listedFiles.map(({ path }) => path))
-  const builds = await readBuilds(groupBy(read, configOf), { folders, listedPaths, isIgnored, reader, terminal })
+  const builds = await readBuilds(groupBy(read, configOf), {
+    folders,
+    listedPaths,
+    otherPaths,
+    isIgnored,
+    reader,
+    terminal,
+  })
 
   const manifests = [...read, ...[...builds.values()].flatMap(build => build.read)]
   const needsMarkers = question.needsMarkers === true && manifests.some(({ text }) => text.includes('Role'))

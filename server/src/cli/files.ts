@@ -28,10 +28,22 @@ export const STDIN_URI = '<stdin>'
 export const PATHS_HELP =
   'A PATH is a file, a folder, a glob in quotes, or - for standard input. Default: the current folder. The folder of a kustomization or chart includes its bases and local dependencies.'
 
-/** The files that the command line names, without repetition, in the order of the arguments. */
-export function findInputFiles(words: readonly string[], terminal: Terminal, onMissing?: OnMissing): InputFile[] {
+type OnOtherFile = (path: string) => void
+
+/**
+ * The files that the command line names, without repetition, in the order of the arguments. `onOtherFile` gets the files
+ * in its folders that are no inputs by their name.
+ */
+export function findInputFiles(
+  words: readonly string[],
+  terminal: Terminal,
+  onMissing?: OnMissing,
+  onOtherFile?: OnOtherFile,
+): InputFile[] {
   const files = new Map<string | number, InputFile>()
-  for (const file of words.flatMap(word => unlessMissing(word, () => filesOf(word, terminal), onMissing))) {
+  for (const file of words.flatMap(word =>
+    unlessMissing(word, () => filesOf(word, terminal, onOtherFile), onMissing),
+  )) {
     const key = file.path ?? file.descriptor
     const earlier = files.get(key)
     files.set(key, earlier ? mergeDuplicateInputs(earlier, file) : file)
@@ -54,7 +66,7 @@ export function parseFileDescriptor(word: string): number | undefined {
 }
 
 /** Expands one PATH argument: a descriptor, a file, a folder or a glob. */
-function filesOf(word: string, { cwd, tree }: Terminal): InputFile[] {
+function filesOf(word: string, { cwd, tree }: Terminal, onOtherFile?: OnOtherFile): InputFile[] {
   if (word === '') throw new CommandError('PATH cannot be empty.')
   const descriptor = parseFileDescriptor(word)
   if (descriptor !== undefined) {
@@ -72,7 +84,7 @@ function filesOf(word: string, { cwd, tree }: Terminal): InputFile[] {
   const type = typeOf(tree, path)
   if (type || isDamagedPath(path)) {
     const problem = createPathCheck(tree, { cwd, named: [path] })(path)
-    if (type === 'folder' && !problem) return listFolderInputs(tree, word, cwd)
+    if (type === 'folder' && !problem) return listFolderInputs(tree, word, cwd, onOtherFile)
     return [{ uri: withForwardSlashes(word), path, limit: INPUT_LIMITS.namedFileBytes, problem, depth: 0 }]
   }
   if (isGlob(word)) return listGlobInputs(tree, word, cwd)
@@ -101,10 +113,11 @@ function filesInNamed(tree: FileTree, folder: string, cwd: string): FoundFile[] 
 }
 
 /** Lists the input files below a PATH folder. Throws if there are none, because the path is then probably a typo. */
-function listFolderInputs(tree: FileTree, pathArgument: string, cwd: string): InputFile[] {
+function listFolderInputs(tree: FileTree, pathArgument: string, cwd: string, onOtherFile?: OnOtherFile): InputFile[] {
   const path = resolve(cwd, pathArgument)
   const prefix = withForwardSlashes(pathArgument).replace(/\/+$/, '')
   const files = filesInNamed(tree, path, cwd)
+  for (const file of files) if (!isManifestFileName(file.path)) onOtherFile?.(file.path)
   const otherToolSamples = sampleFilesOfOtherTools(files.map(file => file.path))
   const inputFiles = files.filter(
     file => !file.isFile || isManifestFileName(file.path) || otherToolSamples.has(file.path),

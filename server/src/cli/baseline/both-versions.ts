@@ -8,11 +8,9 @@ import { type FoundFile, isFileAt, joinChildPath, listFilesBelow } from '../../n
 import { VERSIONS, type Versions } from '../../objects/changes.ts'
 import type { FilesToCheck } from '../files-to-check.ts'
 import type { Baseline } from './baseline.ts'
-import type { FindReferences } from './references.ts'
 
 export interface ReadVersions extends Versions<FilesToCheck> {
   baseline: Baseline
-  findReferences: FindReferences
   /** The folders that the directory walk skipped in either version. */
   skippedFolders: ReadonlyMap<string, SkipReason>
 }

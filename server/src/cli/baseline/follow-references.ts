@@ -13,7 +13,7 @@ import type { FoundFile } from '../../node/files/walk.ts'
 import { VERSIONS } from '../../objects/changes.ts'
 import { kustomizeFileAt } from '../build-files.ts'
 import { listFilesInBothVersions, type ReadVersions, relativeUriOfPath } from './both-versions.ts'
-import type { Reference } from './references.ts'
+import { findReferences, type Reference } from './references.ts'
 
 /** A file or folder that a reference leads to. */
 export interface ReferencedPath {
@@ -29,7 +29,7 @@ export interface ReferencedPath {
  * baseline's references are not needed: removing a reference changes the referring file, which is reported anyway.
  */
 export function followFileReferences(versions: ReadVersions): ReferencedPath[] {
-  const { after, baseline, findReferences } = versions
+  const { after, baseline } = versions
   // References into PATH are skipped, unless files are ignored: a reference can make an ignored file relevant.
   const coveredFolders = after.ignored.length + versions.before.ignored.length === 0 ? after.paths : []
   if (coveredFolders.some(isWorkTree)) return []
@@ -64,7 +64,7 @@ export function findReferencesToFiles(paths: readonly string[], versions: ReadVe
     isForPlugin ? paths.filter(file => isPathWithin(path, file)) : [path].filter(file => pathSet.has(file))
   const referrers = versions.after.groups.flatMap(group => group.files)
   return referrers.flatMap(referrer =>
-    versions.findReferences(referrer).flatMap(reference =>
+    findReferences(referrer).flatMap(reference =>
       pathsOf(reference, dirname(resolve(versions.baseline.cwd, referrer.uri)))
         .flatMap(path => selectReferencedFiles(path, reference))
         .map(path => ({ path, reference, referrer: referrer.uri, files: [{ path }] })),

@@ -2,6 +2,7 @@
 
 import { posix } from 'node:path'
 import type { SourceText } from '../../api/text.ts'
+import { memoizeByObject } from '../../base/memoize.ts'
 import { readSpec, type StructReader, structAt } from '../../objects/struct-reader.ts'
 import { deployerKindOf, mayHaveEntryPoint } from '../../workspace/files/deployers.ts'
 import { fileOfText } from '../../workspace/files/source-file.ts'
@@ -19,28 +20,14 @@ export interface Reference {
   isForPlugin?: boolean
 }
 
-export type FindReferences = (file: SourceText) => readonly Reference[]
-
-/** Creates a caching reference finder, so that a file that is identical in both versions is parsed once. */
-export function createReferenceFinder(): FindReferences {
-  const known = new Map<string, { text: string; references: Reference[] }>()
-  return ({ uri, text }) => {
-    const last = known.get(uri)
-    if (last?.text === text) return last.references
-    const references = referencesOf({ uri, text })
-    known.set(uri, { text, references })
-    return references
-  }
-}
-
-function referencesOf(file: SourceText): Reference[] {
+export const findReferences = memoizeByObject((file: SourceText): Reference[] => {
   // A HelmRelease only has paths if its chart is in a GitRepository.
   const mayDeploy = mayHaveEntryPoint(file.text) || file.text.includes('GitRepository')
   return [
     ...listReferencesOfFile(file).map(({ path, type }) => ({ path, isData: type === 'data' })),
     ...(mayDeploy ? referencesOfDeployers(file) : []),
   ]
-}
+})
 
 const referencesOfDeployers = (file: SourceText): Reference[] =>
   fileOfText(file)

@@ -31,7 +31,6 @@ import { openBaselineConfiguration } from './baseline-configuration.ts'
 import { withIgnoredBuildFiles } from './bases.ts'
 import { relativeUriOfPath } from './both-versions.ts'
 import { withEarlierTexts } from './earlier-texts.ts'
-import { createReferenceFinder } from './references.ts'
 import { findUnreadChanges } from './unread-changes.ts'
 
 export interface Comparison {
@@ -96,7 +95,6 @@ export function openTreeBaseline({ baseline: option, words, values }: Comparison
  */
 export async function readBothVersions(comparison: Comparison, baseline: Baseline, terminal: Terminal) {
   const configuration = openBaselineConfiguration(baseline, terminal)
-  const findReferences = createReferenceFinder()
   const skippedFolders = new Map<string, SkipReason>()
   const readVersion = (version: Terminal, onMissing: OnMissing) => {
     const tree = {
@@ -119,7 +117,7 @@ export async function readBothVersions(comparison: Comparison, baseline: Baselin
   const baselineInput = derivedInput ?? (await searchBaseline())
   const before = withIgnoredBuildFiles(baselineInput, terminal.cwd)
   baseline.requireComplete()
-  return { before, after, baseline, configuration, findReferences, skippedFolders }
+  return { before, after, baseline, configuration, skippedFolders }
 }
 
 function read({ words, values: typed, given }: Comparison, terminal: Terminal, onMissing?: OnMissing) {
