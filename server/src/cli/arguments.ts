@@ -1,5 +1,12 @@
+import { existsSync } from 'node:fs'
+import { isAbsolute, relative, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
+import { createWorkTreeFinder, isPathWithin } from '../node/files/boundary.ts'
+import { withForwardSlashes } from '../node/files/configuration.ts'
+import { spellAsOnDisk } from '../node/files/spelling.ts'
+import type { Command } from './command.ts'
 import { type CliArguments, listSpellings, type Option, type Options, takesValue } from './declaration.ts'
+import { parseFileDescriptor } from './files.ts'
 
 /** An option as it was typed. `declared` is missing if the command does not have it. */
 export interface OptionToken {
@@ -72,3 +79,41 @@ export function collectArguments<T extends Options>(tokens: readonly Token[]): C
     positionals: [...(lists.filename ?? []), ...words],
   }
 }
+
+/** Gives each PATH, and each option that names a path, one spelling, so that the commands can compare paths as texts. */
+export const normalizePathTokens = (tokens: readonly Token[], command: Command, cwd: string): Token[] =>
+  tokens.map(token =>
+    token.value && isPathToken(token, command) ? { ...token, value: normalizePath(token.value, cwd) } : token,
+  )
+
+function isPathToken(token: Token, command: Command): boolean {
+  if (token.kind !== 'option') return token.kind === 'word' && !command.listWords
+  const { isPath = false, isVerbatim = false } = token.declared?.option ?? {}
+  return isPath && !isVerbatim
+}
+
+/**
+ * Spells a path as the disk does, with "/". In the current folder or a repository, it becomes relative, as the paths of configured
+ * targets are. Another absolute path, such as /etc/kubernetes, is easier to read as it is.
+ */
+function normalizePath(word: string, cwd: string): string {
+  if (parseFileDescriptor(word) !== undefined || canBeRevision(word, cwd)) return word
+  const path = spellAsOnDisk(resolve(cwd, word), cwd)
+  const staysAbsolute = isAbsolute(word) && !isPathWithin(cwd, path) && createWorkTreeFinder()(path) === undefined
+  const name = staysAbsolute ? path : relative(cwd, path) || '.'
+  return withForwardSlashes(AMBIGUOUS_NAME.test(name) ? `./${name}` : name)
+}
+
+/** Checks for a word such as "origin/main" or "git:HEAD@{1}", which has to reach Git as it was typed. */
+const canBeRevision = (word: string, cwd: string): boolean =>
+  !isAbsolute(word) && !word.includes('*') && !existsSync(resolve(cwd, word))
+
+/** Without "./", such a name means standard input, an option, or the revision of --baseline. */
+const AMBIGUOUS_NAME = /^-|^git:/
+
+/**
+ * Replaces the separators of Windows in a word that names a file, so that a suggested command can repeat the word in any shell.
+ * Other words keep their backslashes, such as DOMAIN\user. A named pipe is not probed, because that would connect to it.
+ */
+export const withPortableSeparators = (word: string, cwd: string): string =>
+  /^[^\\].*\\/.test(word) && existsSync(resolve(cwd, word)) ? withForwardSlashes(word) : word

@@ -8,8 +8,10 @@ export interface Option {
   choices?: readonly string[]
   /** The option can be repeated. Several choices can also be separated by commas. */
   multiple?: boolean
-  /** Shells complete the value as a file name. */
+  /** Shells complete the value as a file name, and the command gets it normalized. */
   isPath?: boolean
+  /** The path is not normalized, because its spelling has a meaning. */
+  isVerbatim?: boolean
   description: string
 }
 

@@ -6,6 +6,7 @@ import { compileIgnoreList } from '../config/ignore.ts'
 import { createPathCheck, createWorkTreeFinder, isPathWithin, realPathOf } from '../node/files/boundary.ts'
 import { type ChartReader, createChartReader } from '../node/files/chart-files.ts'
 import { type ConfigFile, withForwardSlashes } from '../node/files/configuration.ts'
+import { spellAsOnDisk } from '../node/files/spelling.ts'
 import { isFileAt } from '../node/files/walk.ts'
 import type { ClusterQuestion } from '../node/targets/cluster.ts'
 import { folderPath, resolvePath } from '../workspace/files/paths.ts'
@@ -292,12 +293,13 @@ async function buildGroup(
 function createExcludeFilter(patterns: readonly string[], { cwd, tree }: Terminal): (file: InputFile) => boolean {
   if (patterns.length === 0) return () => false
   const realCwd = realPathOf(tree, cwd)
-  const toAnchoredPattern = (path: string) => {
+  const toAnchoredPattern = (pattern: string) => {
+    const path = spellAsOnDisk(resolve(cwd, pattern), cwd)
     // The last segment is not resolved, so that excluding a link does not exclude its target.
     const realPath = join(realPathOf(tree, dirname(path)), basename(path))
     return `./${withForwardSlashes(relative(realCwd, realPath)) || '**'}`
   }
-  const matches = compileIgnoreList(patterns.flatMap(pattern => [pattern, toAnchoredPattern(resolve(cwd, pattern))]))
+  const matches = compileIgnoreList(patterns.flatMap(pattern => [pattern, toAnchoredPattern(pattern)]))
   const listRelativePaths = (path: string) => [relative(cwd, path), relative(realCwd, realPathOf(tree, path))]
   return ({ path }) => path !== undefined && listRelativePaths(path).map(withForwardSlashes).some(matches)
 }

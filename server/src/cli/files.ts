@@ -13,7 +13,7 @@ import type { Terminal } from './terminal.ts'
 
 /** An input: a file, or an open descriptor such as standard input. */
 export type InputFile = {
-  /** The displayed name, and the `uri` of its problems: relative if it was passed so, with "/". */
+  /** The displayed name, and the `uri` of its problems: the normalized PATH, or a path below it, with "/". */
   uri: string
   /** The most bytes that are read. */
   limit: number

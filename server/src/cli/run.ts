@@ -1,5 +1,5 @@
 import { toPrintableLine } from '../base/printable.ts'
-import { collectArguments, type Token, tokenize } from './arguments.ts'
+import { collectArguments, normalizePathTokens, type Token, tokenize, withPortableSeparators } from './arguments.ts'
 import { type Command, CommandError, type ExitStatus } from './command.ts'
 import { createCompletionCommand, createHelpCommand, versionCommand } from './commands/about.ts'
 import { allowCommand } from './commands/allow.ts'
@@ -55,8 +55,9 @@ const COMMAND_OPTIONS: ReadonlyMap<string, string> = new Map([
 
 /** Runs a command line: takes the arguments after the program's name, and returns the exit status. */
 export async function runCli(args: string[], terminal: Terminal): Promise<ExitStatus> {
+  const words = args.map(word => withPortableSeparators(word, terminal.cwd))
   try {
-    const status = await dispatch(args, terminal)
+    const status = await dispatch(words, terminal)
     return terminal.hasFailed() ? 2 : status
   } catch (error) {
     if (!(error instanceof CommandError)) throw error
@@ -79,7 +80,7 @@ async function dispatch([word, ...rest]: string[], terminal: Terminal): Promise<
   const withRequest = takesRequest(command)
     ? extractRequest(tokens, command.name, command.options, terminal.cwd)
     : tokens
-  return command.run(collectArguments(withRequest), terminal)
+  return command.run(collectArguments(normalizePathTokens(withRequest, command, terminal.cwd)), terminal)
 }
 
 /** Only suggests a command line that is valid: a corrected option can still have a wrong value. */

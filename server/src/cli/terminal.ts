@@ -1,6 +1,7 @@
 import { once } from 'node:events'
-import { fstatSync } from 'node:fs'
+import { constants, fstatSync } from 'node:fs'
 import { toPrintableLine } from '../base/printable.ts'
+import { nativeRealPath } from '../node/files/spelling.ts'
 import { DISK, type FileTree } from '../node/files/tree.ts'
 import { printableOutput } from './printable.ts'
 import { createProgressLine } from './progress-line.ts'
@@ -11,6 +12,7 @@ import { wrapToWidth } from './wrap.ts'
  * so control characters and GitHub Actions workflow commands are removed from all output.
  */
 export interface Terminal {
+  /** A real path. */
   cwd: string
   tree: FileTree
   /** Where .whichrule.yaml is read. Default: `tree`. */
@@ -71,7 +73,7 @@ export function createTerminal({ stdout, stderr, stdin, env, cwd }: StandardStre
     )
   }
   return {
-    cwd: cwd(),
+    cwd: nativeRealPath(cwd()),
     tree: DISK,
     color,
     width,
@@ -94,12 +96,15 @@ export function createTerminal({ stdout, stderr, stdin, env, cwd }: StandardStre
   }
 }
 
+/** S_IFIFO. On Windows, Node reports this mode for a pipe, but its `isFIFO()` is always false. */
+const PIPE_MODE = 0o010000
+
 /** Whether standard input is a shell's pipe or a redirected file, as opposed to a terminal or /dev/null. */
 export function isStdinRedirected({ stdin }: Terminal): boolean {
   if (!('fd' in stdin) || typeof stdin.fd !== 'number') return false
   try {
-    const stats = fstatSync(stdin.fd)
-    return stats.isFIFO() || stats.isFile()
+    const type = fstatSync(stdin.fd).mode & constants.S_IFMT
+    return type === PIPE_MODE || type === constants.S_IFREG
   } catch {
     // On Windows, a process can be started without standard input.
     return false

@@ -73,7 +73,7 @@ function expandRepeatedBlocks(path: string): void {
   writeFileSync(path, expanded)
 }
 
-function commitAll(repository: string): void {
+export function commitAll(repository: string): void {
   const git = (...args: string[]) => execFileSync('git', args, { cwd: repository, env: ENVIRONMENT, stdio: 'pipe' })
   git('init', '--template=')
   git('add', '--all', '--force')

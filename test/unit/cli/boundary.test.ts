@@ -102,6 +102,15 @@ test('a link in a work tree does not lead out of it, even if the command line na
   }
 })
 
+test('a link to a parent of the current folder does not lead out of the repository', async () => {
+  const repository = createRepository({ files: { 'repo/app/a.yaml': ACCOUNT }, links: { up: '..' } })
+  for (const cwd of [repository, join(repository, 'app')]) {
+    const { stdout, stderr } = await runIn(cwd, ['served', join(repository, 'up/outside/account.yaml')])
+    assert.doesNotMatch(stdout + stderr, /CANARY/)
+    assert.match(stderr, /outside the repository/)
+  }
+})
+
 test('a path that the user types can leave the repository', async () => {
   const repository = createRepository({ files: PRINTS_VALUES })
   assert.match(

@@ -78,6 +78,7 @@ const OPTIONS = {
     value: 'GLOB',
     multiple: true,
     isPath: true,
+    isVerbatim: true,
     description: 'Skip matching files and folders.',
   },
   baseline: {

@@ -4,7 +4,12 @@ const OPTIONS = {
   stdio: { description: 'Standard input and output.' },
   'node-ipc': { description: 'The IPC channel of the Node process that forked this one.' },
   socket: { value: 'PORT', description: 'A local port that the editor listens on.' },
-  pipe: { value: 'NAME', isPath: true, description: 'A pipe or socket file that the editor listens on.' },
+  pipe: {
+    value: 'NAME',
+    isPath: true,
+    isVerbatim: true,
+    description: 'A pipe or socket file that the editor listens on.',
+  },
 } as const
 
 export const lspCommand: Command<typeof OPTIONS> = {

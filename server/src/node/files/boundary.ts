@@ -68,7 +68,7 @@ export function createWorkTreeFinder(): (path: string) => string | undefined {
   return path => find(path).workTree
 }
 
-function isLink(path: string): boolean {
+export function isLink(path: string): boolean {
   try {
     return lstatSync(path).isSymbolicLink()
   } catch {

@@ -1,6 +1,6 @@
 /** Reads chart files lazily, because most of them, such as images and READMEs, are never needed. */
 
-import { posix, resolve } from 'node:path'
+import { resolve } from 'node:path'
 import { CHART_FILE, isChartFile } from '../../base/file-names.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoize, once } from '../../base/memoize.ts'
@@ -9,7 +9,7 @@ import { createRepositoryBudget } from '../../helm/repository-budget.ts'
 import { resolvePath } from '../../workspace/files/paths.ts'
 import { fileOfText, type SourceFile, unreadFile } from '../../workspace/files/source-file.ts'
 import type { CheckPath } from './boundary.ts'
-import { withForwardSlashes } from './configuration.ts'
+import { joinWithSlashes, withForwardSlashes } from './configuration.ts'
 import { decodeText } from './decode.ts'
 import { describeSystemError } from './read-file.ts'
 import type { FileTree } from './tree.ts'
@@ -57,7 +57,7 @@ export function createChartReader(
   const filesIn = memoize((folder: string): SourceFile[] => {
     const absoluteFolder = resolve(cwd, folder)
     return listFilesBelow(tree, absoluteFolder, checkPath).map(({ path, problem }) => {
-      const uri = posix.join(folder, withForwardSlashes(relativePathBelow(absoluteFolder, path)))
+      const uri = joinWithSlashes(folder, withForwardSlashes(relativePathBelow(absoluteFolder, path)))
       return problem === undefined ? fileAt(uri) : skip(uri, problem)
     })
   })
@@ -73,7 +73,7 @@ export function createChartReader(
     const listSiblingCharts = once(() =>
       foldersNextTo(tree, folder, cwd)
         .filter(neighbor => !checkPath(resolve(cwd, neighbor), resolve(cwd, folder)))
-        .flatMap(neighbor => findAllowedFile(posix.join(neighbor, CHART_FILE)) ?? []),
+        .flatMap(neighbor => findAllowedFile(joinWithSlashes(neighbor, CHART_FILE)) ?? []),
     )
     const charts = once(() => [...filesIn(folder).filter(({ path }) => isChartFile(path)), ...listSiblingCharts()])
     const chart = loadHelmChart(folder, { at: findAllowedFile, below: filesIn, charts, budget })
@@ -85,12 +85,12 @@ export function createChartReader(
 }
 
 function foldersNextTo(tree: FileTree, folder: string, cwd: string): string[] {
-  const parent = posix.join(folder, '..')
+  const parent = joinWithSlashes(folder, '..')
   try {
     return tree
       .entries(resolve(cwd, parent))
       .filter(entry => entry.isDirectory() && resolve(cwd, parent, entry.name) !== resolve(cwd, folder))
-      .map(({ name }) => posix.join(parent, name))
+      .map(({ name }) => joinWithSlashes(parent, name))
   } catch {
     return []
   }

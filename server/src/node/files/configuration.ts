@@ -87,3 +87,6 @@ function readConfigFile(tree: FileTree, path: string, uri: string): Omit<ConfigF
 }
 
 export const withForwardSlashes = (path: string): string => (sep === '/' ? path : path.replaceAll(sep, '/'))
+
+/** Joins the parts of a file's `uri`. Unlike `posix.join`, it keeps the "//" of a network path on Windows. */
+export const joinWithSlashes = (...parts: string[]): string => withForwardSlashes(join(...parts))

@@ -1,0 +1,34 @@
+/**
+ * Finds the one spelling of a path. Paths are compared as texts, also with those that Git reports, but a file system can
+ * accept other letter case, short names such as RUNNER~1, and substituted drives.
+ */
+import { realpathSync } from 'node:fs'
+import { basename, dirname, join } from 'node:path'
+import { createWorkTreeFinder, isLink, isPathWithin } from './boundary.ts'
+
+/** Resolves links and other spellings. Unlike Node's own implementation, the system's also corrects letter case. */
+export function nativeRealPath(path: string): string {
+  try {
+    return realpathSync.native(path)
+  } catch {
+    return path
+  }
+}
+
+/**
+ * Spells an absolute path as the disk does, as far as it exists. `cwd` is a real path. Links stay in the path, because the
+ * boundary check has to see them, unless they are only another way to the current folder.
+ */
+export function spellAsOnDisk(path: string, cwd: string): string {
+  if (path === dirname(path)) return nativeRealPath(path)
+  const entry = join(spellAsOnDisk(dirname(path), cwd), basename(path))
+  const realPath = nativeRealPath(entry)
+  if (isLink(entry)) return isWayToCurrentFolder(entry, realPath, cwd) ? realPath : entry
+  return dirname(realPath) === dirname(entry) ? realPath : entry
+}
+
+/** Checks for a link such as /tmp on macOS. A repository's own link to a parent folder would lead out of the boundary. */
+function isWayToCurrentFolder(link: string, target: string, cwd: string): boolean {
+  if (isPathWithin(cwd, link) || !isPathWithin(target, cwd)) return false
+  return target === cwd || createWorkTreeFinder()(dirname(link)) === undefined
+}
