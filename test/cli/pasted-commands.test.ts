@@ -37,7 +37,7 @@ for (const shell of ['bash', 'zsh', 'fish']) {
   const shellTest = test.skipIf(spawnSync(shell, ['-c', 'true']).status !== 0)
 
   shellTest(`${shell} reads each quoted word literally`, () => {
-    const words = [NAME, 'HEAD~1', 'é', ...EXPANSIONS, ...SEPARATORS]
+    const words = [NAME, 'HEAD~1', 'é', "a's -> b", ...EXPANSIONS, ...SEPARATORS]
     assert.deepEqual(paste(shell, formatCommandLine(words)), words)
   })
 

@@ -5,10 +5,16 @@ const PLAIN_WORD = /^[\w./:@%+=,~-]+$/
 /** Shells expand "~" at the start of a word or of an assigned path. zsh also expands "=ls", and fish "%self". */
 const EXPANSION = /^[~=%]|[=:]~/
 
-/** Quotes one argument if necessary. Backslashes stay outside the quotes, because fish reads escapes inside them. */
+/** The characters that one of the shells interprets inside double quotes. PowerShell also knows typographic quotes. */
+const SPECIAL_IN_DOUBLE_QUOTES = /["$`\\!%“”„]/
+
+/**
+ * Quotes one argument if necessary. It prefers double quotes, which also work in PowerShell and cmd.exe. Otherwise it uses
+ * single quotes, with backslashes outside of them, because fish reads escapes inside them.
+ */
 export function quoteForShell(word: string): string {
-  if (word === '') return "''"
   if (PLAIN_WORD.test(word) && !EXPANSION.test(word)) return word
+  if (!SPECIAL_IN_DOUBLE_QUOTES.test(word)) return `"${word}"`
   return word.replace(/(['\\])|[^'\\]+/g, (text, isEscaped) => (isEscaped ? `\\${text}` : `'${text}'`))
 }
 

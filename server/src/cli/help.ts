@@ -10,7 +10,7 @@ const WIDEST = 120
 const EXAMPLES = [
   'check -f manifests/',
   'explain get pods -n shop --as alice',
-  "explain 'web -> postgres 5432'",
+  'explain "web -> postgres 5432"',
   'allow list configmaps -n shop --as shop/web',
   'permissions get secrets',
   'diff main',

@@ -53,7 +53,7 @@ const OPTION_HABITS: readonly OptionHabit[] = [
   { typed: ['-C', '--dir', '--path'], meant: ['--filename'] },
   {
     typed: ['--from', '--to', '--port', '--src', '--dst'],
-    reason: "Give a connection in quotes: whichrule explain 'shop/web -> shop/db 5432'",
+    reason: 'Give a connection in quotes: whichrule explain "shop/web -> shop/db 5432"',
   },
   { typed: ['--as'], meant: ['--read-as'] },
   { typed: ['--user', '--serviceaccount'], meant: ['--as'] },

@@ -72,11 +72,11 @@ const MEANT = {
   'chek --formt=json': 'whichrule check --format json',
   'check -R -f web -o yaml': 'whichrule check -f web -o json',
   'check --as audit-policy': 'whichrule check --read-as audit-policy',
-  'allow get * --dry-run': "whichrule allow get '*'",
+  'allow get * --dry-run': 'whichrule allow get "*"',
   'allow get pods --write --dry-run': 'whichrule allow get pods',
   'allow get pods --dry-run=client --fix': 'whichrule allow get pods',
   'explain get pods roles.yaml': 'whichrule explain get pods -f roles.yaml',
-  'explain shop/web - 5432': "whichrule explain 'shop/web -> DESTINATION PORT'",
+  'explain shop/web - 5432': 'whichrule explain "shop/web -> DESTINATION PORT"',
   'check -f https://example.com/a.yaml': 'curl -fsSL https://example.com/a.yaml | whichrule check -f -',
   'diff main..topic': 'whichrule diff main',
   'explain auth can-i get pods': 'whichrule explain get pods',
@@ -87,7 +87,7 @@ const MEANT = {
   '-C web targets': 'whichrule targets --filename web',
   'version --short': 'whichrule version',
   'reach cart': 'whichrule reach --workload cart',
-  'reach cart db': "whichrule explain 'cart -> db'",
+  'reach cart db': 'whichrule explain "cart -> db"',
   'help lint': 'whichrule help check',
 }
 

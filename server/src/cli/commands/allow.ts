@@ -37,10 +37,10 @@ export const allowCommand: Command<typeof OPTIONS> = {
   summary: 'propose a narrow edit that allows a request',
   examples: [
     'whichrule allow list configmaps -n shop --as shop/web',
-    "whichrule allow 'shop/web -> db/postgres 5432' --write",
+    'whichrule allow "shop/web -> db/postgres 5432" --write',
     'kubectl logs deploy/web | whichrule allow --requests -',
   ],
-  usage: ['VERB RESOURCE [NAME] [OPTIONS] [-f PATH]…', "'REQUEST' [OPTIONS] [PATH…]"],
+  usage: ['VERB RESOURCE [NAME] [OPTIONS] [-f PATH]…', '"REQUEST" [OPTIONS] [PATH…]'],
   notes: [
     'Prints the edit as a patch. A REQUEST has the same forms as for "whichrule explain". Several requests get one edit.',
     PATHS_HELP,

@@ -35,11 +35,11 @@ export const explainCommand: Command<typeof OPTIONS> = {
     'whichrule explain get pods -n shop --as alice',
     'whichrule explain list secrets -A --as shop/web -f manifests/',
     'whichrule explain kubectl logs web-0 -n shop',
-    "whichrule explain 'web -> postgres 5432'",
+    'whichrule explain "web -> postgres 5432"',
     'whichrule explain --requests audit.log -o json audit-policy.yaml',
     'whichrule explain --requests audit.log.gz --fail-on denied deploy/',
   ],
-  usage: ['VERB RESOURCE [NAME] [OPTIONS] [-f PATH]…', "'REQUEST' [OPTIONS] [PATH…]"],
+  usage: ['VERB RESOURCE [NAME] [OPTIONS] [-f PATH]…', '"REQUEST" [OPTIONS] [PATH…]'],
   notes: [
     'A REQUEST can also be a kubectl command, an HTTP line, a connection, "mount POD volume NAME", an error message or an audit event. docs/requests.md lists all forms.',
     PATHS_HELP,

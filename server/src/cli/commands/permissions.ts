@@ -37,9 +37,9 @@ export const permissionsCommand: Command<typeof OPTIONS> = {
   examples: [
     'whichrule permissions --as shop/web',
     'whichrule permissions get secrets -n shop',
-    "whichrule permissions 'kubectl delete pod web-0 -n shop' manifests/",
+    'whichrule permissions "kubectl delete pod web-0 -n shop" manifests/',
   ],
-  usage: ['--as USER [OPTIONS] [PATH…]', 'VERB RESOURCE [NAME] [OPTIONS] [-f PATH]…', "'REQUEST' [OPTIONS] [PATH…]"],
+  usage: ['--as USER [OPTIONS] [PATH…]', 'VERB RESOURCE [NAME] [OPTIONS] [-f PATH]…', '"REQUEST" [OPTIONS] [PATH…]'],
   notes: [
     'A REQUEST has the same forms as for "whichrule explain", and its user is ignored. Without a namespace, all namespaces are listed.',
     PATHS_HELP,

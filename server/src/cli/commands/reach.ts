@@ -38,7 +38,7 @@ const OPTIONS = {
   workload: {
     value: 'NAME',
     description:
-      "Only the connections of NAME, NS/NAME or NS/KIND/NAME, with their rules. 'NS/*' is a whole namespace.",
+      'Only the connections of NAME, NS/NAME or NS/KIND/NAME, with their rules. "NS/*" is a whole namespace.',
   },
   ...INPUT_OPTIONS,
   ...CLUSTER_OPTIONS,
@@ -53,7 +53,7 @@ export const reachCommand: Command<typeof OPTIONS> = {
   summary: 'list allowed connections between workloads',
   examples: [
     'whichrule reach --workload shop/web manifests',
-    "whichrule reach --workload 'shop/*' --format svg manifests > shop.svg",
+    'whichrule reach --workload "shop/*" --format svg manifests > shop.svg',
   ],
   usage: ['[OPTIONS] [PATH…]'],
   notes: ['All files are treated as one cluster. The formats mermaid and svg are diagrams.', PATHS_HELP],
@@ -70,7 +70,7 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
   const workload = values.workload ?? (namespace && `${namespace}/*`)
   const format = values.format ?? 'text'
   if (workload !== undefined && !/^[^/]+(?:\/[^/]+){0,2}$/.test(workload)) {
-    throw new CommandError(`--workload ${workload}: use NAME, NAMESPACE/NAME, NAMESPACE/KIND/NAME or 'NAMESPACE/*'.`)
+    throw new CommandError(`--workload ${workload}: use NAME, NAMESPACE/NAME, NAMESPACE/KIND/NAME or "NAMESPACE/*".`)
   }
   const options = {
     kubernetesVersion: requireSingleVersion(values['kubernetes-version'], 'reach'),
