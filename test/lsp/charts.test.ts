@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
-import { execFileSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { test } from 'vitest'
 import type { InlayHint } from 'vscode-languageserver'
 import type { TraceStep } from '../../server/src/api/explanation.ts'
 import type { Answers, FieldChoice, Sample, WorkloadsResult } from '../../server/src/lsp/protocol.ts'
 import { manifest } from '../support/allow-manifests.ts'
+import { packChart } from '../support/chart-archive.ts'
 import { HELPERS, openChart, POLICY, RBAC, VALUES, WORKLOADS } from './chart.ts'
 
 const REQUEST = 'shop-web -> shop-db 5432'
@@ -34,7 +34,7 @@ for (const where of ['node', 'browser'] as const) {
       {
         'app/Chart.yaml': 'apiVersion: v2\nname: app\nversion: 1.0.0\n',
         'app/values.yaml': 'shop: { networkPolicy: { enabled: true } }\n',
-        'app/charts/shop-1.0.0.tgz': execFileSync('tar', ['-czf', '-', '--exclude=._*', '-C', chart, 'shop']),
+        'app/charts/shop-1.0.0.tgz': packChart(chart, 'shop'),
         'app/templates/extra.txt': '{{ .Files.Get "extra/policy" }}',
         'app/extra/policy': '',
         'app/.helmignore': '',

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { cpSync, existsSync, readFileSync } from 'node:fs'
-import { delimiter, join } from 'node:path'
+import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { test, vi } from 'vitest'
 import { CancellationTokenSource, ErrorCodes, LSPErrorCodes, WorkDoneProgress } from 'vscode-languageserver'
@@ -18,6 +18,7 @@ import {
 } from '../../server/src/lsp/protocol.ts'
 import { type Files, folderWith } from '../support/cli/in-process.ts'
 import { eventually } from '../support/eventually.ts'
+import { useFakeHelm } from '../support/fake-helm.ts'
 import { startClient } from '../support/lsp/client.ts'
 
 const FIXTURE = fileURLToPath(new URL('../editor/remote-chart', import.meta.url))
@@ -26,12 +27,14 @@ const TEMPLATE = readFileSync(join(FIXTURE, 'kiln/templates/rbac.yaml'), 'utf8')
 const KILN = 'https://charts.example.com/kiln 1.2.0'
 const LIST_PODS = 'list pods -n shop --as shop/kiln'
 
+const stubHelm = useFakeHelm(FIXTURE, 'kiln')
+
 /** A release of another chart, with its own repository. */
 const releaseOf = (chart: string): string => RELEASE.replaceAll('kiln', chart).replaceAll('pottery', `for-${chart}`)
 
 /** An editor with a copy of the fixture's workspace and further files. Its cache does not exist yet. */
 async function openEditor(files: Files = {}, cache = join(folderWith({}), 'cache')) {
-  vi.stubEnv('PATH', join(FIXTURE, 'bin') + delimiter + process.env.PATH)
+  stubHelm()
   const folder = folderWith(files)
   cpSync(join(FIXTURE, 'workspace'), folder, { recursive: true })
   const root = pathToFileURL(folder).href

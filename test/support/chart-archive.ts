@@ -1,3 +1,5 @@
+import { readdirSync, readFileSync } from 'node:fs'
+import { join, relative, sep } from 'node:path'
 import { gzipSync } from 'node:zlib'
 
 function headerOf(name: string, size: number): Buffer {
@@ -28,3 +30,11 @@ export const packageChart = (name: string, version: string, template: string): B
     [`${name}/Chart.yaml`]: `apiVersion: v2\nname: ${name}\nversion: ${version}\n`,
     [`${name}/templates/objects.yaml`]: template,
   })
+
+/** Packs the chart in a subfolder of `parent`, without the program tar. */
+export function packChart(parent: string, chart: string): Buffer {
+  const entries = readdirSync(join(parent, chart), { recursive: true, withFileTypes: true })
+  const paths = entries.filter(entry => entry.isFile()).map(entry => join(entry.parentPath, entry.name))
+  const toMember = (path: string) => [relative(parent, path).replaceAll(sep, '/'), readFileSync(path, 'utf8')]
+  return archiveOf(Object.fromEntries(paths.map(toMember)))
+}

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
+import { pathToFileURL } from 'node:url'
 import { Ajv } from 'ajv'
 import { test } from 'vitest'
 import { formatSarifReport } from '../../../server/src/cli/formats/sarif.ts'
@@ -64,7 +65,7 @@ test('a SARIF log with every property of a problem matches the schema', () => {
     (result: { locations: { physicalLocation: { artifactLocation: { uri: string } } }[] }) =>
       result.locations[0]?.physicalLocation.artifactLocation.uri,
   )
-  assert.deepEqual(uris, ['policy.yaml', 'stdin', 'file:///a%20b/%231%3F.yaml', '../x/%2541.yaml'])
+  assert.deepEqual(uris, ['policy.yaml', 'stdin', `${pathToFileURL('/').href}a%20b/%231%3F.yaml`, '../x/%2541.yaml'])
 })
 
 test('every rule is in the SARIF rule list, with help', () => {
