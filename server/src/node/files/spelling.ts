@@ -21,10 +21,12 @@ export function nativeRealPath(path: string): string {
  */
 export function spellAsOnDisk(path: string, cwd: string): string {
   if (path === dirname(path)) return nativeRealPath(path)
-  const entry = join(spellAsOnDisk(dirname(path), cwd), basename(path))
+  const folder = spellAsOnDisk(dirname(path), cwd)
+  const entry = join(folder, basename(path))
+  const isBehindLink = nativeRealPath(folder) !== folder
+  if (isBehindLink) return entry
   const realPath = nativeRealPath(entry)
-  if (isLink(entry)) return isWayToCurrentFolder(entry, realPath, cwd) ? realPath : entry
-  return dirname(realPath) === dirname(entry) ? realPath : entry
+  return isLink(entry) && !isWayToCurrentFolder(entry, realPath, cwd) ? entry : realPath
 }
 
 /** Checks for a link such as /tmp on macOS. A repository's own link to a parent folder would lead out of the boundary. */
