@@ -1,4 +1,5 @@
-import { copyFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { copyFileSync, mkdtempSync, writeFileSync } from 'node:fs'
+import { rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { afterAll, vi } from 'vitest'
@@ -10,7 +11,7 @@ const PRELOADED_SCRIPT = `const { copyFileSync, existsSync, writeSync } = requir
 const name = process.argv.at(-1)
 const archive = __dirname + '/' + name + '.tgz'
 const destination = process.argv.find(word => word.startsWith('--destination=')).slice('--destination='.length)
-if (name === 'slow') Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 60000)
+while (name === 'slow' && existsSync(__filename)) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 100)
 if (existsSync(archive)) copyFileSync(archive, destination + '/' + name + '.tgz')
 else writeSync(2, 'Error: chart "' + name + '" not found')
 process.exit(existsSync(archive) ? 0 : 1)
@@ -23,7 +24,11 @@ process.exit(existsSync(archive) ? 0 : 1)
 export function useFakeHelm(fixture: string, chart: string): () => void {
   if (!IS_WINDOWS) return () => prependToPath(join(fixture, 'bin'))
   const folder = mkdtempSync(join(tmpdir(), 'whichrule-helm-'))
-  afterAll(() => rmSync(folder, { recursive: true, maxRetries: 10 }))
+  afterAll(async () => {
+    // Windows cannot delete a running program. Without its script, a stand-in that still waits ends.
+    await rm(join(folder, 'helm.cjs'))
+    await rm(folder, { recursive: true, maxRetries: 10 })
+  })
   copyFileSync(process.execPath, join(folder, 'helm.exe'))
   writeFileSync(join(folder, 'helm.cjs'), PRELOADED_SCRIPT)
   writeFileSync(join(folder, `${chart}.tgz`), packChart(fixture, chart))
