@@ -14,6 +14,7 @@ import { INPUT_LIMITS } from '../base/limits.ts'
 import { memoizeByObject } from '../base/memoize.ts'
 import { realPathOf } from '../node/files/boundary.ts'
 import type { ChartReader } from '../node/files/chart-files.ts'
+import { joinWithSlashes } from '../node/files/configuration.ts'
 import { decodeText } from '../node/files/decode.ts'
 import type { FileTree } from '../node/files/tree.ts'
 import { isFileAt } from '../node/files/walk.ts'
@@ -40,7 +41,7 @@ export interface BuildSearch {
 
 /** The file that kustomize reads for a path: the file itself, or the kustomization of the folder. */
 export const kustomizeFileAt = (tree: FileTree, path: string, cwd: string): string | undefined =>
-  [path, ...KUSTOMIZATION_FILES.map(name => posix.join(path, name))].find(uri => isFileAt(tree, resolve(cwd, uri)))
+  [path, ...KUSTOMIZATION_FILES.map(name => joinWithSlashes(path, name))].find(uri => isFileAt(tree, resolve(cwd, uri)))
 
 export const canHaveReferences = (uri: string): boolean =>
   isKustomization(uri) || isChartFile(uri) || posix.basename(uri) === 'requirements.yaml'
@@ -73,7 +74,7 @@ export function findBuildFiles(starts: readonly SourceText[], search: BuildSearc
   }
 
   function follow({ path, type }: BuildReference, referrer: string): void {
-    const fileOrFolder = type === 'chart' ? posix.join(path, CHART_FILE) : path
+    const fileOrFolder = type === 'chart' ? joinWithSlashes(path, CHART_FILE) : path
     if (isKnown(resolve(cwd, fileOrFolder))) return
     const uri = kustomizeFileAt(reader.tree, fileOrFolder, cwd)
     const absolutePath = resolve(cwd, uri ?? path)

@@ -16,6 +16,7 @@ import { INPUT_LIMITS } from '../base/limits.ts'
 import { memoize, memoizeByObject } from '../base/memoize.ts'
 import { prefilter } from '../base/prefilter.ts'
 import type { ChartReader } from '../node/files/chart-files.ts'
+import { joinWithSlashes } from '../node/files/configuration.ts'
 import { decodeText } from '../node/files/decode.ts'
 import type { FileTree } from '../node/files/tree.ts'
 import { isFileAt, joinChildPath } from '../node/files/walk.ts'
@@ -40,7 +41,9 @@ export function findEnclosingKustomizations(
   const folders = new Set(uris.map(uri => posix.dirname(uri)))
   for (const folder of folders) if (!isTop(folder)) folders.add(posix.dirname(folder))
   return [...folders]
-    .flatMap(folder => kustomizationNamesIn(reader.tree, resolve(cwd, folder)).map(name => posix.join(folder, name)))
+    .flatMap(folder =>
+      kustomizationNamesIn(reader.tree, resolve(cwd, folder)).map(name => joinWithSlashes(folder, name)),
+    )
     .filter(uri => !inputUris.has(uri))
     .flatMap(uri => {
       try {
