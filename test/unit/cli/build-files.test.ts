@@ -117,3 +117,10 @@ test('-k X and -f X answer like the row X of -f .', () =>
       }
     }),
   ))
+
+test('the content of a binary generator file is unknown', async () => {
+  const layout: Layout = { source: 'files', owner: 'base', file: ['base', 'part'], chartHome: 'base', resource: 'pods' }
+  const folder = folderWith({ ...writeLayout(layout), 'base/part': Uint8Array.of(0x1f, 0x8b, 0xff) })
+  const { stdout } = await runIn(folder, ['explain', 'list secrets -n mill --as mill/clerk'])
+  assert.match(stdout, /^\? Depends/)
+})

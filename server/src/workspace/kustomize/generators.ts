@@ -69,7 +69,7 @@ function withData(resource: Resource, generator: DataGenerator, fileAt: FileAt):
   const inheritedData = generator.item.text('behavior') === 'merge' ? createReader(object.root, []).textMap(field) : []
   const data = new Map([...inheritedData, ...readData(generator, fileAt)])
   const origins = generator.files.flatMap(({ key, path }) => {
-    const [firstDocument] = fileAt(path)?.documents() ?? []
+    const [firstDocument] = textFileAt(path, fileAt)?.documents() ?? []
     return firstDocument
       ? { path: [field, key], object: createTextObject(firstDocument.uri, firstDocument.document), at: [] }
       : []
@@ -79,7 +79,7 @@ function withData(resource: Resource, generator: DataGenerator, fileAt: FileAt):
 }
 
 /**
- * Reads the keys and values of a generator. A missing or empty file yields a placeholder, because the editor stores
+ * Reads the keys and values of a generator. A missing, empty or binary file yields a placeholder, because the editor stores
  * files that it did not read as empty text.
  */
 function readData({ item, envs, files }: DataGenerator, fileAt: FileAt): (readonly [string, string])[] {
@@ -88,6 +88,12 @@ function readData({ item, envs, files }: DataGenerator, fileAt: FileAt): (readon
   return [
     ...lines.map(line => splitAssignment(line.trimStart())),
     ...item.texts('literals').map(literal => splitAssignment(withoutQuotes(literal))),
-    ...files.map(({ key, path }) => [key, fileAt(path)?.text() || PLACEHOLDER] as const),
+    ...files.map(({ key, path }) => [key, textFileAt(path, fileAt)?.text() || PLACEHOLDER] as const),
   ]
+}
+
+/** Returns undefined for a binary file, which kustomize stores in base64. Decoding has replaced its invalid bytes. */
+function textFileAt(path: string, fileAt: FileAt): ReturnType<FileAt> {
+  const file = fileAt(path)
+  return file?.text().includes('\ufffd') ? undefined : file
 }
