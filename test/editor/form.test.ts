@@ -163,6 +163,7 @@ async function enterInvalidValue(code: VsCode): Promise<void> {
 async function fillFromText(code: VsCode): Promise<void> {
   await code.page.keyboard.press('Tab')
   await code.page.keyboard.press('Enter')
+  await code.form.whenPicking()
   await code.input.answer('User "jane" cannot list resource "secrets" in API group "" in the namespace "shop"')
   await seeForm(code, { Who: 'jane', Verb: 'list', Resource: 'secrets', Name: 'none', Namespace: 'shop' }, /^Denied/)
   await code.form.whenFocused('Who')

@@ -4,6 +4,9 @@ import { eventually } from '../../../support/eventually.ts'
 import { pages } from './pages.ts'
 import { quickInput } from './quick-input.ts'
 
+/** How often a webview of VS Code checks whether it has the focus. */
+const FOCUS_POLL_MS = 250
+
 /** The ways to ask a question: the fields above the answer, and the text box. */
 export const requestForm = (page: Page) => {
   const { answerPage } = pages(page)
@@ -23,6 +26,16 @@ export const requestForm = (page: Page) => {
   const whenFocused = (label: string): Promise<void> =>
     eventually(async () => assert.equal((await read())[await findFocus()]?.split(':')[0], label))
 
+  /**
+   * Waits until a quick pick has the focus, and VS Code knows that the page has lost it. A webview reports that from a
+   * timer. If the report arrives while the focus is returning, VS Code leaves the focus on the webview's outer frame
+   * (`_doFocus` in webviewElement.ts, 1.139). The page shares its timers' queue with that frame, so the order is certain.
+   */
+  async function whenPicking(): Promise<void> {
+    await page.locator('.quick-input-widget input:focus').waitFor()
+    await fields.evaluateAll((_, delay) => new Promise(resolve => setTimeout(resolve, delay)), 2 * FOCUS_POLL_MS)
+  }
+
   /** Moves from the focused field to another with Tab, and opens its list. */
   async function open(label: string, key: 'Enter' | 'Space' = 'Enter'): Promise<void> {
     const distance = await eventually(async () => {
@@ -32,7 +45,7 @@ export const requestForm = (page: Page) => {
     })
     for (let step = 0; step < Math.abs(distance); step++) await page.keyboard.press(distance > 0 ? 'Tab' : 'Shift+Tab')
     await page.keyboard.press(key)
-    await page.locator('.quick-input-widget input:focus').waitFor()
+    await whenPicking()
   }
 
   /** Types a value into a field with the keyboard alone, and waits until the focus is back. */
@@ -53,5 +66,5 @@ export const requestForm = (page: Page) => {
     await page.locator('.quick-input-widget').waitFor({ state: 'hidden' })
   }
 
-  return { form: { read, whenFocused, open, change }, explainText }
+  return { form: { read, whenFocused, whenPicking, open, change }, explainText }
 }
