@@ -1,6 +1,5 @@
-import { memoize } from '../base/memoize.ts'
 import type { Minor } from '../kubernetes/version.ts'
-import { type Schema, schemaForVersion } from '../objects/schema-terms.ts'
+import { type Schema, schemaInVersion } from '../objects/schema-terms.ts'
 import { auditPolicySchema } from './audit-policy/schema.ts'
 import type { AnalyzerId } from './contract/explanation.ts'
 import { driverSchema } from './csi-driver/schema.ts'
@@ -23,11 +22,9 @@ export const schemasByKind: Readonly<Record<AnalyzerId, Readonly<Record<string, 
   'kube-apiserver': { KubeApiServer: apiServerSchema, Kubeconfig: kubeconfigSchema },
 }
 
-const inVersion = memoize((minor: Minor) => memoize((schema: Schema) => schemaForVersion(minor, schema)))
-
 /** The schema of a kind in a minor version; `of`: for which of its objects, if they differ. */
 export function schemaOfKind(kind: AnalyzerId, minor: Minor, of?: string): Schema {
   const schemas = schemasByKind[kind]
   const [first] = Object.values(schemas)
-  return inVersion(minor)((of === undefined ? first : schemas[of]) as Schema)
+  return schemaInVersion((of === undefined ? first : schemas[of]) as Schema, minor)
 }

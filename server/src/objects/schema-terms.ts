@@ -1,3 +1,4 @@
+import { memoize } from '../base/memoize.ts'
 import type { FeatureGate } from '../kubernetes/feature-gates.ts'
 import { type Minor, minorOfVersion } from '../kubernetes/version.ts'
 import type { Path } from '../yaml/path.ts'
@@ -143,16 +144,20 @@ export const isFieldInVersion = (minor: Minor, { 'x-since': since, 'x-until': un
   (since === undefined || minorOfVersion(since) <= minor) && (until === undefined || minor < minorOfVersion(until))
 
 /** The schema with the fields that a version has. */
-export function schemaForVersion(minor: Minor, schema: Schema): Schema {
+export const schemaInVersion = (schema: Schema, minor: Minor): Schema => schemasOfVersion(minor)(schema)
+
+const schemasOfVersion = memoize((minor: Minor) => memoize((schema: Schema) => dropMissingFields(schema, minor)))
+
+function dropMissingFields(schema: Schema, minor: Minor): Schema {
   const { properties, items } = schema
   return {
     ...schema,
-    ...(items && { items: schemaForVersion(minor, items) }),
+    ...(items && { items: dropMissingFields(items, minor) }),
     ...(properties && {
       properties: Object.fromEntries(
         Object.entries(properties)
           .filter(([, field]) => isFieldInVersion(minor, field))
-          .map(([key, field]) => [key, schemaForVersion(minor, field)]),
+          .map(([key, field]) => [key, dropMissingFields(field, minor)]),
       ),
     }),
   }

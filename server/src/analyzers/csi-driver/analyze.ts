@@ -2,10 +2,10 @@ import type { ApiServerVerdict } from '../../api/problem.ts'
 import { CSIDriver } from '../../generated/validators.js'
 import { subdomainName } from '../../kubernetes/name-rules.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
+import { schemaInVersion } from '../../objects/schema-terms.ts'
 import { validateObjectMeta } from '../../objects/validate-object-meta.ts'
 import type { CheckContext } from '../contract/context.ts'
 import type { Finding } from '../contract/finding.ts'
-import { schemaOfKind } from '../schemas.ts'
 import { objectMetaFinding } from '../validation/object-meta-rejections.ts'
 import { fieldErrorToVerdict } from '../validation/rejection.ts'
 import { createDecodableFilter, findStructureProblems, type StructureProblem } from '../validation/structure.ts'
@@ -17,6 +17,7 @@ import { findMisplacedDriverKey } from './misplaced.ts'
 import type { CsiDriver } from './model.ts'
 import { readDriver } from './read.ts'
 import { driverErrorToFinding, isPlainDriverError } from './rejections.ts'
+import { driverSchema } from './schema.ts'
 import { validateDriver } from './validate.ts'
 import { driverWarnings } from './warnings.ts'
 
@@ -41,7 +42,7 @@ export interface Analysis {
  */
 export function analyzeDriver(object: KubernetesObject, context: CheckContext): Analysis {
   const { version, gates } = context
-  const schema = schemaOfKind('csi-driver', version)
+  const schema = schemaInVersion(driverSchema, version)
   const structureProblems = findStructureProblems(object.root, CSIDriver, schema)
   const oldDriver =
     context.old && readDriver(context.old.root, context.old.path, context.old.document.problems.length === 0)

@@ -1,7 +1,7 @@
+import { schemaInVersion } from '../../objects/schema-terms.ts'
 import { deref, fieldOf } from '../../yaml/fields.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
 import { defineAnalyzer } from '../contract/analyzer.ts'
-import { schemaOfKind } from '../schemas.ts'
 import { analyzeDriver } from './analyze.ts'
 import { diffDrivers } from './diff.ts'
 import { createDriverRuleContext, type DriverRuleContext } from './driver-context.ts'
@@ -11,6 +11,7 @@ import { createMountExplainer } from './explain/explain.ts'
 import { findDriverReferences } from './references.ts'
 import { findDriverRisks } from './risks.ts'
 import { rules } from './rules/index.ts'
+import { driverSchema } from './schema.ts'
 import { applyDriverDefaults } from './stored.ts'
 
 /**
@@ -48,8 +49,8 @@ export default defineAnalyzer<DriverRuleContext>({
     clusterScopedKinds: ['CSIDriver'],
     applyDefaults(object, context) {
       const { model, serving, rejected } = analyzeDriver(object, context)
-      const schema = schemaOfKind('csi-driver', context.version)
-      return schema && !model.incomplete && !rejected ? applyDriverDefaults(object, model, schema, serving) : undefined
+      const schema = schemaInVersion(driverSchema, context.version)
+      return model.incomplete || rejected ? undefined : applyDriverDefaults(object, model, schema, serving)
     },
   },
 })

@@ -1,10 +1,10 @@
 import type { KubernetesObject } from '../../objects/object.ts'
+import { schemaInVersion } from '../../objects/schema-terms.ts'
 import { deref, fieldOf } from '../../yaml/fields.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
 import { defineAnalyzer } from '../contract/analyzer.ts'
 import { type CheckContext, validateOnce } from '../contract/context.ts'
 import type { Finding } from '../contract/finding.ts'
-import { schemaOfKind } from '../schemas.ts'
 import { nullLabelFindings } from '../validation/label-without-value.ts'
 import { findConnectionDenial } from './allow/denial.ts'
 import { diffConnections } from './diff/connection-changes.ts'
@@ -21,6 +21,7 @@ import { selectorReferences } from './references.ts'
 import { findNetworkRisks } from './risks.ts'
 import { rules } from './rules/index.ts'
 import { workloadWithoutPoliciesRule } from './rules/unprotected-workloads.ts'
+import { networkPolicySchema } from './schema.ts'
 import { analyzeNetworkPolicy } from './validate/analyze.ts'
 import { applyNetworkPolicyDefaults } from './validate/stored.ts'
 
@@ -68,9 +69,9 @@ export default withOtherPolicyApis(analyzer, storePolicy)
 
 function storePolicy(object: KubernetesObject, context: CheckContext): Record<string, unknown> | undefined {
   const { model, findings } = analyzeNetworkPolicy(object, context)
-  const schema = schemaOfKind('network-policy', context.version)
+  const schema = schemaInVersion(networkPolicySchema, context.version)
   const isRejected = model.incomplete || findings.some(({ apiServer }) => apiServer?.fatal)
-  return schema && !isRejected ? applyNetworkPolicyDefaults(object, model, schema) : undefined
+  return isRejected ? undefined : applyNetworkPolicyDefaults(object, model, schema)
 }
 
 const nullLabels = (object: KubernetesObject, policy: NetworkPolicy): Finding[] => [

@@ -2,10 +2,10 @@ import { ClusterRole, ClusterRoleBinding, Role, RoleBinding, ServiceAccount } fr
 import { pathSegmentName, subdomainName } from '../../kubernetes/name-rules.ts'
 import type { Minor } from '../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
+import { schemaInVersion } from '../../objects/schema-terms.ts'
 import { validateObjectMeta } from '../../objects/validate-object-meta.ts'
 import type { ServerContext } from '../contract/context.ts'
 import { type Finding, MAX_FINDINGS } from '../contract/finding.ts'
-import { schemaOfKind } from '../schemas.ts'
 import { type ServedAs, typeHeaderFindings } from '../validation/cluster-header.ts'
 import { nullLabelFindings } from '../validation/label-without-value.ts'
 import { objectMetaFinding } from '../validation/object-meta-rejections.ts'
@@ -19,6 +19,7 @@ import { isBindingModel, isRoleModel, type RbacObject } from './model.ts'
 import { CLUSTER_SCOPED, RBAC_GROUP, RBAC_KINDS } from './names.ts'
 import { readRbac } from './read.ts'
 import { rbacErrorToFinding } from './rejections.ts'
+import { schemas } from './schema.ts'
 import { validateBinding } from './validate-binding.ts'
 import { validateRole } from './validate-role.ts'
 
@@ -36,7 +37,7 @@ export function analyzeRbacObject(
   const isReadable = object.document.problems.length === 0
   const previousModel = context.old && readRbac(context.old)
   const initialModel = readRbac(object)
-  const schema = schemaOfKind('rbac', version, initialModel.kind)
+  const schema = schemaInVersion(schemas[initialModel.kind], version)
   const structureProblems = findStructureProblems(object.root, VALIDATORS[initialModel.kind], schema)
   const isDecodable = structureProblems.every(({ type }) => type !== 'Decode')
   // If a field cannot be decoded, read the object again, marked as incomplete.

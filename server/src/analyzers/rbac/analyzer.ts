@@ -1,6 +1,6 @@
+import { schemaInVersion } from '../../objects/schema-terms.ts'
 import { defineAnalyzer } from '../contract/analyzer.ts'
 import { validateOnce } from '../contract/context.ts'
-import { schemaOfKind } from '../schemas.ts'
 import { findPermissionDenial } from './allow/denial.ts'
 import { analyzeRbacObject } from './analyze.ts'
 import { isDefaultRbacObject } from './default-roles.ts'
@@ -20,6 +20,7 @@ import { findRbacRisks } from './risks.ts'
 import { annotationsOnWorkload } from './rules/annotation-without-effect.ts'
 import { rules } from './rules/index.ts'
 import { checkRequiredPermissions } from './rules/missing-permission.ts'
+import { schemas } from './schema.ts'
 import { isGuardedObject, readGuardedObject } from './sdewan/guarded-object.ts'
 import { resolveBucketNames } from './sdewan/names.ts'
 import { removeSupersededFindings } from './sdewan/superseded.ts'
@@ -72,9 +73,9 @@ export default defineAnalyzer<RbacContext>({
     applyDefaults(object, context) {
       if (isGuardedObject(object, context.bucketPermission)) return undefined
       const { model, findings } = analyzeRbacObject(object, context)
-      const schema = schemaOfKind('rbac', context.version, model.kind)
+      const schema = schemaInVersion(schemas[model.kind], context.version)
       const isRejected = model.incomplete || findings.some(({ apiServer }) => apiServer?.fatal)
-      return schema && !isRejected ? applyRbacDefaults(object, model, schema) : undefined
+      return isRejected ? undefined : applyRbacDefaults(object, model, schema)
     },
     readBody: readRbacRequestBody,
   },

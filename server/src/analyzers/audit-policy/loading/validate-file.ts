@@ -1,11 +1,12 @@
 import { Policy } from '../../../generated/validators.js'
 import type { Minor } from '../../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
+import { schemaInVersion } from '../../../objects/schema-terms.ts'
 import { fieldsOf } from '../../../yaml/fields.ts'
-import { schemaOfKind } from '../../schemas.ts'
 import { findStructureProblems, type StructureProblem } from '../../validation/structure.ts'
 import type { AuditPolicy } from '../model.ts'
 import { readAuditPolicy } from '../read.ts'
+import { auditPolicySchema } from '../schema.ts'
 import { type AuditPolicyError, validateAuditPolicy } from '../validate.ts'
 import { findAuditHeaderFault, type HeaderFault, readTypeHeader } from './header.ts'
 
@@ -21,7 +22,7 @@ export interface FileValidation {
 
 export function validateAuditPolicyFile(object: KubernetesObject, version: Minor): FileValidation {
   const { root } = object
-  const structure = findStructureProblems(root, Policy, schemaOfKind('audit-policy', version))
+  const structure = findStructureProblems(root, Policy, schemaInVersion(auditPolicySchema, version))
   const wrongTypes = structure.filter(problem => problem.type === 'Decode')
   const header = readTypeHeader(root)
   const headerDecodes = !wrongTypes.some(({ path }) => path[0] === 'apiVersion' || path[0] === 'kind')

@@ -1,14 +1,14 @@
 import { escapeMarkdown, inlineCode, joinParagraphs } from '../../../base/markdown.ts'
 import { formatMinor, type Minor } from '../../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
-import { schemaAt } from '../../../objects/schema-terms.ts'
+import { schemaAt, schemaInVersion } from '../../../objects/schema-terms.ts'
 import type { Spot } from '../../../yaml/spot.ts'
 import type { CheckContext } from '../../contract/context.ts'
-import { schemaOfKind } from '../../schemas.ts'
 import { formatShortList, quoteIfNeeded, unquoted } from '../../shared/quoting.ts'
 import { formatFieldDocs } from '../../shared/schema-docs.ts'
 import { createDriverContext, findDriverPlugins } from '../cluster/driver-context.ts'
 import { readDriverName, readDriverWithDefaults } from '../driver-of.ts'
+import { driverSchema } from '../schema.ts'
 import { tokenLifetimeSeconds } from '../served.ts'
 import { isImmutableDriverField } from '../validate-changes.ts'
 import { listDriverEffects } from './effects.ts'
@@ -48,7 +48,7 @@ function driverHover(object: KubernetesObject, context: CheckContext): string {
 
 function fieldHover(object: KubernetesObject, field: string, context: CheckContext): string | undefined {
   const { version } = context
-  const schema = schemaAt(schemaOfKind('csi-driver', version), ['spec', field])
+  const schema = schemaAt(schemaInVersion(driverSchema, version), ['spec', field])
   if (!schema) return undefined
   const resolvedDriver = readDriverWithDefaults(object, context)
   const effect = listDriverEffects(resolvedDriver, version).find(({ fields }) => fields.includes(field))
@@ -80,7 +80,7 @@ function tokenHover(
   const way = stored.serviceAccountTokenInSecrets === true ? 'secrets' : 'volume_context'
   const schema =
     typeof field === 'string'
-      ? schemaAt(schemaOfKind('csi-driver', context.version), ['spec', 'tokenRequests', 0, field])
+      ? schemaAt(schemaInVersion(driverSchema, context.version), ['spec', 'tokenRequests', 0, field])
       : undefined
   return joinParagraphs(
     schema && formatFieldDocs(String(field), schema),

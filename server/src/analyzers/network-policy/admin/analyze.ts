@@ -4,6 +4,7 @@ import { formatNetwork, hasHostBits, parseCidr } from '../../../kubernetes/cidr.
 import { subdomainName } from '../../../kubernetes/name-rules.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { readObjectMeta } from '../../../objects/object-meta.ts'
+import { schemaInVersion } from '../../../objects/schema-terms.ts'
 import { createReader, isUnsetNode } from '../../../objects/struct-reader.ts'
 import { validateObjectMeta } from '../../../objects/validate-object-meta.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
@@ -11,7 +12,6 @@ import { deref } from '../../../yaml/fields.ts'
 import { nodeAt } from '../../../yaml/locate.ts'
 import type { CheckContext } from '../../contract/context.ts'
 import type { Finding } from '../../contract/finding.ts'
-import { schemaOfKind } from '../../schemas.ts'
 import { typeHeaderFindings } from '../../validation/cluster-header.ts'
 import {
   type CustomRules,
@@ -25,7 +25,7 @@ import { createDecodableFilter, findStructureProblems } from '../../validation/s
 import { structureFindings } from '../../validation/structure-findings.ts'
 import { canonicalCidrFixes } from '../cidr-words.ts'
 import { findMisplacedAdminKey, withPortFix } from './misplaced.ts'
-import { adminKindOf } from './schema.ts'
+import { adminKindOf, adminSchemas } from './schema.ts'
 
 const VALIDATORS = { ClusterNetworkPolicy, AdminNetworkPolicy, BaselineAdminNetworkPolicy }
 
@@ -35,7 +35,7 @@ const VALIDATORS = { ClusterNetworkPolicy, AdminNetworkPolicy, BaselineAdminNetw
  */
 export function analyzeAdminPolicy(object: KubernetesObject, { version }: CheckContext): Finding[] {
   const kind = adminKindOf(object)
-  const schema = schemaOfKind('network-policy', version, kind)
+  const schema = schemaInVersion(adminSchemas[kind], version)
   const structureProblems = findStructureProblems(object.root, VALIDATORS[kind], schema)
   const isReadable = object.document.problems.length === 0
   const metadata = readObjectMeta(createReader(object.root, object.path))

@@ -3,11 +3,11 @@ import { isGateEnabled } from '../../../kubernetes/feature-gates.ts'
 import { subdomainName } from '../../../kubernetes/name-rules.ts'
 import type { Minor } from '../../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
+import { schemaInVersion } from '../../../objects/schema-terms.ts'
 import { validateObjectMeta } from '../../../objects/validate-object-meta.ts'
 import { validateSelector } from '../../../objects/validate-selector.ts'
 import type { ServerContext } from '../../contract/context.ts'
 import { type Finding, MAX_FINDINGS } from '../../contract/finding.ts'
-import { schemaOfKind } from '../../schemas.ts'
 import { type ServedAs, typeHeaderFindings } from '../../validation/cluster-header.ts'
 import { objectMetaFinding } from '../../validation/object-meta-rejections.ts'
 import { selectorFinding } from '../../validation/selector-rejections.ts'
@@ -15,6 +15,7 @@ import { createDecodableFilter, findStructureProblems } from '../../validation/s
 import { structureFindings } from '../../validation/structure-findings.ts'
 import type { NetworkPolicy } from '../model.ts'
 import { readLatestNetworkPolicy, readNetworkPolicy } from '../read.ts'
+import { networkPolicySchema } from '../schema.ts'
 import type { NetworkPolicyError } from './faults.ts'
 import { findMisplacedNetworkKey } from './misplaced.ts'
 import { networkErrorToFinding } from './rejections.ts'
@@ -42,7 +43,7 @@ export function analyzeNetworkPolicy(
   context: ServerContext,
 ): { model: NetworkPolicy; findings: Finding[] } {
   const { version } = context
-  const schema = schemaOfKind('network-policy', version)
+  const schema = schemaInVersion(networkPolicySchema, version)
   const structureProblems = findStructureProblems(object.root, validate, schema)
   const previousVersion = context.old && readOld(context.old)
   const isEndPortEnabled = previousVersion?.usesEndPort || isGateEnabled('NetworkPolicyEndPort', version, context.gates)
