@@ -17,7 +17,7 @@ import {
   type SourceText,
   type TraceStep,
 } from '../../server/src/index.ts'
-import { formatRequestTitle } from '../../server/src/request/format-request.ts'
+import { formatRequestTitle } from '../../server/src/request/line/format-request.ts'
 import { fileOfText } from '../../server/src/workspace/files/source-file.ts'
 import { getRequestFiles } from '../../server/src/workspace/request-files.ts'
 import { createSnapshot } from '../../server/src/workspace/snapshot/snapshot.ts'

@@ -1,5 +1,5 @@
 import { parseAllDocuments } from 'yaml'
-import { parseStream } from '../../server/src/yaml/stream.ts'
+import { parseStream } from '../../server/src/yaml/parse/stream.ts'
 
 /** CPU milliseconds for an incremental parse after a keystroke in the middle of a file, and for a full parse. */
 export interface ParseFigures {

@@ -1,7 +1,7 @@
 /** The baseline for repository benchmarks: only parses the YAML and JSON files, and prints the CPU milliseconds. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { parseStream } from '../../server/src/yaml/stream.ts'
+import { parseStream } from '../../server/src/yaml/parse/stream.ts'
 
 const [folder = '.'] = process.argv.slice(2)
 const before = process.cpuUsage()

@@ -6,8 +6,8 @@
 import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { isDeepStrictEqual } from 'node:util'
-import { cutDocuments } from '../../server/src/yaml/cut.ts'
-import { parseDocument } from '../../server/src/yaml/parse-document.ts'
+import { cutDocuments } from '../../server/src/yaml/parse/cut.ts'
+import { parseDocument } from '../../server/src/yaml/parse/parse-document.ts'
 import { nodeToValue } from '../../server/src/yaml/value.ts'
 import { randomTexts } from './texts.ts'
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { check, type Fix, type Problem } from '../../server/src/index.ts'
 import { PRESETS } from '../../server/src/rules/presets.ts'
-import { parseStream } from '../../server/src/yaml/stream.ts'
+import { parseStream } from '../../server/src/yaml/parse/stream.ts'
 import { findTemplateParts } from '../../server/src/yaml/template/find-parts.ts'
 import { withEdits } from '../support/ranges.ts'
 import { URI } from './input.ts'

@@ -1,5 +1,5 @@
 import type { CodeAction } from 'vscode-languageserver'
-import { FIX_ALL } from '../../server/src/lsp/capabilities.ts'
+import { FIX_ALL } from '../../server/src/lsp/connection/capabilities.ts'
 import { type Editor, withOpenText } from '../fuzz/editor.ts'
 
 const at = (line: number) => ({ line, character: 0 })

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { readClientCapabilities } from '../../server/src/lsp/client.ts'
-import { createPositionConverter } from '../../server/src/lsp/convert.ts'
+import { readClientCapabilities } from '../../server/src/lsp/connection/client.ts'
+import { createPositionConverter } from '../../server/src/lsp/connection/convert.ts'
 import { createChecker, createFileContext, type LookupSources } from '../../server/src/lsp/diagnostics/checker.ts'
 import { editedFile } from '../../server/src/workspace/files/source-file.ts'
 import { createSnapshot } from '../../server/src/workspace/snapshot/snapshot.ts'
-import { parseStream } from '../../server/src/yaml/stream.ts'
+import { parseStream } from '../../server/src/yaml/parse/stream.ts'
 
 const RBAC = 'apiVersion: rbac.authorization.k8s.io/v1\n'
 const ROLE = `${RBAC}kind: Role\nmetadata: {name: reader, namespace: shop}\nrules: [{apiGroups: [""], resources: [pods], verbs: [get]}]\n`

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { test } from 'vitest'
-import { createPositionConverter, type PositionEncoding } from '../../server/src/lsp/convert.ts'
-import { createEditableText, type TextChange } from '../../server/src/lsp/edited-text.ts'
+import { createPositionConverter, type PositionEncoding } from '../../server/src/lsp/connection/convert.ts'
+import { createEditableText, type TextChange } from '../../server/src/lsp/connection/edited-text.ts'
 import type { YamlStream } from '../../server/src/yaml/document.ts'
 import { lineStartsOf } from '../../server/src/yaml/lines.ts'
-import { parseStream } from '../../server/src/yaml/stream.ts'
+import { parseStream } from '../../server/src/yaml/parse/stream.ts'
 import { runsOf } from '../support/amount.ts'
 
 const textOf = ({ documents }: YamlStream): string => documents.map(({ document }) => document.text).join('')

@@ -1,7 +1,11 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { DefinitionRequest, ReferencesRequest } from 'vscode-languageserver'
-import { apiServerExample, POLICY_FLAG, WEBHOOK_FLAG } from '../../server/src/analyzers/kube-apiserver/examples.ts'
+import {
+  apiServerExample,
+  POLICY_FLAG,
+  WEBHOOK_FLAG,
+} from '../../server/src/analyzers/kube-apiserver/rules/examples.ts'
 import { check } from '../../server/src/index.ts'
 import { ExplainRequest } from '../../server/src/lsp/protocol.ts'
 import { startClient } from '../support/lsp/client.ts'

@@ -9,10 +9,10 @@ import {
 } from 'vscode-languageserver'
 import type { Permissions } from '../../server/src/api/permissions.ts'
 import { flatMapTask } from '../../server/src/base/task.ts'
-import type { Converter } from '../../server/src/lsp/convert.ts'
-import { cachePerDocument } from '../../server/src/lsp/per-document.ts'
+import type { Converter } from '../../server/src/lsp/connection/convert.ts'
+import { cachePerDocument } from '../../server/src/lsp/diagnostics/per-document.ts'
 import type { ExplainResult, Limited, ReachOverview, ReachPicture } from '../../server/src/lsp/protocol.ts'
-import { parseStream } from '../../server/src/yaml/stream.ts'
+import { parseStream } from '../../server/src/yaml/parse/stream.ts'
 import { isThorough } from '../support/amount.ts'
 import { cursor, startClient, type TestClient, URI } from '../support/lsp/client.ts'
 

@@ -12,8 +12,8 @@ import {
 } from 'vscode-languageserver'
 import { PROGRESS_DELAY_MS } from '../../server/src/base/progress.ts'
 import type { Task } from '../../server/src/base/task.ts'
-import { createProgressReporter } from '../../server/src/lsp/progress.ts'
-import { runCancellable, yieldToEventLoop } from '../../server/src/lsp/turn.ts'
+import { createProgressReporter } from '../../server/src/lsp/connection/progress.ts'
+import { runCancellable, yieldToEventLoop } from '../../server/src/lsp/connection/turn.ts'
 import { startClient, URI, VSCODE } from '../support/lsp/client.ts'
 
 const POLICY = 'apiVersion: audit.k8s.io/v1\nkind: Policy\nrules:\n- level: Metadata\n'

@@ -7,7 +7,7 @@ import { afterAll, test } from 'vitest'
 import { WatchKind } from 'vscode-languageserver'
 import { MANIFESTS_GLOB } from '../../server/src/base/file-names.ts'
 import { createNodeEnvironment } from '../../server/src/lsp/node/node-host.ts'
-import { combineSettings, readEditorSettings } from '../../server/src/lsp/settings.ts'
+import { combineSettings, readEditorSettings } from '../../server/src/lsp/settings/settings.ts'
 import { PLAIN, startClient, type TestClient, URI, VSCODE } from '../support/lsp/client.ts'
 
 const POLICY = `apiVersion: audit.k8s.io/v1

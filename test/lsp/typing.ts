@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import type { CompletionItem, CompletionList, TextEdit } from 'vscode-languageserver'
-import { NEW_LINES } from '../../client/src/typing.ts'
+import { NEW_LINES } from '../../client/src/editing/typing.ts'
 import { applyEdit } from '../support/lsp/apply.ts'
 import { cursor, startClient, type TestClient, URI } from '../support/lsp/client.ts'
 

@@ -1,5 +1,5 @@
 import type { YamlStream } from '../../server/src/yaml/document.ts'
-import { parseStream } from '../../server/src/yaml/stream.ts'
+import { parseStream } from '../../server/src/yaml/parse/stream.ts'
 
 export const streamText = ({ documents }: YamlStream): string => documents.map(({ document }) => document.text).join('')
 

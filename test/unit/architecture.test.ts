@@ -38,7 +38,7 @@ test('no folder has more than 40 files', () => {
 
 test('only one file shows texts in which VS Code would turn a quote from a repository into a link', () => {
   const showsLinks = /\b(?:show(?:Information|Warning|Error)Message|withProgress|(?:show|create)InputBox)\b/
-  assert.deepEqual(findCode(showsLinks, /^client/), ['client/src/notifications.ts'])
+  assert.deepEqual(findCode(showsLinks, /^client/), ['client/src/base/notifications.ts'])
 })
 
 test('no two exported functions have the same name', () => {
@@ -109,7 +109,7 @@ const WORDING_EXEMPTIONS: Record<string, readonly string[]> = {
     'server/src/cli/formats/served.ts',
   ],
   'reads the output of another program': [
-    'server/src/helm/render.ts',
+    'server/src/helm/render/render.ts',
     'server/src/node/download/failure-cause.ts',
     'server/src/node/files/read-file.ts',
     'server/src/request/document/forbidden-event.ts',
@@ -121,13 +121,13 @@ const WORDING_EXEMPTIONS: Record<string, readonly string[]> = {
   ],
   'filters a list by what the user types': ['client/src/explain/filter-choices.ts'],
   'the label or gap is YAML or JSON text': [
-    'server/src/analyzers/rbac/sdewan/json-edits.ts',
+    'server/src/analyzers/rbac/analysis/sdewan/json-edits.ts',
     'server/src/features/editor/completion/at-cursor.ts',
   ],
   'compares a whole entry of dependsOn with the constant that it was made from': [
     'server/src/features/query/permissions.ts',
   ],
-  'VS Code identifies the tab of a preview only by its label': ['client/src/allow/preview.ts'],
+  'VS Code identifies the tab of a preview only by its label': ['client/src/explain/allow-preview.ts'],
 }
 
 test.each([
@@ -176,8 +176,12 @@ test('each file that may use string operations on wording still does', () => {
 
 /** The files that build a regular expression from a variable, by what the variable holds. */
 const BUILT_PATTERNS: Record<string, readonly string[]> = {
-  'names that the code itself lists': ['analyzers/find-analyzer.ts', 'helm/format.ts', 'request/forbidden.ts'],
-  'the indentation of a line': ['features/allow/template.ts', 'yaml/schemas.ts'],
+  'names that the code itself lists': [
+    'analyzers/find-analyzer.ts',
+    'helm/model/format.ts',
+    'request/errors/forbidden.ts',
+  ],
+  'the indentation of a line': ['features/fix/source-edits/template.ts', 'yaml/parse/schemas.ts'],
 }
 
 test('no regular expression is built from user input', () => {

@@ -43,9 +43,12 @@ const KNOW_ANALYZERS = [
   'server/src/analyzers/schemas.ts',
   'server/src/analyzers/hosts.ts',
   'server/src/features/allow/log.ts',
+  'server/src/features/check/event-recorder.ts',
+  'server/src/features/check/go-problems.ts',
+  'server/src/features/check/marker-findings.ts',
   'server/src/features/diff/role-copies.ts',
   'server/src/features/markers/',
-  'server/src/features/query/audit-policy-file.ts',
+  'server/src/features/audit-policy-file.ts',
   'server/src/features/query/coverage.ts',
   'server/src/node/audit-log/',
 ]

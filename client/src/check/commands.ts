@@ -1,7 +1,7 @@
 import { commands, type ExtensionContext, l10n, ProgressLocation, window, workspace } from 'vscode'
 import type { CheckWorkspaceResult } from '../../../server/src/lsp/protocol.ts'
-import { notify, showProgress } from '../notifications.ts'
-import type { Server } from '../server.ts'
+import { notify, showProgress } from '../base/notifications.ts'
+import type { Server } from '../server/server.ts'
 import { hasProblems, listOmissions, summarizeCheck } from './texts.ts'
 
 /** "Check Workspace". The server sends the problems themselves as diagnostics, and keeps them up to date. */

@@ -1,9 +1,9 @@
 import { commands, type ExtensionContext, l10n, ProgressLocation, window } from 'vscode'
 import type { LogResult } from '../../../server/src/lsp/protocol.ts'
-import { showProgress } from '../notifications.ts'
+import { showProgress } from '../base/notifications.ts'
 import { createPagePanel } from '../page/panel.ts'
-import type { Policies } from '../policies.ts'
-import type { Server } from '../server.ts'
+import type { Policies } from '../server/policies.ts'
+import type { Server } from '../server/server.ts'
 import { renderAuditLogPage } from './page.ts'
 
 /** "Show What Fills an Audit Log" for the audit policy in the active file, or the one of a coverage page. */

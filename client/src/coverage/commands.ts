@@ -1,8 +1,8 @@
 import { commands, type ExtensionContext, l10n } from 'vscode'
 import type { CoverageResult } from '../../../server/src/lsp/protocol.ts'
 import { createPagePanel } from '../page/panel.ts'
-import type { Policies } from '../policies.ts'
-import type { Server } from '../server.ts'
+import type { Policies } from '../server/policies.ts'
+import type { Server } from '../server/server.ts'
 import { READ_LOG, renderCoveragePage } from './page.ts'
 
 /** "Show Audit Coverage" for the audit policy in the active file. */

@@ -12,7 +12,7 @@ import { formatFileLine } from '../../../server/src/api/answer-notes.ts'
 import type { DiffResult } from '../../../server/src/lsp/protocol.ts'
 import { isBaselineEnabled, type LastCommit } from '../baseline/last-commit.ts'
 import { createPagePanel } from '../page/panel.ts'
-import type { Server } from '../server.ts'
+import type { Server } from '../server/server.ts'
 import { isOfWalkthrough } from '../walkthrough/files.ts'
 import { renderDiffPage } from './page.ts'
 

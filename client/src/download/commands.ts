@@ -1,8 +1,8 @@
 import { commands, type ExtensionContext, l10n, ProgressLocation, window } from 'vscode'
 import type { DownloadParams, DownloadResult, MissingSource } from '../../../server/src/lsp/protocol.ts'
-import { notify, showProgress } from '../notifications.ts'
-import type { Server } from '../server.ts'
-import { provideDownloadedFiles } from './files.ts'
+import { notify, showProgress } from '../base/notifications.ts'
+import { provideDownloadedFiles } from '../server/downloaded-files.ts'
+import type { Server } from '../server/server.ts'
 import {
   DOWNLOAD,
   formatDownloadFailure,

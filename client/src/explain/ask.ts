@@ -3,7 +3,7 @@
 import { env, l10n, type QuickPick, type QuickPickItem, ThemeIcon, UIKind, window } from 'vscode'
 import { INPUT_LIMITS } from '../../../server/src/base/limits.ts'
 import type { ExplainResult } from '../../../server/src/lsp/protocol.ts'
-import { serializeRuns } from '../serially.ts'
+import { serializeRuns } from '../base/serially.ts'
 import { STALE_ROWS_MS } from './change-field.ts'
 import { hasAnswer, listRequestChoices, type RequestChoice, type TextBoxState } from './choices.ts'
 

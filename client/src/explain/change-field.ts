@@ -1,6 +1,6 @@
 import { l10n, type QuickPickItem, ThemeIcon, window } from 'vscode'
 import type { FieldChoice, FormField } from '../../../server/src/lsp/protocol.ts'
-import type { Server } from '../server.ts'
+import type { Server } from '../server/server.ts'
 import type { ExplainedRequest } from './explained.ts'
 import { filterChoices } from './filter-choices.ts'
 import { requestExplanation } from './session.ts'

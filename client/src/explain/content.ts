@@ -17,9 +17,9 @@ import type { Range } from '../../../server/src/api/text.ts'
 import { isGoFile } from '../../../server/src/base/file-names.ts'
 import { listAnd } from '../../../server/src/base/wording.ts'
 import type { Answers } from '../../../server/src/lsp/protocol.ts'
+import { shortestUniqueFileNames } from '../base/file-names.ts'
 import { remedyWithoutButton, withDownloadButton } from '../download/texts.ts'
 import type { Answered, Explained } from './explained.ts'
-import { shortestUniqueFileNames } from './file-names.ts'
 import { findDecidingSteps } from './marks.ts'
 
 export type FollowUp = NonNullable<Answers['followUps']>[number]

@@ -7,8 +7,8 @@ import {
   type Uri,
   window,
 } from 'vscode'
-import { canAskIn, findUriNear } from '../asked-uri.ts'
-import type { Server } from '../server.ts'
+import { canAskIn, findUriNear } from '../base/asked-uri.ts'
+import type { Server } from '../server/server.ts'
 import type { About } from './asking.ts'
 import type { ExplainedRequest } from './explained.ts'
 import { findError } from './find-error.ts'

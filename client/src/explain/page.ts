@@ -2,10 +2,10 @@
 
 import { RESULT_OF_WORD, SIGNS, TARGETS_IN_LINE, titleOfTarget } from '../../../server/src/api/answer-notes.ts'
 import { capitalize } from '../../../server/src/base/wording.ts'
-import { adviceHtml } from '../allow/page.ts'
 import { DOWNLOAD } from '../download/texts.ts'
 import { buttonHtml, escapeHtml, foldHtml, linkToCommand, notesHtml, sentencePartHtml } from '../page/html.ts'
 import { renderHolders } from '../permissions/page.ts'
+import { adviceHtml } from './allow-page.ts'
 import { buildAnswerContent, type Cause, type FollowUp, type TreeRow, type Verdict } from './content.ts'
 import { canAllow, canLog, type Explained } from './explained.ts'
 import { FORM_COMMANDS, formHtml, PASTE_TITLE } from './form.ts'

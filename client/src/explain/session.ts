@@ -1,10 +1,11 @@
 import { type Event, EventEmitter, type ExtensionContext, l10n, Uri, workspace } from 'vscode'
 import { isConfigurationUri } from '../../../server/src/lsp/files/shared-uris.ts'
 import type { ExplainResult } from '../../../server/src/lsp/protocol.ts'
-import { isSentToServer } from '../languages.ts'
-import type { Policies } from '../policies.ts'
-import { serializeRuns } from '../serially.ts'
-import type { Server } from '../server.ts'
+import { fileNameOfUri } from '../base/file-names.ts'
+import { isSentToServer } from '../base/languages.ts'
+import { serializeRuns } from '../base/serially.ts'
+import type { Policies } from '../server/policies.ts'
+import type { Server } from '../server/server.ts'
 import {
   type Explained,
   type ExplainedRequest,
@@ -12,7 +13,6 @@ import {
   rewriteAnswerUris,
   toExplainedState,
 } from './explained.ts'
-import { fileNameOfUri } from './file-names.ts'
 
 /** The explained request, and its answer for the current version of the files. */
 export interface ExplainSession {

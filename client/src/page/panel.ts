@@ -9,9 +9,9 @@ import {
   window,
   workspace,
 } from 'vscode'
-import { isSentToServer } from '../languages.ts'
-import { serializeRuns } from '../serially.ts'
-import type { Server } from '../server.ts'
+import { isSentToServer } from '../base/languages.ts'
+import { serializeRuns } from '../base/serially.ts'
+import type { Server } from '../server/server.ts'
 import { runListedCommand } from './buttons.ts'
 import { REVEAL } from './html.ts'
 

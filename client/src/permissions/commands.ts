@@ -1,10 +1,10 @@
 import { type CancellationToken, commands, type ExtensionContext, l10n, type QuickPickItem, window } from 'vscode'
 import type { Permissions, Who } from '../../../server/src/api/permissions.ts'
 import type { Limited, SubjectsResult } from '../../../server/src/lsp/protocol.ts'
-import { resolveAskedUri } from '../asked-uri.ts'
+import { resolveAskedUri } from '../base/asked-uri.ts'
 import { DOWNLOAD } from '../download/texts.ts'
 import { createPagePanel } from '../page/panel.ts'
-import type { Server } from '../server.ts'
+import type { Server } from '../server/server.ts'
 import { renderPermissionsPage } from './page.ts'
 import { parseUserAndGroups } from './who.ts'
 

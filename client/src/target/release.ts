@@ -2,9 +2,9 @@
 import { l10n, type QuickPickItem, Uri, window, workspace } from 'vscode'
 import { isDns1123Label, isDns1123Subdomain } from '../../../server/src/kubernetes/names.ts'
 import type { SelectedTarget } from '../../../server/src/lsp/protocol.ts'
-import { rewriteConfiguration } from '../apply-files.ts'
-import { askForText, notify } from '../notifications.ts'
-import type { Server } from '../server.ts'
+import { rewriteConfiguration } from '../base/apply-files.ts'
+import { askForText, notify } from '../base/notifications.ts'
+import type { Server } from '../server/server.ts'
 import { lastUriSegment, suggestTargetName } from './texts.ts'
 
 export interface TargetPickerContext {

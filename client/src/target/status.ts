@@ -1,9 +1,9 @@
 import { type ExtensionContext, l10n, StatusBarAlignment, window } from 'vscode'
 import type { CurrentTarget } from '../../../server/src/lsp/protocol.ts'
-import { isSentToServer } from '../languages.ts'
-import type { Policies } from '../policies.ts'
-import { serializeRuns } from '../serially.ts'
-import type { Server } from '../server.ts'
+import { isSentToServer } from '../base/languages.ts'
+import { serializeRuns } from '../base/serially.ts'
+import type { Policies } from '../server/policies.ts'
+import type { Server } from '../server/server.ts'
 import { formatTargetStatus, isWorthShowing } from './texts.ts'
 
 /** Shows the active file's target in the status bar. A click opens the target picker. */

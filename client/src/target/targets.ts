@@ -1,9 +1,9 @@
 import { commands, EventEmitter, type ExtensionContext, l10n, ProgressLocation, Uri, window, workspace } from 'vscode'
 import type { SelectedTarget, SelectResult } from '../../../server/src/lsp/protocol.ts'
-import { isSentToServer } from '../languages.ts'
-import { notify, showProgress } from '../notifications.ts'
-import type { Policies } from '../policies.ts'
-import type { Server } from '../server.ts'
+import { isSentToServer } from '../base/languages.ts'
+import { notify, showProgress } from '../base/notifications.ts'
+import type { Policies } from '../server/policies.ts'
+import type { Server } from '../server/server.ts'
 import { showTargetPicker } from './choose.ts'
 import { showTargetStatus } from './status.ts'
 

@@ -17,7 +17,7 @@ import {
 } from 'vscode'
 import type { ExpectationResult } from '../../../server/src/lsp/protocol.ts'
 import { toEditorRange } from '../explain/reveal.ts'
-import type { Server } from '../server.ts'
+import type { Server } from '../server/server.ts'
 
 interface Test {
   item: TestItem

@@ -1,7 +1,7 @@
 import { commands, type ExtensionContext, SnippetString, ViewColumn, window, workspace } from 'vscode'
 import type { Explanation } from '../../../server/src/api/explanation.ts'
-import { openSuggestions } from '../open-suggestions.ts'
-import type { Server } from '../server.ts'
+import { openSuggestions } from '../base/open-suggestions.ts'
+import type { Server } from '../server/server.ts'
 import { AUDIT_POLICY, CONNECTION, FORBIDDEN, ROLE, SECRET_REQUEST, TEMPLATE } from './example.ts'
 import type { WalkthroughFiles } from './files.ts'
 

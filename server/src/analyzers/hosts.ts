@@ -1,6 +1,6 @@
-import * as audit from './audit-policy/hosts.ts'
+import * as audit from './audit-policy/model/hosts.ts'
 import type { HostPlace } from './contract/host-place.ts'
-import * as server from './kube-apiserver/hosts.ts'
+import * as server from './kube-apiserver/model/hosts.ts'
 
 /** All places where other objects can contain supported objects. */
 export const HOST_PLACES: readonly HostPlace[] = [...audit.hosts, ...server.hosts]

@@ -1,13 +1,13 @@
 import type { Minor } from '../kubernetes/version.ts'
 import { type Schema, schemaInVersion } from '../objects/schema-terms.ts'
-import { auditPolicySchema } from './audit-policy/schema.ts'
+import { auditPolicySchema } from './audit-policy/model/schema.ts'
 import type { AnalyzerId } from './contract/explanation.ts'
-import { driverSchema } from './csi-driver/schema.ts'
-import { apiServerSchema, kubeconfigSchema } from './kube-apiserver/schema.ts'
-import { adminSchemas } from './network-policy/admin/schema.ts'
-import { ciliumSchema } from './network-policy/cilium/schema.ts'
-import { networkPolicySchema } from './network-policy/schema.ts'
-import { schemas as rbacSchemas } from './rbac/schema.ts'
+import { driverSchema } from './csi-driver/model/schema.ts'
+import { apiServerSchema, kubeconfigSchema } from './kube-apiserver/model/schema.ts'
+import { adminSchemas } from './network-policy/model/admin/schema.ts'
+import { ciliumSchema } from './network-policy/model/cilium/schema.ts'
+import { networkPolicySchema } from './network-policy/model/schema.ts'
+import { schemas as rbacSchemas } from './rbac/model/schema.ts'
 
 /** The schemas of the objects of each kind, for all versions. ajv's validators have the same names. */
 export const schemasByKind: Readonly<Record<AnalyzerId, Readonly<Record<string, Schema>>>> = {

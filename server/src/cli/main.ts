@@ -1,5 +1,5 @@
 import { runCli } from './run.ts'
-import { createTerminal } from './terminal.ts'
+import { createTerminal } from './terminal/terminal.ts'
 
 const terminal = createTerminal(process)
 

@@ -1,6 +1,21 @@
 import { toPrintableLine } from '../base/printable.ts'
-import { collectArguments, normalizePathTokens, type Token, tokenize, withPortableSeparators } from './arguments.ts'
-import { type Command, CommandError, type ExitStatus } from './command.ts'
+import {
+  collectArguments,
+  normalizePathTokens,
+  type Token,
+  tokenize,
+  withPortableSeparators,
+} from './arguments/arguments.ts'
+import { type Command, CommandError, type ExitStatus } from './arguments/command.ts'
+import { formatCommandHelp, formatProgramHelp } from './arguments/help.ts'
+import {
+  createSuggestion,
+  findMistake,
+  formatWithDownload,
+  guessCommand,
+  hideUrlCredentials,
+  isUrl,
+} from './arguments/near-misses.ts'
 import { createCompletionCommand, createHelpCommand, versionCommand } from './commands/about.ts'
 import { allowCommand } from './commands/allow.ts'
 import { checkCommand } from './commands/check.ts'
@@ -14,17 +29,8 @@ import { reachCommand } from './commands/reach.ts'
 import { rulesCommand } from './commands/rules.ts'
 import { servedCommand } from './commands/served.ts'
 import { targetsCommand } from './commands/targets.ts'
-import { formatCommandHelp, formatProgramHelp } from './help.ts'
-import {
-  createSuggestion,
-  findMistake,
-  formatWithDownload,
-  guessCommand,
-  hideUrlCredentials,
-  isUrl,
-} from './near-misses.ts'
-import { extractRequest, joinKubectlCommand } from './request-arguments.ts'
-import type { Terminal } from './terminal.ts'
+import { extractRequest, joinKubectlCommand } from './questions/request-arguments.ts'
+import type { Terminal } from './terminal/terminal.ts'
 
 const COMMANDS: readonly Command[] = [
   checkCommand,

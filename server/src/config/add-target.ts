@@ -1,9 +1,9 @@
 import type { Change, Json } from '../yaml/change.ts'
-import { applySpanEdits } from '../yaml/edit/span-edit.ts'
-import { editsForChanges } from '../yaml/edit.ts'
+import { editsForChanges } from '../yaml/edit/edit.ts'
 import { deref } from '../yaml/fields.ts'
 import { nodeAt } from '../yaml/locate.ts'
-import { parseDocument } from '../yaml/parse-document.ts'
+import { parseDocument } from '../yaml/parse/parse-document.ts'
+import { applySpanEdits } from '../yaml/span-edit.ts'
 import type { Node } from '../yaml/tree.ts'
 import type { Target } from './targets.ts'
 

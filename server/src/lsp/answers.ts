@@ -17,13 +17,13 @@ import {
   ReferencesRequest,
   RenameRequest,
 } from 'vscode-languageserver'
-import { handleCheckWorkspace } from './diagnostics/check-workspace.ts'
-import { createPullDiagnosticsHandler } from './diagnostics/diagnostics.ts'
-import { handleDocumentInfo } from './document-info.ts'
 import { resolveChangeLens } from './language/change-lens.ts'
+import { handleCheckWorkspace } from './language/check-workspace.ts'
 import { handleCodeActions, resolveCodeAction, uriOfCodeAction } from './language/code-actions.ts'
 import { handleCodeLenses, resolveCodeLens, uriOfCodeLens } from './language/code-lens.ts'
 import { handleCompletion, resolveCompletion, uriOfCompletionItem } from './language/completion.ts'
+import { createPullDiagnosticsHandler } from './language/diagnostics.ts'
+import { handleDocumentInfo } from './language/document-info.ts'
 import { handleFoldingRanges } from './language/folding.ts'
 import { handleHover } from './language/hover.ts'
 import { handleInlayHints } from './language/inlay-hints.ts'
@@ -67,8 +67,8 @@ import { handleMarkerFixes } from './questions/markers.ts'
 import { handleHolders, handlePermissions, handleSubjects } from './questions/permissions.ts'
 import { handleReach } from './questions/reach.ts'
 import { handleWorkloads } from './questions/workloads.ts'
-import type { Requests } from './requests.ts'
-import type { Session } from './session.ts'
+import type { Requests } from './session/requests.ts'
+import type { Session } from './session/session.ts'
 
 /**
  * Connects each LSP request to its handler. The null or [] is the result for a file that is closed or disabled. A last

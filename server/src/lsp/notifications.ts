@@ -19,12 +19,12 @@ import {
 } from 'vscode-languageserver'
 import { GO_FILES_GLOB, isGoFile, MANIFESTS_GLOB } from '../base/file-names.ts'
 import { once } from '../base/memoize.ts'
-import { createDiagnosticsPublisher, type Publisher } from './diagnostics/diagnostics.ts'
+import { isNonNegativeInteger, isObject, type Params, readItemUris } from './connection/params.ts'
 import { isConfigurationUri } from './files/shared-uris.ts'
-import { isNonNegativeInteger, isObject, type Params, readItemUris } from './params.ts'
+import { createDiagnosticsPublisher, type Publisher } from './language/diagnostics.ts'
 import { AnswersChangedNotification, BaselineNotification } from './protocol.ts'
 import { createMarkerPublisher } from './questions/markers.ts'
-import { SECTION, type Session } from './session.ts'
+import { SECTION, type Session } from './session/session.ts'
 
 /** Functions that refresh the client's diagnostics, lenses, hints and answers. */
 interface Updates {

@@ -1,17 +1,17 @@
 import { type Connection, ErrorCodes, type InitializeParams, type InitializeResult } from 'vscode-languageserver'
 import manifest from '../../package.json' with { type: 'json' }
 import { registerFileRequests } from './answers.ts'
-import { buildServerCapabilities } from './capabilities.ts'
-import type { Environment } from './environment.ts'
+import { buildServerCapabilities } from './connection/capabilities.ts'
+import { withCanonicalUris } from './connection/translate-uris.ts'
+import { createClientSpellings } from './connection/uri-spelling.ts'
+import type { Environment } from './files/environment.ts'
 import { handleNotifications } from './notifications.ts'
 import { type DownloadCapabilities, WalkthroughDiffRequest } from './protocol.ts'
 import { handleWalkthroughDiff } from './questions/diff.ts'
 import { registerExpectationRequests } from './questions/expectations.ts'
 import { registerTargetRequests } from './questions/targets.ts'
-import { createRequestRouter, createResponseError } from './requests.ts'
-import { type ConnectionState, createServerSession } from './session.ts'
-import { withCanonicalUris } from './translate-uris.ts'
-import { createClientSpellings } from './uri-spelling.ts'
+import { createRequestRouter, createResponseError } from './session/requests.ts'
+import { type ConnectionState, createServerSession } from './session/session.ts'
 
 /** Serves one client until it exits. Requests before initialize and after shutdown are rejected. */
 export function serveLanguageClient(clientConnection: Connection, host: Environment): void {

@@ -75,3 +75,11 @@ function readRequirement(reader: StructReader): SelectorRequirement {
     incomplete: reader.incomplete(),
   }
 }
+
+export const createEqualsRequirement = (key: string, value: string): SelectorRequirement => ({
+  path: [],
+  key,
+  operator: 'In',
+  values: [value],
+  incomplete: false,
+})

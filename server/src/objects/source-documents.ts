@@ -1,6 +1,6 @@
 import type { SourceText } from '../api/text.ts'
 import type { StreamDocument } from '../yaml/document.ts'
-import { parseStream } from '../yaml/stream.ts'
+import { parseStream } from '../yaml/parse/stream.ts'
 
 /** A document and the file that contains it. */
 export interface SourceDocument {

@@ -4,13 +4,13 @@ import type { ApiRequest, Connection, End, Mount, Request } from '../api/request
 import { impliedGroups, parseServiceAccountUser } from '../kubernetes/identities.ts'
 import { isDns1123Label } from '../kubernetes/names.ts'
 import { urlVerbs } from '../kubernetes/well-known.ts'
-import { formatEnd } from './connection.ts'
-import { formatResource } from './format-request.ts'
-import { ANY_NAMESPACE, normalizeRequest } from './normalize.ts'
+import { formatEnd } from './line/connection.ts'
+import { formatResource } from './line/format-request.ts'
+import { LINE_VERBS } from './line/verb-line.ts'
+import { ANY_NAMESPACE, normalizeRequest } from './model/normalize.ts'
+import { DEFAULT_USER } from './model/user.ts'
+import { quoteShellWord } from './model/words.ts'
 import { METHODS } from './request-line.ts'
-import { DEFAULT_USER } from './user.ts'
-import { LINE_VERBS } from './verb-line.ts'
-import { quoteShellWord } from './words.ts'
 
 /** The text of each field. "" means that the line leaves it out. */
 export type RequestFields = ApiFields | ConnectionFields | MountFields

@@ -1,11 +1,11 @@
 import type { ApiRequest } from '../api/request.ts'
 import { groupsOfUser, impliedGroups } from '../kubernetes/identities.ts'
 import { findResourceInGroup } from '../kubernetes/resources.ts'
-import { formatResource } from './format-request.ts'
-import { normalizeRequest, type RequestAttributes, toAuthorizationAttributes } from './normalize.ts'
+import { formatResource } from './line/format-request.ts'
+import { normalizeRequest, type RequestAttributes, toAuthorizationAttributes } from './model/normalize.ts'
+import { DEFAULT_USER } from './model/user.ts'
+import { quoteShellWord } from './model/words.ts'
 import { parseRequest } from './parse-request.ts'
-import { DEFAULT_USER } from './user.ts'
-import { quoteShellWord } from './words.ts'
 
 /**
  * The request as one line that `parseRequest` reads back to the same attributes: verb and resource or an HTTP line if

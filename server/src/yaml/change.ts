@@ -1,5 +1,5 @@
-import type { SpanEdit } from './edit/span-edit.ts'
 import type { Path } from './path.ts'
+import type { SpanEdit } from './span-edit.ts'
 
 export type Json = string | number | boolean | null | Json[] | { [key: string]: Json }
 

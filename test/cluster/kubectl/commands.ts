@@ -9,7 +9,7 @@ import { EXISTS, IS_NEW } from '../../../server/src/request/kubectl/commands.ts'
 import { fileOfStream } from '../../../server/src/workspace/files/source-file.ts'
 import { getRequestFiles } from '../../../server/src/workspace/request-files.ts'
 import { createSnapshot } from '../../../server/src/workspace/snapshot/snapshot.ts'
-import { parseStream } from '../../../server/src/yaml/stream.ts'
+import { parseStream } from '../../../server/src/yaml/parse/stream.ts'
 import { kubernetesVersion } from '../control-plane/programs.ts'
 import { findObject, type KubernetesObject } from './objects.ts'
 

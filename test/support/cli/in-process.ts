@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path'
 import { Readable, Writable } from 'node:stream'
 import { onTestFinished } from 'vitest'
 import { runCli } from '../../../server/src/cli/run.ts'
-import { createTerminal } from '../../../server/src/cli/terminal.ts'
+import { createTerminal } from '../../../server/src/cli/terminal/terminal.ts'
 
 interface RunOptions {
   stdin?: string

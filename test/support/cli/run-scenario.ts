@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { fileURLToPath } from 'node:url'
-import { VERSION } from '../../../server/src/cli/version.ts'
+import { VERSION } from '../../../server/src/cli/arguments/version.ts'
 import type { Outcome, Scenario } from './scenario.ts'
 
 /** The built command line, as users run it. */

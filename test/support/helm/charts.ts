@@ -3,11 +3,11 @@
 import assert from 'node:assert/strict'
 import { gzipSync } from 'fflate'
 import { runSync } from '../../../server/src/base/task.ts'
-import { loadHelmChart, renderChart } from '../../../server/src/helm/chart.ts'
-import type { ChartFiles } from '../../../server/src/helm/load.ts'
-import { createRepositoryBudget } from '../../../server/src/helm/repository-budget.ts'
-import type { ChartFile, Release } from '../../../server/src/helm/types.ts'
-import { yamlToJson } from '../../../server/src/yaml/to-json.ts'
+import type { ChartFiles } from '../../../server/src/helm/load/load.ts'
+import { createRepositoryBudget } from '../../../server/src/helm/model/repository-budget.ts'
+import type { ChartFile, Release } from '../../../server/src/helm/model/types.ts'
+import { loadHelmChart, renderChart } from '../../../server/src/helm/render/chart.ts'
+import { yamlToJson } from '../../../server/src/yaml/parse/to-json.ts'
 
 /** By their path. The chart is in the folder "shop". */
 export type Texts = Record<string, string | Uint8Array>

@@ -26,8 +26,8 @@ import {
   StreamMessageReader,
   StreamMessageWriter,
 } from 'vscode-languageserver/node'
-import { connectionOptions } from '../../../server/src/lsp/connection-options.ts'
-import { browserEnvironment, type Environment } from '../../../server/src/lsp/environment.ts'
+import { connectionOptions } from '../../../server/src/lsp/connection/connection-options.ts'
+import { browserEnvironment, type Environment } from '../../../server/src/lsp/files/environment.ts'
 import { serveLanguageClient } from '../../../server/src/lsp/serve.ts'
 
 /** An editor in a test: its capabilities, its settings, and its setup for the server. */

@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import { describe, it } from 'vitest'
 import { countEvents, type LoggedEvent } from '../../../server/src/node/audit-log/count-events.ts'
 import { readAuditEventRequest } from '../../../server/src/request/document/audit-event.ts'
-import { normalizeRequest } from '../../../server/src/request/normalize.ts'
+import { normalizeRequest } from '../../../server/src/request/model/normalize.ts'
 import { runsOf } from '../../support/amount.ts'
 
 /** As kube-apiserver writes it. Go escapes these characters in JSON. */

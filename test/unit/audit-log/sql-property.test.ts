@@ -8,7 +8,7 @@ import type { AcceptedPolicy } from '../../../server/src/features/query/coverage
 import { countEvents } from '../../../server/src/node/audit-log/count-events.ts'
 import { buildAuditLogQuery, ENGINES } from '../../../server/src/node/audit-log/sql.ts'
 import { createLogTally } from '../../../server/src/node/audit-log/tally.ts'
-import type { RequestAttributes } from '../../../server/src/request/normalize.ts'
+import type { RequestAttributes } from '../../../server/src/request/model/normalize.ts'
 import { openEngine, type Query, type Row } from '../../install/sql-engines.ts'
 import { anyRequest, fallbackPolicy } from '../audit-policy/arbitraries.ts'
 import { policyOf } from '../audit-policy/policy-of.ts'

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
-import type { AuditPolicy } from '../../../server/src/analyzers/audit-policy/model.ts'
-import type { RequestAttributes } from '../../../server/src/request/normalize.ts'
+import type { AuditPolicy } from '../../../server/src/analyzers/audit-policy/model/model.ts'
+import type { RequestAttributes } from '../../../server/src/request/model/normalize.ts'
 import { policyOf, type RuleLiteral } from './policy-of.ts'
 
 /** A small vocabulary, so that random rules often match random requests. */

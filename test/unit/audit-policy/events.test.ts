@@ -3,7 +3,7 @@ import { test } from 'vitest'
 import { listAuditEvents } from '../../../server/src/analyzers/audit-policy/evaluate/evaluate.ts'
 import type { AuditLevel } from '../../../server/src/api/explanation.ts'
 import type { ApiRequest } from '../../../server/src/api/request.ts'
-import { normalizeRequest } from '../../../server/src/request/normalize.ts'
+import { normalizeRequest } from '../../../server/src/request/model/normalize.ts'
 
 const alice = { user: 'alice' }
 const pods = { ...alice, resource: 'pods', namespace: 'shop', name: 'web-0' }

@@ -1,11 +1,14 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { test } from 'vitest'
-import { findActionExamples, findRuleExample } from '../../../server/src/analyzers/audit-policy/compare/examples.ts'
+import {
+  findActionExamples,
+  findRuleExample,
+} from '../../../server/src/analyzers/audit-policy/analysis/search/examples.ts'
 import { compileAuditPolicy } from '../../../server/src/analyzers/audit-policy/evaluate/evaluate.ts'
-import type { AuditPolicy } from '../../../server/src/analyzers/audit-policy/model.ts'
-import { formatRequest } from '../../../server/src/request/format-request.ts'
-import { toApiRequest } from '../../../server/src/request/normalize.ts'
+import type { AuditPolicy } from '../../../server/src/analyzers/audit-policy/model/model.ts'
+import { formatRequest } from '../../../server/src/request/line/format-request.ts'
+import { toApiRequest } from '../../../server/src/request/model/normalize.ts'
 import { PLACEHOLDER } from '../../../server/src/yaml/placeholder.ts'
 import { fallbackPolicy, RUNS } from './arbitraries.ts'
 import { policyOf, type RuleLiteral } from './policy-of.ts'

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { explainAuditPolicy } from '../../../server/src/analyzers/audit-policy/explain.ts'
+import { explainAuditPolicy } from '../../../server/src/analyzers/audit-policy/explain/explain.ts'
 import { formatVerdict } from '../../../server/src/features/query/verdict.ts'
 import { createKubernetesObject } from '../../../server/src/objects/object.ts'
-import { parseDocument } from '../../../server/src/yaml/parse-document.ts'
+import { parseDocument } from '../../../server/src/yaml/parse/parse-document.ts'
 import { PLACEHOLDER } from '../../../server/src/yaml/placeholder.ts'
 import { type PolicyLiteral, policyOf } from './policy-of.ts'
 

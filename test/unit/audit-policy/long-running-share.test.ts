@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { it } from 'vitest'
-import { computeLongRunningShare } from '../../../server/src/analyzers/audit-policy/lint/stages/long-running-share.ts'
+import { computeLongRunningShare } from '../../../server/src/analyzers/audit-policy/analysis/stages/long-running-share.ts'
 import { type RuleLiteral, ruleOf } from './policy-of.ts'
 
 const core = (...resources: string[]) => [{ group: '', resources }]

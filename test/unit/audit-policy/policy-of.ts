@@ -1,4 +1,4 @@
-import type { AuditPolicy, AuditRule, GroupResources } from '../../../server/src/analyzers/audit-policy/model.ts'
+import type { AuditPolicy, AuditRule, GroupResources } from '../../../server/src/analyzers/audit-policy/model/model.ts'
 
 type Literal<T> = Partial<Omit<T, 'index' | 'path' | 'incomplete'>>
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { it } from 'vitest'
-import { apiServerExample, LOG_FLAG, POLICY_FLAG } from '../../../server/src/analyzers/kube-apiserver/examples.ts'
+import { apiServerExample, LOG_FLAG, POLICY_FLAG } from '../../../server/src/analyzers/kube-apiserver/rules/examples.ts'
 import { check, explain, type SourceText } from '../../../server/src/index.ts'
 
 const policyWith = (rule: string): SourceText => ({

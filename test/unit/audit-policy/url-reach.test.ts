@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { it } from 'vitest'
-import { diagnoseUrlList } from '../../../server/src/analyzers/audit-policy/lint/urls/url-surprises.ts'
+import { diagnoseUrlList } from '../../../server/src/analyzers/audit-policy/analysis/url-surprises.ts'
 import { computeUrlReach } from '../../../server/src/kubernetes/url-patterns.ts'
 
 const reaches: [string, string[]][] = [

@@ -183,19 +183,19 @@ it('an object that is too large is validated, and gets no advice', () => {
 
 /** Constants with the name of a limit that are not in the tables, by the start of their path in server/src. */
 const EXCEPTIONS: Record<string, readonly string[]> = {
-  'go-yaml and Go have the same limits': ['yaml/number.ts', 'yaml/resolve.ts', 'yaml/read-json.ts', 'yaml/scan/'],
+  'go-yaml and Go have the same limits': ['yaml/number.ts', 'yaml/resolve.ts', 'yaml/parse/read-json.ts', 'yaml/scan/'],
   'Linux has the same limit': ['node/download/repository-links.ts'],
-  'only the first syntax error is reported, so recovery can stop': ['yaml/read-text.ts', 'yaml/json/cursor.ts'],
+  'only the first syntax error is reported, so recovery can stop': ['yaml/parse/read-text.ts', 'yaml/json/cursor.ts'],
   'guards of the reader against recursion and endless lookahead': ['yaml/deep.ts', 'yaml/fields.ts', 'yaml/template/'],
   'the layout of new text is guessed from a sample, and means the same either way': [
     'yaml/edit/',
     'features/editor/completion/',
   ],
-  'a fix in a long document is only verified before it is applied automatically': ['yaml/edit.ts'],
+  'a fix in a long document is only verified before it is applied automatically': ['yaml/edit/edit.ts'],
   'Kubernetes has the same limits': [
     'analyzers/csi-driver/',
     'analyzers/network-policy/editor/port-hover.ts',
-    'analyzers/rbac/sdewan/',
+    'analyzers/rbac/model/sdewan/',
   ],
   'a longer path of a patch is a gap, because it would overflow the stack': ['workspace/kustomize/json-patch.ts'],
   'beyond it all lines of a template count as changed, so more is compared': ['workspace/charts/changed-statements.ts'],

@@ -8,7 +8,7 @@ import { proposeExpectation } from '../../../server/src/features/query/comments/
 import { explainInput } from '../../../server/src/features/query/explain.ts'
 import { fileOfText } from '../../../server/src/workspace/files/source-file.ts'
 import { createSnapshot } from '../../../server/src/workspace/snapshot/snapshot.ts'
-import { parseStream } from '../../../server/src/yaml/stream.ts'
+import { parseStream } from '../../../server/src/yaml/parse/stream.ts'
 
 /** The account glazer, the user marta and the group potters can read Secrets in studio. Only glazer can reach ledger. */
 const STUDIO = readFileSync(new URL('../../cases/studio.yaml', import.meta.url), 'utf8')

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { checkDocument } from '../../../server/src/features/check/diagnostics.ts'
 import { type CheckOptions, check } from '../../../server/src/index.ts'
-import { parseStream } from '../../../server/src/yaml/stream.ts'
+import { parseStream } from '../../../server/src/yaml/parse/stream.ts'
 import { admin, cilium, podsWith } from '../../support/allow-manifests.ts'
 import { textIn, withEdits } from '../../support/ranges.ts'
 

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { DISPLAY_LIMITS } from '../../../server/src/base/limits.ts'
+import type { View } from '../../../server/src/cli/check/report.ts'
 import { formatHoldersText, formatPermissionsText } from '../../../server/src/cli/formats/permissions.ts'
-import type { View } from '../../../server/src/cli/report.ts'
 import { permissions, whoMay } from '../../../server/src/index.ts'
 
 const NAME = 'controller-manager-of-the-operator-for-widgets'

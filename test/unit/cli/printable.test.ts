@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { printableOutput } from '../../../server/src/cli/printable.ts'
+import { printableOutput } from '../../../server/src/cli/terminal/printable.ts'
 
 const outputs: [name: string, format: string, output: string, printed: string][] = [
   ['a command at the start of a line', 'text', 'a\n \t::ADD-MASK::b', 'a\n \t\ufffd:ADD-MASK::b'],

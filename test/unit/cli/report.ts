@@ -1,5 +1,5 @@
 import type { Problem } from '../../../server/src/api/problem.ts'
-import type { CheckReport } from '../../../server/src/cli/report.ts'
+import type { CheckReport } from '../../../server/src/cli/check/report.ts'
 
 /** A report on one file, `policy.yaml`, unless a problem says otherwise. */
 export function reportOn(text: string, problems: Partial<Problem>[], more: Partial<CheckReport> = {}): CheckReport {

@@ -4,8 +4,8 @@
  */
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { createObjectNamer, openFileGroup } from '../../../server/src/cli/group.ts'
-import { clusterQuestionOfRequests } from '../../../server/src/cli/requests.ts'
+import { createObjectNamer, openFileGroup } from '../../../server/src/cli/input/group.ts'
+import { clusterQuestionOfRequests } from '../../../server/src/cli/questions/requests.ts'
 import type { Gap } from '../../../server/src/cluster/gap.ts'
 import { checkSnapshot } from '../../../server/src/features/check/diagnostics.ts'
 import { explainInput, readRequestInput } from '../../../server/src/features/query/explain.ts'

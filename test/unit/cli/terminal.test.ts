@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { wantsColor } from '../../../server/src/cli/terminal.ts'
+import { wantsColor } from '../../../server/src/cli/terminal/terminal.ts'
 import { decodeText } from '../../../server/src/node/files/decode.ts'
 
 const colours: [env: Record<string, string>, isTerminal: boolean, color: boolean][] = [

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { it, onTestFinished } from 'vitest'
 import { INPUT_LIMITS } from '../../../server/src/base/limits.ts'
-import { createInputBudget } from '../../../server/src/cli/file-room.ts'
+import { createInputBudget } from '../../../server/src/cli/input/input-budget.ts'
 import { DISK } from '../../../server/src/node/files/tree.ts'
 
 function roomWithChart() {

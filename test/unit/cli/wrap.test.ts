@@ -2,9 +2,9 @@ import assert from 'node:assert/strict'
 import { PassThrough } from 'node:stream'
 import { stripVTControlCharacters } from 'node:util'
 import { test } from 'vitest'
-import { createPaint } from '../../../server/src/cli/color.ts'
-import { createTerminal } from '../../../server/src/cli/terminal.ts'
-import { wrapToWidth } from '../../../server/src/cli/wrap.ts'
+import { createPaint } from '../../../server/src/cli/terminal/color.ts'
+import { createTerminal } from '../../../server/src/cli/terminal/terminal.ts'
+import { wrapToWidth } from '../../../server/src/cli/terminal/wrap.ts'
 
 test('a wrapped line continues the branches of its tree, and colors have no width', () => {
   const tree = `├ ${createPaint(true).result('match', '✓')} rule 1 allows get\n│ └ ✗ verbs has no list`

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { snippetTextBeforeChoice } from '../../../client/src/before-choice.ts'
+import { snippetTextBeforeChoice } from '../../../client/src/editing/before-choice.ts'
 
 const rows: readonly [string, string | undefined][] = [
   [`level: \${1|None,Metadata|}`, 'level: '],

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { isBlankDocumentAt } from '../../../client/src/blank.ts'
+import { isBlankDocumentAt } from '../../../client/src/editing/blank.ts'
 
 const blank: readonly (readonly [string, string])[] = [
   ['nothing', '|'],

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { correctedDashColumn } from '../../../client/src/typing.ts'
+import { correctedDashColumn } from '../../../client/src/editing/typing.ts'
 
 interface Row {
   it: string

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { createWorkspaceFiles, type FileAccess } from '../../../client/src/files.ts'
+import { createWorkspaceFiles, type FileAccess } from '../../../client/src/server/files.ts'
 import { GO_FILES_GLOB } from '../../../server/src/base/file-names.ts'
 import { INPUT_LIMITS } from '../../../server/src/base/limits.ts'
 

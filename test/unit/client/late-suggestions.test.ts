@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest'
 import type { CancellationToken, CompletionContext, Position, TextDocument } from 'vscode'
-import { createCompletionMiddleware } from '../../../client/src/suggestions.ts'
+import { createCompletionMiddleware } from '../../../client/src/editing/suggestions.ts'
 
 vi.mock('vscode', () => ({
   CompletionItem: class {},

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { NEW_LINES } from '../../../client/src/typing.ts'
+import { NEW_LINES } from '../../../client/src/editing/typing.ts'
 
 /** "·" shows the spaces that Enter adds to the indentation of the line. */
 const rows: readonly string[] = [

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { beforeEach, test, vi } from 'vitest'
 import type { InputBoxOptions, Progress, ProgressLocation, ProgressOptions } from 'vscode'
-import { askForText, notify, showProgress } from '../../../client/src/notifications.ts'
+import { askForText, notify, showProgress } from '../../../client/src/base/notifications.ts'
 
 const shownTexts = vi.hoisted((): unknown[] => [])
 

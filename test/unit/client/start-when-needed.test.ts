@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import type { ExtensionContext } from 'vscode'
-import { startServerWhenNeeded } from '../../../client/src/start-when-needed.ts'
+import { startServerWhenNeeded } from '../../../client/src/server/start-when-needed.ts'
 
 const listeners = vi.hoisted(() => new Map<string, (event: unknown) => void>())
 
@@ -20,7 +20,7 @@ vi.mock('vscode', () => {
     },
   }
 })
-vi.mock('../../../client/src/workspace-files.ts', () => ({
+vi.mock('../../../client/src/server/workspace-files.ts', () => ({
   hasSavedRole: async () => false,
   hasSavedExpectations: async () => false,
 }))

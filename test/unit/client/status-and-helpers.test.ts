@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { serializeRuns } from '../../../client/src/serially.ts'
-import { formatLanguageStatus, formatProblemCount } from '../../../client/src/status-text.ts'
-import { disableMarkdownLinks } from '../../../client/src/without-links.ts'
+import { serializeRuns } from '../../../client/src/base/serially.ts'
+import { disableMarkdownLinks } from '../../../client/src/base/without-links.ts'
+import { formatLanguageStatus, formatProblemCount } from '../../../client/src/status/status-text.ts'
 
 const object = { kind: 'audit-policy', title: 'Audit policy' }
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { isBracketTypedOver } from '../../../client/src/typing.ts'
+import { isBracketTypedOver } from '../../../client/src/editing/typing.ts'
 
 /** "‸" is before the typed bracket. */
 const rows: [line: string, isTypedOver: boolean][] = [

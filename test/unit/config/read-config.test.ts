@@ -4,7 +4,7 @@ import { test } from 'vitest'
 import type { Config } from '../../../server/src/config/config.ts'
 import { buildConfigSchema } from '../../../server/src/config/json-schema.ts'
 import { readConfig } from '../../../server/src/config/read-config.ts'
-import { yamlToJson } from '../../../server/src/yaml/to-json.ts'
+import { yamlToJson } from '../../../server/src/yaml/parse/to-json.ts'
 
 const RULES = ['audit/unreachable-rule', 'audit/blind-spot', 'config/invalid-value', 'apiserver/warning']
 

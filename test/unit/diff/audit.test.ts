@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { loadAuditPolicy } from '../../../server/src/features/query/audit-policy-file.ts'
+import { loadAuditPolicy } from '../../../server/src/features/audit-policy-file.ts'
 import { diffAfter, type Files, linesOf } from './project.ts'
 
 const { pairs }: { pairs: { title: string; before: object; after: object; same: boolean }[] } = JSON.parse(

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { shortestUniqueFileNames } from '../../../client/src/explain/file-names.ts'
+import { shortestUniqueFileNames } from '../../../client/src/base/file-names.ts'
 import { formatFileLine, withoutDownloadCache } from '../../../server/src/api/answer-notes.ts'
 import { cacheEntryPath } from '../../../server/src/node/download/cache.ts'
 

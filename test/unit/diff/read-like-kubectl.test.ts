@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { parseStream } from '../../../server/src/yaml/stream.ts'
+import { parseStream } from '../../../server/src/yaml/parse/stream.ts'
 import { diffAfter } from './project.ts'
 
 const HEADER = 'apiVersion: rbac.authorization.k8s.io/v1\nkind: ClusterRoleBinding\n'

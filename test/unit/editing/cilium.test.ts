@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
-import { parseStream } from '../../../server/src/yaml/stream.ts'
+import { parseStream } from '../../../server/src/yaml/parse/stream.ts'
 import { snapshotOf } from '../../support/snapshot.ts'
 import { withPods } from '../network-policy/policy-texts.ts'
 import { completions } from './completing.ts'

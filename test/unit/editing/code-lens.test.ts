@@ -3,7 +3,7 @@ import { describe, it } from 'vitest'
 import { findLensPlaces } from '../../../server/src/features/editor/code-lens.ts'
 import { listRequestExamples } from '../../../server/src/features/editor/request-examples.ts'
 import { supportedObjects } from '../../../server/src/workspace/snapshot/supported-objects.ts'
-import { parseStream } from '../../../server/src/yaml/stream.ts'
+import { parseStream } from '../../../server/src/yaml/parse/stream.ts'
 import { policy } from './cursor.ts'
 
 const POLICY = 'apiVersion: audit.k8s.io/v1\nkind: Policy\nrules:\n- level: Metadata\n'

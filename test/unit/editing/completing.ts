@@ -3,7 +3,7 @@ import { describe, it } from 'vitest'
 import type { Completion } from '../../../server/src/features/editor/completion/completion.ts'
 import { completeAtPosition } from '../../../server/src/features/editor/completion.ts'
 import type { FeatureOptions } from '../../../server/src/workspace/feature-options.ts'
-import { parseStream } from '../../../server/src/yaml/stream.ts'
+import { parseStream } from '../../../server/src/yaml/parse/stream.ts'
 import { withEdits } from '../../support/ranges.ts'
 import { cursorIn, policy } from './cursor.ts'
 

@@ -3,7 +3,7 @@ import { describe, it } from 'vitest'
 import { analyzers } from '../../../server/src/analyzers/index.ts'
 import { check } from '../../../server/src/index.ts'
 import type { FeatureOptions } from '../../../server/src/workspace/feature-options.ts'
-import { parseStream } from '../../../server/src/yaml/stream.ts'
+import { parseStream } from '../../../server/src/yaml/parse/stream.ts'
 import { chosen, completions, rule, URI } from './completing.ts'
 import { policy } from './cursor.ts'
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { findFoldingRanges } from '../../../server/src/features/editor/folding.ts'
-import { parseStream } from '../../../server/src/yaml/stream.ts'
+import { parseStream } from '../../../server/src/yaml/parse/stream.ts'
 
 /** `folds` uses the line numbers in the comments: "2-4" is a folding range, and "#" marks a comment range. */
 const cases: { it: string; lines: string[]; folds: string[] }[] = [

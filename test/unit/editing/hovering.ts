@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { hoverAt } from '../../../server/src/features/editor/hover.ts'
 import type { FeatureOptions } from '../../../server/src/workspace/feature-options.ts'
-import { parseStream } from '../../../server/src/yaml/stream.ts'
+import { parseStream } from '../../../server/src/yaml/parse/stream.ts'
 import { textIn } from '../../support/ranges.ts'
 import { cursorIn, policy } from './cursor.ts'
 

@@ -3,7 +3,7 @@ import { describe, it } from 'vitest'
 import { runSync } from '../../../server/src/base/task.ts'
 import { findInlayHints } from '../../../server/src/features/editor/inlay-hints.ts'
 import type { FeatureOptions } from '../../../server/src/workspace/feature-options.ts'
-import { parseStream } from '../../../server/src/yaml/stream.ts'
+import { parseStream } from '../../../server/src/yaml/parse/stream.ts'
 import { policy } from './cursor.ts'
 
 const POLICY = policy(

@@ -7,7 +7,7 @@ import { type DocumentSymbolData, listDocumentSymbols } from '../../../server/sr
 import { explain } from '../../../server/src/index.ts'
 import type { FeatureOptions } from '../../../server/src/workspace/feature-options.ts'
 import { supportedObjects } from '../../../server/src/workspace/snapshot/supported-objects.ts'
-import { parseStream } from '../../../server/src/yaml/stream.ts'
+import { parseStream } from '../../../server/src/yaml/parse/stream.ts'
 import { textIn } from '../../support/ranges.ts'
 import { snapshotOf } from '../../support/snapshot.ts'
 

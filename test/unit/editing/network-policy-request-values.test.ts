@@ -5,7 +5,7 @@ import { findLensPlaces } from '../../../server/src/features/editor/code-lens.ts
 import { listRequestExamples } from '../../../server/src/features/editor/request-examples.ts'
 import { createCheckContext } from '../../../server/src/workspace/feature-options.ts'
 import { supportedObjects } from '../../../server/src/workspace/snapshot/supported-objects.ts'
-import { parseStream } from '../../../server/src/yaml/stream.ts'
+import { parseStream } from '../../../server/src/yaml/parse/stream.ts'
 import { snapshotOf } from '../../support/snapshot.ts'
 
 const URI = 'file:///policy.yaml'

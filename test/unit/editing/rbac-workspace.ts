@@ -1,6 +1,6 @@
 import type { Completion } from '../../../server/src/features/editor/completion/completion.ts'
 import { completeAtPosition } from '../../../server/src/features/editor/completion.ts'
-import { parseStream } from '../../../server/src/yaml/stream.ts'
+import { parseStream } from '../../../server/src/yaml/parse/stream.ts'
 import { snapshotOf } from '../../support/snapshot.ts'
 import { cursorIn } from './cursor.ts'
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { refactoringsAt } from '../../../server/src/features/editor/refactorings.ts'
-import { parseStream } from '../../../server/src/yaml/stream.ts'
+import { parseStream } from '../../../server/src/yaml/parse/stream.ts'
 import { withEdits } from '../../support/ranges.ts'
 import { snapshotOf } from '../../support/snapshot.ts'
 import { cursorIn } from './cursor.ts'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { type DocumentSymbolData, listDocumentSymbols } from '../../../server/src/features/editor/symbols.ts'
-import { parseStream } from '../../../server/src/yaml/stream.ts'
+import { parseStream } from '../../../server/src/yaml/parse/stream.ts'
 import { textIn } from '../../support/ranges.ts'
 import { policy } from './cursor.ts'
 

@@ -4,7 +4,7 @@ import { test } from 'vitest'
 import { applyFixes } from '../../../server/src/features/fix/apply-fixes.ts'
 import { check } from '../../../server/src/index.ts'
 import { rulePages } from '../../../server/src/rules/index.ts'
-import { parseStream } from '../../../server/src/yaml/stream.ts'
+import { parseStream } from '../../../server/src/yaml/parse/stream.ts'
 import { withoutDrawings } from '../../support/fixture.ts'
 
 const root = new URL('../../fixtures/', import.meta.url)

@@ -5,7 +5,7 @@ import { applyFixes, createEditedText } from '../../../server/src/features/fix/a
 import { fixDocument } from '../../../server/src/features/fix/fix-document.ts'
 import { fixTexts } from '../../../server/src/features/fix/fix-texts.ts'
 import { check, type SourceText } from '../../../server/src/index.ts'
-import { parseDocument } from '../../../server/src/yaml/parse-document.ts'
+import { parseDocument } from '../../../server/src/yaml/parse/parse-document.ts'
 
 const HEAD = 'apiVersion: audit.k8s.io/v1\nkind: Policy\nomitStages: [RequestReceived]\nrules:\n'
 const LAST = '  - level: Metadata\n'

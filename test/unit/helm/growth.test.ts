@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { describe, test } from 'vitest'
-import { containsText, splitAtSeparator } from '../../../server/src/helm/text-search.ts'
+import { containsText, splitAtSeparator } from '../../../server/src/helm/functions/text-search.ts'
 import { assertLinearGrowth } from '../../support/growth.ts'
 import { open, shop } from '../../support/helm/charts.ts'
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import type { Origin } from '../../../server/src/helm/types.ts'
-import { parseDocument } from '../../../server/src/yaml/parse-document.ts'
+import type { Origin } from '../../../server/src/helm/model/types.ts'
+import { parseDocument } from '../../../server/src/yaml/parse/parse-document.ts'
 import { chartYaml, open, pack, shop } from '../../support/helm/charts.ts'
 
 const FILES = shop({

@@ -3,8 +3,8 @@ import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { RE2JS } from 're2js'
 import { test } from 'vitest'
-import { findPatternMatches } from '../../../server/src/helm/pattern.ts'
-import { compilePatternProgram } from '../../../server/src/helm/pattern-program.ts'
+import { findPatternMatches } from '../../../server/src/helm/functions/pattern.ts'
+import { compilePatternProgram } from '../../../server/src/helm/functions/pattern-program.ts'
 import { open, shop } from '../../support/helm/charts.ts'
 
 function printedBy(template: string): string | undefined {

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { runSync } from '../../../server/src/base/task.ts'
-import { loadHelmChart } from '../../../server/src/helm/chart.ts'
-import { findArgumentsToEnable } from '../../../server/src/helm/offered-values.ts'
-import type { Rendering } from '../../../server/src/helm/types.ts'
+import { findArgumentsToEnable } from '../../../server/src/helm/analysis/offered-values.ts'
+import type { Rendering } from '../../../server/src/helm/model/types.ts'
+import { loadHelmChart } from '../../../server/src/helm/render/chart.ts'
 import { PLACEHOLDER } from '../../../server/src/yaml/placeholder.ts'
 import {
   chartYaml,

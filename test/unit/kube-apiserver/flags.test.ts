@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
-import { AUDIT_FLAGS } from '../../../server/src/analyzers/kube-apiserver/flags.ts'
-import { readApiServerFlags } from '../../../server/src/analyzers/kube-apiserver/read-flags.ts'
-import { validateAuditFlags } from '../../../server/src/analyzers/kube-apiserver/validate.ts'
+import { AUDIT_FLAGS } from '../../../server/src/analyzers/kube-apiserver/model/flags.ts'
+import { readApiServerFlags } from '../../../server/src/analyzers/kube-apiserver/model/read-flags.ts'
+import { validateAuditFlags } from '../../../server/src/analyzers/kube-apiserver/validate/validate.ts'
 import { NEWEST } from '../../../server/src/kubernetes/version.ts'
 import table from '../../cases/audit-policy/apiserver-flags.json' with { type: 'json' }
 

@@ -1,6 +1,10 @@
 import assert from 'node:assert/strict'
 import { it } from 'vitest'
-import { apiServerExample, POLICY_FLAG, WEBHOOK_FLAG } from '../../../server/src/analyzers/kube-apiserver/examples.ts'
+import {
+  apiServerExample,
+  POLICY_FLAG,
+  WEBHOOK_FLAG,
+} from '../../../server/src/analyzers/kube-apiserver/rules/examples.ts'
 import { check } from '../../../server/src/index.ts'
 
 const CONFIG = `apiVersion: v1

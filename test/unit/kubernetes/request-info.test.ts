@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { test } from 'vitest'
 import { isLongRunning } from '../../../server/src/kubernetes/long-running.ts'
 import { parseRequestInfo, type RequestInfo } from '../../../server/src/kubernetes/request-info.ts'
-import { normalizeRequest } from '../../../server/src/request/normalize.ts'
+import { normalizeRequest } from '../../../server/src/request/model/normalize.ts'
 
 interface Case extends RequestInfo {
   line: string

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { mapUris } from '../../../server/src/lsp/translate-uris.ts'
-import { createClientSpellings, normalizeUri } from '../../../server/src/lsp/uri-spelling.ts'
+import { mapUris } from '../../../server/src/lsp/connection/translate-uris.ts'
+import { createClientSpellings, normalizeUri } from '../../../server/src/lsp/connection/uri-spelling.ts'
 
 const SPELLINGS: Record<string, string[]> = {
   'file:///c%3A/Work': ['file:///c:/Work', 'file:///C:/Work/', 'file:///C%3a/Work', 'file:/C:/Work'],

@@ -3,7 +3,7 @@ import { describe, it } from 'vitest'
 import { checkDocument } from '../../../server/src/features/check/diagnostics.ts'
 import { check } from '../../../server/src/index.ts'
 import { PRESETS } from '../../../server/src/rules/presets.ts'
-import { parseStream } from '../../../server/src/yaml/stream.ts'
+import { parseStream } from '../../../server/src/yaml/parse/stream.ts'
 
 const checkAll = (texts: Parameters<typeof check>[0]) => check(texts, { presets: PRESETS })
 

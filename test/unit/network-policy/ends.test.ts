@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { indexPolicies } from '../../../server/src/analyzers/network-policy/evaluate/policies.ts'
+import { indexPolicyPlaces } from '../../../server/src/analyzers/network-policy/evaluate/policy-places.ts'
 import { resolveEndpoints } from '../../../server/src/analyzers/network-policy/explain/resolve-ends.ts'
 import { suggestConnections } from '../../../server/src/analyzers/network-policy/explain/suggested-ends.ts'
-import { indexPolicyPlaces } from '../../../server/src/analyzers/network-policy/policy-places.ts'
 import { objectsOfDocument } from '../../../server/src/analyzers/objects.ts'
 import { buildManifestCluster, clusterPartOfObjects } from '../../../server/src/cluster/cluster.ts'
 import { parseRequest } from '../../../server/src/request/parse-request.ts'
-import { parseStream } from '../../../server/src/yaml/stream.ts'
+import { parseStream } from '../../../server/src/yaml/parse/stream.ts'
 
 const maker = (kind: string, name: string, apiVersion = 'apps/v1') =>
   `{ apiVersion: ${apiVersion}, kind: ${kind}, metadata: { name: ${name}, namespace: shop }, spec: { template: { metadata: { labels: { of: ${name} } } } } }`

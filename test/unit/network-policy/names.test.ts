@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { listSentences } from '../../../server/src/api/sentences.ts'
-import { formatConnection } from '../../../server/src/request/connection.ts'
+import { formatConnection } from '../../../server/src/request/line/connection.ts'
 import { parseRequest } from '../../../server/src/request/parse-request.ts'
 import { answerTo, assertAnswers, networkPolicy, outcomeOf, pod, withPods } from './policy-texts.ts'
 

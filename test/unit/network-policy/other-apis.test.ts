@@ -3,7 +3,7 @@ import { test } from 'vitest'
 import { findLensPlaces } from '../../../server/src/features/editor/code-lens.ts'
 import { asServed, check } from '../../../server/src/index.ts'
 import { PRESETS } from '../../../server/src/rules/presets.ts'
-import { parseStream } from '../../../server/src/yaml/stream.ts'
+import { parseStream } from '../../../server/src/yaml/parse/stream.ts'
 import { URI } from '../editing/completing.ts'
 
 const header = (apiVersion: string, kind: string) => `apiVersion: ${apiVersion}\nkind: ${kind}\nmetadata: {name: a}\n`

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { it } from 'vitest'
 import { isUnreadList, objectsOfDocument } from '../../../server/src/analyzers/objects.ts'
 import { INPUT_LIMITS } from '../../../server/src/base/limits.ts'
-import { parseStream } from '../../../server/src/yaml/stream.ts'
+import { parseStream } from '../../../server/src/yaml/parse/stream.ts'
 
 function objectsAtDepth(depth: number) {
   const text = `${'{kind: List, items: ['.repeat(depth)}{kind: Role}${']}'.repeat(depth)}`

@@ -2,10 +2,10 @@ import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { test } from 'vitest'
 import { roleRuleAllows } from '../../../server/src/analyzers/rbac/evaluate/match.ts'
-import type { PolicyRule } from '../../../server/src/analyzers/rbac/model.ts'
+import type { PolicyRule } from '../../../server/src/analyzers/rbac/model/model.ts'
 import { fixTexts } from '../../../server/src/features/fix/fix-texts.ts'
 import { type ApiRequest, check } from '../../../server/src/index.ts'
-import { normalizeRequest } from '../../../server/src/request/normalize.ts'
+import { normalizeRequest } from '../../../server/src/request/model/normalize.ts'
 import { runsOf } from '../../support/amount.ts'
 
 const some = (...texts: string[]) => fc.subarray(texts, { minLength: 1, maxLength: Math.min(texts.length, 3) })

@@ -6,7 +6,7 @@ import { listDocumentSymbols } from '../../../server/src/features/editor/symbols
 import { formatRequestLine } from '../../../server/src/request/request-line.ts'
 import type { FeatureOptions } from '../../../server/src/workspace/feature-options.ts'
 import { supportedObjects } from '../../../server/src/workspace/snapshot/supported-objects.ts'
-import { parseStream } from '../../../server/src/yaml/stream.ts'
+import { parseStream } from '../../../server/src/yaml/parse/stream.ts'
 import { snapshotOf } from '../../support/snapshot.ts'
 import { cursorIn } from '../editing/cursor.ts'
 

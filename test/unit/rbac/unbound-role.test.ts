@@ -3,7 +3,7 @@ import { test } from 'vitest'
 import { listRequestExamples } from '../../../server/src/features/editor/request-examples.ts'
 import { explain, parseRequest } from '../../../server/src/index.ts'
 import { supportedObjects } from '../../../server/src/workspace/snapshot/supported-objects.ts'
-import { parseStream } from '../../../server/src/yaml/stream.ts'
+import { parseStream } from '../../../server/src/yaml/parse/stream.ts'
 
 const role = (kind: string, rules: string, metadata = ''): string =>
   `apiVersion: rbac.authorization.k8s.io/v1\nkind: ${kind}\nmetadata: {name: r${metadata}}\nrules: [${rules}]\n`

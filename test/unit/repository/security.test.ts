@@ -41,7 +41,10 @@ test('no code opens a network connection', () => {
 })
 
 test('only the code for Git, kubectl and Helm starts a program', () => {
-  assert.deepEqual(findSources(/child_process/), ['server/src/cli/git.ts', 'server/src/node/targets/run-tool.ts'])
+  assert.deepEqual(findSources(/child_process/), [
+    'server/src/cli/baseline/git.ts',
+    'server/src/node/targets/run-tool.ts',
+  ])
 })
 
 test('the library imports no module of Node', () => {

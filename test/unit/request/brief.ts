@@ -1,6 +1,6 @@
 import type { Request } from '../../../server/src/api/request.ts'
-import { formatRequest } from '../../../server/src/request/format-request.ts'
-import type { RequestFiles } from '../../../server/src/request/kubectl/objects.ts'
+import { formatRequest } from '../../../server/src/request/line/format-request.ts'
+import type { RequestFiles } from '../../../server/src/request/model/request-files.ts'
 import { parseRequest } from '../../../server/src/request/parse-request.ts'
 
 /** Parses a text, and returns one line per request (without "by any user"), or "offset: message" for an error. */

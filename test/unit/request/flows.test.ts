@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { parseRequest } from '../../../server/src/index.ts'
 import { readHubbleFlows } from '../../../server/src/request/flow/parse.ts'
-import { formatRequestTitle } from '../../../server/src/request/format-request.ts'
+import { formatRequestTitle } from '../../../server/src/request/line/format-request.ts'
 
 function read(text: string): string {
   const parsed = parseRequest(text)

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { it } from 'vitest'
-import { formatRequestTitle } from '../../../server/src/request/format-request.ts'
+import { formatRequestTitle } from '../../../server/src/request/line/format-request.ts'
 import { parseRequest } from '../../../server/src/request/parse-request.ts'
 
 const LINES = [

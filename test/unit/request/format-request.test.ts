@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import type { ApiRequest } from '../../../server/src/api/request.ts'
-import { formatRequest, formatRequestTitle } from '../../../server/src/request/format-request.ts'
+import { formatRequest, formatRequestTitle } from '../../../server/src/request/line/format-request.ts'
 
 const alice = { user: 'alice', groups: ['dev', 'system:authenticated'] }
 const rows: [request: ApiRequest, sentence: string][] = [

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'vitest'
 import type { ApiRequest } from '../../../server/src/api/request.ts'
+import { DEFAULT_USER, isDefaultUser, type User } from '../../../server/src/request/model/user.ts'
 import { parseRequest } from '../../../server/src/request/parse-request.ts'
-import { DEFAULT_USER, isDefaultUser, type User } from '../../../server/src/request/user.ts'
 
 interface Case extends ApiRequest {
   line: string

@@ -5,9 +5,9 @@ import { findResourceInGroup } from '../../../server/src/kubernetes/resources.ts
 import { resourceVerbs } from '../../../server/src/kubernetes/well-known.ts'
 import { COMMANDS, type StepsByType } from '../../../server/src/request/kubectl/commands.ts'
 import { flagsOfKubectlCommand } from '../../../server/src/request/kubectl/flags.ts'
-import type { FileObject } from '../../../server/src/request/kubectl/objects.ts'
+import type { FileObject } from '../../../server/src/request/model/request-files.ts'
+import { resolveResourceName } from '../../../server/src/request/model/resource-words.ts'
 import { parseRequest } from '../../../server/src/request/parse-request.ts'
-import { resolveResourceName } from '../../../server/src/request/resource-words.ts'
 import table from '../../cases/requests/kubectl.json' with { type: 'json' }
 
 type Field = 'apiGroup' | 'resource' | 'subresource' | 'namespace' | 'name'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { KNOWN_VERSIONS } from '../../../server/src/kubernetes/version.ts'
-import { formatRequestTitle } from '../../../server/src/request/format-request.ts'
+import { formatRequestTitle } from '../../../server/src/request/line/format-request.ts'
 import { parseRequest } from '../../../server/src/request/parse-request.ts'
 
 const lines: [line: string, request: unknown][] = [

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import type { ApiRequest } from '../../../server/src/api/request.ts'
-import { normalizeRequest } from '../../../server/src/request/normalize.ts'
+import { normalizeRequest } from '../../../server/src/request/model/normalize.ts'
 
 const nothing = { apiGroup: '', apiVersion: '', resource: '', subresource: '', namespace: '', name: '', path: '' }
 const pods = { ...nothing, resource: 'pods', resourceRequest: true, verb: 'get' }

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'vitest'
-import { formatRequestTitle } from '../../../server/src/request/format-request.ts'
+import { formatRequestTitle } from '../../../server/src/request/line/format-request.ts'
 import { parseRequest } from '../../../server/src/request/parse-request.ts'
 import { fileOfText } from '../../../server/src/workspace/files/source-file.ts'
 import { getRequestFiles } from '../../../server/src/workspace/request-files.ts'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { findRealTemplateParts } from '../../../server/src/yaml/template/real-parts.ts'
+import { findRealTemplateParts } from '../../../server/src/yaml/parse/real-parts.ts'
 
 const listParts = (text: string) => findRealTemplateParts(text).map(({ start, end }) => text.slice(start, end))
 

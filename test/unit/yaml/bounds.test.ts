@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { parseDocument } from '../../../server/src/yaml/parse-document.ts'
+import { parseDocument } from '../../../server/src/yaml/parse/parse-document.ts'
 import { nodeToValue } from '../../../server/src/yaml/value.ts'
 
 const message = (text: string): string | undefined => parseDocument(text).problems[0]?.message

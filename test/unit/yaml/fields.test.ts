@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { fieldsOf } from '../../../server/src/yaml/fields.ts'
-import { parseDocument } from '../../../server/src/yaml/parse-document.ts'
+import { parseDocument } from '../../../server/src/yaml/parse/parse-document.ts'
 import type { MappingNode } from '../../../server/src/yaml/tree.ts'
 import { nodeToValue } from '../../../server/src/yaml/value.ts'
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'vitest'
-import { yamlToJson } from '../../../server/src/yaml/to-json.ts'
+import { yamlToJson } from '../../../server/src/yaml/parse/to-json.ts'
 
 interface Case {
   yaml: string

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { nodeAt, pathAt, spanOfPlace } from '../../../server/src/yaml/locate.ts'
-import { parseDocument } from '../../../server/src/yaml/parse-document.ts'
+import { parseDocument } from '../../../server/src/yaml/parse/parse-document.ts'
 import { atEntry, atKey, atValue, type Path, type Place } from '../../../server/src/yaml/path.ts'
 import { nodeToValue } from '../../../server/src/yaml/value.ts'
 

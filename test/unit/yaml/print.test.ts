@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import { test } from 'vitest'
 import type { Json } from '../../../server/src/yaml/change.ts'
 import { addDocumentsAfter } from '../../../server/src/yaml/edit/new-document.ts'
-import { parseDocument } from '../../../server/src/yaml/parse-document.ts'
+import { parseDocument } from '../../../server/src/yaml/parse/parse-document.ts'
 import { nodeToValue } from '../../../server/src/yaml/value.ts'
 import { runsOf } from '../../support/amount.ts'
 

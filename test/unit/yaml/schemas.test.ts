@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
-import { parseDocument, parseWholeDocument } from '../../../server/src/yaml/parse-document.ts'
-import { parseAroundSchemas } from '../../../server/src/yaml/schemas.ts'
-import { parsedLength } from '../../../server/src/yaml/stream.ts'
+import { parseDocument, parseWholeDocument } from '../../../server/src/yaml/parse/parse-document.ts'
+import { parseAroundSchemas } from '../../../server/src/yaml/parse/schemas.ts'
+import { parsedLength } from '../../../server/src/yaml/parse/stream.ts'
 
 const FIELDS = Array.from({ length: 100 }, (_, i) => `          field${i}: {type: string}\n`).join('')
 const SCHEMA = `      openAPIV3Schema:\n        properties:\n${FIELDS}        type: object\n`

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { test } from 'vitest'
 import { rangeOfSpan } from '../../../server/src/yaml/lines.ts'
-import { editStream as editLines, parseStream } from '../../../server/src/yaml/stream.ts'
+import { editStream as editLines, parseStream } from '../../../server/src/yaml/parse/stream.ts'
 import { runsOf } from '../../support/amount.ts'
 import { editStream, streamText } from '../../support/stream.ts'
 

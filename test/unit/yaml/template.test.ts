@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { fieldsOf } from '../../../server/src/yaml/fields.ts'
-import { parseDocument } from '../../../server/src/yaml/parse-document.ts'
+import { parseDocument } from '../../../server/src/yaml/parse/parse-document.ts'
 import { hasPlaceholder, PLACEHOLDER } from '../../../server/src/yaml/placeholder.ts'
 import { outline } from './support/outline.ts'
 

@@ -1,8 +1,8 @@
 import type { ApiRequest } from '../../api/request.ts'
 import { urlVerbs } from '../../kubernetes/well-known.ts'
-import { formatResource } from '../../request/format-request.ts'
+import { formatResource } from '../../request/line/format-request.ts'
+import { LINE_VERBS } from '../../request/line/verb-line.ts'
 import type { FieldId } from '../../request/request-fields.ts'
-import { LINE_VERBS } from '../../request/verb-line.ts'
 import type { RequestValue } from '../contract/editing.ts'
 
 /** The lists that the rules of roles and of audit policies have in common. */

@@ -1,26 +1,25 @@
 /**
- * The analyzer for audit policies. `loading/` finds the errors that make kube-apiserver reject a file. `evaluate/`
- * decides which rule matches a request, and `trace/` explains that decision. `compare/` searches for the requests that
- * reach a rule, and `coverage/` checks whether a fixed list of operations is logged. A policy is a configuration file,
- * not a cluster object, so each policy is evaluated separately.
+ * The analyzer for audit policies. `analysis/search/` finds the requests that reach a rule, and `analysis/coverage/`
+ * checks whether a fixed list of operations is logged. A policy is a configuration file, not a cluster object, so each
+ * policy is evaluated separately.
  */
 import { completedTask, flatMapTask } from '../../base/task.ts'
 import { deref, fieldsOf } from '../../yaml/fields.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
 import { defineAnalyzer } from '../contract/analyzer.ts'
-import { diffAuditPolicies } from './compare/diff.ts'
+import { diffAuditPolicies } from './diff/diff.ts'
 import { editing } from './editor/editing.ts'
-import { explainAuditPolicy } from './explain.ts'
-import { findLoadingErrorCauses } from './loading/error-causes.ts'
-import { auditPolicyFindings } from './loading/findings.ts'
-import { describeAuditRejection } from './loading/load.ts'
-import { wildcardGroupFindings } from './loading/rejections.ts'
-import { validateAuditPolicyFile } from './loading/validate-file.ts'
-import type { AuditPolicy } from './model.ts'
-import { readPlainPolicyBranches } from './plain-branches.ts'
+import { describeAuditRejection } from './evaluate/load.ts'
+import { readPlainPolicyBranches } from './evaluate/plain-branches.ts'
+import { findLoadingErrorCauses } from './explain/error-causes.ts'
+import { explainAuditPolicy } from './explain/explain.ts'
+import { explainAuditInUnknownNamespace } from './explain/unknown-namespace.ts'
+import type { AuditPolicy } from './model/model.ts'
 import { findAuditPolicyRisks } from './risks.ts'
 import { rules } from './rules/index.ts'
-import { explainAuditInUnknownNamespace } from './unknown-namespace.ts'
+import { auditPolicyFindings } from './validate/findings.ts'
+import { wildcardGroupFindings } from './validate/rejections.ts'
+import { validateAuditPolicyFile } from './validate/validate-file.ts'
 
 /** The file that --audit-policy-file names: which requests are logged, and in how much detail. */
 export default defineAnalyzer<AuditPolicy>({

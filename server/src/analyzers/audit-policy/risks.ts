@@ -5,13 +5,13 @@ import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { findIdentityMistake } from '../access-lists/identities.ts'
 import type { Risk } from '../contract/risk.ts'
 import { compareRuleLists } from '../shared/compare-lists.ts'
-import { findOutcomeChanges, serializeAuditRule } from './compare/changes.ts'
-import { canRequestHaveVerb } from './cover/verbs-of.ts'
+import { canResourceEntryMatch } from './analysis/resources/rule-groups.ts'
+import { canRequestHaveVerb } from './analysis/shadowing/verbs-of.ts'
+import { findOutcomeChanges, serializeAuditRule } from './diff/changes.ts'
 import { CONDITIONS } from './evaluate/conditions.ts'
 import { outcomeOfAuditRule, type RuleOutcome } from './evaluate/evaluate.ts'
-import { LEVELS } from './levels.ts'
-import { canResourceEntryMatch } from './lint/resources/rule-groups.ts'
-import type { AuditPolicy, AuditRule, GroupResources } from './model.ts'
+import { LEVELS } from './model/levels.ts'
+import type { AuditPolicy, AuditRule, GroupResources } from './model/model.ts'
 
 /**
  * Finds the reasons why an edit is unsafe to apply automatically, mainly that a request would be logged at a lower

@@ -1,7 +1,7 @@
 import { findRisksBeyondCorrection, type Risk } from '../contract/risk.ts'
 import { areModelsEqual } from '../shared/compare-lists.ts'
-import type { DriverRuleContext } from './driver-context.ts'
-import { type StoredDriver, toStoredDriver } from './served.ts'
+import type { DriverRuleContext } from './analysis/driver-context.ts'
+import { type StoredDriver, toStoredDriver } from './model/served.ts'
 
 /**
  * Finds the reasons why an edit is unsafe to apply automatically. An edit "grants more" if it renames the driver, adds

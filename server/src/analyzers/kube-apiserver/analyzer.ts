@@ -13,24 +13,24 @@ import type { CheckContext } from '../contract/context.ts'
 import type { Finding } from '../contract/finding.ts'
 import { wrongTypeFinding } from '../validation/decode-finding.ts'
 import { findStructureProblems } from '../validation/structure.ts'
-import { buildAuditBackendSteps, hasStrictAuditMode } from './destinations.ts'
-import { editing } from './editing.ts'
-import { isKubeconfig, readKubeconfig } from './kubeconfig.ts'
-import type { ApiServer } from './model.ts'
 import {
   findServersUsingFile,
   findServerVersion,
   findWebhookKubeconfigs,
   isPolicyFileOfServer,
   readServerContext,
-} from './named-files.ts'
-import { readApiServerFlags } from './read-flags.ts'
+} from './analysis/named-files.ts'
+import { buildAuditBackendSteps, hasStrictAuditMode } from './destinations.ts'
+import { editing } from './editor/editing.ts'
+import { isKubeconfig, readKubeconfig } from './model/kubeconfig.ts'
+import type { ApiServer } from './model/model.ts'
+import { readApiServerFlags } from './model/read-flags.ts'
+import { isFlagFileRead, resolveFileFlag, type ServerContext } from './model/review.ts'
+import { kubeconfigSchema } from './model/schema.ts'
+import { readApiServer } from './model/server-of.ts'
+import { variablesToPlaceholders } from './model/variables.ts'
 import { findFlagFileReferences } from './references.ts'
-import { isFlagFileRead, resolveFileFlag, type ServerContext } from './review.ts'
 import { findStartErrors, rules } from './rules/index.ts'
-import { kubeconfigSchema } from './schema.ts'
-import { readApiServer } from './server-of.ts'
-import { variablesToPlaceholders } from './variables.ts'
 
 /** The analyzer for kube-apiserver's audit configuration. */
 export default defineAnalyzer<ServerContext>({

@@ -4,9 +4,9 @@ import { atEntry } from '../../yaml/path.ts'
 import { displayText, hasPlaceholder } from '../../yaml/placeholder.ts'
 import type { ExplanationDraft, StepDraft } from '../contract/explanation.ts'
 import type { Finding } from '../contract/finding.ts'
-import { readKubeconfig } from './kubeconfig.ts'
-import { findServersUsingFile, findWebhookKubeconfigs, readServerContext } from './named-files.ts'
-import { findMountOfPath, pathOnNode, resolveFileFlag, type ServerContext, STREAMS } from './review.ts'
+import { findServersUsingFile, findWebhookKubeconfigs, readServerContext } from './analysis/named-files.ts'
+import { readKubeconfig } from './model/kubeconfig.ts'
+import { findMountOfPath, pathOnNode, resolveFileFlag, type ServerContext, STREAMS } from './model/review.ts'
 import { findStartErrors } from './rules/index.ts'
 
 /**

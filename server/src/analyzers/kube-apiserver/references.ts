@@ -1,8 +1,8 @@
 import { isSameObject, type KubernetesObject } from '../../objects/object.ts'
 import { atEntry } from '../../yaml/path.ts'
 import type { Reference } from '../contract/reference.ts'
-import { isKubeconfig } from './kubeconfig.ts'
-import { type FileFlag, findServersUsingFile, readServerContext } from './named-files.ts'
+import { type FileFlag, findServersUsingFile, readServerContext } from './analysis/named-files.ts'
+import { isKubeconfig } from './model/kubeconfig.ts'
 
 const FILES: readonly [FileFlag, (referencedObject: KubernetesObject) => boolean][] = [
   ['audit-policy-file', ({ apiVersion = '' }) => apiVersion.startsWith('audit.k8s.io/')],

@@ -1,10 +1,10 @@
 import { ADMIN_KINDS, API_VERSIONS, CILIUM_KINDS, CLUSTER_WIDE_KINDS } from '../../cluster/network-policy-kinds.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { Analyzer, ObjectSupport, Storage } from '../contract/analyzer.ts'
-import { adminKindOf } from './admin/schema.ts'
-import { admin, storeAdminPolicy } from './admin/support.ts'
-import { cilium } from './cilium/support.ts'
-import { type PolicyApi, policyApiOf } from './kinds.ts'
+import { admin, storeAdminPolicy } from './admin-support.ts'
+import { cilium } from './cilium-support.ts'
+import { adminKindOf } from './model/admin/schema.ts'
+import { type PolicyApi, policyApiOf } from './model/kinds.ts'
 
 /** Adds the version that new objects get to each kind. */
 const withUsualVersions = ({ group, kinds }: typeof ADMIN_KINDS) => ({

@@ -15,7 +15,7 @@ import { createReader, type StructReader } from '../../objects/struct-reader.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { listMappings } from '../../yaml/walk.ts'
 import { type GapQuestion, type Reads, toPodsParticipant } from '../contract/reads.ts'
-import { listUnknownParts } from './cilium/unknown-parts.ts'
+import { listUnknownParts } from './validate/cilium/unknown-parts.ts'
 
 export const networkPolicyReads: Reads = {
   kinds: [...NETWORK_POLICY_KINDS, 'Namespace'],

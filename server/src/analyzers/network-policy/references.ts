@@ -5,9 +5,9 @@ import type { KubernetesObject } from '../../objects/object.ts'
 import { type LabelSelector, type Labels, selectsLabels } from '../../objects/selectors.ts'
 import { atEntry } from '../../yaml/path.ts'
 import type { Reference } from '../contract/reference.ts'
-import { namespaceOfPolicy } from './defaults.ts'
-import { allPolicyRules } from './parts.ts'
-import { readLatestNetworkPolicy } from './read.ts'
+import { namespaceOfPolicy } from './model/defaults.ts'
+import { allPolicyRules } from './model/parts.ts'
+import { readLatestNetworkPolicy } from './model/read.ts'
 
 /** Lists a policy's selectors as references to the workloads and Namespaces that they match. */
 export function selectorReferences(object: KubernetesObject, _: unknown, cluster: ManifestCluster): Reference[] {

@@ -2,9 +2,15 @@ import type { FixRisk } from '../../api/problem.ts'
 import type { Path } from '../../yaml/path.ts'
 import type { Risk } from '../contract/risk.ts'
 import { areModelsEqual, compareRuleLists } from '../shared/compare-lists.ts'
-import { isolatesDirection, namespaceOfPolicy } from './defaults.ts'
-import { coversPeers, coversPorts, coversRule } from './lint/covers.ts'
-import { type Direction, type NetworkPolicy, type NetworkPolicyRule, type Peer, rulesForDirection } from './model.ts'
+import { coversPeers, coversPorts, coversRule } from './analysis/covers.ts'
+import { isolatesDirection, namespaceOfPolicy } from './model/defaults.ts'
+import {
+  type Direction,
+  type NetworkPolicy,
+  type NetworkPolicyRule,
+  type Peer,
+  rulesForDirection,
+} from './model/model.ts'
 
 /** Finds the places where a change to a policy may allow connections that were denied before. */
 export function findNetworkRisks(before: NetworkPolicy, after: NetworkPolicy): Risk[] {

@@ -11,7 +11,7 @@ import { createReader } from '../../objects/struct-reader.ts'
 import { canBecomeText, hasPlaceholder } from '../../yaml/placeholder.ts'
 import { listScalarTexts } from '../../yaml/walk.ts'
 import { type GapQuestion, isNamedParticipant, type Reads, readLabelKeys } from '../contract/reads.ts'
-import { CLUSTER_SCOPED, RBAC_KINDS } from './names.ts'
+import { CLUSTER_SCOPED, RBAC_KINDS } from './model/names.ts'
 
 export const ROLES_AND_BINDINGS: readonly string[] = RBAC_KINDS
 

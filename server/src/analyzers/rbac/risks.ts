@@ -2,9 +2,10 @@ import { INPUT_LIMITS } from '../../base/limits.ts'
 import type { Path } from '../../yaml/path.ts'
 import { findRisksBeyondCorrection, type Risk } from '../contract/risk.ts'
 import { areModelsEqual, compareRuleLists } from '../shared/compare-lists.ts'
-import { isOnlyForAccounts, KNOWN_ANNOTATIONS } from './annotations/table.ts'
-import { apiGroupOfRoleRef, apiGroupOfSubject, namespaceOfRbacObject, userOfAccountSubject } from './defaults.ts'
-import { roleRuleCovers } from './lint/covers.ts'
+import { isOnlyForAccounts, KNOWN_ANNOTATIONS } from './analysis/annotations/table.ts'
+import { roleRuleCovers } from './analysis/covers.ts'
+import type { RbacContext } from './analysis/rbac-context.ts'
+import { apiGroupOfRoleRef, apiGroupOfSubject, namespaceOfRbacObject, userOfAccountSubject } from './model/defaults.ts'
 import {
   type AnyBinding,
   type AnyObject,
@@ -13,10 +14,9 @@ import {
   isRoleModel,
   type PolicyRule,
   type Subject,
-} from './model.ts'
-import type { RbacContext } from './rbac-context.ts'
-import { readBucketAnnotation } from './sdewan/annotation.ts'
-import { resolveBucketNames } from './sdewan/names.ts'
+} from './model/model.ts'
+import { readBucketAnnotation } from './model/sdewan/annotation.ts'
+import { resolveBucketNames } from './model/sdewan/names.ts'
 
 /** Returns the risks of an edit to an RBAC object: it could grant more, or remove entries from a role. */
 export function findRbacRisks(before: RbacContext, after: RbacContext): Risk[] {

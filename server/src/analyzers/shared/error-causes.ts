@@ -2,7 +2,7 @@ import type { ErrorCause } from '../../api/request.ts'
 import type { Minor } from '../../kubernetes/version.ts'
 import { findWrittenPlace, type KubernetesObject } from '../../objects/object.ts'
 import { rangeOfPlace } from '../../objects/ranges.ts'
-import type { ObjectError } from '../../request/object-error.ts'
+import type { ObjectError } from '../../request/model/request-files.ts'
 import type { Analyzer } from '../contract/analyzer.ts'
 
 /** Finds the causes of a pasted error in an object, at the lines of its file, patch or template. */

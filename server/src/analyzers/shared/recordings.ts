@@ -2,7 +2,7 @@
 import type { Recording } from '../../api/coverage.ts'
 import type { AuditChange } from '../../api/diff.ts'
 import type { AuditOutcome } from '../../api/explanation.ts'
-import { formatRequest } from '../../request/format-request.ts'
+import { formatRequest } from '../../request/line/format-request.ts'
 
 export const toRecording = ({ level, ruleIndex }: AuditOutcome): Recording => ({ level, rule: ruleIndex })
 

@@ -9,8 +9,8 @@ import { CONFIG_FILE } from '../../config/config.ts'
 import type { UnreadChange } from '../../features/diff/account.ts'
 import type { ConfigFile } from '../../node/files/configuration.ts'
 import type { FileTree } from '../../node/files/tree.ts'
-import { createCliConfigFinder } from '../target.ts'
-import type { Terminal } from '../terminal.ts'
+import { createCliConfigFinder } from '../input/target.ts'
+import type { Terminal } from '../terminal/terminal.ts'
 
 export interface BaselineConfiguration {
   /** The current files, with the configuration files of the baseline. */

@@ -1,7 +1,7 @@
 import { fileOfText } from '../../workspace/files/source-file.ts'
-import { findBuildFiles } from '../build-files.ts'
-import type { FilesToCheck } from '../files-to-check.ts'
-import { findMissingFiles } from '../group.ts'
+import { findBuildFiles } from '../input/build-files.ts'
+import { findMissingFiles } from '../input/group.ts'
+import type { FilesToCheck } from '../input/load-input.ts'
 
 /**
  * Adds the files that builds read although they are ignored or skipped, as context files (`around`). A change there

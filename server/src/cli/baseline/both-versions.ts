@@ -6,7 +6,7 @@ import { withForwardSlashes } from '../../node/files/configuration.ts'
 import type { FileTree, SkipReason } from '../../node/files/tree.ts'
 import { type FoundFile, isFileAt, joinChildPath, listFilesBelow } from '../../node/files/walk.ts'
 import { VERSIONS, type Versions } from '../../objects/changes.ts'
-import type { FilesToCheck } from '../files-to-check.ts'
+import type { FilesToCheck } from '../input/load-input.ts'
 import type { Baseline } from './baseline.ts'
 
 export interface ReadVersions extends Versions<FilesToCheck> {

@@ -11,7 +11,7 @@ import { decodeText } from '../../node/files/decode.ts'
 import type { FileTree } from '../../node/files/tree.ts'
 import type { FoundFile } from '../../node/files/walk.ts'
 import { VERSIONS } from '../../objects/changes.ts'
-import { kustomizeFileAt } from '../build-files.ts'
+import { kustomizeFileAt } from '../input/build-files.ts'
 import { listFilesInBothVersions, type ReadVersions, relativeUriOfPath } from './both-versions.ts'
 import { findReferences, type Reference } from './references.ts'
 

@@ -7,7 +7,7 @@ import { readSpec, type StructReader, structAt } from '../../objects/struct-read
 import { deployerKindOf, mayHaveEntryPoint } from '../../workspace/files/deployers.ts'
 import { fileOfText } from '../../workspace/files/source-file.ts'
 import { literalPathPart } from '../../workspace/gitops/repository.ts'
-import { listReferencesOfFile } from '../build-files.ts'
+import { listReferencesOfFile } from '../input/build-files.ts'
 
 export interface Reference {
   /** A file or folder, relative to the same base as the referring file's `uri`. */

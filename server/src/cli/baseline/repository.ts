@@ -1,7 +1,7 @@
 /** Reads the blobs of a Git repository in batches, to start few Git processes. */
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { TooLargeError } from '../../node/files/read-file.ts'
-import { GitError, runGitReadOnly } from '../git.ts'
+import { GitError, runGitReadOnly } from './git.ts'
 
 export interface Repository {
   run(args: string[], input?: string): Buffer

@@ -3,8 +3,8 @@ import { resolve } from 'node:path'
 import { formatCommandLine } from '../../base/shell.ts'
 import { isPathWithin } from '../../node/files/boundary.ts'
 import { DISK } from '../../node/files/tree.ts'
-import { CommandError } from '../command.ts'
-import { GitError, runGitReadOnly } from '../git.ts'
+import { CommandError } from '../arguments/command.ts'
+import { GitError, runGitReadOnly } from './git.ts'
 
 /** Takes the baseline from the first argument, if that is a revision as for "git diff". A file of that name wins. */
 export function splitRevisionArgument(words: string[], cwd: string): { baseline?: string; words: string[] } {

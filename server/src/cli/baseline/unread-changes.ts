@@ -4,20 +4,22 @@
  */
 
 import { basename, join, relative, resolve } from 'node:path'
+import type { SourceText } from '../../api/text.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import { isJsonnetFile, mayBeDataFile } from '../../base/file-names.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { once } from '../../base/memoize.ts'
 import { CONFIG_FILE } from '../../config/config.ts'
-import type { UnreadChange } from '../../features/diff/account.ts'
+import { isReadByAnswers, type UnreadChange } from '../../features/diff/account.ts'
 import { isPathWithin, realPathOf } from '../../node/files/boundary.ts'
 import { decodeText } from '../../node/files/decode.ts'
 import { describeSystemError } from '../../node/files/read-file.ts'
 import { isFileAt } from '../../node/files/walk.ts'
 import { mapVersions, VERSIONS, type Version } from '../../objects/changes.ts'
 import { mayBeManifest } from '../../workspace/files/manifests.ts'
-import { fileOfText, isSameFile, type SourceFile } from '../../workspace/files/source-file.ts'
-import type { FilesToCheck } from '../files-to-check.ts'
+import { fileOfText, isSameFile, type SourceFile, wholeFile } from '../../workspace/files/source-file.ts'
+import { createSnapshot } from '../../workspace/snapshot/snapshot.ts'
+import type { FilesToCheck } from '../input/load-input.ts'
 import {
   isReadInFolder,
   isRenderedByHelm,
@@ -27,7 +29,6 @@ import {
 } from './both-versions.ts'
 import { listOtherChangedPaths } from './changed-paths.ts'
 import { findReferencesToFiles, followFileReferences, type ReferencedPath } from './follow-references.ts'
-import { explainUnreadObjects } from './unread-objects.ts'
 
 /** A file that may have changed unnoticed. Its path is absolute. */
 interface Candidate {
@@ -211,4 +212,23 @@ function mayHaveObjects(path: string, content: Buffer | undefined): boolean {
   if (content.length > INPUT_LIMITS.foundFileBytes) return true
   const source = { uri: path, text: decodeText(content).text }
   return mayBeManifest(source) || explainUnreadObjects(source) !== undefined
+}
+
+const emptySnapshot = once(() => createSnapshot([], {}))
+
+/** Counts the objects that an answer reads. */
+function countRelevantObjects(file: SourceFile): number {
+  const snapshot = emptySnapshot()
+  return file.objects().filter(object => snapshot.reader.policyOf(object) || isReadByAnswers(object, snapshot)).length
+}
+
+/**
+ * Returns why the engine may miss an object of a text, or undefined if it reads all of them. The engine skips files
+ * with a keyword prefilter and a size limit, so this parses the text fully.
+ */
+export function explainUnreadObjects(source: SourceText): string | undefined {
+  if (source.text.length > INPUT_LIMITS.changedFileLength && !mayBeManifest(source)) return 'is too large to be parsed'
+  const file = fileOfText(source)
+  const hasUnreadObjects = countRelevantObjects(wholeFile(file)) > countRelevantObjects(file)
+  return hasUnreadObjects ? 'has an object in an unusual notation' : undefined
 }

@@ -13,19 +13,19 @@ import { cacheTreeReads, type SkipReason } from '../../node/files/tree.ts'
 import type { Versions } from '../../objects/changes.ts'
 import { isSameFile } from '../../workspace/files/source-file.ts'
 import { withAllFiles } from '../../workspace/snapshot/snapshot.ts'
-import { CommandError, type OnMissing } from '../command.ts'
-import { parseFileDescriptor } from '../files.ts'
-import { readFilesToCheck } from '../files-to-check.ts'
-import { type FileGroup, openGroupsAsCluster } from '../group.ts'
-import { runWithProgress } from '../progress.ts'
+import { parseFileDescriptor } from '../arguments/arguments.ts'
+import { CommandError, type OnMissing } from '../arguments/command.ts'
+import { type FileGroup, openGroupsAsCluster } from '../input/group.ts'
+import { readFilesToCheck } from '../input/load-input.ts'
 import {
   expandTargetOption,
   filterGroupsByTarget,
   isExternalTarget,
   pathsOrDefault,
   type TargetValues,
-} from '../target.ts'
-import type { Terminal } from '../terminal.ts'
+} from '../input/target.ts'
+import { runWithProgress } from '../terminal/progress.ts'
+import type { Terminal } from '../terminal/terminal.ts'
 import { type Baseline, isTreeBaseline, openBaseline, readBaselineFiles } from './baseline.ts'
 import { openBaselineConfiguration } from './baseline-configuration.ts'
 import { withIgnoredBuildFiles } from './bases.ts'

@@ -1,12 +1,12 @@
 /** The commands about the program itself. */
 
 import { listOr } from '../../base/wording.ts'
-import { type Command, CommandError, type ExitStatus } from '../command.ts'
-import { COMPLETION_SCRIPTS } from '../completion.ts'
-import { formatCommandHelp, formatProgramHelp } from '../help.ts'
-import { createSuggestion, guessCommand } from '../near-misses.ts'
-import type { Terminal } from '../terminal.ts'
-import { VERSION } from '../version.ts'
+import { type Command, CommandError, type ExitStatus } from '../arguments/command.ts'
+import { COMPLETION_SCRIPTS } from '../arguments/completion.ts'
+import { formatCommandHelp, formatProgramHelp } from '../arguments/help.ts'
+import { createSuggestion, guessCommand } from '../arguments/near-misses.ts'
+import { VERSION } from '../arguments/version.ts'
+import type { Terminal } from '../terminal/terminal.ts'
 
 type ListCommands = () => readonly Command[]
 

@@ -13,19 +13,10 @@ import { runUninterrupted } from '../../node/files/uninterrupted.ts'
 import { PRESETS } from '../../rules/presets.ts'
 import { resolvePath } from '../../workspace/files/paths.ts'
 import { hasSupportedObjects } from '../../workspace/snapshot/supported-objects.ts'
-import { parseStream } from '../../yaml/stream.ts'
-import { readBaselineTexts } from '../baseline/baseline.ts'
-import { type CheckScope, checkConfigExpectations, checkGroupFiles, listGroupExpectations } from '../check-files.ts'
-import { type Command, CommandError, type ExitStatus } from '../command.ts'
-import type { CliArguments } from '../declaration.ts'
-import { PATHS_HELP, parseFileDescriptor } from '../files.ts'
-import { type FilesToCheck, readFilesToCheck } from '../files-to-check.ts'
-import { CHECK_FORMATS, checkFormats } from '../formats/index.ts'
-import { type FileChange, formatPatch } from '../formats/patch.ts'
-import { reportGaps, targetsOfGroup } from '../gaps.ts'
-import { createObjectNamer, type FileGroup, type OpenGroup, openFileGroup, resolveCheckOptions } from '../group.ts'
-import { INPUT_OPTIONS } from '../input-options.ts'
-import { withNamedChart } from '../named-chart.ts'
+import { parseStream } from '../../yaml/parse/stream.ts'
+import { parseFileDescriptor } from '../arguments/arguments.ts'
+import { type Command, CommandError, type ExitStatus } from '../arguments/command.ts'
+import type { CliArguments } from '../arguments/declaration.ts'
 import {
   BUCKET_OPTIONS,
   CLUSTER_OPTIONS,
@@ -34,7 +25,14 @@ import {
   parseFeatureGatesOption,
   parseNamespaceOption,
   parseVersionOption,
-} from '../options.ts'
+} from '../arguments/options.ts'
+import { readBaselineTexts } from '../baseline/baseline.ts'
+import {
+  type CheckScope,
+  checkConfigExpectations,
+  checkGroupFiles,
+  listGroupExpectations,
+} from '../check/check-group.ts'
 import {
   type CheckReport,
   type ExpectationResult,
@@ -44,7 +42,21 @@ import {
   isFailedReport,
   riskOfFixes,
   SEVERITIES,
-} from '../report.ts'
+} from '../check/report.ts'
+import { CHECK_FORMATS, checkFormats } from '../formats/index.ts'
+import { type FileChange, formatPatch } from '../formats/patch.ts'
+import { PATHS_HELP } from '../input/find-files.ts'
+import { reportGaps, targetsOfGroup } from '../input/gaps.ts'
+import {
+  createObjectNamer,
+  type FileGroup,
+  type OpenGroup,
+  openFileGroup,
+  resolveCheckOptions,
+} from '../input/group.ts'
+import { INPUT_OPTIONS } from '../input/input-options.ts'
+import { type FilesToCheck, readFilesToCheck } from '../input/load-input.ts'
+import { withNamedChart } from '../input/named-chart.ts'
 import {
   createCliConfigFinder,
   definesTarget,
@@ -53,9 +65,9 @@ import {
   isExternalTarget,
   pathsOrDefault,
   type TargetValues,
-} from '../target.ts'
-import { isStdinRedirected, type Terminal } from '../terminal.ts'
-import { type TextFile, writeTextFile } from '../text-file.ts'
+} from '../input/target.ts'
+import { type TextFile, writeTextFile } from '../input/text-file.ts'
+import { isStdinRedirected, type Terminal } from '../terminal/terminal.ts'
 
 const OPTIONS = {
   ...formatOption(CHECK_FORMATS),

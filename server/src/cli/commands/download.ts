@@ -12,25 +12,25 @@ import {
   listMissingSources,
 } from '../../node/download/download.ts'
 import { formatRemoteSource } from '../../node/download/source.ts'
+import { type Command, CommandError, type ExitStatus } from '../arguments/command.ts'
+import type { CliArguments } from '../arguments/declaration.ts'
+import { NAMESPACE_OPTION, parseNamespaceOption, requireSingleVersion, VERSION_OPTION } from '../arguments/options.ts'
 import { isTreeBaseline } from '../baseline/baseline.ts'
 import { openTreeBaseline, readBothVersions } from '../baseline/versions.ts'
-import { type Command, CommandError, type ExitStatus } from '../command.ts'
-import type { CliArguments } from '../declaration.ts'
-import { PATHS_HELP } from '../files.ts'
-import { readFilesToCheck } from '../files-to-check.ts'
-import { type FileGroup, type OpenGroup, openFileGroup, openGroupsAsCluster } from '../group.ts'
-import { IN_PROCESS_OPTIONS } from '../input-options.ts'
-import { withNamedChart } from '../named-chart.ts'
-import { NAMESPACE_OPTION, parseNamespaceOption, requireSingleVersion, VERSION_OPTION } from '../options.ts'
-import { BUILDING, runWithProgress } from '../progress.ts'
+import { PATHS_HELP } from '../input/find-files.ts'
+import { type FileGroup, type OpenGroup, openFileGroup, openGroupsAsCluster } from '../input/group.ts'
+import { IN_PROCESS_OPTIONS } from '../input/input-options.ts'
+import { readFilesToCheck } from '../input/load-input.ts'
+import { withNamedChart } from '../input/named-chart.ts'
 import {
   expandTargetOption,
   filterGroupsByTarget,
   isExternalTarget,
   pathsOrDefault,
   type TargetValues,
-} from '../target.ts'
-import type { Terminal } from '../terminal.ts'
+} from '../input/target.ts'
+import { BUILDING, runWithProgress } from '../terminal/progress.ts'
+import type { Terminal } from '../terminal/terminal.ts'
 
 const OPTIONS = {
   'dry-run': { description: 'List the addresses, and contact nothing.' },

@@ -1,4 +1,4 @@
-import { type Command, CommandError, type ExitStatus } from '../command.ts'
+import { type Command, CommandError, type ExitStatus } from '../arguments/command.ts'
 
 const OPTIONS = {
   stdio: { description: 'Standard input and output.' },

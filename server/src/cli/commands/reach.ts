@@ -11,27 +11,27 @@ import { findNearestBy } from '../../kubernetes/nearest.ts'
 import { findSimilarlyNamed } from '../../kubernetes/similar-name.ts'
 import { formatNamespacedName } from '../../objects/applied-to.ts'
 import { formatReach, REACH_FORMATS } from '../../output/connections/formats.ts'
-import { createPaint } from '../color.ts'
-import { type Command, CommandError, type ExitStatus } from '../command.ts'
-import type { CliArguments } from '../declaration.ts'
-import { PATHS_HELP } from '../files.ts'
-import { readFilesToCheck } from '../files-to-check.ts'
-import { formatJsonOutput } from '../formats/json.ts'
-import { reportGaps } from '../gaps.ts'
-import { createObjectNamer, describeSearchedInput, openGroupsAsCluster } from '../group.ts'
-import { INPUT_OPTIONS } from '../input-options.ts'
-import { withNamedChart } from '../named-chart.ts'
-import { createSuggestion } from '../near-misses.ts'
+import { type Command, CommandError, type ExitStatus } from '../arguments/command.ts'
+import type { CliArguments } from '../arguments/declaration.ts'
+import { createSuggestion } from '../arguments/near-misses.ts'
 import {
   CLUSTER_OPTIONS,
   formatOption,
   parseFeatureGatesOption,
   parseNamespaceOption,
   requireSingleVersion,
-} from '../options.ts'
-import { runWithProgress } from '../progress.ts'
-import { expandTargetOption, pathsOrDefault } from '../target.ts'
-import type { Terminal } from '../terminal.ts'
+} from '../arguments/options.ts'
+import { formatJsonOutput } from '../formats/json.ts'
+import { PATHS_HELP } from '../input/find-files.ts'
+import { reportGaps } from '../input/gaps.ts'
+import { createObjectNamer, describeSearchedInput, openGroupsAsCluster } from '../input/group.ts'
+import { INPUT_OPTIONS } from '../input/input-options.ts'
+import { readFilesToCheck } from '../input/load-input.ts'
+import { withNamedChart } from '../input/named-chart.ts'
+import { expandTargetOption, pathsOrDefault } from '../input/target.ts'
+import { createPaint } from '../terminal/color.ts'
+import { runWithProgress } from '../terminal/progress.ts'
+import type { Terminal } from '../terminal/terminal.ts'
 
 const OPTIONS = {
   ...formatOption(REACH_FORMATS),

@@ -3,10 +3,10 @@ import { findNearestWord } from '../../kubernetes/nearest.ts'
 import { createColumn } from '../../output/columns.ts'
 import { ruleById, ruleIds, rulePages } from '../../rules/index.ts'
 import { presetOfRule, type RulePage, ruleDocsPath } from '../../rules/rule-page.ts'
-import { createPaint, type Paint } from '../color.ts'
-import { type Command, CommandError, type ExitStatus } from '../command.ts'
-import type { CliArguments } from '../declaration.ts'
-import type { Terminal } from '../terminal.ts'
+import { type Command, CommandError, type ExitStatus } from '../arguments/command.ts'
+import type { CliArguments } from '../arguments/declaration.ts'
+import { createPaint, type Paint } from '../terminal/color.ts'
+import type { Terminal } from '../terminal/terminal.ts'
 
 const OPTIONS = {} as const
 

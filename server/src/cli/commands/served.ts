@@ -1,28 +1,28 @@
 import type { CheckOptions } from '../../api/problem.ts'
 import { isKustomization } from '../../base/file-names.ts'
-import { type Served, serveBuilt, serveText } from '../../features/query/as-served.ts'
+import { type Served, serveBuilt, serveText } from '../../features/as-served.ts'
 import { inDefaultNamespace } from '../../objects/applied-to.ts'
 import { wholeFile } from '../../workspace/files/source-file.ts'
 import { createSnapshot } from '../../workspace/snapshot/snapshot.ts'
-import type { Command, ExitStatus } from '../command.ts'
-import type { CliArguments } from '../declaration.ts'
-import { PATHS_HELP } from '../files.ts'
-import { readFilesToCheck } from '../files-to-check.ts'
-import { formatServedYaml } from '../formats/served.ts'
-import { reportGaps, targetsOfGroup } from '../gaps.ts'
-import { describeSearchedInput, type FileGroup, openFileGroup, resolveCheckOptions } from '../group.ts'
-import { INPUT_OPTIONS } from '../input-options.ts'
-import { withNamedChart } from '../named-chart.ts'
+import type { Command, ExitStatus } from '../arguments/command.ts'
+import type { CliArguments } from '../arguments/declaration.ts'
 import {
   CLUSTER_OPTIONS,
   formatOption,
   parseFeatureGatesOption,
   parseNamespaceOption,
   requireSingleVersion,
-} from '../options.ts'
-import { iterateWithProgress } from '../progress.ts'
-import { definesTarget, expandTargetOption, filterGroupsByTarget, pathsOrDefault } from '../target.ts'
-import type { Terminal } from '../terminal.ts'
+} from '../arguments/options.ts'
+import { formatServedYaml } from '../formats/served.ts'
+import { PATHS_HELP } from '../input/find-files.ts'
+import { reportGaps, targetsOfGroup } from '../input/gaps.ts'
+import { describeSearchedInput, type FileGroup, openFileGroup, resolveCheckOptions } from '../input/group.ts'
+import { INPUT_OPTIONS } from '../input/input-options.ts'
+import { readFilesToCheck } from '../input/load-input.ts'
+import { withNamedChart } from '../input/named-chart.ts'
+import { definesTarget, expandTargetOption, filterGroupsByTarget, pathsOrDefault } from '../input/target.ts'
+import { iterateWithProgress } from '../terminal/progress.ts'
+import type { Terminal } from '../terminal/terminal.ts'
 
 const OPTIONS = {
   ...formatOption(['yaml']),

@@ -2,25 +2,25 @@ import { DOWNLOAD_ADVICE } from '../../api/answer-notes.ts'
 import type { TargetSummary } from '../../api/target.ts'
 import { toPrintableLine } from '../../base/printable.ts'
 import { listTargets } from '../../features/query/targets.ts'
-import { createPaint } from '../color.ts'
-import type { Command, ExitStatus } from '../command.ts'
-import type { CliArguments } from '../declaration.ts'
-import { PATHS_HELP } from '../files.ts'
-import { readFilesToCheck } from '../files-to-check.ts'
-import { openFileGroup } from '../group.ts'
-import { INPUT_OPTIONS } from '../input-options.ts'
-import { withNamedChart } from '../named-chart.ts'
+import type { Command, ExitStatus } from '../arguments/command.ts'
+import type { CliArguments } from '../arguments/declaration.ts'
 import {
   formatOption,
   NAMESPACE_OPTION,
   parseNamespaceOption,
   requireSingleVersion,
   VERSION_OPTION,
-} from '../options.ts'
-import { BUILDING, runWithProgress } from '../progress.ts'
-import type { View } from '../report.ts'
-import { expandTargetOption, filterGroupsByTarget, pathsOrDefault } from '../target.ts'
-import type { Terminal } from '../terminal.ts'
+} from '../arguments/options.ts'
+import type { View } from '../check/report.ts'
+import { PATHS_HELP } from '../input/find-files.ts'
+import { openFileGroup } from '../input/group.ts'
+import { INPUT_OPTIONS } from '../input/input-options.ts'
+import { readFilesToCheck } from '../input/load-input.ts'
+import { withNamedChart } from '../input/named-chart.ts'
+import { expandTargetOption, filterGroupsByTarget, pathsOrDefault } from '../input/target.ts'
+import { createPaint } from '../terminal/color.ts'
+import { BUILDING, runWithProgress } from '../terminal/progress.ts'
+import type { Terminal } from '../terminal/terminal.ts'
 
 const FORMATS = ['text', 'json'] as const
 

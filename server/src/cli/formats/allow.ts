@@ -11,7 +11,7 @@ import {
   formatOtherEditsComment,
   formatSideEffectsComment,
 } from '../../output/edit-comments.ts'
-import type { Terminal } from '../terminal.ts'
+import type { Terminal } from '../terminal/terminal.ts'
 import { type FileChange, formatPatch } from './patch.ts'
 
 export const ALLOW_FORMATS = ['text', 'json'] as const

@@ -4,8 +4,8 @@ import { toPrintableLine } from '../../base/printable.ts'
 import { groupCoverageRows } from '../../features/query/coverage-rows.ts'
 import { formatLogCoverage, type LogWords } from '../../node/audit-log/words.ts'
 import { createColumn } from '../../output/columns.ts'
-import { createPaint, type Paint } from '../color.ts'
-import type { View } from '../report.ts'
+import type { View } from '../check/report.ts'
+import { createPaint, type Paint } from '../terminal/color.ts'
 
 export const COVERAGE_FORMATS = ['text', 'markdown', 'json'] as const
 

@@ -1,7 +1,7 @@
 import { formatFileLine } from '../../api/answer-notes.ts'
 import type { RequestProblem } from '../../api/request.ts'
 import { toPrintableLine } from '../../base/printable.ts'
-import type { NameObject } from '../report.ts'
+import type { NameObject } from '../input/group.ts'
 
 /** Prints the places that cause a pasted error, one on each line. */
 export function formatErrorCauses(

@@ -20,9 +20,9 @@ import { quoteForShell } from '../../base/shell.ts'
 import { capitalize } from '../../base/wording.ts'
 import { summarizeCommand } from '../../features/query/overall.ts'
 import { createColumn } from '../../output/columns.ts'
-import { formatRequestTitle } from '../../request/format-request.ts'
-import { createPaint, type Paint } from '../color.ts'
-import type { View } from '../report.ts'
+import { formatRequestTitle } from '../../request/line/format-request.ts'
+import type { View } from '../check/report.ts'
+import { createPaint, type Paint } from '../terminal/color.ts'
 import { formatJsonOutput } from './json.ts'
 
 /** One request with all explanations. */

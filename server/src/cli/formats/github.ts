@@ -1,5 +1,5 @@
 import type { Problem, Severity } from '../../api/problem.ts'
-import { type CheckReport, describeSkippedExpectations, type View } from '../report.ts'
+import { type CheckReport, describeSkippedExpectations, type View } from '../check/report.ts'
 
 const COMMAND: Record<Severity, string> = { error: 'error', warning: 'warning', information: 'notice', hint: 'notice' }
 

@@ -3,7 +3,7 @@ import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { toPrintableLine } from '../../base/printable.ts'
 import { wrapWords } from '../../base/wording.ts'
 import { createColumn } from '../../output/columns.ts'
-import type { Paint } from '../color.ts'
+import type { Paint } from '../terminal/color.ts'
 
 export interface GrantRow {
   /** What is granted, or to whom. Its cells are empty if the row continues the previous one. */

@@ -1,11 +1,11 @@
+import { VERSION } from '../arguments/version.ts'
 import {
   type CheckFormat,
   type CheckReport,
   type ExpectationResult,
   statusOfExpectation,
   type View,
-} from '../report.ts'
-import { VERSION } from '../version.ts'
+} from '../check/report.ts'
 import { formatGithubReport } from './github.ts'
 import { formatJsonOutput } from './json.ts'
 import { formatJunitReport } from './junit.ts'

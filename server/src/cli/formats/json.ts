@@ -1,5 +1,5 @@
 import type { Range } from '../../api/text.ts'
-import { pathInObject, type View } from '../report.ts'
+import { pathInObject, type View } from '../check/report.ts'
 
 interface Placed {
   uri?: string

@@ -1,6 +1,6 @@
 import type { Problem } from '../../api/problem.ts'
 import { groupBy } from '../../base/group-by.ts'
-import { type CheckReport, formatExpectationTitle, hasSeverityAtLeast, type View } from '../report.ts'
+import { type CheckReport, formatExpectationTitle, hasSeverityAtLeast, type View } from '../check/report.ts'
 
 /**
  * JUnit XML: a suite for each file, and a case for each expectation and each other problem. Errors are failures, and so

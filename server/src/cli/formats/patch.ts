@@ -2,9 +2,9 @@ import { relative } from 'node:path'
 import { createTwoFilesPatch, FILE_HEADERS_ONLY } from 'diff'
 import { withForwardSlashes } from '../../node/files/configuration.ts'
 import { BYTE_ORDER_MARK } from '../../node/files/decode.ts'
-import { createPaint } from '../color.ts'
-import type { Terminal } from '../terminal.ts'
-import type { TextFile } from '../text-file.ts'
+import type { TextFile } from '../input/text-file.ts'
+import { createPaint } from '../terminal/color.ts'
+import type { Terminal } from '../terminal/terminal.ts'
 
 export interface FileChange {
   file: TextFile

@@ -5,9 +5,9 @@ import { groupBy } from '../../base/group-by.ts'
 import { toPrintableLine } from '../../base/printable.ts'
 import { formatCount, ITEMS_LIMIT, listFirstNames, listFirstTexts } from '../../base/wording.ts'
 import { flowKey } from '../../request/flow/flow.ts'
-import { formatRequestTitle } from '../../request/format-request.ts'
-import { compareWithLog, ENTRY_VERDICTS, hasAccessVerdict, type JudgedEntry } from '../log/replay.ts'
-import type { LogEntry, RequestLog } from '../log/request-log.ts'
+import { formatRequestTitle } from '../../request/line/format-request.ts'
+import { compareWithLog, ENTRY_VERDICTS, hasAccessVerdict, type JudgedEntry } from '../questions/replay.ts'
+import type { LogEntry, RequestLog } from '../questions/request-log.ts'
 
 /** Formats the counts, and for audit events and flows, those whose answers need attention. */
 export function formatReplaySummary(judged: readonly JudgedEntry[], log: RequestLog): string[] {

@@ -6,9 +6,15 @@ import type { Range } from '../../api/text.ts'
 import { rulePages } from '../../rules/index.ts'
 import { formatRuleMarkdown } from '../../rules/markdown.ts'
 import { type RulePage, ruleDocsPath } from '../../rules/rule-page.ts'
-import { STDIN_URI } from '../files.ts'
-import { type CheckReport, describeSkippedExpectations, isFailedReport, pathInObject, type View } from '../report.ts'
-import { VERSION } from '../version.ts'
+import { VERSION } from '../arguments/version.ts'
+import {
+  type CheckReport,
+  describeSkippedExpectations,
+  isFailedReport,
+  pathInObject,
+  type View,
+} from '../check/report.ts'
+import { STDIN_URI } from '../input/find-files.ts'
 import { splitLines } from './excerpt.ts'
 
 const SCHEMA = 'https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json'

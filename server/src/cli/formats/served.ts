@@ -1,7 +1,7 @@
 import { isCollection, isScalar } from 'yaml'
 import type { ServedObject } from '../../api/served-object.ts'
+import { createPrintableDocument, printDocument } from '../../yaml/edit/print.ts'
 import { collapsePlaceholders, PLACEHOLDER } from '../../yaml/placeholder.ts'
-import { createPrintableDocument, printDocument } from '../../yaml/print.ts'
 
 /** The object as YAML, with a comment at each difference from the file. */
 export function formatServedYaml({ object, differences }: ServedObject): string {

@@ -5,17 +5,17 @@ import { groupBy } from '../../base/group-by.ts'
 import { memoize } from '../../base/memoize.ts'
 import { toPrintableLine } from '../../base/printable.ts'
 import { CONFIG_FILE } from '../../config/config.ts'
-import { createPaint, type Paint } from '../color.ts'
 import {
   type CheckReport,
   describeSkippedExpectations,
   isFailedReport,
-  type NameObject,
   riskOfFixes,
   SEVERITIES,
   statusOfExpectation,
   type View,
-} from '../report.ts'
+} from '../check/report.ts'
+import type { NameObject } from '../input/group.ts'
+import { createPaint, type Paint } from '../terminal/color.ts'
 import { extractExcerpt, splitLines } from './excerpt.ts'
 
 /** For people: one block for each problem. Its first line is "file:line:column: severity: message [rule]". */

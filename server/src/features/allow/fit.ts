@@ -14,7 +14,7 @@ import { type InstalledChart, installedChartOf } from '../../workspace/charts/in
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { readObjectName } from '../../workspace/targets/resource.ts'
 import { checkDocumentTask } from '../check/diagnostics.ts'
-import { findKeyInTemplate } from './template.ts'
+import { findKeyInTemplate } from '../fix/source-edits/template.ts'
 
 const isFromChart = (object: KubernetesObject | undefined, { chart }: InstalledChart): boolean =>
   object !== undefined && installedChartOf(object)?.chart === chart

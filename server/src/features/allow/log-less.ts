@@ -7,7 +7,7 @@ import type { Allowance } from '../../api/allow.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import type { ApiRequest, Request } from '../../api/request.ts'
 import { mapTask, type Task } from '../../base/task.ts'
-import { formatRequestTitle } from '../../request/format-request.ts'
+import { formatRequestTitle } from '../../request/line/format-request.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { logRequest } from './log.ts'
 

@@ -10,24 +10,24 @@ import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { readObjectName } from '../../workspace/targets/resource.ts'
 import type { Change, Json } from '../../yaml/change.ts'
 import { isSameJson } from '../../yaml/edit/difference.ts'
+import { editsForChanges } from '../../yaml/edit/edit.ts'
 import { detectLineEnding } from '../../yaml/edit/lines.ts'
 import { addDocumentsAfter } from '../../yaml/edit/new-document.ts'
+import { createPrintableDocument, printDocument, printObject } from '../../yaml/edit/print.ts'
 import { detectStyleAround } from '../../yaml/edit/style.ts'
-import { editsForChanges } from '../../yaml/edit.ts'
 import { fieldOf } from '../../yaml/fields.ts'
 import { nodeAt } from '../../yaml/locate.ts'
-import { createPrintableDocument, printDocument, printObject } from '../../yaml/print.ts'
 import type { Node } from '../../yaml/tree.ts'
-import { withoutAddedLabels } from './changes.ts'
-import { type FileEdit, findDocumentOffset, mapStrings, placeEditsInFile } from './file-edit.ts'
-import { createReleaseNameMask } from './release.ts'
+import { withoutAddedLabels } from '../fix/source-edits/changes.ts'
+import { type FileEdit, findDocumentOffset, mapStrings, placeEditsInFile } from '../fix/source-edits/file-edit.ts'
+import { createReleaseNameMask } from '../fix/source-edits/release.ts'
 import {
   findEnclosingBlocks,
   findKeyInTemplate,
   insertAfterTemplateKey,
   isInRangeLoop,
   type TemplateKey,
-} from './template.ts'
+} from '../fix/source-edits/template.ts'
 
 type Value = { [key: string]: Json }
 

@@ -5,7 +5,7 @@
 
 import type { PermissionChange } from '../../api/diff.ts'
 import type { Request } from '../../api/request.ts'
-import { isScopeCutOff } from '../../request/normalize.ts'
+import { isScopeCutOff } from '../../request/model/normalize.ts'
 import { listParticipants } from '../../workspace/target-selection/participants.ts'
 
 /** Where a request comes from. `pasted` is one error or event, and `log` is a text with any number of them. */

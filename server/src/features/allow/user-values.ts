@@ -6,14 +6,14 @@ import { toFolderPrefix } from '../../workspace/files/paths.ts'
 import type { SourceFile } from '../../workspace/files/source-file.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import type { Change } from '../../yaml/change.ts'
+import { editsForChanges } from '../../yaml/edit/edit.ts'
 import { detectLineEnding } from '../../yaml/edit/lines.ts'
-import { editsForChanges } from '../../yaml/edit.ts'
+import { createPrintableDocument, printDocument } from '../../yaml/edit/print.ts'
 import { nodeAt } from '../../yaml/locate.ts'
-import { parseDocument } from '../../yaml/parse-document.ts'
+import { parseDocument } from '../../yaml/parse/parse-document.ts'
 import type { Path } from '../../yaml/path.ts'
-import { createPrintableDocument, printDocument } from '../../yaml/print.ts'
 import { isCollection, type Node } from '../../yaml/tree.ts'
-import { type FileEdit, placeEditsInFile } from './file-edit.ts'
+import { type FileEdit, placeEditsInFile } from '../fix/source-edits/file-edit.ts'
 
 /** The location of a values mapping in a document. The mapping may not exist yet. */
 export interface ValuesPlace {

@@ -15,8 +15,8 @@ import {
 } from '../../workspace/charts/policy-templates.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import type { Change, Json } from '../../yaml/change.ts'
-import type { FileEdit } from './file-edit.ts'
-import { namesRelease, withoutReleaseLabels } from './release.ts'
+import type { FileEdit } from '../fix/source-edits/file-edit.ts'
+import { namesRelease, withoutReleaseLabels } from '../fix/source-edits/release.ts'
 import { findValuesPlace, writeValues } from './user-values.ts'
 
 /** A candidate edit that is written as values. */

@@ -1,7 +1,7 @@
 import type { Problem, ProposedFix } from '../../api/problem.ts'
 import type { TextEdit } from '../../api/text.ts'
 import type { StreamDocument } from '../../yaml/document.ts'
-import { parseDocument } from '../../yaml/parse-document.ts'
+import { parseDocument } from '../../yaml/parse/parse-document.ts'
 import { createEditedText, toDocumentEdits } from '../fix/apply-fixes.ts'
 
 /**

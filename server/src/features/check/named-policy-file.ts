@@ -7,7 +7,7 @@ import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import type { SupportedObject } from '../../workspace/snapshot/supported-objects.ts'
 import type { StreamDocument } from '../../yaml/document.ts'
 import { deref, fieldOf } from '../../yaml/fields.ts'
-import { parseFirstDocument } from '../../yaml/open-file.ts'
+import { parseFirstDocument } from '../../yaml/parse/open-file.ts'
 
 const isWholePolicy = ({ analyzer, object }: SupportedObject): boolean =>
   analyzer.id === 'audit-policy' && object.index + object.path.length + object.outerPath.length === 0

@@ -5,15 +5,17 @@ import type { Finding } from '../../analyzers/contract/finding.ts'
 import { analyzers } from '../../analyzers/index.ts'
 import type { CheckOptions } from '../../api/problem.ts'
 import { groupBy } from '../../base/group-by.ts'
+import { type Chart, readChartObject } from '../../cluster/chart.ts'
 import { formatMinors, listMinors, type Minor, resolveVersionRange } from '../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
+import { documentAsObject } from '../../objects/whole-object.ts'
 import type { FindOld } from '../../workspace/baseline.ts'
 import { type Cluster, getClusterPart } from '../../workspace/snapshot/cluster.ts'
+import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import type { SupportedObject } from '../../workspace/snapshot/supported-objects.ts'
 import { createTogetherTest } from '../../workspace/snapshot/together.ts'
 import { admittedPolicies } from '../../workspace/target-selection/admitted.ts'
 import { withAssumedVersion } from './assumed-version.ts'
-import { findChartOfTemplate } from './chart-of.ts'
 import type { CheckSettings } from './check-settings.ts'
 import { withoutTemplateArtifacts } from './template-findings.ts'
 
@@ -126,3 +128,11 @@ function admittedIn(cluster: Cluster, analyzer: Analyzer, options: CheckOptions)
  */
 export const identifyFindingPlace = ({ finding: { rule, at } }: Pick<AnalyzerFinding, 'finding'>): string =>
   JSON.stringify([rule, at.path, at.part, at.inside, at.span?.start])
+
+/** Finds the chart whose templates folder contains the object's file. */
+export function findChartOfTemplate({ uri }: KubernetesObject, { files }: Snapshot): Chart | undefined {
+  const end = `/${uri}`.lastIndexOf('/templates/')
+  const file = end < 0 ? undefined : files.get(`${uri.slice(0, end)}Chart.yaml`)
+  const [object] = file?.documents().flatMap(({ document }) => documentAsObject(file.uri, document) ?? []) ?? []
+  return object && readChartObject(object)
+}

@@ -7,7 +7,7 @@ import { analyzers } from '../../analyzers/index.ts'
 import type { CheckOptions } from '../../api/problem.ts'
 import { isForcedAuditPolicy } from '../../workspace/snapshot/supported-objects.ts'
 import type { StreamDocument } from '../../yaml/document.ts'
-import { searchedTextOf } from '../../yaml/schemas.ts'
+import { searchedTextOf } from '../../yaml/parse/schemas.ts'
 import { missingSeparatorFindings } from './missing-separator.ts'
 import { reportNotAMapping, syntaxFindings } from './syntax.ts'
 

@@ -1,7 +1,7 @@
 import type { Position, TextEdit } from '../../api/text.ts'
 import type { FeatureOptions } from '../../workspace/feature-options.ts'
 import type { YamlStream } from '../../yaml/document.ts'
-import { parseEditedDocument } from '../../yaml/parse-document.ts'
+import { parseEditedDocument } from '../../yaml/parse/parse-document.ts'
 import { documentAt, offsetAt } from '../../yaml/position.ts'
 import { labelWithoutDash } from './completion/at-cursor.ts'
 import { completeInDocument } from './completion.ts'

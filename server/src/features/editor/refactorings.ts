@@ -1,11 +1,11 @@
 import type { Position, TextEdit } from '../../api/text.ts'
 import { createCheckContext, type FeatureOptions } from '../../workspace/feature-options.ts'
+import { findPolicyAt } from '../../workspace/object-at.ts'
 import type { YamlStream } from '../../yaml/document.ts'
 import { pathAt } from '../../yaml/locate.ts'
 import { documentAt } from '../../yaml/position.ts'
 import { planEdits } from '../fix/plan-edits.ts'
 import { toExpectation } from '../query/comments/to-expectation.ts'
-import { findPolicyAt } from './object-at.ts'
 
 /** A refactoring that is offered as a code action. */
 export interface RefactoringData {

@@ -1,7 +1,7 @@
 import type { ApiRequest, Request } from '../../api/request.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { flatMapTask, runSync, type Task } from '../../base/task.ts'
-import { formatRequestTitle } from '../../request/format-request.ts'
+import { formatRequestTitle } from '../../request/line/format-request.ts'
 import { findShortRequestLine } from '../../request/request-line.ts'
 import { createCheckContext, type FeatureOptions } from '../../workspace/feature-options.ts'
 import type { SupportedObject } from '../../workspace/snapshot/supported-objects.ts'

@@ -10,8 +10,8 @@ import {
   supportedObjects,
 } from '../../workspace/snapshot/supported-objects.ts'
 import type { StreamDocument } from '../../yaml/document.ts'
-import { parseFirstDocument } from '../../yaml/open-file.ts'
-import { parseStream } from '../../yaml/stream.ts'
+import { parseFirstDocument } from '../../yaml/parse/open-file.ts'
+import { parseStream } from '../../yaml/parse/stream.ts'
 import { findTemplateParts } from '../../yaml/template/find-parts.ts'
 
 /** A risk of a fix (a behavior change that the author must approve), and the affected lines of the file. */

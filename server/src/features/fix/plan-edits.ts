@@ -1,10 +1,10 @@
 import type { TextEdit } from '../../api/text.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { Change, FixPlan } from '../../yaml/change.ts'
+import { editsForChanges } from '../../yaml/edit/edit.ts'
 import { keepComments } from '../../yaml/edit/keep-comments.ts'
 import { addDocumentsAfter } from '../../yaml/edit/new-document.ts'
-import { editsForChanges } from '../../yaml/edit.ts'
-import { toHostFileEdits } from '../../yaml/embedded.ts'
+import { toHostFileEdits } from '../../yaml/embedded/embedded.ts'
 
 /**
  * Converts a fix plan to text edits, including new objects and changes to the embedding document. Returns [] if the

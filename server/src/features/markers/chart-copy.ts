@@ -3,9 +3,13 @@
  * chart's users get a 403.
  */
 
-import { createGrantTest, splitGrantedRules, withoutResourceNames } from '../../analyzers/rbac/markers/permissions.ts'
-import type { IndexedRole } from '../../analyzers/rbac/model.ts'
-import { indexRbac } from '../../analyzers/rbac/rbac-index.ts'
+import {
+  createGrantTest,
+  splitGrantedRules,
+  withoutResourceNames,
+} from '../../analyzers/rbac/analysis/markers/permissions.ts'
+import { indexRbac } from '../../analyzers/rbac/evaluate/rbac-index.ts'
+import type { IndexedRole } from '../../analyzers/rbac/model/model.ts'
 import { ROLES_AND_BINDINGS } from '../../analyzers/rbac/reads.ts'
 import type { CheckOptions } from '../../api/problem.ts'
 import type { GrantedRule } from '../../api/request.ts'

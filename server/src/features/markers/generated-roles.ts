@@ -2,11 +2,11 @@
  * Finds the kubebuilder RBAC markers in a snapshot's Go files, and the roles that controller-gen generated from them.
  */
 
-import { matchRolesToMarkerFiles } from '../../analyzers/rbac/markers/match-roles.ts'
-import { isEffectiveMarker, type Marker, parseMarkers } from '../../analyzers/rbac/markers/parse.ts'
-import { createGrantTest, splitGrantedRule } from '../../analyzers/rbac/markers/permissions.ts'
-import type { IndexedRole } from '../../analyzers/rbac/model.ts'
-import { indexRbac } from '../../analyzers/rbac/rbac-index.ts'
+import { matchRolesToMarkerFiles } from '../../analyzers/rbac/analysis/markers/match-roles.ts'
+import { isEffectiveMarker, type Marker, parseMarkers } from '../../analyzers/rbac/analysis/markers/parse.ts'
+import { createGrantTest, splitGrantedRule } from '../../analyzers/rbac/analysis/markers/permissions.ts'
+import { indexRbac } from '../../analyzers/rbac/evaluate/rbac-index.ts'
+import type { IndexedRole } from '../../analyzers/rbac/model/model.ts'
 import type { GrantedRule } from '../../api/request.ts'
 import type { Range } from '../../api/text.ts'
 import { isGoFile, isGoSource, mayHaveGoMarkers } from '../../base/file-names.ts'

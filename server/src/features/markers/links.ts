@@ -1,18 +1,18 @@
 /** Links the rules of a generated role to their kubebuilder markers. */
 
 import type { StepDraft } from '../../analyzers/contract/explanation.ts'
-import { LIST_ARGUMENTS } from '../../analyzers/rbac/markers/parse.ts'
-import { indexRbac } from '../../analyzers/rbac/rbac-index.ts'
+import { LIST_ARGUMENTS } from '../../analyzers/rbac/analysis/markers/parse.ts'
+import { indexRbac } from '../../analyzers/rbac/evaluate/rbac-index.ts'
 import type { TraceStep } from '../../api/explanation.ts'
 import type { GrantedRule, Request } from '../../api/request.ts'
 import type { Position, Range } from '../../api/text.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { createReader } from '../../objects/struct-reader.ts'
+import { findPolicyAt } from '../../workspace/object-at.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import type { YamlStream } from '../../yaml/document.ts'
 import type { Path } from '../../yaml/path.ts'
 import { spotAt } from '../../yaml/spot.ts'
-import { findPolicyAt } from '../editor/object-at.ts'
 import { findGeneratedRole, findMarkersForRule, formatMarkerPlace, rangeInFile } from './generated-roles.ts'
 
 export interface MarkerLink {

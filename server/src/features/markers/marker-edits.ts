@@ -4,10 +4,10 @@
  */
 
 import type { ObjectEdit } from '../../analyzers/contract/candidate-edit.ts'
-import { joinGrantedRules } from '../../analyzers/rbac/diff/join-rules.ts'
-import { isEffectiveMarker } from '../../analyzers/rbac/markers/parse.ts'
-import { createGrantTest, splitGrantedRules } from '../../analyzers/rbac/markers/permissions.ts'
-import { addToMarkers, formatMarker, scoreMarkerCloseness } from '../../analyzers/rbac/markers/write.ts'
+import { joinGrantedRules } from '../../analyzers/rbac/analysis/join-rules.ts'
+import { isEffectiveMarker } from '../../analyzers/rbac/analysis/markers/parse.ts'
+import { createGrantTest, splitGrantedRules } from '../../analyzers/rbac/analysis/markers/permissions.ts'
+import { addToMarkers, formatMarker, scoreMarkerCloseness } from '../../analyzers/rbac/analysis/markers/write.ts'
 import type { CheckOptions } from '../../api/problem.ts'
 import type { GrantedRule } from '../../api/request.ts'
 import { groupBy } from '../../base/group-by.ts'
@@ -15,7 +15,7 @@ import type { Task } from '../../base/task.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { installedChartOf } from '../../workspace/charts/install.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
-import type { FileEdit } from '../allow/file-edit.ts'
+import type { FileEdit } from '../fix/source-edits/file-edit.ts'
 import { type ChartCopy, createChartTest, findChartCopies } from './chart-copy.ts'
 import {
   findGeneratedRole,

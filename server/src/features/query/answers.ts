@@ -20,7 +20,7 @@ import { completedTask, mapTask, type Task } from '../../base/task.ts'
 import { resolveVersionRange } from '../../kubernetes/version.ts'
 import { FILES_NAMESPACE } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { isLoopbackConnection } from '../../request/connection.ts'
+import { isLoopbackConnection } from '../../request/line/connection.ts'
 import { type Answer, askSnapshot } from '../../workspace/answers/ask.ts'
 import type { SnapshotQuery } from '../../workspace/answers/context.ts'
 import {

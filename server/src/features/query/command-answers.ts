@@ -1,6 +1,6 @@
 import type { AnalyzerId, ExplanationDraft } from '../../analyzers/contract/explanation.ts'
 import type { Request } from '../../api/request.ts'
-import { formatRequestTitle } from '../../request/format-request.ts'
+import { formatRequestTitle } from '../../request/line/format-request.ts'
 
 export interface RequestAnswers<E = ExplanationDraft> {
   request: Request

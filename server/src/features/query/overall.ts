@@ -1,9 +1,9 @@
 import type { ExplanationDraft } from '../../analyzers/contract/explanation.ts'
 import type { Explanation, RbacOutcome, VerdictWord } from '../../api/explanation.ts'
 import type { ApiRequest, Request } from '../../api/request.ts'
-import { formatRequestTitle } from '../../request/format-request.ts'
 import { EXISTS, IS_NEW } from '../../request/kubectl/commands.ts'
-import { isDefaultUser } from '../../request/user.ts'
+import { formatRequestTitle } from '../../request/line/format-request.ts'
+import { isDefaultUser } from '../../request/model/user.ts'
 import { chooseVerdictWord } from './verdict.ts'
 
 /** The answer for a command that sends several requests. */

@@ -1,6 +1,6 @@
 /** The functions of Go and Sprig 3.3 for lists and maps. */
-import { failRendering } from '../failure.ts'
-import { toSprigString } from '../format.ts'
+import { failRendering } from '../model/failure.ts'
+import { toSprigString } from '../model/format.ts'
 import {
   copyItem,
   createList,
@@ -19,7 +19,7 @@ import {
   spendEntries,
   spendKey,
   type Value,
-} from '../value.ts'
+} from '../model/value.ts'
 import { defineFunction, type Functions } from './signature.ts'
 import { byteLength, sliceBytes } from './strings.ts'
 

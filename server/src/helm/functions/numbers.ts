@@ -1,5 +1,5 @@
 /** Comparisons, defaults and arithmetic of Go, Sprig 3.3 and Helm. */
-import { failRendering, spendSteps } from '../failure.ts'
+import { failRendering, spendSteps } from '../model/failure.ts'
 import {
   createList,
   goKindOf,
@@ -10,7 +10,7 @@ import {
   isList,
   isTruthy,
   type Value,
-} from '../value.ts'
+} from '../model/value.ts'
 import { defineFunction, type Functions, isUnknownValue, requireKnown } from './signature.ts'
 
 /** int and int64 can be compared with each other, but not with float64. */

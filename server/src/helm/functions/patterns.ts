@@ -1,8 +1,8 @@
 /** The functions of Sprig 3.3 for regular expressions. */
 import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
-import { spendCharacters } from '../failure.ts'
-import { findPatternMatches, isValidGoPattern, type Match, quotePattern } from '../pattern.ts'
-import { createStringList, NIL_LIST } from '../value.ts'
+import { spendCharacters } from '../model/failure.ts'
+import { createStringList, NIL_LIST } from '../model/value.ts'
+import { findPatternMatches, isValidGoPattern, type Match, quotePattern } from './pattern.ts'
 import { defineFunction, type Functions, requireKnown } from './signature.ts'
 
 /**

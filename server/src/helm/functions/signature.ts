@@ -1,9 +1,9 @@
 /** Checks and converts the arguments of functions, as Go's reflection and Sprig's casts do. */
 import { parseFloat64, parseYamlInteger } from '../../yaml/number.ts'
 import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
-import { failAsUnsupported, failRendering, spendCharacters, spendSteps } from '../failure.ts'
-import { deriveTraced, isTraced, type Traced } from '../trace.ts'
-import { type Dict, goTypeOf, integerOfValue, isDict, isList, type List, type Value } from '../value.ts'
+import { failAsUnsupported, failRendering, spendCharacters, spendSteps } from '../model/failure.ts'
+import { deriveTraced, isTraced, type Traced } from '../model/trace.ts'
+import { type Dict, goTypeOf, integerOfValue, isDict, isList, type List, type Value } from '../model/value.ts'
 
 /** undefined is Go's "no value". Unlike nil, it allows any field access, and is accepted as an empty map. */
 export type Result = Value | Traced | undefined

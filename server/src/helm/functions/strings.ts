@@ -1,10 +1,10 @@
 /** The functions of Sprig 3.3 for strings. */
 import { PLACEHOLDER } from '../../yaml/placeholder.ts'
-import { failAsUnsupported, failRendering, spendCharacters, spendSteps } from '../failure.ts'
-import { formatGoValue, printf, quoteTemplateString, toSprigString } from '../format.ts'
-import { containsText, splitAtSeparator } from '../text-search.ts'
-import { createDict, createStringList, isList, type Value } from '../value.ts'
+import { failAsUnsupported, failRendering, spendCharacters, spendSteps } from '../model/failure.ts'
+import { formatGoValue, printf, quoteTemplateString, toSprigString } from '../model/format.ts'
+import { createDict, createStringList, isList, type Value } from '../model/value.ts'
 import { defineFunction, type Functions, requireKnown } from './signature.ts'
+import { containsText, splitAtSeparator } from './text-search.ts'
 
 /** Go counts bytes. A placeholder is one random character. */
 const isOneByteEach = (text: string): boolean => !/[\u0080-\udfff\ue001-\uffff]/.test(text)

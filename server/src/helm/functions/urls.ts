@@ -1,8 +1,8 @@
 /** Sprig's functions for URLs, which use Go's net/url. */
 import { utf8ToBytes } from '@noble/hashes/utils.js'
-import { failAsUnsupported, failRendering, spendCharacters } from '../failure.ts'
-import { formatHex } from '../format.ts'
-import { createDict, type Dict, type Value } from '../value.ts'
+import { failAsUnsupported, failRendering, spendCharacters } from '../model/failure.ts'
+import { formatHex } from '../model/format.ts'
+import { createDict, type Dict, type Value } from '../model/value.ts'
 import { defineFunction, type Functions } from './signature.ts'
 
 function parseUrl(url: string): Value {

@@ -2,6 +2,8 @@
 
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { PLACEHOLDER } from '../../yaml/placeholder.ts'
+import { FUNCTIONS, findTemplateMethod } from '../functions/index.ts'
+import { defineFunction, invokeFunction, type Result, toPlainValue } from '../functions/signature.ts'
 import {
   failAsUnsupported,
   failRendering,
@@ -9,11 +11,17 @@ import {
   spendCharacters,
   spendSteps,
   toRenderError,
-} from '../failure.ts'
-import { formatGoValue } from '../format.ts'
-import { FUNCTIONS, findTemplateMethod } from '../functions/index.ts'
-import { defineFunction, invokeFunction, type Result, toPlainValue } from '../functions/signature.ts'
-import { isTraced, joinTracedPieces, NOWHERE, type Piece, replaceInTraced, type Source, type Traced } from '../trace.ts'
+} from '../model/failure.ts'
+import { formatGoValue } from '../model/format.ts'
+import {
+  isTraced,
+  joinTracedPieces,
+  NOWHERE,
+  type Piece,
+  replaceInTraced,
+  type Source,
+  type Traced,
+} from '../model/trace.ts'
 import {
   type Dict,
   goTypeOf,
@@ -24,7 +32,7 @@ import {
   sortedEntries,
   spendKey,
   type Value,
-} from '../value.ts'
+} from '../model/value.ts'
 import { type Command, type Control, type Operand, type Pipeline, parseTemplate, type Statement } from './parse.ts'
 
 export interface Template {

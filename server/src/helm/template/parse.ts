@@ -1,8 +1,8 @@
 /** The grammar of Go's text/template. Variables become numbered slots of their template. */
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { Span } from '../../yaml/tree.ts'
-import { failRendering, toRenderError } from '../failure.ts'
-import type { Value } from '../value.ts'
+import { failRendering, toRenderError } from '../model/failure.ts'
+import type { Value } from '../model/value.ts'
 import { type Part, parseTemplateConstant, scanTemplate, type Token } from './scan.ts'
 
 export type Operand = { fields: string[] } & (

@@ -1,7 +1,8 @@
 /** Splits a template into text and actions, like text/template/parse/lex.go in Go 1.26. */
 import { parseFloat64, parseYamlInteger } from '../../yaml/number.ts'
 import type { Span } from '../../yaml/tree.ts'
-import { failRendering } from '../failure.ts'
+import { failRendering } from '../model/failure.ts'
+import { ESCAPES } from '../model/format.ts'
 
 export interface Token {
   text: string
@@ -70,9 +71,6 @@ export function* scanTemplate(text: string, position: Span): Generator<Part, und
     while (closerLength === 4 && isSpace(text[at])) at++
   }
 }
-
-/** The letters after a backslash in Go's strings, and what they mean. */
-export const ESCAPES = { letters: 'abfnrtv\\"\'', characters: '\x07\b\f\n\r\t\v\\"\'' }
 
 function unquote(token: string): string {
   if (token.startsWith('`')) return token.slice(1, -1).replaceAll('\r', '')

@@ -1,28 +1,31 @@
 import type { Diagnostic } from 'vscode-languageserver'
 import type { CheckOptions, Problem } from '../../api/problem.ts'
+import { memoize, memoizeByObject } from '../../base/memoize.ts'
 import { runSync, type Task } from '../../base/task.ts'
 import { listConfiguredExpectations } from '../../config/expectations.ts'
 import { findExtraDocumentProblems, readConfig } from '../../config/read-config.ts'
 import { checkConfiguredExpectations, checkDocumentTask } from '../../features/check/diagnostics.ts'
 import { findFinishedProblems } from '../../features/check/unfinished.ts'
 import { hasExpectations } from '../../features/query/comments/read.ts'
+import { formatMinor, type Minor } from '../../kubernetes/version.ts'
 import { ruleIds } from '../../rules/index.ts'
 import type { FindOld } from '../../workspace/baseline.ts'
 import { resolvePath } from '../../workspace/files/paths.ts'
+import { withServerVersion } from '../../workspace/snapshot/audit-setup.ts'
 import { createSnapshot, type Snapshot } from '../../workspace/snapshot/snapshot.ts'
+import { supportedObjects } from '../../workspace/snapshot/supported-objects.ts'
 import type { StreamDocument, YamlDocument } from '../../yaml/document.ts'
-import { parseDocument } from '../../yaml/parse-document.ts'
-import { parseStream } from '../../yaml/stream.ts'
-import { type Converter, streamOfDocument } from '../convert.ts'
+import { parseDocument } from '../../yaml/parse/parse-document.ts'
+import { parseStream } from '../../yaml/parse/stream.ts'
+import { type Converter, moveRange, streamOfDocument } from '../connection/convert.ts'
 import type { Baselines } from '../files/baselines.ts'
+import { findDocumentOfObject } from '../files/located-object.ts'
 import { isConfigurationUri } from '../files/shared-uris.ts'
 import type { Workspace } from '../files/workspace.ts'
-import { findDocumentOfObject } from '../located-object.ts'
-import { cachePerDocument, type DocumentCache, type StandaloneDocument } from '../per-document.ts'
-import { type Selections, snapshotWithTarget } from '../selection.ts'
-import { optionsWithApiServerVersion } from '../server-version.ts'
+import { type Selections, snapshotWithTarget } from '../settings/selection.ts'
+import { cachePerDocument, type DocumentCache, type StandaloneDocument } from './per-document.ts'
 import { documentsOfProblems, type Locate } from './place-diagnostic.ts'
-import { type DiagnosticWriter, moveRange, toDiagnostic } from './to-diagnostic.ts'
+import { type DiagnosticWriter, toDiagnostic } from './to-diagnostic.ts'
 
 /** The cached check result of one YAML document. Line numbers are relative to the document's start. */
 export interface Checked {
@@ -208,3 +211,25 @@ export function fileContextWithoutBuild(
 
 /** No real revision has this number, so results from incomplete files are checked again after all files were read. */
 const REVISION_WHILE_READING = -1
+
+/** The options for a file. If it is the audit policy of a kube-apiserver, all features use the version of that server. */
+export function optionsWithApiServerVersion(uri: string, snapshot: Snapshot, options: CheckOptions): CheckOptions {
+  const firstDocument = snapshot.files.get(uri)?.stream().documents[0]
+  if (options.kubernetesVersion !== undefined || !firstDocument) return options
+  if (!MAY_BE_AUDIT_POLICY.test(firstDocument.document.text)) return options
+  const [policy] = supportedObjects(uri, firstDocument)
+  if (!policy || policy.object.clusterVersion !== undefined) return options
+  const version = withServerVersion(policy, () => snapshot.written().policies).object.clusterVersion
+  return version === undefined ? options : withVersion(options)(version)
+}
+
+/** This text search is only a heuristic, which saves reading the objects of most other files. */
+const MAY_BE_AUDIT_POLICY = /audit\.k8s\.io|\blevel\b/
+
+/**
+ * Sets kubernetesVersion in a copy of the options. It returns the same object for the same version, because cached
+ * results are compared by identity.
+ */
+const withVersion = memoizeByObject((options: CheckOptions) =>
+  memoize((version: Minor): CheckOptions => ({ ...options, kubernetesVersion: formatMinor(version) })),
+)

@@ -14,11 +14,10 @@ import { hasExpectations } from '../../features/query/comments/read.ts'
 import type { SourceFile } from '../../workspace/files/source-file.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import type { StreamDocument } from '../../yaml/document.ts'
-import { type Converter, streamOfDocument } from '../convert.ts'
+import { type Converter, moveRange, streamOfDocument } from '../connection/convert.ts'
 import { isConfigurationUri } from '../files/shared-uris.ts'
 import type { ExpectationResult } from '../protocol.ts'
 import type { FileContext } from './checker.ts'
-import { moveRange } from './to-diagnostic.ts'
 
 const mayHaveExpectations = memoizeByObject((file: SourceFile) => hasExpectations({ text: file.text() }))
 

@@ -3,7 +3,7 @@ import type { Problem } from '../../api/problem.ts'
 import type { Range } from '../../api/text.ts'
 import { findRelatedDocument, type Related } from '../../features/check/related.ts'
 import type { YamlDocument } from '../../yaml/document.ts'
-import { moveRange } from './to-diagnostic.ts'
+import { moveRange } from '../connection/convert.ts'
 
 /** Finds where a document is now. Returns undefined if it no longer exists. */
 export type Locate = (uri: string, document: YamlDocument) => RangeConverter | undefined

@@ -1,7 +1,7 @@
 import { type Diagnostic, DiagnosticSeverity, DiagnosticTag } from 'vscode-languageserver'
 import type { Problem, ProblemTag, Severity } from '../../api/problem.ts'
 import type { Range } from '../../api/text.ts'
-import type { Client } from '../client.ts'
+import type { Client } from '../connection/client.ts'
 
 const SEVERITIES: Record<Severity, DiagnosticSeverity> = {
   error: DiagnosticSeverity.Error,
@@ -45,8 +45,3 @@ export function toDiagnostic(
       }),
   }
 }
-
-export const moveRange = ({ start, end }: Range, lines: number): Range => ({
-  start: { line: start.line + lines, character: start.character },
-  end: { line: end.line + lines, character: end.character },
-})

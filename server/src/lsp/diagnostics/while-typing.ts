@@ -7,8 +7,8 @@ import type { Diagnostic } from 'vscode-languageserver'
 import { groupBy } from '../../base/group-by.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import type { StreamDocument } from '../../yaml/document.ts'
-import { splitLinesWithBreaks } from '../edited-text.ts'
-import { moveRange } from './to-diagnostic.ts'
+import { moveRange } from '../connection/convert.ts'
+import { splitLinesWithBreaks } from '../connection/edited-text.ts'
 
 /** A document and its diagnostics, in the lines of the file. */
 export interface DocumentDiagnostics {

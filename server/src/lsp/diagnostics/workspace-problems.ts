@@ -4,10 +4,10 @@
  */
 
 import { type Connection, type Diagnostic, PublishDiagnosticsNotification } from 'vscode-languageserver'
-import type { Client } from '../client.ts'
+import type { Client } from '../connection/client.ts'
+import { createPause, runCancellable } from '../connection/turn.ts'
 import { isConfigurationUri } from '../files/shared-uris.ts'
 import { type ExpectationResult, ExpectationsNotification } from '../protocol.ts'
-import { createPause, runCancellable } from '../turn.ts'
 import { type CheckedFile, canCheckFile, checkWorkspaceFile, type FileCheckSources } from './check-file.ts'
 import { listFilesWithExpectations } from './expectations.ts'
 import { limitDiagnostics } from './most-diagnostics.ts'

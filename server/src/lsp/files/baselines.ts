@@ -2,8 +2,8 @@ import type { CheckOptions } from '../../api/problem.ts'
 import { memoizeByObject, once } from '../../base/memoize.ts'
 import { createAcceptedBaseline, type FindOld } from '../../workspace/baseline.ts'
 import type { YamlDocument } from '../../yaml/document.ts'
-import { parseStream } from '../../yaml/stream.ts'
-import { isObject, type Params } from '../params.ts'
+import { parseStream } from '../../yaml/parse/stream.ts'
+import { isObject, type Params } from '../connection/params.ts'
 import { type Content, decodeFileContent } from './file-source.ts'
 
 /** The versions of files before the current changes, such as in the last commit, if the client sends them. */

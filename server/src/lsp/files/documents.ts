@@ -1,7 +1,7 @@
 import type { YamlStream } from '../../yaml/document.ts'
-import { type Converter, documentAtLine } from '../convert.ts'
-import { createEditableText, type TextChange } from '../edited-text.ts'
-import { isObject, readRangeValue } from '../params.ts'
+import { type Converter, documentAtLine } from '../connection/convert.ts'
+import { createEditableText, type TextChange } from '../connection/edited-text.ts'
+import { isObject, readRangeValue } from '../connection/params.ts'
 import { createTyping, type Typing } from './typing.ts'
 
 /** A file that is open in the editor. */

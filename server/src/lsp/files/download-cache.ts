@@ -1,7 +1,7 @@
 /** Watches the download cache, which this server, another server or the command line can fill. */
 import type { FindDownload } from '../../api/download.ts'
-import type { Downloads } from '../environment.ts'
 import { DOWNLOAD_SCHEME } from '../protocol.ts'
+import type { Downloads } from './environment.ts'
 
 export interface DownloadCache {
   /**

@@ -7,9 +7,9 @@ import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import type { Task } from '../../base/task.ts'
 import { formatDiffTotals, listDiffEntries, selectChanges } from '../../output/diff/plan.ts'
 import type { StreamDocument } from '../../yaml/document.ts'
-import { isNonNegativeInteger, isObject } from '../params.ts'
+import { isNonNegativeInteger, isObject } from '../connection/params.ts'
 import { diffOfFileGroup } from '../questions/diff.ts'
-import type { OpenText, Session } from '../session.ts'
+import type { OpenText, Session } from '../session/session.ts'
 
 /**
  * Creates a lens at the start of each object of a changed document. A lens only records its object's lines. The diff is

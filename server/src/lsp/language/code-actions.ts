@@ -11,14 +11,14 @@ import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { flatMapTask, type Task } from '../../base/task.ts'
 import { PERMISSION_FIX_TITLE } from '../../features/allow/permission-fix.ts'
 import { refactoringsAt } from '../../features/editor/refactorings.ts'
-import { FIX_ALL } from '../capabilities.ts'
-import { streamLineText } from '../convert.ts'
-import { findProblemsInRange, type LocatedProblem } from '../diagnostics/problems-at.ts'
-import { moveRange } from '../diagnostics/to-diagnostic.ts'
-import { isNonNegativeInteger, isObject, readRangeParam, readRangeValue } from '../params.ts'
+import { fixDocument } from '../../features/fix/fix-document.ts'
+import { FIX_ALL } from '../connection/capabilities.ts'
+import { moveRange, streamLineText } from '../connection/convert.ts'
+import { isNonNegativeInteger, isObject, readRangeParam, readRangeValue } from '../connection/params.ts'
+import { checkSingleDocument } from '../diagnostics/checker.ts'
 import { findBestAllowEdit, findPermissionEdit } from '../questions/allow.ts'
-import type { OpenText } from '../session.ts'
-import { collectSafeEdits } from './safe-edits.ts'
+import type { OpenText } from '../session/session.ts'
+import { findProblemsInRange, type LocatedProblem } from './problems-at.ts'
 import { createSuppressionEdit } from './suppress.ts'
 
 /** An action whose edit is only computed when it is needed. It has one of `command`, `edits` and `search`. */
@@ -270,4 +270,21 @@ function toWorkspaceEdit({ session, document, uri, stream }: OpenText, edits: re
   return session.client.versionedEdits
     ? { documentChanges: [{ textDocument: { uri, version: document.version }, edits: clientEdits }] }
     : { changes: { [uri]: clientEdits } }
+}
+
+/** The safe fixes of the whole file. Documents without problems are not checked again. */
+export function* collectSafeEdits({ session, uri, stream, fileContext }: OpenText): Task<TextEdit[]> {
+  const fileEdits: TextEdit[] = []
+  for (const streamDocument of stream.documents) {
+    const { problems } = yield* session.checker.getTask(uri, streamDocument, fileContext)
+    yield
+    if (problems.length === 0) continue
+    // A fixed text is checked without the related files. These include the current text, whose object would look like a
+    // duplicate of the fixed one.
+    const edits = yield* fixDocument(streamDocument.document, text =>
+      text === streamDocument.document.text ? problems : checkSingleDocument(uri, text, fileContext.options),
+    )
+    for (const { range, newText } of edits) fileEdits.push({ range: moveRange(range, streamDocument.line), newText })
+  }
+  return fileEdits
 }

@@ -11,10 +11,10 @@ import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import type { Completion } from '../../features/editor/completion/completion.ts'
 import { completeAtPosition } from '../../features/editor/completion.ts'
 import type { YamlStream } from '../../yaml/document.ts'
-import type { Client } from '../client.ts'
-import { streamLineText } from '../convert.ts'
-import { isNonNegativeInteger, isObject, readPositionParam } from '../params.ts'
-import type { OpenText } from '../session.ts'
+import type { Client } from '../connection/client.ts'
+import { streamLineText } from '../connection/convert.ts'
+import { isNonNegativeInteger, isObject, readPositionParam } from '../connection/params.ts'
+import type { OpenText } from '../session/session.ts'
 
 const KINDS: Record<Completion['kind'], CompletionItemKind> = {
   field: CompletionItemKind.Field,

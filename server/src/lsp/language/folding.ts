@@ -1,10 +1,10 @@
 import type { FoldingRange } from 'vscode-languageserver'
 import { flatMapTask, type Task } from '../../base/task.ts'
 import { findDocumentFoldingRanges } from '../../features/editor/folding.ts'
-import type { Converter } from '../convert.ts'
-import { createObjectInventory } from '../document-info.ts'
-import { cachePerDocumentSettings, type PerDocument } from '../per-document.ts'
-import type { OpenText } from '../session.ts'
+import type { Converter } from '../connection/convert.ts'
+import { cachePerDocumentSettings, type PerDocument } from '../diagnostics/per-document.ts'
+import type { OpenText } from '../session/session.ts'
+import { createObjectInventory } from './document-info.ts'
 
 const createFoldingCache = (converter: Converter): PerDocument<FoldingRange[]> =>
   cachePerDocumentSettings(converter, ({ streamDocument }) => findDocumentFoldingRanges(streamDocument))

@@ -2,9 +2,9 @@ import { type Hover, MarkupKind } from 'vscode-languageserver'
 import type { Task } from '../../base/task.ts'
 import { hoverAt } from '../../features/editor/hover.ts'
 import { imageHoverAt } from '../../features/editor/image-hover.ts'
-import { readPositionParam } from '../params.ts'
-import { openChartTarget } from '../query-context.ts'
-import type { OpenText } from '../session.ts'
+import { readPositionParam } from '../connection/params.ts'
+import { openChartTarget } from '../session/query-context.ts'
+import type { OpenText } from '../session/session.ts'
 
 export function* handleHover(text: OpenText, params: unknown): Task<Hover | null> {
   const { session, uri, stream, features } = text

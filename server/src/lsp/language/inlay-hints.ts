@@ -1,9 +1,9 @@
 import type { InlayHint } from 'vscode-languageserver'
 import type { Task } from '../../base/task.ts'
 import { findInlayHints } from '../../features/editor/inlay-hints.ts'
-import { readRangeParam } from '../params.ts'
-import { openChartTarget } from '../query-context.ts'
-import type { OpenText } from '../session.ts'
+import { readRangeParam } from '../connection/params.ts'
+import { openChartTarget } from '../session/query-context.ts'
+import type { OpenText } from '../session/session.ts'
 
 /** Answers textDocument/inlayHint with the hints in a range. There are none if the setting inlayHints is false. */
 export function* handleInlayHints(text: OpenText, params: unknown): Task<InlayHint[]> {

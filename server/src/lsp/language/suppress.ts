@@ -3,7 +3,7 @@ import { cannotBeDisabled } from '../../features/check/suppression/comment.ts'
 import { deref } from '../../yaml/fields.ts'
 import { nodeAt, pathAt } from '../../yaml/locate.ts'
 import { BOM } from '../../yaml/scan/characters.ts'
-import type { LocatedProblem } from '../diagnostics/problems-at.ts'
+import type { LocatedProblem } from './problems-at.ts'
 
 /**
  * Inserts a comment that disables a problem's rule on a new line above the problem. The edit is in the lines of the

@@ -5,10 +5,9 @@ import { shortenTree, type TreeShape } from '../../base/shorten.ts'
 import { flatMapTask, type Task } from '../../base/task.ts'
 import { formatMore } from '../../base/wording.ts'
 import { type DocumentSymbolData, listDocumentSymbols } from '../../features/editor/symbols.ts'
-import type { Converter } from '../convert.ts'
-import { moveRange } from '../diagnostics/to-diagnostic.ts'
-import { cachePerDocumentSettings, type PerDocument } from '../per-document.ts'
-import type { OpenText } from '../session.ts'
+import { type Converter, moveRange } from '../connection/convert.ts'
+import { cachePerDocumentSettings, type PerDocument } from '../diagnostics/per-document.ts'
+import type { OpenText } from '../session/session.ts'
 
 const KINDS: Record<DocumentSymbolData['kind'], SymbolKind> = { object: SymbolKind.Object, item: SymbolKind.Key }
 

@@ -1,6 +1,6 @@
 import { listKubectlContexts, readCluster } from '../../node/targets/cluster.ts'
 import { RenderError } from '../../node/targets/run-tool.ts'
-import type { Clusters } from '../environment.ts'
+import type { Clusters } from '../files/environment.ts'
 
 /** The clusters that kubectl can read on this machine. */
 export const nodeClusters: Clusters = {

@@ -5,8 +5,8 @@ import { downloadRemoteSources } from '../../node/download/download.ts'
 import { summarizeFailureReason } from '../../node/download/failure-cause.ts'
 import { formatRemoteSource, hostOfSource, titleOfSource } from '../../node/download/source.ts'
 import { isPathWithin } from '../../node/files/boundary.ts'
-import type { Downloads } from '../environment.ts'
-import { normalizeUri } from '../uri-spelling.ts'
+import { normalizeUri } from '../connection/uri-spelling.ts'
+import type { Downloads } from '../files/environment.ts'
 import { pathOfFileUri } from './node-files.ts'
 
 const toUri = (path: string): string => normalizeUri(pathToFileURL(path).href)

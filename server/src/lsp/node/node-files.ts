@@ -15,9 +15,9 @@ import { readRegularFile } from '../../node/files/read-file.ts'
 import { DISK, type FileTree } from '../../node/files/tree.ts'
 import { createFolderLister, type FoundFolder } from '../../node/files/walk.ts'
 import { encodeUriSegment } from '../../workspace/files/paths.ts'
+import { createPause } from '../connection/turn.ts'
 import { findChartFolders, isArchive, maxBytesForFile } from '../files/file-kinds.ts'
 import type { FileSource } from '../files/file-source.ts'
-import { createPause } from '../turn.ts'
 
 /** The files of this machine. Folders with other URI schemes are ignored. */
 export const nodeFiles: FileSource = {

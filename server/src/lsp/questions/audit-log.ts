@@ -2,9 +2,9 @@ import type { CancellationToken } from 'vscode-languageserver'
 import { acceptAuditPolicy } from '../../features/query/coverage.ts'
 import { computeLogCoverage } from '../../node/audit-log/read-log.ts'
 import { formatLogCoverage } from '../../node/audit-log/words.ts'
-import { readItemUris } from '../params.ts'
+import { readItemUris } from '../connection/params.ts'
 import type { LogResult } from '../protocol.ts'
-import type { OpenText } from '../session.ts'
+import type { OpenText } from '../session/session.ts'
 import { findFirstAuditPolicy } from './coverage.ts'
 
 /**

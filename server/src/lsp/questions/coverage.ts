@@ -6,7 +6,7 @@ import { createRangeFinder } from '../../objects/ranges.ts'
 import { supportedObjects } from '../../workspace/snapshot/supported-objects.ts'
 import { atEntry } from '../../yaml/path.ts'
 import type { CoverageResult, CoverageRow, ReachPart } from '../protocol.ts'
-import type { OpenText } from '../session.ts'
+import type { OpenText } from '../session/session.ts'
 
 export const findFirstAuditPolicy = (text: OpenText): KubernetesObject | undefined => listAuditPolicies(text)[0]
 

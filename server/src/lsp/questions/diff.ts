@@ -9,13 +9,13 @@ import type { Locate } from '../../objects/object.ts'
 import { buildDiffSections, formatDiffTotals, listDiffNotes } from '../../output/diff/plan.ts'
 import { isSameFile, type SourceFile } from '../../workspace/files/source-file.ts'
 import { type Snapshot, withAllFiles } from '../../workspace/snapshot/snapshot.ts'
+import { runCancellable } from '../connection/turn.ts'
+import { relocateObject } from '../files/located-object.ts'
 import { isWalkthroughUri } from '../files/shared-uris.ts'
-import { relocateObject } from '../located-object.ts'
 import type { DiffResult } from '../protocol.ts'
-import { requestCancelledError } from '../requests.ts'
-import { targetOptionForFiles } from '../selection.ts'
-import type { Session } from '../session.ts'
-import { runCancellable } from '../turn.ts'
+import { requestCancelledError } from '../session/requests.ts'
+import type { Session } from '../session/session.ts'
+import { targetOptionForFiles } from '../settings/selection.ts'
 
 /** Answers whichrule/diff for the whole workspace. */
 export const handleDiff = (session: Session, token: CancellationToken): Promise<DiffResult | null> =>

@@ -4,7 +4,7 @@ import { isGoFile } from '../../base/file-names.ts'
 import type { Task } from '../../base/task.ts'
 import { addExpectationToConfig } from '../../config/add-expectation.ts'
 import { proposeExpectation } from '../../features/query/comments/to-expectation.ts'
-import { readObjectParam, readOptionalTextParam, readTextParam } from '../params.ts'
+import { readObjectParam, readOptionalTextParam, readTextParam } from '../connection/params.ts'
 import {
   AddExpectationRequest,
   CheckExpectationsRequest,
@@ -12,8 +12,8 @@ import {
   ProposeExpectationRequest,
   type ProposeParams,
 } from '../protocol.ts'
-import type { Requests } from '../requests.ts'
-import type { OpenText, Session } from '../session.ts'
+import type { Requests } from '../session/requests.ts'
+import type { OpenText, Session } from '../session/session.ts'
 
 export function registerExpectationRequests({ answer, answerText }: Requests, session: Session): void {
   answerText(ProposeExpectationRequest, null, handleProposal)

@@ -6,7 +6,6 @@ import {
   findDeployedObjectsAt,
   findObjectsFromDocument,
 } from '../../features/editor/deployed-objects.ts'
-import { findPolicyAt } from '../../features/editor/object-at.ts'
 import {
   chooseTypedValue,
   type FieldChoice,
@@ -18,14 +17,15 @@ import { requestExamplesTask } from '../../features/editor/request-examples.ts'
 import { findManifestAt } from '../../features/editor/workload-at-position.ts'
 import type { FeatureOptions } from '../../workspace/feature-options.ts'
 import { resolvePath } from '../../workspace/files/paths.ts'
+import { findPolicyAt } from '../../workspace/object-at.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { asDeployed, type SupportedObject } from '../../workspace/snapshot/supported-objects.ts'
 import { type OpenTarget, openTarget, targetWithNames } from '../../workspace/target-selection/open-target.ts'
 import { documentAt } from '../../yaml/position.ts'
-import { readOptionalTextParam, readPositionParam, readTextParam } from '../params.ts'
+import { readOptionalTextParam, readPositionParam, readTextParam } from '../connection/params.ts'
 import type { Sample } from '../protocol.ts'
-import { awaitQueryContext, type QueryContext } from '../query-context.ts'
-import type { OpenText } from '../session.ts'
+import { awaitQueryContext, type QueryContext } from '../session/query-context.ts'
+import type { OpenText } from '../session/session.ts'
 import { parseQuestion, readForm } from './parse-question.ts'
 import { isRequestedKind, isStandalone, listRequestedObjects, selectRequestedDocuments } from './requested-objects.ts'
 

@@ -5,13 +5,13 @@
 import { type Connection, type Diagnostic, PublishDiagnosticsNotification } from 'vscode-languageserver'
 import type { Fix, Problem } from '../../api/problem.ts'
 import { groupBy } from '../../base/group-by.ts'
-import { goFileProblems } from '../../features/markers/go-problems.ts'
+import { goFileProblems } from '../../features/check/go-problems.ts'
+import { readRangeParam } from '../connection/params.ts'
+import { waitInWorkQueue } from '../connection/turn.ts'
 import { limitDiagnostics } from '../diagnostics/most-diagnostics.ts'
 import { toDiagnostic } from '../diagnostics/to-diagnostic.ts'
-import { readRangeParam } from '../params.ts'
 import type { MarkerFix } from '../protocol.ts'
-import type { OpenText, Session } from '../session.ts'
-import { waitInWorkQueue } from '../turn.ts'
+import type { OpenText, Session } from '../session/session.ts'
 
 /**
  * Returns a function that checks the kubebuilder RBAC markers in Go files again, and publishes the changed diagnostics.

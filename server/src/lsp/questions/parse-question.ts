@@ -1,12 +1,12 @@
 import type { ParsedRequest, Request } from '../../api/request.ts'
 import type { Form } from '../../features/editor/questions/form.ts'
-import { ANY_NAMESPACE } from '../../request/normalize.ts'
+import { ANY_NAMESPACE } from '../../request/model/normalize.ts'
 import { parseRequest } from '../../request/parse-request.ts'
 import { readRequestFields, WHO_CAN } from '../../request/request-fields.ts'
 import { getOpenRequestFiles } from '../../workspace/request-files.ts'
-import { readTextParam } from '../params.ts'
-import type { QueryContext } from '../query-context.ts'
-import type { OpenText } from '../session.ts'
+import { readTextParam } from '../connection/params.ts'
+import type { QueryContext } from '../session/query-context.ts'
+import type { OpenText } from '../session/session.ts'
 import { listStandaloneObjects } from './requested-objects.ts'
 
 /** Parses a request, or a question that starts with "who can". */

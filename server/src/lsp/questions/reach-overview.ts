@@ -7,7 +7,7 @@ import { listPeerTitles } from '../../output/connections/overview/names.ts'
 import { buildOverview, OVERVIEW_SIGNS, type OverviewRow } from '../../output/connections/overview/overview.ts'
 import { formatReachTitle, reachListNotes, splitPageNotes } from '../../output/connections/picture/notes.ts'
 import { verdictReasonParts } from '../../output/connections/words.ts'
-import { parseConnectionEnd } from '../../request/connection.ts'
+import { parseConnectionEnd } from '../../request/line/connection.ts'
 import type { ReachOverview, ReachOverviewRow, ReachPair } from '../protocol.ts'
 
 /** Builds the same connection overview as the command line, and adds an explain request to each pair. */

@@ -2,7 +2,7 @@
 
 import { type SupportedObject, supportedObjects } from '../../workspace/snapshot/supported-objects.ts'
 import type { StreamDocument, YamlStream } from '../../yaml/document.ts'
-import { isNonNegativeInteger, isObject } from '../params.ts'
+import { isNonNegativeInteger, isObject } from '../connection/params.ts'
 
 /**
  * Lists the requested objects that are evaluated without other objects, such as audit policies. Their ranges count from

@@ -9,8 +9,9 @@ import { folderPath, relativePath, resolvePath } from '../../workspace/files/pat
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { openTarget } from '../../workspace/target-selection/open-target.ts'
 import type { Target } from '../../workspace/targets/target.ts'
+import { isObject, readObjectParam, readOptionalTextParam, readTextParam, readUriParam } from '../connection/params.ts'
+import { pathToUri } from '../connection/uri-spelling.ts'
 import { mapTargetPaths, readTargetDefinitions } from '../files/file-groups.ts'
-import { isObject, readObjectParam, readOptionalTextParam, readTextParam, readUriParam } from '../params.ts'
 import {
   type CurrentTarget,
   CurrentTargetRequest,
@@ -23,10 +24,9 @@ import {
   TargetsRequest,
   ValuesFilesRequest,
 } from '../protocol.ts'
-import { awaitQueryContext, type QueryContext } from '../query-context.ts'
-import type { Requests } from '../requests.ts'
-import type { OpenText, Session } from '../session.ts'
-import { pathToUri } from '../uri-spelling.ts'
+import { awaitQueryContext, type QueryContext } from '../session/query-context.ts'
+import type { Requests } from '../session/requests.ts'
+import type { OpenText, Session } from '../session/session.ts'
 
 /**
  * Registers the requests that list, describe, select and save targets. `onSelected` is called when problems and

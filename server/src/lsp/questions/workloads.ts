@@ -9,10 +9,10 @@ import { FILES_NAMESPACE } from '../../objects/applied-to.ts'
 import { type OpenTarget, targetWithNames } from '../../workspace/target-selection/open-target.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { documentAt } from '../../yaml/position.ts'
-import { isObject, readPositionParam } from '../params.ts'
+import { isObject, readPositionParam } from '../connection/params.ts'
 import type { WorkloadsResult } from '../protocol.ts'
-import { awaitQueryContext, type QueryContext } from '../query-context.ts'
-import type { OpenText } from '../session.ts'
+import { awaitQueryContext, type QueryContext } from '../session/query-context.ts'
+import type { OpenText } from '../session/session.ts'
 
 /** Answers whichrule/workloads: the possible scopes, and the workload at the cursor. */
 export const handleWorkloads = async (text: OpenText, params: unknown): Promise<Task<WorkloadsResult>> =>

@@ -1,7 +1,7 @@
 import type { LogSource, LogVolume } from '../../api/coverage.ts'
 import type { ApiRequest } from '../../api/request.ts'
-import { formatResource } from '../../request/format-request.ts'
-import { normalizeRequest, type RequestAttributes } from '../../request/normalize.ts'
+import { formatResource } from '../../request/line/format-request.ts'
+import { normalizeRequest, type RequestAttributes } from '../../request/model/normalize.ts'
 
 /** Where events come from, without the namespaces and names of objects. */
 export interface Origin

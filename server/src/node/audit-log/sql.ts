@@ -1,6 +1,11 @@
-import { ANY_GROUP_SINCE, isResourceRule, isUrlRule } from '../../analyzers/audit-policy/evaluate/conditions.ts'
+import { isResourceRule, isUrlRule } from '../../analyzers/audit-policy/evaluate/conditions.ts'
 import { outcomeOfAuditRule } from '../../analyzers/audit-policy/evaluate/evaluate.ts'
-import type { AuditPolicy, AuditRule, GroupResources } from '../../analyzers/audit-policy/model.ts'
+import {
+  ANY_GROUP_SINCE,
+  type AuditPolicy,
+  type AuditRule,
+  type GroupResources,
+} from '../../analyzers/audit-policy/model/model.ts'
 import type { AcceptedPolicy } from '../../features/query/coverage.ts'
 import { urlPatternPrefix } from '../../kubernetes/url-patterns.ts'
 import type { Minor } from '../../kubernetes/version.ts'

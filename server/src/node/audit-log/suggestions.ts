@@ -1,10 +1,13 @@
-import { listAuditOperations, listEquivalentRequests } from '../../analyzers/audit-policy/coverage/operations.ts'
+import {
+  listAuditOperations,
+  listEquivalentRequests,
+} from '../../analyzers/audit-policy/analysis/coverage/operations.ts'
 import type { LogSuggestion } from '../../api/coverage.ts'
 import type { ApiRequest } from '../../api/request.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { ANONYMOUS } from '../../kubernetes/identities.ts'
 import { joinSubresource } from '../../kubernetes/resources.ts'
-import { toApiRequest } from '../../request/normalize.ts'
+import { toApiRequest } from '../../request/model/normalize.ts'
 import { byBytesDescending, NODES, type Origin, originOfRequest, type Source } from './source.ts'
 
 /** Smaller sources are not worth a rule. */

@@ -1,6 +1,6 @@
 import { compileAuditPolicy, type Evaluate, type RuleOutcome } from '../../analyzers/audit-policy/evaluate/evaluate.ts'
-import { LEVELS } from '../../analyzers/audit-policy/levels.ts'
-import type { AuditPolicy } from '../../analyzers/audit-policy/model.ts'
+import { LEVELS } from '../../analyzers/audit-policy/model/levels.ts'
+import type { AuditPolicy } from '../../analyzers/audit-policy/model/model.ts'
 import type { LogCoverage, LogRule, LogVolume } from '../../api/coverage.ts'
 import type { AuditOutcome, AuditStage } from '../../api/explanation.ts'
 import type { ApiRequest } from '../../api/request.ts'

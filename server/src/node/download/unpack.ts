@@ -1,7 +1,7 @@
 /** Unpacks and validates an untrusted chart archive in memory. */
 import { gunzipSync } from 'node:zlib'
 import { INPUT_LIMITS } from '../../base/limits.ts'
-import { ArchivePathError, readArchiveFiles } from '../../helm/archive.ts'
+import { ArchivePathError, readArchiveFiles } from '../../helm/load/archive.ts'
 import { CHART_FILE } from './cache.ts'
 import type { EntryFiles } from './store.ts'
 import { isSafeSegment } from './validate.ts'

@@ -1,7 +1,7 @@
 /** Builds a target with the installed kubectl or Helm. Both throw a RenderError if the program fails. */
 import { realpathSync } from 'node:fs'
 import { resolve } from 'node:path'
-import type { Release } from '../../helm/types.ts'
+import type { Release } from '../../helm/model/types.ts'
 import { describeSystemError } from '../files/read-file.ts'
 import { RenderError, runTool } from './run-tool.ts'
 

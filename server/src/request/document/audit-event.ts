@@ -1,7 +1,7 @@
 import type { ApiRequest } from '../../api/request.ts'
 import { parseRequestInfo } from '../../kubernetes/request-info.ts'
 import { parseRequestUrl } from '../../kubernetes/url.ts'
-import { NO_USER, type User } from '../user.ts'
+import { NO_USER, type User } from '../model/user.ts'
 import {
   isRequestMapping,
   type JsonObject,
@@ -12,7 +12,7 @@ import {
   readTextField,
   readTextListField,
   readTextMapField,
-} from './value.ts'
+} from '../model/value.ts'
 
 /** The request that an audit.k8s.io Event records. */
 export function readAuditEventRequest(event: JsonObject): ApiRequest | Misread {

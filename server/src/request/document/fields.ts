@@ -1,9 +1,9 @@
 import type { ApiRequest, Connection, Mount, Request } from '../../api/request.ts'
 import { findNearestWord } from '../../kubernetes/nearest.ts'
-import { isRequestBody } from '../body.ts'
-import { CONNECTION_FIELDS } from '../connection.ts'
-import { MOUNT_FIELDS } from '../mount.ts'
-import { defaultUser } from '../user.ts'
+import { isRequestBody } from '../kubectl/body.ts'
+import { CONNECTION_FIELDS } from '../line/connection.ts'
+import { MOUNT_FIELDS } from '../line/mount.ts'
+import { defaultUser } from '../model/user.ts'
 import {
   type FieldType,
   isRequestMapping,
@@ -13,7 +13,7 @@ import {
   type Misread,
   misreadKey,
   misreadValue,
-} from './value.ts'
+} from '../model/value.ts'
 
 const isTextList = (value: unknown): boolean => Array.isArray(value) && value.every(isText)
 const isUser = (value: unknown): boolean =>

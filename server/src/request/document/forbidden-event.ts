@@ -9,11 +9,11 @@ import {
   NOT_UNDERSTOOD,
   parseEscalationErrors,
   parseForbiddenErrors,
-} from '../forbidden.ts'
-import { formatVerbAndTarget } from '../format-request.ts'
-import { toAuthorizationAttributes } from '../normalize.ts'
+} from '../errors/forbidden.ts'
+import { formatVerbAndTarget } from '../line/format-request.ts'
+import { toAuthorizationAttributes } from '../model/normalize.ts'
+import { type JsonObject, type Misread, readObjectField, readTextField } from '../model/value.ts'
 import { readAuditEventRequest } from './audit-event.ts'
-import { type JsonObject, type Misread, readObjectField, readTextField } from './value.ts'
 
 /**
  * Returns the request to explain for an audit event. For a 403 after authorization, that is the request that the error

@@ -3,8 +3,6 @@
  * so repeats are recognized by the raw fields.
  */
 import type { ApiRequest } from '../../api/request.ts'
-import { hasPassed, isForbidden } from './audit-event.ts'
-import { requestToAnswerForEvent } from './forbidden-event.ts'
 import {
   isRequestMapping,
   type JsonObject,
@@ -12,7 +10,9 @@ import {
   readObjectField,
   readTextField,
   readTextListField,
-} from './value.ts'
+} from '../model/value.ts'
+import { hasPassed, isForbidden } from './audit-event.ts'
+import { requestToAnswerForEvent } from './forbidden-event.ts'
 
 /** What a log shows about a request or connection. */
 export type LoggedOutcome = 'worked' | 'refused'

@@ -1,13 +1,20 @@
 import type { ParsedRequest, Request } from '../../api/request.ts'
-import { cutDocuments } from '../../yaml/cut.ts'
 import { spanOfPlace } from '../../yaml/locate.ts'
-import { parseDocument } from '../../yaml/parse-document.ts'
+import { cutDocuments } from '../../yaml/parse/cut.ts'
+import { parseDocument } from '../../yaml/parse/parse-document.ts'
 import { nodeToValue } from '../../yaml/value.ts'
-import { EXAMPLES, type Rejected, requestProblem } from '../problem.ts'
+import { EXAMPLES, type Rejected, requestProblem } from '../model/problem.ts'
+import {
+  isRequestMapping,
+  type JsonObject,
+  type Misread,
+  misreadKey,
+  misreadValue,
+  readTextField,
+} from '../model/value.ts'
 import { requestOfFields } from './fields.ts'
 import { requestToAnswerForEvent } from './forbidden-event.ts'
 import { readAccessReviewRequest, readAdmissionReviewRequest } from './reviews.ts'
-import { isRequestMapping, type JsonObject, type Misread, misreadKey, misreadValue, readTextField } from './value.ts'
 
 type DocumentReader = (document: JsonObject) => Request | Misread
 

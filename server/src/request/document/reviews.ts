@@ -1,6 +1,6 @@
 import type { ApiRequest } from '../../api/request.ts'
-import { toAccessReviewRequest } from '../normalize.ts'
-import { defaultUser, type User } from '../user.ts'
+import { toAccessReviewRequest } from '../model/normalize.ts'
+import { defaultUser, type User } from '../model/user.ts'
 import {
   isRequestMapping,
   type JsonObject,
@@ -11,7 +11,7 @@ import {
   readObjectField,
   readTextField,
   readTextListField,
-} from './value.ts'
+} from '../model/value.ts'
 
 /**
  * The request that a (Local)SubjectAccessReview of authorization.k8s.io asks about; for a SelfSubjectAccessReview, the

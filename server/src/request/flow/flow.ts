@@ -1,8 +1,8 @@
 /** The model of a Hubble flow, shared by the text and JSON parsers. */
 import type { Connection, ConnectionRequest, End, Entity } from '../../api/request.ts'
-import { formatConnection, parseConnectionEnd, parseProtocolAndPort } from '../connection.ts'
-import type { Rejected } from '../problem.ts'
-import type { Word } from '../words.ts'
+import { formatConnection, parseConnectionEnd, parseProtocolAndPort } from '../line/connection.ts'
+import type { Rejected } from '../model/problem.ts'
+import type { Word } from '../model/words.ts'
 
 /** One packet, from its sender to its receiver. */
 export interface Flow {

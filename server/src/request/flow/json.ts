@@ -1,12 +1,6 @@
 /** A flow of `hubble observe -o jsonpb` or of Cilium's exporter (api/v1/flow/flow.proto of Cilium). */
 import { isLabelKey, isLabelValue } from '../../kubernetes/names.ts'
-import {
-  isRequestMapping,
-  type JsonObject,
-  readObjectField,
-  readTextField,
-  readTextListField,
-} from '../document/value.ts'
+import { isRequestMapping, type JsonObject, readObjectField, readTextField, readTextListField } from '../model/value.ts'
 import type { Flow, FlowEnd } from './flow.ts'
 
 /** The drop reasons for default deny and for an explicit deny rule. Old versions report only the numeric codes. */

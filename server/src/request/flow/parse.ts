@@ -1,6 +1,6 @@
 import type { ConnectionRequest, ParsedRequest } from '../../api/request.ts'
 import { groupBy } from '../../base/group-by.ts'
-import { isRequestMapping, type JsonObject } from '../document/value.ts'
+import { isRequestMapping, type JsonObject } from '../model/value.ts'
 import { connectionOfFlow, type Flow, flowKey, isDeniedFlow } from './flow.ts'
 import { readJsonFlow } from './json.ts'
 import { readTextFlows } from './text.ts'

@@ -1,4 +1,4 @@
-import { type FlagTable, parseFlagTable } from '../flags.ts'
+import { type FlagTable, parseFlagTable } from '../model/flags.ts'
 
 /** The flags of kubectl and its commands (k8s.io/kubectl 1.35), except those that differ by command. */
 const COMMON = parseFlagTable(`

@@ -1,76 +1,17 @@
-import type { Connection, ErrorCause, RequestBody } from '../../api/request.ts'
+import type { RequestBody } from '../../api/request.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { suggestResources } from '../../kubernetes/resources.ts'
-import type { Arguments } from '../flags.ts'
-import type { ObjectError } from '../object-error.ts'
-import { AUDIT_POLICY_IS_A_FILE, type Rejected, requestProblem } from '../problem.ts'
-import { type FindResource, type ResolvedResource, resolveResourceName, resourceOfKind } from '../resource-words.ts'
-import type { MeantUser } from '../user.ts'
-import type { Word } from '../words.ts'
+import type { Arguments } from '../model/flags.ts'
+import { AUDIT_POLICY_IS_A_FILE, type Rejected, requestProblem } from '../model/problem.ts'
+import type { FileObject, RequestFiles } from '../model/request-files.ts'
+import {
+  type FindResource,
+  type ResolvedResource,
+  resolveResourceName,
+  resourceOfKind,
+} from '../model/resource-words.ts'
+import type { Word } from '../model/words.ts'
 import type { KubectlCommand } from './commands.ts'
-
-/** An object in a file that a kubectl command names with -f. */
-export interface FileObject {
-  apiGroup: string
-  kind: string
-  name: string
-  /** "" if the file has none. */
-  namespace: string
-  labels: Record<string, string>
-  body?: RequestBody | undefined
-}
-
-/** The lookups that the request parser uses to resolve names against the user's files. */
-export interface RequestFiles {
-  /** The objects in a file or folder, by its path as written; undefined if it is unknown. */
-  objectsAt(path: string): readonly FileObject[] | undefined
-  /** The objects of a kind in all files. */
-  objectsOfKind?(kind: string): readonly FileObject[]
-  /** The workloads, for errors that do not name their pod. */
-  pods?(namespace: string | undefined): readonly FilePod[]
-  /** Returns the Services and policy verdicts needed to infer the endpoints of a connection error. */
-  network?(namespace: string | undefined): FileNetwork
-  /** Finds the places in the files that an error about a rejected object is about. */
-  findCauses?(error: ObjectError, kubernetesVersion: string | undefined): readonly ErrorCause[]
-  resource: FindResource
-  /** The namespace of the kubectl context, for a live cluster. */
-  namespace?: string | undefined
-  /** Resolves a service account's short name. `namespace` is the request's namespace. */
-  user(name: string, namespace: string | undefined): MeantUser
-}
-
-export interface FilePod {
-  /** Undefined if the namespace is only determined when the files are applied. */
-  namespace: string | undefined
-  name: string
-  isNamed(podName: string): boolean
-  /** The commands, arguments and environment values of its containers. */
-  texts(): string[]
-  volumes(): FileVolume[]
-  /** The names of the Services that select it. */
-  services(): string[]
-}
-
-export interface FileVolume {
-  name: string
-  /** The PersistentVolumes that are bound to its claims. `podName` is set if each pod has its own claim. */
-  bound: readonly { persistentVolume: string; podName?: string }[]
-  /** The driver that creates a PersistentVolume for a claim that the files do not bind. */
-  provisioner: string | undefined
-}
-
-export interface FileService extends Pick<FilePod, 'namespace' | 'name'> {
-  /** Its own TCP ports. */
-  ports: readonly number[]
-  addresses: readonly string[]
-}
-
-export interface FileNetwork {
-  services: readonly FileService[]
-  /** Whether some sources, such as remote charts, could not be read and may contain more workloads. */
-  hasGaps: boolean
-  isDenied(connection: Connection): boolean
-}
 
 /** An object that a line names, or all or selected objects of a type. */
 export interface LineObject extends ResolvedResource {

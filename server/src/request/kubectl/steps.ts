@@ -1,8 +1,8 @@
 import type { ApiRequest } from '../../api/request.ts'
 import type { Minor } from '../../kubernetes/version.ts'
-import { type Arguments, flagValue } from '../flags.ts'
-import { type ResolvedResource, resolveResourceName } from '../resource-words.ts'
-import type { User } from '../user.ts'
+import { type Arguments, flagValue } from '../model/flags.ts'
+import { type ResolvedResource, resolveResourceName } from '../model/resource-words.ts'
+import type { User } from '../model/user.ts'
 import { type KubectlCommand, NAMESPACE_CHECK, type RequestSteps } from './commands.ts'
 import { type LineObject, parseKubectlObject } from './objects.ts'
 

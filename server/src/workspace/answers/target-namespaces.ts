@@ -3,7 +3,7 @@
 import type { Participant } from '../../analyzers/contract/reads.ts'
 import type { Request } from '../../api/request.ts'
 import { dependsOnTargetNamespace, FILES_NAMESPACE } from '../../objects/applied-to.ts'
-import { ANY_NAMESPACE, OTHER } from '../../request/normalize.ts'
+import { ANY_NAMESPACE, OTHER } from '../../request/model/normalize.ts'
 import { isChart } from '../charts/chart-target.ts'
 import type { Cluster } from '../snapshot/cluster.ts'
 import type { ChosenCluster } from '../target-selection/chosen-cluster.ts'

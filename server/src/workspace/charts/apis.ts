@@ -1,10 +1,10 @@
 /** Finds the add-on APIs that a release looks up in .Capabilities, and the APIs that CRDs define. */
 
-import type { ChartFile, Output, Release, Rendering } from '../../helm/types.ts'
+import type { ChartFile, Output, Release, Rendering } from '../../helm/model/types.ts'
 import { isBuiltInGroup } from '../../kubernetes/resources.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { createReader, type StructReader } from '../../objects/struct-reader.ts'
-import { parseStream } from '../../yaml/stream.ts'
+import { parseStream } from '../../yaml/parse/stream.ts'
 
 export interface ReleaseApis {
   /** Missing APIs whose presence could change an answer: "cilium.io/v2", "cilium.io/v2/CiliumNetworkPolicy". */

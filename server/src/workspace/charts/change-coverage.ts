@@ -3,10 +3,10 @@
  */
 
 import type { Task } from '../../base/task.ts'
-import type { PlacedStatement } from '../../helm/call-graph.ts'
-import type { Chart } from '../../helm/chart.ts'
-import { type CoveringValues, coverStatements } from '../../helm/cover.ts'
-import type { Release } from '../../helm/types.ts'
+import type { PlacedStatement } from '../../helm/analysis/call-graph.ts'
+import { type CoveringValues, coverStatements } from '../../helm/analysis/cover.ts'
+import type { Release } from '../../helm/model/types.ts'
+import type { Chart } from '../../helm/render/chart.ts'
 import {
   type CounterpartOf,
   findChangedStatements,

@@ -1,8 +1,8 @@
 /** Lists the dependencies that a chart fetches from a remote repository. */
 
-import type { Chart } from '../../helm/chart.ts'
-import { isRemoteDependency } from '../../helm/chart.ts'
-import { hasMatchingVersion } from '../../helm/load.ts'
+import { hasMatchingVersion } from '../../helm/load/load.ts'
+import type { Chart } from '../../helm/render/chart.ts'
+import { isRemoteDependency } from '../../helm/render/chart.ts'
 
 export interface RemoteDependency {
   name: string

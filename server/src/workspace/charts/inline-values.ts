@@ -1,4 +1,4 @@
-import type { ValuesLayer } from '../../helm/types.ts'
+import type { ValuesLayer } from '../../helm/model/types.ts'
 import { findWrittenPlace, type KubernetesObject } from '../../objects/object.ts'
 import { spanOfPlace } from '../../yaml/locate.ts'
 import { atValue, type Path } from '../../yaml/path.ts'

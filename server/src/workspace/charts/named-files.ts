@@ -1,7 +1,7 @@
 import { memoizeByObject } from '../../base/memoize.ts'
-import { buildCallGraph, listOperands } from '../../helm/call-graph.ts'
-import type { Chart } from '../../helm/chart.ts'
-import { matchesGlob } from '../../helm/pattern.ts'
+import { buildCallGraph, listOperands } from '../../helm/analysis/call-graph.ts'
+import { matchesGlob } from '../../helm/functions/pattern.ts'
+import type { Chart } from '../../helm/render/chart.ts'
 import { listAncestorFolders, toFolderPrefix } from '../files/paths.ts'
 import type { Charts } from './find-charts.ts'
 

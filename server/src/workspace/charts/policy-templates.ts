@@ -1,7 +1,7 @@
 /** Gives features access to the search for chart values. */
 
-import { buildCallGraph } from '../../helm/call-graph.ts'
-import type { ValueSearch } from '../../helm/offered-values.ts'
+import { buildCallGraph } from '../../helm/analysis/call-graph.ts'
+import type { ValueSearch } from '../../helm/analysis/offered-values.ts'
 import type { InstalledChart } from './install.ts'
 import { canPrintKind } from './template-kinds.ts'
 
@@ -11,7 +11,7 @@ export {
   nestValues,
   type ValueChange,
   type ValueSearch,
-} from '../../helm/offered-values.ts'
+} from '../../helm/analysis/offered-values.ts'
 
 /** Creates a value search over the templates that can print one of these kinds, including subchart templates. */
 export function searchInTemplates({ chart, release }: InstalledChart, kinds: readonly string[]): ValueSearch {

@@ -3,7 +3,7 @@
 import { memoizeByObject } from '../../base/memoize.ts'
 import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import { WORKLOAD_KINDS } from '../../cluster/pod-places.ts'
-import type { ChartFile } from '../../helm/types.ts'
+import type { ChartFile } from '../../helm/model/types.ts'
 
 /**
  * Returns the kinds that a template can print, or undefined if it can print any kind, as with `{{ toYaml

@@ -3,10 +3,10 @@
 import { isKustomization } from '../../base/file-names.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { prefilter } from '../../base/prefilter.ts'
-import type { Chart } from '../../helm/chart.ts'
-import type { ChartFile } from '../../helm/types.ts'
+import type { ChartFile } from '../../helm/model/types.ts'
+import type { Chart } from '../../helm/render/chart.ts'
 import { createReader } from '../../objects/struct-reader.ts'
-import { parseStream } from '../../yaml/stream.ts'
+import { parseStream } from '../../yaml/parse/stream.ts'
 import { listAncestorFolders } from '../files/paths.ts'
 import type { Charts } from './find-charts.ts'
 

@@ -4,7 +4,7 @@
  */
 
 import { memoizeByObject } from '../../base/memoize.ts'
-import type { ChartFile } from '../../helm/types.ts'
+import type { ChartFile } from '../../helm/model/types.ts'
 import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
 import type { Span } from '../../yaml/tree.ts'
 

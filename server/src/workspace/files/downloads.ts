@@ -6,7 +6,7 @@
 import type { FindDownload, RemoteSource } from '../../api/download.ts'
 import { CHART_FILE, chartFoldersAround } from '../../base/file-names.ts'
 import { memoizeByObject, once } from '../../base/memoize.ts'
-import type { DownloadOrigin } from '../../helm/types.ts'
+import type { DownloadOrigin } from '../../helm/model/types.ts'
 import { encodeUriSegment, folderPath, listFolders, resolvePath } from './paths.ts'
 import { fileOfText, type SourceFile } from './source-file.ts'
 

@@ -11,7 +11,7 @@ import { isKustomization } from '../../base/file-names.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { prefilter } from '../../base/prefilter.ts'
 import { mayHaveClusterObjects } from '../../cluster/pod-places.ts'
-import { parsedLength } from '../../yaml/stream.ts'
+import { parsedLength } from '../../yaml/parse/stream.ts'
 import { mayHaveDeployer } from './deployers.ts'
 
 /** Checks whether a file may contain a relevant object. This is a quick text prefilter, because most files do not. */

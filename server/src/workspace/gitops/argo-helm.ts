@@ -1,11 +1,11 @@
 /** Reads the release name, namespace and values of an Argo CD Application that installs a chart. */
 
 import type { GapInput } from '../../cluster/gap.ts'
-import { matchesGlob } from '../../helm/pattern.ts'
-import type { ValuesLayer } from '../../helm/types.ts'
+import { matchesGlob } from '../../helm/functions/pattern.ts'
+import type { ValuesLayer } from '../../helm/model/types.ts'
 import { createReader, type StructReader, structAt } from '../../objects/struct-reader.ts'
 import { nodeAt } from '../../yaml/locate.ts'
-import { parseDocument } from '../../yaml/parse-document.ts'
+import { parseDocument } from '../../yaml/parse/parse-document.ts'
 import { readInlineValues } from '../charts/inline-values.ts'
 import { joinPath, resolvePath } from '../files/paths.ts'
 import type { SourceFile } from '../files/source-file.ts'

@@ -1,7 +1,7 @@
 /** Resolves where a HelmRelease's chart is published, as the source-controller of Flux 2.7 does. */
 
 import type { RemoteChart, RemoteRepository } from '../../api/download.ts'
-import { parseRemoteArtifact, parseRemoteChart } from '../../helm/remote-chart.ts'
+import { parseRemoteArtifact, parseRemoteChart } from '../../helm/load/remote-chart.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { readSpec, type StructReader, structAt } from '../../objects/struct-reader.ts'
 import { readObjectName } from '../targets/resource.ts'

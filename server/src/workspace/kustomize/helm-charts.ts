@@ -3,7 +3,7 @@
 import type { Reuse } from '../../base/reuse.ts'
 import { completedTask, mapTask, onceTask, type Task } from '../../base/task.ts'
 import { type Gap, type GapCause, scopeOfDestination } from '../../cluster/gap.ts'
-import type { ValuesLayer } from '../../helm/types.ts'
+import type { ValuesLayer } from '../../helm/model/types.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { StructReader } from '../../objects/struct-reader.ts'
 import { nodeAt } from '../../yaml/locate.ts'

@@ -1,5 +1,5 @@
-import { attemptWithBudget, createRenderBudget, RenderError } from '../../helm/failure.ts'
-import { findPatternMatches } from '../../helm/pattern.ts'
+import { findPatternMatches } from '../../helm/functions/pattern.ts'
+import { attemptWithBudget, createRenderBudget, RenderError } from '../../helm/model/failure.ts'
 import { type LabelOperator, parseLabelSelector } from '../../kubernetes/label-selector.ts'
 import { type Labels, meetsRequirement } from '../../objects/selectors.ts'
 import { createReader, type StructReader } from '../../objects/struct-reader.ts'

@@ -4,7 +4,7 @@
  */
 
 import { memoizeByObject } from '../../base/memoize.ts'
-import { matchesGlob } from '../../helm/pattern.ts'
+import { matchesGlob } from '../../helm/functions/pattern.ts'
 import { createReader, structAt } from '../../objects/struct-reader.ts'
 import { resolvePath } from '../files/paths.ts'
 import type { SourceFile } from '../files/source-file.ts'

@@ -2,7 +2,7 @@
 
 import type { RemoteChart } from '../../api/download.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
-import { parseRemoteChart } from '../../helm/remote-chart.ts'
+import { parseRemoteChart } from '../../helm/load/remote-chart.ts'
 import { createReader, type StructReader, structAt } from '../../objects/struct-reader.ts'
 import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 import type { Charts } from '../charts/find-charts.ts'

@@ -9,8 +9,8 @@ import { applyToNamespace } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { documentAsObject } from '../../objects/whole-object.ts'
 import type { StreamDocument } from '../../yaml/document.ts'
-import { searchedTextOf } from '../../yaml/schemas.ts'
-import { parseStream } from '../../yaml/stream.ts'
+import { searchedTextOf } from '../../yaml/parse/schemas.ts'
+import { parseStream } from '../../yaml/parse/stream.ts'
 import { applyKustomizeUse, type FindKustomizeUse } from '../kustomize/kustomize-use.ts'
 
 export interface SupportedObject {

@@ -12,7 +12,7 @@ import { isNamedParticipant, type Participant } from '../../analyzers/contract/r
 import { distinctBy } from '../../base/distinct-by.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { findNearestWord } from '../../kubernetes/nearest.ts'
-import { OTHER } from '../../request/normalize.ts'
+import { OTHER } from '../../request/model/normalize.ts'
 import type { ChartTarget, InstallableChart, ReleaseOptions } from '../charts/chart-target.ts'
 import { listDeclaredParticipants } from '../snapshot/declared-participants.ts'
 import { readObjectName } from '../targets/resource.ts'

@@ -2,11 +2,11 @@
 
 import { groupBy } from '../../base/group-by.ts'
 import type { Gap, GapInput } from '../../cluster/gap.ts'
-import type { ValuesLayer } from '../../helm/types.ts'
+import type { ValuesLayer } from '../../helm/model/types.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { deref, fieldsOf } from '../../yaml/fields.ts'
 import { nodeAt } from '../../yaml/locate.ts'
-import { parseDocument } from '../../yaml/parse-document.ts'
+import { parseDocument } from '../../yaml/parse/parse-document.ts'
 import type { Path } from '../../yaml/path.ts'
 import { hasSameValue } from '../../yaml/same-content.ts'
 import type { Node } from '../../yaml/tree.ts'

@@ -1,7 +1,7 @@
 import { isManifestFileName } from '../../base/file-names.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { type Gap, type GapCause, IN_ALL_NAMESPACES, IN_TARGET } from '../../cluster/gap.ts'
-import type { ChartFile } from '../../helm/types.ts'
+import type { ChartFile } from '../../helm/model/types.ts'
 import { type AddedLabels, createKubernetesObject, isFinalObject, type KubernetesObject } from '../../objects/object.ts'
 import { createReader } from '../../objects/struct-reader.ts'
 import type { MappingNode } from '../../yaml/tree.ts'

@@ -1,10 +1,10 @@
 import { memoizeByObject } from '../../base/memoize.ts'
 import { findLastIndexBefore } from '../../base/search.ts'
+import { findChangeTarget, isEntry } from '../change-target.ts'
 import { keyName } from '../key.ts'
 import type { Path } from '../path.ts'
 import { isMergeKey } from '../resolve.ts'
 import { type AliasNode, type Child, childrenOf, isCollection, type Node } from '../tree.ts'
-import { findChangeTarget, isEntry } from './change-target.ts'
 
 /** Every node of a subtree in the order of the text, including keys. Aliases are not followed. */
 export function* walkNodes(root: Node): Generator<Node> {

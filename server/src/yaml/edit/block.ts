@@ -1,4 +1,5 @@
 import type { YamlDocument } from '../document.ts'
+import { deletion, insertion, type SpanEdit } from '../span-edit.ts'
 import { type Child, type Collection, childrenOf } from '../tree.ts'
 import {
   afterBreak,
@@ -13,7 +14,6 @@ import {
 } from './lines.ts'
 import type { TextLines } from './render.ts'
 import { offsetAfterHead } from './slot.ts'
-import { deletion, insertion, type SpanEdit } from './span-edit.ts'
 import { type ChildLines, earliestChildStart, findChildLines } from './unit.ts'
 
 /** Adds a child to a block collection: before number `index`, or at the end. */

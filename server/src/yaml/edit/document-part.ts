@@ -1,10 +1,10 @@
 import type { Change } from '../change.ts'
+import { findChangeTarget } from '../change-target.ts'
 import type { YamlDocument } from '../document.ts'
-import { parseDocument } from '../parse-document.ts'
+import { parseDocument } from '../parse/parse-document.ts'
 import type { Path } from '../path.ts'
 import type { Collection } from '../tree.ts'
 import { walkNodes } from './anchors.ts'
-import { findChangeTarget } from './change-target.ts'
 import { afterBreak, lineEnd } from './lines.ts'
 import { findChildLines } from './unit.ts'
 

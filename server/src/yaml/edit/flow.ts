@@ -1,6 +1,7 @@
+import { isEntry } from '../change-target.ts'
 import type { YamlDocument } from '../document.ts'
+import { deletion, insertion, type SpanEdit } from '../span-edit.ts'
 import { type Child, type Collection, childrenOf } from '../tree.ts'
-import { isEntry } from './change-target.ts'
 import {
   columnOfOffset,
   indentAll,
@@ -14,7 +15,6 @@ import {
 } from './lines.ts'
 import type { TextLines } from './render.ts'
 import { hasNoText } from './slot.ts'
-import { deletion, insertion, type SpanEdit } from './span-edit.ts'
 import type { DocumentStyle } from './style.ts'
 import { contentEnd, findChildLines } from './unit.ts'
 

@@ -1,13 +1,13 @@
 import type { Change, Json } from '../change.ts'
+import { collectionAt, findChangeTarget, isEntry, lastKeyOf } from '../change-target.ts'
 import type { YamlDocument } from '../document.ts'
 import type { Path } from '../path.ts'
+import type { SpanEdit } from '../span-edit.ts'
 import type { Collection, Node } from '../tree.ts'
 import { addToBlock } from './block.ts'
-import { collectionAt, findChangeTarget, isEntry, lastKeyOf } from './change-target.ts'
 import { addToFlow } from './flow.ts'
 import { renderBlockEntry, renderBlockItem, renderFlow, renderFlowEntry } from './render.ts'
 import { replaceValue } from './set.ts'
-import type { SpanEdit } from './span-edit.ts'
 import { detectStyleAround } from './style.ts'
 
 /** Adds `key: value` to the mapping at `path`, or replaces a null. Does nothing if the key already has a value. */

@@ -1,7 +1,7 @@
 import type { YamlDocument } from '../document.ts'
+import type { SpanEdit } from '../span-edit.ts'
 import type { Comment } from '../tree.ts'
 import { afterBreak, detectLineEnding, indentOfLine, lineEnd, lineStart } from './lines.ts'
-import type { SpanEdit } from './span-edit.ts'
 
 /**
  * Adjusts edits so that any comment they would delete is reinserted on its own line. `edits` must be sorted by offset.

@@ -1,11 +1,11 @@
+import { findChangeTarget } from '../change-target.ts'
 import type { YamlDocument } from '../document.ts'
 import type { Path } from '../path.ts'
+import type { SpanEdit } from '../span-edit.ts'
 import type { SequenceNode } from '../tree.ts'
 import { canMoveSubtrees } from './anchors.ts'
 import { placeInBlock, removeFromBlock } from './block.ts'
-import { findChangeTarget } from './change-target.ts'
 import { hasBrackets } from './flow.ts'
-import type { SpanEdit } from './span-edit.ts'
 import { contentEnd, findChildLines } from './unit.ts'
 
 /** Moves an item with its comments before its sibling number `before`, or to the end if there is no such sibling. */

@@ -1,10 +1,10 @@
 import type { Json } from '../change.ts'
 import type { YamlDocument } from '../document.ts'
 import { hasPlaceholder } from '../placeholder.ts'
-import { printObject } from '../print.ts'
+import { insertion, type SpanEdit } from '../span-edit.ts'
 import { isCollection } from '../tree.ts'
 import { detectLineEnding } from './lines.ts'
-import { insertion, type SpanEdit } from './span-edit.ts'
+import { printObject } from './print.ts'
 import { detectStyleAround } from './style.ts'
 
 /**

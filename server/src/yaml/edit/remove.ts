@@ -1,11 +1,11 @@
+import { type ChangeTarget, findChangeTarget, isEntry } from '../change-target.ts'
 import type { YamlDocument } from '../document.ts'
 import type { Path } from '../path.ts'
+import type { SpanEdit } from '../span-edit.ts'
 import { childrenOf, type Node } from '../tree.ts'
 import { canRemoveSubtrees } from './anchors.ts'
 import { removeFromBlock, replaceBlock } from './block.ts'
-import { type ChangeTarget, findChangeTarget, isEntry } from './change-target.ts'
 import { removeFromFlow } from './flow.ts'
-import type { SpanEdit } from './span-edit.ts'
 
 /**
  * Removes an entry or item, or `count` consecutive children of a flow collection. Removing the only child leaves `{}`

@@ -1,6 +1,6 @@
 import type { Json } from '../change.ts'
-import { printObject } from '../print.ts'
 import { indentAll } from './lines.ts'
+import { printObject } from './print.ts'
 import { formatScalar } from './quote.ts'
 import type { DocumentStyle } from './style.ts'
 

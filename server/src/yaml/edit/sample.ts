@@ -1,6 +1,6 @@
+import { isEntry } from '../change-target.ts'
 import { keyName } from '../key.ts'
 import { type Child, type Collection, childrenOf, isCollection, type Node, type ScalarNode } from '../tree.ts'
-import { isEntry } from './change-target.ts'
 import type { DocumentPart } from './document-part.ts'
 import { columnOfOffset, indentOfLine, lineStart, startsLine } from './lines.ts'
 import { canBePlain, type Quote } from './quote.ts'

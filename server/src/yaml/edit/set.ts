@@ -1,9 +1,4 @@
 import type { Json } from '../change.ts'
-import type { YamlDocument } from '../document.ts'
-import type { Path } from '../path.ts'
-import { type Child, childrenOf, isCollection, type Node } from '../tree.ts'
-import { canRemoveSubtrees } from './anchors.ts'
-import { replaceBlock } from './block.ts'
 import {
   type ChangeTarget,
   findChangeTarget,
@@ -11,7 +6,13 @@ import {
   isEntry,
   lastKeyOf,
   valueNodeAt,
-} from './change-target.ts'
+} from '../change-target.ts'
+import type { YamlDocument } from '../document.ts'
+import type { Path } from '../path.ts'
+import { insertion, type SpanEdit } from '../span-edit.ts'
+import { type Child, childrenOf, isCollection, type Node } from '../tree.ts'
+import { canRemoveSubtrees } from './anchors.ts'
+import { replaceBlock } from './block.ts'
 import { columnOfOffset, detectLineEnding, indentAll, indentOfLine, lineEnd, lineStart } from './lines.ts'
 import {
   type BlockLayout,
@@ -23,7 +24,6 @@ import {
   withOneLineStyle,
 } from './render.ts'
 import { hasNoText, offsetAfterColon, offsetAfterHead, valueStart } from './slot.ts'
-import { insertion, type SpanEdit } from './span-edit.ts'
 import { type DocumentStyle, detectStyleAround } from './style.ts'
 import { nodeEnd } from './unit.ts'
 

@@ -1,5 +1,5 @@
+import { isEntry } from '../change-target.ts'
 import type { Child, Node } from '../tree.ts'
-import { isEntry } from './change-target.ts'
 import { skipBlanks, skipSpaceAndComments } from './lines.ts'
 
 /** The offset after a key's colon; undefined if there is none. */

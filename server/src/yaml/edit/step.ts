@@ -1,5 +1,5 @@
 import type { Change } from '../change.ts'
-import type { SpanEdit } from './span-edit.ts'
+import type { SpanEdit } from '../span-edit.ts'
 
 /** Edits, and the changes that remain for the resulting text. */
 export interface EditStep {

@@ -1,5 +1,5 @@
+import type { SpanEdit } from '../span-edit.ts'
 import { afterBreak, breakBefore, isBlankLine, lineAbove, lineEnd, lineStart, skipBlanks } from './lines.ts'
-import type { SpanEdit } from './span-edit.ts'
 
 /** Matches template control actions such as `{{ if }}` and `{{ end }}`. Deleting one can unbalance the template. */
 const CONTROL = /\{%|\{\{-?\s{0,99}(?:if|else|end|range|with|define|block|include|template)\b/

@@ -1,6 +1,6 @@
+import { isBlockCollection, isEntry } from '../change-target.ts'
 import type { YamlDocument } from '../document.ts'
 import { type Child, type Collection, childrenOf, type Node } from '../tree.ts'
-import { isBlockCollection, isEntry } from './change-target.ts'
 import {
   afterBreak,
   breakBefore,

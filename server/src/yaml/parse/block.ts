@@ -1,9 +1,9 @@
-import { addNull, closeCollection, startChild } from '../compose.ts'
-import { leaveJoinedBlock } from '../compose-recovery.ts'
 import { peekToken } from '../scan/peek.ts'
 import { takeToken } from '../scan/queue.ts'
 import { reportErrorAtToken } from '../scan/scanner.ts'
 import { BLOCK_END, BLOCK_ENTRY, KEY, VALUE } from '../scan/token.ts'
+import { addNull, closeCollection, startChild } from './compose.ts'
+import { leaveJoinedBlock } from './compose-recovery.ts'
 import { parseNode } from './node.ts'
 import {
   BLOCK_MAPPING_KEY,

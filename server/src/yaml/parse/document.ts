@@ -1,4 +1,3 @@
-import type { Builder } from '../builder.ts'
 import { peekToken } from '../scan/peek.ts'
 import { takeToken } from '../scan/queue.ts'
 import { reportErrorAtToken, type Scanner } from '../scan/scanner.ts'
@@ -9,6 +8,7 @@ import {
   parseBlockSequenceEntry,
   parseIndentlessSequenceEntry,
 } from './block.ts'
+import type { Builder } from './builder.ts'
 import {
   parseFlowMappingKey,
   parseFlowMappingValue,

@@ -1,8 +1,8 @@
-import { addNull, closeCollection, openCollectionStart, openMapping, startChild } from '../compose.ts'
 import { peekToken } from '../scan/peek.ts'
 import { takeToken } from '../scan/queue.ts'
 import { reportErrorAt } from '../scan/scanner.ts'
 import { FLOW_ENTRY, FLOW_MAPPING_END, FLOW_SEQUENCE_END, KEY, type Token, VALUE } from '../scan/token.ts'
+import { addNull, closeCollection, openCollectionStart, openMapping, startChild } from './compose.ts'
 import { parseNode } from './node.ts'
 import {
   FLOW_MAPPING_EMPTY_VALUE,

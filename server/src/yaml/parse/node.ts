@@ -1,4 +1,3 @@
-import { addAlias, addNull, addScalar, openMapping, openSequence } from '../compose.ts'
 import { peekToken } from '../scan/peek.ts'
 import { takeToken } from '../scan/queue.ts'
 import { reportErrorAtToken } from '../scan/scanner.ts'
@@ -11,6 +10,7 @@ import {
   FLOW_SEQUENCE_START,
   SCALAR,
 } from '../scan/token.ts'
+import { addAlias, addNull, addScalar, openMapping, openSequence } from './compose.ts'
 import {
   BLOCK_MAPPING_KEY,
   BLOCK_SEQUENCE_ENTRY,

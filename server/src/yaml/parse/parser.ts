@@ -1,5 +1,5 @@
-import type { Builder } from '../builder.ts'
 import type { Scanner } from '../scan/scanner.ts'
+import type { Builder } from './builder.ts'
 
 /** The states of go-yaml v2's parserc.go before and after a node or a collection. */
 export const DOCUMENT_END_STATE = 1

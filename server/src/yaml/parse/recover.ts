@@ -1,6 +1,3 @@
-import { innermostCollection } from '../builder.ts'
-import { closeCollection, openMapping, startChild } from '../compose.ts'
-import { joinDeeperBlock, reopenLastChild } from '../compose-recovery.ts'
 import { peekToken } from '../scan/peek.ts'
 import { takeToken } from '../scan/queue.ts'
 import { reportErrorAtToken } from '../scan/scanner.ts'
@@ -24,6 +21,9 @@ import {
   TAG,
   type Token,
 } from '../scan/token.ts'
+import { innermostCollection } from './builder.ts'
+import { closeCollection, openMapping, startChild } from './compose.ts'
+import { joinDeeperBlock, reopenLastChild } from './compose-recovery.ts'
 import {
   BLOCK_MAPPING_KEY,
   BLOCK_SEQUENCE_ENTRY,

@@ -1,4 +1,4 @@
-import { valueNodeAt } from '../edit/change-target.ts'
+import { valueNodeAt } from '../change-target.ts'
 import { deref } from '../fields.ts'
 import type { Path } from '../path.ts'
 import { hasPlaceholder } from '../placeholder.ts'

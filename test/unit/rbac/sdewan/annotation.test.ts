@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { objectsOfDocument } from '../../../../server/src/analyzers/objects.ts'
-import { readBucketAnnotation } from '../../../../server/src/analyzers/rbac/sdewan/annotation.ts'
-import { parseStream } from '../../../../server/src/yaml/stream.ts'
+import { readBucketAnnotation } from '../../../../server/src/analyzers/rbac/model/sdewan/annotation.ts'
+import { parseStream } from '../../../../server/src/yaml/parse/stream.ts'
 
 /** What the webhook reads, as encoding/json decodes it into map[string][]string; undefined: it skips the annotation. */
 const CASES: [value: string, state: string, grants?: Record<string, string[]>][] = [

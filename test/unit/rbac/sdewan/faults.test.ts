@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { test } from 'vitest'
-import { findJsonFaults } from '../../../../server/src/analyzers/rbac/sdewan/faults/find-faults.ts'
-import { applyEdits } from '../../../../server/src/yaml/edit.ts'
-import { parseDocument } from '../../../../server/src/yaml/parse-document.ts'
+import { findJsonFaults } from '../../../../server/src/analyzers/rbac/model/sdewan/faults/find-faults.ts'
+import { applyEdits } from '../../../../server/src/yaml/edit/edit.ts'
+import { parseDocument } from '../../../../server/src/yaml/parse/parse-document.ts'
 import { runsOf } from '../../../support/amount.ts'
 
 /** The types of faults in a string, and the string after fixing all of them; undefined if that is not possible. */

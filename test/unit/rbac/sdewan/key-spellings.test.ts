@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { guardedRoleExample } from '../../../../server/src/analyzers/rbac/sdewan/examples.ts'
+import { guardedRoleExample } from '../../../../server/src/analyzers/rbac/rules/sdewan/examples.ts'
 import { createEditedText } from '../../../../server/src/features/fix/apply-fixes.ts'
 import { check, type Problem } from '../../../../server/src/index.ts'
 import { sampleOf } from '../../../support/amount.ts'

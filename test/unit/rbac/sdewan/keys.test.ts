@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { suggestBucketKeys } from '../../../../server/src/analyzers/rbac/sdewan/keys.ts'
-import { SDEWAN } from '../../../../server/src/analyzers/rbac/sdewan/names.ts'
+import { suggestBucketKeys } from '../../../../server/src/analyzers/rbac/model/sdewan/keys.ts'
+import { SDEWAN } from '../../../../server/src/analyzers/rbac/model/sdewan/names.ts'
 
 test('Groups of other pattern languages become separate keys', () => {
   assert.deepEqual(suggestBucketKeys('{firewallrules,mwan3(rules|policies)}', SDEWAN), [

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { test } from 'vitest'
-import { matchesBucketPattern } from '../../../../server/src/analyzers/rbac/sdewan/pattern.ts'
+import { matchesBucketPattern } from '../../../../server/src/analyzers/rbac/model/sdewan/pattern.ts'
 import { runsOf } from '../../../support/amount.ts'
 
 const CASES: [pattern: string, text: string, fits: boolean][] = [

@@ -1,5 +1,5 @@
 import type { Change, Json } from '../../../../server/src/yaml/change.ts'
-import { applyEdits } from '../../../../server/src/yaml/edit.ts'
+import { applyEdits } from '../../../../server/src/yaml/edit/edit.ts'
 import type { Path } from '../../../../server/src/yaml/path.ts'
 
 /**

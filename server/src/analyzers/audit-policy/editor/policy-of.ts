@@ -1,7 +1,7 @@
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { nodeAt } from '../../../yaml/locate.ts'
-import type { AuditPolicy, AuditRule } from '../model.ts'
-import { readAuditPolicy, readAuditRule } from '../read.ts'
+import type { AuditPolicy, AuditRule } from '../model/model.ts'
+import { readAuditPolicy, readAuditRule } from '../model/read.ts'
 
 /**
  * Reads as much of the policy as possible, even from an invalid file. `most` limits the number of rules read, which is

@@ -1,11 +1,11 @@
 import type { AuditStage } from '../../../api/explanation.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { joinShortList } from '../../shared/quoting.ts'
+import { computeLongRunningShare } from '../analysis/stages/long-running-share.ts'
 import { isUrlRule } from '../evaluate/conditions.ts'
 import { levelOfAuditRule } from '../evaluate/evaluate.ts'
-import { STAGES } from '../levels.ts'
-import { computeLongRunningShare } from '../lint/stages/long-running-share.ts'
-import type { AuditPolicy, AuditRule } from '../model.ts'
+import { STAGES } from '../model/levels.ts'
+import type { AuditPolicy, AuditRule } from '../model/model.ts'
 
 /** The events and bodies that are logged for the requests of a rule. "" if a template fills in the level. */
 export function formatRuleLogging(policy: AuditPolicy, rule: AuditRule): string {

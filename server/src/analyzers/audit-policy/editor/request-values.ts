@@ -1,8 +1,8 @@
+import { DEFAULT_USER } from '../../../request/model/user.ts'
 import { formatWho } from '../../../request/request-fields.ts'
-import { DEFAULT_USER } from '../../../request/user.ts'
 import { listRuleValues } from '../../access-lists/request-values.ts'
 import type { Editing, RequestValue } from '../../contract/editing.ts'
-import type { AuditRule } from '../model.ts'
+import type { AuditRule } from '../model/model.ts'
 import { auditPolicyOfObject } from './policy-of.ts'
 
 const FAILED_AUTHENTICATION: RequestValue = { text: formatWho(undefined), label: 'Failed authentication' }

@@ -1,7 +1,7 @@
 import { type SchemaOf, schemaAt, structSchema } from '../../../objects/schema-terms.ts'
 import type { Path } from '../../../yaml/path.ts'
-import type { AuditRule, GroupResources } from '../model.ts'
-import { entryFields, ruleFields } from '../schema.ts'
+import type { AuditRule, GroupResources } from '../model/model.ts'
+import { entryFields, ruleFields } from '../model/schema.ts'
 
 /** The fields with a string or a list of strings. */
 type TextsOf<Fields> = {

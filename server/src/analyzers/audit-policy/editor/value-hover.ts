@@ -3,8 +3,8 @@ import { formatGroupMembers, formatWellKnownUser } from '../../access-lists/edit
 import { verbHover } from '../../access-lists/editor/verb-hover.ts'
 import { suggestGroupForPattern } from '../../access-lists/identities.ts'
 import { isRequestVerb } from '../../access-lists/verb-mistakes.ts'
-import { requestKindOfAuditRule } from '../lint/verbs.ts'
-import type { AuditRule } from '../model.ts'
+import { requestKindOfAuditRule } from '../analysis/verbs.ts'
+import type { AuditRule } from '../model/model.ts'
 
 const KNOWN: ReadonlyMap<string, string> = new Map([
   ['default', 'The default for objects without a namespace. Also contains the Service of the API server.'],

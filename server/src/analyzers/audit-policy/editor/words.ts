@@ -5,7 +5,7 @@ import { joinUrlPatterns, joinVerbs } from '../../shared/permission-words.ts'
 import { joinShortList, quoteIfNeeded, unquoted } from '../../shared/quoting.ts'
 import { hasTemplatedConditions } from '../evaluate/answer.ts'
 import { apiGroupMatches, isResourceRule, isUrlRule } from '../evaluate/conditions.ts'
-import type { AuditRule, GroupResources } from '../model.ts'
+import type { AuditRule, GroupResources } from '../model/model.ts'
 
 /**
  * What a rule matches, as part of a sentence: "get, list and watch on pods/log (core) in any namespace, by anyone in

@@ -1,8 +1,8 @@
 import type { Minor } from '../../../kubernetes/version.ts'
-import type { RequestAttributes } from '../../../request/normalize.ts'
+import type { RequestAttributes } from '../../../request/model/normalize.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { IF_FILLED_IN, type Truth } from '../../contract/truth.ts'
-import type { AuditRule } from '../model.ts'
+import type { AuditRule } from '../model/model.ts'
 import { auditRuleMatches, CONDITIONS, type ConditionName, type RuleCondition } from './conditions.ts'
 
 /**

@@ -1,8 +1,8 @@
 import { joinSubresource } from '../../../kubernetes/resources.ts'
 import { urlPatternMatches } from '../../../kubernetes/url-patterns.ts'
 import type { Minor } from '../../../kubernetes/version.ts'
-import type { RequestAttributes } from '../../../request/normalize.ts'
-import type { AuditRule, GroupResources } from '../model.ts'
+import type { RequestAttributes } from '../../../request/model/normalize.ts'
+import { ANY_GROUP_SINCE, type AuditRule, type GroupResources } from '../model/model.ts'
 
 /**
  * The conditions of a rule, as k8s.io/apiserver/pkg/audit/policy/checker.go tests them: exact, case-sensitive string
@@ -16,9 +16,6 @@ export interface RuleCondition {
   /** Also true if the rule does not have the condition. */
   holds(rule: AuditRule, request: RequestAttributes, version: Minor): boolean
 }
-
-/** In this version and later, the group "*" means every group. Earlier versions reject the policy. */
-export const ANY_GROUP_SINCE: Minor = 36
 
 /** In the order in which ruleMatches tries them. */
 export const CONDITIONS: readonly RuleCondition[] = [

@@ -3,9 +3,9 @@ import type { ApiRequest } from '../../../api/request.ts'
 import { memoize } from '../../../base/memoize.ts'
 import { isLongRunning, LONG_RUNNING_SUBRESOURCES } from '../../../kubernetes/long-running.ts'
 import type { Minor } from '../../../kubernetes/version.ts'
-import { normalizeRequest, type RequestAttributes } from '../../../request/normalize.ts'
-import { LEVELS, STAGES } from '../levels.ts'
-import type { AuditPolicy, AuditRule } from '../model.ts'
+import { normalizeRequest, type RequestAttributes } from '../../../request/model/normalize.ts'
+import { LEVELS, STAGES } from '../model/levels.ts'
+import type { AuditPolicy, AuditRule } from '../model/model.ts'
 import { auditRuleMatches } from './conditions.ts'
 
 /** Computes how kube-apiserver logs a request. */

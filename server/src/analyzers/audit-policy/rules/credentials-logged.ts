@@ -1,12 +1,12 @@
 import { listAnd } from '../../../base/wording.ts'
-import { formatRequest } from '../../../request/format-request.ts'
+import { formatRequest } from '../../../request/line/format-request.ts'
 import { atKey, atValue, type Place } from '../../../yaml/path.ts'
 import { auditPolicyExample } from '../../access-lists/examples.ts'
 import type { RelatedPath } from '../../contract/finding.ts'
 import { defineRule } from '../../contract/rule.ts'
-import { credentialLeakFixes, isCertainLeak } from '../lint/credentials/credential-fixes.ts'
-import { findCredentialLeaks, type Leak } from '../lint/credentials/credential-leaks.ts'
-import type { AuditPolicy, AuditRule } from '../model.ts'
+import { credentialLeakFixes, isCertainLeak } from '../analysis/credentials/credential-fixes.ts'
+import { findCredentialLeaks, type Leak } from '../analysis/credentials/credential-leaks.ts'
+import type { AuditPolicy, AuditRule } from '../model/model.ts'
 
 export default defineRule<AuditPolicy>()({
   id: 'audit/credentials-logged',

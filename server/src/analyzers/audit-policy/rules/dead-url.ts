@@ -3,10 +3,10 @@ import { atValue } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { auditPolicyExample } from '../../access-lists/examples.ts'
 import { defineRule } from '../../contract/rule.ts'
+import { changeUrlFix, findSurprisingUrls, isValidAuditUrl } from '../analysis/url-surprises.ts'
 import { isUrlRule } from '../evaluate/conditions.ts'
-import { resourceUrlFixes } from '../lint/urls/resource-urls.ts'
-import { changeUrlFix, findSurprisingUrls, isValidAuditUrl } from '../lint/urls/url-surprises.ts'
-import type { AuditPolicy } from '../model.ts'
+import type { AuditPolicy } from '../model/model.ts'
+import { resourceUrlFixes } from '../validate/resource-urls.ts'
 
 export default defineRule<AuditPolicy>()({
   id: 'audit/dead-url',

@@ -1,7 +1,7 @@
 import { atKey } from '../../../yaml/path.ts'
 import { auditPolicyExample } from '../../access-lists/examples.ts'
 import { defineRule } from '../../contract/rule.ts'
-import type { AuditPolicy } from '../model.ts'
+import type { AuditPolicy } from '../model/model.ts'
 
 export default defineRule<AuditPolicy>()({
   id: 'audit/ignored-document',

@@ -7,7 +7,7 @@ import { hasPlaceholderInCapitals } from '../../../yaml/template/script-placehol
 import { auditPolicyExample } from '../../access-lists/examples.ts'
 import { defineCheck, defineRule } from '../../contract/rule.ts'
 import { replaceListItem } from '../../shared/lists.ts'
-import type { AuditPolicy, AuditRule, GroupResources } from '../model.ts'
+import type { AuditPolicy, AuditRule, GroupResources } from '../model/model.ts'
 
 const invalidName = defineCheck<AuditPolicy>()({
   messages: {

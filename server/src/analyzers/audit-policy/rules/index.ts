@@ -1,5 +1,5 @@
 import { compareRulesById, type Rule } from '../../contract/rule.ts'
-import type { AuditPolicy } from '../model.ts'
+import type { AuditPolicy } from '../model/model.ts'
 import blindSpot from './blind-spot/rule.ts'
 import credentialsLogged from './credentials-logged.ts'
 import deadUrl from './dead-url.ts'

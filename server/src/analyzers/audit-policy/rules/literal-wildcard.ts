@@ -4,9 +4,9 @@ import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { auditPolicyExample } from '../../access-lists/examples.ts'
 import { suggestGroupForPattern } from '../../access-lists/identities.ts'
 import { defineRule } from '../../contract/rule.ts'
-import { correctIdentityFix } from '../lint/identities/identity-fixes.ts'
-import { describeRuleWithoutCondition } from '../lint/without-condition.ts'
-import type { AuditPolicy, AuditRule } from '../model.ts'
+import { correctIdentityFix } from '../analysis/identity-fixes.ts'
+import { describeRuleWithoutCondition } from '../analysis/without-condition.ts'
+import type { AuditPolicy, AuditRule } from '../model/model.ts'
 
 /** What the entries of each list are compared with. */
 const COMPARED = {

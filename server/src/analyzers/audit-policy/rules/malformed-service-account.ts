@@ -5,8 +5,8 @@ import { malformedIdentityCheck } from '../../access-lists/checks/malformed-iden
 import { auditPolicyExample } from '../../access-lists/examples.ts'
 import { findIdentityMistake, type IdentityList } from '../../access-lists/identities.ts'
 import { defineCheck, defineRule } from '../../contract/rule.ts'
-import { accessListsOfAuditPolicy } from '../lists.ts'
-import type { AuditPolicy } from '../model.ts'
+import { accessListsOfAuditPolicy } from '../analysis/lists.ts'
+import type { AuditPolicy } from '../model/model.ts'
 
 const disjointLists = defineCheck<AuditPolicy>()({
   messages: {

@@ -1,9 +1,9 @@
 import { atValue } from '../../../yaml/path.ts'
 import { auditPolicyExample } from '../../access-lists/examples.ts'
 import { defineRule } from '../../contract/rule.ts'
-import { findLostOutcomes } from '../lint/stages/lost-outcomes.ts'
-import { removeOmittedStageFix } from '../lint/stages/stages.ts'
-import type { AuditPolicy } from '../model.ts'
+import { findLostOutcomes } from '../analysis/stages/lost-outcomes.ts'
+import { removeOmittedStageFix } from '../analysis/stages/stages.ts'
+import type { AuditPolicy } from '../model/model.ts'
 
 export default defineRule<AuditPolicy>()({
   id: 'audit/outcome-never-logged',

@@ -3,10 +3,10 @@ import type { FixPlan } from '../../../yaml/change.ts'
 import { atKey, atValue } from '../../../yaml/path.ts'
 import { auditPolicyExample } from '../../access-lists/examples.ts'
 import { defineRule } from '../../contract/rule.ts'
+import { isLoggingRule } from '../analysis/stages/stages.ts'
 import { isUrlRule } from '../evaluate/conditions.ts'
 import { outcomeOfAuditRule } from '../evaluate/evaluate.ts'
-import { isLoggingRule } from '../lint/stages/stages.ts'
-import type { AuditPolicy, AuditRule } from '../model.ts'
+import type { AuditPolicy, AuditRule } from '../model/model.ts'
 
 export default defineRule<AuditPolicy>()({
   id: 'audit/request-received-logged',

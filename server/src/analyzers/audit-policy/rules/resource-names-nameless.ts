@@ -5,7 +5,7 @@ import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { auditPolicyExample } from '../../access-lists/examples.ts'
 import { hasOnlyPlainResources, NEVER_NAMED, RARELY_NAMED } from '../../access-lists/nameless-verbs.ts'
 import { defineRule } from '../../contract/rule.ts'
-import type { AuditPolicy, AuditRule, GroupResources } from '../model.ts'
+import type { AuditPolicy, AuditRule, GroupResources } from '../model/model.ts'
 
 export default defineRule<AuditPolicy>()({
   id: 'audit/resource-names-nameless',

@@ -6,11 +6,11 @@ import { auditPolicyExample } from '../../access-lists/examples.ts'
 import { describeUnservedTime, findFaultyResources, groupFaultsByList } from '../../access-lists/faulty-items.ts'
 import { defineRule } from '../../contract/rule.ts'
 import { joinShortList, quoteValue } from '../../shared/quoting.ts'
-import { formatResourceMove, removedResourceFixes } from '../lint/resources/removed.ts'
-import { createRuleGroupsCache } from '../lint/resources/rule-groups.ts'
-import { findSurprisingUrls, type SurprisingUrl } from '../lint/urls/url-surprises.ts'
-import { accessListsOfAuditPolicy } from '../lists.ts'
-import type { AuditPolicy, AuditRule } from '../model.ts'
+import { accessListsOfAuditPolicy } from '../analysis/lists.ts'
+import { formatResourceMove, removedResourceFixes } from '../analysis/resources/removed.ts'
+import { createRuleGroupsCache } from '../analysis/resources/rule-groups.ts'
+import { findSurprisingUrls, type SurprisingUrl } from '../analysis/url-surprises.ts'
+import type { AuditPolicy, AuditRule } from '../model/model.ts'
 
 export default defineRule<AuditPolicy>()({
   id: 'audit/resource-not-served',

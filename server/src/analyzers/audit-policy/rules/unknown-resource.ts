@@ -4,8 +4,8 @@ import { unknownResourceCheck } from '../../access-lists/checks/unknown-resource
 import { wrongGroupCheck } from '../../access-lists/checks/wrong-group.ts'
 import { auditResourcesExample } from '../../access-lists/examples.ts'
 import { defineRule } from '../../contract/rule.ts'
-import { accessListsOfAuditPolicy } from '../lists.ts'
-import type { AuditPolicy } from '../model.ts'
+import { accessListsOfAuditPolicy } from '../analysis/lists.ts'
+import type { AuditPolicy } from '../model/model.ts'
 
 export default defineRule<AuditPolicy>()({
   id: 'audit/unknown-resource',

@@ -5,12 +5,12 @@ import type { FixPlan } from '../../../yaml/change.ts'
 import { atEntry } from '../../../yaml/path.ts'
 import { auditPolicyExample } from '../../access-lists/examples.ts'
 import { defineRule } from '../../contract/rule.ts'
-import { auditRuleCovers } from '../cover/covers.ts'
-import { mapFirstCoveringRules } from '../cover/first-covering.ts'
-import { STAGES } from '../levels.ts'
-import { isCertainLeak } from '../lint/credentials/credential-fixes.ts'
-import { findCredentialLeaks } from '../lint/credentials/credential-leaks.ts'
-import type { AuditPolicy, AuditRule } from '../model.ts'
+import { isCertainLeak } from '../analysis/credentials/credential-fixes.ts'
+import { findCredentialLeaks } from '../analysis/credentials/credential-leaks.ts'
+import { auditRuleCovers } from '../analysis/shadowing/covers.ts'
+import { mapFirstCoveringRules } from '../analysis/shadowing/first-covering.ts'
+import { STAGES } from '../model/levels.ts'
+import type { AuditPolicy, AuditRule } from '../model/model.ts'
 
 export default defineRule<AuditPolicy>()({
   id: 'audit/unreachable-rule',

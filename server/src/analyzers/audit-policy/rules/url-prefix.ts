@@ -3,8 +3,8 @@ import { atValue } from '../../../yaml/path.ts'
 import { auditPolicyExample } from '../../access-lists/examples.ts'
 import { defineRule } from '../../contract/rule.ts'
 import { removeListItem, type TextList } from '../../shared/lists.ts'
-import { changeUrlFix, findSurprisingUrls, type UrlSurprise } from '../lint/urls/url-surprises.ts'
-import type { AuditPolicy } from '../model.ts'
+import { changeUrlFix, findSurprisingUrls, type UrlSurprise } from '../analysis/url-surprises.ts'
+import type { AuditPolicy } from '../model/model.ts'
 
 /** audit/resource-not-served reports paths that no longer exist, and audit/dead-url query strings. */
 type Reported = Exclude<UrlSurprise, { what: 'gone' | 'query' }>

@@ -4,9 +4,9 @@ import { atValue } from '../../../yaml/path.ts'
 import { auditPolicyExample } from '../../access-lists/examples.ts'
 import { defineRule } from '../../contract/rule.ts'
 import { replaceListItem } from '../../shared/lists.ts'
-import { findUnsentVerbs, requestKindOfAuditRule, type UnsentVerb } from '../lint/verbs.ts'
-import { describeRuleWithoutCondition } from '../lint/without-condition.ts'
-import type { AuditPolicy, AuditRule } from '../model.ts'
+import { findUnsentVerbs, requestKindOfAuditRule, type UnsentVerb } from '../analysis/verbs.ts'
+import { describeRuleWithoutCondition } from '../analysis/without-condition.ts'
+import type { AuditPolicy, AuditRule } from '../model/model.ts'
 
 export default defineRule<AuditPolicy>()({
   id: 'audit/verb-never-sent',

@@ -2,7 +2,7 @@ import { listAnd } from '../../../base/wording.ts'
 import { atEntry } from '../../../yaml/path.ts'
 import { auditPolicyExample } from '../../access-lists/examples.ts'
 import { defineRule } from '../../contract/rule.ts'
-import type { AuditPolicy } from '../model.ts'
+import type { AuditPolicy } from '../model/model.ts'
 
 export default defineRule<AuditPolicy>()({
   id: 'audit/whole-core-group',

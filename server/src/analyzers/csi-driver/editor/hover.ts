@@ -6,12 +6,12 @@ import type { Spot } from '../../../yaml/spot.ts'
 import type { CheckContext } from '../../contract/context.ts'
 import { formatShortList, quoteIfNeeded, unquoted } from '../../shared/quoting.ts'
 import { formatFieldDocs } from '../../shared/schema-docs.ts'
-import { createDriverContext, findDriverPlugins } from '../cluster/driver-context.ts'
-import { readDriverName, readDriverWithDefaults } from '../driver-of.ts'
-import { driverSchema } from '../schema.ts'
-import { tokenLifetimeSeconds } from '../served.ts'
-import { isImmutableDriverField } from '../validate-changes.ts'
-import { listDriverEffects } from './effects.ts'
+import { listDriverEffects } from '../analysis/effects.ts'
+import { createDriverContext, findDriverPlugins } from '../evaluate/cluster/driver-context.ts'
+import { readDriverName, readDriverWithDefaults } from '../model/driver-of.ts'
+import { driverSchema } from '../model/schema.ts'
+import { tokenLifetimeSeconds } from '../model/served.ts'
+import { isImmutableDriverField } from '../validate/validate-changes.ts'
 
 /** What hover shows in addition to the field's description in the schema. */
 export function csiDriverHover(

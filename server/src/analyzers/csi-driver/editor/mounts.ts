@@ -6,8 +6,8 @@ import { NEWEST } from '../../../kubernetes/version.ts'
 import { formatNamespacedName } from '../../../objects/applied-to.ts'
 import type { CheckContext } from '../../contract/context.ts'
 import type { Editing, RequestValue } from '../../contract/editing.ts'
-import { readDriverName } from '../driver-of.ts'
-import { resolveMount } from '../explain/resolve.ts'
+import { resolveMount } from '../evaluate/resolve.ts'
+import { readDriverName } from '../model/driver-of.ts'
 
 /** Lists all CSI mounts in the files. A volume's driver does not depend on the Kubernetes version. */
 const findDriverMounts = (cluster: ManifestCluster) =>

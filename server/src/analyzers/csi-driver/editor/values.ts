@@ -1,7 +1,7 @@
 import type { CheckContext } from '../../contract/context.ts'
 import type { Editing, ValueSuggestion } from '../../contract/editing.ts'
-import { createDriverContext } from '../cluster/driver-context.ts'
-import { DEFAULT_TOKEN, SHORTEST_TOKEN } from '../words.ts'
+import { createDriverContext } from '../evaluate/cluster/driver-context.ts'
+import { DEFAULT_TOKEN, SHORTEST_TOKEN } from '../model/words.ts'
 
 /** Suggested values for a field of the CSIDriver. */
 export const suggestDriverValues: Editing['values'] = (object, { path, mark }, context) => {

@@ -1,13 +1,13 @@
 import type { Mount } from '../../../api/request.ts'
 import { findNearestWord } from '../../../kubernetes/nearest.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
-import { EXAMPLES } from '../../../request/problem.ts'
+import { EXAMPLES } from '../../../request/model/problem.ts'
 import type { CheckContext } from '../../contract/context.ts'
 import { type ExplanationDraft, withNotes } from '../../contract/explanation.ts'
 import { quoteIfNeeded } from '../../shared/quoting.ts'
-import { readDriverWithDefaults } from '../driver-of.ts'
-import type { MountFacts, Unresolved } from './facts.ts'
-import { mountFactsOfRequest } from './given.ts'
+import type { MountFacts, Unresolved } from '../evaluate/facts.ts'
+import { mountFactsOfRequest } from '../evaluate/given.ts'
+import { readDriverWithDefaults } from '../model/driver-of.ts'
 
 /**
  * Builds mount facts for a query that names only a driver, assuming a default pod. The volume is PVC-backed unless the

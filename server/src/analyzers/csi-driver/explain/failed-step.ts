@@ -3,7 +3,7 @@
 import type { Mount } from '../../../api/request.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import type { ExplanationDraft, Reason, StepDraft } from '../../contract/explanation.ts'
-import { mayAttach } from '../cluster/plugins.ts'
+import { mayAttach } from '../evaluate/cluster/plugins.ts'
 
 type FailedStep = NonNullable<Mount['failedStep']>
 

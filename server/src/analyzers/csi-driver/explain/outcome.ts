@@ -1,13 +1,13 @@
 import type { MountOutcome, PublishedVolume, PublishValue } from '../../../api/explanation.ts'
 import { FILLED_IN, hasConditions, type Truth } from '../../contract/truth.ts'
 import { quoteIfNeeded } from '../../shared/quoting.ts'
-import type { AdmissionResult } from './admission.ts'
-import type { MountFacts } from './facts.ts'
-import type { FsGroup } from './fs-group.ts'
-import type { Mounted, Preview } from './preview.ts'
-import type { PublishKey } from './publish-parameters.ts'
+import type { AdmissionResult } from '../evaluate/admission.ts'
+import type { MountFacts } from '../evaluate/facts.ts'
+import type { FsGroup } from '../evaluate/fs-group.ts'
+import type { Mounted, Preview } from '../evaluate/preview.ts'
+import type { PublishKey } from '../evaluate/publish-parameters.ts'
+import type { SeLinux } from '../evaluate/selinux.ts'
 import { formatFsGroupReason, formatSeLinuxReason } from './reasons.ts'
-import type { SeLinux } from './selinux.ts'
 
 /** Converts a mount preview to the public API's result type. */
 export function toMountOutcome(

@@ -1,5 +1,5 @@
-import type { FsGroup, FsGroupReason } from './fs-group.ts'
-import type { SeLinuxReason } from './selinux.ts'
+import type { FsGroup, FsGroupReason } from '../evaluate/fs-group.ts'
+import type { SeLinuxReason } from '../evaluate/selinux.ts'
 
 const FS_GROUP: Readonly<Record<FsGroupReason, string>> = {
   block: 'a raw block volume has no files',

@@ -1,8 +1,8 @@
 import { formatMinor, type Minor, NEWEST, OLDEST, type VersionRange } from '../../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
-import { type AdmissionResult, admitDriver } from './admission.ts'
-import type { MountFacts } from './facts.ts'
-import { previewMount } from './preview.ts'
+import { type AdmissionResult, admitDriver } from '../evaluate/admission.ts'
+import type { MountFacts } from '../evaluate/facts.ts'
+import { previewMount } from '../evaluate/preview.ts'
 
 /** The version-specific result of a mount, for a range of API server and kubelet versions. */
 export interface VersionRow {

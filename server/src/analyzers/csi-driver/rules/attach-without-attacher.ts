@@ -1,12 +1,12 @@
 import { atEntry } from '../../../yaml/path.ts'
 import { defineRule } from '../../contract/rule.ts'
 import { quoteIfNeeded } from '../../shared/quoting.ts'
-import { fieldOrSpecPlace, isDriverFieldUnset, lifecycleModesOfDriver } from '../advice-parts.ts'
-import { findDriverPlugins } from '../cluster/driver-context.ts'
-import { mayAttach, type Plugin } from '../cluster/plugins.ts'
-import type { DriverRuleContext } from '../driver-context.ts'
-import { exampleDriver } from '../example.ts'
-import { setDriverField } from '../model.ts'
+import { fieldOrSpecPlace, isDriverFieldUnset, lifecycleModesOfDriver } from '../analysis/advice-parts.ts'
+import type { DriverRuleContext } from '../analysis/driver-context.ts'
+import { findDriverPlugins } from '../evaluate/cluster/driver-context.ts'
+import { mayAttach, type Plugin } from '../evaluate/cluster/plugins.ts'
+import { setDriverField } from '../model/model.ts'
+import { exampleDriver } from './example.ts'
 
 const controller = (sidecar: string): string => `---
 apiVersion: apps/v1

@@ -2,12 +2,12 @@ import { formatMinor } from '../../../kubernetes/version.ts'
 import type { Schema } from '../../../objects/schema-terms.ts'
 import { atEntry } from '../../../yaml/path.ts'
 import { defineRule } from '../../contract/rule.ts'
-import { findFieldTemplateGuards } from '../advice-parts.ts'
-import type { DriverRuleContext } from '../driver-context.ts'
-import { exampleDriver } from '../example.ts'
-import { driverFieldPath } from '../model.ts'
-import { specFields } from '../schema.ts'
-import { listDroppedDriverFields } from '../stored.ts'
+import { findFieldTemplateGuards } from '../analysis/advice-parts.ts'
+import type { DriverRuleContext } from '../analysis/driver-context.ts'
+import { driverFieldPath } from '../model/model.ts'
+import { specFields } from '../model/schema.ts'
+import { listDroppedDriverFields } from '../model/stored.ts'
+import { exampleDriver } from './example.ts'
 
 export default defineRule<DriverRuleContext>()({
   id: 'csi/feature-gate-off',

@@ -2,10 +2,10 @@ import { formatMinor } from '../../../kubernetes/version.ts'
 import type { Change } from '../../../yaml/change.ts'
 import { defineRule } from '../../contract/rule.ts'
 import { fieldErrorToVerdict } from '../../validation/rejection.ts'
-import type { DriverRuleContext } from '../driver-context.ts'
-import type { ImmutableField } from '../faults.ts'
-import { type CsiDriver, driverFieldPath, driverSpecPath } from '../model.ts'
-import { MUTABLE_SINCE } from '../validate-changes.ts'
+import type { DriverRuleContext } from '../analysis/driver-context.ts'
+import { type CsiDriver, driverFieldPath, driverSpecPath } from '../model/model.ts'
+import type { ImmutableField } from '../validate/faults.ts'
+import { MUTABLE_SINCE } from '../validate/validate-changes.ts'
 
 /** The file after the change. */
 const AFTER = `apiVersion: storage.k8s.io/v1

@@ -1,5 +1,5 @@
 import type { Rule } from '../../contract/rule.ts'
-import type { DriverRuleContext } from '../driver-context.ts'
+import type { DriverRuleContext } from '../analysis/driver-context.ts'
 import attachWithoutAttacher from './attach-without-attacher.ts'
 import featureGateOff from './feature-gate-off.ts'
 import immutableChange from './immutable-change.ts'

@@ -1,7 +1,7 @@
 import { defineRule } from '../../contract/rule.ts'
-import { addLifecycleMode, fieldOrSpecPlace, lifecycleModesOfDriver } from '../advice-parts.ts'
-import type { DriverRuleContext } from '../driver-context.ts'
-import { exampleDriver } from '../example.ts'
+import { addLifecycleMode, fieldOrSpecPlace, lifecycleModesOfDriver } from '../analysis/advice-parts.ts'
+import type { DriverRuleContext } from '../analysis/driver-context.ts'
+import { exampleDriver } from './example.ts'
 
 const POD = `---
 apiVersion: v1

@@ -4,8 +4,8 @@ import { atValue } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { defineRule } from '../../contract/rule.ts'
 import { quoteIfNeeded } from '../../shared/quoting.ts'
-import type { DriverRuleContext } from '../driver-context.ts'
-import { exampleDriver } from '../example.ts'
+import type { DriverRuleContext } from '../analysis/driver-context.ts'
+import { exampleDriver } from './example.ts'
 
 const CLASS = `---
 apiVersion: storage.k8s.io/v1

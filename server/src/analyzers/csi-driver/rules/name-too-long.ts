@@ -1,8 +1,8 @@
 import { atValue } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { defineRule } from '../../contract/rule.ts'
-import type { DriverRuleContext } from '../driver-context.ts'
-import { exampleDriver } from '../example.ts'
+import type { DriverRuleContext } from '../analysis/driver-context.ts'
+import { exampleDriver } from './example.ts'
 
 /** ValidateCSIDriverName of pkg/apis/core/validation: CSINode, PersistentVolume and VolumeAttachment. */
 const MAX_LENGTH = 63

@@ -2,10 +2,10 @@ import { type AccessRule, findRolesOfAccount } from '../../../cluster/access.ts'
 import { atEntry, atKey } from '../../../yaml/path.ts'
 import { defineRule } from '../../contract/rule.ts'
 import { quoteIfNeeded } from '../../shared/quoting.ts'
-import { findDriverPlugins } from '../cluster/driver-context.ts'
-import type { DriverRuleContext } from '../driver-context.ts'
-import { exampleDriver, examplePlugin, TOKEN_SPEC } from '../example.ts'
-import { driverFieldPath } from '../model.ts'
+import type { DriverRuleContext } from '../analysis/driver-context.ts'
+import { findDriverPlugins } from '../evaluate/cluster/driver-context.ts'
+import { driverFieldPath } from '../model/model.ts'
+import { exampleDriver, examplePlugin, TOKEN_SPEC } from './example.ts'
 
 const role = (resource: string, verb: string): string => `---
 apiVersion: rbac.authorization.k8s.io/v1

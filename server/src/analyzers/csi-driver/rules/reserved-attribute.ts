@@ -1,12 +1,12 @@
 import { atKey, atValue } from '../../../yaml/path.ts'
 import { defineRule } from '../../contract/rule.ts'
 import { quoteIfNeeded } from '../../shared/quoting.ts'
-import { isDriverFieldOff } from '../advice-parts.ts'
-import type { DriverUse } from '../cluster/uses.ts'
-import type { DriverRuleContext } from '../driver-context.ts'
-import { exampleDriver } from '../example.ts'
-import { OWN_KEYS, POD_INFO_KEYS, TOKENS_KEY } from '../explain/publish-parameters.ts'
-import type { CsiDriver } from '../model.ts'
+import { isDriverFieldOff } from '../analysis/advice-parts.ts'
+import type { DriverRuleContext } from '../analysis/driver-context.ts'
+import type { DriverUse } from '../evaluate/cluster/uses.ts'
+import { OWN_KEYS, POD_INFO_KEYS, TOKENS_KEY } from '../evaluate/publish-parameters.ts'
+import type { CsiDriver } from '../model/model.ts'
+import { exampleDriver } from './example.ts'
 
 const pod = (attributes: string): string => `---
 apiVersion: v1

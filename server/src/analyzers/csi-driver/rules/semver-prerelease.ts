@@ -3,8 +3,8 @@ import { atEntry } from '../../../yaml/path.ts'
 import { findTemplateParts } from '../../../yaml/template/find-parts.ts'
 import { defineRule } from '../../contract/rule.ts'
 import { quoteIfNeeded } from '../../shared/quoting.ts'
-import type { DriverRuleContext } from '../driver-context.ts'
-import { exampleDriver, TOKEN_SPEC } from '../example.ts'
+import type { DriverRuleContext } from '../analysis/driver-context.ts'
+import { exampleDriver, TOKEN_SPEC } from './example.ts'
 
 const FIELD = '  serviceAccountTokenInSecrets: true\n'
 

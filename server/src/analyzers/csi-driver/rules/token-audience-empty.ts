@@ -1,7 +1,7 @@
 import { atEntry, atValue } from '../../../yaml/path.ts'
 import { defineRule } from '../../contract/rule.ts'
-import type { DriverRuleContext } from '../driver-context.ts'
-import { exampleDriver, TOKEN_SPEC } from '../example.ts'
+import type { DriverRuleContext } from '../analysis/driver-context.ts'
+import { exampleDriver, TOKEN_SPEC } from './example.ts'
 
 export default defineRule<DriverRuleContext>()({
   id: 'csi/token-audience-empty',

@@ -6,10 +6,10 @@ import { createNodeLocator } from '../../../yaml/locate.ts'
 import { atEntry, atKey, atValue, type Path } from '../../../yaml/path.ts'
 import { defineRule } from '../../contract/rule.ts'
 import { quoteIfNeeded } from '../../shared/quoting.ts'
-import { findFieldTemplateGuards } from '../advice-parts.ts'
-import type { DriverRuleContext } from '../driver-context.ts'
-import { unknownSpecFieldVerdict } from '../header.ts'
-import { driverFieldPath } from '../model.ts'
+import { findFieldTemplateGuards } from '../analysis/advice-parts.ts'
+import type { DriverRuleContext } from '../analysis/driver-context.ts'
+import { driverFieldPath } from '../model/model.ts'
+import { unknownSpecFieldVerdict } from '../validate/header.ts'
 
 const HEAD = `apiVersion: storage.k8s.io/v1
 kind: CSIDriver

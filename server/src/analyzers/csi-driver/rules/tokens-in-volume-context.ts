@@ -1,8 +1,8 @@
 import { atKey } from '../../../yaml/path.ts'
 import { defineRule } from '../../contract/rule.ts'
-import type { DriverRuleContext } from '../driver-context.ts'
-import { driverFieldPath, driverSpecPath } from '../model.ts'
-import { driverWarnings, supportsTokensInSecrets } from '../warnings.ts'
+import type { DriverRuleContext } from '../analysis/driver-context.ts'
+import { driverFieldPath, driverSpecPath } from '../model/model.ts'
+import { driverWarnings, supportsTokensInSecrets } from '../validate/warnings.ts'
 
 const HEAD = `apiVersion: storage.k8s.io/v1
 kind: CSIDriver

@@ -1,9 +1,9 @@
 import { atEntry } from '../../../yaml/path.ts'
 import { defineRule } from '../../contract/rule.ts'
-import { apiServerExample, BATCH_FLAGS, LOG_FLAG, POLICY_FLAG, WAIT_FLAG } from '../examples.ts'
-import { parseFlagValue } from '../parse-value.ts'
-import { BACKENDS, flagValueOrDefault, isServerFlagSet, type ServerContext } from '../review.ts'
-import { setFlagFixes } from '../setup.ts'
+import { setFlagFixes } from '../analysis/setup.ts'
+import { parseFlagValue } from '../model/parse-value.ts'
+import { BACKENDS, flagValueOrDefault, isServerFlagSet, type ServerContext } from '../model/review.ts'
+import { apiServerExample, BATCH_FLAGS, LOG_FLAG, POLICY_FLAG, WAIT_FLAG } from './examples.ts'
 
 /** k8s.io/apiserver/plugin/pkg/audit/buffered/buffered.go, 1.34: only batches of more than one event have a timer. */
 export default defineRule<ServerContext>()({

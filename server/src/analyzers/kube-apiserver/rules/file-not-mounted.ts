@@ -1,6 +1,6 @@
 import { atEntry } from '../../../yaml/path.ts'
 import { defineRule } from '../../contract/rule.ts'
-import { apiServerExample, LOG_FLAG, LOG_MOUNT, POLICY_FLAG } from '../examples.ts'
+import { createPolicyMount, mountFromNodeFixes, unquoteFlagFixes } from '../analysis/setup.ts'
 import {
   findMountOfPath,
   findPathMistake,
@@ -11,8 +11,8 @@ import {
   pathOnNode,
   resolveFileFlag,
   type ServerContext,
-} from '../review.ts'
-import { createPolicyMount, mountFromNodeFixes, unquoteFlagFixes } from '../setup.ts'
+} from '../model/review.ts'
+import { apiServerExample, LOG_FLAG, LOG_MOUNT, POLICY_FLAG } from './examples.ts'
 
 /** Files that kube-apiserver reads when it starts. */
 const FILES = { 'audit-policy-file': 'audit policy', 'audit-webhook-config-file': 'webhook configuration' } as const

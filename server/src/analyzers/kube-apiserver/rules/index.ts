@@ -1,7 +1,7 @@
 import type { Minor } from '../../../kubernetes/version.ts'
 import type { Finding } from '../../contract/finding.ts'
 import { createRuleMemo, type Rule } from '../../contract/rule.ts'
-import type { ServerContext } from '../review.ts'
+import type { ServerContext } from '../model/review.ts'
 import batchWithoutWait from './batch-without-wait.ts'
 import fileNotMounted from './file-not-mounted.ts'
 import invalid from './invalid.ts'

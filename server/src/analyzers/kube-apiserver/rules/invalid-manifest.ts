@@ -1,9 +1,9 @@
 import type { Change } from '../../../yaml/change.ts'
 import { atEntry, atKey, atValue } from '../../../yaml/path.ts'
 import { defineCheck, defineRule } from '../../contract/rule.ts'
-import { apiServerExample, LOG_FLAG, POLICY_FLAG } from '../examples.ts'
-import type { Mount } from '../model.ts'
-import { type ServerContext, trimTrailingSlashes } from '../review.ts'
+import type { Mount } from '../model/model.ts'
+import { type ServerContext, trimTrailingSlashes } from '../model/review.ts'
+import { apiServerExample, LOG_FLAG, POLICY_FLAG } from './examples.ts'
 
 const kubeadmArguments = defineCheck<ServerContext>()({
   messages: {

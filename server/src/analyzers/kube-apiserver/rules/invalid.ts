@@ -1,10 +1,10 @@
 import { findNearestWord } from '../../../kubernetes/nearest.ts'
 import { atEntry } from '../../../yaml/path.ts'
 import { defineRule } from '../../contract/rule.ts'
-import { apiServerExample, LOG_FLAG, POLICY_FLAG } from '../examples.ts'
-import { AUDIT_FLAGS, type FlagType, findFlagDefinition } from '../flags.ts'
-import type { ServerContext } from '../review.ts'
-import { findRemovedGates, validateAuditFlags } from '../validate.ts'
+import { AUDIT_FLAGS, type FlagType, findFlagDefinition } from '../model/flags.ts'
+import type { ServerContext } from '../model/review.ts'
+import { findRemovedGates, validateAuditFlags } from '../validate/validate.ts'
+import { apiServerExample, LOG_FLAG, POLICY_FLAG } from './examples.ts'
 
 export default defineRule<ServerContext>()({
   id: 'apiserver-flags/invalid',

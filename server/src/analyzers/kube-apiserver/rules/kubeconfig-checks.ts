@@ -1,8 +1,8 @@
 import type { StructReader } from '../../../objects/struct-reader.ts'
 import { atEntry, atKey } from '../../../yaml/path.ts'
 import { defineCheck } from '../../contract/rule.ts'
-import { listKubeconfigEntries } from '../kubeconfig.ts'
-import type { ServerContext } from '../review.ts'
+import { listKubeconfigEntries } from '../model/kubeconfig.ts'
+import type { ServerContext } from '../model/review.ts'
 
 const HEADER = { apiVersion: 'v1', kind: 'Config' }
 

@@ -1,6 +1,6 @@
 import { atEntry } from '../../../yaml/path.ts'
 import { defineRule } from '../../contract/rule.ts'
-import { apiServerExample, LOG_FLAG, POLICY_FLAG, POLICY_MOUNT } from '../examples.ts'
+import { createLogMount, mountFromNodeFixes, replaceLogFileMountFixes, unquoteFlagFixes } from '../analysis/setup.ts'
 import {
   findMountOfPath,
   findPathMistake,
@@ -9,8 +9,8 @@ import {
   isWithinFolder,
   resolveFileFlag,
   type ServerContext,
-} from '../review.ts'
-import { createLogMount, mountFromNodeFixes, replaceLogFileMountFixes, unquoteFlagFixes } from '../setup.ts'
+} from '../model/review.ts'
+import { apiServerExample, LOG_FLAG, POLICY_FLAG, POLICY_MOUNT } from './examples.ts'
 
 export default defineRule<ServerContext>()({
   id: 'apiserver-flags/log-not-kept',

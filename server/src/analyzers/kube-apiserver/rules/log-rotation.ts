@@ -1,9 +1,9 @@
 import { minorOfVersion } from '../../../kubernetes/version.ts'
 import { atEntry } from '../../../yaml/path.ts'
 import { defineCheck, defineRule } from '../../contract/rule.ts'
-import { apiServerExample, LOG_FLAG, POLICY_FLAG } from '../examples.ts'
-import { flagValueOrDefault, isServerFlagSet, resolveFileFlag, type ServerContext } from '../review.ts'
-import { setFlagFixes } from '../setup.ts'
+import { setFlagFixes } from '../analysis/setup.ts'
+import { flagValueOrDefault, isServerFlagSet, resolveFileFlag, type ServerContext } from '../model/review.ts'
+import { apiServerExample, LOG_FLAG, POLICY_FLAG } from './examples.ts'
 
 /** In this version and later, maxsize 0 disables rotation. */
 const ZERO_IS_UNLIMITED = minorOfVersion('1.36')

@@ -1,8 +1,8 @@
 import { atEntry } from '../../../yaml/path.ts'
 import { defineRule } from '../../contract/rule.ts'
-import { apiServerExample, LOG_FLAG, POLICY_FLAG } from '../examples.ts'
-import { isServerFlagSet, type ServerContext } from '../review.ts'
-import { addAuditLogFixes, addAuditPolicyFixes } from '../setup.ts'
+import { addAuditLogFixes, addAuditPolicyFixes } from '../analysis/setup.ts'
+import { isServerFlagSet, type ServerContext } from '../model/review.ts'
+import { apiServerExample, LOG_FLAG, POLICY_FLAG } from './examples.ts'
 
 const BACKENDS = ['audit-log-path', 'audit-webhook-config-file'] as const
 

@@ -1,5 +1,5 @@
 import type { Rule } from '../../contract/rule.ts'
-import type { ServerContext } from '../review.ts'
+import type { ServerContext } from '../model/review.ts'
 
 const VERDICT = { type: 'Invalid', path: '', stage: 'validation', fatal: true } as const
 

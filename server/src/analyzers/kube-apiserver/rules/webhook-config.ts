@@ -2,9 +2,9 @@ import type { StructReader } from '../../../objects/struct-reader.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atEntry, atKey } from '../../../yaml/path.ts'
 import { defineCheck, defineRule } from '../../contract/rule.ts'
-import { apiServerExample, POLICY_FLAG, WEBHOOK_FLAG } from '../examples.ts'
-import { listKubeconfigEntries } from '../kubeconfig.ts'
-import { findMountOfPath, type ServerContext } from '../review.ts'
+import { listKubeconfigEntries } from '../model/kubeconfig.ts'
+import { findMountOfPath, type ServerContext } from '../model/review.ts'
+import { apiServerExample, POLICY_FLAG, WEBHOOK_FLAG } from './examples.ts'
 import { kubeconfigCredentialsCheck, kubeconfigDecodingCheck } from './kubeconfig-checks.ts'
 
 const example = (last: string): string => `${apiServerExample({ flags: [POLICY_FLAG, WEBHOOK_FLAG] })}---

@@ -2,9 +2,9 @@ import type { Minor } from '../../../kubernetes/version.ts'
 import { atEntry } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { defineRule } from '../../contract/rule.ts'
-import { apiServerExample, BATCH_FLAGS, LOG_FLAG, POLICY_FLAG, WAIT_FLAG } from '../examples.ts'
-import { findFlagDefinition } from '../flags.ts'
-import { BACKENDS, flagValueOrDefault, isServerFlagSet, type ServerContext } from '../review.ts'
+import { findFlagDefinition } from '../model/flags.ts'
+import { BACKENDS, flagValueOrDefault, isServerFlagSet, type ServerContext } from '../model/review.ts'
+import { apiServerExample, BATCH_FLAGS, LOG_FLAG, POLICY_FLAG, WAIT_FLAG } from './examples.ts'
 
 export default defineRule<ServerContext>()({
   id: 'apiserver-flags/without-effect',

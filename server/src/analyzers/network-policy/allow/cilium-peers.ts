@@ -2,11 +2,11 @@
 
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import type { Json } from '../../../yaml/change.ts'
-import { API_SERVER_ENTITY, isApiServer } from '../api-server.ts'
-import { isDroppedByCilium, NAMESPACE_KEY } from '../cilium/labels.ts'
+import { API_SERVER_ENTITY, isApiServer } from '../evaluate/api-server.ts'
 import type { Endpoint, PodEndpoint } from '../evaluate/endpoint.ts'
 import { isNodeEndpoint } from '../evaluate/locations.ts'
 import { isTheInternet } from '../evaluate/public-addresses.ts'
+import { isDroppedByCilium, NAMESPACE_KEY } from '../model/cilium/labels.ts'
 import { choosePodLabels, type PodChoice, writePodSelector, writeSingleAddressCidr } from './selectors.ts'
 import { type DenyingSide, ENDS } from './sides.ts'
 

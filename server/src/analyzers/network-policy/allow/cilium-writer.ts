@@ -3,14 +3,15 @@ import { createReader } from '../../../objects/struct-reader.ts'
 import type { Change, Json } from '../../../yaml/change.ts'
 import { nodeAt } from '../../../yaml/locate.ts'
 import type { Path } from '../../../yaml/path.ts'
-import { DNS_POD } from '../dns-pod.ts'
+import { listAcceptingRules } from '../analysis/pod-policies.ts'
+import { DNS_POD } from '../evaluate/dns-pod.ts'
 import { matchDomainPattern } from '../evaluate/domains.ts'
 import { matchPeers } from '../evaluate/peer.ts'
 import { CLUSTER_WIDE, dnsLookupsOfPolicy, type IndexedPolicy } from '../evaluate/policies.ts'
+import type { NeededPort } from '../evaluate/port-set.ts'
 import { opensPort } from '../evaluate/ports.ts'
 import { directionOfSide, type TrafficSide } from '../evaluate/selection.ts'
-import { actionOfRule, type NetworkPolicyRule, rulesForDirection } from '../model.ts'
-import { listAcceptingRules } from '../pod-policies.ts'
+import { actionOfRule, type NetworkPolicyRule, rulesForDirection } from '../model/model.ts'
 import {
   dialedDnsName,
   type PeerList,
@@ -18,7 +19,7 @@ import {
   writeCiliumPeers,
   writeEndpointSelector,
 } from './cilium-peers.ts'
-import { DNS_PORTS, type NeededPort } from './needed.ts'
+import { DNS_PORTS } from './needed.ts'
 import { writePodSelector } from './selectors.ts'
 import type { DenyingSide } from './sides.ts'
 import { type EditContext, isOnlyForPeer, isOnlyForPorts, type PolicyWriter } from './writer.ts'

@@ -8,10 +8,10 @@ import type { KubernetesObject } from '../../../objects/object.ts'
 import type { Denial, DeniedSide } from '../../contract/candidate-edit.ts'
 import type { ExplainContext } from '../../contract/context.ts'
 import { type PortDecision, type Verdict, verdictAtPort } from '../evaluate/decision.ts'
+import { createEvaluatorForObjects, readNetworkPolicyObject } from '../evaluate/policy-of.ts'
+import { indexPolicyPlaces } from '../evaluate/policy-places.ts'
 import { withInternetExample } from '../explain/internet.ts'
 import { findUnknownEnds } from '../explain/unknown-ends.ts'
-import { createEvaluatorForObjects, readNetworkPolicyObject } from '../policy-of.ts'
-import { indexPolicyPlaces } from '../policy-places.ts'
 import { askForAllLabels, askForDecidingLabels } from './ask-with-labels.ts'
 import {
   listCandidateEditsInLists,

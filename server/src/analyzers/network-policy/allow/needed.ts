@@ -1,16 +1,14 @@
 /** Resolves the requests of `allow` to the ends and ports that the policies must allow. */
 import type { Connection, Request } from '../../../api/request.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
-import { apiServerPorts, dialsApiService, isApiServer } from '../api-server.ts'
-import { isDnsWorkload } from '../dns.ts'
+import { isDnsWorkload } from '../analysis/dns.ts'
+import { apiServerPorts, dialsApiService, isApiServer } from '../evaluate/api-server.ts'
 import { type AddressEndpoint, type Endpoint, isSameAddress } from '../evaluate/endpoint.ts'
-import type { Protocol } from '../evaluate/port-set.ts'
+import type { PolicyPlaces } from '../evaluate/policy-places.ts'
+import type { NeededPort, Protocol } from '../evaluate/port-set.ts'
 import { resolveDestination, resolveEndpoints } from '../explain/resolve-ends.ts'
 import { suggestConnections } from '../explain/suggested-ends.ts'
-import type { PolicyPlaces } from '../policy-places.ts'
 import { hasAllLabels, isWholeWorkload, lacksLabels, stableLabels } from './selectors.ts'
-
-export type NeededPort = { protocol: Protocol; port: number }
 
 /** A connection as policies see it. */
 export interface NeededConnection {

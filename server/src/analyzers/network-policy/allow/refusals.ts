@@ -2,7 +2,7 @@
 import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
 import type { Endpoint } from '../evaluate/endpoint.ts'
 import { formatNetworkRuleTitle } from '../explain/trace/side-words.ts'
-import type { Tier } from '../model.ts'
+import type { Tier } from '../model/model.ts'
 import type { NeededConnection } from './needed.ts'
 import { lacksLabels } from './selectors.ts'
 import type { DenyingSide } from './sides.ts'

@@ -4,7 +4,7 @@ import type { Workload } from '../../../cluster/workload.ts'
 import { formatIp, type IpAddress } from '../../../kubernetes/ip.ts'
 import type { Labels } from '../../../objects/selectors.ts'
 import { createReader } from '../../../objects/struct-reader.ts'
-import { DNS_LABELS } from '../dns-pod.ts'
+import { DNS_LABELS } from '../evaluate/dns-pod.ts'
 import type { Endpoint, PodEndpoint } from '../evaluate/endpoint.ts'
 
 export const hasAllLabels = (labels: Labels, wanted: Labels): boolean =>

@@ -3,10 +3,10 @@ import type { End } from '../../../api/request.ts'
 import type { Reason } from '../evaluate/decision.ts'
 import type { Endpoint, PodEndpoint } from '../evaluate/endpoint.ts'
 import type { Evaluator } from '../evaluate/evaluator.ts'
-import { EVERY_PORT, includesPort, subtractPorts, unionOfPorts } from '../evaluate/port-set.ts'
+import { EVERY_PORT, includesPort, type NeededPort, subtractPorts, unionOfPorts } from '../evaluate/port-set.ts'
 import { SIDES, type TrafficSide } from '../evaluate/selection.ts'
 import { allowedPortsAsWritten, listDenialReasons } from '../reach/sides.ts'
-import type { NeededConnection, NeededPort } from './needed.ts'
+import type { NeededConnection } from './needed.ts'
 
 /** One end whose policies deny some ports. */
 export interface DenyingSide {

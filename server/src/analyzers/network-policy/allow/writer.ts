@@ -1,12 +1,12 @@
 /** The interface and helper functions shared by the NetworkPolicy writer and the Cilium writer. */
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import type { Change, Json } from '../../../yaml/change.ts'
-import { protocolOfPort } from '../defaults.ts'
 import type { Evaluator } from '../evaluate/evaluator.ts'
 import { matchPeers } from '../evaluate/peer.ts'
 import type { IndexedPolicy } from '../evaluate/policies.ts'
-import type { NetworkPolicyRule, PolicyPort } from '../model.ts'
-import type { NeededPort } from './needed.ts'
+import type { NeededPort } from '../evaluate/port-set.ts'
+import { protocolOfPort } from '../model/defaults.ts'
+import type { NetworkPolicyRule, PolicyPort } from '../model/model.ts'
 import type { PodChoice } from './selectors.ts'
 import type { DenyingSide } from './sides.ts'
 

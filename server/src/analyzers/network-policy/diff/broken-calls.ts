@@ -5,8 +5,8 @@ import { distinctBy } from '../../../base/distinct-by.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import { formatNamespacedName } from '../../../objects/applied-to.ts'
+import { listConfiguredCalls, listConnectionsOfCall } from '../analysis/configured-calls.ts'
 import { includesPort, toPortSet } from '../evaluate/port-set.ts'
-import { listConfiguredCalls, listConnectionsOfCall } from '../rules/connection-blocked/configured-calls.ts'
 import type { Member } from './ends.ts'
 
 /** Lists the calls from `clients` to `servers` that need one of the closed ports. `cluster` is the new version. */

@@ -3,6 +3,8 @@
 import { groupBy } from '../../../base/group-by.ts'
 import { flatMapTask, type Task } from '../../../base/task.ts'
 import { mapVersions, VERSIONS, type Version, type Versions } from '../../../objects/changes.ts'
+import type { AddressGroup } from '../analysis/address-groups.ts'
+import { coversInternet } from '../analysis/address-groups.ts'
 import {
   EVERY_PORT,
   hasEveryPort,
@@ -14,8 +16,6 @@ import {
   unionOfPorts,
 } from '../evaluate/port-set.ts'
 import { SIDES, type TrafficSide } from '../evaluate/selection.ts'
-import type { AddressGroup } from '../reach/address-groups.ts'
-import { coversInternet } from '../reach/address-groups.ts'
 import { allowedPortsAsWritten } from '../reach/sides.ts'
 import { decideBothSides, type Views } from './allowed-peers.ts'
 import type { EndClass } from './ends.ts'

@@ -4,7 +4,7 @@ import type { KubernetesObject } from '../../../objects/object.ts'
 import type { DiffDraft } from '../../contract/diff.ts'
 import type { IndexedPolicy } from '../evaluate/policies.ts'
 import { hasLearnedNames } from '../evaluate/selection.ts'
-import { allPolicyRules } from '../parts.ts'
+import { allPolicyRules } from '../model/parts.ts'
 import type { NetworkVersion } from './ends.ts'
 
 /**

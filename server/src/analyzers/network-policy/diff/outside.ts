@@ -1,10 +1,10 @@
 /** Groups the peers that are not pods into classes that the policies of both versions treat alike. */
 import type { Versions } from '../../../objects/changes.ts'
-import { API_SERVER } from '../api-server.ts'
+import { type AddressGroup, groupAddressesByRules } from '../analysis/address-groups.ts'
+import { API_SERVER } from '../evaluate/api-server.ts'
+import { OTHER_NODES, OWN_NODE } from '../evaluate/named-ends.ts'
 import type { SelectedPolicy, TrafficSide } from '../evaluate/selection.ts'
-import { allPolicyRules } from '../parts.ts'
-import { type AddressGroup, groupAddressesByRules } from '../reach/address-groups.ts'
-import { OTHER_NODES, OWN_NODE } from '../reach/named-ends.ts'
+import { allPolicyRules } from '../model/parts.ts'
 import type { NetworkVersion } from './ends.ts'
 import { changesNetworkPlugin } from './suspects.ts'
 

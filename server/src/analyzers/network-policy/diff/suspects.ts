@@ -14,7 +14,7 @@ import type { Path } from '../../../yaml/path.ts'
 import type { Reason } from '../evaluate/decision.ts'
 import type { IndexedPolicy } from '../evaluate/policies.ts'
 import type { SelectedPolicy } from '../evaluate/selection.ts'
-import type { NetworkPolicyRule, Peer } from '../model.ts'
+import type { NetworkPolicyRule, Peer } from '../model/model.ts'
 import type { NetworkVersion } from './ends.ts'
 
 /** Why one side allows some ports only in the version `open`. */

@@ -7,7 +7,7 @@ import { formatNamespaceName } from '../../shared/quoting.ts'
 import { createPodEndpoint, type PodEndpoint } from '../evaluate/endpoint.ts'
 import { matchPeer } from '../evaluate/peer.ts'
 import type { IndexedPolicy } from '../evaluate/policies.ts'
-import { allPolicyRules } from '../parts.ts'
+import { allPolicyRules } from '../model/parts.ts'
 import { createPodForPeer, createPolicySelectorPeer, splitPeerByValue } from '../reach/unseen-peers.ts'
 
 export interface UnseenPod {

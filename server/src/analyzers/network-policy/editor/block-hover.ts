@@ -3,7 +3,7 @@ import { appendMore, cutList, ITEMS_LIMIT } from '../../../base/wording.ts'
 import { type Cidr, formatNetwork, parseCidr } from '../../../kubernetes/cidr.ts'
 import { countAddresses, formatIpRange, type IpRange, rangesOfCidr } from '../../../kubernetes/ip-ranges.ts'
 import { formatShortList, unquoted } from '../../shared/quoting.ts'
-import type { IPBlock } from '../model.ts'
+import type { IPBlock } from '../model/model.ts'
 import { describeIncompleteness } from './partly-read.ts'
 
 /** The addresses of an ipBlock; undefined if its cidr is not valid. */

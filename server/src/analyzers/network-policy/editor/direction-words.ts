@@ -1,10 +1,10 @@
 import { escapeMarkdown, joinParagraphs, numberFirstItems } from '../../../base/markdown.ts'
 import { createReader } from '../../../objects/struct-reader.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import { effectivePolicyTypes, isolatesDirection } from '../defaults.ts'
-import { type Direction, type NetworkPolicyRule, rulesForDirection } from '../model.ts'
-import { hasDirectionSection, SECTIONS } from '../parts.ts'
-import type { PolicyContext } from '../policy-context.ts'
+import type { PolicyContext } from '../analysis/policy-context.ts'
+import { effectivePolicyTypes, isolatesDirection } from '../model/defaults.ts'
+import { type Direction, type NetworkPolicyRule, rulesForDirection } from '../model/model.ts'
+import { hasDirectionSection, SECTIONS } from '../model/parts.ts'
 import { formatPeers, formatRulePorts } from './peer-words.ts'
 
 const NOTHING: Readonly<Record<Direction, string>> = {

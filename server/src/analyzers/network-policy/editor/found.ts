@@ -4,10 +4,10 @@ import type { Workload } from '../../../cluster/workload.ts'
 import { type LabelSelector, selectsLabels } from '../../../objects/selectors.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { quoteIfNeeded } from '../../shared/quoting.ts'
-import { namespaceOfPolicy } from '../defaults.ts'
-import type { Peer } from '../model.ts'
-import type { PolicyContext } from '../policy-context.ts'
-import { namespacesOfPeer, podsMatchingPeer } from '../selected-pods.ts'
+import type { PolicyContext } from '../analysis/policy-context.ts'
+import { namespacesOfPeer, podsMatchingPeer } from '../analysis/selected-pods.ts'
+import { namespaceOfPolicy } from '../model/defaults.ts'
+import type { Peer } from '../model/model.ts'
 
 /** What a selector or peer matches in the files, as a sentence; undefined if the files do not have enough to tell. */
 type FormattedMatches = string | undefined

@@ -4,7 +4,8 @@ import { createReader } from '../../../objects/struct-reader.ts'
 import { atKey, atValue, type Place } from '../../../yaml/path.ts'
 import type { CheckContext } from '../../contract/context.ts'
 import type { Hint } from '../../contract/editing.ts'
-import { isolatesDirection, protocolOfPort } from '../defaults.ts'
+import { readNetworkPolicyObject } from '../evaluate/policy-of.ts'
+import { isolatesDirection, protocolOfPort } from '../model/defaults.ts'
 import {
   type Direction,
   type NetworkPolicy,
@@ -12,9 +13,8 @@ import {
   type Peer,
   type PolicyPort,
   rulesForDirection,
-} from '../model.ts'
-import { DIRECTIONS, peersPath, policySpecPath } from '../parts.ts'
-import { readNetworkPolicyObject } from '../policy-of.ts'
+} from '../model/model.ts'
+import { DIRECTIONS, peersPath, policySpecPath } from '../model/parts.ts'
 
 /** Lists the inlay hints that spell out what empty and missing fields mean, such as "all namespaces". */
 export function listNetworkPolicyHints(object: KubernetesObject, context: CheckContext): Hint[] {

@@ -1,13 +1,13 @@
 import { nodeAt } from '../../../yaml/locate.ts'
 import { atEntry, atKey, atValue, type Path } from '../../../yaml/path.ts'
 import type { Editing, Outline } from '../../contract/editing.ts'
-import { isolatesDirection } from '../defaults.ts'
-import { type Direction, type NetworkPolicy, type NetworkPolicyRule, rulesForDirection } from '../model.ts'
-import { DIRECTIONS, hasDirectionSection, policySpecPath, sectionPath } from '../parts.ts'
-import { createPolicyContext, type PolicyContext } from '../policy-context.ts'
-import { readNetworkPolicyObject } from '../policy-of.ts'
+import { createPolicyContext, type PolicyContext } from '../analysis/policy-context.ts'
+import { readNetworkPolicyObject } from '../evaluate/policy-of.ts'
+import { isolatesDirection } from '../model/defaults.ts'
+import { type Direction, type NetworkPolicy, type NetworkPolicyRule, rulesForDirection } from '../model/model.ts'
+import { DIRECTIONS, hasDirectionSection, policySpecPath, sectionPath } from '../model/parts.ts'
+import { formatPodSelector } from '../model/selector-words.ts'
 import { formatPeers, formatRulePorts } from './peer-words.ts'
-import { formatPodSelector } from './selector-words.ts'
 
 /**
  * Builds the document outline: the selected pods, then each direction with its rules. For example, "Ingress" (2 rules),

@@ -2,8 +2,8 @@ import { cutList, PHRASES_LIMIT } from '../../../base/wording.ts'
 import { formatNetwork, parseCidr } from '../../../kubernetes/cidr.ts'
 import { formatShortList, quoteIfNeeded, unquoted } from '../../shared/quoting.ts'
 import { formatPolicyPort } from '../explain/trace/port-words.ts'
-import type { IPBlock, NetworkPolicy, NetworkPolicyRule, Peer } from '../model.ts'
-import { formatNamespaceSelector, formatPodSelector } from './selector-words.ts'
+import type { IPBlock, NetworkPolicy, NetworkPolicyRule, Peer } from '../model/model.ts'
+import { formatNamespaceSelector, formatPodSelector } from '../model/selector-words.ts'
 
 /** "namespace shop", or "this namespace" if the policy does not set one. */
 export const formatPolicyNamespace = ({ metadata }: Pick<NetworkPolicy, 'metadata'>): string =>

@@ -1,16 +1,16 @@
 import { escapeMarkdown, joinParagraphs } from '../../../base/markdown.ts'
 import { formatShortList, quoteIfNeeded } from '../../shared/quoting.ts'
-import { isolatesDirection } from '../defaults.ts'
-import { type Direction, rulesForDirection } from '../model.ts'
-import { DIRECTIONS } from '../parts.ts'
-import { selectingPoliciesAsWritten } from '../pod-policies.ts'
-import { isOtherPolicy, type PolicyContext } from '../policy-context.ts'
-import { selectedPods } from '../selected-pods.ts'
+import { selectingPoliciesAsWritten } from '../analysis/pod-policies.ts'
+import { isOtherPolicy, type PolicyContext } from '../analysis/policy-context.ts'
+import { selectedPods } from '../analysis/selected-pods.ts'
+import { isolatesDirection } from '../model/defaults.ts'
+import { type Direction, rulesForDirection } from '../model/model.ts'
+import { DIRECTIONS } from '../model/parts.ts'
+import { formatPodSelector } from '../model/selector-words.ts'
 import { allowsAllTraffic, describeImpliedTypes, formatDirection } from './direction-words.ts'
 import { describePodMatches } from './found.ts'
 import { describeIncompleteness } from './partly-read.ts'
 import { formatPolicyNamespace } from './peer-words.ts'
-import { formatPodSelector } from './selector-words.ts'
 
 /** The effect of the whole policy. */
 export function wholePolicyHover(context: PolicyContext): string {

@@ -4,12 +4,12 @@ import { NAMESPACE_NAME_LABEL } from '../../../cluster/read-namespace.ts'
 import type { LabelSelector, SelectorRequirement } from '../../../objects/selectors.ts'
 import type { Path } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import type { NetworkPolicyRule, Peer } from '../model.ts'
-import type { PolicyContext } from '../policy-context.ts'
+import type { PolicyContext } from '../analysis/policy-context.ts'
+import type { NetworkPolicyRule, Peer } from '../model/model.ts'
+import { describeLabelCondition, formatNamespaceSelector, formatPodSelector } from '../model/selector-words.ts'
 import { describeNamespaceMatches, describePeerMatches, describePodMatches } from './found.ts'
 import { formatPeerAlternatives, peerHover } from './peer-hover.ts'
 import { formatSelectedPods } from './policy-hover.ts'
-import { describeLabelCondition, formatNamespaceSelector, formatPodSelector } from './selector-words.ts'
 
 /** Returns the hover for spec.podSelector. `rest` is the path inside the selector. */
 export function podSelectorHover(rest: Path, context: PolicyContext): string {

@@ -1,5 +1,5 @@
 import { allHold, type Truth } from '../../contract/truth.ts'
-import type { Action, NetworkPolicyRule } from '../model.ts'
+import type { Action, NetworkPolicyRule } from '../model/model.ts'
 import { includesPort, intersectPorts, type Port, type PortSet, unionOfPorts } from './port-set.ts'
 import type { SelectedPolicy } from './selection.ts'
 

@@ -5,7 +5,7 @@
 
 import { memoize, memoizeByObject } from '../../../base/memoize.ts'
 import { anyHolds, type Condition, holdsOnlyIf, type Truth } from '../../contract/truth.ts'
-import { API_SERVER_ENTITY, isApiServer } from '../api-server.ts'
+import { API_SERVER_ENTITY, isApiServer } from './api-server.ts'
 import { addressesOfEndpoint, type Endpoint, isSameAddress, type Location, type PodEndpoint } from './endpoint.ts'
 
 const POD: readonly Location[] = ['pod']

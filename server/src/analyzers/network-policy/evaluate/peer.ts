@@ -1,12 +1,13 @@
 import { memoizeByObject } from '../../../base/memoize.ts'
+import { readPodTexts } from '../../../cluster/read-containers.ts'
 import { type Cidr, containsIp, parseCidr } from '../../../kubernetes/cidr.ts'
 import type { IpAddress } from '../../../kubernetes/ip.ts'
 import { selectsAll } from '../../../objects/selectors.ts'
 import { allHold, anyHolds, dependsOnTemplate, FILLED_IN, holdsOnlyIf, type Truth } from '../../contract/truth.ts'
-import { isApiServer, isOnlyApiServiceIp } from '../api-server.ts'
-import { withCiliumLabels } from '../cilium/labels.ts'
-import type { PolicyApi } from '../kinds.ts'
-import type { IPBlock, NetworkPolicyRule, Peer, PeerTarget } from '../model.ts'
+import { ACCOUNT_KEY, isDroppedByCilium } from '../model/cilium/labels.ts'
+import type { PolicyApi } from '../model/kinds.ts'
+import type { IPBlock, NetworkPolicyRule, Peer, PeerTarget } from '../model/model.ts'
+import { isApiServer, isOnlyApiServiceIp } from './api-server.ts'
 import { type Lookups, matchDomain } from './domains.ts'
 import {
   addressesOfEndpoint,
@@ -171,3 +172,15 @@ export const parseIpBlock = memoizeByObject(({ cidr, except }: IPBlock) => ({
   cidr: parseCidr(cidr),
   except: except.map(parseCidr),
 }))
+
+/**
+ * Returns the pod with the labels that Cilium sees: without the dropped labels, and with the service account label.
+ * Namespace labels are kept separately.
+ */
+export const withCiliumLabels = memoizeByObject((pod: PodEndpoint): PodEndpoint => {
+  const account = pod.workload ? readPodTexts(pod.workload).serviceAccountName : pod.labels.get(ACCOUNT_KEY)
+  const labels = new Map([...pod.labels].filter(([key]) => !isDroppedByCilium(key)))
+  const openKeys = (pod.openKeys ?? []).filter(key => !isDroppedByCilium(key))
+  if (account === undefined) return { ...pod, labels, openKeys: [...openKeys, ACCOUNT_KEY] }
+  return { ...pod, labels: labels.set(ACCOUNT_KEY, account), openKeys }
+})

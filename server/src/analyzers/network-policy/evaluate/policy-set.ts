@@ -1,6 +1,6 @@
 import { memoize, once } from '../../../base/memoize.ts'
 import { allHold, FILLED_IN, holdsAsWritten, type Truth } from '../../contract/truth.ts'
-import { type Action, actionOfRule, rulesForDirection } from '../model.ts'
+import { type Action, actionOfRule, rulesForDirection } from '../model/model.ts'
 import type { Reason } from './decision.ts'
 import type { Endpoint } from './endpoint.ts'
 import { matchPeers } from './peer.ts'

@@ -97,3 +97,5 @@ function append<Reason>(set: PortRange<Reason>[], next: PortRange<Reason>): void
   if (joins) set[set.length - 1] = { ...last, last: next.last }
   else set.push(next)
 }
+
+export type NeededPort = { protocol: Protocol; port: number }

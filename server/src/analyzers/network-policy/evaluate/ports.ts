@@ -1,7 +1,7 @@
 import { dependsOnTemplate, FILLED_IN, type Truth } from '../../contract/truth.ts'
 import { HIGHEST, LOWEST, PROTOCOLS } from '../../shared/port-ranges.ts'
-import { protocolOfPort } from '../defaults.ts'
-import type { NetworkPolicyRule, PolicyPort } from '../model.ts'
+import { protocolOfPort } from '../model/defaults.ts'
+import type { NetworkPolicyRule, PolicyPort } from '../model/model.ts'
 import type { Endpoint } from './endpoint.ts'
 import { everyPort, includesPort, type PortRange, type Protocol } from './port-set.ts'
 

@@ -1,5 +1,6 @@
 import { memoizeByObject } from '../../../base/memoize.ts'
 import {
+  createEqualsRequirement,
   type LabelSelector,
   type Labels,
   meetsRequirement,
@@ -88,14 +89,6 @@ const conditionsOf = memoizeByObject(
     ...matchExpressions,
   ],
 )
-
-export const createEqualsRequirement = (key: string, value: string): SelectorRequirement => ({
-  path: [],
-  key,
-  operator: 'In',
-  values: [value],
-  incomplete: false,
-})
 
 function formatNeeded({ key, operator, values }: SelectorRequirement): string {
   if (operator === 'In') return `${key}=${values[0] ?? ''}`

@@ -3,8 +3,8 @@
 import type { Connection } from '../../../api/request.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import { formatPortRanges, joinPortRanges } from '../../shared/port-ranges.ts'
-import { apiServerPorts, isApiServer } from '../api-server.ts'
 import { applyMeshTunnel, isTunneled } from '../evaluate/ambient-mesh.ts'
+import { apiServerPorts, isApiServer } from '../evaluate/api-server.ts'
 import { uncertainPorts } from '../evaluate/decision.ts'
 import type { Evaluator } from '../evaluate/evaluator.ts'
 import {

@@ -4,11 +4,11 @@
  */
 
 import { countAddresses } from '../../../kubernetes/ip-ranges.ts'
+import { type AddressGroup, coversInternet, groupAddressesByRules } from '../analysis/address-groups.ts'
 import type { PortDecision, Verdict } from '../evaluate/decision.ts'
 import type { AddressEndpoint, Endpoint } from '../evaluate/endpoint.ts'
 import type { Evaluator } from '../evaluate/evaluator.ts'
 import { isTheInternet, THE_INTERNET } from '../evaluate/public-addresses.ts'
-import { type AddressGroup, coversInternet, groupAddressesByRules } from '../reach/address-groups.ts'
 
 interface Ends {
   from: Endpoint

@@ -8,7 +8,7 @@ import { type LabelSelector, type Labels, selectsLabels } from '../../../objects
 import { formatPortRanges } from '../../shared/port-ranges.ts'
 import { quoteIfNeeded } from '../../shared/quoting.ts'
 import { addressesOfEndpoint, type Endpoint, type PodEndpoint } from '../evaluate/endpoint.ts'
-import type { PolicyApi } from '../kinds.ts'
+import type { PolicyApi } from '../model/kinds.ts'
 import type { EvaluatedConnection } from './outcome.ts'
 import { findRequirementUnmetByPod } from './peer-result.ts'
 import type { AdjustPod } from './resolve-ends.ts'

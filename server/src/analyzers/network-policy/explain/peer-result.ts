@@ -7,8 +7,7 @@ import {
   type SelectorRequirement,
 } from '../../../objects/selectors.ts'
 import type { Path } from '../../../yaml/path.ts'
-import { isApiServer, isOnlyApiServiceIp } from '../api-server.ts'
-import { isDroppedByCilium } from '../cilium/labels.ts'
+import { isApiServer, isOnlyApiServiceIp } from '../evaluate/api-server.ts'
 import { addressesOfEndpoint, type Endpoint, type PodEndpoint } from '../evaluate/endpoint.ts'
 import { matchLocations, WORLD } from '../evaluate/locations.ts'
 import {
@@ -21,8 +20,9 @@ import {
   withLabelsForApi,
 } from '../evaluate/peer.ts'
 import { isTheInternet } from '../evaluate/public-addresses.ts'
-import type { PolicyApi } from '../kinds.ts'
-import type { IPBlock, Peer, PeerTarget } from '../model.ts'
+import { isDroppedByCilium } from '../model/cilium/labels.ts'
+import type { PolicyApi } from '../model/kinds.ts'
+import type { IPBlock, Peer, PeerTarget } from '../model/model.ts'
 import type { FailedRequirement, PeerResult } from './results.ts'
 
 type Cause = Pick<PeerResult, 'at' | 'cause'>

@@ -1,10 +1,10 @@
 import type { Connection } from '../../../api/request.ts'
 import { anyHolds } from '../../contract/truth.ts'
-import { protocolOfPort } from '../defaults.ts'
 import type { Endpoint } from '../evaluate/endpoint.ts'
 import { reasonsAtPort } from '../evaluate/port-set.ts'
 import { resolvePolicyPort } from '../evaluate/ports.ts'
-import type { PolicyPort } from '../model.ts'
+import { protocolOfPort } from '../model/defaults.ts'
+import type { PolicyPort } from '../model/model.ts'
 import type { PortCause, PortResult } from './results.ts'
 
 export type RequestedPort = Pick<Required<Connection>, 'protocol' | 'port'>

@@ -8,15 +8,21 @@ import { isLoopbackIp, parseIp } from '../../../kubernetes/ip.ts'
 import { FILES_NAMESPACE, formatNamespacedName } from '../../../objects/applied-to.ts'
 import { canDifferFromText } from '../../../objects/object.ts'
 import { type Labels, selectsLabels } from '../../../objects/selectors.ts'
-import { ANY_POD } from '../../../request/connection.ts'
-import { INTERNET, KUBELET } from '../../../request/well-known-ends.ts'
+import { ANY_POD } from '../../../request/line/connection.ts'
+import { INTERNET, KUBELET } from '../../../request/line/well-known-ends.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import { API_SERVER, API_SERVER_NAMESPACE, findApiService, isApiService, isUsualApiServiceIp } from '../api-server.ts'
-import { DNS_POD, isClusterDnsName } from '../dns-pod.ts'
 import { isTunneled, TUNNEL } from '../evaluate/ambient-mesh.ts'
+import {
+  API_SERVER,
+  API_SERVER_NAMESPACE,
+  findApiService,
+  isApiService,
+  isUsualApiServiceIp,
+} from '../evaluate/api-server.ts'
+import { DNS_POD, isClusterDnsName } from '../evaluate/dns-pod.ts'
 import { type Endpoint, formatByNameLabel, isSameAddress, type PodEndpoint } from '../evaluate/endpoint.ts'
+import { NODES, OWN_NODE } from '../evaluate/named-ends.ts'
 import { THE_INTERNET } from '../evaluate/public-addresses.ts'
-import { NODES, OWN_NODE } from '../reach/named-ends.ts'
 
 /** Changes what is assumed about the pods at the ends of a connection. */
 export type AdjustPod = (pod: PodEndpoint) => PodEndpoint

@@ -1,14 +1,14 @@
 import type { SelectorRequirement } from '../../../objects/selectors.ts'
 import type { Path } from '../../../yaml/path.ts'
 import type { Condition, Truth } from '../../contract/truth.ts'
+import type { ClusterContext } from '../analysis/pod-policies.ts'
 import type { Verdict } from '../evaluate/decision.ts'
 import type { Endpoint } from '../evaluate/endpoint.ts'
 import type { IndexedPolicy } from '../evaluate/policies.ts'
 import type { Port } from '../evaluate/port-set.ts'
 import type { SelectedPolicy, TrafficSide } from '../evaluate/selection.ts'
 import type { SideDecision } from '../evaluate/side-decision.ts'
-import type { NetworkPolicyRule, Peer, PeerTarget, PolicyPort } from '../model.ts'
-import type { ClusterContext } from '../pod-policies.ts'
+import type { NetworkPolicyRule, Peer, PeerTarget, PolicyPort } from '../model/model.ts'
 
 /** The result for each part of the policies, as data. */
 export interface PeerResult {

@@ -1,5 +1,6 @@
 import type { Connection } from '../../../api/request.ts'
 import { allHold, anyHolds, holdsAsWritten } from '../../contract/truth.ts'
+import type { ClusterContext } from '../analysis/pod-policies.ts'
 import { type Reason, truthOfReason, verdictAtPort } from '../evaluate/decision.ts'
 import type { Endpoint } from '../evaluate/endpoint.ts'
 import { peerAsSeenFrom } from '../evaluate/locations.ts'
@@ -16,8 +17,7 @@ import {
   type TrafficSide,
 } from '../evaluate/selection.ts'
 import type { SideDecision } from '../evaluate/side-decision.ts'
-import { type NetworkPolicyRule, rulesForDirection, TIERS } from '../model.ts'
-import type { ClusterContext } from '../pod-policies.ts'
+import { type NetworkPolicyRule, rulesForDirection, TIERS } from '../model/model.ts'
 import { explainPeerMatch } from './peer-result.ts'
 import { explainPortMatch } from './port-result.ts'
 import type { NetworkPolicyRuleResult, PolicyResult, SideResult } from './results.ts'

@@ -1,11 +1,11 @@
 import { formatIp } from '../../../kubernetes/ip.ts'
 import type { LabelSelector } from '../../../objects/selectors.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import { withCiliumLabels } from '../cilium/labels.ts'
 import type { PodEndpoint } from '../evaluate/endpoint.ts'
+import { withCiliumLabels } from '../evaluate/peer.ts'
 import type { PolicyIndex } from '../evaluate/policies.ts'
 import { selectPolicies } from '../evaluate/selection.ts'
-import type { NetworkPolicyRule } from '../model.ts'
+import type { NetworkPolicyRule } from '../model/model.ts'
 
 /** What the policies of a cluster can distinguish pods by. Most labels and ports appear in no policy. */
 export interface Distinctions {

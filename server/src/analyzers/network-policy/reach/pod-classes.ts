@@ -1,7 +1,7 @@
 import type { ReachDraft } from '../../contract/reach.ts'
-import { ACCOUNT_KEY } from '../cilium/labels.ts'
 import type { PodEndpoint } from '../evaluate/endpoint.ts'
 import { getOrAdd } from '../evaluate/policy-set.ts'
+import { ACCOUNT_KEY } from '../model/cilium/labels.ts'
 import type { Distinctions } from './distinctions.ts'
 
 /** Pods that no selector, block or port name can tell apart. */

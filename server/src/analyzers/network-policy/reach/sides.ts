@@ -10,7 +10,7 @@ import { getOrAdd } from '../evaluate/policy-set.ts'
 import { EVERY_PORT, hasEveryPort, type PortSet, subtractPorts, unionOfPorts } from '../evaluate/port-set.ts'
 import { directionOfSide, type SelectedPolicy, type TrafficSide } from '../evaluate/selection.ts'
 import type { SideDecision } from '../evaluate/side-decision.ts'
-import { actionOfRule, type NetworkPolicyRule, rulesForDirection } from '../model.ts'
+import { actionOfRule, type NetworkPolicyRule, rulesForDirection } from '../model/model.ts'
 
 /** A side's decision in which policies and rules are table indexes. Interned: equal results are the same object. */
 export interface NumberedSide {

@@ -2,11 +2,11 @@ import { NAMESPACE_NAME_LABEL } from '../../../cluster/read-namespace.ts'
 import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
 import type { LabelSelector } from '../../../objects/selectors.ts'
 import { displayText } from '../../../yaml/placeholder.ts'
-import { formatNamespaceSelector, formatPodSelector } from '../editor/selector-words.ts'
+import { minimalLabelsForSelector } from '../analysis/selected-pods.ts'
 import { createPodEndpoint, formatByNameLabel, type PodEndpoint } from '../evaluate/endpoint.ts'
 import { CLUSTER_WIDE, type IndexedPolicy } from '../evaluate/policies.ts'
-import { createEmptySelector, createPeer, type Peer } from '../model.ts'
-import { minimalLabelsForSelector } from '../selected-pods.ts'
+import { createEmptySelector, createPeer, type Peer } from '../model/model.ts'
+import { formatNamespaceSelector, formatPeerPods, formatPodSelector } from '../model/selector-words.ts'
 
 /** A pod with only the labels that a selector requires. Equivalent selectors have the same `key`. */
 export type SelectorPod = PodEndpoint & { key: string }
@@ -40,13 +40,6 @@ function variantsOf(selector: LabelSelector | undefined): LabelSelector[] {
 
 export const formatOtherPods = (namespace: string): string =>
   `other pods in ${namespace === FILES_NAMESPACE ? "the policy's namespace" : displayText(namespace)}`
-
-/** Names the pods that a peer's selectors match: "pods with app=web in shop", "every pod in namespaces with team=ops". */
-export function formatPeerPods({ podSelector, namespaceSelector }: Peer, policyNamespace: string): string {
-  const podsText = podSelector ? formatPodSelector(podSelector) : 'every pod'
-  if (namespaceSelector) return `${podsText} in ${formatNamespaceSelector(namespaceSelector)}`
-  return `${podsText} in ${policyNamespace === FILES_NAMESPACE ? "the policy's namespace" : displayText(policyNamespace)}`
-}
 
 /**
  * Creates a placeholder pod with the minimal labels that match a peer. `key` is the same whether the namespace is

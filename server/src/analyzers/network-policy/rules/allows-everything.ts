@@ -1,13 +1,13 @@
 import { atEntry, atKey } from '../../../yaml/path.ts'
 import { defineCheck, defineRule } from '../../contract/rule.ts'
-import { isolatesDirection } from '../defaults.ts'
-import { isDnsPort } from '../dns.ts'
-import { findEmptyRuleLists } from '../lint/empty-lists.ts'
-import { networkPolicyExample } from '../lint/example.ts'
-import { findExposedPorts } from '../lint/exposure.ts'
-import { type Direction, rulesForDirection } from '../model.ts'
-import { allPolicyRules, SECTIONS } from '../parts.ts'
-import type { PolicyContext } from '../policy-context.ts'
+import { isDnsPort } from '../analysis/dns.ts'
+import { findEmptyRuleLists } from '../analysis/empty-lists.ts'
+import { findExposedPorts } from '../analysis/exposure.ts'
+import type { PolicyContext } from '../analysis/policy-context.ts'
+import { isolatesDirection } from '../model/defaults.ts'
+import { type Direction, rulesForDirection } from '../model/model.ts'
+import { allPolicyRules, SECTIONS } from '../model/parts.ts'
+import { networkPolicyExample } from './example.ts'
 
 const MEANING: Readonly<Record<Direction, string>> = {
   Ingress: 'all traffic to the selected pods, from anywhere',

@@ -1,12 +1,12 @@
 import { memoize, memoizeByObject } from '../../../base/memoize.ts'
 import { joinDocuments } from '../../access-lists/examples.ts'
 import { defineRule } from '../../contract/rule.ts'
-import { isolatesDirection, namespaceOfPolicy } from '../defaults.ts'
-import { coversSelector } from '../lint/covers.ts'
-import { networkPolicyExample } from '../lint/example.ts'
-import { type Direction, rulesForDirection } from '../model.ts'
-import { DIRECTIONS, directionPlace } from '../parts.ts'
-import { hasKnownNamespace, isOtherPolicy, type PolicyContext } from '../policy-context.ts'
+import { coversSelector } from '../analysis/covers.ts'
+import { hasKnownNamespace, isOtherPolicy, type PolicyContext } from '../analysis/policy-context.ts'
+import { isolatesDirection, namespaceOfPolicy } from '../model/defaults.ts'
+import { type Direction, rulesForDirection } from '../model/model.ts'
+import { DIRECTIONS, directionPlace } from '../model/parts.ts'
+import { networkPolicyExample } from './example.ts'
 
 /**
  * Finds the policies with a rule that allows everything. Cached by direction, namespace and labels, because thousands

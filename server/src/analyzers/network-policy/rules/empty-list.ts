@@ -2,18 +2,18 @@ import { hasUnknownChanges } from '../../../objects/object.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atEntry, atKey } from '../../../yaml/path.ts'
 import { defineRule } from '../../contract/rule.ts'
-import { isolatesDirection, protocolOfPort } from '../defaults.ts'
 import {
   allowsAnyPeerOnPurpose,
   findEmptyPorts,
   findEmptyRuleLists,
   isDnsEgressRule,
   peersKeyOf,
-} from '../lint/empty-lists.ts'
-import { networkPolicyExample } from '../lint/example.ts'
-import type { NetworkPolicy, NetworkPolicyRule } from '../model.ts'
-import { allPolicyRules, SECTIONS } from '../parts.ts'
-import type { PolicyContext } from '../policy-context.ts'
+} from '../analysis/empty-lists.ts'
+import type { PolicyContext } from '../analysis/policy-context.ts'
+import { isolatesDirection, protocolOfPort } from '../model/defaults.ts'
+import type { NetworkPolicy, NetworkPolicyRule } from '../model/model.ts'
+import { allPolicyRules, SECTIONS } from '../model/parts.ts'
+import { networkPolicyExample } from './example.ts'
 
 const example = (from: string): string =>
   networkPolicyExample(`podSelector: {}

@@ -4,12 +4,12 @@ import type { FixPlan } from '../../../yaml/change.ts'
 import { atEntry } from '../../../yaml/path.ts'
 import { defineRule } from '../../contract/rule.ts'
 import { joinShortList, quoteValue } from '../../shared/quoting.ts'
-import { coversPorts, hasExclusions } from '../lint/covers.ts'
-import { networkPolicyExample } from '../lint/example.ts'
-import { extendExceptFixes, listAlternativePeers, listPeerExclusions } from '../lint/exclusions.ts'
-import type { Direction } from '../model.ts'
-import { allPolicyRules } from '../parts.ts'
-import type { PolicyContext } from '../policy-context.ts'
+import { coversPorts, hasExclusions } from '../analysis/covers.ts'
+import { extendExceptFixes, listAlternativePeers, listPeerExclusions } from '../analysis/exclusions.ts'
+import type { PolicyContext } from '../analysis/policy-context.ts'
+import type { Direction } from '../model/model.ts'
+import { allPolicyRules } from '../model/parts.ts'
+import { networkPolicyExample } from './example.ts'
 
 export default defineRule<PolicyContext>()({
   id: 'netpol/except-undone',

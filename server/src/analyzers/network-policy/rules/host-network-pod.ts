@@ -3,11 +3,11 @@ import { selectsAll } from '../../../objects/selectors.ts'
 import { atKey } from '../../../yaml/path.ts'
 import { joinDocuments } from '../../access-lists/examples.ts'
 import { defineRule } from '../../contract/rule.ts'
-import { networkPolicyExample, WEB_DEPLOYMENT } from '../lint/example.ts'
-import { allPolicyRules } from '../parts.ts'
-import type { PolicyContext } from '../policy-context.ts'
-import { podsMatchingPeer, selectedWorkloads } from '../selected-pods.ts'
-import { allowEntityAdvice } from '../words.ts'
+import type { PolicyContext } from '../analysis/policy-context.ts'
+import { podsMatchingPeer, selectedWorkloads } from '../analysis/selected-pods.ts'
+import { allPolicyRules } from '../model/parts.ts'
+import { allowEntityAdvice } from '../model/words.ts'
+import { networkPolicyExample, WEB_DEPLOYMENT } from './example.ts'
 
 export default defineRule<PolicyContext>()({
   id: 'netpol/host-network-pod',

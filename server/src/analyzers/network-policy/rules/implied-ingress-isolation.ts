@@ -1,13 +1,13 @@
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atKey, type Path } from '../../../yaml/path.ts'
 import { defineRule } from '../../contract/rule.ts'
-import { namespaceOfPolicy } from '../defaults.ts'
-import { coversSelector } from '../lint/covers.ts'
-import { networkPolicyExample } from '../lint/example.ts'
-import { hasDirectionSection, policySpecPath, sectionPath } from '../parts.ts'
-import { selectPoliciesOfOtherKinds } from '../pod-policies.ts'
-import { isOtherPolicy, type PolicyContext } from '../policy-context.ts'
-import { selectedPods } from '../selected-pods.ts'
+import { coversSelector } from '../analysis/covers.ts'
+import { selectPoliciesOfOtherKinds } from '../analysis/pod-policies.ts'
+import { isOtherPolicy, type PolicyContext } from '../analysis/policy-context.ts'
+import { selectedPods } from '../analysis/selected-pods.ts'
+import { namespaceOfPolicy } from '../model/defaults.ts'
+import { hasDirectionSection, policySpecPath, sectionPath } from '../model/parts.ts'
+import { networkPolicyExample } from './example.ts'
 
 export default defineRule<PolicyContext>()({
   id: 'netpol/implied-ingress-isolation',

@@ -1,5 +1,5 @@
 import type { Rule } from '../../contract/rule.ts'
-import type { PolicyContext } from '../policy-context.ts'
+import type { PolicyContext } from '../analysis/policy-context.ts'
 import allowsEverything from './allows-everything.ts'
 import callerBlocked from './caller-blocked/rule.ts'
 import connectionBlocked from './connection-blocked/rule.ts'

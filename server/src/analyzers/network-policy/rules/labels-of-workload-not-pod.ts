@@ -1,12 +1,12 @@
 import { atKey } from '../../../yaml/path.ts'
 import { joinDocuments } from '../../access-lists/examples.ts'
 import { defineRule } from '../../contract/rule.ts'
-import { diagnosePeer } from '../diagnosis/peer.ts'
-import { diagnosePolicySelector } from '../diagnosis/policy-selector.ts'
-import { networkPolicyExample, WEB_DEPLOYMENT } from '../lint/example.ts'
-import { formatLabelsPhrase, selectWorkloadFixes } from '../lint/selector-fixes.ts'
-import { allPolicyRules } from '../parts.ts'
-import type { PolicyContext } from '../policy-context.ts'
+import { diagnosePeer } from '../analysis/diagnosis/peer.ts'
+import { diagnosePolicySelector } from '../analysis/diagnosis/policy-selector.ts'
+import { formatLabelsPhrase, selectWorkloadFixes } from '../analysis/diagnosis/selector-fixes.ts'
+import type { PolicyContext } from '../analysis/policy-context.ts'
+import { allPolicyRules } from '../model/parts.ts'
+import { networkPolicyExample, WEB_DEPLOYMENT } from './example.ts'
 
 export default defineRule<PolicyContext>()({
   id: 'netpol/labels-of-workload-not-pod',

@@ -4,11 +4,11 @@ import { selectsAll } from '../../../objects/selectors.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atValue } from '../../../yaml/path.ts'
 import { defineRule } from '../../contract/rule.ts'
-import { isolatesDirection, namespaceOfPolicy } from '../defaults.ts'
-import { networkPolicyExample } from '../lint/example.ts'
-import type { Peer } from '../model.ts'
-import type { PolicyContext } from '../policy-context.ts'
-import { podsMatchingPeer } from '../selected-pods.ts'
+import type { PolicyContext } from '../analysis/policy-context.ts'
+import { podsMatchingPeer } from '../analysis/selected-pods.ts'
+import { isolatesDirection, namespaceOfPolicy } from '../model/defaults.ts'
+import type { Peer } from '../model/model.ts'
+import { networkPolicyExample } from './example.ts'
 
 export default defineRule<PolicyContext>()({
   id: 'netpol/namespace-label-open-to-tenants',

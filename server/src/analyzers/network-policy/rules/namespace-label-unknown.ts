@@ -5,9 +5,9 @@ import type { Change } from '../../../yaml/change.ts'
 import { atKey, atValue, type Place } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { defineRule } from '../../contract/rule.ts'
-import { networkPolicyExample } from '../lint/example.ts'
-import { allPolicyRules } from '../parts.ts'
-import type { PolicyContext } from '../policy-context.ts'
+import type { PolicyContext } from '../analysis/policy-context.ts'
+import { allPolicyRules } from '../model/parts.ts'
+import { networkPolicyExample } from './example.ts'
 
 /** Created by the API server and its controllers, with no label except the one that contains their name. */
 const BUILT_IN: ReadonlySet<string> = new Set(['default', 'kube-system', 'kube-public', 'kube-node-lease'])

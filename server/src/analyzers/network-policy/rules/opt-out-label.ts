@@ -2,17 +2,17 @@ import { isFinalObject } from '../../../objects/object.ts'
 import { meetsRequirement } from '../../../objects/selectors.ts'
 import { atValue } from '../../../yaml/path.ts'
 import { defineRule } from '../../contract/rule.ts'
-import { isolatesDirection, namespaceOfPolicy } from '../defaults.ts'
-import { listOptOutConditions } from '../lint/coverage.ts'
-import { networkPolicyExample } from '../lint/example.ts'
-import { DIRECTIONS } from '../parts.ts'
+import { listOptOutConditions } from '../analysis/coverage.ts'
 import {
   findIsolatingPolicies,
   isRestrictedByOtherKind,
   isWorkloadUnprotected,
   toPodEndpoint,
-} from '../pod-policies.ts'
-import type { PolicyContext } from '../policy-context.ts'
+} from '../analysis/pod-policies.ts'
+import type { PolicyContext } from '../analysis/policy-context.ts'
+import { isolatesDirection, namespaceOfPolicy } from '../model/defaults.ts'
+import { DIRECTIONS } from '../model/parts.ts'
+import { networkPolicyExample } from './example.ts'
 
 export default defineRule<PolicyContext>()({
   id: 'netpol/opt-out-label',

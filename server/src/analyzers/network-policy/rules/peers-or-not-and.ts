@@ -1,10 +1,10 @@
 import { atEntry } from '../../../yaml/path.ts'
 import { defineRule } from '../../contract/rule.ts'
-import { namespaceOfPolicy } from '../defaults.ts'
-import { networkPolicyExample } from '../lint/example.ts'
-import { findFirstOrPair, findOrPairEvidence, joinOrPairFix } from '../lint/or-pair.ts'
-import { allPolicyRules } from '../parts.ts'
-import type { PolicyContext } from '../policy-context.ts'
+import { findFirstOrPair, findOrPairEvidence, joinOrPairFix } from '../analysis/or-pair.ts'
+import type { PolicyContext } from '../analysis/policy-context.ts'
+import { namespaceOfPolicy } from '../model/defaults.ts'
+import { allPolicyRules } from '../model/parts.ts'
+import { networkPolicyExample } from './example.ts'
 
 export default defineRule<PolicyContext>()({
   id: 'netpol/peers-or-not-and',

@@ -1,11 +1,11 @@
 import { atEntry } from '../../../yaml/path.ts'
 import { defineRule } from '../../contract/rule.ts'
-import { namespaceOfPolicy } from '../defaults.ts'
-import { coversRule, hasExclusions } from '../lint/covers.ts'
-import { networkPolicyExample } from '../lint/example.ts'
-import { type NetworkPolicyRule, rulesForDirection } from '../model.ts'
-import { DIRECTIONS, SECTIONS } from '../parts.ts'
-import type { PolicyContext } from '../policy-context.ts'
+import { coversRule, hasExclusions } from '../analysis/covers.ts'
+import type { PolicyContext } from '../analysis/policy-context.ts'
+import { namespaceOfPolicy } from '../model/defaults.ts'
+import { type NetworkPolicyRule, rulesForDirection } from '../model/model.ts'
+import { DIRECTIONS, SECTIONS } from '../model/parts.ts'
+import { networkPolicyExample } from './example.ts'
 
 export default defineRule<PolicyContext>()({
   id: 'netpol/redundant-rule',

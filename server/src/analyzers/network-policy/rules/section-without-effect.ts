@@ -1,12 +1,12 @@
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atKey } from '../../../yaml/path.ts'
 import { defineRule } from '../../contract/rule.ts'
-import { isolatesDirection } from '../defaults.ts'
-import { networkPolicyExample } from '../lint/example.ts'
-import { type Direction, type NetworkPolicy, rulesForDirection } from '../model.ts'
-import { DIRECTIONS, hasDirectionSection, policySpecPath, SECTIONS, sectionPath } from '../parts.ts'
-import type { PolicyContext } from '../policy-context.ts'
-import { POLICY_TYPES } from '../words.ts'
+import type { PolicyContext } from '../analysis/policy-context.ts'
+import { isolatesDirection } from '../model/defaults.ts'
+import { type Direction, type NetworkPolicy, rulesForDirection } from '../model/model.ts'
+import { DIRECTIONS, hasDirectionSection, policySpecPath, SECTIONS, sectionPath } from '../model/parts.ts'
+import { POLICY_TYPES } from '../model/words.ts'
+import { networkPolicyExample } from './example.ts'
 
 export default defineRule<PolicyContext>()({
   id: 'netpol/section-without-effect',

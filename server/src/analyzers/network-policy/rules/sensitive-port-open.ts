@@ -1,11 +1,11 @@
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atEntry } from '../../../yaml/path.ts'
 import { defineRule } from '../../contract/rule.ts'
-import { findEmptyRuleLists } from '../lint/empty-lists.ts'
-import { networkPolicyExample } from '../lint/example.ts'
-import { findExposedPorts } from '../lint/exposure.ts'
-import type { NetworkPolicyRule } from '../model.ts'
-import type { PolicyContext } from '../policy-context.ts'
+import { findEmptyRuleLists } from '../analysis/empty-lists.ts'
+import { findExposedPorts } from '../analysis/exposure.ts'
+import type { PolicyContext } from '../analysis/policy-context.ts'
+import type { NetworkPolicyRule } from '../model/model.ts'
+import { networkPolicyExample } from './example.ts'
 
 const OPEN = `podSelector:
   matchLabels:

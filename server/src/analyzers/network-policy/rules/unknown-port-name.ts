@@ -4,10 +4,10 @@ import { atEntry, atValue } from '../../../yaml/path.ts'
 import { joinDocuments } from '../../access-lists/examples.ts'
 import { defineCheck, defineRule } from '../../contract/rule.ts'
 import { formatShortList, unquoted } from '../../shared/quoting.ts'
-import { protocolOfPort } from '../defaults.ts'
-import { WEB_DEPLOYMENT, webPortPolicyExample } from '../lint/example.ts'
-import { listNamedPorts } from '../lint/named-ports.ts'
-import type { PolicyContext } from '../policy-context.ts'
+import { listNamedPorts } from '../analysis/named-ports.ts'
+import type { PolicyContext } from '../analysis/policy-context.ts'
+import { protocolOfPort } from '../model/defaults.ts'
+import { WEB_DEPLOYMENT, webPortPolicyExample } from './example.ts'
 
 const unknownName = defineCheck<PolicyContext>()({
   messages: {

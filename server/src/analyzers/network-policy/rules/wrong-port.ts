@@ -1,11 +1,11 @@
 import { atValue } from '../../../yaml/path.ts'
 import { joinDocuments } from '../../access-lists/examples.ts'
 import { defineRule } from '../../contract/rule.ts'
-import { writePortCorrection } from '../diagnosis/corrections.ts'
-import { diagnosePorts } from '../diagnosis/port.ts'
-import { WEB_DEPLOYMENT, webPortPolicyExample, webServiceExample } from '../lint/example.ts'
-import { allPolicyRules } from '../parts.ts'
-import type { PolicyContext } from '../policy-context.ts'
+import { writePortCorrection } from '../analysis/diagnosis/corrections.ts'
+import { diagnosePorts } from '../analysis/diagnosis/port.ts'
+import type { PolicyContext } from '../analysis/policy-context.ts'
+import { allPolicyRules } from '../model/parts.ts'
+import { WEB_DEPLOYMENT, webPortPolicyExample, webServiceExample } from './example.ts'
 
 export default defineRule<PolicyContext>()({
   id: 'netpol/wrong-port',

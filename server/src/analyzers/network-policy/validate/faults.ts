@@ -1,6 +1,6 @@
 import type { Cidr } from '../../../kubernetes/cidr.ts'
 import type { FieldError } from '../../../kubernetes/field-error.ts'
-import type { IPBlock, Peer, PolicyPort } from '../model.ts'
+import type { IPBlock, Peer, PolicyPort } from '../model/model.ts'
 
 /** The errors of pkg/apis/networking/validation/validation.go, each with the invalid value. */
 export type NetworkPolicyFault =

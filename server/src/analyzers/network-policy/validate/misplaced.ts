@@ -11,7 +11,7 @@ import type { Path } from '../../../yaml/path.ts'
 import type { MappingNode } from '../../../yaml/tree.ts'
 import { nodeToValue } from '../../../yaml/value.ts'
 import type { FindMisplaced, Misplaced } from '../../validation/unknown-field.ts'
-import { peer, port } from '../schema.ts'
+import { peer, port } from '../model/schema.ts'
 
 /**
  * Returns advice and fixes for an unknown key that is one level too high or too low, or belongs to the other direction.

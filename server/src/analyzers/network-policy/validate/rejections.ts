@@ -3,10 +3,10 @@ import { findNearestWord } from '../../../kubernetes/nearest.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import type { Finding } from '../../contract/finding.ts'
 import { rejectionFinding, replaceValueFixes } from '../../validation/rejection.ts'
-import { cidrErrorFixes, describeCidrError } from '../cidr-words.ts'
-import { describeEndPortError, describePortNameError, portErrorFixes } from '../port-words.ts'
-import { POLICY_TYPES, PROTOCOLS } from '../words.ts'
+import { POLICY_TYPES, PROTOCOLS } from '../model/words.ts'
+import { cidrErrorFixes, describeCidrError } from './cidr-words.ts'
 import type { NetworkPolicyError } from './faults.ts'
+import { describeEndPortError, describePortNameError, portErrorFixes } from './port-words.ts'
 
 const REJECTS = 'kube-apiserver rejects the policy'
 

@@ -3,7 +3,7 @@ import { forbiddenError, invalidValueError, requiredError } from '../../../kuber
 import { type SelectorError, validateSelector } from '../../../objects/validate-selector.ts'
 import { atEntry, atValue, type Place } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import type { IPBlock, Peer } from '../model.ts'
+import type { IPBlock, Peer } from '../model/model.ts'
 import type { NetworkPolicyError } from './faults.ts'
 
 export interface PeerValidationOptions {

@@ -4,8 +4,8 @@ import { goQuote } from '../../../kubernetes/go-text.ts'
 import { formatIp } from '../../../kubernetes/ip.ts'
 import { atValue, type Path } from '../../../yaml/path.ts'
 import type { Finding } from '../../contract/finding.ts'
-import { canonicalCidrFixes, formatCanonicalAdvice, formatSingleAddressCidr } from '../cidr-words.ts'
-import type { NetworkPolicy } from '../model.ts'
+import type { NetworkPolicy } from '../model/model.ts'
+import { canonicalCidrFixes, formatCanonicalAdvice, formatSingleAddressCidr } from './cidr-words.ts'
 
 /** A CIDR range exactly as the policy has it. */
 export interface WrittenCidr {

@@ -1,17 +1,17 @@
 /** Finds writes that the label-permission webhook denies, and builds the annotation edits that allow them. */
 import type { ApiRequest } from '../../../api/request.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
-import { toAuthorizationAttributes } from '../../../request/normalize.ts'
+import { toAuthorizationAttributes } from '../../../request/model/normalize.ts'
 import type { Change } from '../../../yaml/change.ts'
 import type { CheckContext } from '../../contract/context.ts'
-import { toSingleRule } from '../diff/single-permissions.ts'
-import type { IndexedRole } from '../model.ts'
-import type { RbacIndex } from '../rbac-index.ts'
-import { mappingAtKey, readBucketAnnotation } from '../sdewan/annotation.ts'
-import { createBucketEvaluator } from '../sdewan/explain/evaluate.ts'
-import type { GuardedWrite } from '../sdewan/explain/results.ts'
-import { isGuardedObject } from '../sdewan/guarded-object.ts'
-import { addBucketEntry, editAnnotationJson, replaceJsonSpan } from '../sdewan/json-edits.ts'
+import { addBucketEntry, editAnnotationJson, replaceJsonSpan } from '../analysis/sdewan/json-edits.ts'
+import { toSingleRule } from '../analysis/single-permissions.ts'
+import type { RbacIndex } from '../evaluate/rbac-index.ts'
+import type { GuardedWrite } from '../evaluate/sdewan/results.ts'
+import { createBucketEvaluator } from '../explain/sdewan/evaluate.ts'
+import type { IndexedRole } from '../model/model.ts'
+import { mappingAtKey, readBucketAnnotation } from '../model/sdewan/annotation.ts'
+import { isGuardedObject } from '../model/sdewan/guarded-object.ts'
 
 /**
  * Finds the writes that the label-permission webhook would deny even if RBAC allowed them, because no role of the user

@@ -7,20 +7,19 @@ import { prefilter } from '../../../base/prefilter.ts'
 import { listAnd, withoutPeriod } from '../../../base/wording.ts'
 import { parseServiceAccountUser } from '../../../kubernetes/identities.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
-import type { RequestAttributes } from '../../../request/normalize.ts'
-import { ANY_NAMESPACE } from '../../../request/normalize.ts'
-import { DEFAULT_USER } from '../../../request/user.ts'
+import { ANY_NAMESPACE, type RequestAttributes } from '../../../request/model/normalize.ts'
+import { DEFAULT_USER } from '../../../request/model/user.ts'
 import { type CandidateEdit, type Denial, zipAlternatives } from '../../contract/candidate-edit.ts'
 import type { ExplainContext } from '../../contract/context.ts'
 import { formatPermissions, formatSubjectName } from '../../shared/granted-rule.ts'
 import { formatUnknownNames, listNameMistakeReasons } from '../../shared/unknown-names.ts'
-import { indexUnguardedRbac } from '../deployed-index.ts'
-import { joinGrantedRules } from '../diff/join-rules.ts'
-import { describeDanger, findUncoveredPermissions, toSingleRule } from '../diff/single-permissions.ts'
+import { joinGrantedRules } from '../analysis/join-rules.ts'
+import { describeDanger, findUncoveredPermissions, toSingleRule } from '../analysis/single-permissions.ts'
+import { indexUnguardedRbac } from '../evaluate/deployed-index.ts'
+import type { Grantee, RbacIndex } from '../evaluate/rbac-index.ts'
 import { findUnknownAccount } from '../explain/unknown-account.ts'
-import { type IndexedRole, toPolicyRule } from '../model.ts'
+import { type IndexedRole, toPolicyRule } from '../model/model.ts'
 import { collectGrants } from '../permissions/grants.ts'
-import type { RbacIndex } from '../rbac-index.ts'
 import { addBucketToRole, buildBucketAnnotation, findMissingBuckets } from './buckets.ts'
 import { listRoleExtensions } from './extend-role.ts'
 import {
@@ -28,7 +27,6 @@ import {
   findApplicableRoles,
   findBestRole,
   findExactRoles,
-  type Grantee,
   hasClusterWideAccessTo,
   subjectOfUser,
 } from './grantee.ts'

@@ -3,7 +3,7 @@
 import type { GrantedRule } from '../../../api/request.ts'
 import { isTemplateOutput } from '../../../objects/object.ts'
 import type { Change } from '../../../yaml/change.ts'
-import { type IndexedRole, type PolicyRule, type RuleList, toPolicyRule } from '../model.ts'
+import { type IndexedRole, type PolicyRule, type RuleList, toPolicyRule } from '../model/model.ts'
 import { rulesOnGroup, rulesOnResource } from './grantee.ts'
 
 /**

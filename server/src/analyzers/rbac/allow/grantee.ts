@@ -5,19 +5,11 @@ import type { GrantedRule } from '../../../api/request.ts'
 import { parseServiceAccountUser } from '../../../kubernetes/identities.ts'
 import { hasPatchedKind } from '../../../objects/object.ts'
 import type { CandidateEdit } from '../../contract/candidate-edit.ts'
-import { findAggregationTarget, isStoredDefault } from '../default-roles.ts'
-import { userOfAccountSubject } from '../defaults.ts'
-import type { AnyRole, IndexedBinding, IndexedRole, PolicyRule } from '../model.ts'
-import { RBAC_GROUP } from '../names.ts'
-import type { RbacIndex } from '../rbac-index.ts'
-
-export interface Grantee {
-  user: string
-  groups: readonly string[]
-  /** "" for all namespaces. */
-  namespace: string
-  index: RbacIndex
-}
+import type { Grantee, RbacIndex } from '../evaluate/rbac-index.ts'
+import { findAggregationTarget, isStoredDefault } from '../model/default-roles.ts'
+import { userOfAccountSubject } from '../model/defaults.ts'
+import type { AnyRole, IndexedBinding, IndexedRole, PolicyRule } from '../model/model.ts'
+import { RBAC_GROUP } from '../model/names.ts'
 
 /**
  * Describes an edit that grants the rules: its security risk, and a predicate for the permission changes that its title

@@ -1,12 +1,12 @@
 import type { ApiRequest } from '../../../api/request.ts'
-import { findBodyCheck, isRequestBody } from '../../../request/body.ts'
-import { type RequestAttributes, toAuthorizationAttributes } from '../../../request/normalize.ts'
+import { findBodyCheck, isRequestBody } from '../../../request/kubectl/body.ts'
+import { type RequestAttributes, toAuthorizationAttributes } from '../../../request/model/normalize.ts'
 import type { CheckContext } from '../../contract/context.ts'
 import { listSignerPermissions } from '../evaluate/admission.ts'
 import { authorize } from '../evaluate/decide.ts'
 import { checkEscalation } from '../evaluate/escalation.ts'
+import type { RbacIndex } from '../evaluate/rbac-index.ts'
 import { findAdditionalPermission, listImpersonationPermissions } from '../evaluate/required.ts'
-import type { RbacIndex } from '../rbac-index.ts'
 
 /**
  * Returns the permissions that a request needs and that its sender or the impersonated user lacks. For a request that

@@ -9,10 +9,10 @@ import type { KubernetesObject } from '../../../objects/object.ts'
 import { type CandidateEdit, type NewObject, pickUnusedName } from '../../contract/candidate-edit.ts'
 import type { ExplainContext } from '../../contract/context.ts'
 import { formatSubjectName } from '../../shared/granted-rule.ts'
-import type { IndexedBinding } from '../model.ts'
-import { RBAC_GROUP } from '../names.ts'
-import type { RbacIndex } from '../rbac-index.ts'
-import { bindsOnlyUser, type Grantee, rulesOnResource, subjectOfUser } from './grantee.ts'
+import type { Grantee, RbacIndex } from '../evaluate/rbac-index.ts'
+import type { IndexedBinding } from '../model/model.ts'
+import { RBAC_GROUP } from '../model/names.ts'
+import { bindsOnlyUser, rulesOnResource, subjectOfUser } from './grantee.ts'
 
 /**
  * Builds an edit that grants the rules through a new role and binding. `metadata` is merged into the role's metadata.

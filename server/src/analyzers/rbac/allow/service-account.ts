@@ -7,23 +7,17 @@ import type { ApiRequest, GrantedRule } from '../../../api/request.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import { parseServiceAccountUser } from '../../../kubernetes/identities.ts'
 import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
-import type { RequestAttributes } from '../../../request/normalize.ts'
+import type { RequestAttributes } from '../../../request/model/normalize.ts'
 import type { CheckContext } from '../../contract/context.ts'
 import { formatShortList, unquoted } from '../../shared/quoting.ts'
-import { joinGrantedRules } from '../diff/join-rules.ts'
-import { toSingleRule } from '../diff/single-permissions.ts'
+import { isClusterScopedItem } from '../analysis/cluster-scoped.ts'
+import { joinGrantedRules } from '../analysis/join-rules.ts'
+import { toSingleRule } from '../analysis/single-permissions.ts'
 import { authorize } from '../evaluate/decide.ts'
-import { isClusterScopedItem } from '../lint/cluster-scoped.ts'
-import { type IndexedRole, toPolicyRule } from '../model.ts'
-import { LEASE_RULE } from '../names.ts'
-import {
-  findApplicableRoles,
-  findBestRole,
-  type Grantee,
-  hasScopeOfError,
-  isPrivateRole,
-  rulesOnResource,
-} from './grantee.ts'
+import type { Grantee } from '../evaluate/rbac-index.ts'
+import { type IndexedRole, toPolicyRule } from '../model/model.ts'
+import { LEASE_RULE } from '../model/names.ts'
+import { findApplicableRoles, findBestRole, hasScopeOfError, isPrivateRole, rulesOnResource } from './grantee.ts'
 
 /** A permission that is missing, and the request that needs it. */
 export interface Need {

@@ -4,12 +4,12 @@
  */
 
 import { distinctBy } from '../../../base/distinct-by.ts'
-import { type RequestAttributes, toAuthorizationAttributes } from '../../../request/normalize.ts'
+import { type RequestAttributes, toAuthorizationAttributes } from '../../../request/model/normalize.ts'
 import type { ExplainContext } from '../../contract/context.ts'
-import { type ComparedPermission, joinIntoRequirements } from '../requirements/compare.ts'
-import { listAccountDenials } from '../requirements/denials.ts'
-import { formatMissingRequirements } from '../requirements/requirement.ts'
-import type { Grantee } from './grantee.ts'
+import { type ComparedPermission, joinIntoRequirements } from '../analysis/requirements/compare.ts'
+import { listAccountDenials } from '../analysis/requirements/denials.ts'
+import { formatMissingRequirements } from '../analysis/requirements/requirement.ts'
+import type { Grantee } from '../evaluate/rbac-index.ts'
 import type { Need } from './service-account.ts'
 
 export interface SidecarNeeds {

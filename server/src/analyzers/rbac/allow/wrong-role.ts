@@ -1,13 +1,13 @@
 /** Corrects a binding that was copied from another one, and still has its roleRef. */
 
 import type { GrantedRule } from '../../../api/request.ts'
-import type { RequestAttributes } from '../../../request/normalize.ts'
+import type { RequestAttributes } from '../../../request/model/normalize.ts'
 import type { Change } from '../../../yaml/change.ts'
 import type { CandidateEdit } from '../../contract/candidate-edit.ts'
 import { findUnboundRoles } from '../evaluate/decide.ts'
-import type { IndexedBinding, IndexedRole, PolicyRule } from '../model.ts'
-import type { RbacIndex } from '../rbac-index.ts'
-import type { DescribeGrant, Grantee } from './grantee.ts'
+import type { Grantee, RbacIndex } from '../evaluate/rbac-index.ts'
+import type { IndexedBinding, IndexedRole, PolicyRule } from '../model/model.ts'
+import type { DescribeGrant } from './grantee.ts'
 
 const RECREATE =
   'The binding must be recreated, because roleRef cannot be changed. Delete it before you apply the edit, or use "kubectl auth reconcile".'

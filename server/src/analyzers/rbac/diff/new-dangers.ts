@@ -5,21 +5,26 @@ import { isBuiltInGroup, resourcesNamed } from '../../../kubernetes/resources.ts
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { withoutSubresource } from '../../access-lists/access-lists.ts'
 import { type Danger, UNKNOWN_DANGER } from '../../shared/granted-rule.ts'
-import { roleRuleCovers } from '../lint/covers.ts'
-import { EVERYBODY } from '../lint/escalating-grants.ts'
+import { roleRuleCovers } from '../analysis/covers.ts'
+import { EVERYBODY } from '../analysis/escalation/escalating-grants.ts'
 import {
   canGrantEscalation,
   type Escalation,
   effectOfEscalation,
   findEscalations,
   findPossibleEscalations,
-} from '../lint/escalations.ts'
-import { createNameLimiter } from '../lint/strong-targets.ts'
-import { type PolicyRule, toPolicyRule } from '../model.ts'
-import type { RbacIndex } from '../rbac-index.ts'
+} from '../analysis/escalation/escalations.ts'
+import { createNameLimiter } from '../analysis/escalation/strong-targets.ts'
+import {
+  bindsUnknownRole,
+  describeDangerOfHolder,
+  listRuleEscalations,
+  withImpliedExec,
+} from '../analysis/single-permissions.ts'
+import type { RbacIndex } from '../evaluate/rbac-index.ts'
+import { type PolicyRule, toPolicyRule } from '../model/model.ts'
 import { holderOfAccount } from './account-uses.ts'
 import { type Grant, subjectOfHolder } from './grants.ts'
-import { bindsUnknownRole, describeDangerOfHolder, listRuleEscalations, withImpliedExec } from './single-permissions.ts'
 
 /** Who gains a permission, and where. */
 export interface Recipient extends Pick<Grant, 'holder' | 'namespace'> {

@@ -4,7 +4,7 @@ import { groupBy } from '../../../base/group-by.ts'
 import { mapVersions, VERSIONS, type Versions } from '../../../objects/changes.ts'
 import type { LabelSelector } from '../../../objects/selectors.ts'
 import { displayText } from '../../../yaml/placeholder.ts'
-import type { RbacIndex } from '../rbac-index.ts'
+import type { RbacIndex } from '../evaluate/rbac-index.ts'
 import { type Grant, holderOfRole } from './grants.ts'
 
 /**

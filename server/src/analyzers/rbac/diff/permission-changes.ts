@@ -14,11 +14,13 @@ import {
 import type { Compared, DiffDraft, EntryDraft } from '../../contract/diff.ts'
 import { findMissingBuckets } from '../allow/buckets.ts'
 import { findMissingPermissions } from '../allow/needed.ts'
-import { USER_FACING_ROLES } from '../default-roles.ts'
-import { indexUnguardedRbac } from '../deployed-index.ts'
-import { type PolicyRule, toPolicyRule } from '../model.ts'
-import type { RbacIndex } from '../rbac-index.ts'
-import { resolveBucketNames } from '../sdewan/names.ts'
+import { joinGrantedRules } from '../analysis/join-rules.ts'
+import { toSingleRule } from '../analysis/single-permissions.ts'
+import { indexUnguardedRbac } from '../evaluate/deployed-index.ts'
+import type { RbacIndex } from '../evaluate/rbac-index.ts'
+import { USER_FACING_ROLES } from '../model/default-roles.ts'
+import { type PolicyRule, toPolicyRule } from '../model/model.ts'
+import { resolveBucketNames } from '../model/sdewan/names.ts'
 import { findAccountChanges, findAccountGaps, holderOfAccount, type NewAccountUse } from './account-uses.ts'
 import { findChangedBuckets, listBucketGrants } from './buckets.ts'
 import { createBudget, STEPS } from './budget.ts'
@@ -42,11 +44,9 @@ import {
   rulesOfGrants,
   subjectOfHolder,
 } from './grants.ts'
-import { joinGrantedRules } from './join-rules.ts'
 import { describeNewDanger } from './new-dangers.ts'
 import { groupOutsideGrants } from './outside-aggregation.ts'
 import { findChangedRolesAndBindings } from './policy-sets.ts'
-import { toSingleRule } from './single-permissions.ts'
 
 type Entry = EntryDraft<PermissionChange>
 

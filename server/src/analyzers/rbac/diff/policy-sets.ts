@@ -5,7 +5,7 @@ import { mapVersions, otherVersion, type Version, type Versions } from '../../..
 import { type Fields, readPolicyFields, serializeUnordered, toFields, toList } from '../../../objects/policy-fields.ts'
 import type { ChangedPolicy } from '../../contract/diff.ts'
 import { createRuleSplitter, findChangedPolicies, type PolicyItem, type SetReader } from '../../shared/policy-sets.ts'
-import type { RbacIndex } from '../rbac-index.ts'
+import type { RbacIndex } from '../evaluate/rbac-index.ts'
 import { createSelectableTest } from './outside-aggregation.ts'
 
 /** `bucketAnnotation` is the only annotation that limits a role. */

@@ -1,6 +1,6 @@
 import type { CheckContext } from '../../contract/context.ts'
-import type { AnyRole, PolicyRule } from '../model.ts'
-import type { RbacIndex } from '../rbac-index.ts'
+import type { RbacIndex } from '../evaluate/rbac-index.ts'
+import type { AnyRole, PolicyRule } from '../model/model.ts'
 
 /** The rule that contains the cursor. */
 export interface EditedRule {

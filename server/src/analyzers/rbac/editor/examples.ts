@@ -4,12 +4,13 @@ import { impliedGroups, userOfAccount } from '../../../kubernetes/identities.ts'
 import { isDns1123Label } from '../../../kubernetes/names.ts'
 import { findResourceInGroup, resourcesInGroup } from '../../../kubernetes/resources.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
-import { resolveResourceName } from '../../../request/resource-words.ts'
-import { DEFAULT_USER, defaultUser } from '../../../request/user.ts'
+import { resolveResourceName } from '../../../request/model/resource-words.ts'
+import { DEFAULT_USER, defaultUser } from '../../../request/model/user.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { CheckContext } from '../../contract/context.ts'
-import { namespaceOfRbacObject, userOfAccountSubject } from '../defaults.ts'
-import { getDeployedRbacIndex } from '../deployed-index.ts'
+import { getDeployedRbacIndex } from '../evaluate/deployed-index.ts'
+import { type RbacIndex, toLocatedObject } from '../evaluate/rbac-index.ts'
+import { namespaceOfRbacObject, userOfAccountSubject } from '../model/defaults.ts'
 import {
   type AnyBinding,
   type IndexedBinding,
@@ -19,14 +20,13 @@ import {
   type PolicyRule,
   type Subject,
   toPolicyRule,
-} from '../model.ts'
-import { type RbacIndex, toLocatedObject } from '../rbac-index.ts'
-import { readBucketAnnotation } from '../sdewan/annotation.ts'
-import type { BucketEntry } from '../sdewan/entries.ts'
-import { readGuardedObject } from '../sdewan/guarded-object.ts'
-import { resourcesMatchingKeys } from '../sdewan/keys.ts'
-import { type BucketNames, resolveBucketNames, suggestPlural } from '../sdewan/names.ts'
-import { READ_VERBS, ruleHasGuardedGroup } from '../sdewan/own-resources.ts'
+} from '../model/model.ts'
+import { readBucketAnnotation } from '../model/sdewan/annotation.ts'
+import type { BucketEntry } from '../model/sdewan/entries.ts'
+import { readGuardedObject } from '../model/sdewan/guarded-object.ts'
+import { resourcesMatchingKeys } from '../model/sdewan/keys.ts'
+import { type BucketNames, resolveBucketNames, suggestPlural } from '../model/sdewan/names.ts'
+import { READ_VERBS, ruleHasGuardedGroup } from '../model/sdewan/own-resources.ts'
 import { readUnguardedRbac } from './read-one.ts'
 
 type Sender = Pick<ApiRequest, 'user' | 'groups'>

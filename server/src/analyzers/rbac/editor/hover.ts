@@ -10,10 +10,10 @@ import { resourceHover, resourceNameHover } from '../../access-lists/editor/reso
 import { urlHover } from '../../access-lists/editor/url-hover.ts'
 import { verbHover } from '../../access-lists/editor/verb-hover.ts'
 import type { CheckContext } from '../../contract/context.ts'
-import { annotationKeyHover } from '../annotations/editing.ts'
-import { getDeployedRbacIndex } from '../deployed-index.ts'
-import { isClusterScopedItem } from '../lint/cluster-scoped.ts'
-import { ROLE_FORM } from '../lists.ts'
+import { isClusterScopedItem } from '../analysis/cluster-scoped.ts'
+import { ROLE_FORM } from '../analysis/lists.ts'
+import { getDeployedRbacIndex } from '../evaluate/deployed-index.ts'
+import { type GrantedRole, type RbacIndex, toLocatedObject } from '../evaluate/rbac-index.ts'
 import {
   type AnyRole,
   type IndexedBinding,
@@ -21,11 +21,11 @@ import {
   isRoleModel,
   type LocatedObject,
   type PolicyRule,
-} from '../model.ts'
-import { type GrantedRole, type RbacIndex, toLocatedObject } from '../rbac-index.ts'
-import { bucketNameHover } from '../sdewan/editor/annotation-hover.ts'
+} from '../model/model.ts'
+import { annotationKeyHover } from './annotations.ts'
 import { readUnguardedRbac } from './read-one.ts'
 import { bindingHover, formatGrantedRole, roleHover, roleRuleHover } from './role-hover.ts'
+import { bucketNameHover } from './sdewan/annotation-hover.ts'
 import { serviceAccountHover, subjectHover } from './subject-hover.ts'
 import { formatSpecialVerb, requestKindOfRoleRule } from './verbs-for.ts'
 

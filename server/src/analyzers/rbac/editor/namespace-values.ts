@@ -1,7 +1,7 @@
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { CheckContext } from '../../contract/context.ts'
 import type { ValueSuggestion } from '../../contract/editing.ts'
-import type { RbacIndex } from '../rbac-index.ts'
+import type { RbacIndex } from '../evaluate/rbac-index.ts'
 
 /** Suggests `preferredNamespaces`, then the namespaces that the files mention, then those that every cluster has. */
 export function suggestRbacNamespaces(

@@ -10,9 +10,9 @@ import {
   type SuggestedValue,
 } from '../../access-lists/editor/resource-values.ts'
 import type { ValueSuggestion } from '../../contract/editing.ts'
-import { ROLE_FORM } from '../lists.ts'
-import type { AnyRole } from '../model.ts'
-import { resolveBucketNames } from '../sdewan/names.ts'
+import { ROLE_FORM } from '../analysis/lists.ts'
+import type { AnyRole } from '../model/model.ts'
+import { resolveBucketNames } from '../model/sdewan/names.ts'
 import type { EditedRule } from './edited-rule.ts'
 
 /**

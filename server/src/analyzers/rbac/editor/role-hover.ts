@@ -1,10 +1,10 @@
 import { escapeMarkdown, inlineCode, joinParagraphs, listFirstBullets } from '../../../base/markdown.ts'
 import { capitalize } from '../../../base/wording.ts'
-import type { EffectiveRule } from '../aggregate.ts'
-import { formatUnknownRole } from '../explain/trace/binding-step.ts'
-import type { AnyRole, IndexedBinding, LocatedObject, PolicyRule } from '../model.ts'
-import type { GrantedRole, RbacIndex } from '../rbac-index.ts'
-import { formatRoleRule, formatSubjects } from '../words.ts'
+import type { EffectiveRule } from '../evaluate/aggregate.ts'
+import type { GrantedRole, RbacIndex } from '../evaluate/rbac-index.ts'
+import { formatUnknownRole } from '../evaluate/results.ts'
+import type { AnyRole, IndexedBinding, LocatedObject, PolicyRule } from '../model/model.ts'
+import { formatRoleRule, formatSubjects } from '../model/words.ts'
 
 /** What a role grants in plain words, and the subjects of its bindings in the files. */
 export function roleHover(role: LocatedObject<AnyRole>, index: RbacIndex): string {

@@ -4,11 +4,11 @@ import { formatMore } from '../../../base/wording.ts'
 import { impliedGroups } from '../../../kubernetes/identities.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { formatGroupMembers, formatWellKnownUser } from '../../access-lists/editor/identity-words.ts'
-import { userOfAccountSubject } from '../defaults.ts'
-import type { IndexedBinding, Subject } from '../model.ts'
+import type { RbacIndex } from '../evaluate/rbac-index.ts'
+import { userOfAccountSubject } from '../model/defaults.ts'
+import type { IndexedBinding, Subject } from '../model/model.ts'
+import { formatRoleRule, formatSubject } from '../model/words.ts'
 import { collectGrants, type Granted } from '../permissions/grants.ts'
-import type { RbacIndex } from '../rbac-index.ts'
-import { formatRoleRule, formatSubject } from '../words.ts'
 
 /** Who a subject is, and all its permissions in the files. */
 export function subjectHover(

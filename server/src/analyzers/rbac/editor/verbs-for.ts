@@ -4,7 +4,7 @@ import { type Minor, minorOfVersion } from '../../../kubernetes/version.ts'
 import { findVirtualResource, specialVerbs } from '../../../kubernetes/well-known.ts'
 import type { RequestKind } from '../../access-lists/access-lists.ts'
 import { verbsOfRequestKind } from '../../access-lists/editor/verb-hover.ts'
-import type { PolicyRule } from '../model.ts'
+import type { PolicyRule } from '../model/model.ts'
 
 /** The verbs that a rule's resources support, in the usual order; all verbs if that is unknown. */
 export function listSupportedVerbs(

@@ -1,7 +1,7 @@
 /** The permissions that admission plugins require. Mirrors k8s.io/kubernetes 1.34, plugin/pkg/admission. */
 import type { RequestBody } from '../../../api/request.ts'
-import type { RequestAttributes } from '../../../request/normalize.ts'
-import { resourceOfKind } from '../../../request/resource-words.ts'
+import type { RequestAttributes } from '../../../request/model/normalize.ts'
+import { resourceOfKind } from '../../../request/model/resource-words.ts'
 
 /**
  * Returns the permissions of which CertificateApproval (enabled by default) requires at least one: approve for the

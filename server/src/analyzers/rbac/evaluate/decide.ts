@@ -3,16 +3,16 @@
  * and this file combines them. `evaluate-rule.ts` only adds why a rule does not match.
  */
 import { once } from '../../../base/memoize.ts'
-import { ANY_NAMESPACE, type RequestAttributes } from '../../../request/normalize.ts'
-import { DEFAULT_USER } from '../../../request/user.ts'
+import { ANY_NAMESPACE, type RequestAttributes } from '../../../request/model/normalize.ts'
+import { DEFAULT_USER } from '../../../request/model/user.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { hasConditions, IF_FILLED_IN, type Truth } from '../../contract/truth.ts'
-import type { EffectiveRule } from '../aggregate.ts'
-import { canOperatorsExtendRole, type DefaultRole, isStoredDefault } from '../default-roles.ts'
-import type { IndexedBinding, IndexedRole, Subject } from '../model.ts'
-import type { GrantedRole, MatchedSubject, RbacIndex } from '../rbac-index.ts'
+import { canOperatorsExtendRole, type DefaultRole, isStoredDefault } from '../model/default-roles.ts'
+import type { IndexedBinding, IndexedRole, Subject } from '../model/model.ts'
+import type { EffectiveRule } from './aggregate.ts'
 import { evaluateRoleRule } from './evaluate-rule.ts'
 import { roleRuleAllows } from './match.ts'
+import type { GrantedRole, MatchedSubject, RbacIndex } from './rbac-index.ts'
 import type { BindingResult, DefaultGrant, ListResult, NearRule, RbacDecision, UnboundRole } from './results.ts'
 
 /** Its members bypass authorization (k8s.io/apiserver, privilegedGroupAuthorizer). */

@@ -5,17 +5,16 @@
 
 import type { GrantedRule, RequestBody } from '../../../api/request.ts'
 import { INPUT_LIMITS } from '../../../base/limits.ts'
-import { findBodyCheck } from '../../../request/body.ts'
-import type { RequestAttributes } from '../../../request/normalize.ts'
+import { findBodyCheck } from '../../../request/kubectl/body.ts'
+import type { RequestAttributes } from '../../../request/model/normalize.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { FILLED_IN } from '../../contract/truth.ts'
 import { countPermissions } from '../../shared/granted-rule.ts'
-import { describeBindingUncertainty } from '../explain/trace/binding-step.ts'
-import type { LocatedObject } from '../model.ts'
-import type { RbacIndex } from '../rbac-index.ts'
+import type { LocatedObject } from '../model/model.ts'
 import { evaluateBindings, listDefaultGrants, MASTERS } from './decide.ts'
 import { type RoleRef, resolveGrantedRules } from './granted.ts'
-import type { BindingResult } from './results.ts'
+import type { RbacIndex } from './rbac-index.ts'
+import { type BindingResult, describeBindingUncertainty } from './results.ts'
 
 /** The result for a write that escalation prevention rejects, or may reject. */
 export interface Escalation {

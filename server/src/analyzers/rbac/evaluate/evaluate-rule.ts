@@ -1,8 +1,8 @@
 import { findNearestWord } from '../../../kubernetes/nearest.ts'
 import { joinSubresource } from '../../../kubernetes/resources.ts'
-import { formatNamelessRequest, type RequestAttributes } from '../../../request/normalize.ts'
-import type { EffectiveRule } from '../aggregate.ts'
-import { type PolicyRule, type RuleList, ruleItemPath } from '../model.ts'
+import { formatNamelessRequest, type RequestAttributes } from '../../../request/model/normalize.ts'
+import { type PolicyRule, type RuleList, ruleItemPath } from '../model/model.ts'
+import type { EffectiveRule } from './aggregate.ts'
 import { matchesRuleItem, matchRuleList, roleRuleAllows, selectRuleLists } from './match.ts'
 import type { ListResult, MismatchCause, RuleResult } from './results.ts'
 

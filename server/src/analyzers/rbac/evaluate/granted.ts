@@ -1,9 +1,9 @@
 /** Resolves the rules that a role or binding grants after a request writes it. */
 import type { GrantedRule, RequestBody } from '../../../api/request.ts'
-import { findBodyCheck } from '../../../request/body.ts'
-import type { RequestAttributes } from '../../../request/normalize.ts'
+import { findBodyCheck } from '../../../request/kubectl/body.ts'
+import type { RequestAttributes } from '../../../request/model/normalize.ts'
 import { FILLED_IN } from '../../contract/truth.ts'
-import type { GrantedRole, RbacIndex } from '../rbac-index.ts'
+import type { GrantedRole, RbacIndex } from './rbac-index.ts'
 
 export type RoleRef = NonNullable<RequestBody['roleRef']>
 

@@ -1,10 +1,10 @@
 import { joinSubresource } from '../../../kubernetes/resources.ts'
 import { urlPatternMatches } from '../../../kubernetes/url-patterns.ts'
-import type { RequestAttributes } from '../../../request/normalize.ts'
+import type { RequestAttributes } from '../../../request/model/normalize.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { subresourceOf } from '../../access-lists/access-lists.ts'
 import { hasConditions, IF_FILLED_IN, type Truth } from '../../contract/truth.ts'
-import type { PolicyRule, RuleList } from '../model.ts'
+import type { PolicyRule, RuleList } from '../model/model.ts'
 
 /** The lists that a request is compared with, in the order of RuleAllows (pkg/registry/rbac/validation/evaluation_helpers.go). */
 export function selectRuleLists(rule: PolicyRule, { resourceRequest }: RequestAttributes): readonly RuleList[] {

@@ -4,12 +4,12 @@ import { findFurtherVerb } from '../../../kubernetes/further-verbs.ts'
 import { impersonatedGroups, parseServiceAccountUser } from '../../../kubernetes/identities.ts'
 import { joinSubresource } from '../../../kubernetes/resources.ts'
 import { formatMinor } from '../../../kubernetes/version.ts'
-import { normalizeRequest, type RequestAttributes } from '../../../request/normalize.ts'
-import { isDefaultUser } from '../../../request/user.ts'
+import { normalizeRequest, type RequestAttributes } from '../../../request/model/normalize.ts'
+import { isDefaultUser } from '../../../request/model/user.ts'
 import type { CheckContext } from '../../contract/context.ts'
 import { quoteIfNeeded } from '../../shared/quoting.ts'
-import type { RbacIndex } from '../rbac-index.ts'
 import { authorize, MASTERS } from './decide.ts'
+import type { RbacIndex } from './rbac-index.ts'
 
 /** A permission that is required in addition to that for the request itself. */
 export interface RequiredPermission {

@@ -1,8 +1,9 @@
 import type { Path } from '../../../yaml/path.ts'
 import type { Truth } from '../../contract/truth.ts'
-import type { EffectiveRule } from '../aggregate.ts'
-import type { IndexedBinding, IndexedRole, RuleList, Subject } from '../model.ts'
-import type { GrantedRole } from '../rbac-index.ts'
+import type { IndexedBinding, IndexedRole, RuleList, Subject } from '../model/model.ts'
+import type { EffectiveRule } from './aggregate.ts'
+import { formatAbsentRules } from './granted.ts'
+import type { GrantedRole } from './rbac-index.ts'
 
 /** The result of comparing one list of a rule. */
 export interface ListResult {
@@ -95,4 +96,25 @@ export interface RbacDecision {
   bindingsForOtherSubjects(): readonly BindingResult[]
   /** Roles without a binding that would allow it, or else those that are likely meant to. */
   unbound: readonly UnboundRole[]
+}
+
+/**
+ * Describes why a binding's result is uncertain, for `dependsOn`: the binding is templated, or its role's rules are
+ * unknown.
+ */
+export function describeBindingUncertainty({ given, rule, binding }: BindingResult): string {
+  if (rule) return `what a template fills in for ${binding.title}`
+  if (given.isCut) return `the rules of ${given.title}, ${formatUnknownRole(given)}`
+  if (given.role) return `what a template fills in for ${given.title}`
+  return `the rules of ${given.title}, ${given.isDefault ? 'to which operators can add rules for their resources' : formatAbsentRules(given)}`
+}
+
+/** What is unknown about a role. */
+export function formatUnknownRole({ isUnnamed, role, isDefault, sameName, isCut, isUnread }: GrantedRole): string {
+  if (isCut) return 'which aggregates too many roles and rules to evaluate'
+  if (isUnnamed) return 'which is not named in these files'
+  if (role) return 'which is partly filled in by a template or could not be read'
+  if (isDefault) return 'a default role, to which operators can add rules for their resources'
+  if (isUnread) return 'which is not readable in this context'
+  return `which is not in these files${sameName ? ` (${sameName.title} is)` : ''}`
 }

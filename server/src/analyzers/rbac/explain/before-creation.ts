@@ -1,11 +1,11 @@
 import type { ApiRequest } from '../../../api/request.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
-import { isRequestBody } from '../../../request/body.ts'
-import { toAuthorizationAttributes } from '../../../request/normalize.ts'
+import { isRequestBody } from '../../../request/kubectl/body.ts'
+import { toAuthorizationAttributes } from '../../../request/model/normalize.ts'
 import { evaluateBindings } from '../evaluate/decide.ts'
 import { createWrittenObjectTest } from '../evaluate/escalation.ts'
-import type { LocatedObject } from '../model.ts'
-import type { RbacIndex } from '../rbac-index.ts'
+import type { RbacIndex } from '../evaluate/rbac-index.ts'
+import type { LocatedObject } from '../model/model.ts'
 
 /**
  * Returns the user's bindings and aggregated roles that grant nothing yet, because this request creates them or the

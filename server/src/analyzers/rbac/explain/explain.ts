@@ -4,29 +4,33 @@ import type { Task } from '../../../base/task.ts'
 import { withoutPeriod } from '../../../base/wording.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
-import { isRequestBody } from '../../../request/body.ts'
-import { type RequestAttributes, toAuthorizationAttributes } from '../../../request/normalize.ts'
-import { DEFAULT_USER_NOTE, isDefaultUser } from '../../../request/user.ts'
+import { isRequestBody } from '../../../request/kubectl/body.ts'
+import { type RequestAttributes, toAuthorizationAttributes } from '../../../request/model/normalize.ts'
+import { DEFAULT_USER_NOTE, isDefaultUser } from '../../../request/model/user.ts'
 import { atEntry } from '../../../yaml/path.ts'
 import type { CheckContext, ExplainContext } from '../../contract/context.ts'
 import { type ExplanationDraft, withNotes } from '../../contract/explanation.ts'
 import { hasConditions } from '../../contract/truth.ts'
 import { listNameMistakeReasons, type UnknownName, withUnknownNames } from '../../shared/unknown-names.ts'
 import { authorize, MASTERS } from '../evaluate/decide.ts'
+import { indexRbac, type RbacIndex } from '../evaluate/rbac-index.ts'
 import {
   findAdditionalPermission,
   listImpersonationPermissions,
   type RequiredPermission,
 } from '../evaluate/required.ts'
-import { type BindingResult, type RbacDecision, ruleIndexOfResult } from '../evaluate/results.ts'
-import { indexRbac, type RbacIndex } from '../rbac-index.ts'
-import { type BucketEvaluator, createBucketEvaluator } from '../sdewan/explain/evaluate.ts'
-import { isWebhookDeciding, withBucketOutcome, withWebhookReason } from '../sdewan/explain/outcome.ts'
-import type { PreviewAnnotation } from '../sdewan/explain/results.ts'
-import { isGuardedObject } from '../sdewan/guarded-object.ts'
+import {
+  type BindingResult,
+  describeBindingUncertainty,
+  type RbacDecision,
+  ruleIndexOfResult,
+} from '../evaluate/results.ts'
+import type { PreviewAnnotation } from '../evaluate/sdewan/results.ts'
+import { isGuardedObject } from '../model/sdewan/guarded-object.ts'
 import { findObjectsNotYetInEffect } from './before-creation.ts'
 import { checkRequestBody } from './body-checks.ts'
-import { describeBindingUncertainty } from './trace/binding-step.ts'
+import { type BucketEvaluator, createBucketEvaluator } from './sdewan/evaluate.ts'
+import { isWebhookDeciding, withBucketOutcome, withWebhookReason } from './sdewan/outcome.ts'
 import { buildRbacTrace } from './trace/trace.ts'
 import { formatRbacDecision } from './trace/verdict.ts'
 import { findUnknownAccount, withSuggestedAccount } from './unknown-account.ts'

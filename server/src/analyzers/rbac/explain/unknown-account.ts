@@ -6,12 +6,12 @@ import { impliedGroups, parseServiceAccountUser, userOfAccount } from '../../../
 import { isDns1123Label, isDns1123Subdomain } from '../../../kubernetes/names.ts'
 import { findSimilarlyNamed } from '../../../kubernetes/similar-name.ts'
 import { formatNamespacedName } from '../../../objects/applied-to.ts'
-import { toAuthorizationAttributes } from '../../../request/normalize.ts'
-import { DEFAULT_USER } from '../../../request/user.ts'
+import { toAuthorizationAttributes } from '../../../request/model/normalize.ts'
+import { DEFAULT_USER } from '../../../request/model/user.ts'
 import { canBecomeText } from '../../../yaml/placeholder.ts'
 import { describeUnknownName, type UnknownName } from '../../shared/unknown-names.ts'
 import { listDefaultGrants } from '../evaluate/decide.ts'
-import type { RbacIndex } from '../rbac-index.ts'
+import type { RbacIndex } from '../evaluate/rbac-index.ts'
 
 /**
  * Detects a user name that may be wrong, and returns at most one entry. It reports a service account that is not built

@@ -1,10 +1,10 @@
 import type { ApiRequest } from '../../../api/request.ts'
 import { isImpliedGroup } from '../../../kubernetes/identities.ts'
-import { normalizeRequest } from '../../../request/normalize.ts'
+import { normalizeRequest } from '../../../request/model/normalize.ts'
 import type { ExplanationDraft } from '../../contract/explanation.ts'
 import { formatShortList, quoteIfNeeded } from '../../shared/quoting.ts'
 import { authorize, MASTERS } from '../evaluate/decide.ts'
-import type { RbacIndex } from '../rbac-index.ts'
+import type { RbacIndex } from '../evaluate/rbac-index.ts'
 
 /**
  * Explains a request whose user may be in unknown groups, as in a pasted error. A denial becomes "depends" if a binding

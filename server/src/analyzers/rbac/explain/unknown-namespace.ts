@@ -1,11 +1,11 @@
 import type { ApiRequest } from '../../../api/request.ts'
 import { formatQuantity } from '../../../base/wording.ts'
-import { isScopeCutOff, toAuthorizationAttributes } from '../../../request/normalize.ts'
+import { isScopeCutOff, toAuthorizationAttributes } from '../../../request/model/normalize.ts'
 import { type ExplanationDraft, withNotes } from '../../contract/explanation.ts'
 import { formatNamespaceName } from '../../shared/quoting.ts'
 import { evaluateBindings } from '../evaluate/decide.ts'
+import type { RbacIndex } from '../evaluate/rbac-index.ts'
 import type { BindingResult } from '../evaluate/results.ts'
-import type { RbacIndex } from '../rbac-index.ts'
 
 const REASON = 'the namespaces of the pods'
 

@@ -1,6 +1,6 @@
 import { INPUT_LIMITS } from '../../../base/limits.ts'
-import type { EffectiveRule } from '../aggregate.ts'
-import type { GrantedRole, MatchedSubject, RbacIndex } from '../rbac-index.ts'
+import type { EffectiveRule } from '../evaluate/aggregate.ts'
+import type { GrantedRole, MatchedSubject, RbacIndex } from '../evaluate/rbac-index.ts'
 
 /** One rule that a user or group has through a binding. */
 export interface GrantedRule extends MatchedSubject {

@@ -1,7 +1,7 @@
 import { atKey } from '../../../yaml/path.ts'
 import { roleExample, roleRuleExample } from '../../access-lists/examples.ts'
 import { defineRule } from '../../contract/rule.ts'
-import type { RbacContext } from '../rbac-context.ts'
+import type { RbacContext } from '../analysis/rbac-context.ts'
 
 const SELECTOR = `aggregationRule:
   clusterRoleSelectors:

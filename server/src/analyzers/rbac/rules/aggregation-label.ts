@@ -5,10 +5,10 @@ import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { roleExample, roleRuleExample } from '../../access-lists/examples.ts'
 import type { DeployedObjects } from '../../contract/deployed-objects.ts'
 import { defineRule } from '../../contract/rule.ts'
-import { findAggregationTarget } from '../default-roles.ts'
-import { indexDeployedRbac } from '../deployed-index.ts'
-import { isRoleModel } from '../model.ts'
-import type { RbacContext } from '../rbac-context.ts'
+import type { RbacContext } from '../analysis/rbac-context.ts'
+import { indexDeployedRbac } from '../evaluate/deployed-index.ts'
+import { findAggregationTarget } from '../model/default-roles.ts'
+import { isRoleModel } from '../model/model.ts'
 
 const role = (label: string) =>
   roleExample([roleRuleExample('[shop.example.com]', '[orders]', '[get]')]).replace(

@@ -1,7 +1,7 @@
 import { defineRule } from '../../contract/rule.ts'
-import { clusterRoleExample } from '../annotations/examples.ts'
-import { findLeftoverMetadata } from '../annotations/left-overs.ts'
-import type { RbacContext } from '../rbac-context.ts'
+import { findLeftoverMetadata } from '../analysis/annotations/left-overs.ts'
+import type { RbacContext } from '../analysis/rbac-context.ts'
+import { clusterRoleExample } from './annotation-examples.ts'
 
 export default defineRule<RbacContext>()({
   id: 'rbac/annotation-left-over',

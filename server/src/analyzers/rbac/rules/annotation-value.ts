@@ -2,11 +2,11 @@ import { atValue } from '../../../yaml/path.ts'
 import { hasPlaceholderInCapitals } from '../../../yaml/template/script-placeholder.ts'
 import { defineRule } from '../../contract/rule.ts'
 import { quoteValue } from '../../shared/quoting.ts'
-import { listRbacAnnotations } from '../annotations/annotations-of.ts'
-import { accountExample } from '../annotations/examples.ts'
-import { findKnownAnnotation } from '../annotations/table.ts'
-import { findAnnotationValueProblem } from '../annotations/value-problem.ts'
-import type { RbacContext } from '../rbac-context.ts'
+import { listRbacAnnotations } from '../analysis/annotations/annotations-of.ts'
+import { findKnownAnnotation } from '../analysis/annotations/table.ts'
+import { findAnnotationValueProblem } from '../analysis/annotations/value-problem.ts'
+import type { RbacContext } from '../analysis/rbac-context.ts'
+import { accountExample } from './annotation-examples.ts'
 
 export default defineRule<RbacContext>()({
   id: 'rbac/annotation-value',

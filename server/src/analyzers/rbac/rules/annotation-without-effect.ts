@@ -7,11 +7,11 @@ import type { Change } from '../../../yaml/change.ts'
 import { deref, fieldOf } from '../../../yaml/fields.ts'
 import { atKey } from '../../../yaml/path.ts'
 import { defineCheck, defineRule } from '../../contract/rule.ts'
-import { listRbacAnnotations } from '../annotations/annotations-of.ts'
-import { accountExample, clusterRoleExample } from '../annotations/examples.ts'
-import { findKnownAnnotation, isOnlyForAccounts, KNOWN_ANNOTATIONS, MISTAKEN } from '../annotations/table.ts'
-import type { RbacContext } from '../rbac-context.ts'
-import { moveMetadataEntry } from '../sdewan/move-annotation.ts'
+import { listRbacAnnotations } from '../analysis/annotations/annotations-of.ts'
+import { findKnownAnnotation, isOnlyForAccounts, KNOWN_ANNOTATIONS, MISTAKEN } from '../analysis/annotations/table.ts'
+import type { RbacContext } from '../analysis/rbac-context.ts'
+import { moveMetadataEntry } from '../analysis/sdewan/move-annotation.ts'
+import { accountExample, clusterRoleExample } from './annotation-examples.ts'
 
 const misspelled = defineCheck<RbacContext>()({
   messages: {

@@ -1,5 +1,5 @@
 import type { Rule } from '../../contract/rule.ts'
-import type { RbacContext } from '../rbac-context.ts'
+import type { RbacContext } from '../analysis/rbac-context.ts'
 import annotationLeftOver from './annotation-left-over.ts'
 import annotationValue from './annotation-value.ts'
 import annotationWithoutEffect from './annotation-without-effect.ts'

@@ -5,10 +5,10 @@ import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { roleExample } from '../../access-lists/examples.ts'
 import { defineRule } from '../../contract/rule.ts'
 import { replaceListItem } from '../../shared/lists.ts'
-import { toEditableRuleList } from '../lint/edit-rule.ts'
-import { listUrlRules } from '../lint/resource-rules.ts'
-import type { PolicyRule } from '../model.ts'
-import type { RbacContext } from '../rbac-context.ts'
+import { toEditableRuleList } from '../analysis/edit-rule.ts'
+import type { RbacContext } from '../analysis/rbac-context.ts'
+import { listUrlRules } from '../analysis/resource-rules.ts'
+import type { PolicyRule } from '../model/model.ts'
 
 export default defineRule<RbacContext>()({
   id: 'rbac/dead-url',

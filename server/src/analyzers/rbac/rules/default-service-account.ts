@@ -1,11 +1,11 @@
 import { atValue } from '../../../yaml/path.ts'
 import { bindingExample } from '../../access-lists/examples.ts'
 import { defineRule } from '../../contract/rule.ts'
-import { getDeployedRbacIndex } from '../deployed-index.ts'
-import { isDefaultAccount, listBindingEscalations } from '../lint/escalating-grants.ts'
-import { isBindingModel } from '../model.ts'
-import type { RbacContext } from '../rbac-context.ts'
-import { toLocatedObject } from '../rbac-index.ts'
+import { isDefaultAccount, listBindingEscalations } from '../analysis/escalation/escalating-grants.ts'
+import type { RbacContext } from '../analysis/rbac-context.ts'
+import { getDeployedRbacIndex } from '../evaluate/deployed-index.ts'
+import { toLocatedObject } from '../evaluate/rbac-index.ts'
+import { isBindingModel } from '../model/model.ts'
 
 export default defineRule<RbacContext>()({
   id: 'rbac/default-service-account',

@@ -1,12 +1,12 @@
 import { atValue } from '../../../yaml/path.ts'
 import { bindingExample } from '../../access-lists/examples.ts'
 import { defineRule } from '../../contract/rule.ts'
-import { getDeployedRbacIndex } from '../deployed-index.ts'
-import { EVERYBODY, listBindingEscalations } from '../lint/escalating-grants.ts'
-import { describePermission } from '../lint/escalations.ts'
-import { type IndexedBinding, isBindingModel } from '../model.ts'
-import type { RbacContext } from '../rbac-context.ts'
-import { type RbacIndex, toLocatedObject } from '../rbac-index.ts'
+import { EVERYBODY, listBindingEscalations } from '../analysis/escalation/escalating-grants.ts'
+import { describePermission } from '../analysis/escalation/escalations.ts'
+import type { RbacContext } from '../analysis/rbac-context.ts'
+import { getDeployedRbacIndex } from '../evaluate/deployed-index.ts'
+import { type RbacIndex, toLocatedObject } from '../evaluate/rbac-index.ts'
+import { type IndexedBinding, isBindingModel } from '../model/model.ts'
 
 export default defineRule<RbacContext>()({
   id: 'rbac/granted-to-everybody',

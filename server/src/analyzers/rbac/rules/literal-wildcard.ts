@@ -4,10 +4,10 @@ import { atValue } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { bindingExample, joinDocuments, roleExample, roleRuleExample } from '../../access-lists/examples.ts'
 import { defineRule } from '../../contract/rule.ts'
-import { listResourceRules } from '../lint/resource-rules.ts'
-import { isLiteralWildcard } from '../lint/set-subject.ts'
-import { isBindingModel, type PolicyRule, type Subject } from '../model.ts'
-import type { RbacContext } from '../rbac-context.ts'
+import type { RbacContext } from '../analysis/rbac-context.ts'
+import { listResourceRules } from '../analysis/resource-rules.ts'
+import { isLiteralWildcard } from '../analysis/set-subject.ts'
+import { isBindingModel, type PolicyRule, type Subject } from '../model/model.ts'
 
 export default defineRule<RbacContext>()({
   id: 'rbac/literal-wildcard',

@@ -2,10 +2,10 @@ import { atEntry } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { bindingExample } from '../../access-lists/examples.ts'
 import { defineRule } from '../../contract/rule.ts'
-import { suggestAccount } from '../lint/known-accounts.ts'
-import { isCertainSubject } from '../lint/set-subject.ts'
-import { isBindingModel } from '../model.ts'
-import type { RbacContext } from '../rbac-context.ts'
+import { suggestAccount } from '../analysis/known-accounts.ts'
+import type { RbacContext } from '../analysis/rbac-context.ts'
+import { isCertainSubject } from '../analysis/set-subject.ts'
+import { isBindingModel } from '../model/model.ts'
 
 export default defineRule<RbacContext>()({
   id: 'rbac/namespace-without-effect',

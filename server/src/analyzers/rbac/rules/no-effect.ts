@@ -4,11 +4,11 @@ import { atEntry, atKey } from '../../../yaml/path.ts'
 import { repeatedEntryCheck } from '../../access-lists/checks/repeated-entry.ts'
 import { roleExample, roleRuleExample } from '../../access-lists/examples.ts'
 import { defineCheck, defineRule } from '../../contract/rule.ts'
-import { roleRuleCovers } from '../lint/covers.ts'
-import { findFaultyRoleRules } from '../lint/faulty-rules.ts'
-import { accessListsOfRole } from '../lists.ts'
-import { isBindingModel, isRoleModel, type PolicyRule } from '../model.ts'
-import type { RbacContext } from '../rbac-context.ts'
+import { roleRuleCovers } from '../analysis/covers.ts'
+import { findFaultyRoleRules } from '../analysis/faulty-rules.ts'
+import { accessListsOfRole } from '../analysis/lists.ts'
+import type { RbacContext } from '../analysis/rbac-context.ts'
+import { isBindingModel, isRoleModel, type PolicyRule } from '../model/model.ts'
 
 const redundantRule = defineCheck<RbacContext>()({
   tags: ['unnecessary'],

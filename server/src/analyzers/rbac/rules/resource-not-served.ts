@@ -12,11 +12,11 @@ import {
   type UnservedTime,
 } from '../../access-lists/faulty-items.ts'
 import { defineRule } from '../../contract/rule.ts'
-import { removeRoleRuleItems } from '../lint/edit-rule.ts'
-import { type AbsentItem, findAbsentResources } from '../lint/gone.ts'
-import type { RuleOfRole, RuleResources } from '../lint/resource-rules.ts'
-import { accessListsOfRole } from '../lists.ts'
-import type { RbacContext } from '../rbac-context.ts'
+import { removeRoleRuleItems } from '../analysis/edit-rule.ts'
+import { type AbsentItem, findAbsentResources } from '../analysis/gone.ts'
+import { accessListsOfRole } from '../analysis/lists.ts'
+import type { RbacContext } from '../analysis/rbac-context.ts'
+import type { RuleOfRole, RuleResources } from '../analysis/resource-rules.ts'
 
 export default defineRule<RbacContext>()({
   id: 'rbac/resource-not-served',

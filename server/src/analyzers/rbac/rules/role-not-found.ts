@@ -9,13 +9,18 @@ import { bindingExample, joinDocuments, roleExample, roleRuleExample } from '../
 import { areInOneFile } from '../../contract/context.ts'
 import type { DeployedObjects } from '../../contract/deployed-objects.ts'
 import { defineRule } from '../../contract/rule.ts'
-import { findAggregationTarget } from '../default-roles.ts'
-import { getDeployedRbacIndex, indexDeployedRbac } from '../deployed-index.ts'
-import { indexKnownRoles, isBuiltInRole, matchesTemplatedRoleName, openShiftRoleNames } from '../lint/known-roles.ts'
-import { isNameTypo, isNameVariant } from '../lint/similar-names.ts'
-import { type AnyBinding, type IndexedRole, isBindingModel } from '../model.ts'
-import type { RbacContext } from '../rbac-context.ts'
-import { type RbacIndex, rbacObjectTitle } from '../rbac-index.ts'
+import {
+  indexKnownRoles,
+  isBuiltInRole,
+  matchesTemplatedRoleName,
+  openShiftRoleNames,
+} from '../analysis/known-roles.ts'
+import type { RbacContext } from '../analysis/rbac-context.ts'
+import { isNameTypo, isNameVariant } from '../analysis/similar-names.ts'
+import { getDeployedRbacIndex, indexDeployedRbac } from '../evaluate/deployed-index.ts'
+import { type RbacIndex, rbacObjectTitle } from '../evaluate/rbac-index.ts'
+import { findAggregationTarget } from '../model/default-roles.ts'
+import { type AnyBinding, type IndexedRole, isBindingModel } from '../model/model.ts'
 
 const PODS = roleRuleExample('[""]', '[pods]', '[get, list]')
 const ROLE = roleExample([PODS], { kind: 'Role', name: 'pod-reader' })

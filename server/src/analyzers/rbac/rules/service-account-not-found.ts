@@ -7,12 +7,12 @@ import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { bindingExample, joinDocuments } from '../../access-lists/examples.ts'
 import { areInOneFile } from '../../contract/context.ts'
 import { defineRule } from '../../contract/rule.ts'
-import { getDeployedRbacIndex } from '../deployed-index.ts'
-import { indexKnownAccounts, type KnownAccount } from '../lint/known-accounts.ts'
-import { isNameTypo, isNameVariant } from '../lint/similar-names.ts'
-import { isBindingModel, type Subject } from '../model.ts'
-import type { RbacContext } from '../rbac-context.ts'
-import type { RbacIndex } from '../rbac-index.ts'
+import { indexKnownAccounts, type KnownAccount } from '../analysis/known-accounts.ts'
+import type { RbacContext } from '../analysis/rbac-context.ts'
+import { isNameTypo, isNameVariant } from '../analysis/similar-names.ts'
+import { getDeployedRbacIndex } from '../evaluate/deployed-index.ts'
+import type { RbacIndex } from '../evaluate/rbac-index.ts'
+import { isBindingModel, type Subject } from '../model/model.ts'
 
 const ACCOUNT = `apiVersion: v1
 kind: ServiceAccount

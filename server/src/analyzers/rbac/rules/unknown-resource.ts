@@ -13,22 +13,22 @@ import { wrongGroupCheck } from '../../access-lists/checks/wrong-group.ts'
 import { roleExample, roleRuleExample } from '../../access-lists/examples.ts'
 import { defineCheck, defineRule } from '../../contract/rule.ts'
 import { correctItemFix } from '../../shared/lists.ts'
-import { findAggregationTarget } from '../default-roles.ts'
-import { getDeployedRbacIndex } from '../deployed-index.ts'
-import { toEditableRuleList } from '../lint/edit-rule.ts'
-import { type AbsentItem, findAbsentResources } from '../lint/gone.ts'
-import { findNearPlurals } from '../lint/near-plural.ts'
+import { toEditableRuleList } from '../analysis/edit-rule.ts'
+import { type AbsentItem, findAbsentResources } from '../analysis/gone.ts'
+import { accessListsOfRole } from '../analysis/lists.ts'
+import { findNearPlurals } from '../analysis/near-plural.ts'
+import type { RbacContext } from '../analysis/rbac-context.ts'
 import {
   hasTooManyResourcePairs,
   listResourceRules,
   listUntemplatedRules,
   type RuleOfRole,
-} from '../lint/resource-rules.ts'
-import { roleGroupMoveFixes } from '../lint/right-groups.ts'
-import { accessListsOfRole } from '../lists.ts'
-import { isRoleModel, type PolicyRule } from '../model.ts'
-import type { RbacContext } from '../rbac-context.ts'
-import { toLocatedObject } from '../rbac-index.ts'
+} from '../analysis/resource-rules.ts'
+import { roleGroupMoveFixes } from '../analysis/right-groups.ts'
+import { getDeployedRbacIndex } from '../evaluate/deployed-index.ts'
+import { toLocatedObject } from '../evaluate/rbac-index.ts'
+import { findAggregationTarget } from '../model/default-roles.ts'
+import { isRoleModel, type PolicyRule } from '../model/model.ts'
 
 const movedGroup = defineCheck<RbacContext>()({
   severity: 'information',

@@ -7,12 +7,12 @@ import { roleExample, roleRuleExample } from '../../access-lists/examples.ts'
 import { diagnoseVerbMistake, type VerbMistake } from '../../access-lists/verb-mistakes.ts'
 import { defineCheck, defineRule } from '../../contract/rule.ts'
 import { correctItemFix, isListed, replaceListItem } from '../../shared/lists.ts'
-import { toEditableRuleList } from '../lint/edit-rule.ts'
-import { listResourceRules, listUrlRules } from '../lint/resource-rules.ts'
-import { createUnsupportedVerbsCheck } from '../lint/unsupported-verbs.ts'
-import { isKnownVerb, isUrlVerb } from '../lint/verbs.ts'
-import type { AnyRole, PolicyRule } from '../model.ts'
-import type { RbacContext } from '../rbac-context.ts'
+import { toEditableRuleList } from '../analysis/edit-rule.ts'
+import type { RbacContext } from '../analysis/rbac-context.ts'
+import { listResourceRules, listUrlRules } from '../analysis/resource-rules.ts'
+import { createUnsupportedVerbsCheck } from '../analysis/unsupported-verbs.ts'
+import { isKnownVerb, isUrlVerb } from '../analysis/verbs.ts'
+import type { AnyRole, PolicyRule } from '../model/model.ts'
 
 const resourceVerb = defineCheck<RbacContext>()({
   messages: {

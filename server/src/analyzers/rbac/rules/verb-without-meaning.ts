@@ -1,7 +1,7 @@
 import { roleExample, roleRuleExample } from '../../access-lists/examples.ts'
 import { defineRule } from '../../contract/rule.ts'
-import { createUnsupportedVerbsCheck } from '../lint/unsupported-verbs.ts'
-import type { RbacContext } from '../rbac-context.ts'
+import type { RbacContext } from '../analysis/rbac-context.ts'
+import { createUnsupportedVerbsCheck } from '../analysis/unsupported-verbs.ts'
 
 export default defineRule<RbacContext>()({
   id: 'rbac/verb-without-meaning',

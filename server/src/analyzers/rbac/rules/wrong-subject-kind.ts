@@ -3,12 +3,12 @@ import { atKey, atValue } from '../../../yaml/path.ts'
 import { malformedIdentityCheck } from '../../access-lists/checks/malformed-identity.ts'
 import { bindingExample } from '../../access-lists/examples.ts'
 import { defineCheck, defineRule, type ReportExtra } from '../../contract/rule.ts'
-import { getDeployedRbacIndex } from '../deployed-index.ts'
-import { type KnownAccount, suggestAccount } from '../lint/known-accounts.ts'
-import { changeSubjectFix, isCertainSubject, suggestOtherSubjectKind } from '../lint/set-subject.ts'
-import { accessListsOfRole } from '../lists.ts'
-import { isBindingModel, type Subject } from '../model.ts'
-import type { RbacContext } from '../rbac-context.ts'
+import { type KnownAccount, suggestAccount } from '../analysis/known-accounts.ts'
+import { accessListsOfRole } from '../analysis/lists.ts'
+import type { RbacContext } from '../analysis/rbac-context.ts'
+import { changeSubjectFix, isCertainSubject, suggestOtherSubjectKind } from '../analysis/set-subject.ts'
+import { getDeployedRbacIndex } from '../evaluate/deployed-index.ts'
+import { isBindingModel, type Subject } from '../model/model.ts'
 
 const wrongKind = defineCheck<RbacContext>()({
   messages: {

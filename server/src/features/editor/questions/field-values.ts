@@ -9,8 +9,10 @@ import { isDns1123Label } from '../../../kubernetes/names.ts'
 import { type ApiResource, builtInResources, isServedAt } from '../../../kubernetes/resources.ts'
 import { formatMinor, NEWEST, OLDEST, resolveVersionRange } from '../../../kubernetes/version.ts'
 import { listWordsForVerb, nonResourceURLs, resourceVerbs, urlVerbs } from '../../../kubernetes/well-known.ts'
-import { formatResource } from '../../../request/format-request.ts'
-import { ANY_NAMESPACE } from '../../../request/normalize.ts'
+import { formatResource } from '../../../request/line/format-request.ts'
+import { SUBRESOURCE_COMMANDS, type SubresourceCommand } from '../../../request/line/subresource-commands.ts'
+import { ANY_NAMESPACE } from '../../../request/model/normalize.ts'
+import { resolveResourceName } from '../../../request/model/resource-words.ts'
 import {
   ALL_NAMESPACES,
   EVERYONE,
@@ -18,8 +20,6 @@ import {
   type FieldId,
   type RequestFields,
 } from '../../../request/request-fields.ts'
-import { resolveResourceName } from '../../../request/resource-words.ts'
-import { SUBRESOURCE_COMMANDS, type SubresourceCommand } from '../../../request/subresource-commands.ts'
 import { createCheckContext, type FeatureOptions } from '../../../workspace/feature-options.ts'
 import type { Snapshot } from '../../../workspace/snapshot/snapshot.ts'
 import type { SupportedObject } from '../../../workspace/snapshot/supported-objects.ts'

@@ -3,6 +3,7 @@
 import type { RequestValue } from '../../../analyzers/contract/editing.ts'
 import type { Request } from '../../../api/request.ts'
 import { formatMinor, resolveVersionRange } from '../../../kubernetes/version.ts'
+import { resolveResourceName } from '../../../request/model/resource-words.ts'
 import {
   type ApiFields,
   EVERYONE,
@@ -11,7 +12,6 @@ import {
   type RequestFields,
   writeRequestFields,
 } from '../../../request/request-fields.ts'
-import { resolveResourceName } from '../../../request/resource-words.ts'
 import { getOpenRequestFiles } from '../../../workspace/request-files.ts'
 import { type FormContext, listFieldValues } from './field-values.ts'
 

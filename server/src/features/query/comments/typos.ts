@@ -2,8 +2,8 @@
 
 import { withPeriod } from '../../../api/answer-notes.ts'
 import type { Task } from '../../../base/task.ts'
-import { OTHER } from '../../../request/normalize.ts'
-import { isDefaultUser } from '../../../request/user.ts'
+import { OTHER } from '../../../request/model/normalize.ts'
+import { isDefaultUser } from '../../../request/model/user.ts'
 import { listParticipants } from '../../../workspace/target-selection/participants.ts'
 import { adviseOnGaps } from '../missing-sources.ts'
 import { type AnsweredRequests, summarizeAnswers } from './answer.ts'

@@ -1,9 +1,9 @@
 import type { ApiRequest } from '../../../../api/request.ts'
 import { atValue, formatPath } from '../../../../yaml/path.ts'
 import { defineCheck } from '../../../contract/rule.ts'
+import { findOmittedStagePath, removeOmittedStageFix } from '../../analysis/stages/stages.ts'
 import { compileAuditPolicy } from '../../evaluate/evaluate.ts'
-import { findOmittedStagePath, removeOmittedStageFix } from '../../lint/stages/stages.ts'
-import type { AuditPolicy } from '../../model.ts'
+import type { AuditPolicy } from '../../model/model.ts'
 
 /** Typical first requests of a client. */
 const SAMPLES: readonly ApiRequest[] = [

@@ -1,11 +1,11 @@
 import type { ApiRequest } from '../../../../api/request.ts'
-import { formatRequest } from '../../../../request/format-request.ts'
+import { formatRequest } from '../../../../request/line/format-request.ts'
 import type { FixPlan } from '../../../../yaml/change.ts'
 import { atKey, type Path } from '../../../../yaml/path.ts'
 import { defineCheck } from '../../../contract/rule.ts'
-import { findBlindSpots } from '../../coverage/recorded.ts'
+import { findBlindSpots } from '../../analysis/coverage/recorded.ts'
 import { compileAuditPolicy } from '../../evaluate/evaluate.ts'
-import type { AuditPolicy } from '../../model.ts'
+import type { AuditPolicy } from '../../model/model.ts'
 
 const ALICE = { user: 'alice', groups: ['system:authenticated'] }
 

@@ -2,20 +2,20 @@ import { groupBy } from '../../../../base/group-by.ts'
 import { uncapitalize } from '../../../../base/wording.ts'
 import { joinSubresource } from '../../../../kubernetes/resources.ts'
 import type { Minor } from '../../../../kubernetes/version.ts'
-import type { RequestAttributes } from '../../../../request/normalize.ts'
+import type { RequestAttributes } from '../../../../request/model/normalize.ts'
 import type { FixPlan } from '../../../../yaml/change.ts'
 import { atEntry, atKey, type Path } from '../../../../yaml/path.ts'
 import { defineCheck } from '../../../contract/rule.ts'
-import { isAdministrator } from '../../coverage/named-scopes.ts'
-import { listAuditOperations, type SenderType } from '../../coverage/operations.ts'
+import { isAdministrator } from '../../analysis/coverage/named-scopes.ts'
+import { listAuditOperations, type SenderType } from '../../analysis/coverage/operations.ts'
 import {
   findBlindSpots,
   findDroppedInScopes,
   findDroppedSystemChanges,
   type RecordedOperation,
-} from '../../coverage/recorded.ts'
-import { missedVerbFixes } from '../../lint/missed-verbs.ts'
-import type { AuditPolicy, AuditRule } from '../../model.ts'
+} from '../../analysis/coverage/recorded.ts'
+import { missedVerbFixes } from '../../analysis/missed-verbs.ts'
+import type { AuditPolicy, AuditRule } from '../../model/model.ts'
 
 const MAY_BE_INTENDED = { preset: 'security', severity: 'information' } as const
 

@@ -1,6 +1,6 @@
 import { auditPolicyExample } from '../../../access-lists/examples.ts'
 import { defineRule } from '../../../contract/rule.ts'
-import type { AuditPolicy } from '../../model.ts'
+import type { AuditPolicy } from '../../model/model.ts'
 import { failedLoginsCheck } from './failed-logins.ts'
 import { noCatchAllCheck } from './no-catch-all.ts'
 import { operationsNotLoggedCheck } from './operations.ts'

@@ -1,7 +1,7 @@
 import { atValue } from '../../../../yaml/path.ts'
 import { defineCheck } from '../../../contract/rule.ts'
-import { findOmittedStagePath, isLoggingRule, removeOmittedStageFix } from '../../lint/stages/stages.ts'
-import type { AuditPolicy } from '../../model.ts'
+import { findOmittedStagePath, isLoggingRule, removeOmittedStageFix } from '../../analysis/stages/stages.ts'
+import type { AuditPolicy } from '../../model/model.ts'
 
 const STAGE = 'RequestReceived'
 

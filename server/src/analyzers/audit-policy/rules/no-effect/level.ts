@@ -3,7 +3,7 @@ import { LONG_RUNNING_SUBRESOURCES } from '../../../../kubernetes/long-running.t
 import { atValue } from '../../../../yaml/path.ts'
 import { defineCheck } from '../../../contract/rule.ts'
 import { isUrlRule } from '../../evaluate/conditions.ts'
-import type { AuditPolicy, AuditRule } from '../../model.ts'
+import type { AuditPolicy, AuditRule } from '../../model/model.ts'
 
 export const levelWithoutBodyCheck = defineCheck<AuditPolicy>()({
   messages: {

@@ -1,8 +1,8 @@
 import { atKey, atValue } from '../../../../yaml/path.ts'
 import { defineCheck } from '../../../contract/rule.ts'
-import { computeLongRunningShare } from '../../lint/stages/long-running-share.ts'
-import { removeOmittedStageFix } from '../../lint/stages/stages.ts'
-import type { AuditPolicy } from '../../model.ts'
+import { computeLongRunningShare } from '../../analysis/stages/long-running-share.ts'
+import { removeOmittedStageFix } from '../../analysis/stages/stages.ts'
+import type { AuditPolicy } from '../../model/model.ts'
 
 export const omissionWithoutEffectCheck = defineCheck<AuditPolicy>()({
   tags: ['unnecessary'],

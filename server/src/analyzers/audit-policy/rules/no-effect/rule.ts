@@ -1,8 +1,8 @@
 import { repeatedEntryCheck } from '../../../access-lists/checks/repeated-entry.ts'
 import { auditPolicyExample } from '../../../access-lists/examples.ts'
 import { defineRule } from '../../../contract/rule.ts'
-import { accessListsOfAuditPolicy } from '../../lists.ts'
-import type { AuditPolicy } from '../../model.ts'
+import { accessListsOfAuditPolicy } from '../../analysis/lists.ts'
+import type { AuditPolicy } from '../../model/model.ts'
 import { levelWithoutBodyCheck } from './level.ts'
 import { omissionWithoutEffectCheck } from './omission.ts'
 

@@ -1,8 +1,8 @@
 import { listAnd } from '../../../../base/wording.ts'
 import type { StepDraft } from '../../../contract/explanation.ts'
 import { hasConditions, type Truth } from '../../../contract/truth.ts'
-import type { Attachment } from '../lifecycle.ts'
-import type { Preview } from '../preview.ts'
+import type { Attachment } from '../../evaluate/lifecycle.ts'
+import type { Preview } from '../../evaluate/preview.ts'
 import {
   formatDefaultSuffix,
   locateDriverField,

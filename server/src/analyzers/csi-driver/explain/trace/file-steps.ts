@@ -1,7 +1,7 @@
 import { formatMinor } from '../../../../kubernetes/version.ts'
 import type { StepDraft } from '../../../contract/explanation.ts'
 import { quoteIfNeeded as format } from '../../../shared/quoting.ts'
-import type { TokenTransport } from '../publish-parameters.ts'
+import type { TokenTransport } from '../../evaluate/publish-parameters.ts'
 import { formatFsGroupReason, formatSeLinuxReason } from '../reasons.ts'
 import { formatDefaultSuffix, locateDriverField, markDecidingStep, type ShownMounted } from './shown-mount.ts'
 

@@ -2,7 +2,7 @@ import type { KubernetesObject } from '../../../../objects/object.ts'
 import { atKey, type Place } from '../../../../yaml/path.ts'
 import type { StepDraft } from '../../../contract/explanation.ts'
 import { quoteIfNeeded as format } from '../../../shared/quoting.ts'
-import type { PublishKey, Tokens } from '../publish-parameters.ts'
+import type { PublishKey, Tokens } from '../../evaluate/publish-parameters.ts'
 import {
   formatMountSource,
   locateDriverField,

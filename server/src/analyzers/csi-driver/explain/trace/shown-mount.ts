@@ -1,9 +1,9 @@
 import type { KubernetesObject } from '../../../../objects/object.ts'
 import { createReader } from '../../../../objects/struct-reader.ts'
 import { atEntry, atKey, type Place } from '../../../../yaml/path.ts'
-import type { AdmissionResult } from '../admission.ts'
-import type { MountFacts, PlacedAt } from '../facts.ts'
-import type { Mounted, Preview } from '../preview.ts'
+import type { AdmissionResult } from '../../evaluate/admission.ts'
+import type { MountFacts, PlacedAt } from '../../evaluate/facts.ts'
+import type { Mounted, Preview } from '../../evaluate/preview.ts'
 import type { VersionRow } from '../versions.ts'
 
 /** Everything that a trace shows. */

@@ -6,9 +6,9 @@ import { atEntry } from '../../../../yaml/path.ts'
 import type { ExplanationDraft, Reason } from '../../../contract/explanation.ts'
 import { createClusterWords, FILES_WORDS } from '../../../contract/source-words.ts'
 import { quoteIfNeeded as format, formatShortList } from '../../../shared/quoting.ts'
-import type { PodFacts, Unresolved } from '../facts.ts'
-import type { Mounted } from '../preview.ts'
-import type { Tokens, TokenTransport } from '../publish-parameters.ts'
+import type { PodFacts, Unresolved } from '../../evaluate/facts.ts'
+import type { Mounted } from '../../evaluate/preview.ts'
+import type { Tokens, TokenTransport } from '../../evaluate/publish-parameters.ts'
 import type { ShownMount } from './shown-mount.ts'
 
 /** "vault.csi.example.com gets tokens for vault in secrets" */

@@ -1,11 +1,11 @@
 import type { Path } from '../../../../yaml/path.ts'
 import type { ValueSuggestion } from '../../../contract/editing.ts'
 import { formatShortList, unquoted } from '../../../shared/quoting.ts'
-import { protocolOfPort } from '../../defaults.ts'
-import type { NetworkPolicyRule } from '../../model.ts'
-import { allPolicyRules } from '../../parts.ts'
-import type { PolicyContext } from '../../policy-context.ts'
-import { destinationsOfRule } from '../../selected-pods.ts'
+import type { PolicyContext } from '../../analysis/policy-context.ts'
+import { destinationsOfRule } from '../../analysis/selected-pods.ts'
+import { protocolOfPort } from '../../model/defaults.ts'
+import type { NetworkPolicyRule } from '../../model/model.ts'
+import { allPolicyRules } from '../../model/parts.ts'
 import { workloadTitle } from '../found.ts'
 
 /** Common ports, suggested if the files have none. */

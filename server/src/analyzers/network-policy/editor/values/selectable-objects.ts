@@ -1,11 +1,11 @@
 import type { LabelSelector, Labels } from '../../../../objects/selectors.ts'
 import type { Path } from '../../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../../yaml/placeholder.ts'
-import { namespaceOfPolicy } from '../../defaults.ts'
-import { findSelectedNamespaces } from '../../lookup.ts'
-import type { NetworkPolicy, Peer } from '../../model.ts'
-import { allPolicyRules } from '../../parts.ts'
-import type { ClusterContext } from '../../policy-context.ts'
+import type { ClusterContext } from '../../analysis/policy-context.ts'
+import { findSelectedNamespaces } from '../../evaluate/lookup.ts'
+import { namespaceOfPolicy } from '../../model/defaults.ts'
+import type { NetworkPolicy, Peer } from '../../model/model.ts'
+import { allPolicyRules } from '../../model/parts.ts'
 import { shortWorkloadTitle, workloadTitle } from '../found.ts'
 
 /** An object that a selector may match. */

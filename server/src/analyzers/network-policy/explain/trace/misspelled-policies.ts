@@ -5,10 +5,10 @@ import type { ManifestCluster } from '../../../../cluster/cluster.ts'
 import { atValue } from '../../../../yaml/path.ts'
 import type { StepDraft } from '../../../contract/explanation.ts'
 import { quoteIfNeeded } from '../../../shared/quoting.ts'
-import { findLabelTypo, type Label, type LabelTypo } from '../../diagnosis/label-typo.ts'
+import { findLabelTypo, type Label, type LabelTypo } from '../../analysis/diagnosis/label-typo.ts'
 import type { PodEndpoint } from '../../evaluate/endpoint.ts'
+import { lookupInCluster } from '../../evaluate/lookup.ts'
 import type { IndexedPolicy } from '../../evaluate/policies.ts'
-import { lookupInCluster } from '../../lookup.ts'
 
 interface MisspelledPolicy {
   indexed: IndexedPolicy

@@ -4,8 +4,8 @@ import { type LabelSelector, selectsAll, selectsLabels } from '../../../../objec
 import { formatConditions, hasConditions } from '../../../contract/truth.ts'
 import { formatNamespaceName, formatShortList, quoteIfNeeded, quoteValue } from '../../../shared/quoting.ts'
 import type { Endpoint } from '../../evaluate/endpoint.ts'
-import type { Peer, PeerTarget } from '../../model.ts'
-import { formatPeerPods } from '../../reach/unseen-peers.ts'
+import type { Peer, PeerTarget } from '../../model/model.ts'
+import { formatPeerPods } from '../../model/selector-words.ts'
 import type { FailedRequirement, PeerResult } from '../results.ts'
 
 /** Why a peer matches the end, or does not: "the pod matches, but the namespace has no label "team", expected team=ops". */

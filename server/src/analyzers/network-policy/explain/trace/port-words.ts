@@ -1,7 +1,7 @@
 import { formatShortList, quoteIfNeeded } from '../../../shared/quoting.ts'
-import { protocolOfPort } from '../../defaults.ts'
 import type { Endpoint } from '../../evaluate/endpoint.ts'
-import type { PolicyPort } from '../../model.ts'
+import { protocolOfPort } from '../../model/defaults.ts'
+import type { PolicyPort } from '../../model/model.ts'
 import type { RequestedPort } from '../port-result.ts'
 import type { PortCause, PortResult } from '../results.ts'
 

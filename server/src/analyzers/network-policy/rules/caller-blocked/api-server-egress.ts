@@ -6,6 +6,9 @@ import { selectsAllNamespaces } from '../../../../cluster/read-namespace.ts'
 import { type LabelSelector, selectsAll } from '../../../../objects/selectors.ts'
 import type { FixPlan } from '../../../../yaml/change.ts'
 import { addCiliumRules, writeCiliumPort } from '../../allow/cilium-writer.ts'
+import { findIsolatingPolicies } from '../../analysis/pod-policies.ts'
+import type { PolicyContext } from '../../analysis/policy-context.ts'
+import { podsMatchingPeer } from '../../analysis/selected-pods.ts'
 import {
   API_SERVER,
   API_SERVER_ENTITY,
@@ -13,17 +16,14 @@ import {
   isOnlyApiServiceIp,
   listsApiServerPort,
   possibleApiServerPorts,
-} from '../../api-server.ts'
+} from '../../evaluate/api-server.ts'
 import { verdictAtPort } from '../../evaluate/decision.ts'
 import type { PodEndpoint } from '../../evaluate/endpoint.ts'
 import { matchPeers } from '../../evaluate/peer.ts'
 import type { IndexedPolicy } from '../../evaluate/policies.ts'
 import { opensPort } from '../../evaluate/ports.ts'
-import type { NetworkPolicy, NetworkPolicyRule, Peer } from '../../model.ts'
-import { appendNetworkRules } from '../../parts.ts'
-import { findIsolatingPolicies } from '../../pod-policies.ts'
-import type { PolicyContext } from '../../policy-context.ts'
-import { podsMatchingPeer } from '../../selected-pods.ts'
+import type { NetworkPolicy, NetworkPolicyRule, Peer } from '../../model/model.ts'
+import { appendNetworkRules } from '../../model/parts.ts'
 
 /** Whether the pod certainly cannot reach kube-apiserver, on whichever port that listens. */
 export function isCutOffFromApiServer(pod: PodEndpoint, context: PolicyContext): boolean {

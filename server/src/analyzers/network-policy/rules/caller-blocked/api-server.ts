@@ -1,11 +1,11 @@
 import { isApiClient } from '../../../../cluster/api-client.ts'
 import { atEntry } from '../../../../yaml/path.ts'
 import { defineCheck } from '../../../contract/rule.ts'
-import { API_SERVER_ENTITY, findApiService } from '../../api-server.ts'
-import { isolatesDirection } from '../../defaults.ts'
-import type { PolicyContext } from '../../policy-context.ts'
-import { selectedPods } from '../../selected-pods.ts'
-import { allowEntityAdvice } from '../../words.ts'
+import type { PolicyContext } from '../../analysis/policy-context.ts'
+import { selectedPods } from '../../analysis/selected-pods.ts'
+import { API_SERVER_ENTITY, findApiService } from '../../evaluate/api-server.ts'
+import { isolatesDirection } from '../../model/defaults.ts'
+import { allowEntityAdvice } from '../../model/words.ts'
 import { allowApiServerFix, findApiServerAttempts, isCutOffFromApiServer } from './api-server-egress.ts'
 
 export default defineCheck<PolicyContext>()({

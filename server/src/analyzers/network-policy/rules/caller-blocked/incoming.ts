@@ -1,11 +1,11 @@
 import type { ManifestCluster } from '../../../../cluster/cluster.ts'
 import { atEntry } from '../../../../yaml/path.ts'
 import { defineCheck } from '../../../contract/rule.ts'
-import { API_SERVER_ENTITY } from '../../api-server.ts'
-import { namespaceOfPolicy } from '../../defaults.ts'
-import { allowCallerFixes, formatBlockedPorts, missingIngressPlace } from '../../lint/allow-caller.ts'
-import type { PolicyContext } from '../../policy-context.ts'
-import { allowEntityAdvice } from '../../words.ts'
+import type { PolicyContext } from '../../analysis/policy-context.ts'
+import { API_SERVER_ENTITY } from '../../evaluate/api-server.ts'
+import { namespaceOfPolicy } from '../../model/defaults.ts'
+import { allowEntityAdvice } from '../../model/words.ts'
+import { allowCallerFixes, formatBlockedPorts, missingIngressPlace } from './allow-caller.ts'
 
 export default defineCheck<PolicyContext>()({
   messages: {

@@ -8,8 +8,8 @@ import type { NewObject } from '../../../contract/candidate-edit.ts'
 import { formatCandidateEditTitle } from '../../allow/candidate-edits.ts'
 import { listSideEdits, type SideEdit } from '../../allow/side-edits.ts'
 import { ENDS } from '../../allow/sides.ts'
+import type { PolicyContext } from '../../analysis/policy-context.ts'
 import type { TrafficSide } from '../../evaluate/selection.ts'
-import type { PolicyContext } from '../../policy-context.ts'
 import { type BlockedConnection, type BlockingSide, toCautiousEndpoint } from './denials.ts'
 
 /**

@@ -2,15 +2,15 @@
 import { groupBy } from '../../../../base/group-by.ts'
 import type { Setting } from '../../../../cluster/read-settings.ts'
 import { isFinalObject } from '../../../../objects/object.ts'
-import { verdictAtPort } from '../../evaluate/decision.ts'
-import type { Evaluator } from '../../evaluate/evaluator.ts'
-import type { PolicyContext } from '../../policy-context.ts'
 import {
   type ConfiguredCall,
   listConfiguredCalls,
   listConnectionsOfCall,
   listServiceWorkloads,
-} from './configured-calls.ts'
+} from '../../analysis/configured-calls.ts'
+import type { PolicyContext } from '../../analysis/policy-context.ts'
+import { verdictAtPort } from '../../evaluate/decision.ts'
+import type { Evaluator } from '../../evaluate/evaluator.ts'
 import { type BlockedConnection, type BlockingSide, findDenials, toCautiousEndpoint } from './denials.ts'
 import { isOppositeDirectionAdmitted } from './opposite-direction.ts'
 import { isExplainedByOtherWarning } from './other-warnings.ts'

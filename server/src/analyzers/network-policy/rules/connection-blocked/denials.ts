@@ -4,29 +4,19 @@ import type { ManifestCluster } from '../../../../cluster/cluster.ts'
 import { mayBeInGap } from '../../../../cluster/gap.ts'
 import { NETWORK_POLICY_KINDS } from '../../../../cluster/network-policy-kinds.ts'
 import { WORKLOAD_KINDS } from '../../../../cluster/pod-places.ts'
-import type { Service, Workload } from '../../../../cluster/workload.ts'
+import type { Workload } from '../../../../cluster/workload.ts'
 import { isFinalObject } from '../../../../objects/object.ts'
 import { selectsAll } from '../../../../objects/selectors.ts'
 import { atKey, type Place } from '../../../../yaml/path.ts'
-import type { NeededPort } from '../../allow/needed.ts'
+import type { WantedConnection } from '../../analysis/configured-calls.ts'
+import { isWrittenForWorkload, policiesIsolatingWorkload } from '../../analysis/pod-policies.ts'
+import type { PolicyContext } from '../../analysis/policy-context.ts'
 import { verdictAtPort } from '../../evaluate/decision.ts'
 import type { PodEndpoint } from '../../evaluate/endpoint.ts'
 import type { IndexedPolicy } from '../../evaluate/policies.ts'
 import { directionOfSide, type TrafficSide } from '../../evaluate/selection.ts'
 import { endpointOfWorkload } from '../../explain/resolve-ends.ts'
-import { directionPlace, hasDirectionSection, sectionPath } from '../../parts.ts'
-import { isWrittenForWorkload, policiesIsolatingWorkload } from '../../pod-policies.ts'
-import type { PolicyContext } from '../../policy-context.ts'
-
-/** A connection that the files ask for. */
-export interface WantedConnection {
-  from: Workload
-  to: Workload
-  /** The port of the pods. */
-  port: NeededPort
-  /** It selects the pods of `to`. */
-  service: Service
-}
+import { directionPlace, hasDirectionSection, sectionPath } from '../../model/parts.ts'
 
 /** One end that denies a connection. */
 export interface BlockingSide {

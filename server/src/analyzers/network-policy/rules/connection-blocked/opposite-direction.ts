@@ -1,10 +1,10 @@
 import type { Workload } from '../../../../cluster/workload.ts'
-import { asksForLabel } from '../../diagnosis/pod-selector.ts'
-import { type Direction, type Peer, rulesForDirection } from '../../model.ts'
-import { policiesIsolatingWorkload } from '../../pod-policies.ts'
-import type { PolicyContext } from '../../policy-context.ts'
-import { podsMatchingPeer } from '../../selected-pods.ts'
-import type { WantedConnection } from './denials.ts'
+import type { WantedConnection } from '../../analysis/configured-calls.ts'
+import { asksForLabel } from '../../analysis/diagnosis/pod-selector.ts'
+import { policiesIsolatingWorkload } from '../../analysis/pod-policies.ts'
+import type { PolicyContext } from '../../analysis/policy-context.ts'
+import { podsMatchingPeer } from '../../analysis/selected-pods.ts'
+import { type Direction, type Peer, rulesForDirection } from '../../model/model.ts'
 
 /**
  * Whether a policy names the two workloads by label for the opposite direction. The address in the setting is then usually

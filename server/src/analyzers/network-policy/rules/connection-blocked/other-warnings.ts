@@ -1,12 +1,13 @@
 import type { Workload } from '../../../../cluster/workload.ts'
 import { selectsLabels } from '../../../../objects/selectors.ts'
-import { findRuleCorrections, haveEvidence } from '../../diagnosis/corrections.ts'
-import { withoutTypo } from '../../diagnosis/label-typo.ts'
-import { diagnosePeer } from '../../diagnosis/peer.ts'
-import { diagnosePolicySelector } from '../../diagnosis/policy-selector.ts'
+import type { WantedConnection } from '../../analysis/configured-calls.ts'
+import { findRuleCorrections, haveEvidence } from '../../analysis/diagnosis/corrections.ts'
+import { withoutTypo } from '../../analysis/diagnosis/label-typo.ts'
+import { diagnosePeer } from '../../analysis/diagnosis/peer.ts'
+import { diagnosePolicySelector } from '../../analysis/diagnosis/policy-selector.ts'
+import type { PolicyContext } from '../../analysis/policy-context.ts'
 import type { IndexedPolicy } from '../../evaluate/policies.ts'
-import type { PolicyContext } from '../../policy-context.ts'
-import { type BlockingSide, toCautiousEndpoint, type WantedConnection } from './denials.ts'
+import { type BlockingSide, toCautiousEndpoint } from './denials.ts'
 
 /** Whether another rule already warns about the mistake that makes the policies of one end deny a connection. */
 export function isExplainedByOtherWarning(

@@ -1,7 +1,7 @@
 import { joinDocuments } from '../../../access-lists/examples.ts'
 import { defineRule } from '../../../contract/rule.ts'
-import { networkPolicyExample, WEB_DEPLOYMENT, webServiceExample } from '../../lint/example.ts'
-import type { PolicyContext } from '../../policy-context.ts'
+import type { PolicyContext } from '../../analysis/policy-context.ts'
+import { networkPolicyExample, WEB_DEPLOYMENT, webServiceExample } from '../example.ts'
 import closedDestination from './closed-destination.ts'
 import configuredAddress from './configured-address.ts'
 

@@ -2,11 +2,11 @@ import { selectsAll } from '../../../../objects/selectors.ts'
 import { atKey, atValue } from '../../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../../yaml/placeholder.ts'
 import { defineCheck } from '../../../contract/rule.ts'
-import { isolatesDirection } from '../../defaults.ts'
-import { buildDnsRuleNextTo } from '../../dns.ts'
-import { canReachDns } from '../../lint/dns-reach.ts'
-import { hasDirectionSection, policySpecPath, sectionPath } from '../../parts.ts'
-import type { PolicyContext } from '../../policy-context.ts'
+import { buildDnsRuleNextTo } from '../../analysis/dns.ts'
+import { canReachDns } from '../../analysis/dns-reach.ts'
+import type { PolicyContext } from '../../analysis/policy-context.ts'
+import { isolatesDirection } from '../../model/defaults.ts'
+import { hasDirectionSection, policySpecPath, sectionPath } from '../../model/parts.ts'
 
 export default defineCheck<PolicyContext>()({
   severity: 'information',

@@ -1,9 +1,9 @@
 import { atEntry } from '../../../../yaml/path.ts'
 import { defineCheck } from '../../../contract/rule.ts'
-import { isolatesDirection } from '../../defaults.ts'
-import { isDnsPort } from '../../dns.ts'
-import { canReachDns } from '../../lint/dns-reach.ts'
-import type { PolicyContext } from '../../policy-context.ts'
+import { isDnsPort } from '../../analysis/dns.ts'
+import { canReachDns } from '../../analysis/dns-reach.ts'
+import type { PolicyContext } from '../../analysis/policy-context.ts'
+import { isolatesDirection } from '../../model/defaults.ts'
 
 export default defineCheck<PolicyContext>()({
   severity: 'information',

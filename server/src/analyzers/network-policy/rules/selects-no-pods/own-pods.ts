@@ -3,20 +3,20 @@ import type { AddedLabels } from '../../../../objects/object.ts'
 import type { LabelSelector } from '../../../../objects/selectors.ts'
 import { atKey } from '../../../../yaml/path.ts'
 import { defineCheck, type RuleContext } from '../../../contract/rule.ts'
-import { namespaceOfPolicy } from '../../defaults.ts'
-import { formatLabelEntry, type Label } from '../../diagnosis/label-typo.ts'
-import { diagnosePolicySelector, findMissedNamesake } from '../../diagnosis/policy-selector.ts'
-import { CLUSTER_WIDE } from '../../evaluate/policies.ts'
-import { matchPolicySelector } from '../../evaluate/selection.ts'
+import { formatLabelEntry, type Label } from '../../analysis/diagnosis/label-typo.ts'
+import { diagnosePolicySelector, findMissedNamesake } from '../../analysis/diagnosis/policy-selector.ts'
 import {
   correctTypoFix,
   formatLabelsPhrase,
   listSelectingLabels,
   selectWorkloadFixes,
   spareSelectorsFixes,
-} from '../../lint/selector-fixes.ts'
-import { runningPodOfWorkload } from '../../pod-policies.ts'
-import { isOtherPolicy, type PolicyContext } from '../../policy-context.ts'
+} from '../../analysis/diagnosis/selector-fixes.ts'
+import { runningPodOfWorkload } from '../../analysis/pod-policies.ts'
+import { isOtherPolicy, type PolicyContext } from '../../analysis/policy-context.ts'
+import { CLUSTER_WIDE } from '../../evaluate/policies.ts'
+import { matchPolicySelector } from '../../evaluate/selection.ts'
+import { namespaceOfPolicy } from '../../model/defaults.ts'
 
 const messages = {
   typo: 'In {source}, this policy selects no pods in namespace "{namespace}". Did you mean "{suggestion}"?',

@@ -4,10 +4,10 @@ import { type Cidr, containsIp, parseCidr } from '../../../../kubernetes/cidr.ts
 import type { Change, FixPlan, Json } from '../../../../yaml/change.ts'
 import { atValue } from '../../../../yaml/path.ts'
 import { defineCheck } from '../../../contract/rule.ts'
-import { namespaceOfPolicy, protocolOfPort } from '../../defaults.ts'
-import type { NetworkPolicyRule, Peer } from '../../model.ts'
-import { buildPodPeer } from '../../peer-values.ts'
-import type { PolicyContext } from '../../policy-context.ts'
+import type { PolicyContext } from '../../analysis/policy-context.ts'
+import { namespaceOfPolicy, protocolOfPort } from '../../model/defaults.ts'
+import type { NetworkPolicyRule, Peer } from '../../model/model.ts'
+import { buildPodPeer } from '../../model/peer-values.ts'
 
 /** A range with this prefix length or a longer one was written for the addresses in it. */
 const NARROW = 24

@@ -2,10 +2,10 @@ import { groupBy } from '../../../../base/group-by.ts'
 import { atValue } from '../../../../yaml/path.ts'
 import { defineCheck } from '../../../contract/rule.ts'
 import { joinShortList, unquoted } from '../../../shared/quoting.ts'
-import { writePortCorrection } from '../../diagnosis/corrections.ts'
-import { diagnosePorts, type PortMistake } from '../../diagnosis/port.ts'
-import { allPolicyRules } from '../../parts.ts'
-import type { PolicyContext } from '../../policy-context.ts'
+import { writePortCorrection } from '../../analysis/diagnosis/corrections.ts'
+import { diagnosePorts, type PortMistake } from '../../analysis/diagnosis/port.ts'
+import type { PolicyContext } from '../../analysis/policy-context.ts'
+import { allPolicyRules } from '../../model/parts.ts'
 
 export default defineCheck<PolicyContext>()({
   messages: {

@@ -1,7 +1,7 @@
 import { joinDocuments } from '../../../access-lists/examples.ts'
 import { defineRule } from '../../../contract/rule.ts'
-import { WEB_DEPLOYMENT, webPortPolicyExample, webServiceExample } from '../../lint/example.ts'
-import type { PolicyContext } from '../../policy-context.ts'
+import type { PolicyContext } from '../../analysis/policy-context.ts'
+import { WEB_DEPLOYMENT, webPortPolicyExample, webServiceExample } from '../example.ts'
 import clusterIp from './cluster-ip.ts'
 import port from './port.ts'
 

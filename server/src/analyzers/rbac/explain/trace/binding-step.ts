@@ -1,13 +1,11 @@
 import { FILES_NAMESPACE } from '../../../../objects/applied-to.ts'
-import type { RequestAttributes } from '../../../../request/normalize.ts'
+import type { RequestAttributes } from '../../../../request/model/normalize.ts'
 import { atEntry, atKey } from '../../../../yaml/path.ts'
 import { type StepDraft, truthToStepResult } from '../../../contract/explanation.ts'
 import { hasConditions } from '../../../contract/truth.ts'
 import { quoteIfNeeded } from '../../../shared/quoting.ts'
-import { formatAbsentRules } from '../../evaluate/granted.ts'
-import type { BindingResult } from '../../evaluate/results.ts'
-import type { GrantedRole } from '../../rbac-index.ts'
-import { formatRoleRule, formatSubject } from '../../words.ts'
+import { type BindingResult, formatUnknownRole } from '../../evaluate/results.ts'
+import { formatRoleRule, formatSubject } from '../../model/words.ts'
 import { buildRoleRuleSteps } from './rule-step.ts'
 
 /**
@@ -62,16 +60,6 @@ export function formatBindingResult(evaluation: BindingResult, request: RequestA
   if (!grantedRole.complete) return `grants ${grantedRole.title}, ${formatUnknownRole(grantedRole)}`
   if (!grantedRole.role && !grantedRole.isDefault) return `grants ${grantedRole.title}, which does not exist`
   return `grants ${grantedRole.title}, which ${grantedRole.rules.length === 0 ? 'has no rules' : 'does not allow it'}`
-}
-
-/** What is unknown about a role. */
-export function formatUnknownRole({ isUnnamed, role, isDefault, sameName, isCut, isUnread }: GrantedRole): string {
-  if (isCut) return 'which aggregates too many roles and rules to evaluate'
-  if (isUnnamed) return 'which is not named in these files'
-  if (role) return 'which is partly filled in by a template or could not be read'
-  if (isDefault) return 'a default role, to which operators can add rules for their resources'
-  if (isUnread) return 'which is not readable in this context'
-  return `which is not in these files${sameName ? ` (${sameName.title} is)` : ''}`
 }
 
 /**
@@ -131,14 +119,3 @@ export function buildOutOfScopeStep(
 
 export const formatBindingNamespace = ({ binding }: BindingResult): string =>
   binding.namespace === FILES_NAMESPACE ? 'its own namespace' : `namespace ${quoteIfNeeded(binding.namespace)}`
-
-/**
- * Describes why a binding's result is uncertain, for `dependsOn`: the binding is templated, or its role's rules are
- * unknown.
- */
-export function describeBindingUncertainty({ given, rule, binding }: BindingResult): string {
-  if (rule) return `what a template fills in for ${binding.title}`
-  if (given.isCut) return `the rules of ${given.title}, ${formatUnknownRole(given)}`
-  if (given.role) return `what a template fills in for ${given.title}`
-  return `the rules of ${given.title}, ${given.isDefault ? 'to which operators can add rules for their resources' : formatAbsentRules(given)}`
-}

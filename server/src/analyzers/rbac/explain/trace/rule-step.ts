@@ -1,14 +1,14 @@
 import type { KubernetesObject } from '../../../../objects/object.ts'
-import type { RequestAttributes } from '../../../../request/normalize.ts'
+import type { RequestAttributes } from '../../../../request/model/normalize.ts'
 import { atEntry, atValue } from '../../../../yaml/path.ts'
 import { type StepDraft, truthToStepResult } from '../../../contract/explanation.ts'
 import { hasConditions } from '../../../contract/truth.ts'
 import { quoteValue } from '../../../shared/quoting.ts'
-import type { EffectiveRule } from '../../aggregate.ts'
+import type { EffectiveRule } from '../../evaluate/aggregate.ts'
 import { evaluateRoleRule } from '../../evaluate/evaluate-rule.ts'
 import type { ListResult, RuleResult } from '../../evaluate/results.ts'
-import type { PolicyRule } from '../../model.ts'
-import { formatRoleRule } from '../../words.ts'
+import type { PolicyRule } from '../../model/model.ts'
+import { formatRoleRule } from '../../model/words.ts'
 import { formatListResult } from './list-words.ts'
 
 /**

@@ -1,11 +1,11 @@
 /** Explains what a role without a binding would decide once it is bound, as a sentence and as a trace step. */
 import { FILES_NAMESPACE } from '../../../../objects/applied-to.ts'
-import type { RequestAttributes } from '../../../../request/normalize.ts'
+import type { RequestAttributes } from '../../../../request/model/normalize.ts'
 import { atValue } from '../../../../yaml/path.ts'
 import type { StepDraft } from '../../../contract/explanation.ts'
 import { quoteIfNeeded } from '../../../shared/quoting.ts'
 import type { UnboundRole } from '../../evaluate/results.ts'
-import type { AnnotationPreview, PreviewAnnotation } from '../../sdewan/explain/results.ts'
+import type { AnnotationPreview, PreviewAnnotation } from '../../evaluate/sdewan/results.ts'
 import { formatNearRule } from './list-words.ts'
 import { buildRoleRuleSteps } from './rule-step.ts'
 

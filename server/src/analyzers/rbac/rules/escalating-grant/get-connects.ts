@@ -3,13 +3,17 @@ import { formatMinor } from '../../../../kubernetes/version.ts'
 import { atValue } from '../../../../yaml/path.ts'
 import { subresourceOf } from '../../../access-lists/access-lists.ts'
 import { defineCheck } from '../../../contract/rule.ts'
-import { getDeployedRbacIndex } from '../../deployed-index.ts'
-import { createWorstGrantFinder, findGrantingBindings, isDangerousGrant } from '../../lint/escalating-grants.ts'
-import { findEscalations } from '../../lint/escalations.ts'
-import { listResourceRules } from '../../lint/resource-rules.ts'
-import { isRoleModel, type PolicyRule } from '../../model.ts'
-import type { RbacContext } from '../../rbac-context.ts'
-import { toLocatedObject } from '../../rbac-index.ts'
+import {
+  createWorstGrantFinder,
+  findGrantingBindings,
+  isDangerousGrant,
+} from '../../analysis/escalation/escalating-grants.ts'
+import { findEscalations } from '../../analysis/escalation/escalations.ts'
+import type { RbacContext } from '../../analysis/rbac-context.ts'
+import { listResourceRules } from '../../analysis/resource-rules.ts'
+import { getDeployedRbacIndex } from '../../evaluate/deployed-index.ts'
+import { toLocatedObject } from '../../evaluate/rbac-index.ts'
+import { isRoleModel, type PolicyRule } from '../../model/model.ts'
 
 /** Clients connect with a POST (create) or a WebSocket (get), so "get" on pods/exec is not read access. */
 export default defineCheck<RbacContext>()({

@@ -1,7 +1,7 @@
 import { bindingExample, joinDocuments, roleExample, roleRuleExample } from '../../../access-lists/examples.ts'
 import { defineRule } from '../../../contract/rule.ts'
-import { ESCALATIONS } from '../../lint/escalations.ts'
-import type { RbacContext } from '../../rbac-context.ts'
+import { ESCALATIONS } from '../../analysis/escalation/escalations.ts'
+import type { RbacContext } from '../../analysis/rbac-context.ts'
 import getConnects from './get-connects.ts'
 import strongPermission from './strong-permission.ts'
 

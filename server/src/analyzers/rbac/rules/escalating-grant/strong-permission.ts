@@ -3,16 +3,13 @@ import { capitalize } from '../../../../base/wording.ts'
 import { atValue } from '../../../../yaml/path.ts'
 import { displayText, PLACEHOLDER } from '../../../../yaml/placeholder.ts'
 import { defineCheck, type RuleContext } from '../../../contract/rule.ts'
-import type { EffectiveRule } from '../../aggregate.ts'
-import { findAggregationTarget } from '../../default-roles.ts'
-import { getDeployedRbacIndex } from '../../deployed-index.ts'
 import {
   createWorstGrantFinder,
   type EscalatingGrant,
   findGrantingBindings,
   isDangerousGrant,
   listBindingEscalations,
-} from '../../lint/escalating-grants.ts'
+} from '../../analysis/escalation/escalating-grants.ts'
 import {
   canGrantEscalation,
   describePermission,
@@ -20,11 +17,14 @@ import {
   findEscalations,
   hasEscalationTrait,
   type LimitToName,
-} from '../../lint/escalations.ts'
-import { createNameLimiter } from '../../lint/strong-targets.ts'
-import { type AnyBinding, type AnyRole, isBindingModel, isRoleModel, ruleItemPath } from '../../model.ts'
-import type { RbacContext } from '../../rbac-context.ts'
-import { toLocatedObject } from '../../rbac-index.ts'
+} from '../../analysis/escalation/escalations.ts'
+import { createNameLimiter } from '../../analysis/escalation/strong-targets.ts'
+import type { RbacContext } from '../../analysis/rbac-context.ts'
+import type { EffectiveRule } from '../../evaluate/aggregate.ts'
+import { getDeployedRbacIndex } from '../../evaluate/deployed-index.ts'
+import { toLocatedObject } from '../../evaluate/rbac-index.ts'
+import { findAggregationTarget } from '../../model/default-roles.ts'
+import { type AnyBinding, type AnyRole, isBindingModel, isRoleModel, ruleItemPath } from '../../model/model.ts'
 
 const messages = {
   unbound: '{anyone} with {permission} can {what}.',

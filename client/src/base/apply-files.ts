@@ -1,0 +1,77 @@
+import { l10n, Range, type TextDocument, Uri, WorkspaceEdit, window, workspace } from 'vscode'
+import type { EditedFile } from '../../../server/src/lsp/protocol.ts'
+import { fileNameOfUri } from './file-names.ts'
+import { isGoDocument } from './languages.ts'
+import { notify } from './notifications.ts'
+
+type FileEdits = Omit<EditedFile, 'after'>
+
+/**
+ * Applies the edits as one undo step, and returns false if a file has changed since they were computed. Manifests stay
+ * unsaved. Go files are saved, because the server only reads them from disk.
+ */
+export async function applyEditsInWorkspace(files: readonly FileEdits[]): Promise<boolean> {
+  const documents = await Promise.all(files.map(({ uri }) => openIfExists(uri)))
+  const goDocuments = documents.filter(document => document !== undefined).filter(isGoDocument)
+  const isCurrent = files.every(({ before }, index) => hasDocumentText(documents[index], before))
+  if (!isCurrent || !(await workspace.applyEdit(toWorkspaceEdit(files)))) {
+    notify('error', whyNotApplied(goDocuments))
+    return false
+  }
+  await Promise.all(goDocuments.map(document => document.save()))
+  const [first] = files
+  const line = first?.edits[0]?.range.start.line ?? 0
+  if (first) await window.showTextDocument(Uri.parse(first.uri), { selection: new Range(line, 0, line, 0) })
+  return true
+}
+
+/**
+ * Replaces the text of a .whichrule.yaml, which is created if needed. With 'unless edited', a file with unsaved edits
+ * of the user is not saved. Returns undefined if `rewrite` has no result, or if the file cannot be changed.
+ */
+export async function rewriteConfiguration<Result extends { text: string }>(
+  uri: Uri,
+  save: 'always' | 'unless edited',
+  rewrite: (text: string) => Promise<Result | null | undefined>,
+): Promise<Result | undefined> {
+  const creation = new WorkspaceEdit()
+  creation.createFile(uri, { ignoreIfExists: true })
+  await workspace.applyEdit(creation)
+  const document = await workspace.openTextDocument(uri)
+  const { version, isDirty } = document
+  const result = await rewrite(document.getText())
+  if (!result) return undefined
+  if (document.version !== version) return await rewriteConfiguration(uri, save, rewrite)
+  const edit = new WorkspaceEdit()
+  edit.replace(uri, new Range(0, 0, document.lineCount, 0), result.text)
+  if (result.text !== document.getText() && !(await workspace.applyEdit(edit))) return undefined
+  if (save === 'always' || !isDirty) await document.save()
+  return result
+}
+
+/** Compares a document with a text. Line endings are ignored, because VS Code normalizes them. */
+export const hasDocumentText = (document: TextDocument | undefined, text: string | undefined): boolean =>
+  document?.getText().replaceAll('\r', '') === text?.replaceAll('\r', '')
+
+const openIfExists = async (uri: string): Promise<TextDocument | undefined> =>
+  await workspace.openTextDocument(Uri.parse(uri)).then(undefined, () => undefined)
+
+function toWorkspaceEdit(files: readonly FileEdits[]): WorkspaceEdit {
+  const edit = new WorkspaceEdit()
+  for (const { uri, before, edits } of files) {
+    const fileUri = Uri.parse(uri)
+    if (before === undefined) edit.createFile(fileUri)
+    for (const { range, newText } of edits) {
+      const { start, end } = range
+      edit.replace(fileUri, new Range(start.line, start.character, end.line, end.character), newText)
+    }
+  }
+  return edit
+}
+
+function whyNotApplied(goDocuments: readonly TextDocument[]): string {
+  const unsaved = goDocuments.find(({ isDirty }) => isDirty)
+  if (!unsaved) return l10n.t('The edit is not applied, because a file has changed. Try again.')
+  const name = fileNameOfUri(String(unsaved.uri))
+  return l10n.t('The edit is not applied, because {0} has unsaved changes. Save it, and try again.', name)
+}

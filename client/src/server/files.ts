@@ -1,0 +1,109 @@
+import {
+  GO_FILES_GLOB,
+  GO_VENDOR_INDEX_GLOB,
+  isGoFile,
+  isGoVendorIndex,
+  isInGoVendorFolder,
+  isManifestFileName,
+  isSkippedFolder,
+  MANIFESTS_GLOB,
+  SKIPPED_FOLDERS_GLOB,
+} from '../../../server/src/base/file-names.ts'
+import { INPUT_LIMITS } from '../../../server/src/base/limits.ts'
+import { findChartFolders, isArchive, maxBytesForFile } from '../../../server/src/lsp/files/file-kinds.ts'
+
+/**
+ * File access on behalf of a server that cannot read the workspace itself, as in a browser. Files are identified by
+ * URI.
+ */
+export interface Files {
+  /** Files that may be manifests, and then Go files and the other files of charts. If there are too many, the server tells the user. */
+  list(): Promise<string[]>
+  /** null: there is no such file. Rejects if it is too large, which the server logs. */
+  read(uri: string): Promise<{ text: string } | { base64: string } | null>
+}
+
+/** The editor's file access. */
+export interface FileAccess {
+  /**
+   * Finds up to `most` workspace files, except those that the settings exclude. On a file system without search, it
+   * returns nothing or never resolves.
+   */
+  find(include: string, exclude: string, most?: number): Promise<string[]>
+  folders(): string[]
+  entries(folder: string): Promise<{ name: string; uri: string; isFolder: boolean }[]>
+  bytes(uri: string): Promise<number>
+  read(uri: string): Promise<Uint8Array>
+}
+
+/**
+ * Creates the file provider. It falls back to a directory walk if the search finds nothing within `timeoutMs`
+ * milliseconds.
+ */
+export const createWorkspaceFiles = (access: FileAccess, timeoutMs = 3000): Files => ({
+  async list() {
+    const searchResults = await search(access, timeoutMs)
+    const uris =
+      searchResults.length > 0
+        ? searchResults
+        : await walk(access, access.folders(), uri => isManifestFileName(uri) || isGoFile(uri))
+    const { chartUris, chartFileOf } = findChartFolders(uris)
+    const chartFolders = [...chartUris]
+      .filter(uri => chartFileOf(uri) === uri)
+      .map(uri => uri.slice(0, uri.lastIndexOf('/')))
+    // A chart's templates can read files of any type, so all of its files are listed.
+    return [...new Set([...uris, ...(await walk(access, chartFolders, () => true))])]
+  },
+  async read(uri) {
+    const size = await access.bytes(uri).catch(() => undefined)
+    if (size === undefined) return null
+    if (size > maxBytesForFile(uri)) throw new Error(`it is larger than ${maxBytesForFile(uri) / 1_000_000} MB`)
+    const bytes = await access.read(uri).catch(() => undefined)
+    if (!bytes) return null
+    return isArchive(uri)
+      ? { base64: btoa(Array.from(bytes, byte => String.fromCharCode(byte)).join('')) }
+      : { text: new TextDecoder().decode(bytes) }
+  },
+})
+
+/** Searches for manifests and Go files separately, so that Go files do not count toward the manifest limit. */
+async function search(access: FileAccess, timeoutMs: number): Promise<string[]> {
+  const searches = [searchManifests(access), access.find(GO_FILES_GLOB, '**/{node_modules,vendor}/**')]
+  const [manifests = [], goFiles = []] = await Promise.all(
+    searches.map(searching => Promise.race([searching.catch(() => []), nothingAfter(timeoutMs)])),
+  )
+  return manifests.length > 0 ? [...manifests, ...goFiles] : []
+}
+
+/** Lists the manifests, and then the modules.txt of each Go vendor folder. A glob cannot exclude a folder by its content. */
+async function searchManifests(access: FileAccess): Promise<string[]> {
+  const most = INPUT_LIMITS.workspaceFiles + 1
+  const indexUris = (await access.find(GO_VENDOR_INDEX_GLOB, SKIPPED_FOLDERS_GLOB)).filter(isGoVendorIndex)
+  // Vendored files must not count for the limit.
+  const uris = await access.find(MANIFESTS_GLOB, SKIPPED_FOLDERS_GLOB, indexUris.length > 0 ? undefined : most)
+  return [...uris.filter(uri => !isInGoVendorFolder(uri, indexUris)).slice(0, most), ...indexUris]
+}
+
+const nothingAfter = (milliseconds: number): Promise<string[]> =>
+  new Promise(resolve => setTimeout(resolve, milliseconds, []))
+
+/** Reads folder by folder, because file systems of extensions usually have no search. */
+async function walk(access: FileAccess, folders: string[], isWanted: (uri: string) => boolean): Promise<string[]> {
+  const uris: string[] = []
+  const goUris: string[] = []
+  for (const folder of folders) {
+    const entries = await access.entries(folder).catch(() => [])
+    // In a Go vendor folder, only the index is listed, unless the folder is a workspace root.
+    const vendorIndex = entries.find(({ uri, isFolder }) => !isFolder && isGoVendorIndex(uri))
+    if (vendorIndex && !access.folders().includes(folder)) {
+      goUris.push(vendorIndex.uri)
+      continue
+    }
+    for (const { name, uri, isFolder } of entries) {
+      if (!isFolder && isWanted(uri)) (isGoFile(uri) ? goUris : uris).push(uri)
+      if (isFolder && !isSkippedFolder(name)) folders.push(uri)
+    }
+    if (uris.length > INPUT_LIMITS.workspaceFiles) break
+  }
+  return [...uris, ...goUris]
+}

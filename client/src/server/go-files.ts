@@ -1,0 +1,65 @@
+import {
+  type CancellationToken,
+  CodeAction,
+  type CodeActionContext,
+  CodeActionKind,
+  commands,
+  type ExtensionContext,
+  languages,
+  type Range,
+  type TextDocument,
+  workspace,
+} from 'vscode'
+import type { MarkerFix } from '../../../server/src/lsp/protocol.ts'
+import { applyEditsInWorkspace, hasDocumentText } from '../base/apply-files.ts'
+import { isGoDocument } from '../base/languages.ts'
+import type { Server } from './server.ts'
+
+/** FileChangeType.Changed. Importing it would load the language client before it is needed. */
+const CHANGED = 2
+
+/**
+ * Notifies the server of saved Go files. The file watcher is not enough: it starts late, and a setting can exclude
+ * folders from it.
+ */
+export function reportSavedGoFiles(context: ExtensionContext, server: Server): void {
+  context.subscriptions.push(
+    workspace.onDidSaveTextDocument(document => {
+      const changes = [{ uri: String(document.uri), type: CHANGED }]
+      if (isGoDocument(document)) server.tell('workspace/didChangeWatchedFiles', { changes })
+    }),
+  )
+}
+
+/** Quick fixes in Go files. They are for the saved text, so a file with unsaved changes has none. */
+export function registerMarkerFixes(context: ExtensionContext, server: Server): void {
+  async function provideCodeActions(
+    document: TextDocument,
+    { start, end }: Range,
+    { diagnostics }: CodeActionContext,
+    token: CancellationToken,
+  ): Promise<CodeAction[]> {
+    const problems = diagnostics.filter(({ source }) => source === 'whichrule')
+    if (problems.length === 0) return []
+    const uri = String(document.uri)
+    const range = { start: { line: start.line, character: 0 }, end: { line: end.line, character: end.character } }
+    const fixes = await server.ask<MarkerFix[]>('whichrule/markerFixes', { textDocument: { uri }, range }, token)
+    return (fixes ?? [])
+      .filter(
+        ({ files }) =>
+          !document.isDirty && files.every(file => file.uri !== uri || hasDocumentText(document, file.before)),
+      )
+      .map(({ title, files }) => {
+        const action = new CodeAction(title, CodeActionKind.QuickFix)
+        action.diagnostics = problems
+        action.command = { title, command: 'whichrule.fixMarker', arguments: [files] }
+        return action
+      })
+  }
+
+  const metadata = { providedCodeActionKinds: [CodeActionKind.QuickFix] }
+  context.subscriptions.push(
+    languages.registerCodeActionsProvider({ language: 'go' }, { provideCodeActions }, metadata),
+    commands.registerCommand('whichrule.fixMarker', applyEditsInWorkspace),
+  )
+}

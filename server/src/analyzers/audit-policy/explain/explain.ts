@@ -1,0 +1,148 @@
+import type { AuditCaveat, AuditOutcome } from '../../../api/explanation.ts'
+import type { ApiRequest } from '../../../api/request.ts'
+import { memoizeByObject } from '../../../base/memoize.ts'
+import { capitalize, formatIndexRanges } from '../../../base/wording.ts'
+import type { Minor } from '../../../kubernetes/version.ts'
+import type { KubernetesObject } from '../../../objects/object.ts'
+import { normalizeRequest } from '../../../request/model/normalize.ts'
+import { DEFAULT_USER_NOTE, isDefaultUser } from '../../../request/model/user.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
+import { type ExplanationDraft, type Reason, withNotes } from '../../contract/explanation.ts'
+import { hasConditions } from '../../contract/truth.ts'
+import { CAVEATS } from '../../shared/audit-caveats.ts'
+import { quoteIfNeeded } from '../../shared/quoting.ts'
+import { evaluateAuditRule, hasTemplatedConditions } from '../evaluate/answer.ts'
+import { auditRuleMatches } from '../evaluate/conditions.ts'
+import { buildAuditOutcome, levelOfAuditRule, outcomeOfAuditRule } from '../evaluate/evaluate.ts'
+import type { AuditPolicy, AuditRule } from '../model/model.ts'
+import { buildDecidingRuleStep, buildUnmatchedRuleStep, buildUnreachedRuleSteps } from './trace/steps.ts'
+
+/**
+ * Explains which rule decides a request. The trace has a step for each earlier rule, a step for the deciding rule, and
+ * a summary of later rules. A near miss (a rule that fails only one condition) lists each condition. If the result
+ * depends on a template, the outcome comes from the first rule that certainly matches. `rejection` is the reason why
+ * kube-apiserver rejects the policy, if any.
+ */
+export function explainAuditPolicy(
+  policy: AuditPolicy,
+  object: KubernetesObject,
+  request: ApiRequest,
+  version: Minor,
+  rejection?: string,
+): ExplanationDraft {
+  const attributes = normalizeRequest(request)
+  const isMatch = (auditRule: AuditRule) => !auditRule.incomplete && auditRuleMatches(auditRule, attributes, version)
+  const rule = policy.rules.find(isMatch)
+  const possiblyMatchingRules = uncertainRules(policy).filter(
+    uncertainRule =>
+      uncertainRule.index < (rule?.index ?? policy.rules.length) &&
+      hasConditions(evaluateAuditRule(uncertainRule, attributes, version)),
+  )
+  const outcome = buildAuditOutcome(outcomeOfAuditRule(policy, rule), attributes)
+  const decision = { policy, open: possiblyMatchingRules, rule, outcome, template: object.document.template, rejection }
+  return {
+    kind: 'audit-policy',
+    object,
+    reason: () => withNotes(reasonOf(decision), ...userNote(request)),
+    outcome: { ...outcome, ...dependenciesOf(decision) },
+    trace: () => [
+      ...policy.rules
+        .slice(0, rule?.index)
+        .map(earlierRule => buildUnmatchedRuleStep(earlierRule, attributes, version)),
+      ...(rule
+        ? [
+            buildDecidingRuleStep(rule, outcome, attributes, version),
+            ...buildUnreachedRuleSteps(policy.rules.slice(rule.index + 1), isMatch, object),
+          ]
+        : []),
+    ],
+  }
+}
+
+/** Returns the rules with templated conditions. Cached, because a policy can have thousands of rules. */
+const uncertainRules = memoizeByObject(({ rules }: AuditPolicy) => rules.filter(hasTemplatedConditions))
+
+/** Returns a note if authentication failed, if the request uses impersonation, or if it names no user. */
+function userNote(request: ApiRequest): string[] {
+  if (request.user === null)
+    return ['Authentication failed: there is no user, and rules with users or userGroups never match']
+  if (request.actingAs)
+    return [`Audit sees the sender, not ${quoteIfNeeded(request.actingAs.name)}: in kubectl, --as means impersonation`]
+  if (isDefaultUser(request)) return [DEFAULT_USER_NOTE]
+  return []
+}
+
+/** The result after all rules have been compared with the request. */
+interface PolicyDecision {
+  policy: AuditPolicy
+  /** Earlier rules that may match, depending on template values or unreadable text. */
+  open: readonly AuditRule[]
+  /** The first rule that certainly matches. */
+  rule: AuditRule | undefined
+  outcome: AuditOutcome
+  /** Whether the file is a template. */
+  template: boolean
+  rejection: string | undefined
+}
+
+/** Lists the reasons why the outcome is uncertain: templated rules, unreadable text, or a rejected policy. */
+function dependenciesOf({
+  policy,
+  open: possiblyMatchingRules,
+  rule,
+  template,
+  rejection,
+}: PolicyDecision): Pick<AuditOutcome, 'dependsOn' | 'caveats'> {
+  const uncertainIndexes = [...possiblyMatchingRules, ...(rule && hasPlaceholder(rule.level) ? [rule] : [])].map(
+    ({ index }) => index,
+  )
+  const cause = template ? 'template values' : 'unreadable text'
+  const noun = uncertainIndexes.length > 1 ? 'rules' : 'rule'
+  const ruleDependencies =
+    uncertainIndexes.length > 0 ? [`${cause} in ${noun} ${formatIndexRanges(uncertainIndexes)}`] : []
+  const caveats: AuditCaveat[] = []
+  if (uncertainIndexes.length === 0 && policy.incomplete) caveats.push(template ? 'added' : 'unreadable')
+  if (rejection !== undefined) caveats.push('rejected')
+  return {
+    dependsOn: [...ruleDependencies, ...caveats.map(caveat => CAVEATS[caveat])],
+    ...(caveats.length > 0 && { caveats }),
+  }
+}
+
+/** Summarizes the decision in one sentence, with notes on anything that could change it. */
+function reasonOf(decision: PolicyDecision): Reason {
+  const { policy, open: possiblyMatchingRules, rule, template, rejection } = decision
+  if (policy.rules.length === 0 && !policy.incomplete)
+    return { text: 'The policy has no rules, so kube-apiserver rejects it' }
+  const text = formatDecision(decision)
+  const notes = rejection === undefined ? [] : [`kube-apiserver rejects the policy: ${rejection}`]
+  const cause = template ? 'template values' : 'unreadable text'
+  if (possiblyMatchingRules.length > 0) {
+    const rulesLabel = `Rule${possiblyMatchingRules.length > 1 ? 's' : ''} ${formatIndexRanges(possiblyMatchingRules.map(({ index }) => index))}`
+    const otherwise = rule ? `rule ${rule.index + 1} matches, with ${formatLevel(rule)}` : 'no rule matches'
+    return { text: `${rulesLabel} may match, depending on ${cause}`, notes: [`Otherwise ${otherwise}`, ...notes] }
+  }
+  if (policy.incomplete) notes.push(`${capitalize(cause)} can change the answer`)
+  return {
+    text: rejection === undefined ? text : `As written, ${text.toLowerCase().slice(0, 1)}${text.slice(1)}`,
+    notes,
+  }
+}
+
+/** "Rule 6 is the first match" */
+function formatDecision({ policy, rule, outcome }: PolicyDecision): string {
+  if (rule === undefined) return 'No rule matches'
+  const count = policy.rules.length
+  const first = count === 1 ? 'The only rule matches' : `Rule ${rule.index + 1} is the first match`
+  if (outcome.level === 'None') return `${first}, and it has ${formatLevel(rule)}`
+  if ([...policy.omitStages, ...rule.omitStages].some(hasPlaceholder))
+    return `${first}, and its stages depend on template values`
+  return outcome.events?.length === 0 ? `${first}, but all stages of the request are omitted` : first
+}
+
+function formatLevel(rule: AuditRule): string {
+  if (hasPlaceholder(rule.level)) return 'a level from the template'
+  return rule.level === ''
+    ? 'no level'
+    : `${levelOfAuditRule(rule) ? '' : 'the unknown '}level ${quoteIfNeeded(rule.level)}`
+}

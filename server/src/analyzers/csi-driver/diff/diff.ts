@@ -1,0 +1,81 @@
+/**
+ * Describes how changes to CSIDrivers affect mounts. Objects are compared after defaulting, so writing out a default is
+ * not a change.
+ */
+import type { DriverChange } from '../../../api/diff.ts'
+import { flatMapTask, type Task } from '../../../base/task.ts'
+import { formatKindAndName, mapVersions, type Version } from '../../../objects/changes.ts'
+import { canDifferFromText, type KubernetesObject } from '../../../objects/object.ts'
+import type { Compared, DiffDraft, EntryDraft } from '../../contract/diff.ts'
+import { areModelsEqual } from '../../shared/compare-lists.ts'
+import { listDriverEffects } from '../analysis/effects.ts'
+import { type DriverOf, driversByName, readDriverWithDefaults } from '../model/driver-of.ts'
+import type { SpecField } from '../model/model.ts'
+import { specFields } from '../model/schema.ts'
+import { tokenLifetimeSeconds } from '../model/served.ts'
+import { analyzeDriver } from '../validate/analyze.ts'
+import { isImmutableDriverField } from '../validate/validate-changes.ts'
+
+export function* diffDrivers(compared: Compared): Task<DiffDraft> {
+  const byName = mapVersions(version => driversByName(compared[version].objects))
+  const drafts = yield* flatMapTask([...new Set([...byName.after.keys(), ...byName.before.keys()])], name => {
+    const { before, after } = mapVersions(version => byName[version].get(name)?.at(-1))
+    const object = after ?? before
+    const version = after ? 'after' : 'before'
+    return object && compared.changes.isChanged(version, object)
+      ? [changesOf(name, version, object, before, compared)]
+      : []
+  })
+  return {
+    drivers: drafts.flatMap(draft => draft.drivers ?? []),
+    notCompared: drafts.flatMap(draft => draft.notCompared ?? []),
+  }
+}
+
+const REMOVED = 'Removed. PVC-backed volumes are mounted with the defaults, and inline volumes are not mounted.'
+
+/**
+ * Describes the changes to one CSIDriver. `object` is the new version, unless the driver was removed; `version` is then
+ * "before". An entry with the field "" is about the whole driver.
+ */
+function changesOf(
+  driverName: string,
+  version: Version,
+  object: KubernetesObject,
+  oldObject: KubernetesObject | undefined,
+  { changes, after: { context } }: Compared,
+): DiffDraft {
+  const causesAt = (...path: string[]) => changes.causes([{ version, object, path: [...object.path, ...path] }])
+  const entry = (field: string, effect: string): EntryDraft<DriverChange> => {
+    const causes = field ? causesAt('spec', field) : causesAt('metadata', 'name')
+    return { driver: driverName, field, effect, mustRecreate: isImmutableDriverField(field, context.version), causes }
+  }
+  if (version === 'before') return { drivers: [entry('', REMOVED)] }
+  const existingObjects = oldObject ? [object, oldObject] : [object]
+  const skipReason = existingObjects.some(canDifferFromText)
+    ? 'is a template or has a syntax error'
+    : existingObjects.some(driverObject => analyzeDriver(driverObject, context).rejected) &&
+      'kube-apiserver rejects in one version'
+  if (skipReason)
+    return { notCompared: [{ reason: `${formatKindAndName(object)}, which ${skipReason}`, cause: causesAt()[0] }] }
+  const [newDriver, oldDriver] = [
+    readDriverWithDefaults(object, context),
+    oldObject && readDriverWithDefaults(oldObject, context),
+  ]
+  const effects = listDriverEffects(newDriver, context.version)
+  if (!oldDriver) return { drivers: [entry('', ['New.', ...effects.map(({ words }) => words)].join(' '))] }
+  const changedFields = (Object.keys(specFields) as SpecField[]).filter(
+    field => !areModelsEqual(normalizeField(oldDriver, field), normalizeField(newDriver, field)),
+  )
+  const describeEffect = (field: string) => effects.find(({ fields }) => fields.includes(field))?.words
+  return { drivers: changedFields.map(field => entry(field, describeEffect(field) ?? 'Has no effect now.')) }
+}
+
+/**
+ * Normalizes a field for comparison. The order of tokenRequests is ignored. The order of volumeLifecycleModes matters,
+ * because that list is immutable.
+ */
+const normalizeField = ({ stored }: DriverOf, field: SpecField): unknown =>
+  field === 'tokenRequests'
+    ? stored.tokenRequests.map(tokenRequest => `${tokenLifetimeSeconds(tokenRequest)} ${tokenRequest.audience}`).sort()
+    : (stored[field] ?? false)

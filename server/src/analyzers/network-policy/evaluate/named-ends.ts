@@ -1,0 +1,48 @@
+/** The ends that rules name although no file shows their addresses: DNS names, nodes and kube-apiserver. */
+
+import { displayText } from '../../../yaml/placeholder.ts'
+import type { NetworkPolicyRule, Peer } from '../model/model.ts'
+import { API_SERVER, API_SERVER_ENTITY } from './api-server.ts'
+import { matchDomainPattern } from './domains.ts'
+import type { AddressEndpoint } from './endpoint.ts'
+import { CLUSTER_ENTITIES, INGRESS } from './locations.ts'
+
+export const NODES: AddressEndpoint = { type: 'address', title: 'nodes', ip: undefined, unknown: true, isNode: true }
+export const OWN_NODE: AddressEndpoint = { ...NODES, title: "the pod's node", locations: ['host'] }
+export const OTHER_NODES: AddressEndpoint = { ...NODES, title: 'other nodes', locations: ['remote-node'] }
+
+const ENTITIES = new Map<string, readonly AddressEndpoint[]>([
+  [API_SERVER_ENTITY, [API_SERVER]],
+  ['ingress', [{ type: 'address', title: "Cilium's Ingress", ip: undefined, locations: INGRESS }]],
+  ['host', [OWN_NODE]],
+  ['remote-node', [OTHER_NODES]],
+  ...[...CLUSTER_ENTITIES, 'all'].map(name => [name, [API_SERVER, OWN_NODE, OTHER_NODES]] as const),
+])
+
+export function listNamedAddressEnds(rules: readonly NetworkPolicyRule[]): AddressEndpoint[] {
+  const peers = rules.flatMap(rule => rule.peers)
+  const patterns = peers.flatMap(({ target }) => (target?.type === 'domain' ? target.pattern : []))
+  // Cilium only allows the part of a pattern that a dns rule lets it learn.
+  const learned = rules
+    .flatMap(({ lookups = [] }) => lookups.map(pattern => hostFor(pattern, pattern)))
+    .filter(({ hostName }) => patterns.some(pattern => matchDomainPattern(pattern, hostName) === true))
+  return [...new Map([...learned, ...peers.flatMap(endsOf)].map(end => [end.title, end])).values()]
+}
+
+function endsOf({ target, when = true }: Peer): readonly AddressEndpoint[] {
+  if (target?.type === 'domain') return [hostFor(target.written, target.pattern)]
+  if (target?.type === 'nodes') return target.addresses ? [] : [NODES]
+  // A conditional "all" is a placeholder for an unresolved peer, so it adds no ends.
+  return target && (target.name !== 'all' || when === true) ? (ENTITIES.get(target.name) ?? []) : []
+}
+
+/** The wildcards stay in the name, so that no narrower pattern matches it. */
+const hostFor = (written: string, pattern: string) => ({
+  type: 'address' as const,
+  title: pattern === '*' ? 'any DNS name' : displayText(written),
+  ip: undefined,
+  unknown: true,
+  hostName: pattern.replace('**.', '*.*.'),
+  // A request reads a name without a dot as a pod.
+  ...(written.includes('.') && { requestName: displayText(written) }),
+})

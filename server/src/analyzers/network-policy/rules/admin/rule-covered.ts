@@ -1,0 +1,91 @@
+import { isFinalObject } from '../../../../objects/object.ts'
+import { atEntry } from '../../../../yaml/path.ts'
+import { defineRule } from '../../../contract/rule.ts'
+import { coversPeer, coversPeers, coversPorts } from '../../analysis/covers.ts'
+import type { PolicyContext } from '../../analysis/policy-context.ts'
+import { hasAllIpv4 } from '../../evaluate/peer.ts'
+import { type IndexedPolicy, priorityOfPolicy } from '../../evaluate/policies.ts'
+import { type NetworkPolicyRule, networkRuleLabel, rulesForDirection } from '../../model/model.ts'
+import { allPolicyRules, SECTIONS } from '../../model/parts.ts'
+import { adminPolicyExample } from '../example.ts'
+import { findCheckedPolicy, policySelectorAsPeer } from './subject.ts'
+
+const DENY = ['Deny', 'namespaces: {}'] as const
+const ACCEPT = ['Accept', 'namespaces: {matchLabels: {team: monitoring}}'] as const
+
+export default defineRule<PolicyContext>()({
+  id: 'netpol/admin-rule-covered',
+  severity: 'warning',
+  docs: {
+    finds:
+      'A rule of a policy for administrators that is never reached, because an earlier rule matches all of its traffic.',
+    why: 'In a tier, the first matching rule decides, and policies with a lower priority number come first. An exception must come before the wider rule.',
+    ignores:
+      'Rules covered only by several others together. If both rules have the same action, it is a hint of the preset tidy.',
+    fixes: 'Removes the rule. Not applied automatically, because the order may be the mistake.',
+    bad: adminPolicyExample('Ingress', [DENY, ACCEPT]),
+    good: adminPolicyExample('Ingress', [ACCEPT, DENY]),
+  },
+  messages: { covered: 'This rule is never reached: {by} matches all of its traffic first.' },
+  check(context, { report }) {
+    const checkedPolicy = findCheckedPolicy(context)
+    if (!checkedPolicy) return
+    const policies = [
+      ...context.index.adminAndCiliumPolicies.filter(otherPolicy => precedes(otherPolicy, checkedPolicy)),
+      checkedPolicy,
+    ]
+    for (const rule of allPolicyRules(checkedPolicy.policy)) {
+      const { direction, index, path } = rule
+      const [first] = policies.flatMap(candidatePolicy => {
+        const earlier = rulesForDirection(candidatePolicy.policy, direction).slice(
+          0,
+          candidatePolicy === checkedPolicy ? index : undefined,
+        )
+        const by = earlier.find(wide => covers(wide, rule))
+        return by ? { other: candidatePolicy, by } : []
+      })
+      if (!first) continue
+      const { other: coveringPolicy, by } = first
+      const where =
+        coveringPolicy === checkedPolicy
+          ? ''
+          : ` of ${coveringPolicy.title} (priority ${priorityOfPolicy(coveringPolicy)})`
+      report(
+        'covered',
+        atEntry(path),
+        { by: networkRuleLabel(by) + where },
+        {
+          ...(by.action === rule.action && { severity: 'hint', preset: 'tidy', tags: ['unnecessary'] }),
+          related: [{ object: coveringPolicy.object, at: atEntry(by.path), message: 'This rule matches first.' }],
+          fixes: [
+            {
+              title: `Remove ${SECTIONS[direction]} rule ${index + 1} (never reached)`,
+              changes: [{ op: 'remove', path }],
+            },
+          ],
+        },
+      )
+    }
+  },
+})
+
+/**
+ * Checks whether `otherPolicy` takes precedence over `checkedPolicy` for every pod that `checkedPolicy` selects.
+ * Policies with the same name are versions of one policy, and are not compared.
+ */
+const precedes = (otherPolicy: IndexedPolicy, checkedPolicy: IndexedPolicy): boolean =>
+  otherPolicy.tier === checkedPolicy.tier &&
+  otherPolicy.object.apiVersion === checkedPolicy.object.apiVersion &&
+  priorityOfPolicy(otherPolicy) < priorityOfPolicy(checkedPolicy) &&
+  otherPolicy.title !== checkedPolicy.title &&
+  !otherPolicy.policy.incomplete &&
+  isFinalObject(otherPolicy.object) &&
+  coversPeer(policySelectorAsPeer(otherPolicy.policy), policySelectorAsPeer(checkedPolicy.policy), '')
+
+function covers(wide: NetworkPolicyRule, narrow: NetworkPolicyRule): boolean {
+  if ([wide, narrow].some(({ noMatch, when }) => noMatch !== undefined || when !== undefined)) return false
+  // 0.0.0.0/0 also matches pods. A rule that repeats the action for them can be meant for IPv6.
+  const hasPods = wide.action !== narrow.action && wide.peers.some(({ ipBlock }) => ipBlock && hasAllIpv4(ipBlock))
+  const rest = narrow.peers.filter(({ podSelector }) => !(hasPods && podSelector))
+  return coversPorts(wide.ports, narrow.ports) && (rest.length === 0 || coversPeers(wide.peers, rest, ''))
+}

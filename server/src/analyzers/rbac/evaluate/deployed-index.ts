@@ -1,0 +1,37 @@
+import type { KubernetesObject } from '../../../objects/object.ts'
+import type { CheckContext } from '../../contract/context.ts'
+import type { DeployedObjects } from '../../contract/deployed-objects.ts'
+import { isGuardedByAnyWebhook, isGuardedObject } from '../model/sdewan/guarded-object.ts'
+import { indexRbac, type RbacIndex } from './rbac-index.ts'
+
+/** The roles, bindings and service accounts in the same files as an object; only the object itself if it is checked alone. */
+export const getDeployedRbacIndex = (object: KubernetesObject, { deployed }: CheckContext): RbacIndex =>
+  deployed ? deployed().memo(indexDeployedRbac) : indexRbac([object])
+
+/**
+ * Indexes the target's RBAC objects except this one. Completion uses it, so that the word being typed is not suggested.
+ */
+export const indexOtherRbacObjects = (object: KubernetesObject, { deployed }: CheckContext): RbacIndex =>
+  indexRbac(
+    (deployed?.().objects ?? []).filter(
+      deployedObject => !isGuardedByAnyWebhook(deployedObject) && !isSamePlace(deployedObject, object),
+    ),
+  )
+
+const isSamePlace = (a: KubernetesObject, b: KubernetesObject): boolean =>
+  a.uri === b.uri && a.index === b.index && `${a.outerPath} ${a.path}` === `${b.outerPath} ${b.path}`
+
+/** Indexes a target's RBAC objects. Pass it to `deployed.memo` to cache the result. */
+export const indexDeployedRbac = ({ objects }: DeployedObjects): RbacIndex =>
+  indexRbac(objects.filter(object => !isGuardedByAnyWebhook(object)))
+
+/** Leaves out the objects that a label-permission webhook guards. */
+export const indexUnguardedRbac = (
+  objects: readonly KubernetesObject[],
+  { bucketPermission, version, gates }: Pick<CheckContext, 'bucketPermission' | 'version' | 'gates'>,
+): RbacIndex =>
+  indexRbac(
+    objects.filter(object => !isGuardedObject(object, bucketPermission)),
+    version,
+    gates,
+  )

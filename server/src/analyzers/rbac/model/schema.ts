@@ -1,0 +1,163 @@
+import { labelSelectorSchema } from '../../../objects/label-selector-schema.ts'
+import { objectMeta } from '../../../objects/object-meta-schema.ts'
+import {
+  boolSchema,
+  enumSchema,
+  listSchema,
+  type Schema,
+  structSchema,
+  textListSchema,
+  textSchema,
+} from '../../../objects/schema-terms.ts'
+import type { RbacObject } from './model.ts'
+import { SUBJECT_WORDS } from './names.ts'
+
+const rule = structSchema(
+  'Grants every listed verb on every listed resource of every listed group. Rules are additive; there are no deny rules.',
+  {
+    apiGroups: textListSchema(
+      'API groups without a version: "apps", "batch". "" is the core group (pods, secrets, services).',
+      'The name of a group, or "*" for every group.',
+    ),
+    resources: textListSchema(
+      'Lowercase plural names. "pods" does not include "pods/log"; "pods/*" matches nothing.',
+      '"pods", "pods/log", "*/scale" (that subresource of any resource), "*" (everything, including subresources).',
+    ),
+    verbs: textListSchema(
+      'Allowed verbs: get, list, watch, create, update, patch, delete, deletecollection. No verb includes another.',
+      'A lowercase verb, or "*" for every verb.',
+    ),
+    resourceNames: textListSchema(
+      'Names of objects, compared literally. Missing or empty: any name. A create, list, watch or deletecollection request has no name, so it matches none of them.',
+      'The name of an object; wildcards are not supported.',
+    ),
+    nonResourceURLs: textListSchema(
+      'Paths of non-resource URLs, such as /healthz or /metrics. Only in a ClusterRole that a ClusterRoleBinding grants, and not together with "resources".',
+      'A path, a prefix that ends with "*", or "*" for every path.',
+    ),
+  },
+)
+
+const rules = listSchema('The granted permissions. A request is allowed if one rule allows all of it.', rule)
+
+const aggregationRule = structSchema(
+  'Aggregates the rules of other ClusterRoles. A controller overwrites "rules" with them.',
+  {
+    clusterRoleSelectors: listSchema(
+      'Selectors of ClusterRoles. Those that any selector matches are aggregated.',
+      labelSelectorSchema('Selects ClusterRoles by their labels; {} selects every ClusterRole.'),
+    ),
+  },
+)
+
+const subject = structSchema('Who the role is granted to.', {
+  kind: enumSchema('The kind of subject.', SUBJECT_WORDS),
+  name: textSchema('Compared literally; wildcards are not supported.'),
+  namespace: textSchema("The namespace of a ServiceAccount. Default in a RoleBinding: the binding's own."),
+  apiGroup: textSchema(
+    'Default: rbac.authorization.k8s.io for User and Group, "" for ServiceAccount. No other value is valid.',
+  ),
+})
+
+const roleRef = (kinds: Readonly<Record<string, string>>): Schema =>
+  structSchema('The granted role. Immutable: for another role, create another binding.', {
+    apiGroup: textSchema('Default: rbac.authorization.k8s.io, without a version. No other value is valid.'),
+    kind: enumSchema('The kind of the role.', kinds),
+    name: textSchema('The name of the role.'),
+  })
+
+const CLUSTER_ROLE = { ClusterRole: 'A cluster-scoped role.' }
+const ROLES = {
+  Role: "A role in the binding's own namespace.",
+  ClusterRole: "A cluster-scoped role, here limited to the binding's namespace.",
+}
+
+const binding = (kinds: Readonly<Record<string, string>>): Record<string, Schema> => ({
+  roleRef: roleRef(kinds),
+  subjects: listSchema('Users, groups and service accounts that get the role. Missing or empty: none.', subject),
+})
+
+const reference = structSchema('A reference to another object.', {
+  name: textSchema('The name of the object.'),
+  namespace: textSchema('The namespace of the object.'),
+  kind: textSchema('The kind of the object.'),
+  apiVersion: textSchema('The API version of the object.'),
+  fieldPath: textSchema('A part of the object.'),
+  resourceVersion: textSchema('The resource version of the object.'),
+  uid: textSchema('The UID of the object.'),
+})
+
+const RBAC_V1 = 'rbac.authorization.k8s.io/v1'
+
+interface Described {
+  apiVersion: string
+  description: string
+  fields: Record<string, Schema>
+}
+
+const KINDS: Readonly<Record<RbacObject['kind'], Described>> = {
+  Role: {
+    apiVersion: RBAC_V1,
+    description: 'Permissions in one namespace. Takes effect through a RoleBinding in the same namespace.',
+    fields: { rules },
+  },
+  ClusterRole: {
+    apiVersion: RBAC_V1,
+    description:
+      'Permissions that a ClusterRoleBinding grants in the whole cluster, and a RoleBinding only in its own namespace.',
+    fields: { rules, aggregationRule },
+  },
+  RoleBinding: {
+    apiVersion: RBAC_V1,
+    description: 'Grants a Role or ClusterRole to subjects, in its own namespace.',
+    fields: binding(ROLES),
+  },
+  ClusterRoleBinding: {
+    apiVersion: RBAC_V1,
+    description: 'Grants a ClusterRole to subjects, in all namespaces and for cluster-scoped resources.',
+    fields: binding(CLUSTER_ROLE),
+  },
+  ServiceAccount: {
+    apiVersion: 'v1',
+    description: 'An identity for processes in pods: the user system:serviceaccount:<namespace>:<name>.',
+    fields: {
+      automountServiceAccountToken: boolSchema('Whether its token is mounted into pods automatically. Default: true.'),
+      imagePullSecrets: listSchema(
+        'Secrets for pulling the images of pods that use this service account.',
+        structSchema('A Secret in the same namespace.', { name: textSchema('The name of the Secret.') }),
+      ),
+      secrets: listSchema('Secrets that pods with this service account can use.', reference),
+    },
+  },
+}
+
+function schemaFor(kind: RbacObject['kind']): Schema {
+  const { apiVersion, description, fields } = KINDS[kind]
+  return structSchema(description, {
+    apiVersion: textSchema(apiVersion),
+    kind: textSchema(kind),
+    metadata: objectMeta,
+    ...fields,
+  })
+}
+
+/** An object that a label-permission webhook guards is a custom resource, whose own fields are unknown. */
+const guarded: Schema = {
+  type: ['object', 'null'],
+  description: 'A custom resource that a webhook guards: writing it requires a role that allows its label.',
+  properties: {
+    apiVersion: textSchema('The group and version of the custom resource.'),
+    kind: textSchema('The kind of the custom resource.'),
+    metadata: objectMeta,
+  },
+}
+
+/** k8s.io/api/rbac/v1/types.go, core/v1/types.go */
+export const schemas: Readonly<Record<RbacObject['kind'] | 'GuardedObject', Schema>> = {
+  Role: schemaFor('Role'),
+  ClusterRole: schemaFor('ClusterRole'),
+  RoleBinding: schemaFor('RoleBinding'),
+  ClusterRoleBinding: schemaFor('ClusterRoleBinding'),
+  ServiceAccount: schemaFor('ServiceAccount'),
+  GuardedObject: guarded,
+}

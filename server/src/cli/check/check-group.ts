@@ -1,0 +1,117 @@
+import { dirname, resolve } from 'node:path'
+import type { Problem } from '../../api/problem.ts'
+import { quoteForShell } from '../../base/shell.ts'
+import { runSync } from '../../base/task.ts'
+import { type Expectation, listConfiguredExpectations } from '../../config/expectations.ts'
+import { withPermissionFixes } from '../../features/allow/permission-fix.ts'
+import { checkConfiguredExpectations, checkSnapshot } from '../../features/check/diagnostics.ts'
+import {
+  describeConfiguredExpectation,
+  findExpectationProblem,
+  type ListedExpectation,
+  listCommentExpectations,
+} from '../../features/check/expectations.ts'
+import { hasExpectations } from '../../features/query/comments/read.ts'
+import type { ConfigFile } from '../../node/files/configuration.ts'
+import type { SourceFile } from '../../workspace/files/source-file.ts'
+import { createSnapshot } from '../../workspace/snapshot/snapshot.ts'
+import { parseStream } from '../../yaml/parse/stream.ts'
+import { isInFolders } from '../input/enclosing-files.ts'
+import type { OpenGroup } from '../input/group.ts'
+import { BUILDING, runWithProgress } from '../terminal/progress.ts'
+import type { Terminal } from '../terminal/terminal.ts'
+import { findUnreportedSyntaxErrors } from './named-syntax.ts'
+import type { ExpectationResult } from './report.ts'
+
+/** Each batch scans the whole file list, so a fixed batch count avoids quadratic time. */
+const BATCHES = 100
+
+/** Checks a group's files, in batches so that progress can be shown. */
+export function checkGroupFiles(openGroup: OpenGroup, terminal: Pick<Terminal, 'progress'>): Problem[] {
+  const { snapshot, group, options, target } = openGroup
+  const files = [...snapshot.files.values()].filter(file => !group.unchecked.has(file))
+  if (files.length === 0) return []
+  runWithProgress(snapshot.targets(), BUILDING, terminal)
+  // Each batch would parse the baseline again.
+  const batchSize = options.baseline ? files.length : Math.ceil(files.length / BATCHES)
+  const namedUris = new Set(group.files.flatMap(file => (file.isNamed ? file.uri : [])))
+  const isNamedByUser = ({ uri }: SourceFile) => namedUris.has(uri)
+  const problemsOfBatches: Problem[][] = []
+  for (let start = 0; start < files.length; start += batchSize) {
+    terminal.progress(`Checking files: ${start + 1} of ${files.length}`)
+    const batch = new Set(files.slice(start, start + batchSize))
+    const problems = checkSnapshot(
+      snapshot,
+      { ...options, target },
+      { isChecked: file => batch.has(file), isNamed: isNamedByUser },
+    )
+    const syntaxErrors = [...batch]
+      .filter(isNamedByUser)
+      .flatMap(file => findUnreportedSyntaxErrors(file, problems, options))
+    // Every batch reports invalid options, so the duplicates are dropped.
+    problemsOfBatches.push(start === 0 ? problems : problems.filter(({ kind }) => kind !== 'config'), syntaxErrors)
+  }
+  terminal.progress('')
+  return withPermissionFixes(problemsOfBatches.flat(), snapshot, { ...options, target })
+}
+
+/** What the command was asked to check. */
+export interface CheckScope {
+  /** Absolute paths. */
+  paths: readonly string[]
+  /** False if an option selects or defines a target, or if the objects come from a pipe. */
+  isAboutFiles: boolean
+  /** The value of --target. */
+  target: string | undefined
+  /** Reads all files of a folder, as if it were the only PATH. */
+  openFolder(folder: string): Promise<OpenGroup[]>
+  cwd: string
+}
+
+/**
+ * Evaluates the expectations of a configuration against its whole folder, whichever paths were checked: with only some
+ * files, a request would be denied or allowed for the wrong reason. `checked` is its group, if one was checked.
+ */
+export async function checkConfigExpectations(
+  { uri, text }: ConfigFile,
+  checked: OpenGroup | undefined,
+  scope: CheckScope,
+): Promise<ExpectationResult[]> {
+  const [document] = parseStream(text).documents
+  const expectations = document ? listConfiguredExpectations(document.document) : []
+  if (!document || expectations.length === 0) return []
+  const folder = dirname(resolve(scope.cwd, uri))
+  const needsFolder = scope.isAboutFiles && !(checked && isInFolders(folder, scope.paths))
+  const opened = needsFolder ? (await scope.openFolder(folder)).find(({ group }) => group.config?.uri === uri) : checked
+  const { options = {}, snapshot = createSnapshot([]) } = opened ?? {}
+  const evaluated = expectations.filter(expectation => !findSkipReason(expectation, opened, scope))
+  const problems = runSync(checkConfiguredExpectations(uri, document, evaluated, { ...options, snapshot }))
+  return expectations.map(expectation => {
+    const listed = describeConfiguredExpectation(uri, document, expectation)
+    return withProblem({ skipReason: findSkipReason(expectation, opened, scope), ...listed }, problems)
+  })
+}
+
+function findSkipReason({ target }: Expectation, opened: OpenGroup | undefined, scope: CheckScope): string | undefined {
+  if (opened && target !== undefined && target === scope.target) return undefined
+  const isBuilt = target === undefined || opened?.group.definitions?.some(({ name }) => name === target)
+  if (scope.isAboutFiles && isBuilt) return undefined
+  if (target === undefined) return 'only a part of the files was read. Run "whichrule check" in its folder'
+  return `target ${target} was not read. Run "whichrule check --target ${quoteForShell(target)}"`
+}
+
+/** Lists the expectations in the comments of a group's files. `problems` are those of these files. */
+export function listGroupExpectations(
+  { group, snapshot, options }: OpenGroup,
+  problems: readonly Problem[],
+): ExpectationResult[] {
+  return [...snapshot.files.values()]
+    .filter(file => !group.unchecked.has(file) && hasExpectations({ text: file.text() }))
+    .flatMap(({ uri, stream }) =>
+      stream().documents.flatMap(document => listCommentExpectations(uri, document, { ...options, snapshot })),
+    )
+    .map(expectation => withProblem(expectation, problems))
+}
+
+const withProblem = (expectation: ListedExpectation, problems: readonly Problem[]): ExpectationResult =>
+  expectation.skipReason ? expectation : { ...expectation, problem: findExpectationProblem(expectation, problems) }

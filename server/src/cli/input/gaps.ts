@@ -1,0 +1,90 @@
+/**
+ * Reports gaps (sources that could not be read or built) on standard error, because no rule has checked their objects.
+ */
+
+import { DOWNLOAD_ADVICE } from '../../api/answer-notes.ts'
+import { once } from '../../base/memoize.ts'
+import { quoteForShell } from '../../base/shell.ts'
+import { formatQuantity } from '../../base/wording.ts'
+import { canBeDownloaded, failedTemplateOf, type Gap, isBuildError } from '../../cluster/gap.ts'
+import { createAppliedTest } from '../../features/query/missing-sources.ts'
+import { listAllGaps, loadAllTargets } from '../../features/query/targets.ts'
+import { isInsideFolder } from '../../workspace/files/paths.ts'
+import type { SourceFile } from '../../workspace/files/source-file.ts'
+import { describeUnlisted, listUnlistedKinds } from '../../workspace/files/unlisted.ts'
+import type { Target } from '../../workspace/targets/target.ts'
+import { BUILDING, runWithProgress } from '../terminal/progress.ts'
+import type { Terminal } from '../terminal/terminal.ts'
+import type { OpenGroup } from './group.ts'
+
+const isSelectedTarget = ({ snapshot, target }: OpenGroup, { path }: Target): boolean =>
+  target === undefined || snapshot.nameOf(path) === target
+
+/** Returns the group's targets, restricted by --target. This renders the charts. */
+export const targetsOfGroup = (opened: OpenGroup, terminal: Terminal): Target[] =>
+  runWithProgress(
+    loadAllTargets(opened.snapshot, { ...opened.options, target: opened.target }),
+    BUILDING,
+    terminal,
+  ).filter(target => isSelectedTarget(opened, target))
+
+/**
+ * Warns in one line about the sources that could not be read ("gaps"). It names one, preferably a build error, and
+ * counts the others. Sources that a controller fetches are common, so they are only counted.
+ */
+export function reportGaps(groups: readonly OpenGroup[], terminal: Terminal): void {
+  const targets = groups.flatMap(opened => targetsOfGroup(opened, terminal).map(target => ({ opened, target })))
+  const allGaps = targets.flatMap(owner => gapsToReport(owner.target, owner.opened).map(gap => ({ ...owner, gap })))
+  // Kinds that could not be listed in a live cluster share one sentence.
+  const unlistedKinds = listUnlistedKinds(allGaps.map(({ gap }) => gap))
+  const gaps = allGaps.filter(({ gap }) => gap.cause.type !== 'unlisted')
+  const named = gaps.find(({ gap }) => isBuildError(gap)) ?? gaps.find(({ gap }) => !gap.object)
+  const count = new Set(gaps.map(({ gap }) => gap.reason)).size - (named ? 1 : 0)
+  const sources = formatQuantity(count, named ? 'more source' : 'source')
+  const isApplied = createAppliedTest(targets.map(({ target }) => target))
+  const sentences = [
+    unlistedKinds.length > 0 && `${describeUnlisted(unlistedKinds).note}.`,
+    named && describe(named.gap, named.target, named.opened),
+    count > 0 && `${sources} could not be read; see "whichrule targets".`,
+    gaps.some(({ gap, target }) => canBeDownloaded(gap) && isApplied(gap, target)) && `${DOWNLOAD_ADVICE}.`,
+  ].filter(Boolean)
+  if (sentences.length > 0) terminal.err(`whichrule: ${sentences.join(' ')}`)
+}
+
+/**
+ * Lists the unreadable sources of a chart or overlay, except in kustomizations and templates that were only loaded as
+ * context.
+ */
+function gapsToReport(target: Target, { snapshot, group }: OpenGroup): Gap[] {
+  const { kustomizationAt, fileAt } = snapshot.project()
+  const isContextOnly = (file: SourceFile | undefined) => file !== undefined && group.unchecked.has(file)
+  const kustomization = target.source === 'kustomization' ? kustomizationAt(target.path) : undefined
+  if (kustomization && isContextOnly(snapshot.files.get(kustomization.object.uri))) return []
+  const templates = once(() => [...target.files].filter(path => path.includes('templates/')).map(fileAt))
+  // A file that is skipped was reported when it was found.
+  return listAllGaps(target, snapshot)
+    .filter(({ cause }) => cause.type !== 'unread')
+    .filter(
+      gap =>
+        !failedTemplateOf(gap) ||
+        !templates().some(file => isContextOnly(file) && file?.text() === failedTemplateOf(gap)),
+    )
+}
+
+/** Formats the warning for a source that could not be read, with the option or command that would make it readable. */
+function describe(gap: Gap, { source, path }: Target, { snapshot, group }: OpenGroup): string {
+  const name = snapshot.nameOf(path)
+  const folder = quoteForShell(name)
+  const warning = `${name} is incomplete without ${gap.reason}.`
+  if (source === 'chart' && gap.cause.type === 'dependency') {
+    const isChartOnlyInput =
+      !group.definitions && snapshot.project().files.every(file => isInsideFolder(file.path, path))
+    const option = `--helm ${folder} if it is next to this chart`
+    if (canBeDownloaded(gap)) return isChartOnlyInput ? `${warning} Use ${option}.` : warning
+    return `${warning} Run "helm dependency build"${isChartOnlyInput ? `, or use ${option}` : ''}.`
+  }
+  if (canBeDownloaded(gap)) return warning
+  if (isBuildError(gap) || source !== 'kustomization' || !snapshot.project().kustomizationAt(path)) return warning
+  if (gap.cause.type === 'missing') return warning
+  return `${warning} To let kubectl build it, use --kustomize ${folder} --external.`
+}

@@ -1,0 +1,151 @@
+/** Creates the engine's snapshots from the loaded files, and resolves their options. */
+
+import type { CheckOptions } from '../../api/problem.ts'
+import type { TargetDefinition } from '../../api/target.ts'
+import type { Range, SourceText } from '../../api/text.ts'
+import { runSync } from '../../base/task.ts'
+import { limitToNewest } from '../../kubernetes/version.ts'
+import type { ConfigFile } from '../../node/files/configuration.ts'
+import { resolvePath } from '../../workspace/files/paths.ts'
+import { fileOfText, type SourceFile } from '../../workspace/files/source-file.ts'
+import { describeSearchedPlace } from '../../workspace/files/unlisted.ts'
+import type { TestDataSettings } from '../../workspace/project/test-data.ts'
+import { createSnapshot, type Snapshot, type SnapshotSettings } from '../../workspace/snapshot/snapshot.ts'
+import { isEnabled } from '../../workspace/targets/target.ts'
+import { openUserCache } from './cache.ts'
+import { filterGroupsByTarget } from './target.ts'
+import type { TextFile } from './text-file.ts'
+
+/** Files with the same configuration, which are checked together. */
+export interface FileGroup {
+  config: ConfigFile | undefined
+  files: readonly TextFile[]
+  /** Context files that charts and kustomizations need. They are not counted, and never fixed. */
+  around: readonly SourceFile[]
+  /** The files in `around` whose problems are not reported. */
+  unchecked: ReadonlySet<SourceFile>
+  /** Explicit targets, which replace automatic discovery. */
+  definitions: readonly TargetDefinition[] | undefined
+  input?: SnapshotSettings['input']
+  testDataSettings?: TestDataSettings | undefined
+}
+
+export interface OpenGroup {
+  group: FileGroup
+  options: CheckOptions
+  snapshot: Snapshot
+  /** The name of the only target that the command is about. */
+  target?: string
+}
+
+/** Creates a group's snapshot. `texts` overrides the group's files, for example after fixes. */
+export function openFileGroup(
+  group: FileGroup,
+  given: CheckOptions,
+  texts: readonly SourceText[] = group.files,
+): OpenGroup {
+  const options = resolveCheckOptions(group, given)
+  const files = [...texts.map(text => fileOfText(text, options)), ...group.around]
+  const settings = {
+    ...options,
+    ...group.testDataSettings,
+    targets: group.definitions,
+    input: group.input,
+    findDownload: openUserCache(),
+  }
+  return { group, options, snapshot: createSnapshot(files, settings) }
+}
+
+/**
+ * Merges the file groups (one per .whichrule.yaml) into one snapshot with the first group's configuration.
+ * `targetOption` is the value of --target.
+ */
+export function openGroupsAsCluster(
+  groups: readonly FileGroup[],
+  cliOptions: CheckOptions,
+  targetOption?: string,
+): OpenGroup {
+  const files = groups.flatMap(group => group.files)
+  const contextFiles = groups.flatMap(group => group.around)
+  const usesOnlyDiscovery = groups.every(({ definitions }) => definitions === undefined)
+  const mergedGroup = {
+    config: groups[0]?.config,
+    input: groups[0]?.input,
+    testDataSettings: groups[0]?.testDataSettings,
+    files,
+    around: findMissingFiles(files, contextFiles),
+    unchecked: new Set(groups.flatMap(group => [...group.unchecked])),
+    definitions: usesOnlyDiscovery
+      ? undefined
+      : groups.flatMap(group => group.definitions ?? discoverTargetDefinitions(group, cliOptions)),
+  }
+  const [openGroup] = filterGroupsByTarget([openFileGroup(mergedGroup, cliOptions)], targetOption) as [OpenGroup]
+  return { ...openGroup, options: { ...openGroup.options, target: openGroup.target } }
+}
+
+/**
+ * Converts a group's discovered targets to definitions, so that they survive a merge with a group that has explicit
+ * targets.
+ */
+function discoverTargetDefinitions(group: FileGroup, given: CheckOptions): TargetDefinition[] {
+  const { built, charts } = runSync(openFileGroup(group, given).snapshot.targets())
+  return [
+    ...built
+      .filter(isEnabled)
+      .flatMap(({ source, path }) => (source === 'files' || source === 'output' ? [] : { kustomize: path })),
+    ...charts.map(({ definition }) => definition),
+  ]
+}
+
+/** Returns the `needed` files that are not in `files`, without duplicates. */
+export function findMissingFiles(files: readonly { uri: string }[], needed: readonly SourceFile[]): SourceFile[] {
+  if (needed.length === 0) return []
+  const known = new Set(files.map(({ uri }) => resolvePath(uri)))
+  return needed.filter(({ path }) => !known.has(path) && known.add(path))
+}
+
+type Configured = Pick<FileGroup, 'config'> & Partial<Pick<FileGroup, 'files'>>
+
+/** Returns the Kubernetes version. The precedence is: the option, the live cluster, the configuration. */
+export const resolveKubernetesVersion = ({ config, files }: Configured, given: CheckOptions): string | undefined =>
+  given.kubernetesVersion ?? files?.find(({ cluster }) => cluster)?.cluster?.version ?? config?.config.kubernetesVersion
+
+const storedFileIn = (groups: readonly FileGroup[]) =>
+  groups.flatMap(({ files }) => files).find(({ cluster }) => cluster)
+
+/** Where a command has looked for objects of this kind. */
+export const describeSearchedInput = (groups: readonly FileGroup[], kind: string): string =>
+  describeSearchedPlace(kind, storedFileIn(groups)?.cluster)
+
+/**
+ * Creates a function that maps a range in a live cluster's virtual file to an object name, because the user never sees
+ * that file. Returns undefined without a live cluster.
+ */
+export function createObjectNamer(groups: readonly FileGroup[]): NameObject | undefined {
+  const file = storedFileIn(groups)
+  if (!file) return undefined
+  return (uri, range) => {
+    if (uri !== file.uri) return undefined
+    const place = range && file.cluster?.places.findLast(({ line }) => line <= range.start.line)
+    return place ? `${uri}: ${place.title}` : uri
+  }
+}
+
+/** Command-line options override the configuration; presets and feature gates are merged one by one. */
+export function resolveCheckOptions(group: Configured, cliOptions: CheckOptions): CheckOptions {
+  const { featureGates, namespace, presets = [], rules, bucketPermission } = group.config?.config ?? {}
+  return {
+    ...cliOptions,
+    kubernetesVersion: limitToNewest(resolveKubernetesVersion(group, cliOptions)),
+    featureGates: { ...featureGates, ...cliOptions.featureGates },
+    namespace: cliOptions.namespace ?? namespace,
+    presets: [...presets, ...(cliOptions.presets ?? [])],
+    ...(rules && { rules }),
+    ...((bucketPermission || cliOptions.bucketPermission) && {
+      bucketPermission: { ...bucketPermission, ...cliOptions.bucketPermission },
+    }),
+  }
+}
+
+/** Names the live cluster object at a location. Returns undefined for locations in real files. */
+export type NameObject = (uri: string, range?: Range) => string | undefined

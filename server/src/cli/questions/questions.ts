@@ -1,0 +1,133 @@
+/** The options and input handling that `explain` and `allow` share. */
+
+import { SDEWAN_GROUP } from '../../api/bucket-permission.ts'
+import type { Explanation } from '../../api/explanation.ts'
+import type { ApiRequest, ParsedRequest, Request, RequestProblem } from '../../api/request.ts'
+import { runSync, type Task } from '../../base/task.ts'
+import { type CommandAnswers, moveAuditToSentRequests } from '../../features/query/command-answers.ts'
+import { explainRequest } from '../../features/query/explain.ts'
+import { findLogScope } from '../../features/query/log-scope.ts'
+import { parseRequest } from '../../request/parse-request.ts'
+import { getRequestFiles } from '../../workspace/request-files.ts'
+import { CommandError } from '../arguments/command.ts'
+import type { CliArguments } from '../arguments/declaration.ts'
+import {
+  BUCKET_OPTIONS,
+  CLUSTER_OPTIONS,
+  parseBucketOption,
+  parseFeatureGatesOption,
+  parseNamespaceOption,
+  requireSingleVersion,
+} from '../arguments/options.ts'
+import { type OpenGroup, openFileGroup, openGroupsAsCluster } from '../input/group.ts'
+import { INPUT_OPTIONS } from '../input/input-options.ts'
+import { readFilesToCheck } from '../input/load-input.ts'
+import { withNamedChart } from '../input/named-chart.ts'
+import { expandTargetOption, filterGroupsByTarget } from '../input/target.ts'
+import type { Terminal } from '../terminal/terminal.ts'
+import { withConcernedChart } from './concerned-chart.ts'
+import { listRequestFlags, REQUEST_OPTIONS, withRequestFlags } from './request-arguments.ts'
+import { type LogEntry, RequestLog } from './request-log.ts'
+import { clusterQuestionOfFile, clusterQuestionOfRequests, type RequestContext } from './requests.ts'
+
+export const QUESTION_OPTIONS = {
+  ...REQUEST_OPTIONS,
+  request: { value: 'TEXT', multiple: true, description: 'The same as REQUEST.' },
+  requests: {
+    value: 'FILE|-',
+    isPath: true,
+    description: 'A log or one request per line, also gzipped. Other lines and repeats are skipped.',
+  },
+  ...INPUT_OPTIONS,
+  ...CLUSTER_OPTIONS,
+  ...BUCKET_OPTIONS,
+} as const
+
+type Arguments = CliArguments<typeof QUESTION_OPTIONS>
+
+/**
+ * Parses the requests and loads the files. Returns the files both as one snapshot per configuration (`chosen`) and
+ * merged (`together`).
+ */
+export async function openQuestions(command: string, args: Arguments, terminal: Terminal) {
+  const { values: rawValues, positionals: paths } = withNamedChart(args, terminal)
+  const expandedValues = expandTargetOption(rawValues, terminal)
+  const { requests: requestsFile } = expandedValues
+  const requestTexts = (expandedValues.request ?? []).map(text => withRequestFlags(text, expandedValues))
+  const [flag] = listRequestFlags(expandedValues)
+  if (flag && requestsFile !== undefined) throw new CommandError(`${flag} cannot be used with --requests.`)
+  const cliOptions = {
+    kubernetesVersion: requireSingleVersion(expandedValues['kubernetes-version'], command),
+    featureGates: parseFeatureGatesOption(expandedValues['feature-gates']),
+    bucketPermission: parseBucketOption(expandedValues['bucket-permission']),
+    namespace: parseNamespaceOption(expandedValues.namespace),
+  }
+  if ((requestTexts.length === 0) === (requestsFile === undefined)) {
+    const message = `${command} needs either a request, such as "get pods -n shop", or --requests FILE.`
+    throw new CommandError(message)
+  }
+  if (requestsFile === '-' && paths.includes('-')) throw new CommandError('only one input can be "-" (standard input).')
+  const { values, folders } = await withConcernedChart(
+    expandedValues,
+    { paths, request: requestTexts, given: cliOptions },
+    terminal,
+  )
+  const clusterNeeds =
+    values.context === undefined || requestsFile === undefined
+      ? clusterQuestionOfRequests(requestTexts)
+      : await clusterQuestionOfFile(requestsFile, terminal)
+  const needsMarkers = requestsFile !== undefined || clusterNeeds.analyzers?.includes('rbac') === true
+  const { groups } = await readFilesToCheck(folders, terminal, values, cliOptions, { ...clusterNeeds, needsMarkers })
+  const openGroups = groups.map(group => openFileGroup(group, cliOptions))
+  const chosen = filterGroupsByTarget(openGroups, values.target)
+  const together = chosen.length === 1 && chosen[0] ? chosen[0] : openGroupsAsCluster(groups, cliOptions, values.target)
+  const { namespace, kubernetesVersion } = chosen[0]?.options ?? {}
+  const context = { files: getRequestFiles(together.snapshot), namespace, kubernetesVersion }
+  const parsedTexts = requestTexts.map(text => readRequest(text, context, command === 'explain'))
+  const typedEntries = parsedTexts
+    .filter(parsed => 'requests' in parsed)
+    .map((parsed): LogEntry => ({ ...parsed, kind: 'typed', count: 1, names: new Set() }))
+  const log = requestsFile === undefined ? undefined : openRequestLog(requestsFile, context, together)
+  const explainedErrors = parsedTexts.flatMap(parsed => ('problem' in parsed ? parsed.problem : []))
+  return { typedEntries, log, explainedErrors, chosen, together }
+}
+
+function openRequestLog(source: string, context: RequestContext, { snapshot, options, target }: OpenGroup): RequestLog {
+  const findScope = (request: ApiRequest) => runSync(findLogScope(request, snapshot, { ...options, target }))
+  const guardedGroup = options.bucketPermission?.group || SDEWAN_GROUP
+  return new RequestLog(source, { ...context, findScope, guardedGroup })
+}
+
+/** Answers the requests of an entry with each group's files. `run` executes the queries. */
+export function answerEntry(
+  { requests, main }: LogEntry,
+  groups: readonly OpenGroup[],
+  run: (task: Task<Explanation[]>) => Explanation[] = runSync,
+): CommandAnswers<Explanation> {
+  const explain = (request: Request) =>
+    groups.flatMap(({ snapshot, options, target }) => run(explainRequest(request, snapshot, { ...options, target })))
+  return moveAuditToSentRequests(
+    requests.map(request => ({ request, explanations: explain(request) })),
+    main,
+  )
+}
+
+/** Parses a request of the command line. With `acceptsCauses`, an error whose causes are in the files is not a failure. */
+function readRequest(
+  text: string,
+  { files, namespace, kubernetesVersion }: RequestContext,
+  acceptsCauses: boolean,
+): ParsedRequest {
+  const parsed = parseRequest(text, files, namespace, kubernetesVersion)
+  if ('problem' in parsed && !(acceptsCauses && parsed.problem.causes)) {
+    throw new CommandError(parsed.problem.message, requestExcerpt(text, parsed.problem))
+  }
+  return parsed
+}
+
+/** Formats the request's line with a caret under the parse error. */
+function requestExcerpt(text: string, { offset }: RequestProblem): string {
+  const start = text.lastIndexOf('\n', offset - 1) + 1
+  const line = text.slice(start).split('\n', 1)[0] ?? ''
+  return line.trim() === '' ? '' : `  ${line}\n  ${' '.repeat(offset - start)}^`
+}

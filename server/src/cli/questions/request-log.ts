@@ -1,0 +1,187 @@
+/** Reads `--requests`: a list of requests, the log of a pod, an audit log, or Hubble's flows. */
+import type { ApiRequest, Request } from '../../api/request.ts'
+import { formatQuantity, listFirstNames } from '../../base/wording.ts'
+import type { LogScope } from '../../features/query/log-scope.ts'
+import {
+  eventTargetKey,
+  haveSameSender,
+  type LoggedOutcome,
+  listAuthorizedVerbs,
+  listLoggedEvents,
+  readEventObjectName,
+  readEventOutcome,
+  readEventUserName,
+  readLoggedRequest,
+} from '../../request/document/logged-event.ts'
+import { readDocumentRequests } from '../../request/document/parse.ts'
+import { connectionOfFlow, type Flow, labeledFlowKey } from '../../request/flow/flow.ts'
+import { readJsonFlow } from '../../request/flow/json.ts'
+import { parseJsonLine, readHubbleFlows } from '../../request/flow/parse.ts'
+import type { JsonObject } from '../../request/model/value.ts'
+import { isErrorText, parseRequest } from '../../request/parse-request.ts'
+import { CommandError } from '../arguments/command.ts'
+import { type NumberedLine, readLineBatches } from '../input/lines.ts'
+import type { Terminal } from '../terminal/terminal.ts'
+import type { RequestContext } from './requests.ts'
+
+/** The requests of one text or event, and of all its repeats. */
+export interface LogEntry {
+  requests: Request[]
+  /** The index of a kubectl command's primary request. */
+  main?: number | undefined
+  /** Audit events and flows have an outcome. Other lines are an error message, or a request as a user types it. */
+  kind: LoggedOutcome | 'error' | 'typed'
+  /** Grows until the whole log is read, like `names`. */
+  count: number
+  /** The object names of its audit events: all if they were refused, because an edit can need them, and else two. */
+  names: Set<string>
+}
+
+export interface LogContext extends RequestContext {
+  findScope(request: ApiRequest): LogScope
+  /** The API group of the label-permission webhook. */
+  guardedGroup: string
+}
+
+/** A user with its groups, who sent audit events. */
+interface Sender extends LogScope {
+  name: string
+  firstEvent: JsonObject
+  /** By outcome, verb and target. */
+  entries: Map<string, LogEntry>
+}
+
+/** Streams a log, and merges the lines that the files cannot tell apart. Its fields are complete after `read`. */
+export class RequestLog {
+  /** In the order of their first lines. */
+  readonly entries: LogEntry[] = []
+  /** The audit events and flows in `entries`. */
+  eventCount = 0
+  /** The number of events for each user that no file has. */
+  readonly unknownUsers = new Map<string, number>()
+  /** False for a plain list of requests, which has no event, flow or error message. */
+  isRecorded = false
+
+  private readonly entriesByKey = new Map<string, LogEntry>()
+  private readonly senders = new Map<string, Sender[]>()
+  private readonly skipped = { count: 0, example: '', isError: false }
+  private readonly source: string
+  private readonly context: LogContext
+
+  constructor(source: string, context: LogContext) {
+    this.source = source
+    this.context = context
+  }
+
+  /** Yields each entry when it first appears, so that a pipe that stays open gets answers. Fails if there is none. */
+  async *read(terminal: Terminal): AsyncGenerator<LogEntry> {
+    for await (const lines of readLineBatches(this.source, terminal)) {
+      const knownCount = this.entries.length
+      for (const line of lines) this.addLine(line)
+      yield* this.entries.slice(knownCount)
+    }
+    const { count, example } = this.skipped
+    if (this.entries.length === 0) {
+      const users = [...this.unknownUsers.keys()]
+      const reason = users.length > 0 ? `No file has the users of its events: ${listFirstNames(users)}.` : example
+      throw new CommandError(`${this.source} has no request to answer. ${reason}`.trimEnd())
+    }
+    if (count > 0) terminal.err(`whichrule: skipped ${formatQuantity(count, 'line')} without a request. ${example}`)
+  }
+
+  /** JSON is parsed only once, and not by the YAML parser, which is too slow for a log. */
+  private addLine(line: NumberedLine): void {
+    const json = parseJsonLine(line.text)
+    const events = json ? listLoggedEvents(json) : []
+    const flows = json ? [readJsonFlow(json) ?? []].flat() : readHubbleFlows(line.text)
+    for (const event of events) this.addEvent(event, line)
+    for (const flow of flows) this.addFlow(flow, line)
+    if (events.length + flows.length > 0) this.isRecorded = true
+    else this.addText(line, json)
+  }
+
+  private addEvent(event: JsonObject, line: NumberedLine): void {
+    const outcome = readEventOutcome(event)
+    // Half of a typical log has the stage RequestReceived, which is only worth a mention if there is nothing else.
+    if (!outcome) this.skipped.example ||= `Line ${line.number}: The event has no response status, or status 401.`
+    const sender = outcome && this.findSender(event, line)
+    if (!sender) return
+    if (sender.isInFiles) this.countEvent(event, outcome, sender)
+    else this.unknownUsers.set(sender.name, (this.unknownUsers.get(sender.name) ?? 0) + 1)
+  }
+
+  /** Looks up the event's user in the files, once for each user. Returns undefined for an invalid event. */
+  private findSender(event: JsonObject, line: NumberedLine): Sender | undefined {
+    const name = readEventUserName(event) || 'no user'
+    const namesakes = this.senders.get(name) ?? []
+    const knownSender = namesakes.find(({ firstEvent }) => haveSameSender(firstEvent, event))
+    if (knownSender) return knownSender
+    const request = readLoggedRequest(event)
+    if ('misread' in request) {
+      this.skip(line, request.misread.message)
+      return undefined
+    }
+    const sender = { ...this.context.findScope(request), name, firstEvent: event, entries: new Map() }
+    this.senders.set(name, [...namesakes, sender])
+    return sender
+  }
+
+  private countEvent(event: JsonObject, outcome: LoggedOutcome, { entries, isNameListed }: Sender): void {
+    const target = eventTargetKey(event, { isNameListed, guardedGroup: this.context.guardedGroup })
+    this.eventCount++
+    for (const verb of listAuthorizedVerbs(event)) {
+      const key = `${outcome} ${verb} ${target}`
+      if (!entries.has(key)) {
+        const request = readLoggedRequest(event, verb)
+        if ('misread' in request) return
+        entries.set(key, this.createEntry(outcome, { requests: [request] }))
+      }
+      const entry = entries.get(key) as LogEntry
+      entry.count++
+      if (outcome === 'refused' || entry.names.size < 2) entry.names.add(readEventObjectName(event))
+    }
+  }
+
+  private addFlow(flow: Flow, line: NumberedLine): void {
+    const connection = connectionOfFlow(flow)
+    if ('problem' in connection) this.skip(line, connection.problem.message)
+    else if (connection.wasAllowed || connection.wasDenied) {
+      this.eventCount++
+      this.count(labeledFlowKey(connection), connection.wasAllowed ? 'worked' : 'refused', { requests: [connection] })
+    } else this.skip(line, 'The flow shows no policy verdict, or no direction.')
+  }
+
+  private addText(line: NumberedLine, json: JsonObject | undefined): void {
+    const { files, namespace, kubernetesVersion } = this.context
+    const document = json && readDocumentRequests(json)
+    const results =
+      document && 'requests' in document
+        ? document.requests.map(request => ({ requests: [request] }))
+        : [parseRequest(line.text, files, namespace, kubernetesVersion)]
+    const isError = isErrorText(line.text)
+    if (isError) this.isRecorded = true
+    for (const result of results) {
+      if ('problem' in result) this.skip(line, result.problem.message, isError)
+      else this.count(JSON.stringify([isError, result.requests]), isError ? 'error' : 'typed', result)
+    }
+  }
+
+  private count(key: string, kind: LogEntry['kind'], parsed: ParsedLine): void {
+    const entry = this.entriesByKey.get(key) ?? this.createEntry(kind, parsed)
+    if (entry.count++ === 0) this.entriesByKey.set(key, entry)
+  }
+
+  private createEntry(kind: LogEntry['kind'], { requests, main }: ParsedLine): LogEntry {
+    const entry = { requests, main, kind, count: 0, names: new Set<string>() }
+    this.entries.push(entry)
+    return entry
+  }
+
+  /** Counts a line without a request. An error that cannot be answered is a better example than a log's first line. */
+  private skip({ number }: NumberedLine, reason: string, isError = false): void {
+    if (this.skipped.count++ === 0 || (isError && !this.skipped.isError))
+      Object.assign(this.skipped, { example: `Line ${number}: ${reason}`, isError })
+  }
+}
+
+export type ParsedLine = Pick<LogEntry, 'requests' | 'main'>

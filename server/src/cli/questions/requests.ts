@@ -1,0 +1,61 @@
+import { findAnsweringAnalyzers } from '../../features/query/answers.ts'
+import { isDns1123Label } from '../../kubernetes/names.ts'
+import type { ClusterQuestion } from '../../node/targets/cluster.ts'
+import { listLoggedEvents } from '../../request/document/logged-event.ts'
+import { parseObjectError } from '../../request/errors/object-error.ts'
+import { isPodError } from '../../request/errors/pod-errors.ts'
+import { parseJsonLine } from '../../request/flow/parse.ts'
+import type { RequestFiles } from '../../request/model/request-files.ts'
+import { parseRequest } from '../../request/parse-request.ts'
+import { listRequestNamespaces } from '../../workspace/answers/target-namespaces.ts'
+import { parseFileDescriptor } from '../arguments/arguments.ts'
+import { readLineBatches } from '../input/lines.ts'
+import type { Terminal } from '../terminal/terminal.ts'
+
+/** What the meaning of a request can depend on. */
+export interface RequestContext {
+  files?: RequestFiles
+  /** The default namespace for requests. */
+  namespace: string | undefined
+  kubernetesVersion?: string | undefined
+}
+
+/** Determines which kinds and namespaces to read from a live cluster to answer the requests. */
+export const clusterQuestionOfRequests = (texts: readonly string[]): ClusterQuestion =>
+  texts.reduce(withNeedsOf, NOTHING)
+
+/**
+ * Like `clusterQuestionOfRequests`, for `--requests`. Asks for all kinds if the input is a pipe, which can only be read
+ * once, or an audit log, which would take too long to read twice.
+ */
+export async function clusterQuestionOfFile(source: string, terminal: Terminal): Promise<ClusterQuestion> {
+  if (parseFileDescriptor(source) !== undefined) return {}
+  let question = NOTHING
+  for await (const lines of readLineBatches(source, terminal)) {
+    for (const { text } of lines) {
+      if (listLoggedEvents(parseJsonLine(text) ?? {}).length > 0) return {}
+      question = withNeedsOf(question, text)
+    }
+  }
+  return question === NOTHING ? {} : question
+}
+
+const NOTHING: ClusterQuestion = { analyzers: [] }
+
+/**
+ * Adds the analyzers and namespaces that one request needs. If the text cannot be parsed without the cluster's objects,
+ * for example because it names a custom resource, the analyzers are guessed.
+ */
+function withNeedsOf({ analyzers = [], namespaces = [] }: ClusterQuestion, text: string): ClusterQuestion {
+  const parsed = parseRequest(text, undefined, '')
+  const requests = 'requests' in parsed ? parsed.requests : []
+  const isAboutPodOrDriver = isPodError(text) || parseObjectError(text)?.type === 'immutable'
+  const guessedAnalyzers = isAboutPodOrDriver ? (['network-policy', 'csi-driver'] as const) : (['rbac'] as const)
+  const neededAnalyzers = requests.length > 0 ? requests.flatMap(findAnsweringAnalyzers) : guessedAnalyzers
+  return {
+    analyzers: [...new Set([...analyzers, ...neededAnalyzers])],
+    // Only the first namespaces are kept: each costs one kubectl call per resource, and a log can name hundreds.
+    namespaces:
+      namespaces.length > 0 ? namespaces : [...new Set(requests.flatMap(listRequestNamespaces).filter(isDns1123Label))],
+  }
+}

@@ -1,0 +1,60 @@
+/** Utilities for editing source files. */
+import { groupBy } from '../../../base/group-by.ts'
+import type { KubernetesObject } from '../../../objects/object.ts'
+import { installedChartOf } from '../../../workspace/charts/install.ts'
+import { resolvePath, toFolderPrefix } from '../../../workspace/files/paths.ts'
+import type { Snapshot } from '../../../workspace/snapshot/snapshot.ts'
+import type { Json } from '../../../yaml/change.ts'
+import { applyEdits, type SpanEdit } from '../../../yaml/edit/edit.ts'
+import type { Path } from '../../../yaml/path.ts'
+
+/** An edit of a file's text. An edit of a file that does not exist creates it. */
+export interface FileEdit extends SpanEdit {
+  uri: string
+}
+
+/** Applies edits in memory and returns the new text of each edited file, by URI. */
+export const applyFileEdits = (edits: readonly FileEdit[], { files }: Snapshot): Map<string, string> =>
+  new Map(
+    Array.from(
+      groupBy(edits, ({ uri }) => uri),
+      ([uri, fileEdits]) => [uri, applyEdits(files.get(uri)?.text() ?? '', fileEdits)],
+    ),
+  )
+
+export const isInFolder = (uri: string, folder: string): boolean => resolvePath(uri).startsWith(toFolderPrefix(folder))
+
+/**
+ * Returns the file offset of `written`, a source document of `built`. Returns undefined if the document is not editable
+ * because it is in a string, an archive, a vendored chart or command output.
+ */
+export function findDocumentOffset(
+  written: KubernetesObject,
+  built: KubernetesObject,
+  { files }: Snapshot,
+): number | undefined {
+  const file = files.get(written.uri)
+  const isDependency = installedChartOf(built)?.chart.vendoredFolders.some(folder => isInFolder(written.uri, folder))
+  if (written.embedding || file?.outputOf || file?.path.endsWith('.tgz') || isDependency) return undefined
+  return file?.stream().documents.find(({ document }) => document === written.outer)?.offset
+}
+
+export const placeEditsInFile = (uri: string, offset: number | undefined, edits: readonly SpanEdit[]): FileEdit[] =>
+  offset === undefined
+    ? []
+    : edits.map(({ span, newText }) => ({ uri, newText, span: { start: span.start + offset, end: span.end + offset } }))
+
+/**
+ * Maps each string in a JSON value. `map` receives the key path without list indexes, and returns undefined to remove
+ * the entry.
+ */
+export const mapStrings = (value: Json, map: (text: string, keys: Path) => string | undefined, keys: Path = []): Json =>
+  mapScalars(value, (scalar, path) => (typeof scalar === 'string' ? (map(scalar, path) ?? null) : scalar), keys)
+
+/** Maps each scalar in a JSON value. `map` returns null to remove a mapping entry. */
+export function mapScalars(value: Json, map: (scalar: Json, keys: Path) => Json, keys: Path = []): Json {
+  if (Array.isArray(value)) return value.map(item => mapScalars(item, map, keys))
+  if (typeof value !== 'object' || value === null) return map(value, keys)
+  const entries = Object.entries(value).map(([key, child]) => [key, mapScalars(child, map, [...keys, key])])
+  return Object.fromEntries(entries.filter(([, child]) => child !== null))
+}

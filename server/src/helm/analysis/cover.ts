@@ -1,0 +1,274 @@
+/**
+ * Searches for values that make a chart run given statements, like generating test inputs to cover changed code. A
+ * switch is a boolean value, or a word that the template compares a value with.
+ */
+
+import { distinctBy } from '../../base/distinct-by.ts'
+import { INPUT_LIMITS } from '../../base/limits.ts'
+import type { Task } from '../../base/task.ts'
+import type { LoadedChart } from '../load/load.ts'
+import { type Budget, createRenderBudget, RenderError } from '../model/failure.ts'
+import { attemptWithinRepository, type RepositoryBudget } from '../model/repository-budget.ts'
+import type { ChartFile, Release } from '../model/types.ts'
+import type { Statement } from '../template/parse.ts'
+import { buildCallGraph, isControlStatement, type PathToStatement, type PlacedStatement } from './call-graph.ts'
+import { type Assignment, type BranchTrace, traceBranches } from './trace-branches.ts'
+
+export interface CoverageGoal {
+  targetStatement: PlacedStatement
+  /** Also search for values that change the statement's result: a condition's other branch, or an action's booleans. */
+  needsBothBranches: boolean
+  /** The statement itself is unchanged, so it is not reported if no values reach it. */
+  isOptional?: boolean
+  /** Also try dummy values, such as "x" for any string. Otherwise only switches are tried. */
+  canUseDummies?: boolean
+  /** The templates that must run the statement. By default any can, which for a common helper means rendering them all. */
+  templates?: ReadonlySet<ChartFile>
+}
+
+export interface Coverage {
+  renderings: CoveringValues[]
+  /** The statements for which no values were found, or not all were tried. */
+  unreached: PlacedStatement[]
+}
+
+/** The values for one further rendering. */
+export interface CoveringValues {
+  /** The arguments of --set. */
+  set: string[]
+  /** The values only turn a block off. */
+  onlyDisables: boolean
+}
+
+/**
+ * Runs templates with extra assignments and records their branches; undefined if a template fails or the budget is
+ * exhausted.
+ */
+type Trace = (assignments: readonly Assignment[], templates: ReadonlySet<ChartFile>) => BranchTrace | undefined
+
+interface Attempt {
+  assignments: readonly Assignment[]
+  trace: BranchTrace
+}
+
+/** The results for the goals that were searched so far. */
+interface CoverageProgress {
+  /** The attempts that reached a goal. Later goals can reuse them. */
+  successes: Attempt[]
+  /** Keyed by the joined --set arguments. */
+  renderings: Map<string, CoveringValues>
+  unreached: PlacedStatement[]
+  /** The statements that run, but for which not all values that could change their result were tried. */
+  undecided: PlacedStatement[]
+}
+
+/**
+ * Finds sets of --set arguments that together run every goal statement: "rbac.create=true" for a line inside `if
+ * .Values.rbac.create`. Earlier sets are reused where possible. Once `searchBudget` is used up, the remaining searches
+ * fail, and their goals are reported as unreached.
+ */
+export function* coverStatements(
+  chart: LoadedChart,
+  release: Release,
+  goals: readonly CoverageGoal[],
+  repositoryBudget: RepositoryBudget,
+  searchBudget: Budget = { steps: Number.POSITIVE_INFINITY },
+): Task<Coverage> {
+  const graph = buildCallGraph(chart)
+  const progress: CoverageProgress = { successes: [], renderings: new Map(), unreached: [], undecided: [] }
+  const withRecentTraces = createTraceCache()
+  for (const goal of goals) {
+    const path = graph.pathTo(goal.targetStatement)
+    const templates = new Set([...path.templates].filter(file => goal.templates?.has(file) ?? true))
+    const trace = withRecentTraces(createTrace(chart, release, repositoryBudget, searchBudget))
+    yield* coverGoal(progress, goal, { ...path, templates }, trace)
+  }
+  return { renderings: [...progress.renderings.values()], unreached: [...progress.unreached, ...progress.undecided] }
+}
+
+/**
+ * Searches for --set arguments that make one template statement run, and records them in `progress`. With
+ * `needsBothBranches`, it also records arguments that flip the statement's condition. A failed search is only recorded
+ * if the goal is not optional.
+ */
+function* coverGoal(
+  progress: CoverageProgress,
+  { targetStatement, needsBothBranches, isOptional = false, canUseDummies = false }: CoverageGoal,
+  path: PathToStatement,
+  trace: Trace,
+): Task<void> {
+  const { statement } = targetStatement
+  const canAddRendering = progress.renderings.size < INPUT_LIMITS.alternatives
+  let successfulAttempt = progress.successes.find(attempt => attempt.trace.reached.has(statement))
+  if (!successfulAttempt && canAddRendering && !isInUnreachedBranch(progress, targetStatement)) {
+    successfulAttempt = yield* findValuesToReach(statement, path, trace, canUseDummies)
+    if (successfulAttempt) progress.successes.push(successfulAttempt)
+  }
+  if (!successfulAttempt) {
+    if (!isOptional) progress.unreached.push(targetStatement)
+    return
+  }
+  addRendering(progress, successfulAttempt.assignments)
+  if (!needsBothBranches) return
+
+  const flips = canAddRendering ? yield* findFlips(statement, successfulAttempt, path, trace) : undefined
+  if (!flips?.isComplete && !isOptional) progress.undecided.push(targetStatement)
+  for (const { assignments, onlyDisables } of flips?.found ?? []) addRendering(progress, assignments, onlyDisables)
+}
+
+/** Records that the chart must be rendered with these --set assignments. Without any, the default rendering is enough. */
+function addRendering(
+  { renderings }: CoverageProgress,
+  assignments: readonly Assignment[],
+  onlyDisables = false,
+): void {
+  const set = assignments.map(formatAssignment)
+  if (set.length === 0 || (onlyDisables && renderings.has(set.join()))) return
+  renderings.set(set.join(), { set, onlyDisables })
+}
+
+/** Checks whether the search already failed for a statement of the same branch, and so would fail again. */
+const isInUnreachedBranch = ({ unreached }: CoverageProgress, statement: PlacedStatement): boolean =>
+  unreached.some(failed => failed.file === statement.file && isSameBranch(failed, statement))
+
+const isSameBranch = (a: PlacedStatement, b: PlacedStatement): boolean =>
+  a.definition === b.definition && a.parent?.control === b.parent?.control && a.parent?.branch === b.parent?.branch
+
+const formatAssignment = ({ path, text }: Assignment): string => `${path}=${text}`
+
+/**
+ * Returns a function that renders templates with extra --set assignments, and reports which branches ran. It returns
+ * undefined if rendering fails or a budget is used up. All its calls share one render budget.
+ */
+function createTrace(
+  chart: LoadedChart,
+  release: Release,
+  repositoryBudget: RepositoryBudget,
+  searchBudget: Budget,
+): Trace {
+  const budget = createRenderBudget()
+  return (assignments, templates) => {
+    if (budget.steps < 0 || searchBudget.steps < 0) return undefined
+    const stepsBefore = budget.steps
+    const values = [...release.values, ...assignments.map(assignment => ({ set: formatAssignment(assignment) }))]
+    const result = attemptWithinRepository(repositoryBudget, budget, () =>
+      traceBranches(chart, { ...release, values }, templates),
+    )
+    searchBudget.steps -= stepsBefore - budget.steps
+    return result instanceof RenderError ? undefined : result
+  }
+}
+
+/** The searches for neighboring statements start with the same attempts. Only some are kept, because each has all values. */
+function createTraceCache(): (trace: Trace) => Trace {
+  const recent = new Map<string, BranchTrace>()
+  return trace => (assignments, templates) => {
+    const key = JSON.stringify([assignments.map(formatAssignment), Array.from(templates, ({ path }) => path)])
+    const result = recent.get(key) ?? trace(assignments, templates)
+    if (recent.size > INPUT_LIMITS.alternatives) recent.clear()
+    if (result) recent.set(key, result)
+    return result
+  }
+}
+
+/** Returns one extended copy of `assignments` for each alternative whose path is not set yet. */
+const extensionsOf = (assignments: readonly Assignment[], alternatives: readonly Assignment[]): Assignment[][] =>
+  distinctBy(alternatives, formatAssignment)
+    .filter(alternative => !assignments.some(({ path }) => path === alternative.path))
+    .map(alternative => [...assignments, alternative])
+
+/**
+ * Finds values that make a statement run, by best-first search. Prefers the candidates that pass the most conditions on
+ * the path to the statement, and then those with the fewest assignments.
+ */
+function* findValuesToReach(
+  targetStatement: Statement,
+  { templates, branches }: PathToStatement,
+  trace: Trace,
+  canUseDummies: boolean,
+): Task<Attempt | undefined> {
+  const queue: { assignments: readonly Assignment[]; progress: number }[] = [{ assignments: [], progress: 0 }]
+  for (let tries = 0; tries < INPUT_LIMITS.alternatives; tries++) {
+    const candidate = queue
+      .sort((a, b) => b.progress - a.progress || a.assignments.length - b.assignments.length)
+      .shift()
+    if (!candidate) break
+    const { assignments } = candidate
+    const result = trace(assignments, templates)
+    yield
+    if (!result) continue
+    if (result.reached.has(targetStatement)) {
+      if (canUseDummies || !isSwitchUsedAsData(assignments, result)) return { assignments, trace: result }
+      continue
+    }
+    const decisionsOnPath = result.decisions.filter(({ control }) => branches.has(control))
+    const passedConditions = new Set(
+      decisionsOnPath.flatMap(({ control, branch }) => (branches.get(control)?.has(branch) ? control : [])),
+    )
+    const blockingDecisions = distinctBy(
+      decisionsOnPath.filter(({ control }) => !passedConditions.has(control)),
+      ({ control }) => control,
+    )
+    const isSubchartDisabled = result.reached.size === 0
+    const alternatives = isSubchartDisabled
+      ? result.subchartToggles
+      : blockingDecisions.flatMap(decision => decision.alternatives())
+    const usable = alternatives.filter(({ isMadeUp }) => canUseDummies || !isMadeUp)
+    const progress = passedConditions.size + (isSubchartDisabled ? 0 : 1)
+    queue.push(
+      ...extensionsOf(assignments, usable).map(extendedAssignments => ({
+        assignments: extendedAssignments,
+        progress,
+      })),
+    )
+  }
+  return undefined
+}
+
+/**
+ * Checks whether the template also prints a new key that was set to `true`. The key is then not a switch: for example,
+ * `true` is not a realistic host name.
+ */
+const isSwitchUsedAsData = (assignments: readonly Assignment[], { usedAsValues }: BranchTrace): boolean =>
+  assignments.some(({ isNew, path }) => isNew && usedAsValues.has(path))
+
+/** The switches that change the result of a statement that already runs. */
+interface Flips {
+  found: { assignments: readonly Assignment[]; onlyDisables?: boolean }[]
+  /** False if other values can change it too, or there are too many switches to try. */
+  isComplete: boolean
+}
+
+/** `and` and `or` short-circuit, so one changed value can expose further operands. A second round tries those. */
+const FLIPS_IN_A_ROW = 2
+
+/** Finds the booleans that an action reads, or those that make a condition take its other branch. */
+function* findFlips(statement: Statement, start: Attempt, { templates }: PathToStatement, trace: Trace): Task<Flips> {
+  if (!isControlStatement(statement)) {
+    const sets = extensionsOf(start.assignments, start.trace.togglesOf(statement))
+    return { found: sets.map(assignments => ({ assignments })), isComplete: true }
+  }
+  const decisionIn = ({ decisions }: BranchTrace) => decisions.find(({ control }) => control === statement)
+  const flips: Flips = { found: [], isComplete: true }
+  const queue = [{ assignments: start.assignments, decision: decisionIn(start.trace), earlier: new Set<string>() }]
+  let tries = 0
+  for (const { assignments, decision, earlier } of queue) {
+    if (!decision || assignments.length - start.assignments.length >= FLIPS_IN_A_ROW) continue
+    const alternatives = decision.alternatives()
+    flips.isComplete &&= alternatives.every(({ isMadeUp }) => !isMadeUp)
+    const paths = new Set([...earlier, ...alternatives.map(({ path }) => path)])
+    const untried = alternatives.filter(({ path, isMadeUp }) => !isMadeUp && !earlier.has(path))
+    for (const extended of extensionsOf(assignments, untried)) {
+      if (++tries > INPUT_LIMITS.alternatives) return { ...flips, isComplete: false }
+      const result = trace(extended, templates)
+      const newDecision = result && decisionIn(result)
+      if (!result) flips.isComplete = false
+      const onlyDisables = newDecision?.branch === 'otherwise' && statement.otherwise.length === 0
+      if (newDecision && newDecision.branch !== decision.branch)
+        flips.found.push({ assignments: extended, onlyDisables })
+      queue.push({ assignments: extended, decision: newDecision, earlier: paths })
+      yield
+    }
+  }
+  return flips
+}

@@ -1,0 +1,262 @@
+/**
+ * Finds the values that a chart offers for changing its policies. They are found by trial rendering, never guessed from
+ * their names.
+ */
+
+import { distinctBy } from '../../base/distinct-by.ts'
+import { groupBy } from '../../base/group-by.ts'
+import { INPUT_LIMITS } from '../../base/limits.ts'
+import { flatMapTask, type Task } from '../../base/task.ts'
+import type { Json } from '../../yaml/change.ts'
+import { parseDocument } from '../../yaml/parse/parse-document.ts'
+import type { Node } from '../../yaml/tree.ts'
+import { attemptWithBudget, createRenderBudget, RenderError } from '../model/failure.ts'
+import { toJson } from '../model/format.ts'
+import { applySetArgument } from '../model/read-values.ts'
+import { attemptWithinRepository } from '../model/repository-budget.ts'
+import type { ChartFile, Release } from '../model/types.ts'
+import type { Value } from '../model/value.ts'
+import { copyDict, type Dict, helmValueAt, type Item, isDict, isList } from '../model/value.ts'
+import type { Chart } from '../render/chart.ts'
+import { collectDefinitions, hasRenderedContent, planRendering, runTemplate } from '../render/plan.ts'
+import type { Statement } from '../template/parse.ts'
+import { buildCallGraph, isControlStatement } from './call-graph.ts'
+import { type Coverage, type CoverageGoal, coverStatements } from './cover.ts'
+import { countInOutput, listRenamedItems } from './printed-items.ts'
+import { collectPathPrefixes, escapeSetKey } from './value-paths.ts'
+
+export interface ValueChange {
+  keys: readonly string[]
+  value: Json
+  /** For a list: the items at its end that are new. */
+  addedItems?: readonly Json[]
+}
+
+/** The templates of one release that are searched. */
+export interface ValueSearch {
+  chart: Chart
+  release: Release
+  templates: ReadonlySet<ChartFile>
+  /** If set, a list of values only counts if its items reach an object of these kinds. */
+  kinds?: readonly string[]
+}
+
+/** Lists a goal for each conditional statement of the searched templates that passes `isWanted`. */
+function listConditionalStatements(
+  { chart, templates }: ValueSearch,
+  isWanted: (statement: Statement) => boolean,
+): CoverageGoal[] {
+  const graph = buildCallGraph(chart.loaded)
+  return graph.statements
+    .filter(({ statement, parent }) => parent && !isControlStatement(statement) && isWanted(statement))
+    .filter(targetStatement => [...graph.pathTo(targetStatement).templates].some(file => templates.has(file)))
+    .map(targetStatement => ({ targetStatement, needsBothBranches: false }))
+}
+
+/**
+ * Finds values that make the searched templates print all that they can. Some are dummies, so the output only shows
+ * what a chart could contain, and never what a release has.
+ */
+export function coverTemplates(search: ValueSearch): Task<Coverage> {
+  const { chart, release } = search
+  const goals = listConditionalStatements(search, () => true).map(goal => ({ ...goal, canUseDummies: true }))
+  return coverStatements(chart.loaded, release, goals, chart.budget)
+}
+
+/** The result of a toggle search. Each toggle is a set of values that enables a disabled part of a template. */
+export interface Toggles<Setting> {
+  toggles: Setting[][]
+  /** The search has used up its budget, so there can be more. */
+  isCut: boolean
+}
+
+/** Finds the --set arguments that enable each disabled block of template text that passes `isPromising`. */
+export function* findToggleArguments(
+  search: ValueSearch,
+  isPromising: (text: string) => boolean,
+): Task<Toggles<string>> {
+  const budget = { steps: INPUT_LIMITS.valueSearchSteps }
+  const goals = listConditionalStatements(search, statement => hasText(statement, isPromising)).map(goal => ({
+    ...goal,
+    templates: search.templates,
+  }))
+  const { renderings } = yield* coverStatements(search.chart.loaded, search.release, goals, search.chart.budget, budget)
+  const sets = renderings.map(({ set }) => set)
+  return { toggles: distinctBy(sets, set => set.toSorted().join()), isCut: budget.steps < 0 }
+}
+
+/** Finds the --set arguments ("networkPolicy.enabled=true") that make a template with empty output render an object. */
+export function* findArgumentsToEnable(
+  chart: Chart,
+  release: Release,
+  template: ChartFile,
+): Task<string[] | undefined> {
+  const graph = buildCallGraph(chart.loaded)
+  const textStatements = graph.statementsIn(template).filter(({ statement }) => hasText(statement, hasRenderedContent))
+  // If the template has no "kind:" line, the object's text may be in a helper that it includes.
+  const listIncludedTexts = () =>
+    graph.statements
+      .filter(({ statement }) => hasText(statement, text => /^(?:apiVersion|kind):/m.test(text)))
+      .filter(targetStatement => graph.pathTo(targetStatement).templates.has(template))
+  const kindStatements = textStatements.filter(({ statement }) => hasText(statement, text => /^kind:/m.test(text)))
+  for (const targetStatement of kindStatements.length > 0
+    ? kindStatements
+    : [...textStatements.slice(0, 1), ...listIncludedTexts()]) {
+    const goals = [{ targetStatement, needsBothBranches: false }]
+    const [rendering] = (yield* coverStatements(chart.loaded, release, goals, chart.budget)).renderings
+    if (rendering) return rendering.set
+  }
+  return undefined
+}
+
+const hasText = (statement: Statement, test: (text: string) => boolean): boolean =>
+  statement.type === 'text' && test(statement.text)
+
+/** Like `findToggleArguments`, but returns changes for a values file. */
+export function* findToggleValues(
+  search: ValueSearch,
+  isPromising: (text: string) => boolean,
+): Task<Toggles<ValueChange>> {
+  const { toggles, isCut } = yield* findToggleArguments(search, isPromising)
+  const current = renderWithChanges({ ...search, templates: new Set() }, [])?.values
+  return { toggles: toggles.map(set => set.map(text => changeOf(text, current))), isCut }
+}
+
+/**
+ * Converts a --set argument with one key to a values change: "a.b=true" becomes `{ keys: ['a', 'b'], value: true }`. A
+ * list is appended to the current list, because the template's condition only tests for membership.
+ */
+function changeOf(setArgument: string, currentValues: Dict | undefined): ValueChange {
+  const keys: string[] = []
+  const root: Dict = new Map()
+  attemptWithBudget(createRenderBudget(), () => applySetArgument(root, setArgument, false))
+  let value: Value = root
+  while (isDict(value)) {
+    const [[key, item] = ['', { value: null }]]: Iterable<[string, Item]> = value
+    keys.push(key)
+    value = item.value
+  }
+  const json = asJson(value)
+  return Array.isArray(json) ? appendTo(keys, json, currentValues) : { keys, value: json }
+}
+
+/** Whether the release's values have a boolean for each of these --set arguments. */
+export function hasSwitches(chart: Chart, release: Release, set: readonly string[]): boolean {
+  const values = renderWithChanges({ chart, release, templates: new Set() }, [])?.values
+  return set.every(argument => typeof helmValueAt(values, changeOf(argument, undefined).keys) === 'boolean')
+}
+
+const asJson = (value: Value): Json => {
+  const text = attemptWithBudget(createRenderBudget(), () => toJson(value))
+  return typeof text === 'string' ? JSON.parse(text) : null
+}
+
+/** Helm merges maps but replaces lists, so a list has to repeat the items that it has now. */
+function appendTo(keys: readonly string[], addedItems: readonly Json[], current: Dict | undefined): ValueChange {
+  const present = asJson(helmValueAt(current, keys) ?? null)
+  return { keys, value: [...(Array.isArray(present) ? present : []), ...addedItems], addedItems }
+}
+
+/**
+ * Finds the lists in a chart's values, such as "rbac.extraRules", through which `items` reach the rendered output.
+ * Returns one appending change per list. `toggles`, such as "rbac.create=true", are applied first. If a template
+ * expects other keys, such as "peers" for "from", the items' keys are renamed to match.
+ */
+export function* findListValues(
+  search: ValueSearch,
+  items: readonly Json[],
+  toggles: readonly ValueChange[] = [],
+): Task<ValueChange[]> {
+  const baseRendering = renderWithChanges(search, toggles)
+  if (!baseRendering) return []
+  const countsBefore = countInOutput(baseRendering.output, items, search.kinds)
+  const printsItems = (change: ValueChange, onRead?: OnRead) => {
+    const output = renderWithChanges(search, [...toggles, change], onRead)?.output ?? baseRendering.output
+    return (
+      output !== baseRendering.output &&
+      countInOutput(output, items, search.kinds).every((count, i) => count > (countsBefore[i] ?? 0))
+    )
+  }
+  // A list that is read as often without the toggles is found by the search without them.
+  const readsWithoutToggles = toggles.length > 0 ? renderWithChanges(search, [])?.readsByList : undefined
+  const lists = [...baseRendering.readsByList].filter(([path, reads]) => readsWithoutToggles?.get(path) !== reads)
+  return yield* flatMapTask(lists, ([path]) => {
+    const { keys } = changeOf(`${path}=true`, undefined)
+    const { onRead, missingKeys } = watchItemReads(items)
+    if (printsItems(appendTo(keys, items, baseRendering.values), onRead))
+      return [appendTo(keys, items, baseRendering.values)]
+    const variants = listRenamedItems(items, missingKeys).map(renamedItems =>
+      appendTo(keys, renamedItems, baseRendering.values),
+    )
+    return variants.filter(change => printsItems(change)).slice(0, 1)
+  })
+}
+
+type OnRead = (dict: Dict, key: string) => void
+
+/**
+ * Returns a read listener that collects the keys that a template looks up in `items` and does not find. The template
+ * gets copies, so an item is recognized by its set of keys.
+ */
+function watchItemReads(items: readonly Json[]): { onRead: OnRead; missingKeys: ReadonlySet<string> } {
+  const itemKeyLists = new Set(
+    items.map(item =>
+      Object.keys(item ?? {})
+        .sort()
+        .join(),
+    ),
+  )
+  const missingKeys = new Set<string>()
+  const onRead = (dict: Dict, key: string) => {
+    if (!dict.has(key) && itemKeyLists.has([...dict.keys()].sort().join())) missingKeys.add(key)
+  }
+  return { onRead, missingKeys }
+}
+
+/**
+ * Renders the searched templates with changed values; undefined if a template fails. `readsByList` counts how
+ * often each list or missing value was read, by its path.
+ */
+function renderWithChanges(
+  { chart, release, templates }: ValueSearch,
+  changes: readonly ValueChange[],
+  alsoOnRead?: OnRead,
+) {
+  const layer = { root: parseDocument(JSON.stringify(nestValues(changes))).root as Node, originOf: () => undefined }
+  const result = attemptWithinRepository(chart.budget, createRenderBudget(), () => {
+    const plan = planRendering(chart.loaded, { ...release, values: [...release.values, layer] })
+    const [pathPrefixByDict, definitions, values] = [
+      collectPathPrefixes(plan.values),
+      collectDefinitions(plan),
+      copyDict(plan.values),
+    ]
+    const readsByList = new Map<string, number>()
+    const onRead = (dict: Dict, key: string) => {
+      alsoOnRead?.(dict, key)
+      const value = dict.get(key)?.value ?? null
+      if (!pathPrefixByDict.has(dict) || (value !== null && !isList(value))) return
+      const path = pathPrefixByDict.get(dict) + escapeSetKey(key)
+      readsByList.set(path, (readsByList.get(path) ?? 0) + 1)
+    }
+    const searchedTemplates = plan.templates.filter(({ file }) => templates.has(file))
+    const output = searchedTemplates
+      .map(template => runTemplate(template, definitions, { onRead }).text)
+      .join('\n---\n')
+    return { values, readsByList, output }
+  })
+  return result instanceof RenderError ? undefined : result
+}
+
+type JsonMap = { [key: string]: Json }
+
+/** The changes as the content of a file of values. */
+export function nestValues(changes: readonly ValueChange[]): JsonMap {
+  const entries = Array.from(
+    groupBy(changes, ({ keys }) => keys[0] ?? ''),
+    ([key, below]) => {
+      const leaf = below.findLast(({ keys }) => keys.length === 1)
+      return [key, leaf ? leaf.value : nestValues(below.map(change => ({ ...change, keys: change.keys.slice(1) })))]
+    },
+  )
+  return Object.fromEntries(entries)
+}

@@ -1,0 +1,167 @@
+/** Runs templates and records each branch taken, together with the value changes that could flip it. */
+
+import { distinctBy } from '../../base/distinct-by.ts'
+import type { LoadedChart } from '../load/load.ts'
+import { readTextValue } from '../load/metadata.ts'
+import type { ChartFile, Release } from '../model/types.ts'
+import { type Dict, isDict, isList, isTruthy, type Value } from '../model/value.ts'
+import { collectDefinitions, planRendering, runTemplate } from '../render/plan.ts'
+import type { Branch, Tracer } from '../template/execute.ts'
+import type { Control, Statement } from '../template/parse.ts'
+import { listOperands } from './call-graph.ts'
+import { collectPathPrefixes, escapeSetKey } from './value-paths.ts'
+
+/** An argument of --set. */
+export interface Assignment {
+  /** "rbac.create" */
+  path: string
+  text: string
+  /** The value is a dummy that only has the right truthiness for a condition, and is not usable in a real release. */
+  isMadeUp?: boolean
+  /** The values lack the key, so only its use shows whether it is a boolean. */
+  isNew?: boolean
+}
+
+export interface Decision {
+  control: Control
+  branch: Branch
+  /** The assignments that may select the other branch, the most likely first. */
+  alternatives(): Assignment[]
+}
+
+export interface BranchTrace {
+  reached: ReadonlySet<Statement>
+  decisions: readonly Decision[]
+  /** The value paths that were read outside of an "if" condition. */
+  usedAsValues: ReadonlySet<string>
+  /** The opposite of each boolean that an action has read, as for "ternary". */
+  togglesOf(action: Statement): Assignment[]
+  /** Assignments that enable whole subcharts through their dependency conditions. */
+  subchartToggles: readonly Assignment[]
+}
+
+interface Read {
+  path: string
+  value: Value
+}
+
+/**
+ * Runs `templates`, and records the statements that ran and the branch that each condition took. Each decision can
+ * propose --set assignments that may flip it, based on the values that it read. Throws a RenderError if a template
+ * fails.
+ */
+export function traceBranches(chart: LoadedChart, release: Release, templates: ReadonlySet<ChartFile>): BranchTrace {
+  const plan = planRendering(chart, release)
+  const [pathPrefixByDict, definitions] = [collectPathPrefixes(plan.values), collectDefinitions(plan)]
+  const reachedStatements = new Set<Statement>()
+  const decisions: Decision[] = []
+  const reads: Read[] = []
+  const constants: string[] = []
+  const startIndexes = new Map<Statement, { read: number; constant: number }>()
+
+  /** Where the reads of a statement end, without those of what it includes. */
+  const readEndIndexes = new Map<Statement, number>()
+  let previousStatement: Statement | undefined
+
+  const pathsReadOutsideConditions = new Set<string>()
+
+  function onRead(dict: Dict, key: string, isCondition: boolean): void {
+    if (!pathPrefixByDict.has(dict)) return
+    const path = pathPrefixByDict.get(dict) + escapeSetKey(key)
+    reads.push({ path, value: dict.get(key)?.value ?? null })
+    if (!isCondition) pathsReadOutsideConditions.add(path)
+  }
+  const tracer: Tracer = {
+    onStatement(statement) {
+      reachedStatements.add(statement)
+      startIndexes.set(statement, { read: reads.length, constant: constants.length })
+      if (previousStatement) readEndIndexes.set(previousStatement, reads.length)
+      previousStatement = statement
+    },
+    onConstant: text => void constants.push(text),
+    onBranch(control, branch) {
+      const { read: firstRead, constant } = startIndexes.get(control) ?? { read: 0, constant: 0 }
+      const [end, conditionConstants] = [reads.length, constants.slice(constant)]
+      // A variable, or a field that a helper has stored in the scope, was set from values that were read before.
+      const readsOfCondition = () => [
+        ...reads.slice(firstRead, end),
+        ...(usesVariable(control) || firstRead === end ? reads.slice(0, firstRead).reverse() : []),
+      ]
+      decisions.push({ control, branch, alternatives: () => alternativesTo(readsOfCondition(), conditionConstants) })
+    },
+  }
+  for (const template of plan.templates)
+    if (templates.has(template.file)) runTemplate(template, definitions, { onRead, tracer })
+  const togglesOf = (action: Statement) =>
+    alternativesTo(
+      reads
+        .slice(startIndexes.get(action)?.read, readEndIndexes.get(action))
+        .filter(({ value }) => typeof value === 'boolean'),
+      [],
+    )
+  return {
+    reached: reachedStatements,
+    decisions,
+    usedAsValues: pathsReadOutsideConditions,
+    togglesOf,
+    subchartToggles: listSubchartToggles(chart, '', templates),
+  }
+}
+
+/**
+ * Checks whether a condition uses a bare variable or ".", whose value was read earlier. Field accesses are recorded as
+ * reads directly.
+ */
+const usesVariable = (control: Control): boolean =>
+  listOperands(control).some(
+    operand => (operand.type === 'variable' || operand.type === 'dot') && operand.fields.length === 0,
+  )
+
+/** Lists the assignments that enable the subcharts with these templates. No other subchart can make them run. */
+function listSubchartToggles(chart: LoadedChart, prefix: string, templates: ReadonlySet<ChartFile>): Assignment[] {
+  return chart.dependencies.flatMap(({ name, key, fields }) => {
+    const subchart = chart.subcharts.find(candidate => candidate.name === name && hasTemplate(candidate, templates))
+    if (!subchart) return []
+    const [condition = ''] = readTextValue(fields, 'condition').trim().split(',')
+    return [
+      ...(condition === '' ? [] : [{ path: prefix + condition, text: 'true' }]),
+      ...listSubchartToggles(subchart, `${prefix}${escapeSetKey(key)}.`, templates),
+    ]
+  })
+}
+
+const hasTemplate = ({ files, subcharts }: LoadedChart, templates: ReadonlySet<ChartFile>): boolean =>
+  [...files.values()].some(file => templates.has(file)) || subcharts.some(subchart => hasTemplate(subchart, templates))
+
+function alternativesTo(reads: readonly Read[], constants: readonly string[]): Assignment[] {
+  const words = [...new Set(constants)].filter(text => /^[\w./:-]{1,60}$/.test(text))
+  // Skips intermediate maps: reading "a.b" also records a read of "a".
+  const leaves = reads.filter(({ path }, i) => !reads[i + 1]?.path.startsWith(`${path}.`))
+  return distinctBy(leaves, ({ path }) => path).flatMap(read => assignmentsFor(read, words))
+}
+
+/** A dummy string for conditions that only test for a non-empty value. */
+const PLACEHOLDER_VALUE = 'x'
+
+/**
+ * Proposes --set assignments that may flip a condition that has read this value. For `eq .Values.mode "ha"`,
+ * `conditionStrings` is ["ha"], and one proposal is mode=ha. A dummy only changes truthiness. "{a}" is a --set list.
+ */
+function assignmentsFor({ path, value }: Read, conditionStrings: readonly string[]): Assignment[] {
+  const assignEach = (texts: readonly string[]) => texts.map(text => ({ path, text }))
+  const assignDummy = (text: string, at = path): Assignment => ({ path: at, text, isMadeUp: true })
+  if (typeof value === 'boolean') return assignEach([String(!value)])
+  if (typeof value === 'string')
+    return [
+      ...assignEach(conditionStrings.filter(word => word !== value)),
+      assignDummy(value === '' ? PLACEHOLDER_VALUE : ''),
+    ]
+  if (value === null)
+    return [{ path, text: 'true', isNew: true }, ...assignEach(conditionStrings), assignDummy(`{${PLACEHOLDER_VALUE}}`)]
+  if (isDict(value))
+    return [value.size === 0 ? assignDummy(PLACEHOLDER_VALUE, `${path}.${PLACEHOLDER_VALUE}`) : assignDummy('null')]
+  if (!isList(value)) return [assignDummy(isTruthy(value) ? '0' : '1')]
+  const listAssignments = assignEach(conditionStrings.map(word => `{${word}}`))
+  if (value.length > 0) return [...listAssignments, assignDummy('null')]
+  return [...listAssignments, assignDummy(`{${PLACEHOLDER_VALUE}}`), assignDummy(PLACEHOLDER_VALUE, `${path}[0].name`)]
+}

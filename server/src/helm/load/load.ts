@@ -1,0 +1,263 @@
+/** Finds the files of a chart and of its dependencies, like Helm's chart/v2/loader after `helm dependency build`. */
+
+import type { RemoteChart } from '../../api/download.ts'
+import { INPUT_LIMITS } from '../../base/limits.ts'
+import { compareSemanticVersions, parseSemanticVersion, satisfiesConstraint } from '../../kubernetes/helm-constraint.ts'
+import { OVER_BUDGET, type RepositoryBudget } from '../model/repository-budget.ts'
+import type { ChartFile, Origin } from '../model/types.ts'
+import { unpackChartArchive } from './archive.ts'
+import { createHelmIgnoreReader } from './ignore.ts'
+import { type Dependency, type Metadata, readChartMetadata, withRequirements } from './metadata.ts'
+import { parseRemoteChart } from './remote-chart.ts'
+
+/** The files of a repository. */
+export interface ChartFiles {
+  at(path: string): ChartFile | undefined
+  /** The files in a folder, recursively; "" is the repository root. */
+  below(folder: string): readonly ChartFile[]
+  /** Each Chart.yaml. */
+  charts(): readonly ChartFile[]
+  /** The folder of a chart that was downloaded. `at` and `below` then know its files. */
+  downloaded?(source: RemoteChart): string | undefined
+  budget: RepositoryBudget
+}
+
+interface MissingChart {
+  reason: string
+  origin: Origin
+  remote?: RemoteChart | undefined
+}
+
+export interface LoadedChart extends Metadata {
+  folder: string
+  /** Its own files, by their path in the chart. */
+  files: ReadonlyMap<string, ChartFile>
+  subcharts: readonly LoadedChart[]
+  /** Why each dependency is not among the subcharts, by its name or alias. */
+  missing: ReadonlyMap<string, MissingChart>
+  /** Where to report problems: the start of Chart.yaml or, for an archived chart, the parent's dependency entry. */
+  origin: Origin
+  isArchived: boolean
+  /** The chart was found elsewhere in the repository, as a stand-in for a missing dependency, or is a subchart of one. */
+  isBorrowed: boolean
+}
+
+interface Loader {
+  repository: ChartFiles
+  /** The files outside of archives that were used. */
+  read: Set<ChartFile>
+  charts: number
+}
+
+interface Context {
+  /** The folders of the ancestor charts. */
+  parents: readonly string[]
+  isBorrowed: boolean
+  /** The chart is in its parent's charts/, as a folder or an archive. */
+  isBundled?: boolean
+  archive?: Origin | undefined
+}
+
+export const createChartLoader = (repository: ChartFiles): Loader => ({
+  repository,
+  read: new Set(),
+  charts: 0,
+})
+
+const inFolder = (folder: string, path: string): string => (folder === '' ? path : `${folder}/${path}`)
+const folderOf = ({ path }: ChartFile): string => path.slice(0, Math.max(path.lastIndexOf('/'), 0))
+
+export function hasMatchingVersion({ version }: Pick<Metadata, 'version'>, constraint: string): boolean {
+  const parsed = parseSemanticVersion(version)
+  return parsed !== undefined && satisfiesConstraint(parsed, constraint) === true
+}
+
+/**
+ * Loads the chart in a folder, or returns the reason why it cannot be loaded. Its .helmignore also applies to the
+ * folders in its charts/.
+ */
+export function loadChartFolder(loader: Loader, folder: string, context: Context): LoadedChart | string {
+  const { repository, read: usedFiles } = loader
+  const chartFile = repository.at(inFolder(folder, 'Chart.yaml'))
+  if (!chartFile) return `${inFolder(folder, 'Chart.yaml')} is not in these files`
+  if (context.parents.includes(folder)) return `the chart in ${folder || '.'} depends on itself`
+  // A downloaded chart is an archive that the cache has unpacked, and Helm does not apply .helmignore to archives.
+  const isPackaged = chartFile.download?.source.type === 'chart'
+  const ignoreFile = isPackaged ? undefined : repository.at(inFolder(folder, '.helmignore'))
+  const rules = ignoreFile && createHelmIgnoreReader(repository.budget)(ignoreFile)
+  const isIgnored = (path: string) => !isPackaged && (path.startsWith('templates/.') || rules?.isIgnored(path))
+  const prefixLength = inFolder(folder, '').length
+  const files = repository.below(folder).filter(file => file === chartFile || !isIgnored(file.path.slice(prefixLength)))
+  for (const file of ignoreFile ? [ignoreFile, ...files] : files) usedFiles.add(file)
+  const chart = loadFiles(loader, folder, files, context)
+  return typeof chart === 'string' || !rules?.error ? chart : { ...chart, error: rules.error }
+}
+
+function loadArchive(loader: Loader, archive: ChartFile, context: Context): LoadedChart | string {
+  const files = unpackChartArchive(archive, loader.repository.budget)
+  if (files === 'damaged') return `${archive.path} is damaged`
+  if (files === 'too large') return OVER_BUDGET.unpackedBytes
+  return loadFiles(loader, archive.path, files, context)
+}
+
+/** Resolves a file:// path against a folder. Returns undefined for an absolute path, which is machine-specific. */
+function resolve(folder: string, path: string): string | undefined {
+  const parts = folder === '' ? [] : folder.split('/')
+  for (const part of path.split('/')) {
+    if (part === '..' && parts.length > 0 && parts.at(-1) !== '..') parts.pop()
+    else if (part !== '.' && part !== '') parts.push(part)
+  }
+  return path.startsWith('/') ? undefined : parts.join('/')
+}
+
+/**
+ * Finds the folder of a chart elsewhere in the repository that can stand in for a missing dependency (a "borrowed"
+ * chart). Prefers the highest matching version, then the nearest folder. Skips wrapper charts that depend on a chart of
+ * their own name.
+ */
+function findChartToBorrow(
+  { repository }: Loader,
+  { name, version }: Dependency,
+  parents: readonly string[],
+): string | undefined {
+  const parentFolder = parents.at(-1) ?? ''
+  const matchingCharts = repository.charts().flatMap(file => {
+    const [chart, folder] = [readChartMetadata(file), folderOf(file)]
+    const matchingVersion =
+      chart.name === name && hasMatchingVersion(chart, version || '*') && parseSemanticVersion(chart.version)
+    if (
+      !matchingVersion ||
+      parents.includes(folder) ||
+      chart.dependencies.some(otherDependency => otherDependency.name === name)
+    )
+      return []
+    // `shared` is the length of the common path prefix. The appended "\0" guarantees a mismatch.
+    return {
+      folder,
+      parsed: matchingVersion,
+      shared: [...`${folder}\0`].findIndex((char, i) => char !== parentFolder[i]),
+    }
+  })
+  return matchingCharts.sort(
+    (a, b) => compareSemanticVersions(b.parsed, a.parsed) || b.shared - a.shared || (a.folder < b.folder ? -1 : 1),
+  )[0]?.folder
+}
+
+/**
+ * Loads a dependency that is not in charts/, or returns the reason why it is missing. A file:// dependency comes from
+ * its path. Others come from a matching chart in the repository, or else from the download cache.
+ */
+function loadDependency(
+  loader: Loader,
+  folder: string,
+  dependency: Dependency,
+  remote: RemoteChart | undefined,
+  context: Context,
+): LoadedChart | string {
+  const { name, version, repository } = dependency
+  const { parents, isBorrowed } = context
+  if (repository.startsWith('file://')) {
+    const targetPath = resolve(folder, repository.slice('file://'.length))
+    if (targetPath === undefined) return `${repository} is not in these files`
+    const chart = loadChartFolder(loader, targetPath, { parents, isBorrowed })
+    return typeof chart === 'string' || chart.name === name ? chart : `the chart in ${targetPath} is not named ${name}`
+  }
+  const borrowedFolder = findChartToBorrow(loader, dependency, parents)
+  if (borrowedFolder !== undefined) return loadChartFolder(loader, borrowedFolder, { parents, isBorrowed: true })
+  const downloadFolder = remote && loader.repository.downloaded?.(remote)
+  if (downloadFolder === undefined) return `no chart ${`${name} ${version}`.trim()} is in these files`
+  return loadChartFolder(loader, downloadFolder, { parents, isBorrowed: false })
+}
+
+/**
+ * Returns the download source of a dependency. Like `helm dependency build`, uses the locked version if it satisfies
+ * the constraint.
+ */
+function sourceOf({ name, version, repository }: Dependency, files: LoadedChart['files']): RemoteChart | undefined {
+  const lockFile = files.get('Chart.lock') ?? files.get('requirements.lock')
+  const locked = (lockFile ? readChartMetadata(lockFile).dependencies : []).find(
+    entry => entry.name === name && entry.repository === repository && hasMatchingVersion(entry, version || '*'),
+  )
+  return parseRemoteChart(repository, name, locked?.version ?? version)
+}
+
+/** Separates a chart's own files from its subcharts' files, which are grouped by their folder or archive in charts/. */
+function groupFiles(folder: string, folderFiles: readonly ChartFile[]) {
+  const files = new Map<string, ChartFile>()
+  const filesBySubchart = new Map<string, ChartFile[]>()
+  for (const file of folderFiles) {
+    const path = file.path.slice(inFolder(folder, '').length)
+    const subchartEntry = /^charts\/([^/]+)/.exec(path)?.[1]
+    if (subchartEntry === undefined || path.endsWith('.prov')) files.set(path, file)
+    else if (!/^[_.]/.test(subchartEntry) && !filesBySubchart.get(subchartEntry)?.push(file))
+      filesBySubchart.set(subchartEntry, [file])
+  }
+  return { files, packed: filesBySubchart }
+}
+
+/** Helm also accepts a subchart with only requirements.yaml. It cannot be loaded here, and is reported as missing. */
+const hasMetadata = (folder: string, files: readonly ChartFile[]): boolean =>
+  files.some(({ path }) => path === `${folder}/Chart.yaml` || path === `${folder}/requirements.yaml`)
+
+/**
+ * Builds a chart from its files, or returns the reason for the failure. Loads the subcharts in charts/ first, and then
+ * resolves the remaining dependencies, unless the chart is itself in charts/.
+ */
+function loadFiles(
+  loader: Loader,
+  folder: string,
+  folderFiles: readonly ChartFile[],
+  context: Context,
+): LoadedChart | string {
+  if (++loader.charts > INPUT_LIMITS.chart.subcharts)
+    return `the chart has more than ${INPUT_LIMITS.chart.subcharts} subcharts`
+  const { files, packed: filesBySubchart } = groupFiles(folder, folderFiles)
+  const [chartFile, requirements] = [files.get('Chart.yaml'), files.get('requirements.yaml')]
+  if (!chartFile) return `${inFolder(folder, 'Chart.yaml')} is not in these files`
+  const chartYamlMetadata = readChartMetadata(chartFile)
+  const metadata = requirements
+    ? withRequirements(chartYamlMetadata, readChartMetadata(requirements))
+    : chartYamlMetadata
+  const { dependencies } = metadata
+  const origin = context.archive ?? { file: chartFile, start: 0, end: 0 }
+  const originOf = (dependency: Dependency | undefined): Origin =>
+    context.archive ?? (dependency ? { file: dependency.file, ...dependency.span } : origin)
+  const subchartContext = { ...context, parents: [...context.parents, folder] }
+  const bundledContext = { ...subchartContext, isBundled: true }
+  const subcharts: LoadedChart[] = []
+  const missingCharts = new Map<string, MissingChart>()
+  for (const [entry, subchartFiles] of filesBySubchart) {
+    const path = inFolder(folder, `charts/${entry}`)
+    // An entry of charts/ is a subchart if it is a .tgz file, or a folder with chart metadata.
+    const file = subchartFiles.find(file => file.path === path)
+    if (file ? !entry.endsWith('.tgz') : !hasMetadata(path, subchartFiles)) continue
+    // The dependency "redis" matches the entries "redis", "redis.tgz" and "redis-1.2.3.tgz".
+    const dependency = dependencies.find(
+      ({ name }) => entry.startsWith(name) && /^(?:-v?\d|\.tgz$|$)/.test(entry.slice(name.length)),
+    )
+    const chart = file
+      ? loadArchive(loader, file, { ...bundledContext, archive: originOf(dependency) })
+      : loadFiles(loader, path, subchartFiles, bundledContext)
+    if (typeof chart === 'string')
+      missingCharts.set(dependency?.key ?? entry, { reason: chart, origin: originOf(dependency) })
+    else subcharts.push(chart)
+  }
+  const bundledNames = new Set(subcharts.map(({ name }) => name))
+  // Helm 4.2 neither fetches the dependencies of a chart in charts/ (pkg/downloader/manager.go), nor requires them
+  // (CheckDependencies in pkg/action/install.go).
+  for (const dependency of context.isBundled ? [] : dependencies) {
+    const { name, key, version } = dependency
+    if (
+      bundledNames.has(name) ||
+      missingCharts.has(key) ||
+      subcharts.some(chart => chart.name === name && hasMatchingVersion(chart, version))
+    )
+      continue
+    const remote = sourceOf(dependency, files)
+    const chart = loadDependency(loader, folder, dependency, remote, subchartContext)
+    if (typeof chart === 'string') missingCharts.set(key, { reason: chart, origin: originOf(dependency), remote })
+    else subcharts.push(chart)
+  }
+  const { isBorrowed, archive } = context
+  return { ...metadata, folder, files, subcharts, missing: missingCharts, origin, isArchived: !!archive, isBorrowed }
+}

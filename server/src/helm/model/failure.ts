@@ -1,0 +1,73 @@
+/** Render errors, and the step budget that limits a rendering. */
+import { INPUT_LIMITS } from '../../base/limits.ts'
+import type { Origin, RenderingGap } from './types.ts'
+
+export class RenderError extends Error {
+  /** The innermost place that is in a file. */
+  origin: Origin | undefined
+  readonly kind: RenderingGap['cause']
+
+  constructor(message: string, kind: RenderingGap['cause'] = 'failure', origin?: Origin) {
+    super(message)
+    this.kind = kind
+    this.origin = origin
+  }
+}
+
+/** Aborts the rendering in a case where Helm also fails. */
+export function failRendering(message: string): never {
+  throw new RenderError(message)
+}
+
+export function failAsUnsupported(subject: string): never {
+  throw new RenderError(`${subject} is not supported`, 'unsupported')
+}
+
+/**
+ * Converts any exception to a `RenderError`. Other exceptions are assumed to be a stack overflow (for example from a
+ * cyclic map) or an oversized string.
+ */
+export const toRenderError = (error: unknown): RenderError =>
+  error instanceof RenderError ? error : new RenderError('a value is too large or nested too deeply', 'unsupported')
+
+/** The steps that one rendering has left. */
+export interface Budget {
+  steps: number
+}
+
+export const createRenderBudget = (): Budget => ({ steps: INPUT_LIMITS.chart.steps })
+
+/** For reading one file. Aliases can make a small text a large value. */
+export const createBudgetForText = (text: string): Budget => ({
+  steps: Math.min(1_000 + 10 * text.length, INPUT_LIMITS.chart.steps),
+})
+
+/**
+ * The active budget is module state, because nearly every function spends steps. This is safe because
+ * `attemptWithBudget` is synchronous.
+ */
+let current: Budget = { steps: Number.POSITIVE_INFINITY }
+
+/** Runs `work` while `spendSteps` charges `budget`. An error is returned instead of thrown. */
+export function attemptWithBudget<T>(budget: Budget, work: () => T): T | RenderError {
+  const previousBudget = current
+  current = budget
+  try {
+    return work()
+  } catch (error) {
+    return toRenderError(error)
+  } finally {
+    current = previousBudget
+  }
+}
+
+/**
+ * Charges the active budget, and throws if it is exhausted. Call it before any work that can be much larger than its
+ * input.
+ */
+export function spendSteps(steps: number): void {
+  if (steps > 0) current.steps -= steps
+  if (current.steps < 0) throw new RenderError('the chart takes too many steps to render', 'unsupported')
+}
+
+export const spendCharacters = (length: number): void => spendSteps(length / 16)

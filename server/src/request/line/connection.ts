@@ -1,0 +1,289 @@
+import type { Connection, End } from '../../api/request.ts'
+import { isLoopbackIp, parseIp } from '../../kubernetes/ip.ts'
+import { isDns1123Label, isDns1123Subdomain, isLabelKey, isLabelValue } from '../../kubernetes/names.ts'
+import { EXAMPLES, type Rejected, requestProblem } from '../model/problem.ts'
+import type { RequestFiles } from '../model/request-files.ts'
+import { resolveResourceName } from '../model/resource-words.ts'
+import { type FieldType, isRequestMapping, isText, isTextMap } from '../model/value.ts'
+import type { Word } from '../model/words.ts'
+import { findWellKnownEnd } from './well-known-ends.ts'
+
+const PROTOCOLS: Readonly<Record<string, Connection['protocol']>> = { TCP: 'TCP', UDP: 'UDP', SCTP: 'SCTP' }
+const LOCALHOST = 'localhost'
+const ARROWS: ReadonlySet<string> = new Set(['->', '→'])
+
+/** The pod name in "shop/*": any pod of the namespace, whatever its labels are. */
+export const ANY_POD = '*'
+
+export const isAnyPod = (end: End): boolean => 'podName' in end && end.podName === ANY_POD
+
+/** Optional words before a port or a protocol: "on port 5432", "over UDP". */
+const PORT_PREFIXES: ReadonlySet<string> = new Set(['on', 'at', 'over', 'port'])
+
+export const isConnectionLine = (words: readonly Word[]): boolean =>
+  words.some(({ text, quoted }) => !quoted && ARROWS.has(text))
+
+/**
+ * Parses "FROM -> TO [TCP|UDP|SCTP] [PORT]"; the protocol can also follow the port. An endpoint is an address,
+ * NAMESPACE/POD, NAMESPACE/KIND/NAME for a workload's pods, SERVICE.NAMESPACE.svc, or NAMESPACE/(key=value,…) for pods
+ * with these labels. The parentheses are optional, and so is the namespace of a pod or of labels. The destination and
+ * its port can also be a URL. A well-known name such as "dns" is resolved, unless `files` define it.
+ */
+export function parseConnectionLine(
+  words: readonly Word[],
+  files?: RequestFiles,
+): { requests: [Connection] } | Rejected {
+  const [from, arrow, to, ...portWords] = words
+  if (!from || !arrow || !ARROWS.has(arrow.text) || !to) {
+    return requestProblem(arrow?.offset ?? from?.offset ?? 0, `Enter a connection such as ${EXAMPLES.connection}.`)
+  }
+  const writtenSource = parseConnectionEnd(from)
+  if ('problem' in writtenSource) return writtenSource
+  const source = findWellKnownEnd(writtenSource, files)?.end ?? writtenSource
+  const address = portWords.length === 0 ? parseUrlAddress(to.text) : undefined
+  const urlConnection = address && connectionToAddress(address, source, to.offset)
+  if (urlConnection) return 'problem' in urlConnection ? urlConnection : { requests: [urlConnection] }
+  const destination = parseConnectionEnd(to)
+  if ('problem' in destination) return destination
+  const { end = destination, listensOn } = findWellKnownEnd(destination, files) ?? {}
+  const protocolAndPort = parseProtocolAndPort(
+    portWords.filter(({ text }) => !PORT_PREFIXES.has(text)),
+    listensOn,
+  )
+  if ('problem' in protocolAndPort) return protocolAndPort
+  return { requests: [{ from: source, to: end, ...protocolAndPort }] }
+}
+
+export interface Address {
+  host: string
+  port?: number | undefined
+}
+
+/**
+ * Extracts a URL's host and port, with the default ports for http and https. Returns undefined if the text is not a
+ * URL.
+ */
+export function parseUrlAddress(url = ''): Address | undefined {
+  const [, scheme, host, port] = /^([a-z][\w+.-]*):\/\/(?:[^/@]*@)?(\[[^\]]*\]|[\w.-]+)(?::(\d+))?/i.exec(url) ?? []
+  if (host === undefined) return undefined
+  const defaultPort = DEFAULT_PORTS.get(scheme)
+  return { host: host.toLowerCase().replace(/\.$/, ''), port: port === undefined ? defaultPort : Number(port) }
+}
+
+const DEFAULT_PORTS: ReadonlyMap<string | undefined, number> = new Map([
+  ['https', 443],
+  ['http', 80],
+])
+
+/**
+ * Builds a TCP connection to a host and port. As in cluster DNS, a host without a dot resolves to a Service in the
+ * source's namespace.
+ */
+export function connectionToAddress({ host, port }: Address, from: End, offset: number): Connection | Rejected {
+  const isService = !('ip' in from) && isDns1123Label(host) && host !== LOCALHOST
+  const home = 'namespace' in from && from.namespace !== undefined && { namespace: from.namespace }
+  const to = isService ? { ...home, service: host } : parseConnectionEnd({ text: host, offset, quoted: false })
+  if ('problem' in to) return to
+  const service = parseProtocolAndPort([{ text: `${port ?? 'TCP'}`, offset, quoted: false }])
+  return 'problem' in service ? service : { from, to, ...service }
+}
+
+const ICMP = /^ICMP(?:v[46])?$/i
+
+const ICMP_IS_UNDEFINED =
+  'Kubernetes leaves ICMP undefined, so the network plugin decides whether a NetworkPolicy blocks it. Ask about TCP, UDP or SCTP.'
+
+type ProtocolAndPort = Pick<Connection, 'protocol' | 'port'>
+
+/**
+ * Parses "UDP 53", "53 UDP", "443" (which means TCP), a protocol alone, or no words. `defaults` are those of the
+ * destination, and do not apply to another port.
+ */
+export function parseProtocolAndPort(
+  words: readonly Word[],
+  defaults: ProtocolAndPort = {},
+): ProtocolAndPort | Rejected {
+  const [first, second] = words
+  if (!first) return defaults
+  if (ICMP.test(first.text)) return requestProblem(first.offset, ICMP_IS_UNDEFINED)
+  const leadingProtocol = PROTOCOLS[first.text.toUpperCase()]
+  const explicitProtocol = leadingProtocol ?? PROTOCOLS[second?.text.toUpperCase() ?? '']
+  const portWord = leadingProtocol ? second : first
+  const extraWord = words[explicitProtocol ? 2 : 1]
+  if (!portWord) return { ...defaults, protocol: leadingProtocol }
+  if (extraWord)
+    return requestProblem(
+      extraWord.offset,
+      `Unexpected "${extraWord.text}" after the port. Example: ${EXAMPLES.connection}.`,
+    )
+  const port = /^\d{1,5}$/.test(portWord.text) ? Number(portWord.text) : 0
+  if (port < 1 || port > 65535)
+    return requestProblem(portWord.offset, `"${portWord.text}" is not a port number. Use 1 to 65535.`)
+  const defaultProtocol = port === defaults.port ? defaults.protocol : 'TCP'
+  return { protocol: explicitProtocol ?? defaultProtocol, port }
+}
+
+/**
+ * Parses a source or destination, such as "10.0.0.7", "shop/(app=web)", "db.shop.svc", "shop/web-0" or
+ * "shop/deployment/web". A bare name or DNS name is returned as `podName`.
+ */
+export function parseConnectionEnd(word: Word): End | Rejected {
+  const { text, offset } = word
+  if (text === LOCALHOST) return { ip: '127.0.0.1' }
+  if (looksLikeAddress(text)) {
+    const ip = text.replace(/^\[|\]$/g, '')
+    return parseIp(ip)
+      ? { ip }
+      : requestProblem(offset, `"${text}" is not an IP address. Examples: 10.0.0.7, 2001:db8::7.`)
+  }
+  if (/[(=]/.test(text)) return readLabels(text, offset)
+  const serviceMatch = SERVICE_NAME.exec(text)
+  if (serviceMatch) return { namespace: serviceMatch[2] ?? '', service: serviceMatch[1] ?? '' }
+  if (isDns1123Subdomain(text)) return { podName: text }
+  const host = text.toLowerCase().replace(/\.$/, '')
+  if (host.includes('.') && isDns1123Subdomain(host)) return parseConnectionEnd({ ...word, text: host })
+  const [namespace = '', podOrKind = '', workloadName, ...extraSegments] = text.split('/')
+  if (!isDns1123Label(namespace) || podOrKind === '' || extraSegments.length > 0) {
+    return requestProblem(
+      offset,
+      `"${text}" is not a valid source or destination. Use an IP address, a DNS name, NAMESPACE/POD or NAMESPACE/(app=web).`,
+    )
+  }
+  if (workloadName !== undefined) return { namespace, workload: { kind: kindOf(podOrKind), name: workloadName } }
+  return isDns1123Subdomain(podOrKind) || podOrKind === ANY_POD
+    ? { namespace, podName: podOrKind }
+    : requestProblem(offset, `"${podOrKind}" is not a valid pod name.`)
+}
+
+/** web.shop.svc, web.shop.svc.cluster.local */
+const SERVICE_NAME = /^([a-z0-9-]+)\.([a-z0-9-]+)\.svc(?:\.[a-z0-9.-]+)?$/
+
+const LABELS_IN_PARENTHESES = /^(?:([^/]+)\/)?\((.*)\)$/
+/** A label key can contain a slash. Its prefix is a domain with a dot, which a namespace cannot have. */
+const BARE_LABELS = /^(?:([^/.=]+)\/)?(.*)$/
+
+function readLabels(text: string, offset: number): End | Rejected {
+  const [, namespace, inner = ''] = LABELS_IN_PARENTHESES.exec(text) ?? BARE_LABELS.exec(text) ?? []
+  const pairs = inner.split(',').map(pair => pair.split('='))
+  const areLabelsValid = pairs.every(
+    pair => pair.length === 2 && isLabelKey(pair[0] ?? '') && isLabelValue(pair[1] ?? ''),
+  )
+  if (!areLabelsValid || (namespace !== undefined && !isDns1123Label(namespace))) {
+    return requestProblem(offset, `"${text}" has invalid labels. Example: NAMESPACE/(app=web,tier=front).`)
+  }
+  return { namespace, podLabels: Object.fromEntries(pairs.map(([key = '', value = '']) => [key, value])) }
+}
+
+const kindOf = (word: string): string => resolveResourceName(word).known?.kind ?? word
+
+const looksLikeAddress = (text: string): boolean =>
+  /^(?:\d+\.){3}\d+$/.test(text) || (/^\[?[0-9A-Fa-f:.]+\]?$/.test(text) && text.includes(':'))
+
+/**
+ * Patterns for splitting words: the arrow, a port suffix ("db/postgres:5432", "[::1]:80"), and a port with its protocol
+ * ("8080/TCP").
+ */
+const ARROW = /->|→/
+const PORT_OF_END = /^(?:[^:[]|\[[^\]]*\])+:(?=\d{1,5}(?:\/|$))/
+const PORT_AND_PROTOCOL = /^(?:\d{1,5}(?=\/(?:tcp|udp|sctp)$)|(?:tcp|udp|sctp)(?=[/:]\d{1,5}$))/i
+
+/** Splits compact notation into separate words: "web->db:5432/TCP" becomes "web", "->", "db", "5432", "TCP". */
+export function splitConnectionWords(words: readonly Word[]): Word[] {
+  const apart = words.flatMap(word => (ARROW.test(word.text) ? atArrow(word) : [word]))
+  const arrow = apart.findIndex(({ text }) => text === '->' || text === '→')
+  return apart.flatMap((word, i) => {
+    if (arrow < 0 || i <= arrow) return [word]
+    if (i > arrow + 1) return portAndProtocol(word)
+    const [end = word, port] = cut(word, PORT_OF_END.exec(word.text)?.[0].length, 1)
+    return port ? [end, ...portAndProtocol(port)] : [end]
+  })
+}
+
+const portAndProtocol = (word: Word): Word[] => cut(word, PORT_AND_PROTOCOL.exec(word.text)?.[0].length, 0)
+
+function atArrow(word: Word): Word[] {
+  const arrowMatch = ARROW.exec(word.text)
+  if (!arrowMatch || word.quoted) return [word]
+  const after = arrowMatch.index + arrowMatch[0].length
+  return [piece(word, 0, arrowMatch.index), piece(word, arrowMatch.index, after), piece(word, after)].filter(
+    ({ text }) => text !== '',
+  )
+}
+
+/**
+ * Splits a word at a one-character separator. `at` is the length of the matched prefix, and `taken` is 1 if that prefix
+ * includes the separator.
+ */
+function cut(word: Word, at: number | undefined, taken: 0 | 1): Word[] {
+  if (at === undefined || word.quoted) return [word]
+  return [piece(word, 0, at - taken), piece(word, at - taken + 1)]
+}
+
+const piece = ({ text, offset, quoted }: Word, start: number, end?: number): Word => ({
+  text: text.slice(start, end),
+  offset: offset + start,
+  quoted,
+})
+
+/** "shop/web → db/postgres TCP 5432", "10.0.0.7 → shop/(app=web) TCP 80"; can be parsed as a request again. */
+export function formatConnection({ from, to, protocol, port }: Connection): string {
+  // A Service without a namespace is written as a URL, because a bare name could be parsed as a workload.
+  if ('service' in to && to.namespace === undefined && (protocol ?? 'TCP') === 'TCP')
+    return `${formatEnd(from)} → tcp://${[to.service, port].filter(Boolean).join(':')}`
+  return [formatEnd(from), '→', formatEnd(to), protocol ?? (port && 'TCP'), port].filter(Boolean).join(' ')
+}
+
+export function formatEnd(end: End): string {
+  if ('ip' in end) return end.ip
+  if ('service' in end) return end.namespace === undefined ? end.service : `${end.service}.${end.namespace}.svc`
+  const place = end.namespace === undefined ? '' : `${end.namespace}/`
+  if ('podName' in end) return `${place}${end.podName}`
+  if ('workload' in end) return `${place}${end.workload.kind}/${end.workload.name}`
+  return `${place}(${Object.entries(end.podLabels)
+    .map(([key, value]) => `${key}=${value}`)
+    .join(',')})`
+}
+
+/** Whether an untyped value can be the source or destination of a connection. */
+export function isConnectionEnd(value: unknown): value is End {
+  if (!isRequestMapping(value)) return false
+  const { ip, namespace, podName, workload, service, podLabels, namespaceLabels } = value
+  if (ip !== undefined) return isText(ip)
+  if (service !== undefined) return isText(service) && (namespace === undefined || isText(namespace))
+  const isNamed = isText(podName) || isWorkload(workload) || isTextMap(podLabels)
+  return (
+    (namespace === undefined || isText(namespace)) && isNamed && [podLabels, namespaceLabels].every(isTextMapOrNone)
+  )
+}
+
+const isTextMapOrNone = (value: unknown): boolean => value === undefined || isTextMap(value)
+const isWorkload = (value: unknown): boolean => isRequestMapping(value) && isText(value.kind) && isText(value.name)
+
+const END: FieldType = {
+  what: '{ip}, {namespace, podName}, {namespace, workload: {kind, name}}, {namespace, service} or {namespace, podLabels}',
+  holds: isConnectionEnd,
+}
+
+/** The types of the fields of a Connection. */
+export const CONNECTION_FIELDS: ReadonlyMap<string, FieldType> = new Map([
+  ['from', END],
+  ['to', END],
+  ['protocol', { what: 'TCP, UDP or SCTP', holds: value => value === 'TCP' || value === 'UDP' || value === 'SCTP' }],
+  ['port', { what: 'a number from 1 to 65535', holds: isPort }],
+])
+
+function isPort(value: unknown): boolean {
+  return typeof value === 'number' && Number.isInteger(value) && value >= 1 && value <= 65535
+}
+
+/** An IPv6 address can be in brackets. */
+export function isLoopbackHost(host: string): boolean {
+  const ip = parseIp(host.replace(/^\[|\]$/g, ''))
+  return ip ? isLoopbackIp(ip) : host === 'localhost'
+}
+
+/** Whether a connection stays inside its pod, where no policy applies. */
+export function isLoopbackConnection({ to }: Connection): boolean {
+  if ('ip' in to) return isLoopbackHost(to.ip)
+  return 'podName' in to && to.namespace === undefined && isLoopbackHost(to.podName)
+}

@@ -1,0 +1,47 @@
+/** The names that a connection request can use although no file defines them, such as "internet" and "dns". */
+
+import type { Connection, End } from '../../api/request.ts'
+import type { RequestFiles } from '../model/request-files.ts'
+
+/** In place of an IP address: most public addresses or names. */
+export const INTERNET = 'internet'
+
+export const KUBELET = 'kubelet'
+
+interface WellKnownEnd {
+  /** Its name in the lists of the editor's form. Absent if they leave it out. */
+  label?: string
+  /** The end that the name is short for. */
+  end?: End
+  /** The namespace of the component. Absent if it is not in the pod network. */
+  namespace?: string
+  /** The default for a connection to it. */
+  listensOn?: Required<Pick<Connection, 'protocol' | 'port'>>
+}
+
+const PUBLIC_ADDRESS: WellKnownEnd = { end: { ip: INTERNET } }
+
+export const CLUSTER_DNS = {
+  end: { namespace: 'kube-system', podName: 'kube-dns' },
+  namespace: 'kube-system',
+  listensOn: { protocol: 'UDP', port: 53 },
+} as const satisfies WellKnownEnd
+
+export const WELL_KNOWN_ENDS: ReadonlyMap<string | undefined, WellKnownEnd> = new Map<string, WellKnownEnd>([
+  [INTERNET, { ...PUBLIC_ADDRESS, label: 'The internet' }],
+  ['world', PUBLIC_ADDRESS],
+  ['dns', CLUSTER_DNS],
+  ['kube-dns', { ...CLUSTER_DNS, label: 'Cluster DNS' }],
+  ['kube-apiserver', { namespace: 'kube-system', label: 'kube-apiserver' }],
+  [KUBELET, {}],
+])
+
+/** Looks up a name without a namespace. A workload or Service of that name in the files takes precedence. */
+export function findWellKnownEnd(end: End, files: RequestFiles | undefined): WellKnownEnd | undefined {
+  if (!('podName' in end) || end.namespace !== undefined) return undefined
+  const wellKnown = WELL_KNOWN_ENDS.get(end.podName)
+  if (!wellKnown?.end) return undefined
+  const objects = [...(files?.pods?.(undefined) ?? []), ...(files?.network?.(undefined).services ?? [])]
+  const isComponent = ({ namespace }: (typeof objects)[number]) => !!namespace && namespace === wellKnown.namespace
+  return objects.some(object => object.name === end.podName && !isComponent(object)) ? undefined : wellKnown
+}

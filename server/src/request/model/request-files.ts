@@ -1,0 +1,73 @@
+import type { Connection, ErrorCause, RequestBody } from '../../api/request.ts'
+import type { FindResource } from './resource-words.ts'
+import type { MeantUser } from './user.ts'
+
+/** The lookups that the request parser uses to resolve names against the user's files. */
+export interface RequestFiles {
+  /** The objects in a file or folder, by its path as written; undefined if it is unknown. */
+  objectsAt(path: string): readonly FileObject[] | undefined
+  /** The objects of a kind in all files. */
+  objectsOfKind?(kind: string): readonly FileObject[]
+  /** The workloads, for errors that do not name their pod. */
+  pods?(namespace: string | undefined): readonly FilePod[]
+  /** Returns the Services and policy verdicts needed to infer the endpoints of a connection error. */
+  network?(namespace: string | undefined): FileNetwork
+  /** Finds the places in the files that an error about a rejected object is about. */
+  findCauses?(error: ObjectError, kubernetesVersion: string | undefined): readonly ErrorCause[]
+  resource: FindResource
+  /** The namespace of the kubectl context, for a live cluster. */
+  namespace?: string | undefined
+  /** Resolves a service account's short name. `namespace` is the request's namespace. */
+  user(name: string, namespace: string | undefined): MeantUser
+}
+
+/** An object in a file that a kubectl command names with -f. */
+export interface FileObject {
+  apiGroup: string
+  kind: string
+  name: string
+  /** "" if the file has none. */
+  namespace: string
+  labels: Record<string, string>
+  body?: RequestBody | undefined
+}
+
+export interface FilePod {
+  /** Undefined if the namespace is only determined when the files are applied. */
+  namespace: string | undefined
+  name: string
+  isNamed(podName: string): boolean
+  /** The commands, arguments and environment values of its containers. */
+  texts(): string[]
+  volumes(): FileVolume[]
+  /** The names of the Services that select it. */
+  services(): string[]
+}
+
+export interface FileVolume {
+  name: string
+  /** The PersistentVolumes that are bound to its claims. `podName` is set if each pod has its own claim. */
+  bound: readonly { persistentVolume: string; podName?: string }[]
+  /** The driver that creates a PersistentVolume for a claim that the files do not bind. */
+  provisioner: string | undefined
+}
+
+export interface FileService extends Pick<FilePod, 'namespace' | 'name'> {
+  /** Its own TCP ports. */
+  ports: readonly number[]
+  addresses: readonly string[]
+}
+
+export interface FileNetwork {
+  services: readonly FileService[]
+  /** Whether some sources, such as remote charts, could not be read and may contain more workloads. */
+  hasGaps: boolean
+  isDenied(connection: Connection): boolean
+}
+
+/** What such an error tells about the object. */
+export type ObjectError =
+  /** `fields` are paths as kube-apiserver prints them. */
+  | { type: 'immutable'; kind: string; name: string; fields: readonly string[] }
+  /** `fileName` is without its folder, and undefined if the error has none. */
+  | { type: 'audit-policy'; fileName: string | undefined; isUnreadable: boolean }

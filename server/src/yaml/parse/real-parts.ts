@@ -1,0 +1,58 @@
+/**
+ * Filters out false template parts in valid YAML, which kubectl applies literally. For example, "{#" in one string and
+ * "#}" in another must not mask the content between them. Template syntax that appears only in comments does not make a
+ * file a template.
+ */
+
+import { findLastIndexBefore } from '../../base/search.ts'
+import { findBareVariables, mayHaveBareVariables } from '../template/bare-variables.ts'
+import { findTemplateParts, OUTPUT } from '../template/find-parts.ts'
+import type { TemplatePart } from '../template/part.ts'
+import { childrenOf, isCollection, type Node, type Span } from '../tree.ts'
+import { readValidYaml } from './read-text.ts'
+
+/**
+ * Finds a document's template parts. In valid YAML, it drops false matches, such as "{#" in one string and "#}" in
+ * another, and returns [] if all parts are inside comments.
+ */
+export function findRealTemplateParts(text: string): TemplatePart[] {
+  const parts = findTemplateParts(text)
+  const validYaml = parts.length > 0 || mayHaveBareVariables(text) ? readValidYaml(text) : undefined
+  if (!validYaml) return parts
+  const { root, comments } = validYaml
+  const scalarsAndComments = [...leavesOf(root), ...comments].sort((a, b) => a.start - b.start)
+  const realParts = withVariables(
+    parts.filter(part => !hidesContent(part, scalarsAndComments)),
+    findBareVariables(text, root),
+  )
+  // A part that starts with the "#" is a value that ytt or a script fills in.
+  return realParts.every(({ start }) => endOfLast(comments, start - 1) > start) ? [] : realParts
+}
+
+/** Adds the variables that are not in a part yet, and keeps the order. */
+function withVariables(parts: readonly TemplatePart[], variables: readonly Span[]): TemplatePart[] {
+  const newVariables = variables.filter(({ start }) => endOfLast(parts, start) <= start)
+  return [...parts, ...newVariables.map(span => ({ ...span, ...OUTPUT }))].sort((a, b) => a.start - b.start)
+}
+
+/** Checks whether a part extends past the scalar or comment in which it starts, or covers several of them. */
+function hidesContent({ start, end }: Span, texts: readonly Span[]): boolean {
+  const enclosingEnd = endOfLast(texts, start)
+  if (enclosingEnd > start) return end > enclosingEnd
+  return findLastIndexBefore(texts, end - 1) - findLastIndexBefore(texts, start) > 1
+}
+
+/** The end of the last span that starts at or before the offset. */
+const endOfLast = (spans: readonly Span[], offset: number): number =>
+  spans[findLastIndexBefore(spans, offset)]?.end ?? 0
+
+/** The scalars and aliases that have a text. */
+function leavesOf(root: Node | undefined): Span[] {
+  const leaves: Span[] = []
+  const waiting = root ? [root] : []
+  for (let node = waiting.pop(); node; node = waiting.pop()) {
+    if (!isCollection(node)) leaves.push(node)
+    else for (const child of childrenOf(node)) waiting.push(...('key' in child ? [child.key] : []), child.value)
+  }
+  return leaves.filter(({ start, end }) => end > start)
+}
