@@ -27,7 +27,6 @@ import { showLanguageStatus } from './status/status.ts'
 import { registerTargetCommands } from './target/targets.ts'
 import { showExpectationsAsTests } from './testing/tests.ts'
 import { provideWalkthroughFiles } from './walkthrough/files.ts'
-import { openExample } from './walkthrough/open-example.ts'
 import { offerWalkthrough } from './walkthrough/steps.ts'
 
 /** The part of the extension that is the same in Node and in a browser. */
@@ -73,7 +72,6 @@ export function activateExtension(context: ExtensionContext, launcher: ServerLau
     server.onDidStart(markActive),
     commands.registerCommand('whichrule.changeVersion', () => changeKubernetesVersion(policies.active)),
     commands.registerCommand('whichrule.openRule', (id?: string) => openRulePage(context.extensionUri, id)),
-    commands.registerCommand('whichrule.openExample', () => openExample(context.extensionUri)),
     commands.registerCommand('whichrule.restartServer', () => server.restart()),
     commands.registerCommand('whichrule.showOutput', () => server.showOutput()),
   )

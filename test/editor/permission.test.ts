@@ -23,7 +23,8 @@ async function seeColours(code: VsCode): Promise<void> {
 
 async function seeWhoMay(code: VsCode): Promise<void> {
   await eventually(async () => assert.deepEqual(await code.lenses(), ['Explain match']))
-  await code.run('Whichrule: Show Who Has Access')
+  await code.run('Whichrule: Explain Match')
+  await code.form.change('Who', 'everyone')
   await code.form.change('Resource', 'mwan3rules')
   await code.form.change('Verb', 'create')
   await eventually(async () =>

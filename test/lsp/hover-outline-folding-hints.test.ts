@@ -68,6 +68,12 @@ test('The outline is a tree, or a flat list for clients that show no tree', asyn
   assert.equal(second?.containerName, first?.name)
 })
 
+test('A file without a supported object is not folded', async () => {
+  const client = await startClient()
+  client.open('kind: Pod\nspec:\n  containers: []\n')
+  assert.deepEqual(await about(client, 'foldingRange'), [])
+})
+
 test('Folding counts lines, and leaves them to another YAML server', async () => {
   const client = await startClient()
   client.open(POLICY)

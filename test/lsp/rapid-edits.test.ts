@@ -3,9 +3,10 @@ import { test } from 'vitest'
 import type { CodeLens, Diagnostic, DocumentSymbol, FoldingRange, Position, Range } from 'vscode-languageserver'
 import type { Problem } from '../../server/src/api/problem.ts'
 import { findLensPlaces } from '../../server/src/features/editor/code-lens.ts'
-import { findFoldingRanges } from '../../server/src/features/editor/folding.ts'
+import { findDocumentFoldingRanges } from '../../server/src/features/editor/folding.ts'
 import { listDocumentSymbols } from '../../server/src/features/editor/symbols.ts'
 import { check } from '../../server/src/index.ts'
+import { supportedObjects } from '../../server/src/workspace/snapshot/supported-objects.ts'
 import { lineStartsOf } from '../../server/src/yaml/lines.ts'
 import { parseStream } from '../../server/src/yaml/parse/stream.ts'
 import { seed as firstSeed, runsOf } from '../support/amount.ts'
@@ -128,7 +129,9 @@ test('After any number of edits outline, folding and lenses are those of the tex
       const where = `seed ${seed}, round ${round}: ${JSON.stringify(streamText(stream))}`
       const symbols = await about<DocumentSymbol>('documentSymbol')
       assert.deepEqual(symbols.map(nameAndPlace), listDocumentSymbols(URI, stream).map(nameAndPlace), where)
-      assert.deepEqual(await about<FoldingRange>('foldingRange'), findFoldingRanges(stream), where)
+      const isSupported = stream.documents.some(document => supportedObjects(URI, document).length > 0)
+      const folds = isSupported ? stream.documents.flatMap(findDocumentFoldingRanges) : []
+      assert.deepEqual(await about<FoldingRange>('foldingRange'), folds, where)
       const lenses = (await about<CodeLens>('codeLens')).map(({ range }) => range)
       assert.deepEqual(lenses, findLensPlaces(URI, stream), where)
     }

@@ -31,8 +31,8 @@ const MAY_IMPORT: Readonly<Record<string, string>> = {
   client: 'api base kubernetes lsp vscode vscode-languageclient',
 }
 
-/** The folders of workspace/, from the bottom up. The files next to them are entry points, and no layer imports them. */
-const WORKSPACE_LAYERS = 'files targets charts project kustomize gitops snapshot target-selection answers'.split(' ')
+/** The folders of every analyzer, from the bottom up. The files next to them are above them all. */
+const ANALYZER_LAYERS = 'model validate evaluate analysis explain reach permissions allow diff editor rules'.split(' ')
 
 /** The folders of analyzers/ that belong to no analyzer. */
 const COMMON_TO_ANALYZERS = ['contract', 'shared', 'validation']
@@ -98,43 +98,52 @@ test('Folders import only what they may know', () => {
   assert.deepEqual(crossings, [])
 })
 
-/** The imports from one layer of a folder to a later one. A file or folder that is not in `layers` is above them all. */
-function listUpwardImports(folder: string, layers: readonly string[]): string[] {
-  const isInFolder = (file: string) => file.startsWith(`server/src/${folder}/`)
-  const levelOf = (file: string) => [...layers, file.split('/')[3]].indexOf(file.split('/')[3])
-  return files
-    .filter(isInFolder)
-    .flatMap(file =>
-      (imports.get(file) ?? [])
-        .filter(name => isInFolder(name) && levelOf(name) > levelOf(file))
-        .map(name => `${file} imports ${name}`),
-    )
+/** All imports between source files. */
+const edges = files.flatMap(from => (imports.get(from) ?? []).filter(to => imports.has(to)).map(to => ({ from, to })))
+
+/** The files or folders at which two paths part: a/b/c.ts and a/d.ts give a/b and a/d.ts. */
+function toSiblings(from: string, to: string): [string, string] {
+  const [fromParts, toParts] = [from.split('/'), to.split('/')]
+  const length = fromParts.findIndex((part, i) => part !== toParts[i]) + 1
+  return [fromParts.slice(0, length).join('/'), toParts.slice(0, length).join('/')]
 }
 
-test('workspace/ reads from the bottom up', () => {
-  const folders = readdirSync(`${root}server/src/workspace`).filter(name => !name.endsWith('.ts'))
-  assert.deepEqual(folders.sort(), WORKSPACE_LAYERS.toSorted(), 'ARCHITECTURE.md and this test have to list each layer')
-  assert.deepEqual(listUpwardImports('workspace', WORKSPACE_LAYERS), [])
-})
-
-test("The analyzers' contract and shared helpers know no analyzer, and the contract no helper", () => {
-  assert.deepEqual(listUpwardImports('analyzers', ['contract', 'shared']), [])
-})
-
-test('No file imports itself through others', () => {
-  const left = new Map(files.map(file => [file, (imports.get(file) ?? []).filter(name => imports.has(name))]))
-  // Files whose imports are all free of cycles are free of cycles.
-  for (let size = -1; size !== left.size; ) {
-    size = left.size
-    for (const [file, names] of left) if (!names.some(name => left.has(name))) left.delete(file)
-  }
-  const cycle: string[] = []
-  for (let file = left.keys().next().value; file !== undefined; file = left.get(file)?.find(name => left.has(name))) {
-    if (cycle.includes(file)) {
-      assert.fail(`Import cycle: ${[...cycle.slice(cycle.indexOf(file)), file].join(' -> ')}`)
+/** Returns a cycle of a graph, with its first node repeated at the end, or undefined if there is none. */
+function findCycle(successors: ReadonlyMap<string, ReadonlySet<string>>): string[] | undefined {
+  const finished = new Set<string>()
+  function visit(node: string, path: readonly string[]): string[] | undefined {
+    if (path.includes(node)) return [...path.slice(path.indexOf(node)), node]
+    if (finished.has(node)) return undefined
+    for (const next of successors.get(node) ?? []) {
+      const cycle = visit(next, [...path, node])
+      if (cycle) return cycle
     }
-    cycle.push(file)
+    finished.add(node)
+    return undefined
   }
+  return [...successors.keys()].map(node => visit(node, [])).find(Boolean)
+}
+
+test('The files and subfolders of a folder never import each other in a cycle', () => {
+  const successors = new Map<string, Set<string>>()
+  for (const edge of edges) {
+    const [from, to] = toSiblings(edge.from, edge.to)
+    successors.set(from, (successors.get(from) ?? new Set<string>()).add(to))
+  }
+  assert.equal(findCycle(successors)?.join(' -> '), undefined)
+})
+
+test('All analyzers have the same layers', () => {
+  const analyzers = files.filter(file => /analyzers\/(?!contract)[^/]+\/analyzer\.ts$/.test(file)).map(posix.dirname)
+  const analyzerOf = (file: string) => analyzers.find(folder => file.startsWith(`${folder}/`))
+  const levelOf = (file: string) => {
+    const layer = file.split('/')[4] ?? ''
+    return layer.endsWith('.ts') ? ANALYZER_LAYERS.length : ANALYZER_LAYERS.indexOf(layer)
+  }
+  const outsideOfLayers = files.filter(file => analyzerOf(file) && levelOf(file) < 0)
+  assert.deepEqual(outsideOfLayers, [])
+  const upward = edges.filter(({ from, to }) => analyzerOf(from) && analyzerOf(to) && levelOf(to) > levelOf(from))
+  assert.deepEqual(upward, [])
 })
 
 test('Every file is used', () => {

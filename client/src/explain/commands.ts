@@ -1,6 +1,5 @@
 import { commands, type ExtensionContext, env, type Position } from 'vscode'
 import type { Range } from '../../../server/src/api/text.ts'
-import { resolveAskedUri } from '../base/asked-uri.ts'
 import type { Policies } from '../server/policies.ts'
 import type { Server } from '../server/server.ts'
 import { completeSteps } from '../walkthrough/steps.ts'
@@ -71,12 +70,6 @@ function registerAskingCommands(
     registerCommand('whichrule.explainText', async (uriArgument?: unknown, text?: unknown) => {
       const about = await findObjectToExplain(server, uriArgument)
       if (about) await ask(about, typeof text === 'string' ? text : '')
-    }),
-    registerCommand('whichrule.showHolders', async (uriArgument?: unknown) => {
-      const uri = await resolveAskedUri(uriArgument)
-      if (uri === undefined) return
-      await server.start()
-      await show({ uri, request: 'who can get secrets' })
     }),
     registerCommand(FORM_COMMANDS.editText, async (text?: unknown) => {
       const { current } = session

@@ -23,13 +23,9 @@ export function buildConfigSchema(rules: readonly RulePage[]): object {
   }
 }
 
-/** The schema of each key of "rules". */
-export const buildRuleSchemas = (rules: readonly RulePage[]): object =>
-  Object.fromEntries(
-    rules
-      .filter(({ id }) => !hasFixedSeverity(id))
-      .map(rule => [rule.id, { description: describeRuleKey(rule), enum: RULE_SETTINGS }]),
-  )
+/** The keys of "rules", with their descriptions. */
+export const listRuleKeys = (rules: readonly RulePage[]): { id: string; description: string }[] =>
+  rules.filter(({ id }) => !hasFixedSeverity(id)).map(rule => ({ id: rule.id, description: describeRuleKey(rule) }))
 
 const describeRuleKey = ({ docs, preset, severity }: RulePage): string =>
   `${docs.finds} (default: ${severity}${preset ? ` with the preset ${preset}` : ''})`
@@ -58,7 +54,9 @@ function valueSchemas(rules: readonly RulePage[]): { [K in keyof Config]-?: obje
     rules: {
       type: ['object', 'null'],
       additionalProperties: false,
-      properties: buildRuleSchemas(rules),
+      properties: Object.fromEntries(
+        listRuleKeys(rules).map(({ id, description }) => [id, { description, enum: RULE_SETTINGS }]),
+      ),
     },
     bucketPermission: {
       type: ['object', 'null'],

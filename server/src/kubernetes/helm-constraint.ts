@@ -39,15 +39,15 @@ export const compareSemanticVersions = (a: SemanticVersion, b: SemanticVersion):
 interface Comparator extends SemanticVersion {
   sign: string
   /** How many numbers are before the first wildcard, or the end. */
-  given: number
+  specifiedParts: number
 }
 
 function parseComparator(word: string): Comparator | undefined {
   const [match, sign = '=', major, minor, patch, prerelease = ''] = COMPARATOR.exec(word) ?? []
   const parts = [major, minor, patch, undefined].map(Number)
-  const given = parts.findIndex(Number.isNaN)
-  const [a = 0, b = 0, c = 0] = parts.slice(0, given)
-  return match ? { sign, given, numbers: [a, b, c], prerelease, metadata: '' } : undefined
+  const specifiedParts = parts.findIndex(Number.isNaN)
+  const [a = 0, b = 0, c = 0] = parts.slice(0, specifiedParts)
+  return match ? { sign, specifiedParts, numbers: [a, b, c], prerelease, metadata: '' } : undefined
 }
 
 /**
@@ -55,7 +55,7 @@ function parseComparator(word: string): Comparator | undefined {
  * "1.2.3", 2 for "1.2.x", and 0 for "*". The default case handles "~".
  */
 function satisfiesComparator(version: SemanticVersion, comparator: Comparator): boolean {
-  const { sign, given: specifiedParts, numbers } = comparator
+  const { sign, specifiedParts, numbers } = comparator
   const order = compareSemanticVersions(version, comparator)
   const orderOfSpecifiedParts =
     specifiedParts === 3 || specifiedParts === 0 ? order : compareNumbers(version, comparator, specifiedParts)

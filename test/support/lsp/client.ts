@@ -140,7 +140,7 @@ export async function startClient(
   }
   connection.onNotification(PublishDiagnosticsNotification.type, params => {
     published.push(params)
-    for (const fileContext of waiting) fileContext()
+    for (const check of waiting) check()
   })
   const server = await connection.sendRequest(InitializeRequest.type, {
     processId: null,
@@ -173,14 +173,14 @@ export async function startClient(
       }),
     pushed: (version, uri = URI) =>
       new Promise(resolve => {
-        const fileContext = () => {
+        const check = () => {
           const found = published.find(one => one.uri === uri && one.version === version)
           if (!found) return
-          waiting.delete(fileContext)
+          waiting.delete(check)
           resolve(found.diagnostics)
         }
-        waiting.add(fileContext)
-        fileContext()
+        waiting.add(check)
+        check()
       }),
   }
 }

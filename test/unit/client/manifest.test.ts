@@ -3,6 +3,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { test } from 'vitest'
 import { FORM_COMMANDS } from '../../../client/src/explain/form.ts'
+import { PATHS } from '../../../client/src/walkthrough/example.ts'
 import { analyzers } from '../../../server/src/analyzers/index.ts'
 
 const root = fileURLToPath(new URL('../../../', import.meta.url))
@@ -83,7 +84,7 @@ test('the palette finds a command by its words, and no view: VS Code adds "Focus
 })
 
 test('the main commands are always in the palette, and the buttons of the view never', () => {
-  for (const name of ['explain', 'showHolders', 'showPermissions', 'showDiff'])
+  for (const name of ['explain', 'showPermissions', 'showDiff'])
     assert.equal(paletteCondition(`whichrule.${name}`), undefined, name)
   for (const { command } of menus['view/title'] ?? []) assert.equal(paletteCondition(command), 'false', command)
 })
@@ -131,11 +132,9 @@ test('files that the manifest names exist', () => {
   )
 })
 
-test('examples that can be opened exist', () => {
-  const paths = all(/path: '([a-z-]+\/[a-z-]+\.yaml)'/g, sources)
-  assert(paths.length > 1)
+test('the files of the walkthrough exist', () => {
   assert.deepEqual(
-    paths.filter(path => !existsSync(`${root}examples/${path}`)),
+    PATHS.filter(path => !existsSync(`${root}examples/${path}`)),
     [],
   )
 })

@@ -70,7 +70,7 @@ function kustomizationNamesIn(tree: FileTree, folder: string): string[] {
 const isTop = (folder: string): boolean => folder === '.' || posix.basename(folder) === '..' || posix.isAbsolute(folder)
 
 /**
- * Lists all files of the charts that contain any of `files`. `inputPaths` is the subset for charts that were found by
+ * Lists all files of the charts that contain any of `files`. `inPath` is the subset for charts that were found by
  * searching a folder on the command line (`depth` > 0).
  */
 export function findEnclosingChartFiles(files: readonly InputFile[], reader: ChartReader, cwd: string) {

@@ -11,7 +11,7 @@ import { getDownloads } from '../../workspace/files/downloads.ts'
 import { listAncestorFolders, resolvePath } from '../../workspace/files/paths.ts'
 import { fileOfText, type SourceFile } from '../../workspace/files/source-file.ts'
 import { findEntryPoints } from '../../workspace/gitops/entry-points.ts'
-import { isEntryFile, readProject } from '../../workspace/project/project.ts'
+import { createBuildState, isEntryFile, readProject } from '../../workspace/project/project.ts'
 import { CommandError, MissingError, type OnMissing, unlessMissing } from '../arguments/command.ts'
 import { type BuildFiles, findBuildFiles, listChartFiles, listKustomizationFiles } from './build-files.ts'
 import { openUserCache } from './cache.ts'
@@ -121,7 +121,7 @@ export function findEntryPointFiles(definition: TargetDefinition, reader: ChartR
   const project = readProject(
     files.map(file => (isManifest(file) ? withObjects(file) : file)),
     getDownloads(openUserCache()),
-    createReuse(),
+    createBuildState(),
   )
   const settings = {
     definitions: [definition],

@@ -93,8 +93,8 @@ const isUnbeatable = (edit: VerifiedEdit, earlier: VerifiedEdit): boolean =>
   (edit.preference !== 'no preference' || (isExact(edit, earlier) && edit.baseEditCount === earlier.baseEditCount))
 
 /**
- * Verifies the proposals that edit chart values. An edit that grants too much is still offered, but is demoted to
- * "unusual".
+ * Verifies the proposals that edit chart values. An edit that grants too much is still offered, but is not
+ * preferred.
  */
 function* verifyValuesEdits(removal: Removal, objectEdits: EditsByTitle): Task<VerifiedEdit[]> {
   const { context, earlier: earlierEdit, search } = removal

@@ -1,6 +1,6 @@
 import type { KubernetesObject } from '../../objects/object.ts'
 import { supportedObjects } from '../../workspace/snapshot/supported-objects.ts'
-import type { StreamDocument, YamlDocument, YamlStream } from '../../yaml/document.ts'
+import type { StreamDocument, YamlDocument } from '../../yaml/document.ts'
 import { lineAt } from '../../yaml/lines.ts'
 import { childrenOf, isCollection, type Node, type Span } from '../../yaml/tree.ts'
 import { isOwnLine } from '../check/suppression/comment.ts'
@@ -12,16 +12,7 @@ export interface FoldingRangeData {
   kind?: 'comment' | 'region'
 }
 
-/**
- * Returns the folding ranges for mappings, lists, multi-line strings and comment blocks, or [] for a file without
- * supported objects. Otherwise all documents are included, because editors use only one folding provider.
- */
-export function findFoldingRanges(stream: YamlStream): FoldingRangeData[] {
-  const isSupported = stream.documents.some(document => supportedObjects('', document).length > 0)
-  return isSupported ? stream.documents.flatMap(findDocumentFoldingRanges) : []
-}
-
-/** The foldable ranges of one document, supported or not. */
+/** Returns the folding ranges of one document: mappings, lists, multi-line strings and comment blocks. */
 export const findDocumentFoldingRanges = (document: StreamDocument): FoldingRangeData[] =>
   [
     ...foldsIn(document),

@@ -82,8 +82,8 @@ export function cachePerDocument<T, Context extends CacheKey>(
       const value = yield* work.steps()
       if (runningWork.get(document) === work) {
         runningWork.delete(document)
-        const { options, old: findBaselineObject, layout: groupingCacheKey } = work.fileContext
-        results.set(document, { options, old: findBaselineObject, layout: groupingCacheKey, value })
+        const { options, old, layout } = work.fileContext
+        results.set(document, { options, old, layout, value })
       }
       // The work of another caller may have seen older related files, so the next round validates its result.
       if (work.fileContext === fileContext) return value

@@ -10,8 +10,8 @@ const createFoldingCache = (converter: Converter): PerDocument<FoldingRange[]> =
   cachePerDocumentSettings(converter, ({ streamDocument }) => findDocumentFoldingRanges(streamDocument))
 
 /**
- * Folds whole lines, but only in files with supported objects. If there is another YAML server, it already folds the
- * file.
+ * Folds whole lines, but only in files with supported objects. All their documents fold, because editors use only one
+ * folding provider. If there is another YAML server, it already folds the file.
  */
 export function* handleFoldingRanges({ session, uri, stream, scope, options }: OpenText): Task<FoldingRange[]> {
   const isSupported = stream.documents.some(

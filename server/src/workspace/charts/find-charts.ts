@@ -1,12 +1,12 @@
 /** Finds the charts among the files. Nothing is parsed before a chart is needed. */
 
 import type { RemoteChart } from '../../api/download.ts'
-import { CHART_FILE, isChartFile, isManifestFileName } from '../../base/file-names.ts'
-import { memoize, once } from '../../base/memoize.ts'
+import { CHART_FILE, isChartFile } from '../../base/file-names.ts'
+import { memoize } from '../../base/memoize.ts'
 import type { Reuse } from '../../base/reuse.ts'
 import { flatMapTask, type Task } from '../../base/task.ts'
 import type { ChartFiles } from '../../helm/load/load.ts'
-import { createRepositoryBudget, type RepositoryBudget } from '../../helm/model/repository-budget.ts'
+import type { RepositoryBudget } from '../../helm/model/repository-budget.ts'
 import { type Chart, loadHelmChart } from '../../helm/render/chart.ts'
 import type { Downloads } from '../files/downloads.ts'
 import { listPathPrefixes, resolvePath, toFolderPrefix } from '../files/paths.ts'
@@ -37,7 +37,12 @@ export const withoutNestedCharts = (paths: string[], folder: string, { isOfChart
  * Indexes the folders with a Chart.yaml. A chart is loaded on first use and keeps its identity until one of its files
  * changes, so its renderings stay cached.
  */
-export function findCharts(files: ReadonlyMap<string, SourceFile>, downloads: Downloads, reuse: Reuse): Charts {
+export function findCharts(
+  files: ReadonlyMap<string, SourceFile>,
+  downloads: Downloads,
+  reuse: Reuse,
+  budget: RepositoryBudget,
+): Charts {
   const chartFiles = [...files.values()].filter(({ path }) => isChartFile(path))
   const paths = chartFiles.length > 0 ? [...files.keys()] : []
   const {
@@ -46,7 +51,6 @@ export function findCharts(files: ReadonlyMap<string, SourceFile>, downloads: Do
     pathsBelow,
     loaded: chartCache,
   } = reuse('paths of charts', [...paths, ...chartFiles], () => indexChartPaths(paths))
-  const budget = renewSharedBudget(files, downloads, reuse)
   const source: ChartFiles = {
     budget,
     at: path => files.get(path) ?? downloads.fileAt(path),
@@ -73,31 +77,6 @@ export function findCharts(files: ReadonlyMap<string, SourceFile>, downloads: Do
     isOfChart: path => isOfChart(path) || downloads.isOfChart(path),
     budget,
   }
-}
-
-/**
- * Resets and returns the work budget that all charts share. Cached charts keep their budget across edits. An exceeded
- * budget is replaced, which reloads all charts, because the edit may have removed the cause.
- */
-function renewSharedBudget(
-  files: ReadonlyMap<string, SourceFile>,
-  downloads: Downloads,
-  reuse: Reuse,
-): RepositoryBudget {
-  const kept = reuse('budget of charts', [], () => ({ budget: createRepositoryBudget() }))
-  if (kept.budget.isExceeded()) kept.budget = createRepositoryBudget()
-  const bytesOfFiles = once(() => [...files.values()].reduce((sum, file) => sum + countBytes(file), 0))
-  kept.budget.renew(() => bytesOfFiles() + downloads.bytesRead())
-  return kept.budget
-}
-
-/**
- * Returns a file's size for the budget. Only archives and manifests count, so that images and similar files need not be
- * read.
- */
-function countBytes(file: SourceFile): number {
-  if (file.path.endsWith('.tgz')) return file.bytes?.length ?? 0
-  return isManifestFileName(file.path) ? file.text().length : 0
 }
 
 /**

@@ -2,11 +2,12 @@ import type { RemoteSource } from '../../api/download.ts'
 import { isGoFile, isKustomization, KUSTOMIZATION_FILES } from '../../base/file-names.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { memoize, memoizeByObject, once } from '../../base/memoize.ts'
-import type { Reuse } from '../../base/reuse.ts'
+import { createReuse, type Reuse } from '../../base/reuse.ts'
 import type { Task } from '../../base/task.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { SourceDocument } from '../../objects/source-documents.ts'
 import type { YamlDocument } from '../../yaml/document.ts'
+import { createChartBudget, type RenewChartBudget } from '../charts/budget.ts'
 import { type Charts, findCharts } from '../charts/find-charts.ts'
 import { deployerKindOf, mayHaveEntryPoint } from '../files/deployers.ts'
 import type { Downloads } from '../files/downloads.ts'
@@ -84,6 +85,14 @@ export function* searchFiles(files: Iterable<SourceFile>): Task<void> {
   }
 }
 
+/** What the builds of one version of the files pass on to the next. */
+export interface BuildState {
+  reuse: Reuse
+  renewChartBudget: RenewChartBudget
+}
+
+export const createBuildState = (): BuildState => ({ reuse: createReuse(), renewChartBudget: createChartBudget() })
+
 /**
  * Classifies files as kustomizations, charts and plain files. `configuredOverlays` lists folders. By default, the
  * overlays are the kustomizations that no other kustomization includes.
@@ -91,11 +100,11 @@ export function* searchFiles(files: Iterable<SourceFile>): Task<void> {
 export function readProject(
   sourceFiles: readonly SourceFile[],
   downloads: Downloads,
-  reuse: Reuse,
+  { reuse, renewChartBudget }: BuildState,
   configuredOverlays?: readonly string[],
 ): Project {
   const files = new Map(sourceFiles.map(file => [file.path, file]))
-  const charts = findCharts(files, downloads, reuse)
+  const charts = findCharts(files, downloads, reuse, renewChartBudget(sourceFiles, downloads))
   const index = indexKustomizations(sourceFiles)
   const fileAt = (path: string) => files.get(path) ?? downloads.fileAt(path)
   const findDownloadedKustomization = (folder: string) =>

@@ -4,7 +4,6 @@ import type { ExplainOptions } from '../../api/explanation.ts'
 import type { TargetDefinition } from '../../api/target.ts'
 import { flatMap } from '../../base/flat-map.ts'
 import { createMemo, memoizeByObject, memoizeLast, once } from '../../base/memoize.ts'
-import { createReuse, type Reuse } from '../../base/reuse.ts'
 import { onceTask, runSync, type Task } from '../../base/task.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { SourceDocument } from '../../objects/source-documents.ts'
@@ -13,7 +12,7 @@ import { getDownloads } from '../files/downloads.ts'
 import { isSameFile, type SourceFile } from '../files/source-file.ts'
 import { findKustomizeUses, withKustomizeUse } from '../kustomize/find-uses.ts'
 import type { FindKustomizeUse } from '../kustomize/kustomize-use.ts'
-import { type Project, readProject, searchFiles } from '../project/project.ts'
+import { type BuildState, createBuildState, type Project, readProject, searchFiles } from '../project/project.ts'
 import { type Cluster, type ClusterReader, createClusterReader, getClusterPart } from './cluster.ts'
 import { createTargetNamer, findTargets, type TargetSettings, type Targets } from './find-targets.ts'
 import { createFirstRevisions, type Revisions, updateRevisions } from './revisions.ts'
@@ -65,12 +64,11 @@ export interface SnapshotSettings extends DetectionSettings, TargetSettings {
 }
 
 /** The settings and caches shared by a snapshot and all snapshots derived from it. */
-interface Lineage {
+interface Lineage extends BuildState {
   settings: SnapshotSettings
   reader: ClusterReader
-  reuse: Reuse
-  /** Returns the separate cache for a list of target definitions, serialized as JSON. */
-  reuseFor(definitions: string): Reuse
+  /** Returns the separate state for a list of target definitions, serialized as JSON. */
+  buildStateFor(definitions: string): BuildState
 }
 
 export function createSnapshot(files: readonly SourceFile[], settings: SnapshotSettings = {}): Snapshot {
@@ -78,8 +76,8 @@ export function createSnapshot(files: readonly SourceFile[], settings: SnapshotS
   const lineage = {
     settings,
     reader,
-    reuse: createReuse(),
-    reuseFor: memoizeLast(() => createReuse()),
+    ...createBuildState(),
+    buildStateFor: memoizeLast(createBuildState),
   }
   return assembleSnapshot(new Map(files.map(file => [file.uri, file])), createFirstRevisions(), lineage)
 }
@@ -95,13 +93,13 @@ const sourcesByDocument = memoizeByObject(
 function assembleSnapshot(files: ReadonlyMap<string, SourceFile>, revisions: Revisions, lineage: Lineage): Snapshot {
   const { settings, reader, reuse } = lineage
   const overlays = settings.targets?.flatMap(({ kustomize }) => kustomize ?? [])
-  const project = once(() => readProject([...files.values()], getDownloads(settings.findDownload), reuse, overlays))
+  const project = once(() => readProject([...files.values()], getDownloads(settings.findDownload), lineage, overlays))
   // The same files with other configured targets (`settings.targets`), cached by the JSON of that configuration.
   const withDefinitionsAsJson = memoizeLast(json =>
     assembleSnapshot(files, revisions, {
       ...lineage,
       settings: { ...settings, targets: JSON.parse(json) ?? undefined },
-      reuse: lineage.reuseFor(json),
+      ...lineage.buildStateFor(json),
     }),
   )
   const targets = onceTask(function* () {
