@@ -1,4 +1,5 @@
 /** The groups of tests. CONTRIBUTING.md says which command runs which of them. */
+
 import { readdirSync, readFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
@@ -7,6 +8,7 @@ import { root } from './scripts/paths.ts'
 import { newestVersion, oldestVersion } from './scripts/vscode/versions.ts'
 import { FIXED_AMOUNT, THOROUGH_AMOUNT } from './test/setup/amounts.ts'
 import { COMPILED_FILE, useCompiledEngine } from './test/setup/compiled-engine.ts'
+import { LONG_TESTS } from './test/setup/long-tests.ts'
 import { UNSUPPORTED_TESTS } from './test/setup/posix-tests.ts'
 
 /** They take long and rarely fail. */
@@ -20,7 +22,7 @@ const SLOW = [
   'test/unit/**/{hostile*,sql-property}.test.ts',
 ]
 
-/** They have random inputs, or tests at the limits. The project "thorough" runs them again with more of both. */
+/** They have random inputs, or tests at the limits. The project "thorough" runs them with more of both. */
 const RANDOM = readdirSync(join(root, 'test'), { recursive: true, encoding: 'utf8' })
   .map(name => `test/${name.replaceAll('\\', '/')}`)
   .filter(
@@ -67,7 +69,8 @@ export default defineConfig({
     reporters: ['default', './test/setup/summary.ts'],
     slowTestThreshold: 5_000,
     projects: [
-      project('quick', { include: ['test/{unit,lsp,fuzz}/**/*.test.ts'], exclude: [...SLOW, ...BUILT] }),
+      project('quick', { include: ['test/{unit,lsp,fuzz}/**/*.test.ts'], exclude: [...SLOW, ...BUILT, ...LONG_TESTS] }),
+      project('long', { include: [...LONG_TESTS], exclude: RANDOM }),
       project('built', { include: STARTS, globalSetup: BUILD }),
       project('editor', { include: [SHORT_RUN_IN_VSCODE], globalSetup: BUILD }),
       project('shell', { include: BUILT, exclude: [...SLOW, ...STARTS], globalSetup: BUILD }),

@@ -29,6 +29,10 @@ jobs:
       - run: npm test
         env:
           WHICHRULE_TEST_EDITOR: required
+      - run: npm run test:wide
+        env:
+          WHICHRULE_TEST_SEED: 1
+          WHICHRULE_TEST_PERCENT: 10
       - run: npm run package
       - run: npm install --global ./whichrule-*.tgz
       - run: bash test/cli/smoke.sh

@@ -17,6 +17,7 @@ jobs:
       - run: npm test
         env:
           WHICHRULE_TEST_EDITOR: required
+  # Also runs test:wide.
   systems:
     uses: ./.github/workflows/test-systems.yml
   cluster:

@@ -4,6 +4,7 @@ import { execFileSync } from 'node:child_process'
 import {
   cpSync,
   existsSync,
+  mkdirSync,
   mkdtempSync,
   readdirSync,
   readFileSync,
@@ -39,10 +40,14 @@ export const CASES = `${root}/test/cases/commands`
 
 const REPEATED_BLOCK = /^# repeat (\d+) times\r?\n(.*?)^# end repeat\r?\n/gms
 
-/** Copies a case into a temporary Git repository, which is deleted after the test. */
+/**
+ * Copies a case into a temporary Git repository, which is deleted after the test. Without `needsCommit`, the repository
+ * is only an empty folder .git, because starting Git takes longer than most cases.
+ */
 export function createCaseFolder(
   source: string,
   { base, deleted = [], links = {}, expand = [] }: CaseSetup,
+  needsCommit: boolean,
 ): CaseFolder {
   const top = mkdtempSync(join(tmpdir(), 'whichrule-case-'))
   onTestFinished(() => rmSync(top, { recursive: true }))
@@ -52,7 +57,8 @@ export function createCaseFolder(
   copyFiles(existsSync(before) ? before : source, top)
   for (const [path, target] of Object.entries(links)) symlinkSync(target, join(repository, path))
   for (const path of expand) expandRepeatedBlocks(join(repository, path))
-  commitAll(repository)
+  if (needsCommit) commitAll(repository)
+  else mkdirSync(join(repository, '.git'))
   for (const path of deleted) rmSync(join(repository, path), { recursive: true })
   if (existsSync(after)) copyFiles(after, repository)
   return { top, repository }
@@ -77,7 +83,7 @@ export function commitAll(repository: string): void {
   const git = (...args: string[]) => execFileSync('git', args, { cwd: repository, env: ENVIRONMENT, stdio: 'pipe' })
   git('init', '--template=')
   git('add', '--all', '--force')
-  git('commit', '--allow-empty', '--message', 'before')
+  git('-c', 'maintenance.auto=false', 'commit', '--allow-empty', '--message', 'before')
 }
 
 export function readTexts({ top, repository }: CaseFolder): Texts {

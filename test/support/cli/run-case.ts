@@ -62,11 +62,14 @@ const readCase = (id: string): Case => JSON.parse(readFileSync(join(CASES, id, '
 
 export const hasLinks = (id: string): boolean => readCase(id).links !== undefined
 
+const readsCommit = ({ args }: Step): boolean => args.some(arg => arg === 'diff' || arg.startsWith('--base'))
+
 export async function runCase(id: string, runCommand: RunCommand): Promise<void> {
   const source = join(CASES, id)
   const testCase = readCase(id)
-  const folder = createCaseFolder(source, testCase)
-  for (const step of [testCase, ...(testCase.then ?? [])]) await runStep(step, folder, runCommand)
+  const steps = [testCase, ...(testCase.then ?? [])]
+  const folder = createCaseFolder(source, testCase, steps.some(readsCommit))
+  for (const step of steps) await runStep(step, folder, runCommand)
 }
 
 async function runStep({ args, expect }: Step, folder: CaseFolder, runCommand: RunCommand): Promise<void> {

@@ -1,29 +1,14 @@
-/** Each case meets its expectations, and has the same result without prefilters. */
-import { expect, test } from 'vitest'
+/** Each case meets its expectations. */
+import { test } from 'vitest'
 import { IS_WINDOWS, POSIX_ADVICE } from '../../setup/posix-tests.ts'
-import { loadCliWithoutPrefilters } from '../../setup/without-prefilters.ts'
-import { type CaseFolder, readTexts, restoreTexts } from '../../support/cli/case-folder.ts'
 import { runIn } from '../../support/cli/in-process.ts'
-import { type CommandResult, hasLinks, listCases, runCase } from '../../support/cli/run-case.ts'
+import { hasLinks, listCases, runCase } from '../../support/cli/run-case.ts'
 
-const cliWithoutPrefilters = await loadCliWithoutPrefilters()
+/** Each takes several seconds, so they only run in cases-without-prefilters.test.ts. */
+const GIANT_CASES = ['diff/size-limits/huge-rule-with-many-subjects', 'targets/hostile-input/thousands-of-releases']
 
-/** Runs a command without and with prefilters on the same files, and compares the results. The second run's edits stay. */
-async function runBothWays(folder: CaseFolder, args: string[]): Promise<CommandResult> {
-  const textsBefore = readTexts(folder)
-  const exhaustive = await runIn(folder.repository, args, { run: cliWithoutPrefilters })
-  const exhaustiveTexts = readTexts(folder)
-  restoreTexts(folder, textsBefore, exhaustiveTexts)
-  const result = await runIn(folder.repository, args)
-  expect(
-    { ...result, files: readTexts(folder) },
-    `a prefilter changes the result of whichrule ${args.join(' ')}`,
-  ).toEqual({ ...exhaustive, files: exhaustiveTexts })
-  return result
-}
-
-for (const id of listCases())
+for (const id of listCases().filter(id => !GIANT_CASES.includes(id)))
   test(id, ({ skip }) => {
     skip(IS_WINDOWS && hasLinks(id), POSIX_ADVICE)
-    return runCase(id, runBothWays)
+    return runCase(id, ({ repository }, args) => runIn(repository, args))
   })
