@@ -18,11 +18,9 @@ test('settings.json completes the ids and severities of rules, and marks an unkn
     const { keyboard } = code.page
     await eventually(async () => assert.deepEqual(await code.underlined(), ['3:5 "audit/blind-spots"']))
     await code.goTo(4, 1)
-    await keyboard.type('"literal-wild')
+    await keyboard.type('"audit/literal-wild')
     await eventually(async () => assert.match((await code.complete())[0] ?? '', /audit\/literal-wildcard/))
     await keyboard.press('Enter')
-    await keyboard.press('End')
-    await keyboard.type(': ')
     await eventually(async () => assert.ok((await code.complete()).includes('"off"')))
   })
 })
