@@ -2,7 +2,7 @@
 import { execSync, spawnSync } from 'node:child_process'
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join, resolve } from 'node:path'
+import { basename, join, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { writePublicTypes } from './public-types.mjs'
 import { root } from './setup.mjs'
@@ -29,6 +29,8 @@ const withoutLocalLinks = page => page.replace(/^!\[.*\n+/gm, '').replace(/\[([^
 const FIRST_STEPS = `## Try it
 
 Run **Whichrule: Open Walkthrough** to try each step with an example. For your own files, open their folder.
+
+The extension needs nothing else. For the \`whichrule\` commands below, run \`npm install --global whichrule\`.
 
 `
 
@@ -71,8 +73,8 @@ export function packageLibrary(folder = root) {
   try {
     for (const path of ['package.json', 'README.md', 'THIRD_PARTY_NOTICES.txt', 'bin', 'dist'])
       cpSync(`${root}server/${path}`, join(copy, path), { recursive: true })
-    for (const path of ['docs/rules', 'skills', 'LICENSE', 'SECURITY.md'])
-      cpSync(root + path, join(copy, path), { recursive: true })
+    for (const path of ['docs', 'skills', 'LICENSE', 'SECURITY.md'])
+      cpSync(root + path, join(copy, path), { recursive: true, filter: file => basename(file) !== 'images' })
     addRepository(copy)
     writePublicTypes(copy)
     execSync('npm pack --silent', { cwd: copy })

@@ -148,6 +148,18 @@ const PICTURES: Readonly<Record<string, Picture>> = {
       await addFrame()
     },
   },
+  'tests.png': {
+    prepareFolder: createBrokenExpectation,
+    file: '.whichrule.yaml',
+    height: 300,
+    async take(code, addFrame) {
+      await code.page.locator('.glyph-margin-widgets .codicon-testing-failed-icon').waitFor({ timeout: 180_000 })
+      await code.run('Testing: Focus on Test Explorer View')
+      await code.page.locator('.test-explorer .monaco-list-row').nth(3).waitFor()
+      await moveMouseAway(code)
+      await addFrame()
+    },
+  },
   'chart-update.png': {
     prepareFolder: createChartUpdate,
     file: 'release.yaml',
@@ -293,6 +305,14 @@ function createEmptyPolicy(): string {
   const folder = join(temporary, 'new')
   mkdirSync(folder)
   writeFileSync(join(folder, 'audit-policy.yaml'), '')
+  return folder
+}
+
+/** The example repository, in which the Role also grants access to Secrets. */
+function createBrokenExpectation(): string {
+  const folder = join(temporary, 'shop')
+  cpSync(findExample('repository'), folder, { recursive: true })
+  replaceInFile(join(folder, 'apps/base/access.yaml'), '[configmaps]', '[configmaps, secrets]')
   return folder
 }
 

@@ -11,6 +11,8 @@ const pages = `${site}/out`
 
 rmSync(pages, { recursive: true, force: true })
 cpSync(`${root}/docs`, pages, { recursive: true })
+cpSync(`${site}/index.md`, `${pages}/index.md`)
+cpSync(`${root}/media/icon.svg`, `${pages}/public/icon.svg`)
 cpSync(`${root}/SECURITY.md`, `${pages}/security.md`)
 cpSync(`${root}/docs/whichrule.schema.json`, `${pages}/public/whichrule.schema.json`)
 for (const name of readdirSync(pages).filter(name => name.endsWith('.md'))) {

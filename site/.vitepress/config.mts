@@ -1,60 +1,36 @@
+import { readFileSync } from 'node:fs'
 import { defineConfig } from 'vitepress'
 
-const SECTIONS = {
-  Start: { 'Get started': 'index', 'Continuous integration': 'ci' },
-  Tasks: {
-    'Which policy blocks this connection?': 'blocked-connection',
-    'What does my audit policy miss?': 'audit-coverage',
-    'How do I allow this?': 'allow',
-    'What does this change open?': 'diff',
-    'Test your policies': 'testing',
-    'Who can read this Secret?': 'secret-readers',
-    'Set up audit logging': 'kube-apiserver',
-    'Whichrule for operators': 'operators',
-  },
-  Reference: {
-    Rules: 'rules/README',
-    Requests: 'requests',
-    Targets: 'targets',
-    'Command line': 'cli',
-    Configuration: 'cli#configuration',
-    Library: 'library',
-    NetworkPolicies: 'network-policies',
-    ClusterNetworkPolicies: 'cluster-network-policies',
-    Cilium: 'cilium',
-    RBAC: 'rbac',
-    CSIDrivers: 'csi-drivers',
-  },
-  Editors: { 'VS Code': 'vscode', Navigation: 'navigation', 'Other editors': 'editors' },
-  Background: { 'How it works': 'how-it-works', Measurements: 'measurements', Security: 'security' },
+/** The sidebar has the sections and links of docs/README.md. */
+function readSidebar() {
+  const contents = readFileSync(new URL('../out/README.md', import.meta.url), 'utf8')
+  const [, ...sections] = contents.split(/^## /m)
+  return sections.map(section => ({
+    text: section.slice(0, section.indexOf('\n')),
+    items: Array.from(section.matchAll(/\[(.*)\]\((.*)\.md\)/g), ([, text, page]) => ({ text, link: `/${page}` })),
+  }))
 }
 
-// With a target, the link leaves the pages that VitePress knows.
-const PLAYGROUND = { link: '/playground/index.html', target: '_self' }
-const description = 'Which rule of a Kubernetes policy matches this request, and why not the others?'
-const actions = [
-  { text: 'Try it in your browser', ...PLAYGROUND },
-  { text: 'Install', link: '#install', theme: 'alt' },
-]
+/** The address of the public repository, which the release workflow sets. */
+const repository = process.env.WHICHRULE_REPOSITORY
 
 export default defineConfig({
   title: 'Whichrule',
-  description,
+  description: 'Which rule of a Kubernetes policy matches this request, and why not the others?',
   // scripts/site.ts copies the pages there.
   srcDir: 'out',
   outDir: 'dist',
-  // Front matter in the page itself would be shown wherever else it is read.
-  transformPageData: ({ relativePath }) =>
-    relativePath === 'index.md'
-      ? { frontmatter: { layout: 'home', hero: { name: 'Whichrule', tagline: description, actions } } }
-      : undefined,
+  transformHead: ({ siteData }) => [['link', { rel: 'icon', href: `${siteData.base}icon.svg` }]],
   themeConfig: {
+    logo: '/icon.svg',
     search: { provider: 'local' },
-    nav: [{ text: 'Playground', ...PLAYGROUND }],
-    sidebar: Object.entries(SECTIONS).map(([text, pages]) => ({
-      text,
-      items: Object.entries(pages).map(([text, page]) => ({ text, link: `/${page}` })),
-    })),
+    nav: [
+      { text: 'Docs', link: '/installation' },
+      // With a target, the link leaves the pages that VitePress knows.
+      { text: 'Playground', link: '/playground/index.html', target: '_self' },
+    ],
+    socialLinks: repository ? [{ icon: 'github', link: repository }] : [],
+    sidebar: readSidebar(),
   },
   markdown: {
     html: false,

@@ -114,7 +114,9 @@ test('The action downloads for both versions first, and skips the diff without a
   assert.match(runner.run(COMMAND_STEPS, inputs).log, /^download deploy\ncheck .*\n::notice::.*skips the diff.*\n$/)
 })
 
-const RECIPE = parse(/```yaml\n(.*?)```/s.exec(readFileSync(`${root}/docs/ci.md`, 'utf8'))?.[1] ?? '')
+const RECIPE = parse(
+  /```yaml\n(name: .*?)```/s.exec(readFileSync(`${root}/docs/your-repository.md`, 'utf8'))?.[1] ?? '',
+)
 const [CHECKOUT, WHICHRULE] = RECIPE.jobs.policies.steps
 
 const ADMIN_BINDING = `apiVersion: rbac.authorization.k8s.io/v1

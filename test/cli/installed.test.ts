@@ -1,7 +1,7 @@
 /** Each way to run the npm package, from its packed file and in an empty folder. */
 import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { build } from 'esbuild'
@@ -39,6 +39,13 @@ function openProjectWithPackage() {
   assert.equal(status, 0, stderr)
   return project
 }
+
+test('The installed package has the pages that its help names', () => {
+  const { cwd, run } = openProjectWithPackage()
+  const pages = run('npx whichrule help explain; npx whichrule help lsp').stdout.match(/docs\/\S+\.md/g) ?? []
+  assert.equal(pages.length, 2)
+  for (const page of pages) assert.ok(existsSync(join(cwd, 'node_modules/whichrule', page)), page)
+})
 
 test('The installed package is under 12 MB, without source maps and internal declarations', () => {
   const folder = join(openProjectWithPackage().cwd, 'node_modules')

@@ -44,10 +44,20 @@ test('The search finds a rule without another server, and the pages lead to the 
   assert.deepEqual(failures, [])
 })
 
-test('The first screen has a picture, and a button for the playground', async () => {
+test('The home page leads to the four parts of the docs', async () => {
+  const { page, failures } = await open('')
+  await page.getByRole('link', { name: 'Read the docs' }).click()
+  await page.getByRole('heading', { level: 1, name: 'Install' }).waitFor()
+  const parts = await page.locator('#VPSidebarNav h2').allTextContents()
+  assert.deepEqual(parts, ['Get started', 'How to', 'Reference', 'How it works'])
+  assert.deepEqual(failures, [])
+})
+
+test('The first screen has the icon, a picture, and a button for the playground', async () => {
   const { page, failures, verdict } = await open('', { viewport: { width: 1440, height: 900 } })
-  const picture = await page.getByRole('img', { name: 'A snippet becomes an audit policy' }).boundingBox()
-  assert.ok(picture && picture.y < 500 && picture.height > 300, JSON.stringify(picture))
+  await page.locator('.VPHero img').waitFor()
+  const picture = await page.getByRole('img', { name: 'A 403 error' }).boundingBox()
+  assert.ok(picture && picture.y < 600 && picture.height > 300, JSON.stringify(picture))
   await page.getByRole('link', { name: 'Try it in your browser' }).click()
   await verdict('Logged')
   assert.deepEqual(failures, [])

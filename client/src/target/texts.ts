@@ -39,7 +39,7 @@ export function formatTargetStatus(currentTarget: CurrentTarget): { text: string
     tooltip: [
       `Answers are about ${targetNames}, ${isSelected ? 'as selected' : 'because of the open file'}.`,
       ...(assumptions.length > 0 ? [`Assumes: ${shortList(assumptions).join(', ')}`] : []),
-      ...shortList(gaps).map(gap => `Not known: ${gap}`),
+      ...shortList(gaps).map(gap => `Not read: ${gap}`),
     ].join('\n'),
   }
 }

@@ -41,7 +41,7 @@ export const explainCommand: Command<typeof OPTIONS> = {
   ],
   usage: ['VERB RESOURCE [NAME] [OPTIONS] [-f PATH]…', '"REQUEST" [OPTIONS] [PATH…]'],
   notes: [
-    'A REQUEST can also be a kubectl command, an HTTP line, a connection, "mount POD volume NAME", an error message or an audit event. docs/requests.md lists all forms.',
+    'A REQUEST can also be a kubectl command, an HTTP line, a connection, "mount POD volume NAME", an error message or an audit event. docs/requests.md in this package lists all forms.',
     PATHS_HELP,
   ],
   options: OPTIONS,

@@ -17,7 +17,7 @@ export const lspCommand: Command<typeof OPTIONS> = {
   summary: 'start the language server for editors (--stdio)',
   examples: ['whichrule lsp --stdio'],
   usage: ['OPTION'],
-  notes: ['An editor starts this command. docs/editors.md explains the setup.'],
+  notes: ['An editor starts this command. docs/editors.md in this package explains the setup.'],
   options: OPTIONS,
   exitStatus: '0 after a normal shutdown, 1 if the editor closed the connection without one, 2 the command failed.',
   run,

@@ -33,11 +33,11 @@ const OPTIONS = {
 
 export const targetsCommand: Command<typeof OPTIONS> = {
   name: 'targets',
-  summary: 'list the charts, overlays and clusters in the files, with their gaps',
+  summary: 'list the charts, overlays and entry points, and what was not read',
   examples: ['whichrule targets', 'whichrule targets --helm charts/shop --values production.yaml'],
   usage: ['[OPTIONS] [PATH…]'],
   notes: [
-    'A target is a set of objects that are applied together: by Flux, Argo CD, a kustomization, a chart, or as plain files. A gap is something that is not in the files, or cannot be built.',
+    'A target is a set of objects that are applied together: by Flux, Argo CD, a kustomization, a chart, or as plain files. A source is not read if it is not in the files, or cannot be built.',
     PATHS_HELP,
   ],
   options: OPTIONS,
@@ -73,7 +73,7 @@ function targetText({ name, source, objects, assumptions, gaps }: TargetSummary,
   return [
     `${paint.bold(toPrintableLine(name))}  ${source}, ${objects === 1 ? '1 object' : `${objects} objects`}`,
     ...(assumptions.length > 0 ? [paint.dim(`  Assumes: ${toPrintableLine(assumptions.join('; '))}`)] : []),
-    ...gaps.map(gap => `  ${paint.result('depends', '?')} Not known: ${toPrintableLine(gap)}`),
+    ...gaps.map(gap => `  ${paint.result('depends', '?')} Not read: ${toPrintableLine(gap)}`),
     '',
   ].join('\n')
 }

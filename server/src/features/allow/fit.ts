@@ -1,4 +1,4 @@
-/** Decides whether an edit that works also fits the repository. docs/allow.md has these rules for users. */
+/** Decides whether an edit that works also fits the repository. */
 
 import {
   type CandidateEdit,

@@ -6,7 +6,7 @@ import { distinctBy } from '../../base/distinct-by.ts'
 import { PREFERENCES, senderOfRequest } from './proposed-edit.ts'
 import { findUnstatedEffects, type VerifiedEdit } from './verified-edit.ts'
 
-/** The criteria that order edits, the most important first. For each, the lower number wins. docs/allow.md has the same list. */
+/** The criteria that order edits, the most important first. For each, the lower number wins. */
 const CRITERIA: readonly ((edit: VerifiedEdit) => number)[] = [
   // 1. The edit corrects a mistake.
   ({ preference }) => Number(preference !== 'correction'),

@@ -1,6 +1,6 @@
 /**
  * Values files are often layered, so one can enable the template that reads a changed key of another. This file tries
- * the switches of the chart's policy templates for a values file whose change shows in no policy.
+ * the toggles of the chart's policy templates for a values file whose change shows in no policy.
  */
 
 import { ROLES_AND_BINDINGS } from '../../analyzers/rbac/reads.ts'
@@ -27,8 +27,8 @@ interface Layer {
 
 const POLICY_KINDS = [...ROLES_AND_BINDINGS, ...NETWORK_POLICY_KINDS]
 
-/** Returns a what-if for each set of switches under which a file changes a policy. All files share one budget. */
-export function* flipPolicySwitches(layers: readonly Layer[], { nameOf }: Snapshot): Task<Variants> {
+/** Returns a what-if for each set of toggles under which a file changes a policy. All files share one budget. */
+export function* flipPolicyToggles(layers: readonly Layer[], { nameOf }: Snapshot): Task<Variants> {
   const variants: Variants = { comparisons: [], notCompared: [] }
   const budget = layers[0]?.charts.after?.chart.budget
   const lastStep = (budget?.spentSteps() ?? 0) + INPUT_LIMITS.valueSearchSteps
@@ -36,7 +36,7 @@ export function* flipPolicySwitches(layers: readonly Layer[], { nameOf }: Snapsh
   for (const layer of layers.filter(({ comparison }) => !hasChangedPolicy(comparison))) {
     const { whatIfs, isCut } = yield* findWhatIfs(layer, hasBudget)
     variants.comparisons.push(...whatIfs)
-    const reason = 'was not tried with all switches of its chart, because that takes too many steps'
+    const reason = 'was not tried with all toggles of its chart, because that takes too many steps'
     if (isCut) variants.notCompared.push(describeUnread({ uri: nameOf(layer.file.path), reason }))
   }
   return variants
@@ -46,7 +46,7 @@ function* findWhatIfs({ charts, options, comparison }: Layer, hasBudget: () => b
   const whatIfs: Comparison[] = []
   const [release] = comparison.after
   if (!release || !hasBudget()) return { whatIfs, isCut: release !== undefined }
-  const { toggles, isCut } = yield* release.findSwitches(POLICY_KINDS)
+  const { toggles, isCut } = yield* release.findKindToggles(POLICY_KINDS)
   for (const set of toggles) {
     if (!hasBudget()) return { whatIfs, isCut: true }
     if (!hasChangedPolicy(yield* deployVersions(charts, { ...options, set, onlyKinds: POLICY_KINDS }))) continue

@@ -1,6 +1,6 @@
 /**
  * Searches for values that make a chart run given statements, like generating test inputs to cover changed code. A
- * switch is a boolean value, or a word that the template compares a value with.
+ * toggle is a boolean value, or a word that the template compares a value with.
  */
 
 import { distinctBy } from '../../base/distinct-by.ts'
@@ -20,7 +20,7 @@ export interface CoverageGoal {
   needsBothBranches: boolean
   /** The statement itself is unchanged, so it is not reported if no values reach it. */
   isOptional?: boolean
-  /** Also try dummy values, such as "x" for any string. Otherwise only switches are tried. */
+  /** Also try dummy values, such as "x" for any string. Otherwise only toggles are tried. */
   canUseDummies?: boolean
   /** The templates that must run the statement. By default any can, which for a common helper means rendering them all. */
   templates?: ReadonlySet<ChartFile>
@@ -198,7 +198,7 @@ function* findValuesToReach(
     yield
     if (!result) continue
     if (result.reached.has(targetStatement)) {
-      if (canUseDummies || !isSwitchUsedAsData(assignments, result)) return { assignments, trace: result }
+      if (canUseDummies || !isToggleUsedAsData(assignments, result)) return { assignments, trace: result }
       continue
     }
     const decisionsOnPath = result.decisions.filter(({ control }) => branches.has(control))
@@ -226,16 +226,16 @@ function* findValuesToReach(
 }
 
 /**
- * Checks whether the template also prints a new key that was set to `true`. The key is then not a switch: for example,
+ * Checks whether the template also prints a new key that was set to `true`. The key is then not a toggle: for example,
  * `true` is not a realistic host name.
  */
-const isSwitchUsedAsData = (assignments: readonly Assignment[], { usedAsValues }: BranchTrace): boolean =>
+const isToggleUsedAsData = (assignments: readonly Assignment[], { usedAsValues }: BranchTrace): boolean =>
   assignments.some(({ isNew, path }) => isNew && usedAsValues.has(path))
 
-/** The switches that change the result of a statement that already runs. */
+/** The toggles that change the result of a statement that already runs. */
 interface Flips {
   found: { assignments: readonly Assignment[]; onlyDisables?: boolean }[]
-  /** False if other values can change it too, or there are too many switches to try. */
+  /** False if other values can change it too, or there are too many toggles to try. */
   isComplete: boolean
 }
 

@@ -141,7 +141,7 @@ function changeOf(setArgument: string, currentValues: Dict | undefined): ValueCh
 }
 
 /** Whether the release's values have a boolean for each of these --set arguments. */
-export function hasSwitches(chart: Chart, release: Release, set: readonly string[]): boolean {
+export function hasToggles(chart: Chart, release: Release, set: readonly string[]): boolean {
   const values = renderWithChanges({ chart, release, templates: new Set() }, [])?.values
   return set.every(argument => typeof helmValueAt(values, changeOf(argument, undefined).keys) === 'boolean')
 }

@@ -28,7 +28,7 @@ export function addGapNotesToBlocks(blocks: readonly DraftBlock[]): Block[] {
 }
 
 const moreGapsOf = (line: DraftLine | undefined): string =>
-  (line?.dependsOn?.length ?? 0) > 1 ? ' and other gaps' : ''
+  (line?.dependsOn?.length ?? 0) > 1 ? ' and other sources that were not read' : ''
 
 /** The first gap of a line; undefined if the line above says the same. */
 function gapToState(lines: readonly DraftLine[], index: number): string | undefined {

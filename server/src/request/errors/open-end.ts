@@ -146,7 +146,7 @@ function formatSourceQuestion(
   const [pod] = first?.cutOff ?? []
   if (!first || !pod) {
     const titles = candidates.map(({ destination }) => destination.title)
-    const unreadSourcesNote = hasGaps ? ' Some targets have gaps, whose workloads are not known.' : ''
+    const unreadSourcesNote = hasGaps ? ' Some sources were not read, so their workloads are not known.' : ''
     return `The error does not name its source, and no workload in the files is cut off from ${listFirstNames(titles)}.${unreadSourcesNote} Enter "NAMESPACE/POD -> ${titles[0]}".`
   }
   const lists = blockedCandidates.map(

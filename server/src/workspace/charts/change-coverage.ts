@@ -16,14 +16,14 @@ import {
 } from './changed-statements.ts'
 
 export interface ChangeCoverage {
-  /** The switches of each further rendering. No value is made up. */
+  /** The toggles of each further rendering. No value is made up. */
   renderings: CoveringValues[]
   /** The changed statements that depend on other values, on the cluster, on the release or on a random value. */
   missed: PlacedStatement[]
 }
 
 /**
- * Finds the switches under which a chart executes its changed template statements, so that a diff also sees changes
+ * Finds the toggles under which a chart executes its changed template statements, so that a diff also sees changes
  * behind a disabled "if". `counterpartOf` returns the other version of a file.
  */
 export function* coverChanges(chart: Chart, release: Release, counterpartOf: CounterpartOf): Task<ChangeCoverage> {

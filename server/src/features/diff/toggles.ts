@@ -29,11 +29,11 @@ import type { Comparison, Variants } from './comparison.ts'
 import { findPathInOtherVersion } from './moved-charts.ts'
 
 /**
- * Returns a comparison for each set of switches that makes a chart run its changed lines, and lists the changed lines
- * that no switch enables. A comparison is a what-if unless both versions have its switches as booleans, and they enable
+ * Returns a comparison for each set of toggles that makes a chart run its changed lines, and lists the changed lines
+ * that no toggle enables. A comparison is a what-if unless both versions have its toggles as booleans, and they enable
  * a line.
  */
-export function* flipSwitches(snapshots: Versions<Snapshot>, cluster: Comparison, after: ChartTarget): Task<Variants> {
+export function* flipToggles(snapshots: Versions<Snapshot>, cluster: Comparison, after: ChartTarget): Task<Variants> {
   const oldPath = findPathInOtherVersion(after.path, 'after', snapshots)
   const before = cluster.before.filter(isChart).find(({ path }) => path === oldPath)
   // Both versions are searched, because removed lines only exist in the old one.
@@ -47,7 +47,7 @@ export function* flipSwitches(snapshots: Versions<Snapshot>, cluster: Comparison
   )
   const comparisons = yield* mapTask([...renderingsByName], function* ([name, renderings]): Task<Comparison> {
     const set = renderings[0]?.set ?? []
-    const isInBothVersions = before?.hasSwitches(set) && after.hasSwitches(set)
+    const isInBothVersions = before?.hasToggles(set) && after.hasToggles(set)
     return {
       ...cluster,
       variant: { name, isWhatIf: !isInBothVersions || renderings.every(({ onlyDisables }) => onlyDisables) },
@@ -61,7 +61,7 @@ export function* flipSwitches(snapshots: Versions<Snapshot>, cluster: Comparison
     ...describeMissedLines(missedStatements, after, nameOf),
     ...describeChangedDependencies(before, after),
     ...distinctBy(
-      comparisons.flatMap(comparison => describeSwitchedApplications(comparison, cluster)),
+      comparisons.flatMap(comparison => describeToggledApplications(comparison, cluster)),
       ({ reason }) => reason,
     ),
   ]
@@ -93,17 +93,17 @@ function findFirstLine({ file, statement: { start, end } }: PlacedStatement): nu
   return lineAt(lineStartsOf(text), start + Math.max(text.slice(start, end).search(/\S/), 0)) + 1
 }
 
-/** Lists the Flux and Argo CD applications that only change with the switches, because only real ones are followed. */
-function describeSwitchedApplications(switched: Comparison, cluster: Comparison) {
+/** Lists the Flux and Argo CD applications that only change with the toggles, because only real ones are followed. */
+function describeToggledApplications(toggled: Comparison, cluster: Comparison) {
   const listApplications = (targets: readonly Target[]) => targets.flatMap(appliedObjects).filter(deployerKindOf)
-  const applications = mapVersions(version => listApplications(switched[version]))
+  const applications = mapVersions(version => listApplications(toggled[version]))
   const changes = createObjectChanges(applications)
   return VERSIONS.flatMap(version => {
     const realTexts = new Set(listApplications(cluster[version]).map(({ document }) => document.text))
     return applications[version]
       .filter(object => !realTexts.has(object.document.text))
       .filter(object => changes.differs({ version, object, path: [...object.path, 'spec'] }))
-      .map(object => ({ reason: `the objects of ${formatKindAndName(object)} with ${switched.variant?.name}` }))
+      .map(object => ({ reason: `the objects of ${formatKindAndName(object)} with ${toggled.variant?.name}` }))
   })
 }
 

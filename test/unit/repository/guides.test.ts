@@ -1,0 +1,42 @@
+/** Follows the steps of the tutorial and of "Use it in your repository" that show no output. */
+import assert from 'node:assert/strict'
+import { cpSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { test } from 'vitest'
+import { root } from '../../../scripts/paths.ts'
+import { commitAll } from '../../support/cli/case-folder.ts'
+import { folderWith, runIn } from '../../support/cli/in-process.ts'
+
+const read = (path: string): string => readFileSync(join(root, path), 'utf8')
+
+/** The example repository, with the example chart in charts/shop. */
+function copyExample(): string {
+  const folder = folderWith({})
+  cpSync(join(root, 'examples/repository'), folder, { recursive: true })
+  cpSync(join(root, 'examples/charts'), join(folder, 'charts'), { recursive: true })
+  return folder
+}
+
+test('the edit of the tutorial breaks an expectation, and is a danger', async () => {
+  assert.ok(read('docs/tutorial.md').includes(read('examples/repository/.whichrule.yaml')))
+  const folder = copyExample()
+  commitAll(folder)
+  const role = join(folder, 'apps/base/access.yaml')
+  writeFileSync(role, readFileSync(role, 'utf8').replace('[configmaps]', '[configmaps, secrets]'))
+  const check = await runIn(folder, ['check'])
+  assert.equal(check.status, 1)
+  assert.match(check.stdout, /^\.whichrule\.yaml:4:/m)
+  assert.equal((await runIn(folder, ['diff', '--fail-on', 'danger'])).status, 1)
+})
+
+const guide = read('docs/your-repository.md')
+const configurations = Array.from(guide.matchAll(/```yaml\n(targets:.*?)```/gs), ([, text = '']) => text)
+
+test.each(configurations)('the guide configures a target that can be asked: %j', async configuration => {
+  const folder = copyExample()
+  writeFileSync(join(folder, '.whichrule.yaml'), configuration)
+  const check = await runIn(folder, ['check'])
+  assert.equal(check.status, 0, check.stdout)
+  assert.equal(check.stdout.includes('3 expectations met'), configuration.includes('expect:'))
+  assert.match((await runIn(folder, ['reach', '--target', 'prod'])).stdout, /TCP 5432 +shop\/\S*web → shop\/\S*db/)
+})
