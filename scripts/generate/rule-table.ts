@@ -14,7 +14,7 @@ export function rulesIndex(rules: readonly RulePage[]): string {
   return `# Rules
 
 Everything that Whichrule reports. \`whichrule rules ID\` shows the text of a rule's page. To change the severity of a rule
-or disable it, see [configuration and comments](../cli.md#configuration).
+or disable it, see [configuration](../configuration.md) and [comments](../configuration.md#comments).
 
 ## Presets
 

@@ -148,7 +148,7 @@ rules:
     id: 'apiserver/decode',
     severity: 'error',
     docs: {
-      finds: 'A value of the wrong type, or a file that is not an object of this kind.',
+      finds: 'A value or document of the wrong type, such as a string instead of a list.',
       why: 'The object, or the audit policy file, is rejected. Values are not converted: an unquoted number, true, yes or on is not a string.',
       fixes: 'Quotes the value, or changes it to a list.',
       bad: `apiVersion: audit.k8s.io/v1
@@ -188,7 +188,7 @@ rules:
     id: 'apiserver/missing-type-meta',
     severity: 'error',
     docs: {
-      finds: 'A document without apiVersion or kind that looks like a supported object.',
+      finds: 'A document that looks like a supported object, but lacks apiVersion or kind.',
       why: 'kubectl rejects the object, because its type is unknown. kube-apiserver does not start with an audit policy without apiVersion. It loads one without kind, which other tools do not recognize; the severity is then information.',
       fixes: 'Adds the missing line.',
       bad: `omitStages: [RequestReceived]
@@ -202,7 +202,7 @@ rules:
     id: 'apiserver/label-without-value',
     severity: 'warning',
     docs: {
-      finds: 'A label without a value in a podSelector, a namespaceSelector or an aggregationRule.',
+      finds: 'A selector with a label that has no value.',
       why: 'YAML reads a missing value as null, which is also what an unset template value produces. kubectl apply drops such a label, so the selector selects more, or everything if it has no other condition. kubectl create, server-side apply and older versions of kubectl store "", which usually selects nothing.',
       ignores: 'Values that a template fills in, and kustomize patches, where null removes a label.',
       fixes: 'Changes the value to "", for labels whose value is really empty. Not applied automatically.',

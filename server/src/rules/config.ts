@@ -6,8 +6,8 @@ export const configRules: readonly RulePage[] = [
     severity: 'error',
     exampleFile: '.whichrule.yaml',
     docs: {
-      finds: 'An unknown key, an unknown rule id, an invalid value or a second YAML document in .whichrule.yaml.',
-      why: 'The line has no effect, so the intended setting or rule keeps its default.',
+      finds: 'A setting in .whichrule.yaml that is unknown or invalid.',
+      why: 'The line has no effect, so the intended setting or rule keeps its default. Only the first YAML document is read.',
       fixes:
         'Changes it to the most similar key, rule id or preset, or to the intended severity: warning for "warn", information for "info", off for "none".',
       bad: `kubernetesVerson: "1.30"
@@ -27,7 +27,7 @@ rules:
     severity: 'information',
     exampleFile: '.whichrule.yaml',
     docs: {
-      finds: 'A Kubernetes version that is newer than those that Whichrule knows.',
+      finds: 'A Kubernetes version that is newer than any that Whichrule knows.',
       why: 'The files are checked for the newest known version. Fields and resources of later versions are reported as unknown until you update Whichrule.',
       bad: 'kubernetesVersion: "1.99"\n',
       good: 'kubernetesVersion: "1.36"\n',

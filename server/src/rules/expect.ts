@@ -20,9 +20,8 @@ export const expectRules: readonly RulePage[] = [
     id: 'expect/unmet',
     severity: 'error',
     docs: {
-      finds:
-        'An expectation whose request has another answer: an "# expect:" comment, or an item of "expect" in .whichrule.yaml.',
-      why: 'An expectation says what the policies must do: which requests are logged, which connections are allowed, what a user can do. A change has broken this promise, in this file or in a related one. An answer that depends on something unknown is not "allowed" or "denied"; expect "depends" if that is intended.',
+      finds: 'An expectation that the policies do not meet.',
+      why: 'An expectation is an "# expect:" comment, or an item of "expect" in .whichrule.yaml. It says what the policies must do: which requests are logged, which connections are allowed, what a user can do. A change has broken this promise, in this file or in a related one. An answer that depends on something unknown is not "allowed" or "denied"; expect "depends" if that is intended.',
       fixes:
         'Replaces the expected answer, if the change is intended and the new answer is definite. An editor can also change the policies to allow or log the request.',
       bad: `${PROMISE}\n${HEAD}  - level: Metadata\n    omitStages: [RequestReceived]\n`,

@@ -29,8 +29,7 @@ rules:
     id: 'suppression/unknown-rule',
     severity: 'warning',
     docs: {
-      finds:
-        'A whichrule comment that names an unknown rule or no rule, or has an unknown form such as whichrule-disable-line.',
+      finds: 'A whichrule-disable comment that is malformed or names an unknown rule.',
       why: 'The comment has no effect. Use "# whichrule-disable-next-line RULE -- why" for the line below, or "# whichrule-disable RULE -- why" for the whole document, with the rule id that is shown with each problem.',
       fixes: 'Renames it to the most similar rule id.',
       bad: `apiVersion: audit.k8s.io/v1

@@ -31,7 +31,7 @@ rules:
     id: 'yaml/duplicate-key',
     severity: 'error',
     docs: {
-      finds: 'A key that is set twice in the same mapping, or two objects without "---" between them.',
+      finds: 'A key that is set twice in the same mapping.',
       why: 'The last value overwrites the first. An audit policy still loads: kube-apiserver 1.26 and later logs a single line, and earlier versions log nothing. Without "---", kubectl applies one mixture of both objects.',
       fixes: 'Adds a missing "---".',
       bad: `apiVersion: audit.k8s.io/v1
@@ -59,7 +59,7 @@ rules:
     id: 'yaml/unread-text',
     severity: 'error',
     docs: {
-      finds: 'Text after the end of a document, which is ignored.',
+      finds: 'Text that is ignored because it comes after the end of a document.',
       why: 'The first line sets the indentation. For go-yaml, which kubectl and kube-apiserver use, a later line with less indentation ends the document, and the text after it is silently ignored.',
       bad: `  apiVersion: audit.k8s.io/v1
   kind: Policy
@@ -79,7 +79,7 @@ omitStages: [RequestReceived]
     id: 'yaml/too-large',
     severity: 'warning',
     docs: {
-      finds: `An object with more than ${formatCount(INPUT_LIMITS.objectValues)} values, which is only checked for what kube-apiserver rejects.`,
+      finds: `An object that is only checked for what kube-apiserver rejects, because it has more than ${formatCount(INPUT_LIMITS.objectValues)} values.`,
       why: 'Rules compare the parts of an object with each other, which could take very long for an object of this size. So the object can have problems that are not reported. Each scalar, list and mapping is a value, and so are every 20 characters of a string. Aliases count with all that they refer to.',
     },
   },
@@ -87,7 +87,7 @@ omitStages: [RequestReceived]
     id: 'yaml/too-many-problems',
     severity: 'error',
     docs: {
-      finds: `A document with more than ${formatCount(INPUT_LIMITS.documentProblems)} problems, of which the rest is not checked.`,
+      finds: `A document that is only partly checked, because it has more than ${formatCount(INPUT_LIMITS.documentProblems)} problems.`,
       why: 'A generated List can have millions of problems, which would not fit into memory. They usually have the same cause: fix it, and the rest is checked.',
     },
   },

@@ -40,12 +40,11 @@ test('no two rules have the same id', () => {
   assert.equal(ruleIds.size, rulePages.length)
 })
 
-test('what a rule finds is one sentence, for tables', () => {
-  const odd = rulePages.filter(
-    ({ docs }) => /\n/.test(docs.finds) || !docs.finds.endsWith('.') || docs.finds.length > 200,
-  )
+test('the summary of each rule is one sentence of at most 22 words', () => {
+  const isOneSentence = (text: string) => text.endsWith('.') && !/\n|[.?!:;] /.test(text)
+  const summaries = rulePages.map(({ docs }) => docs.finds)
   assert.deepEqual(
-    odd.map(({ id }) => id),
+    summaries.filter(summary => !isOneSentence(summary) || summary.split(' ').length > 22),
     [],
   )
 })

@@ -9,7 +9,7 @@ import { createClusterWords, FILES_WORDS } from './source-words.ts'
 
 /** The content of the rule's page. `bad` and `good` are complete files that the tests check. */
 export interface RuleDocs {
-  /** What is reported, in one sentence, for tables. */
+  /** What is reported, for tables: a noun phrase with one idea, as one sentence of at most 22 words. */
   finds: string
   /** What happens in the cluster, and why it matters. */
   why: string

@@ -111,8 +111,7 @@ export default defineRule<AuditPolicy>()({
   id: 'audit/impossible-namespace',
   severity: 'warning',
   docs: {
-    finds:
-      'An entry in "namespaces" that the requests cannot have: an invalid name, or any name for cluster-scoped resources such as nodes.',
+    finds: 'A namespace in a rule that none of its requests can have.',
     why: 'Entries are compared literally. A namespace name has at most 63 lowercase letters, digits and "-", so "Prod" or "kube_system" matches nothing in any cluster. Requests for cluster-scoped resources have the namespace "", so they match no other name. kube-apiserver loads such a policy without a warning.',
     ignores:
       'Entries that a template fills in; entries with "*" (see audit/literal-wildcard); Namespaces themselves, whose requests have their own name as namespace. If a rule for cluster-scoped resources also covers namespaced ones, the severity is information.',

@@ -38,8 +38,7 @@ export default defineRule<AuditPolicy>()({
   id: 'audit/malformed-service-account',
   severity: 'warning',
   docs: {
-    finds:
-      'A misspelled service account, node, or system user or group, one in the wrong list, or "users" and userGroups that exclude each other.',
+    finds: 'A user or group that can never match as written, such as a misspelled service account.',
     why: 'Names are compared literally. A service account is the user system:serviceaccount:NAMESPACE:NAME. The group system:serviceaccounts:NAMESPACE contains all service accounts of a namespace, system:serviceaccounts those of the cluster. A group in "users", a user in userGroups, or an account without its name matches no request, and there is no warning. A request has to match both lists, so a bare account name next to the group system:serviceaccounts also matches nothing.',
     ignores:
       "Names that do not start like a system name, because the cluster's authenticators may assign them, unless userGroups has only groups of service accounts.",

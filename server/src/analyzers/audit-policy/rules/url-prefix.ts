@@ -14,8 +14,7 @@ export default defineRule<AuditPolicy>()({
   preset: 'tidy',
   severity: 'hint',
   docs: {
-    finds:
-      'An entry in nonResourceURLs that matches less than it seems to: trailing slashes, paths without their subpaths, typos.',
+    finds: 'An entry in nonResourceURLs that matches fewer paths than it seems to.',
     why: 'An entry is compared literally with the path of the request. A "*" at the end makes it a prefix: "/healthz/*" matches everything below /healthz but not /healthz itself, "/healthz*" matches both. "/version" does not match /version/.',
     ignores:
       'Paths that do not resemble one that kube-apiserver serves, because an extension may serve them. Lists that contain both forms, such as "/api" and "/api/*".',

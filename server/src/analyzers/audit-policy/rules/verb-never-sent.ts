@@ -12,8 +12,7 @@ export default defineRule<AuditPolicy>()({
   id: 'audit/verb-never-sent',
   severity: 'warning',
   docs: {
-    finds:
-      'A verb that no request has: "*", uppercase, HTTP methods for resources, list or create for URLs, kubectl commands, typos.',
+    finds: 'A verb that matches no request, such as "POST" instead of "create".',
     why: 'Verbs are compared literally with the verb that kube-apiserver assigns to the request: get, list, watch, create, update, patch, delete or deletecollection for resources, and the lowercase HTTP method for other URLs. There is no wildcard. kube-apiserver loads any word, but a rule with only such verbs matches nothing.',
     ignores:
       'The verb "proxy" of the old proxy paths. The severity is information for post and put in a rule for both kinds of requests, and for list or create next to an HTTP method in a rule for URLs.',

@@ -41,9 +41,8 @@ export default defineRule<DriverRuleContext>()({
   id: 'csi/attach-without-attacher',
   severity: 'warning',
   docs: {
-    finds:
-      'A driver that requires attaching (attachRequired: true or unset), although its controller has no external-attacher.',
-    why: 'Kubernetes creates a VolumeAttachment for each PVC-backed volume, and the kubelet waits until it is marked as attached. That is the job of the external-attacher; without it, pods never start: "timed out waiting for external-attacher".',
+    finds: 'A driver that requires attaching, although its controller has no external-attacher.',
+    why: 'Kubernetes creates a VolumeAttachment for each PVC-backed volume, and the kubelet waits until it is marked as attached. That is the job of the external-attacher; without it, pods never start: "timed out waiting for external-attacher". attachRequired is true by default.',
     ignores:
       'Drivers with only inline volumes, drivers whose controller is not in these files, and namespaces in which a workload has the image of the external-attacher or one that a template fills in.',
     fixes:

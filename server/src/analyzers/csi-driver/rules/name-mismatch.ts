@@ -23,7 +23,7 @@ export default defineRule<DriverRuleContext>()({
   id: 'csi/name-mismatch',
   severity: 'warning',
   docs: {
-    finds: 'A CSIDriver that nothing uses, while a StorageClass, volume or plugin uses a similar name.',
+    finds: 'A CSIDriver that nothing uses, while the files refer to a driver with a similar name.',
     why: 'A CSIDriver applies to a driver only by its name. If the name differs, Kubernetes treats the volumes as if there were no CSIDriver: they are attached, the driver gets neither pod info nor tokens, and inline volumes are rejected.',
     ignores: 'Names that are used in these files, and names without a similar one.',
     fixes: 'Changes the name to the one that is used.',

@@ -14,7 +14,7 @@ export default defineRule<DriverRuleContext>()({
   id: 'csi/name-too-long',
   severity: 'warning',
   docs: {
-    finds: 'A CSIDriver whose name is longer than the 63 characters that driver names can have.',
+    finds: 'A CSIDriver whose name exceeds the limit of 63 characters for driver names.',
     why: 'A CSIDriver applies to a driver by its name. The API server accepts up to 253 characters for the object, but at most 63 in PersistentVolumes, VolumeAttachments and CSINodes. So the object exists, but is never used.',
     bad: exampleDriver(HEAD, 'object-storage-with-a-cache-on-every-node-of-the-cluster.csi.example.com'),
     good: exampleDriver(HEAD, 'object-storage.csi.example.com'),

@@ -35,8 +35,8 @@ export default defineRule<DriverRuleContext>()({
   id: 'csi/reserved-attribute',
   severity: 'warning',
   docs: {
-    finds: 'A volume with an attribute that only the kubelet should set (csi.storage.k8s.io/…).',
-    why: "With podInfoOnMount the kubelet overwrites the attribute. Without it, the driver receives the value that the pod's author wrote, and a driver that trusts it mistakes one pod for another. The same applies to the key for tokens if the real ones are passed in secrets.",
+    finds: 'A volume attribute that only the kubelet should set.',
+    why: "With podInfoOnMount the kubelet overwrites the attribute. Without it, the driver receives the value that the pod's author wrote, and a driver that trusts it mistakes one pod for another. The same applies to the key for tokens if the real ones are passed in secrets. These attributes start with csi.storage.k8s.io/.",
     bad: exampleDriver(SPEC) + pod('csi.storage.k8s.io/pod.namespace: kube-system'),
     good: exampleDriver(SPEC) + pod('role: web'),
   },

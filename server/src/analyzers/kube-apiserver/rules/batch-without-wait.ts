@@ -10,8 +10,8 @@ export default defineRule<ServerContext>()({
   id: 'apiserver-flags/batch-without-wait',
   severity: 'warning',
   docs: {
-    finds: 'Batches of several audit events with a waiting time of 0, which is the default for the log.',
-    why: 'kube-apiserver never waits for the next event, and starts one empty batch after the other. It uses a whole CPU core, even if the cluster is idle.',
+    finds: 'Audit batching with a wait time of zero, which keeps a CPU core busy.',
+    why: 'kube-apiserver never waits for the next event, and starts one empty batch after the other. It uses a whole CPU core, even if the cluster is idle. For the log file, the default wait time is zero.',
     fixes: 'Sets the waiting time to one second.',
     bad: apiServerExample({ flags: [POLICY_FLAG, LOG_FLAG, ...BATCH_FLAGS] }),
     good: apiServerExample({ flags: [POLICY_FLAG, LOG_FLAG, ...BATCH_FLAGS, WAIT_FLAG] }),

@@ -21,7 +21,7 @@ export default defineRule<ServerContext>()({
   id: 'apiserver-flags/file-not-mounted',
   severity: 'error',
   docs: {
-    finds: 'An audit policy or webhook configuration that is not in the container of kube-apiserver.',
+    finds: 'An audit policy or webhook configuration that is not mounted in the kube-apiserver container.',
     why: 'The flag names a path in the container, not on the node. If nothing is mounted there, kube-apiserver does not start.',
     ignores: 'A webhook configuration without an audit policy: kube-apiserver does not read it.',
     fixes: 'Mounts the file of the node at the same path.',

@@ -78,8 +78,7 @@ export default defineRule<ServerContext>()({
   id: 'apiserver-flags/invalid-manifest',
   severity: 'error',
   docs: {
-    finds:
-      'Arguments or volumes of kube-apiserver that kubeadm or the kubelet rejects: extraArgs in the wrong form, two volumes at the same path, a ConfigMap in a static pod.',
+    finds: 'A kube-apiserver configuration that kubeadm or the kubelet rejects.',
     why: 'kube-apiserver does not start. In kubeadm.k8s.io/v1beta4 and later, extraArgs is a list of names and values; before, it was a mapping. All values are strings, also numbers. Each volume needs its own path, and a static pod cannot read objects from the API. k3s and RKE2 start with a repeated kube-apiserver-arg, but only use the last one.',
     fixes: 'Converts the arguments to the right form.',
     bad: `apiVersion: kubeadm.k8s.io/v1beta4

@@ -16,7 +16,7 @@ export default defineRule<ServerContext>()({
   id: 'apiserver-flags/log-not-kept',
   severity: 'warning',
   docs: {
-    finds: 'An audit log that kube-apiserver cannot write, cannot rotate, or loses when its pod is replaced.',
+    finds: 'An audit log path where kube-apiserver cannot reliably store the log.',
     why: 'The log is written into the container. Only a folder that is mounted from the node is still there after the next restart. A single mounted file cannot be renamed, so it grows until the disk is full. With readOnly, kube-apiserver does not start.',
     ignores: 'Standard output, which the container runtime keeps, and an emptyDir that another container reads.',
     fixes:

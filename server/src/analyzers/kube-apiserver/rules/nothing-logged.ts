@@ -10,8 +10,8 @@ export default defineRule<ServerContext>()({
   id: 'apiserver-flags/nothing-logged',
   severity: 'warning',
   docs: {
-    finds: 'An audit policy without a log or webhook, or a log or webhook without an audit policy.',
-    why: 'kube-apiserver starts, reports nothing, and logs nothing. It needs both.',
+    finds: 'An audit setup that logs nothing, because it lacks either a policy or a backend.',
+    why: 'kube-apiserver starts, reports nothing, and logs nothing. It needs both a policy and a log file or webhook.',
     fixes: 'Adds the missing flags with their mounts.',
     bad: apiServerExample({ flags: [POLICY_FLAG] }),
     good: apiServerExample({ flags: [POLICY_FLAG, LOG_FLAG] }),

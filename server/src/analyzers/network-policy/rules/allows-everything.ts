@@ -57,7 +57,7 @@ export default defineRule<PolicyContext>()({
   preset: 'security',
   severity: 'information',
   docs: {
-    finds: 'A rule without peers and ports, or an egress rule with ports but no destination.',
+    finds: 'A rule that allows every source or destination, because it lists no peers.',
     why: 'A rule without "from" or "to" applies to every pod and every address on the internet, and one without "ports" to every port. NetworkPolicies are additive, so no other one can block what it allows. An egress rule with only a port lets data out to any host that listens on that port.',
     ignores:
       'Egress rules for DNS, ingress rules with ports, directions that the policy does not isolate, rules partly written by a template, and rules that netpol/sensitive-port-open or netpol/empty-list reports.',

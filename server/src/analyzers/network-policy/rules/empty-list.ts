@@ -25,7 +25,7 @@ export default defineRule<PolicyContext>()({
   id: 'netpol/empty-list',
   severity: 'warning',
   docs: {
-    finds: 'A "from", "to", "ports" or "port" that is written but empty, and therefore allows everything.',
+    finds: 'An empty list of peers or ports, which allows everything instead of nothing.',
     why: 'An empty list looks as if it allowed nothing, but Kubernetes treats it like a missing one: every peer, or every port. This often happens when a template loops over an empty value, or when the last item is removed.',
     ignores:
       'A literal "to: []" with only DNS ports, which means any resolver. Next to other ports, a literal "to: []" or "from: []", or the bare key, is usually intended, so the severity is information, unless a template left the list empty. Also ignored are lists that a template or a patch may fill in, and directions that the policy does not isolate. Check the rendered output of a template to find its empty lists.',

@@ -15,8 +15,7 @@ export default defineRule<PolicyContext>()({
   id: 'netpol/except-undone',
   severity: 'warning',
   docs: {
-    finds:
-      'An "except" range in an ipBlock, or an exclusion with NotIn or DoesNotExist, that another peer, rule or policy allows.',
+    finds: 'An exclusion that blocks nothing, because the same traffic is allowed elsewhere.',
     why: '"except" only removes addresses from its own ipBlock, and NotIn only pods from its own peer. They block nothing, because peers, rules and policies are additive: what another one allows stays allowed.',
     ignores:
       'Rules that allow only part of the excluded range, or fewer ports, and rules of the same policy that name exactly this range. These are usually intended.',

@@ -13,7 +13,7 @@ export default defineRule<PolicyContext>()({
   id: 'netpol/implied-ingress-isolation',
   severity: 'warning',
   docs: {
-    finds: 'Egress rules without policyTypes, which also block all ingress traffic.',
+    finds: 'An egress policy that also blocks all ingress traffic, because it does not set policyTypes.',
     why: 'Without policyTypes, a policy always isolates for Ingress, and for Egress only if it has egress rules. A policy meant only for egress then also blocks all ingress traffic to the same pods.',
     ignores:
       'Policies that have "ingress", even if it is empty, and pods that another policy in the checked files already isolates for ingress.',

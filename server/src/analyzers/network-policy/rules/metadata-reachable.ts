@@ -21,7 +21,7 @@ export default defineRule<PolicyContext>()({
   preset: 'security',
   severity: 'information',
   docs: {
-    finds: 'An egress rule for a wide range that includes the cloud metadata address.',
+    finds: 'An egress rule whose address range includes the cloud metadata endpoint.',
     why: 'At 169.254.169.254 most clouds return information about the node, including credentials. A rule for "the internet" is rarely meant to include it, and it is the first place an attacker in a pod looks. The files do not show whether the cluster runs in a cloud, so this is only information.',
     ignores:
       'Rules that do not allow TCP port 80, ranges narrower than /8, policies that allow the port without a peer, and pods for which a Deny rule of another kind matches the address.',

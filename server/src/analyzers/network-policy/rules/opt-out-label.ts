@@ -19,7 +19,7 @@ export default defineRule<PolicyContext>()({
   preset: 'security',
   severity: 'warning',
   docs: {
-    finds: 'A policy for all pods except those with a label, which no other policy isolates.',
+    finds: 'A policy that pods can escape by setting a label.',
     why: 'Anyone who can create pods also chooses their labels, so the isolation is voluntary. Select all pods, and allow what some of them need in a second policy.',
     ignores: 'Labels whose pods another policy isolates.',
     fixes: 'Selects all pods. Not applied automatically.',

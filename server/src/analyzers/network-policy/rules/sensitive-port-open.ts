@@ -20,7 +20,7 @@ export default defineRule<PolicyContext>()({
   preset: 'security',
   severity: 'warning',
   docs: {
-    finds: 'A database, a queue or an admin port such as SSH that is open to every pod or to the internet.',
+    finds: 'A sensitive port, such as a database port, that is open to every pod or to the internet.',
     why: 'A rule without "from" allows every source, an empty namespaceSelector every pod, and 0.0.0.0/0 every address. Many of these servers have no password by default, so one compromised pod is enough to read their data. They are recognized by their well-known ports.',
     ignores:
       'Rules that netpol/empty-list reports, sources that a Deny rule of another kind blocks, and results that templates, patches or policies of other engines can change.',

@@ -76,7 +76,7 @@ export default defineRule<PolicyContext>()({
   id: 'netpol/unknown-port-name',
   severity: 'warning',
   docs: {
-    finds: 'A named port that no container of the pods has, or that they have only with another protocol.',
+    finds: "A named port that matches none of the pods' container ports.",
     why: 'A port name refers to a container port: of the selected pods for ingress, of the destination pods for egress. Name and protocol must both match, and a port without a protocol is TCP. Otherwise the port allows nothing. Port names of a Service do not count.',
     ignores:
       'Pods that are not in the checked files, and pods partly written by a template. If the rule applies to all pods of a namespace, an unknown name is information, because the files may not contain all of them. If the rule also lists the similar name that the pods have, it is a hint.',

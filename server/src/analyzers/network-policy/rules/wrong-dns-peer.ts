@@ -97,8 +97,7 @@ export default defineRule<PolicyContext>()({
   id: 'netpol/wrong-dns-peer',
   severity: 'warning',
   docs: {
-    finds:
-      "A peer for the DNS pods that looks in the policy's own namespace, or also requires one of the policy's own labels.",
+    finds: "A peer that is meant for the cluster's DNS pods but does not match them.",
     why: "The peer matches no DNS pods, so names do not resolve. A podSelector without a namespaceSelector selects pods in the policy's namespace, but the cluster DNS runs in kube-system. Additional labels often come from kustomize: commonLabels, and labels with includeSelectors, also change selectors.",
     ignores:
       "A missing namespaceSelector in kube-system, in policies without a namespace, and in namespaces that have such pods in the checked files. Labels that the policy itself does not have, because the cluster's DNS pods may have them.",

@@ -20,9 +20,8 @@ export default defineRule<RbacContext>()({
   id: 'rbac/aggregation-label',
   severity: 'warning',
   docs: {
-    finds:
-      'A label meant to add a role to admin, edit or view that does not work: a typo, a value other than "true", a Role instead of a ClusterRole, or rules for URLs.',
-    why: 'The controller compares labels literally, and selects only ClusterRoles. A role that it does not select is not added to any other.',
+    finds: 'An aggregation label that fails to extend the admin, edit or view role.',
+    why: 'The controller compares labels literally, and selects only ClusterRoles. A role that it does not select is not added to any other. RoleBindings do not grant the URLs that a role adds.',
     ignores:
       'The value "false"; labels that an aggregationRule in the files selects, and labels of other domains. URLs work through a ClusterRoleBinding, so for them the severity is information.',
     fixes: 'Changes it to the label that the controller selects.',

@@ -8,7 +8,7 @@ export default defineRule<RbacContext>()({
   preset: 'tidy',
   severity: 'hint',
   docs: {
-    finds: 'Metadata that the cluster or a tool added, copied into a file.',
+    finds: 'Generated metadata that was copied from a cluster into a file.',
     why: 'The output of kubectl get -o yaml contains data that others wrote: the last applied configuration, the marker of the default roles, the tracking ID of Argo CD. In a file they are out of date or wrong.',
     ignores: 'The default roles themselves.',
     fixes: 'Removes it.',

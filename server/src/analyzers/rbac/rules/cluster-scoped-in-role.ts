@@ -108,8 +108,7 @@ export default defineRule<RbacContext>()({
   id: 'rbac/cluster-scoped-in-role',
   severity: 'warning',
   docs: {
-    finds:
-      'A cluster-scoped resource or a URL that is granted only in a namespace: nodes in a Role, or in the ClusterRole of a RoleBinding.',
+    finds: 'A cluster-scoped permission that is granted only in a namespace, where it has no effect.',
     why: 'Roles and RoleBindings grant access only in their own namespace. Requests for nodes, persistentvolumes or URLs such as /metrics have no namespace, so they are denied. Use a ClusterRole with a ClusterRoleBinding.',
     ignores:
       'What is checked in a namespace: get, update, patch and delete of the Namespace itself, "use" of security policies, "bind" on clusterroles. Also selfsubjectrulesreviews and similar, which everyone can create, and custom resources, unless a bound Role lists one whose CRD is in the files. Only a RoleBinding that loses all rules of its ClusterRole is a warning. The rest is information, or a hint if a related ClusterRole grants the same.',

@@ -14,8 +14,7 @@ export default defineRule<RbacContext>()({
   id: 'rbac/dead-url',
   severity: 'warning',
   docs: {
-    finds:
-      'An entry in nonResourceURLs that matches no request: "metrics", "/api/v1/pods", "/healthz?verbose", "/logs/*/x".',
+    finds: 'An entry in nonResourceURLs that no request can match.',
     why: 'An entry is the whole path of a request, or a prefix that ends with "*". Anything else is compared literally. Access to resources (below /api/v1 and /apis/GROUP/VERSION) is granted by "resources", never by URL.',
     ignores: 'Paths that Kubernetes does not serve, because other programs may use RBAC for their own paths.',
     fixes: 'Changes it to the intended path, where that is clear.',

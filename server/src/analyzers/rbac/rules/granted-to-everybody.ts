@@ -12,8 +12,7 @@ export default defineRule<RbacContext>()({
   id: 'rbac/granted-to-everybody',
   severity: 'warning',
   docs: {
-    finds:
-      'A strong permission or write access for everyone: system:anonymous, system:unauthenticated, system:authenticated, system:serviceaccounts.',
+    finds: 'A binding that grants write access or another powerful permission to everyone.',
     why: 'system:authenticated is every user and service account of the cluster; in some clouds, everyone with an account there. system:unauthenticated and system:anonymous are everyone who can reach the API server. By default, this rule reports roles that can write, or that have a permission that rbac/escalating-grant lists. The preset security adds all other roles: as a warning if users need no login, otherwise as information.',
     ignores:
       'The bindings that every cluster has, such as system:discovery for system:authenticated. Reviews of oneself, such as selfsubjectaccessreviews, do not count as write access.',

@@ -13,7 +13,7 @@ export default defineRule<RbacContext>()({
   id: 'rbac/literal-wildcard',
   severity: 'warning',
   docs: {
-    finds: '"*" in resourceNames or in a subject\'s name: "shop-*", "*".',
+    finds: "A wildcard in a resource name or a subject's name, where wildcards are not supported.",
     why: 'Names of objects, users and groups are compared literally; prefixes are not supported. Without resourceNames a rule covers every name. All users are in the group system:authenticated, and all service accounts of a namespace in system:serviceaccounts:NAMESPACE.',
     ignores:
       'Names of signers and audiences, which do support "*"; names of service accounts (see rbac/wrong-subject-kind). For custom resources the severity is information.',

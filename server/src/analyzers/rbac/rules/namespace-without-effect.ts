@@ -13,7 +13,7 @@ export default defineRule<RbacContext>()({
   severity: 'hint',
   tags: ['unnecessary'],
   docs: {
-    finds: 'A namespace that has no effect: of a user or group, or of a ClusterRoleBinding or ClusterRole itself.',
+    finds: 'A namespace on a subject or object that is not namespaced.',
     why: 'Users and groups are not in a namespace, and the API server silently drops the namespace of a cluster-scoped object. Such a binding grants access everywhere (or in its own namespace), not only where it seems to.',
     ignores: 'A namespace that a template fills in.',
     fixes: 'Removes the namespace.',

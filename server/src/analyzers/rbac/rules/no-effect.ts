@@ -65,8 +65,7 @@ export default defineRule<RbacContext>()({
   preset: 'tidy',
   severity: 'hint',
   docs: {
-    finds:
-      'Text that grants nothing new: a rule that another rule covers, a repeated entry or subject, an entry next to "*", a binding without subjects.',
+    finds: 'Text that grants nothing new, such as a rule that another rule already covers.',
     why: 'Permissions are additive: order does not matter and there are no deny rules. Such text is often a copy that was never edited.',
     ignores:
       'Permissions that other roles grant; rules with another problem; objects partly written by a template or a patch. Bindings that are empty on purpose: those of Kubernetes (system:node), those with autoupdate: "false", and an empty list, [], which a program usually fills in.',

@@ -23,7 +23,7 @@ export default defineRule<RbacContext>()({
   preset: 'tidy',
   severity: 'hint',
   docs: {
-    finds: 'A resource that the selected Kubernetes version does not serve: podsecuritypolicies.',
+    finds: 'A resource that the selected Kubernetes version does not serve.',
     why: 'The resource no longer exists (or does not exist yet), so the rule grants less than it seems to.',
     ignores:
       'Resources that moved to another group (see rbac/unknown-resource). Alpha and beta resources count as served. The text of a template can be for several versions, so it is only checked if a version is set. Roles that can create roles or bindings, which may need the entry to grant it to others.',

@@ -30,8 +30,7 @@ export default defineRule<RbacContext>()({
   id: 'rbac/role-not-found',
   severity: 'information',
   docs: {
-    finds:
-      'A binding to a role that is not in the files, although others are: a typo, a renamed role, the wrong kind, or the wrong namespace.',
+    finds: 'A binding to a role that is missing from the files.',
     why: 'Kubernetes accepts a binding to a role that does not exist, but the binding grants nothing until the role is created. A RoleBinding can only use a Role from its own namespace.',
     ignores:
       'Roles that every cluster has (view, edit, admin, cluster-admin, system:…); names that a template fills in; files without any role of that kind. If the files have the role as the other kind, or an unbound role whose name differs by a typo or, in the same target, by a prefix or suffix, the severity is warning. Without a similar role, a missing ClusterRole is only reported if the same file has a role that nothing binds.',

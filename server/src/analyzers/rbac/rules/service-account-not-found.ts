@@ -25,8 +25,7 @@ export default defineRule<RbacContext>()({
   id: 'rbac/service-account-not-found',
   severity: 'warning',
   docs: {
-    finds:
-      'A binding for a missing service account, while one in another namespace or with nearly that name has no binding.',
+    finds: 'A binding for a missing service account, while a similar service account has no binding.',
     why: 'Kubernetes accepts any name here. Pods that use the existing service account get no permissions, and their requests are denied.',
     ignores:
       'Service accounts that resemble none in the files, because they may be created elsewhere; names that a template fills in; objects whose namespace is set by kubectl; similar accounts that already have a binding.',

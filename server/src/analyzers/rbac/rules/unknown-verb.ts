@@ -102,8 +102,7 @@ export default defineRule<RbacContext>()({
   id: 'rbac/unknown-verb',
   severity: 'warning',
   docs: {
-    finds:
-      'A verb that the requests of a rule never have: uppercase, typos, kubectl commands, post for resources, list for URLs, only delete for pods/eviction.',
+    finds: 'A verb that matches no request, such as "post" instead of "create".',
     why: 'Verbs are compared literally with the verb of the request. For resources, that is get, list, watch, create, update, patch, delete or deletecollection, and most subresources support only one or two of them. For URLs such as /healthz, it is the lowercase HTTP method. Kubernetes accepts any other word but grants nothing for it.',
     ignores:
       'Verbs that only authorizers use (bind, escalate, impersonate, use, approve, sign, attest). Other programs may check verbs of their own, so for an unknown word the severity is hint, and in roles with such verbs on custom resources it is not reported. It is also hint next to the verbs that the word means.',

@@ -73,8 +73,7 @@ export default defineRule<RbacContext>()({
   id: 'rbac/wrong-subject-kind',
   severity: 'warning',
   docs: {
-    finds:
-      'A subject whose kind and name do not fit: a group listed as a user, a service account listed as a group, a misspelled or incomplete system name.',
+    finds: 'A subject whose name does not fit its kind, such as a group listed as a user.',
     why: 'A User matches only user names, and a Group only group names, literally and without wildcards. A service account is the user system:serviceaccount:NAMESPACE:NAME, and in the groups system:serviceaccounts and system:serviceaccounts:NAMESPACE. Other forms match no one.',
     ignores:
       "Names that the cluster's own authenticators do not assign, because they may be either. If the files have a service account with that name, the severity is information. A service account under its user name works, and a user and a group can share a name, so for these the severity is hint.",

@@ -11,8 +11,7 @@ export default defineRule<AuditPolicy>()({
   preset: 'tidy',
   severity: 'hint',
   docs: {
-    finds:
-      'Text that does not change what is logged: a repeated entry, an omission of something that is not written, a level for bodies that do not exist.',
+    finds: 'Text that does not change what is logged, such as a duplicate entry.',
     why: 'A rule at level None writes no events, so it has no stages to omit, and level Metadata has no managed fields. Only long-running requests and failed logins have the stage ResponseStarted. Non-resource requests are logged without a request body, and the data of watch, exec, attach, portforward, proxy and log is never logged, so a higher level logs no more than Metadata.',
     ignores:
       'A rule that repeats an earlier rule (see audit/unreachable-rule); level Request for read requests, which is a common way to skip their responses.',

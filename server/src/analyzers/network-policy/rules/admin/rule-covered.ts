@@ -17,8 +17,7 @@ export default defineRule<PolicyContext>()({
   id: 'netpol/admin-rule-covered',
   severity: 'warning',
   docs: {
-    finds:
-      'A rule of a policy for administrators that is never reached, because an earlier rule matches all of its traffic.',
+    finds: 'An admin policy rule that is never reached, because an earlier rule matches all of its traffic.',
     why: 'In a tier, the first matching rule decides, and policies with a lower priority number come first. An exception must come before the wider rule.',
     ignores:
       'Rules covered only by several others together. If both rules have the same action, it is a hint of the preset tidy.',

@@ -30,8 +30,7 @@ export default defineRule<PolicyContext>()({
   id: 'netpol/admin-same-priority',
   severity: 'warning',
   docs: {
-    finds:
-      'Two policies for administrators with the same priority, of which one allows a connection and the other denies it.',
+    finds: 'Two admin policies that have the same priority and disagree about a connection.',
     why: 'The API does not define which of them comes first, so the result depends on the network plugin.',
     ignores:
       'Equal priorities with the same final result, and selectors that only overlap for pods that are not in the checked files. If the result depends on NetworkPolicies, only one of the selected workloads is checked.',

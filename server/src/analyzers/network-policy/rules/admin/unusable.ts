@@ -20,7 +20,7 @@ export default defineRule<PolicyContext>()({
   id: 'netpol/admin-unusable',
   severity: 'warning',
   docs: {
-    finds: 'A mistake in a policy for administrators that kube-apiserver accepts, but that cannot work as written.',
+    finds: 'An admin policy that kube-apiserver accepts, but that cannot work as written.',
     why: 'The CRDs do not check selectors or the action of a rule with domainNames. Before v1beta1, they accept host bits in networks. In v1alpha1, they also accept any protocol and a reversed portRange. The network plugin may then skip the rule or the whole policy. A policy without rules has no effect, because these kinds never isolate pods.',
     fixes: 'Corrects the selector, the network, the protocol or the range. Not applied automatically.',
     bad: adminPolicyExample('Egress', [['Deny', 'networks: [192.0.2.1/24]']]),

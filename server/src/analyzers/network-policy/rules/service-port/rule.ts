@@ -9,7 +9,7 @@ export default defineRule<PolicyContext>()({
   id: 'netpol/service-port',
   severity: 'warning',
   docs: {
-    finds: 'The port or the cluster IP of a Service, where the policy needs the port or the labels of its pods.',
+    finds: "A rule that uses a Service's port or address, although policies only see the port and address of the pod.",
     why: 'Before policies are applied, a connection to a Service is redirected to a pod and its targetPort. Policies never see the Service port, and with most network plugins they do not see its cluster IP either.',
     ignores:
       'Services and pods that are not in the checked files, ports that a container has or that a Service targets, egress on several ports to every pod of the cluster, and ranges wider than /24. If the rule applies to all pods of a namespace, a port is information, because the files may not contain all of them. If the rule also allows the port of the pods, it is a hint.',

@@ -29,8 +29,7 @@ export default defineRule<RbacContext>()({
   preset: 'security',
   severity: 'warning',
   docs: {
-    finds:
-      'A permission that amounts to more than it says: cluster-admin, wildcards, Secrets, pods/exec, workloads, bind, escalate, impersonate.',
+    finds: 'A permission that allows privilege escalation, such as reading Secrets or creating pods.',
     why: [
       "Some permissions lead to others. Each role gets one problem, at its most dangerous permission. It is a warning if a binding grants the permission in all namespaces or in a namespace with a stronger service account, if it lifts a namespace's isolation, or if a label makes view, edit or admin stronger than they are meant to be. Otherwise it is information. Use a RoleBinding or resourceNames to limit the permission, or mark it with a comment if it is intended.",
       '"get" on pods/exec, pods/attach or pods/portforward is not read access: before Kubernetes 1.35, it is enough for a WebSocket connection. Later versions also require "create".',

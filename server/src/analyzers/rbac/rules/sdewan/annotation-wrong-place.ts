@@ -128,7 +128,8 @@ export default defineRule<RbacContext>()({
   id: 'sdewan/annotation-wrong-place',
   severity: 'warning',
   docs: {
-    finds: 'The permission annotation or the bucket label in a place, or with a name, that the webhook does not read.',
+    finds:
+      'A permission annotation or bucket label that the SD-EWAN webhook ignores, because it is misplaced or misspelled.',
     why: 'The webhook reads the permission from one annotation of a Role or ClusterRole, by its exact name, and the bucket from a label of the guarded object. A role without the annotation allows no bucket. For an object without the label, RBAC alone decides who can write it.',
     fixes: 'Renames it, or moves it to the annotations or labels of the same object.',
     bad: joinDocuments(

@@ -112,7 +112,7 @@ export default defineRule<RbacContext>()({
   id: 'sdewan/binding-ignored',
   severity: 'warning',
   docs: {
-    finds: 'A role with the permission annotation that is bound in a way that RBAC supports, but the webhook does not.',
+    finds: 'A binding that works for RBAC, but that the SD-EWAN webhook ignores.',
     why: 'The webhook looks up bindings by the name of the user, so it ignores groups. For a RoleBinding it reads the Role with that name, whatever roleRef.kind is. Aggregation copies the rules of a ClusterRole, but not its annotation. In each case, the subjects can write only unlabeled objects.',
     fixes:
       'For a RoleBinding to a ClusterRole: copies the ClusterRole to a Role and binds that, or changes the binding to a ClusterRoleBinding, which extends what RBAC allows to all namespaces.',

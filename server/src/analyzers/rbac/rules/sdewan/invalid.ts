@@ -159,8 +159,8 @@ export default defineRule<RbacContext>()({
   id: 'sdewan/invalid',
   severity: 'error',
   docs: {
-    finds: 'A permission annotation that is not a string with a JSON object of lists of strings.',
-    why: 'The webhook parses the annotation with encoding/json, which allows no comments, trailing commas or single quotes. If the syntax or the type of one value is wrong, it writes to its log and ignores the whole annotation, including the correct entries. If the JSON is not in quotes or in a block scalar, kube-apiserver rejects the role.',
+    finds: 'A permission annotation that the SD-EWAN webhook cannot parse.',
+    why: 'The webhook parses the annotation with encoding/json, which allows no comments, trailing commas or single quotes. If the syntax or the type of one value is wrong, it writes to its log and ignores the whole annotation, including the correct entries. If the JSON is not in quotes or in a block scalar, kube-apiserver rejects the role. The JSON must be an object whose values are lists of strings.',
     fixes: 'Corrects unambiguous errors in the JSON, puts a value in a list or in quotes, and quotes a mapping.',
     bad: joinDocuments(
       guardedRoleExample(`'{"mwan3rules": ["app-intent"], "mwan3policies": ["*"],}'`),

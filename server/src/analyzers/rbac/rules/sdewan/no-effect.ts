@@ -12,7 +12,7 @@ export default defineRule<RbacContext>()({
   severity: 'hint',
   tags: ['unnecessary'],
   docs: {
-    finds: 'A label value of the permission annotation that is repeated, null, or next to "*".',
+    finds: 'A redundant label value in the permission annotation.',
     why: 'The list allows the same buckets without it: "*" allows every label value, and the webhook reads null as the empty string, which matches nothing.',
     fixes: 'Removes the value. If "*" is the mistake, remove that instead.',
     bad: guardedRoleExample(`'{"mwan3rules": ["app-intent", "app-intent"], "mwan3policies": ["basic", "*"]}'`),

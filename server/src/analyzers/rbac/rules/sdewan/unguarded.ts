@@ -107,7 +107,7 @@ export default defineRule<RbacContext>()({
   id: 'sdewan/unguarded',
   severity: 'information',
   docs: {
-    finds: 'A role, object or resource for which the webhook does not separate writes by bucket.',
+    finds: 'Write access that the SD-EWAN webhook does not restrict by bucket.',
     why: 'RBAC alone decides who can write an object whose label is missing, empty or misspelled. The same applies to sdewanapplications, because the webhook is registered for "sdewanapplication", which does not exist. A role that allows every bucket of every resource can write every labeled object that RBAC allows.',
     ignores:
       "The operator's role, sdewan-manager-role, which needs every bucket to update finalizers. Objects without the label, if no role in the files has the annotation.",

@@ -75,8 +75,7 @@ export default defineRule<RbacContext>()({
   id: 'sdewan/value-never-matches',
   severity: 'warning',
   docs: {
-    finds:
-      'A label value of the permission annotation that no label can have, or a list or annotation without any value.',
+    finds: 'An entry in the permission annotation that no bucket label can match.',
     why: 'Values are compared with the value of one label, which has at most 63 characters: letters, digits, "-", "_" and ".", with a letter or digit at both ends. "label=value", two values in one string, an empty list and an empty annotation allow no bucket.',
     fixes:
       'Reduces "label=value" to the value, splits several values in one string, and removes spaces, empty values and empty entries.',
