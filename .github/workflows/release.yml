@@ -17,23 +17,32 @@ jobs:
           persist-credentials: false
       - name: The tag is the version
         run: test "$GITHUB_REF_NAME" = "v$(node -p 'require("./package.json").version')"
+      - name: Extract the release notes from the changelog
+        run: |
+          awk -v version="${GITHUB_REF_NAME#v}" '/^## / { found = $2 == version && !/unreleased/; next } found' CHANGELOG.md > notes.md
+          grep -q . notes.md || { echo "::error::CHANGELOG.md has no notes for this version, or lists it as unreleased."; exit 1; }
       - run: npm ci
       - run: npm run build
       - run: npm run package
         env:
           WHICHRULE_REPOSITORY: ${{ github.server_url }}/${{ github.repository }}
       - run: npm run site -- --base "/${GITHUB_REPOSITORY#*/}/"
-      - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
+      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
           name: packages
-          path: whichrule-*
-      - uses: actions/upload-pages-artifact@7b1f4a764d45c48632c6b24a0339c27f5614fb0b # v4.0.0
+          path: |
+            whichrule-*
+            notes.md
+      - uses: actions/upload-pages-artifact@fc324d3547104276b827a68afc52ff2a11cc49c9 # v5.0.0
         with:
           path: site/dist
+          # A job can be re-run for 30 days. The default is one day.
+          retention-days: 30
+  # Each place has its own job, which can be re-run alone. Separate environments keep a job from using another's credentials.
   npm:
     needs: build
     runs-on: ubuntu-latest
-    environment: release
+    environment: npm
     permissions:
       # Trusted publishing: npm accepts this job's identity instead of a token, and adds the provenance.
       id-token: write
@@ -43,43 +52,72 @@ jobs:
           # Trusted publishing needs npm 11.5.1 or later.
           node-version: ^24.5.0
           package-manager-cache: false
-      - uses: actions/download-artifact@634f93cb2916e3fdff6788551b99b062d0335ce0 # v5.0.0
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
         with:
           name: packages
       - run: npm publish ./whichrule-*.tgz
-  publish:
+  marketplace:
     needs: build
     runs-on: ubuntu-latest
-    environment: release
+    environment: marketplace
     permissions:
-      contents: write
-    strategy:
-      # Each place can be repeated alone.
-      fail-fast: false
-      matrix:
-        place: [marketplace, open-vsx, github]
+      id-token: write # Microsoft Entra ID accepts this job's identity instead of a secret.
     steps:
-      - uses: actions/download-artifact@634f93cb2916e3fdff6788551b99b062d0335ce0 # v5.0.0
+      - uses: actions/setup-node@249970729cb0ef3589644e2896645e5dc5ba9c38 # v6.5.0
+        with:
+          node-version: 24
+          package-manager-cache: false
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
         with:
           name: packages
-      - if: matrix.place == 'marketplace'
-        run: npx --yes @vscode/vsce@3.9.2 publish --packagePath whichrule-*.vsix
-        env:
-          VSCE_PAT: ${{ secrets.VSCE_PAT }}
-      - if: matrix.place == 'open-vsx'
-        run: npx --yes ovsx@0.10.5 publish whichrule-*.vsix
+      - uses: azure/login@f5d393ae46f8fde4be8b75f32e3fc50e654ad0ca # v3.0.1
+        with:
+          client-id: ${{ vars.AZURE_CLIENT_ID }}
+          tenant-id: ${{ vars.AZURE_TENANT_ID }}
+          allow-no-subscriptions: true
+      # vsce gets its token from the Azure CLI, which is now signed in.
+      - run: npx --yes --ignore-scripts @vscode/vsce@3.9.2 publish --azure-credential --skip-duplicate --packagePath whichrule-*.vsix
+      - name: Show the ID to add to the publisher
+        if: failure()
+        # Only the identity itself can read its profile. The resource is the application ID of Azure DevOps.
+        run: >-
+          az rest --url https://app.vssps.visualstudio.com/_apis/profile/profiles/me
+          --resource 499b84ac-1321-427f-aa17-267ca6975798 --query id --output tsv
+  open-vsx:
+    needs: build
+    runs-on: ubuntu-latest
+    environment: open-vsx
+    permissions: {}
+    steps:
+      - uses: actions/setup-node@249970729cb0ef3589644e2896645e5dc5ba9c38 # v6.5.0
+        with:
+          node-version: 24
+          package-manager-cache: false
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
+        with:
+          name: packages
+      - run: npx --yes --ignore-scripts ovsx@1.5.0 publish --skip-duplicate whichrule-*.vsix
         env:
           OVSX_PAT: ${{ secrets.OVSX_PAT }}
-      - if: matrix.place == 'github'
-        run: gh release create "$GITHUB_REF_NAME" whichrule-* --repo "$GITHUB_REPOSITORY" --notes "See CHANGELOG.md."
+  github:
+    needs: build
+    runs-on: ubuntu-latest
+    permissions:
+      contents: write # Creates the release.
+    steps:
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
+        with:
+          name: packages
+      - run: gh release create "$GITHUB_REF_NAME" whichrule-* --verify-tag --title "Whichrule ${GITHUB_REF_NAME#v}" --notes-file notes.md
         env:
+          GH_REPO: ${{ github.repository }}
           GH_TOKEN: ${{ github.token }}
   site:
-    needs: [npm, publish]
+    needs: [npm, marketplace, open-vsx, github]
     runs-on: ubuntu-latest
     environment: github-pages
     permissions:
       pages: write
       id-token: write
     steps:
-      - uses: actions/deploy-pages@d6db90164ac5ed86f2b6aed7e0febac5b3c0c03e # v4.0.5
+      - uses: actions/deploy-pages@cd2ce8fcbc39b97be8ca5fce6e763baed58fa128 # v5.0.0
