@@ -1,4 +1,5 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
+import { REQUEST_FORMS } from '../support/request-forms.ts'
 
 const ROOT = new URL('../../', import.meta.url)
 
@@ -41,9 +42,10 @@ function manifestsIn(value: unknown): string[] {
   return typeof value === 'object' && value !== null ? Object.values(value).flatMap(manifestsIn) : []
 }
 
-/** Every form of a request that docs/requests.md shows. */
+/** The requests that docs/requests.md shows, and further forms. */
 export function seedRequests(): string[] {
   const page = readFileSync(new URL('docs/requests.md', ROOT), 'utf8')
   const blocks = [...page.matchAll(/^```(\w+)\n(.*?)^```/gms)]
-  return blocks.flatMap(([, language, block = '']) => (language === 'text' ? block.trim().split('\n') : [block]))
+  const shown = blocks.flatMap(([, language, block = '']) => (language === 'text' ? block.trim().split('\n') : [block]))
+  return [...shown, ...REQUEST_FORMS]
 }

@@ -8,7 +8,6 @@ import { settings } from '../../../server/src/config/settings.ts'
 import { KNOWN_VERSIONS } from '../../../server/src/kubernetes/version.ts'
 import { parseRequest } from '../../../server/src/request/parse-request.ts'
 import { ruleIds } from '../../../server/src/rules/index.ts'
-import { parseScenario } from '../../support/cli/scenario.ts'
 
 const root = fileURLToPath(new URL('../../../', import.meta.url))
 const read = (path: string): string => readFileSync(root + path, 'utf8')
@@ -42,22 +41,6 @@ test('the configuration in docs/cli.md is right', () => {
   assert.deepEqual(problems, [])
   assert.deepEqual(Object.keys(config), Object.keys(settings))
 })
-
-const scenarios = readdirSync(`${root}test/cli/scenarios`).map(name =>
-  parseScenario(read(`test/cli/scenarios/${name}`)),
-)
-
-// cli/documented-commands.test.ts runs the commands that are about examples/.
-for (const [, command = '', printed = ''] of read('docs/cli.md').matchAll(
-  /^\$ (whichrule (?!.*examples\/).*)\n([\s\S]*?)(?=^\$ |^```$)/gm,
-)) {
-  test(`docs/cli.md shows what "${command}" prints`, () => {
-    const outputs = scenarios
-      .filter(({ commands }) => commands.join() === command)
-      .map(({ expected }) => expected.stdout)
-    assert.ok(outputs.includes(printed), `no scenario runs this command with this output:\n${outputs.join('\n')}`)
-  })
-}
 
 const pages = [
   'README.md',

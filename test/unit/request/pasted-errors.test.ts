@@ -103,6 +103,65 @@ for (const [error, expected] of CASES)
     typeof expected === 'string' ? assert.equal(read(error), expected) : assert.match(read(error), expected),
   )
 
+/** An error, and a part of its request or message. */
+const PARTIAL_CASES: [string, string][] = [
+  [
+    'pods "web" is forbidden: User "alice" cannot get resource "pods" in API group "" in the namespace "shop"',
+    'get pods web in shop · alice',
+  ],
+  ['forbidden: User "system:anonymous" cannot get path "/metrics"', 'get /metrics · system:anonymous'],
+  ['User "alice" cannot list resource "pods" in API group ""', 'list pods in an unknown scope · alice'],
+  ['Forbidden (user=alice, verb=get, resource=nodes, subresource(s)=[pods proxy])', 'get nodes/pods · alice'],
+  ['User "alice" cannot list deployments.apps at the cluster scope', 'list deployments.apps in all namespaces · alice'],
+  [
+    'clusterroles.rbac.authorization.k8s.io "ops" is forbidden: user "alice" (groups=["dev"]) is attempting to grant RBAC permissions not currently held: {APIGroups:[""], Resources:["pods"], Verbs:["get"]}',
+    'create clusterroles.rbac.authorization.k8s.io · alice (dev)',
+  ],
+  [
+    '{"apiVersion": "audit.k8s.io/v1", "kind": "Event", "verb": "get", "requestURI": "/version", "user": {"username": "bot"}, "responseStatus": {"code": 403, "message": "User \\"bot\\" cannot impersonate resource \\"users\\" in API group \\"\\" at the cluster scope"}}',
+    'impersonate users · bot',
+  ],
+  [
+    "cannot set blockOwnerDeletion if an ownerReference refers to a resource you can't set finalizers on",
+    '"update" on the finalizers subresource',
+  ],
+  ['user not permitted to approve requests with signerName "example.com/web"', '"approve" on signers'],
+  ['pods "web" is forbidden: violates PodSecurity "restricted:latest"', 'Pod Security admission rejected this pod'],
+  ['unable to validate against any security context constraint', '"use" on securitycontextconstraints'],
+  ['pods "web" is forbidden: exceeded quota: compute', 'A ResourceQuota of the namespace rejected this object'],
+  ["Error from server (User(alice) don't have the permission)", 'no role of the user allows the bucket'],
+  ['admission webhook "check.example.com" denied the request', 'An admission webhook rejected this request'],
+  [
+    'failed calling webhook "a.example.com": Post "https://hook.ops.svc:443/mutate": context deadline exceeded',
+    'kube-apiserver → hook.ops.svc TCP 443',
+  ],
+  ['Get "http://api.shop.svc:8080/": context deadline exceeded', 'shop/web → api.shop.svc TCP 8080'],
+  [
+    'curl: (7) Failed to connect to api.shop.svc port 8080 after 3 ms: Connection refused',
+    'shop/web → api.shop.svc TCP 8080',
+  ],
+  ['curl: (28) Connection timed out after 3001 milliseconds', 'This error names neither end of the connection'],
+  [
+    'The CSIDriver "files.example.com" is invalid: spec.attachedRequired: Invalid value: false: field is immutable',
+    'delete and recreate the CSIDriver',
+  ],
+  [
+    'loading audit policy file: loaded illegal policy with 0 rules: from file /etc/audit.yaml',
+    'audit policy that kube-apiserver rejects',
+  ],
+  [
+    'Dec 1 10:00:00.000: shop/web-6d4cf56db6-x2x8q:40112 (ID:1201) <> shop/db-0:5432 (ID:1202) Policy denied DROPPED (TCP Flags: SYN)',
+    'shop/web → shop/db-0 TCP 5432',
+  ],
+  [
+    '{"flow": {"verdict": "DROPPED", "drop_reason_desc": "POLICY_DENIED", "l4": {"UDP": {"destination_port": 514}}, "source": {"namespace": "shop", "pod_name": "web"}, "destination": {"namespace": "ops", "pod_name": "logs-0"}}}',
+    'shop/web → ops/logs-0 UDP 514',
+  ],
+  ['pods "web" is forbidden: no reason that is listed here', 'Whichrule does not understand this error'],
+]
+
+for (const [error, expected] of PARTIAL_CASES) test(error, () => assert.ok(read(error).includes(expected), read(error)))
+
 const page = readFileSync(new URL('../../../docs/requests.md', import.meta.url), 'utf8')
 const [, table = ''] = page.split('| text | example | answer |')
 const rows = table.slice(0, table.indexOf('\n\n')).split('\n').slice(2)
