@@ -155,7 +155,9 @@ const PICTURES: Readonly<Record<string, Picture>> = {
     async take(code, addFrame) {
       await code.page.locator('.glyph-margin-widgets .codicon-testing-failed-icon').waitFor({ timeout: 180_000 })
       await code.run('Testing: Focus on Test Explorer View')
-      await code.page.locator('.test-explorer .monaco-list-row').nth(3).waitFor()
+      const rows = code.page.locator('.test-explorer .monaco-list-row')
+      await rows.first().locator('.monaco-tl-twistie').click()
+      await rows.nth(3).waitFor()
       await moveMouseAway(code)
       await addFrame()
     },

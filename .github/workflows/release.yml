@@ -27,6 +27,8 @@ jobs:
         env:
           WHICHRULE_REPOSITORY: ${{ github.server_url }}/${{ github.repository }}
       - run: npm run site -- --base "/${GITHUB_REPOSITORY#*/}/"
+        env:
+          WHICHRULE_REPOSITORY: ${{ github.server_url }}/${{ github.repository }}
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
           name: packages

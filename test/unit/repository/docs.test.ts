@@ -35,9 +35,9 @@ test('README names the supported versions', () => {
   assert.ok(read('README.md').includes(`kube-apiserver ${KNOWN_VERSIONS} `), KNOWN_VERSIONS)
 })
 
-test('the configuration in docs/cli.md is right', () => {
-  const [text = ''] = blocks(read('docs/cli.md'), 'yaml').filter(body => body.includes('kubernetesVersion'))
-  const { config, problems } = readConfig({ uri: 'docs/cli.md', text }, ruleIds)
+test('the configuration in docs/configuration.md is right', () => {
+  const [text = ''] = blocks(read('docs/configuration.md'), 'yaml').filter(body => body.includes('kubernetesVersion'))
+  const { config, problems } = readConfig({ uri: '.whichrule.yaml', text }, ruleIds)
   assert.deepEqual(problems, [])
   assert.deepEqual(Object.keys(config), Object.keys(settings))
 })
@@ -52,15 +52,47 @@ const pages = [
   ),
 ]
 
+/** The anchors that GitHub gives the headings of a page. */
+const listAnchors = (page: string): string[] =>
+  Array.from(read(page).matchAll(/^#+ (.*)/gm), ([, heading = '']) =>
+    heading
+      .toLowerCase()
+      .replace(/[^\w -]/g, '')
+      .replaceAll(' ', '-'),
+  )
+
+function leadsSomewhere(page: string, link: string): boolean {
+  const [path, anchor] = link.split('#')
+  const file = path ? join(dirname(page), path) : page
+  return existsSync(root + file) && (anchor === undefined || listAnchors(file).includes(anchor))
+}
+
 for (const page of pages.filter(name => name.endsWith('.md'))) {
   test(`every link of ${page} leads somewhere`, () => {
-    const linkTargets = [...read(page).matchAll(/\]\(([^)#\s]+)(?:#[^)]*)?\)/g)].map(
-      ([, linkTarget = '']) => linkTarget,
-    )
-    const local = linkTargets.filter(linkTarget => !/^[a-z]+:/.test(linkTarget))
+    const links = Array.from(read(page).matchAll(/\]\((?![a-z]+:)([^)\s]+)\)/g), ([, link = '']) => link)
     assert.deepEqual(
-      local.filter(linkTarget => !existsSync(join(root, dirname(page), linkTarget))),
+      links.filter(link => !leadsSomewhere(page, link)),
       [],
     )
   })
 }
+
+const guides = readdirSync(`${root}docs`).filter(name => name.endsWith('.md') && name !== 'README.md')
+
+test('docs/README.md lists every page', () => {
+  assert.deepEqual(
+    guides.filter(name => !read('docs/README.md').includes(`](${name})`)),
+    [],
+  )
+})
+
+// cli/documented-commands.test.ts compares their output.
+test('every command that is shown with its output runs on examples/', () => {
+  const commands = ['README.md', ...guides.map(name => `docs/${name}`)].flatMap(
+    page => read(page).match(/^\$ .*/gm) ?? [],
+  )
+  assert.deepEqual(
+    commands.filter(command => !/^\$ whichrule .*examples\//.test(command)),
+    [],
+  )
+})
