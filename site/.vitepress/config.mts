@@ -20,6 +20,8 @@ export default defineConfig({
   // scripts/site.ts copies the pages there.
   srcDir: 'out',
   outDir: 'dist',
+  // Blocks without a language show the command line's output, whose long lines would be cut off.
+  head: [['style', {}, '.vp-doc div.language- code { white-space: pre-wrap }']],
   transformHead: ({ siteData }) => [['link', { rel: 'icon', href: `${siteData.base}icon.svg` }]],
   themeConfig: {
     logo: '/icon.svg',
