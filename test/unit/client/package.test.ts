@@ -21,6 +21,7 @@ const CONTENTS = [
   'client/dist/main.js',
   'client/dist/main.web.js',
   'docs/*.md',
+  'docs/README.md',
   'docs/rules/*/*.md',
   'docs/rules/README.md',
   'examples/*/*.yaml',
