@@ -117,7 +117,12 @@ export function* checkExpectation(expectation: Expectation, ask: Answerer): Task
   if (!firstVerdict) return [invalidExpectation(request, 'No policy here answers such requests.')]
   // The expected word selects the kind of policy: "Metadata" is only compared with an audit policy's answer.
   const comparable = verdicts.filter(({ kind }) => ANSWER_WORDS[kind].includes(expected?.text ?? ''))
-  if (!expected || comparable.length === 0) return [invalidAnswer(expectation, verdicts, firstVerdict)]
+  if (!expected || comparable.length === 0) {
+    const finding = invalidAnswer(expectation, verdicts, firstVerdict)
+    // No answer repairs a request that tests nothing.
+    const testsNothing = (yield* describeMistake(answer, firstVerdict.word, [firstVerdict])) !== undefined
+    return [testsNothing ? { ...finding, fixes: [] } : finding]
+  }
   const mismatch = comparable.find(({ word }) => word !== expected.text)
   const mistake = yield* describeMistake(answer, expected.text, comparable)
   if (mistake !== undefined) return [invalidExpectation(request, mistake)]
