@@ -101,8 +101,17 @@ async function hoverOverLink(code: VsCode): Promise<void> {
 
 const IN_LINK = { x: 500, y: 8 }
 
-const followLink = (code: VsCode): Promise<void> =>
-  code.page.locator('.xterm-screen').click({ position: IN_LINK, modifiers: ['Control'] })
+/**
+ * Clicks the link until the answer replaces the terminal. The terminal forgets its link whenever it repaints the line,
+ * and ignores clicks until the extension has provided the link again.
+ */
+async function followLink(code: VsCode): Promise<void> {
+  const screen = code.page.locator('.xterm-screen')
+  await eventually(async () => {
+    if (await screen.isVisible()) await screen.click({ position: IN_LINK, modifiers: ['Control'], timeout: 2_000 })
+    await screen.waitFor({ state: 'hidden', timeout: 15_000 })
+  })
+}
 
 async function readVerdict(code: VsCode): Promise<string> {
   const [verdict] = await code.answer()
