@@ -76,6 +76,15 @@ it('An RBAC request that is no longer allowed is reported as broken, not as a ty
   assert.equal(problem?.rule, 'expect/unmet')
 })
 
+it.each([
+  ['', 'Add "=> denied"'],
+  [' => denid', 'Change to "denied"'],
+])('"REQUEST%s" only gets the fix %s if the request tests something', (answer, title) => {
+  const listFixes = (request: string) => findProblems(request + answer).map(({ fixes }) => fixes.map(fix => fix.title))
+  assert.deepEqual(listFixes('list secrets -n other --as glazer'), [[title]])
+  assert.deepEqual(listFixes('list secrets -n stuido --as glazer'), [[]])
+})
+
 describe('A true line passes', () => {
   it.each([
     'list secrets -A --as glazer => denied',
