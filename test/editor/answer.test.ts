@@ -32,7 +32,7 @@ test('an answer starts at the rule that decides, and a folded row has the others
     const line = await readLine()
     assert.ok(line > 0)
     await code.goTo(1, 1)
-    await code.type('#\n#\n')
+    await code.page.keyboard.insertText('#\n#\n')
     await eventually(async () => assert.equal(await readLine(), line + 2))
     assert.ok(await code.answerPage.getByRole('link', { name: 'rule 1' }).isVisible(), 'It stays unfolded.')
 

@@ -34,7 +34,7 @@ test('a click on another installation shows its reasons and marks, until the nex
     await code.screenshot('installations')
 
     await code.goTo(1, 1)
-    await code.type('#\n')
+    await code.page.keyboard.insertText('#\n')
     await eventually(async () => assert.match((await code.answer())[1]?.description ?? '', /rbac\.yaml:9$/))
     await seeVerdict(code, 'Denied in overlays/prod')
     await code.save('base/rbac.yaml')
