@@ -18,6 +18,7 @@ import { registerTemplateCompletions, snippetFilesOfExtension, suggestFirstValue
 import { registerExplainCommands } from './explain/commands.ts'
 import { registerPermissionCommands } from './permissions/commands.ts'
 import { registerReachCommand } from './reach/commands.ts'
+import { diagnosticsMiddleware } from './server/diagnostics.ts'
 import { registerMarkerFixes, reportSavedGoFiles } from './server/go-files.ts'
 import { type Policies, watchPolicies } from './server/policies.ts'
 import { createServerHandle, type ServerLauncher } from './server/server.ts'
@@ -37,6 +38,7 @@ export function activateExtension(context: ExtensionContext, launcher: ServerLau
     documentSelector: selector,
     diagnosticCollectionProvider,
     middleware: {
+      ...diagnosticsMiddleware,
       ...createCompletionMiddleware(document => document === policies.active?.document),
       ...createCodeLensMiddleware(bindCommand),
       ...createCodeActionMiddleware(bindCommand),
