@@ -43,7 +43,7 @@ async function commit(code: VsCode): Promise<void> {
   git(code.folder, 'add', '.')
   git(code.folder, 'commit', '--quiet', '-m', 'Change the permissions')
   await code.run('Git: Refresh')
-  await seeTotals(code, 'No change in permissions, connections, audit rules or mounts')
+  await seeTotals(code, 'No change in permissions, connections, audit policies or CSIDrivers')
 }
 
 /** The edit is not saved. */

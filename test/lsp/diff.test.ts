@@ -79,7 +79,7 @@ test('The lens is silent while its object has a syntax error', async () => {
 
 test('The diff and the lens follow unsaved edits and commits', async () => {
   const editor = await openChanged(FILES, { 'app/roles.yaml': ROLES })
-  assert.equal((await editor.diff())?.totals, 'No change in permissions, connections, audit rules or mounts')
+  assert.equal((await editor.diff())?.totals, 'No change in permissions, connections, audit policies or CSIDrivers')
   assert.deepEqual(await editor.changeLenses('app/roles.yaml'), [])
   editor.edit('app/roles.yaml', 'pods', 'pods, secrets, configmaps')
   assert.deepEqual(await editor.changeLenses('app/roles.yaml'), ['+2 permissions for shop/web, 1 dangerous'])
@@ -96,7 +96,7 @@ test('The diff and the lens follow unsaved edits and commits', async () => {
   editor.edit('app/roles.yaml', 'services', 'services, pods')
   assert.match((await editor.changeLenses('app/roles.yaml'))[0] ?? '', /effect/)
   await editor.commit({ 'app/roles.yaml': editor.textOf('app/roles.yaml') })
-  assert.equal((await editor.diff())?.totals, 'No change in permissions, connections, audit rules or mounts')
+  assert.equal((await editor.diff())?.totals, 'No change in permissions, connections, audit policies or CSIDrivers')
   assert.deepEqual(await editor.changeLenses('app/roles.yaml'), [])
 })
 
@@ -164,4 +164,19 @@ test('A diff can be canceled', async () => {
   source.cancel()
   await assert.rejects(answer, { code: LSPErrorCodes.RequestCancelled })
   assert.equal((await editor.diff())?.totals, '+1 permission for shop/web')
+})
+
+test('A configured target does not hide a danger in another overlay', async () => {
+  const staging = `${role('web', 'pods')}---\n${binding('web')}`
+  const files = {
+    '.whichrule.yaml': 'targets:\n  prod: {kustomize: prod}\n',
+    'prod/kustomization.yaml': 'resources: [rbac.yaml]\n',
+    'prod/rbac.yaml': staging,
+    'staging/kustomization.yaml': 'resources: [rbac.yaml]\n',
+    'staging/rbac.yaml': staging,
+  }
+  const editor = await openChanged(files, { 'staging/rbac.yaml': staging })
+  editor.edit('staging/rbac.yaml', 'pods', 'pods, secrets')
+  assert.deepEqual(await editor.lines(), ['staging/rbac.yaml:5 + get on secrets'])
+  assert.deepEqual(await editor.changeLenses('staging/rbac.yaml'), ['+1 permission for shop/web, 1 dangerous'])
 })

@@ -59,7 +59,7 @@ test("the files of the walkthrough do not change the answers or the diff of the 
   assert.equal(await explainError(client, IN_WALKTHROUGH), 'Allowed')
   assert.equal(
     (await connection.sendRequest(DiffRequest, {}))?.totals,
-    'No change in permissions, connections, audit rules or mounts',
+    'No change in permissions, connections, audit policies or CSIDrivers',
   )
   assert.equal((await connection.sendRequest(WalkthroughDiffRequest, {}))?.totals, '+1 permission for shop/web')
 })

@@ -12,7 +12,7 @@ import type { SourceText } from './text.ts'
 export interface WorkspaceOptions extends CheckOptions {
   /**
    * The targets to build in addition to the plain files: [{ kustomize: 'overlays/prod' }]. Default: the Flux and Argo
-   * CD entry points, and the kustomizations and charts that nothing else includes.
+   * CD entry points, and the kustomizations and charts that nothing else includes. `diff` always compares those too.
    */
   targets?: readonly TargetDefinition[] | undefined
   /**

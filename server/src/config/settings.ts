@@ -51,7 +51,7 @@ export const settings: { [K in keyof Config]-?: Setting<NonNullable<Config[K]>> 
   },
   targets: {
     description:
-      'The targets that problems and answers are about, by name. They replace the search for kustomizations and charts. Each is a kustomization, a Helm chart with values, or a context of kubectl. Paths are relative to the folder of this file.',
+      'The targets that problems and answers are about, by name. They replace the search for kustomizations and charts, but a diff still compares the others too. Each is a kustomization, a Helm chart with values, or a context of kubectl. Paths are relative to the folder of this file.',
     read: (value, reading) => readMap(value, reading, (_, setting) => readTargetSetting(setting, reading)),
   },
   expect: {

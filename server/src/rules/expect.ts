@@ -39,4 +39,12 @@ export const expectRules: readonly RulePage[] = [
       good: `${PROMISE}\n${WITH_DEPLOYMENTS}`,
     },
   },
+  {
+    id: 'expect/disabled-application',
+    severity: 'information',
+    docs: {
+      finds: 'An expectation that is only met because a Flux Kustomization or an Argo CD Application is not deployed.',
+      why: 'No kustomization lists the application, so Whichrule leaves its objects out of the cluster. If someone applies it by hand, the real answer differs from the expected one. Add the application to its list if it is deployed. Otherwise delete it, or add its folder to "ignore" in .whichrule.yaml.',
+    },
+  },
 ]

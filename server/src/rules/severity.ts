@@ -12,7 +12,8 @@ interface Configurable {
 type Configuration = Pick<CheckOptions, 'rules' | 'presets'>
 
 /** Whether a rule is always an error. An invalid configuration counts, because its expectations may not be read. */
-export const hasFixedSeverity = (rule: string): boolean => rule.startsWith('expect/') || rule === 'config/invalid-value'
+export const hasFixedSeverity = (rule: string): boolean =>
+  ['expect/unmet', 'expect/invalid', 'config/invalid-value'].includes(rule)
 
 export const describeFixedSeverity = (rule: string): string =>
   `${rule} is always an error, so this has no effect. Remove it.`

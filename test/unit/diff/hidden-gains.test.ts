@@ -71,7 +71,7 @@ describe('a workload with another account', () => {
 
   it('has no change if both have the same role', () => {
     expect(formatDiffTotals(diffAfter({ ...ACCOUNTS, 'job.yaml': binding('weak', 'job') }, podAs('job')))).toBe(
-      'No change in permissions, connections, audit rules or mounts',
+      'No change in permissions, connections, audit policies or CSIDrivers',
     )
   })
 

@@ -76,20 +76,21 @@ export async function checkConfigExpectations(
   { uri, text }: ConfigFile,
   checked: OpenGroup | undefined,
   scope: CheckScope,
-): Promise<ExpectationResult[]> {
+): Promise<{ results: ExpectationResult[]; problems: Problem[] }> {
   const [document] = parseStream(text).documents
   const expectations = document ? listConfiguredExpectations(document.document) : []
-  if (!document || expectations.length === 0) return []
+  if (!document || expectations.length === 0) return { results: [], problems: [] }
   const folder = dirname(resolve(scope.cwd, uri))
   const needsFolder = scope.isAboutFiles && !(checked && isInFolders(folder, scope.paths))
   const opened = needsFolder ? (await scope.openFolder(folder)).find(({ group }) => group.config?.uri === uri) : checked
   const { options = {}, snapshot = createSnapshot([]) } = opened ?? {}
   const evaluated = expectations.filter(expectation => !findSkipReason(expectation, opened, scope))
   const problems = runSync(checkConfiguredExpectations(uri, document, evaluated, { ...options, snapshot }))
-  return expectations.map(expectation => {
+  const results = expectations.map(expectation => {
     const listed = describeConfiguredExpectation(uri, document, expectation)
     return withProblem({ skipReason: findSkipReason(expectation, opened, scope), ...listed }, problems)
   })
+  return { results, problems }
 }
 
 function findSkipReason({ target }: Expectation, opened: OpenGroup | undefined, scope: CheckScope): string | undefined {

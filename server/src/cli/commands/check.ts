@@ -229,11 +229,13 @@ async function checkConfigurations(
   const ofPaths = scope.paths.flatMap(path => findConfig({ path: resolve(path, CONFIG_FILE) }) ?? [])
   const files = distinctBy([...groups.flatMap(({ group }) => group.config ?? []), ...ofPaths], ({ uri }) => uri)
   const expectations: ExpectationResult[] = []
+  const problems = files.flatMap(file => file.problems)
   for (const file of files) {
     const checkedGroup = groups.find(({ group }) => group.config === file)
-    expectations.push(...(await checkConfigExpectations(file, checkedGroup, scope)))
+    const checked = await checkConfigExpectations(file, checkedGroup, scope)
+    expectations.push(...checked.results)
+    problems.push(...checked.problems)
   }
-  const problems = [...files.flatMap(file => file.problems), ...expectations.flatMap(({ problem }) => problem ?? [])]
   return { files, expectations, problems }
 }
 

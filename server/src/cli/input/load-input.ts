@@ -280,10 +280,11 @@ async function buildGroup(
 ): Promise<FileGroup> {
   const group = { config, files: byConfig.read.get(config) ?? [] }
   const skippedFiles = byConfig.skipped.get(config) ?? []
-  if (usesOptionTargets) return withUnread(withOptionTargets(group, byConfig.targets.get(config) ?? []), skippedFiles)
+  if (usesOptionTargets)
+    return withUnchecked(withOptionTargets(group, byConfig.targets.get(config) ?? []), skippedFiles)
   const inputFiles = byConfig.wanted.get(config) ?? []
   const searchedGroup = withEnclosingFiles(group, inputFiles, context.reader, context.terminal.cwd)
-  return withUnread(await withConfiguredTargets(searchedGroup, context), skippedFiles)
+  return withUnchecked(await withConfiguredTargets(searchedGroup, context), skippedFiles)
 }
 
 /**
@@ -338,8 +339,8 @@ function otherTemplatesIn(files: readonly SourceFile[], knownFiles: readonly { u
   return new Set(otherFiles.filter(({ uri }) => folders.some(folder => uri.startsWith(folder))))
 }
 
-function withUnread(group: FileGroup, unread: readonly SourceFile[]): FileGroup {
-  const added = findMissingFiles([...group.files, ...group.around], unread)
+function withUnchecked(group: FileGroup, files: readonly SourceFile[]): FileGroup {
+  const added = findMissingFiles([...group.files, ...group.around], files)
   return { ...group, around: [...group.around, ...added], unchecked: new Set([...group.unchecked, ...added]) }
 }
 
@@ -386,17 +387,13 @@ async function withConfiguredTargets(searchedGroup: FileGroup, context: ReadCont
     const problem = target.outside?.get(folderOf(target))
     return problem ? reader.skip(folderOf(target), problem) : []
   })
-  const group = withUnread(searchedGroup, unreadFolders)
+  const group = withUnchecked(searchedGroup, unreadFolders)
   const usedTargets = readTargetsUsingGroup(targets, group, context)
   if (usedTargets.length === 0) return group
 
   const manifests = await readRemainingManifests(usedTargets, group.files, terminal)
-  const neededFiles = [
-    ...manifests,
-    ...usedTargets.flatMap(({ others: supportFiles }) => supportFiles),
-    ...unreadFolders,
-  ]
-  return { ...replaceUncheckedFiles(group, neededFiles), definitions: usedTargets.map(({ definition }) => definition) }
+  const neededFiles = [...manifests, ...usedTargets.flatMap(({ others: supportFiles }) => supportFiles)]
+  return { ...withUnchecked(group, neededFiles), definitions: usedTargets.map(({ definition }) => definition) }
 }
 
 /**
@@ -442,11 +439,4 @@ async function readRemainingManifests(
   const remainingUris = targets.flatMap(({ manifests }) => manifests.filter(uri => !readPaths.has(resolvePath(uri))))
   const { read } = await readInputFiles(findInputFiles(remainingUris, terminal), terminal)
   return read.map(file => fileOfText(file))
-}
-
-/** Replaces the unchecked files around a group with `neededFiles`. The checked files stay. */
-function replaceUncheckedFiles(group: FileGroup, neededFiles: readonly SourceFile[]): FileGroup {
-  const checkedFiles = group.around.filter(file => !group.unchecked.has(file))
-  const around = findMissingFiles(group.files, [...checkedFiles, ...neededFiles])
-  return { ...group, around, unchecked: new Set(around.filter(file => !checkedFiles.includes(file))) }
 }

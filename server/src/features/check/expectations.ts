@@ -1,6 +1,6 @@
 /**
  * Lists the expectations of a document, for a summary or a test view. An expectation is met if it has no `skipReason`,
- * and a complete check of its document gives it no problem.
+ * and a complete check of its document gives it no error.
  */
 
 import type { CheckOptions, Problem } from '../../api/problem.ts'
@@ -92,7 +92,7 @@ export function findExpectationProblem(
   // Targets can share a list through a YAML anchor.
   return problems.find(
     problem =>
-      problem.rule.startsWith('expect/') &&
+      ['expect/unmet', 'expect/invalid'].includes(problem.rule) &&
       problem.uri === uri &&
       problem.target === target &&
       isOnItsLines(problem) &&

@@ -1,6 +1,6 @@
 /**
  * Values files are often layered, so one can enable the template that reads a changed key of another. This file tries
- * the toggles of the chart's policy templates for a values file whose change shows in no policy.
+ * the toggles of the chart's policy templates for each changed values file.
  */
 
 import { ROLES_AND_BINDINGS } from '../../analyzers/rbac/reads.ts'
@@ -9,13 +9,13 @@ import { mapTask, type Task } from '../../base/task.ts'
 import { listAnd } from '../../base/wording.ts'
 import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import type { Versions } from '../../objects/changes.ts'
-import { readPolicyFields, serializeUnordered } from '../../objects/policy-fields.ts'
 import type { ChartTarget, InstallableChart, ReleaseOptions } from '../../workspace/charts/chart-target.ts'
 import type { SourceFile } from '../../workspace/files/source-file.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
-import { appliedObjects, type Target } from '../../workspace/targets/target.ts'
 import { describeUnread } from './account.ts'
+import { hasChangedPolicySets } from './compare.ts'
 import type { Comparison, Variants } from './comparison.ts'
+import type { DiffSettings } from './settings.ts'
 
 /** A changed values file, and its chart with that file. */
 interface Layer {
@@ -28,13 +28,19 @@ interface Layer {
 const POLICY_KINDS = [...ROLES_AND_BINDINGS, ...NETWORK_POLICY_KINDS]
 
 /** Returns a what-if for each set of toggles under which a file changes a policy. All files share one budget. */
-export function* flipPolicyToggles(layers: readonly Layer[], { nameOf }: Snapshot): Task<Variants> {
+export function* flipPolicyToggles(
+  layers: readonly Layer[],
+  snapshots: Versions<Snapshot>,
+  settings: DiffSettings,
+): Task<Variants> {
+  const { nameOf } = snapshots.after
+  const changesPolicy = (comparison: Comparison) => hasChangedPolicySets(snapshots, comparison, settings)
   const variants: Variants = { comparisons: [], notCompared: [] }
   const budget = layers[0]?.charts.after?.chart.budget
   const lastStep = (budget?.spentSteps() ?? 0) + INPUT_LIMITS.valueSearchSteps
   const hasBudget = () => (budget?.spentSteps() ?? 0) < lastStep
-  for (const layer of layers.filter(({ comparison }) => !hasChangedPolicy(comparison))) {
-    const { whatIfs, isCut } = yield* findWhatIfs(layer, hasBudget)
+  for (const layer of layers) {
+    const { whatIfs, isCut } = yield* findWhatIfs(layer, hasBudget, changesPolicy)
     variants.comparisons.push(...whatIfs)
     const reason = 'was not tried with all toggles of its chart, because that takes too many steps'
     if (isCut) variants.notCompared.push(describeUnread({ uri: nameOf(layer.file.path), reason }))
@@ -42,14 +48,19 @@ export function* flipPolicyToggles(layers: readonly Layer[], { nameOf }: Snapsho
   return variants
 }
 
-function* findWhatIfs({ charts, options, comparison }: Layer, hasBudget: () => boolean) {
+function* findWhatIfs(
+  { charts, options, comparison }: Layer,
+  hasBudget: () => boolean,
+  changesPolicy: (comparison: Comparison) => Task<boolean>,
+) {
   const whatIfs: Comparison[] = []
   const [release] = comparison.after
   if (!release || !hasBudget()) return { whatIfs, isCut: release !== undefined }
   const { toggles, isCut } = yield* release.findKindToggles(POLICY_KINDS)
   for (const set of toggles) {
     if (!hasBudget()) return { whatIfs, isCut: true }
-    if (!hasChangedPolicy(yield* deployVersions(charts, { ...options, set, onlyKinds: POLICY_KINDS }))) continue
+    const policies = yield* deployVersions(charts, { ...options, set, onlyKinds: POLICY_KINDS })
+    if (!(yield* changesPolicy(policies))) continue
     const variant = { name: listAnd(set.toSorted()), isWhatIf: true }
     whatIfs.push({ ...comparison, ...(yield* deployVersions(charts, { ...options, set })), variant })
   }
@@ -59,15 +70,4 @@ function* findWhatIfs({ charts, options, comparison }: Layer, hasBudget: () => b
 export function* deployVersions(charts: Layer['charts'], options: ReleaseOptions): Task<Versions<ChartTarget[]>> {
   const deploy = (chart: InstallableChart | undefined) => mapTask(chart ? [chart] : [], each => each.deploy(options))
   return { before: yield* deploy(charts.before), after: yield* deploy(charts.after) }
-}
-
-const hasChangedPolicy = ({ before, after }: Versions<readonly Target[]>): boolean =>
-  serializePolicies(before) !== serializePolicies(after)
-
-/** Labels are left out, because many charts put the version of their image there. */
-function serializePolicies(targets: readonly Target[]): string {
-  const policies = targets.flatMap(appliedObjects).filter(({ kind = '' }) => POLICY_KINDS.includes(kind))
-  return serializeUnordered(
-    policies.map(readPolicyFields).map(({ content, metadata: { name, namespace } }) => ({ content, name, namespace })),
-  )
 }

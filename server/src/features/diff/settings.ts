@@ -1,6 +1,7 @@
 import type { DiffOptions } from '../../api/diff.ts'
 import type { Versions } from '../../objects/changes.ts'
 import type { Locate } from '../../objects/object.ts'
+import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import type { UnreadChange } from './account.ts'
 
 export interface DiffSettings extends DiffOptions {
@@ -8,3 +9,7 @@ export interface DiffSettings extends DiffOptions {
   /** Changed files that may be relevant but that the caller did not load into the snapshots. */
   unreadChanges?: readonly UnreadChange[]
 }
+
+/** Whether the user has selected a target, or defined targets with options such as --helm. Only these are compared. */
+export const hasSelection = ({ after }: Versions<Snapshot>, { target }: DiffOptions): boolean =>
+  target !== undefined || after.settings.input === 'options'

@@ -66,7 +66,7 @@ export type DeployedAnswer = ExplanationDraft & {
   about(): Task<AnswerProvenance>
   /** Set if a gap can change the verdict of the shown row. */
   gapCondition?: Condition | undefined
-}
+} & Partial<Pick<Answer<unknown>, 'describeDisabledApplications'>>
 
 /** The analyzers that answer a request. The last one decides whether it succeeds. */
 export function findAnsweringAnalyzers(request: Request): AnalyzerId[] {
@@ -118,7 +118,8 @@ function* askTargets(request: Request, analyzer: Analyzer, snapshot: Snapshot, o
   }
   const gapCondition = listSharedConditions(answer, question.isSame).find(({ holdsIf }) => holdsIf === undefined)
   const drafts = qualifyDrafts(shownDrafts, answer, question, snapshot, options)
-  return drafts.map(draft => ({ ...draft, about, gapCondition }))
+  const { describeDisabledApplications } = answer
+  return drafts.map(draft => ({ ...draft, about, gapCondition, describeDisabledApplications }))
 }
 
 /** States which account a short name means in each row: "account test/web in overlays/dev". */

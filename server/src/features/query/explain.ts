@@ -117,7 +117,17 @@ function toExplanation(
     locatedObjects.set(builtObject, locatedObject)
     return locatedObject
   }
-  const { object, trace, reason: _, about: __, gapCondition, leaning: ___, isDnsBlocked, ...result } = answer
+  const {
+    object,
+    trace,
+    reason: _,
+    about: __,
+    gapCondition,
+    leaning: ___,
+    isDnsBlocked,
+    describeDisabledApplications,
+    ...result
+  } = answer
   const verdict = formatVerdict(answer, provenance.context)
   const remedy = verdict.word === 'Depends' && findRemedy(gapCondition?.gaps ?? [])
   const steps = trace().map(step => toStep(object, step, locateWithCache, furtherSteps))

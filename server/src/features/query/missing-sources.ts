@@ -2,33 +2,38 @@ import { DOWNLOAD_ADVICE } from '../../api/answer-notes.ts'
 import type { RemoteSource } from '../../api/download.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
-import type { Task } from '../../base/task.ts'
+import { mapTask, type Task } from '../../base/task.ts'
 import { canBeDownloaded, type Gap, needsValues, remoteSourceOf } from '../../cluster/gap.ts'
 import { deployerKindOf } from '../../workspace/files/deployers.ts'
 import { keyOfSource } from '../../workspace/files/downloads.ts'
-import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
+import { type Snapshot, withoutConfiguredTargets } from '../../workspace/snapshot/snapshot.ts'
 import { isEnabled, isEntryPoint, type Target } from '../../workspace/targets/target.ts'
 
 /**
  * Lists the remote sources that `whichrule download` has to fetch. Once downloaded, they can reference further sources.
+ * Unless a target is selected, this includes the targets that the configuration does not name, because `diff` compares them.
  */
-export function* findMissingSources(
-  snapshot: Snapshot,
-  { target: requestedTarget }: ExplainOptions = {},
-): Task<RemoteSource[]> {
+export function* findMissingSources(snapshot: Snapshot, { target }: ExplainOptions = {}): Task<RemoteSource[]> {
+  const discovery = target === undefined ? withoutConfiguredTargets(snapshot) : undefined
+  const sources = yield* mapTask(discovery ? [snapshot, discovery] : [snapshot], each =>
+    listSourcesOfTargets(each, target),
+  )
+  return distinctBy(sources.flat(), keyOfSource)
+}
+
+function* listSourcesOfTargets(snapshot: Snapshot, requestedTarget: ExplainOptions['target']): Task<RemoteSource[]> {
   const { built: builtTargets, charts } = yield* snapshot.targets()
   const isRequestedTarget = ({ path }: { path: string }) =>
     typeof requestedTarget !== 'string' || snapshot.nameOf(path) === requestedTarget
   // A gap is a source that could not be read. Unless the user names a target, those that nothing deploys are skipped.
   const isGapNeeded = requestedTarget === undefined ? createAppliedTest(builtTargets) : () => true
-  const sources = [
+  return [
     ...builtTargets
       .filter(isRequestedTarget)
       .flatMap(target => target.gaps.filter(gap => isGapNeeded(gap, target)))
       .flatMap(gap => remoteSourceOf(gap) ?? []),
     ...charts.filter(isRequestedTarget).flatMap(({ chart }) => chart.missingSources),
   ]
-  return distinctBy(sources, keyOfSource)
 }
 
 /**

@@ -1,8 +1,10 @@
 /** Decides which entry points share a cluster. No file states that, so it is inferred from folders and from objects that conflict. */
 
+import { isKustomization } from '../../base/file-names.ts'
 import { groupBy } from '../../base/group-by.ts'
+import { memoizeByObject } from '../../base/memoize.ts'
 import { mapTask, type Task } from '../../base/task.ts'
-import { isInsideFolder, listAncestorFolders } from '../files/paths.ts'
+import { isInsideFolder, listAncestorFolders, resolvePath } from '../files/paths.ts'
 import { groupTargets } from '../targets/group.ts'
 import { listPartResources, type Part } from './follow.ts'
 import type { Start } from './starts.ts'
@@ -116,14 +118,27 @@ function* groupRepository(entries: readonly Entry[], foreignGroups: readonly Gro
 }
 
 /**
- * Checks whether an entry is a single file of leaf applications that is probably not applied: the repository's clusters
- * do not reach it, or a kustomization omits it.
+ * Checks whether an entry of leaf applications is probably not applied. That is so if it lies below a kustomization that
+ * another entry applies, as apps/shop/web/ks.yaml does if apps/shop/kustomization.yaml does not list it. A single file is
+ * also unused if the repository's clusters do not reach it, or if the kustomization next to it omits it.
  */
 function isUnused(entry: Entry, entries: readonly Entry[], clusters: readonly Entry[]): boolean {
-  if (entry.isCluster || !entry.isLeaf || entry.start.files.length !== 1) return false
+  if (entry.isCluster || !entry.isLeaf) return false
+  const folders = listAncestorFolders(entry.path)
+  if (entries.map(findAppliedKustomizations).some(applied => folders.some(folder => applied.has(folder)))) return true
+  if (entry.start.files.length !== 1) return false
   if (clusters.length > 0 && !clusters.some(cluster => isInSiblingFolder(entry, cluster))) return true
   return entry.start.isLeftOut && entries.some(({ start }) => !start.isLeftOut)
 }
+
+/**
+ * Finds the folders of the kustomizations that an entry applies. Those around its own start do not count, because the
+ * start is applied by hand, and its neighbors may be too.
+ */
+const findAppliedKustomizations = memoizeByObject(({ reached, start }: Entry): ReadonlySet<string> => {
+  const folders = [...reached].filter(isKustomization).map(path => resolvePath(path, '..'))
+  return new Set(folders.filter(folder => !start.files.some(path => isInsideFolder(path, folder))))
+})
 
 /**
  * Checks whether an entry is next to a cluster's folder, and may thus be another cluster. For example, "clusters/prod"

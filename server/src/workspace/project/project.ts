@@ -56,7 +56,7 @@ export interface Project {
   isAssertion(path: string): boolean
 }
 
-const readKustomizationFile = memoizeByObject((file: SourceFile) =>
+export const readKustomizationFile = memoizeByObject((file: SourceFile) =>
   isKustomization(file.uri) ? file.documents().flatMap(readKustomization).slice(0, 1) : [],
 )
 export const isEntryFile = memoizeByObject(
@@ -93,19 +93,25 @@ export interface BuildState {
 
 export const createBuildState = (): BuildState => ({ reuse: createReuse(), renewChartBudget: createChartBudget() })
 
-/**
- * Classifies files as kustomizations, charts and plain files. `configuredOverlays` lists folders. By default, the
- * overlays are the kustomizations that no other kustomization includes.
- */
+/** The paths that a kustomization only lists in the other version of a diff, by the kustomization's folder. */
+export type UnlistedPaths = ReadonlyMap<string, readonly string[]>
+
+interface ProjectSettings {
+  /** The folders of the configured kustomizations. Default: those that no other kustomization includes. */
+  configuredOverlays?: readonly string[] | undefined
+  unlisted?: UnlistedPaths | undefined
+}
+
+/** Classifies files as kustomizations, charts and plain files. */
 export function readProject(
   sourceFiles: readonly SourceFile[],
   downloads: Downloads,
   { reuse, renewChartBudget }: BuildState,
-  configuredOverlays?: readonly string[],
+  { configuredOverlays, unlisted }: ProjectSettings = {},
 ): Project {
   const files = new Map(sourceFiles.map(file => [file.path, file]))
   const charts = findCharts(files, downloads, reuse, renewChartBudget(sourceFiles, downloads))
-  const index = indexKustomizations(sourceFiles)
+  const index = indexKustomizations(sourceFiles, unlisted)
   const fileAt = (path: string) => files.get(path) ?? downloads.fileAt(path)
   const findDownloadedKustomization = (folder: string) =>
     downloads.list(folder) &&
@@ -148,32 +154,36 @@ interface KustomizationIndex {
   /** Resources, components and patches. */
   included: ReadonlySet<string>
   patches: ReadonlySet<string>
-  commented: ReadonlySet<string>
+  /** The paths that a kustomization names in a comment, or only lists in the other version of a diff. */
+  listDisabled(kustomization: Kustomization): readonly string[]
+  disabled: ReadonlySet<string>
 }
 
 /**
  * Indexes the kustomizations by folder, and records the paths that they include. If a folder has several
  * kustomizations, the first wins.
  */
-function indexKustomizations(files: readonly SourceFile[]): KustomizationIndex {
+function indexKustomizations(files: readonly SourceFile[], unlisted: UnlistedPaths | undefined): KustomizationIndex {
   const reversed = files.flatMap(readKustomizationFile).toReversed()
   const byFolder = new Map(reversed.map(kustomization => [kustomization.folder, kustomization]))
   const kustomizations = [...byFolder.values()].reverse()
+  const listDisabled = ({ commented, folder }: Kustomization) => [...commented, ...(unlisted?.get(folder) ?? [])]
   return {
     kustomizations,
     byFolder,
     included: new Set(kustomizations.flatMap(listKustomizationInputs)),
     patches: new Set(kustomizations.flatMap(({ patches }) => patches)),
-    commented: new Set(kustomizations.flatMap(({ commented }) => commented)),
+    listDisabled,
+    disabled: new Set(kustomizations.flatMap(listDisabled)),
   }
 }
 
 /**
  * Classifies each file by how it is applied. A file that nothing includes is a plain file, unless it is next to a
- * kustomization or named in a kustomization's comment. In that case it is disabled.
+ * kustomization, or a kustomization disables it.
  */
 function assignFileRoles(files: readonly SourceFile[], index: KustomizationIndex, charts: Charts) {
-  const { byFolder, included: includedPaths, patches, commented: commentedOutPaths } = index
+  const { byFolder, included: includedPaths, patches, disabled: disabledPaths, listDisabled } = index
   const testAssertionPaths = findAssertionFiles(files)
   const looseFiles = files
     .filter(({ path }) => !testAssertionPaths.has(path) && !isGoFile(path))
@@ -181,18 +191,18 @@ function assignFileRoles(files: readonly SourceFile[], index: KustomizationIndex
     .filter(({ path, unreadReason }) => !isKustomization(path) || unreadReason !== undefined)
   const looseFilesByFolder = once(() => groupBy(looseFiles, getFolder))
   const plainPaths = new Set(
-    looseFiles.flatMap(file => (byFolder.has(getFolder(file)) || commentedOutPaths.has(file.path) ? [] : file.path)),
+    looseFiles.flatMap(file => (byFolder.has(getFolder(file)) || disabledPaths.has(file.path) ? [] : file.path)),
   )
   return {
     plainFiles: [...plainPaths],
     optionalFor: memoize((kustomization: Kustomization) => {
       if (!byFolder.has(kustomization.folder)) return []
       const neighbors = (looseFilesByFolder().get(kustomization.folder) ?? []).map(({ path }) => path)
-      return [...new Set([...neighbors, ...kustomization.commented.filter(path => !includedPaths.has(path))])]
+      return [...new Set([...neighbors, ...listDisabled(kustomization).filter(path => !includedPaths.has(path))])]
     }),
     isPlain: (path: string) => plainPaths.has(path),
     isLeftOut: (path: string) =>
-      ![testAssertionPaths, plainPaths, includedPaths, commentedOutPaths].some(paths => paths.has(path)),
+      ![testAssertionPaths, plainPaths, includedPaths, disabledPaths].some(paths => paths.has(path)),
     isIncluded: (path: string) => includedPaths.has(path),
     isPatch: (path: string) => patches.has(path),
     isAssertion: (path: string) => testAssertionPaths.has(path),
@@ -262,15 +272,21 @@ export const toLiteralProject = (project: Project): Project => ({
  * Finds the kustomizations that no other kustomization includes. In an include cycle, the first member counts as the
  * root.
  */
-function findOverlays({ kustomizations, byFolder, included, commented }: KustomizationIndex): Kustomization[] {
-  const roots = kustomizations.filter(({ folder }) => !included.has(folder) && !commented.has(folder))
+function findOverlays({
+  kustomizations,
+  byFolder,
+  included,
+  disabled,
+  listDisabled,
+}: KustomizationIndex): Kustomization[] {
+  const roots = kustomizations.filter(({ folder }) => !included.has(folder) && !disabled.has(folder))
   const visitedKustomizations = new Set<Kustomization>()
   return [...roots, ...byFolder.values()].filter(root => {
     if (visitedKustomizations.has(root)) return false
     const descendants = new Set([root])
     for (const kustomization of descendants) {
       visitedKustomizations.add(kustomization)
-      for (const path of [...listKustomizationInputs(kustomization), ...kustomization.commented]) {
+      for (const path of [...listKustomizationInputs(kustomization), ...listDisabled(kustomization)]) {
         const child = byFolder.get(path)
         if (child && !visitedKustomizations.has(child)) descendants.add(child)
       }

@@ -12,7 +12,14 @@ import { getDownloads } from '../files/downloads.ts'
 import { isSameFile, type SourceFile } from '../files/source-file.ts'
 import { findKustomizeUses, withKustomizeUse } from '../kustomize/find-uses.ts'
 import type { FindKustomizeUse } from '../kustomize/kustomize-use.ts'
-import { type BuildState, createBuildState, type Project, readProject, searchFiles } from '../project/project.ts'
+import {
+  type BuildState,
+  createBuildState,
+  type Project,
+  readProject,
+  searchFiles,
+  type UnlistedPaths,
+} from '../project/project.ts'
 import { type Cluster, type ClusterReader, createClusterReader, getClusterPart } from './cluster.ts'
 import { createTargetNamer, findTargets, type TargetSettings, type Targets } from './find-targets.ts'
 import { createFirstRevisions, type Revisions, updateRevisions } from './revisions.ts'
@@ -28,6 +35,8 @@ export interface Snapshot {
    * across edits.
    */
   withDefinitions(definitions: readonly TargetDefinition[] | undefined): Snapshot
+  /** Returns a snapshot in which these paths are disabled, as if their kustomizations had them commented out. */
+  withUnlisted(unlisted: UnlistedPaths): Snapshot
   /** Returns a snapshot that uses another state of the download cache. All targets are rebuilt. */
   withDownloads(findDownload: FindDownload | undefined): Snapshot
   settings: SnapshotSettings
@@ -67,6 +76,7 @@ export interface SnapshotSettings extends DetectionSettings, TargetSettings {
 interface Lineage extends BuildState {
   settings: SnapshotSettings
   reader: ClusterReader
+  unlisted?: UnlistedPaths
   /** Returns the separate state for a list of target definitions, serialized as JSON. */
   buildStateFor(definitions: string): BuildState
 }
@@ -91,9 +101,11 @@ const sourcesByDocument = memoizeByObject(
  * edits, so unchanged results are reused.
  */
 function assembleSnapshot(files: ReadonlyMap<string, SourceFile>, revisions: Revisions, lineage: Lineage): Snapshot {
-  const { settings, reader, reuse } = lineage
-  const overlays = settings.targets?.flatMap(({ kustomize }) => kustomize ?? [])
-  const project = once(() => readProject([...files.values()], getDownloads(settings.findDownload), lineage, overlays))
+  const { settings, reader, reuse, unlisted } = lineage
+  const configuredOverlays = settings.targets?.flatMap(({ kustomize }) => kustomize ?? [])
+  const project = once(() =>
+    readProject([...files.values()], getDownloads(settings.findDownload), lineage, { configuredOverlays, unlisted }),
+  )
   // The same files with other configured targets (`settings.targets`), cached by the JSON of that configuration.
   const withDefinitionsAsJson = memoizeLast(json =>
     assembleSnapshot(files, revisions, {
@@ -116,6 +128,7 @@ function assembleSnapshot(files: ReadonlyMap<string, SourceFile>, revisions: Rev
       const json = JSON.stringify(definitions ?? null)
       return json === JSON.stringify(settings.targets ?? null) ? snapshot : withDefinitionsAsJson(json)
     },
+    withUnlisted: paths => assembleSnapshot(files, { ...revisions, structure: {} }, { ...lineage, unlisted: paths }),
     withDownloads: findDownload =>
       findDownload === settings.findDownload
         ? snapshot
@@ -208,3 +221,12 @@ export const renewBudget = (snapshot: Snapshot): void => snapshot.project().char
 /** Returns a snapshot that uses the target defined in the query's options, if there is such a definition. */
 export const snapshotForTarget = (snapshot: Snapshot, { target }: Pick<ExplainOptions, 'target'>): Snapshot =>
   typeof target === 'object' ? snapshot.withDefinitions([target]) : snapshot
+
+/**
+ * Returns the same files without the configured targets, which would replace discovery. Returns undefined if there are
+ * none, or if options such as --helm define them.
+ */
+export function withoutConfiguredTargets(snapshot: Snapshot): Snapshot | undefined {
+  const { targets, input } = snapshot.settings
+  return targets && input !== 'options' ? snapshot.withDefinitions(undefined) : undefined
+}

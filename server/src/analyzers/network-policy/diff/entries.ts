@@ -19,6 +19,7 @@ import {
   isDeselected,
 } from './isolation.ts'
 import type { PortChange } from './port-changes.ts'
+import { createUninstalledTest } from './removed-charts.ts'
 import type { Row } from './rows.ts'
 
 type Entry = EntryDraft<ConnectionChange>
@@ -39,6 +40,8 @@ interface JoinedRow extends ExplainedRow {
   outside: ConnectionEnd | undefined
   isolated: IsolatedPods | undefined
   danger: string | undefined
+  /** The danger is for pods that the change probably removes with their chart. */
+  isUninstalled: boolean
 }
 
 type NumberOf = (item: object | undefined) => number
@@ -88,8 +91,13 @@ export function* mergeRowsIntoEntries(rows: readonly Row[], context: Context): T
   })
   const namer = createPodNamer(context.kept.flatMap(({ members }) => members))
   const dangers = yield* findDangers(rowsWithMergedPeers, context)
-  const rowsWithDangers = rowsWithMergedPeers.map(row => ({ ...row, danger: dangers.get(row) }))
-  const byEntry = groupBy(rowsWithDangers, ({ key, danger }) => `${key} ${danger}`)
+  const isUninstalled = createUninstalledTest(context)
+  const rowsWithDangers = rowsWithMergedPeers.map(row => ({
+    ...row,
+    danger: dangers.get(row),
+    isUninstalled: dangers.has(row) && isUninstalled(row.selectedEnd),
+  }))
+  const byEntry = groupBy(rowsWithDangers, row => `${row.key} ${row.danger} ${row.isUninstalled}`)
   return [...byEntry.values()].flatMap(similarRows => entryOf(similarRows, namer, context) ?? [])
 }
 
@@ -159,7 +167,8 @@ function isLikeNeighbors({ change, pods }: Row, rowsOfSelectedEnd: readonly Row[
  */
 function entryOf(rows: readonly JoinedRow[], namer: PodNamer, context: Context): Entry | undefined {
   const [first] = rows as [JoinedRow]
-  const { change, dependsOn, pods, danger, selectedEnd, isDeselected, isIncidental } = first
+  const { change, pods, danger, selectedEnd, isDeselected, isIncidental, isUninstalled } = first
+  const dependsOn = [...(isUninstalled ? ['whether these pods are removed with their chart'] : []), ...first.dependsOn]
   const { outside: externalPeer, isolated: isolatedPods } = first
   const [members, peers] = [rows.flatMap(row => row.selectedEnd.members), pods.flatMap(end => end.members)]
   // A pod always reaches itself.
@@ -181,8 +190,9 @@ function entryOf(rows: readonly JoinedRow[], namer: PodNamer, context: Context):
     ...(isolatedPods && { isolation: isolatedPods.isolation }),
     ...(isDeselected && { isDeselected }),
     ...(isIncidental && { isIncidental }),
-    ...(dependsOn.length > 0 && { dependsOn: [...dependsOn] }),
+    ...(dependsOn.length > 0 && { dependsOn }),
     ...(danger && { danger }),
+    ...(isUninstalled && { isDangerUnknown: true }),
     ...(brokenCalls.length > 0 && { brokenCalls }),
   }
 }

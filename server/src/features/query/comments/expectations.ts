@@ -4,7 +4,7 @@ import { quoteValue } from '../../../analyzers/shared/quoting.ts'
 import { formatTargetNames, titleOfTarget, withPeriod } from '../../../api/answer-notes.ts'
 import { INPUT_LIMITS } from '../../../base/limits.ts'
 import { once } from '../../../base/memoize.ts'
-import type { Task } from '../../../base/task.ts'
+import { mapTask, type Task } from '../../../base/task.ts'
 import { formatCount } from '../../../base/wording.ts'
 import type { Expectation, ExpectationPart } from '../../../config/expectations.ts'
 import { findNearestWord } from '../../../kubernetes/nearest.ts'
@@ -126,7 +126,7 @@ export function* checkExpectation(expectation: Expectation, ask: Answerer): Task
   const mismatch = comparable.find(({ word }) => word !== expected.text)
   const mistake = yield* describeMistake(answer, expected.text, comparable)
   if (mistake !== undefined) return [invalidExpectation(request, mistake)]
-  if (!mismatch) return []
+  if (!mismatch) return yield* reportDisabledApplications(expected, comparable)
   const cause = (yield* findDisagreeingRow(expectation, mismatch, ask)) ?? mismatch
   const finding = unmetExpectation({ ...expectation, expected }, mismatch, cause, answer.answers.length > 1)
   const gap = cause.word === 'depends' ? cause.explanation?.gapCondition : undefined
@@ -134,6 +134,18 @@ export function* checkExpectation(expectation: Expectation, ask: Answerer): Task
   const advice = adviseOnGaps(gap.gaps ?? [], (yield* answer.findNameScope()).rowTargets)
   const where = mismatch.explanation?.table ? `In ${titleOfTarget(cause.explanation?.shown?.name ?? '')}, the` : 'The'
   return [{ ...finding, message: `${where} answer depends on ${gap.reason}. ${advice}.` }]
+}
+
+/** Points out the applications that no list names, and that would break a met expectation if they were applied by hand. */
+function* reportDisabledApplications(expected: ExpectationPart, verdicts: readonly Verdict[]): Task<Finding[]> {
+  const describers = verdicts.flatMap(({ explanation }) => explanation?.describeDisabledApplications ?? [])
+  const notes = yield* mapTask(describers, describe => describe())
+  return notes.flat().map(note => ({
+    rule: 'expect/disabled-application',
+    severity: 'information',
+    message: `This is only met if no one applies a disabled application by hand. ${note}.`,
+    at: { path: [], part: 'value', span: expected },
+  }))
 }
 
 /** Returns the message about a request that does not test what it seems to, such as one with a typo. */

@@ -91,5 +91,6 @@ const withOtherLabel = (end: End): End =>
 
 function* isMet(line: string, word: string, ask: Answerer): Task<boolean> {
   const toPart = (text: string) => ({ text, start: 0, end: text.length })
-  return (yield* checkExpectation({ request: toPart(line), expected: toPart(word) }, ask)).length === 0
+  const findings = yield* checkExpectation({ request: toPart(line), expected: toPart(word) }, ask)
+  return findings.every(({ severity }) => severity !== 'error')
 }

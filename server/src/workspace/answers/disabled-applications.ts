@@ -1,0 +1,41 @@
+/** Finds the Flux Kustomizations and Argo CD Applications that no list names. Someone may still apply them by hand. */
+
+import { groupBy } from '../../base/group-by.ts'
+import { memoizeByObject } from '../../base/memoize.ts'
+import type { Task } from '../../base/task.ts'
+import { deployerKindOf } from '../files/deployers.ts'
+import { withoutConfiguredTargets } from '../snapshot/snapshot.ts'
+import type { ChosenCluster } from '../target-selection/chosen-cluster.ts'
+import { createReadTest } from '../target-selection/relevance.ts'
+import { appliedObjects, isEnabled, isEntryPoint, type Target } from '../targets/target.ts'
+import type { QueryContext } from './context.ts'
+
+/** Returns a target for each disabled application that has an object which the query reads in a Flux or Argo CD cluster. */
+export function* findDisabledApplications<T>(
+  { snapshot, query: snapshotQuery }: QueryContext<T>,
+  { targets, parts }: ChosenCluster,
+): Task<Target[]> {
+  const entryPoints = targets.filter(isEntryPoint)
+  if (entryPoints.length === 0) return []
+  // A configured target only has the files that it reaches.
+  const { built } = yield* (withoutConfiguredTargets(snapshot) ?? snapshot).targets()
+  const applications = [
+    ...built.filter(target => isEntryPoint(target) && !isEnabled(target)),
+    ...entryPoints.flatMap(listOptionalApplications),
+  ].filter(({ path }) => !parts.includes(path) && !targets.some(target => target.path === path))
+  if (applications.length === 0) return []
+  const isRead = createReadTest([...targets, ...applications], {
+    ...snapshotQuery,
+    analyzer: snapshotQuery.analyzer.id,
+  })
+  return applications.filter(target => appliedObjects(target).some(object => isRead(object, target)))
+}
+
+/** Lists the applications that an entry point's kustomizations have commented out, or omit from their own folder. */
+const listOptionalApplications = memoizeByObject((entryPoint: Target): Target[] =>
+  [...groupBy(entryPoint.resources, ({ optional }) => optional)].flatMap(([path, resources]) => {
+    if (path === undefined || !resources.some(({ object }) => deployerKindOf(object))) return []
+    const enabled = resources.map(({ optional, ...resource }) => resource)
+    return { ...entryPoint, path, resources: enabled, gaps: [], embedded: [] }
+  }),
+)

@@ -1,0 +1,2 @@
+expect:
+  - press/crusher -> press/barrel 8080 => allowed

@@ -1,0 +1,3 @@
+resources:
+  - pods/sync.yaml
+  # - locks/sync.yaml

@@ -1,0 +1,5 @@
+targets:
+  prod:
+    kustomize: infra/flux/root
+    expect:
+      - press/crusher -> press/barrel 8080 => allowed

@@ -1,0 +1,1 @@
+resources: [closed.yaml]

@@ -1,0 +1,1 @@
+{{- define "lib.role" }}cluster-admin{{ end }}

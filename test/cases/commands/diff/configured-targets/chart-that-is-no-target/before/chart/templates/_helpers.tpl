@@ -1,0 +1,1 @@
+{{- define "role" }}{{ .Files.Get "role.txt" | trim }}{{ end }}

@@ -1,0 +1,2 @@
+targets:
+  prod: {kustomize: apps}
