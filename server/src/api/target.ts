@@ -35,6 +35,8 @@ export interface TargetSummary {
   gaps: string[]
   /** Set if `whichrule download` can fetch at least one of the missing parts. */
   needsDownload?: true
+  /** Set for an application that no list names, an unused component, and test data. */
+  isDisabled?: true
 }
 
 /** Chart values that change an answer by enabling a policy, role or binding. */

@@ -68,10 +68,10 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
   return targets.length > 0 ? 0 : 1
 }
 
-function targetText({ name, source, objects, assumptions, gaps }: TargetSummary, { color }: View): string {
+function targetText({ name, source, objects, assumptions, gaps, isDisabled }: TargetSummary, { color }: View): string {
   const paint = createPaint(color)
   return [
-    `${paint.bold(toPrintableLine(name))}  ${source}, ${objects === 1 ? '1 object' : `${objects} objects`}`,
+    `${paint.bold(toPrintableLine(name))}  ${source}, ${objects === 1 ? '1 object' : `${objects} objects`}${isDisabled ? ', not deployed' : ''}`,
     ...(assumptions.length > 0 ? [paint.dim(`  Assumes: ${toPrintableLine(assumptions.join('; '))}`)] : []),
     ...gaps.map(gap => `  ${paint.result('depends', '?')} Not read: ${toPrintableLine(gap)}`),
     '',

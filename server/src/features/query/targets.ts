@@ -76,6 +76,7 @@ export function* listTargets(snapshot: Snapshot, options: ExplainOptions): Task<
       assumptions: collectAssumptions(target),
       gaps: gaps.map(({ reason }) => reason),
       ...(gaps.some(canBeDownloaded) && { needsDownload: true as const }),
+      ...(target.isDisabled && { isDisabled: true as const }),
     }
   })
 }
