@@ -72,12 +72,12 @@ const PICTURES: Readonly<Record<string, Picture>> = {
       await code.page.keyboard.press('Enter')
       await eventually(async () => assert.deepEqual(await code.underlined(), []))
       await eventually(() => code.clickLens('Explain match'))
-      await showAnswer(code, 'Not logged', 180)
+      await showAnswer(code, 'Logged at', 180)
       await addFrame(3)
       await openList(code, 'Verb')
       await addFrame(3)
-      await code.input.pick('create')
-      await showAnswer(code, 'Logged at', 180)
+      await code.input.pick('list')
+      await showAnswer(code, 'Not logged', 180)
       await addFrame(5)
     },
   },

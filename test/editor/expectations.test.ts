@@ -111,6 +111,73 @@ targets:
   })
 })
 
+const POLICY = `apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: database
+spec:
+  podSelector:
+    matchLabels:
+      role: db
+  ingress:
+    - from:
+        - namespaceSelector:
+            matchLabels:
+              user: alice
+          podSelector:
+            matchLabels:
+              role: client
+      ports:
+        - port: 6379
+`
+
+test('a person tries a namespace selector with the form, and adds both answers as tests', async () => {
+  await inWindow({ folder: folderWith({ 'policy.yaml': POLICY }), file: 'policy.yaml', size }, async code => {
+    await eventually(async () => assert.equal((await code.lenses())[0], 'Explain match'))
+    await code.run('Whichrule: Explain Match')
+    await seeVerdict(code, /Allowed/)
+    assert.deepEqual(await code.form.read(), [
+      'From: (user=alice)/(role=client)',
+      'To: default/(role=db)',
+      'Port: TCP 6379',
+    ])
+    await code.answerButton('Add as Test').waitFor()
+    await code.screenshot('test-namespace-labels')
+    await code.answerButton('Add as Test').click()
+    await seeGutter(code, ['passed'])
+
+    await code.answerPage.getByRole('button', { name: 'From: ' }).click()
+    await code.input.pick('The internet')
+    await seeVerdict(code, /Denied/)
+    await code.screenshot('test-namespace-denied')
+    await code.answerButton('Add as Test').click()
+    await code.open(CONFIG)
+    await seeGutter(code, ['passed', 'passed'])
+    await testingIcon(code).click()
+    await seeTests(code, [/whichrule/, /=> allowed/, /=> denied/])
+    assert.match(
+      (await testRows(code).allTextContents()).join(),
+      /allowed: client → db 6379.*denied: internet → db 6379/,
+    )
+    await code.screenshot('test-namespace-tree')
+  })
+})
+
+test('a request that a reverted edit denied is not allowed "with your edit"', async () => {
+  await inWindow({ folder: folderWith({ 'role.yaml': ROLE }), file: 'role.yaml', size }, async code => {
+    await code.replace(', list', '')
+    await code.explainText(REQUEST)
+    await seeVerdict(code, /Denied/)
+    await code.open('role.yaml')
+    await code.run('File: Revert File')
+    await seeVerdict(code, /Allowed/)
+    assert.doesNotMatch(JSON.stringify(await code.answer()), /with your edit/)
+  })
+})
+
+const seeVerdict = ({ answerPage }: VsCode, verdict: RegExp): Promise<void> =>
+  eventually(async () => assert.match((await answerPage.locator('section').first().textContent()) ?? '', verdict))
+
 const testingIcon = ({ page }: VsCode) => page.locator('.activitybar .codicon-test-view-icon')
 
 const testRows = ({ page }: VsCode) => page.locator('.test-explorer .monaco-list-row')

@@ -21,14 +21,14 @@ type Change = readonly [label: string, typed: string, answer: RegExp, shown?: Re
 const TOURS: readonly Tour[] = [
   {
     file: 'audit.yaml',
-    sample: { Who: 'system:kube-proxy', Verb: 'watch', Resource: 'pods', Name: 'none', Namespace: 'shop' },
-    answer: /^Not logged.*Rule 1/s,
+    sample: { Who: 'jane', Verb: 'get', Resource: 'configmaps', Name: 'settings', Namespace: 'shop' },
+    answer: /^Logged at level Request.*Rule 2/s,
     changes: [
-      ['Who', 'anon', /^Logged at level Metadata/, { Who: 'system:anonymous' }],
-      ['Verb', 'update', /^Logged at level Metadata/],
-      ['Resource', 'cm', /^Logged at level Metadata/, { Resource: 'configmaps' }],
-      ['Name', 'settings', /^Logged at level Request.*Rule 2/s],
       ['Namespace', 'edge', /^Logged at level Metadata/],
+      ['Name', 'flags', /^Logged at level Metadata/],
+      ['Resource', 'po', /^Logged at level Metadata/, { Resource: 'pods' }],
+      ['Verb', 'watch', /^Logged at level Metadata/],
+      ['Who', 'kube-proxy', /^Not logged.*Rule 1/s, { Who: 'system:kube-proxy' }],
     ],
   },
   {

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
-import { rmSync } from 'node:fs'
+import { rmSync, symlinkSync } from 'node:fs'
+import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { test, vi } from 'vitest'
 import type { CodeAction, CompletionList, Diagnostic } from 'vscode-languageserver'
@@ -104,6 +105,9 @@ test.each([
   ['expect:\n  - get pods -n lab --as ada\n', '2 expect/invalid'],
   ['expect:\n  - get pods -n lab --as ada => alowed\n', '2 expect/invalid'],
   ['expect:\n  - fetch pods => allowed\n', '2 expect/invalid'],
+  ['ignore:\n  - old\n  - get pods -n lab --as ada => denied\n', '3 expect/invalid'],
+  ['presets:\n  - get pods -n lab --as ada => denied\n', '2 expect/invalid'],
+  ['# expect: get pods -n lab --as ada => denied\n', '1 expect/invalid'],
   ['expect: []\n---\nexpect: []\n', '3 config/invalid-value'],
   ['expect:\n  - >-\n    get pods -n lab\n    --as ada => denied\n', '4 expect/unmet'],
 ])('%j has the problem %s', async (configuration, problem) => {
@@ -200,6 +204,37 @@ test('An answer is proposed as a test, under the selected target if the configur
   assert.deepEqual(await propose(AUDIT, request), proposal)
   await select(POLICY, { name: 'store' })
   assert.equal((await propose(POLICY, 'get configmaps -n shop --as shop/shop-app'))?.target, 'store')
+})
+
+test('A test that is commented out is no problem', async () => {
+  assert.deepEqual(await (await open('expect:\n  # - get pods -n lab --as ada => denied\n')).problems(CONFIG), [])
+})
+
+test('The title of a test is short, and starts with the answer', async () => {
+  const lines = [
+    'ai/(app.kubernetes.io/name=metamcp) -> ai/(app.kubernetes.io/name=grafana) 8000 => allowed',
+    '(team=web)/* -> shop/db => denied',
+    'list secrets -n shop --as shop/web => denied',
+  ]
+  const { client } = await open(`expect:\n${lines.map(line => `  - ${line}\n`).join('')}`)
+  assert.deepEqual(
+    (await runTests(client)).map(({ title }) => title),
+    ['allowed: metamcp → grafana 8000', 'denied: web/* → db', 'denied: web list secrets'],
+  )
+})
+
+// An ordinary user cannot create links on Windows.
+test.skipIf(process.platform === 'win32').each([
+  ['an existing file', 'outside.yaml'],
+  ['a missing file', 'missing.yaml'],
+])('No test is proposed if the configuration is a link to %s outside the repository', async (_, name) => {
+  const { propose, uriOf } = await open()
+  const request = 'get pods -n lab --as ada'
+  assert.ok(await propose(ROLE, request))
+  const path = fileURLToPath(uriOf(CONFIG))
+  rmSync(path)
+  symlinkSync(join(folderWith({ 'outside.yaml': 'key: value\n' }), name), path)
+  assert.equal(await propose(ROLE, request), null)
 })
 
 test('No test is proposed for a typo, or in a file outside the folders', async () => {

@@ -156,7 +156,7 @@ subjects: [{kind: Group, name: dev}, {kind: User, name: "system:kube-proxy"}, {k
   const examples = await client.connection.sendRequest<string[]>('whichrule/requestExamples', {
     textDocument: { uri: URI },
   })
-  assert.deepEqual(examples.slice(0, 2), ['get pods web-0 -n ci --as jun', 'get pods web-0 -n web-store --as jun'])
+  assert.deepEqual(examples.slice(0, 2), ['get pods web-0 -n web-store --as jun', 'get pods web-0 -n ci --as jun'])
 })
 
 test('A question from an audit policy gets no verdict of RBAC', async () => {

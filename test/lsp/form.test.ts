@@ -152,7 +152,7 @@ const LISTS: [place: Place, field: FieldId, start: string[]][] = [
   ['clusterRole', 'verb', ['patch', 'get']],
   ['clusterRole', 'resource', ['nodes', 'pods']],
   ['clusterRole', 'name', ['edge', 'No name']],
-  ['networkPolicy', 'from', [...ENDS, 'Any other pod in shop']],
+  ['networkPolicy', 'from', [...ENDS, "The pod's node", 'Any other pod in shop']],
   ['networkPolicy', 'to', [...ENDS, 'Any other pod in shop']],
   ['networkPolicy', 'port', ['TCP 5432', 'Any port']],
   ['containerPort', 'port', ['TCP 8080', 'Any port']],

@@ -12,7 +12,7 @@ import {
 import type { Explanation, InstallationTable, TraceStep } from '../../../server/src/api/explanation.ts'
 import { attributeToShown, narrowToShown } from '../../../server/src/api/installations.ts'
 import { type OutlineRow, outlineAnswer, type StepRow } from '../../../server/src/api/outline.ts'
-import { listSentences, type Sentence } from '../../../server/src/api/sentences.ts'
+import { listLocatedReasons, listSentences, type Sentence } from '../../../server/src/api/sentences.ts'
 import type { Range } from '../../../server/src/api/text.ts'
 import { isGoFile } from '../../../server/src/base/file-names.ts'
 import { listAnd } from '../../../server/src/base/wording.ts'
@@ -20,7 +20,6 @@ import type { Answers } from '../../../server/src/lsp/protocol.ts'
 import { shortestUniqueFileNames } from '../base/file-names.ts'
 import { remedyWithoutButton, withDownloadButton } from '../download/texts.ts'
 import type { Answered, Explained } from './explained.ts'
-import { findDecidingSteps } from './marks.ts'
 
 export type FollowUp = NonNullable<Answers['followUps']>[number]
 
@@ -181,27 +180,20 @@ const isMarkerNote = ({ role, uri }: TraceStep): boolean => role === 'note' && i
  * Lists a verdict's causes with their locations. A leaning starts with what was not read, which has no location.
  */
 export function listCauses(explanation: Explanation): Cause[] {
-  const sentences = listSentences(explanation)
-  const unread = sentences.splice(0, explanation.likely ? 1 : 0)
+  const unread = listSentences(explanation).slice(0, explanation.likely ? 1 : 0)
   const fileNames = shortestUniqueFileNames(urisIn(explanation.trace))
-  return [...unread, ...locateReasons(sentences, explanation)].map(({ text, step }) => {
+  return [...unread, ...listLocatedReasons(explanation).flatMap(withMarkers)].map(({ text, step }) => {
     if (!step) return { sentence: text }
     const { uri, range } = step
     return { sentence: text, place: { uri, range, name: formatFileLine(fileNames.get(uri) ?? uri, range) } }
   })
 }
 
-/**
- * Selects the sentences that link to a step: the main reason, the egress or ingress side that denies a connection, and
- * the Go markers that generated the deciding rule.
- */
-function locateReasons([reason, ...notes]: readonly Sentence[], explanation: Explanation): Sentence[] {
-  if (!reason) return []
-  const denyingEnds = notes.filter(({ step }) => step)
-  const [decidingStep] = denyingEnds.length === 0 ? findDecidingSteps(explanation) : []
-  const markers = (decidingStep?.steps ?? []).filter(isMarkerNote).map(step => ({ text: GENERATED, step }))
-  return [{ step: decidingStep, ...reason }, ...denyingEnds, ...markers]
-}
+/** Adds a sentence for each Go marker that generated the rule of a reason. */
+const withMarkers = (reason: Sentence): Sentence[] => [
+  reason,
+  ...(reason.step?.steps ?? []).filter(isMarkerNote).map(step => ({ text: GENERATED, step })),
+]
 
 /** One of the requests that a command sends. */
 function requestRow({ title, explanations: [first] }: Answered, answer: number, open: boolean): TreeRow {

@@ -1,4 +1,4 @@
-import { type Event, EventEmitter, type ExtensionContext, l10n, Uri, workspace } from 'vscode'
+import { type Event, EventEmitter, type ExtensionContext, l10n, type TextDocument, Uri, workspace } from 'vscode'
 import { isConfigurationUri } from '../../../server/src/lsp/files/shared-uris.ts'
 import type { ExplainResult } from '../../../server/src/lsp/protocol.ts'
 import { fileNameOfUri } from '../base/file-names.ts'
@@ -37,7 +37,9 @@ export function createExplainSession(context: ExtensionContext, server: Server, 
   let currentAnswer: Explained | undefined
   /** The answer at the first edit after the question. */
   let answerBeforeEdits: Explained | undefined
-
+  /** The documents that were edited after the question, and whether an edit of each was saved. */
+  const isSavedByDocument = new Map<TextDocument, boolean>()
+  const hasEdits = () => [...isSavedByDocument].some(([document, isSaved]) => isSaved || document.isDirty)
   let editCount = 0
 
   const show = (nextAnswer: Explained | undefined) => {
@@ -51,7 +53,8 @@ export function createExplainSession(context: ExtensionContext, server: Server, 
     const nextAnswer = (await isLoaded(askedQuestion.uri))
       ? toExplainedState(askedQuestion, await requestExplanation(server, askedQuestion), currentAnswer)
       : { ...askedQuestion, result: { problem: l10n.t('{0} no longer exists.', fileNameOfUri(askedQuestion.uri)) } }
-    const isAllowedByEdit = answerBeforeEdits !== undefined && hasBecomeAllowed(answerBeforeEdits, nextAnswer)
+    const isAllowedByEdit =
+      answerBeforeEdits !== undefined && hasEdits() && hasBecomeAllowed(answerBeforeEdits, nextAnswer)
     // An answer that predates the latest edit has stale lines, and is dropped. A refresh is already queued.
     if (askedQuestion === question && editCount === editCountBefore) show({ ...nextAnswer, isAllowedByEdit })
   })
@@ -68,8 +71,16 @@ export function createExplainSession(context: ExtensionContext, server: Server, 
     }),
     workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
       if (!question || !isSentToServer(document)) return
-      if (contentChanges.length > 0) editCount++
-      if (contentChanges.length > 0) answerBeforeEdits ??= currentAnswer
+      if (contentChanges.length > 0) {
+        editCount++
+        answerBeforeEdits ??= currentAnswer
+        isSavedByDocument.set(document, isSavedByDocument.get(document) ?? false)
+      }
+      refresh()
+    }),
+    workspace.onDidSaveTextDocument(document => {
+      if (!isSavedByDocument.has(document)) return
+      isSavedByDocument.set(document, true)
       refresh()
     }),
     workspace.onDidOpenTextDocument(({ uri }) => {
@@ -87,6 +98,7 @@ export function createExplainSession(context: ExtensionContext, server: Server, 
     ask(askedQuestion) {
       question = askedQuestion
       answerBeforeEdits = undefined
+      isSavedByDocument.clear()
       return refresh()
     },
     choose(answerIndex) {

@@ -86,15 +86,15 @@ function replaceItems(controller: TestController, server: Server, results: reado
     return item
   }
   const newTests = results.map(result => {
-    const { uri, target, text, range, skipReason } = result
+    const { uri, target, text, title, range, skipReason } = result
     const file = findOrAdd(undefined, [uri], workspace.asRelativePath(server.uriOf(uri)), uri)
     fileItems.add(file)
     const parent = target === undefined ? file : findOrAdd(file, [uri, target], target, uri)
     let repetition = 0
     while (itemsById.has(JSON.stringify([uri, target, text, repetition]))) repetition++
-    const item = findOrAdd(parent, [uri, target, text, repetition], text, uri)
+    const item = findOrAdd(parent, [uri, target, text, repetition], title, uri)
     item.range = toEditorRange(range)
-    item.description = skipReason && l10n.t('Skipped: {0}', skipReason)
+    item.description = skipReason === undefined ? text : l10n.t('Skipped: {0}', skipReason)
     return { item, result }
   })
   controller.items.replace([...fileItems])
@@ -113,7 +113,7 @@ function reportResults(run: TestRun, server: Server, reportedTests: readonly Tes
 /** The message is plain text, because it quotes files. Its stack frames link to the deciding rule, and show it there too. */
 function toTestMessage(failure: NonNullable<ExpectationResult['failure']>, uri: string, server: Server): TestMessage {
   const { message, range, relatedInformation = [] } = failure
-  const testMessage = new TestMessage([message, ...relatedInformation.map(related => related.message)].join(' '))
+  const testMessage = new TestMessage(String(message))
   testMessage.location = new Location(server.uriOf(uri), toEditorRange(range))
   testMessage.stackTrace = relatedInformation.map(
     ({ location }) =>

@@ -84,6 +84,7 @@ export const RESULT_OF_WORD: Readonly<Record<VerdictWord, TraceStep['result']>> 
   'Can be mounted': 'match',
   Denied: 'no-match',
   'Not logged': 'not-reached',
+  'Does not load': 'no-match',
   'Not mounted': 'no-match',
   Depends: 'depends',
 }

@@ -27,7 +27,15 @@ export interface ExplainOptions {
   row?: string | undefined
 }
 
-export type VerdictWord = 'Allowed' | 'Denied' | 'Depends' | 'Logged' | 'Not logged' | 'Can be mounted' | 'Not mounted'
+export type VerdictWord =
+  | 'Allowed'
+  | 'Denied'
+  | 'Depends'
+  | 'Logged'
+  | 'Not logged'
+  | 'Does not load'
+  | 'Can be mounted'
+  | 'Not mounted'
 
 export interface Headline {
   word: VerdictWord

@@ -145,6 +145,7 @@ export type Entity = 'host' | 'remote-node' | 'ingress'
  * the namespace that the files are applied to. If it matches in several namespaces, the answer can be "depends".
  * `podName` can also name a workload, or a Service if no workload has that name. A `service` without a namespace is in
  * the source's namespace. With `podName` or `workload`, `namespaceLabels` only apply if the files lack the Namespace.
+ * A namespace that is only known by its labels, as in "(team=web)/*", has the name "other" and `namespaceLabels`.
  */
 export type End =
   /** `ip` can also be "internet": all DNS names, half of IPv4, or a range as large as global IPv6. */

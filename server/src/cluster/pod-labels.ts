@@ -27,6 +27,8 @@ const CONTROLLER_LABELS: ReadonlySet<string> = new Set([
   'batch.kubernetes.io/job-completion-index',
 ])
 
+export const isControllerLabel = (key: string): boolean => CONTROLLER_LABELS.has(key)
+
 /** Whether a Pod has the labels of a workload's template, and otherwise only those that controllers add. */
 export const hasTemplateLabels = (pod: Workload, { labels }: Workload): boolean =>
   [...labels].every(([key, value]) => pod.labels.get(key) === value) &&

@@ -1,11 +1,9 @@
+import { NAMESPACE_NAME_LABEL } from '../kubernetes/names.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import { readObjectMeta } from '../objects/object-meta.ts'
 import type { LabelSelector, Labels } from '../objects/selectors.ts'
 import { createReader } from '../objects/struct-reader.ts'
 import type { Namespace } from './workload.ts'
-
-/** The API server sets this label on every namespace, regardless of the file. */
-export const NAMESPACE_NAME_LABEL = 'kubernetes.io/metadata.name'
 
 export const withNameLabel = (name: string, labels: Labels = new Map()): Labels =>
   new Map([...labels, [NAMESPACE_NAME_LABEL, name]])

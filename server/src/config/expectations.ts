@@ -1,8 +1,11 @@
 /** Reads the lists under "expect", at the top of a configuration and in its targets. */
 
+import type { Explanation } from '../api/explanation.ts'
+import { parseRequest } from '../request/parse-request.ts'
 import type { YamlDocument } from '../yaml/document.ts'
 import { deref, fieldOf, fieldsOf } from '../yaml/fields.ts'
 import type { Node, ScalarNode, Span } from '../yaml/tree.ts'
+import { listMappings } from '../yaml/walk.ts'
 import { invalidSetting, type Located, type SettingContext } from './reading.ts'
 
 /** A part of an expectation without the spaces around it; the span is in the document. */
@@ -20,6 +23,48 @@ export interface Expectation {
 }
 
 export const EXPECTATION_EXAMPLE = 'shop/web -> shop/db 5432 => allowed'
+
+const ACCESS = ['allowed', 'denied', 'depends']
+
+/** The answers that an expectation can name, per analyzer. */
+export const ANSWER_WORDS: Readonly<Record<Explanation['kind'] | 'kube-apiserver', readonly string[]>> = {
+  'audit-policy': ['None', 'Metadata', 'Request', 'RequestResponse', 'depends'],
+  'network-policy': ACCESS,
+  rbac: ACCESS,
+  'csi-driver': ['mounted', 'not mounted', 'depends'],
+  'kube-apiserver': [],
+}
+
+const ALL_ANSWER_WORDS: ReadonlySet<string> = new Set(Object.values(ANSWER_WORDS).flat())
+
+/** Checks whether a text is a valid request, "=>" and a possible answer. */
+export function readsAsExpectation(text: string): boolean {
+  const arrow = text.lastIndexOf('=>')
+  const hasAnswer = arrow >= 0 && ALL_ANSWER_WORDS.has(text.slice(arrow + 2).trim())
+  return hasAnswer && !('problem' in parseRequest(text.slice(0, arrow).trim()))
+}
+
+/** Matches the "#" of a comment, alone and with a first word that may be meant as "expect:". */
+const COMMENT_STARTS = [/^[#\s]*[a-z]+\s*:\s*/i, /^[#\s]*/, /^[#\s]*[a-z]+\s+/i]
+
+/**
+ * Finds where the request starts in a comment that reads as an expectation, such as "# expected: web -> db => denied".
+ * Returns undefined for other comments, and for a list item that is commented out, because that is how people disable a test.
+ */
+export function findRequestInComment(text: string): number | undefined {
+  if (!text.includes('=>') || /^[#\s]*- /.test(text)) return undefined
+  const offsets = COMMENT_STARTS.flatMap(start => start.exec(text)?.[0].length ?? [])
+  return offsets.find(offset => readsAsExpectation(text.slice(offset)))
+}
+
+/** Finds the comments and list items of a configuration that read as an expectation, but are in no list "expect". */
+export function findMisplacedExpectations(document: YamlDocument): Span[] {
+  if (!document.text.includes('=>')) return []
+  const evaluatedItems = new Set(listExpectationItems(document.root).map(({ item }) => item))
+  const lists = listMappings(document.root).flatMap(({ entries }) => entries.map(({ value }) => deref(value)))
+  const items = lists.flatMap(listTextItems).filter(item => !evaluatedItems.has(item) && readsAsExpectation(item.text))
+  return [...new Set(items), ...document.comments.filter(({ text }) => findRequestInComment(text) !== undefined)]
+}
 
 /** Reports what is not a list of strings. The requests and answers are checked when they are evaluated. */
 export function readExpectSetting({ node, path }: Located, { report }: SettingContext): string[] {
@@ -39,15 +84,19 @@ export function readExpectSetting({ node, path }: Located, { report }: SettingCo
 const isText = (node: Node | undefined): node is ScalarNode => node?.type === 'scalar' && node.text.trim() !== ''
 
 /** Lists the expectations of a configuration, with their places. */
-export function listConfiguredExpectations({ root, text }: YamlDocument): Expectation[] {
+export const listConfiguredExpectations = ({ root, text }: YamlDocument): Expectation[] =>
+  listExpectationItems(root).map(({ item, target }) => ({ ...splitExpectation(item, text), target }))
+
+function listExpectationItems(root: Node | undefined): { item: ScalarNode; target: string | undefined }[] {
   const targets = valueAt(root, 'targets')
   const owners = [{ key: undefined, value: root }, ...(targets?.type === 'mapping' ? fieldsOf(targets).all : [])]
-  return owners.flatMap(({ key: target, value }) => {
-    const list = valueAt(value, 'expect')
-    const items = list?.type === 'sequence' ? list.items.map(item => deref(item.value)) : []
-    return items.filter(isText).map(item => ({ ...splitExpectation(item, text), target }))
-  })
+  return owners.flatMap(({ key: target, value }) =>
+    listTextItems(valueAt(value, 'expect')).map(item => ({ item, target })),
+  )
 }
+
+const listTextItems = (list: Node | undefined): ScalarNode[] =>
+  list?.type === 'sequence' ? list.items.map(item => deref(item.value)).filter(isText) : []
 
 function valueAt(node: Node | undefined, key: string): Node | undefined {
   const mapping = deref(node)

@@ -10,7 +10,8 @@ import { parseStream } from '../yaml/parse/stream.ts'
 import { formatPath } from '../yaml/path.ts'
 import type { Span } from '../yaml/tree.ts'
 import { listMappings } from '../yaml/walk.ts'
-import type { Config } from './config.ts'
+import { CONFIG_FILE, type Config } from './config.ts'
+import { findMisplacedExpectations } from './expectations.ts'
 import { type ConfigFinding, invalidSetting, type SettingContext, unknownKeyFinding } from './reading.ts'
 import { settings } from './settings.ts'
 
@@ -20,6 +21,8 @@ export function readConfig(source: SourceText, ruleIds: ReadonlySet<string>): { 
   if (!first) return { config: {}, problems: [] }
   const findings: ConfigFinding[] = []
   const config = readSettings(first, { ruleIds, report: finding => findings.push(finding) })
+  const misplaced = findMisplacedExpectations(first.document).map(span => ({ ...MISPLACED, span }))
+  const otherFindings = findings.filter(finding => !misplaced.some(({ span }) => span.start === finding.span.start))
   const syntax: PlainFinding[] = first.document.problems.slice(0, 1).map(problem => ({
     rule: 'yaml/syntax',
     message: problem.message,
@@ -27,7 +30,9 @@ export function readConfig(source: SourceText, ruleIds: ReadonlySet<string>): { 
     span: problem,
   }))
   // After a syntax error, parts of the file are guessed, so nothing else is reported.
-  const problems = (syntax.length > 0 ? syntax : findings).map(finding => toProblem(source.uri, first, finding))
+  const problems = (syntax.length > 0 ? syntax : [...otherFindings, ...misplaced]).map(finding =>
+    toProblem(source.uri, first, finding),
+  )
   return {
     config,
     problems: [
@@ -39,6 +44,27 @@ export function readConfig(source: SourceText, ruleIds: ReadonlySet<string>): { 
     ],
   }
 }
+
+const MISPLACED = {
+  rule: 'expect/invalid',
+  message:
+    'This expectation is never checked. Make it an item of a list "expect", at the top of the file or in a target.',
+  path: [],
+}
+
+/** Reports a configuration under a nearly right name, such as .whichrule.yml. Its settings and expectations would be ignored. */
+export function findFileNameProblems(uri: string, document: StreamDocument): Problem[] {
+  const root = document.index === 0 && hasMisspelledConfigName(uri) ? deref(document.document.root) : undefined
+  const fields = root?.type === 'mapping' ? fieldsOf(root).all : []
+  const [firstSetting, ...otherSettings] = fields.filter(({ key }) => isSetting(key))
+  // A workflow or a values file can have such a name too.
+  if (!firstSetting || 1 + otherSettings.length <= fields.length / 2) return []
+  const message = `These settings and expectations are never read. Rename the file to ${CONFIG_FILE}.`
+  return [toProblem(uri, document, { rule: 'config/invalid-value', message, path: [], span: firstSetting.entry.key })]
+}
+
+export const hasMisspelledConfigName = (uri: string): boolean =>
+  /(?:^|\/)(?:\.whichrule\.yml|whichrule\.ya?ml)$/.test(uri)
 
 /** Reports a document after the first, unless it is empty. Its settings and expectations would be ignored. */
 export function findExtraDocumentProblems(uri: string, document: StreamDocument): Problem[] {

@@ -65,3 +65,9 @@ export function portNameProblem(name: string): string | undefined {
   if (name.startsWith('-') || name.endsWith('-')) return 'must not begin or end with a hyphen'
   return undefined
 }
+
+/** The API server sets this label on every namespace, regardless of the file. */
+export const NAMESPACE_NAME_LABEL = 'kubernetes.io/metadata.name'
+
+/** Cilium gives a pod the labels of its namespace, with this before each key. */
+export const CILIUM_NAMESPACE_LABEL_PREFIX = 'io.cilium.k8s.namespace.labels.'

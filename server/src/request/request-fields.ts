@@ -4,7 +4,7 @@ import type { ApiRequest, Connection, End, Mount, Request } from '../api/request
 import { impliedGroups, parseServiceAccountUser } from '../kubernetes/identities.ts'
 import { isDns1123Label } from '../kubernetes/names.ts'
 import { urlVerbs } from '../kubernetes/well-known.ts'
-import { formatEnd } from './line/connection.ts'
+import { findGivenNamespaceLabels, formatEnd } from './line/connection.ts'
 import { formatResource } from './line/format-request.ts'
 import { LINE_VERBS } from './line/verb-line.ts'
 import { ANY_NAMESPACE, normalizeRequest } from './model/normalize.ts'
@@ -49,7 +49,11 @@ function readConnectionFields({ from, to, protocol, port }: Connection): Connect
 
 /** A flow has both a pod's name and its labels. A line can only have one, and the labels decide. */
 const formatFieldEnd = (end: End): string =>
-  formatEnd('podLabels' in end && end.podLabels ? { namespace: end.namespace, podLabels: end.podLabels } : end)
+  formatEnd(
+    'podLabels' in end && end.podLabels
+      ? { namespace: end.namespace, podLabels: end.podLabels, namespaceLabels: findGivenNamespaceLabels(end) }
+      : end,
+  )
 
 function readMountFields({ isPodAssumed, pod, volume, cluster = {}, node }: Mount): MountFields {
   const { apiserver = '', kubelet = '' } = cluster
@@ -69,7 +73,8 @@ function readApiFields(request: ApiRequest, line: string): ApiFields {
   const { verb, resourceRequest, path, namespace } = attributes
   return {
     who: WHO_CAN.test(line) ? EVERYONE : formatWho(attributes.user, attributes.groups, request),
-    verb,
+    // The method LIST stays in capitals, because the verb "list" becomes GET if a URL replaces the resource.
+    verb: resourceRequest || urlVerbs.has(verb) ? verb : verb.toUpperCase(),
     resource: resourceRequest ? formatResource(attributes) : path,
     // The authorizer does not get the name of a create request, but the next verb gets it back.
     name: request.name ?? '',
@@ -127,7 +132,7 @@ function listResourceWords({ verb, resource, name, namespace, bucket }: ApiField
 
 /** Converts a verb that only URLs have, such as "post", to that of a resource. */
 function toResourceVerb(verb: string): string {
-  if (LINE_VERBS.has(verb) || !urlVerbs.has(verb)) return verb
+  if (LINE_VERBS.has(verb) || !urlVerbs.has(verb)) return verb.toLowerCase()
   return [...METHODS].find(([, method]) => method === verb.toUpperCase())?.[0] ?? 'get'
 }
 

@@ -7,7 +7,7 @@ export const configRules: readonly RulePage[] = [
     exampleFile: '.whichrule.yaml',
     docs: {
       finds: 'A setting in .whichrule.yaml that is unknown or invalid.',
-      why: 'The line has no effect, so the intended setting or rule keeps its default. Only the first YAML document is read.',
+      why: 'The line has no effect, so the intended setting or rule keeps its default. Only the first YAML document is read. A file named .whichrule.yml or whichrule.yaml is not read at all, so it is reported too.',
       fixes:
         'Changes it to the most similar key, rule id or preset, or to the intended severity: warning for "warn", information for "info", off for "none".',
       bad: `kubernetesVerson: "1.30"

@@ -33,7 +33,7 @@ export const expectRules: readonly RulePage[] = [
     severity: 'error',
     docs: {
       finds: 'An expectation that cannot be checked.',
-      why: 'It looks like a test, but tests nothing: its request or its answer cannot be read, it has a name that neither the files nor Kubernetes know, a denial names no user, no policy answers it, or its document has too many expectations. Write "other" for a name that is unknown on purpose.',
+      why: 'It looks like a test, but tests nothing: its request or its answer cannot be read, it has a name that neither the files nor Kubernetes know, a denial names no user, no policy answers it, or its document has too many expectations. It can also be in the wrong place: in a comment that does not start with "expect:", or in another list of .whichrule.yaml. Write "other" for a name that is unknown on purpose.',
       fixes: 'Adds the missing answer, or corrects a misspelled one.',
       bad: `${PROMISE.toLowerCase()}\n${WITH_DEPLOYMENTS}`,
       good: `${PROMISE}\n${WITH_DEPLOYMENTS}`,

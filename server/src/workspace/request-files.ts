@@ -10,7 +10,7 @@ import { listVolumeNames } from '../cluster/pod-claims.ts'
 import { readAccessObject } from '../cluster/read-access.ts'
 import { readPodTexts } from '../cluster/read-containers.ts'
 import type { Definition } from '../cluster/read-definition.ts'
-import type { Service, Workload } from '../cluster/workload.ts'
+import type { Namespace, Service, Workload } from '../cluster/workload.ts'
 import { formatIp } from '../kubernetes/ip.ts'
 import { findResourceInGroup, isBuiltInGroup } from '../kubernetes/resources.ts'
 import { resolveVersionRange } from '../kubernetes/version.ts'
@@ -23,11 +23,12 @@ import type { FileNetwork, FileObject, FilePod, RequestFiles } from '../request/
 import { type FindResource, guessResourcePlural } from '../request/model/resource-words.ts'
 import { hasPlaceholder } from '../yaml/placeholder.ts'
 import { findStoredCluster, type SourceFile } from './files/source-file.ts'
-import { type Cluster, policyObjects } from './snapshot/cluster.ts'
+import { type Cluster, getClusterPart, policyObjects } from './snapshot/cluster.ts'
 import type { Snapshot } from './snapshot/snapshot.ts'
 import { findMeantUser } from './target-selection/account-names.ts'
 import { admittedPolicies } from './target-selection/admitted.ts'
 import { openTarget, targetWithNames } from './target-selection/open-target.ts'
+import { appliedObjects, isEnabled } from './targets/target.ts'
 
 /**
  * Returns the lookups that the request parser uses. They are lazy, so files are only read if a request names a file, a
@@ -56,19 +57,20 @@ export function getOpenRequestFiles(snapshot: Snapshot, options: ExplainOptions)
  */
 function readRequestFiles(snapshot: Snapshot): RequestFiles {
   const { files, writtenObjects, written } = snapshot
-  const objectsIn = (file: SourceFile) =>
-    file.documents().flatMap(({ uri, document }) => objectsOfDocument(uri, document))
   const cluster = snapshot.memo(findStoredCluster)
   const clusterIn = memoize((namespace: string | undefined) =>
     runSync(targetWithNames(snapshot, { namespace })).cluster().appliedTo(FILES_NAMESPACE),
   )
   const resource = createResourceFinder(writtenObjects, () => written().manifests.definitions)
   return {
-    objectsAt: path => objectsAt(path, [...files.values()], objectsIn),
+    objectsAt: path => objectsAt(path, [...files.values()], listObjectsOfFile),
     objectsOfKind: kind =>
       [...files.values()]
         .filter(file => file.text().includes(kind))
-        .flatMap(file => objectsIn(file).flatMap(object => (object.kind === kind && toFileObject(object)) || [])),
+        .flatMap(file =>
+          listObjectsOfFile(file).flatMap(object => (object.kind === kind && toFileObject(object)) || []),
+        ),
+    namespacesWith: labels => findNamespacesWith(labels, snapshot.memo(listNamespaces)),
     pods: memoize(namespace => listPods(clusterIn(namespace))),
     network: memoize(namespace => describeNetwork(clusterIn(namespace))),
     findCauses(error, kubernetesVersion) {
@@ -86,6 +88,27 @@ function readRequestFiles(snapshot: Snapshot): RequestFiles {
     user: (name, namespace) => findMeantUser(name, snapshot, namespace),
   }
 }
+
+/** Lists the Namespaces as they are built, because kustomize can rename and label them. Those of charts are read as written. */
+function listNamespaces({ files, project, targets }: Snapshot): Namespace[] {
+  const templates = [...files.values()].filter(
+    file => project().charts.isOfChart(file.path) && /\bkind: *Namespace\b/.test(file.text()),
+  )
+  const builtObjects = runSync(targets()).built.filter(isEnabled).flatMap(appliedObjects)
+  return [...builtObjects, ...templates.flatMap(listObjectsOfFile)]
+    .flatMap(object => (object.kind === 'Namespace' ? getClusterPart(object).namespaces : []))
+    .filter(({ name }) => !hasPlaceholder(name))
+}
+
+function findNamespacesWith(wanted: Record<string, string>, namespaces: readonly Namespace[]): string[] {
+  const matches = namespaces.filter(({ labels }) =>
+    Object.entries(wanted).every(([key, value]) => labels.get(key) === value),
+  )
+  return [...new Set(matches.map(({ name }) => name))]
+}
+
+const listObjectsOfFile = (file: SourceFile): KubernetesObject[] =>
+  file.documents().flatMap(({ uri, document }) => objectsOfDocument(uri, document))
 
 const writtenNamespace = (namespace: string) => (namespace === FILES_NAMESPACE ? undefined : namespace)
 

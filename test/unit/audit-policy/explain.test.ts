@@ -228,16 +228,16 @@ test('a stage that is omitted everywhere leaves nothing to write', () => {
 })
 
 const rejected: [what: string, rules: string, verdict: string][] = [
-  ['no rules', '[]', 'Not logged: The policy has no rules, so kube-apiserver rejects it'],
+  ['no rules', '[]', 'Does not load: The policy has no rules, so kube-apiserver rejects it'],
   [
     'a level in lower case',
     '[{level: metadata}]',
-    'Not logged: As written, the only rule matches, and it has the unknown level metadata. kube-apiserver rejects the policy: invalid rules[0].level',
+    'Does not load: kube-apiserver rejects the policy: invalid rules[0].level. As written, the only rule matches, and it has the unknown level metadata',
   ],
   [
     'no level',
     '[{verbs: [get]}]',
-    'Not logged: As written, the only rule matches, and it has no level. kube-apiserver rejects the policy: invalid rules[0].level',
+    'Does not load: kube-apiserver rejects the policy: invalid rules[0].level. As written, the only rule matches, and it has no level',
   ],
 ]
 for (const [what, rules, verdict] of rejected) {

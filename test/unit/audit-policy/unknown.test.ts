@@ -17,10 +17,7 @@ for (const [body, reason] of [
 ] as const) {
   test(`the answer says that kube-apiserver rejects a policy: ${reason}`, () => {
     const { verdict, outcome } = answerTo(body)
-    assert(
-      verdict.includes(': As written, ') && verdict.includes(`kube-apiserver rejects the policy: ${reason}`),
-      verdict,
-    )
+    assert(verdict.startsWith(`Does not load: kube-apiserver rejects the policy: ${reason}. As written, `), verdict)
     assert.match(outcome.dependsOn.join(), /rejects the policy/)
   })
 }

@@ -70,64 +70,74 @@ const OTHER_KINDS = {
   CiliumNetworkPolicy: cilium('db', 'ingressDeny', 'fromEndpoints: [{}]'),
 }
 
+const NOT_NONE = 'None: Rule 2 is the first match. The answer is "Logged at level Metadata", but "None" is expected.'
+
 const cases: Case[] = [
   ...Object.entries(OTHER_KINDS).map(([kind, text]) => ({
     it: `a connection in a ${kind}`,
     text: `${text}# expect: shop/web -> shop/db TCP 80 => denied\n# expect: shop/web -> shop/db TCP 81 => allowed\n`,
     others: [pod('web'), pod('db')],
-    unmet: [`allowed: Expected "allowed", but the answer is "denied at ingress · ${kind} ...`],
+    unmet: ['allowed: Ingress ...'],
   })),
   { it: 'the level of a request', text: `# expect: get pods -n shop => Metadata\n${AUDIT}`, unmet: [] },
   {
     it: 'another level',
     text: `# expect: create events -n shop => Metadata\n${AUDIT}`,
-    unmet: ['Metadata: Expected "Metadata", but the answer is "None · rule 1 of 2".'],
+    unmet: [
+      'Metadata: Rule 1 is the first match, and it has level None. The answer is "Not logged", but "Metadata" is expected.',
+    ],
   },
   {
-    it: 'the same with a keyword that people write instead, but not prose',
-    text: `# Expected : get pods -n shop => None\n# expects: get pods=>None\n# Expect: nothing else\n${AUDIT}`,
-    unmet: Array(2).fill('None: Expected "None", but the answer is "Metadata · rule 2 of 2".'),
+    it: 'nothing if its comment lacks "expect:", and prose is no expectation',
+    text: `# Expected : get pods -n shop => None\n# except get pods=>None\n#   list pods => None\n# Expect: nothing else\n${AUDIT}`,
+    unmet: ['get pods -n shop', 'get pods', 'list pods'].map(
+      request => `${request}: This expectation is never checked, ...`,
+    ),
   },
   {
     it: 'a policy in a string',
     text: `kind: ConfigMap\ndata:\n  policy: |\n${setIn(`# expect: get pods => None\n${AUDIT}`)}`,
-    unmet: ['None: Expected "None", but the answer is "Metadata · rule 2 of 2".'],
+    unmet: [NOT_NONE],
   },
   {
     it: 'pods and roles in other files',
     text: `# expect: shop/web -> shop/db 5432 => allowed\n# expect: shop/web -> shop/db 80 => allowed\n${NETWORK}`,
     others: [pod('web'), pod('db')],
-    unmet: ['allowed: Expected "allowed", but the answer is "denied at ingress · shop/db".'],
+    unmet: [
+      'allowed: Ingress rule 1 of shop/db allows TCP 5432, not TCP 80. The answer is "Denied", but "allowed" is expected.',
+    ],
   },
   {
     it: 'a connection that depends on something unknown',
     text: `# expect: shop/* -> shop/db 5432 => allowed\n# expect: shop/* -> shop/db 5432 => depends\n${NETWORK}`,
     others: [pod('db')],
-    unmet: ['allowed: Expected "allowed", but the answer is "depends on the labels of shop/*".'],
+    unmet: ['allowed: It is allowed if shop/* has app=web. The answer is "Depends", but "allowed" is expected.'],
   },
   {
     it: 'an audit policy that depends on a template',
     text: `# expect: get pods => Metadata\n${AUDIT.replace('resources: [{', 'users: ["{{ .Values.user }}"]\n  #')}`,
-    unmet: ['Metadata: Expected "Metadata", but the answer is "depends; otherwise Metadata · rule 2 of 2".'],
+    unmet: ['Metadata: Rule 1 may match, depending on template values. The answer is "Depends", ...'],
   },
   {
     it: 'what a user can do',
     text: `# expect: get pods web -n shop --as bob => allowed\n# expect: list pods -n shop --as bob => allowed\n${ROLE}`,
     others: [BINDING],
-    unmet: ['allowed: Expected "allowed", but the answer is "denied".'],
+    unmet: ['allowed: Rule 1 of Role shop/reader lacks "list" in its verbs. The answer is "Denied", ...'],
   },
   {
     it: 'the request of a command that fails first',
     text: `# expect: kubectl exec web -n shop --user bob => allowed\n${ROLE}`,
     others: [BINDING],
-    unmet: ['allowed: Expected "allowed", but the answer to "get pods/exec web in shop · bob" is "denied".'],
+    unmet: [
+      'allowed: No rule of Role shop/reader allows it. The answer to "get pods/exec web in shop · bob" is "Denied", ...',
+    ],
   },
   {
     it: 'the namespace that files are applied to',
     text: `# expect: get pods web -n shop --as bob => allowed\n${ROLE.replace(', namespace: shop', '')}`,
     others: [BINDING.replace(', namespace: shop', '')],
     options: { namespace: 'ops' },
-    unmet: ['allowed: Expected "allowed", but the answer is "denied".'],
+    unmet: ['allowed: RoleBinding ops/readers applies only in namespace ops, not in shop. ...'],
   },
   {
     it: 'a request that cannot be read',
@@ -147,12 +157,12 @@ const cases: Case[] = [
   {
     it: 'the document after a comment at the start of a file',
     text: `# expect: get pods => None\n---\n${AUDIT}`,
-    unmet: ['None: Expected "None", but the answer is "Metadata · rule 2 of 2".'],
+    unmet: [NOT_NONE],
   },
   {
     it: 'another document',
     text: `# expect: get pods => None\nkind: ConfigMap\napiVersion: v1\n---\n${AUDIT}`,
-    unmet: ['None: Expected "None", but the answer is "Metadata · rule 2 of 2".'],
+    unmet: [NOT_NONE],
   },
   {
     it: 'a file without a policy',
@@ -164,7 +174,7 @@ const cases: Case[] = [
     it: 'settings, which cannot turn it off',
     text: `# expect: get pods => None\n${AUDIT}`,
     options: { rules: { 'expect/unmet': 'off' } },
-    unmet: ['None: Expected "None", but ...'],
+    unmet: [NOT_NONE],
   },
 ]
 

@@ -97,3 +97,8 @@ test.each([
     labels,
   ),
 )
+
+test('the start of a workload name comes before a set of labels that has the word', () => {
+  const choices = [{ label: 'shop/(app=cryostat,component=reports)' }, { label: 'shop/cryostat-v4' }]
+  assert.deepEqual(filterChoices(choices, 'cryostat'), choices.toReversed())
+})

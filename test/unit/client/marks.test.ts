@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { buildMarksByUri, findDecidingSteps, type Marks } from '../../../client/src/explain/marks.ts'
+import { buildMarksByUri, type Marks } from '../../../client/src/explain/marks.ts'
+import { findDecidingSteps } from '../../../server/src/api/deciding-steps.ts'
 import type { TraceStep } from '../../../server/src/api/explanation.ts'
 import { explain } from '../../../server/src/index.ts'
 import { editorFiles } from './editor-files.ts'

@@ -80,8 +80,8 @@ describe('request examples', () => {
       ].join('\n'),
     )
     assert.deepEqual(examplesOf(text).slice(0, 2), [
-      'GET /healthz as alice',
       'get secrets db -n shop --as alice --as-group dev',
+      'GET /healthz as alice',
     ])
   })
 

@@ -51,6 +51,7 @@ describe('the values for an end of a connection', () => {
       { text: 'internet', label: 'The internet' },
       { text: 'kube-system/kube-dns', label: 'Cluster DNS' },
       { text: 'kube-apiserver', label: 'kube-apiserver' },
+      { text: 'node', label: "The pod's node" },
       { text: 'shop/cart', detail: 'Deployment' },
       { text: 'shop/*', label: 'Any other pod in shop' },
       { text: 'ops/(app=cache)', detail: 'selected by cache' },
@@ -64,7 +65,7 @@ describe('the values for an end of a connection', () => {
     const { object } = open(policy('name: db', spec))
     assert.deepEqual(
       listConnectionValues({ field: 'from', request, object }, createCheckContext({})).map(({ text }) => text),
-      ['default/(app=db)', 'internet', 'kube-system/kube-dns', 'kube-apiserver', 'default/*'],
+      ['default/(app=db)', 'internet', 'kube-system/kube-dns', 'kube-apiserver', 'node', 'default/*'],
     )
   })
 
@@ -124,7 +125,7 @@ describe('the first example is about the policy', () => {
         ingress: [{action: Deny, from: [{namespaces: {}}]}]`),
     ],
     [
-      'default/* → 10.0.0.1 TCP 80',
+      '(team=ops)/* → 10.0.0.1 TCP 80',
       admin(
         'subject: {namespaces: {matchLabels: {team: ops}}}, egress: [{action: Accept, to: [{networks: [10.0.0.0/8]}]}]',
       ),

@@ -9,6 +9,7 @@ import { memoizeByObject } from '../../base/memoize.ts'
 import type { Gap } from '../../cluster/gap.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { createReader } from '../../objects/struct-reader.ts'
+import { findGivenNamespaceLabels } from '../../request/line/connection.ts'
 
 export interface Reads {
   /** The kinds whose objects can matter to each answer. */
@@ -44,6 +45,8 @@ export interface Participant {
   namespace?: string | undefined
   name?: string | undefined
   labels?: Readonly<Record<string, string>> | undefined
+  /** Set if the request gives the namespace by its labels. */
+  namespaceLabels?: Record<string, string> | undefined
   /** For a list of who has access: the request is in no namespace, rather than in any. */
   isClusterWide?: boolean
 }
@@ -53,6 +56,7 @@ export const toPodsParticipant = (end: Exclude<End, { ip: string }>): Participan
   namespace: end.namespace,
   name: nameAt(end),
   labels: 'podLabels' in end ? end.podLabels : undefined,
+  namespaceLabels: findGivenNamespaceLabels(end),
 })
 
 function nameAt(end: End): string | undefined {

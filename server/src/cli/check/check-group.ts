@@ -4,7 +4,7 @@ import { quoteForShell } from '../../base/shell.ts'
 import { runSync } from '../../base/task.ts'
 import { type Expectation, listConfiguredExpectations } from '../../config/expectations.ts'
 import { withPermissionFixes } from '../../features/allow/permission-fix.ts'
-import { checkConfiguredExpectations, checkSnapshot } from '../../features/check/diagnostics.ts'
+import { checkConfiguredExpectations, checkFiles, checkOptions } from '../../features/check/diagnostics.ts'
 import {
   describeConfiguredExpectation,
   findExpectationProblem,
@@ -30,17 +30,17 @@ const BATCHES = 100
 export function checkGroupFiles(openGroup: OpenGroup, terminal: Pick<Terminal, 'progress'>): Problem[] {
   const { snapshot, group, options, target } = openGroup
   const files = [...snapshot.files.values()].filter(file => !group.unchecked.has(file))
-  if (files.length === 0) return []
+  if (!files[0]) return []
   runWithProgress(snapshot.targets(), BUILDING, terminal)
   // Each batch would parse the baseline again.
   const batchSize = options.baseline ? files.length : Math.ceil(files.length / BATCHES)
   const namedUris = new Set(group.files.flatMap(file => (file.isNamed ? file.uri : [])))
   const isNamedByUser = ({ uri }: SourceFile) => namedUris.has(uri)
-  const problemsOfBatches: Problem[][] = []
+  const problemsOfBatches = [checkOptions(files[0].uri, snapshot, { ...options, target })]
   for (let start = 0; start < files.length; start += batchSize) {
     terminal.progress(`Checking files: ${start + 1} of ${files.length}`)
     const batch = new Set(files.slice(start, start + batchSize))
-    const problems = checkSnapshot(
+    const problems = checkFiles(
       snapshot,
       { ...options, target },
       { isChecked: file => batch.has(file), isNamed: isNamedByUser },
@@ -48,8 +48,7 @@ export function checkGroupFiles(openGroup: OpenGroup, terminal: Pick<Terminal, '
     const syntaxErrors = [...batch]
       .filter(isNamedByUser)
       .flatMap(file => findUnreportedSyntaxErrors(file, problems, options))
-    // Every batch reports invalid options, so the duplicates are dropped.
-    problemsOfBatches.push(start === 0 ? problems : problems.filter(({ kind }) => kind !== 'config'), syntaxErrors)
+    problemsOfBatches.push(problems, syntaxErrors)
   }
   terminal.progress('')
   return withPermissionFixes(problemsOfBatches.flat(), snapshot, { ...options, target })

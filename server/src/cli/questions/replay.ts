@@ -16,6 +16,7 @@ export const ENTRY_VERDICTS = [
   'Depends',
   'Allowed',
   'Can be mounted',
+  'Does not load',
   'Not logged',
   'Logged',
   'Unanswered',
@@ -85,7 +86,7 @@ export const hasFailingDenial = (judged: readonly JudgedEntry[]): boolean =>
 
 /** Checks whether RBAC or a network policy answered. An audit policy alone cannot show that nothing is denied. */
 export const hasAccessVerdict = (judged: readonly JudgedEntry[]): boolean =>
-  judged.some(({ word }) => word !== 'Logged' && word !== 'Not logged' && word !== 'Unanswered')
+  judged.some(({ word }) => !['Logged', 'Not logged', 'Does not load', 'Unanswered'].includes(word))
 
 /** How `allow` treats the entries of a log. */
 export interface GrantSelection {

@@ -9,6 +9,7 @@ import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoize } from '../../base/memoize.ts'
 import { flatMapTask, mapTask, runSync, type Task } from '../../base/task.ts'
 import type { Expectation } from '../../config/expectations.ts'
+import { findFileNameProblems } from '../../config/read-config.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { createRangeFinder } from '../../objects/ranges.ts'
 import { createTextObject } from '../../objects/text-object.ts'
@@ -50,11 +51,26 @@ export interface FileFilter {
 
 const ALL_FILES: FileFilter = { isChecked: () => true, isNamed: () => false }
 
-/** Checks the files that pass the filter. Returns the problems of the options, then of the manifests, then of Go files. */
-export function checkSnapshot(
+/** Returns the problems of the options, then those of all files. */
+export function checkSnapshot(snapshot: Snapshot, options: CheckOptions = {}): Problem[] {
+  const [firstFile] = snapshotForTarget(snapshot, options).files.values()
+  return firstFile
+    ? [...checkOptions(firstFile.uri, snapshot, options), ...checkFiles(snapshot, options, ALL_FILES)]
+    : []
+}
+
+/** Reports invalid options. They have no location, so they are reported in the file `uri`. */
+export function checkOptions(uri: string, wholeSnapshot: Snapshot, options: CheckOptions): Problem[] {
+  const { project, settings } = snapshotForTarget(wholeSnapshot, options)
+  const problems = findOptionProblems(uri, options, findMissingTargetFolders(project(), settings.targets))
+  return problems.flatMap(problem => applyConfiguredSeverity(problem, keepValidOptions(options)))
+}
+
+/** Checks the files that pass the filter. Returns the problems of the manifests, then those of Go files. */
+export function checkFiles(
   wholeSnapshot: Snapshot,
-  rawOptions: CheckOptions = {},
-  { isChecked, isNamed: isNamedByUser } = ALL_FILES,
+  rawOptions: CheckOptions,
+  { isChecked, isNamed: isNamedByUser }: FileFilter,
 ): Problem[] {
   const snapshot = snapshotForTarget(wholeSnapshot, rawOptions)
   const options = keepValidOptions(rawOptions)
@@ -66,17 +82,8 @@ export function checkSnapshot(
     )
     return isNamedByUser(file) ? problems : problems.map(problem => lowerSeverityInUnusedFile(problem, snapshot))
   }
-  // An invalid option has no location, so it is reported in the first file.
-  const optionProblems = files[0] ? checkOptions(files[0].uri, rawOptions, snapshot) : []
-  return [
-    ...optionProblems.flatMap(problem => applyConfiguredSeverity(problem, options)),
-    ...files.flatMap(checkFile),
-    ...problemsInGoFiles(files, snapshot, options),
-  ]
+  return [...files.flatMap(checkFile), ...problemsInGoFiles(files, snapshot, options)]
 }
-
-const checkOptions = (uri: string, options: CheckOptions, snapshot: Snapshot) =>
-  findOptionProblems(uri, options, findMissingTargetFolders(snapshot.project(), snapshot.settings.targets))
 
 function problemsInGoFiles(files: readonly SourceFile[], snapshot: Snapshot, options: CheckOptions): Problem[] {
   const goFiles = files.filter(({ path }) => isGoFile(path))
@@ -131,7 +138,7 @@ export function* checkDocumentTask(uri: string, document: StreamDocument, settin
   const problems = yield* flatMapTask(removeDuplicateFindings(reports), report => [
     toProblem(report, findRisks, report.finding.rule === 'yaml/syntax' ? chooseAcceptedFix : fixes => fixes),
   ])
-  return problems
+  return [...findFileNameProblems(uri, document), ...problems]
 }
 
 /** Returns the problems of these expectations of a configuration, which are about the snapshot or one of its targets. */

@@ -3,13 +3,20 @@
  * and a complete check of its document gives it no error.
  */
 
+import { toPodsParticipant } from '../../analyzers/contract/reads.ts'
 import type { CheckOptions, Problem } from '../../api/problem.ts'
+import type { End } from '../../api/request.ts'
 import type { Range } from '../../api/text.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { type Expectation, listConfiguredExpectations } from '../../config/expectations.ts'
+import { ANY_POD } from '../../request/line/connection.ts'
+import { OTHER } from '../../request/model/normalize.ts'
+import { DEFAULT_USER } from '../../request/model/user.ts'
+import { parseRequest } from '../../request/parse-request.ts'
 import { resolvePath } from '../../workspace/files/paths.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { supportedObjects } from '../../workspace/snapshot/supported-objects.ts'
+import { listParticipants } from '../../workspace/target-selection/participants.ts'
 import type { StreamDocument } from '../../yaml/document.ts'
 import { rangeOfSpan } from '../../yaml/lines.ts'
 import { listExpectationComments } from '../query/comments/expectations.ts'
@@ -20,6 +27,8 @@ export interface ListedExpectation {
   range: Range
   /** "shop/web -> shop/db 5432 => allowed" */
   text: string
+  /** A short form that fits into a narrow list: "allowed: web → db 5432". */
+  title: string
   /** The name of the configured target that it is about. */
   target?: string | undefined
   /** Set if it is not evaluated: "the document has a syntax error". */
@@ -39,7 +48,7 @@ export function listCommentExpectations(
   const comments = scopes.flatMap(({ host, comments }) => comments.map(comment => ({ host, comment })))
   const isAssertion = snapshot.project().isAssertion(resolvePath(uri))
   return comments.map(({ host, comment }, index) => {
-    const expectation = { uri, range: host.toRange(spanOf(comment)), text: formatExpectation(comment) }
+    const expectation = { uri, range: host.toRange(spanOf(comment)), ...formatExpectation(comment) }
     if (isAssertion) return { ...expectation, skipReason: 'the file belongs to another test tool' }
     if (host.document.problems.length > 0) return { ...expectation, skipReason: SYNTAX_ERROR }
     // The first comment over the limit has a problem instead.
@@ -69,15 +78,37 @@ export const describeConfiguredExpectation = (
 ): ListedExpectation => ({
   uri,
   range: rangeOfSpan(document, spanOf(expectation)),
-  text: formatExpectation(expectation),
+  ...formatExpectation(expectation),
   target: expectation.target,
   ...(document.document.problems.length > 0 && { skipReason: SYNTAX_ERROR }),
 })
 
 const spanOf = ({ request, expected = request }: Expectation) => ({ start: request.start, end: expected.end })
 
-const formatExpectation = ({ request, expected }: Expectation): string =>
-  [request.text, expected?.text].filter(Boolean).join(' => ')
+const formatExpectation = ({ request, expected }: Expectation): Pick<ListedExpectation, 'text' | 'title'> => ({
+  text: [request.text, expected?.text].filter(Boolean).join(' => '),
+  title: [expected?.text, shortenRequest(request.text)].filter(Boolean).join(': '),
+})
+
+/** Leaves out the namespaces and label keys of a connection, and the scope of an API request. */
+function shortenRequest(text: string): string {
+  const parsed = parseRequest(text)
+  const [request, ...others] = 'requests' in parsed ? parsed.requests : []
+  if (!request || others.length > 0 || 'volume' in request) return text
+  if ('from' in request)
+    return [shortenEnd(request.from), '→', shortenEnd(request.to), request.port].filter(Boolean).join(' ')
+  const [subject] = listParticipants(request).filter(({ name }) => name !== undefined && name !== DEFAULT_USER)
+  const resource = [request.resource ?? request.path, request.subresource].filter(Boolean).join('/')
+  return [subject?.name?.split('/').at(-1), request.verb, resource].filter(Boolean).join(' ')
+}
+
+function shortenEnd(end: End): string {
+  if ('ip' in end) return end.ip
+  const { name, labels = {}, namespace, namespaceLabels } = toPodsParticipant(end)
+  const podName = name ?? labels['app.kubernetes.io/name'] ?? Object.values(labels).join(',')
+  if (podName !== ANY_POD && podName !== OTHER) return podName
+  return [namespaceLabels ? Object.values(namespaceLabels).join(',') : namespace, podName].filter(Boolean).join('/')
+}
 
 /** Finds the problem of a broken or invalid expectation. A flow sequence can have several expectations on one line. */
 export function findExpectationProblem(

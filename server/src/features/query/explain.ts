@@ -1,5 +1,7 @@
 import type { StepDraft } from '../../analyzers/contract/explanation.ts'
+import type { ObjectPlace } from '../../analyzers/contract/reference.ts'
 import { analyzers } from '../../analyzers/index.ts'
+import { emptyProvenance } from '../../api/answer-notes.ts'
 import type { ExplainOptions, Explanation, Explanations, TraceStep } from '../../api/explanation.ts'
 import type { ParsedRequest, Request } from '../../api/request.ts'
 import type { AnswerProvenance } from '../../api/target.ts'
@@ -39,13 +41,20 @@ export function* explainRequest(
   snapshot: Snapshot,
   settings: ExplainSettings = {},
 ): Task<Explanation[]> {
-  const { locate = object => object, mostSteps } = settings
+  const { locate, mostSteps } = settings
   renewBudget(snapshotForTarget(snapshot, settings))
   const answers = yield* answerRequest(request, snapshot, settings)
   const furtherSteps: FurtherSteps = (object, step) => markerSteps(object, step, request, snapshot)
   return yield* mapTask(answers, function* (answer) {
-    return toExplanation(shortAnswer(answer, mostSteps), yield* answer.about(), locate, furtherSteps)
+    return toExplanation(shortAnswer(answer, mostSteps), yield* answer.about(), { locate, furtherSteps })
   })
+}
+
+/** Converts an answer to what Explain Match shows, and finds where the step of a reason is written. */
+export function toShownExplanation(answer: DeployedAnswer) {
+  const places = new Map<TraceStep, ObjectPlace>()
+  const explanation = toExplanation(answer, emptyProvenance(), { onStep: (step, place) => places.set(step, place) })
+  return { explanation, placeOf: (step: TraceStep) => places.get(step) }
 }
 
 /** Parses a request string, or validates a request object, since JavaScript callers can pass anything. */
@@ -101,13 +110,15 @@ const STEPS: TreeShape<StepDraft> = {
 /** Returns extra child steps that point outside YAML, such as to Go markers. */
 type FurtherSteps = (object: KubernetesObject, step: StepDraft) => TraceStep[]
 
+interface Conversion {
+  locate?: Locate | undefined
+  furtherSteps?: FurtherSteps
+  onStep?(step: TraceStep, place: ObjectPlace): void
+}
+
 /** Turns an answer into its public form, in which objects and paths are replaced by files and ranges. */
-function toExplanation(
-  answer: DeployedAnswer,
-  provenance: AnswerProvenance,
-  locate: Locate,
-  furtherSteps: FurtherSteps,
-): Explanation {
+function toExplanation(answer: DeployedAnswer, provenance: AnswerProvenance, conversion: Conversion): Explanation {
+  const { locate = object => object } = conversion
   const locatedObjects = new Map<KubernetesObject, ObjectWithRanges>()
   const locateWithCache = (builtObject: KubernetesObject): ObjectWithRanges => {
     const cachedObject = locatedObjects.get(builtObject)
@@ -130,7 +141,7 @@ function toExplanation(
   } = answer
   const verdict = formatVerdict(answer, provenance.context)
   const remedy = verdict.word === 'Depends' && findRemedy(gapCondition?.gaps ?? [])
-  const steps = trace().map(step => toStep(object, step, locateWithCache, furtherSteps))
+  const steps = trace().map(step => toStep(object, step, locateWithCache, conversion))
   return {
     ...result,
     ...provenance,
@@ -152,15 +163,15 @@ function toStep(
   parentObject: KubernetesObject,
   step: StepDraft,
   locateObject: (object: KubernetesObject) => ObjectWithRanges,
-  listExtraSteps: FurtherSteps,
+  conversion: Conversion,
 ): TraceStep {
   const { role = 'condition', label, result, reason, at, steps, object = parentObject, ...details } = step
   const sourcePlace = findWrittenPlace(object, at)
   const childSteps = [
-    ...(steps ?? []).map(childStep => toStep(object, childStep, locateObject, listExtraSteps)),
-    ...listExtraSteps(object, step),
+    ...(steps ?? []).map(childStep => toStep(object, childStep, locateObject, conversion)),
+    ...(conversion.furtherSteps?.(object, step) ?? []),
   ]
-  return {
+  const traceStep: TraceStep = {
     role: at.path.length <= object.path.length && !at.span ? 'note' : role,
     label,
     result,
@@ -171,4 +182,6 @@ function toStep(
     ...details,
     ...((steps || childSteps.length > 0) && { steps: childSteps }),
   }
+  conversion.onStep?.(traceStep, sourcePlace)
+  return traceStep
 }

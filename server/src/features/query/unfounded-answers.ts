@@ -9,6 +9,7 @@ import { formatShortList, unquoted } from '../../analyzers/shared/quoting.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { listOr } from '../../base/wording.ts'
 import type { Gap } from '../../cluster/gap.ts'
+import { formatLabelSet } from '../../request/line/connection.ts'
 import type { Answer } from '../../workspace/answers/ask.ts'
 import { describeUnreadToolFiles } from '../../workspace/answers/provenance.ts'
 import type { Condition } from '../../workspace/answers/rows.ts'
@@ -53,9 +54,9 @@ export function withoutVerdict(
 }
 
 function titlesOf(participants: readonly Participant[]): string[] {
-  const titles = participants.flatMap(({ type, namespace, name, labels = {} }) => {
-    const pairs = Object.entries(labels).map(([key, value]) => `${key}=${value}`)
-    const title = [namespace ?? [], name ?? `(${pairs.join(',')})`].flat().join('/')
+  const titles = participants.flatMap(({ type, namespace, namespaceLabels, name, labels = {} }) => {
+    const place = namespaceLabels ? formatLabelSet(namespaceLabels) : namespace
+    const title = [place ?? [], name ?? formatLabelSet(labels)].flat().join('/')
     return type === 'namespace' ? [] : `${TITLES[type]}${title}`
   })
   return titles.length > 0 ? titles.toReversed() : ['this request']

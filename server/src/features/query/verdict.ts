@@ -10,6 +10,7 @@ import { capitalize, listAnd } from '../../base/wording.ts'
 export function chooseVerdictWord({ kind, outcome, table }: ExplanationDraft | Explanation): Headline {
   if (table) return { word: 'Depends', extent: 'on the installation' }
   if (kind === 'audit-policy') {
+    if (outcome.caveats?.includes('rejected')) return { word: 'Does not load' }
     if (isAuditLevelUncertain(outcome)) return { word: 'Depends' }
     const isLogged = outcome.level !== 'None' && outcome.events?.length !== 0
     return isLogged ? { word: 'Logged', extent: `at level ${outcome.level}` } : { word: 'Not logged' }

@@ -4,6 +4,7 @@ import type { Diagnostic } from 'vscode-languageserver'
 import type { Problem } from '../../api/problem.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { flatMapTask, type Task } from '../../base/task.ts'
+import { hasMisspelledConfigName } from '../../config/read-config.ts'
 import {
   findExpectationProblem,
   type ListedExpectation,
@@ -32,11 +33,13 @@ export function listFilesWithExpectations(
   const hasComments = ({ uri, stream }: SourceFile) =>
     stream().documents.some(document => listCommentExpectations(uri, document, { snapshot }).length > 0)
   return flatMapTask([...snapshot.files.values()], file =>
-    mayHaveExpectations(file) && isIncluded(file) && (isConfigurationUri(file.uri) || hasComments(file))
+    mayHaveExpectations(file) && isIncluded(file) && (isMeantAsConfiguration(file.uri) || hasComments(file))
       ? [file.uri]
       : [],
   )
 }
+
+const isMeantAsConfiguration = (uri: string): boolean => isConfigurationUri(uri) || hasMisspelledConfigName(uri)
 
 /** A completely checked document. Its problems count from its own first line, and their diagnostics from the file's. */
 interface CheckedDocument {

@@ -11,6 +11,8 @@ export interface Environment {
   configurationFor: FindConfiguration
   /** The URI of the Git work tree around a file; absent in a browser. */
   findRepository?(uri: string): string | undefined
+  /** Whether writing a file changes nothing outside its repository; absent in a browser, which has no links. */
+  isSafeToWrite?(uri: string): boolean
   /** The files related to the open ones; absent if only the client can read them. */
   files?: FileSource
   /** Sets the URIs of the open folders. Without Git, they are the boundary: no path outside of them is read. */

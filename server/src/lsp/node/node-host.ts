@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { createWorkTreeFinder } from '../../node/files/boundary.ts'
+import { createWorkTreeFinder, isLink } from '../../node/files/boundary.ts'
 import { createConfigFinder } from '../../node/files/configuration.ts'
 import type { Environment } from '../files/environment.ts'
 import { uriNextTo } from '../files/file-kinds.ts'
@@ -40,6 +40,11 @@ export function createNodeEnvironment(
       const file = toLocalFile(uri)
       const root = file && createWorkTreeFinder()(file.path)
       return root && uriNextTo(uri, relative(dirname(file.path), root))
+    },
+    isSafeToWrite(uri) {
+      const path = pathOfFileUri(uri)
+      // The target of a broken link can be anywhere, and writing creates it.
+      return path === undefined || (!checkPath(path) && (existsSync(path) || !isLink(path)))
     },
     files: {
       list: nodeFiles.list,

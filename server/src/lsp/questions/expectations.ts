@@ -30,7 +30,7 @@ export function registerExpectationRequests({ answer, answerText }: Requests, se
 
 /** Proposes the expectation for an answer, with the settings and files that its configuration is checked with. */
 async function handleProposal(
-  { session: { workspace, selections, scopes }, uri }: OpenText,
+  { session: { workspace, selections, scopes, host }, uri }: OpenText,
   params: ProposeParams,
 ): Promise<Task<ExpectationProposal | null> | null> {
   const request = readTextParam(params, 'request')
@@ -40,6 +40,7 @@ async function handleProposal(
   // A test cannot rely on a live cluster, or on files outside the folders, such as those of the walkthrough.
   const isInFolders = workspace.isChecked(configuration) && (workspace.isChecked(uri) || isGoFile(uri))
   if (!isInFolders || selection?.context !== undefined) return null
+  if (host.isSafeToWrite?.(configuration) === false) return null
   const { options, isDisabled } = await scopes.settingsFor(configuration)
   if (isDisabled) return null
   const snapshot = await workspace.whenRead(uri)

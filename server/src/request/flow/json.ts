@@ -1,5 +1,5 @@
 /** A flow of `hubble observe -o jsonpb` or of Cilium's exporter (api/v1/flow/flow.proto of Cilium). */
-import { isLabelKey, isLabelValue } from '../../kubernetes/names.ts'
+import { CILIUM_NAMESPACE_LABEL_PREFIX, isLabelKey, isLabelValue } from '../../kubernetes/names.ts'
 import { isRequestMapping, type JsonObject, readObjectField, readTextField, readTextListField } from '../model/value.ts'
 import type { Flow, FlowEnd } from './flow.ts'
 
@@ -44,7 +44,7 @@ function readFlowEnd(flow: JsonObject, header: JsonObject, side: Side): FlowEnd 
     identities: withPrefix('reserved:', labels),
     ...(podName !== undefined && {
       podLabels: parseLabels(withPrefix('k8s:', labels).filter(label => !ADDED_LABEL.test(label))),
-      namespaceLabels: parseLabels(withPrefix('k8s:io.cilium.k8s.namespace.labels.', labels)),
+      namespaceLabels: parseLabels(withPrefix(`k8s:${CILIUM_NAMESPACE_LABEL_PREFIX}`, labels)),
     }),
   }
 }

@@ -1,6 +1,13 @@
 import type { Connection, End } from '../../api/request.ts'
 import { isLoopbackIp, parseIp } from '../../kubernetes/ip.ts'
-import { isDns1123Label, isDns1123Subdomain, isLabelKey, isLabelValue } from '../../kubernetes/names.ts'
+import {
+  isDns1123Label,
+  isDns1123Subdomain,
+  isLabelKey,
+  isLabelValue,
+  NAMESPACE_NAME_LABEL,
+} from '../../kubernetes/names.ts'
+import { OTHER } from '../model/normalize.ts'
 import { EXAMPLES, type Rejected, requestProblem } from '../model/problem.ts'
 import type { RequestFiles } from '../model/request-files.ts'
 import { resolveResourceName } from '../model/resource-words.ts'
@@ -26,8 +33,9 @@ export const isConnectionLine = (words: readonly Word[]): boolean =>
 /**
  * Parses "FROM -> TO [TCP|UDP|SCTP] [PORT]"; the protocol can also follow the port. An endpoint is an address,
  * NAMESPACE/POD, NAMESPACE/KIND/NAME for a workload's pods, SERVICE.NAMESPACE.svc, or NAMESPACE/(key=value,…) for pods
- * with these labels. The parentheses are optional, and so is the namespace of a pod or of labels. The destination and
- * its port can also be a URL. A well-known name such as "dns" is resolved, unless `files` define it.
+ * with these labels. The parentheses are optional, and so is the namespace of a pod or of labels. Labels in parentheses
+ * can also replace NAMESPACE. The destination and its port can also be a URL.
+ * A well-known name such as "dns" is resolved, unless `files` define it.
  */
 export function parseConnectionLine(
   words: readonly Word[],
@@ -37,13 +45,13 @@ export function parseConnectionLine(
   if (!from || !arrow || !ARROWS.has(arrow.text) || !to) {
     return requestProblem(arrow?.offset ?? from?.offset ?? 0, `Enter a connection such as ${EXAMPLES.connection}.`)
   }
-  const writtenSource = parseConnectionEnd(from)
+  const writtenSource = parseConnectionEnd(from, files)
   if ('problem' in writtenSource) return writtenSource
   const source = findWellKnownEnd(writtenSource, files)?.end ?? writtenSource
   const address = portWords.length === 0 ? parseUrlAddress(to.text) : undefined
   const urlConnection = address && connectionToAddress(address, source, to.offset)
   if (urlConnection) return 'problem' in urlConnection ? urlConnection : { requests: [urlConnection] }
-  const destination = parseConnectionEnd(to)
+  const destination = parseConnectionEnd(to, files)
   if ('problem' in destination) return destination
   const { end = destination, listensOn } = findWellKnownEnd(destination, files) ?? {}
   const protocolAndPort = parseProtocolAndPort(
@@ -127,7 +135,7 @@ export function parseProtocolAndPort(
  * Parses a source or destination, such as "10.0.0.7", "shop/(app=web)", "db.shop.svc", "shop/web-0" or
  * "shop/deployment/web". A bare name or DNS name is returned as `podName`.
  */
-export function parseConnectionEnd(word: Word): End | Rejected {
+export function parseConnectionEnd(word: Word, files?: RequestFiles): End | Rejected {
   const { text, offset } = word
   if (text === LOCALHOST) return { ip: '127.0.0.1' }
   if (looksLikeAddress(text)) {
@@ -136,6 +144,7 @@ export function parseConnectionEnd(word: Word): End | Rejected {
       ? { ip }
       : requestProblem(offset, `"${text}" is not an IP address. Examples: 10.0.0.7, 2001:db8::7.`)
   }
+  if (NAMESPACE_LABELS.test(text)) return readEndInLabeledNamespace(word, files)
   if (/[(=]/.test(text)) return readLabels(text, offset)
   const serviceMatch = SERVICE_NAME.exec(text)
   if (serviceMatch) return { namespace: serviceMatch[2] ?? '', service: serviceMatch[1] ?? '' }
@@ -158,11 +167,41 @@ export function parseConnectionEnd(word: Word): End | Rejected {
 /** web.shop.svc, web.shop.svc.cluster.local */
 const SERVICE_NAME = /^([a-z0-9-]+)\.([a-z0-9-]+)\.svc(?:\.[a-z0-9.-]+)?$/
 
+/** The start of (team=web)/(app=api) and (team=web)/* */
+const NAMESPACE_LABELS = /^(\([^()]*\))\/(.*)$/
+
+/**
+ * Reads an end whose namespace is given by its labels. If a Namespace in the files has these labels, the end is in it,
+ * so that its policies apply too. Otherwise the end is in a namespace that no file has.
+ */
+function readEndInLabeledNamespace({ text, offset }: Word, files: RequestFiles | undefined): End | Rejected {
+  const [, namespaceText = '', podText = ''] = NAMESPACE_LABELS.exec(text) ?? []
+  const podOffset = offset + namespaceText.length + 1
+  const ofNamespace = readLabels(namespaceText, offset)
+  if ('problem' in ofNamespace) return ofNamespace
+  if (podText !== ANY_POD && !podText.includes('='))
+    return requestProblem(
+      podOffset,
+      `Give the pods by their labels too, as in ${namespaceText}/(app=web), or write ${namespaceText}/*.`,
+    )
+  const pods = podText === ANY_POD ? { podName: ANY_POD } : readLabels(podText, podOffset)
+  if ('problem' in pods) return pods
+  const namespaceLabels = ofNamespace.podLabels
+  const [namespace, ...others] = files?.namespacesWith?.(namespaceLabels) ?? []
+  if (others.length > 0)
+    return requestProblem(
+      offset,
+      `Several namespaces have these labels, such as ${namespace} and ${others[0]}. Name one of them.`,
+    )
+  if (namespace !== undefined) return { ...pods, namespace }
+  return { ...pods, namespace: namespaceLabels[NAMESPACE_NAME_LABEL] ?? OTHER, namespaceLabels }
+}
+
 const LABELS_IN_PARENTHESES = /^(?:([^/]+)\/)?\((.*)\)$/
 /** A label key can contain a slash. Its prefix is a domain with a dot, which a namespace cannot have. */
 const BARE_LABELS = /^(?:([^/.=]+)\/)?(.*)$/
 
-function readLabels(text: string, offset: number): End | Rejected {
+function readLabels(text: string, offset: number): Extract<End, { podLabels: object }> | Rejected {
   const [, namespace, inner = ''] = LABELS_IN_PARENTHESES.exec(text) ?? BARE_LABELS.exec(text) ?? []
   const pairs = inner.split(',').map(pair => pair.split('='))
   const areLabelsValid = pairs.every(
@@ -236,12 +275,24 @@ export function formatConnection({ from, to, protocol, port }: Connection): stri
 export function formatEnd(end: End): string {
   if ('ip' in end) return end.ip
   if ('service' in end) return end.namespace === undefined ? end.service : `${end.service}.${end.namespace}.svc`
-  const place = end.namespace === undefined ? '' : `${end.namespace}/`
+  const namespaceLabels = findGivenNamespaceLabels(end)
+  const namespace = namespaceLabels ? formatLabelSet(namespaceLabels) : end.namespace
+  const place = namespace === undefined ? '' : `${namespace}/`
   if ('podName' in end) return `${place}${end.podName}`
   if ('workload' in end) return `${place}${end.workload.kind}/${end.workload.name}`
-  return `${place}(${Object.entries(end.podLabels)
-    .map(([key, value]) => `${key}=${value}`)
-    .join(',')})`
+  return `${place}${formatLabelSet(end.podLabels)}`
+}
+
+/** Returns the labels that stand for an end's namespace. Those of a named pod, as in a flow, only describe its namespace. */
+export function findGivenNamespaceLabels(end: End): Record<string, string> | undefined {
+  const isNamed = 'workload' in end || ('podName' in end && !isAnyPod(end))
+  return !isNamed && 'namespaceLabels' in end ? end.namespaceLabels : undefined
+}
+
+/** "(app=web,tier=front)" */
+export function formatLabelSet(labels: Record<string, string>): string {
+  const pairs = Object.entries(labels).map(([key, value]) => `${key}=${value}`)
+  return `(${pairs.join(',')})`
 }
 
 /** Whether an untyped value can be the source or destination of a connection. */

@@ -8,6 +8,9 @@ export const INTERNET = 'internet'
 
 export const KUBELET = 'kubelet'
 
+/** Like the kubelet, a source with this name is on the destination's own node. */
+export const NODE = 'node'
+
 interface WellKnownEnd {
   /** Its name in the lists of the editor's form. Absent if they leave it out. */
   label?: string
@@ -33,8 +36,21 @@ export const WELL_KNOWN_ENDS: ReadonlyMap<string | undefined, WellKnownEnd> = ne
   ['dns', CLUSTER_DNS],
   ['kube-dns', { ...CLUSTER_DNS, label: 'Cluster DNS' }],
   ['kube-apiserver', { namespace: 'kube-system', label: 'kube-apiserver' }],
+  [NODE, { label: "The pod's node" }],
   [KUBELET, {}],
 ])
+
+/** Whether a name is that of a well-known end, with no namespace or with the namespace of that component. */
+export function isWellKnownName({
+  name,
+  namespace,
+}: {
+  name?: string | undefined
+  namespace?: string | undefined
+}): boolean {
+  const wellKnown = WELL_KNOWN_ENDS.get(name)
+  return wellKnown !== undefined && (namespace === undefined || namespace === wellKnown.namespace)
+}
 
 /** Looks up a name without a namespace. A workload or Service of that name in the files takes precedence. */
 export function findWellKnownEnd(end: End, files: RequestFiles | undefined): WellKnownEnd | undefined {

@@ -8,6 +8,8 @@ export interface RequestFiles {
   objectsAt(path: string): readonly FileObject[] | undefined
   /** The objects of a kind in all files. */
   objectsOfKind?(kind: string): readonly FileObject[]
+  /** The names of the Namespaces in all files that have these labels. */
+  namespacesWith?(labels: Record<string, string>): readonly string[]
   /** The workloads, for errors that do not name their pod. */
   pods?(namespace: string | undefined): readonly FilePod[]
   /** Returns the Services and policy verdicts needed to infer the endpoints of a connection error. */

@@ -90,8 +90,8 @@ export function nameClusters(clusters: readonly ChosenCluster[], { nameOf }: Sna
 
 /**
  * Evaluates a query once per namespace that the cluster's files may be applied to. `namespaces` starts with the most
- * likely namespace and ends with the fallback. If a result differs from the fallback's, returns the first such result
- * with its namespace as a condition.
+ * likely namespace and ends with the fallback. If a result differs from the fallback's, returns one result with its
+ * namespace as a condition.
  */
 export function* askInNamespaces<T>(
   cluster: Cluster,
@@ -108,9 +108,12 @@ export function* askInNamespaces<T>(
       values.length > 1 ? values.find(value => query.decidingObjects(value).length > 0) : undefined
     return { value: policyDecidedValue ?? (values[0] as T), conditions: [], values }
   }
+  // The reason is only useful in a namespace in which a policy decides.
+  const isDecidedByPolicy = (index: number) => query.decidingObjects(values[index] as T).length > 0
+  const shownIndex = [differingIndex, ...values.keys()].find(isDecidedByPolicy) ?? differingIndex
   const condition = {
     reason: FILES_NAMESPACE_REASON,
-    holdsIf: `these files are applied to ${namespaces[differingIndex]}`,
+    holdsIf: `these files are applied to ${namespaces[shownIndex]}`,
   }
-  return { value: values[differingIndex] as T, conditions: [condition], values }
+  return { value: values[shownIndex] as T, conditions: [condition], values }
 }

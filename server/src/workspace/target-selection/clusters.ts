@@ -28,6 +28,7 @@ import {
   hasInWrittenNamespace,
   hasParticipant,
   isAccountOrPods,
+  isOnlySelected,
   mayHaveParticipant,
   type Query,
   withAddressesResolved,
@@ -120,7 +121,9 @@ function keepSelectedRows(groups: readonly TargetGroup[], isPicked: boolean): re
 
 /** Rule 4: keeps the groups that have as many of the named accounts and pods as the best group. */
 function keepMostComplete(groups: readonly TargetGroup[], chosen: readonly Target[], query: Query): TargetGroup[] {
-  const named = query.participants.filter(isNamedParticipant).filter(isAccountOrPods)
+  const named = query.participants
+    .filter(isNamedParticipant)
+    .filter(participant => isAccountOrPods(participant) && !isOnlySelected(participant, chosen))
   const isAnyWritten = named.some(participant => chosen.some(target => hasInWrittenNamespace(target, participant)))
   const countNamed = (group: TargetGroup): number => {
     const isKnown = (participant: Participant) => group.some(target => hasParticipant(target, participant))

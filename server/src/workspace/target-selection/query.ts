@@ -50,6 +50,11 @@ export const hasAnyParticipant = (target: Target, { participants }: Query): bool
 export const hasParticipant = (target: Target, participant: Participant): boolean =>
   findMatches(participant, target).length > 0 || (isChart(target) && isSelectedByLabels(participant, target))
 
+/** Whether none of the targets defines these pods, and the policy of a chart selects them. */
+export const isOnlySelected = (participant: Participant, targets: readonly Target[]): boolean =>
+  targets.some(target => hasParticipant(target, participant)) &&
+  targets.every(target => findMatches(participant, target).length === 0)
+
 /** Whether a target has the participant itself, and not only a binding that names it. */
 export const definesParticipant = (target: Target, participant: Participant): boolean =>
   participant.type === 'account'

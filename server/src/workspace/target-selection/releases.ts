@@ -12,6 +12,7 @@ import { isNamedParticipant, type Participant } from '../../analyzers/contract/r
 import { distinctBy } from '../../base/distinct-by.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { findNearestWord } from '../../kubernetes/nearest.ts'
+import { isWellKnownName } from '../../request/line/well-known-ends.ts'
 import { OTHER } from '../../request/model/normalize.ts'
 import type { ChartTarget, InstallableChart, ReleaseOptions } from '../charts/chart-target.ts'
 import { listDeclaredParticipants } from '../snapshot/declared-participants.ts'
@@ -28,11 +29,13 @@ import { hasParticipant, isAccountOrPods, isSelectedByLabels } from './query.ts'
 const PROBE = 'zq0x'
 
 /**
- * Checks whether a participant's name or labels can derive from a release name. This is never true for users and
- * groups.
+ * Checks whether a participant's name or labels can derive from a release name. This is never true for users,
+ * groups and well-known ends such as kube-apiserver.
  */
 export const canBeNamedAfterRelease = (participant: Participant): boolean =>
-  isNamedParticipant(participant) && isAccountOrPods(participant)
+  isNamedParticipant(participant) &&
+  isAccountOrPods(participant) &&
+  !(participant.type === 'pods' && isWellKnownName(participant))
 
 export interface ReleaseGuess {
   participants: readonly Participant[]

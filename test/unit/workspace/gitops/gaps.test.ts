@@ -124,7 +124,10 @@ test('Rows that have or lean to one verdict are one answer, which is only defini
 test('A leaning meets no expectation', () => {
   const text = `# expect: ${CONNECTION} => denied\n${join(DENY('notes'), NOTES, PODS)}`
   const problems = open({ 'all.yaml': text }).check()
-  assert.match(problems.find(({ rule }) => rule === 'expect/unmet')?.message ?? '', /depends on the chart/)
+  assert.match(
+    problems.find(({ rule }) => rule === 'expect/unmet')?.message ?? '',
+    /"Denied by these files", but .* Not read: the chart/,
+  )
 })
 
 test('A remote resource is a gap of its application, and not of the cluster', () => {

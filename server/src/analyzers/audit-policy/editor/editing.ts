@@ -36,11 +36,12 @@ function answer(explanation: ExplanationDraft): string {
 /** Formats the level. An outcome reports an invalid level as None, which would be misleading to display. */
 const formatLevel = (written: string, level: string): string => (written === level ? level : 'no known level')
 
-/** An example request for each of the first rules that a request can reach. */
+/** An example request for each of the first rules that a request can reach. Logged requests come first, because their answers show more. */
 function examples(object: KubernetesObject, { version, deployed }: CheckContext): ApiRequest[] {
   const policy = auditPolicyOfObject(object, DISPLAY_LIMITS.items)
   const clusterNames = deployed?.().cluster.memo(collectUsersAndNamespaces)
-  return policy.rules.flatMap(({ index }) => findRuleExample(policy, index, version, clusterNames).request ?? [])
+  const rules = policy.rules.toSorted((a, b) => Number(a.level === 'None') - Number(b.level === 'None'))
+  return rules.flatMap(({ index }) => findRuleExample(policy, index, version, clusterNames).request ?? [])
 }
 
 /**

@@ -111,22 +111,29 @@ function dependenciesOf({
 
 /** Summarizes the decision in one sentence, with notes on anything that could change it. */
 function reasonOf(decision: PolicyDecision): Reason {
-  const { policy, open: possiblyMatchingRules, rule, template, rejection } = decision
+  const { policy, rule, rejection } = decision
   if (policy.rules.length === 0 && !policy.incomplete)
     return { text: 'The policy has no rules, so kube-apiserver rejects it' }
-  const text = formatDecision(decision)
-  const notes = rejection === undefined ? [] : [`kube-apiserver rejects the policy: ${rejection}`]
+  const { text, notes = [] } = describeWrittenRules(decision)
+  if (rejection === undefined) return { text, notes }
+  const level =
+    rule && decision.open.length === 0 && decision.outcome.level !== 'None' ? `, with ${formatLevel(rule)}` : ''
+  return {
+    text: `kube-apiserver rejects the policy: ${rejection}`,
+    notes: [`As written, ${text.toLowerCase().slice(0, 1)}${text.slice(1)}${level}`, ...notes],
+  }
+}
+
+function describeWrittenRules(decision: PolicyDecision): Reason {
+  const { policy, open: possiblyMatchingRules, rule, template } = decision
   const cause = template ? 'template values' : 'unreadable text'
   if (possiblyMatchingRules.length > 0) {
     const rulesLabel = `Rule${possiblyMatchingRules.length > 1 ? 's' : ''} ${formatIndexRanges(possiblyMatchingRules.map(({ index }) => index))}`
     const otherwise = rule ? `rule ${rule.index + 1} matches, with ${formatLevel(rule)}` : 'no rule matches'
-    return { text: `${rulesLabel} may match, depending on ${cause}`, notes: [`Otherwise ${otherwise}`, ...notes] }
+    return { text: `${rulesLabel} may match, depending on ${cause}`, notes: [`Otherwise ${otherwise}`] }
   }
-  if (policy.incomplete) notes.push(`${capitalize(cause)} can change the answer`)
-  return {
-    text: rejection === undefined ? text : `As written, ${text.toLowerCase().slice(0, 1)}${text.slice(1)}`,
-    notes,
-  }
+  const notes = policy.incomplete ? [`${capitalize(cause)} can change the answer`] : []
+  return { text: formatDecision(decision), notes }
 }
 
 /** "Rule 6 is the first match" */

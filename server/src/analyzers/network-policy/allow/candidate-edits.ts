@@ -6,7 +6,7 @@
 import type { ConnectionChange } from '../../../api/diff.ts'
 import { listAnd } from '../../../base/wording.ts'
 import type { CandidateEdit } from '../../contract/candidate-edit.ts'
-import type { Endpoint } from '../evaluate/endpoint.ts'
+import { type Endpoint, formatNamespaceOfPod } from '../evaluate/endpoint.ts'
 import { writeDnsLookupRules } from './cilium-writer.ts'
 import { findSideCorrection } from './corrections.ts'
 import { findListedPeerEdit } from './listed-peers.ts'
@@ -155,7 +155,7 @@ export function formatCandidateEditTitle(
 }
 
 const formatEnd = (end: Endpoint): string =>
-  end.type === 'pod' && lacksLabels(end) ? `all pods of namespace ${end.namespace}` : end.title
+  end.type === 'pod' && lacksLabels(end) ? `all pods of ${formatNamespaceOfPod(end)}` : end.title
 
 function formatPlaces(edits: readonly SideEdit[]): string {
   const places = [...new Set(edits.map(({ place }) => place))]

@@ -6,8 +6,14 @@ import { API_SERVER_ENTITY, isApiServer } from '../evaluate/api-server.ts'
 import type { Endpoint, PodEndpoint } from '../evaluate/endpoint.ts'
 import { isNodeEndpoint } from '../evaluate/locations.ts'
 import { isTheInternet } from '../evaluate/public-addresses.ts'
-import { isDroppedByCilium, NAMESPACE_KEY } from '../model/cilium/labels.ts'
-import { choosePodLabels, type PodChoice, writePodSelector, writeSingleAddressCidr } from './selectors.ts'
+import { isDroppedByCilium, toCiliumNamespaceKey } from '../model/cilium/labels.ts'
+import {
+  chooseNamespaceLabels,
+  choosePodLabels,
+  type PodChoice,
+  writePodSelector,
+  writeSingleAddressCidr,
+} from './selectors.ts'
 import { type DenyingSide, ENDS } from './sides.ts'
 
 /** A list of peers in a rule, such as `toEntities: [kube-apiserver]`. */
@@ -62,7 +68,10 @@ export function writeEndpointSelector(
 ): Json {
   const { labels, absentKeys } = withoutDroppedLabels(choosePodLabels(pod, cluster))
   if (pod.namespace === homeNamespace) return writePodSelector({ labels, absentKeys })
-  return writePodSelector({ labels: new Map([[`k8s:${NAMESPACE_KEY}`, pod.namespace], ...labels]), absentKeys })
+  const ofNamespace = Object.entries(chooseNamespaceLabels(pod)).map(
+    ([key, value]) => [toCiliumNamespaceKey(key), value] as const,
+  )
+  return writePodSelector({ labels: new Map([...ofNamespace, ...labels]), absentKeys })
 }
 
 export const withoutDroppedLabels = ({ labels, absentKeys }: PodChoice): PodChoice => ({

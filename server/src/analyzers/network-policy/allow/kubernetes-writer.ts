@@ -1,6 +1,5 @@
 /** Writes rules of NetworkPolicies. */
 
-import { NAMESPACE_NAME_LABEL } from '../../../cluster/read-namespace.ts'
 import { labelsAddedToSelectors } from '../../../objects/object.ts'
 import type { Labels } from '../../../objects/selectors.ts'
 import type { Json } from '../../../yaml/change.ts'
@@ -11,7 +10,14 @@ import { directionOfSide } from '../evaluate/selection.ts'
 import { rulesForDirection } from '../model/model.ts'
 import { appendNetworkRules, peersPath } from '../model/parts.ts'
 import { choosePeerLabels, writePortsLikeNeighbors } from './conventions.ts'
-import { hasAllLabels, lacksLabels, type PodChoice, writePodSelector, writeSingleAddressCidr } from './selectors.ts'
+import {
+  chooseNamespaceLabels,
+  hasAllLabels,
+  lacksLabels,
+  type PodChoice,
+  writePodSelector,
+  writeSingleAddressCidr,
+} from './selectors.ts'
 import { type DenyingSide, ENDS } from './sides.ts'
 import { type EditContext, isOnlyForPeer, isOnlyForPorts, type PolicyWriter } from './writer.ts'
 
@@ -58,7 +64,7 @@ function writePeer(denying: DenyingSide, context: EditContext, addedLabels: Labe
   if (peer.hostNetwork) return undefined
   const podSelector = writePeerSelector(peer, choosePeerLabels(peer, denying, context), addedLabels)
   if (peer.namespace === selectedEnd.namespace && !mayDifferInNamespace) return { podSelector }
-  const namespaceSelector = { matchLabels: { [NAMESPACE_NAME_LABEL]: peer.namespace } }
+  const namespaceSelector = { matchLabels: chooseNamespaceLabels(peer) }
   return lacksLabels(peer) ? { namespaceSelector } : { namespaceSelector, podSelector }
 }
 

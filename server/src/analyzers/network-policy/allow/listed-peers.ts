@@ -2,15 +2,16 @@
  * Plans an edit that adds a peer to a rule that already lists similar peers. The new peer gets all ports of the rule,
  * for all pods of the policy.
  */
-import { NAMESPACE_NAME_LABEL } from '../../../cluster/read-namespace.ts'
+import { NAMESPACE_NAME_LABEL } from '../../../kubernetes/names.ts'
 import { type LabelSelector, selectsAll, selectsLabels } from '../../../objects/selectors.ts'
+import { OTHER } from '../../../request/model/normalize.ts'
 import type { Change, Json } from '../../../yaml/change.ts'
 import type { PodEndpoint } from '../evaluate/endpoint.ts'
 import { opensPort } from '../evaluate/ports.ts'
 import { type NetworkPolicyRule, networkRuleLabel, type Peer } from '../model/model.ts'
 import { peersPath } from '../model/parts.ts'
 import { choosePeerLabels } from './conventions.ts'
-import { lacksLabels, type PodChoice, writePodSelector } from './selectors.ts'
+import { chooseNamespaceLabels, lacksLabels, type PodChoice, writePodSelector } from './selectors.ts'
 import type { SideEdit } from './side-edits.ts'
 import type { DenyingSide } from './sides.ts'
 import type { EditContext } from './writer.ts'
@@ -62,15 +63,17 @@ function addPods(rule: NetworkPolicyRule, pod: PodEndpoint, pods: PodChoice): Ch
  * peers.
  */
 function addNamespace(rule: NetworkPolicyRule, pod: PodEndpoint, podLabels: PodChoice): Change | undefined {
+  const namespaceLabels =
+    pod.namespace === OTHER ? new Map(Object.entries(chooseNamespaceLabels(pod))) : pod.namespaceLabels
   const admitsPod = ({ podSelector }: Peer) => !podSelector || selectsLabels(podSelector, pod.labels)
   const [expressionChange] = rule.peers
     .filter(admitsPod)
-    .flatMap(({ namespaceSelector }) => addToValues(namespaceSelector, pod.namespaceLabels) ?? [])
+    .flatMap(({ namespaceSelector }) => addToValues(namespaceSelector, namespaceLabels) ?? [])
   const namespacePeers = rule.peers.filter(({ namespaceSelector }) =>
     namespaceSelector?.matchLabels.has(NAMESPACE_NAME_LABEL),
   )
   if (expressionChange || !isList(namespacePeers)) return expressionChange
-  const namespaceSelector = { matchLabels: { [NAMESPACE_NAME_LABEL]: pod.namespace } }
+  const namespaceSelector = { matchLabels: chooseNamespaceLabels(pod) }
   const listsWholeNamespaces = namespacePeers.every(({ podSelector }) => !podSelector || selectsAll(podSelector))
   if (listsWholeNamespaces || lacksLabels(pod)) return appendPeer(rule, namespacePeers, { namespaceSelector })
   return appendPeer(rule, namespacePeers, {

@@ -3,7 +3,12 @@ import type { Connection, Request } from '../../../api/request.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import { isDnsWorkload } from '../analysis/dns.ts'
 import { apiServerPorts, dialsApiService, isApiServer } from '../evaluate/api-server.ts'
-import { type AddressEndpoint, type Endpoint, isSameAddress } from '../evaluate/endpoint.ts'
+import {
+  type AddressEndpoint,
+  type Endpoint,
+  findLabelsOfUnnamedNamespace,
+  isSameAddress,
+} from '../evaluate/endpoint.ts'
 import type { PolicyPlaces } from '../evaluate/policy-places.ts'
 import type { NeededPort, Protocol } from '../evaluate/port-set.ts'
 import { resolveDestination, resolveEndpoints } from '../explain/resolve-ends.ts'
@@ -80,7 +85,14 @@ function dialedPorts(connection: Connection, to: Endpoint, cluster: ManifestClus
  */
 export function isRequestedEnd(end: Endpoint, candidate: Endpoint): boolean {
   if (end.type === 'address') return candidate.type === 'address' && isSameHost(end, candidate)
-  if (candidate.type === 'address' || end.namespace !== candidate.namespace || lacksLabels(end)) return false
+  if (candidate.type === 'address') return false
+  const namespaceLabels = findLabelsOfUnnamedNamespace(end)
+  if (namespaceLabels)
+    return (
+      hasAllLabels(candidate.namespaceLabels, new Map(Object.entries(namespaceLabels))) &&
+      hasAllLabels(candidate.labels, stableLabels(end))
+    )
+  if (end.namespace !== candidate.namespace || lacksLabels(end)) return false
   if (isWholeWorkload(end))
     return end.workload?.kind === candidate.workload?.kind && end.workload?.name === candidate.workload?.name
   return hasAllLabels(candidate.labels, stableLabels(end))

@@ -1,10 +1,11 @@
 /** Explains why no edit can allow a connection, and what the user can do instead. */
 import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
-import type { Endpoint } from '../evaluate/endpoint.ts'
+import { OTHER } from '../../../request/model/normalize.ts'
+import { type Endpoint, findLabelsOfUnnamedNamespace, type PodEndpoint } from '../evaluate/endpoint.ts'
 import { formatNetworkRuleTitle } from '../explain/trace/side-words.ts'
 import type { Tier } from '../model/model.ts'
 import type { NeededConnection } from './needed.ts'
-import { lacksLabels } from './selectors.ts'
+import { lacksLabels, stableLabels } from './selectors.ts'
 import type { DenyingSide } from './sides.ts'
 
 const ADVICE: Readonly<Record<Tier, string>> = {
@@ -36,14 +37,31 @@ export function whyRuleIsUnwritable(
   if (ports.length === 0) return `No file shows a port of ${to.title}. Add one to the request`
   if (to.type === 'pod' && to.targetPort !== undefined)
     return `No file shows which port of its pods ${to.title} forwards to`
-  const unlabeled = sides.flatMap(({ selectedEnd, peer }) => [selectedEnd, peer]).find(isWorkloadWithoutLabels)
+  const ends = sides.flatMap(({ selectedEnd, peer }) => [selectedEnd, peer])
+  const unlabeled = ends.find(isWorkloadWithoutLabels)
   if (unlabeled) return `The pods of ${unlabeled.title} have no labels. Add a label, so that a policy can select them`
+  const unselectable = ends.find(hasOnlyVersionLabels)
+  if (unselectable)
+    return `The labels of ${unselectable.title} change with each release or run. Add a label that stays the same`
+  const unnamed = sides.find(({ selectedEnd }) => isInMadeUpNamespace(selectedEnd))?.selectedEnd
+  if (unnamed) return `The rule belongs in the namespace of ${unnamed.title}, which no file has. Name that namespace`
+  if (sides.some(hasPeerInMadeUpNamespace))
+    return `The namespace "${OTHER}" stands for one that no file has. Name a namespace, or give its labels, as in "(team=web)/*"`
   if (sides.some(lacksPeerNamespace)) return 'The files do not name the namespace of one end. Add it to the request'
   return undefined
 }
 
 const isWorkloadWithoutLabels = (end: Endpoint): boolean =>
   end.type === 'pod' && end.workload?.labels.size === 0 && !end.hostNetwork
+
+const hasOnlyVersionLabels = (end: Endpoint): boolean =>
+  end.type === 'pod' && end.labels.size > 0 && stableLabels(end).size === 0 && !end.hostNetwork
+
+const hasPeerInMadeUpNamespace = ({ peer }: DenyingSide): boolean =>
+  peer.type === 'pod' && isInMadeUpNamespace(peer) && !findLabelsOfUnnamedNamespace(peer)
+
+/** The files can have a real namespace with that name. */
+const isInMadeUpNamespace = ({ namespace, workload }: PodEndpoint): boolean => namespace === OTHER && !workload
 
 function lacksPeerNamespace({ selectedEnd, peer, isPeerNamespaceGiven }: DenyingSide): boolean {
   if (peer.type === 'address') return false

@@ -1,11 +1,14 @@
 /** Builds selectors that match one end of a connection, and as few other pods as the labels permit. */
+
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import { isControllerLabel } from '../../../cluster/pod-labels.ts'
 import type { Workload } from '../../../cluster/workload.ts'
 import { formatIp, type IpAddress } from '../../../kubernetes/ip.ts'
+import { NAMESPACE_NAME_LABEL } from '../../../kubernetes/names.ts'
 import type { Labels } from '../../../objects/selectors.ts'
 import { createReader } from '../../../objects/struct-reader.ts'
 import { DNS_LABELS } from '../evaluate/dns-pod.ts'
-import type { Endpoint, PodEndpoint } from '../evaluate/endpoint.ts'
+import { type Endpoint, findLabelsOfUnnamedNamespace, type PodEndpoint } from '../evaluate/endpoint.ts'
 
 export const hasAllLabels = (labels: Labels, wanted: Labels): boolean =>
   [...wanted].every(([key, value]) => labels.get(key) === value)
@@ -27,7 +30,8 @@ export function stableLabels(pod: PodEndpoint): Labels {
   if (labels === DNS_LABELS) return new Map([...labels].slice(0, 1))
   if (!workload || !isWholeWorkload(pod)) return withoutVersions(labels)
   const selector = createReader(workload.object.root, []).struct('spec')?.struct('selector')?.textMap('matchLabels')
-  return selector && selector.size > 0 && hasAllLabels(labels, selector) ? selector : new Map([...labels].slice(0, 1))
+  const selectorLabels = withoutVersions(selector && hasAllLabels(labels, selector) ? selector : new Map())
+  return selectorLabels.size > 0 ? selectorLabels : new Map([...withoutVersions(labels)].slice(0, 1))
 }
 
 /** Kubernetes and Helm labels whose values change with each release or run. Flow logs include them. */
@@ -35,10 +39,7 @@ const VERSION_KEYS = ['app.kubernetes.io/version', 'helm.sh/chart', 'job-name', 
 
 export const hasVersionLabel = (labels: Labels): boolean => VERSION_KEYS.some(key => labels.has(key))
 
-function withoutVersions(labels: Labels): Labels {
-  const stable = new Map([...labels].filter(([key]) => !VERSION_KEYS.includes(key)))
-  return stable.size > 0 ? stable : labels
-}
+const withoutVersions = (labels: Labels): Labels => new Map([...labels].filter(([key]) => !VERSION_KEYS.includes(key)))
 
 /** Checks whether only the pods' namespace is known, because the request has a name that is in no file. */
 export const lacksLabels = (end: Endpoint): boolean => end.type === 'pod' && end.unknown && end.labels.size === 0
@@ -59,10 +60,12 @@ export function choosePodLabels(pod: PodEndpoint, cluster: ManifestCluster, requ
   const isSelected = (workload: Workload) =>
     hasAllLabels(workload.labels, labels) && !absentKeys.some(key => workload.labels.has(key))
   const neighbors = isWholeWorkload(pod) ? cluster.workloadsIn(pod.namespace) : []
+  // A controller's labels have the name of a release or a run, and no template shows them.
+  const ownLabels = [...withoutVersions(pod.labels)].filter(([key]) => !isControllerLabel(key))
   for (const neighbor of neighbors) {
     if (neighbor === pod.workload || !isSelected(neighbor)) continue
-    const differingLabel = [...pod.labels].find(([key, value]) => neighbor.labels.get(key) !== value)
-    const foreignKey = [...neighbor.labels.keys()].find(key => !pod.labels.has(key))
+    const differingLabel = ownLabels.find(([key, value]) => neighbor.labels.get(key) !== value)
+    const foreignKey = [...withoutVersions(neighbor.labels).keys()].find(key => !pod.labels.has(key))
     if (differingLabel) labels.set(...differingLabel)
     else if (foreignKey !== undefined) absentKeys.push(foreignKey)
   }
@@ -73,6 +76,10 @@ export const writePodSelector = ({ labels, absentKeys }: PodChoice) => ({
   ...(labels.size > 0 && { matchLabels: Object.fromEntries(labels) }),
   ...(absentKeys.length > 0 && { matchExpressions: absentKeys.map(key => ({ key, operator: 'DoesNotExist' })) }),
 })
+
+/** The labels that select the namespace of these pods: its name, or the labels that the request gives instead. */
+export const chooseNamespaceLabels = (pod: PodEndpoint): Record<string, string> =>
+  findLabelsOfUnnamedNamespace(pod) ?? { [NAMESPACE_NAME_LABEL]: pod.namespace }
 
 /** The range that contains only this address. */
 export const writeSingleAddressCidr = (ip: IpAddress): string => `${formatIp(ip)}/${ip.family === 4 ? 32 : 128}`

@@ -1,6 +1,6 @@
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
-import { NAMESPACE_NAME_LABEL } from '../../../cluster/read-namespace.ts'
 import type { Caller, Route, Workload } from '../../../cluster/workload.ts'
+import { NAMESPACE_NAME_LABEL } from '../../../kubernetes/names.ts'
 import { type LabelSelector, selectsAll } from '../../../objects/selectors.ts'
 import { createPodEndpoint } from '../evaluate/endpoint.ts'
 import type { PodLookup } from '../evaluate/lookup.ts'

@@ -1,7 +1,8 @@
 import { memoizeByObject } from '../../../base/memoize.ts'
-import { NAMESPACE_NAME_LABEL, selectsAllNamespaces, withNameLabel } from '../../../cluster/read-namespace.ts'
+import { selectsAllNamespaces, withNameLabel } from '../../../cluster/read-namespace.ts'
 import { type Cidr, parseCidr } from '../../../kubernetes/cidr.ts'
 import { containsCidr, createCidrSet } from '../../../kubernetes/cidr-set.ts'
+import { NAMESPACE_NAME_LABEL } from '../../../kubernetes/names.ts'
 import {
   type LabelSelector,
   type Labels,

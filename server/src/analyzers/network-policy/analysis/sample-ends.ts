@@ -1,8 +1,9 @@
 /** Synthetic endpoints with which lint rules query the evaluator about admin and Cilium policies. */
+
 import { memoizeByObject } from '../../../base/memoize.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
-import { NAMESPACE_NAME_LABEL } from '../../../cluster/read-namespace.ts'
 import { type IpAddress, parseIp } from '../../../kubernetes/ip.ts'
+import { NAMESPACE_NAME_LABEL } from '../../../kubernetes/names.ts'
 import { createPodEndpoint, type Endpoint, type PodEndpoint } from '../evaluate/endpoint.ts'
 import { parseIpBlock } from '../evaluate/peer.ts'
 import type { IPBlock, Peer } from '../model/model.ts'

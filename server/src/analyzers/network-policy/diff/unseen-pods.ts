@@ -1,6 +1,7 @@
 /** Creates placeholders for pods that are in no file, inferred from selectors and namespaces. */
+
 import { distinctBy } from '../../../base/distinct-by.ts'
-import { NAMESPACE_NAME_LABEL } from '../../../cluster/read-namespace.ts'
+import { NAMESPACE_NAME_LABEL } from '../../../kubernetes/names.ts'
 import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
 import { holdsAsWritten } from '../../contract/truth.ts'
 import { formatNamespaceName } from '../../shared/quoting.ts'

@@ -16,6 +16,7 @@ import { isolatesDirection } from '../model/defaults.ts'
 import { actionOfRule, type Direction, type NetworkPolicyRule, rulesForDirection } from '../model/model.ts'
 import { DIRECTIONS } from '../model/parts.ts'
 import {
+  canBeDestination,
   isPeerEnd,
   listRequestEnds,
   parseRequestEnd,
@@ -133,7 +134,8 @@ function findPeerEnds(rule: NetworkPolicyRule, { indexed, selected, ends }: Subj
   const { peers, direction, ports } = rule
   const { endpoint } = selected
   const hasReplicas = endpoint.type === 'pod' && endpoint.podName === undefined
-  const canBePeer = (end: RequestEnd) => end !== selected && (direction === 'Egress' || !isHostName(end.endpoint))
+  const canBePeer = (end: RequestEnd) =>
+    end !== selected && (direction === 'Egress' ? canBeDestination(end) : !isHostName(end.endpoint))
   const candidates = [...ends.filter(canBePeer), ...(hasReplicas ? [selected] : [])]
   // The cluster's DNS is a poor example for a rule that allows other ports in a whole namespace.
   if (!ports.some(({ port }) => port === DNS_PORT)) candidates.sort((a, b) => Number(isDns(a)) - Number(isDns(b)))

@@ -8,13 +8,14 @@ import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import type { Labels } from '../../../objects/selectors.ts'
 import { ANY_POD, formatEnd, parseConnectionEnd } from '../../../request/line/connection.ts'
-import { WELL_KNOWN_ENDS } from '../../../request/line/well-known-ends.ts'
+import { NODE, WELL_KNOWN_ENDS } from '../../../request/line/well-known-ends.ts'
 import { displayText, hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { CheckContext } from '../../contract/context.ts'
 import type { RequestValue } from '../../contract/editing.ts'
 import { holdsAsWritten } from '../../contract/truth.ts'
 import type { Endpoint } from '../evaluate/endpoint.ts'
 import { formatByNameLabel } from '../evaluate/endpoint.ts'
+import { OWN_NODE } from '../evaluate/named-ends.ts'
 import { matchPeer } from '../evaluate/peer.ts'
 import { type IndexedPolicy, indexPolicies, namespacesWithPolicies, policiesByNamespace } from '../evaluate/policies.ts'
 import { readNetworkPolicyObject } from '../evaluate/policy-of.ts'
@@ -29,6 +30,9 @@ export interface RequestEnd extends RequestValue {
   type: 'workload' | 'selected' | 'named' | 'fixed' | 'namespace'
   endpoint: Endpoint
 }
+
+/** The lists only offer a pod's node as a source, because a destination can be any node. */
+export const canBeDestination = ({ text }: RequestValue): boolean => text !== NODE
 
 /** Lists the known ends that a request can name, the most specific first. */
 export function listRequestEnds(policies: readonly IndexedPolicy[], cluster: ManifestCluster): RequestEnd[] {
@@ -81,18 +85,23 @@ function toPodsEnd(
   return createEnd({ ...origin, text, label: `Any other pod in ${namespace}` }, cluster)
 }
 
-/** Returns nothing if known pods match the selector, because they are better examples. */
+/**
+ * Returns nothing if known pods match the selector, because they are better examples. If no known namespace matches it,
+ * the end gives the namespace by its labels.
+ */
 function toPlaceholderEnd(placeholder: Placeholder, namespaces: string[], cluster: ManifestCluster): RequestEnd[] {
   const { pod, selector, knownPods } = placeholder
   if (!selector?.indexed || knownPods.length > 0) return []
   const { role, indexed, rule } = selector
   const isSelectedIn = (namespace: string) =>
     matchesSelector(selector, { ...pod, namespace, namespaceLabels: cluster.namespaceLabels(namespace) })
-  // A request cannot give the labels of a namespace. A policy still needs an end for its own pods.
-  const namespace = pod.namespace || namespaces.find(isSelectedIn) || (role === 'selected' && 'default')
-  if (!namespace) return []
   const detail = rule ? formatRuleName(rule, indexed) : `${ROLE_WORDS[role]} ${formatPolicyName(indexed)}`
-  return toPodsEnd({ ...pod, namespace }, { type: role === 'selected' ? role : 'named', detail }, cluster)
+  const origin = { type: role === 'selected' ? role : 'named', detail } as const
+  const namespace = (pod.namespace ? [pod.namespace] : namespaces).find(isSelectedIn)
+  if (namespace !== undefined) return toPodsEnd({ ...pod, namespace }, origin, cluster)
+  const pods = pod.labels.size > 0 ? { podLabels: Object.fromEntries(pod.labels) } : { podName: ANY_POD }
+  const text = formatEnd({ ...pods, namespaceLabels: Object.fromEntries(pod.namespaceLabels) })
+  return createEnd({ ...origin, text }, cluster)
 }
 
 const ROLE_WORDS: Partial<Record<SelectorInUse['role'], string>> = { selected: 'selected by', excluded: 'excluded by' }
@@ -110,7 +119,8 @@ function listWellKnownEnds(cluster: ManifestCluster): RequestEnd[] {
     if (label === undefined || (takenNames.has(podName) && namespace === undefined)) return []
     const text = formatEnd(takenNames.has(podName) ? { namespace, podName } : end)
     const changes = listensOn && { sets: { port: `${listensOn.protocol} ${listensOn.port}` } }
-    return [{ type: 'fixed', text, label, ...changes, endpoint: resolveRequestEnd({ namespace, ...end }, cluster) }]
+    const endpoint = podName === NODE ? OWN_NODE : resolveRequestEnd({ namespace, ...end }, cluster)
+    return [{ type: 'fixed', text, label, ...changes, endpoint }]
   })
 }
 

@@ -17,6 +17,7 @@ import { listServicesOfPod } from '../explain/service-port.ts'
 import type { NetworkPolicyRule } from '../model/model.ts'
 import { allPolicyRules } from '../model/parts.ts'
 import {
+  canBeDestination,
   clusterOfContext,
   formatRuleName,
   isPeerEnd,
@@ -32,7 +33,7 @@ export const listConnectionValues: Editing['requestValues'] = ({ field, request,
   if (field === 'port') return listPortValues(request, object, context)
   const ends = listEndValues(object, context)
   // Only a destination has a usual port.
-  return field === 'to' ? ends.map(withPortNote) : ends.map(({ sets, ...end }) => end)
+  return field === 'to' ? ends.filter(canBeDestination).map(withPortNote) : ends.map(({ sets, ...end }) => end)
 }
 
 const withPortNote = (end: RequestValue): RequestValue =>

@@ -1,6 +1,6 @@
 import { escapeMarkdown, joinParagraphs } from '../../../base/markdown.ts'
 import { capitalize } from '../../../base/wording.ts'
-import { NAMESPACE_NAME_LABEL } from '../../../cluster/read-namespace.ts'
+import { NAMESPACE_NAME_LABEL } from '../../../kubernetes/names.ts'
 import type { LabelSelector, SelectorRequirement } from '../../../objects/selectors.ts'
 import type { Path } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'

@@ -1,7 +1,10 @@
 import type { ContainerPort, Workload } from '../../../cluster/workload.ts'
 import type { IpAddress } from '../../../kubernetes/ip.ts'
+import { NAMESPACE_NAME_LABEL } from '../../../kubernetes/names.ts'
 import { FILES_NAMESPACE, formatNamespacedName } from '../../../objects/applied-to.ts'
 import type { Labels } from '../../../objects/selectors.ts'
+import { formatLabelSet } from '../../../request/line/connection.ts'
+import { OTHER } from '../../../request/model/normalize.ts'
 import { displayText } from '../../../yaml/placeholder.ts'
 import type { Labeled } from './selector.ts'
 
@@ -105,9 +108,24 @@ export function formatByNameLabel(namespace: string, labels: Labels): string | u
   return name && displayText(formatNamespacedName(namespace, name))
 }
 
+/** Returns the labels of a namespace that a request only gives by its labels, as in "(team=web)/*". */
+export function findLabelsOfUnnamedNamespace({
+  namespace,
+  namespaceLabels,
+}: PodEndpoint): Record<string, string> | undefined {
+  if (namespace !== OTHER || namespaceLabels.size < 2) return undefined
+  return Object.fromEntries([...namespaceLabels].filter(([key]) => key !== NAMESPACE_NAME_LABEL))
+}
+
+/** "namespace shop", "namespace (team=web)" */
+export function formatNamespaceOfPod(pod: PodEndpoint): string {
+  if (pod.namespace === FILES_NAMESPACE) return `the namespace of ${pod.title}`
+  const labels = findLabelsOfUnnamedNamespace(pod)
+  return `namespace ${labels ? formatLabelSet(labels) : displayText(pod.namespace)}`
+}
+
 export const labeledNamespaceOfPod = (pod: PodEndpoint): Labeled => ({
-  title:
-    pod.namespace === FILES_NAMESPACE ? `the namespace of ${pod.title}` : `namespace ${displayText(pod.namespace)}`,
+  title: formatNamespaceOfPod(pod),
   labels: pod.namespaceLabels,
   unknown: pod.isNamespaceUnknown ?? false,
   incomplete: pod.isNamespaceIncomplete ?? false,

@@ -1,5 +1,5 @@
 import { once } from '../../../base/memoize.ts'
-import { NAMESPACE_NAME_LABEL } from '../../../cluster/read-namespace.ts'
+import { NAMESPACE_NAME_LABEL } from '../../../kubernetes/names.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { type LabelSelector, type Labels, selectsLabels } from '../../../objects/selectors.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'

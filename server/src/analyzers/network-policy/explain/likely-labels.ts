@@ -6,7 +6,7 @@
 
 import type { Connection, End } from '../../../api/request.ts'
 import type { Labels } from '../../../objects/selectors.ts'
-import type { PodEndpoint } from '../evaluate/endpoint.ts'
+import { findLabelsOfUnnamedNamespace, type PodEndpoint } from '../evaluate/endpoint.ts'
 import type { IndexedPolicy } from '../evaluate/policies.ts'
 import { listPodsByLabelValue, listRequiredLabels } from '../evaluate/policy-places.ts'
 import type { Peer } from '../model/model.ts'
@@ -122,7 +122,12 @@ function readLabelsOfRule({ policies }: SideResult, selected: EndName, peerEnd: 
 
 function toLabeledEnd({ name, pod }: UnknownPod, labels: ExampleLabels): End {
   if ('podLabels' in labels)
-    return { namespace: pod.namespace, podName: name, podLabels: Object.fromEntries(labels.podLabels) }
+    return {
+      namespace: pod.namespace,
+      podName: name,
+      podLabels: Object.fromEntries(labels.podLabels),
+      namespaceLabels: findLabelsOfUnnamedNamespace(pod),
+    }
   return { namespace: name, podLabels: {}, namespaceLabels: Object.fromEntries(labels.namespaceLabels) }
 }
 

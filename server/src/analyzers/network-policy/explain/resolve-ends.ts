@@ -8,8 +8,8 @@ import { isLoopbackIp, parseIp } from '../../../kubernetes/ip.ts'
 import { FILES_NAMESPACE, formatNamespacedName } from '../../../objects/applied-to.ts'
 import { canDifferFromText } from '../../../objects/object.ts'
 import { type Labels, selectsLabels } from '../../../objects/selectors.ts'
-import { ANY_POD } from '../../../request/line/connection.ts'
-import { INTERNET, KUBELET } from '../../../request/line/well-known-ends.ts'
+import { ANY_POD, formatEnd } from '../../../request/line/connection.ts'
+import { INTERNET, KUBELET, NODE } from '../../../request/line/well-known-ends.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { isTunneled, TUNNEL } from '../evaluate/ambient-mesh.ts'
 import {
@@ -20,7 +20,13 @@ import {
   isUsualApiServiceIp,
 } from '../evaluate/api-server.ts'
 import { DNS_POD, isClusterDnsName } from '../evaluate/dns-pod.ts'
-import { type Endpoint, formatByNameLabel, isSameAddress, type PodEndpoint } from '../evaluate/endpoint.ts'
+import {
+  type Endpoint,
+  findLabelsOfUnnamedNamespace,
+  formatByNameLabel,
+  isSameAddress,
+  type PodEndpoint,
+} from '../evaluate/endpoint.ts'
 import { NODES, OWN_NODE } from '../evaluate/named-ends.ts'
 import { THE_INTERNET } from '../evaluate/public-addresses.ts'
 
@@ -65,6 +71,12 @@ export const resolveDestination = ({ to, port }: Connection, cluster: ManifestCl
  * source.
  */
 function endpointOf(end: End, cluster: ManifestCluster, port?: number): ResolvedEnd {
+  const resolved = resolveEnd(end, cluster, port)
+  const isUnnamedNamespace = resolved.end.type === 'pod' && findLabelsOfUnnamedNamespace(resolved.end) !== undefined
+  return isUnnamedNamespace ? { ...resolved, end: { ...resolved.end, title: formatEnd(end) } } : resolved
+}
+
+function resolveEnd(end: End, cluster: ManifestCluster, port: number | undefined): ResolvedEnd {
   if ('ip' in end && end.ip === INTERNET) return { end: THE_INTERNET }
   if ('ip' in end && end.entity) return { end: entityEndpoint(end.ip, end.entity) }
   if ('ip' in end) return addressEndpoint(end.ip, cluster, port)
@@ -102,11 +114,11 @@ function withNamespaceLabels(resolved: ResolvedEnd, labels: Record<string, strin
 }
 
 /**
- * Resolves a name that has no namespace: the kubelet or an external host. A kubelet only connects to the pods of its
+ * Resolves a name that has no namespace: a node, its kubelet, or an external host. A kubelet only connects to the pods of its
  * own node.
  */
 function hostEndpoint(name: string, isSource: boolean): Endpoint {
-  if (name === KUBELET) return { ...(isSource ? OWN_NODE : NODES), title: name }
+  if (name === KUBELET || name === NODE) return { ...(isSource ? OWN_NODE : NODES), title: name, requestName: name }
   return { type: 'address', title: name, ip: undefined, unknown: true, hostName: name }
 }
 

@@ -1,4 +1,4 @@
-import { NAMESPACE_NAME_LABEL } from '../../../cluster/read-namespace.ts'
+import { NAMESPACE_NAME_LABEL } from '../../../kubernetes/names.ts'
 import type { Change, Json } from '../../../yaml/change.ts'
 import type { IPBlock } from './model.ts'
 

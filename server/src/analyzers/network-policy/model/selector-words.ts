@@ -1,5 +1,5 @@
 import { PHRASES_LIMIT, shortenList } from '../../../base/wording.ts'
-import { NAMESPACE_NAME_LABEL } from '../../../cluster/read-namespace.ts'
+import { NAMESPACE_NAME_LABEL } from '../../../kubernetes/names.ts'
 import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
 import type { LabelSelector, SelectorRequirement } from '../../../objects/selectors.ts'
 import { displayText, hasPlaceholder } from '../../../yaml/placeholder.ts'

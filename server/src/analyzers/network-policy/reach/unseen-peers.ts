@@ -1,4 +1,4 @@
-import { NAMESPACE_NAME_LABEL } from '../../../cluster/read-namespace.ts'
+import { NAMESPACE_NAME_LABEL } from '../../../kubernetes/names.ts'
 import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
 import type { LabelSelector } from '../../../objects/selectors.ts'
 import { displayText } from '../../../yaml/placeholder.ts'

@@ -1,5 +1,5 @@
-import { NAMESPACE_NAME_LABEL, selectsAllNamespaces } from '../../../cluster/read-namespace.ts'
-import { isDns1123Label } from '../../../kubernetes/names.ts'
+import { selectsAllNamespaces } from '../../../cluster/read-namespace.ts'
+import { isDns1123Label, NAMESPACE_NAME_LABEL } from '../../../kubernetes/names.ts'
 import { selectsAll } from '../../../objects/selectors.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atValue } from '../../../yaml/path.ts'

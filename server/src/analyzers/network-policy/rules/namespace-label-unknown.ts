@@ -1,5 +1,5 @@
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
-import { NAMESPACE_NAME_LABEL } from '../../../cluster/read-namespace.ts'
+import { NAMESPACE_NAME_LABEL } from '../../../kubernetes/names.ts'
 import type { LabelSelector } from '../../../objects/selectors.ts'
 import type { Change } from '../../../yaml/change.ts'
 import { atKey, atValue, type Place } from '../../../yaml/path.ts'

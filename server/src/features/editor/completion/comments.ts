@@ -1,4 +1,5 @@
 import type { Position, Range } from '../../../api/text.ts'
+import { ANSWER_WORDS } from '../../../config/expectations.ts'
 import { rulePages } from '../../../rules/index.ts'
 import { formatRuleMarkdown } from '../../../rules/markdown.ts'
 import type { FeatureOptions } from '../../../workspace/feature-options.ts'
@@ -9,7 +10,6 @@ import { rangeOfSpan } from '../../../yaml/lines.ts'
 import { offsetAt } from '../../../yaml/position.ts'
 import type { Comment, Span } from '../../../yaml/tree.ts'
 import { cannotBeDisabled } from '../../check/suppression/comment.ts'
-import { ANSWER_WORDS } from '../../query/comments/answer-words.ts'
 import { listRequestExamples } from '../request-examples.ts'
 import type { Completion } from './completion.ts'
 

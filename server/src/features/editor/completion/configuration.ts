@@ -1,11 +1,11 @@
 import type { Position } from '../../../api/text.ts'
+import { ANSWER_WORDS } from '../../../config/expectations.ts'
 import { settings } from '../../../config/settings.ts'
 import { TARGET_EXAMPLES } from '../../../config/targets.ts'
 import { parseRequest } from '../../../request/parse-request.ts'
 import type { FeatureOptions } from '../../../workspace/feature-options.ts'
 import type { StreamDocument } from '../../../yaml/document.ts'
 import { findAnsweringAnalyzers } from '../../query/answers.ts'
-import { ANSWER_WORDS } from '../../query/comments/answer-words.ts'
 import { listRequestExamples } from '../request-examples.ts'
 import type { Completion } from './completion.ts'
 

@@ -1,19 +1,25 @@
-import type { AnalyzerId, ExplanationDraft } from '../../../analyzers/contract/explanation.ts'
+import type { ExplanationDraft } from '../../../analyzers/contract/explanation.ts'
+import type { Explanation, VerdictWord } from '../../../api/explanation.ts'
 import { chooseVerdictWord } from '../verdict.ts'
 
-const ACCESS = ['allowed', 'denied', 'depends']
-
-/** The results that an `# expect:` comment can name, per analyzer. */
-export const ANSWER_WORDS: Readonly<Record<AnalyzerId, readonly string[]>> = {
-  'audit-policy': ['None', 'Metadata', 'Request', 'RequestResponse', 'depends'],
-  'network-policy': ACCESS,
-  rbac: ACCESS,
-  'csi-driver': ['mounted', 'not mounted', 'depends'],
-  'kube-apiserver': [],
+/** "not loaded" is not in `ANSWER_WORDS`, so an audit policy that kube-apiserver rejects meets no expectation. */
+const WORD_OF_VERDICT: Readonly<Record<Exclude<VerdictWord, 'Logged' | 'Not logged'>, string>> = {
+  Allowed: 'allowed',
+  Denied: 'denied',
+  Depends: 'depends',
+  'Does not load': 'not loaded',
+  'Can be mounted': 'mounted',
+  'Not mounted': 'not mounted',
 }
 
-/** Returns the entry of `ANSWER_WORDS` that describes an answer. */
-export function answerWord(answer: ExplanationDraft): string {
-  const { word } = chooseVerdictWord(answer)
-  return answer.kind === 'audit-policy' && word !== 'Depends' ? answer.outcome.level : word.toLowerCase()
+/** Returns the word with which an expectation states a verdict. For an audit policy, that is the level. */
+export function toExpectedWord({
+  word,
+  outcome,
+}: Pick<Explanation, 'word'> & Partial<Pick<Explanation, 'outcome'>>): string {
+  if (word !== 'Logged' && word !== 'Not logged') return WORD_OF_VERDICT[word]
+  return outcome && 'level' in outcome ? outcome.level : 'None'
 }
+
+export const answerWord = (answer: ExplanationDraft): string =>
+  toExpectedWord({ word: chooseVerdictWord(answer).word, outcome: answer.outcome })

@@ -91,6 +91,9 @@ export interface AnswerSummary {
   request: Request
 }
 
+/** It has no explanation if the files have no policy of its kind, so that Kubernetes' default applies. */
+export type Verdict = Omit<AnswerSummary, 'explanation'> & Partial<AnswerSummary>
+
 /**
  * Returns a comment's verdicts, one per answering analyzer and policy. For a command with several requests, the
  * deciding request is used.

@@ -28,18 +28,10 @@ export function findAnsweringPlaces(
 }
 
 /** Returns the matching rules or, for a denial, the policies that deny it or the rules that do not allow it. */
-export function findDecidingPlaces({ word, explanation: { kind, object, trace } }: AnswerSummary): ObjectPlace[] {
+function findDecidingPlaces({ word, explanation: { kind, object, trace } }: AnswerSummary): ObjectPlace[] {
   if (word !== 'denied') return placesOf(trace(), object, 'rule', 'match')
   return placesOf(trace(), object, kind === 'network-policy' ? 'policy' : 'rule', 'no-match')
 }
-
-/** Returns the rules that the reason of a denial names, such as the one that only lacks the port. */
-export const findNamedRules = (steps: readonly StepDraft[], parentObject: KubernetesObject): ObjectPlace[] =>
-  steps
-    .filter(({ result, denies }) => result === 'no-match' || denies)
-    .flatMap(({ role, decides, denies, at, object = parentObject, steps: childSteps = [] }) =>
-      role === 'rule' && (decides || denies) ? [findWrittenPlace(object, at)] : findNamedRules(childSteps, object),
-    )
 
 const isRule = ({ at }: Pick<StepDraft, 'at'>): boolean =>
   at.path.some(key => key === 'rules' || key === 'ingress' || key === 'egress')

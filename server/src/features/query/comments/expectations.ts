@@ -1,37 +1,37 @@
 import type { AnalyzerId } from '../../../analyzers/contract/explanation.ts'
-import type { Finding, RelatedPath } from '../../../analyzers/contract/finding.ts'
+import type { Finding } from '../../../analyzers/contract/finding.ts'
 import { quoteValue } from '../../../analyzers/shared/quoting.ts'
-import { formatTargetNames, titleOfTarget, withPeriod } from '../../../api/answer-notes.ts'
 import { INPUT_LIMITS } from '../../../base/limits.ts'
 import { once } from '../../../base/memoize.ts'
 import { mapTask, type Task } from '../../../base/task.ts'
 import { formatCount } from '../../../base/wording.ts'
-import type { Expectation, ExpectationPart } from '../../../config/expectations.ts'
+import { CONFIG_FILE } from '../../../config/config.ts'
+import {
+  ANSWER_WORDS,
+  type Expectation,
+  type ExpectationPart,
+  readsAsExpectation,
+} from '../../../config/expectations.ts'
 import { findNearestWord } from '../../../kubernetes/nearest.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
-import { formatRequestTitle } from '../../../request/line/format-request.ts'
-import { parseRequest } from '../../../request/parse-request.ts'
 import type { FeatureOptions } from '../../../workspace/feature-options.ts'
 import type { Snapshot } from '../../../workspace/snapshot/snapshot.ts'
 import type { ReadSettings, SupportedObject } from '../../../workspace/snapshot/supported-objects.ts'
 import type { StreamDocument } from '../../../yaml/document.ts'
-import { atKey } from '../../../yaml/path.ts'
 import type { SpanEdit } from '../../../yaml/span-edit.ts'
 import type { Span } from '../../../yaml/tree.ts'
 import { findAnsweringAnalyzers } from '../answers.ts'
-import { adviseOnGaps } from '../missing-sources.ts'
 import {
   type AnsweredRequests,
   type Answerer,
-  type AnswerSummary,
   createCommentAnswerer,
-  labelOfAnswer,
   summarizeAnswers,
+  type Verdict,
 } from './answer.ts'
-import { ANSWER_WORDS } from './answer-words.ts'
-import { findDecidingPlaces, findNamedRules } from './definition.ts'
+import { toExpectedWord } from './answer-words.ts'
 import { type CommentScope, findRequestComments, hasExpectations, policiesOfFile, type RequestComment } from './read.ts'
 import { describeTypo, describeVagueDenial } from './typos.ts'
+import { describeUnmetExpectation } from './unmet-message.ts'
 
 /** The findings for the comments in one text. Their spans are offsets in the document of `host`. */
 export interface ExpectationProblems {
@@ -49,7 +49,8 @@ export function* checkExpectations(
   documentPolicies: readonly SupportedObject[],
   options: FeatureOptions & ReadSettings,
 ): Task<ExpectationProblems[]> {
-  if (!hasExpectations(document.document)) return []
+  // `readConfig` reports such comments in a configuration.
+  if (!hasExpectations(document.document) || uri.split('/').at(-1) === CONFIG_FILE) return []
   const problems: ExpectationProblems[] = []
   let expectationCount = 0
   const scopes = listExpectationComments(uri, document, documentPolicies, options.snapshot)
@@ -60,6 +61,7 @@ export function* checkExpectations(
     const findings: Finding[] = []
     for (const comment of comments) {
       if (policies.length === 0) findings.push(invalidExpectation(comment.request, MISPLACED))
+      else if (comment.lacksKeyword) findings.push(reportMissingKeyword(comment))
       else if (comment.request.text === '') findings.push(invalidExpectation(comment.keyword, NO_REQUEST))
       else if (++expectationCount <= INPUT_LIMITS.requestComments)
         findings.push(...(yield* checkExpectation(comment, getAnswerer())))
@@ -90,6 +92,14 @@ export const listExpectationComments = (
     return { host, comments: expectations, objects: policies.length > 0 ? policies : policiesOfFile(uri, snapshot) }
   })
 
+const reportMissingKeyword = ({ keyword, request }: RequestComment): Finding => ({
+  ...invalidExpectation(
+    request,
+    'This expectation is never checked, because its comment does not start with "expect:".',
+  ),
+  fixes: [editFix('Start the comment with "expect:"', { span: keyword, newText: '# expect: ' })],
+})
+
 const NO_REQUEST = 'Add a request and its answer: "# expect: REQUEST => ANSWER".'
 
 const TOO_MANY = `This and the later expectations are not checked: the document has more than ${formatCount(INPUT_LIMITS.requestComments)}. Move some to other documents.`
@@ -101,8 +111,7 @@ const MISPLACED = 'This is not checked, because the file has no policy. Move the
  * be unrelated to Whichrule.
  */
 const isWellFormed = ({ request, expected }: RequestComment): boolean =>
-  Object.values(ANSWER_WORDS).some(words => words.includes(expected?.text ?? '')) &&
-  !('problem' in parseRequest(request.text))
+  readsAsExpectation(`${request.text} => ${expected?.text}`)
 
 /** Checks one "REQUEST => ANSWER". Returns a finding if it is invalid or the actual answer differs. */
 export function* checkExpectation(expectation: Expectation, ask: Answerer): Task<Finding[]> {
@@ -127,14 +136,24 @@ export function* checkExpectation(expectation: Expectation, ask: Answerer): Task
   const mistake = yield* describeMistake(answer, expected.text, comparable)
   if (mistake !== undefined) return [invalidExpectation(request, mistake)]
   if (!mismatch) return yield* reportDisabledApplications(expected, comparable)
-  const cause = (yield* findDisagreeingRow(expectation, mismatch, ask)) ?? mismatch
-  const finding = unmetExpectation({ ...expectation, expected }, mismatch, cause, answer.answers.length > 1)
-  const gap = cause.word === 'depends' ? cause.explanation?.gapCondition : undefined
-  if (!gap) return [finding]
-  const advice = adviseOnGaps(gap.gaps ?? [], (yield* answer.findNameScope()).rowTargets)
-  const where = mismatch.explanation?.table ? `In ${titleOfTarget(cause.explanation?.shown?.name ?? '')}, the` : 'The'
-  return [{ ...finding, message: `${where} answer depends on ${gap.reason}. ${advice}.` }]
+  const shown = (yield* findDisagreeingRow(expectation, mismatch, ask)) ?? mismatch
+  const failure = yield* describeUnmetExpectation({ ...expectation, expected }, shown, answer)
+  const acceptance = editFix('Accept the new answer', { span: expected, newText: mismatch.word })
+  return [
+    {
+      rule: 'expect/unmet',
+      severity: 'error',
+      ...failure,
+      at: { path: [], part: 'value', span: expected },
+      request: request.text,
+      target: expectation.target,
+      fixes: isDefiniteAnswer(mismatch) ? [acceptance] : [],
+    },
+  ]
 }
+
+/** No fix writes "depends", because that would stay met whatever the policies say. */
+const isDefiniteAnswer = ({ kind, word }: Verdict): boolean => word !== 'depends' && ANSWER_WORDS[kind].includes(word)
 
 /** Points out the applications that no list names, and that would break a met expectation if they were applied by hand. */
 function* reportDisabledApplications(expected: ExpectationPart, verdicts: readonly Verdict[]): Task<Finding[]> {
@@ -161,15 +180,12 @@ function* describeMistake(answer: AnsweredRequests, expected: string, verdicts: 
 
 /** If installations disagree, explains the first one that has another answer than the expected one, a definite one if possible. */
 function* findDisagreeingRow({ request, expected }: Expectation, { kind, explanation }: Verdict, ask: Answerer) {
-  const rows = explanation?.table?.filter(({ word }) => word.toLowerCase() !== expected?.text) ?? []
+  const rows = explanation?.table?.filter(row => toExpectedWord(row) !== expected?.text) ?? []
   const row = rows.find(({ word }) => word !== 'Depends') ?? rows[0]
   const answer = row && (yield* ask(request.text, row.targets[0]))
   if (!answer || 'problem' in answer) return undefined
-  const summary = summarizeAnswers(answer).find(summary => summary.kind === kind)
-  return summary && { ...summary, word: row.word.toLowerCase() }
+  return summarizeAnswers(answer).find(summary => summary.kind === kind)
 }
-
-type Verdict = Omit<AnswerSummary, 'explanation'> & Partial<AnswerSummary>
 
 /** Lists the verdicts. If the files have no policy at all, a connection is allowed. If they have no role, a request is denied. */
 function listVerdicts(answer: AnsweredRequests): Verdict[] {
@@ -198,7 +214,7 @@ function invalidAnswer({ request, expected }: Expectation, summaries: readonly V
   const validWords = [...new Set(summaries.flatMap(({ kind }) => ANSWER_WORDS[kind]))]
   const validWordsText = `${validWords.slice(0, -1).join(', ')} or ${validWords.at(-1)}`
   if (!expected?.text) {
-    const answer = `=> ${currentAnswer.word === 'depends' ? validWords[0] : currentAnswer.word}`
+    const answer = `=> ${isDefiniteAnswer(currentAnswer) ? currentAnswer.word : validWords[0]}`
     const span = { start: request.end, end: expected?.end ?? request.end }
     return {
       ...invalidExpectation(request, `Add the expected answer, such as "${answer}": ${validWordsText}.`),
@@ -206,7 +222,7 @@ function invalidAnswer({ request, expected }: Expectation, summaries: readonly V
     }
   }
   const word =
-    findNearestWord(expected.text, validWords) ?? (currentAnswer.word === 'depends' ? undefined : currentAnswer.word)
+    findNearestWord(expected.text, validWords) ?? (isDefiniteAnswer(currentAnswer) ? currentAnswer.word : undefined)
   return {
     ...invalidExpectation(expected, `${quoteValue(expected.text)} is not a possible answer. Use ${validWordsText}.`),
     fixes: word === undefined ? [] : [editFix(`Change to "${word}"`, { span: expected, newText: word })],
@@ -214,44 +230,3 @@ function invalidAnswer({ request, expected }: Expectation, summaries: readonly V
 }
 
 const editFix = (title: string, edit: SpanEdit) => ({ title, changes: [], edits: [edit] })
-
-/**
- * Creates the finding for an unmet expectation. For a kubectl command with several requests, the message names the
- * deciding request.
- */
-function unmetExpectation(
-  { request: { text }, expected, target }: Expectation & { expected: ExpectationPart },
-  verdict: Verdict,
-  { explanation, ...cause }: Verdict,
-  isCommand: boolean,
-): Finding {
-  const where = target === undefined ? '' : ` in ${target}`
-  const about = isCommand ? ` to ${quoteValue(formatRequestTitle(verdict.request))}` : ''
-  return {
-    rule: 'expect/unmet',
-    severity: 'error',
-    message: `Expected "${expected.text}"${where}, but the answer${about} is ${describeVerdict(verdict)}.`,
-    at: { path: [], part: 'value', span: expected },
-    related: explanation && linkToReason({ ...cause, explanation }),
-    request: text,
-    target,
-    // "depends" would stay met whatever the policies say.
-    fixes:
-      verdict.word === 'depends' ? [] : [editFix('Accept the new answer', { span: expected, newText: verdict.word })],
-  }
-}
-
-function describeVerdict({ word, explanation }: Verdict): string {
-  if (!explanation) return `"${word} · no policy applies"`
-  const rows = explanation.table?.map(({ verdict, targets }) => `"${verdict}" in ${formatTargetNames(targets)}`)
-  return rows?.join(', and ') ?? `"${labelOfAnswer(explanation)}"`
-}
-
-/** Gives the reason at the deciding rule. If no audit rule matches, the policy itself decides. */
-function linkToReason(summary: AnswerSummary): RelatedPath[] | undefined {
-  const { kind, object, reason, trace } = summary.explanation
-  const wholePolicy = kind === 'audit-policy' ? { object, at: atKey([...object.path, 'rules']) } : undefined
-  const namedRules = summary.word === 'denied' ? findNamedRules(trace(), object) : []
-  const [place = wholePolicy] = [...namedRules, ...findDecidingPlaces(summary)]
-  return place && [{ ...place, message: withPeriod(reason().text) }]
-}

@@ -41,7 +41,7 @@ export function* answerComments(
     const getAnswerer = once(() => createCommentAnswerer(answeringPolicies, { uri, document }, options))
     for (const comment of comments) {
       const position = host.toRange(comment.expected ?? comment.request).end
-      if (comment.request.text === '' || !includesPosition(position)) continue
+      if (comment.request.text === '' || comment.lacksKeyword || !includesPosition(position)) continue
       if (answeredComments.length >= maxComments) return [...answeredComments, { position, label: TOO_MANY }]
       answeredComments.push({ position, ...hintFor(comment, yield* getAnswerer()(comment.request.text)) })
       yield

@@ -3,6 +3,7 @@
 import { memoizeByObject } from '../../../base/memoize.ts'
 import { isAccessRole } from '../../../cluster/access.ts'
 import { destinationOf } from '../../../cluster/gap.ts'
+import { CILIUM_NAMESPACE_LABEL_PREFIX } from '../../../kubernetes/names.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { createReader } from '../../../objects/struct-reader.ts'
 import { getClusterPart } from '../../../workspace/snapshot/cluster.ts'
@@ -10,6 +11,8 @@ import { listDeclaredParticipants } from '../../../workspace/snapshot/declared-p
 import { listNetworkPolicies } from '../../../workspace/target-selection/policies.ts'
 import { readObjectName } from '../../../workspace/targets/resource.ts'
 import { appliedObjects, type Target } from '../../../workspace/targets/target.ts'
+import { fieldOf } from '../../../yaml/fields.ts'
+import type { Node } from '../../../yaml/tree.ts'
 import { listMappings } from '../../../yaml/walk.ts'
 
 export type Label = readonly [key: string, value: string]
@@ -17,14 +20,35 @@ export type Label = readonly [key: string, value: string]
 /** The labels by which Kubernetes and Cilium select a namespace by its name. */
 const NAMESPACE_KEYS = ['kubernetes.io/metadata.name', 'io.kubernetes.pod.namespace']
 
+/** The fields with which a NetworkPolicy and an admin policy select namespaces. */
+const NAMESPACE_SELECTOR_FIELDS = ['namespaceSelector', 'namespaces']
+
 /** The labels of workloads, and those that Services and network policies select. */
 export const listKnownLabels = memoizeByObject((target: Target): Label[] => [
   ...listDeclaredParticipants(target).flatMap(({ labels = [], selector = [] }) => [...labels, ...selector]),
-  ...listNetworkPolicies(target).flatMap(policy => policy.memo(readSelectedLabels)),
+  ...listNetworkPolicies(target).flatMap(policy => policy.memo(readLabelsOfPolicy)),
 ])
 
-/** Reads all label selectors of a policy. Cilium's keys can start with their source, such as "k8s:". */
-function readSelectedLabels({ root }: KubernetesObject): Label[] {
+/** The labels of Namespaces, and those by which network policies select namespaces. */
+export const listKnownNamespaceLabels = (target: Target): Label[] => [
+  ...appliedObjects(target).flatMap(object => getClusterPart(object).namespaces.flatMap(({ labels }) => [...labels])),
+  ...listNetworkPolicies(target).flatMap(policy => policy.memo(readNamespaceLabelsOfPolicy)),
+]
+
+const readLabelsOfPolicy = ({ root }: KubernetesObject): Label[] => readSelectedLabels(root)
+
+function readNamespaceLabelsOfPolicy({ root }: KubernetesObject): Label[] {
+  const namespaceSelectors = listMappings(root).flatMap(mapping =>
+    NAMESPACE_SELECTOR_FIELDS.flatMap(field => fieldOf(mapping, field)?.value ?? []),
+  )
+  const ofCilium = readSelectedLabels(root).flatMap(([key, value]): Label[] =>
+    key.startsWith(CILIUM_NAMESPACE_LABEL_PREFIX) ? [[key.slice(CILIUM_NAMESPACE_LABEL_PREFIX.length), value]] : [],
+  )
+  return [...namespaceSelectors.flatMap(readSelectedLabels), ...ofCilium]
+}
+
+/** Reads all label selectors below a node. Cilium's keys can start with their source, such as "k8s:". */
+function readSelectedLabels(root: Node): Label[] {
   const labels = listMappings(root).flatMap((mapping): Label[] => {
     const reader = createReader(mapping, [])
     const ofExpression = reader.texts('values').map((value): Label => [reader.text('key'), value])

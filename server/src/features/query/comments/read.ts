@@ -1,5 +1,5 @@
 import { groupBy } from '../../../base/group-by.ts'
-import type { Expectation, ExpectationPart } from '../../../config/expectations.ts'
+import { type Expectation, type ExpectationPart, findRequestInComment } from '../../../config/expectations.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { createTextObject } from '../../../objects/text-object.ts'
 import type { Snapshot } from '../../../workspace/snapshot/snapshot.ts'
@@ -11,18 +11,15 @@ import type { Comment } from '../../../yaml/tree.ts'
 export interface RequestComment extends Expectation {
   /** "explain" or "expect" */
   keyword: ExpectationPart
+  /** The comment reads as an expectation, but lacks "expect:". The span of `keyword` is then all that precedes the request. */
+  lacksKeyword?: true
 }
 
 /** Checks with a quick text search whether a document may have "expect" comments. Most documents have none. */
 export const hasExpectations = ({ text }: Pick<YamlDocument, 'text'>): boolean =>
-  text.includes('expect:') || (text.includes('=>') && /expect/i.test(text))
+  text.includes('expect:') || (text.includes('=>') && /#.*=>/.test(text))
 
 const KEYWORD = /^(#[#\s]*)(explain|expect):/
-/**
- * Matches variants such as "# Expected : REQUEST => ANSWER". If these were ignored, users would rely on a test that
- * never runs.
- */
-const MISSPELLED_EXPECT = /^(#[#\s]*)(expect)(?:s|ed)?\s*:(?=.*=>)/i
 
 /**
  * Request comments and the policies that answer them: the policies in the same text, or else the policies embedded in
@@ -70,21 +67,29 @@ export function findRequestComments(
  * Parses "# explain: REQUEST" or "# expect: REQUEST => ANSWER" into parts with offsets. Returns [] for other comments.
  */
 function readComment(comment: Comment): RequestComment[] {
-  const { text } = comment
-  const [head = '', marks = '', word = ''] = KEYWORD.exec(text) ?? MISSPELLED_EXPECT.exec(text) ?? []
-  if (word === '') return []
-  const keyword = word.toLowerCase()
-  const part = (from: number, to: number): ExpectationPart => {
-    const inside = text.slice(from, to)
-    const start = comment.start + from + (inside.length - inside.trimStart().length)
-    return { text: inside.trim(), start, end: start + inside.trim().length }
+  const [head = '', marks = '', keyword = ''] = KEYWORD.exec(comment.text) ?? []
+  const requestStart = keyword === 'expect' ? undefined : findRequestInComment(comment.text)
+  if (requestStart !== undefined) {
+    const start = { text: 'expect', start: comment.start, end: comment.start + requestStart }
+    return [{ keyword: start, ...splitAtArrow(comment, requestStart), lacksKeyword: true }]
   }
-  const arrow = keyword === 'expect' ? text.indexOf('=>', head.length) : -1
-  return [
-    {
-      keyword: { ...part(marks.length, marks.length + word.length), text: keyword },
-      request: part(head.length, arrow < 0 ? text.length : arrow),
-      expected: arrow < 0 ? undefined : part(arrow + 2, text.length),
-    },
-  ]
+  if (keyword === '') return []
+  const parts =
+    keyword === 'expect'
+      ? splitAtArrow(comment, head.length)
+      : { request: partOf(comment, head.length), expected: undefined }
+  return [{ keyword: partOf(comment, marks.length, marks.length + keyword.length), ...parts }]
+}
+
+function splitAtArrow(comment: Comment, requestStart: number): Expectation {
+  const arrow = comment.text.indexOf('=>', requestStart)
+  if (arrow < 0) return { request: partOf(comment, requestStart), expected: undefined }
+  return { request: partOf(comment, requestStart, arrow), expected: partOf(comment, arrow + 2) }
+}
+
+/** Returns the text between two offsets of a comment, without the spaces around it. */
+function partOf(comment: Comment, from: number, to?: number): ExpectationPart {
+  const inside = comment.text.slice(from, to)
+  const start = comment.start + from + (inside.length - inside.trimStart().length)
+  return { text: inside.trim(), start, end: start + inside.trim().length }
 }

@@ -15,6 +15,7 @@ import { supportedObjects } from '../../../workspace/snapshot/supported-objects.
 import type { StreamDocument } from '../../../yaml/document.ts'
 import { toHostFileEdits } from '../../../yaml/embedded/embedded.ts'
 import { type Answerer, createAnswerer, createCommentAnswerer, summarizeAnswers } from './answer.ts'
+import { toExpectedWord } from './answer-words.ts'
 import { checkExpectation } from './expectations.ts'
 import { findRequestComments } from './read.ts'
 
@@ -59,7 +60,7 @@ export function* proposeExpectation(
   options: CheckOptions & { target?: string | undefined },
 ): Task<string | undefined> {
   if (shown.word === 'Depends') return undefined
-  const word = 'level' in shown.outcome ? shown.outcome.level : shown.word.toLowerCase()
+  const word = toExpectedWord(shown)
   const line = writeExpectedRequest(text, word, { ...options, snapshot })
   return (yield* isMet(line, word, createAnswerer(snapshot, options))) ? `${line} => ${word}` : undefined
 }
@@ -72,7 +73,7 @@ function writeExpectedRequest(
 ): string {
   const parsed = parseRequest(text, snapshot && getRequestFiles(snapshot), namespace, kubernetesVersion)
   const [request, ...others] = 'requests' in parsed ? parsed.requests : []
-  const line = text.replaceAll(/\s+/g, ' ').trim()
+  const line = text.replaceAll(/\s+/g, ' ').replace('→', '->').trim()
   if (!request || others.length > 0 || ('verb' in request && (request.actingAs || request.sentAs))) return line
   const expectedRequest = word === 'allowed' || word === 'denied' ? withOther(request) : request
   const [fields, writtenFields] = [expectedRequest, request].map(each => readRequestFields(each, text))
@@ -87,7 +88,9 @@ function withOther(request: Request): Request {
 
 /** "shop/*" would become "depends" as soon as a rule admits any label. */
 const withOtherLabel = (end: End): End =>
-  'podName' in end && isAnyPod(end) ? { namespace: end.namespace, podLabels: { app: OTHER } } : end
+  'podName' in end && isAnyPod(end)
+    ? { namespace: end.namespace, namespaceLabels: end.namespaceLabels, podLabels: { app: OTHER } }
+    : end
 
 function* isMet(line: string, word: string, ask: Answerer): Task<boolean> {
   const toPart = (text: string) => ({ text, start: 0, end: text.length })

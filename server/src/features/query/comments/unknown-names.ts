@@ -12,7 +12,7 @@ import { findNearestBy, findNearestWord } from '../../../kubernetes/nearest.ts'
 import { findSimilarlyNamed } from '../../../kubernetes/similar-name.ts'
 import { findWellKnownGroup, findWellKnownUser } from '../../../kubernetes/well-known.ts'
 import { ANY_POD } from '../../../request/line/connection.ts'
-import { WELL_KNOWN_ENDS } from '../../../request/line/well-known-ends.ts'
+import { isWellKnownName } from '../../../request/line/well-known-ends.ts'
 import { ANY_NAMESPACE, OTHER, toApiRequest, toAuthorizationAttributes } from '../../../request/model/normalize.ts'
 import { DEFAULT_USER } from '../../../request/model/user.ts'
 import { describeGap, summarizeGaps } from '../../../workspace/answers/gaps.ts'
@@ -27,7 +27,7 @@ import { readObjectName } from '../../../workspace/targets/resource.ts'
 import { appliedObjects, type Target } from '../../../workspace/targets/target.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { findAnsweringAnalyzers } from '../answers.ts'
-import { type Label, listKnownLabels, listKnownNamespaces } from './known-names.ts'
+import { type Label, listKnownLabels, listKnownNamespaceLabels, listKnownNamespaces } from './known-names.ts'
 
 export interface UnknownName {
   /** "service account shop/wbe" */
@@ -126,9 +126,9 @@ function findUnknownGroup(group: string, scope: NameScope): UnknownName | undefi
 /** Checks one end of a connection, or the pod of a mount. */
 export function findUnknownPods(pods: Participant, scope: NameScope): UnknownName | undefined {
   const { namespace, name } = pods
-  if (name === undefined || name === ANY_POD || name === OTHER) return findUnknownLabels(pods, scope)
-  const wellKnown = WELL_KNOWN_ENDS.get(name)
-  const needsNoFile = namespace === undefined ? wellKnown || name.includes('.') : namespace === wellKnown?.namespace
+  if (name === undefined || name === ANY_POD || name === OTHER)
+    return findUnknownNamespaceLabel(pods, scope) ?? findUnknownLabels(pods, scope)
+  const needsNoFile = isWellKnownName(pods) || (namespace === undefined && name.includes('.'))
   const unknownWorkload = needsNoFile ? undefined : findUnknownParticipant('workload', pods, scope)
   return unknownWorkload && { ...unknownWorkload, deliberateForm: formatName({ namespace, name: `(app=${OTHER})` }) }
 }
@@ -137,17 +137,34 @@ export function findUnknownPods(pods: Participant, scope: NameScope): UnknownNam
 function findUnknownLabels({ namespace, labels = {} }: Participant, scope: NameScope): UnknownName | undefined {
   const knownLabels = scope.targets.flatMap(listKnownLabels)
   const givenLabels = Object.entries(labels).filter(([, value]) => value !== OTHER)
-  const newLabels = givenLabels.filter(label => !knownLabels.some(known => formatLabel(known) === formatLabel(label)))
+  const newLabels = givenLabels.filter(label => !includesLabel(knownLabels, label))
+  const misspelledLabel = findMisspelledLabel(newLabels, knownLabels)
+  if (misspelledLabel) return misspelledLabel
+  const isFromElsewhere = newLabels.length > 0 && newLabels.length === givenLabels.length
+  const unknownNamespace = isFromElsewhere ? undefined : findUnknownNamespace(namespace, scope)
+  const labelsText = Object.entries(labels).map(formatLabel).join(',')
+  return unknownNamespace && { ...unknownNamespace, deliberateForm: `${OTHER}/(${labelsText || `app=${OTHER}`})` }
+}
+
+function findUnknownNamespaceLabel({ namespaceLabels }: Participant, scope: NameScope): UnknownName | undefined {
+  if (!namespaceLabels) return undefined
+  const knownLabels = scope.targets.flatMap(listKnownNamespaceLabels)
+  const givenLabels = Object.entries(namespaceLabels).filter(([, value]) => value !== OTHER)
+  const newLabels = givenLabels.filter(label => !includesLabel(knownLabels, label))
+  return findMisspelledLabel(newLabels, knownLabels)
+}
+
+const includesLabel = (labels: readonly Label[], label: Label): boolean =>
+  labels.some(each => formatLabel(each) === formatLabel(label))
+
+function findMisspelledLabel(newLabels: readonly Label[], knownLabels: readonly Label[]): UnknownName | undefined {
   for (const label of newLabels) {
     const similarLabel = findSimilarLabel(label, knownLabels)
     const deliberateForm = formatLabel([label[0], OTHER])
     if (similarLabel)
       return { title: `label ${formatLabel(label)}`, suggestion: formatLabel(similarLabel), deliberateForm }
   }
-  const isFromElsewhere = newLabels.length > 0 && newLabels.length === givenLabels.length
-  const unknownNamespace = isFromElsewhere ? undefined : findUnknownNamespace(namespace, scope)
-  const labelsText = Object.entries(labels).map(formatLabel).join(',')
-  return unknownNamespace && { ...unknownNamespace, deliberateForm: `${OTHER}/(${labelsText || `app=${OTHER}`})` }
+  return undefined
 }
 
 const formatName = ({ namespace, name }: Omit<Participant, 'type'>): string =>

@@ -1,7 +1,7 @@
 /** Diagnoses why a peer matches no pods. */
+
 import type { ManifestCluster } from '../../../../cluster/cluster.ts'
-import { NAMESPACE_NAME_LABEL } from '../../../../cluster/read-namespace.ts'
-import { isDns1123Label } from '../../../../kubernetes/names.ts'
+import { isDns1123Label, NAMESPACE_NAME_LABEL } from '../../../../kubernetes/names.ts'
 import { editDistance } from '../../../../kubernetes/nearest.ts'
 import { type LabelSelector, selectsAll, selectsLabels } from '../../../../objects/selectors.ts'
 import { namespaceOfPolicy } from '../../model/defaults.ts'

@@ -1,6 +1,6 @@
 import { DISPLAY_LIMITS } from '../../../../base/limits.ts'
 import { escapeMarkdown, inlineCode } from '../../../../base/markdown.ts'
-import { NAMESPACE_NAME_LABEL } from '../../../../cluster/read-namespace.ts'
+import { NAMESPACE_NAME_LABEL } from '../../../../kubernetes/names.ts'
 import { hasPlaceholder } from '../../../../yaml/placeholder.ts'
 import type { KeySuggestion, ValueSuggestion } from '../../../contract/editing.ts'
 import { formatShortList, unquoted } from '../../../shared/quoting.ts'

@@ -1,9 +1,10 @@
-import { NAMESPACE_NAME_LABEL } from '../../../../cluster/read-namespace.ts'
+import { NAMESPACE_NAME_LABEL } from '../../../../kubernetes/names.ts'
 import { FILES_NAMESPACE } from '../../../../objects/applied-to.ts'
 import { type LabelSelector, selectsAll, selectsLabels } from '../../../../objects/selectors.ts'
+import { formatLabelSet } from '../../../../request/line/connection.ts'
 import { formatConditions, hasConditions } from '../../../contract/truth.ts'
 import { formatNamespaceName, formatShortList, quoteIfNeeded, quoteValue } from '../../../shared/quoting.ts'
-import type { Endpoint } from '../../evaluate/endpoint.ts'
+import { type Endpoint, findLabelsOfUnnamedNamespace } from '../../evaluate/endpoint.ts'
 import type { Peer, PeerTarget } from '../../model/model.ts'
 import { formatPeerPods } from '../../model/selector-words.ts'
 import type { FailedRequirement, PeerResult } from '../results.ts'
@@ -17,10 +18,11 @@ export function formatPeerMatchPhrase({ cause, peer, matches }: PeerResult, end:
       return `${cause.address} is in ${quoteIfNeeded(cause.cidr)}`
     case 'not-a-pod':
       return `selects pods, but ${end.title} ${end.unknown ? 'is outside the pod network' : 'is an address'}`
-    case 'other-namespace':
-      return isNonEmptyMatch(peer.podSelector, 'pod', end)
-        ? `the labels match, but the peer selects only pods in ${policyNamespace(cause.wanted)}; this pod is in ${formatNamespaceName(cause.had)}`
-        : `selects only pods in ${policyNamespace(cause.wanted)}; this pod is in ${formatNamespaceName(cause.had)}`
+    case 'other-namespace': {
+      const subject = isNonEmptyMatch(peer.podSelector, 'pod', end) ? 'the labels match, but the peer ' : ''
+      const actual = formatUnnamedNamespace(end) ?? formatNamespaceName(cause.had)
+      return `${subject}selects only pods in ${policyNamespace(cause.wanted)}; this pod is in ${actual}`
+    }
     case 'namespace-labels':
       return `${formatMatchingPrefix('pod', peer, end)}the namespace ${formatUnmetByNamespace(cause.unmet, end)}${formatByName(cause.unmet, end)}`
     case 'pod-labels':
@@ -69,8 +71,16 @@ export function formatPeerTarget(peerTarget: PeerTarget): string {
 
 /** Formats a namespace's label mismatch: "has …", or "is assumed to have …" if the Namespace is in no file. */
 export function formatUnmetByNamespace(unmet: FailedRequirement, end: Endpoint): string {
+  const unnamedNamespace = unmet.wanted.key === NAMESPACE_NAME_LABEL && formatUnnamedNamespace(end)
+  if (unnamedNamespace) return `is ${unnamedNamespace}, not one that the selector names`
   const isAssumed = end.type === 'pod' && end.isNamespaceAssumed && unmet.had === undefined
   return `${isAssumed ? 'is assumed to have' : 'has'} ${formatUnmetRequirement(unmet)}`
+}
+
+/** Returns "(team=web)" if the request gives the namespace only by its labels. */
+function formatUnnamedNamespace(end: Endpoint): string | undefined {
+  const labels = end.type === 'pod' && findLabelsOfUnnamedNamespace(end)
+  return labels ? formatLabelSet(labels) : undefined
 }
 
 /** Formats a failed selector requirement as a phrase that follows "has": "app=web, expected app=api". */

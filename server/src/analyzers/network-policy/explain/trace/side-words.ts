@@ -1,3 +1,4 @@
+import { NODE } from '../../../../request/line/well-known-ends.ts'
 import { formatShortList, unquoted } from '../../../shared/quoting.ts'
 import { isTunneled, TUNNEL } from '../../evaluate/ambient-mesh.ts'
 import { addressesOfEndpoint, isLoopback } from '../../evaluate/endpoint.ts'
@@ -25,6 +26,7 @@ export function formatSide(sideResult: SideResult): string | undefined {
         ? `${peer.title} is a loopback address, so the traffic stays in ${selectedEnd.title}, and no policy can block it`
         : `${selectedEnd.title} can always reach itself`
     case 'node-local':
+      if (peer.requestName === NODE) return 'traffic between a pod and its node is always allowed'
       return `${peer.title} ${addressesOfEndpoint(peer).length > 0 ? 'is' : 'runs on'} the node of ${selectedEnd.title}; traffic between a pod and its node is always allowed`
     case 'host-network':
       return `${selectedEnd.title} uses hostNetwork, where the effect of policies is undefined`

@@ -1,5 +1,5 @@
 /** The labels that Cilium gives a pod, and how its selectors name them (pkg/k8s/labels.go in Cilium 1.20). */
-import { NAMESPACE_NAME_LABEL } from '../../../../cluster/read-namespace.ts'
+import { CILIUM_NAMESPACE_LABEL_PREFIX, NAMESPACE_NAME_LABEL } from '../../../../kubernetes/names.ts'
 import {
   createEqualsRequirement,
   type LabelSelector,
@@ -9,7 +9,10 @@ import {
 import { allHold, holdsOnlyIf, type Truth } from '../../../contract/truth.ts'
 
 export const NAMESPACE_KEY = 'io.kubernetes.pod.namespace'
-const NAMESPACE_LABELS = 'io.cilium.k8s.namespace.labels.'
+
+/** Converts the key of a namespace's label to the key with which an endpoint selector tests it. */
+export const toCiliumNamespaceKey = (key: string): string =>
+  `k8s:${key === NAMESPACE_NAME_LABEL ? NAMESPACE_KEY : CILIUM_NAMESPACE_LABEL_PREFIX + key}`
 export const ACCOUNT_KEY = 'io.cilium.k8s.policy.serviceaccount'
 const CLUSTER_KEY = 'io.cilium.k8s.policy.cluster'
 
@@ -62,7 +65,7 @@ export function splitEndpointSelector(selector: LabelSelector): EndpointSelector
 
 function namespaceKeyOf(key: string): string | undefined {
   if (key === NAMESPACE_KEY) return NAMESPACE_NAME_LABEL
-  return key.startsWith(NAMESPACE_LABELS) ? key.slice(NAMESPACE_LABELS.length) : undefined
+  return key.startsWith(CILIUM_NAMESPACE_LABEL_PREFIX) ? key.slice(CILIUM_NAMESPACE_LABEL_PREFIX.length) : undefined
 }
 
 const DEFAULT_CLUSTER = new Map([[CLUSTER_KEY, 'default']])

@@ -1,6 +1,5 @@
 import { listAnd } from '../../../../base/wording.ts'
-import { NAMESPACE_NAME_LABEL } from '../../../../cluster/read-namespace.ts'
-import { isDns1123Label } from '../../../../kubernetes/names.ts'
+import { isDns1123Label, NAMESPACE_NAME_LABEL } from '../../../../kubernetes/names.ts'
 import type { FixPlan } from '../../../../yaml/change.ts'
 import { atKey, type Place } from '../../../../yaml/path.ts'
 import { prometheusNamespaces } from '../../analysis/admits-caller.ts'

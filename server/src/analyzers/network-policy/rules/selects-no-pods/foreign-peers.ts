@@ -1,6 +1,6 @@
 import { mayBeInGap } from '../../../../cluster/gap.ts'
 import { WORKLOAD_KINDS } from '../../../../cluster/pod-places.ts'
-import { NAMESPACE_NAME_LABEL } from '../../../../cluster/read-namespace.ts'
+import { NAMESPACE_NAME_LABEL } from '../../../../kubernetes/names.ts'
 import { atKey } from '../../../../yaml/path.ts'
 import { defineCheck } from '../../../contract/rule.ts'
 import { formatLabelEntry, type Label } from '../../analysis/diagnosis/label-typo.ts'

@@ -1,4 +1,4 @@
-import { NAMESPACE_NAME_LABEL } from '../../../../cluster/read-namespace.ts'
+import { NAMESPACE_NAME_LABEL } from '../../../../kubernetes/names.ts'
 import type { FixPlan } from '../../../../yaml/change.ts'
 import { atKey } from '../../../../yaml/path.ts'
 import { defineCheck } from '../../../contract/rule.ts'

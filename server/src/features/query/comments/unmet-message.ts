@@ -1,0 +1,61 @@
+/** Words a broken expectation. Its verdict, reason and location are those of the answer that Explain Match shows. */
+
+import type { Finding } from '../../../analyzers/contract/finding.ts'
+import { quoteValue } from '../../../analyzers/shared/quoting.ts'
+import { formatHeadline, formatTargetNames, withPeriod } from '../../../api/answer-notes.ts'
+import type { Explanation } from '../../../api/explanation.ts'
+import { attributeToShown, narrowToShown } from '../../../api/installations.ts'
+import { listLocatedReasons } from '../../../api/sentences.ts'
+import type { Task } from '../../../base/task.ts'
+import { capitalize, listAnd } from '../../../base/wording.ts'
+import type { Expectation, ExpectationPart } from '../../../config/expectations.ts'
+import { formatRequestTitle } from '../../../request/line/format-request.ts'
+import { atKey } from '../../../yaml/path.ts'
+import { toShownExplanation } from '../explain.ts'
+import { adviseOnGaps } from '../missing-sources.ts'
+import type { AnsweredRequests, Verdict } from './answer.ts'
+import { toExpectedWord } from './answer-words.ts'
+
+/**
+ * Returns the message and the link to the deciding rule. The message starts with the cause, because editors cut it off:
+ * 'Rule 1 of db allows TCP 5433, not TCP 5432. The answer is "Denied", but "allowed" is expected.'
+ */
+export function* describeUnmetExpectation(
+  { expected, target }: Expectation & { expected: ExpectationPart },
+  { explanation: draft, word, request }: Verdict,
+  answer: AnsweredRequests,
+): Task<Pick<Finding, 'message' | 'related'>> {
+  const subject = answer.answers.length > 1 ? `The answer to ${quoteValue(formatRequestTitle(request))}` : 'The answer'
+  const expectation = `"${expected.text}" is expected${target === undefined ? '' : ` in ${target}`}`
+  if (!draft) return { message: `No policy applies. ${subject} is "${capitalize(word)}", but ${expectation}.` }
+  const { explanation, placeOf } = toShownExplanation(draft)
+  const shown = narrowToShown(explanation)
+  const reasons = listLocatedReasons(shown)
+  const reason = attributeToShown(reasons.map(({ text }) => text).join(' '), explanation)
+  const verdict = `${subject} is ${formatVerdicts(explanation, word)}, but ${expectation}`
+  const advice =
+    draft.gapCondition && adviseOnGaps(draft.gapCondition.gaps ?? [], (yield* answer.findNameScope()).rowTargets)
+  const unread = [...(shown.likely ? [shown.reason] : []), ...(advice && shown.word === 'Depends' ? [advice] : [])]
+  // If the files give the expected answer, the cause is what was not read.
+  const isOnlyUncertain = shown.likely !== undefined && toExpectedWord({ word: shown.likely }) === expected.text
+  const sentences = isOnlyUncertain ? [verdict, ...unread] : [reason, verdict, ...unread]
+  const places = reasons.flatMap(({ step }) => (step && placeOf(step)) ?? [])
+  // If no audit rule matches, the policy itself decides.
+  const wholePolicy =
+    draft.kind === 'audit-policy' ? [{ object: draft.object, at: atKey([...draft.object.path, 'rules']) }] : []
+  return {
+    message: sentences.map(withPeriod).join(' '),
+    related: (places.length > 0 ? places : wholePolicy).map(place => ({
+      ...place,
+      message: 'This decides the answer.',
+    })),
+  }
+}
+
+/** '"Denied"', or for installations that disagree '"Denied" in overlays/prod and "Allowed" in overlays/dev'. */
+function formatVerdicts(explanation: Explanation, word: string): string {
+  const rows = explanation.table?.map(row => `"${formatHeadline(row)}" in ${formatTargetNames(row.targets)}`)
+  if (rows) return listAnd(rows)
+  // A kubectl command can send its denied request only in some states of the cluster.
+  return word === toExpectedWord(explanation) ? `"${formatHeadline(explanation)}"` : '"Depends"'
+}

@@ -1,0 +1,2 @@
+expect:
+  - internet -> ferry/ledger 80 => allowed

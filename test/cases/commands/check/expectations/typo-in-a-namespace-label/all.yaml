@@ -1,0 +1,14 @@
+apiVersion: v1
+kind: Pod
+metadata: {name: ledger, namespace: ferry, labels: {app: ledger, tier: west}}
+spec: {containers: [{name: main, image: example.com/tool:1}]}
+---
+apiVersion: cilium.io/v2
+kind: CiliumNetworkPolicy
+metadata: {name: ledger, namespace: ferry}
+spec:
+  endpointSelector: {matchLabels: {app: ledger}}
+  ingress:
+    - fromEndpoints:
+        - matchLabels: {io.cilium.k8s.namespace.labels.fleet: eastern}
+      toPorts: [{ports: [{port: "7000"}]}]

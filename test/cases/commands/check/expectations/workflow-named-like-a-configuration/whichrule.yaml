@@ -1,0 +1,3 @@
+name: Whichrule
+on: [push]
+jobs: {}

@@ -1,0 +1,2 @@
+resources: [all.yaml, namespaces.yaml]
+labels: [{pairs: {fleet: north}}]
