@@ -33,6 +33,7 @@ export const LONG_TESTS: readonly string[] = [
   'test/unit/check/corpus.test.ts',
   'test/unit/check/expectation-typos.test.ts',
   'test/unit/check/problem-ranges.test.ts',
+  'test/unit/check/problems-of-output.test.ts',
   'test/unit/check/unfinished.test.ts',
   'test/unit/cli/build-files.test.ts',
   'test/unit/cli/cases-without-prefilters.test.ts',

@@ -1,6 +1,9 @@
 /** Prunes the tree of an unrendered template, which contains all branches at once, to selected branches. */
 
 import { isDeepTree } from '../yaml/deep.ts'
+import { deref } from '../yaml/fields.ts'
+import { nodeAt } from '../yaml/locate.ts'
+import { parseDocument } from '../yaml/parse/parse-document.ts'
 import { type Branch, createBranchFinder } from '../yaml/template/branches.ts'
 import { findTemplateParts } from '../yaml/template/find-parts.ts'
 import { pairTemplateRegions } from '../yaml/template/regions.ts'
@@ -44,4 +47,25 @@ export function keepTakenBranches(
   if (isUnchanged) return object
   const kind = createReader(root, []).optionalText('kind')
   return root.entries.length > 0 ? createKubernetesObject({ ...object, root, kind: kind ?? object.kind }) : undefined
+}
+
+/**
+ * Like `keepTakenBranches`, for a template whose branches are not valid YAML together, so that its tree is a guess. Blanks
+ * the lines of the other branches, which keeps all offsets, and parses the text again.
+ */
+export function parseTakenBranches(
+  object: KubernetesObject,
+  isTaken: (branch: Branch) => boolean,
+  branchAtStart: Branch,
+): KubernetesObject | undefined {
+  const { text } = object.document
+  const branchAt = createBranchFinder(text, branchAtStart)
+  const controls = findTemplateParts(text).filter(({ kind }) => kind !== 'output' && kind !== 'silent')
+  const pieces = controls.map(({ start, end }, index) => {
+    const body = text.slice(end, controls[index + 1]?.start)
+    return text.slice(start, end) + (isTaken(branchAt(end)) ? body : body.replace(/[^\r\n]/g, ' '))
+  })
+  const document = parseDocument(text.slice(0, controls[0]?.start) + pieces.join(''), { templates: true })
+  const root = deref(nodeAt(document.root, object.path))
+  return root?.type === 'mapping' ? createKubernetesObject({ ...object, document, root }) : undefined
 }

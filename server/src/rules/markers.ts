@@ -6,7 +6,7 @@ import type { RulePage } from './rule-page.ts'
 export const markerRules: readonly RulePage[] = [
   {
     id: 'rbac/chart-lacks-permission',
-    severity: 'warning',
+    severity: 'information',
     docs: {
       finds: "A permission that is in an operator's generated role but missing from its chart.",
       why: 'controller-gen writes the role from the markers in the Go files, but the copy in the chart is kept by hand. If it falls behind, everyone who installs the chart gets a 403 after the next upgrade.',

@@ -11,6 +11,9 @@ interface Configurable {
 
 type Configuration = Pick<CheckOptions, 'rules' | 'presets'>
 
+/** The most severe comes first. */
+export const SEVERITIES: readonly Severity[] = ['error', 'warning', 'information', 'hint']
+
 /** Whether a rule is always an error. An invalid configuration counts, because its expectations may not be read. */
 export const hasFixedSeverity = (rule: string): boolean =>
   ['expect/unmet', 'expect/invalid', 'config/invalid-value'].includes(rule)

@@ -34,7 +34,7 @@ data:
     rules: [{level: ${level}}]
 `
   assert.deepEqual(found(inConfigMap('Request')), ['warning audit/credentials-logged'])
-  assert.deepEqual(found(inConfigMap('None')), ['warning audit/blind-spot'])
+  assert.deepEqual(found(inConfigMap('None')), ['information audit/blind-spot'])
 })
 
 test('a query string is a mistake, and a URL that only matches less is untidy', () => {

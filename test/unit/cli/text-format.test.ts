@@ -59,7 +59,6 @@ test('the text format shows place, message, rule, versions, related places and t
     = fix: Change to "None"
 
 1 problem (1 error) in 1 file. 1 can be fixed with --fix.
-To skip tests and archives, list them under "ignore" in .whichrule.yaml.
 `,
   )
 })

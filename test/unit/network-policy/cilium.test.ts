@@ -255,7 +255,7 @@ const PAY = egress('toFQDNs: [{matchName: pay.example.com}]')
 const TO_PAY = 'shop/web -> pay.example.com 443'
 
 const OPEN: Case[] = [
-  ['an unknown field', [ofShop('ingress: [{fromEndpoint: [{}]}]')], { [IN]: 'the unknown field "fromEndpoint"' }],
+  ['an unknown field', [ofShop('ingress: [{fromPlanets: [{}]}]')], { [IN]: 'the unknown field "fromPlanets"' }],
   [
     'the Service of kube-apiserver forwards to an unknown port',
     [egress(`toEntities: [kube-apiserver], ${onPorts('{port: "6443"}')}`)],
@@ -377,8 +377,9 @@ const UNKNOWN: Case[] = [
   ],
   ['a field of enableDefaultDeny', [withSpecField('enableDefaultDeny: {all: false}')], { [FROM_LAB]: '"all"' }],
   ['a spec with only unknown rules', [ofShop('ingressPass: [{}]')], { [IN]: '"ingressPass"' }],
-  ['a field of the selector', [ofShop('ingress: [{}]', 'a', `${labels('app: x')}, or: {}`)], { [IN]: '"or"' }],
-  ['a field next to spec', [named('a', 'rules: []')], { [IN]: '"rules"' }],
+  ['a field of the selector is dropped', [ofShop('ingress: [{}]', 'a', `${labels('app: x')}, or: {}`)], { [IN]: true }],
+  ['a misspelled field is dropped', [ofShop('ingress: [{fromEndpoint: [{}]}]')], { [IN]: false }],
+  ['a field next to spec', [named('a', 'overrides: []')], { [IN]: '"overrides"' }],
   [
     'harmless fields and protocols',
     [

@@ -6,6 +6,7 @@ import type { FixPlan } from '../../yaml/change.ts'
 import { deref, fieldOf, fieldsOf } from '../../yaml/fields.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import { atKey, formatPath, type Path } from '../../yaml/path.ts'
+import { childrenOf, isCollection } from '../../yaml/tree.ts'
 import type { Finding } from '../contract/finding.ts'
 import { adaptRenameFix } from './rename-field.ts'
 import type { StructureProblem } from './structure.ts'
@@ -42,7 +43,9 @@ export function unknownFieldFinding(
     otherVersions(documentPath, versions) ??
     findMisplaced(object, path) ??
     suggestMoveIntoSibling(object, path, schema) ??
-    likelyField(object, path, schema)
+    suggestRename(object, path, schema) ??
+    suggestMoveUp(object, path, schema) ??
+    describeKnownFields(object, path, schema)
   const valueNode = nodeAt(object.root, path)
   const fixes = suggestedFixes.flatMap(fix => {
     const [change] = fix.changes
@@ -61,7 +64,7 @@ export function unknownFieldFinding(
       message: `unknown field "${formatPath(path)}"`,
       fatal: true,
     },
-    fixes: fixes.some(isRemoval) ? fixes : [...fixes, removal(key, documentPath)],
+    fixes,
   }
 }
 
@@ -69,7 +72,7 @@ export function unknownFieldFinding(
 function otherVersions(path: Path, { 'x-since': since, 'x-until': until }: FieldVersions = {}): Misplaced | undefined {
   const words = [since && `needs Kubernetes ${since} or later`, until && `was removed in Kubernetes ${until}`]
   const known = words.filter(Boolean)
-  const fixes = until ? [{ ...removal(String(path.at(-1)), path), preferred: true }] : []
+  const fixes = [{ ...removal(path), ...(until && { preferred: true }) }]
   return known.length > 0 ? { advice: `It ${known.join(' and ')}.`, fixes } : undefined
 }
 
@@ -94,33 +97,62 @@ function suggestMoveIntoSibling(
   return { advice: `It belongs in "${siblingKey}".`, fixes: canMove ? [move] : [] }
 }
 
-const removal = (key: string, path: Path): FixPlan => ({
-  title: `Remove "${key}"`,
-  changes: [{ op: 'remove', path }],
-})
+/** Detects a key that is indented too deeply, such as `toPorts` inside a peer of its rule. */
+function suggestMoveUp(object: KubernetesObject, path: Path, schema: Schema | undefined): Misplaced | undefined {
+  const key = String(path.at(-1))
+  const ancestors = path.map((_, length) => path.slice(0, length))
+  const owner = ancestors.slice(0, -1).findLast(ancestor => listFieldNames(schema, ancestor).includes(key))
+  if (!owner) return undefined
+  const sibling = path[owner.length]
+  const mapping = deref(nodeAt(object.root, owner))
+  const canMove = mapping?.type === 'mapping' && fieldOf(mapping, key) === undefined
+  const move: FixPlan = {
+    title: `Move "${key}" up, next to "${sibling}"`,
+    preferred: true,
+    changes: [{ op: 'moveEntry', path: [...object.path, ...path], to: [...object.path, ...owner] }],
+  }
+  return { advice: `It belongs next to "${sibling}".`, fixes: canMove ? [move] : [] }
+}
 
-const isRemoval = ({ changes }: FixPlan): boolean => changes.every(({ op }) => op === 'remove')
+const removal = (path: Path): FixPlan => ({ title: `Remove "${path.at(-1)}"`, changes: [{ op: 'remove', path }] })
+
+/**
+ * Returns no fix if the key is in a rule or selector, or has a value that may be one. The author probably meant a
+ * restriction, and the policy would allow more without it.
+ */
+export function removalIfHarmless(object: KubernetesObject, path: Path): FixPlan[] {
+  const value = deref(nodeAt(object.root, path))
+  const isInRuleOrSelector = path.some(step => typeof step === 'number' || /selector$/i.test(step))
+  const mayRestrict = isInRuleOrSelector || (isCollection(value) && childrenOf(value).length > 0)
+  return mayRestrict ? [] : [removal([...object.path, ...path])]
+}
+
+/** Names the known fields, if there are few. */
+function describeKnownFields(object: KubernetesObject, path: Path, schema: Schema | undefined): Misplaced {
+  const fields = listFieldNames(schema, path.slice(0, -1))
+  const advice = fields.length > 0 && fields.length <= 5 ? `Its fields: ${fields.join(', ')}.` : ''
+  return { advice, fixes: removalIfHarmless(object, path) }
+}
+
+const listFieldNames = (schema: Schema | undefined, path: Path): string[] =>
+  Object.keys(schemaAt(schema, path)?.properties ?? {})
 
 /** Caches `fieldsOf` per object, because a mapping can have thousands of unknown keys. */
 const fieldsFinder = (_: KubernetesObject) => memoize(fieldsOf)
 
-/** The field with the most similar name, or else the names of all fields if there are few. */
-function likelyField(object: KubernetesObject, path: Path, schema: Schema | undefined): Misplaced {
+/** Suggests the field with the most similar name. */
+function suggestRename(object: KubernetesObject, path: Path, schema: Schema | undefined): Misplaced | undefined {
   const parent = path.slice(0, -1)
-  const fields = Object.keys(schemaAt(schema, parent)?.properties ?? {})
-  const suggestion = findNearestWord(String(path.at(-1)), fields)
-  if (suggestion === undefined) {
-    const few = fields.length > 0 && fields.length <= 5
-    return { advice: few ? `Its fields: ${fields.join(', ')}.` : '', fixes: [] }
-  }
+  const suggestion = findNearestWord(String(path.at(-1)), listFieldNames(schema, parent))
+  if (suggestion === undefined) return undefined
   const mapping = deref(nodeAt(object.root, parent))
   if (mapping?.type === 'mapping' && object.memo(fieldsFinder)(mapping).get(suggestion)) {
-    return { advice: `"${suggestion}" is already set.`, fixes: [] }
+    return { advice: `"${suggestion}" is already set.`, fixes: removalIfHarmless(object, path) }
   }
   const rename: FixPlan = {
     title: `Rename to "${suggestion}"`,
     preferred: true,
     changes: [{ op: 'rename', path: [...object.path, ...path], to: suggestion }],
   }
-  return { advice: `Did you mean "${suggestion}"?`, fixes: [rename] }
+  return { advice: `Did you mean "${suggestion}"?`, fixes: [rename, ...removalIfHarmless(object, path)] }
 }

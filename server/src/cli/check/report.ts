@@ -2,6 +2,7 @@ import type { Fix, FixRisk, Problem, Severity } from '../../api/problem.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { formatQuantity } from '../../base/wording.ts'
 import type { ListedExpectation } from '../../features/check/expectations.ts'
+import { SEVERITIES } from '../../rules/severity.ts'
 import type { NameObject } from '../input/group.ts'
 
 /** The result of `check`, before it is formatted. */
@@ -76,8 +77,6 @@ export interface View {
 }
 
 export type CheckFormat = (report: CheckReport, view: View) => string
-
-export const SEVERITIES: readonly Severity[] = ['error', 'warning', 'information', 'hint']
 
 export const hasSeverityAtLeast =
   (least: Severity) =>

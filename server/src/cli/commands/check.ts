@@ -11,6 +11,7 @@ import { formatMinor, KNOWN_VERSIONS, NEWEST } from '../../kubernetes/version.ts
 import type { ConfigFile } from '../../node/files/configuration.ts'
 import { runUninterrupted } from '../../node/files/uninterrupted.ts'
 import { PRESETS } from '../../rules/presets.ts'
+import { SEVERITIES } from '../../rules/severity.ts'
 import { resolvePath } from '../../workspace/files/paths.ts'
 import { hasSupportedObjects } from '../../workspace/snapshot/supported-objects.ts'
 import { parseStream } from '../../yaml/parse/stream.ts'
@@ -41,7 +42,6 @@ import {
   hasSeverityAtLeast,
   isFailedReport,
   riskOfFixes,
-  SEVERITIES,
 } from '../check/report.ts'
 import { CHECK_FORMATS, checkFormats } from '../formats/index.ts'
 import { type FileChange, formatPatch } from '../formats/patch.ts'

@@ -4,13 +4,11 @@ import type { Range } from '../../api/text.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { memoize } from '../../base/memoize.ts'
 import { toPrintableLine } from '../../base/printable.ts'
-import { CONFIG_FILE } from '../../config/config.ts'
+import { SEVERITIES } from '../../rules/severity.ts'
 import {
   type CheckReport,
   describeSkippedExpectations,
-  isFailedReport,
   riskOfFixes,
-  SEVERITIES,
   statusOfExpectation,
   type View,
 } from '../check/report.ts'
@@ -24,7 +22,6 @@ export function formatTextReport(report: CheckReport, { color, nameObject }: Vie
   const { problems, texts, minor: hiddenProblems = [] } = report
   const blocks = formatProblemBlocks(problems, texts, paint, nameObject)
   const lowestHiddenSeverity = SEVERITIES.findLast(level => hiddenProblems.some(({ severity }) => severity === level))
-  const hasFiles = report.writable.size + report.notUtf8.size > 0
   const skipped = describeSkippedExpectations(report.expectations).map(({ message }) => toPrintableLine(message))
   const advice = [
     ...(report.defaultFolder?.ignoresStdin
@@ -32,9 +29,6 @@ export function formatTextReport(report: CheckReport, { color, nameObject }: Vie
       : []),
     ...(lowestHiddenSeverity
       ? [`Not shown: ${bySeverity(hiddenProblems).join(', ')}. Add --severity ${lowestHiddenSeverity} to see more.`]
-      : []),
-    ...(isFailedReport({ ...report, problems: problems.filter(({ rule }) => !rule.startsWith('expect/')) }) && hasFiles
-      ? [`To skip tests and archives, list them under "ignore" in ${CONFIG_FILE}.`]
       : []),
   ]
   return `${blocks && `${blocks}\n`}${[paint.bold(totals(report, nameObject) + formatExpectationCount(report)), ...skipped, ...advice.map(paint.dim)].join('\n')}\n`

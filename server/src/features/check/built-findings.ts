@@ -20,7 +20,8 @@ import { admittedPolicies, validatePolicies } from '../../workspace/target-selec
 import { readObjectName } from '../../workspace/targets/resource.ts'
 import type { FixPlan } from '../../yaml/change.ts'
 import type { YamlDocument } from '../../yaml/document.ts'
-import type { Path } from '../../yaml/path.ts'
+import { spanOfPlace } from '../../yaml/locate.ts'
+import type { Path, Place } from '../../yaml/path.ts'
 import type { ProblemLimit } from './listed-problems.ts'
 import {
   type AnalyzerFinding,
@@ -29,7 +30,7 @@ import {
   identifyFindingPlace,
   type SourceFinding,
 } from './object-findings.ts'
-import { isAboutUnsetValue, withRenderingNote } from './rendered-findings.ts'
+import { isAboutToggleValue, isAboutUnsetValue, withRenderingNote } from './rendered-findings.ts'
 
 export interface BuiltSettings extends CheckOptions {
   snapshot: Snapshot
@@ -67,7 +68,7 @@ export function* checkBuiltObjects(
       if (policy && settings.limit.isReached()) return []
       const reports = yield* checkBuild(build, settings)
       return (policy ? settings.limit.add(policy, reports) : reports)
-        .filter(({ finding }) => !isAboutUnsetValue(finding, build))
+        .filter(({ finding }) => !isAboutUnsetValue(finding, build) && !isAboutToggleValue(finding, build))
         .map(report =>
           build.object.rendered ? { ...report, finding: withRenderingNote(report.finding, build) } : report,
         )
@@ -177,7 +178,7 @@ function toSourceFinding(report: AnalyzerFinding, builtObject: KubernetesObject)
   const isPatchedOrRendered = (object: KubernetesObject | undefined) => object?.patches ?? object?.rendered
   if (!isPatchedOrRendered(builtObject) && !finding.related?.some(({ object }) => isPatchedOrRendered(object)))
     return { ...report, object: builtObject }
-  const { object, at } = findWrittenPlace(builtObject, finding.at)
+  const { object, at } = findReportedPlace(builtObject, finding.at)
   const related = finding.related?.map(relatedPlace => {
     const source = findWrittenPlace(relatedPlace.object ?? builtObject, relatedPlace.at)
     return { at: source.at, message: relatedPlace.message, ...(source.object !== object && { object: source.object }) }
@@ -189,6 +190,21 @@ function toSourceFinding(report: AnalyzerFinding, builtObject: KubernetesObject)
     isRendered: builtObject.rendered !== undefined,
     finding: { ...finding, at, related, fixes },
   }
+}
+
+/**
+ * Finds the source of a place, in a document that is checked with this object. Those are the documents that print its
+ * lines. So if a helper prints only a part of a line, the place is the line that calls the helper.
+ */
+function findReportedPlace(builtObject: KubernetesObject, at: Place): { object: KubernetesObject; at: Place } {
+  const { rendered, document } = builtObject
+  const source = findWrittenPlace(builtObject, at)
+  if (!rendered || rendered.documents().has(source.object.outer)) return source
+  const { start } = at.span ?? spanOfPlace(document.root, at)
+  const lineStart = document.text.lastIndexOf('\n', start) + 1
+  const lineEnd = document.text.indexOf('\n', start)
+  const span = { start: lineStart, end: lineEnd < 0 ? document.text.length : lineEnd }
+  return findWrittenPlace(builtObject, { ...at, span })
 }
 
 /** Checks whether a fix only changes values that no patch has written or moved. */

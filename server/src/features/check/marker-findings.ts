@@ -130,7 +130,7 @@ function describeDrift(
   const origin = snapshot.nameOf(resolvePath(generated.role.object.uri))
   const finding: Finding = {
     rule: 'rbac/chart-lacks-permission',
-    severity: 'warning',
+    severity: 'information',
     message: `Chart ${release.chart.name} does not grant ${permissionsText}, which the operator has in ${origin}. A request that needs this gets a 403.`,
     at: {
       path: [],

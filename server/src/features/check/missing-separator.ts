@@ -4,13 +4,24 @@ import { deref } from '../../yaml/fields.ts'
 import { keyName } from '../../yaml/key.ts'
 import { lineAt } from '../../yaml/lines.ts'
 import { type Branch, createBranchFinder } from '../../yaml/template/branches.ts'
+import { findTemplateParts } from '../../yaml/template/find-parts.ts'
 import type { Entry } from '../../yaml/tree.ts'
 
 /**
  * Finds missing "---" separators. Without a separator, YAML parses several objects as one mapping, in which later keys
  * overwrite earlier keys.
  */
-export function missingSeparatorFindings(document: YamlDocument): Finding[] {
+export const missingSeparatorFindings = (document: YamlDocument): Finding[] =>
+  listJoinedObjects(document).flatMap(({ name, entry, textBefore }) =>
+    mayPrintSeparator(textBefore) ? [] : toMissingSeparatorFinding(document, name, entry),
+  )
+
+/** Checks whether a template's document is several objects, between which an action may print the "---". */
+export const hasPrintedSeparator = (document: YamlDocument): boolean =>
+  listJoinedObjects(document).some(({ textBefore }) => mayPrintSeparator(textBefore))
+
+/** Lists the first entry of each further object in a document, and the text between it and the previous object. */
+function listJoinedObjects(document: YamlDocument): { name: string; entry: Entry; textBefore: string }[] {
   const root = deref(document.root)
   if (root?.type !== 'mapping' || root.flow) return []
   const objects = splitAtRepeatedKey(root.entries).filter(keys => keys.has('apiVersion') && keys.has('kind'))
@@ -22,11 +33,18 @@ export function missingSeparatorFindings(document: YamlDocument): Finding[] {
   const areTogether = (a: Branch, b: Branch) => a.every((condition, i) => condition === (b[i] ?? condition))
   return objects.flatMap((keys, i) => {
     const [first] = keys
-    return first && i > 0 && areTogether(branchOf(keys), branchOf(objects[i - 1]))
-      ? [toMissingSeparatorFinding(document, ...first)]
-      : []
+    const previousEntry = [...(objects[i - 1]?.values() ?? [])].at(-1)
+    if (!first || !previousEntry || !areTogether(branchOf(keys), branchOf(objects[i - 1]))) return []
+    const [name, entry] = first
+    return { name, entry, textBefore: document.text.slice(previousEntry.end, entry.start) }
   })
 }
+
+/** Checks for template output that is not indented, such as {{ print "---" }}. */
+const mayPrintSeparator = (text: string): boolean =>
+  findTemplateParts(text).some(
+    ({ kind, indent, start }) => kind === 'output' && indent <= 0 && text[start - 1] === '\n',
+  )
 
 function splitAtRepeatedKey(entries: readonly Entry[]): Map<string, Entry>[] {
   const groups: Map<string, Entry>[] = []

@@ -7,7 +7,8 @@ import { joinShortList } from '../../analyzers/shared/quoting.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
-import type { KubernetesObject } from '../../objects/object.ts'
+import { isWrittenLiterally, type KubernetesObject } from '../../objects/object.ts'
+import { SEVERITIES } from '../../rules/severity.ts'
 import { findDocumentBranches } from '../../workspace/answers/template-conditions.ts'
 import type { BuiltObject } from '../../workspace/built-objects.ts'
 import type { SourceFile } from '../../workspace/files/source-file.ts'
@@ -47,6 +48,20 @@ export function isAboutUnsetValue(finding: Finding, { object, release }: BuiltOb
   if (finding.apiServer || !object.rendered || !release?.hasDefaultValues) return false
   return nodeAt(object.document.root, finding.at.path)?.type === 'scalar' && hasEmptyOutput(object, finding)
 }
+
+/**
+ * Checks whether a finding is about a value that was only set to enable the template. The search for toggles tries the
+ * words of a condition, which need not be usable as data.
+ */
+export function isAboutToggleValue({ at }: Finding, { object, release }: BuiltObject): boolean {
+  if (!release?.toggles.length) return false
+  const node = nodeAt(object.document.root, at.path)
+  if (node?.type !== 'scalar' || at.part === 'key' || isWrittenLiterally(object, node)) return false
+  return release.toggles.some(toggle => node.text.includes(readSetValue(toggle)))
+}
+
+/** Returns "b" for the --set arguments "a=b" and "a={b}". */
+const readSetValue = (argument: string): string => argument.slice(argument.lastIndexOf('=') + 1).replace(/[{}]/g, '')
 
 /** Checks whether any line of the finding's value comes from a template line whose actions all rendered as empty. */
 function hasEmptyOutput({ document, rendered }: KubernetesObject, { at }: Finding): boolean {
@@ -103,7 +118,7 @@ export const identifyLine = (report: SourceFinding): string =>
 /**
  * Merges the findings in a Helm template's text with those in its output. `isolatedReports` come from checking the
  * output without other objects. If the other objects resolve or change such a finding, the matching finding in the text
- * is dropped or changed as well.
+ * is dropped or changed as well. A finding is never less severe in the text than in the output.
  */
 export function mergeRenderedFindings(
   templateReports: readonly SourceFinding[],
@@ -123,11 +138,10 @@ export function mergeRenderedFindings(
       )
     }
     const [clusterFinding, isolatedFinding] = [find(renderedByLine)?.finding, find(isolatedByLine)?.finding]
-    if (
+    const isSameInCluster =
       !isolatedFinding ||
       (clusterFinding?.message === isolatedFinding.message && clusterFinding.severity === isolatedFinding.severity)
-    )
-      return report
+    if (isSameInCluster && !(clusterFinding && isMoreSevere(clusterFinding, report.finding))) return report
     // Only findings in the template text have fixes.
     return clusterFinding
       ? { ...report, finding: { ...clusterFinding, at: report.finding.at, fixes: report.finding.fixes } }
@@ -142,6 +156,9 @@ export function mergeRenderedFindings(
   )
   return [...mergedReports, ...outputOnlyReports]
 }
+
+const isMoreSevere = (a: Finding, b: Finding): boolean =>
+  SEVERITIES.indexOf(a.severity) < SEVERITIES.indexOf(b.severity)
 
 const byMessageLength = (a: SourceFinding, b: SourceFinding): number =>
   a.finding.message.length - b.finding.message.length

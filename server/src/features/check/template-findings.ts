@@ -1,28 +1,61 @@
 import type { Finding } from '../../analyzers/contract/finding.ts'
 import { canBeForeignObject } from '../../analyzers/objects.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
-import { memoize, once } from '../../base/memoize.ts'
+import { memoize } from '../../base/memoize.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { isAtScriptPlaceholder } from '../../objects/script-placeholders.ts'
-import { findTemplateRegions, keepTakenBranches } from '../../objects/taken-part.ts'
+import { findTemplateRegions, keepTakenBranches, parseTakenBranches } from '../../objects/taken-part.ts'
 import { nodeAt, spanOfPlace } from '../../yaml/locate.ts'
 import { formatPlace, type Path } from '../../yaml/path.ts'
-import { type Branch, createBranchFinder } from '../../yaml/template/branches.ts'
+import { type Branch, createBranchFinder, inferInitialBranch } from '../../yaml/template/branches.ts'
 import { createExclusionTest } from '../../yaml/template/exclusion.ts'
+import { hasPrintedSeparator } from './missing-separator.ts'
 
 /** Checks an object in isolation. */
 type CheckAlone = (object: KubernetesObject) => Finding[]
 
 /**
  * Drops false positives that only exist in the source text, and not in any object that a template or script can produce
- * from it.
+ * from it. An error that needs several branches becomes a warning, because their conditions may exclude each other.
  */
 export function withoutTemplateArtifacts(findings: Finding[], object: KubernetesObject, check: CheckAlone): Finding[] {
   const rest = findings.filter(finding => !isAtScriptPlaceholder(object, finding.at))
   if (!object.document.template || rest.length === 0) return rest
-  const canBeRendered = createRenderingTest(object, check)
-  return rest.filter(finding => !isOfForeignKind(finding, object) && canBeRendered(finding))
+  // The tree mixes the fields of several objects, so only the output can be checked.
+  if (hasPrintedSeparator(object.document)) return []
+  const variants = createVariants(object, check)
+  return rest.flatMap(finding => {
+    if (isOfForeignKind(finding, object)) return []
+    if (isFromGuessedTree(finding, object)) return recheckInOwnBranch(finding, object, variants)
+    if (!canBeRendered(finding, variants)) return []
+    return finding.severity === 'error' && !isInOneBranch(finding, variants) ? toWarning(finding) : finding
+  })
 }
+
+/** Branches that exclude each other need not be valid YAML together, as with "[]" in one, and list items in another. */
+const isFromGuessedTree = (finding: Finding, object: KubernetesObject): boolean =>
+  findStartOffset(finding, object) >= (object.document.guessedFrom ?? Number.POSITIVE_INFINITY)
+
+/** Returns what is reported at a finding's place if the text only has its branch. The paths may differ there, so it has no fixes. */
+function recheckInOwnBranch(finding: Finding, object: KubernetesObject, variants: Variants): Finding[] {
+  const ownBranch = [variants.branchOf(finding)]
+  if (variants.hasFinding(finding, ownBranch)) return [finding]
+  const variant = variants.withBranches(ownBranch)
+  if (!variant) return []
+  return variants
+    .findingsOf(variant)
+    .filter(
+      rechecked =>
+        rechecked.rule === finding.rule && findStartOffset(rechecked, variant) === findStartOffset(finding, object),
+    )
+    .map(rechecked => ({ ...rechecked, at: finding.at, related: [], fixes: [] }))
+}
+
+const toWarning = (finding: Finding): Finding => ({
+  ...finding,
+  severity: 'warning',
+  message: `${finding.message} This only happens if several conditions of the template hold together.`,
+})
 
 const pathInObject = ({ at }: Finding, object: KubernetesObject): Path => at.path.slice(object.path.length)
 
@@ -36,45 +69,69 @@ function isOfForeignKind(finding: Finding, object: KubernetesObject): boolean {
   return regionAt(pathInObject(finding, object)) !== regionAt(['metadata'])
 }
 
-/**
- * Returns a predicate for findings that can occur in real output. A template's parse tree contains all branches,
- * including mutually exclusive branches, so a finding must persist in a set of branches that can render together. As a
- * heuristic, two sets are tried: the earliest compatible branches, and the latest.
- */
-function createRenderingTest(object: KubernetesObject, check: CheckAlone): (finding: Finding) => boolean {
-  const excludes = createExclusionTest()
-  const branches = listBranches(object)
-  if (branches.length > INPUT_LIMITS.alternatives || !branches.some(a => branches.some(b => excludes(a, b))))
-    return () => true
-  const branchAt = createBranchFinder(object.document.text, [])
-  const findingKeys = (variant: KubernetesObject | undefined) =>
-    new Set(variant && check(variant).map(finding => identifyFinding(finding, variant)))
-  const keysWithAllBranches = once(() => findingKeys(object))
-  const keysWithBranches = memoize((json: string) => {
-    const chosenBranches: Branch[] = JSON.parse(json)
-    return findingKeys(
-      keepTakenBranches(object, branch => !chosenBranches.some(chosenBranch => excludes(chosenBranch, branch))),
-    )
+/** The objects that a template can print. Its parse tree contains all branches, even those that exclude each other. */
+interface Variants {
+  /** [] if there are too many to try. */
+  branches: readonly Branch[]
+  excludes(a: Branch, b: Branch): boolean
+  branchOf(finding: Finding): Branch
+  /** Returns the object with only these branches, and the text around them. */
+  withBranches(takenBranches: readonly Branch[]): KubernetesObject | undefined
+  findingsOf(variant: KubernetesObject): Finding[]
+  hasFinding(finding: Finding, takenBranches: readonly Branch[]): boolean
+}
+
+function createVariants(object: KubernetesObject, check: CheckAlone): Variants {
+  const initialBranch = inferInitialBranch(object.document.text)
+  const branchAt = createBranchFinder(object.document.text, initialBranch)
+  const branches = new Map<string, Branch>()
+  keepTakenBranches(object, branch => Boolean(branches.set(branch.join(), branch)), initialBranch)
+  const findingsOf = memoize(check)
+  const findingKeys = memoize(
+    (variant: KubernetesObject | undefined) =>
+      new Set(variant && findingsOf(variant).map(finding => identifyFinding(finding, variant))),
+  )
+  const withConditions = memoize((json: string) => {
+    const conditions = new Set<string>(JSON.parse(json))
+    const keepBranches = object.document.guessedFrom === undefined ? keepTakenBranches : parseTakenBranches
+    return keepBranches(object, branch => branch.every(condition => conditions.has(condition)), initialBranch)
   })
-  function addCompatibleBranches(firstBranch: Branch, others: readonly Branch[]): Branch[] {
-    const compatibleBranches = [firstBranch]
-    for (const branch of others)
-      if (!compatibleBranches.some(otherBranch => excludes(branch, otherBranch))) compatibleBranches.push(branch)
-    return compatibleBranches
-  }
-  return finding => {
-    const key = identifyFinding(finding, object)
-    const findingBranch = branchAt(findStartOffset(finding, object))
-    const isFound = (order: readonly Branch[]) =>
-      keysWithBranches(JSON.stringify(addCompatibleBranches(findingBranch, order))).has(key)
-    return !keysWithAllBranches().has(key) || isFound(branches) || isFound(branches.toReversed())
+  const withBranches = (takenBranches: readonly Branch[]) =>
+    withConditions(JSON.stringify([...new Set(takenBranches.flat())]))
+  return {
+    withBranches,
+    findingsOf,
+    branches: branches.size > INPUT_LIMITS.alternatives ? [] : [...branches.values()],
+    excludes: createExclusionTest(),
+    branchOf: finding => branchAt(findStartOffset(finding, object)),
+    hasFinding(finding, takenBranches) {
+      const key = identifyFinding(finding, object)
+      const variant = withBranches(takenBranches)
+      // A finding that involves other objects cannot be tested with a variant alone.
+      return variant === object || findingKeys(variant).has(key) || !findingKeys(object).has(key)
+    },
   }
 }
 
-function listBranches(object: KubernetesObject): Branch[] {
-  const branches = new Map<string, Branch>()
-  keepTakenBranches(object, branch => Boolean(branches.set(branch.join(), branch)))
-  return [...branches.values()]
+/**
+ * Checks whether a finding persists in a set of branches that can render together. As a heuristic, two sets are tried:
+ * the earliest compatible branches, and the latest.
+ */
+function canBeRendered(finding: Finding, { branches, excludes, branchOf, hasFinding }: Variants): boolean {
+  if (!branches.some(a => branches.some(b => excludes(a, b)))) return true
+  return [branches, branches.toReversed()].some(order => {
+    const compatibleBranches = [branchOf(finding)]
+    for (const branch of order)
+      if (!compatibleBranches.some(otherBranch => excludes(branch, otherBranch))) compatibleBranches.push(branch)
+    return hasFinding(finding, compatibleBranches)
+  })
+}
+
+/** Checks whether a finding only needs its own branch, or one branch inside of that. */
+function isInOneBranch(finding: Finding, { branches, branchOf, hasFinding }: Variants): boolean {
+  const ownBranch = branchOf(finding)
+  const innerBranches = branches.filter(branch => ownBranch.every(condition => branch.includes(condition)))
+  return [ownBranch, ...innerBranches].some(branch => hasFinding(finding, [branch]))
 }
 
 const findStartOffset = (finding: Finding, object: KubernetesObject): number =>

@@ -5,10 +5,13 @@
 
 import { analyzers } from '../../analyzers/index.ts'
 import type { Problem } from '../../api/problem.ts'
+import { runSync } from '../../base/task.ts'
 import { hasFixedSeverity } from '../../rules/severity.ts'
+import { resolvePath } from '../../workspace/files/paths.ts'
 import { createDisabledTest } from '../../workspace/snapshot/disabled-files.ts'
 import { createOlderCopyTest } from '../../workspace/snapshot/older-copies.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
+import { isTestData } from '../../workspace/targets/target.ts'
 
 export interface LoweredSeverity {
   severity: 'warning' | 'information'
@@ -17,7 +20,7 @@ export interface LoweredSeverity {
 }
 
 /**
- * Returns the lower severity for a problem in an outdated or disabled file, or undefined if the problem keeps its
+ * Returns the lower severity for a problem in an outdated or disabled file or in test data, or undefined if the problem keeps its
  * severity.
  */
 export function findLoweredSeverity(
@@ -28,8 +31,17 @@ export function findLoweredSeverity(
   if (snapshot.memo(createOlderCopyTest)(uri))
     return { severity: 'information', note: 'This file has a newer version.' }
   if (!isAppliedToCluster(kind) || !snapshot.memo(createDisabledTest)(uri)) return undefined
+  if (snapshot.memo(listTestDataFiles).has(resolvePath(uri)))
+    return { severity: 'information', note: 'This file is test data.' }
   return { severity: severity === 'error' ? 'warning' : 'information', note: 'No target applies this file.' }
 }
+
+const listTestDataFiles = (snapshot: Snapshot): ReadonlySet<string> =>
+  new Set(
+    runSync(snapshot.targets())
+      .built.filter(isTestData)
+      .flatMap(({ files }) => [...files]),
+  )
 
 /**
  * Checks whether an analyzer's objects are applied to a cluster. Audit policies and kube-apiserver flags are not, so

@@ -6,6 +6,7 @@ import { memoizeByObject } from '../../base/memoize.ts'
 import { createReuse } from '../../base/reuse.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { type Gap, type GapCause, type GapInput, IN_TARGET, placeNear } from '../../cluster/gap.ts'
+import { groupOfApiVersion } from '../../cluster/pod-places.ts'
 import { matchesGlob } from '../../helm/functions/pattern.ts'
 import { parseRemoteArtifact, parseRemoteChart } from '../../helm/load/remote-chart.ts'
 import type { Chart } from '../../helm/render/chart.ts'
@@ -216,7 +217,7 @@ function findSourceFolder(
   return isJsonnet ? gap('Jsonnet builds them', { type: 'unsupported', paths }) : folder
 }
 
-/** Joins the objects of an Application's sources. If several sources have an object, the last one wins. */
+/** Joins the objects of an Application's sources. If several have the same group, kind, namespace and name, the last one wins. */
 function mergeSources(
   sourceBuilds: readonly Applied[],
   placeInDestination: (resource: Resource) => Resource,
@@ -225,7 +226,8 @@ function mergeSources(
   const resourcesBySource = sourceBuilds.map(({ resources }) =>
     resources.filter(resource => !isSkipped(resource)).map(placeInDestination),
   )
-  const keyOf = ({ object, optional }: Resource) => `${object.memo(formatDeployerTitle)} ${optional}`
+  const keyOf = ({ object, optional }: Resource) =>
+    JSON.stringify([groupOfApiVersion(object.apiVersion ?? ''), object.kind, readObjectName(object), optional])
   const lastSourceIndexByKey = new Map(
     resourcesBySource.flatMap((resources, i) => resources.map(resource => [keyOf(resource), i] as const)),
   )

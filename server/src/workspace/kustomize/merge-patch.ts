@@ -3,7 +3,7 @@ import type { KubernetesObject } from '../../objects/object.ts'
 import { createReader } from '../../objects/struct-reader.ts'
 import { deref, fieldsOf } from '../../yaml/fields.ts'
 import type { Path } from '../../yaml/path.ts'
-import type { MappingNode, Node, SequenceNode } from '../../yaml/tree.ts'
+import type { Item, MappingNode, Node, SequenceNode } from '../../yaml/tree.ts'
 
 /**
  * The lists that are merged item by item, by the end of their path without indexes, with their merge keys. A list without
@@ -41,10 +41,30 @@ const VERSIONS_WITH_SCHEMA = new Set([
 export const readPatchDirective = (node: Node | undefined): string =>
   node?.type === 'mapping' ? textOfField(node, '$patch') : ''
 
+/** The paths of a value in the result, in the old object, and in the patch. They differ if a list is reordered. */
+interface Paths {
+  merged: Path
+  old: Path
+  patch: Path
+}
+
+const pathsOfField = ({ merged, old, patch }: Paths, key: string): Paths => ({
+  merged: [...merged, key],
+  old: [...old, key],
+  patch: [...patch, key],
+})
+
+/** A value at `path` in the result, which is at `from` in the patch or the old object. */
+export interface MergedValue {
+  path: Path
+  source: 'patch' | 'old'
+  from: Path
+}
+
 /** The state accumulated during a merge. */
 interface Merge {
-  /** The paths of the values that come from the patch. */
-  written: Path[]
+  /** The values that the patch wrote, and the list items that it moved. Outer values come first. */
+  values: MergedValue[]
   /** False if the patch triggers a kustomize quirk that is not modeled here. */
   isPredictable: boolean
   hasSchema: boolean
@@ -57,16 +77,20 @@ interface Merge {
 export function applyMergePatch(
   { root, apiVersion = '' }: KubernetesObject,
   patch: MappingNode,
-): { root: MappingNode; written: Path[] } | undefined {
-  const merge: Merge = { written: [], isPredictable: true, hasSchema: VERSIONS_WITH_SCHEMA.has(apiVersion) }
-  const merged = mergeMappings(root, patch, [], merge)
-  return merge.isPredictable ? { root: merged, written: merge.written } : undefined
+): { root: MappingNode; values: MergedValue[] } | undefined {
+  const merge: Merge = { values: [], isPredictable: true, hasSchema: VERSIONS_WITH_SCHEMA.has(apiVersion) }
+  const merged = mergeMappings(root, patch, { merged: [], old: [], patch: [] }, merge)
+  return merge.isPredictable ? { root: merged, values: merge.values } : undefined
 }
 
-function mergeNodes(old: Node | undefined, patch: Node, path: Path, merge: Merge): Node {
-  if (patch.type === 'mapping') return mergeMappings(old, patch, path, merge)
-  if (patch.type === 'sequence') return mergeLists(old, patch, path, merge)
-  merge.written.push(path)
+function recordPatchValue({ merged, patch }: Paths, merge: Merge): void {
+  merge.values.push({ path: merged, source: 'patch', from: patch })
+}
+
+function mergeNodes(old: Node | undefined, patch: Node, paths: Paths, merge: Merge): Node {
+  if (patch.type === 'mapping') return mergeMappings(old, patch, paths, merge)
+  if (patch.type === 'sequence') return mergeLists(old, patch, paths, merge)
+  recordPatchValue(paths, merge)
   return patch
 }
 
@@ -74,28 +98,32 @@ function mergeNodes(old: Node | undefined, patch: Node, path: Path, merge: Merge
  * Merges a mapping of a strategic merge patch into the old one. null and "$patch: delete" remove a field, and "$patch:
  * replace" drops the old mapping. The fields that identify the object are not changed.
  */
-function mergeMappings(oldNode: Node | undefined, patch: MappingNode, path: Path, merge: Merge): MappingNode {
-  const isMerged = oldNode?.type === 'mapping' && (path.length === 0 || readPatchDirective(patch) !== 'replace')
-  if (!isMerged) merge.written.push(path)
+function mergeMappings(oldNode: Node | undefined, patch: MappingNode, paths: Paths, merge: Merge): MappingNode {
+  const isMerged = oldNode?.type === 'mapping' && (paths.merged.length === 0 || readPatchDirective(patch) !== 'replace')
+  if (!isMerged) recordPatchValue(paths, merge)
   const entries = new Map(isMerged ? fieldsOf(oldNode).all.map(({ key, entry }) => [key, entry]) : [])
   for (const { key, entry } of fieldsOf(patch).all) {
     const value = deref(entry.value)
-    if (!value || key.startsWith('$') || IDENTITY.includes([...path, key].join('.'))) continue
+    if (!value || key.startsWith('$') || IDENTITY.includes([...paths.merged, key].join('.'))) continue
     const isDeleted = readPatchDirective(value) === 'delete' || (value.type === 'scalar' && value.value === null)
     if (isDeleted) entries.delete(key)
-    else entries.set(key, { ...entry, value: mergeNodes(deref(entries.get(key)?.value), value, [...path, key], merge) })
+    else
+      entries.set(key, {
+        ...entry,
+        value: mergeNodes(deref(entries.get(key)?.value), value, pathsOfField(paths, key), merge),
+      })
   }
   return { ...(isMerged ? oldNode : patch), entries: [...entries.values()] }
 }
 
-function mergeLists(old: Node | undefined, patch: SequenceNode, path: Path, merge: Merge): SequenceNode {
+function mergeLists(old: Node | undefined, patch: SequenceNode, paths: Paths, merge: Merge): SequenceNode {
   if (patch.items.some(({ value }) => hasMisplacedDirective(value))) merge.isPredictable = false
   const items = patch.items.filter(({ value }) => readPatchDirective(value) !== 'replace')
-  const fieldPath = path.filter(step => typeof step === 'string').join('.')
+  const fieldPath = paths.merged.filter(step => typeof step === 'string').join('.')
   const mergeKeys = merge.hasSchema ? MERGE_KEYS.find(([list]) => list.test(fieldPath))?.[1] : undefined
   if (mergeKeys && old?.type === 'sequence' && items.length === patch.items.length)
-    return mergeItemsByKey(old, patch, { path, mergeKeys }, merge)
-  merge.written.push(path)
+    return mergeItemsByKey(old, patch, { paths, mergeKeys }, merge)
+  recordPatchValue(paths, merge)
   return { ...patch, items }
 }
 
@@ -106,27 +134,43 @@ function mergeLists(old: Node | undefined, patch: SequenceNode, path: Path, merg
 function mergeItemsByKey(
   oldList: SequenceNode,
   patch: SequenceNode,
-  { path, mergeKeys: [mergeKey = '', secondKey = ''] }: { path: Path; mergeKeys: readonly string[] },
+  { paths, mergeKeys: [mergeKey = '', secondKey = ''] }: { paths: Paths; mergeKeys: readonly string[] },
   merge: Merge,
 ): SequenceNode {
   function identifyItem(node: Node | undefined) {
     if (node?.type === 'scalar') return node.text
     return (node?.type === 'mapping' && textOfField(node, mergeKey)) || node
   }
-  const oldItems = new Map(oldList.items.map(item => [identifyItem(deref(item.value)), item]))
+  const oldItems = new Map(oldList.items.map((item, index) => [identifyItem(deref(item.value)), { item, index }]))
   // If the items differ in the second key, such as a port's protocol, kustomize can drop changes or items.
   const secondValues = new Set(
     [...oldList.items, ...patch.items].map(({ value }) => createReader(value, []).text(secondKey)),
   )
   if (secondValues.size > 1 || oldItems.size < oldList.items.length) merge.isPredictable = false
-  const patchedItems = patch.items.flatMap((item, i) => {
+  const items: Item[] = []
+  /** Returns the paths of the next item of the result, and records if it had another index before. */
+  function placeNextItem(oldIndex: number | undefined): Omit<Paths, 'patch'> {
+    const [merged, old] = [
+      [...paths.merged, items.length],
+      [...paths.old, oldIndex ?? items.length],
+    ]
+    if (oldIndex !== undefined && oldIndex !== items.length)
+      merge.values.push({ path: merged, source: 'old', from: old })
+    return { merged, old }
+  }
+  for (const [patchIndex, item] of patch.items.entries()) {
     const value = deref(item.value)
-    const oldValue = deref(oldItems.get(identifyItem(value))?.value)
+    const old = oldItems.get(identifyItem(value))
     oldItems.delete(identifyItem(value))
-    if (!value || readPatchDirective(value) === 'delete') return []
-    return { ...item, value: mergeNodes(oldValue, value, [...path, i], merge) }
-  })
-  return { ...oldList, items: [...patchedItems, ...oldItems.values()] }
+    if (!value || readPatchDirective(value) === 'delete') continue
+    const itemPaths = { ...placeNextItem(old?.index), patch: [...paths.patch, patchIndex] }
+    items.push({ ...item, value: mergeNodes(deref(old?.item.value), value, itemPaths, merge) })
+  }
+  for (const { item, index } of oldItems.values()) {
+    placeNextItem(index)
+    items.push(item)
+  }
+  return { ...oldList, items }
 }
 
 /**

@@ -146,7 +146,12 @@ export function applyPatch(resource: Resource, patch: Patch, folder: string): Re
   if (!isMerge) return withUnknownChange(resource, folder)
   const mergeResult = applyMergePatch(resource.object, withWordsAsStrings(root))
   if (!mergeResult || overwritesSharedLabel(resource, root)) return withUnknownChange(resource, folder)
-  const valueOrigins = mergeResult.written.map(path => ({ path, object: patch.object, at: [...patch.at, ...path] }))
+  const sources = { patch, old: { object: resource.object, at: resource.object.path } }
+  const valueOrigins = mergeResult.values.map(({ path, source, from }) => ({
+    path,
+    object: sources[source].object,
+    at: [...sources[source].at, ...from],
+  }))
   return withPatchedValues(resource, withIdentityOf(root, mergeResult.root, structAt(item, 'options')), valueOrigins)
 }
 

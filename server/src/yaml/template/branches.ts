@@ -17,6 +17,20 @@ const readCode = (part: string): string =>
     .trim()
 
 /**
+ * Returns a stand-in for the branch in which a document starts, with one condition for each block that the document
+ * continues or ends without opening it.
+ */
+export function inferInitialBranch(text: string): Branch {
+  let [depth, earlierBlocks] = [0, 0]
+  for (const { kind } of findTemplateParts(text)) {
+    if (kind === 'middle' || kind === 'close') earlierBlocks = Math.max(earlierBlocks, 1 - depth)
+    if (kind === 'open') depth++
+    if (kind === 'close') depth--
+  }
+  return Array.from({ length: Math.min(earlierBlocks, MAX_DEPTH) }, (_, index) => `if earlier${index}`)
+}
+
+/**
  * Returns a function that lists the template conditions around an offset, outermost first: ["if .Values.a"], or ["if
  * .Values.a\nelse"] in its else branch. `initialBranch` is still open at the end of the previous document.
  */

@@ -21,7 +21,7 @@ export default defineRule<AuditPolicy>()({
     ignores:
       'Rules whose requests are matched by several earlier rules together, and policies that a template can add rules to. At the rules that never apply, the severity is hint.',
     fixes:
-      'Removes the rules that never apply, or moves them before the rule that hides them, unless they would then log credentials. Only the author knows which one is right.',
+      'Removes the rules that never apply, or changes the order so that they come before the rule that hides them, unless they would then log credentials. Only the author knows which one is right.',
     bad: auditPolicyExample(
       'level: Metadata',
       `level: None
@@ -55,8 +55,10 @@ resources:
       const movable = new Set(dead.filter(rule => !recordsSame(rule, by) && !auditRuleCovers(rule, by, version)))
       const leakIfMoved = (rules: readonly AuditRule[]) => findLeakIfMoved(rules, by, policy, version)
       const isMoved = movable.size > 0 && !hidesOthers(movable, dead, policy, version) && !leakIfMoved([...movable])
-      const fixes = [...(isMoved ? [moveBefore([...movable], by)] : []), removal(dead, by)]
       const credential = leakIfMoved(dead)
+      const canBeLast = movable.size > 0 && !credential && isSolvedAtEnd(by, dead, policy, version)
+      const moves = isMoved ? [moveBefore([...movable], by)] : []
+      const fixes = [...(canBeLast ? [moveToEnd(by, policy)] : moves), removal(dead, by)]
       const rules = formatIndexRanges(dead.map(({ index }) => index))
       if (credential) report('leak', atEntry(by.path), { rules: named(dead), credential }, { fixes })
       else report(dead.length === 1 ? 'one' : 'many', atEntry(by.path), { rules }, { fixes })
@@ -78,6 +80,10 @@ resources:
     }
   },
 })
+
+/** Checks whether a rule hides all later rules, and they all apply once it comes last. */
+const isSolvedAtEnd = (by: AuditRule, dead: readonly AuditRule[], policy: AuditPolicy, version: Minor): boolean =>
+  dead.length === policy.rules.length - 1 - by.index && !hidesOthers(new Set(dead), dead, policy, version)
 
 /** Checks whether a moved rule would shadow another of the unreachable rules. */
 function hidesOthers(
@@ -114,6 +120,11 @@ const removal = (dead: readonly AuditRule[], by: AuditRule): FixPlan => ({
 const moveBefore = (rules: readonly AuditRule[], { index }: AuditRule): FixPlan => ({
   title: `Move ${named(rules)} before rule ${index + 1}`,
   changes: rules.map(({ path }) => ({ op: 'move', path, before: index })),
+})
+
+const moveToEnd = ({ path, index }: AuditRule, { rules }: AuditPolicy): FixPlan => ({
+  title: `Move rule ${index + 1} to the end`,
+  changes: [{ op: 'move', path, before: rules.length }],
 })
 
 const named = (rules: readonly AuditRule[]): string =>

@@ -2,7 +2,7 @@ import type { KubernetesObject } from '../../../objects/object.ts'
 import { deref, fieldOf } from '../../../yaml/fields.ts'
 import { nodeAt } from '../../../yaml/locate.ts'
 import type { Path } from '../../../yaml/path.ts'
-import type { Misplaced } from '../../validation/unknown-field.ts'
+import { type Misplaced, removalIfHarmless } from '../../validation/unknown-field.ts'
 
 /** Returns advice and fixes for well-known wrong keys. `path` is relative to the object. */
 export function findMisplacedDriverKey(object: KubernetesObject, path: Path): Misplaced | undefined {
@@ -25,11 +25,12 @@ const RENAMED: Readonly<Record<string, string>> = {
 
 function renamed(object: KubernetesObject, path: Path, to: string): Misplaced {
   const isThere = isField(object, [...path.slice(0, -1), to])
-  if (isThere) return { advice: `"${to}" is already set.`, fixes: [] }
+  if (isThere) return { advice: `"${to}" is already set.`, fixes: removalIfHarmless(object, path) }
   return {
     advice: `Did you mean "${to}"?`,
     fixes: [
       { title: `Rename to "${to}"`, preferred: true, changes: [{ op: 'rename', path: [...object.path, ...path], to }] },
+      ...removalIfHarmless(object, path),
     ],
   }
 }

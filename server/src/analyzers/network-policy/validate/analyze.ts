@@ -3,9 +3,11 @@ import { isGateEnabled } from '../../../kubernetes/feature-gates.ts'
 import { subdomainName } from '../../../kubernetes/name-rules.ts'
 import type { Minor } from '../../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
-import { schemaInVersion } from '../../../objects/schema-terms.ts'
+import { isFieldOf, schemaInVersion } from '../../../objects/schema-terms.ts'
+import { createReader } from '../../../objects/struct-reader.ts'
 import { validateObjectMeta } from '../../../objects/validate-object-meta.ts'
 import { validateSelector } from '../../../objects/validate-selector.ts'
+import { nodeAt } from '../../../yaml/locate.ts'
 import type { ServerContext } from '../../contract/context.ts'
 import { type Finding, MAX_FINDINGS } from '../../contract/finding.ts'
 import { type ServedAs, typeHeaderFindings } from '../../validation/cluster-header.ts'
@@ -13,9 +15,9 @@ import { objectMetaFinding } from '../../validation/object-meta-rejections.ts'
 import { selectorFinding } from '../../validation/selector-rejections.ts'
 import { createDecodableFilter, findStructureProblems } from '../../validation/structure.ts'
 import { structureFindings } from '../../validation/structure-findings.ts'
-import type { NetworkPolicy } from '../model/model.ts'
+import type { NetworkPolicy, Peer } from '../model/model.ts'
 import { readLatestNetworkPolicy, readNetworkPolicy } from '../model/read.ts'
-import { networkPolicySchema } from '../model/schema.ts'
+import { networkPolicySchema, peer } from '../model/schema.ts'
 import type { NetworkPolicyError } from './faults.ts'
 import { findMisplacedNetworkKey } from './misplaced.ts'
 import { networkErrorToFinding } from './rejections.ts'
@@ -59,9 +61,13 @@ export function analyzeNetworkPolicy(
     version,
     ...(previousVersion && { old: previousVersion.policy.metadata }),
   }
+  const toFindingOfCause = (error: ValidationError) =>
+    error.fault === 'peer-empty' && hasOnlyUnknownFields(error.peer, object)
+      ? asConsequence(toFinding(error))
+      : toFinding(error)
   const validationFindings = [
     ...validateObjectMeta(model.metadata, metadataRules).map(error => objectMetaFinding(error, 'NetworkPolicy')),
-    ...validateNetworkPolicy(model, optionsFor(context, previousVersion)).slice(0, MAX_FINDINGS).map(toFinding),
+    ...validateNetworkPolicy(model, optionsFor(context, previousVersion)).slice(0, MAX_FINDINGS).map(toFindingOfCause),
   ]
   const findings = [
     ...typeHeaderFindings(object, SERVED),
@@ -73,13 +79,29 @@ export function analyzeNetworkPolicy(
   return { model, findings: [...findings, ...warnings] }
 }
 
-const toFinding = (error: ReturnType<typeof validateNetworkPolicy>[number]): Finding =>
+type ValidationError = ReturnType<typeof validateNetworkPolicy>[number]
+
+/** Checks whether a peer is only empty after the server has dropped its unknown fields. */
+function hasOnlyUnknownFields({ path }: Peer, object: KubernetesObject): boolean {
+  const keys = createReader(nodeAt(object.root, path.slice(object.path.length)), path).keys()
+  return keys.some(key => !isFieldOf(peer, key))
+}
+
+/** The unknown field has the error and the fixes. Those for an empty peer would allow more than the author wrote. */
+const asConsequence = (finding: Finding): Finding => ({
+  ...finding,
+  severity: 'hint',
+  tags: ['consequence'],
+  message: 'kube-apiserver rejects the policy: this peer has no known field.',
+  fixes: [],
+})
+
+const toFinding = (error: ValidationError): Finding =>
   isPolicyError(error) ? networkErrorToFinding(error) : selectorFinding(error)
 
 const SELECTOR_FAULTS = ['label-key', 'label-value', 'operator-unknown', 'values-missing', 'values-forbidden']
 
-const isPolicyError = (error: ReturnType<typeof validateNetworkPolicy>[number]): error is NetworkPolicyError =>
-  !SELECTOR_FAULTS.includes(error.fault)
+const isPolicyError = (error: ValidationError): error is NetworkPolicyError => !SELECTOR_FAULTS.includes(error.fault)
 
 interface Old {
   policy: NetworkPolicy

@@ -1,5 +1,6 @@
 import { memoize } from '../../../base/memoize.ts'
 import { listAnd } from '../../../base/wording.ts'
+import { isDns1123Label, NAMESPACE_NAME_LABEL } from '../../../kubernetes/names.ts'
 import { selectorRequirement } from '../../../objects/label-selector-schema.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { isFieldOf } from '../../../objects/schema-terms.ts'
@@ -20,11 +21,20 @@ export const findMisplacedNetworkKey: FindMisplaced = (object, path) => {
   const key = String(path.at(-1))
   const parent = path.slice(0, -1)
   const place = parent.filter(step => typeof step === 'string').join('.')
+  if (key === 'action') return adviseOnAction(object, path)
   if (place === 'spec') return inSpec(object, path, key)
   if (place === 'spec.ingress' || place === 'spec.egress') return inRule(object, path, key)
   if (/^spec\.(ingress\.from|egress\.to)$/.test(place)) return inPeer(object, path, key)
   if (/^spec\.(in|e)gress\.ports$/.test(place)) return inPort(object, path, key)
   return /[sS]elector$/.test(place) ? findMisplacedInSelector(object, path, key) : undefined
+}
+
+/** Calico's and the admin policies have this field. Without it, a rule that is meant to deny would allow. */
+function adviseOnAction(object: KubernetesObject, path: Path): Misplaced {
+  if (String(jsonAtPath(object, path)).toLowerCase() !== 'allow')
+    return { advice: 'A NetworkPolicy cannot deny. It blocks what none of its rules allows.', fixes: [] }
+  const changes: Change[] = [{ op: 'remove', path: [...object.path, ...path] }]
+  return { advice: 'Every rule of a NetworkPolicy allows.', fixes: [{ title: 'Remove "action"', changes }] }
 }
 
 function inSpec(object: KubernetesObject, path: Path, key: string): Misplaced | undefined {
@@ -59,12 +69,28 @@ function inPeer(object: KubernetesObject, path: Path, key: string): Misplaced | 
   if (key === 'ports') {
     return { advice: 'Ports belong to the rule and apply to all of its peers.', fixes: moveUp(object, path) }
   }
+  if (key === 'namespace') {
+    const advice = `Select a namespace with "namespaceSelector" and the label ${NAMESPACE_NAME_LABEL}.`
+    return { advice, fixes: toNamespaceSelector(object, path) }
+  }
   if (key === 'cidr' || key === 'except') return { advice: 'It belongs in "ipBlock".', fixes: [] }
   if (key === 'matchLabels' || key === 'matchExpressions') {
     const fixes = wrapIn(object, path, ['podSelector', 'namespaceSelector'])
     return { advice: 'It belongs in "podSelector" or "namespaceSelector".', fixes }
   }
   return undefined
+}
+
+/** Returns a fix that replaces "namespace: NAME" in a peer with a selector for that name. */
+function toNamespaceSelector(object: KubernetesObject, path: Path): FixPlan[] {
+  const name = jsonAtPath(object, path)
+  if (typeof name !== 'string' || !isDns1123Label(name) || !isFieldUnset(object, path, 'namespaceSelector')) return []
+  const fieldPath = [...object.path, ...path]
+  const changes: Change[] = [
+    { op: 'set', path: fieldPath, value: { matchLabels: { [NAMESPACE_NAME_LABEL]: name } } },
+    { op: 'rename', path: fieldPath, to: 'namespaceSelector' },
+  ]
+  return [{ title: `Change to a namespaceSelector for ${name}`, preferred: true, changes }]
 }
 
 function inPort(object: KubernetesObject, path: Path, key: string): Misplaced | undefined {
@@ -135,21 +161,27 @@ const strayLabelsFinder = (object: KubernetesObject) =>
     const selectorPath: Path = JSON.parse(path)
     const selector = mappingAt(object, selectorPath)
     const labels = selector ? strayLabels(selector) : []
-    const absolutePath = [...object.path, ...selectorPath]
-    const removals = labels.map(([name]): Change => ({ op: 'remove', path: [...absolutePath, name] }))
-    const value = Object.fromEntries(labels)
     const title = labels.length === 1 ? 'Move it under matchLabels' : 'Move the labels under matchLabels'
-    const matchLabelsNode = selector && deref(fieldOf(selector, 'matchLabels')?.value)
-    const isMatchLabelsUnset = selector !== undefined && (matchLabelsNode === undefined || isUnsetNode(matchLabelsNode))
-    const addition: Change = matchLabelsNode
-      ? { op: 'set', path: [...absolutePath, 'matchLabels'], value }
-      : { op: 'insert', path: absolutePath, key: 'matchLabels', value }
+    const changes = selector && moveUnderMatchLabels(labels, selector, [...object.path, ...selectorPath])
     return {
       labels: new Set(labels.map(([name]) => name)),
       advice: 'Labels belong under "matchLabels".',
-      fixes: isMatchLabelsUnset ? [{ title, preferred: true, changes: [...removals, addition] }] : [],
+      fixes: changes ? [{ title, preferred: true, changes }] : [],
     }
   })
+
+/** Returns undefined if matchLabels is no mapping, or already has one of the keys. */
+function moveUnderMatchLabels(labels: [string, string][], selector: MappingNode, path: Path): Change[] | undefined {
+  const matchLabels = deref(fieldOf(selector, 'matchLabels')?.value)
+  const to = [...path, 'matchLabels']
+  if (matchLabels && !isUnsetNode(matchLabels)) {
+    const canMove = matchLabels.type === 'mapping' && labels.every(([name]) => !fieldOf(matchLabels, name))
+    return canMove ? labels.map(([name]) => ({ op: 'moveEntry', path: [...path, name], to })) : undefined
+  }
+  const removals = labels.map(([name]): Change => ({ op: 'remove', path: [...path, name] }))
+  const value = Object.fromEntries(labels)
+  return [...removals, matchLabels ? { op: 'set', path: to, value } : { op: 'insert', path, key: 'matchLabels', value }]
+}
 
 function strayLabels(selector: MappingNode): [string, string][] {
   return selector.entries.flatMap(({ key, value }): [string, string][] => {

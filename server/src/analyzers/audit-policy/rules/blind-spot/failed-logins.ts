@@ -14,7 +14,6 @@ const SAMPLES: readonly ApiRequest[] = [
 ]
 
 export const failedLoginsCheck = defineCheck<AuditPolicy>()({
-  severity: 'information',
   messages: {
     policy: 'Failed logins are not logged: their only event is ResponseStarted, which omitStages leaves out.',
     rule: 'Failed logins are not logged: they reach this rule, and their only event is ResponseStarted, which omitStages leaves out.',

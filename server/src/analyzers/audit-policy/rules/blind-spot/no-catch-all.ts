@@ -25,7 +25,6 @@ const SAMPLES: readonly ApiRequest[] = [
 ]
 
 export const noCatchAllCheck = defineCheck<AuditPolicy>()({
-  severity: 'information',
   messages: {
     unmatched:
       'Some requests are not logged because no rule matches them, for example "{request}". Add a last rule without conditions.',

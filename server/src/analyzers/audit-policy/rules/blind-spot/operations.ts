@@ -17,7 +17,7 @@ import {
 import { missedVerbFixes } from '../../analysis/missed-verbs.ts'
 import type { AuditPolicy, AuditRule } from '../../model/model.ts'
 
-const MAY_BE_INTENDED = { preset: 'security', severity: 'information' } as const
+const MAY_BE_INTENDED = { preset: 'security' } as const
 
 export const operationsNotLoggedCheck = defineCheck<AuditPolicy>()({
   messages: {
@@ -54,7 +54,7 @@ type BlindSpots = ReadonlyMap<number, readonly RecordedOperation[]>
 /**
  * Extends the blind spots of typical requests with the operations that a rule drops for a user, group or namespace that
  * it lists. Excluding a team's own users or namespaces may be deliberate, so `mayBeIntended` has the indexes of these
- * rules, which get a lower severity.
+ * rules, which only the preset security reports.
  */
 function withScopedBlindSpots(typicalSpots: BlindSpots, policy: AuditPolicy, version: Minor) {
   const spots = new Map(typicalSpots)

@@ -9,10 +9,10 @@ import { unloggedSubresourcesCheck } from './subresources.ts'
 
 export default defineRule<AuditPolicy>()({
   id: 'audit/blind-spot',
-  severity: 'warning',
+  severity: 'information',
   docs: {
     finds: 'Security-relevant requests that are not logged, such as reading Secrets or running commands in pods.',
-    why: 'The first rule that matches a request decides, and a request that no rule matches is not logged. If a rule with level None matches too many requests, an attack leaves no trace in the log. In mode blocking-strict, a policy that omits RequestReceived lets requests succeed while no event can be written. The preset security (--preset security) adds blind spots that may be intended, as information: rules that only drop changes by nodes and service accounts in kube-system, or requests of single users, groups and namespaces; a missing last rule without conditions; failed logins, whose only stage is ResponseStarted; and pods/log, pods/eviction or deployments/scale, which "pods" and "deployments" do not include.',
+    why: 'The first rule that matches a request decides, and a request that no rule matches is not logged. If a rule with level None matches too many requests, an attack leaves no trace in the log. In mode blocking-strict, a policy that omits RequestReceived lets requests succeed while no event can be written. The preset security (--preset security) adds blind spots that are more often intended: rules that only drop changes by nodes and service accounts in kube-system, or requests of single users, groups and namespaces; a missing last rule without conditions; failed logins, whose only stage is ResponseStarted; and pods/log, pods/eviction or deployments/scale, which "pods" and "deployments" do not include.',
     ignores:
       'Requests that many clusters do not log for good reasons, such as reading ConfigMaps. To see them, run whichrule coverage. Policies partly written by a template. A policy for another server, such as metrics-server, looks the same, so disable the rule there with a comment.',
     fixes:

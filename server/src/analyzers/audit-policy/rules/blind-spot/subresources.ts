@@ -13,7 +13,6 @@ import { compileAuditPolicy, type Evaluate } from '../../evaluate/evaluate.ts'
 import type { AuditPolicy, AuditRule, GroupResources } from '../../model/model.ts'
 
 export const unloggedSubresourcesCheck = defineCheck<AuditPolicy>()({
-  severity: 'information',
   messages: {
     missing:
       '"{resource}" does not include its subresources, and no rule logs {missing}. Add {which} should be logged.',

@@ -177,7 +177,7 @@ const checkIcmpType: Check = (part, text) => {
 }
 
 const checkLabelValues: Check = ({ node, path, object }) => {
-  const labels = createReader(nodeAt(object.document.root, path.slice(0, -1)), []).textMap('matchLabels')
+  const labels = createReader(nodeAt(object.root, path.slice(object.path.length, -1)), []).textMap('matchLabels')
   const errors = node.type === 'mapping' ? validateLabels(labels, path, '') : []
   return errors
     .filter(({ fault }) => fault === 'label-value')

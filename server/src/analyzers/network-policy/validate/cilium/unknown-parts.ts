@@ -1,4 +1,7 @@
-/** The fields and values of a Cilium policy that the schema lacks. They are typos, or belong to another version. */
+/**
+ * The fields and values of a Cilium policy that the schema lacks, and whose meaning is unknown. A field that is certainly
+ * a mistake is not among them, because the cluster drops it.
+ */
 import type { KubernetesObject } from '../../../../objects/object.ts'
 import { deref } from '../../../../yaml/fields.ts'
 import { nodeAt } from '../../../../yaml/locate.ts'
@@ -7,11 +10,13 @@ import type { UnknownPart } from '../../model/model.ts'
 import { validateAgainstSchema } from './analyze.ts'
 
 export function listUnknownParts(object: KubernetesObject): UnknownPart[] {
-  return object.memo(validateAgainstSchema).flatMap(({ rule, at: { path } }) => {
+  return object.memo(validateAgainstSchema).flatMap(({ rule, severity, at: { path } }) => {
     if (path[object.path.length] === 'metadata') return []
     const field = String(path.findLast(step => typeof step === 'string'))
-    if (rule === 'apiserver/unknown-field') return { path, title: `the unknown field ${quoteValue(field)}` }
-    const value = rule === 'apiserver/not-supported' ? deref(nodeAt(object.document.root, path)) : undefined
+    if (rule === 'apiserver/unknown-field')
+      return severity === 'error' ? [] : { path, title: `the unknown field ${quoteValue(field)}` }
+    const value =
+      rule === 'apiserver/not-supported' ? deref(nodeAt(object.root, path.slice(object.path.length))) : undefined
     return value?.type === 'scalar' ? { path, title: `the unknown value ${quoteValue(value.text)} in ${field}` } : []
   })
 }

@@ -1,0 +1,1 @@
+{{- define "kiln.reads" }}{{ if .Values.read }}yes{{ end }}{{ end }}

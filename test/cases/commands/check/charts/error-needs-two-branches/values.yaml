@@ -1,0 +1,2 @@
+office: true
+neighbors: false
