@@ -19,13 +19,16 @@ type CheckAlone = (object: KubernetesObject) => Finding[]
  * from it. An error that needs several branches becomes a warning, because their conditions may exclude each other.
  */
 export function withoutTemplateArtifacts(findings: Finding[], object: KubernetesObject, check: CheckAlone): Finding[] {
-  const rest = findings.filter(finding => !isAtScriptPlaceholder(object, finding.at))
+  const rest = findings.filter(
+    finding => !isAtScriptPlaceholder(object, finding.at) && !isOfForeignKind(finding, object),
+  )
   if (!object.document.template || rest.length === 0) return rest
   // The tree mixes the fields of several objects, so only the output can be checked.
   if (hasPrintedSeparator(object.document)) return []
   const variants = createVariants(object, check)
+  // Each branch with a finding costs another check of the object.
+  if (new Set(rest.map(variants.branchOf)).size > INPUT_LIMITS.alternatives) return rest
   return rest.flatMap(finding => {
-    if (isOfForeignKind(finding, object)) return []
     if (isFromGuessedTree(finding, object)) return recheckInOwnBranch(finding, object, variants)
     if (!canBeRendered(finding, variants)) return []
     return finding.severity === 'error' && !isInOneBranch(finding, variants) ? toWarning(finding) : finding
@@ -64,7 +67,8 @@ const pathInObject = ({ at }: Finding, object: KubernetesObject): Path => at.pat
  * and add that kind's fields.
  */
 function isOfForeignKind(finding: Finding, object: KubernetesObject): boolean {
-  if (finding.apiServer?.type !== 'UnknownField' || !object.memo(canBeForeignObject)) return false
+  if (!object.document.template || finding.apiServer?.type !== 'UnknownField' || !object.memo(canBeForeignObject))
+    return false
   const regionAt = (path: Path) => object.memo(findTemplateRegions).at(nodeAt(object.root, path)?.start ?? 0).id
   return regionAt(pathInObject(finding, object)) !== regionAt(['metadata'])
 }
