@@ -44,7 +44,7 @@ async function answerInComment(code: VsCode): Promise<void> {
 
 async function askFromPalette(code: VsCode): Promise<void> {
   await code.run('Whichrule: Explain Error or Command...')
-  await eventually(async () => assert.match((await code.input.read()).rows[0] ?? '', /^watch .*example$/))
+  await eventually(async () => assert.match((await code.input.read()).rows[0] ?? '', /^get pods .*example$/))
   await code.screenshot('ask')
   await code.input.type('get sekrets')
   await eventually(async () => assert.match((await code.input.read()).rows[0] ?? '', /sekrets/))
@@ -113,7 +113,7 @@ async function dismiss(code: VsCode): Promise<void> {
 async function askFromTitle(code: VsCode): Promise<void> {
   await code.goTo(1, 1)
   await code.clickTitleAction('Explain Match')
-  await eventually(async () => assert.ok((await notes(code)).includes('6 ✓ matches this request')))
+  await eventually(async () => assert.ok((await notes(code)).includes('10 ✓ matches this request')))
 }
 
 /** A command with several requests has no fields, so it is shown as text. */
