@@ -2,7 +2,8 @@ import type { FieldChoice } from '../../../server/src/lsp/protocol.ts'
 
 /**
  * Returns the choices that contain the typed text: an equal label or keyword first, then those that have it as a whole
- * word. A name that starts with it comes before a set of labels. A number is never the start of a longer one, so that Enter does not turn port 80 into 8080.
+ * word. A name that starts with it comes before a set of labels. A number is never the start of a longer one, so
+ * that Enter does not turn port 80 into 8080.
  */
 export function filterChoices<T extends Pick<FieldChoice, 'label' | 'detail' | 'keywords'>>(
   choices: readonly T[],

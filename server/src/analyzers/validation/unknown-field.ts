@@ -117,8 +117,8 @@ function suggestMoveUp(object: KubernetesObject, path: Path, schema: Schema | un
 const removal = (path: Path): FixPlan => ({ title: `Remove "${path.at(-1)}"`, changes: [{ op: 'remove', path }] })
 
 /**
- * Returns no fix if the key is in a rule or selector, or has a value that may be one. The author probably meant a
- * restriction, and the policy would allow more without it.
+ * Returns the fix that removes an unknown key. There is none if the key is in a rule or selector, or if its value may
+ * contain rules. The author probably meant a restriction, and the policy would allow more without it.
  */
 export function removalIfHarmless(object: KubernetesObject, path: Path): FixPlan[] {
   const value = deref(nodeAt(object.root, path))

@@ -35,11 +35,17 @@ export function withoutTemplateArtifacts(findings: Finding[], object: Kubernetes
   })
 }
 
-/** Branches that exclude each other need not be valid YAML together, as with "[]" in one, and list items in another. */
+/**
+ * Checks whether a finding is in a part that the parser had to guess. Branches that exclude each other need not be valid
+ * YAML together, for example if one has "[]" and another has list items.
+ */
 const isFromGuessedTree = (finding: Finding, object: KubernetesObject): boolean =>
   findStartOffset(finding, object) >= (object.document.guessedFrom ?? Number.POSITIVE_INFINITY)
 
-/** Returns what is reported at a finding's place if the text only has its branch. The paths may differ there, so it has no fixes. */
+/**
+ * Checks the template again with only the finding's branch, and returns the findings at the same place. A corrected
+ * finding has no fixes, because their paths do not fit the guessed tree.
+ */
 function recheckInOwnBranch(finding: Finding, object: KubernetesObject, variants: Variants): Finding[] {
   const ownBranch = [variants.branchOf(finding)]
   if (variants.hasFinding(finding, ownBranch)) return [finding]

@@ -87,7 +87,10 @@ function hasOnlyUnknownFields({ path }: Peer, object: KubernetesObject): boolean
   return keys.some(key => !isFieldOf(peer, key))
 }
 
-/** The unknown field has the error and the fixes. Those for an empty peer would allow more than the author wrote. */
+/**
+ * Lowers the error for an empty peer to a hint, because its unknown field is already reported. Drops the fixes, which
+ * would allow more than the author wrote.
+ */
 const asConsequence = (finding: Finding): Finding => ({
   ...finding,
   severity: 'hint',

@@ -29,7 +29,10 @@ export const findMisplacedNetworkKey: FindMisplaced = (object, path) => {
   return /[sS]elector$/.test(place) ? findMisplacedInSelector(object, path, key) : undefined
 }
 
-/** Calico's and the admin policies have this field. Without it, a rule that is meant to deny would allow. */
+/**
+ * Returns advice for "action", which only Calico's policies and the admin policies have. Only "Allow" can be removed,
+ * because a rule that is meant to deny would otherwise allow.
+ */
 function adviseOnAction(object: KubernetesObject, path: Path): Misplaced {
   if (String(jsonAtPath(object, path)).toLowerCase() !== 'allow')
     return { advice: 'A NetworkPolicy cannot deny. It blocks what none of its rules allows.', fixes: [] }
@@ -170,7 +173,10 @@ const strayLabelsFinder = (object: KubernetesObject) =>
     }
   })
 
-/** Returns undefined if matchLabels is no mapping, or already has one of the keys. */
+/**
+ * Returns the changes that move a selector's stray labels under matchLabels. Returns undefined if matchLabels is not a
+ * mapping, or if the move would overwrite one of its labels.
+ */
 function moveUnderMatchLabels(labels: [string, string][], selector: MappingNode, path: Path): Change[] | undefined {
   const matchLabels = deref(fieldOf(selector, 'matchLabels')?.value)
   const to = [...path, 'matchLabels']

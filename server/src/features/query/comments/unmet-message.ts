@@ -1,4 +1,4 @@
-/** Words a broken expectation. Its verdict, reason and location are those of the answer that Explain Match shows. */
+/** Formats the message of a broken expectation. Its verdict, reason and location come from Explain Match's answer. */
 
 import type { Finding } from '../../../analyzers/contract/finding.ts'
 import { quoteValue } from '../../../analyzers/shared/quoting.ts'
