@@ -1,12 +1,6 @@
-import {
-  chooseAnswerResult,
-  formatHeadline,
-  formatProvenanceLine,
-  SIGNS,
-  withPeriod,
-  withRemedy,
-} from '../../server/src/api/answer-notes.ts'
+import { chooseAnswerResult, formatHeadline, formatProvenanceLine, SIGNS } from '../../server/src/api/answer-notes.ts'
 import type { FoldedRow, OutlineRow, StepRow } from '../../server/src/api/outline.ts'
+import { listSentences } from '../../server/src/api/sentences.ts'
 import { summarizeCommand } from '../../server/src/features/query/overall.ts'
 import {
   type Explanation,
@@ -41,18 +35,13 @@ export function answerTo(request: string, file: SourceText): { verdicts: HTMLEle
 
 function verdictOf(answer: Explanation, request: string): HTMLElement {
   const result = chooseAnswerResult(answer)
-  const reasonNotes = answer.reasonNotes.map(withPeriod)
-  // A leaning starts with what was not read, and its first note is the reason.
-  const reasons = [
-    withRemedy(withPeriod(answer.reason), answer.remedy),
-    ...reasonNotes.splice(0, answer.likely ? 1 : 0),
-  ]
+  const [reason = '', ...reasonNotes] = listSentences(answer).map(({ text }) => text)
   const sign = element('span', { ariaHidden: 'true' }, `${SIGNS[result]} `)
   return element(
     'div',
     { className: `verdict ${result}` },
     element('p', {}, element('strong', {}, sign, formatHeadline(answer)), ' ', element('code', {}, request)),
-    ...reasons.map(reason => element('p', {}, reason)),
+    element('p', {}, reason),
     ...[...reasonNotes, ...answer.notes, ...formatProvenanceLine(answer)].map(line =>
       element('p', { className: 'dim' }, line),
     ),

@@ -239,7 +239,7 @@ describe('a failure is named with its reason', () => {
     publish('web')
     const repository = folderWith({ ...release(server.repository), ...release(server.repository, 'db') })
     const { stdout, stderr, status } = await whichrule(repository, 'download')
-    assert.match(stderr, /\/charts\/db 1\.0\.0 was not downloaded\. helm failed: .*not found/)
+    assert.match(stderr, /\/charts\/db 1\.0\.0\n +helm failed: .*not found/)
     assert.deepEqual([stdout, status], [`${server.repository}/web 1.0.0\n`, 2])
   })
 
@@ -277,7 +277,7 @@ describe('a failure is named with its reason', () => {
       ...release(`${withLogin}/charts`),
       ...kustomization({ resources: ['web.yaml', `${withLogin}/a/b.yaml?token=hunter2`] }),
     })
-    assert.equal(stderr.match(/was not downloaded/g)?.length, 2, stderr)
+    assert.match(stderr, /; 2 failed\.$/m)
     assert.doesNotMatch(stderr, /hunter2/)
   })
 
@@ -374,7 +374,7 @@ describe('a server that hangs', () => {
     ]
     const { failed } = await downloadRemoteSources({
       folder: cache,
-      findMissing: async () => sources,
+      findMissing: async () => sources.map(source => ({ name: 'HelmRelease shop/web', source })),
       timeoutSeconds: 5,
     })
     assert.deepEqual(failed.map(({ reason }) => reason).sort(), [

@@ -36,7 +36,7 @@ async function askWithoutChart(code: VsCode): Promise<void> {
   await code.form.change('Verb', 'list')
   await code.form.change('Resource', 'pods')
   await eventually(async () => assert.equal((await labelsOf(code))[0], 'Denied by these files'))
-  assert.match((await labelsOf(code))[1] ?? '', /^Not read: .*kiln/)
+  assert.match(JSON.stringify(await code.answer()), /Not read: [^"]*kiln/)
   const readTop = async (name: string) => (await code.answerButton(name).boundingBox())?.y
   assert.equal(await readTop(BUTTON), await readTop('Allow This'))
   assert.doesNotMatch(JSON.stringify(await code.answer()), /whichrule download/)
@@ -56,9 +56,7 @@ async function download(code: VsCode): Promise<void> {
   await code.page.keyboard.press('Enter')
   await eventually(async () => assert.match((await labelsOf(code))[0] ?? '', /^Allowed/))
   assert(!(await code.answerButton(BUTTON).isVisible()))
-  await eventually(async () =>
-    assert.deepEqual(await code.notifications(), ['Downloaded https://charts.example.com/kiln 1.2.0.']),
-  )
+  await eventually(async () => assert.deepEqual(await code.notifications(), ['Downloaded 1 source.']))
   await pageOf(code).getByText('configmaps').waitFor()
   await code.run('Notifications: Clear All Notifications')
 }

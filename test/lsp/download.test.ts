@@ -3,7 +3,13 @@ import { cpSync, existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { test, vi } from 'vitest'
-import { CancellationTokenSource, ErrorCodes, LSPErrorCodes, WorkDoneProgress } from 'vscode-languageserver'
+import {
+  CancellationTokenSource,
+  type CodeAction,
+  ErrorCodes,
+  LSPErrorCodes,
+  WorkDoneProgress,
+} from 'vscode-languageserver'
 import type { TraceStep } from '../../server/src/api/explanation.ts'
 import { createNodeDownloads } from '../../server/src/lsp/node/node-downloads.ts'
 import { createNodeEnvironment } from '../../server/src/lsp/node/node-host.ts'
@@ -26,6 +32,8 @@ const RELEASE = readFileSync(join(FIXTURE, 'workspace/release.yaml'), 'utf8')
 const TEMPLATE = readFileSync(join(FIXTURE, 'kiln/templates/rbac.yaml'), 'utf8')
 const KILN = 'https://charts.example.com/kiln 1.2.0'
 const LIST_PODS = 'list pods -n shop --as shop/kiln'
+const EMPTY_RESULT = { downloaded: [], failures: [], details: [], summary: 'Nothing to download.' }
+const KILN_RESULT = { ...EMPTY_RESULT, downloaded: [KILN], summary: 'Downloaded 1 source.' }
 
 const stubHelm = useFakeHelm(FIXTURE, 'kiln')
 
@@ -81,10 +89,10 @@ test('the server stays offline until it is asked to download, and then the answe
   assert.deepEqual([before.word, before.needsDownload], ['Depends', true])
   assert.equal(existsSync(editor.cache), false)
 
-  assert.deepEqual(await editor.download(), { downloaded: [KILN], failures: [] })
+  assert.deepEqual(await editor.download(), KILN_RESULT)
   const after = await editor.explain()
   assert.deepEqual([after.word, after.needsDownload], ['Allowed', undefined])
-  assert.deepEqual(await editor.download(), { downloaded: [], failures: [] })
+  assert.deepEqual(await editor.download(), EMPTY_RESULT)
 })
 
 test('the server lists the missing sources with their hosts, and only downloads the chosen ones', async () => {
@@ -97,14 +105,14 @@ test('the server lists the missing sources with their hosts, and only downloads 
     ['kiln 1.2.0', 'charts.example.com', KILN],
   ])
   assert.doesNotMatch(JSON.stringify(sources), /hunter2/)
-  assert.deepEqual(await connection.sendRequest(DownloadRequest, { ids: [] }), { downloaded: [], failures: [] })
+  assert.deepEqual(await connection.sendRequest(DownloadRequest, { ids: [] }), EMPTY_RESULT)
   await assert.rejects(connection.sendRequest(DownloadRequest.method, { ids: 'kiln' }), {
     code: ErrorCodes.InvalidParams,
   })
   assert.equal(existsSync(cache), false)
 
   const ids = sources.filter(({ address }) => address === KILN).map(({ id }) => id)
-  assert.deepEqual(await connection.sendRequest(DownloadRequest, { ids }), { downloaded: [KILN], failures: [] })
+  assert.deepEqual(await connection.sendRequest(DownloadRequest, { ids }), KILN_RESULT)
   assert.deepEqual(
     (await listMissing()).map(({ title }) => title),
     ['glaze 1.2.0'],
@@ -250,3 +258,29 @@ test.for(['file', DOWNLOAD_SCHEME])(
     }
   },
 )
+
+test('an expectation that depends on a remote chart has the quick fix Download Remote Charts', async () => {
+  const config = `expect:\n  - ${LIST_PODS} => allowed\n`
+  const { client, connection, root, download, problems } = await openEditor({ '.whichrule.yaml': config })
+  const uri = `${root}/.whichrule.yaml`
+  client.open(config, uri)
+  const report = await client.pull(undefined, uri)
+  const diagnostics = report.kind === 'full' ? report.items : []
+  assert.match(JSON.stringify(diagnostics), /Use the quick fix Download Remote Charts/)
+  assert.doesNotMatch(JSON.stringify(diagnostics), /whichrule download/)
+  const params = { textDocument: { uri }, range: diagnostics[0]?.range, context: { diagnostics } }
+  const [action] = await connection.sendRequest<CodeAction[]>('textDocument/codeAction', params)
+  assert.deepEqual(action?.command, { title: 'Download Remote Charts', command: 'whichrule.download' })
+  await download()
+  assert.deepEqual(await problems(uri), [])
+})
+
+test('a source under assumeEmpty is not downloaded, and an unknown entry is reported', async () => {
+  const config = 'assumeEmpty:\n  - HelmRelease shop/kiln\n  - HelmRelease shop/removed\n'
+  const editor = await openEditor({ '.whichrule.yaml': config })
+  const uri = `${editor.root}/.whichrule.yaml`
+  editor.client.open(config, uri)
+  assert.deepEqual(await editor.problems(uri), ['3 config/unknown-source'])
+  assert.deepEqual(await editor.download(), EMPTY_RESULT)
+  assert.equal((await editor.explain()).word, 'Denied')
+})

@@ -125,3 +125,18 @@ test("Pods that only a policy's selector describes have rows that are explained"
   const outcome = result && 'answers' in result ? result.answers[0]?.explanations[0]?.outcome : undefined
   assert.equal(outcome && 'allowed' in outcome && outcome.allowed, true, request)
 })
+
+test('Uncertain connections are in the last section, which the page folds', async () => {
+  const caller = writeWorkload('shop', 'agent', {}).replace(
+    '"template": {',
+    '"template": {"spec": {"hostNetwork": true},',
+  )
+  const overview = await (await open(writeMall() + caller)).overview()
+  const foldedSections = overview.sections.filter(({ isFolded }) => isFolded)
+  assert.deepEqual(foldedSections, overview.sections.slice(-1))
+  assert.deepEqual(
+    listRows(overview).filter(({ type }) => type === 'depends'),
+    foldedSections[0]?.rows,
+  )
+  assert.match(renderReachPage(overview, FOCUS, 'once'), /<section><details><summary>\d+ connections? may be allowed/)
+})

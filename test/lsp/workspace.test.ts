@@ -340,7 +340,10 @@ test('An expectation depends on a missing resource until it exists, even without
   const client = await withFiles(files)
   client.open(`# expect: ${REQUEST} => denied\n${isolated('web')}`, POLICY)
   const hasFailed = async () => (await codes(client)).some(code => String(code).startsWith('expect/'))
-  assert.match((await verdict(client)) ?? '', /^Denied by these files: Not read: the objects from .*secret.yaml/)
+  assert.match(
+    (await verdict(client)) ?? '',
+    /^Denied by these files: .*ingress.*\. Not read: the objects from .*secret.yaml/,
+  )
   assert.ok(await hasFailed())
   files[`${ROOT}/secret.yaml`] = 'apiVersion: v1\nkind: Secret\nmetadata: {name: web}\n'
   await changed(client, `${ROOT}/secret.yaml`)

@@ -103,15 +103,15 @@ test('The playground answers about pasted text, and shares it by a link without 
   assert.deepEqual(other.requests, requests)
 })
 
-test('The playground shows a leaning with what was not read, and then its reason', async () => {
+test('The playground shows a leaning with its reason, and then what was not read', async () => {
   const { page, verdict } = await open('playground/')
   const files = [...editorFiles('many-rules'), ...editorFiles('remote-chart/workspace')]
   await page.getByRole('textbox', { name: 'Manifests' }).press('Control+a')
   await page.keyboard.insertText(files.map(({ text }) => text).join('---\n'))
   await page.getByLabel('Request', { exact: true }).fill('delete pods -n shop --as shop/web')
   await verdict('? Denied by these files')
-  const lines = await page.locator('.verdict p:not(.dim)').allInnerTexts()
-  assert.match(lines.slice(1).join('\n'), /^Not read: .*whichrule download.*\nRule 4 of Role shop\/web/)
+  const lines = await page.locator('.verdict p').allInnerTexts()
+  assert.match(lines.slice(1).join('\n'), /^Rule 4 of Role shop\/web.*\nNot read: .*whichrule download/)
 })
 
 test('The playground explains the request at which a kubectl command fails', async () => {

@@ -22,6 +22,8 @@ export function renderDiffPage(
     const cause = [
       location && `${escapeHtml(location.object)}${location.isRemoved ? ' (removed)' : ''}`,
       location && sentencePartHtml(linkTo(location)),
+      location?.release &&
+        `from ${escapeHtml(location.release.object)} at ${sentencePartHtml(linkTo(location.release))}`,
       hasSeveralTargets && targets.length > 0 && escapeHtml(`in ${targets.join(', ')}`),
     ].filter(Boolean)
     return [

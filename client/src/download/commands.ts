@@ -3,14 +3,7 @@ import type { DownloadParams, DownloadResult, MissingSource } from '../../../ser
 import { notify, showProgress } from '../base/notifications.ts'
 import { provideDownloadedFiles } from '../server/downloaded-files.ts'
 import type { Server } from '../server/server.ts'
-import {
-  DOWNLOAD,
-  formatDownloadFailure,
-  formatSourcesPrompt,
-  NOTHING_TO_DOWNLOAD,
-  summarizeDownload,
-  toSourceItems,
-} from './texts.ts'
+import { DOWNLOAD, formatSourcesPrompt, summarizeDownload, toSourceItems } from './texts.ts'
 
 /** "Download Remote Charts". The server reports that answers have changed, so views and pages ask again automatically. */
 export function registerDownloadCommand(context: ExtensionContext, server: Server, runsPrograms: boolean): void {
@@ -32,12 +25,12 @@ export function registerDownloadCommand(context: ExtensionContext, server: Serve
 async function chooseAndDownload(server: Server): Promise<void> {
   const offeredSources = await listMissingSources(server)
   if (!offeredSources) return
-  if (offeredSources.length === 0) return void notify('information', NOTHING_TO_DOWNLOAD)
-  const ids = await chooseSourceIds(offeredSources)
-  if (ids.length === 0) return
+  // Without anything to choose, the result still names the sources that cannot be downloaded.
+  const ids = offeredSources.length > 0 ? await chooseSourceIds(offeredSources) : []
+  if (offeredSources.length > 0 && ids.length === 0) return
   const result = await download(server, { ids })
   if (!result) return
-  for (const failure of result.failures) server.logError(formatDownloadFailure(failure))
+  if (result.details.length > 0) server.logError([...result.details, result.summary].join('\n'))
   const furtherCount = result.downloaded.length > 0 ? await countFurtherSources(server, offeredSources) : 0
   void showResult(server, result, furtherCount)
 }
@@ -88,7 +81,7 @@ async function showResult(server: Server, result: DownloadResult, furtherCount: 
   const hasFailures = result.failures.length > 0
   const downloadMore = l10n.t('Download More...')
   const showOutput = l10n.t('Show Output')
-  const buttons = [...(furtherCount > 0 ? [downloadMore] : []), ...(hasFailures ? [showOutput] : [])]
+  const buttons = [...(furtherCount > 0 ? [downloadMore] : []), ...(result.details.length > 0 ? [showOutput] : [])]
   const clickedButton = await notify(
     hasFailures ? 'error' : 'information',
     summarizeDownload(result, furtherCount),

@@ -1,9 +1,8 @@
 import { DOWNLOAD_ADVICE } from '../../../server/src/api/answer-notes.ts'
 import type { Explanation } from '../../../server/src/api/explanation.ts'
 import type { AnswerProvenance } from '../../../server/src/api/target.ts'
-import { groupBy } from '../../../server/src/base/group-by.ts'
-import { cutList, formatQuantity, listAnd } from '../../../server/src/base/wording.ts'
-import type { DownloadResult, FailedDownload, MissingSource } from '../../../server/src/lsp/protocol.ts'
+import { formatQuantity, listAnd } from '../../../server/src/base/wording.ts'
+import type { DownloadResult, MissingSource } from '../../../server/src/lsp/protocol.ts'
 
 /** The command and the text of the button on an answer that a download would complete. */
 export const DOWNLOAD = { command: 'whichrule.download', title: 'Download Remote Charts' } as const
@@ -37,30 +36,13 @@ export function formatSourcesPrompt(sources: readonly MissingSource[]): string {
   return `Press Enter to download from ${hosts.length > 2 ? formatQuantity(hosts.length, 'host') : listAnd(hosts)}`
 }
 
-export const NOTHING_TO_DOWNLOAD = 'There is nothing to download.'
-
-/** Returns the message after a download: what has arrived, what has failed and why, and how many sources the downloads name. */
-export function summarizeDownload({ downloaded, failures }: DownloadResult, furtherCount: number): string {
-  const sentences = summarizeFailures(failures)
-  if (downloaded.length > 0) sentences.unshift(`Downloaded ${nameOrCount(downloaded)}.`)
-  if (furtherCount > 0) sentences.push(`The downloads name ${formatQuantity(furtherCount, 'more source')}.`)
-  return sentences.join(' ') || NOTHING_TO_DOWNLOAD
+/** Returns the notification after a download. It only has room for a cause that all failures share. */
+export function summarizeDownload({ summary, details, failures }: DownloadResult, furtherCount: number): string {
+  const causes = [...new Set(failures.map(({ cause }) => cause))]
+  return [
+    summary,
+    ...(causes.length === 1 ? causes : []),
+    ...(details.length > 0 ? ['The output says how to continue.'] : []),
+    ...(furtherCount > 0 ? [`The downloads name ${formatQuantity(furtherCount, 'more source')}.`] : []),
+  ].join(' ')
 }
-
-/** Returns a text for each cause, with the most frequent first. */
-function summarizeFailures(failures: readonly FailedDownload[]): string[] {
-  const groups = [...groupBy(failures, ({ cause }) => cause)].sort(
-    ([, first], [, second]) => second.length - first.length,
-  )
-  const { shown, more } = cutList(groups, { most: 2, noun: 'cause' })
-  const texts = shown.map(
-    ([cause, group]) => `Cannot download ${nameOrCount(group.map(({ address }) => address))}. ${cause}`,
-  )
-  return more === undefined ? texts : [...texts, `The output has ${more}.`]
-}
-
-export const formatDownloadFailure = ({ address, reason }: FailedDownload): string =>
-  `Cannot download ${address}. ${reason}`
-
-const nameOrCount = (addresses: readonly string[]): string =>
-  addresses.length === 1 ? addresses.join() : formatQuantity(addresses.length, 'remote source')

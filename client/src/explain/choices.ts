@@ -5,12 +5,10 @@ import {
   formatSource,
   formatTargetNames,
   SIGNS,
-  withRemedy,
 } from '../../../server/src/api/answer-notes.ts'
 import type { Explanation } from '../../../server/src/api/explanation.ts'
 import { capitalize, listFirstNames } from '../../../server/src/base/wording.ts'
 import type { Answers, ExplainResult } from '../../../server/src/lsp/protocol.ts'
-import { remedyWithoutButton } from '../download/texts.ts'
 
 /** A row of the text box, as data. */
 export interface RequestChoice {
@@ -76,16 +74,14 @@ function formatPreview({ text: summary, holders, answers, deciding }: Answers): 
 }
 
 /**
- * Formats the reason, after what was not read if the answer is a leaning. If installations disagree, lists their
+ * Formats the reason, and then what was not read if the answer is a leaning. If installations disagree, lists their
  * verdicts, because the reason is only about one of them.
  */
 function formatReason(explanation: Explanation): string {
-  const { table, likely, reason, reasonNotes } = explanation
+  const { table, likely, reason, unread } = explanation
   if (table)
     return table.map(({ verdict, targets }) => `${capitalize(verdict)} in ${formatTargetNames(targets)}`).join(' · ')
-  // The answer itself offers the download.
-  const remedy = remedyWithoutButton(explanation, true)
-  return [withRemedy(reason, remedy), ...(likely ? reasonNotes.slice(0, 1) : [])].join(' · ')
+  return likely && unread ? `${reason} · ${unread}` : reason
 }
 
 /** "get ▸podz -n shop" */

@@ -7,7 +7,6 @@ import {
   formatProvenanceLine,
   titleOfTarget,
   withPeriod,
-  withRemedy,
 } from '../../../server/src/api/answer-notes.ts'
 import type { Explanation, InstallationTable, TraceStep } from '../../../server/src/api/explanation.ts'
 import { attributeToShown, narrowToShown } from '../../../server/src/api/installations.ts'
@@ -127,7 +126,13 @@ function forCommand(deciding: Explanation, { text, condition }: Pick<Answers, 't
   if (deciding.kind !== 'rbac') return deciding
   if (condition) {
     const reason = `It can fail if ${condition}. ${deciding.reason}`
-    return { ...deciding, word: 'Depends', likely: undefined, reason }
+    return {
+      ...deciding,
+      word: 'Depends',
+      likely: undefined,
+      reason,
+      unread: deciding.unread === deciding.reason ? reason : deciding.unread,
+    }
   }
   return text !== undefined && deciding.word === 'Allowed'
     ? { ...deciding, reasonNotes: [text, ...deciding.reasonNotes] }
@@ -138,16 +143,18 @@ function forCommand(deciding: Explanation, { text, condition }: Pick<Answers, 't
 function toVerdict(explanation: Explanation, subtitle: string, canDownload: boolean): Verdict {
   const { notes, hasButton } = withDownloadButton(explanation.omissions ?? [], explanation, canDownload)
   const remedy = remedyWithoutButton(explanation, hasButton)
-  const causes = listCauses(explanation)
-  const sentences = [...explanation.reasonNotes, ...describeSetValues(explanation), ...explanation.notes].map(
-    withPeriod,
-  )
+  const causes = listCauses({ ...explanation, remedy })
+  const sentences = [
+    ...listSentences({ ...explanation, remedy }).map(({ text }) => text),
+    ...describeSetValues(explanation),
+    ...explanation.notes,
+  ].map(withPeriod)
   return {
     result: chooseAnswerResult(explanation),
     headline: formatHeadline(explanation),
     qualifier: chooseQualifier(explanation),
     about: subtitle,
-    causes: rewordFirstCause(causes, sentence => withRemedy(sentence, remedy)),
+    causes,
     reasonNotes: sentences.filter(note => !causes.some(({ sentence }) => sentence === note)),
     hasDownloadButton: hasButton,
     provenance: formatProvenanceLine(explanation)[0],
@@ -176,17 +183,16 @@ const GENERATED = 'This rule is generated from a marker.'
 /** Checks whether a step links a generated role's rule to its kubebuilder marker. */
 const isMarkerNote = ({ role, uri }: TraceStep): boolean => role === 'note' && isGoFile(uri)
 
-/**
- * Lists a verdict's causes with their locations. A leaning starts with what was not read, which has no location.
- */
+/** Lists a verdict's causes with their locations. */
 export function listCauses(explanation: Explanation): Cause[] {
-  const unread = listSentences(explanation).slice(0, explanation.likely ? 1 : 0)
   const fileNames = shortestUniqueFileNames(urisIn(explanation.trace))
-  return [...unread, ...listLocatedReasons(explanation).flatMap(withMarkers)].map(({ text, step }) => {
-    if (!step) return { sentence: text }
-    const { uri, range } = step
-    return { sentence: text, place: { uri, range, name: formatFileLine(fileNames.get(uri) ?? uri, range) } }
-  })
+  return listLocatedReasons(explanation)
+    .flatMap(withMarkers)
+    .map(({ text, step }) => {
+      if (!step) return { sentence: text }
+      const { uri, range } = step
+      return { sentence: text, place: { uri, range, name: formatFileLine(fileNames.get(uri) ?? uri, range) } }
+    })
 }
 
 /** Adds a sentence for each Go marker that generated the rule of a reason. */

@@ -5,7 +5,7 @@
 export const OVERVIEW_SCRIPT = `
 const filter = document.getElementById('filter')
 const rows = [...document.querySelectorAll('.row')]
-const summaries = [...document.querySelectorAll('.row summary')]
+const summaries = [...document.querySelectorAll('section summary')]
 
 const hasWords = (text, words) => words.every(word => text.toLowerCase().includes(word))
 

@@ -8,9 +8,12 @@ const FILTER_LABEL = 'Filter by workload, namespace or port'
 
 /** A filter, a list for each section, and the sentence about what is denied. */
 export function renderOverview({ sections, denied }: ReachOverview, uri: string): string {
-  const lists = sections.map(({ title, rows }) => {
+  const lists = sections.map(({ title, rows, isFolded }) => {
     const items = rows.map(row => renderRow(row, uri)).join('\n')
-    return `<section><h2>${escapeHtml(title)}</h2><ul class="rows">${items}</ul></section>`
+    const list = `<ul class="rows">${items}</ul>`
+    return isFolded
+      ? `<section><details><summary>${escapeHtml(title)}</summary>${list}</details></section>`
+      : `<section><h2>${escapeHtml(title)}</h2>${list}</section>`
   })
   return `<input id="filter" type="search" placeholder="${FILTER_LABEL}" aria-label="${FILTER_LABEL}">
 <p id="matches" class="notes" role="status"></p>
@@ -66,5 +69,5 @@ main [hidden] { display: none; }
 .row a:hover { text-decoration: underline; }
 .sign { font-weight: bold; color: var(--vscode-editorWarning-foreground); }
 .port-list { padding: 0 0.5em; border: 1px solid var(--vscode-contrastBorder, transparent); border-radius: 0.7em; background: var(--vscode-textCodeBlock-background); }
-#denied { margin-top: 1.5em; }
+#denied, section > details { margin-top: 1.5em; }
 `

@@ -53,10 +53,16 @@ ${rowsHtml('incoming', isReachedBy)}${rowsHtml('outgoing', reaches)}</section>`
 
 const PEER_HEADINGS = { incoming: 'Incoming from', outgoing: 'Outgoing to' } as const
 
-const rowsHtml = (direction: keyof typeof PEER_HEADINGS, rows: readonly ReachRow[]): string =>
-  rows.length > 0
-    ? tableHtml(['Ports', PEER_HEADINGS[direction], 'Reason'], rows.map(rowOf))
-    : `<p>No ${direction} connections.</p>`
+/** Renders the connections of one direction. The uncertain ones are folded below the others. */
+function rowsHtml(direction: keyof typeof PEER_HEADINGS, rows: readonly ReachRow[]): string {
+  if (rows.length === 0) return `<p>No ${direction} connections.</p>`
+  const toTable = (someRows: readonly ReachRow[]) =>
+    someRows.length > 0 ? tableHtml(['Ports', PEER_HEADINGS[direction], 'Reason'], someRows.map(rowOf)) : ''
+  const certainTable = toTable(rows.filter(({ allowed }) => allowed !== 'depends'))
+  const uncertainTable = toTable(rows.filter(({ allowed }) => allowed === 'depends'))
+  if (uncertainTable === '') return certainTable
+  return `${certainTable}<details class="about"><summary>Uncertain ${direction} connections</summary>${uncertainTable}</details>`
+}
 
 const rowOf = ({ ports, with: others, because }: ReachRow) => ({
   cells: [escapeHtml(ports), others.map(escapeHtml).join(', '), because.map(sentencePartHtml).join('')],

@@ -108,10 +108,6 @@ export const SIGNS: Readonly<Record<TraceStep['result'], string>> = {
 /** Appends a period, unless the text ends with a period or a question mark. */
 export const withPeriod = (text: string): string => (/[.?]$/.test(text) ? text : `${text}.`)
 
-/** Appends the remedy, if there is one, to the sentence that says what was not read. */
-export const withRemedy = (sentence: string, remedy: string | undefined): string =>
-  remedy === undefined ? sentence : `${withPeriod(sentence)} ${withPeriod(remedy)}`
-
 /** Formats a verdict's headline, such as "Logged at level Metadata" or "Denied by these files". */
 export function formatHeadline({
   word,

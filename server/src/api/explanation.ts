@@ -82,9 +82,11 @@ interface ExplanationOf<K extends string, O> extends Headline, AnswerProvenance,
   deniedIn?: string[]
   /**
    * The main reason for the verdict: one sentence of up to about 100 characters, without a final period or file
-   * locations. With `likely`, it says what was not read, and the first of `reasonNotes` explains that verdict.
+   * locations. With `likely`, it explains that verdict.
    */
   reason: string
+  /** The sentence that says which sources were not read. It is `reason`, or one of `reasonNotes`. */
+  unread?: string
   /** If `word` is "Depends" because of a source that was not read: how to provide it. */
   remedy?: string
   /** Further sentences, such as what is assumed about a network plugin. */

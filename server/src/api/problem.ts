@@ -76,6 +76,8 @@ export interface Problem {
    * For a missing permission, the service account's requests that will be denied. Pass them to `allow` to get edits.
    */
   missingRequests?: readonly ApiRequest[]
+  /** Set for an expectation whose answer depends on a source that `whichrule download` can fetch. */
+  needsDownload?: true
   /** The rule's page, relative to the package: 'docs/rules/audit/unreachable-rule.md'. */
   docs: string
 }

@@ -11,23 +11,24 @@ export interface Sentence {
   step?: TraceStep
 }
 
-/** Returns the reason and then the notes, each with its period. */
+/** Returns the reason and then the notes, each with its period. The sentence about unread sources ends with the remedy. */
 export function listSentences(explanation: Explanation): [Sentence, ...Sentence[]] {
+  const { reason, reasonNotes, likely, unread = reason, remedy } = explanation
   const rows = listVisibleRows(outlineAnswer(explanation))
   const withStep = (sentence: string): Sentence => {
     const denyingEnd = rows.find(({ step }) => step.cause === sentence)
-    return { text: withPeriod(sentence), ...(denyingEnd && { step: findCauseStep(denyingEnd) }) }
+    const text = sentence === unread && remedy ? `${withPeriod(sentence)} ${remedy}` : sentence
+    return { text: withPeriod(text), ...(denyingEnd && { step: findCauseStep(denyingEnd) }) }
   }
-  return [withStep(explanation.reason), ...explanation.reasonNotes.map(withStep)]
+  const notes = reasonNotes.map(withStep)
+  // If both ends deny a connection, both reasons come before what was not read.
+  const denyingEnds = likely ? notes.filter(({ step }) => step) : []
+  return [withStep(reason), ...new Set([...denyingEnds, ...notes])]
 }
 
-/**
- * Returns the reason with the step that it is about, and then the notes on the ends that deny a connection. The sentence
- * about unread sources, with which a leaning starts, is left out.
- */
+/** Returns the reason with the step that it is about, and then the notes on the ends that deny a connection. */
 export function listLocatedReasons(explanation: Explanation): Sentence[] {
-  const [reason, ...notes] = listSentences(explanation).slice(explanation.likely ? 1 : 0)
-  if (!reason) return []
+  const [reason, ...notes] = listSentences(explanation)
   const denyingEnds = notes.filter(({ step }) => step)
   const [decidingStep] = denyingEnds.length === 0 ? findDecidingSteps(explanation) : []
   return [{ step: decidingStep, ...reason }, ...denyingEnds]

@@ -22,6 +22,8 @@ export interface WorkspaceOptions extends CheckOptions {
   repository?: string | undefined
   /** Looks up downloaded remote charts and resources. Without it, every remote source is reported as unread (a gap). */
   findDownload?: FindDownload | undefined
+  /** Sources that are assumed to add no objects if they cannot be read, as in .whichrule.yaml: ['HelmRelease shop/ledger']. */
+  assumeEmpty?: readonly string[] | undefined
 }
 
 /**

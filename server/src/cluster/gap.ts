@@ -1,4 +1,5 @@
 import type { RemoteSource } from '../api/download.ts'
+import { listAnd } from '../base/wording.ts'
 import { isDns1123Label } from '../kubernetes/names.ts'
 import { FILES_NAMESPACE } from '../objects/applied-to.ts'
 import type { KubernetesObject } from '../objects/object.ts'
@@ -17,6 +18,15 @@ export interface Gap {
   object?: KubernetesObject
   /** The inputs that determine the source's content. If present, a diff compares only these inputs. */
   inputs?: readonly GapInput[] | undefined
+  /**
+   * The entries of `assumeEmpty` that match it, the usual one first: "HelmRelease shop/db". A gap that an edit of the
+   * repository can close, such as a missing file, has none.
+   */
+  names?: readonly string[]
+  /** The name of the HelmRelease or Application, which its pods and accounts often have too. */
+  applicationName?: string
+  /** True if `assumeEmpty` names it. Answers state that assumption instead of depending on it. A diff still compares its inputs. */
+  isAssumedEmpty?: boolean
 }
 
 export type GapCause =
@@ -131,7 +141,31 @@ function includesNamespace(namespaces: GapNamespaces, name: string): boolean {
  * misspelled. An empty `namespace` matches all namespaces.
  */
 export const mayBeInGap = ({ gaps }: { gaps: readonly Gap[] }, kinds: readonly string[], namespace = ''): boolean =>
-  gaps.some(({ scope }) => canScopeHold(scope, { kinds, namespaces: [namespace] }))
+  gaps.some(gap => mayAddObjects(gap) && canScopeHold(gap.scope, { kinds, namespaces: [namespace] }))
+
+export const mayAddObjects = ({ isAssumedEmpty }: Gap): boolean => !isAssumedEmpty
+
+/** Lists what to write under `assumeEmpty` for these gaps. */
+export const listGapNames = (gaps: readonly Gap[]): string[] => [
+  ...new Set(gaps.flatMap(({ names }) => names?.[0] ?? [])),
+]
+
+export const listAssumedEmpty = (gaps: readonly Gap[]): string[] => listGapNames(gaps.filter(gap => gap.isAssumedEmpty))
+
+/** Returns the assumption about the gaps that `assumeEmpty` names, if there are any: "HelmRelease shop/db is empty". */
+export function describeAssumedEmpty(gaps: readonly Gap[]): string[] {
+  const names = listAssumedEmpty(gaps)
+  return names.length > 0 ? [`${listAnd(names)} ${names.length > 1 ? 'are' : 'is'} empty`] : []
+}
+
+interface AskedName {
+  name?: string | undefined
+  namespace?: string | undefined
+}
+
+/** Checks whether a gap's HelmRelease or Application has the name of a pod or account, and installs into its namespace. */
+export const isGapNamed = (gap: Gap, { name, namespace = '' }: AskedName): boolean =>
+  name !== undefined && gap.applicationName === name && includesNamespace(gap.scope.namespaces, namespace)
 
 /**
  * Returns the scope of a source that is installed into `namespace`. Variables act as wildcards: "preview-{{number}}"
@@ -163,7 +197,12 @@ export const destinationOf = ({ scope: { namespaces } }: Gap): string | undefine
 export const remoteSourceOf = ({ cause }: Gap): RemoteSource | undefined =>
   cause.type === 'remote' || cause.type === 'dependency' ? cause.source : undefined
 
-export const canBeDownloaded = (gap: Gap): boolean => remoteSourceOf(gap) !== undefined
+/** Checks whether `whichrule download` would get it. */
+export const canBeDownloaded = (gap: Gap): boolean => mayAddObjects(gap) && remoteSourceOf(gap) !== undefined
+
+/** Checks whether a download is the advice for a pod or account that no file has. */
+export const canDownloadName = (gaps: readonly Gap[], name: AskedName): boolean =>
+  gaps.some(gap => canBeDownloaded(gap) && isGapNamed(gap, name))
 
 /** The `changedBy` of the objects that are rendered without some of their values. */
 export const listUnknownValues = (gaps: readonly Gap[]): string[] =>

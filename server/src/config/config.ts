@@ -24,6 +24,8 @@ export interface Config {
   operations?: Record<string, readonly string[]>
   /** Globs relative to the configuration file's folder (ignore.ts). */
   ignore?: string[]
+  /** Sources that are assumed to add no objects if they cannot be read: "HelmRelease shop/db". */
+  assumeEmpty?: string[]
 }
 
 export type RuleSetting = Severity | 'off'

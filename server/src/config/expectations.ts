@@ -95,7 +95,7 @@ function listExpectationItems(root: Node | undefined): { item: ScalarNode; targe
   )
 }
 
-const listTextItems = (list: Node | undefined): ScalarNode[] =>
+export const listTextItems = (list: Node | undefined): ScalarNode[] =>
   list?.type === 'sequence' ? list.items.map(item => deref(item.value)).filter(isText) : []
 
 function valueAt(node: Node | undefined, key: string): Node | undefined {

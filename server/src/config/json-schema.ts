@@ -4,7 +4,7 @@ import type { RulePage } from '../rules/rule-page.ts'
 import { hasFixedSeverity } from '../rules/severity.ts'
 import { CONFIG_FILE, type Config, RULE_SETTINGS } from './config.ts'
 import { EXPECTATION_EXAMPLE } from './expectations.ts'
-import { settings } from './settings.ts'
+import { SOURCE_EXAMPLE, settings } from './settings.ts'
 import { TARGET_EXAMPLES } from './targets.ts'
 
 /** JSON Schema (draft 7) of the configuration file, for editors. It describes what settings.ts accepts. */
@@ -91,5 +91,6 @@ function valueSchemas(rules: readonly RulePage[]): { [K in keyof Config]-?: obje
       },
     },
     ignore: { type: ['array', 'null'], items: { type: 'string', minLength: 1, pattern: '^[^!]' } },
+    assumeEmpty: { type: ['array', 'null'], items: { type: 'string', minLength: 1, examples: [SOURCE_EXAMPLE] } },
   }
 }

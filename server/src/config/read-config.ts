@@ -1,17 +1,19 @@
 import type { Problem } from '../api/problem.ts'
 import type { SourceText } from '../api/text.ts'
+import { findNearestWord } from '../kubernetes/nearest.ts'
 import { ruleById } from '../rules/index.ts'
 import { ruleDocsPath } from '../rules/rule-page.ts'
 import { applyConfiguredSeverity } from '../rules/severity.ts'
 import type { StreamDocument } from '../yaml/document.ts'
 import { deref, type Field, fieldsOf } from '../yaml/fields.ts'
 import { rangeOfSpan } from '../yaml/lines.ts'
+import { nodeAt } from '../yaml/locate.ts'
 import { parseStream } from '../yaml/parse/stream.ts'
 import { formatPath } from '../yaml/path.ts'
-import type { Span } from '../yaml/tree.ts'
+import type { ScalarNode, Span } from '../yaml/tree.ts'
 import { listMappings } from '../yaml/walk.ts'
 import { CONFIG_FILE, type Config } from './config.ts'
-import { findMisplacedExpectations } from './expectations.ts'
+import { findMisplacedExpectations, listTextItems } from './expectations.ts'
 import { type ConfigFinding, invalidSetting, type SettingContext, unknownKeyFinding } from './reading.ts'
 import { settings } from './settings.ts'
 
@@ -74,6 +76,24 @@ export function findExtraDocumentProblems(uri: string, document: StreamDocument)
   const span = (root.type === 'mapping' && root.entries[0]?.key) || root
   return [toProblem(uri, document, { rule: 'config/invalid-value', message, path: [], span })]
 }
+
+/** Reports the entries of `assumeEmpty` that are not among the `names` of the repository's sources. */
+export function findUnknownSourceProblems(uri: string, document: StreamDocument, names: readonly string[]): Problem[] {
+  return listAssumeEmptyItems(document).flatMap((item, index) => {
+    if (names.includes(item.text)) return []
+    const similar = names.find(name => name.endsWith(item.text)) ?? findNearestWord(item.text, names)
+    const advice = similar ? `Did you mean "${similar}"?` : 'Remove it, or use a name that "whichrule targets" prints.'
+    return toProblem(uri, document, {
+      rule: 'config/unknown-source',
+      message: `This has no effect: no unread source is named "${item.text}". ${advice}`,
+      path: ['assumeEmpty', index],
+      span: item,
+    })
+  })
+}
+
+export const listAssumeEmptyItems = ({ document }: StreamDocument): ScalarNode[] =>
+  listTextItems(deref(nodeAt(document.root, ['assumeEmpty'])))
 
 function readSettings({ document }: StreamDocument, context: SettingContext): Config {
   const root = document.root && deref(document.root)

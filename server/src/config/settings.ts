@@ -21,6 +21,8 @@ export interface Setting<T> {
   read(value: Located, reading: SettingContext): T | undefined
 }
 
+export const SOURCE_EXAMPLE = 'HelmRelease shop/ledger'
+
 export const settings: { [K in keyof Config]-?: Setting<NonNullable<Config[K]>> } = {
   kubernetesVersion: {
     description: `The Kubernetes version, ${KNOWN_VERSIONS}, or a range such as "1.33-1.36", which reports problems in any of its versions. Default: the newest.`,
@@ -68,6 +70,10 @@ export const settings: { [K in keyof Config]-?: Setting<NonNullable<Config[K]>> 
     description:
       'Globs for files that are not checked, relative to the folder of this file: * and ? within a name, ** for any number of folders, {a,b} for either. A folder includes everything in it, and a pattern without "/" matches at any depth.',
     read: readIgnore,
+  },
+  assumeEmpty: {
+    description: `Sources that cannot be downloaded, and that you trust to add no roles, bindings, policies or pods. Name each as "whichrule targets" prints it, such as "${SOURCE_EXAMPLE}". Answers then state this assumption instead of depending on the source.`,
+    read: readSourceNames,
   },
 }
 
@@ -182,6 +188,14 @@ function readRequests(value: Located, { report }: SettingContext): string[] {
     if (mainRequest(parsed)) return [text]
     const problem = 'problem' in parsed ? parsed.problem.message : 'Audit policies only log requests to the API server.'
     report(invalidSetting(place, problem))
+    return []
+  })
+}
+
+function readSourceNames(value: Located, { report }: SettingContext): string[] {
+  return listItems(value).flatMap(place => {
+    if (value.node.type === 'sequence' && place.node.type === 'scalar' && place.node.text !== '') return place.node.text
+    report(invalidSetting(place, `This must be a list with one source per line, such as "- ${SOURCE_EXAMPLE}".`))
     return []
   })
 }

@@ -161,7 +161,8 @@ export interface ReachPicture {
 /** The list view, used when there are too many workloads for a diagram. */
 export interface ReachOverview {
   title: string
-  sections: { title: string; rows: ReachOverviewRow[] }[]
+  /** The section of the uncertain connections is last, and folded. */
+  sections: { title: string; rows: ReachOverviewRow[]; isFolded?: true }[]
   /** The sentence about all pairs without a row. */
   denied: string
   notes: string[]
@@ -447,6 +448,10 @@ export interface DownloadParams extends WorkDoneProgressParams {
 export interface DownloadResult {
   downloaded: string[]
   failures: FailedDownload[]
+  /** The lines that `whichrule download` prints about the sources that are still unread, with the entries for `assumeEmpty`. */
+  details: string[]
+  /** "Downloaded 15 sources; 2 failed." */
+  summary: string
 }
 
 export interface FailedDownload {

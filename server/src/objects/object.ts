@@ -44,6 +44,8 @@ export interface KubernetesObject {
    * unknown Helm values.
    */
   changedBy?: string
+  /** If that change is a patch whose file is missing or was not read, its path as the kustomization has it. */
+  unreadPatch?: string | undefined
   /**
    * Set for template output. `document` is then the rendered text, and `outer` is the template document in which the
    * object starts.
@@ -66,11 +68,17 @@ export interface PatchedValue {
 }
 
 export interface Rendered {
+  release: ReleaseName
   /** True if Helm stops in its template, at `required` or `fail`. With the missing values, the object may differ. */
   needsValues: boolean
   /** The documents of templates and values that its lines come from. */
   documents(): ReadonlySet<YamlDocument>
   sourceOf(span: Span): WrittenSpan
+}
+
+export interface ReleaseName {
+  name: string
+  namespace: string
 }
 
 /** A span in a source document. `object` is a stand-in for that whole document (see `createTextObject`). */
@@ -157,6 +165,10 @@ const isSamePath = (a: KubernetesObject['path'], b: KubernetesObject['path']): b
   a.length === b.length && a.every((step, i) => step === b[i])
 
 export const isTemplateOutput = ({ rendered }: KubernetesObject): boolean => rendered !== undefined
+
+/** Whether the same Helm release renders both objects. */
+export const isOfSameRelease = ({ rendered: a }: KubernetesObject, { rendered: b }: KubernetesObject): boolean =>
+  a !== undefined && a.release.name === b?.release.name && a.release.namespace === b.release.namespace
 
 /** Whether a value of an object is written in its own file as it is, and is not printed by template code. */
 export function isWrittenLiterally({ rendered, uri, document }: KubernetesObject, value: Span): boolean {

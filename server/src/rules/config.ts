@@ -23,6 +23,17 @@ rules:
     },
   },
   {
+    id: 'config/unknown-source',
+    severity: 'warning',
+    exampleFile: '.whichrule.yaml',
+    docs: {
+      finds: 'An entry of assumeEmpty that matches no source in the repository.',
+      why: 'The entry has no effect. If it is misspelled, answers still depend on the source. If the source was removed, a later source with that name would be trusted without a review.',
+      bad: 'assumeEmpty: [HelmRelease shop/removed]\n',
+      good: 'assumeEmpty: []\n',
+    },
+  },
+  {
     id: 'config/newer-version',
     severity: 'information',
     exampleFile: '.whichrule.yaml',

@@ -14,6 +14,7 @@ export function reportOn(text: string, problems: Partial<Problem>[], more: Parti
     empty: () => 0,
     ignored: 0,
     unread: 0,
+    assumedEmpty: [],
     expectations: [],
     hasFailed: false,
     failOn: 'error',

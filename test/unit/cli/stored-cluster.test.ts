@@ -124,7 +124,7 @@ test('What the user cannot list only matters to questions outside of the namespa
   assert.match(verdictOf('list pods -n shop --as carol', opened), /^Denied: /)
   assert.match(
     verdictOf('list pods -n bank --as carol', opened),
-    /^Denied by the readable objects: Not read: the objects elsewhere/,
+    /^Denied by the readable objects: RoleBinding .*\. Not read: the objects elsewhere/,
   )
 })
 

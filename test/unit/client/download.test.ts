@@ -1,11 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import {
-  formatDownloadFailure,
-  formatSourcesPrompt,
-  summarizeDownload,
-  toSourceItems,
-} from '../../../client/src/download/texts.ts'
+import { formatSourcesPrompt, summarizeDownload, toSourceItems } from '../../../client/src/download/texts.ts'
 import { answerNotesHtml } from '../../../client/src/page/html.ts'
 
 const failure = (address: string, cause: string) => ({ address, cause, reason: `helm failed: ${cause}` })
@@ -22,25 +17,20 @@ test('the list has all sources checked and ordered by host, and its prompt names
   assert.equal(formatSourcesPrompt([...sources, sourceAt('c.io', 'slip')]), 'Press Enter to download from 3 hosts')
 })
 
-test('the summary of a download names a single source, and counts those that the downloads name', () => {
-  assert.equal(summarizeDownload({ downloaded: [], failures: [] }, 0), 'There is nothing to download.')
-  const result = { downloaded: ['kiln 1.2.0'], failures: [] }
-  assert.equal(summarizeDownload(result, 0), 'Downloaded kiln 1.2.0.')
-  assert.equal(summarizeDownload(result, 2), 'Downloaded kiln 1.2.0. The downloads name 2 more sources.')
+test('the notification counts the sources that the downloads name', () => {
+  const result = { downloaded: ['kiln 1.2.0'], failures: [], details: [], summary: 'Downloaded 1 source.' }
+  assert.equal(summarizeDownload(result, 0), 'Downloaded 1 source.')
+  assert.equal(summarizeDownload(result, 2), 'Downloaded 1 source. The downloads name 2 more sources.')
 })
 
-test('the summary has the most frequent causes, and the output has the words of the program', () => {
-  const offline = [failure('kiln', 'No such host.'), failure('glaze', 'No such host.')]
-  assert.equal(
-    summarizeDownload({ downloaded: [], failures: offline }, 0),
-    'Cannot download 2 remote sources. No such host.',
-  )
-  const failures = [failure('slip', 'Not found.'), ...offline, failure('wheel', 'Timed out.')]
-  assert.equal(
-    summarizeDownload({ downloaded: ['clay'], failures }, 0),
-    'Downloaded clay. Cannot download 2 remote sources. No such host. Cannot download slip. Not found. The output has 1 more cause.',
-  )
-  assert.equal(formatDownloadFailure(failure('kiln', 'Not found.')), 'Cannot download kiln. helm failed: Not found.')
+test('the notification only has a cause that all failures share', () => {
+  const summary = 'Downloaded 0 sources; 2 failed.'
+  const summarize = (cause: string) => {
+    const failures = [failure('kiln', 'No such host.'), failure('glaze', cause)]
+    return summarizeDownload({ downloaded: [], failures, details: ['assumeEmpty:'], summary }, 0)
+  }
+  assert.equal(summarize('No such host.'), `${summary} No such host. The output says how to continue.`)
+  assert.equal(summarize('Timed out.'), `${summary} The output says how to continue.`)
 })
 
 test('a page has the button in place of the advice, but only where the editor can download', () => {

@@ -36,24 +36,24 @@ const readTexts = (html: string, pattern: RegExp): string[] =>
 const readCauses = (html: string) => readTexts(html, /<div class="row block.*?>(.*?)<\/div>/g)
 const readButtonRows = (html: string) => readTexts(html, /<p class="buttons">(.*?)<\/p>/g)
 
-test('a leaning has its verdict, what was not read, and then the reason with the link', () => {
+test('a leaning has its verdict, the reason with the link, and then what was not read', () => {
   const html = render(LEANING)
   assert.deepEqual(readTexts(html, /<h1>(.*?)<\/h1>/g), ['? Denied by these files'])
-  const [unread, reason] = readCauses(html)
-  assert.equal(unread, `${LEANING.reason}.`)
+  const [reason] = readCauses(html)
+  assert.match(html, /Rule 4 of Role .*Not read: the chart/s)
   assert.match(reason ?? '', /^Rule 4 of Role shop\/web lacks .* rbac\.yaml:\d+$/)
 })
 
 test('the remedy follows what was not read, unless the download button replaces it', () => {
   assert.doesNotMatch(render(LEANING), /whichrule download/)
-  assert.match(readCauses(render(LEANING, false))[0] ?? '', /^Not read: .*\. To read .*whichrule download/)
+  assert.match(render(LEANING, false), /Not read: [^<]*\. To read [^<]*whichrule download/)
   assert.equal(render(LEANING, false).match(/whichrule download/g)?.length, 1)
-  assert.match(readCauses(render({ ...LEANING, remedy: 'Pass the values' }))[0] ?? '', /\. Pass the values\.$/)
+  assert.match(render({ ...LEANING, remedy: 'Pass the values' }), /Not read: [^<]*\. Pass the values\./)
 })
 
 test('the preview in the text box has the same order', () => {
   const [choice] = listRequestChoices({ typed: DELETE_PODS, response: toResponse(LEANING), recent: [], examples: [] })
-  assert.match(choice?.detail ?? '', /^\? Denied by these files · Not read: [^·]* · Rule 4 of Role shop\/web/)
+  assert.match(choice?.detail ?? '', /^\? Denied by these files · Rule 4 of Role shop\/web[^·]* · Not read: /)
 })
 
 test('a leaning has the marks of its verdict', () =>

@@ -44,13 +44,15 @@ function useCache(folder = join(folderWith({}), 'cache')): string {
   return folder
 }
 
+const toUnread = (source: RemoteSource) => ({ name: 'HelmRelease shop/web', source })
+
 test('the other commands find what was downloaded', async () => {
   installHelm()
-  const cache = useCache()
+  useCache()
   const repository = folderWith(RELEASE)
   assert.deepEqual(await runIn(repository, ['download']), {
     stdout: 'https://charts.example.com/web 1.0.0\n',
-    stderr: `whichrule: downloaded 1 source to ${cache}.\n`,
+    stderr: 'whichrule: downloaded 1 source.\n',
     status: 0,
   })
   assert.equal((await runIn(repository, ['download'])).stderr, 'whichrule: nothing to download.\n')
@@ -77,14 +79,14 @@ test('a cache in the checkout is not read as files of the repository', async () 
   assert.equal(targets.length, 1)
 })
 
-test('a missing program is named once', async () => {
+test('a missing program is named once, without the advice to use assumeEmpty', async () => {
   vi.stubEnv('PATH', '')
   useCache()
   const repository = folderWith({ ...RELEASE, 'db.yaml': helmRelease(WEB.repository, 'db', '2.x') })
   const { stderr, status } = await runIn(repository, ['download'])
   assert.match(
     stderr,
-    /^whichrule: 2 sources were not downloaded\. helm is not on PATH\. To install it, see \S+\n.*db 2\.x\n.*web 1\.0\.0\n$/,
+    /^Cannot download 2 sources\. helm is not on PATH\. To install it, see \S+\n.*db 2\.x\n.*web 1\.0\.0\nwhichrule: downloaded 0 sources; 2 failed\.\n$/,
   )
   assert.equal(status, 2)
 })
@@ -102,7 +104,7 @@ for (const line of ['check', 'targets', 'served|--kustomize|.', 'reach', 'explai
 
 test('a run ends if a server invents ever new sources, and says so', async () => {
   let count = 0
-  const findMissing = async (): Promise<RemoteSource[]> => [{ type: 'resources', url: `file:///${count++}` }]
+  const findMissing = async () => [toUnread({ type: 'resources', url: `file:///${count++}` })]
   const { failed } = await downloadRemoteSources({ folder: useCache(), findMissing })
   assert.equal(failed.length, INPUT_LIMITS.download.rounds + 1)
   assert.match(failed.at(-1)?.reason ?? '', /at most 1,000 sources, in 10 rounds/)
@@ -111,7 +113,8 @@ test('a run ends if a server invents ever new sources, and says so', async () =>
 test('all sources of a run share one budget, and the next run continues', async () => {
   installHelm()
   const sources = Array.from({ length: 10 }, (_, minor) => ({ ...WEB, version: `1.${minor}.0` }))
-  const findMissing = async (findDownload: FindDownload) => sources.filter(source => !findDownload(source))
+  const findMissing = async (findDownload: FindDownload) =>
+    sources.filter(source => !findDownload(source)).map(toUnread)
   const options = { folder: useCache(), findMissing, totalBytes: 60_000 }
   const { downloaded, failed } = await downloadRemoteSources(options)
   assert.ok(downloaded.length > 0 && failed.length > 0)
@@ -123,7 +126,7 @@ test('a program is stopped when its output uses up the budget', async () => {
   const folder = folderWith({ kubectl: '#!/bin/sh\nexec yes\n' })
   chmodSync(join(folder, 'kubectl'), 0o755)
   vi.stubEnv('PATH', folder + delimiter + process.env.PATH)
-  const findMissing = async (): Promise<RemoteSource[]> => [{ type: 'resources', url: 'https://example.com/a.yaml' }]
+  const findMissing = async () => [toUnread({ type: 'resources', url: 'https://example.com/a.yaml' })]
   const { failed } = await downloadRemoteSources({ folder: useCache(), findMissing, totalBytes: 1_000_000 })
   assert.match(failed[0]?.reason ?? '', /^One run downloads at most 1 MB/)
 })

@@ -59,7 +59,11 @@ async function serve(folder: string): Promise<string> {
 async function download(url: string, revision: string, options: Partial<DownloadOptions> = {}) {
   const source: RemoteRepository = { type: 'git', url, revision }
   const folder = join(folderWith({}), 'cache')
-  const { failed } = await downloadRemoteSources({ folder, findMissing: async () => [source], ...options })
+  const { failed } = await downloadRemoteSources({
+    folder,
+    findMissing: async () => [{ name: 'Application web', source }],
+    ...options,
+  })
   const entry = openDownloadCache(folder)(source)
   const texts = entry && Object.fromEntries(entry.files.map(({ path, read }) => [path, Buffer.from(read()).toString()]))
   return { texts, uri: entry?.uri ?? '', reason: failed[0]?.reason ?? '' }
@@ -210,7 +214,11 @@ test('an update fetches a tag that has moved', async () => {
   const source: RemoteRepository = { type: 'git', url: await serve(repository), revision: 'v1' }
   const folder = folderWith({})
   const countFiles = async (update: boolean) => {
-    await downloadRemoteSources({ folder, update, findMissing: async find => (find(source) ? [] : [source]) })
+    await downloadRemoteSources({
+      folder,
+      update,
+      findMissing: async find => (find(source) ? [] : [{ name: 'Application web', source }]),
+    })
     return openDownloadCache(folder)(source)?.files.length
   }
   assert.equal(await countFiles(false), 2)

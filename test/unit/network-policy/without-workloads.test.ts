@@ -27,8 +27,11 @@ function ask(request: string, text = POLICY) {
 test.for([
   ['api -> cache 11211', 'It is allowed if shop/api has tier=api and shop/cache has tier=cache'],
   ['api -> storage 11211', 'It is allowed if shop/api has tier=api and shop/storage has tier=cache'],
-  ['cache -> api 80', 'It is denied if shop/cache has tier=cache and shop/api has tier=api'],
-  ['mail -> cache 11211', 'It is denied if shop/mail has none of the selected labels and shop/cache has tier=cache'],
+  ['cache -> api 80', 'It is denied if shop/cache has only tier=cache and shop/api has only tier=api'],
+  [
+    'mail -> cache 11211',
+    'It is denied if shop/mail has none of the selected labels and shop/cache has only tier=cache',
+  ],
   ['billing -> cache 11211', 'It is allowed if billing is a namespace with team=billing and shop/cache has tier=cache'],
   ['left -> right 11211', 'It is allowed if shop/left has tier=api and shop/right has tier=cache'],
 ] as const)('%s depends on labels, and explains the likely ones', ([request, reason]) => {

@@ -34,7 +34,8 @@ const configurations = Array.from(guide.matchAll(/```yaml\n(targets:.*?)```/gs),
 
 test.each(configurations)('the guide configures a target that can be asked: %j', async configuration => {
   const folder = copyExample()
-  writeFileSync(join(folder, '.whichrule.yaml'), configuration)
+  // The reader has added this entry in step 2, because the example's remote chart cannot be downloaded.
+  writeFileSync(join(folder, '.whichrule.yaml'), `assumeEmpty: [HelmRelease monitoring/metrics]\n${configuration}`)
   const check = await runIn(folder, ['check'])
   assert.equal(check.status, 0, check.stdout)
   assert.equal(check.stdout.includes('3 expectations met'), configuration.includes('expect:'))

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'vitest'
 import { runSync } from '../../../server/src/base/task.ts'
-import { findMissingSources } from '../../../server/src/features/query/missing-sources.ts'
+import { findMissingSources, listDownloadableSources } from '../../../server/src/features/query/missing-sources.ts'
 import { type FindDownload, openWorkspace, type RemoteSource, type TraceStep } from '../../../server/src/index.ts'
 import { fileOfText } from '../../../server/src/workspace/files/source-file.ts'
 import { createSnapshot } from '../../../server/src/workspace/snapshot/snapshot.ts'
@@ -59,7 +59,7 @@ function cacheWith(files: Files) {
 const textsOf = (files: Files) => Object.entries(files).map(([uri, text]) => ({ uri, text }))
 const open = (files: Files, cached: Files = CHART) => openWorkspace(textsOf(files), cacheWith(cached))
 const missingIn = (files: Files) =>
-  runSync(findMissingSources(createSnapshot(textsOf(files).map(file => fileOfText(file)))))
+  listDownloadableSources(runSync(findMissingSources(createSnapshot(textsOf(files).map(file => fileOfText(file))))))
 
 const SOURCE = 'apiVersion: source.toolkit.fluxcd.io/v1'
 const SECRETS = '{rules: [{apiGroups: [""], resources: [secrets], verbs: [list]}]}'
@@ -322,4 +322,20 @@ test('a new version of a chart is compared', () => {
     [['gained', ['list'], ['secrets']]],
   )
   assert.deepEqual(notCompared, [])
+})
+
+test.each(['', 'file:///repository/'])('a downloaded FluxInstance finds its folder in the repository "%s"', root => {
+  const url = 'https://example.com/cluster.git'
+  const files = {
+    ...FLUX,
+    ...PLAIN_RELEASE,
+    'apps/git.yaml': `${SOURCE}\nkind: GitRepository\nmetadata: {name: flux, namespace: flux}\nspec: {url: "${url}"}`,
+  }
+  const instance = `apiVersion: fluxcd.controlplane.io/v1\nkind: FluxInstance\nmetadata: {name: flux}\nspec: {sync: {url: "${url}", path: cluster}}`
+  const texts = textsOf(files).map(({ uri, text }) => ({ uri: root + uri, text }))
+  const workspace = openWorkspace(texts, cacheWith({ ...CHART, 'templates/instance.yaml': instance }))
+  assert.deepEqual(
+    workspace.targets().flatMap(({ gaps }) => gaps),
+    [],
+  )
 })

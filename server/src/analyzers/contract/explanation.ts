@@ -56,6 +56,8 @@ export interface Reason {
   conditions?: readonly string[]
   /** The unread sources that could change the answer: "the chart of HelmRelease web". */
   gaps?: readonly string[]
+  /** The same sources as they follow "Not read:", if all of `gaps` are sources. */
+  unread?: string | undefined
 }
 
 export const withNotes = (reason: Reason, ...notes: string[]): Reason => ({

@@ -37,4 +37,5 @@ export interface Finding {
   target?: string | undefined
   /** The denied requests that cause it, one for each missing verb. Its quick fix allows them. */
   missingRequests?: readonly ApiRequest[]
+  needsDownload?: boolean | undefined
 }

@@ -4,6 +4,7 @@ import { quoteForShell } from '../../base/shell.ts'
 import { runSync } from '../../base/task.ts'
 import { type Expectation, listConfiguredExpectations } from '../../config/expectations.ts'
 import { withPermissionFixes } from '../../features/allow/permission-fix.ts'
+import { checkAssumedSources } from '../../features/check/assumed-sources.ts'
 import { checkConfiguredExpectations, checkFiles, checkOptions } from '../../features/check/diagnostics.ts'
 import {
   describeConfiguredExpectation,
@@ -68,17 +69,18 @@ export interface CheckScope {
 }
 
 /**
- * Evaluates the expectations of a configuration against its whole folder, whichever paths were checked: with only some
- * files, a request would be denied or allowed for the wrong reason. `checked` is its group, if one was checked.
+ * Checks the expectations and `assumeEmpty` of a configuration against its whole folder, whichever paths were checked: with
+ * only some files, a request would be denied or allowed for the wrong reason. `checked` is its group, if one was checked.
  */
-export async function checkConfigExpectations(
-  { uri, text }: ConfigFile,
+export async function checkConfigAgainstFiles(
+  { uri, text, config }: ConfigFile,
   checked: OpenGroup | undefined,
   scope: CheckScope,
-): Promise<{ results: ExpectationResult[]; problems: Problem[] }> {
+): Promise<{ results: ExpectationResult[]; problems: Problem[]; assumedEmpty: string[] }> {
   const [document] = parseStream(text).documents
   const expectations = document ? listConfiguredExpectations(document.document) : []
-  if (!document || expectations.length === 0) return { results: [], problems: [] }
+  if (!document || (expectations.length === 0 && !config.assumeEmpty?.length))
+    return { results: [], problems: [], assumedEmpty: [] }
   const folder = dirname(resolve(scope.cwd, uri))
   const needsFolder = scope.isAboutFiles && !(checked && isInFolders(folder, scope.paths))
   const opened = needsFolder ? (await scope.openFolder(folder)).find(({ group }) => group.config?.uri === uri) : checked
@@ -89,7 +91,9 @@ export async function checkConfigExpectations(
     const listed = describeConfiguredExpectation(uri, document, expectation)
     return withProblem({ skipReason: findSkipReason(expectation, opened, scope), ...listed }, problems)
   })
-  return { results, problems }
+  const { assumedEmpty, problems: unknownSources } = runSync(checkAssumedSources(uri, document, snapshot, options))
+  // A source can be in the part of the files that was not read.
+  return { results, assumedEmpty, problems: scope.isAboutFiles ? [...unknownSources, ...problems] : problems }
 }
 
 function findSkipReason({ target }: Expectation, opened: OpenGroup | undefined, scope: CheckScope): string | undefined {

@@ -28,6 +28,8 @@ export interface CheckReport {
   ignored: number
   /** Files that were found but not read. */
   unread: number
+  /** The unread sources that `assumeEmpty` names. */
+  assumedEmpty: readonly string[]
   /** Whether something failed, so that the report is incomplete. */
   hasFailed: boolean
   expectations: readonly ExpectationResult[]

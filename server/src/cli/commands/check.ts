@@ -30,7 +30,7 @@ import {
 import { readBaselineTexts } from '../baseline/baseline.ts'
 import {
   type CheckScope,
-  checkConfigExpectations,
+  checkConfigAgainstFiles,
   checkGroupFiles,
   listGroupExpectations,
 } from '../check/check-group.ts'
@@ -215,6 +215,7 @@ function createCheckScope(
 interface CheckedConfigurations {
   files: ConfigFile[]
   expectations: ExpectationResult[]
+  assumedEmpty: string[]
   /** Those of the settings and of the expectations. */
   problems: Problem[]
 }
@@ -229,14 +230,16 @@ async function checkConfigurations(
   const ofPaths = scope.paths.flatMap(path => findConfig({ path: resolve(path, CONFIG_FILE) }) ?? [])
   const files = distinctBy([...groups.flatMap(({ group }) => group.config ?? []), ...ofPaths], ({ uri }) => uri)
   const expectations: ExpectationResult[] = []
+  const assumedEmpty: string[] = []
   const problems = files.flatMap(file => file.problems)
   for (const file of files) {
     const checkedGroup = groups.find(({ group }) => group.config === file)
-    const checked = await checkConfigExpectations(file, checkedGroup, scope)
+    const checked = await checkConfigAgainstFiles(file, checkedGroup, scope)
     expectations.push(...checked.results)
+    assumedEmpty.push(...checked.assumedEmpty)
     problems.push(...checked.problems)
   }
-  return { files, expectations, problems }
+  return { files, expectations, assumedEmpty, problems }
 }
 
 interface ModeOptions extends TargetValues, Omit<FixOptions, 'least'> {
@@ -413,6 +416,7 @@ function toReport(
       ),
     ignored: ignored.length,
     unread: unread.length,
+    assumedEmpty: configurations.assumedEmpty,
     hasFailed: terminal.hasFailed(),
     expectations: [
       ...configurations.expectations,

@@ -1,6 +1,5 @@
 import type { FindDownload, RemoteSource } from '../../api/download.ts'
 import type { CheckOptions } from '../../api/problem.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { toPrintableLine } from '../../base/printable.ts'
 import { formatQuantity } from '../../base/wording.ts'
 import { findMissingSources } from '../../features/query/missing-sources.ts'
@@ -11,6 +10,7 @@ import {
   downloadRemoteSources,
   listMissingSources,
 } from '../../node/download/download.ts'
+import { describeDownload, findSourceNames } from '../../node/download/report.ts'
 import { formatRemoteSource } from '../../node/download/source.ts'
 import { type Command, CommandError, type ExitStatus } from '../arguments/command.ts'
 import type { CliArguments } from '../arguments/declaration.ts'
@@ -76,26 +76,27 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
     )
   }
   const options = { folder: downloadCacheFolder(), update: values.update, findMissing }
-  await (values['dry-run'] ? printAddresses(options, terminal) : download(options, terminal))
+  const assumeEmpty = versions[0].flatMap(({ config }) => config?.config.assumeEmpty ?? [])
+  await (values['dry-run'] ? printAddresses(options, terminal) : download(options, assumeEmpty, terminal))
   return 0
 }
 
-/** Reads the current files and, with --baseline, the baseline's files, because both can need downloads. */
+/** Reads the current files as `check` does and, with --baseline, both versions as `diff` does, which uses the baseline's settings. */
 async function readAllVersions(
   words: readonly string[],
   rawValues: TargetValues & { baseline?: string },
   cliOptions: CheckOptions,
   terminal: Terminal,
-): Promise<FileGroup[][]> {
+): Promise<[FileGroup[], ...FileGroup[][]]> {
   const { baseline } = rawValues
-  if (baseline !== undefined && isTreeBaseline(baseline, terminal)) {
-    const comparison = { baseline, words, values: rawValues, given: cliOptions }
-    const { before, after } = await readBothVersions(comparison, openTreeBaseline(comparison, terminal), terminal)
-    return [after.groups, before.groups]
-  }
   const values = expandTargetOption(rawValues, terminal)
   const current = await readFilesToCheck(pathsOrDefault(words, values), terminal, values, cliOptions)
   if (baseline === undefined) return [current.groups]
+  if (isTreeBaseline(baseline, terminal)) {
+    const comparison = { baseline, words, values: rawValues, given: cliOptions }
+    const { before, after } = await readBothVersions(comparison, openTreeBaseline(comparison, terminal), terminal)
+    return [current.groups, after.groups, before.groups]
+  }
   return [current.groups, (await readFilesToCheck([baseline], terminal, {}, cliOptions)).groups]
 }
 
@@ -110,7 +111,7 @@ function openAsCommandsDo(groups: readonly FileGroup[], given: CheckOptions): Op
 const NOTHING = 'whichrule: nothing to download.'
 
 async function printAddresses(options: DownloadOptions, terminal: Terminal): Promise<void> {
-  const sources = await listMissingSources(options)
+  const { untriedSources: sources } = await listMissingSources(options)
   await terminal.out(sources.map(lineOf).sort().join(''))
   if (sources.length === 0) terminal.err(NOTHING)
   else
@@ -119,12 +120,19 @@ async function printAddresses(options: DownloadOptions, terminal: Terminal): Pro
 
 const lineOf = (source: RemoteSource): string => `${toPrintableLine(formatRemoteSource(source))}\n`
 
-async function download(options: DownloadOptions, terminal: Terminal): Promise<void> {
-  const { downloaded, failed } = await downloadWithProgress(options, terminal)
-  reportFailures(failed, terminal)
-  if (downloaded.length > 0)
-    terminal.err(`whichrule: downloaded ${formatQuantity(downloaded.length, 'source')} to ${options.folder}.`)
-  else if (failed.length === 0) terminal.err(NOTHING)
+/**
+ * Downloads and reports. A source in the current `assumeEmpty` is only tried if the baseline does not list it yet. It may
+ * fail, or else the pull request that adds the entry could never pass.
+ */
+async function download(options: DownloadOptions, assumeEmpty: readonly string[], terminal: Terminal): Promise<void> {
+  const result = await downloadWithProgress(options, terminal)
+  const { details, counts } = describeDownload(result)
+  for (const line of details) terminal.err(line)
+
+  const isNeeded = ({ source }: DownloadFailure) =>
+    findSourceNames(source, result.unread).some(name => !assumeEmpty.includes(name))
+  if (result.failed.some(isNeeded)) terminal.fail(`${counts}.`)
+  else terminal.err(`whichrule: ${counts}.`)
 }
 
 const PROGRESS_INTERVAL_MS = 200
@@ -145,14 +153,5 @@ async function downloadWithProgress(options: DownloadOptions, terminal: Terminal
   } finally {
     clearInterval(timer)
     terminal.progress('')
-  }
-}
-
-/** Reports failed downloads grouped by reason, so that a missing program is mentioned once. */
-function reportFailures(failures: readonly DownloadFailure[], terminal: Terminal): void {
-  for (const [reason, group] of groupBy(failures, failure => failure.reason)) {
-    const addresses = group.map(({ source }) => toPrintableLine(formatRemoteSource(source))).sort()
-    if (addresses.length === 1) terminal.fail(`${addresses[0]} was not downloaded. ${reason}`)
-    else terminal.fail(`${addresses.length} sources were not downloaded. ${reason}`, `  ${addresses.join('\n  ')}`)
   }
 }

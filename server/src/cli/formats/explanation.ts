@@ -8,7 +8,6 @@ import {
   RESULT_OF_WORD,
   SIGNS,
   titleOfTarget,
-  withRemedy,
 } from '../../api/answer-notes.ts'
 import type { Explanation, TraceStep } from '../../api/explanation.ts'
 import { attributeToShown, narrowToShown } from '../../api/installations.ts'
@@ -89,10 +88,7 @@ function text({ request, explanations }: AnsweredRequest, view: View): string {
     const shown = narrowToShown(explanation)
     const [reason, ...reasonNotes] = listSentences(shown)
     const { remedy, needsDownload, omissions = [] } = explanation
-    const sentences = [
-      { ...reason, text: withRemedy(attributeToShown(reason.text, explanation), remedy) },
-      ...reasonNotes,
-    ]
+    const sentences = [{ ...reason, text: attributeToShown(reason.text, explanation) }, ...reasonNotes]
     const details = [
       ...formatProvenanceLine(shown),
       ...(view.isVerbose ? omissions : []),

@@ -31,7 +31,8 @@ export function formatTextReport(report: CheckReport, { color, nameObject }: Vie
       ? [`Not shown: ${bySeverity(hiddenProblems).join(', ')}. Add --severity ${lowestHiddenSeverity} to see more.`]
       : []),
   ]
-  return `${blocks && `${blocks}\n`}${[paint.bold(totals(report, nameObject) + formatExpectationCount(report)), ...skipped, ...advice.map(paint.dim)].join('\n')}\n`
+  const summary = totals(report, nameObject) + formatExpectationCount(report) + formatAssumedCount(report)
+  return `${blocks && `${blocks}\n`}${[paint.bold(summary), ...skipped, ...advice.map(paint.dim)].join('\n')}\n`
 }
 
 const bySeverity = (problems: readonly Problem[]): string[] =>
@@ -161,6 +162,11 @@ function formatExpectationCount({ expectations }: CheckReport): string {
   if (statuses.length === 0) return ''
   if (met === 0) return ` ${total} not met.`
   return met === statuses.length ? ` ${total} met.` : ` ${met} of ${total} met.`
+}
+
+function formatAssumedCount({ assumedEmpty: { length } }: CheckReport): string {
+  if (length === 0) return ''
+  return ` ${count(length, 'source')} ${length === 1 ? 'is' : 'are'} assumed to be empty.`
 }
 
 /** Returns the noun for "No problems in 3 files", which must not cover the minor problems that exist. */

@@ -50,6 +50,7 @@ export function openFileGroup(
     ...options,
     ...group.testDataSettings,
     targets: group.definitions,
+    assumeEmpty: group.config?.config.assumeEmpty,
     input: group.input,
     findDownload: openUserCache(),
   }

@@ -56,6 +56,7 @@ export function toProblem(
   if (request !== undefined) problem.request = request
   if (finding.target !== undefined) problem.target = finding.target
   if (missingRequests) problem.missingRequests = missingRequests
+  if (finding.needsDownload) problem.needsDownload = true
   return addLazyFixes(problem, () =>
     choose(plans.flatMap(plan => toFix(object, plan))).map(fix => withFixSafety(fix, findRisks)),
   )

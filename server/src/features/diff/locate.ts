@@ -2,17 +2,22 @@
 
 import type { EntryDraft } from '../../analyzers/contract/diff.ts'
 import type { DiffLocation } from '../../api/diff.ts'
+import { isKustomization } from '../../base/file-names.ts'
 import { memoize } from '../../base/memoize.ts'
+import { describeAssumedEmpty } from '../../cluster/gap.ts'
 import { FILES_NAMESPACE } from '../../objects/applied-to.ts'
-import { type Cause, formatKindAndName, VERSIONS, type Versions } from '../../objects/changes.ts'
+import { type Cause, formatKindAndName, type ObjectChanges, VERSIONS, type Versions } from '../../objects/changes.ts'
 import { findWrittenPlace, type KubernetesObject } from '../../objects/object.ts'
 import { createRangeFinder } from '../../objects/ranges.ts'
 import { findOriginObjects, findSourcePaths } from '../../workspace/answers/origins.ts'
+import { installedChartOf } from '../../workspace/charts/install.ts'
+import { resolvePath } from '../../workspace/files/paths.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import type { ChosenCluster } from '../../workspace/target-selection/chosen-cluster.ts'
 import { readObjectName } from '../../workspace/targets/resource.ts'
 import { collectAssumptions } from '../../workspace/targets/target.ts'
 import { displayText } from '../../yaml/placeholder.ts'
+import { isFileUnchanged } from './changed-files.ts'
 import type { DiffSettings } from './settings.ts'
 
 /**
@@ -22,6 +27,7 @@ import type { DiffSettings } from './settings.ts'
 export function createClusterLocator(
   snapshots: Versions<Snapshot>,
   clusters: Versions<ChosenCluster>,
+  changes: ObjectChanges,
   settings: DiffSettings,
 ) {
   const seenTargetPaths = new Set<string>()
@@ -36,16 +42,43 @@ export function createClusterLocator(
   })
   const assumptions = () =>
     clusters.after.targets.flatMap(target =>
-      seenTargetPaths.has(target.path) ? collectAssumptions(target, object => seenObjects.has(object)) : [],
+      seenTargetPaths.has(target.path)
+        ? [...collectAssumptions(target, object => seenObjects.has(object)), ...describeAssumedEmpty(target.gaps)]
+        : [],
     )
-  return { ...createLocator(targetOf, settings), targetOf, assumptions }
+  return {
+    ...createLocator(targetOf, settings, cause => findReleaseChange(cause, changes, snapshots)),
+    targetOf,
+    assumptions,
+  }
+}
+
+/** Finds the change in the HelmRelease, Application or kustomization that installs the chart of a changed object. */
+function findReleaseChange(
+  { version, object }: Cause,
+  changes: ObjectChanges,
+  snapshots: Versions<Snapshot>,
+): Cause | undefined {
+  const values = installedChartOf(object)?.inlineValues
+  if (!values) return undefined
+  const suspect = { version, ...values }
+  // The templates of a downloaded chart are in no file of the repository, so its release is always named.
+  const isDownloaded = snapshots[version].project().fileAt(resolvePath(object.uri))?.download !== undefined
+  const hasChanged = isKustomization(values.object.uri)
+    ? !isFileUnchanged(resolvePath(values.object.uri), snapshots)
+    : changes.differs(suspect)
+  return isDownloaded || hasChanged ? changes.causes([suspect])[0] : undefined
 }
 
 /**
  * Creates functions that map the causes of a change to source locations. A removed object is located in the old version
  * of its file.
  */
-export function createLocator(targetOf: (object: KubernetesObject) => string, { locate }: DiffSettings) {
+export function createLocator(
+  targetOf: (object: KubernetesObject) => string,
+  { locate }: DiffSettings,
+  findRelease?: (cause: Cause) => Cause | undefined,
+) {
   const locationOf = memoize((cause: Cause): DiffLocation => {
     const { object, at } = findWrittenPlace(cause.object, cause.at)
     const isRemoved = cause.version === 'before'
@@ -61,10 +94,15 @@ export function createLocator(targetOf: (object: KubernetesObject) => string, { 
       ...(isRemoved && { isRemoved }),
     }
   })
+  const locateWithRelease = memoize((cause: Cause): DiffLocation => {
+    const [location, releaseCause] = [locationOf(cause), findRelease?.(cause)]
+    const release = releaseCause && locationOf(releaseCause)
+    return release && release.uri !== location.uri ? { ...location, release } : location
+  })
   const toEntry = <Entry>({ causes: [cause, ...others], owner, ...entry }: EntryDraft<Entry>) => ({
     ...entry,
     target: targetOf(owner ?? cause.object),
-    location: locationOf(cause),
+    location: locateWithRelease(cause),
     relatedLocations: others.map(locationOf),
   })
   return { toEntry, locationOf }

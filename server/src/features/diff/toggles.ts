@@ -113,9 +113,13 @@ function describeToggledApplications(toggled: Comparison, cluster: Comparison) {
  */
 function describeChangedDependencies(before: ChartTarget | undefined, after: ChartTarget) {
   const knownSourceKeys = new Set(
-    [...(before?.chart.missingSources ?? []), ...after.gaps.flatMap(gap => remoteSourceOf(gap) ?? [])].map(keyOfSource),
+    [
+      ...(before?.chart.missingSources.map(({ source }) => source) ?? []),
+      ...after.gaps.flatMap(gap => remoteSourceOf(gap) ?? []),
+    ].map(keyOfSource),
   )
   return after.chart.missingSources
+    .map(({ source }) => source)
     .filter(source => !knownSourceKeys.has(keyOfSource(source)))
     .map(({ name, version }) => ({
       dependency: name,

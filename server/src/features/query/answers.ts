@@ -55,6 +55,8 @@ import { withEvidence, withoutVerdict } from './unfounded-answers.ts'
 import { formatAnswer, formatVerdict } from './verdict.ts'
 
 export interface AnswerOptions extends ExplainOptions, Pick<SnapshotQuery<unknown>, 'askingFile'> {
+  /** True in an editor that has the command Download Remote Charts. */
+  hasDownloadCommand?: boolean
   /** The analyzers that answer. Default: all. */
   asked?: readonly Analyzer[]
   /** The audit policies that answer. Default: all in the snapshot. */
@@ -108,12 +110,20 @@ function* askTargets(request: Request, analyzer: Analyzer, snapshot: Snapshot, o
   const rowDrafts = listRowDrafts(answer.shown, answer.rows)
   const shownDrafts =
     rowDrafts.length > 0 ? rowDrafts : yield* answerWithoutObjects(request, analyzer, snapshot, answer, options)
+  const usesCilium = shownDrafts.some(
+    ({ kind, outcome }) => kind === 'network-policy' && outcome.assumes.includes('cilium-defaults'),
+  )
   const about = function* () {
     const provenance = yield* answer.provenance()
     const requestAssumptions = 'from' in request ? (request.assumption ?? []) : []
     return {
       ...provenance,
-      assumptions: [requestAssumptions, describeResolvedAccounts(request, answer), provenance.assumptions].flat(),
+      assumptions: [
+        requestAssumptions,
+        describeResolvedAccounts(request, answer),
+        provenance.assumptions,
+        usesCilium ? CILIUM_ASSUMPTION : [],
+      ].flat(),
     }
   }
   const gapCondition = listSharedConditions(answer, question.isSame).find(({ holdsIf }) => holdsIf === undefined)
@@ -121,6 +131,8 @@ function* askTargets(request: Request, analyzer: Analyzer, snapshot: Snapshot, o
   const { describeDisabledApplications } = answer
   return drafts.map(draft => ({ ...draft, about, gapCondition, describeDisabledApplications }))
 }
+
+export const CILIUM_ASSUMPTION = 'Cilium 1.17 or later, with its default options'
 
 /** States which account a short name means in each row: "account test/web in overlays/dev". */
 function describeResolvedAccounts(request: Request, { rows }: Answer<unknown>): string[] {

@@ -40,13 +40,15 @@ export function withConditions(answer: ExplanationDraft, conditions: readonly Co
   const headline = chooseVerdictWord(answer)
   const hasWord = headline.word !== 'Depends'
   const likely = headline.word === 'Can be mounted' ? formatAnswer(answer) : `is ${formatAnswer(answer)}`
+  const unknowns = conditions.filter(({ holdsIf }) => holdsIf === undefined)
   const reason = () => {
     const originalReason = answer.reason()
     return {
       ...originalReason,
       ...(hasWord && { likely }),
       conditions: [...conditions.flatMap(({ holdsIf }) => holdsIf ?? []), ...(originalReason.conditions ?? [])],
-      gaps: conditions.filter(({ holdsIf }) => holdsIf === undefined).map(formatGap),
+      gaps: unknowns.map(formatGap),
+      unread: unknowns.length === 1 ? unknowns[0]?.unread : undefined,
     }
   }
   if (answer.kind === 'csi-driver')

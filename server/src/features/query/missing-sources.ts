@@ -2,39 +2,73 @@ import { DOWNLOAD_ADVICE } from '../../api/answer-notes.ts'
 import type { RemoteSource } from '../../api/download.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
+import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { mapTask, type Task } from '../../base/task.ts'
-import { canBeDownloaded, type Gap, needsValues, remoteSourceOf } from '../../cluster/gap.ts'
+import {
+  canBeDownloaded,
+  type Gap,
+  listGapNames,
+  mayAddObjects,
+  needsValues,
+  remoteSourceOf,
+} from '../../cluster/gap.ts'
+import { CONFIG_FILE } from '../../config/config.ts'
+import { formatDependencyTitle } from '../../workspace/charts/install.ts'
 import { deployerKindOf } from '../../workspace/files/deployers.ts'
 import { keyOfSource } from '../../workspace/files/downloads.ts'
 import { type Snapshot, withoutConfiguredTargets } from '../../workspace/snapshot/snapshot.ts'
 import { isEnabled, isEntryPoint, type Target } from '../../workspace/targets/target.ts'
 
+/** A source that was not read. */
+export interface UnreadSource {
+  /** Its entry for `assumeEmpty`: "HelmRelease shop/db". */
+  name: string
+  /** Undefined if it is of a kind that cannot be downloaded, such as a Git branch. */
+  source: RemoteSource | undefined
+}
+
 /**
  * Lists the remote sources that `whichrule download` has to fetch. Once downloaded, they can reference further sources.
  * Unless a target is selected, this includes the targets that the configuration does not name, because `diff` compares them.
  */
-export function* findMissingSources(snapshot: Snapshot, { target }: ExplainOptions = {}): Task<RemoteSource[]> {
+export function* findMissingSources(snapshot: Snapshot, { target }: ExplainOptions = {}): Task<UnreadSource[]> {
   const discovery = target === undefined ? withoutConfiguredTargets(snapshot) : undefined
   const sources = yield* mapTask(discovery ? [snapshot, discovery] : [snapshot], each =>
     listSourcesOfTargets(each, target),
   )
-  return distinctBy(sources.flat(), keyOfSource)
+  return sources.flat()
 }
 
-function* listSourcesOfTargets(snapshot: Snapshot, requestedTarget: ExplainOptions['target']): Task<RemoteSource[]> {
+export const listDownloadableSources = (unread: readonly UnreadSource[]): RemoteSource[] =>
+  distinctBy(
+    unread.flatMap(({ source }) => source ?? []),
+    keyOfSource,
+  )
+
+function* listSourcesOfTargets(snapshot: Snapshot, requestedTarget: ExplainOptions['target']): Task<UnreadSource[]> {
   const { built: builtTargets, charts } = yield* snapshot.targets()
   const isRequestedTarget = ({ path }: { path: string }) =>
     typeof requestedTarget !== 'string' || snapshot.nameOf(path) === requestedTarget
   // A gap is a source that could not be read. Unless the user names a target, those that nothing deploys are skipped.
   const isGapNeeded = requestedTarget === undefined ? createAppliedTest(builtTargets) : () => true
+  const gaps = builtTargets
+    .filter(isRequestedTarget)
+    .flatMap(target => target.gaps.filter(gap => isGapNeeded(gap, target)))
+  const dependencies = charts.filter(isRequestedTarget).flatMap(({ chart }) =>
+    chart.missingSources.map(({ dependency, source }) => ({
+      name: formatDependencyTitle(dependency, chart),
+      source,
+    })),
+  )
   return [
-    ...builtTargets
-      .filter(isRequestedTarget)
-      .flatMap(target => target.gaps.filter(gap => isGapNeeded(gap, target)))
-      .flatMap(gap => remoteSourceOf(gap) ?? []),
-    ...charts.filter(isRequestedTarget).flatMap(({ chart }) => chart.missingSources),
+    ...gaps
+      .filter(canChangeAnswers)
+      .flatMap(gap => listGapNames([gap]).map(name => ({ name, source: remoteSourceOf(gap) }))),
+    ...dependencies.filter(({ name }) => !snapshot.project().assumeEmpty.includes(name)),
   ]
 }
+
+const canChangeAnswers = (gap: Gap): boolean => mayAddObjects(gap) && gap.scope.kinds?.length !== 0
 
 /**
  * Returns a predicate for gaps (unread sources) that can actually be deployed. If the repository has a self-managing
@@ -50,8 +84,27 @@ export function createAppliedTest(targets: readonly Target[]): (gap: Gap, target
 export function findRemedy(gaps: readonly Gap[]): string | undefined {
   if (gaps.some(canBeDownloaded)) return DOWNLOAD_ADVICE
   if (gaps.some(({ cause }) => cause.type === 'dependency')) return 'Run "helm dependency build"'
-  return gaps.some(needsValues) ? VALUES_ADVICE : undefined
+  if (gaps.some(needsValues)) return VALUES_ADVICE
+  const names = listGapNames(gaps)
+  return names.length > 0 ? adviseAssumeEmpty(names) : undefined
 }
+
+function adviseAssumeEmpty(names: readonly string[]): string {
+  const start =
+    names.length > 1
+      ? 'They cannot be downloaded. To assume that they add'
+      : 'It cannot be downloaded. To assume that it adds'
+  return `${start} nothing, ${formatAssumeEmptyEdit(names)}`
+}
+
+function formatAssumeEmptyEdit(names: readonly string[]): string {
+  if (names.length > DISPLAY_LIMITS.names) return `use assumeEmpty in ${CONFIG_FILE}`
+  return `add "assumeEmpty: [${names.map(formatSourceEntry).join(', ')}]" to ${CONFIG_FILE}`
+}
+
+/** Formats an entry of `assumeEmpty` as a YAML scalar. */
+export const formatSourceEntry = (name: string): string =>
+  /^\w[\w ./-]*$/.test(name) ? name : `'${name.replaceAll("'", "''")}'`
 
 export const VALUES_ADVICE = 'Pass the real values with --values or --set, or define a target in .whichrule.yaml'
 
@@ -59,7 +112,11 @@ export const VALUES_ADVICE = 'Pass the real values with --values or --set, or de
  * Like `findRemedy`, for an expectation about these targets. Without `gaps`, the cause is a change to an object that
  * only the real tool can compute.
  */
-export function adviseOnGaps(gaps: readonly Gap[], targets: readonly Target[]): string {
+export function adviseOnGaps(gaps: readonly Gap[], targets: readonly Target[], hasDownloadCommand = false): string {
+  if (gaps.some(canBeDownloaded)) {
+    const advice = hasDownloadCommand ? 'Use the quick fix Download Remote Charts' : DOWNLOAD_ADVICE
+    return `${advice}. If that fails, and you trust the source to add nothing, ${formatAssumeEmptyEdit(listGapNames(gaps))}`
+  }
   const canKubectlBuild =
     gaps.every(({ cause }) => cause.type === 'unsupported') && targets.some(({ source }) => source === 'kustomization')
   const fallback = canKubectlBuild

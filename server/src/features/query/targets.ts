@@ -2,14 +2,20 @@ import type { ExplainOptions } from '../../api/explanation.ts'
 import type { TargetSummary } from '../../api/target.ts'
 import { memoize } from '../../base/memoize.ts'
 import { mapTask, type Task } from '../../base/task.ts'
-import { canBeDownloaded, type Gap, IN_TARGET, listUnknownValues } from '../../cluster/gap.ts'
+import {
+  canBeDownloaded,
+  describeAssumedEmpty,
+  type Gap,
+  IN_TARGET,
+  listUnknownValues,
+  mayAddObjects,
+} from '../../cluster/gap.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { toReleaseOptions } from '../../workspace/charts/chart-target.ts'
-import { formatFolderTitle } from '../../workspace/files/paths.ts'
 import { listInputsOfUnknownChanges } from '../../workspace/kustomize/build.ts'
 import { describeUnknownKustomizationFields } from '../../workspace/kustomize/known-fields.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
-import { readObjectName } from '../../workspace/targets/resource.ts'
+import { describeUnknownChange, readObjectName } from '../../workspace/targets/resource.ts'
 import { collectAssumptions, type Target } from '../../workspace/targets/target.ts'
 
 /**
@@ -26,7 +32,8 @@ export function* loadAllTargets(snapshot: Snapshot, options: ExplainOptions): Ta
 
 /**
  * Lists a target's distinct gaps (unread sources), and adds a gap for each object that kustomize changes in a way that
- * Whichrule cannot evaluate. `isRelevant` selects the objects to consider, by default policies.
+ * Whichrule cannot evaluate. `isRelevant` selects the objects to consider, by default policies. Sources that are
+ * assumed to be empty are left out.
  */
 export function listAllGaps(
   { gaps, resources }: Target,
@@ -46,7 +53,7 @@ export function listAllGaps(
     object.changedBy !== undefined && !hasOwnGap(object.changedBy) && disabledPart === undefined && isRelevant(object)
       ? {
           id: `changes ${object.changedBy} ${object.kind} ${readObjectName(object).name}`,
-          reason: `the changes that ${formatFolderTitle(object.changedBy)} makes to ${object.kind} ${readObjectName(object).name}`,
+          reason: describeUnknownChange(object),
           cause: {
             type: 'unsupported',
             change: { by: object.changedBy, title: `${object.kind} ${readObjectName(object).name}` },
@@ -56,7 +63,7 @@ export function listAllGaps(
         }
       : [],
   )
-  return [...new Map([...gaps, ...unknownChangeGaps].map(gap => [gap.id, gap])).values()]
+  return [...new Map([...gaps.filter(mayAddObjects), ...unknownChangeGaps].map(gap => [gap.id, gap])).values()]
 }
 
 /** The rows of "whichrule targets". Folders without Kubernetes objects are left out. */
@@ -73,7 +80,7 @@ export function* listTargets(snapshot: Snapshot, options: ExplainOptions): Task<
       source,
       path,
       objects: enabledObjects.length,
-      assumptions: collectAssumptions(target),
+      assumptions: [...collectAssumptions(target), ...describeAssumedEmpty(target.gaps)],
       gaps: gaps.map(({ reason }) => reason),
       ...(gaps.some(canBeDownloaded) && { needsDownload: true as const }),
       ...(target.isDisabled && { isDisabled: true as const }),

@@ -47,10 +47,13 @@ export const formatTableRows = ({ table = [] }: InstallationTable): string[] =>
 export function formatVerdict(
   answer: ExplanationDraft,
   context?: string,
-): Headline & Pick<Explanation, 'reason' | 'reasonNotes' | 'verdict' | 'suggestion'> {
+): Headline & Pick<Explanation, 'reason' | 'reasonNotes' | 'unread' | 'verdict' | 'suggestion'> {
   const headline = answer.leaning && !answer.table ? answer.leaning : chooseVerdictWord(answer)
   const { suggestion, ...texts } = answer.reason()
-  const [reason, ...notes] = sentencesOf(texts, answer.leaning !== undefined)
+  const {
+    sentences: [reason, ...notes],
+    unread,
+  } = toSentences(texts, answer.leaning !== undefined)
   const rows = formatTableRows(answer)
   const line = [...rows, attributeToShown(reason, answer), ...notes].reduce(
     (before, next) => `${withPeriod(before)} ${next}`,
@@ -59,22 +62,28 @@ export function formatVerdict(
     ...headline,
     reason,
     reasonNotes: notes,
+    ...(unread && { unread }),
     verdict: `${formatHeadline({ ...headline, context })}: ${line}`,
     ...(suggestion && { suggestion }),
   }
 }
 
 /**
- * Converts a reason to sentences. For an uncertain answer, the first sentence states the likely result with its
- * conditions, or else what was not read.
+ * Converts a reason to sentences, of which `unread` is the one that says what was not read. If the headline is only
+ * "Depends", the first sentence says on what.
  */
-function sentencesOf(reason: Reason, isLeaning: boolean): [string, ...string[]] {
+function toSentences(
+  reason: Reason,
+  isLeaning: boolean,
+): { sentences: [string, ...string[]]; unread: string | undefined } {
   const { text, notes = [], likely, conditions = [], gaps = [] } = reason
   const [when, unknown] = [listAnd(conditions), listAnd(gaps)]
   const assumptions = when ? [`This assumes that ${when}`] : []
-  const caveats = unknown ? [`${capitalize(unknown)} can also change the answer`] : []
-  if (isLeaning) return [`Not read: ${unknown}`, text, ...assumptions, ...notes]
-  if (likely === undefined) return [text, ...assumptions, ...caveats, ...notes]
-  if (when) return [`It ${likely} if ${when}`, text, ...caveats, ...notes]
-  return [`It depends on ${unknown}`, text, ...notes]
+  const caveat = reason.unread ? `Not read: ${reason.unread}` : `${capitalize(unknown)} can also change the answer`
+  const caveats = unknown ? [caveat] : []
+  if (isLeaning || likely === undefined)
+    return { sentences: [text, ...caveats, ...assumptions, ...notes], unread: caveats[0] }
+  if (when) return { sentences: [`It ${likely} if ${when}`, text, ...caveats, ...notes], unread: caveats[0] }
+  const unread = `It depends on ${unknown}`
+  return { sentences: [unread, text, ...notes], unread }
 }

@@ -21,7 +21,7 @@ export interface Chart {
   /** The names and aliases of its dependencies, at any depth. */
   dependencies: readonly string[]
   /** The missing dependencies that can be downloaded, even if the values disable them. */
-  missingSources: readonly RemoteChart[]
+  missingSources: readonly { dependency: string; source: RemoteChart }[]
   /** Every file that rendering can read. The chart is unchanged as long as these files are. */
   files: readonly ChartFile[]
   loaded: LoadedChart
@@ -53,7 +53,9 @@ export function loadHelmChart(folder: string, files: ChartFiles): Chart | undefi
     ],
     vendoredFolders: charts.flatMap(listVendoredSubcharts).map(chart => chart.folder),
     dependencies: [...new Set(dependencyNames)],
-    missingSources: charts.flatMap(({ missing }) => [...missing.values()].flatMap(({ remote }) => remote ?? [])),
+    missingSources: charts.flatMap(({ missing }) =>
+      [...missing].flatMap(([dependency, { remote }]) => (remote ? { dependency, source: remote } : [])),
+    ),
     files: [...loader.read],
     loaded: rootChart,
     budget: files.budget,

@@ -4,6 +4,7 @@ import { memoize, memoizeByObject } from '../../base/memoize.ts'
 import { runSync, type Task } from '../../base/task.ts'
 import { listConfiguredExpectations } from '../../config/expectations.ts'
 import { findExtraDocumentProblems, readConfig } from '../../config/read-config.ts'
+import { checkAssumedSources } from '../../features/check/assumed-sources.ts'
 import { checkConfiguredExpectations, checkDocumentTask } from '../../features/check/diagnostics.ts'
 import { findFinishedProblems } from '../../features/check/unfinished.ts'
 import { hasExpectations } from '../../features/query/comments/read.ts'
@@ -142,6 +143,7 @@ function* findProblems(
   )
   return [
     ...problems,
+    ...(yield* checkAssumedSources(uri, streamDocument, snapshot, options)).problems,
     ...(yield* checkConfiguredExpectations(uri, streamDocument, expectations, { ...options, snapshot })),
   ]
 }

@@ -1,4 +1,5 @@
 import type { FindDownload, RemoteSource } from '../../api/download.ts'
+import type { UnreadSource } from '../../features/query/missing-sources.ts'
 import type { LogReader } from '../../node/audit-log/read-log.ts'
 import type { SourceFile } from '../../workspace/files/source-file.ts'
 import type { DownloadResult, MissingSource } from '../protocol.ts'
@@ -50,7 +51,7 @@ export interface Downloads {
 }
 
 export interface DownloadRun {
-  findMissing(findDownload: FindDownload): Promise<RemoteSource[]>
+  findMissing(findDownload: FindDownload): Promise<UnreadSource[]>
   signal: AbortSignal
   onProgress(message: string): void
 }

@@ -46,6 +46,7 @@ export function createFileGroup(
   const settings = {
     ...testDataSettings,
     root: resolvePath(configurationUri, '..'),
+    assumeEmpty: configuration?.config.assumeEmpty,
     targets: definitions.length > 0 ? definitions : undefined,
   }
   const pendingChanges = new Map<string, SourceFile | undefined>()

@@ -150,6 +150,7 @@ const listRefactorings = ({ uri, stream, features }: OpenText, { start }: Range)
 function* listQuickFixes(text: OpenText, range: Range): Task<PendingAction[]> {
   const problems = (yield* findProblemsInRange(text, range)).slice(0, DISPLAY_LIMITS.rows)
   const fixes = problems.flatMap(locatedProblem => [
+    ...offerDownload(text, locatedProblem),
     ...offerToMeetExpectation(text, locatedProblem),
     ...offerRuleFixes(locatedProblem),
     ...offerPermissionFix(text, locatedProblem),
@@ -173,6 +174,12 @@ const offerRuleFixes = (located: LocatedProblem): PendingAction[] =>
     preferred,
     edits: () => flatMapTask(edits, edit => [toFileEdit(edit, located)]),
   }))
+
+function offerDownload({ session }: OpenText, located: LocatedProblem): PendingAction[] {
+  if (!located.problem.needsDownload || !session.hasCommands || !session.host.downloads) return []
+  const title = 'Download Remote Charts'
+  return [{ ...createQuickFix(title, located), command: { title, command: 'whichrule.download' } }]
+}
 
 function offerPermissionFix(text: OpenText, located: LocatedProblem): PendingAction[] {
   const { missingRequests } = located.problem

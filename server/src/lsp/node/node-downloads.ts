@@ -1,8 +1,10 @@
 import { statSync } from 'node:fs'
 import { pathToFileURL } from 'node:url'
+import { capitalize } from '../../base/wording.ts'
 import { cacheEntriesFolder, cacheEntryName, openDownloadCache } from '../../node/download/cache.ts'
 import { downloadRemoteSources } from '../../node/download/download.ts'
 import { summarizeFailureReason } from '../../node/download/failure-cause.ts'
+import { describeDownload } from '../../node/download/report.ts'
 import { formatRemoteSource, hostOfSource, titleOfSource } from '../../node/download/source.ts'
 import { isPathWithin } from '../../node/files/boundary.ts'
 import { normalizeUri } from '../connection/uri-spelling.ts'
@@ -29,16 +31,19 @@ export function createNodeDownloads(folder: string): Downloads {
       host: hostOfSource(source),
     }),
     async downloadAll({ findMissing, signal, onProgress }) {
-      const { downloaded, failed } = await downloadRemoteSources({
+      const result = await downloadRemoteSources({
         folder,
         toUri,
         findMissing,
         signal,
         onProgress: ({ finished, total }) => onProgress(`${finished} of ${total}`),
       })
+      const { details, counts } = describeDownload(result)
       return {
-        downloaded: downloaded.map(formatRemoteSource),
-        failures: failed.map(({ source, reason }) => ({
+        details,
+        summary: `${capitalize(counts)}.`,
+        downloaded: result.downloaded.map(formatRemoteSource),
+        failures: result.failed.map(({ source, reason }) => ({
           address: formatRemoteSource(source),
           reason,
           cause: summarizeFailureReason(reason),

@@ -1,9 +1,7 @@
 /** Lists and gets remote sources. whichrule/download is the only request that contacts the servers that a repository names. */
 import { type CancellationToken, LSPErrorCodes } from 'vscode-languageserver'
-import type { FindDownload, RemoteSource } from '../../api/download.ts'
-import { distinctBy } from '../../base/distinct-by.ts'
-import { findMissingSources } from '../../features/query/missing-sources.ts'
-import { keyOfSource } from '../../workspace/files/downloads.ts'
+import type { FindDownload } from '../../api/download.ts'
+import { findMissingSources, listDownloadableSources, type UnreadSource } from '../../features/query/missing-sources.ts'
 import { snapshotForTarget } from '../../workspace/snapshot/snapshot.ts'
 import { readOptionalTextsParam } from '../connection/params.ts'
 import { runCancellable } from '../connection/turn.ts'
@@ -20,7 +18,7 @@ export async function handleMissingSources(session: Session, token: Cancellation
   const findDownload = session.downloadCache.findDownload() ?? downloads.open()
   const sources = await findMissingInWorkspace(session, findDownload, token)
   if (token.isCancellationRequested) throw requestCancelledError()
-  return distinctBy(sources, keyOfSource).map(downloads.describe)
+  return listDownloadableSources(sources).map(downloads.describe)
 }
 
 /** Answers whichrule/download for the whole workspace. After a cancellation, finished downloads stay in the cache. */
@@ -31,7 +29,8 @@ export async function handleDownload(
 ): Promise<DownloadResult> {
   const downloads = requireDownloads(session)
   const ids = readOptionalTextsParam(params ?? {}, 'ids')
-  const isChosen = (source: RemoteSource) => ids === undefined || ids.includes(downloads.describe(source).id)
+  const isChosen = ({ source }: UnreadSource) =>
+    !source || ids === undefined || ids.includes(downloads.describe(source).id)
   const controller = new AbortController()
   token.onCancellationRequested(() => controller.abort())
   const progress = session.progress.attach(params?.workDoneToken)
@@ -63,8 +62,8 @@ async function findMissingInWorkspace(
   session: Session,
   findDownload: FindDownload,
   token: CancellationToken,
-): Promise<RemoteSource[]> {
-  const missing: RemoteSource[] = []
+): Promise<UnreadSource[]> {
+  const missing: UnreadSource[] = []
   for (const group of await session.workspace.groupsWhenRead())
     missing.push(...(await findMissingInGroup(session, group, findDownload, token)))
   return missing
@@ -79,13 +78,13 @@ async function findMissingInGroup(
   group: string,
   findDownload: FindDownload,
   token: CancellationToken,
-): Promise<RemoteSource[]> {
+): Promise<UnreadSource[]> {
   const { options } = await scopes.settingsFor(group)
   const workspaceSnapshot = await workspace.whenRead(group)
   const { selection } = selections.selectionFor(group) ?? {}
   const target = targetOptionForFiles(selection, workspaceSnapshot)
   const snapshot = workspaceSnapshot.withDownloads(findDownload)
-  const missingSources: RemoteSource[] = []
+  const missingSources: UnreadSource[] = []
   for (const variant of new Set([snapshot, snapshotForTarget(snapshot, { target })])) {
     const sources = await runCancellable(findMissingSources(variant, options), () => token.isCancellationRequested)
     missingSources.push(...(sources ?? []))

@@ -12,12 +12,13 @@ import type { ReachOverview, ReachOverviewRow, ReachPair } from '../protocol.ts'
 
 /** Builds the same connection overview as the command line, and adds an explain request to each pair. */
 export function toReachOverview(reach: Reach): ReachOverview {
-  const { sections, denied: deniedSummary } = buildOverview(reach)
+  const { sections: certainSections, uncertain, denied: deniedSummary } = buildOverview(reach)
+  const sections = uncertain ? [...certainSections, { ...uncertain, isFolded: true as const }] : certainSections
   const omittedRowCount = sections.reduce((sum, { rows }) => sum + Math.max(rows.length - DISPLAY_LIMITS.entries, 0), 0)
   return {
     title: formatReachTitle(reach),
-    sections: sections.map(({ title, rows }) => ({
-      title,
+    sections: sections.map(({ rows, ...section }) => ({
+      ...section,
       rows: rows.slice(0, DISPLAY_LIMITS.entries).map(row => toRow(reach, row)),
     })),
     denied: omittedRowCount > 0 ? describeMissingRows(omittedRowCount) : deniedSummary,

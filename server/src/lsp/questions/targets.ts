@@ -2,6 +2,7 @@
 
 import type { CancellationToken } from 'vscode-languageserver'
 import { flatMapTask, type Task } from '../../base/task.ts'
+import { describeAssumedEmpty, mayAddObjects } from '../../cluster/gap.ts'
 import { addTargetToConfig } from '../../config/add-target.ts'
 import { isChart } from '../../workspace/charts/chart-target.ts'
 import { isValuesFileOf } from '../../workspace/charts/values-files.ts'
@@ -127,8 +128,10 @@ function* describeCurrentTarget({ session, uri }: OpenText, { snapshot, options 
     isSelected,
     names: activeTargets.map(({ path }) => formatTitle(path, snapshot)),
     selection: configuredDefinition ?? (isSelected ? selection : detectedDefinition),
-    assumptions: [...new Set(activeTargets.flatMap(({ assumptions }) => assumptions))],
-    gaps: [...new Set(activeTargets.flatMap(({ gaps }) => gaps.map(({ reason }) => reason)))],
+    assumptions: [
+      ...new Set(activeTargets.flatMap(({ assumptions, gaps }) => [...assumptions, ...describeAssumedEmpty(gaps)])),
+    ],
+    gaps: [...new Set(activeTargets.flatMap(({ gaps }) => gaps.filter(mayAddObjects).map(({ reason }) => reason)))],
   }
 }
 

@@ -95,13 +95,15 @@ export function createServerSession(
   const workspace = watchWorkspace({ host, list: listFiles, documents, progress, downloadCache })
   const selections = createTargetSelections(host, workspace)
   const baselines = createBaselines()
+  const hasCommands = isObject(initializationOptions) && initializationOptions.commands === true
   const scopes = createSettingsScopes({
+    hasDownloadCommand: hasCommands && host.downloads !== undefined,
     workspace,
     downloadCache,
     initial: initializationOptions,
     ask: client.answersConfiguration ? askForSettings : undefined,
   })
-  const hasCommands = isObject(initializationOptions) && initializationOptions.commands === true
+
   const lookupSources = { workspace, selections, baselines, converter }
   return {
     client,

@@ -1,4 +1,5 @@
 import type { CheckOptions } from '../../api/problem.ts'
+import type { AnswerOptions } from '../../features/query/answers.ts'
 import type { DownloadCache } from '../files/download-cache.ts'
 import type { Workspace } from '../files/workspace.ts'
 import { combineSettings, type EditorSettings, readEditorSettings, toCheckOptions } from './settings.ts'
@@ -7,7 +8,7 @@ import { combineSettings, type EditorSettings, readEditorSettings, toCheckOption
 export interface FileSettings {
   settings: EditorSettings
   /** It stays the same object while nothing changes, because cached results are compared by it. */
-  options: CheckOptions
+  options: CheckOptions & Pick<AnswerOptions, 'hasDownloadCommand'>
   /** The file is not checked, because a setting disables it, the configuration ignores it, or it is a download. */
   isDisabled: boolean
 }
@@ -28,6 +29,7 @@ export interface SettingsSource {
   downloadCache: Pick<DownloadCache, 'contains'>
   /** initializationOptions: the defaults for settings that the client does not set. */
   initial: unknown
+  hasDownloadCommand: boolean
   /** Asks the client for the settings of a file; undefined if the client cannot answer. */
   ask: ((uri: string) => Promise<unknown>) | undefined
 }
@@ -40,6 +42,7 @@ export function createSettingsScopes({
   workspace,
   downloadCache,
   initial: initializationOptions,
+  hasDownloadCommand,
   ask: requestClientSettings,
 }: SettingsSource): Scopes {
   const settingsByUri = new Map<string, Promise<FileSettings>>()
@@ -55,7 +58,7 @@ export function createSettingsScopes({
     const isDisabled = settings.enable === false || configuration?.ignores(uri) === true || downloadCache.contains(uri)
     // The workspace needs the Kubernetes version for the snapshot of the file's group.
     workspace.setVersion(uri, settings.kubernetesVersion)
-    return { settings, options: toCheckOptions(settings), isDisabled }
+    return { settings, options: { ...toCheckOptions(settings), hasDownloadCommand }, isDisabled }
   }
 
   return {

@@ -4,10 +4,10 @@ import { mkdtempSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import type { FindDownload, RemoteSource } from '../../api/download.ts'
-import { distinctBy } from '../../base/distinct-by.ts'
 import { hideCredentials } from '../../base/hide-credentials.ts'
 import { DISPLAY_LIMITS, INPUT_LIMITS } from '../../base/limits.ts'
 import { formatCount, truncate } from '../../base/wording.ts'
+import { listDownloadableSources, type UnreadSource } from '../../features/query/missing-sources.ts'
 import { keyOfSource } from '../../workspace/files/downloads.ts'
 import { runUninterrupted } from '../files/uninterrupted.ts'
 import { type Isolation, MissingToolError, RenderError } from '../targets/run-tool.ts'
@@ -24,7 +24,7 @@ export interface DownloadOptions {
   folder: string
   toUri?: ToUri
   /** Lists the sources that the targets still need. Called once per round, with a fresh cache lookup. */
-  findMissing(findDownload: FindDownload): Promise<readonly RemoteSource[]>
+  findMissing(findDownload: FindDownload): Promise<readonly UnreadSource[]>
   /** Gets the sources again for which the server may have something newer. If that fails, the old entry stays. */
   update?: boolean
   /** Stops the programs and removes their files, as Ctrl-C does. The result then has what was finished before. */
@@ -52,11 +52,15 @@ export interface DownloadFailure {
   source: RemoteSource
   /** One line without credentials. It is the same for all sources that lack a program or are over the limit. */
   reason: string
+  /** True if the source is not at fault, because a program is missing or the run reached a limit. */
+  isLocal?: true
 }
 
 export interface DownloadResult {
   downloaded: RemoteSource[]
   failed: DownloadFailure[]
+  /** The sources that the targets needed in the last round, with those that failed or cannot be downloaded. */
+  unread: readonly UnreadSource[]
 }
 
 const LIMITS = INPUT_LIMITS.download
@@ -67,11 +71,12 @@ const OVER_LIMIT = `One run downloads at most ${formatCount(LIMITS.sources)} sou
  * Downloads the missing sources in rounds, because a download can reference further sources. Each source is tried once.
  */
 export async function downloadRemoteSources(options: DownloadOptions): Promise<DownloadResult> {
-  const result: DownloadResult = { downloaded: [], failed: [] }
+  const result: DownloadResult = { downloaded: [], failed: [], unread: [] }
   const triedKeys = new Set<string>()
   const budget = createDownloadBudget(options.totalBytes)
   for (let round = 0; !options.signal?.aborted; round++) {
-    const untriedSources = await listMissingSources(options, triedKeys)
+    const { untriedSources, unread } = await listMissingSources(options, triedKeys)
+    result.unread = unread
     if (untriedSources.length === 0) break
     const remainingQuota = round < LIMITS.rounds ? LIMITS.sources - triedKeys.size : 0
     const batch = untriedSources.slice(0, remainingQuota)
@@ -82,7 +87,7 @@ export async function downloadRemoteSources(options: DownloadOptions): Promise<D
     })
     if (batch.length === untriedSources.length) continue
     result.failed = result.failed.concat(
-      untriedSources.slice(remainingQuota).map(source => ({ source, reason: OVER_LIMIT })),
+      untriedSources.slice(remainingQuota).map(source => ({ source, reason: OVER_LIMIT, isLocal: true })),
     )
     break
   }
@@ -96,12 +101,12 @@ export async function downloadRemoteSources(options: DownloadOptions): Promise<D
 export async function listMissingSources(
   { folder, toUri, update, findMissing }: DownloadOptions,
   triedKeys: ReadonlySet<string> = new Set(),
-): Promise<RemoteSource[]> {
+): Promise<{ untriedSources: RemoteSource[]; unread: readonly UnreadSource[] }> {
   const findDownload = openDownloadCache(folder, toUri)
   const isUntried = (source: RemoteSource) => !triedKeys.has(keyOfSource(source))
   const isHidden = (source: RemoteSource) => update && isMutableSource(source) && isUntried(source)
-  const missing = await findMissing(source => (isHidden(source) ? undefined : findDownload(source)))
-  return distinctBy(missing, keyOfSource).filter(isUntried)
+  const unread = await findMissing(source => (isHidden(source) ? undefined : findDownload(source)))
+  return { untriedSources: listDownloadableSources(unread).filter(isUntried), unread }
 }
 
 async function downloadBatch(batch: RemoteSource[], result: DownloadResult, options: DownloadRun): Promise<void> {
@@ -116,11 +121,11 @@ async function downloadBatch(batch: RemoteSource[], result: DownloadResult, opti
     for (const source of queue) {
       if (signal?.aborted) return
       report(source, 'started')
-      const reason = await downloadSource(source, options).then(() => undefined, describeFailure)
-      if (reason === undefined) result.downloaded.push(source)
+      const failure = await downloadSource(source, options).then(() => undefined, describeFailure)
+      if (!failure) result.downloaded.push(source)
       else if (signal?.aborted) return
-      else result.failed.push({ source, reason })
-      report(source, reason === undefined ? 'downloaded' : 'failed')
+      else result.failed.push({ source, ...failure })
+      report(source, failure ? 'failed' : 'downloaded')
     }
   }
   await Promise.all(Array.from({ length: LIMITS.atOnce }, work))
@@ -150,10 +155,11 @@ function downloadFiles(source: RemoteSource, isolation: Isolation): Promise<Entr
   return downloadResources(source, isolation)
 }
 
-function describeFailure(error: unknown): string {
-  if (error instanceof MissingToolError || error instanceof OverBudgetError) return error.message
+function describeFailure(error: unknown): Omit<DownloadFailure, 'source'> {
+  if (error instanceof MissingToolError || error instanceof OverBudgetError)
+    return { reason: error.message, isLocal: true }
   const message = error instanceof Error ? error.message : String(error)
   const details = error instanceof RenderError ? error.details.replace(/^error: /im, '') : ''
   const line = hideCredentials(`${message} ${details}`).replace(/\s+/g, ' ').trim()
-  return truncate(line, DISPLAY_LIMITS.messageLength)
+  return { reason: truncate(line, DISPLAY_LIMITS.messageLength) }
 }

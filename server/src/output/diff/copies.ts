@@ -20,6 +20,7 @@ export function joinCopiedBlocks(blocks: readonly DraftBlock[]): DraftBlock[] {
   const keyOf = ({ location, lines }: DraftBlock) =>
     JSON.stringify([
       location && diffLocationKey(location),
+      location?.release?.uri,
       lines.map(({ sign, danger, text, counts }) => [sign, danger, counts, text.split(' ').length]),
     ])
   return [...groupBy(blocks, keyOf).values()].flatMap(similar => groupAlike(copiesOf(similar)).map(mergeCopies))

@@ -1,14 +1,14 @@
 /** Turns gaps (sources that could not be read) and unknown changes to objects into conditions of an answer. */
 
 import type { AnalyzerId } from '../../analyzers/contract/explanation.ts'
+import type { Participant } from '../../analyzers/contract/reads.ts'
 import type { ConnectionOutcome } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
-import { formatMore } from '../../base/wording.ts'
-import { canBeDownloaded, destinationOf, type Gap, listUnknownValues } from '../../cluster/gap.ts'
+import { formatMore, formatQuantity, listAnd } from '../../base/wording.ts'
+import { destinationOf, type Gap, isGapNamed, listUnknownValues, mayAddObjects } from '../../cluster/gap.ts'
 import { isWorkload } from '../../cluster/pod-places.ts'
-import type { KubernetesObject } from '../../objects/object.ts'
-import { formatFolderTitle } from '../files/paths.ts'
+import { hasUnknownChanges, type KubernetesObject } from '../../objects/object.ts'
 import { describeUnlisted, listUnlistedKinds } from '../files/unlisted.ts'
 import type { ChosenCluster } from '../target-selection/chosen-cluster.ts'
 import type { TargetSelection } from '../target-selection/clusters.ts'
@@ -16,7 +16,7 @@ import { listPolicyKinds, READS } from '../target-selection/contents.ts'
 import { definesParticipant } from '../target-selection/query.ts'
 import { findBuildErrors } from '../target-selection/relevance.ts'
 import { findMissing } from '../target-selection/rendered-charts.ts'
-import { readObjectName } from '../targets/resource.ts'
+import { describeUnknownChange, readObjectName } from '../targets/resource.ts'
 import type { Target } from '../targets/target.ts'
 import { findOriginObjects } from './origins.ts'
 import { findRelevantGaps, mayAffectParticipants, type QueryWithOutcome } from './relevant-gaps.ts'
@@ -76,23 +76,40 @@ interface GapQuery<T>
 export function findGapConditions<T>(
   { cluster, value, values }: Omit<Row<T>, 'name'>,
   { failed, isComplete }: TargetSelection,
-  { analyzer, participants, request, isFinal, connectionOf, decidingObjects }: GapQuery<T>,
+  gapQuery: GapQuery<T>,
 ): Condition[] {
   if (!isComplete) return [{ reason: 'further combinations of targets (too many to try)' }]
-  const connection = connectionOf?.(value)
-  const participantsInCluster = participants.filter(({ name }) => !connection?.hosts?.includes(name ?? ''))
-  const query = { analyzer: analyzer.id, participants: participantsInCluster, request, connection }
+  const { request, isFinal, decidingObjects } = gapQuery
+  const query = withOutcome(gapQuery, value)
   const uncertainObjects = findUncertainObjects(cluster, query).filter(object => canApplyTo(object, request))
   const listDecidingObjects = () => values.flatMap(decidingObjects)
   // Additional objects cannot change a final answer, such as "allowed" in RBAC, but an unknown change to a deciding
   // object can.
   if (isFinal?.(value)) {
-    const conditions = describeGap(uncertainObjects.length > 0 ? listDecidingObjects() : [], undefined)
+    const conditions = describeUnreadSources(uncertainObjects.length > 0 ? listDecidingObjects() : [], [], [])
     return conditions.map(condition => ({ ...condition, keepsVerdict: true }))
   }
   const uncovered = withoutCoveredPolicies(uncertainObjects, cluster, query.analyzer, listDecidingObjects)
   const [condition] = [...describeUnknowns(cluster, uncovered, query), ...describeFailedTargets(failed, cluster, query)]
   return condition ? [withLeaning(condition, cluster, query)] : []
+}
+
+function withOutcome<T>({ analyzer, participants, request, connectionOf }: GapQuery<T>, value: T): QueryWithOutcome {
+  const connection = connectionOf?.(value)
+  const participantsInCluster = participants.filter(({ name }) => !connection?.hosts?.includes(name ?? ''))
+  return { analyzer: analyzer.id, participants: participantsInCluster, request, connection }
+}
+
+/** Finds the gaps that are assumed to be empty, and that could change a row if they are not. */
+export function findAssumedGaps<T>({ cluster, value }: Row<T>, query: GapQuery<T>): Gap[] {
+  if (query.isFinal?.(value)) return []
+  const gaps = findRelevantGaps(
+    cluster.targets,
+    listPolicyKinds(query.analyzer.id),
+    withOutcome(query, value),
+    () => true,
+  )
+  return gaps.filter(({ isAssumedEmpty }) => isAssumedEmpty)
 }
 
 /**
@@ -115,7 +132,7 @@ function describeFailedTargets(
 ): Condition[] {
   if (failed.length === 0 || !findMissing(query.participants, targets).some(({ name }) => name !== undefined)) return []
   const gaps = failed.flatMap(target => findBuildErrors(query, target))
-  return describeGap([], summarizeGaps(gaps)).map(condition => ({ ...condition, gaps }))
+  return describeUnreadSources([], gaps, query.participants)
 }
 
 /**
@@ -130,7 +147,7 @@ function withoutCoveredPolicies(
   listDecidingObjects: () => readonly KubernetesObject[],
 ): readonly KubernetesObject[] {
   if (uncertainObjects.length === 0) return uncertainObjects
-  const gaps = cluster.targets.flatMap(target => target.gaps)
+  const gaps = cluster.targets.flatMap(target => target.gaps).filter(mayAddObjects)
   const decidingObjects = findOriginObjects(listDecidingObjects(), cluster)
   const isCovered = (object: KubernetesObject) => {
     const { namespace } = readObjectName(object)
@@ -165,18 +182,7 @@ function describeUnknowns(
       !missingValues.has(object.changedBy ?? '') ||
       (gaps.length === 0 && mayAffectParticipants(object, targets, query)),
   )
-  const needsDownload = gaps.some(canBeDownloaded)
-  return describeGap(relevantObjects, summarizeGaps(gaps)).map(condition => ({
-    ...condition,
-    needsDownload,
-    ...(relevantObjects.length === 0 && { gaps }),
-  }))
-}
-
-export function summarizeGaps(gaps: readonly Gap[]): string | undefined {
-  const [first, ...further] = new Set(gaps.map(({ reason }) => reason))
-  if (further.length === 0) return first
-  return `${first} and ${further.length === 1 ? further[0] : formatMore(further.length, 'source')}`
+  return describeUnreadSources(relevantObjects, gaps, query.participants)
 }
 
 /**
@@ -185,11 +191,26 @@ export function summarizeGaps(gaps: readonly Gap[]): string | undefined {
 const canApplyTo = ({ kind }: KubernetesObject, request: Request | undefined): boolean =>
   !(request && 'verb' in request && !request.namespace && (kind === 'Role' || kind === 'RoleBinding'))
 
-/** Returns a condition for the first object with an unknown change. Falls back to `otherReason`. */
-export function describeGap(objects: readonly KubernetesObject[], otherReason: string | undefined): Condition[] {
-  const changed = objects.find(({ changedBy }) => changedBy !== undefined)
-  const reason = changed
-    ? `the changes that ${formatFolderTitle(changed.changedBy ?? '')} makes to ${changed.kind} ${readObjectName(changed).name}`
-    : otherReason
-  return reason === undefined ? [] : [{ reason }]
+/**
+ * Returns one condition for the gaps, and for the first of `objects` that has an unknown change. A gap is only named if
+ * it is the only source, or has the name of a participant. Any other name would suggest a cause that nothing shows.
+ */
+export function describeUnreadSources(
+  objects: readonly KubernetesObject[],
+  gaps: readonly Gap[],
+  participants: readonly Participant[],
+): Condition[] {
+  const changes = objects.filter(hasUnknownChanges).slice(0, 1).map(describeUnknownChange)
+  const listSources = (someGaps: readonly Gap[]) => [...new Set([...changes, ...someGaps.map(({ reason }) => reason)])]
+  const sources = listSources(gaps)
+  if (sources.length === 0) return []
+  const hasParticipantName = (gap: Gap) => participants.some(participant => isGapNamed(gap, participant))
+  const named = sources.length === 1 ? sources : listSources(gaps.filter(hasParticipantName))
+  if (named.length === 0) {
+    const unread = formatQuantity(sources.length, 'source')
+    return [{ reason: `${unread} that were not read`, unread, gaps }]
+  }
+  const otherCount = sources.length - named.length
+  const unread = listAnd(otherCount > 0 ? [...named, formatMore(otherCount, 'source')] : named)
+  return [{ reason: unread, unread, gaps }]
 }

@@ -4,7 +4,7 @@ import type { AnalyzerId } from '../../analyzers/contract/explanation.ts'
 import { type GapQuestion, isNamedParticipant, type Participant } from '../../analyzers/contract/reads.ts'
 import type { ConnectionOutcome } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
-import { canScopeHold, type Gap, IN_ALL_NAMESPACES, scopeOfDestination } from '../../cluster/gap.ts'
+import { canScopeHold, type Gap, IN_ALL_NAMESPACES, mayAddObjects, scopeOfDestination } from '../../cluster/gap.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { ANY_NAMESPACE } from '../../request/model/normalize.ts'
 import { listDeclaredParticipants } from '../snapshot/declared-participants.ts'
@@ -23,13 +23,20 @@ export interface QueryWithOutcome {
 }
 
 /**
- * Finds the unreadable sources (gaps) that can change an answer. `kinds` lists the kinds that the query reads. Likely
- * causes come first, such as the HelmRelease "redis" for a query about the pod "redis-master".
+ * Finds the unreadable sources (gaps) that can change an answer. `kinds` lists the kinds that the query reads. By
+ * default, the gaps that are assumed to be empty do not count.
  */
-export function findRelevantGaps(targets: readonly Target[], kinds: readonly string[], query: QueryWithOutcome): Gap[] {
+export function findRelevantGaps(
+  targets: readonly Target[],
+  kinds: readonly string[],
+  query: QueryWithOutcome,
+  counts = mayAddObjects,
+): Gap[] {
   const { analyzer, participants } = query
   if (targets.every(({ gaps }) => gaps.length === 0)) return []
-  const candidates = resolveGapScopes(targets, participants).filter(({ scope }) => canScopeHold(scope, { kinds }))
+  const candidates = resolveGapScopes(targets, participants).filter(
+    gap => counts(gap) && canScopeHold(gap.scope, { kinds }),
+  )
   const question: GapQuestion = {
     ...query,
     namespacesOf: participant => listPossibleNamespaces(participant, targets),
@@ -38,8 +45,7 @@ export function findRelevantGaps(targets: readonly Target[], kinds: readonly str
         .flatMap(listDeclaredParticipants)
         .flatMap(({ type, namespace }) => (type === 'pods' && namespace !== '' ? namespace : [])),
   }
-  const gaps = READS[analyzer]?.findDecidingGaps(candidates, question) ?? candidates
-  return withLikelyCausesFirst(gaps, participants)
+  return [...(READS[analyzer]?.findDecidingGaps(candidates, question) ?? candidates)]
 }
 
 /** Finds the gaps that may have an account or workload which no target defines. `kinds` are those that can define it. */
@@ -49,17 +55,9 @@ export function findGapsWithParticipant(
   participant: Participant,
 ): Gap[] {
   const namespaces = [participant.namespace ?? '']
-  const gaps = resolveGapScopes(targets, [participant]).filter(({ scope }) =>
-    canScopeHold(scope, { kinds, namespaces }),
+  return resolveGapScopes(targets, [participant]).filter(
+    gap => mayAddObjects(gap) && canScopeHold(gap.scope, { kinds, namespaces }),
   )
-  return withLikelyCausesFirst(gaps, [participant])
-}
-
-function withLikelyCausesFirst(gaps: readonly Gap[], participants: readonly Participant[]): Gap[] {
-  // Every name contains the empty string, so "/" stands in for a missing name.
-  const isLikelyCause = ({ object }: Gap) =>
-    object && participants.some(({ name }) => name?.includes(readObjectName(object).name || '/'))
-  return [...gaps.filter(isLikelyCause), ...gaps.filter(gap => !isLikelyCause(gap))]
 }
 
 /**

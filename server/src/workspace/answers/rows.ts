@@ -23,9 +23,9 @@ export interface Condition {
   note?: string
   /** True if the files that were read still give a verdict, which a gap may change. */
   keepsVerdict?: boolean
-  /** True if a download can resolve one of the gaps that cause this condition. */
-  needsDownload?: boolean
-  /** The gaps that cause this condition. Only set if it has no other cause. */
+  /** If sources were not read, names or counts them: "the chart of HelmRelease shop/db and 3 more sources". */
+  unread?: string
+  /** The gaps among these sources. The others are unknown changes to objects. */
   gaps?: readonly Gap[]
 }
 

@@ -131,7 +131,7 @@ function parseOutput(
   const { budget } = installedChart.chart
   const objects = onlyKinds
     ? readObjectsOfKinds(output, onlyKinds, budget)
-    : readRenderedObjects(output, fileAt, budget)
+    : readRenderedObjects(output, installedChart.release, fileAt, budget)
   for (const { rendered } of objects ?? []) if (rendered) installedCharts.set(rendered, installedChart)
   const validObjects = (objects ?? []).filter(({ document }) => document.problems.length === 0)
   const resources = validObjects.map(object => ({
@@ -221,7 +221,8 @@ function toGap(
   if (dependency !== undefined)
     return {
       id: `dependency ${chart.name} ${dependency}`,
-      reason: `the dependency ${dependency} of chart ${chart.name} (${place}: ${reason})`,
+      reason: `the ${formatDependencyTitle(dependency, chart)} (${place}: ${reason})`,
+      names: [formatDependencyTitle(dependency, chart)],
       cause: { type: 'dependency', name: dependency, source: remote },
       scope: scopeOfDestination(release.namespace),
       inputs: [
@@ -249,3 +250,6 @@ function valuesOfDependency(dependency: string, { loaded }: Chart, { defaults, v
     only: [dependency, 'global'],
   }))
 }
+
+export const formatDependencyTitle = (dependency: string, chart: Chart): string =>
+  `dependency ${dependency} of chart ${chart.name}`

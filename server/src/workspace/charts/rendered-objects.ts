@@ -5,7 +5,12 @@ import { memoizeByObject, once } from '../../base/memoize.ts'
 import { prefilter } from '../../base/prefilter.ts'
 import type { RepositoryBudget } from '../../helm/model/repository-budget.ts'
 import type { ChartFile, Origin, Output } from '../../helm/model/types.ts'
-import { createKubernetesObject, type KubernetesObject, type WrittenSpan } from '../../objects/object.ts'
+import {
+  createKubernetesObject,
+  type KubernetesObject,
+  type ReleaseName,
+  type WrittenSpan,
+} from '../../objects/object.ts'
 import { createReader } from '../../objects/struct-reader.ts'
 import { createTextObject } from '../../objects/text-object.ts'
 import type { YamlDocument } from '../../yaml/document.ts'
@@ -23,6 +28,7 @@ const INSTALLED_HOOK = /^(?:pre|post)-(?:install|upgrade|rollback|delete)$/
 /** Parses the objects that a template printed. Returns undefined if that would exceed the budget. */
 export function readRenderedObjects(
   output: Output,
+  release: ReleaseName,
   fileAt: FileAt,
   budget: RepositoryBudget,
 ): KubernetesObject[] | undefined {
@@ -32,7 +38,7 @@ export function readRenderedObjects(
   return documents.flatMap(({ start, document }) => {
     const toSourceSpan = (span: Span) =>
       findWrittenSpan(output.originOf({ start: start + span.start, end: start + span.end }), fileAt)
-    return readDocumentObjects(document.parse(), toSourceSpan, output, fileAt)
+    return readDocumentObjects(document.parse(), toSourceSpan, output, release, fileAt)
   })
 }
 
@@ -113,6 +119,7 @@ function readDocumentObjects(
   document: YamlDocument,
   toSourceSpan: ToWritten,
   { origin: template, needsValues = false }: Output,
+  release: ReleaseName,
   fileAt: FileAt,
 ): KubernetesObject[] {
   const { text } = document
@@ -123,6 +130,7 @@ function readDocumentObjects(
   if (!firstLineSource) return []
   const { uri, index, outer } = firstLineSource.object
   const rendered = {
+    release,
     needsValues,
     documents: once(() => new Set([outer, ...sourceLines().map(({ object }) => object.outer)])),
     sourceOf: (span: Span) =>

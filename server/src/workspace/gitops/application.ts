@@ -7,7 +7,15 @@ import { ROLES_AND_BINDINGS } from '../../analyzers/rbac/reads.ts'
 import type { Reuse } from '../../base/reuse.ts'
 import { onceTask, type Task } from '../../base/task.ts'
 import { elideVariables } from '../../base/wording.ts'
-import { type Gap, type GapInput, type GapScope, IN_TARGET, placeNear, scopeOfDestination } from '../../cluster/gap.ts'
+import {
+  type Gap,
+  type GapInput,
+  type GapScope,
+  IN_TARGET,
+  isBuildError,
+  placeNear,
+  scopeOfDestination,
+} from '../../cluster/gap.ts'
 import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import type { Budget } from '../../helm/model/failure.ts'
 import type { ChartFile, Release } from '../../helm/model/types.ts'
@@ -98,11 +106,16 @@ export function scopeOfInstallation(destination: string, installer: KubernetesOb
  * Creates an application that only consists of a gap, because its objects are unknown. Variables in the reason are
  * shown as an ellipsis.
  */
-export function toGapApplication(
-  application: Pick<Application, 'object' | 'title' | 'cluster'>,
-  { reason, ...rest }: Gap,
-) {
-  const gap = { ...rest, object: application.object, reason: elideVariables(reason) }
+export function toGapApplication(application: Pick<Application, 'object' | 'title' | 'cluster'>, sourceGap: Gap) {
+  const { object } = application
+  const { reason, names = [], applicationName = readObjectName(object).name } = sourceGap
+  const gap: Gap = {
+    ...sourceGap,
+    object,
+    applicationName,
+    reason: elideVariables(reason),
+    names: isBuildError(sourceGap) ? [] : [...names, formatDeployerTitle(object)].map(elideVariables),
+  }
   const apply = function* (): Task<Applied> {
     yield
     return { resources: [], gaps: [], files: [] }
@@ -167,6 +180,8 @@ interface ChartSettings extends Omit<Release, 'kubernetesVersion'> {
   title: string
   /** The titles of missing or encrypted values sources. Their values can change, add or remove any object. */
   unknown: readonly string[]
+  /** The titles of the Secrets and ConfigMaps with values. Unlike a missing file, they can be assumed to be empty. */
+  valuesObjects?: readonly string[]
   /** The titles of the sources that set a single unknown value, which is rendered as a placeholder. */
   unknownTexts?: readonly string[]
   /** The data that a diff compares to detect changes to the unknown values. */
@@ -190,6 +205,7 @@ export function installChart(chart: Chart, settings: ChartSettings, context: Con
     unknown: unreadSources,
     unknownTexts: placeholderSources = [],
     unknownInputs = [],
+    valuesObjects = [],
     assumed = [],
     inputs,
     ...release
@@ -209,6 +225,7 @@ export function installChart(chart: Chart, settings: ChartSettings, context: Con
         id: `values ${title} ${source}`,
         reason: `the values of ${title} from ${source.replaceAll(PLACEHOLDER, '…')}`,
         cause: { type: 'values', title: firstUnreadSource ?? source },
+        names: valuesObjects.includes(source) ? [source, title].map(elideVariables) : [],
         scope,
         inputs: [...unknownInputs, ...inputsOfValues(release.values)],
       })

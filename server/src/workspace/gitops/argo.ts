@@ -81,7 +81,8 @@ function toSourceGap(
   application: ArgoApplication,
 ): Application {
   const scope = scopeOfInstallation(readDestinationNamespace(application), application.object)
-  const withInputs = (inputs?: GapInput[]) => toGapApplication(common, { ...gap, scope, inputs })
+  const namedGap = { ...gap, names: [`Application ${application.name}`], applicationName: application.name }
+  const withInputs = (inputs?: GapInput[]) => toGapApplication(common, { ...namedGap, scope, inputs })
   return { ...withInputs(), resolve: context => withInputs(inputsOfSource(source, application, context)) }
 }
 

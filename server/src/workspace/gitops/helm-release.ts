@@ -171,6 +171,7 @@ function toChartApplication(object: KubernetesObject, releaseChart: ReleaseChart
       defaults,
       skipCrds: skipsCrds(spec),
       unknown: [...missingFiles, ...values.unknown],
+      valuesObjects: needs,
       inputs: [object, ...sources],
     }
     return applyPostRenderers(yield* installChart(releaseChart.chart, settings, context))(object)

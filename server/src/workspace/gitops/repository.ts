@@ -10,6 +10,7 @@ import type { Reuse } from '../../base/reuse.ts'
 import type { GapInput } from '../../cluster/gap.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { readSpec, type StructReader, structAt } from '../../objects/struct-reader.ts'
+import { installedChartOf } from '../charts/install.ts'
 import { deployerKindOf, isFluxSource } from '../files/deployers.ts'
 import { isInsideFolder, joinPath, listAncestorFolders, listFolders, resolvePath } from '../files/paths.ts'
 import type { SourceFile } from '../files/source-file.ts'
@@ -170,8 +171,8 @@ function readRepository(
   return {
     ...indexFluxSources(objects),
     list: folder => folders.get(folder) ?? downloads.list(folder),
-    rootOf({ uri }, source, writtenPath) {
-      const [sourceId, file, path] = [identifySource(source), resolvePath(uri), literalPathPart(writtenPath)]
+    rootOf(object, source, writtenPath) {
+      const [sourceId, file, path] = [identifySource(source), findOwnFile(object), literalPathPart(writtenPath)]
       const votes = votesFor(sourceId)
       const countVotes = (root: string) => votes?.get(root)?.length ?? 0
       const rootsOfPath = votes && path !== '' ? findRoots(file, path) : []
@@ -179,8 +180,8 @@ function readRepository(
         rootsOfPath.length > 0 ? rootsOfPath : listAncestorFolders(file).filter(root => countVotes(root) > 0)
       return roots.filter(root => canHaveRoot(sourceId, root)).sort((a, b) => countVotes(b) - countVotes(a))[0]
     },
-    describeMissingPath: ({ uri }, path) =>
-      path !== '' && findRoots(resolvePath(uri), path).length > 0
+    describeMissingPath: (object, path) =>
+      path !== '' && findRoots(findOwnFile(object), path).length > 0
         ? 'its source seems to be another repository'
         : `${path || 'its source'} is not in these files`,
     isTarget: folder =>
@@ -188,6 +189,15 @@ function readRepository(
         usersByFolder.get(parent)?.some(({ file }) => !isInsideFolder(file, folder)),
       ),
   }
+}
+
+/**
+ * Returns the file of the repository that leads to an application. For one that a release renders, such as a
+ * FluxInstance, it is the release's file, because a downloaded template is outside of the repository.
+ */
+function findOwnFile(object: KubernetesObject): string {
+  const release = installedChartOf(object)?.inlineValues?.object
+  return release ? findOwnFile(release) : resolvePath(object.uri)
 }
 
 /** Creates a function that maps all references to a source to one ID: its URL if known, or else its kind and name. */
@@ -215,7 +225,7 @@ function listPathUses(
   findRoots: FindRoots,
 ): PathUse[] {
   return object.memo(listSourcePaths).flatMap(({ source, path: writtenPath }) => {
-    const [file, path] = [resolvePath(object.uri), literalPathPart(writtenPath)]
+    const [file, path] = [findOwnFile(object), literalPathPart(writtenPath)]
     const use = { sourceId: identifySource(source), file, path }
     if (path !== '') return { ...use, roots: findRoots(file, path) }
     // The empty path exists in any repository, so it is no evidence. The exception is this file, which "flux bootstrap"

@@ -126,9 +126,10 @@ export function createKustomizeBuilder(
   const builder: Builder = { project, kubernetesVersion, reuse, builds: new Map(), room: INPUT_LIMITS.builtObjects }
   return function* (overlay) {
     const unfinished = yield* buildOnce(overlay, [], builder)
-    const { unreadPatchIn, ...built } = finishBuild(unfinished, overlay.folder, overlay.edit?.reuse ?? reuse)
-    if (unreadPatchIn === undefined) return built
-    return { ...built, resources: built.resources.map(resource => withUnknownChange(resource, unreadPatchIn)) }
+    const { unknownChange, ...built } = finishBuild(unfinished, overlay.folder, overlay.edit?.reuse ?? reuse)
+    if (!unknownChange) return built
+    const { folder, unreadPatch } = unknownChange
+    return { ...built, resources: built.resources.map(resource => withUnknownChange(resource, folder, unreadPatch)) }
   }
 }
 
@@ -193,7 +194,7 @@ function* buildTransformers(
   for (const path of kustomization.patches) {
     const transformerKustomization = builder.project.kustomizationAt(path)
     const build = transformerKustomization && (yield* buildOnce(transformerKustomization, chain, builder))
-    if (!build || build.gaps.length > 0 || build.unreadPatchIn !== undefined) continue
+    if (!build || build.gaps.length > 0 || build.unknownChange) continue
     objectsByFolder.set(
       path,
       build.resources.flatMap(({ object, optional }) => (optional === undefined ? object : [])),
@@ -234,7 +235,7 @@ function* accumulateResources(
     resources: withGeneratedResources(resourceLists.flat(), kustomization, project.fileAt),
     vars: [...new Set([...kustomization.vars, ...bases.flatMap(({ vars = [] }) => vars)])],
     gaps: removeDuplicateGaps(bases.flatMap(({ gaps }) => gaps)),
-    unreadPatchIn: bases.find(base => base.unreadPatchIn !== undefined)?.unreadPatchIn,
+    unknownChange: bases.find(base => base.unknownChange)?.unknownChange,
   }
 }
 
@@ -282,8 +283,14 @@ function* applyChanges(
   const failures = findBuildFailures(kustomization, inputBuild, resources, isAlone ? [] : changes.mergePatches)
   const fieldGaps = project.kustomizationAt(kustomization.folder) ? listUnknownFieldGaps(kustomization, project) : []
   const gaps = changeGaps([...inputBuild.gaps, ...failures, ...fieldGaps], kustomization, project)
-  const hasUnknownChange = changes.hasUnreadPatch || fieldGaps.length > 0
-  return { ...inputBuild, resources, gaps, ...(hasUnknownChange && { unreadPatchIn: kustomization.folder }) }
+  const { unreadPatch } = changes
+  const hasUnknownChange = unreadPatch !== undefined || fieldGaps.length > 0
+  return {
+    ...inputBuild,
+    resources,
+    gaps,
+    ...(hasUnknownChange && { unknownChange: { folder: kustomization.folder, unreadPatch } }),
+  }
 }
 
 /** A field that is neither evaluated nor harmless can add objects, and change any other. */

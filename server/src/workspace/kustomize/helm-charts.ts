@@ -72,6 +72,7 @@ function createChartGap(
       scopeOfDestination(chartItem.text('namespace')),
     ),
     object: kustomizationObject,
+    ...(cause.type === 'remote' && { names: [`chart ${chartItem.text('name')}`] }),
     inputs: [
       versionInput(chartItem.text('version')),
       ...fieldInputs(kustomizationObject, chartItem.path, remainingFields),

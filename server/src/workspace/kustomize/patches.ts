@@ -35,8 +35,8 @@ import { isPatchTarget } from './patch-target.ts'
 
 /** An item of "patches", "replacements" or "transformers": one document in a file or in the kustomization. */
 export interface Patch {
-  /** True if the patch file is missing or too large, so the patch may apply to any object. */
-  isUnread?: boolean
+  /** The path of the patch file if it is missing or too large, so that the patch may apply to any object. */
+  unreadPath?: string | undefined
   /** undefined if it cannot be read. */
   root: Node | undefined
   /** The item, with "target" and "options". */
@@ -71,7 +71,7 @@ export function* readPatches(
     // The editor stores files without supported objects as empty text. Such a patch only matters if it has a target.
     if (documents.every(({ document }) => document.text === '')) {
       const isUnread = text !== '' && documents.length === 0
-      yield { root: text === '' ? node : undefined, item, object, at: path, isUnread }
+      yield { root: text === '' ? node : undefined, item, object, at: path, unreadPath: isUnread ? text : undefined }
     }
     for (const patchDocument of documents) yield* toPatches(patchDocument, item)
   }
@@ -143,7 +143,7 @@ export function applyPatch(resource: Resource, patch: Patch, folder: string): Re
   if (isSelected && root?.type === 'sequence')
     return applyOperations(resource, root, patch) ?? withUnknownChange(resource, folder)
   const isMerge = isSelected && root?.type === 'mapping' && readPatchDirective(root) === ''
-  if (!isMerge) return withUnknownChange(resource, folder)
+  if (!isMerge) return withUnknownChange(resource, folder, patch.unreadPath)
   const mergeResult = applyMergePatch(resource.object, withWordsAsStrings(root))
   if (!mergeResult || overwritesSharedLabel(resource, root)) return withUnknownChange(resource, folder)
   const sources = { patch, old: { object: resource.object, at: resource.object.path } }

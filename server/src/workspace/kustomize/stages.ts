@@ -45,7 +45,8 @@ interface Changes {
    * build lacks.
    */
   mergePatches: readonly Patch[]
-  hasUnreadPatch: boolean
+  /** The path of the first unread patch without a target, which can change any object. */
+  unreadPatch: string | undefined
 }
 
 /** The objects that each folder in "transformers" builds, by its path. */
@@ -68,11 +69,11 @@ export function readKustomizationChanges(
   project: Project,
   transformers: BuiltTransformers,
 ): Changes {
-  let hasUnreadPatch = false
+  let unreadPatch: string | undefined
   const stepsOf = (appliersByField: Record<string, typeof applyPatch>) =>
     Object.entries(appliersByField).flatMap(([key, apply]) =>
       Array.from(listPatches(kustomization, key, project, key === 'transformers' ? transformers : undefined), patch => {
-        hasUnreadPatch ||= patch.isUnread === true && !patch.item.given('target')
+        if (!patch.item.given('target')) unreadPatch ??= patch.unreadPath
         return (resource: Resource) => apply(resource, patch, kustomization.folder)
       }),
     )
@@ -90,7 +91,7 @@ export function readKustomizationChanges(
     replacements: [...listPatches(kustomization, 'replacements', project)],
     last: { steps: stepsAfterReplacements, results: new WeakMap() },
     mergePatches: ['patchesStrategicMerge', 'patches'].flatMap(key => [...listPatches(kustomization, key, project)]),
-    hasUnreadPatch,
+    unreadPatch,
   }
 }
 

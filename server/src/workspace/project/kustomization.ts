@@ -123,7 +123,10 @@ function listRemoteGaps(field: (key: string) => unknown, generators: unknown, ob
     ...['resources', 'bases'].flatMap(listUrls).map(url => createRemoteGap(url, toRemoteResources(url))),
     // A component changes its parent's resources, so it cannot be downloaded and built alone.
     ...listUrls('components').map(url => createRemoteGap(url, undefined)),
-    ...asList(generators).map(() => createGapForSource(`the generators of ${title}`, { type: 'unsupported' })),
+    ...asList(generators).map(() => ({
+      ...createGapForSource(`the generators of ${title}`, { type: 'unsupported' }),
+      names: [`generators of ${title}`],
+    })),
   ].map(gap => ({ ...gap, object }))
 }
 
@@ -134,8 +137,11 @@ export const listKustomizationInputs = ({ resources, components, patches }: Kust
   ...patches,
 ]
 
+const formatRemoteTitle = (url: string): string => hideCredentials(url).replace(/\?.*/, '')
+
 const createRemoteGap = (url: string, source: RemoteResources | undefined): Gap => ({
-  ...createGapForSource(hideCredentials(url).replace(/\?.*/, ''), { type: 'remote', source }),
+  ...createGapForSource(formatRemoteTitle(url), { type: 'remote', source }),
+  names: [formatRemoteTitle(url)],
   // The id hides the text before an ambiguous "@", which may be the host and path, so compare the full URL in that
   // case.
   inputs: [versionInput(readRevision(url)), ...(hasAmbiguousLogin(url) ? [{ name: 'url', text: url }] : [])],

@@ -22,6 +22,8 @@ import { type Kustomization, listKustomizationInputs, readKustomization, toKusto
 
 /** An index of the files, kustomizations and charts by path, with the role of each file. */
 export interface Project {
+  /** The sources that are assumed to add no objects if they cannot be read. */
+  assumeEmpty: readonly string[]
   /** The top-level kustomizations, or the configured kustomizations if there are any. */
   overlays: readonly Kustomization[]
   charts: Charts
@@ -100,6 +102,7 @@ interface ProjectSettings {
   /** The folders of the configured kustomizations. Default: those that no other kustomization includes. */
   configuredOverlays?: readonly string[] | undefined
   unlisted?: UnlistedPaths | undefined
+  assumeEmpty?: readonly string[] | undefined
 }
 
 /** Classifies files as kustomizations, charts and plain files. */
@@ -107,7 +110,7 @@ export function readProject(
   sourceFiles: readonly SourceFile[],
   downloads: Downloads,
   { reuse, renewChartBudget }: BuildState,
-  { configuredOverlays, unlisted }: ProjectSettings = {},
+  { configuredOverlays, unlisted, assumeEmpty = [] }: ProjectSettings = {},
 ): Project {
   const files = new Map(sourceFiles.map(file => [file.path, file]))
   const charts = findCharts(files, downloads, reuse, renewChartBudget(sourceFiles, downloads))
@@ -120,6 +123,7 @@ export function readProject(
   const roles = assignFileRoles(sourceFiles, index, charts)
   return {
     ...roles,
+    assumeEmpty,
     charts,
     overlays: configuredOverlays
       ? configuredOverlays.flatMap(folder => index.byFolder.get(folderPath(folder)) ?? [])

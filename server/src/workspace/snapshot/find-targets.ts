@@ -21,6 +21,7 @@ import type { Kustomization } from '../project/kustomization.ts'
 import { groupPlainFiles } from '../project/plain-files.ts'
 import { embeddedInFiles, listInputPaths, type Project } from '../project/project.ts'
 import { findTestFolder, type TestDataSettings } from '../project/test-data.ts'
+import { markAssumedEmpty } from '../targets/assume-empty.ts'
 import { findSharedKeys, listAllDefinitions } from '../targets/conflicts.ts'
 import { groupAllTargets, type TargetGroup } from '../targets/group.ts'
 import { createGapForSource, gapsOfUnread, type Resource } from '../targets/resource.ts'
@@ -78,10 +79,11 @@ export function* findTargets(
     ...findMissingTargetFolders(project, definitions).map(createUnknownTarget),
     ...(yield* readPlainFiles(project, isDeployedByGitOps, settings, structure, reuse)),
   ]
+  const markGaps = reuse('assumeEmpty', project.assumeEmpty, () => createGapMarker(project.assumeEmpty))
   const built = [
     ...entryPoints,
     ...(yield* mapTask(nonGitOpsTargets, target => withApplications(target, tools, reuse))),
-  ]
+  ].map(markGaps)
   const isIncluded = (path: string) => isDeployedByGitOps(path) || overlays.some(({ files }) => files.has(path))
   const charts = yield* listCharts(project, definitions, structure, reuse)
   const isInstalled = ({ chart, isNamed }: InstallableChart) =>
@@ -92,11 +94,15 @@ export function* findTargets(
     charts: charts.filter(chart => !includedCharts.includes(chart)),
     includedCharts,
     *buildIncluded(kustomization) {
-      return yield* withApplications(yield* buildOverlay(kustomization), tools, reuse)
+      return markGaps(yield* withApplications(yield* buildOverlay(kustomization), tools, reuse))
     },
     grouped: onceTask(() => groupBuiltTargets(built, structure, reuse)),
   }
 }
+
+/** An unchanged target must keep its identity, because a diff and the caches compare targets by it. */
+const createGapMarker = (assumeEmpty: readonly string[]) =>
+  memoizeByObject((target: Target) => markAssumedEmpty(target, assumeEmpty))
 
 /** The charts that the user names, or else all top-level charts. */
 function* listCharts(

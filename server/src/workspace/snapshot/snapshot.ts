@@ -63,6 +63,7 @@ export interface Snapshot {
 
 export interface SnapshotSettings extends DetectionSettings, TargetSettings {
   findDownload?: FindDownload | undefined
+  assumeEmpty?: readonly string[] | undefined
   /** The folder that display names are relative to. Defaults to the common ancestor of all files. */
   root?: string
   /**
@@ -104,7 +105,11 @@ function assembleSnapshot(files: ReadonlyMap<string, SourceFile>, revisions: Rev
   const { settings, reader, reuse, unlisted } = lineage
   const configuredOverlays = settings.targets?.flatMap(({ kustomize }) => kustomize ?? [])
   const project = once(() =>
-    readProject([...files.values()], getDownloads(settings.findDownload), lineage, { configuredOverlays, unlisted }),
+    readProject([...files.values()], getDownloads(settings.findDownload), lineage, {
+      configuredOverlays,
+      unlisted,
+      assumeEmpty: settings.assumeEmpty,
+    }),
   )
   // The same files with other configured targets (`settings.targets`), cached by the JSON of that configuration.
   const withDefinitionsAsJson = memoizeLast(json =>

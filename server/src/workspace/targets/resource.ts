@@ -5,6 +5,7 @@ import type { ChartFile } from '../../helm/model/types.ts'
 import { type AddedLabels, createKubernetesObject, isFinalObject, type KubernetesObject } from '../../objects/object.ts'
 import { createReader } from '../../objects/struct-reader.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
+import { formatFolderTitle } from '../files/paths.ts'
 
 /** An object, with the state that a build tracks for it. */
 export interface Resource {
@@ -39,8 +40,8 @@ export interface Build {
   /** The objects of generators, without their hashes. They are not among the resources. */
   generated?: readonly Resource[] | undefined
   gaps: readonly Gap[]
-  /** The folder of a kustomization with an unread patch or an unknown field, which can change any object. */
-  unreadPatchIn?: string | undefined
+  /** A kustomization with an unread patch or an unknown field, which can change any object. */
+  unknownChange?: { folder: string; unreadPatch: string | undefined } | undefined
   /** The names that the kustomizations define in "vars". kustomize may replace text such as $(NAME) with them. */
   vars?: readonly string[]
   /** The assumptions that apply to all resources. */
@@ -94,10 +95,17 @@ export function withRoot(resource: Resource, root: MappingNode, patches = resour
 }
 
 /** Marks a resource as changed in a way that cannot be computed. `folder` names the source of the change. */
-export const withUnknownChange = (resource: Resource, folder: string): Resource => ({
+export const withUnknownChange = (resource: Resource, folder: string, unreadPatch?: string): Resource => ({
   ...resource,
-  object: createKubernetesObject({ ...resource.object, changedBy: folder }),
+  object: createKubernetesObject({ ...resource.object, changedBy: folder, unreadPatch }),
 })
+
+/** Names what was not read for an object with `changedBy`: "the changes that overlays/dev makes to Role web". */
+export function describeUnknownChange(object: KubernetesObject): string {
+  const { changedBy = '', unreadPatch, kind } = object
+  const changes = `the changes that ${formatFolderTitle(changedBy)} makes to ${kind} ${readObjectName(object).name}`
+  return unreadPatch === undefined ? changes : `${changes} (the patch ${unreadPatch} is not in these files)`
+}
 
 export const withAssumptions = (resource: Resource, assumptions: readonly string[]): Resource =>
   assumptions.length === 0 ? resource : { ...resource, assumptions: [...(resource.assumptions ?? []), ...assumptions] }

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'vitest'
 import { runSync } from '../../../../server/src/base/task.ts'
-import { findMissingSources } from '../../../../server/src/features/query/missing-sources.ts'
+import { findMissingSources, listDownloadableSources } from '../../../../server/src/features/query/missing-sources.ts'
 import { type FindDownload, openWorkspace } from '../../../../server/src/index.ts'
 import { fileOfText } from '../../../../server/src/workspace/files/source-file.ts'
 import { createSnapshot } from '../../../../server/src/workspace/snapshot/snapshot.ts'
@@ -23,7 +23,7 @@ function explain(request: string, files: Files, cached?: Files) {
 }
 
 const missingIn = (files: Files) =>
-  runSync(findMissingSources(createSnapshot(textsOf(files).map(file => fileOfText(file)))))
+  listDownloadableSources(runSync(findMissingSources(createSnapshot(textsOf(files).map(file => fileOfText(file))))))
 
 const FLUX = 'apiVersion: kustomize.toolkit.fluxcd.io/v1\nkind: Kustomization'
 const SYNC = `${FLUX}\nmetadata: {name: sync, namespace: flux}\nspec: {path: ./cluster, sourceRef: {kind: GitRepository, name: self}}`

@@ -39,7 +39,7 @@ const CASES: [title: string, objects: string[], request: string, expected: boole
     'The chart that is named like the account comes first',
     [helmRelease('db', 'notes', 'db'), NOTES],
     `get nodes --as ${ACCOUNT}`,
-    /^the chart of HelmRelease notes\/notes .* and .* notes\/db/,
+    /^the chart of HelmRelease notes\/notes .* and 1 more source/,
   ],
   [
     'An account of a chart is not a typo',
@@ -116,9 +116,9 @@ test('Rows that have or lean to one verdict are one answer, which is only defini
     'apps/dev/all.yaml': denied,
     'apps/prod/all.yaml': join(denied, NOTES),
   }
-  const { word, likely, table, deniedIn, reason } = open(files).explain('delete pods -n notes --as ada')[0] ?? {}
+  const { word, likely, table, deniedIn, unread } = open(files).explain('delete pods -n notes --as ada')[0] ?? {}
   assert.deepEqual([word, likely, table, deniedIn], ['Depends', 'Denied', undefined, ['dev']])
-  assert.match(reason ?? '', /^Not read: the chart of HelmRelease notes/)
+  assert.match(unread ?? '', /^Not read: the chart of HelmRelease notes/)
 })
 
 test('A leaning meets no expectation', () => {

@@ -53,7 +53,7 @@ const CASES: [title: string, files: Record<string, string>, reason: string, note
   [
     'A patch that was not read can change any object',
     { ...APPS, 'apps/kustomization.yaml': 'resources: [db.yaml, deny.yaml]\npatches: [{ path: large.yaml }]' },
-    'Not read: the changes that apps makes to Pod db',
+    'Not read: the changes that apps makes to Pod db (the patch large.yaml is not in these files)',
   ],
   [
     'A patch whose text an editor does not keep can change its target',
@@ -165,9 +165,9 @@ const CASES: [title: string, files: Record<string, string>, reason: string, note
   ],
 ]
 
-function summarize({ word, reason, table }: Explanation): string {
+function summarize({ word, reason, unread, table }: Explanation): string {
   if (table) return table.map(row => `${row.word} in ${row.targets.join(' and ')}`).join('. ')
-  return word === 'Allowed' ? word : reason
+  return word === 'Allowed' ? word : (unread ?? reason)
 }
 
 for (const [title, files, reason, notes = []] of CASES)

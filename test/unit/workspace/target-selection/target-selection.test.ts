@@ -84,7 +84,7 @@ test('an answer about something that no entry point reaches says so', () => {
   const sync =
     'apiVersion: kustomize.toolkit.fluxcd.io/v1\nkind: Kustomization\nmetadata: {name: a, namespace: flux-system}\nspec: {path: blog}'
   const { word, notes } = ask({ ...ELSEWHERE, 'cluster/sync.yaml': sync, ...overlay('shop', granting('list')) }, LIST)
-  assert.deepEqual([word, notes], ['Allowed', ['Flux does not deploy these files']])
+  assert.deepEqual([word, notes], ['Allowed', ['No Flux Kustomization in these files leads here']])
 })
 
 test('an error is denied whatever a gap has', () => {
@@ -130,7 +130,10 @@ spec:
   const [withOpenFile] = explain(files, ERROR, { openFile: 'platform/all.yaml' })
   assert.match(withoutOpenFile?.reason ?? '', /Role shop\/web/)
   assert.deepEqual(withOpenFile, withoutOpenFile)
-  assert.ok(withOpenFile?.notes.includes('Argo CD and Flux do not deploy these files'), withOpenFile?.notes.join())
+  assert.ok(
+    withOpenFile?.notes.includes('No Application or Flux Kustomization in these files leads here'),
+    withOpenFile?.notes.join(),
+  )
 })
 
 const toSources = (files: Files) => Object.entries(files).map(([uri, text]) => ({ uri, text }))

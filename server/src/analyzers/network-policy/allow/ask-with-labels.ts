@@ -2,6 +2,7 @@
 
 import { distinctBy } from '../../../base/distinct-by.ts'
 import { listAnd, listFirstNames } from '../../../base/wording.ts'
+import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import { formatNamespacedName } from '../../../objects/applied-to.ts'
 import type { Labels } from '../../../objects/selectors.ts'
 import { INTERNET } from '../../../request/line/well-known-ends.ts'
@@ -23,16 +24,33 @@ interface LabelChoice {
 }
 
 /** Returns the request to type if an end has no known labels, and is only denied if it has certain labels. */
-export function askForDecidingLabels(needed: NeededConnection, evaluator: Evaluator): string | undefined {
-  const choices = SIDES.map(side => ({ side, pods: listDeniedPods(side, needed, evaluator) }))
+export function askForDecidingLabels(
+  needed: NeededConnection,
+  evaluator: Evaluator,
+  cluster: ManifestCluster,
+): string | undefined {
+  const choices = SIDES.map(side => {
+    const deniedPods = listDeniedPods(side, needed, evaluator)
+    const pods = deniedPods.filter(pod => !isOtherWorkload(pod, cluster))
+    return { side, pods: pods.length > 0 ? pods : deniedPods.slice(0, 1).map(withPlaceholderLabel) }
+  })
   return formatRequestWithLabels(needed, choices)
 }
+
+/** Checks whether guessed labels are those of a workload in the files, and have nothing to do with the pod's name. */
+const isOtherWorkload = (pod: PodEndpoint, cluster: ManifestCluster): boolean =>
+  !hasNameAsLabel(pod) &&
+  cluster
+    .workloadsIn(pod.namespace)
+    .some(({ labels }) => [...pod.labels].every(([key, value]) => labels.get(key) === value))
+
+const hasNameAsLabel = ({ labels, name = '' }: PodEndpoint): boolean => [...labels.values()].includes(name)
 
 /** Returns the form of the request that gets an exact edit, if an end has no known labels. */
 export function askForAllLabels(needed: NeededConnection): string | undefined {
   const choices = SIDES.map(side => {
     const end = needed[ENDS[side].selectedEnd]
-    return { side, pods: end.type === 'pod' && lacksLabels(end) ? [withLabels(end, new Map([['KEY', 'VALUE']]))] : [] }
+    return { side, pods: end.type === 'pod' && lacksLabels(end) ? [withPlaceholderLabel(end)] : [] }
   })
   return formatRequestWithLabels(needed, choices)
 }
@@ -48,10 +66,10 @@ function listDeniedPods(side: TrafficSide, needed: NeededConnection, evaluator: 
   const isDenied = (pod: PodEndpoint) =>
     findDenyingSide(side, { ...needed, [selectedEnd]: pod }, evaluator) !== undefined
   if (end.type === 'address' || !lacksLabels(end) || isDenied(end)) return []
-  const hasName = ({ labels }: PodEndpoint) => [...labels.values()].includes(end.name ?? '')
+
   return listSelectedPods(side, end, evaluator)
     .filter(isDenied)
-    .sort((a, b) => Number(hasName(b)) - Number(hasName(a)))
+    .sort((a, b) => Number(hasNameAsLabel(b)) - Number(hasNameAsLabel(a)))
 }
 
 /** Returns a copy of the pod for each set of labels with which a policy selects it. */
@@ -64,6 +82,8 @@ function listSelectedPods(side: TrafficSide, pod: PodEndpoint, evaluator: Evalua
     .map(({ labels }) => withLabels(pod, labels))
   return distinctBy(pods, ({ title }) => title)
 }
+
+const withPlaceholderLabel = (pod: PodEndpoint): PodEndpoint => withLabels(pod, new Map([['KEY', 'VALUE']]))
 
 function withLabels(pod: PodEndpoint, labels: Labels): PodEndpoint {
   return { ...pod, title: formatNamespacedName(pod.namespace, `(${formatLabels(labels)})`), labels, unknown: false }

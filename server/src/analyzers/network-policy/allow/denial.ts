@@ -68,7 +68,8 @@ function findDenial(
   const { evaluator } = context
   const denyingSides = findDenyingSides(connection, evaluator)
   const refusal =
-    describeDenyingRule(denyingSides, ['Admin', 'NetworkPolicy']) ?? askForDecidingLabels(connection, evaluator)
+    describeDenyingRule(denyingSides, ['Admin', 'NetworkPolicy']) ??
+    askForDecidingLabels(connection, evaluator, context.cluster)
   if (refusal !== undefined) return { candidateEdits: [], reason: refusal }
   if (denyingSides.length === 0) return undefined
   const missingFact = whyRuleIsUnwritable(connection, denyingSides)

@@ -1,7 +1,7 @@
 /** Finds the gaps (sources that could not be read) whose policies could cancel a reported connection change. */
 
 import { memoize, memoizeByObject } from '../../../base/memoize.ts'
-import { canScopeHold, type Gap, remoteSourceOf } from '../../../cluster/gap.ts'
+import { canScopeHold, type Gap, mayAddObjects, remoteSourceOf } from '../../../cluster/gap.ts'
 import { createReader } from '../../../objects/struct-reader.ts'
 import { listScalarTexts } from '../../../yaml/walk.ts'
 import type { PodEndpoint } from '../evaluate/endpoint.ts'
@@ -27,7 +27,7 @@ export interface GapFinder {
  */
 export function createGapFinder(clusterGaps: readonly Gap[]): GapFinder {
   // A missing dependency of a chart only has policies for its own pods.
-  const gaps = clusterGaps.filter(({ cause }) => cause.type !== 'dependency')
+  const gaps = clusterGaps.filter(mayAddObjects).filter(({ cause }) => cause.type !== 'dependency')
   const gapsIn = memoize((namespace: string) =>
     namespace === ''
       ? []

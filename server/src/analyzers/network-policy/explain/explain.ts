@@ -112,7 +112,7 @@ interface ExplanationContext {
  */
 function explanationOf(request: Connection, answer: AnswerForNamespace, context: ExplanationContext): ExplanationDraft {
   const { evaluated, connection, condition } = answer
-  const { evaluate, object, cluster, places } = context
+  const { evaluate, object, cluster } = context
   const unknownEnds = findUnknownEnds(
     withResolvedNamespaceEnds(request, connection),
     evaluated.resolvedConnection,
@@ -134,8 +134,8 @@ function explanationOf(request: Connection, answer: AnswerForNamespace, context:
       const doLabelsMatter = [evaluated.egress, evaluated.ingress].some(({ verdict }) => verdict === 'depends')
       const decides = doLabelsMatter || condition !== ''
       const unknown = unknownEnds
-        .filter(({ mayBeUnread }) => decides || !mayBeUnread)
-        .map(end => suggestLabeledPods(end, request[end.side], connection[end.side], places))
+        .map(end => suggestLabeledPods(end, request[end.side], connection[end.side], context))
+        .filter(({ mayBeUnread, meantPods }) => decides || meantPods || !mayBeUnread)
       const names = { unknown, meant: withSuggestedEnds(request, unknown), decides }
       const reevaluate: Reevaluate = adjustPod => evaluate(connection, adjustPod)
       const oppositeVerdicts =
@@ -158,8 +158,10 @@ function chooseShownCase(
 ): ShownCase {
   const { allowed } = evaluated.outcome
   const labeledExample = allowed === false ? undefined : withLikelyLabels(connection, evaluated)
-  if (labeledExample && allowed === 'depends')
-    return { evaluated: evaluate(labeledExample.connection), conditions: labeledExample.conditions }
+  if (labeledExample && allowed === 'depends') {
+    const example = evaluate(labeledExample.connection)
+    return { evaluated: example, conditions: labeledExample.formatConditions(example.outcome.allowed !== true) }
+  }
   // Any labels are allowed, so the example labels are not a condition. They only let the trace point at the rule.
   if (labeledExample && condition === '') return { evaluated: evaluate(labeledExample.connection), conditions: [] }
   return { evaluated, conditions: condition ? [condition] : [] }

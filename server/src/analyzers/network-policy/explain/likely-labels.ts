@@ -17,8 +17,8 @@ import type { SideResult } from './results.ts'
 /** A connection whose unknown pods have example labels. */
 export interface LabeledConnection {
   connection: Connection
-  /** One for each labeled end: "default/db has role=db". */
-  conditions: string[]
+  /** One for each labeled end: "default/db has role=db". A denial says "has only", because a further label may be admitted. */
+  formatConditions(isDenied: boolean): string[]
 }
 
 type EndName = 'from' | 'to'
@@ -47,13 +47,12 @@ export function withLikelyLabels(
   if (unknownPods.length === 0) return undefined
   const labelsByEnd = findLabelsByName(unknownPods, evaluated) ?? findLabelsOfAllowingRule(evaluated)
   if (!labelsByEnd) return undefined
-  const labeledExample = { connection: { ...connection }, conditions: [] as string[] }
-  for (const unknownPod of unknownPods) {
-    const labels = labelsByEnd[unknownPod.end] ?? { podLabels: new Map() }
-    labeledExample.connection[unknownPod.end] = toLabeledEnd(unknownPod, labels)
-    labeledExample.conditions.push(formatCondition(unknownPod, labels))
+  const labelsOf = ({ end }: UnknownPod) => labelsByEnd[end] ?? { podLabels: new Map() }
+  const labeledEnds = unknownPods.map(pod => [pod.end, toLabeledEnd(pod, labelsOf(pod))] as const)
+  return {
+    connection: { ...connection, ...Object.fromEntries(labeledEnds) },
+    formatConditions: isDenied => unknownPods.map(pod => formatCondition(pod, labelsOf(pod), isDenied)),
   }
-  return labeledExample
 }
 
 function listUnknownPods(connection: Connection, { resolvedConnection }: EvaluatedConnection): UnknownPod[] {
@@ -131,8 +130,8 @@ function toLabeledEnd({ name, pod }: UnknownPod, labels: ExampleLabels): End {
   return { namespace: name, podLabels: {}, namespaceLabels: Object.fromEntries(labels.namespaceLabels) }
 }
 
-function formatCondition({ name, pod }: UnknownPod, labels: ExampleLabels): string {
+function formatCondition({ name, pod }: UnknownPod, labels: ExampleLabels, isDenied: boolean): string {
   if ('namespaceLabels' in labels) return `${name} is a namespace with ${formatLabels(labels.namespaceLabels)}`
   if (labels.podLabels.size === 0) return `${pod.title} has none of the selected labels`
-  return `${pod.title} has ${formatLabels(labels.podLabels)}`
+  return `${pod.title} ${isDenied ? 'has only' : 'has'} ${formatLabels(labels.podLabels)}`
 }

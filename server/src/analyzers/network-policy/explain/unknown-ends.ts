@@ -1,6 +1,6 @@
 import type { Connection, End } from '../../../api/request.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
-import { mayBeInGap } from '../../../cluster/gap.ts'
+import { canDownloadName, mayBeInGap } from '../../../cluster/gap.ts'
 import { WORKLOAD_KINDS } from '../../../cluster/pod-places.ts'
 import { FILES_NAMESPACE, formatNamespacedName } from '../../../objects/applied-to.ts'
 import { isAnyPod } from '../../../request/line/connection.ts'
@@ -16,6 +16,8 @@ export interface UnknownEnd extends UnknownName {
   side: 'from' | 'to'
   /** A source that could not be read may define it. */
   mayBeUnread?: boolean
+  /** An unread HelmRelease or Application has this name, so the advice is to download it. */
+  needsDownload?: boolean
   /** The pods that `suggestion` names by their labels. */
   meantPods?: End
 }
@@ -41,13 +43,21 @@ export function findUnknownEnds(
  * Suggests the pods that have an unknown end's name as a label value, such as shop/(role=db) for "db". The pods in the
  * namespace of the `placed` end are preferred, and required if the request names that namespace.
  */
-export function suggestLabeledPods(unknown: UnknownEnd, asked: End, placed: End, places: PolicyPlaces): UnknownEnd {
-  if (unknown.isMistake || !('podName' in asked) || !('podName' in placed)) return unknown
+export function suggestLabeledPods(
+  unknown: UnknownEnd,
+  asked: End,
+  placed: End,
+  { places, cluster }: { places: PolicyPlaces; cluster: ManifestCluster },
+): UnknownEnd {
+  if (unknown.needsDownload || !('podName' in asked) || !('podName' in placed)) return unknown
   const candidates = places.findPodsByLabelValue(asked.podName)
   const pods =
     candidates.find(({ namespace }) => namespace === placed.namespace) ??
     candidates.find(({ namespace }) => namespace === undefined || asked.namespace === undefined)
   if (!pods) return unknown
+  // If the workload with the similar name has these labels, its name is the shorter way to say the same.
+  const similarWorkload = cluster.workloads.find(({ name }) => unknown.isMistake && name === unknown.meant?.name)
+  if (similarWorkload && [...similarWorkload.labels.values()].includes(asked.podName)) return unknown
   const namespace = pods.namespace ?? asked.namespace ?? FILES_NAMESPACE
   return {
     ...unknown,
@@ -84,7 +94,16 @@ function unknownEnd(end: End, endpoint: Endpoint, cluster: ManifestCluster): Omi
   const title = namespace === undefined ? name : `${namespace}/${name}`
   // Without all sources, a similar name does not indicate a typo.
   if (mayBeInGap(cluster, ['Service', ...WORKLOAD_KINDS], namespace))
-    return [{ title, suggestion: undefined, meant: undefined, isMistake: false, mayBeUnread: true }]
+    return [
+      {
+        title,
+        suggestion: undefined,
+        meant: undefined,
+        isMistake: false,
+        mayBeUnread: true,
+        needsDownload: canDownloadName(cluster.gaps, { name, namespace }),
+      },
+    ]
   const unknownName = describeUnknownName(isService ? `Service ${title}` : title, { namespace, name }, knownObjects)
   const workloadOfOtherKind =
     'workload' in end && cluster.workloadsIn(endpoint.namespace).find(workload => workload.name === name)

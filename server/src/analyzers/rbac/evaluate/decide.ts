@@ -3,6 +3,8 @@
  * and this file combines them. `evaluate-rule.ts` only adds why a rule does not match.
  */
 import { once } from '../../../base/memoize.ts'
+import { parseServiceAccountUser } from '../../../kubernetes/identities.ts'
+import { isOfSameRelease, isTemplateOutput } from '../../../objects/object.ts'
 import { ANY_NAMESPACE, type RequestAttributes } from '../../../request/model/normalize.ts'
 import { DEFAULT_USER } from '../../../request/model/user.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
@@ -106,8 +108,25 @@ function findDenialCauses(
   return {
     outside: outOfScopeBindings,
     bindingsForOtherSubjects,
-    unbound: findUnboundRoles(request, index, includesNearMisses),
+    unbound: findUnboundRoles(request, index, includesNearMisses).filter(
+      ({ role }) => !isOfOtherRelease(role, request, index),
+    ),
   }
+}
+
+/**
+ * Checks whether a role comes from a Helm release that has nothing to do with the user. Charts ship roles for
+ * administrators to bind, and such a role is not why another application is denied.
+ */
+function isOfOtherRelease({ object }: IndexedRole, { user = '' }: RequestAttributes, index: RbacIndex): boolean {
+  if (!isTemplateOutput(object) || user === DEFAULT_USER) return false
+  const isOutsideRelease = (neighbor: Pick<IndexedRole, 'object'>) => !isOfSameRelease(object, neighbor.object)
+  const account = parseServiceAccountUser(user)
+  // A person belongs to no release, so the role only counts if the question is about this chart alone.
+  if (!account) return [...index.roles, ...index.bindings, ...index.serviceAccounts].some(isOutsideRelease)
+  return index.serviceAccounts
+    .filter(({ namespace, model }) => namespace === account.namespace && model.metadata.name === account.name)
+    .every(isOutsideRelease)
 }
 
 /**

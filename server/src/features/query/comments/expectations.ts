@@ -30,7 +30,7 @@ import {
 } from './answer.ts'
 import { toExpectedWord } from './answer-words.ts'
 import { type CommentScope, findRequestComments, hasExpectations, policiesOfFile, type RequestComment } from './read.ts'
-import { describeTypo, describeVagueDenial } from './typos.ts'
+import { describeTypo, describeVagueDenial, type Mistake } from './typos.ts'
 import { describeUnmetExpectation } from './unmet-message.ts'
 
 /** The findings for the comments in one text. Their spans are offsets in the document of `host`. */
@@ -134,7 +134,7 @@ export function* checkExpectation(expectation: Expectation, ask: Answerer): Task
   }
   const mismatch = comparable.find(({ word }) => word !== expected.text)
   const mistake = yield* describeMistake(answer, expected.text, comparable)
-  if (mistake !== undefined) return [invalidExpectation(request, mistake)]
+  if (mistake !== undefined) return [{ ...invalidExpectation(request, mistake.message), ...mistake }]
   if (!mismatch) return yield* reportDisabledApplications(expected, comparable)
   const shown = (yield* findDisagreeingRow(expectation, mismatch, ask)) ?? mismatch
   const failure = yield* describeUnmetExpectation({ ...expectation, expected }, shown, answer)
@@ -168,14 +168,21 @@ function* reportDisabledApplications(expected: ExpectationPart, verdicts: readon
 }
 
 /** Returns the message about a request that does not test what it seems to, such as one with a typo. */
-function* describeMistake(answer: AnsweredRequests, expected: string, verdicts: readonly Verdict[]) {
+function* describeMistake(
+  answer: AnsweredRequests,
+  expected: string,
+  verdicts: readonly Verdict[],
+): Task<Mistake | undefined> {
   // An audit policy matches names as text, so it needs none of them in the files.
   if (verdicts.some(({ kind }) => kind === 'audit-policy')) return undefined
   // RBAC has no deny rules, so a typo cannot make "allowed" pass. A typo can cause "depends", so that is still checked.
   const isDecidedByRbac = verdicts.every(({ kind, word }) => kind === 'rbac' && word !== 'depends')
   if (isDecidedByRbac && expected === 'allowed') return undefined
   const isMetDenial = expected === 'denied' && verdicts.every(({ word }) => word === 'denied')
-  return (yield* describeTypo(answer)) ?? (isMetDenial ? yield* describeVagueDenial(answer) : undefined)
+  const typo = yield* describeTypo(answer)
+  if (typo || !isMetDenial) return typo
+  const message = yield* describeVagueDenial(answer)
+  return message === undefined ? undefined : { message }
 }
 
 /** If installations disagree, explains the first one that has another answer than the expected one, a definite one if possible. */

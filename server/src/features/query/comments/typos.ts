@@ -1,11 +1,14 @@
 /** Decides whether a mistake in its request keeps an expectation from testing anything. */
 
+import type { Finding } from '../../../analyzers/contract/finding.ts'
+import type { Participant } from '../../../analyzers/contract/reads.ts'
 import { withPeriod } from '../../../api/answer-notes.ts'
 import type { Task } from '../../../base/task.ts'
+import { canBeDownloaded } from '../../../cluster/gap.ts'
+import { formatLabelSet } from '../../../request/line/connection.ts'
 import { OTHER } from '../../../request/model/normalize.ts'
 import { isDefaultUser } from '../../../request/model/user.ts'
 import { listParticipants } from '../../../workspace/target-selection/participants.ts'
-import { adviseOnGaps } from '../missing-sources.ts'
 import { type AnsweredRequests, summarizeAnswers } from './answer.ts'
 import {
   findUnknownNamespace,
@@ -16,8 +19,10 @@ import {
 } from './unknown-names.ts'
 import { findUnknownResource } from './unknown-resources.ts'
 
+export type Mistake = Pick<Finding, 'message' | 'needsDownload'>
+
 /** Returns the message about the first unknown name in a request for RBAC, a connection or a mount. */
-export function* describeTypo(answer: AnsweredRequests): Task<string | undefined> {
+export function* describeTypo(answer: AnsweredRequests): Task<Mistake | undefined> {
   const { request, mayBeSubresource } = answer
   if ('isPodAssumed' in request) return undefined
   const scope = yield* answer.findNameScope()
@@ -25,19 +30,28 @@ export function* describeTypo(answer: AnsweredRequests): Task<string | undefined
     'verb' in request
       ? (findUnknownSubject(request, scope) ?? findUnknownResource(request, mayBeSubresource, scope))
       : listParticipants(request)
-          .flatMap(pods => findUnknownPods(pods, scope) ?? [])
+          .flatMap(pods => findUnknownPods(pods, scope, findSuggestedLabels(pods, answer)) ?? [])
           .at(-1)
-  return unknownName && formatUnknownName(unknownName, scope)
+  return (
+    unknownName && {
+      message: formatUnknownName(unknownName, scope),
+      needsDownload: unknownName.gapCondition?.gaps?.some(canBeDownloaded),
+    }
+  )
+}
+
+/** Returns the pods that Explain Match suggests by their labels in place of an unknown name: "shop/(role=db)" for shop/db. */
+function findSuggestedLabels({ name = '' }: Participant, { answers }: AnsweredRequests): string | undefined {
+  const request = answers[0]?.explanations[0]?.reason().suggestion?.request
+  const ends = request ? listParticipants(request) : []
+  const { namespace, labels } = ends.find(end => Object.values(end.labels ?? {}).includes(name)) ?? {}
+  return labels && [namespace ?? [], formatLabelSet(labels)].flat().join('/')
 }
 
 function formatUnknownName({ title, suggestion, deliberateForm, gapCondition }: UnknownName, scope: NameScope): string {
   const question = suggestion === undefined ? [] : [`Did you mean ${suggestion}?`]
   const sentences = gapCondition
-    ? [
-        `The ${title} may come from ${gapCondition.reason}`,
-        adviseOnGaps(gapCondition.gaps ?? [], scope.rowTargets),
-        ...question,
-      ]
+    ? [`The ${title} may come from ${gapCondition.reason}`, scope.adviseOn(gapCondition.gaps ?? []), ...question]
     : [
         `This tests nothing, because no file has the ${title}`,
         ...question,

@@ -4,9 +4,9 @@
  */
 
 import type { Participant } from '../../../analyzers/contract/reads.ts'
-import type { ExplainOptions } from '../../../api/explanation.ts'
 import type { ApiRequest, Request } from '../../../api/request.ts'
 import type { Task } from '../../../base/task.ts'
+import { canDownloadName, type Gap } from '../../../cluster/gap.ts'
 import { impliedGroups, isImpliedGroup, userOfAccount } from '../../../kubernetes/identities.ts'
 import { findNearestBy, findNearestWord } from '../../../kubernetes/nearest.ts'
 import { findSimilarlyNamed } from '../../../kubernetes/similar-name.ts'
@@ -15,7 +15,7 @@ import { ANY_POD } from '../../../request/line/connection.ts'
 import { isWellKnownName } from '../../../request/line/well-known-ends.ts'
 import { ANY_NAMESPACE, OTHER, toApiRequest, toAuthorizationAttributes } from '../../../request/model/normalize.ts'
 import { DEFAULT_USER } from '../../../request/model/user.ts'
-import { describeGap, summarizeGaps } from '../../../workspace/answers/gaps.ts'
+import { describeUnreadSources } from '../../../workspace/answers/gaps.ts'
 import { findGapsWithParticipant } from '../../../workspace/answers/relevant-gaps.ts'
 import type { Condition } from '../../../workspace/answers/rows.ts'
 import { listDeclaredParticipants } from '../../../workspace/snapshot/declared-participants.ts'
@@ -26,7 +26,8 @@ import { hasParticipant } from '../../../workspace/target-selection/query.ts'
 import { readObjectName } from '../../../workspace/targets/resource.ts'
 import { appliedObjects, type Target } from '../../../workspace/targets/target.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import { findAnsweringAnalyzers } from '../answers.ts'
+import { type AnswerOptions, findAnsweringAnalyzers } from '../answers.ts'
+import { adviseOnGaps } from '../missing-sources.ts'
 import { type Label, listKnownLabels, listKnownNamespaceLabels, listKnownNamespaces } from './known-names.ts'
 
 export interface UnknownName {
@@ -47,11 +48,13 @@ export interface NameScope {
   /** These and all other built targets. A test can be about the namespace or the resources of another application. */
   targets: readonly Target[]
   namespaces: readonly string[]
+  /** Says how to provide sources that were not read. */
+  adviseOn(gaps: readonly Gap[]): string
 }
 
 const BUILT_IN_NAMESPACES = ['default', 'kube-system', 'kube-public', 'kube-node-lease']
 
-export function* findNameScope(request: Request, snapshot: Snapshot, options: ExplainOptions): Task<NameScope> {
+export function* findNameScope(request: Request, snapshot: Snapshot, options: AnswerOptions): Task<NameScope> {
   const participants = listParticipants(request)
   const analyzer = findAnsweringAnalyzers(request).at(-1)
   const { clusters } = yield* selectTargets(snapshot, { analyzer, request, participants }, options)
@@ -66,7 +69,12 @@ export function* findNameScope(request: Request, snapshot: Snapshot, options: Ex
     ...targets.flatMap(listKnownNamespaces),
     ...BUILT_IN_NAMESPACES,
   ]
-  return { rowTargets, targets, namespaces }
+  return {
+    rowTargets,
+    targets,
+    namespaces,
+    adviseOn: gaps => adviseOnGaps(gaps, rowTargets, options.hasDownloadCommand),
+  }
 }
 
 export function findUnknownNamespace(
@@ -123,13 +131,17 @@ function findUnknownGroup(group: string, scope: NameScope): UnknownName | undefi
   return { title: `group ${group}`, suggestion: findNearestWord(group, groups), deliberateForm: `--as-group ${OTHER}` }
 }
 
-/** Checks one end of a connection, or the pod of a mount. */
-export function findUnknownPods(pods: Participant, scope: NameScope): UnknownName | undefined {
+/** Checks one end of a connection, or the pod of a mount. `labeledPods` is what Explain Match suggests for its name. */
+export function findUnknownPods(
+  pods: Participant,
+  scope: NameScope,
+  labeledPods: string | undefined,
+): UnknownName | undefined {
   const { namespace, name } = pods
   if (name === undefined || name === ANY_POD || name === OTHER)
     return findUnknownNamespaceLabel(pods, scope) ?? findUnknownLabels(pods, scope)
   const needsNoFile = isWellKnownName(pods) || (namespace === undefined && name.includes('.'))
-  const unknownWorkload = needsNoFile ? undefined : findUnknownParticipant('workload', pods, scope)
+  const unknownWorkload = needsNoFile ? undefined : findUnknownParticipant('workload', pods, scope, labeledPods)
   return unknownWorkload && { ...unknownWorkload, deliberateForm: formatName({ namespace, name: `(app=${OTHER})` }) }
 }
 
@@ -184,7 +196,12 @@ function findSimilarLabel([key, value]: Label, knownLabels: readonly Label[]): L
 }
 
 /** Checks that a row of the answer has an account or workload. */
-function findUnknownParticipant(noun: string, participant: Participant, scope: NameScope): UnknownName | undefined {
+function findUnknownParticipant(
+  noun: string,
+  participant: Participant,
+  scope: NameScope,
+  labeledPods?: string,
+): UnknownName | undefined {
   const { type, namespace, name = '' } = participant
   if (scope.rowTargets.some(target => hasParticipant(target, participant))) return undefined
   const declarations = listDeclared(type, scope.targets).map(declared => ({
@@ -196,11 +213,11 @@ function findUnknownParticipant(noun: string, participant: Participant, scope: N
   const similar =
     findSimilarlyNamed({ namespace, name }, declarations) ??
     declarations.find(declared => declared.name === name && declared.namespace !== namespace)
-  return {
-    title: `${noun} ${formatName(participant)}`,
-    suggestion: similar && formatName(similar),
-    gapCondition: findGapCondition(participant, scope),
-  }
+  const title = `${noun} ${formatName(participant)}`
+  const gapCondition = findGapCondition(participant, scope)
+  if (canDownloadName(gapCondition?.gaps ?? [], participant)) return { title, gapCondition }
+  if (labeledPods !== undefined) return { title, suggestion: labeledPods }
+  return { title, suggestion: similar && formatName(similar), gapCondition }
 }
 
 /** Finds an unread source that may have an account or workload, or an object that an unknown change may rename to it. */
@@ -210,8 +227,7 @@ function findGapCondition(participant: Participant, { rowTargets }: NameScope): 
   const renamedObjects = rowTargets
     .flatMap(appliedObjects)
     .filter(object => kinds.includes(object.kind ?? '') && participant.name?.includes(readObjectName(object).name))
-  const [condition] = gaps.length > 0 ? describeGap([], summarizeGaps(gaps)) : describeGap(renamedObjects, undefined)
-  return condition && { ...condition, gaps }
+  return describeUnreadSources(gaps.length > 0 ? [] : renamedObjects, gaps, [participant])[0]
 }
 
 const listDeclared = (type: Participant['type'], targets: readonly Target[]) =>

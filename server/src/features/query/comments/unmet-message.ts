@@ -8,11 +8,11 @@ import { attributeToShown, narrowToShown } from '../../../api/installations.ts'
 import { listLocatedReasons } from '../../../api/sentences.ts'
 import type { Task } from '../../../base/task.ts'
 import { capitalize, listAnd } from '../../../base/wording.ts'
+import { canBeDownloaded } from '../../../cluster/gap.ts'
 import type { Expectation, ExpectationPart } from '../../../config/expectations.ts'
 import { formatRequestTitle } from '../../../request/line/format-request.ts'
 import { atKey } from '../../../yaml/path.ts'
 import { toShownExplanation } from '../explain.ts'
-import { adviseOnGaps } from '../missing-sources.ts'
 import type { AnsweredRequests, Verdict } from './answer.ts'
 import { toExpectedWord } from './answer-words.ts'
 
@@ -24,18 +24,20 @@ export function* describeUnmetExpectation(
   { expected, target }: Expectation & { expected: ExpectationPart },
   { explanation: draft, word, request }: Verdict,
   answer: AnsweredRequests,
-): Task<Pick<Finding, 'message' | 'related'>> {
+): Task<Pick<Finding, 'message' | 'related' | 'needsDownload'>> {
   const subject = answer.answers.length > 1 ? `The answer to ${quoteValue(formatRequestTitle(request))}` : 'The answer'
   const expectation = `"${expected.text}" is expected${target === undefined ? '' : ` in ${target}`}`
   if (!draft) return { message: `No policy applies. ${subject} is "${capitalize(word)}", but ${expectation}.` }
   const { explanation, placeOf } = toShownExplanation(draft)
   const shown = narrowToShown(explanation)
-  const reasons = listLocatedReasons(shown)
+  const reasons = listLocatedReasons({ ...shown, remedy: undefined })
   const reason = attributeToShown(reasons.map(({ text }) => text).join(' '), explanation)
   const verdict = `${subject} is ${formatVerdicts(explanation, word)}, but ${expectation}`
-  const advice =
-    draft.gapCondition && adviseOnGaps(draft.gapCondition.gaps ?? [], (yield* answer.findNameScope()).rowTargets)
-  const unread = [...(shown.likely ? [shown.reason] : []), ...(advice && shown.word === 'Depends' ? [advice] : [])]
+  const gaps = draft.gapCondition && shown.word === 'Depends' ? (draft.gapCondition.gaps ?? []) : undefined
+  const unread = [
+    ...shown.reasonNotes.filter(note => note === shown.unread),
+    ...(gaps ? [(yield* answer.findNameScope()).adviseOn(gaps)] : []),
+  ]
   // If the files give the expected answer, the cause is what was not read.
   const isOnlyUncertain = shown.likely !== undefined && toExpectedWord({ word: shown.likely }) === expected.text
   const sentences = isOnlyUncertain ? [verdict, ...unread] : [reason, verdict, ...unread]
@@ -45,6 +47,7 @@ export function* describeUnmetExpectation(
     draft.kind === 'audit-policy' ? [{ object: draft.object, at: atKey([...draft.object.path, 'rules']) }] : []
   return {
     message: sentences.map(withPeriod).join(' '),
+    needsDownload: gaps?.some(canBeDownloaded),
     related: (places.length > 0 ? places : wholePolicy).map(place => ({
       ...place,
       message: 'This decides the answer.',

@@ -2,7 +2,7 @@
 import type { Reach, ReachVerdict } from '../../../api/reach.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import { memoizeByObject } from '../../../base/memoize.ts'
-import { listFirstTexts, PHRASES_LIMIT } from '../../../base/wording.ts'
+import { formatQuantity, listFirstTexts, PHRASES_LIMIT } from '../../../base/wording.ts'
 import { formatAllowedPorts, listVerdictDependencies } from '../words.ts'
 import { findOneSided, findOpenDestinations, isLeftToPlugin, type OpenDestination } from './attention.ts'
 import {
@@ -20,6 +20,8 @@ import { createPeerNamer, type NamePeers } from './names.ts'
 export interface Overview {
   /** The non-empty sections. */
   sections: { title: string; rows: OverviewRow[] }[]
+  /** The connections that the files do not decide. They are no findings, so they are folded below `title`. */
+  uncertain: { title: string; rows: OverviewRow[] } | undefined
   /** The sentence about all pairs without a row. */
   denied: string
 }
@@ -51,7 +53,7 @@ export function buildOverview(reach: Reach): Overview {
   // A destination that is open to everyone gets one row, which replaces the rows of its individual sources.
   const impliedConnections = new Set(openDestinations.flatMap(destination => destination.implied))
   const isListed = (connection: PeerConnection) =>
-    isAllowedConnection(connection) && !impliedConnections.has(connection)
+    (isAllowedConnection(connection) || connection.verdict.certain !== undefined) && !impliedConnections.has(connection)
   const listedConnections = graph.connections.filter(isListed)
   const crossNamespaceConnections = listedConnections.filter(
     connection => isBetweenWorkloads(connection) && !isInsideNamespace(connection),
@@ -60,8 +62,7 @@ export function buildOverview(reach: Reach): Overview {
   const outgoingConnections = listedConnections.filter(({ to }) => to.type !== 'workloads')
   const attentionRows = [
     ...listOneSidedRows(graph, namePeers),
-    ...listUndecidedRows(graph, namePeers),
-    ...listHostNetworkRows(graph, namePeers),
+
     ...listOpenRows(openDestinations, namePeers),
   ]
   const sections = [
@@ -71,7 +72,21 @@ export function buildOverview(reach: Reach): Overview {
     { title: 'Incoming from other pods and addresses', rows: listOutsideRows(incomingConnections, namePeers) },
     { title: 'Outgoing to other pods and addresses', rows: listOutsideRows(outgoingConnections, namePeers) },
   ]
-  return { sections: sections.filter(({ rows }) => rows.length > 0), denied: describeDenied(reach, graph) }
+  return {
+    sections: sections.filter(({ rows }) => rows.length > 0),
+    uncertain: summarizeUncertain(graph, namePeers),
+    denied: describeDenied(reach, graph),
+  }
+}
+
+function summarizeUncertain(graph: PeerGraph, namePeers: NamePeers): Overview['uncertain'] {
+  const rows = [...listUndecidedRows(graph, namePeers), ...listHostNetworkRows(graph, namePeers)]
+  const count = rows.flatMap(({ connections }) => connections).length
+  if (count === 0) return undefined
+  return {
+    title: `${formatQuantity(count, 'connection')} may be allowed, depending on facts that these files do not show`,
+    rows,
+  }
 }
 
 function describeDenied({ leftOut, scope }: Reach, { connections }: PeerGraph): string {

@@ -4,9 +4,10 @@ import { OVERVIEW_SIGNS, type Overview, type OverviewRow } from './overview.ts'
 /** The maximum width of the ports column. A longer list overflows in its own row, and does not widen the column. */
 const PORTS_WIDTH = 22
 
-/** A paragraph for each section, and one for what is denied. */
-export const formatOverview = ({ sections, denied }: Overview): string[] => [
+/** A paragraph for each section, one line for the uncertain connections, and one for what is denied. */
+export const formatOverview = ({ sections, uncertain, denied }: Overview): string[] => [
   ...sections.map(({ title, rows }) => [title, ...formatRows(rows), ''].join('\n')),
+  ...(uncertain ? [`${OVERVIEW_SIGNS.depends} ${uncertain.title}.\n`] : []),
   `${denied} For all names and the rules, use --workload NAME.\n`,
 ]
 

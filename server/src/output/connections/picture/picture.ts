@@ -114,7 +114,9 @@ export function listWorkloadMarks(reach: Reach, node: DiagramNode): string[] {
   const allowsOwnPods = ownPodsVerdict !== undefined && isConnectionDrawn(ownPodsVerdict)
   const negation = allowsOwnPods ? 'no other' : 'no'
   return [
-    ...Array.from(unknownInputs, reason => `depends on ${reason}`),
+    ...(unknownInputs.size > 1
+      ? ['some connections are uncertain']
+      : Array.from(unknownInputs, reason => `depends on ${reason}`)),
     ...(isEgressIsolated || isIngressIsolated || unknownInputs.size > 0
       ? []
       : [isSelected ? 'not isolated' : 'no policy selects it']),

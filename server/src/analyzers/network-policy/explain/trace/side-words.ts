@@ -86,7 +86,7 @@ export function formatAllowingRule(side: SideResult): string {
 
 /** The text for an assumption. */
 export function formatAssumption(
-  assumption: Assumption,
+  assumption: Exclude<Assumption, 'cilium-defaults'>,
   { verdict, why, selectedEnd, otherEnd: peer, policies }: SideResult,
 ): string {
   switch (assumption) {
@@ -106,8 +106,7 @@ export function formatAssumption(
       return `the address ${peer.title} belongs to a Service; most network plugins compare ipBlocks with the pod's address instead`
     case 'apiserver-node':
       return "the source is assumed to be another node; with Konnectivity, kube-apiserver connects through an agent's pod"
-    case 'cilium-defaults':
-      return 'the network plugin is assumed to be Cilium 1.17 or later, with its default options'
+
     case 'cilium-cluster-name':
       return `Cilium's cluster is assumed to be named "default"`
     case 'public-address':

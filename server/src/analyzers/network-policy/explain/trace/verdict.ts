@@ -85,6 +85,8 @@ export function describeConnectionVerdict(
   const isAboutNode = (isUndecidable ? mainSide : exemptSide)?.why === 'node-local'
   const assumptionNotes = sides.flatMap(side =>
     assumptionsOfSide(side, cluster)
+      // Every answer about Cilium has this one, so it is listed with the target's assumptions.
+      .filter(assumption => assumption !== 'cilium-defaults')
       .filter(assumption => assumption !== 'ipBlock-pod-ip' || !opposites.ipBlocks)
       .filter(assumption => assumption !== 'node-local' || side.why !== 'node-local' || !isAboutNode)
       .map(assumption => formatAssumption(assumption, side)),

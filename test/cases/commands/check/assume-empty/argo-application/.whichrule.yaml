@@ -1,0 +1,4 @@
+assumeEmpty: [Application ledger]
+expect:
+  - yard/gate -> yard/shed 8080 => allowed
+  - yard/crane -> yard/shed 8080 => denied

@@ -1,0 +1,1 @@
+assumeEmpty: [dependency cache of chart panel]

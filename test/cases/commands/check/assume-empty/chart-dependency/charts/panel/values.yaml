@@ -1,0 +1,1 @@
+grants: [view]

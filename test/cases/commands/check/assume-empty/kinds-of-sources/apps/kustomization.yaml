@@ -1,0 +1,1 @@
+resources: [pods.yaml, policy.yaml, ledger.yaml, 'https://example.org/extra.yaml']

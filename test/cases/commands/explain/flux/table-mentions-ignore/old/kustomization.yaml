@@ -1,0 +1,2 @@
+resources: [../apps]
+patches: [{path: policy.yaml}]

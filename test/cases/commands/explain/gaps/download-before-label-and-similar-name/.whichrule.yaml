@@ -1,0 +1,2 @@
+expect:
+  - yard/sheds -> yard/shed 8080 => allowed

@@ -1,0 +1,2 @@
+expect:
+  - yard/crane -> yard/gate-db 5432 => denied

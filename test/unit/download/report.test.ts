@@ -1,0 +1,35 @@
+import assert from 'node:assert/strict'
+import { test } from 'vitest'
+import type { RemoteChart } from '../../../server/src/api/download.ts'
+import { describeDownload } from '../../../server/src/node/download/report.ts'
+
+const toChart = (name: string): RemoteChart => ({ type: 'chart', repository: 'https://a.io', name, version: '1.0.0' })
+
+test('the report groups failures by cause, names their releases, and lists the entries for assumeEmpty', () => {
+  const failed = [
+    { source: toChart('clay'), reason: 'The archive is damaged.' },
+    ...['kiln', 'glaze'].map(name => ({ source: toChart(name), reason: `helm failed: ${name}: no such host` })),
+  ]
+  const unread = [
+    ...failed.map(({ source }) => ({ name: `HelmRelease shop/${source.name}`, source })),
+    { name: 'Kustomization shop/tools', source: undefined },
+  ]
+  const { details, counts } = describeDownload({ downloaded: [toChart('wheel')], failed, unread })
+  assert.deepEqual(details, [
+    'Cannot download 2 sources. No such host.',
+    '  HelmRelease shop/glaze: https://a.io/glaze 1.0.0',
+    '    helm failed: glaze: no such host',
+    '  HelmRelease shop/kiln: https://a.io/kiln 1.0.0',
+    'Cannot download 1 source. The archive is damaged.',
+    '  HelmRelease shop/clay: https://a.io/clay 1.0.0',
+    'These sources are of a kind that cannot be downloaded, such as a Git branch, an OCI artifact or a Secret.',
+    '  Kustomization shop/tools',
+    'If you trust a source to add no roles, bindings, policies or pods, list it in .whichrule.yaml:',
+    'assumeEmpty:',
+    '  - HelmRelease shop/clay',
+    '  - HelmRelease shop/glaze',
+    '  - HelmRelease shop/kiln',
+    '  - Kustomization shop/tools',
+  ])
+  assert.equal(counts, 'downloaded 1 source; 3 failed and 1 cannot be downloaded')
+})
