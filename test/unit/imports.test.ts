@@ -164,7 +164,7 @@ const filesWith = (pattern: RegExp): string[] =>
     .sort()
 
 test('Only workspace/ creates clusters', () => {
-  const creating = filesWith(/\breader\.read\(|\bcreateClusterReader\(|import \{[^}]*\bbuildManifestCluster\b/)
+  const creating = filesWith(/\breader\.read\(|\bcreateClusterReader\(|import \{[^}]*\bbuildManifestIndex\b/)
   assert.deepEqual(new Set(creating.map(name => name.split('/')[0])), new Set(['workspace']))
 })
 

@@ -140,8 +140,8 @@ const ROW_SIGNS: Readonly<Record<TreeRow['sign'], { sign: string; spoken: string
  */
 function rowsHtml(rows: readonly TreeRow[], parentId: string): string {
   const items = rows.map((row, index) => {
-    const namesakes = rows.slice(0, index).filter(({ label }) => label === row.label)
-    const id = `${parentId}/${row.sign}:${row.label}#${namesakes.length}`
+    const earlierRowsWithLabel = rows.slice(0, index).filter(({ label }) => label === row.label)
+    const id = `${parentId}/${row.sign}:${row.label}#${earlierRowsWithLabel.length}`
     if (row.children.length === 0) return `<li><div class="row leaf">${rowHtml(row)}</div></li>`
     return `<li>${foldHtml(id, rowHtml(row), rowsHtml(row.children, id), row.open)}</li>`
   })

@@ -1,7 +1,7 @@
 import { type ExtensionContext, type TextDocument, type Uri, workspace } from 'vscode'
 import { isRelevantGoDocument, LANGUAGES } from '../base/languages.ts'
 import { serializeRuns } from '../base/serially.ts'
-import { shouldStartServer } from './own-text.ts'
+import { shouldStartServer } from './activation-words.ts'
 import { hasSavedExpectations, hasSavedRole } from './workspace-files.ts'
 
 /** Edited documents are searched at most this often, because a search reads the whole text. */

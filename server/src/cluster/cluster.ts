@@ -53,7 +53,7 @@ export interface ClusterPart {
  * A model of the cluster that the files describe. If two objects have the same name, the later object wins, as when
  * both are applied.
  */
-export interface ManifestCluster {
+export interface ManifestIndex {
   /** The namespace that the files are applied to, and that names without one are in. */
   namespace: string
   workloads: readonly Workload[]
@@ -92,9 +92,9 @@ export interface ManifestCluster {
   /** Whether objects that answers read depend on the namespace that the files are applied to. */
   isOpen: boolean
   /** The cluster after the files are applied to a namespace. */
-  appliedTo(namespace: string): ManifestCluster
+  appliedTo(namespace: string): ManifestIndex
   /** Computes a value once for this cluster. */
-  memo<T>(work: (cluster: ManifestCluster) => T): T
+  memo<T>(work: (cluster: ManifestIndex) => T): T
 }
 
 export const EMPTY_PART: ClusterPart = {
@@ -117,7 +117,7 @@ export const EMPTY_PART: ClusterPart = {
 
 /**
  * Reads the objects that policies refer to (workloads, Services, Namespaces, volumes and so on) into one typed list per
- * kind. `buildManifestCluster` later merges such parts. Manifests that are embedded in a string, as in a ConfigMap, are
+ * kind. `buildManifestIndex` later merges such parts. Manifests that are embedded in a string, as in a ConfigMap, are
  * not applied, so they are skipped.
  */
 export function clusterPartOfObjects(objectsWithEmbedded: readonly KubernetesObject[]): ClusterPart {
@@ -156,10 +156,10 @@ const partIn = memoizeByObject(({ objectsToReread }: ClusterPart) =>
  * Merges the objects of several parts into one indexed cluster. Pods that are replicas of a known workload are listed
  * separately. `defaultNamespace` is the namespace that the files are applied to; FILES_NAMESPACE means unknown.
  */
-export function buildManifestCluster(
+export function buildManifestIndex(
   allParts: readonly ClusterPart[],
   defaultNamespace = FILES_NAMESPACE,
-): ManifestCluster {
+): ManifestIndex {
   const parts = allParts.filter(part => part !== EMPTY_PART)
   const collect = <T>(itemsOf: (part: ClusterPart) => readonly T[]) => flatMap(parts, itemsOf)
   const writtenWorkloads = collect(part => part.workloads)
@@ -179,7 +179,7 @@ export function buildManifestCluster(
   const indexConfigMaps = once(
     () => new Map(collect(part => part.configMaps).map(map => [`${map.namespace}/${map.name}`, map])),
   )
-  const cluster: ManifestCluster = {
+  const cluster: ManifestIndex = {
     namespace: defaultNamespace,
     workloads,
     writtenWorkloads,
@@ -207,7 +207,7 @@ export function buildManifestCluster(
       namespaceDependentObjects.some(({ kind }) => kind !== 'ConfigMap' && kind !== 'Secret'),
     ),
     appliedTo: namespace =>
-      buildManifestCluster(
+      buildManifestIndex(
         parts.map(part => (part.objectsToReread.length > 0 ? partIn(part)(namespace) : part)),
         namespace,
       ),
@@ -218,7 +218,7 @@ export function buildManifestCluster(
 }
 
 /** A cluster without any known objects except policies. */
-export const EMPTY_CLUSTER: ManifestCluster = buildManifestCluster([])
+export const EMPTY_CLUSTER: ManifestIndex = buildManifestIndex([])
 
 /**
  * Keeps the last object for each kind, namespace and name. Unnamed (generateName) and incomplete objects are never

@@ -90,9 +90,9 @@ function faultOfKnown(resource: ApiResource, subresource: string, minor: Minor):
 
 /** Diagnoses a name that a built-in group does not have: an unserved resource, a wrong group, an alias, or a typo. */
 function faultOfUnknown(group: string, name: string, pattern: string, minor: Minor): ResourceFault {
-  const [firstNamesake, ...otherNamesakes] = resourcesNamed(name)
-  if (firstNamesake && ![firstNamesake, ...otherNamesakes].some(resource => isServedAt(resource, minor))) {
-    return { fault: 'not-served', served: firstNamesake, resource: firstNamesake }
+  const [firstResource, ...otherResources] = resourcesNamed(name)
+  if (firstResource && ![firstResource, ...otherResources].some(resource => isServedAt(resource, minor))) {
+    return { fault: 'not-served', served: firstResource, resource: firstResource }
   }
   const suggestion = suggestResource(name, group, minor)
   if (!suggestion || OF_OPENSHIFT.includes(name)) return { fault: 'unknown', suggestion: undefined, sure: true }

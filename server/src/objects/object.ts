@@ -105,10 +105,10 @@ export interface AddedLabels {
   to: 'objects' | 'templates' | 'selectors'
   added: readonly (readonly [key: string, value: string])[]
   /**
-   * The labels' location in the kustomization. `sparingSelectors` are the edits that stop it from adding them to
+   * The labels' location in the kustomization. `selectorOptOutEdits` are the edits that stop it from adding them to
    * selectors.
    */
-  source?: { object: KubernetesObject; path: Path; sparingSelectors: readonly Change[] }
+  source?: { object: KubernetesObject; path: Path; selectorOptOutEdits: readonly Change[] }
 }
 
 /** An object that caches values computed from it. */

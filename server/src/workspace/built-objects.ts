@@ -18,7 +18,7 @@ import { hasPatchDirective } from './project/directives.ts'
 import type { Cluster } from './snapshot/cluster.ts'
 import type { Snapshot } from './snapshot/snapshot.ts'
 import { createNamedTargetFinder } from './target-selection/arguments.ts'
-import { isAsWritten } from './target-selection/chosen-cluster.ts'
+import { isAsWritten } from './target-selection/joined-targets.ts'
 import { type Resource, readObjectName } from './targets/resource.ts'
 import { isEnabled, isEntryPoint, isPlain, type Target } from './targets/target.ts'
 

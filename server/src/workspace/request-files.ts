@@ -22,7 +22,7 @@ import { SIGNING_REQUEST } from '../request/kubectl/body.ts'
 import type { FileNetwork, FileObject, FilePod, RequestFiles } from '../request/model/request-files.ts'
 import { type FindResource, guessResourcePlural } from '../request/model/resource-words.ts'
 import { hasPlaceholder } from '../yaml/placeholder.ts'
-import { findStoredCluster, type SourceFile } from './files/source-file.ts'
+import { findLiveClusterInfo, type SourceFile } from './files/source-file.ts'
 import { type Cluster, getClusterPart, policyObjects } from './snapshot/cluster.ts'
 import type { Snapshot } from './snapshot/snapshot.ts'
 import { findMeantUser } from './target-selection/account-names.ts'
@@ -57,7 +57,7 @@ export function getOpenRequestFiles(snapshot: Snapshot, options: ExplainOptions)
  */
 function readRequestFiles(snapshot: Snapshot): RequestFiles {
   const { files, writtenObjects, written } = snapshot
-  const cluster = snapshot.memo(findStoredCluster)
+  const cluster = snapshot.memo(findLiveClusterInfo)
   const clusterIn = memoize((namespace: string | undefined) =>
     runSync(targetWithNames(snapshot, { namespace })).cluster().appliedTo(FILES_NAMESPACE),
   )

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
-import { shouldStartServer } from '../../../client/src/server/own-text.ts'
+import { shouldStartServer } from '../../../client/src/server/activation-words.ts'
 import { analyzers } from '../../../server/src/analyzers/index.ts'
 import { check } from '../../../server/src/index.ts'
 import { applyFixes } from '../../support/fixture.ts'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { Buffer } from 'node:buffer'
 import { test } from 'vitest'
-import { shouldStartServer } from '../../../client/src/server/own-text.ts'
+import { shouldStartServer } from '../../../client/src/server/activation-words.ts'
 import { analyzers } from '../../../server/src/analyzers/index.ts'
 
 const POLICY = 'apiVersion: audit.k8s.io/v1\nkind: Policy\nrules:\n  - level: Metadata\n'

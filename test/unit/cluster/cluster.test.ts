@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { objectsOfDocument } from '../../../server/src/analyzers/objects.ts'
-import { buildManifestCluster, clusterPartOfObjects } from '../../../server/src/cluster/cluster.ts'
+import { buildManifestIndex, clusterPartOfObjects } from '../../../server/src/cluster/cluster.ts'
 import { parseStream } from '../../../server/src/yaml/parse/stream.ts'
 
 const read = (text: string) =>
-  buildManifestCluster(parseStream(text).documents.map(at => clusterPartOfObjects(objectsOfDocument('a.yaml', at))))
+  buildManifestIndex(parseStream(text).documents.map(at => clusterPartOfObjects(objectsOfDocument('a.yaml', at))))
 
 const POD =
   'metadata: { labels: { app: web } }, spec: { hostNetwork: true, containers: [{ ports: [{ containerPort: 80 }] }] }'

@@ -5,7 +5,7 @@ import { indexPolicyPlaces } from '../../../server/src/analyzers/network-policy/
 import { resolveEndpoints } from '../../../server/src/analyzers/network-policy/explain/resolve-ends.ts'
 import { suggestConnections } from '../../../server/src/analyzers/network-policy/explain/suggested-ends.ts'
 import { objectsOfDocument } from '../../../server/src/analyzers/objects.ts'
-import { buildManifestCluster, clusterPartOfObjects } from '../../../server/src/cluster/cluster.ts'
+import { buildManifestIndex, clusterPartOfObjects } from '../../../server/src/cluster/cluster.ts'
 import { parseRequest } from '../../../server/src/request/parse-request.ts'
 import { parseStream } from '../../../server/src/yaml/parse/stream.ts'
 
@@ -24,7 +24,7 @@ const TEXT = [
   '{ apiVersion: v1, kind: Pod, metadata: { name: tools, namespace: shop, labels: { of: tools, tier: ops } } }',
   '{ apiVersion: v1, kind: Service, metadata: { name: data, namespace: shop }, spec: { clusterIP: 10.96.0.9, selector: { of: db }, ports: [{ port: 80 }] } }',
 ].join('\n---\n')
-const cluster = buildManifestCluster(
+const cluster = buildManifestIndex(
   parseStream(TEXT).documents.map(at => clusterPartOfObjects(objectsOfDocument('a.yaml', at))),
 )
 

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'vitest'
 import { createDeployedObjects } from '../../../server/src/analyzers/contract/deployed-objects.ts'
 import rbac from '../../../server/src/analyzers/rbac/analyzer.ts'
-import { buildManifestCluster, clusterPartOfObjects } from '../../../server/src/cluster/cluster.ts'
+import { buildManifestIndex, clusterPartOfObjects } from '../../../server/src/cluster/cluster.ts'
 import { check } from '../../../server/src/index.ts'
 import { NEWEST } from '../../../server/src/kubernetes/version.ts'
 import { fileOfText } from '../../../server/src/workspace/files/source-file.ts'
@@ -114,7 +114,7 @@ test("Missing Leases are part of a sidecar's warning, and are not repeated for o
 
 function readPod(text: string) {
   const objects = fileOfText({ uri: 'file:///work/app.yaml', text }).objects()
-  const cluster = buildManifestCluster([clusterPartOfObjects(objects)])
+  const cluster = buildManifestIndex([clusterPartOfObjects(objects)])
   const policies = objects.filter(({ kind }) => kind !== 'Pod')
   const deployed = createDeployedObjects({ cluster, objects: policies, partition: () => policies, keys: () => [''] })
   return { workload: cluster.workloads[0] ?? assert.fail(), deployed }

@@ -4,7 +4,7 @@ import type { ApiRequest, Request, RequestBody } from '../../api/request.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import type { Task } from '../../base/task.ts'
 import { formatCount } from '../../base/wording.ts'
-import type { ManifestCluster } from '../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../cluster/cluster.ts'
 import type { Workload } from '../../cluster/workload.ts'
 import type { Minor } from '../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
@@ -104,7 +104,7 @@ export interface Relations {
    * Finds the references in an object of any kind that concern this analyzer, by name or by selector. `policies` are
    * this analyzer's objects.
    */
-  references(object: KubernetesObject, policies: readonly KubernetesObject[], cluster: ManifestCluster): Reference[]
+  references(object: KubernetesObject, policies: readonly KubernetesObject[], cluster: ManifestIndex): Reference[]
   /**
    * Reports problems at a workload because no policy object could show them, such as a missing permission. The
    * workload's namespace is its partition key.

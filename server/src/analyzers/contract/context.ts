@@ -2,7 +2,7 @@ import type { BucketPermission } from '../../api/bucket-permission.ts'
 import type { CheckOptions } from '../../api/problem.ts'
 import { memoize } from '../../base/memoize.ts'
 import type { Chart } from '../../cluster/chart.ts'
-import type { ManifestCluster } from '../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../cluster/cluster.ts'
 import type { Definition } from '../../cluster/read-definition.ts'
 import { type Minor, resolveVersionRange } from '../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
@@ -57,7 +57,7 @@ export function validateOnce<T>(validate: (object: KubernetesObject, context: Se
 
 export interface ExplainContext extends CheckContext {
   /** The workloads, Namespaces, Services and other objects in the files. */
-  cluster: ManifestCluster
+  cluster: ManifestIndex
   /** What an answer points to if the cluster only has policies of other kinds. */
   fallbackPolicy?: KubernetesObject | undefined
 }

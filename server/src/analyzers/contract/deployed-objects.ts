@@ -1,11 +1,11 @@
 import { createMemo } from '../../base/memoize.ts'
-import type { ManifestCluster } from '../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../cluster/cluster.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 
 /** One analyzer's view of the cluster that contains the checked object. */
 export interface DeployedObjects {
   /** The workloads, Namespaces and Services in the files. */
-  cluster: ManifestCluster
+  cluster: ManifestIndex
   /** All objects of the same kind, including this one. */
   objects: readonly KubernetesObject[]
   /** The objects for which `Relations.partitionKey` returns this key. */

@@ -1,4 +1,4 @@
-import type { ManifestCluster } from '../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../cluster/cluster.ts'
 import { readNamespace } from '../../cluster/read-namespace.ts'
 import { readWorkload } from '../../cluster/read-workload.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
@@ -10,7 +10,7 @@ import { allPolicyRules } from './model/parts.ts'
 import { readLatestNetworkPolicy } from './model/read.ts'
 
 /** Lists a policy's selectors as references to the workloads and Namespaces that they match. */
-export function selectorReferences(object: KubernetesObject, _: unknown, cluster: ManifestCluster): Reference[] {
+export function selectorReferences(object: KubernetesObject, _: unknown, cluster: ManifestIndex): Reference[] {
   if (object.kind !== 'NetworkPolicy' || !object.apiVersion?.startsWith('networking.k8s.io/')) return []
   const policy = object.memo(readLatestNetworkPolicy)
   const buildReference = (

@@ -7,7 +7,7 @@ import { OutsideError } from '../../node/files/boundary.ts'
 import { BYTE_ORDER_MARK, type DecodedText, decodeText } from '../../node/files/decode.ts'
 import { describeSystemError, readStream, TooLargeError } from '../../node/files/read-file.ts'
 import { createFile, replaceFile } from '../../node/files/replace-file.ts'
-import { type SourceFile, type StoredCluster, unreadFile } from '../../workspace/files/source-file.ts'
+import { type LiveClusterInfo, type SourceFile, unreadFile } from '../../workspace/files/source-file.ts'
 import { CommandError } from '../arguments/command.ts'
 import { iterateWithProgress } from '../terminal/progress.ts'
 import type { Terminal } from '../terminal/terminal.ts'
@@ -23,7 +23,7 @@ export interface TextFile extends DecodedText {
   isNamed?: boolean
   /** It does not exist yet. */
   isNew?: boolean
-  cluster?: StoredCluster | undefined
+  cluster?: LiveClusterInfo | undefined
 }
 
 export interface ReadFiles {

@@ -25,7 +25,7 @@ import { readFilesToCheck } from '../input/load-input.ts'
 import { withNamedChart } from '../input/named-chart.ts'
 import { expandTargetOption, filterGroupsByTarget } from '../input/target.ts'
 import type { Terminal } from '../terminal/terminal.ts'
-import { withConcernedChart } from './concerned-chart.ts'
+import { inferHelmOption } from './infer-helm-option.ts'
 import { listRequestFlags, REQUEST_OPTIONS, withRequestFlags } from './request-arguments.ts'
 import { type LogEntry, RequestLog } from './request-log.ts'
 import { clusterQuestionOfFile, clusterQuestionOfRequests, type RequestContext } from './requests.ts'
@@ -67,7 +67,7 @@ export async function openQuestions(command: string, args: Arguments, terminal: 
     throw new CommandError(message)
   }
   if (requestsFile === '-' && paths.includes('-')) throw new CommandError('only one input can be "-" (standard input).')
-  const { values, folders } = await withConcernedChart(
+  const { values, folders } = await inferHelmOption(
     expandedValues,
     { paths, request: requestTexts, given: cliOptions },
     terminal,

@@ -113,8 +113,8 @@ export class RequestLog {
   /** Looks up the event's user in the files, once for each user. Returns undefined for an invalid event. */
   private findSender(event: JsonObject, line: NumberedLine): Sender | undefined {
     const name = readEventUserName(event) || 'no user'
-    const namesakes = this.senders.get(name) ?? []
-    const knownSender = namesakes.find(({ firstEvent }) => haveSameSender(firstEvent, event))
+    const sameNameSenders = this.senders.get(name) ?? []
+    const knownSender = sameNameSenders.find(({ firstEvent }) => haveSameSender(firstEvent, event))
     if (knownSender) return knownSender
     const request = readLoggedRequest(event)
     if ('misread' in request) {
@@ -122,7 +122,7 @@ export class RequestLog {
       return undefined
     }
     const sender = { ...this.context.findScope(request), name, firstEvent: event, entries: new Map() }
-    this.senders.set(name, [...namesakes, sender])
+    this.senders.set(name, [...sameNameSenders, sender])
     return sender
   }
 

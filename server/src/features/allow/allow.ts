@@ -17,7 +17,13 @@ import { describeEdit } from './describe.ts'
 import { logLess, NOT_DENIED, wasAuthorized } from './log-less.ts'
 import { adviseAfterEdit, listAssumptions } from './notes.ts'
 import { createOriginFinder, explainRefusal } from './pasted-text.ts'
-import { type Copy, findDenyingCopies, groupIntoQuestions, type Question, resolveAccount } from './question.ts'
+import {
+  type DenyingInstallation,
+  findDenyingInstallations,
+  groupIntoQuestions,
+  type Question,
+  resolveAccount,
+} from './question.ts'
 import { countOpenings } from './rank.ts'
 import { isAllowedEverywhere, searchEdits } from './search.ts'
 import { createEmptyEdit, type Search, type VerifiedEdit } from './verified-edit.ts'
@@ -141,12 +147,13 @@ function* questionsForEachCopy(
   const questions = groupIntoQuestions(requests)
   const copiesByQuestion = yield* mapTask(questions, question => {
     renewBudget(snapshot)
-    return findDenyingCopies(snapshot, question, options)
+    return findDenyingInstallations(snapshot, question, options)
   })
   const referenceCopies = copiesByQuestion.find(({ length }) => length > 0)
   if (!referenceCopies) return [questions]
   return referenceCopies.map(referenceCopy => {
-    const countSharedPaths = ({ paths }: Copy) => [...paths].filter(path => referenceCopy.paths.has(path)).length
+    const countSharedPaths = ({ paths }: DenyingInstallation) =>
+      [...paths].filter(path => referenceCopy.paths.has(path)).length
     return questions.map((question, i) => ({
       ...question,
       copy: copiesByQuestion[i]?.toSorted((a, b) => countSharedPaths(b) - countSharedPaths(a))[0],

@@ -21,7 +21,7 @@ import { type FileEdit, isInFolder } from '../fix/source-edits/file-edit.ts'
 import { findGeneratedRole } from '../markers/generated-roles.ts'
 import { editMarkers } from '../markers/marker-edits.ts'
 import { findPlacesForObjects } from './new-objects.ts'
-import type { AskedCluster } from './question.ts'
+import type { EditScope } from './question.ts'
 
 export interface Placement {
   edits: FileEdit[]
@@ -35,7 +35,7 @@ export interface Placement {
 }
 
 /** Returns the alternative ways to write all object edits to files, best first. */
-export function findPlacements(edits: readonly ObjectEdit[], snapshot: Snapshot, cluster: AskedCluster): Placement[] {
+export function findPlacements(edits: readonly ObjectEdit[], snapshot: Snapshot, cluster: EditScope): Placement[] {
   const objectEdits = edits.filter(edit => 'object' in edit)
   const changePlacements = Array.from(
     groupBy(objectEdits, ({ object }) => object),
@@ -59,7 +59,7 @@ function placeChanges(
   object: KubernetesObject,
   objectEdits: readonly ChangedObject[],
   snapshot: Snapshot,
-  { candidate: cluster }: AskedCluster,
+  { candidate: cluster }: EditScope,
 ): Placement[] {
   const changes = objectEdits.flatMap(edit => edit.changes)
   const addedRules = objectEdits.flatMap(edit => edit.addedRules ?? [])
@@ -76,7 +76,7 @@ function placeChanges(
  * Finds the files for new objects. The outermost overlay is preferred, unless the request applies to several overlays,
  * where their common base fixes all of them.
  */
-function placeNewObjects(edit: NewObjects, snapshot: Snapshot, cluster: AskedCluster): Placement[] {
+function placeNewObjects(edit: NewObjects, snapshot: Snapshot, cluster: EditScope): Placement[] {
   return findNeighborGroups(edit, cluster, snapshot).flatMap(neighbors => {
     const [neighbor] = neighbors
     if (!neighbor) return []
@@ -137,7 +137,7 @@ const hasObject = ({ resources }: Target, object: KubernetesObject): boolean =>
  */
 function findNeighborGroups(
   { near: relatedObjects, account }: NewObjects,
-  cluster: AskedCluster,
+  cluster: EditScope,
   snapshot: Snapshot,
 ): KubernetesObject[][] {
   const isWritable = ({ uri }: KubernetesObject) => snapshot.files.has(uri)
@@ -170,10 +170,10 @@ function installerOfAccount(
 ): KubernetesObject | undefined {
   const gaps = targets.flatMap(target => target.gaps).filter(gap => destinationOf(gap) === namespace)
   const installers = [...new Set(gaps.flatMap(({ object }) => object ?? []))]
-  const namesakes = installers.filter(
+  const matchingInstallers = installers.filter(
     object => name.includes(readObjectName(object).name) && readObjectName(object).name !== '',
   )
-  const [longest] = namesakes.toSorted((a, b) => readObjectName(b).name.length - readObjectName(a).name.length)
+  const [longest] = matchingInstallers.toSorted((a, b) => readObjectName(b).name.length - readObjectName(a).name.length)
   return longest ?? (installers.length === 1 ? installers[0] : undefined)
 }
 

@@ -15,7 +15,7 @@ import { createBindingTest } from '../../workspace/target-selection/relevance.ts
 import { adviseOnMarkers } from '../markers/marker-edits.ts'
 import { answerRequest } from '../query/answers.ts'
 import { formatTableRows, formatVerdict } from '../query/verdict.ts'
-import { findAskedCluster } from './question.ts'
+import { findEditScope } from './question.ts'
 import type { Search, VerifiedEdit } from './verified-edit.ts'
 
 /** Returns the warnings and manual steps to print with an edit, such as running controller-gen. */
@@ -37,7 +37,7 @@ export function* adviseAfterEdit(edit: VerifiedEdit, otherCopies: readonly strin
  */
 function* nameRejectedBindings({ start, questions, options }: Search): Task<string[]> {
   const bindings = yield* mapTask(questions, function* (question) {
-    const { listRejected } = yield* findAskedCluster(start, question, options)
+    const { listRejected } = yield* findEditScope(start, question, options)
     return listRejected().filter(createBindingTest({ participants: listParticipants(question.requests[0]) }))
   })
   const titles = new Set(bindings.flat().map(formatKindAndName))
@@ -69,7 +69,7 @@ function* adviseDownload({ candidateEdits }: VerifiedEdit, { start, questions, o
     edits.flatMap(edit => ('values' in edit ? (edit.account ?? []) : [])),
   )
   const clusters = yield* mapTask(accounts.length > 0 ? questions : [], question =>
-    findAskedCluster(start, question, options),
+    findEditScope(start, question, options),
   )
   const gaps = clusters.flatMap(({ candidate }) => candidate.targets.flatMap(target => target.gaps))
   const isMissing = gaps.some(

@@ -12,7 +12,7 @@ import { applyFileEdits } from '../fix/source-edits/file-edit.ts'
 import { findPlacements, type Placement } from './files.ts'
 import { addsCallerToChart, isInternalToChart, widensNewClusterRole } from './fit.ts'
 import { withoutUnknownValues } from './new-objects.ts'
-import { type AskedCluster, findQuestionAnalyzer, type Question } from './question.ts'
+import { type EditScope, findQuestionAnalyzer, type Question } from './question.ts'
 import { proposeValues, type ValuesCandidateEdit } from './values.ts'
 
 /** The kinds of edit, the best first. See `compareEdits`. */
@@ -54,7 +54,7 @@ export interface ProposedEdit {
 /** A denial, and where it was found. */
 export interface DenialContext {
   denial: Denial
-  cluster: AskedCluster
+  cluster: EditScope
   question: Question
 }
 

@@ -8,7 +8,7 @@ import { renewBudget, type Snapshot } from '../../workspace/snapshot/snapshot.ts
 import { answerRequest } from '../query/answers.ts'
 import { readAllowedOutcome } from '../query/conditional-answers.ts'
 import { formatVerdict } from '../query/verdict.ts'
-import { findAskedCluster, type Question } from './question.ts'
+import { findEditScope, type Question } from './question.ts'
 import { removeDenial } from './remove-denial.ts'
 import type { Search, VerifiedEdit } from './verified-edit.ts'
 
@@ -66,7 +66,7 @@ function* removeAllDenials(search: Search): Task<Progress & { edits: VerifiedEdi
     renewBudget(start.snapshot)
     for (let question: Question | undefined = deniedQuestion; question; ) {
       const currentEdit = edits[0] ?? start
-      const cluster = yield* findAskedCluster(currentEdit, question, options)
+      const cluster = yield* findEditScope(currentEdit, question, options)
       const denial = cluster.findDenial()
       if (!denial) break
       const verifiedEdits = yield* removeDenial({ denial, cluster, question }, currentEdit, search)
@@ -94,7 +94,7 @@ function* dropIncompleteAlternatives(
   if (edits.length < 2) return [...edits]
   const denialsLeft = yield* mapTask(edits, function* (edit) {
     const keys = yield* mapTask(questions, function* (question) {
-      return (yield* findAskedCluster(edit, question, options)).findDenial()?.key
+      return (yield* findEditScope(edit, question, options)).findDenial()?.key
     })
     return keys.join()
   })
@@ -114,7 +114,7 @@ function* findRemainingDenials(
   for (const question of questions) {
     for (const request of question.requests.filter(candidate => !reasons.has(candidate))) {
       const singleRequestQuestion: Question = { ...question, requests: [request] }
-      const isDenied = (yield* findAskedCluster(edit, singleRequestQuestion, options)).findDenial() !== undefined
+      const isDenied = (yield* findEditScope(edit, singleRequestQuestion, options)).findDenial() !== undefined
       // `explain` does not see printed objects or disabled resources.
       if (edit.printed.length > 0 && !isDenied) continue
       const verdict = yield* verdictUnlessAllowed(request, edit.snapshot, editedRequests.has(request), options)

@@ -12,10 +12,10 @@ import type { Versions } from '../../objects/changes.ts'
 import type { ChartTarget, InstallableChart, ReleaseOptions } from '../../workspace/charts/chart-target.ts'
 import type { SourceFile } from '../../workspace/files/source-file.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
-import { describeUnread } from './account.ts'
 import { hasChangedPolicySets } from './compare.ts'
 import type { Comparison, Variants } from './comparison.ts'
 import type { DiffSettings } from './settings.ts'
+import { describeUnread } from './uncompared-files.ts'
 
 /** A changed values file, and its chart with that file. */
 interface Layer {

@@ -13,7 +13,7 @@ import { findOriginObjects, findSourcePaths } from '../../workspace/answers/orig
 import { installedChartOf } from '../../workspace/charts/install.ts'
 import { resolvePath } from '../../workspace/files/paths.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
-import type { ChosenCluster } from '../../workspace/target-selection/chosen-cluster.ts'
+import type { JoinedTargets } from '../../workspace/target-selection/joined-targets.ts'
 import { readObjectName } from '../../workspace/targets/resource.ts'
 import { collectAssumptions } from '../../workspace/targets/target.ts'
 import { displayText } from '../../yaml/placeholder.ts'
@@ -26,7 +26,7 @@ import type { DiffSettings } from './settings.ts'
  */
 export function createClusterLocator(
   snapshots: Versions<Snapshot>,
-  clusters: Versions<ChosenCluster>,
+  clusters: Versions<JoinedTargets>,
   changes: ObjectChanges,
   settings: DiffSettings,
 ) {

@@ -13,11 +13,11 @@ import type { KubernetesObject } from '../../objects/object.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { readObjectName } from '../../workspace/targets/resource.ts'
 import type { Path } from '../../yaml/path.ts'
-import { isInvalidManifest } from './account.ts'
 import { type ChangedGap, findHidingGaps } from './changed-gaps.ts'
 import type { Variant } from './comparison.ts'
 import type { createClusterLocator } from './locate.ts'
 import { hasEntries } from './merge.ts'
+import { isInvalidManifest } from './uncompared-files.ts'
 
 /** The result of one comparison, before it has ranges. */
 interface ComparisonResult {

@@ -10,8 +10,8 @@ import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { readObjectName } from '../../workspace/targets/resource.ts'
 import { appliedObjects, type Target } from '../../workspace/targets/target.ts'
 import { isSameNode } from '../../yaml/same-content.ts'
-import { isReadByAnswers } from './account.ts'
 import type { ChangedObjectReason } from './changed-sources.ts'
+import { isReadByAnswers } from './uncompared-files.ts'
 
 /** Finds objects with conflicting definitions in one target, where at least one definition is new or changed. */
 export function findChangedCopies(pair: Versions<readonly Target[]>, snapshot: Snapshot): ChangedObjectReason[] {

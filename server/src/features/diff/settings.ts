@@ -2,7 +2,7 @@ import type { DiffOptions } from '../../api/diff.ts'
 import type { Versions } from '../../objects/changes.ts'
 import type { Locate } from '../../objects/object.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
-import type { UnreadChange } from './account.ts'
+import type { UnreadChange } from './uncompared-files.ts'
 
 export interface DiffSettings extends DiffOptions {
   locate?: Versions<Locate>

@@ -23,10 +23,10 @@ import { resolvePath } from '../../workspace/files/paths.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { appliedObjects, type Target } from '../../workspace/targets/target.ts'
 import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
-import { isReadByAnswers } from './account.ts'
 import { isFileUnchanged } from './changed-files.ts'
 import type { Comparison, Variants } from './comparison.ts'
 import { findPathInOtherVersion } from './moved-charts.ts'
+import { isReadByAnswers } from './uncompared-files.ts'
 
 /**
  * Returns a comparison for each set of toggles that makes a chart run its changed lines, and lists the changed lines

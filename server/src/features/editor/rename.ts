@@ -39,13 +39,13 @@ export function prepareRenaming(
   if (object.kind === 'ServiceAccount' && name === 'default')
     return { problem: 'Pods use "default" without naming it.' }
   const usages = references()
-  const namesakes = objects.filter(
+  const sameNameObjects = objects.filter(
     otherObject =>
       otherObject !== object &&
       RENAMABLE_KINDS.includes(otherObject.kind ?? '') &&
       readObjectName(otherObject).name === name,
   )
-  const ambiguousObject = namesakes.find(namesake => usages.some(({ leadsTo }) => leadsTo(namesake)))
+  const ambiguousObject = sameNameObjects.find(candidate => usages.some(({ leadsTo }) => leadsTo(candidate)))
   if (ambiguousObject)
     return {
       problem: `${fileName(ambiguousObject.uri)} has another ${ambiguousObject.kind} "${name}" that may be meant.`,

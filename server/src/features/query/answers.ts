@@ -31,7 +31,7 @@ import {
   type Row,
 } from '../../workspace/answers/rows.ts'
 import { hasObjectWithoutNamespace, listRequestNamespaces } from '../../workspace/answers/target-namespaces.ts'
-import { findStoredCluster } from '../../workspace/files/source-file.ts'
+import { findLiveClusterInfo } from '../../workspace/files/source-file.ts'
 import { withServerVersion } from '../../workspace/snapshot/audit-setup.ts'
 import { type Cluster, createCluster, policyObjects } from '../../workspace/snapshot/cluster.ts'
 import { preloadWritten, type Snapshot } from '../../workspace/snapshot/snapshot.ts'
@@ -82,7 +82,7 @@ export function findAnsweringAnalyzers(request: Request): AnalyzerId[] {
  */
 export function* answerRequest(request: Request, snapshot: Snapshot, options: AnswerOptions): Task<DeployedAnswer[]> {
   const applicableAnalyzers = (options.asked ?? analyzers).filter(
-    ({ id }) => findAnsweringAnalyzers(request).includes(id) && !snapshot.memo(findStoredCluster)?.lacks.includes(id),
+    ({ id }) => findAnsweringAnalyzers(request).includes(id) && !snapshot.memo(findLiveClusterInfo)?.lacks.includes(id),
   )
   const answersByAnalyzer = yield* mapTask(applicableAnalyzers, analyzer =>
     (analyzer.relations ? askTargets : askAuditPolicies)(request, analyzer, snapshot, options),

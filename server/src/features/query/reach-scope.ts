@@ -1,5 +1,5 @@
 import type { ReachScope } from '../../analyzers/contract/reach.ts'
-import type { ManifestCluster } from '../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../cluster/cluster.ts'
 import type { Workload } from '../../cluster/workload.ts'
 
 /**
@@ -19,7 +19,7 @@ export function parseScope(text: string): { namespace?: string; kind?: string; n
  */
 export function resolveReachScope(
   text: string | undefined,
-  cluster: ManifestCluster,
+  cluster: ManifestIndex,
 ): Omit<ReachScope, 'mostConnections'> {
   if (text === undefined) return { title: '', isIn: () => true }
   const { namespace, kind, name } = parseScope(text)

@@ -16,7 +16,7 @@ import {
   type LookupSources,
   withoutUnfinishedProblems,
 } from './checker.ts'
-import { limitDiagnostics } from './most-diagnostics.ts'
+import { limitDiagnostics } from './limit-diagnostics.ts'
 import { moveDiagnostics } from './place-diagnostic.ts'
 import type { DiagnosticWriter } from './to-diagnostic.ts'
 import { type DocumentDiagnostics, keepVisible, updateAfterKeystroke } from './while-typing.ts'

@@ -10,7 +10,7 @@ import { isConfigurationUri } from '../files/shared-uris.ts'
 import { type ExpectationResult, ExpectationsNotification } from '../protocol.ts'
 import { type CheckedFile, canCheckFile, checkWorkspaceFile, type FileCheckSources } from './check-file.ts'
 import { listFilesWithExpectations } from './expectations.ts'
-import { limitDiagnostics } from './most-diagnostics.ts'
+import { limitDiagnostics } from './limit-diagnostics.ts'
 
 export interface WorkspaceProblems {
   /**

@@ -1,6 +1,6 @@
 /** Converts kubectl's output for a live cluster to the virtual file that the engine reads. */
 import { isBuiltInGroup } from '../../kubernetes/resources.ts'
-import type { StoredCluster } from '../../workspace/files/source-file.ts'
+import type { LiveClusterInfo } from '../../workspace/files/source-file.ts'
 
 export interface ServedResource {
   /** With its group: "deployments.apps". */
@@ -51,7 +51,7 @@ const UNUSED: ReadonlySet<string> = new Set(['containerStatuses', 'kubectl.kuber
 /** One List as JSON, and the line on which each object starts. */
 export function printObjectsAsList(objects: readonly StoredObject[]): {
   text: string
-  places: StoredCluster['places']
+  places: LiveClusterInfo['places']
 } {
   const texts = objects.map(object => JSON.stringify(object, (key, value) => (UNUSED.has(key) ? undefined : value), 1))
   let next = 1

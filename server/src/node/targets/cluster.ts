@@ -3,7 +3,7 @@
 import type { AnalyzerId } from '../../analyzers/contract/explanation.ts'
 import { listAnd, listOr } from '../../base/wording.ts'
 import { formatMinor, OLDEST } from '../../kubernetes/version.ts'
-import type { StoredCluster } from '../../workspace/files/source-file.ts'
+import type { LiveClusterInfo } from '../../workspace/files/source-file.ts'
 import { createUnlistedGap } from '../../workspace/files/unlisted.ts'
 import {
   definitionsFromDiscovery,
@@ -57,7 +57,7 @@ export interface ClusterQuestion {
 
 export interface ClusterObjects {
   text: string
-  cluster: StoredCluster
+  cluster: LiveClusterInfo
   /** Why some analyzers have no answers. */
   unread: string[]
 }
@@ -221,7 +221,7 @@ const isOf = ({ apiVersion, kind }: ServedResource, object: StoredObject): boole
  * Describes the parts of a live cluster that are unknown (gaps), because the user cannot list a resource, or can only
  * list it in one namespace. Each gap names the kinds that it affects.
  */
-function gapsOf(lists: readonly List[], context: string): StoredCluster['gaps'] {
+function gapsOf(lists: readonly List[], context: string): LiveClusterInfo['gaps'] {
   const singleNamespaceLists = lists.filter(({ namespace }) => namespace !== undefined)
   const listedNamespace = singleNamespaceLists[0]?.namespace
   const forbiddenResources = lists.filter(({ objects }) => !objects).map(({ resource }) => resource)

@@ -9,7 +9,7 @@ interface Word {
   pattern: string
 }
 
-interface Copy {
+interface TokenizedBlock {
   block: DraftBlock
   /** The words of each line. */
   words: Word[][]
@@ -26,7 +26,7 @@ export function joinCopiedBlocks(blocks: readonly DraftBlock[]): DraftBlock[] {
   return [...groupBy(blocks, keyOf).values()].flatMap(similar => groupAlike(copiesOf(similar)).map(mergeCopies))
 }
 
-function copiesOf(blocks: readonly DraftBlock[]): Copy[] {
+function copiesOf(blocks: readonly DraftBlock[]): TokenizedBlock[] {
   const names = withoutCommonParts(blocks.map(({ location }) => location?.name ?? ''))
   return blocks.map((block, i) => {
     const values = { '<namespace>': block.location?.namespace ?? '', '<name>': names[i] ?? '' }
@@ -59,8 +59,8 @@ function withPlaceholders(word: string, values: Readonly<Record<string, string>>
 
 const withBounds = (text: string): string => text.replace(/[a-z\d]+/gi, '\0$&\0')
 
-function groupAlike(copies: readonly Copy[]): Copy[][] {
-  const groups: Copy[][] = []
+function groupAlike(copies: readonly TokenizedBlock[]): TokenizedBlock[][] {
+  const groups: TokenizedBlock[][] = []
   for (const copy of copies) {
     const group = groups.find(members => members.every(member => areAlike(member, copy)))
     if (group) group.push(copy)
@@ -69,7 +69,7 @@ function groupAlike(copies: readonly Copy[]): Copy[][] {
   return groups
 }
 
-const areAlike = (a: Copy, b: Copy): boolean =>
+const areAlike = (a: TokenizedBlock, b: TokenizedBlock): boolean =>
   a.words.every((line, i) =>
     line.every(({ text, pattern }, k) => text === b.words[i]?.[k]?.text || pattern === b.words[i]?.[k]?.pattern),
   )
@@ -78,8 +78,8 @@ const areAlike = (a: Copy, b: Copy): boolean =>
  * Merges the diff blocks for renamed copies of one object. A word that differs between the copies is replaced by its
  * pattern: "dev/web" and "prod/web" become a word with "<namespace>".
  */
-function mergeCopies(copies: readonly Copy[]): DraftBlock {
-  const [{ block: firstBlock, words }] = copies as [Copy]
+function mergeCopies(copies: readonly TokenizedBlock[]): DraftBlock {
+  const [{ block: firstBlock, words }] = copies as [TokenizedBlock]
   const lines = firstBlock.lines.map((line, lineIndex): DraftLine => {
     const mergedWords = words[lineIndex]?.map(({ text, pattern }, wordIndex) =>
       copies.every(copy => copy.words[lineIndex]?.[wordIndex]?.text === text) ? text : pattern,

@@ -5,7 +5,7 @@ import type { Task } from '../../base/task.ts'
 import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
 import type { SourceFile } from '../files/source-file.ts'
 import type { Snapshot } from '../snapshot/snapshot.ts'
-import type { ChosenCluster } from '../target-selection/chosen-cluster.ts'
+import type { JoinedTargets } from '../target-selection/joined-targets.ts'
 import { createRepetitionTest } from '../targets/conflicts.ts'
 import { isEntryPoint } from '../targets/target.ts'
 
@@ -23,7 +23,7 @@ const findAuditModeLine = memoizeByObject((file: SourceFile): number | undefined
  * Returns a note for a denied connection if a file of its cluster enables audit mode. This is a text search, because
  * chart values come in many forms and the chart itself may be unavailable.
  */
-export function* describeAuditMode(snapshot: Snapshot, { targets }: ChosenCluster): Task<string[]> {
+export function* describeAuditMode(snapshot: Snapshot, { targets }: JoinedTargets): Task<string[]> {
   const { files } = snapshot.project()
   const entryPoints = targets.filter(isEntryPoint)
   const ownPaths = new Set((entryPoints.length > 0 ? entryPoints : targets).flatMap(({ files }) => [...files]))

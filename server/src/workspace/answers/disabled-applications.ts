@@ -5,7 +5,7 @@ import { memoizeByObject } from '../../base/memoize.ts'
 import type { Task } from '../../base/task.ts'
 import { deployerKindOf } from '../files/deployers.ts'
 import { withoutConfiguredTargets } from '../snapshot/snapshot.ts'
-import type { ChosenCluster } from '../target-selection/chosen-cluster.ts'
+import type { JoinedTargets } from '../target-selection/joined-targets.ts'
 import { createReadTest } from '../target-selection/relevance.ts'
 import { appliedObjects, isEnabled, isEntryPoint, type Target } from '../targets/target.ts'
 import type { QueryContext } from './context.ts'
@@ -13,7 +13,7 @@ import type { QueryContext } from './context.ts'
 /** Returns a target for each disabled application that has an object which the query reads in a Flux or Argo CD cluster. */
 export function* findDisabledApplications<T>(
   { snapshot, query: snapshotQuery }: QueryContext<T>,
-  { targets, parts }: ChosenCluster,
+  { targets, parts }: JoinedTargets,
 ): Task<Target[]> {
   const entryPoints = targets.filter(isEntryPoint)
   if (entryPoints.length === 0) return []

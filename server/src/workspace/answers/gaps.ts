@@ -10,9 +10,9 @@ import { destinationOf, type Gap, isGapNamed, listUnknownValues, mayAddObjects }
 import { isWorkload } from '../../cluster/pod-places.ts'
 import { hasUnknownChanges, type KubernetesObject } from '../../objects/object.ts'
 import { describeUnlisted, listUnlistedKinds } from '../files/unlisted.ts'
-import type { ChosenCluster } from '../target-selection/chosen-cluster.ts'
 import type { TargetSelection } from '../target-selection/clusters.ts'
 import { listPolicyKinds, READS } from '../target-selection/contents.ts'
+import type { JoinedTargets } from '../target-selection/joined-targets.ts'
 import { definesParticipant } from '../target-selection/query.ts'
 import { findBuildErrors } from '../target-selection/relevance.ts'
 import { findMissing } from '../target-selection/rendered-charts.ts'
@@ -22,12 +22,12 @@ import { findOriginObjects } from './origins.ts'
 import { findRelevantGaps, mayAffectParticipants, type QueryWithOutcome } from './relevant-gaps.ts'
 import type { ClusterQuery, Condition, Row } from './rows.ts'
 
-const listChangedObjects = memoizeByObject(({ sources }: ChosenCluster) =>
+const listChangedObjects = memoizeByObject(({ sources }: JoinedTargets) =>
   [...sources.keys()].filter(object => object.changedBy !== undefined),
 )
 
 /** Finds the objects that the query reads, and that have changes which the build could not compute (`changedBy`). */
-function findUncertainObjects(cluster: ChosenCluster, query: QueryWithOutcome): KubernetesObject[] {
+function findUncertainObjects(cluster: JoinedTargets, query: QueryWithOutcome): KubernetesObject[] {
   const changedObjects = listChangedObjects(cluster)
   if (changedObjects.length === 0) return []
   const { kinds = [], isReadIfNamed } = READS[query.analyzer] ?? {}
@@ -38,7 +38,7 @@ function findUncertainObjects(cluster: ChosenCluster, query: QueryWithOutcome): 
 }
 
 /** Returns a predicate for the objects that a query may refer to: by their name, or as the pods of a Service. */
-function createParticipantTest(cluster: ChosenCluster, { participants }: QueryWithOutcome) {
+function createParticipantTest(cluster: JoinedTargets, { participants }: QueryWithOutcome) {
   const serviceNamespaces = participants
     .flatMap(({ type, name }) => (type === 'pods' ? findServicesWithUnknownPods(name, cluster) : []))
     .map(service => readObjectName(service).namespace)
@@ -51,7 +51,7 @@ function createParticipantTest(cluster: ChosenCluster, { participants }: QueryWi
 }
 
 /** A Service's pods can have any name. If a workload has the Service's name, it is assumed to provide the pods. */
-function findServicesWithUnknownPods(name: string | undefined, { sources }: ChosenCluster): KubernetesObject[] {
+function findServicesWithUnknownPods(name: string | undefined, { sources }: JoinedTargets): KubernetesObject[] {
   const objects = [...sources.keys()].filter(object => readObjectName(object).name === name)
   return objects.some(isWorkload) ? [] : objects.filter(({ kind }) => kind === 'Service')
 }
@@ -116,7 +116,7 @@ export function findAssumedGaps<T>({ cluster, value }: Row<T>, query: GapQuery<T
  * Marks a gap's condition if the files still give a verdict. They do not after a limit, or for an account that only the
  * gap can define: a chart usually binds its own accounts, so "no binding grants it" would mostly be wrong.
  */
-function withLeaning(condition: Condition, { targets }: ChosenCluster, { participants }: QueryWithOutcome): Condition {
+function withLeaning(condition: Condition, { targets }: JoinedTargets, { participants }: QueryWithOutcome): Condition {
   if (condition.holdsIf !== undefined || condition.gaps?.some(({ cause }) => cause.type === 'limit')) return condition
   // Every namespace has the account "default".
   const accounts = participants.filter(({ type, name }) => type === 'account' && name !== 'default')
@@ -127,7 +127,7 @@ function withLeaning(condition: Condition, { targets }: ChosenCluster, { partici
 /** Rule 6: an account or pod that the row lacks can be in a target that failed to build, and so can its policies. */
 function describeFailedTargets(
   failed: readonly Target[],
-  { targets }: ChosenCluster,
+  { targets }: JoinedTargets,
   query: QueryWithOutcome,
 ): Condition[] {
   if (failed.length === 0 || !findMissing(query.participants, targets).some(({ name }) => name !== undefined)) return []
@@ -142,7 +142,7 @@ function describeFailedTargets(
  */
 function withoutCoveredPolicies(
   uncertainObjects: readonly KubernetesObject[],
-  cluster: ChosenCluster,
+  cluster: JoinedTargets,
   analyzer: AnalyzerId,
   listDecidingObjects: () => readonly KubernetesObject[],
 ): readonly KubernetesObject[] {
@@ -165,7 +165,7 @@ function withoutCoveredPolicies(
  * condition.
  */
 function describeUnknowns(
-  { targets }: ChosenCluster,
+  { targets }: JoinedTargets,
   uncertainObjects: readonly KubernetesObject[],
   query: QueryWithOutcome,
 ): Condition[] {

@@ -3,16 +3,16 @@
 import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { isSameObject, type KubernetesObject } from '../../objects/object.ts'
-import type { ChosenCluster } from '../target-selection/chosen-cluster.ts'
+import type { JoinedTargets } from '../target-selection/joined-targets.ts'
 import { readObjectName } from '../targets/resource.ts'
 
-const objectsByDocument = memoizeByObject(({ sources }: ChosenCluster) => groupBy(sources.keys(), ({ outer }) => outer))
+const objectsByDocument = memoizeByObject(({ sources }: JoinedTargets) => groupBy(sources.keys(), ({ outer }) => outer))
 
 /**
  * Maps evaluated objects, which can be copies with a namespace filled in, back to the cluster's original objects. Names
  * are compared because overlays can build several objects from one document.
  */
-export const findOriginObjects = (objects: readonly KubernetesObject[], cluster: ChosenCluster): KubernetesObject[] =>
+export const findOriginObjects = (objects: readonly KubernetesObject[], cluster: JoinedTargets): KubernetesObject[] =>
   objects.flatMap(object =>
     (objectsByDocument(cluster).get(object.outer) ?? []).filter(clusterObject => {
       const [evaluatedName, originalName] = [readObjectName(object), readObjectName(clusterObject)]
@@ -25,5 +25,5 @@ export const findOriginObjects = (objects: readonly KubernetesObject[], cluster:
   )
 
 /** Returns the paths of the targets or optional parts that contain these objects. */
-export const findSourcePaths = (objects: readonly KubernetesObject[], cluster: ChosenCluster): string[] =>
+export const findSourcePaths = (objects: readonly KubernetesObject[], cluster: JoinedTargets): string[] =>
   findOriginObjects(objects, cluster).flatMap(origin => cluster.sources.get(origin) ?? [])

@@ -9,10 +9,10 @@ import { dependsOnTargetNamespace, FILES_NAMESPACE } from '../../objects/applied
 import type { KubernetesObject } from '../../objects/object.ts'
 import { isChart } from '../charts/chart-target.ts'
 import { resolvePath } from '../files/paths.ts'
-import { findStoredCluster } from '../files/source-file.ts'
+import { findLiveClusterInfo } from '../files/source-file.ts'
 import { readDeclaredParticipants } from '../snapshot/declared-participants.ts'
 import type { Snapshot } from '../snapshot/snapshot.ts'
-import type { ChosenCluster } from '../target-selection/chosen-cluster.ts'
+import type { JoinedTargets } from '../target-selection/joined-targets.ts'
 import { findMatches, targetsContaining } from '../target-selection/participants.ts'
 import { createRepetitionTest } from '../targets/conflicts.ts'
 import { collectAssumptions, type Target } from '../targets/target.ts'
@@ -20,7 +20,7 @@ import { findOriginObjects, findSourcePaths } from './origins.ts'
 
 /** An evaluated cluster, with the objects that decided its answer. */
 interface ClusterUse {
-  cluster: ChosenCluster
+  cluster: JoinedTargets
   deciding: readonly KubernetesObject[]
   /** The namespaces that were tried for objects without a namespace. Empty if the user specified the namespace. */
   namespaces: readonly string[]
@@ -50,7 +50,7 @@ export function* describeTargets(
   ]
   // If the objects were read from a running cluster, name its kubectl context.
   const { context } =
-    (concernedTargets.every(({ source }) => source === 'output') && snapshot.memo(findStoredCluster)) || {}
+    (concernedTargets.every(({ source }) => source === 'output') && snapshot.memo(findLiveClusterInfo)) || {}
   const setValues = [...new Set(concernedTargets.filter(isChart).flatMap(({ set }) => set))]
   return {
     ...(setValues.length > 0 && { setValues }),
@@ -60,7 +60,7 @@ export function* describeTargets(
   }
 }
 
-const hasRepeatedObject = ({ targets }: ChosenCluster): boolean =>
+const hasRepeatedObject = ({ targets }: JoinedTargets): boolean =>
   targets.length > 1 && targets.some(createRepetitionTest(targets))
 
 /**

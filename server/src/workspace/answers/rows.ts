@@ -10,7 +10,7 @@ import { isChart } from '../charts/chart-target.ts'
 import { resolvePath } from '../files/paths.ts'
 import type { Cluster } from '../snapshot/cluster.ts'
 import type { Snapshot } from '../snapshot/snapshot.ts'
-import type { ChosenCluster } from '../target-selection/chosen-cluster.ts'
+import type { JoinedTargets } from '../target-selection/joined-targets.ts'
 import type { Target } from '../targets/target.ts'
 
 /** A fact that an answer depends on, but that the files do not determine. */
@@ -43,7 +43,7 @@ export interface ClusterQuery<T> {
 export interface Row<T> {
   /** "overlays/prod", "overlays/prod with policies" */
   name: string
-  cluster: ChosenCluster
+  cluster: JoinedTargets
   value: T
   /** Empty if the value is definite. */
   conditions: readonly Condition[]
@@ -72,7 +72,7 @@ export function describeRowCondition({ name }: Row<unknown>): Condition {
 }
 
 /** Names each cluster after its targets: "overlays/prod with policies". Two releases of a chart are told apart. */
-export function nameClusters(clusters: readonly ChosenCluster[], { nameOf }: Snapshot): string[] {
+export function nameClusters(clusters: readonly JoinedTargets[], { nameOf }: Snapshot): string[] {
   const releases = [...new Set(clusters.flatMap(({ targets }) => targets.filter(isChart)))]
   const hasOtherRelease = (target: Target) =>
     releases.some(release => release !== target && release.path === target.path)

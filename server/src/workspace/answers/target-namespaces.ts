@@ -6,7 +6,7 @@ import { dependsOnTargetNamespace, FILES_NAMESPACE } from '../../objects/applied
 import { ANY_NAMESPACE, OTHER } from '../../request/model/normalize.ts'
 import { isChart } from '../charts/chart-target.ts'
 import type { Cluster } from '../snapshot/cluster.ts'
-import type { ChosenCluster } from '../target-selection/chosen-cluster.ts'
+import type { JoinedTargets } from '../target-selection/joined-targets.ts'
 import { findMatches, listParticipants } from '../target-selection/participants.ts'
 import { readObjectName } from '../targets/resource.ts'
 
@@ -15,7 +15,7 @@ import { readObjectName } from '../targets/resource.ts'
  * query about shop/web implies "shop" if the files define web without a namespace.
  */
 export function findTargetNamespaces(
-  chosenCluster: ChosenCluster,
+  chosenCluster: JoinedTargets,
   participants: readonly Participant[],
   queryNamespaces: readonly string[],
 ): string[] {
@@ -47,7 +47,7 @@ export function findTargetNamespaces(
 }
 
 /** Returns a participant's namespace if only the query gives it, or for pods, if only the files give it. */
-function findImpliedNamespace(participant: Participant, { targets }: ChosenCluster): string | undefined {
+function findImpliedNamespace(participant: Participant, { targets }: JoinedTargets): string | undefined {
   const definitions = targets.flatMap(target => findMatches(participant, target))
   const written = new Set(definitions.map(({ namespace }) => namespace))
   if (participant.namespace) return written.has('') ? participant.namespace : undefined

@@ -4,7 +4,7 @@
  */
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { keepTakenBranches } from '../../objects/taken-part.ts'
+import { keepTakenBranches } from '../../objects/template-branches.ts'
 import type { YamlDocument } from '../../yaml/document.ts'
 import { type Branch, createBranchFinder } from '../../yaml/template/branches.ts'
 import type { SourceFile } from '../files/source-file.ts'

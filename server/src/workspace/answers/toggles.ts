@@ -13,14 +13,14 @@ import { type ChartTarget, isChart } from '../charts/chart-target.ts'
 import { canPrintKind } from '../charts/template-kinds.ts'
 import { resolvePath } from '../files/paths.ts'
 import type { Snapshot } from '../snapshot/snapshot.ts'
-import { type ChosenCluster, joinTargets } from '../target-selection/chosen-cluster.ts'
+import { type JoinedTargets, joinTargets } from '../target-selection/joined-targets.ts'
 import { isEnabled, standsAlone, type Target } from '../targets/target.ts'
 
 /** A variant of a cluster in which a disabled file, template or rule is enabled. */
 export interface Toggle {
   /** "networkPolicy.enabled=true", "base/network-policy.yaml" */
   title: string
-  cluster: ChosenCluster
+  cluster: JoinedTargets
   /** The values to set. Only present for a chart. */
   values?: ValuesToggle
 }
@@ -40,7 +40,7 @@ interface Toggles {
  */
 export function* findDisabledParts(
   snapshot: Snapshot,
-  { targets: clusterTargets, parts: enabledPaths }: ChosenCluster,
+  { targets: clusterTargets, parts: enabledPaths }: JoinedTargets,
   kinds: readonly string[],
   isRelevant: (chart: Target) => boolean = () => true,
 ): Task<Toggles> {
@@ -108,7 +108,7 @@ const hasNewGap = (toggled: Target, { gaps }: Target): boolean =>
  */
 export function* findDisabledRules(
   snapshot: Snapshot,
-  { targets, parts }: ChosenCluster,
+  { targets, parts }: JoinedTargets,
   policies: readonly KubernetesObject[],
 ): Task<Toggle[]> {
   const paths = new Set(policies.map(({ uri }) => resolvePath(uri)))

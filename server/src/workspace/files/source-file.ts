@@ -14,7 +14,7 @@ import { mayBeManifest } from './manifests.ts'
 import { resolvePath } from './paths.ts'
 
 /** Metadata about a live cluster. Apart from its gaps, the object list is complete for the kinds that were read. */
-export interface StoredCluster {
+export interface LiveClusterInfo {
   /** The name of kubectl's context, and its namespace if it has one. */
   context: string
   namespace?: string | undefined
@@ -34,7 +34,7 @@ export interface SourceFile {
   /** The path without URI encoding, as kustomizations reference it. */
   path: string
   /** Set if this virtual file contains the objects of a live cluster. `outputOf` is then also set. */
-  cluster?: StoredCluster | undefined
+  cluster?: LiveClusterInfo | undefined
   /**
    * Set if this virtual file is the output of kubectl or Helm. Describes its target, and the default namespace of its
    * objects.
@@ -61,8 +61,11 @@ export interface SourceFile {
   objects(): readonly KubernetesObject[]
 }
 
-export const findStoredCluster = ({ files }: { files: ReadonlyMap<string, SourceFile> }): StoredCluster | undefined =>
-  [...files.values()].find(({ cluster }) => cluster)?.cluster
+export const findLiveClusterInfo = ({
+  files,
+}: {
+  files: ReadonlyMap<string, SourceFile>
+}): LiveClusterInfo | undefined => [...files.values()].find(({ cluster }) => cluster)?.cluster
 
 /** Creates a file that is parsed lazily. Object ranges are relative to the start of the file. */
 export function fileOfText(

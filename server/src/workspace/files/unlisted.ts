@@ -2,7 +2,7 @@
 
 import { listAnd, listOr } from '../../base/wording.ts'
 import { formatSearchScope, type Gap, type UnlistedKind } from '../../cluster/gap.ts'
-import type { StoredCluster } from './source-file.ts'
+import type { LiveClusterInfo } from './source-file.ts'
 
 /**
  * Creates the gap for these kinds. If `outside` is set, the objects in that namespace are known and not part of the
@@ -29,5 +29,5 @@ export function describeUnlisted(unlistedKinds: readonly UnlistedKind[]) {
 }
 
 /** Describes where objects of this kind were searched for: in the live cluster, or else in the files. */
-export const describeSearchedPlace = (kind: string, cluster: StoredCluster | undefined): string =>
+export const describeSearchedPlace = (kind: string, cluster: LiveClusterInfo | undefined): string =>
   formatSearchScope({ gaps: cluster?.gaps ?? [], isFromLiveCluster: cluster !== undefined }, [kind])

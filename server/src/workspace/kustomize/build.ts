@@ -18,7 +18,7 @@ import { nodeAt } from '../../yaml/locate.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
 import { formatFolderTitle } from '../files/paths.ts'
 import { listGeneratorFiles } from '../project/generator-inputs.ts'
-import { type Kustomization, PATCHES } from '../project/kustomization.ts'
+import { type Kustomization, TRANSFORMER_FIELDS } from '../project/kustomization.ts'
 import type { Project } from '../project/project.ts'
 import { fieldInputs } from '../targets/gap-inputs.ts'
 import {
@@ -76,7 +76,15 @@ const createMissingGap = (path: string): Gap => createGapForSource(formatFolderT
 
 /** Lists the settings and patches that a kustomization applies to a gap's unknown objects, for a diff to compare. */
 function inputsOfChanges(kustomization: Kustomization, { fileAt }: Project): GapInput[] {
-  const fields = ['namespace', 'namePrefix', 'nameSuffix', 'labels', 'commonLabels', 'components', ...PATCHES]
+  const fields = [
+    'namespace',
+    'namePrefix',
+    'nameSuffix',
+    'labels',
+    'commonLabels',
+    'components',
+    ...TRANSFORMER_FIELDS,
+  ]
   return [
     ...fieldInputs(kustomization.object, [], fields),
     ...(kustomization.edit ? fieldInputs(kustomization.edit.object, kustomization.edit.patches.path, ['patches']) : []),

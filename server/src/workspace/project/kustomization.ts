@@ -96,7 +96,7 @@ export function toKustomization(object: KubernetesObject): Kustomization {
     resources: listPaths(['resources', 'bases']),
     components: listPaths(['components']),
     commented: commentedOutPaths.map(path => resolvePath(uri, `../${path}`)),
-    patches: listPaths(PATCHES),
+    patches: listPaths(TRANSFORMER_FIELDS),
     remote: listRemoteGaps(field, rawFields.generators, object),
     isComponent: rawFields.kind === 'Component',
     object,
@@ -158,7 +158,7 @@ const toRemoteResources = (url: string): RemoteResources | undefined =>
 const REMOTE = /:|^github\.com\/|\?ref=/
 
 /** Fields that change parts of objects. */
-export const PATCHES = [
+export const TRANSFORMER_FIELDS = [
   'patches',
   'patchesStrategicMerge',
   'patchesJson6902',
@@ -169,7 +169,7 @@ export const PATCHES = [
 
 /**
  * Reads "labels" and "commonLabels", in the order in which kustomize adds them. Labels that also go into selectors come
- * with `sparingSelectors`: the edits to kustomization.yaml with which a fix keeps them out of selectors.
+ * with `selectorOptOutEdits`: the edits to kustomization.yaml with which a fix keeps them out of selectors.
  */
 function readLabels(rawFields: Record<string, unknown>, object: KubernetesObject): AddedLabels[] {
   const keyOf = (field: string) =>
@@ -179,11 +179,11 @@ function readLabels(rawFields: Record<string, unknown>, object: KubernetesObject
     const { pairs, includeSelectors, includeTemplates } = asRecord(item)
     if (includeSelectors !== true)
       return { to: includeTemplates === true ? 'templates' : 'objects', added: toPairs(pairs) }
-    const sparingSelectors = [{ op: 'remove' as const, path: [listKey, index, 'includeSelectors'] }]
+    const selectorOptOutEdits = [{ op: 'remove' as const, path: [listKey, index, 'includeSelectors'] }]
     return {
       to: 'selectors',
       added: toPairs(pairs),
-      source: { object, path: [listKey, index, 'pairs'], sparingSelectors },
+      source: { object, path: [listKey, index, 'pairs'], selectorOptOutEdits },
     }
   })
   const commonPairs = toPairs(rawFields[commonKey])
@@ -192,11 +192,11 @@ function readLabels(rawFields: Record<string, unknown>, object: KubernetesObject
     listKey in rawFields
       ? { op: 'append', path: [listKey], value: item }
       : { op: 'insert', path: [], key: listKey, value: [item] }
-  const sparingSelectors: Change[] = [{ op: 'remove', path: [commonKey] }, addition]
+  const selectorOptOutEdits: Change[] = [{ op: 'remove', path: [commonKey] }, addition]
   const commonLabelSet: AddedLabels = {
     to: 'selectors',
     added: commonPairs,
-    source: { object, path: [commonKey], sparingSelectors },
+    source: { object, path: [commonKey], selectorOptOutEdits },
   }
   return [...labelSets, commonLabelSet].filter(labels => labels.added.length > 0)
 }

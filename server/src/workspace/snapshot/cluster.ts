@@ -7,11 +7,11 @@ import { INPUT_LIMITS } from '../../base/limits.ts'
 import { createMemo, memoize, memoizeByObject, memoizeLast, once } from '../../base/memoize.ts'
 import type { Reuse } from '../../base/reuse.ts'
 import {
-  buildManifestCluster,
+  buildManifestIndex,
   type ClusterPart,
   clusterPartOfObjects,
   EMPTY_PART,
-  type ManifestCluster,
+  type ManifestIndex,
 } from '../../cluster/cluster.ts'
 import type { Gap } from '../../cluster/gap.ts'
 import { applyToNamespace, dependsOnTargetNamespace } from '../../objects/applied-to.ts'
@@ -23,7 +23,7 @@ export interface Cluster {
   /** The objects that an analyzer supports. */
   policies: readonly SupportedObject[]
   /** The objects that policies refer to: workloads, Namespaces, Services and others. */
-  manifests: ManifestCluster
+  manifests: ManifestIndex
   /** A fallback location for an answer, if the cluster has no policy of the queried kind. */
   fallbackPolicy: KubernetesObject | undefined
   /** The policies of one analyzer, with the manifests. */
@@ -40,7 +40,7 @@ export interface Cluster {
  */
 export function createCluster(
   policies: readonly SupportedObject[],
-  manifests: ManifestCluster,
+  manifests: ManifestIndex,
   fallbackPolicy = policies.find(({ analyzer }) => analyzer.storage)?.object,
 ): Cluster {
   const size = policies.length + manifests.workloads.length + manifests.services.length + 1
@@ -76,7 +76,7 @@ export function createCluster(
 const createNamespacedObjectCache = (object: KubernetesObject): ((namespace: string) => KubernetesObject) =>
   dependsOnTargetNamespace(object) ? memoizeLast(name => applyToNamespace(object, name)) : () => object
 
-const createNamespacedManifestCache = (manifests: ManifestCluster) => memoizeLast(manifests.appliedTo)
+const createNamespacedManifestCache = (manifests: ManifestIndex) => memoizeLast(manifests.appliedTo)
 
 /** Returns the same copy of an object that `Cluster.appliedTo` uses. */
 export const placeInNamespace = (object: KubernetesObject, namespace: string | undefined): KubernetesObject =>
@@ -125,7 +125,7 @@ export function createClusterReader(settings: DetectionSettings): ClusterReader 
       const policies = objects.map(policyOf).filter(policy => policy !== undefined)
       const parts = objects.map(getClusterPart).filter(part => part !== EMPTY_PART)
       const manifests = reuse(`manifests ${key}`, [...parts, ...gaps], () =>
-        buildManifestCluster(gaps.length > 0 ? [...parts, { ...EMPTY_PART, gaps }] : parts),
+        buildManifestIndex(gaps.length > 0 ? [...parts, { ...EMPTY_PART, gaps }] : parts),
       )
       return reuse(`cluster ${key}`, [manifests, ...policies], () => createCluster(policies, manifests))
     },

@@ -20,7 +20,7 @@ import type { Snapshot } from '../snapshot/snapshot.ts'
 import { type TargetGroup, without } from '../targets/group.ts'
 import { isEnabled, isEntryPoint, type Target } from '../targets/target.ts'
 import { chooseTargets, findOperatorBundles } from './choose.ts'
-import { type ChosenCluster, joinTargets } from './chosen-cluster.ts'
+import { type JoinedTargets, joinTargets } from './joined-targets.ts'
 import { listTargetsFor } from './list.ts'
 import { createOrder } from './order.ts'
 import {
@@ -39,9 +39,9 @@ import { findApplicableTestData, findNeedlessTestData } from './test-data.ts'
 
 export interface TargetSelection {
   /** The rows of the answer, most likely first. Never empty. */
-  clusters: readonly ChosenCluster[]
+  clusters: readonly JoinedTargets[]
   /** The first clusters, which no strong preference tells apart. A pasted error, or an edit, is about one of these. */
-  likeliest: readonly ChosenCluster[]
+  likeliest: readonly JoinedTargets[]
   /** The targets that are in no cluster, although the query reads them. */
   notIncluded: readonly Target[]
   /** The targets that are in no cluster, and failed to build a part that can have the query's policies. */
@@ -138,7 +138,7 @@ function keepMostComplete(groups: readonly TargetGroup[], chosen: readonly Targe
 }
 
 /** Builds the cluster for a group, with the optional parts that were enabled for the query. */
-const joinGroup = (snapshot: Snapshot, group: TargetGroup): ChosenCluster =>
+const joinGroup = (snapshot: Snapshot, group: TargetGroup): JoinedTargets =>
   joinTargets(
     snapshot,
     group,

@@ -1,6 +1,6 @@
 import type { Mount } from '../../../api/request.ts'
 import { groupBy } from '../../../base/group-by.ts'
-import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { readPodStorage } from '../../../cluster/read-pod-storage.ts'
 import { NEWEST } from '../../../kubernetes/version.ts'
 import { formatNamespacedName } from '../../../objects/applied-to.ts'
@@ -10,7 +10,7 @@ import { resolveMount } from '../evaluate/resolve.ts'
 import { readDriverName } from '../model/driver-of.ts'
 
 /** Lists all CSI mounts in the files. A volume's driver does not depend on the Kubernetes version. */
-const findDriverMounts = (cluster: ManifestCluster) =>
+const findDriverMounts = (cluster: ManifestIndex) =>
   cluster.workloads.flatMap(workload =>
     readPodStorage(workload).volumes.flatMap(({ source, name }) => {
       if (source === 'other') return []

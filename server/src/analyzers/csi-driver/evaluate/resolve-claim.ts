@@ -1,4 +1,4 @@
-import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { type ClaimedVolume, claimNameOfVolume, findClassOfClaim } from '../../../cluster/pod-claims.ts'
 import type { ClaimSpec, PersistentVolume, Storage, StorageClass } from '../../../cluster/storage.ts'
 import { findNearestWord } from '../../../kubernetes/nearest.ts'
@@ -16,7 +16,7 @@ export function resolveClaimedVolume(
   volume: ClaimedVolume,
   pod: { namespace: string; name: string },
   at: PlacedAt,
-  cluster: ManifestCluster,
+  cluster: ManifestIndex,
 ): VolumeFacts | Unresolved {
   const { storage } = cluster
   const name = claimNameOfVolume(volume, pod.name)
@@ -99,7 +99,7 @@ const toMountKey = ({ csi, accessModes, mountOptions }: PersistentVolume): strin
   csi ? JSON.stringify([csi.driver, csi.fsType, csi.secret, [...csi.attributes], accessModes, mountOptions]) : ''
 
 /** The external-provisioner sets its default fsType on a file system volume whose class has none. */
-function withDefaultFsType(volume: VolumeFacts, cluster: ManifestCluster): VolumeFacts {
+function withDefaultFsType(volume: VolumeFacts, cluster: ManifestIndex): VolumeFacts {
   const fsType = volume.fsType === '' && !volume.isBlock ? findDefaultFsType(volume.driver, cluster) : undefined
   return fsType === undefined ? volume : { ...volume, fsType, hasProvisionerFsType: true }
 }

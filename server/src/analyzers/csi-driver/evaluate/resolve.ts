@@ -1,5 +1,5 @@
 import type { Mount } from '../../../api/request.ts'
-import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { findWorkloadOfPod } from '../../../cluster/find-workload.ts'
 import type { PodStorage, PodVolume } from '../../../cluster/pod-storage.ts'
 import { readPodStorage } from '../../../cluster/read-pod-storage.ts'
@@ -50,11 +50,11 @@ function podOf({ kind, name, object }: Workload): string {
   return `${name}-${ordinals?.integer('start') ?? 0}`
 }
 
-function formatMissingPod(namespace: string, name: string, cluster: ManifestCluster, source: string): string {
+function formatMissingPod(namespace: string, name: string, cluster: ManifestIndex, source: string): string {
   const requestedPod = `${namespace}/${name}`
   const names = cluster.workloads.map(podTitle)
-  const namesake = cluster.workloads.find(workload => workload.name === name)
-  const similarPod = findNearestWord(requestedPod, names) ?? (namesake && podTitle(namesake))
+  const sameNameWorkload = cluster.workloads.find(workload => workload.name === name)
+  const similarPod = findNearestWord(requestedPod, names) ?? (sameNameWorkload && podTitle(sameNameWorkload))
   if (similarPod !== undefined)
     return `There is no pod ${quoteIfNeeded(requestedPod)} in ${source}. Did you mean ${quoteIfNeeded(similarPod)}?`
   const podsWithVolumes = cluster.workloads
@@ -102,7 +102,7 @@ function volumeFacts(
   volume: PodVolume,
   storage: PodStorage,
   { pod }: Mount,
-  cluster: ManifestCluster,
+  cluster: ManifestIndex,
 ): VolumeFacts | Unresolved {
   const at: PlacedAt = { object: storage.workload.object, place: atEntry(volume.path) }
   if (volume.source === 'csi') return inlineFacts(volume, at)

@@ -1,7 +1,7 @@
 /** Explains a pasted attach or mount error. It really happened, so the answer has no tick, whatever the files say. */
 
 import type { Mount } from '../../../api/request.ts'
-import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import type { ExplanationDraft, Reason, StepDraft } from '../../contract/explanation.ts'
 import { mayAttach } from '../evaluate/cluster/plugins.ts'
 
@@ -18,7 +18,7 @@ const STEPS: Readonly<Record<FailedStep, { label: string; failure: string }>> = 
  * Reduces an answer to the step that failed, and what the files say about that step. An answer that already names a
  * cause is kept.
  */
-export function withFailedStep(answer: ExplanationDraft, step: FailedStep, cluster: ManifestCluster): ExplanationDraft {
+export function withFailedStep(answer: ExplanationDraft, step: FailedStep, cluster: ManifestIndex): ExplanationDraft {
   if (answer.kind !== 'csi-driver' || answer.outcome.published === false) return answer
   const { label, failure } = STEPS[step]
   const { attach } = answer.outcome
@@ -40,7 +40,7 @@ export function withFailedStep(answer: ExplanationDraft, step: FailedStep, clust
   return { ...answer, reason, trace, outcome: { ...answer.outcome, published: false, dependsOn: [] } }
 }
 
-function describeAttaching(isAttached: boolean, { workloads }: ManifestCluster): string {
+function describeAttaching(isAttached: boolean, { workloads }: ManifestIndex): string {
   if (!isAttached) return "the cluster's CSIDriver must differ, because this one does not attach it"
   return workloads.some(mayAttach)
     ? "attachRequired is true, and the external-attacher's log has the cause"

@@ -2,7 +2,7 @@
 
 import { distinctBy } from '../../../base/distinct-by.ts'
 import { listAnd, listFirstNames } from '../../../base/wording.ts'
-import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { formatNamespacedName } from '../../../objects/applied-to.ts'
 import type { Labels } from '../../../objects/selectors.ts'
 import { INTERNET } from '../../../request/line/well-known-ends.ts'
@@ -27,7 +27,7 @@ interface LabelChoice {
 export function askForDecidingLabels(
   needed: NeededConnection,
   evaluator: Evaluator,
-  cluster: ManifestCluster,
+  cluster: ManifestIndex,
 ): string | undefined {
   const choices = SIDES.map(side => {
     const deniedPods = listDeniedPods(side, needed, evaluator)
@@ -38,7 +38,7 @@ export function askForDecidingLabels(
 }
 
 /** Checks whether guessed labels are those of a workload in the files, and have nothing to do with the pod's name. */
-const isOtherWorkload = (pod: PodEndpoint, cluster: ManifestCluster): boolean =>
+const isOtherWorkload = (pod: PodEndpoint, cluster: ManifestIndex): boolean =>
   !hasNameAsLabel(pod) &&
   cluster
     .workloadsIn(pod.namespace)

@@ -1,6 +1,6 @@
 /** Writes an end of a connection as a peer of a Cilium rule. */
 
-import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import type { Json } from '../../../yaml/change.ts'
 import { API_SERVER_ENTITY, isApiServer } from '../evaluate/api-server.ts'
 import type { Endpoint, PodEndpoint } from '../evaluate/endpoint.ts'
@@ -40,7 +40,7 @@ export const dialedDnsName = ({ side, peer }: DenyingSide): string | undefined =
 export function writeCiliumPeers(
   denyingSide: DenyingSide,
   homeNamespace: string | undefined,
-  cluster: ManifestCluster,
+  cluster: ManifestIndex,
 ): PeerList | undefined {
   const { side, peer } = denyingSide
   const listOf = (name: string, items: Json[]): PeerList => ({ key: ENDS[side].peer + name, items })
@@ -64,7 +64,7 @@ function entitiesOf(end: Endpoint): string[] {
 export function writeEndpointSelector(
   pod: PodEndpoint,
   homeNamespace: string | undefined,
-  cluster: ManifestCluster,
+  cluster: ManifestIndex,
 ): Json {
   const { labels, absentKeys } = withoutDroppedLabels(choosePodLabels(pod, cluster))
   if (pod.namespace === homeNamespace) return writePodSelector({ labels, absentKeys })

@@ -1,5 +1,5 @@
 /** How the neighboring rules write labels and ports, so that a new rule looks like them. */
-import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import type { LabelSelector, Labels } from '../../../objects/selectors.ts'
 import type { Json } from '../../../yaml/change.ts'
 import { isRuleForDns } from '../analysis/dns.ts'
@@ -56,7 +56,7 @@ const listPolicySelectors = ({ namespace }: PodEndpoint, { evaluator }: EditCont
 function chooseLabelsLike(
   selectors: readonly LabelSelector[],
   pod: PodEndpoint,
-  cluster: ManifestCluster,
+  cluster: ManifestIndex,
   requiredLabels: Labels = new Map(),
 ): PodChoice {
   const isSuitable = ({ matchLabels, matchExpressions, incomplete }: LabelSelector) =>

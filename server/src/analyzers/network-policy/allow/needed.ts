@@ -1,6 +1,6 @@
 /** Resolves the requests of `allow` to the ends and ports that the policies must allow. */
 import type { Connection, Request } from '../../../api/request.ts'
-import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { isDnsWorkload } from '../analysis/dns.ts'
 import { apiServerPorts, dialsApiService, isApiServer } from '../evaluate/api-server.ts'
 import {
@@ -40,7 +40,7 @@ export const formatNeededPort = ({ protocol, port }: NeededPort): string => `${p
  */
 export const listNeededConnections = (
   requests: readonly Request[],
-  cluster: ManifestCluster,
+  cluster: ManifestIndex,
   places: PolicyPlaces,
 ): NeededConnection[] =>
   requests.flatMap(request => {
@@ -56,7 +56,7 @@ export const listNeededConnections = (
     return { request, from, to, ports, isByName: namesServiceOrHost(connection, cluster) }
   })
 
-function namesServiceOrHost(connection: Connection, cluster: ManifestCluster): boolean {
+function namesServiceOrHost(connection: Connection, cluster: ManifestIndex): boolean {
   if ('ip' in connection.to) return false
   const { end, isService = false } = resolveDestination(connection, cluster)
   return end.type === 'pod' ? isService : end.hostName !== undefined
@@ -66,7 +66,7 @@ function namesServiceOrHost(connection: Connection, cluster: ManifestCluster): b
  * Returns the ports that the client connects to. A request without a port means all ports that the destination
  * declares.
  */
-function dialedPorts(connection: Connection, to: Endpoint, cluster: ManifestCluster): NeededPort[] {
+function dialedPorts(connection: Connection, to: Endpoint, cluster: ManifestIndex): NeededPort[] {
   const { protocol, port = 0 } = connection
   if (port === 53 && to.type === 'pod' && isDnsWorkload(to)) return DNS_PORTS
   const requestedPort = { protocol: protocol ?? 'TCP', port }

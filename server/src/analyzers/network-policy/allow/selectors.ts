@@ -1,6 +1,6 @@
 /** Builds selectors that match one end of a connection, and as few other pods as the labels permit. */
 
-import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { isControllerLabel } from '../../../cluster/pod-labels.ts'
 import type { Workload } from '../../../cluster/workload.ts'
 import { formatIp, type IpAddress } from '../../../kubernetes/ip.ts'
@@ -54,7 +54,7 @@ export interface PodChoice {
  * Chooses the narrowest selector for a pod. Starts with its stable labels and `required`, then adds one condition to
  * exclude each other workload that still matches.
  */
-export function choosePodLabels(pod: PodEndpoint, cluster: ManifestCluster, required: Labels = new Map()): PodChoice {
+export function choosePodLabels(pod: PodEndpoint, cluster: ManifestIndex, required: Labels = new Map()): PodChoice {
   const labels = new Map([...stableLabels(pod), ...required])
   const absentKeys: string[] = []
   const isSelected = (workload: Workload) =>

@@ -1,6 +1,6 @@
 /** Decides which policy gets the rule for one side (egress or ingress) of a connection. */
 
-import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { destinationOf } from '../../../cluster/gap.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { type Labels, selectsAll, selectsLabels } from '../../../objects/selectors.ts'
@@ -80,7 +80,7 @@ const isCiliumPolicy = ({ object }: IndexedPolicy): boolean => policyApiOf(objec
  * Whether a policy that selects the pod is for no other workload. A pod without known labels represents its whole
  * namespace, so any policy of that namespace counts, except a default deny.
  */
-function isDedicated(indexed: IndexedPolicy, pod: PodEndpoint, cluster: ManifestCluster): boolean {
+function isDedicated(indexed: IndexedPolicy, pod: PodEndpoint, cluster: ManifestIndex): boolean {
   const { podSelector, extension } = indexed.policy
   const isClusterWide = indexed.namespace === CLUSTER_WIDE
   if (lacksLabels(pod)) return !isClusterWide && allPolicyRules(indexed.policy).length > 0
@@ -148,7 +148,7 @@ const labelsOfIsolatedPods = (isolatingPolicies: readonly IndexedPolicy[]): Labe
 function listPlacementAnchors(
   pod: PodEndpoint,
   policies: readonly IndexedPolicy[],
-  cluster: ManifestCluster,
+  cluster: ManifestIndex,
 ): KubernetesObject[] {
   const namespaced = policies.filter(({ namespace }) => namespace !== CLUSTER_WIDE).map(({ object }) => object)
   const clusterWide = policies.filter(({ namespace }) => namespace === CLUSTER_WIDE).map(({ object }) => object)
@@ -157,14 +157,16 @@ function listPlacementAnchors(
 }
 
 /** The workload of the pod, or else the only object that can install it, such as a HelmRelease. */
-function originOf({ workload, namespace }: PodEndpoint, { gaps }: ManifestCluster): KubernetesObject | undefined {
+function originOf({ workload, namespace }: PodEndpoint, { gaps }: ManifestIndex): KubernetesObject | undefined {
   if (workload) return workload.object
   const installers = new Set(gaps.filter(gap => destinationOf(gap) === namespace).map(({ object }) => object))
   return installers.size === 1 ? [...installers][0] : undefined
 }
 
 function nameNewPolicy({ side, selectedEnd, peer }: DenyingSide, { evaluator }: EditContext): string {
-  const takenNames = new Set(evaluator.index.around(selectedEnd.namespace).map(({ policy }) => policy.metadata.name))
+  const takenNames = new Set(
+    evaluator.index.applicableIn(selectedEnd.namespace).map(({ policy }) => policy.metadata.name),
+  )
   return pickUnusedName([shortName(selectedEnd), ENDS[side].peer, shortName(peer)], name => takenNames.has(name))
 }
 

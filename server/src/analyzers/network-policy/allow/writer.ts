@@ -1,5 +1,5 @@
 /** The interface and helper functions shared by the NetworkPolicy writer and the Cilium writer. */
-import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import type { Change, Json } from '../../../yaml/change.ts'
 import type { Evaluator } from '../evaluate/evaluator.ts'
 import { matchPeers } from '../evaluate/peer.ts'
@@ -12,7 +12,7 @@ import type { DenyingSide } from './sides.ts'
 
 export interface EditContext {
   evaluator: Evaluator
-  cluster: ManifestCluster
+  cluster: ManifestIndex
 }
 
 /** Writes the rule for one side of a connection in one API. Each list of changes is an alternative. */

@@ -1,4 +1,4 @@
-import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import type { Caller, Route, Workload } from '../../../cluster/workload.ts'
 import { NAMESPACE_NAME_LABEL } from '../../../kubernetes/names.ts'
 import { type LabelSelector, selectsAll } from '../../../objects/selectors.ts'
@@ -102,11 +102,11 @@ const OPENSHIFT_LABELS = [
 ]
 
 /** The namespaces of the Prometheus objects, where the operator starts their pods. */
-export const prometheusNamespaces = ({ routes }: ManifestCluster): ReadonlySet<string> =>
+export const prometheusNamespaces = ({ routes }: ManifestIndex): ReadonlySet<string> =>
   new Set(routes.filter(({ kind }) => kind.startsWith('Prometheus')).map(({ namespace }) => namespace))
 
 /** Whether the files place the caller in this namespace. Files without a namespace may be applied to that of Prometheus. */
-export function isCallerInNamespace({ caller, gateways }: Route, namespace: string, cluster: ManifestCluster): boolean {
+export function isCallerInNamespace({ caller, gateways }: Route, namespace: string, cluster: ManifestIndex): boolean {
   if (caller === 'apiServer') return false
   if (caller !== 'prometheus') return gateways?.includes(namespace) ?? false
   return namespace === 'default' || cluster.memo(prometheusNamespaces).has(namespace)

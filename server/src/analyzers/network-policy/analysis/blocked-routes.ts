@@ -6,7 +6,7 @@ import type { AreTogether } from '../../contract/context.ts'
 import type { IndexedPolicy } from '../evaluate/policies.ts'
 import { admitsCaller, isCallerInNamespace } from './admits-caller.ts'
 import {
-  type ClusterContext,
+  type EvaluationContext,
   isWrittenForWorkload,
   listAcceptingRules,
   policiesIsolatingWorkload,
@@ -34,7 +34,7 @@ export type BlockedRoutes = (
 ) => BlockedRoute[]
 
 /** Evaluates the routes to a namespace on first use. */
-export function createBlockedRoutes(clusterContext: ClusterContext): BlockedRoutes {
+export function createBlockedRoutes(clusterContext: EvaluationContext): BlockedRoutes {
   const foundIn = memoizeByObject((areTogether: AreTogether) =>
     memoize((namespace: string) =>
       groupBy(findBlockedRoutesIn(namespace, clusterContext, areTogether), ({ by }) => by.object.outer),
@@ -50,7 +50,7 @@ export function createBlockedRoutes(clusterContext: ClusterContext): BlockedRout
  */
 function findBlockedRoutesIn(
   namespace: string,
-  clusterContext: ClusterContext,
+  clusterContext: EvaluationContext,
   areTogether: AreTogether,
 ): BlockedRoute[] {
   const policiesOf = memoize((pod: Workload) => policiesIsolatingWorkload(pod, 'Ingress', clusterContext) ?? [])

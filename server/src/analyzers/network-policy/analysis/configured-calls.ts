@@ -3,7 +3,7 @@
  * regardless of policies.
  */
 import { memoize } from '../../../base/memoize.ts'
-import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { readPodSettings, type Setting } from '../../../cluster/read-settings.ts'
 import type { Service, ServicePort, Workload } from '../../../cluster/workload.ts'
 import { isFinalObject } from '../../../objects/object.ts'
@@ -25,7 +25,7 @@ export interface ConfiguredCall {
 /**
  * Finds the addresses of Services in the settings of all workloads, such as DB_HOST=db:5432. Use with `cluster.memo`.
  */
-export function listConfiguredCalls({ services, workloads, findConfigMap }: ManifestCluster): ConfiguredCall[] {
+export function listConfiguredCalls({ services, workloads, findConfigMap }: ManifestIndex): ConfiguredCall[] {
   if (services.length === 0) return []
   const serviceNames = new Set(services.map(({ name }) => name))
   const servicesByTitle = new Map(services.map(service => [`${service.namespace}/${service.name}`, service]))
@@ -50,7 +50,7 @@ function findServicePort({ ports }: Service, number: number | undefined): Servic
 /** Lists one connection for each workload to which the Service forwards the call. */
 export function listConnectionsOfCall(
   { client, service, servicePort }: ConfiguredCall,
-  cluster: ManifestCluster,
+  cluster: ManifestIndex,
 ): WantedConnection[] {
   if (!servicePort) return []
   return listServiceWorkloads(service, cluster).flatMap(to => {
@@ -60,7 +60,7 @@ export function listConnectionsOfCall(
 }
 
 /** Lists the workloads whose pods a Service certainly selects. */
-export function listServiceWorkloads(service: Service, cluster: ManifestCluster): readonly Workload[] {
+export function listServiceWorkloads(service: Service, cluster: ManifestIndex): readonly Workload[] {
   const { selector, namespace, incomplete, object } = service
   if (incomplete || selector.size === 0 || !isFinalObject(object)) return []
   return cluster.memo(lookupInCluster).workloads(namespace, { ...createEmptySelector([]), matchLabels: selector })

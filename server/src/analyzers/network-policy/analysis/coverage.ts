@@ -9,7 +9,7 @@ import { type IndexedPolicy, OTHER_KINDS } from '../evaluate/policies.ts'
 import { isolatesDirection } from '../model/defaults.ts'
 import type { Direction, NetworkPolicy } from '../model/model.ts'
 import { isExclusion } from './covers.ts'
-import { type ClusterContext, isWorkloadUnprotected } from './pod-policies.ts'
+import { type EvaluationContext, isWorkloadUnprotected } from './pod-policies.ts'
 import { listSensitivePorts } from './sensitive-ports.ts'
 
 /** The workloads of a namespace that certainly no policy isolates, by direction. */
@@ -42,7 +42,7 @@ export interface NamespaceWithoutPolicies {
 export function findUnprotectedNamespace(
   namespace: string,
   deployed: DeployedObjects,
-  clusterContext: ClusterContext,
+  clusterContext: EvaluationContext,
 ): NamespaceWithoutPolicies | undefined {
   // Files without a namespace can be applied to any.
   if (!isNamed(namespace) || !isDns1123Label(namespace)) return undefined
@@ -67,7 +67,7 @@ const firstBy = <T>(items: readonly T[], rank: (item: T) => string): T | undefin
 /** Lists the unprotected workloads of a namespace by direction. Skips Helm hooks, exempt workloads and duplicates. */
 export function namespaceCoverage(
   namespace: string,
-  clusterContext: ClusterContext,
+  clusterContext: EvaluationContext,
   isCounted: (workload: Workload) => boolean = () => true,
 ): NamespaceCoverage {
   const countedWorkloads = clusterContext.cluster.workloadsIn(namespace).filter(isCounted)

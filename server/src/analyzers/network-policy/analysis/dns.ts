@@ -1,5 +1,5 @@
 import { memoizeByObject } from '../../../base/memoize.ts'
-import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { parseIp } from '../../../kubernetes/ip.ts'
 import { type KubernetesObject, labelsAddedToSelectors } from '../../../objects/object.ts'
 import type { LabelSelector, Labels } from '../../../objects/selectors.ts'
@@ -16,7 +16,7 @@ import type { SelectedPolicy } from '../evaluate/selection.ts'
 import { protocolOfPort } from '../model/defaults.ts'
 import type { NetworkPolicy, NetworkPolicyRule, PolicyPort } from '../model/model.ts'
 import { sectionPath } from '../model/parts.ts'
-import { type ClusterContext, listAcceptingRules, listRulesInTiers } from './pod-policies.ts'
+import { type EvaluationContext, listAcceptingRules, listRulesInTiers } from './pod-policies.ts'
 import { sampleAddressEndpoint } from './sample-ends.ts'
 
 /** Whether a selector matches the cluster DNS by labels that only its pods have. */
@@ -29,7 +29,7 @@ interface DnsEndpoint {
 }
 
 /** Lists the usual endpoints of the cluster DNS, starting with the pods in kube-system. */
-function listDnsEndpoints(cluster: ManifestCluster): DnsEndpoint[] {
+function listDnsEndpoints(cluster: ManifestIndex): DnsEndpoint[] {
   const pods = (namespace: string, labels: Labels, number: number): DnsEndpoint => {
     // Many clusters also set "name". Another rule reports selectors for that label.
     const namespaceLabels = new Map([...cluster.namespaceLabels(namespace), ['name', namespace]] as const)
@@ -59,7 +59,7 @@ export type DnsProtocol = 'UDP' | 'TCP'
 export function mayReachDns(
   pod: PodEndpoint,
   protocol: DnsProtocol,
-  { cluster, evaluator }: Pick<ClusterContext, 'cluster' | 'evaluator'>,
+  { cluster, evaluator }: Pick<EvaluationContext, 'cluster' | 'evaluator'>,
 ): boolean {
   // With Cilium, a CIDR only matches addresses outside the cluster.
   const resolvers = cluster.memo(listDnsEndpoints).filter(({ end }) => end.type === 'pod' || !evaluator.index.isCilium)
@@ -79,7 +79,7 @@ const protocolsWithDnsRule = memoizeByObject((policies: readonly SelectedPolicy[
  * Finds the deny rule that certainly blocks the pod from the cluster DNS. Returns undefined if an earlier rule may be
  * intended for another DNS server.
  */
-export function findDnsDenial(pod: PodEndpoint, { cluster, evaluator }: ClusterContext): Reason | undefined {
+export function findDnsDenial(pod: PodEndpoint, { cluster, evaluator }: EvaluationContext): Reason | undefined {
   const [kubeSystemDns, ...otherDnsEndpoints] = cluster.memo(listDnsEndpoints)
   const port = { protocol: 'UDP', port: 53 }
   const decision = kubeSystemDns && evaluator.side('egress', pod, kubeSystemDns.end)

@@ -1,4 +1,4 @@
-import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { mayBeInGap } from '../../../cluster/gap.ts'
 import { labelsOfRunningPods } from '../../../cluster/pod-labels.ts'
 import type { Workload } from '../../../cluster/workload.ts'
@@ -26,21 +26,21 @@ import {
 } from '../model/model.ts'
 import { UNMATCHED_PEERS } from './sample-ends.ts'
 
-export interface ClusterContext {
-  cluster: ManifestCluster
+export interface EvaluationContext {
+  cluster: ManifestIndex
   index: PolicyIndex
   /** Its results include the policy itself. */
   lookup: PodLookup
   evaluator: Evaluator
 }
 
-export function createContextOfEvaluator(evaluator: Evaluator, cluster: ManifestCluster): ClusterContext {
+export function createContextOfEvaluator(evaluator: Evaluator, cluster: ManifestIndex): EvaluationContext {
   const { index } = evaluator
   return { cluster, index, lookup: createPodLookup(cluster, index), evaluator }
 }
 
 /** A policy with the cluster that it is in. */
-export interface PolicyInCluster extends ClusterContext {
+export interface PolicyInCluster extends EvaluationContext {
   policy: NetworkPolicy
   object: KubernetesObject
   /** Default: `areInOneFile`. */
@@ -49,7 +49,7 @@ export interface PolicyInCluster extends ClusterContext {
 
 type LabeledPod = Pick<Workload, 'namespace' | 'labels'>
 
-export const toPodEndpoint = ({ namespace, labels }: LabeledPod, cluster: ManifestCluster): PodEndpoint =>
+export const toPodEndpoint = ({ namespace, labels }: LabeledPod, cluster: ManifestIndex): PodEndpoint =>
   createPodEndpoint({ namespace, namespaceLabels: cluster.namespaceLabels(namespace), labels, ports: [] })
 
 /**
@@ -59,14 +59,14 @@ export const toPodEndpoint = ({ namespace, labels }: LabeledPod, cluster: Manife
 export const isDecidedElsewhere = (
   pod: LabeledPod,
   direction: Direction,
-  { cluster, index }: ClusterContext,
+  { cluster, index }: EvaluationContext,
 ): boolean =>
   mayBeInGap(cluster, ['NetworkPolicy'], pod.namespace) ||
   (index.others.length > 0 &&
     findUnevaluatedPolicy(toPodEndpoint(pod, cluster), index, sideOfDirection(direction)) !== undefined)
 
 /** The NetworkPolicies that select a pod as written, in either direction. */
-export const selectingPoliciesAsWritten = (pod: LabeledPod, { cluster, index }: ClusterContext): IndexedPolicy[] =>
+export const selectingPoliciesAsWritten = (pod: LabeledPod, { cluster, index }: EvaluationContext): IndexedPolicy[] =>
   selectPolicies(toPodEndpoint(pod, cluster), index).flatMap(({ indexed, selects }) =>
     holdsAsWritten(selects) && !indexed.policy.extension ? [indexed] : [],
   )
@@ -78,7 +78,7 @@ export const selectingPoliciesAsWritten = (pod: LabeledPod, { cluster, index }: 
 export function findIsolatingPolicies(
   pod: LabeledPod,
   direction: Direction,
-  context: ClusterContext,
+  context: EvaluationContext,
 ): IndexedPolicy[] | undefined {
   const { namespace, labels } = pod
   if (context.lookup.hasOpenSelectors(namespace) || isDecidedElsewhere(pod, direction, context)) return undefined
@@ -101,14 +101,14 @@ const hasEmptyRange = ({ peers }: NetworkPolicyRule): boolean => peers.some(({ i
 export function policiesIsolatingWorkload(
   workload: Workload,
   direction: Direction,
-  clusterContext: ClusterContext,
+  clusterContext: EvaluationContext,
 ): IndexedPolicy[] | undefined {
   const { incomplete, hostNetwork, object } = workload
   if (incomplete || hostNetwork || canDifferFromText(object)) return undefined
   return findIsolatingPolicies(runningPodOfWorkload(workload, clusterContext), direction, clusterContext)
 }
 
-export function runningPodOfWorkload(workload: Workload, { cluster }: ClusterContext): PodEndpoint {
+export function runningPodOfWorkload(workload: Workload, { cluster }: EvaluationContext): PodEndpoint {
   const { namespace, name, ports } = workload
   return {
     ...toPodEndpoint({ namespace, labels: labelsOfRunningPods(workload, `${name}-0`).labels }, cluster),
@@ -122,7 +122,7 @@ export const decidePodTraffic = (
   pod: PodEndpoint,
   direction: Direction,
   peer: Endpoint,
-  { evaluator }: ClusterContext,
+  { evaluator }: EvaluationContext,
 ) => (direction === 'Egress' ? evaluator.side('egress', pod, peer) : evaluator.side('ingress', peer, pod))
 
 /** Whether a rule of another kind than NetworkPolicy is among the reasons. */
@@ -135,7 +135,7 @@ export const mayDenyTcpPort = (
   direction: Direction,
   peer: Endpoint,
   port: number,
-  context: ClusterContext,
+  context: EvaluationContext,
 ) =>
   context.index.adminAndCiliumPolicies.length > 0 &&
   hasReasonOfOtherKind(
@@ -157,14 +157,14 @@ export const listAcceptingRules = (policies: readonly SelectedPolicy[], directio
 export const selectPoliciesOfOtherKinds = (
   pod: PodEndpoint,
   direction: Direction,
-  { evaluator, index }: ClusterContext,
+  { evaluator, index }: EvaluationContext,
 ) =>
   index.adminAndCiliumPolicies.length === 0
     ? []
     : evaluator.policies(sideOfDirection(direction), pod).filter(({ indexed }) => indexed.policy.extension)
 
 /** Checks whether an admin or Cilium policy may isolate a pod, or deny arbitrary peers rather than specific ones. */
-export function isRestrictedByOtherKind(pod: PodEndpoint, direction: Direction, context: ClusterContext): boolean {
+export function isRestrictedByOtherKind(pod: PodEndpoint, direction: Direction, context: EvaluationContext): boolean {
   const isDenied = (peer: Endpoint) =>
     decidePodTraffic(pod, direction, peer, context).mayDeny.some(({ reasons }) => hasReasonOfOtherKind(reasons, 'Deny'))
   return selectPoliciesOfOtherKinds(pod, direction, context).some(
@@ -173,7 +173,7 @@ export function isRestrictedByOtherKind(pod: PodEndpoint, direction: Direction, 
 }
 
 /** Whether certainly no policy of any kind protects the pods of a workload. */
-export const isWorkloadUnprotected = (workload: Workload, direction: Direction, context: ClusterContext): boolean =>
+export const isWorkloadUnprotected = (workload: Workload, direction: Direction, context: EvaluationContext): boolean =>
   policiesIsolatingWorkload(workload, direction, context)?.length === 0 &&
   !isRestrictedByOtherKind(runningPodOfWorkload(workload, context), direction, context)
 

@@ -1,5 +1,5 @@
 import { memoize } from '../../../base/memoize.ts'
-import { EMPTY_CLUSTER, type ManifestCluster } from '../../../cluster/cluster.ts'
+import { EMPTY_CLUSTER, type ManifestIndex } from '../../../cluster/cluster.ts'
 import { isSameObject, type KubernetesObject } from '../../../objects/object.ts'
 import { hasPlaceholder, PLACEHOLDER } from '../../../yaml/placeholder.ts'
 import { type AreTogether, areInOneFile, type CheckContext } from '../../contract/context.ts'
@@ -16,7 +16,7 @@ import type { NetworkPolicy } from '../model/model.ts'
 import { readLatestNetworkPolicy } from '../model/read.ts'
 import { type BlockedRoutes, createBlockedRoutes } from './blocked-routes.ts'
 import { findLeadingPolicy, findUnprotectedNamespace, type NamespaceWithoutPolicies } from './coverage.ts'
-import { createContextOfEvaluator, type ClusterContext as PodContext } from './pod-policies.ts'
+import { createContextOfEvaluator, type EvaluationContext } from './pod-policies.ts'
 
 /** A policy with the context that the lint rules need. */
 export interface PolicyContext extends ClusterContext {
@@ -29,7 +29,7 @@ export interface PolicyContext extends ClusterContext {
   isEnabledForCheck: boolean
 }
 
-export interface ClusterContext extends PodContext {
+export interface ClusterContext extends EvaluationContext {
   blockedRoutes: BlockedRoutes
   leadingPolicyIn(namespace: string): IndexedPolicy | undefined
   withoutPolicies(namespace: string): NamespaceWithoutPolicies | undefined
@@ -62,7 +62,7 @@ export function createClusterContext(deployed: DeployedObjects): ClusterContext 
   )
 }
 
-function clusterContextFrom(cluster: ManifestCluster, index: PolicyIndex, deployed?: DeployedObjects): ClusterContext {
+function clusterContextFrom(cluster: ManifestIndex, index: PolicyIndex, deployed?: DeployedObjects): ClusterContext {
   const known = createContextOfEvaluator(createEvaluator(index), cluster)
   return {
     ...known,

@@ -1,11 +1,11 @@
 import { groupBy } from '../../../base/group-by.ts'
-import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { ANY_NAMESPACE } from '../../../cluster/read-caller.ts'
 import type { Backend, Route, Service, ServicePort, Workload } from '../../../cluster/workload.ts'
 import { isFinalObject } from '../../../objects/object.ts'
 import { indexByLabels } from '../evaluate/selector-index.ts'
 import type { CalledPort } from './admits-caller.ts'
-import type { ClusterContext } from './pod-policies.ts'
+import type { EvaluationContext } from './pod-policies.ts'
 
 /** A port of a pod that an object in the files needs to be open. */
 export interface RouteTarget {
@@ -21,7 +21,7 @@ export interface RouteTarget {
  * Resolves the routes into a namespace (such as Ingresses and webhooks) to the pods and ports that they call. Empty if
  * a template or an unread source may add pods.
  */
-export function listRouteTargets(namespace: string, { cluster, lookup }: ClusterContext): RouteTarget[] {
+export function listRouteTargets(namespace: string, { cluster, lookup }: EvaluationContext): RouteTarget[] {
   const backendsIn = (name: string) => cluster.memo(groupBackendsByNamespace).get(name) ?? []
   const routeBackends = [...backendsIn(namespace), ...backendsIn(ANY_NAMESPACE)]
   if (routeBackends.length === 0 || lookup.hasIncomplete(namespace)) return []
@@ -67,7 +67,7 @@ export function listRouteTargets(namespace: string, { cluster, lookup }: Cluster
  * requests. A NodePort Service that a controller routes to does not count as exposed, because some controllers require
  * that type.
  */
-function groupBackendsByNamespace({ routes, services }: ManifestCluster) {
+function groupBackendsByNamespace({ routes, services }: ManifestIndex) {
   const routedServiceKeys = new Set(
     routes
       .flatMap(route => (route.caller === 'controller' ? route.backends : []))

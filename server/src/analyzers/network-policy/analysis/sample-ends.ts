@@ -1,7 +1,7 @@
 /** Synthetic endpoints with which lint rules query the evaluator about admin and Cilium policies. */
 
 import { memoizeByObject } from '../../../base/memoize.ts'
-import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { type IpAddress, parseIp } from '../../../kubernetes/ip.ts'
 import { NAMESPACE_NAME_LABEL } from '../../../kubernetes/names.ts'
 import { createPodEndpoint, type Endpoint, type PodEndpoint } from '../evaluate/endpoint.ts'
@@ -32,7 +32,7 @@ export type PodSelectors = Partial<Pick<Peer, 'podSelector' | 'namespaceSelector
  */
 export function createOpenSamplePod(
   { podSelector, namespaceSelector }: PodSelectors,
-  cluster: ManifestCluster,
+  cluster: ManifestIndex,
   policyNamespace = UNNAMED,
 ) {
   const namespace = namespaceSelector

@@ -1,5 +1,5 @@
 import { memoize } from '../../../base/memoize.ts'
-import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import type { Workload } from '../../../cluster/workload.ts'
 import { type LabelSelector, type Labels, selectsAll } from '../../../objects/selectors.ts'
 import { createPodEndpoint, type PodEndpoint } from '../evaluate/endpoint.ts'
@@ -27,7 +27,7 @@ export function selectedPods(context: PolicyInCluster): PodEndpoint[] {
 /**
  * Caches one endpoint per workload. The evaluator caches by endpoint identity, so all policies then share its results.
  */
-export const createEndpointCache = (cluster: ManifestCluster) =>
+export const createEndpointCache = (cluster: ManifestIndex) =>
   memoize((workload: Workload): PodEndpoint => {
     const { namespace, labels, ports, hostNetwork } = workload
     return {

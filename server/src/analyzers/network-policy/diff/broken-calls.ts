@@ -3,7 +3,7 @@ import type { BrokenCall } from '../../../api/diff.ts'
 import type { PortRange } from '../../../api/explanation.ts'
 import { distinctBy } from '../../../base/distinct-by.ts'
 import { groupBy } from '../../../base/group-by.ts'
-import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { formatNamespacedName } from '../../../objects/applied-to.ts'
 import { listConfiguredCalls, listConnectionsOfCall } from '../analysis/configured-calls.ts'
 import { includesPort, toPortSet } from '../evaluate/port-set.ts'
@@ -14,7 +14,7 @@ export function listBrokenCalls(
   clients: readonly Member[],
   servers: readonly Member[],
   closed: readonly PortRange[],
-  cluster: ManifestCluster,
+  cluster: ManifestIndex,
 ): BrokenCall[] {
   if (closed.length === 0) return []
   const [callsByClient, closedPorts] = [cluster.memo(groupCallsByClient), toPortSet(closed)]
@@ -35,7 +35,7 @@ export function listBrokenCalls(
  * Groups the configured calls by client. A workload's own address is skipped, because it is usually an advertised
  * address and not a call.
  */
-function groupCallsByClient(cluster: ManifestCluster) {
+function groupCallsByClient(cluster: ManifestIndex) {
   const connections = cluster.memo(listConfiguredCalls).flatMap(call => {
     const ofCall = listConnectionsOfCall(call, cluster).map(({ to, port }) => ({ ...call, to, port }))
     return ofCall.some(({ to }) => to === call.client) ? [] : ofCall

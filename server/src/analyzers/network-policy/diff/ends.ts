@@ -1,6 +1,6 @@
 /** Pairs the pods of two versions by name, and groups them into equivalence classes that no policy can distinguish. */
 import { groupBy } from '../../../base/group-by.ts'
-import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import type { Workload } from '../../../cluster/workload.ts'
 import { mapVersions, type Suspect, VERSIONS, type Version, type Versions } from '../../../objects/changes.ts'
 import { areModelsEqual } from '../../shared/compare-lists.ts'
@@ -16,7 +16,7 @@ import { classifyPods, withUnselectedAccount } from '../reach/pod-classes.ts'
 import { createUnseenPods, type UnseenPod } from './unseen-pods.ts'
 
 export interface NetworkVersion {
-  cluster: ManifestCluster
+  cluster: ManifestIndex
   evaluator: Evaluator
   /** The namespaces that have policies. */
   namespaces: readonly string[]
@@ -87,7 +87,7 @@ export function buildEndClasses(versions: Versions<NetworkVersion>, requestedEnd
   })
 }
 
-function podsByTitle(cluster: ManifestCluster): Map<string, PodEndpoint> {
+function podsByTitle(cluster: ManifestIndex): Map<string, PodEndpoint> {
   const { workloads, pods } = listReachEndpoints(cluster, { isIn: () => true })
   return new Map(formatUniqueWorkloadTitles(workloads).map((title, i) => [title, pods[i] as PodEndpoint]))
 }
@@ -121,7 +121,7 @@ export const listPoliciesOfBothVersions = (versions: Versions<NetworkVersion>): 
  * Adds one version's namespace labels to a placeholder pod, and treats its labels as complete. Otherwise nearly every
  * entry would depend on unknown labels.
  */
-const withClusterLabels = (pod: PodEndpoint, cluster: ManifestCluster): PodEndpoint => ({
+const withClusterLabels = (pod: PodEndpoint, cluster: ManifestIndex): PodEndpoint => ({
   ...pod,
   unknown: false,
   namespaceLabels: new Map([...pod.namespaceLabels, ...(cluster.namespaces.get(pod.namespace)?.labels ?? [])]),

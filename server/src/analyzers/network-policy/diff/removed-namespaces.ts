@@ -1,5 +1,5 @@
 /** The namespaces that a change removes or empties. Their pods that no file shows are assumed to be removed too. */
-import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { destinationOf } from '../../../cluster/gap.ts'
 import { mapVersions, type Versions } from '../../../objects/changes.ts'
 import type { EndClass, NetworkVersion } from './ends.ts'
@@ -13,7 +13,7 @@ export function findRemovedNamespaces(versions: Versions<NetworkVersion>): Set<s
   return new Set([...occupied.before, ...deleted].filter(name => !occupied.after.has(name)))
 }
 
-const listOccupiedNamespaces = ({ workloads, gaps }: ManifestCluster): Set<string> =>
+const listOccupiedNamespaces = ({ workloads, gaps }: ManifestIndex): Set<string> =>
   new Set([...workloads.map(({ namespace }) => namespace), ...gaps.flatMap(gap => destinationOf(gap) ?? [])])
 
 /**

@@ -1,6 +1,6 @@
 /** Lists the suspects for a changed verdict: the fields that may have caused it, the most likely first. */
 import { memoize } from '../../../base/memoize.ts'
-import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import {
   mapVersions,
   type ObjectChanges,
@@ -109,7 +109,7 @@ export const changesNetworkPlugin = ({ before, after }: Versions<NetworkVersion>
   before.evaluator.index.isCilium !== after.evaluator.index.isCilium
 
 /** Returns the fields of the Nodes, Services or CiliumCIDRGroups that a peer was resolved from. */
-function sourcesOf({ path, podSelector, ipBlock, target }: Peer, { services, cidrGroups, nodes }: ManifestCluster) {
+function sourcesOf({ path, podSelector, ipBlock, target }: Peer, { services, cidrGroups, nodes }: ManifestIndex) {
   const listFieldsAndLabels = (sources: readonly Pick<Suspect, 'object'>[], ...paths: Path[]) =>
     sources.flatMap(({ object }) => [...paths, ['metadata', 'labels']].map(path => ({ object, path })))
   if (target?.type === 'nodes') return listFieldsAndLabels(nodes, ['status', 'addresses'])

@@ -1,9 +1,9 @@
 import type { Connection } from '../../../api/request.ts'
 import { DISPLAY_LIMITS } from '../../../base/limits.ts'
-import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { KUBELET } from '../../../request/line/well-known-ends.ts'
 import type { Editing } from '../../contract/editing.ts'
-import type { ClusterContext } from '../analysis/pod-policies.ts'
+import type { EvaluationContext } from '../analysis/pod-policies.ts'
 import { createPolicyContext } from '../analysis/policy-context.ts'
 import { type Verdict, verdictAtPort } from '../evaluate/decision.ts'
 import type { Endpoint } from '../evaluate/endpoint.ts'
@@ -85,7 +85,7 @@ function listDirections({ policy }: IndexedPolicy): readonly Direction[] {
 }
 
 /** Picks the best allowed and the best denied example of one direction, or else an uncertain one. */
-function pickExamples(subject: Subject, direction: Direction, { cluster, evaluator }: ClusterContext): Example[] {
+function pickExamples(subject: Subject, direction: Direction, { cluster, evaluator }: EvaluationContext): Example[] {
   const best: Partial<Record<Verdict, Example>> = {}
   for (const candidate of listCandidates(subject, direction, cluster)) {
     const decision = evaluator.connection(candidate.from.endpoint, candidate.to.endpoint)
@@ -113,7 +113,7 @@ const PREFERENCES: readonly ((example: Example) => boolean)[] = [
 const rankExample = (example: Example): number => PREFERENCES.findIndex(isPreferred => isPreferred(example))
 
 /** Yields connections of the selected pod: first with the rules' peers, then with ends that possibly no rule matches. */
-function* listCandidates(subject: Subject, direction: Direction, cluster: ManifestCluster): Generator<Candidate> {
+function* listCandidates(subject: Subject, direction: Direction, cluster: ManifestIndex): Generator<Candidate> {
   const { indexed, selected } = subject
   const rules = rulesForDirection(indexed.policy, direction)
   const connect = (peer: RequestEnd, rule: NetworkPolicyRule | undefined): Candidate => {
@@ -162,7 +162,7 @@ function listOtherEnds({ selected, ends }: Subject): RequestEnd[] {
 const HTTP: RequestPort = { protocol: 'TCP', port: 80 }
 
 /** Prefers a port of the destination that the rule opens, then any port of the rule. */
-function choosePort(rule: NetworkPolicyRule | undefined, to: Endpoint, cluster: ManifestCluster): RequestPort {
+function choosePort(rule: NetworkPolicyRule | undefined, to: Endpoint, cluster: ManifestIndex): RequestPort {
   const ownPorts = listDestinationPorts(to, cluster)
   if (!rule) return ownPorts[0] ?? HTTP
   const openPort = ownPorts.find(({ protocol, port }) => opensPort(rule, protocol, port, to))

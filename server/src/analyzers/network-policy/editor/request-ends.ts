@@ -3,7 +3,7 @@
 import type { End } from '../../../api/request.ts'
 import { distinctBy } from '../../../base/distinct-by.ts'
 import { runSync } from '../../../base/task.ts'
-import { EMPTY_CLUSTER, type ManifestCluster } from '../../../cluster/cluster.ts'
+import { EMPTY_CLUSTER, type ManifestIndex } from '../../../cluster/cluster.ts'
 import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import type { Labels } from '../../../objects/selectors.ts'
@@ -35,7 +35,7 @@ export interface RequestEnd extends RequestValue {
 export const canBeDestination = ({ text }: RequestValue): boolean => text !== NODE
 
 /** Lists the known ends that a request can name, the most specific first. */
-export function listRequestEnds(policies: readonly IndexedPolicy[], cluster: ManifestCluster): RequestEnd[] {
+export function listRequestEnds(policies: readonly IndexedPolicy[], cluster: ManifestIndex): RequestEnd[] {
   const { workloads, selectedPods, placeholders, addresses } = runSync(listKnownEnds(policies, cluster))
   const pods = [...selectedPods, ...placeholders.filter(({ selector }) => selector)].map(({ pod }) => pod)
   const namespaces = [...new Set(['default', ...pods.map(({ namespace }) => namespace).filter(Boolean)])]
@@ -57,11 +57,11 @@ export function parseRequestEnd(text: string): End | undefined {
   return 'problem' in end || hasPlaceholder(text) ? undefined : end
 }
 
-export const resolveRequestEnd = (end: End, cluster: ManifestCluster): Endpoint =>
+export const resolveRequestEnd = (end: End, cluster: ManifestIndex): Endpoint =>
   resolveDestination({ from: end, to: end }, cluster).end
 
 /** Returns nothing if a request cannot have the text, such as a name that a template fills in. */
-function createEnd(value: Omit<RequestEnd, 'endpoint'>, cluster: ManifestCluster): RequestEnd[] {
+function createEnd(value: Omit<RequestEnd, 'endpoint'>, cluster: ManifestIndex): RequestEnd[] {
   const end = parseRequestEnd(value.text)
   return end ? [{ ...value, endpoint: resolveRequestEnd(end, cluster) }] : []
 }
@@ -73,7 +73,7 @@ const toWorkloadEnd = ({ workload, pod, title }: KnownEnds['workloads'][number])
 function toPodsEnd(
   { namespace, labels }: { namespace: string; labels: Labels },
   origin: Pick<RequestEnd, 'type' | 'detail'>,
-  cluster: ManifestCluster,
+  cluster: ManifestIndex,
 ): RequestEnd[] {
   const place = namespace === FILES_NAMESPACE ? {} : { namespace }
   if (labels.size > 0) {
@@ -89,7 +89,7 @@ function toPodsEnd(
  * Returns nothing if known pods match the selector, because they are better examples. If no known namespace matches it,
  * the end gives the namespace by its labels.
  */
-function toPlaceholderEnd(placeholder: Placeholder, namespaces: string[], cluster: ManifestCluster): RequestEnd[] {
+function toPlaceholderEnd(placeholder: Placeholder, namespaces: string[], cluster: ManifestIndex): RequestEnd[] {
   const { pod, selector, knownPods } = placeholder
   if (!selector?.indexed || knownPods.length > 0) return []
   const { role, indexed, rule } = selector
@@ -106,14 +106,14 @@ function toPlaceholderEnd(placeholder: Placeholder, namespaces: string[], cluste
 
 const ROLE_WORDS: Partial<Record<SelectorInUse['role'], string>> = { selected: 'selected by', excluded: 'excluded by' }
 
-function toAddressEnd({ address, range, indexed, rule }: KnownAddress, cluster: ManifestCluster): RequestEnd[] {
+function toAddressEnd({ address, range, indexed, rule }: KnownAddress, cluster: ManifestIndex): RequestEnd[] {
   const ruleName = formatRuleName(rule, indexed)
   const detail = address === range ? ruleName : `in ${displayText(range)}, ${ruleName}`
   return createEnd({ type: 'named', text: address, detail }, cluster)
 }
 
 /** Lists the ends that every cluster has. A workload or Service hides an end of the same name that has no namespace. */
-function listWellKnownEnds(cluster: ManifestCluster): RequestEnd[] {
+function listWellKnownEnds(cluster: ManifestIndex): RequestEnd[] {
   const takenNames = new Set([...cluster.workloads, ...cluster.services].map(({ name }) => name))
   return [...WELL_KNOWN_ENDS].flatMap(([podName = '', { label, namespace, listensOn, end = { podName } }]) => {
     if (label === undefined || (takenNames.has(podName) && namespace === undefined)) return []
@@ -130,7 +130,7 @@ const formatPolicyName = ({ policy, title }: IndexedPolicy): string => displayTe
 export const formatRuleName = (rule: NetworkPolicyRule, indexed: IndexedPolicy): string =>
   `${sideOfDirection(rule.direction)} ${networkRuleLabel(rule)} of ${formatPolicyName(indexed)}`
 
-export const clusterOfContext = ({ deployed }: CheckContext): ManifestCluster => deployed?.().cluster ?? EMPTY_CLUSTER
+export const clusterOfContext = ({ deployed }: CheckContext): ManifestIndex => deployed?.().cluster ?? EMPTY_CLUSTER
 
 /** Reads policy objects of any kind. A Cilium policy has one result for each spec. */
 export function readIndexedPolicies(objects: readonly KubernetesObject[], context: CheckContext): IndexedPolicy[] {

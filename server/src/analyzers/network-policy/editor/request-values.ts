@@ -1,7 +1,7 @@
 /** The values that the fields of a connection offer. */
 import type { Connection, End } from '../../../api/request.ts'
 import { groupBy } from '../../../base/group-by.ts'
-import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { formatEnd } from '../../../request/line/connection.ts'
 import type { CheckContext } from '../../contract/context.ts'
@@ -108,7 +108,7 @@ function listPortValues(
 }
 
 /** Prefers a known end, which the request may name without its namespace. */
-function findEndpoint(end: End, ends: readonly RequestEnd[], cluster: ManifestCluster): Endpoint {
+function findEndpoint(end: End, ends: readonly RequestEnd[], cluster: ManifestIndex): Endpoint {
   const name = formatEnd(end)
   const knownEnd = ends.find(({ text }) => text === name || text.endsWith(`/${name}`))
   return knownEnd?.endpoint ?? resolveRequestEnd(end, cluster)
@@ -129,7 +129,7 @@ export const listRulePorts = ({ ports }: NetworkPolicyRule, destination: Endpoin
     .map(({ protocol, first }) => ({ protocol, port: first }))
 
 /** Lists the ports that a destination is known to listen on: its container ports, and its Services' target ports. */
-export function listDestinationPorts(destination: Endpoint, cluster: ManifestCluster): RequestPort[] {
+export function listDestinationPorts(destination: Endpoint, cluster: ManifestIndex): RequestPort[] {
   if (destination.type === 'address') return isApiServer(destination) ? apiServerPorts(cluster) : []
   return [
     ...destination.ports.flatMap(port => toRequestPort(port, `container port ${port.name}`.trim())),

@@ -3,7 +3,7 @@
  * the cluster IP of the Service "kubernetes". Policies see the connection after it is translated to kube-apiserver's
  * own address and port.
  */
-import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import type { Service } from '../../../cluster/workload.ts'
 import type { IPBlock, NetworkPolicyRule } from '../model/model.ts'
 import type { AddressEndpoint, Endpoint } from './endpoint.ts'
@@ -32,7 +32,7 @@ export const API_SERVER_ENTITY = 'kube-apiserver'
 export const isApiService = (namespace: string, name: string): boolean =>
   namespace === 'default' && name === 'kubernetes'
 
-export const findApiService = ({ services }: ManifestCluster): Service | undefined =>
+export const findApiService = ({ services }: ManifestIndex): Service | undefined =>
   services.find(({ namespace, name }) => isApiService(namespace, name))
 
 /**
@@ -67,7 +67,7 @@ const USUAL_PORTS = [SERVICE_PORT, OWN_PORT].map(tcp)
  * Returns the ports that kube-apiserver may listen on: the targetPort of the Service "kubernetes" if a file has it,
  * otherwise 443 and 6443.
  */
-export function apiServerPorts(cluster: ManifestCluster): TcpPort[] {
+export function apiServerPorts(cluster: ManifestIndex): TcpPort[] {
   const targetPort = cluster.memo(findApiService)?.ports.find(({ port }) => port === SERVICE_PORT)?.targetPort
   return typeof targetPort === 'number' ? [tcp(targetPort)] : USUAL_PORTS
 }
@@ -76,7 +76,7 @@ export function apiServerPorts(cluster: ManifestCluster): TcpPort[] {
  * Adds 8443, which some distributions use. Edits never open that port, but an existing rule for it may allow
  * kube-apiserver.
  */
-export const possibleApiServerPorts = (cluster: ManifestCluster): TcpPort[] => [...apiServerPorts(cluster), tcp(8443)]
+export const possibleApiServerPorts = (cluster: ManifestIndex): TcpPort[] => [...apiServerPorts(cluster), tcp(8443)]
 
 /** Whether policies see one of `apiServerPorts` instead of the port that is dialed. */
 export const dialsApiService = (to: Endpoint, { protocol, port }: { protocol: string; port: number }): boolean =>

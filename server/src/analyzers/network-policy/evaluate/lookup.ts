@@ -1,5 +1,5 @@
 import { memoize } from '../../../base/memoize.ts'
-import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { mayBeInGap } from '../../../cluster/gap.ts'
 import { WORKLOAD_KINDS } from '../../../cluster/pod-places.ts'
 import type { Service, Workload } from '../../../cluster/workload.ts'
@@ -37,7 +37,7 @@ interface ClusterLookup {
   services(namespace: string, labels: Labels): readonly Service[]
 }
 
-export const createPodLookup = (cluster: ManifestCluster, index: PolicyIndex): PodLookup => ({
+export const createPodLookup = (cluster: ManifestIndex, index: PolicyIndex): PodLookup => ({
   ...cluster.memo(lookupInCluster),
   policies: perNamespace(name =>
     indexBySelector(index.inNamespace(name), ({ policy }) => policy.podSelector.matchLabels),
@@ -48,7 +48,7 @@ export const createPodLookup = (cluster: ManifestCluster, index: PolicyIndex): P
   policiesIn: name => index.inNamespace(name),
 })
 
-export function lookupInCluster(cluster: ManifestCluster): ClusterLookup {
+export function lookupInCluster(cluster: ManifestIndex): ClusterLookup {
   const namespaces = [...new Set(cluster.workloads.map(({ namespace }) => namespace))]
   const incomplete = new Set(cluster.workloads.flatMap(workload => (workload.incomplete ? [workload.namespace] : [])))
   return {
@@ -78,7 +78,7 @@ function perNamespace<Asked extends unknown[], Result>(open: (namespace: string)
 export function findSelectedNamespaces(
   selector: LabelSelector,
   { namespaces }: PodLookup,
-  cluster: ManifestCluster,
+  cluster: ManifestIndex,
 ): readonly string[] {
   const isSelected = (name: string) => selectsLabels(selector, cluster.namespaceLabels(name))
   const only = selector.matchLabels.get(NAMESPACE_NAME_LABEL)

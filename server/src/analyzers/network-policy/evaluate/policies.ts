@@ -1,6 +1,6 @@
 import { groupBy } from '../../../base/group-by.ts'
 import { memoize, memoizeByObject } from '../../../base/memoize.ts'
-import { EMPTY_CLUSTER, type ManifestCluster } from '../../../cluster/cluster.ts'
+import { EMPTY_CLUSTER, type ManifestIndex } from '../../../cluster/cluster.ts'
 import type { OtherPolicy } from '../../../cluster/other-policy.ts'
 import { formatNamespacedName, isNamespaced } from '../../../objects/applied-to.ts'
 import { canDifferFromText, type KubernetesObject } from '../../../objects/object.ts'
@@ -52,7 +52,7 @@ export interface PolicyIndex {
   /** Administrator policies by priority, and Cilium's policies. */
   adminAndCiliumPolicies: readonly IndexedPolicy[]
   /** The policies of all kinds that can apply to the pods of a namespace. */
-  around(namespace: string): readonly IndexedPolicy[]
+  applicableIn(namespace: string): readonly IndexedPolicy[]
   /** A prefilter of `around`, in the same order: omits policies that certainly do not select the pod. */
   candidates(pod: PodEndpoint): readonly IndexedPolicy[]
   /** Cilium is assumed to be the network plugin, because the cluster has a Cilium policy. */
@@ -82,7 +82,7 @@ export function policiesByNamespace(
 export function indexPolicies(
   objectsIn: (key: string) => readonly KubernetesObject[],
   read: (object: KubernetesObject) => NetworkPolicy,
-  cluster: ManifestCluster = EMPTY_CLUSTER,
+  cluster: ManifestIndex = EMPTY_CLUSTER,
 ): PolicyIndex {
   const adminAndCiliumPolicies = objectsIn(OTHER_KINDS)
     .flatMap(cluster.memo(otherKindsIn))
@@ -101,14 +101,17 @@ export function indexPolicies(
     ),
   )
   const selectorIndexFor = memoize((namespace: string) => indexBySelector(inNamespace(namespace), knownLabels))
-  const around = memoize((namespace: string) => [...inNamespace(namespace), ...adminAndCiliumPoliciesFor(namespace)])
+  const applicableIn = memoize((namespace: string) => [
+    ...inNamespace(namespace),
+    ...adminAndCiliumPoliciesFor(namespace),
+  ])
   const acceptedPolicies = adminAndCiliumPolicies.filter(({ policy }) => policy.extension?.rejection === undefined)
   return {
-    ...{ others: cluster.otherPolicies, inNamespace, adminAndCiliumPolicies, around, isCilium },
+    ...{ others: cluster.otherPolicies, inNamespace, adminAndCiliumPolicies, applicableIn, isCilium },
     lookups: [...new Set(acceptedPolicies.flatMap(dnsLookupsOfPolicy))],
     candidates: pod =>
       mayHaveOtherLabels(pod)
-        ? around(pod.namespace)
+        ? applicableIn(pod.namespace)
         : selectorIndexFor(pod.namespace)(pod.labels)
             .toSorted((a, b) => a.number - b.number)
             .concat(adminAndCiliumPoliciesFor(pod.namespace)),
@@ -119,7 +122,7 @@ export function indexPolicies(
  * Returns a cached reader for admin and Cilium policies. The cache is per cluster, because peers resolve to its Nodes,
  * Services and CiliumCIDRGroups.
  */
-const otherKindsIn = (cluster: ManifestCluster) =>
+const otherKindsIn = (cluster: ManifestIndex) =>
   memoizeByObject((object: KubernetesObject): IndexedPolicy[] => {
     const api = policyApiOf(object)
     const policies = api === 'admin' ? [readAdminPolicy(object, cluster.nodes)] : readCiliumPolicies(object, cluster)

@@ -117,7 +117,7 @@ export function findUnevaluatedPolicy(
 
 function findUnevaluatedPart(end: Endpoint, index: PolicyIndex): { title: string } | undefined {
   if (end.type !== 'pod' || !index.isCilium) return undefined
-  for (const indexed of index.around(end.namespace)) {
+  for (const indexed of index.applicableIn(end.namespace)) {
     const { unevaluatedPart, rejection } = indexed.policy.extension ?? {}
     if (unevaluatedPart && !rejection && matchPolicySelector(indexed, end) !== false)
       return { title: `${unevaluatedPart.title} of ${indexed.title}` }

@@ -1,7 +1,7 @@
 /** Answers a query without a port: finds all allowed ports, and picks one example port to explain. */
 
 import type { Connection } from '../../../api/request.ts'
-import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { formatPortRanges, joinPortRanges } from '../../shared/port-ranges.ts'
 import { applyMeshTunnel, isTunneled } from '../evaluate/ambient-mesh.ts'
 import { apiServerPorts, isApiServer } from '../evaluate/api-server.ts'
@@ -40,7 +40,7 @@ interface Decided {
 export function evaluateAnyPort(
   request: Connection,
   evaluator: Evaluator,
-  cluster: ManifestCluster,
+  cluster: ManifestIndex,
   adjustPod?: AdjustPod,
 ): EvaluatedConnection {
   const { end, service } = resolveDestination(request, cluster)

@@ -1,5 +1,5 @@
 import type { ConnectionOutcome } from '../../../api/explanation.ts'
-import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { containsIp, parseCidr } from '../../../kubernetes/cidr.ts'
 import type { IpAddress } from '../../../kubernetes/ip.ts'
 import { isInAmbientMesh, isTunneled, TUNNEL } from '../evaluate/ambient-mesh.ts'
@@ -13,11 +13,11 @@ import type { NetworkPolicyRuleResult, PeerResult, PolicyResult, SideResult } fr
 export type Assumption = ConnectionOutcome['assumes'][number]
 
 /** Lists the assumptions about the network plugin that an answer relies on, without duplicates. */
-export function listPluginAssumptions(sides: readonly SideResult[], cluster: ManifestCluster): Assumption[] {
+export function listPluginAssumptions(sides: readonly SideResult[], cluster: ManifestIndex): Assumption[] {
   return [...new Set(sides.flatMap(side => assumptionsOfSide(side, cluster)))]
 }
 
-export function assumptionsOfSide(side: SideResult, cluster: ManifestCluster): Assumption[] {
+export function assumptionsOfSide(side: SideResult, cluster: ManifestIndex): Assumption[] {
   return [
     ...(restsOnPodIp(side) ? (['ipBlock-pod-ip'] as const) : []),
     ...(restsOnNode(side) ? (['node-local'] as const) : []),
@@ -120,7 +120,7 @@ function restsOnNode({ selectedEnd, otherEnd: peer, why, verdict }: SideResult):
 }
 
 /** An ipBlock is compared with a Service address, while most plugins see the address of a pod. */
-function restsOnServiceIp({ otherEnd: peer, policies }: SideResult, cluster: ManifestCluster): boolean {
+function restsOnServiceIp({ otherEnd: peer, policies }: SideResult, cluster: ManifestIndex): boolean {
   const ip = peer.type === 'address' ? peer.ip : peer.serviceIPs[0]
   if (!ip || !isServiceAddress(ip, cluster)) return false
   return policies.some(({ rules }) => rules.some(({ peers }) => peers.some(({ peer }) => peer.ipBlock)))
@@ -137,7 +137,7 @@ const SERVICE_RANGES = [
   '34.118.224.0/20',
 ].flatMap(text => parseCidr(text) ?? [])
 
-function isServiceAddress(ip: IpAddress, { services }: ManifestCluster): boolean {
+function isServiceAddress(ip: IpAddress, { services }: ManifestIndex): boolean {
   return (
     services.some(({ addresses }) => addresses.some(isSameAddress(ip))) ||
     SERVICE_RANGES.some(range => containsIp(range, ip))

@@ -2,7 +2,7 @@ import type { ConnectionOutcome } from '../../../api/explanation.ts'
 import type { Connection, Request } from '../../../api/request.ts'
 import { memoize, once } from '../../../base/memoize.ts'
 import { flatMapTask, type Task } from '../../../base/task.ts'
-import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { isAnyPod } from '../../../request/line/connection.ts'
 import type { ExplainContext } from '../../contract/context.ts'
@@ -102,7 +102,7 @@ interface ExplanationContext {
   evaluate(connection: Connection, adjustPod?: AdjustPod): EvaluatedConnection
   /** The object that the answer is attributed to. */
   object: KubernetesObject
-  cluster: ManifestCluster
+  cluster: ManifestIndex
   places: PolicyPlaces
 }
 
@@ -209,6 +209,6 @@ const findAnyObject = ({
   services,
   otherPolicies,
   gaps,
-}: ManifestCluster): KubernetesObject | undefined =>
+}: ManifestIndex): KubernetesObject | undefined =>
   (workloads[0] ?? namespaces.values().next().value ?? services[0] ?? otherPolicies[0] ?? gaps.find(gap => gap.object))
     ?.object

@@ -2,7 +2,7 @@
 import type { ConnectionOutcome } from '../../../api/explanation.ts'
 import { INPUT_LIMITS } from '../../../base/limits.ts'
 import { listAnd } from '../../../base/wording.ts'
-import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { formatSearchScope } from '../../../cluster/gap.ts'
 import { type LabelSelector, type Labels, selectsLabels } from '../../../objects/selectors.ts'
 import { formatPortRanges } from '../../shared/port-ranges.ts'
@@ -35,7 +35,7 @@ type FindChangedVerdict = (adjustPod: AdjustPod) => string | undefined
 export function describeOppositeVerdicts(
   evaluated: EvaluatedConnection,
   reevaluate: Reevaluate,
-  cluster: ManifestCluster,
+  cluster: ManifestIndex,
 ): OppositeVerdicts {
   const findChangedVerdict: FindChangedVerdict = adjustPod => {
     const { outcome } = reevaluate(adjustPod)
@@ -89,7 +89,7 @@ interface WantedLabels {
 function describeLabeledNamespace(
   candidates: readonly WantedLabels[],
   findChangedVerdict: FindChangedVerdict,
-  cluster: ManifestCluster,
+  cluster: ManifestIndex,
 ): string | undefined {
   for (const { namespace, labels, title } of candidates) {
     const verdict = findChangedVerdict(pod =>

@@ -1,5 +1,5 @@
 /** Why a connection can fail although the policies allow it. */
-import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { mayBeInGap } from '../../../cluster/gap.ts'
 import { NETWORK_POLICY_KINDS } from '../../../cluster/network-policy-kinds.ts'
 import { mayReachDns } from '../analysis/dns.ts'
@@ -27,7 +27,7 @@ export function otherCausesOfFailure(evaluated: EvaluatedConnection, isDnsBlocke
 export function isOnlyDnsBlocked(
   evaluated: EvaluatedConnection,
   evaluator: Evaluator,
-  cluster: ManifestCluster,
+  cluster: ManifestIndex,
 ): boolean {
   const { from } = evaluated.resolvedConnection
   if (evaluated.outcome.allowed !== true || from.type !== 'pod' || !needsDns(evaluated)) return false

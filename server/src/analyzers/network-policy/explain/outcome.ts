@@ -1,6 +1,6 @@
 import type { ConnectionOutcome } from '../../../api/explanation.ts'
 import type { Connection } from '../../../api/request.ts'
-import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { holdsOnlyIf } from '../../contract/truth.ts'
 import { createContextOfEvaluator } from '../analysis/pod-policies.ts'
 import { apiServerPorts, dialsApiService } from '../evaluate/api-server.ts'
@@ -21,7 +21,7 @@ function outcomeOf(
   verdict: Verdict,
   egress: SideResult,
   ingress: SideResult,
-  cluster: ManifestCluster,
+  cluster: ManifestIndex,
 ): ConnectionOutcome {
   const sides = [egress, ingress]
   const uncertainSides = verdict === 'depends' ? sides.filter(side => side.verdict === 'depends') : []
@@ -113,7 +113,7 @@ export interface EvaluatedConnection {
 export function evaluateConnection(
   connection: Required<Connection>,
   evaluator: Evaluator,
-  cluster: ManifestCluster,
+  cluster: ManifestIndex,
   adjustPod?: AdjustPod,
 ): EvaluatedConnection {
   const resolvedConnection = resolveEndpoints(connection, cluster, adjustPod)
@@ -130,7 +130,7 @@ export function evaluateConnection(
 function evaluateApiService(
   resolvedRequest: ResolvedConnection,
   evaluator: Evaluator,
-  cluster: ManifestCluster,
+  cluster: ManifestIndex,
 ): EvaluatedConnection {
   const portEvaluations = apiServerPorts(cluster).map(port =>
     evaluateResolvedConnection(
@@ -167,7 +167,7 @@ function evaluateApiService(
 export function evaluateResolvedConnection(
   resolvedRequest: ResolvedConnection,
   evaluator: Evaluator,
-  cluster: ManifestCluster,
+  cluster: ManifestIndex,
 ): EvaluatedConnection {
   const verdictOf = (decision: PortDecision) => verdictAtPort(decision, resolvedRequest.connection)
   const resolvedConnection = withInternetExample(resolvedRequest, evaluator, verdictOf)

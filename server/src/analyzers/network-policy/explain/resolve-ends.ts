@@ -1,5 +1,5 @@
 import type { Connection, End, Entity } from '../../../api/request.ts'
-import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { findNamedWorkload, findWorkloadByLabels, findWorkloadOfPod } from '../../../cluster/find-workload.ts'
 import { findNumberedLabels, labelsOfRunningPods, POD_NAME } from '../../../cluster/pod-labels.ts'
 import { withNameLabel } from '../../../cluster/read-namespace.ts'
@@ -39,7 +39,7 @@ export type AdjustPod = (pod: PodEndpoint) => PodEndpoint
  */
 export function resolveEndpoints(
   connection: Required<Connection>,
-  cluster: ManifestCluster,
+  cluster: ManifestIndex,
   adjustPod: AdjustPod = pod => pod,
 ): { connection: Required<Connection>; from: Endpoint; to: Endpoint } {
   const { protocol, port } = connection
@@ -63,20 +63,20 @@ interface ResolvedEnd {
   service?: Service
 }
 
-export const resolveDestination = ({ to, port }: Connection, cluster: ManifestCluster): ResolvedEnd =>
+export const resolveDestination = ({ to, port }: Connection, cluster: ManifestIndex): ResolvedEnd =>
   endpointOf(to, cluster, port ?? 0)
 
 /**
  * Resolves one end of a request: an IP, Service, host, workload, pod name or label set. `port` is undefined for the
  * source.
  */
-function endpointOf(end: End, cluster: ManifestCluster, port?: number): ResolvedEnd {
+function endpointOf(end: End, cluster: ManifestIndex, port?: number): ResolvedEnd {
   const resolved = resolveEnd(end, cluster, port)
   const isUnnamedNamespace = resolved.end.type === 'pod' && findLabelsOfUnnamedNamespace(resolved.end) !== undefined
   return isUnnamedNamespace ? { ...resolved, end: { ...resolved.end, title: formatEnd(end) } } : resolved
 }
 
-function resolveEnd(end: End, cluster: ManifestCluster, port: number | undefined): ResolvedEnd {
+function resolveEnd(end: End, cluster: ManifestIndex, port: number | undefined): ResolvedEnd {
   if ('ip' in end && end.ip === INTERNET) return { end: THE_INTERNET }
   if ('ip' in end && end.entity) return { end: entityEndpoint(end.ip, end.entity) }
   if ('ip' in end) return addressEndpoint(end.ip, cluster, port)
@@ -127,7 +127,7 @@ function namedEnd(
   namespace: string,
   name: string,
   requestLabels: Labels | undefined,
-  cluster: ManifestCluster,
+  cluster: ManifestIndex,
 ): ResolvedEnd {
   const replica = cluster.replicas.find(pod => pod.name === name && pod.namespace === namespace)
   const workloadMatch = replica
@@ -155,7 +155,7 @@ function namedEnd(
  * Resolves a Service to its pods. A Service without a selector, such as the API server's, resolves to an unknown
  * address.
  */
-function serviceEndpoint(namespace: string, name: string, cluster: ManifestCluster): ResolvedEnd {
+function serviceEndpoint(namespace: string, name: string, cluster: ManifestIndex): ResolvedEnd {
   const service = cluster.servicesIn(namespace).find(candidateService => candidateService.name === name)
   const title = formatNamespacedName(namespace, name)
   if (!service && isClusterDnsName(namespace, name))
@@ -210,7 +210,7 @@ function entityEndpoint(text: string, entity: Entity): Endpoint {
 }
 
 /** The pods of a workload in the files; for a Pod, the pod itself. */
-export function endpointOfWorkload(workload: Workload, cluster: ManifestCluster): PodEndpoint {
+export function endpointOfWorkload(workload: Workload, cluster: ManifestIndex): PodEndpoint {
   const { kind, namespace, name } = workload
   const pod = resolvePodEndpoint(
     { title: formatNamespacedName(namespace, name), name, namespace, workload, requestLabels: undefined },
@@ -230,11 +230,11 @@ interface KnownPod {
 }
 
 /** Whether the name of a namespace is known, and no file shows its labels. */
-const isAssumedNamespace = (namespace: string, cluster: ManifestCluster): boolean =>
+const isAssumedNamespace = (namespace: string, cluster: ManifestIndex): boolean =>
   namespace !== FILES_NAMESPACE && !hasPlaceholder(namespace) && !cluster.namespaces.has(namespace)
 
 /** Creates the endpoint for a pod that a request names. Its ports and addresses come from its workload, if the files have it. */
-function resolvePodEndpoint(pod: KnownPod, cluster: ManifestCluster): PodEndpoint {
+function resolvePodEndpoint(pod: KnownPod, cluster: ManifestIndex): PodEndpoint {
   const { title, name, namespace, workload, podName } = pod
   const { labels, openKeys, numberedLabels, unknown, incomplete } = resolvePodLabels(pod)
   return {
@@ -282,7 +282,7 @@ const mayHaveFurtherLabels = (manifest: Pick<Workload, 'incomplete' | 'object'> 
  * Service's IP resolves to its pods; an external IP only does so on the Service's ports, because nodes and other
  * Services can share it. Port 0 means any port.
  */
-function addressEndpoint(text: string, cluster: ManifestCluster, port: number | undefined): ResolvedEnd {
+function addressEndpoint(text: string, cluster: ManifestIndex, port: number | undefined): ResolvedEnd {
   const ip = parseIp(text)
   if (ip && isLoopbackIp(ip)) return { end: { type: 'address', title: text, ip, isLoopback: true } }
   const pods = [...cluster.workloads, ...cluster.replicas]

@@ -1,7 +1,7 @@
 import type { SelectorRequirement } from '../../../objects/selectors.ts'
 import type { Path } from '../../../yaml/path.ts'
 import type { Condition, Truth } from '../../contract/truth.ts'
-import type { ClusterContext } from '../analysis/pod-policies.ts'
+import type { EvaluationContext } from '../analysis/pod-policies.ts'
 import type { Verdict } from '../evaluate/decision.ts'
 import type { Endpoint } from '../evaluate/endpoint.ts'
 import type { IndexedPolicy } from '../evaluate/policies.ts'
@@ -122,7 +122,7 @@ export interface SideResult {
   otherEnd: Endpoint
   port: Port
   /** The cluster in which the query is evaluated. */
-  context: ClusterContext
+  context: EvaluationContext
   verdict: Verdict
   /** 'unmatched': policies select the pod, but none isolates it, and no rule decides. */
   why: SideDecision['why'] | 'other-engine' | 'unmatched'

@@ -1,5 +1,5 @@
 import type { Connection, ConnectionRequest } from '../../../api/request.ts'
-import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import type { Service } from '../../../cluster/workload.ts'
 import { formatNamespacedName } from '../../../objects/applied-to.ts'
 import type { PodEndpoint } from '../evaluate/endpoint.ts'
@@ -11,7 +11,7 @@ import { resolveDestination, resolveTargetPort } from './resolve-ends.ts'
  */
 export function resolveServicePort(
   connection: ConnectionRequest,
-  cluster: ManifestCluster,
+  cluster: ManifestIndex,
 ): { connection: Connection; note: string } | undefined {
   const { protocol = 'TCP', port, to } = connection
   if (port === undefined || !cluster.memo(listForwardedPorts).has(port)) return undefined
@@ -39,10 +39,10 @@ export function resolveServicePort(
   return undefined
 }
 
-const listForwardedPorts = ({ services }: ManifestCluster) =>
+const listForwardedPorts = ({ services }: ManifestIndex) =>
   new Set(services.flatMap(({ ports }) => ports.flatMap(({ port, nodePort }) => [port, nodePort])))
 
-export const listServicesOfPod = ({ namespace, labels }: PodEndpoint, cluster: ManifestCluster): Service[] =>
+export const listServicesOfPod = ({ namespace, labels }: PodEndpoint, cluster: ManifestIndex): Service[] =>
   cluster
     .servicesIn(namespace)
     .filter(({ selector }) => selector.size > 0 && [...selector].every(([key, value]) => labels.get(key) === value))

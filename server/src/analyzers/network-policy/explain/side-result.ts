@@ -1,6 +1,6 @@
 import type { Connection } from '../../../api/request.ts'
 import { allHold, anyHolds, holdsAsWritten } from '../../contract/truth.ts'
-import type { ClusterContext } from '../analysis/pod-policies.ts'
+import type { EvaluationContext } from '../analysis/pod-policies.ts'
 import { type Reason, truthOfReason, verdictAtPort } from '../evaluate/decision.ts'
 import type { Endpoint } from '../evaluate/endpoint.ts'
 import { peerAsSeenFrom } from '../evaluate/locations.ts'
@@ -35,7 +35,7 @@ export function explainSideDecision(
   side: TrafficSide,
   decision: SideDecision,
   resolvedRequest: ResolvedConnection,
-  context: ClusterContext,
+  context: EvaluationContext,
 ): SideResult {
   const { index } = context
   const [selectedEnd, oppositeEnd] =
@@ -50,7 +50,7 @@ export function explainSideDecision(
     const ruleResults = rules.map(rule => describeRule(rule, peer, resolvedRequest, peerContext))
     return describePolicy(selectedPolicy, ruleResults, reasons)
   })
-  const namespacePolicies = selectedEnd.type === 'pod' ? index.around(selectedEnd.namespace) : []
+  const namespacePolicies = selectedEnd.type === 'pod' ? index.applicableIn(selectedEnd.namespace) : []
   const isRejected = ({ policy }: IndexedPolicy) => policy.extension?.rejection !== undefined
   const listNonSelectingPolicies = () => {
     const selectingPolicies = new Set(policies.map(({ indexed }) => indexed))

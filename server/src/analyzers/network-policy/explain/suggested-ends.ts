@@ -2,7 +2,7 @@ import type { Connection, End } from '../../../api/request.ts'
 import { distinctBy } from '../../../base/distinct-by.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import { listAnd } from '../../../base/wording.ts'
-import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { findWorkloadOfPod } from '../../../cluster/find-workload.ts'
 import { mayBeInGap } from '../../../cluster/gap.ts'
 import { WORKLOAD_KINDS } from '../../../cluster/pod-places.ts'
@@ -31,7 +31,7 @@ export interface SuggestedConnection {
  */
 export function suggestConnections(
   connection: Connection,
-  cluster: ManifestCluster,
+  cluster: ManifestIndex,
   places: PolicyPlaces,
 ): SuggestedConnection[] {
   const ends = [connection.from, connection.to]
@@ -47,7 +47,7 @@ export function suggestConnections(
     .map(suggestion => withPodPort(suggestion, cluster))
 }
 
-function withPodPort(suggestion: SuggestedConnection, cluster: ManifestCluster): SuggestedConnection {
+function withPodPort(suggestion: SuggestedConnection, cluster: ManifestIndex): SuggestedConnection {
   const resolved = resolveServicePort(suggestion.connection, cluster)
   if (!resolved) return suggestion
   return { ...suggestion, connection: resolved.connection, assumptions: [...suggestion.assumptions, resolved.note] }
@@ -64,7 +64,7 @@ type NamespacesByEnd = readonly (readonly string[])[]
 function listCandidateNamespaces(
   ends: readonly End[],
   source: End,
-  cluster: ManifestCluster,
+  cluster: ManifestIndex,
   places: PolicyPlaces,
 ): NamespacesByEnd {
   const hasOnlyExplicitNamespaces =
@@ -143,7 +143,7 @@ function formatLabelsPhrase(end: End): string {
 }
 
 /** "db.shop" is a Service if the files know the namespace, unless a pod has this name. Other names with dots are hosts. */
-function asService(end: End, cluster: ManifestCluster, ofPolicies: readonly string[]): End {
+function asService(end: End, cluster: ManifestIndex, ofPolicies: readonly string[]): End {
   if (!isHost(end, cluster)) return end
   const [service = '', namespace = '', ...more] = end.podName.split('.')
   const isKnown = cluster.namespaces.has(namespace) || hasObjects(namespace, cluster, ofPolicies)
@@ -151,7 +151,7 @@ function asService(end: End, cluster: ManifestCluster, ofPolicies: readonly stri
 }
 
 /** A name that is not a workload or Service, but a namespace, means its only workload, or else any pod in it. */
-function asNamespace(end: End, cluster: ManifestCluster, places: PolicyPlaces): End {
+function asNamespace(end: End, cluster: ManifestIndex, places: PolicyPlaces): End {
   if (!('podName' in end) || end.podLabels || findKnownNamespaces(end, cluster) !== undefined) return end
   const namespace = end.podName
   const isNamespace =
@@ -165,11 +165,7 @@ function asNamespace(end: End, cluster: ManifestCluster, places: PolicyPlaces): 
 }
 
 /** The namespaces of the workloads with an end's labels, or else of the policies that ask for them; undefined if there are none. */
-function findNamespacesByLabels(
-  end: End,
-  cluster: ManifestCluster,
-  places: PolicyPlaces,
-): readonly string[] | undefined {
+function findNamespacesByLabels(end: End, cluster: ManifestIndex, places: PolicyPlaces): readonly string[] | undefined {
   if (!('podLabels' in end) || !end.podLabels) return undefined
   const pairs = Object.entries(end.podLabels)
   const workloads = cluster.workloads.filter(({ labels }) => pairs.every(([key, value]) => labels.get(key) === value))
@@ -178,13 +174,13 @@ function findNamespacesByLabels(
   return namespaces.length > 0 ? namespaces : undefined
 }
 
-const isHost = (end: End, cluster: ManifestCluster): end is { podName: string } =>
+const isHost = (end: End, cluster: ManifestIndex): end is { podName: string } =>
   'podName' in end &&
   end.namespace === undefined &&
   end.podName.includes('.') &&
   !cluster.workloads.some(({ name }) => name === end.podName)
 
-const hasObjects = (namespace: string, cluster: ManifestCluster, ofPolicies: readonly string[]): boolean =>
+const hasObjects = (namespace: string, cluster: ManifestIndex, ofPolicies: readonly string[]): boolean =>
   ofPolicies.includes(namespace) ||
   cluster.workloadsIn(namespace).length > 0 ||
   cluster.servicesIn(namespace).length > 0
@@ -193,14 +189,14 @@ const hasObjects = (namespace: string, cluster: ManifestCluster, ofPolicies: rea
  * Returns the source's namespaces for a Service that is named without one, as DNS would resolve it. Returns undefined
  * if they are unknown.
  */
-function findNamespacesBySource(end: End, source: End, cluster: ManifestCluster): readonly string[] | undefined {
+function findNamespacesBySource(end: End, source: End, cluster: ManifestIndex): readonly string[] | undefined {
   if (!('service' in end) || end.namespace !== undefined) return undefined
   const sourceHomes = findKnownNamespaces(source, cluster)
   return sourceHomes?.length ? sourceHomes : undefined
 }
 
 /** The namespaces that an end can be in; none for addresses, undefined if no file has the name. */
-function findKnownNamespaces(end: End, cluster: ManifestCluster): readonly string[] | undefined {
+function findKnownNamespaces(end: End, cluster: ManifestIndex): readonly string[] | undefined {
   if ('ip' in end || isHost(end, cluster)) return []
   if (end.namespace !== undefined) return [end.namespace]
   const name = nameOf(end)

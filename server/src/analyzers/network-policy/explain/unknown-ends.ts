@@ -1,5 +1,5 @@
 import type { Connection, End } from '../../../api/request.ts'
-import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { canDownloadName, mayBeInGap } from '../../../cluster/gap.ts'
 import { WORKLOAD_KINDS } from '../../../cluster/pod-places.ts'
 import { FILES_NAMESPACE, formatNamespacedName } from '../../../objects/applied-to.ts'
@@ -29,7 +29,7 @@ export interface UnknownEnd extends UnknownName {
 export function findUnknownEnds(
   request: Connection,
   endpoints: Pick<ResolvedConnection, 'from' | 'to'>,
-  cluster: ManifestCluster,
+  cluster: ManifestIndex,
 ): UnknownEnd[] {
   const names = (['from', 'to'] as const).flatMap(side =>
     unknownEnd(request[side], endpoints[side], cluster).map(name => ({ ...name, side })),
@@ -47,7 +47,7 @@ export function suggestLabeledPods(
   unknown: UnknownEnd,
   asked: End,
   placed: End,
-  { places, cluster }: { places: PolicyPlaces; cluster: ManifestCluster },
+  { places, cluster }: { places: PolicyPlaces; cluster: ManifestIndex },
 ): UnknownEnd {
   if (unknown.needsDownload || !('podName' in asked) || !('podName' in placed)) return unknown
   const candidates = places.findPodsByLabelValue(asked.podName)
@@ -79,7 +79,7 @@ export function withSuggestedEnds(asked: Connection, unknown: readonly UnknownEn
 /**
  * Reports an end whose name is in no file, with a suggested name or kind. Empty if a template may define the name.
  */
-function unknownEnd(end: End, endpoint: Endpoint, cluster: ManifestCluster): Omit<UnknownEnd, 'side'>[] {
+function unknownEnd(end: End, endpoint: Endpoint, cluster: ManifestIndex): Omit<UnknownEnd, 'side'>[] {
   // An end with labels needs no workload, because policies only match labels.
   if ('ip' in end || endpoint.type !== 'pod' || !endpoint.unknown || 'podLabels' in end || isAnyPod(end)) return []
   const requestedName = writtenNameOf(end)

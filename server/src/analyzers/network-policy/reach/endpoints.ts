@@ -1,5 +1,5 @@
 import { compareAscending } from '../../../base/compare.ts'
-import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { withNameLabel } from '../../../cluster/read-namespace.ts'
 import type { Workload } from '../../../cluster/workload.ts'
 import { formatNamespacedName } from '../../../objects/applied-to.ts'
@@ -14,7 +14,7 @@ export interface ReachEndpoints {
   inScope: number
 }
 
-export function listReachEndpoints(cluster: ManifestCluster, { isIn }: Pick<ReachScope, 'isIn'>): ReachEndpoints {
+export function listReachEndpoints(cluster: ManifestIndex, { isIn }: Pick<ReachScope, 'isIn'>): ReachEndpoints {
   const sortedWorkloads = [...cluster.workloads].sort(byName)
   const workloadsInScope = sortedWorkloads.filter(isIn)
   const workloads = [...workloadsInScope, ...sortedWorkloads.filter(workload => !isIn(workload))]

@@ -1,5 +1,5 @@
 import type { Task } from '../../../base/task.ts'
-import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import type { Workload } from '../../../cluster/workload.ts'
 import { parseCidr } from '../../../kubernetes/cidr.ts'
 import { formatIp } from '../../../kubernetes/ip.ts'
@@ -33,7 +33,7 @@ export interface KnownAddress {
  * Lists the pods and other ends that the files know, for `reach`, for sample requests and for the fields of a request.
  * An end that several policies describe is attributed to the first.
  */
-export function* listKnownEnds(policies: readonly IndexedPolicy[], cluster: ManifestCluster): Task<KnownEnds> {
+export function* listKnownEnds(policies: readonly IndexedPolicy[], cluster: ManifestIndex): Task<KnownEnds> {
   const { workloads, pods } = listReachEndpoints(cluster, { isIn: () => true })
   const titles = formatUniqueWorkloadTitles(workloads)
   const selectedPods = yield* findUnseenSelectedPods(policies, pods, cluster)

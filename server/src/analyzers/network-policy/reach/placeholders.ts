@@ -1,6 +1,6 @@
 import { groupBy } from '../../../base/group-by.ts'
 import type { Task } from '../../../base/task.ts'
-import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { type LabelSelector, selectsAll } from '../../../objects/selectors.ts'
 import { holdsAsWritten } from '../../contract/truth.ts'
 import { isDnsWorkload } from '../analysis/dns.ts'
@@ -41,7 +41,7 @@ export function* listPlaceholders(
   policies: readonly IndexedPolicy[],
   workloadPods: readonly PodEndpoint[],
   selectedPods: readonly UnseenSelectedPod[],
-  cluster: ManifestCluster,
+  cluster: ManifestIndex,
 ): Task<Placeholder[]> {
   const assumedDnsPods = cluster.workloads.some(isDnsWorkload) ? [] : [DNS_POD]
   const knownPods = [...workloadPods, ...assumedDnsPods, OTHER_POD]
@@ -67,7 +67,7 @@ export const matchesSelector = (selector: SelectorInUse, pod: PodEndpoint): bool
   holdsAsWritten(matchPeer(selector.peer, pod, selector))
 
 /** Lists the selectors of all peers, then those of the policies, their exclusions, and one for each namespace. */
-function listSelectors(policies: readonly IndexedPolicy[], cluster: ManifestCluster): SelectorInUse[] {
+function listSelectors(policies: readonly IndexedPolicy[], cluster: ManifestIndex): SelectorInUse[] {
   const writtenSelectors = [...policies.flatMap(listPeerSelectors), ...policies.map(toOwnSelector)]
   const policySelectors = [...writtenSelectors, ...writtenSelectors.flatMap(listExclusions)].flatMap(selector =>
     splitPeerByValue(selector.peer).map(peer => ({ ...selector, peer })),
@@ -115,7 +115,7 @@ const invertConditions = (selector: LabelSelector | undefined): LabelSelector[] 
     return { ...selector, matchExpressions: selector.matchExpressions.with(i, { ...requirement, operator }) }
   }) ?? []
 
-function withNamespaceLabels(pod: PodEndpoint, cluster: ManifestCluster): PodEndpoint {
+function withNamespaceLabels(pod: PodEndpoint, cluster: ManifestIndex): PodEndpoint {
   if (pod.namespace === '') return pod
   return { ...pod, namespaceLabels: new Map([...cluster.namespaceLabels(pod.namespace), ...pod.namespaceLabels]) }
 }

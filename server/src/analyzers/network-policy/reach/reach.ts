@@ -1,7 +1,7 @@
 import { DISPLAY_LIMITS, INPUT_LIMITS } from '../../../base/limits.ts'
 import { memoize } from '../../../base/memoize.ts'
 import { flatMapTask, type Task } from '../../../base/task.ts'
-import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import type { EndpointDraft, ReachDraft, ReachScope } from '../../contract/reach.ts'
 import { isInAmbientMesh } from '../evaluate/ambient-mesh.ts'
 import type { PodEndpoint } from '../evaluate/endpoint.ts'
@@ -26,7 +26,7 @@ interface ScopedMembers {
  * and everything else. Equivalent pods are evaluated once, and the scope is truncated if it is too large.
  */
 export function* computeNetworkReach(
-  cluster: ManifestCluster,
+  cluster: ManifestIndex,
   policyNamespaces: readonly string[],
   evaluator: Evaluator,
   scope: ReachScope,

@@ -1,6 +1,6 @@
 import { groupBy } from '../../../base/group-by.ts'
 import type { Task } from '../../../base/task.ts'
-import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { selectsAll } from '../../../objects/selectors.ts'
 import { holdsAsWritten } from '../../contract/truth.ts'
 import type { PodEndpoint } from '../evaluate/endpoint.ts'
@@ -28,7 +28,7 @@ export interface UnseenSelectedPod {
 export function* findUnseenSelectedPods(
   policies: readonly IndexedPolicy[],
   workloadPods: readonly PodEndpoint[],
-  cluster: ManifestCluster,
+  cluster: ManifestIndex,
 ): Task<UnseenSelectedPod[]> {
   // Selectors may ignore a pod with hostNetwork, but its labels still show which workload the policy is for.
   const labeledPods = workloadPods.map(pod => (pod.hostNetwork ? { ...pod, hostNetwork: false } : pod))

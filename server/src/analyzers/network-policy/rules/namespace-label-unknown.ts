@@ -1,4 +1,4 @@
-import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { NAMESPACE_NAME_LABEL } from '../../../kubernetes/names.ts'
 import type { LabelSelector } from '../../../objects/selectors.ts'
 import type { Change } from '../../../yaml/change.ts'
@@ -94,7 +94,7 @@ function nameConditions({ path, matchLabels, matchExpressions, incomplete }: Lab
   return [...labels, ...expressions]
 }
 
-function mayHaveNameLabel(value: string, { namespaces }: ManifestCluster): boolean {
+function mayHaveNameLabel(value: string, { namespaces }: ManifestIndex): boolean {
   for (const { labels, incomplete } of namespaces.values()) if (incomplete || labels.get('name') === value) return true
   return false
 }

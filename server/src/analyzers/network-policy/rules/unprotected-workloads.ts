@@ -94,7 +94,7 @@ function reportUnprotectedWorkloads(
   report: Report,
 ): void {
   const { namespace } = host
-  const namespacedPolicies = context.index.around(namespace).filter(indexed => indexed.namespace !== CLUSTER_WIDE)
+  const namespacedPolicies = context.index.applicableIn(namespace).filter(indexed => indexed.namespace !== CLUSTER_WIDE)
   const isIsolated = (direction: Direction) =>
     namespacedPolicies.some(({ policy }) => isolatesDirection(policy, direction))
   const hasPolicies = DIRECTIONS.some(isIsolated)

@@ -1,7 +1,7 @@
 /** Builds the candidate edit that creates a role and its binding. */
 
 import type { GrantedRule } from '../../../api/request.ts'
-import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { readPodTexts } from '../../../cluster/read-containers.ts'
 import { impliedGroups, parseServiceAccountUser } from '../../../kubernetes/identities.ts'
 import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
@@ -67,7 +67,7 @@ export const listTakenNames = ({ roles, bindings }: RbacIndex): Set<string> =>
 function findInsertionNeighbors(
   rules: readonly GrantedRule[],
   { user, groups, namespace, index }: Grantee,
-  cluster: ManifestCluster,
+  cluster: ManifestIndex,
 ): KubernetesObject[] {
   const explicitGroups = groups.filter(group => !impliedGroups(user).includes(group))
   const bindings = [...explicitGroups.flatMap(index.boundGroup), ...index.boundUser(user)].map(({ binding }) => binding)
@@ -91,7 +91,7 @@ function findInsertionNeighbors(
 export function objectsOfAccount(
   { namespace, name }: { namespace: string; name: string },
   { serviceAccounts }: RbacIndex,
-  cluster: ManifestCluster,
+  cluster: ManifestIndex,
 ): KubernetesObject[] {
   const accounts = serviceAccounts.filter(
     account => account.namespace === namespace && account.model.metadata.name === name,

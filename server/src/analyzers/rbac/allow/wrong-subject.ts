@@ -6,7 +6,7 @@
 import type { PermissionChange } from '../../../api/diff.ts'
 import { listAnd } from '../../../base/wording.ts'
 import { listAccountUses } from '../../../cluster/account-use.ts'
-import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { mayBeInGap } from '../../../cluster/gap.ts'
 import { parseServiceAccountUser, userOfAccount } from '../../../kubernetes/identities.ts'
 import type { RequestAttributes } from '../../../request/model/normalize.ts'
@@ -26,7 +26,7 @@ import { objectsOfAccount } from './new-role.ts'
 export function buildSubjectCandidateEdits(
   permission: RequestAttributes,
   { user, index }: Grantee,
-  cluster: ManifestCluster,
+  cluster: ManifestIndex,
 ): CandidateEdit[] {
   const account = parseServiceAccountUser(user)
   if (!account || objectsOfAccount(account, index, cluster).length === 0) return []
@@ -66,7 +66,7 @@ export function buildSubjectCandidateEdits(
 function hasReplacedDefault(
   { namespace, name }: { namespace: string; name: string },
   index: RbacIndex,
-  cluster: ManifestCluster,
+  cluster: ManifestIndex,
 ): boolean {
   const uses = listAccountUses(cluster).filter(use => use.namespace === namespace)
   const usedAccounts = [...new Set(uses.map(({ account }) => account))]
@@ -83,7 +83,7 @@ function hasReplacedDefault(
 }
 
 /** Every namespace has the account "default", and a remote chart can create any other. */
-const canExist = (account: { namespace: string; name: string }, index: RbacIndex, cluster: ManifestCluster): boolean =>
+const canExist = (account: { namespace: string; name: string }, index: RbacIndex, cluster: ManifestIndex): boolean =>
   account.name === 'default' ||
   objectsOfAccount(account, index, cluster).length > 0 ||
   mayBeInGap(cluster, ['ServiceAccount'], account.namespace)

@@ -1,4 +1,4 @@
-import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { isOpenShiftRole } from '../../../cluster/read-access.ts'
 import { hasPlaceholder, PLACEHOLDER } from '../../../yaml/placeholder.ts'
 import type { DeployedObjects } from '../../contract/deployed-objects.ts'
@@ -20,7 +20,7 @@ export interface KnownRoles {
 }
 
 /** For `cluster.memo`. These roles are not checked, but bindings can grant them. */
-export const openShiftRoleNames = ({ access }: ManifestCluster): ReadonlySet<string> =>
+export const openShiftRoleNames = ({ access }: ManifestIndex): ReadonlySet<string> =>
   new Set(access.filter(({ object }) => isOpenShiftRole(object)).map(({ name }) => name))
 
 /** Indexes the target's roles by name. Pass it to `deployed.memo` to cache the result. */

@@ -43,6 +43,6 @@ export function listRulesOfRoleHolder(context: RbacContext): PolicyRule[] {
 export function listClusterWideRules(rbacContext: RbacContext): PolicyRule[] {
   const { object, context, model } = rbacContext
   const { name } = model.metadata
-  const namesake = hasPlaceholder(name) ? undefined : getDeployedRbacIndex(object, context).role('', name)
-  return [namesake, ...holderRoles(rbacContext)].flatMap(rulesOf)
+  const sameNameClusterRole = hasPlaceholder(name) ? undefined : getDeployedRbacIndex(object, context).role('', name)
+  return [sameNameClusterRole, ...holderRoles(rbacContext)].flatMap(rulesOf)
 }

@@ -2,7 +2,7 @@ import type { RbacOutcome } from '../../../api/explanation.ts'
 import type { ApiRequest, Request } from '../../../api/request.ts'
 import type { Task } from '../../../base/task.ts'
 import { withoutPeriod } from '../../../base/wording.ts'
-import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { isRequestBody } from '../../../request/kubectl/body.ts'
 import { type RequestAttributes, toAuthorizationAttributes } from '../../../request/model/normalize.ts'
@@ -130,7 +130,7 @@ function withUnknownAccount(
 }
 
 /** An answer needs an object to point to. */
-const firstObject = ({ workloads, namespaces, services, gaps }: ManifestCluster): KubernetesObject | undefined =>
+const firstObject = ({ workloads, namespaces, services, gaps }: ManifestIndex): KubernetesObject | undefined =>
   (workloads[0] ?? [...namespaces.values()][0] ?? services[0] ?? gaps.find(gap => gap.object))?.object
 
 /**

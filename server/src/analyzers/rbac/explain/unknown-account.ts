@@ -1,5 +1,5 @@
 import type { ApiRequest } from '../../../api/request.ts'
-import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { mayBeInGap } from '../../../cluster/gap.ts'
 import { readPodTexts } from '../../../cluster/read-containers.ts'
 import { impliedGroups, parseServiceAccountUser, userOfAccount } from '../../../kubernetes/identities.ts'
@@ -18,11 +18,7 @@ import type { RbacIndex } from '../evaluate/rbac-index.ts'
  * in and that no object defines, binds or runs as. It also reports an unbound user whose name resembles a service
  * account's name.
  */
-export function findUnknownAccount(
-  user: string | undefined,
-  index: RbacIndex,
-  cluster: ManifestCluster,
-): UnknownName[] {
+export function findUnknownAccount(user: string | undefined, index: RbacIndex, cluster: ManifestIndex): UnknownName[] {
   if (user === undefined || index.boundUser(user).length > 0 || index.possiblyBound(user, []).length > 0) return []
   const requestedAccount = parseServiceAccountUser(user)
   if (!requestedAccount) return user === DEFAULT_USER ? [] : similarAccount(user, accountsIn(index, cluster), cluster)
@@ -58,7 +54,7 @@ export function findUnknownAccount(
 function similarAccount(
   user: string,
   knownAccounts: readonly { namespace: string; name: string }[],
-  { isFromLiveCluster }: ManifestCluster,
+  { isFromLiveCluster }: ManifestIndex,
 ): UnknownName[] {
   const [name = '', namespace] = user.split('/').reverse()
   const closestAccount = user.includes(':') ? undefined : findSimilarlyNamed({ namespace, name }, knownAccounts)
@@ -84,7 +80,7 @@ export function withSuggestedAccount(request: ApiRequest, [unknown]: readonly Un
   return { ...requestTarget, user: account, groups: impliedGroups(account) }
 }
 
-const accountsIn = ({ serviceAccounts, bindings }: RbacIndex, cluster: ManifestCluster) => [
+const accountsIn = ({ serviceAccounts, bindings }: RbacIndex, cluster: ManifestIndex) => [
   ...serviceAccounts.map(({ namespace, model }) => ({ namespace, name: model.metadata.name })),
   ...bindings.flatMap(binding =>
     binding.model.subjects.flatMap(({ kind, name, namespace }) =>
@@ -94,5 +90,5 @@ const accountsIn = ({ serviceAccounts, bindings }: RbacIndex, cluster: ManifestC
   ...cluster.memo(accountsOfPods),
 ]
 
-const accountsOfPods = ({ workloads }: ManifestCluster) =>
+const accountsOfPods = ({ workloads }: ManifestIndex) =>
   workloads.map(workload => ({ namespace: workload.namespace, name: readPodTexts(workload).serviceAccountName }))

@@ -1,4 +1,4 @@
-import type { ManifestCluster } from '../../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../../cluster/cluster.ts'
 import { isDns1123Label } from '../../../../kubernetes/names.ts'
 import { hasPlaceholder } from '../../../../yaml/placeholder.ts'
 
@@ -11,7 +11,7 @@ export interface OwnNames {
 export const NO_NAMES: OwnNames = { users: [], namespaces: [] }
 
 /** Collects names for examples. Skips `system:` users and `kube-` namespaces, which are rarely of interest. */
-export function collectUsersAndNamespaces({ access, workloads, namespaces }: ManifestCluster): OwnNames {
+export function collectUsersAndNamespaces({ access, workloads, namespaces }: ManifestIndex): OwnNames {
   const users = access.flatMap(accessObject => ('users' in accessObject ? accessObject.users : []))
   const places = [...[...workloads, ...access].map(({ namespace }) => namespace), ...namespaces.keys()]
   return {

@@ -1,4 +1,4 @@
-import type { ManifestCluster } from '../../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../../cluster/cluster.ts'
 import type { Container } from '../../../../cluster/read-containers.ts'
 import { hasPlaceholder } from '../../../../yaml/placeholder.ts'
 import { indexCsiPlugins } from './plugins.ts'
@@ -11,7 +11,7 @@ const FLAG = /(?:^|\s)--?default-fstype[=\s]["']?([^\s"']*)/g
  * The fsType that the driver's external-provisioner sets if the StorageClass has none; "" if it sets none. undefined if
  * the files have no such provisioner, or do not show its flag.
  */
-export function findDefaultFsType(driver: string, cluster: ManifestCluster): string | undefined {
+export function findDefaultFsType(driver: string, cluster: ManifestIndex): string | undefined {
   const fsTypes = cluster
     .memo(indexCsiPlugins)
     .of(driver)

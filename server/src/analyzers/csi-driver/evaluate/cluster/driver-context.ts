@@ -1,4 +1,4 @@
-import type { ManifestCluster } from '../../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../../cluster/cluster.ts'
 import { isSameObject, type KubernetesObject } from '../../../../objects/object.ts'
 import { hasPlaceholder } from '../../../../yaml/placeholder.ts'
 import { type AreTogether, areInOneFile } from '../../../contract/context.ts'
@@ -10,7 +10,7 @@ import { type DriverUse, indexDriverUses } from './uses.ts'
 
 /** An index of the objects that relate to CSIDrivers, computed once for all drivers. */
 export interface DriverContext {
-  cluster: ManifestCluster
+  cluster: ManifestIndex
   /** The names of all CSIDrivers in the files. */
   drivers: ReadonlySet<string>
   /** The names of the drivers that support inline volumes, or may do so depending on a template. */

@@ -1,4 +1,4 @@
-import type { ManifestCluster } from '../../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../../cluster/cluster.ts'
 import { type Container, type PlacedText, type PodTexts, readPodTexts } from '../../../../cluster/read-containers.ts'
 import type { Workload } from '../../../../cluster/workload.ts'
 import type { Path } from '../../../../yaml/path.ts'
@@ -28,7 +28,7 @@ export interface Plugins {
  * Indexes workloads by the CSI driver names that their pod specs mention. Also collects the names that appear as a
  * kubelet plugin directory (`registered`), and the DaemonSets with a node-driver-registrar.
  */
-export function indexCsiPlugins({ workloads }: ManifestCluster): Plugins {
+export function indexCsiPlugins({ workloads }: ManifestIndex): Plugins {
   const byName = new Map<string, Plugin[]>()
   const registered = new Set<string>()
   const registrars: Plugin[] = []

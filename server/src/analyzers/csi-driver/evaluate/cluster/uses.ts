@@ -1,4 +1,4 @@
-import type { ManifestCluster } from '../../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../../cluster/cluster.ts'
 import { readPodStorage } from '../../../../cluster/read-pod-storage.ts'
 import type { KubernetesObject } from '../../../../objects/object.ts'
 import { atEntry, atValue, type Path, type Place } from '../../../../yaml/path.ts'
@@ -19,7 +19,7 @@ export interface DriverUse {
 }
 
 /** Inline volumes of pods, PersistentVolumes and StorageClasses, by driver. */
-export function indexDriverUses(cluster: ManifestCluster): ReadonlyMap<string, DriverUse[]> {
+export function indexDriverUses(cluster: ManifestIndex): ReadonlyMap<string, DriverUse[]> {
   const uses = new Map<string, DriverUse[]>()
   for (const use of [...inlineUses(cluster), ...storageUses(cluster)]) {
     if (use.driver === '' || hasPlaceholder(use.driver)) continue
@@ -30,7 +30,7 @@ export function indexDriverUses(cluster: ManifestCluster): ReadonlyMap<string, D
   return uses
 }
 
-const inlineUses = ({ workloads }: ManifestCluster): DriverUse[] =>
+const inlineUses = ({ workloads }: ManifestIndex): DriverUse[] =>
   workloads.flatMap(workload => {
     const { object, kind, namespace, name } = workload
     return readPodStorage(workload).volumes.flatMap((volume): DriverUse[] => {
@@ -50,7 +50,7 @@ const inlineUses = ({ workloads }: ManifestCluster): DriverUse[] =>
     })
   })
 
-function storageUses({ storage }: ManifestCluster): DriverUse[] {
+function storageUses({ storage }: ManifestIndex): DriverUse[] {
   const volumes = storage.volumes.flatMap(({ csi, name, object }): DriverUse[] => {
     if (!csi) return []
     const { driver, path, attributes } = csi

@@ -1,4 +1,4 @@
-import type { ManifestCluster } from '../../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../../cluster/cluster.ts'
 import { formatSearchScope } from '../../../../cluster/gap.ts'
 import { formatMinor } from '../../../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../../../objects/object.ts'
@@ -94,7 +94,7 @@ function describeFsGroup(pod: PodFacts, { fsGroup, republish }: Mounted): string
 export function explainUnresolvedMount(
   failure: Unresolved,
   fallbackObject: KubernetesObject,
-  cluster: ManifestCluster,
+  cluster: ManifestIndex,
 ): ExplanationDraft {
   const { missing: missingObject, at } = failure
   const source = formatSearchScope(cluster, ['Pod', 'PersistentVolume', 'StorageClass'])

@@ -1,6 +1,6 @@
 /** Diagnoses why a peer matches no pods. */
 
-import type { ManifestCluster } from '../../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../../cluster/cluster.ts'
 import { isDns1123Label, NAMESPACE_NAME_LABEL } from '../../../../kubernetes/names.ts'
 import { editDistance } from '../../../../kubernetes/nearest.ts'
 import { type LabelSelector, selectsAll, selectsLabels } from '../../../../objects/selectors.ts'
@@ -57,7 +57,7 @@ function misspells([key, value]: Label, [rightKey, rightValue]: Label): boolean 
   return value === rightValue && editDistance(key, rightKey, 2) !== undefined
 }
 
-function isUsed([key, value]: Label, { namespaces, workloads, workloadsIn }: ManifestCluster): boolean {
+function isUsed([key, value]: Label, { namespaces, workloads, workloadsIn }: ManifestIndex): boolean {
   if (key === NAMESPACE_NAME_LABEL) return namespaces.has(value) || workloadsIn(value).length > 0
   return [...namespaces.values(), ...workloads].some(({ labels }) => labels.get(key) === value)
 }

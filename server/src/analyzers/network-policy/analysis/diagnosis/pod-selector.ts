@@ -5,7 +5,7 @@ import { WORKLOAD_KINDS } from '../../../../cluster/pod-places.ts'
 import type { Workload } from '../../../../cluster/workload.ts'
 import { type LabelSelector, selectsAll } from '../../../../objects/selectors.ts'
 import { isExclusion } from '../covers.ts'
-import type { ClusterContext } from '../pod-policies.ts'
+import type { EvaluationContext } from '../pod-policies.ts'
 import { findLabelTypo, isSingleTypo, type LabelTypo } from './label-typo.ts'
 
 export type PodSelectorMistake =
@@ -20,7 +20,7 @@ export type PodSelectorMistake =
 export function matchesNoWorkload(
   selector: LabelSelector,
   namespaces: readonly string[],
-  { lookup }: ClusterContext,
+  { lookup }: EvaluationContext,
 ): boolean {
   if (!asksForLabel(selector) || VARYING_LABELS.some(key => selector.matchLabels.has(key))) return false
   return namespaces.every(name => !lookup.hasOpenLabels(name) && lookup.workloads(name, selector).length === 0)
@@ -39,7 +39,7 @@ export const asksForLabel = (selector: LabelSelector): boolean =>
 export function diagnosePodSelector(
   selector: LabelSelector,
   namespaces: readonly string[],
-  context: ClusterContext,
+  context: EvaluationContext,
 ): PodSelectorMistake | undefined {
   const { cluster, lookup } = context
   const populatedNamespaces = namespaces.filter(name => cluster.workloadsIn(name).length > 0)
@@ -60,7 +60,7 @@ export function diagnosePodSelector(
 function findCronJobName(
   { matchLabels, incomplete }: LabelSelector,
   namespaces: readonly string[],
-  { cluster, lookup }: ClusterContext,
+  { cluster, lookup }: EvaluationContext,
 ): PodSelectorMistake | undefined {
   if (incomplete) return undefined
   for (const [key, value] of matchLabels) {
@@ -73,6 +73,6 @@ function findCronJobName(
   return undefined
 }
 
-function* listPodLabels(namespaces: readonly string[], { cluster }: ClusterContext) {
+function* listPodLabels(namespaces: readonly string[], { cluster }: EvaluationContext) {
   for (const name of namespaces) for (const { labels } of cluster.workloadsIn(name)) yield labels
 }

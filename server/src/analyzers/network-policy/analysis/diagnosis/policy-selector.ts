@@ -1,6 +1,6 @@
 /** Diagnoses why a policy selects no pods. Such a policy fails silently: the intended pods stay open. */
 
-import type { ManifestCluster } from '../../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../../cluster/cluster.ts'
 import { mayBeInGap } from '../../../../cluster/gap.ts'
 import { WORKLOAD_KINDS } from '../../../../cluster/pod-places.ts'
 import type { Workload } from '../../../../cluster/workload.ts'
@@ -25,7 +25,7 @@ export type PolicySelectorMistake =
   /** kustomize adds a label to the selector, but to no pod. */
   | { type: 'added-label'; label: Label; addedBy: AddedLabels }
   /** The policy is named after this workload, which has no policy of its own. */
-  | { type: 'namesake'; workload: Workload }
+  | { type: 'sameName'; workload: Workload }
 
 /**
  * Returns the most likely mistake in spec.podSelector. A label added by kustomize takes precedence, because it masks
@@ -37,8 +37,8 @@ export function diagnosePolicySelector(context: PolicyInCluster): PolicySelector
   const inSelector = () => diagnosePodSelector(policy.podSelector, [namespaceOfPolicy(policy)], context)
   const mistake = findAddedLabel(context) ?? inSelector()
   if (mistake && (mistake.type !== 'pod-typo' || mistake.isCertain)) return mistake
-  const workload = findMissedNamesake(context)
-  return workload ? { type: 'namesake', workload } : mistake
+  const workload = findUnselectedSameNameWorkload(context)
+  return workload ? { type: 'sameName', workload } : mistake
 }
 
 /**
@@ -62,14 +62,14 @@ export function listAddedLabels({ matchLabels, path, incomplete }: LabelSelector
   )
 }
 
-const collectPodLabels = ({ workloads }: ManifestCluster): ReadonlySet<string> =>
+const collectPodLabels = ({ workloads }: ManifestIndex): ReadonlySet<string> =>
   new Set(workloads.flatMap(({ labels }) => Array.from(labels, formatLabelEntry)))
 
 /**
  * Guesses by name which workload a policy that selects no pods was intended for. The workload has the policy's name, or
  * the name in the selector's unmatched labels.
  */
-export function findMissedNamesake(context: PolicyInCluster): Workload | undefined {
+export function findUnselectedSameNameWorkload(context: PolicyInCluster): Workload | undefined {
   const { policy, object, cluster, areTogether = areInOneFile } = context
   const { podSelector, metadata } = policy
   const namespace = namespaceOfPolicy(policy)

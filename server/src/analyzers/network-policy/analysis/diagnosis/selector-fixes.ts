@@ -45,7 +45,7 @@ export const formatLabelsPhrase = (labels: readonly Label[]): string =>
  * policy.
  */
 export const spareSelectorsFixes = ({ source }: AddedLabels): FixPlan[] =>
-  source ? [{ title: 'Do not add the labels to selectors', changes: source.sparingSelectors }] : []
+  source ? [{ title: 'Do not add the labels to selectors', changes: source.selectorOptOutEdits }] : []
 
 /**
  * Returns the fix that rewrites a podSelector as matchExpressions without the added labels. kustomize only changes

@@ -1,7 +1,7 @@
 /** Policies that were probably written for a pod, but select no pods because of a typo. */
 
 import { DISPLAY_LIMITS } from '../../../../base/limits.ts'
-import type { ManifestCluster } from '../../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../../cluster/cluster.ts'
 import { atValue } from '../../../../yaml/path.ts'
 import type { StepDraft } from '../../../contract/explanation.ts'
 import { quoteIfNeeded } from '../../../shared/quoting.ts'
@@ -22,7 +22,7 @@ interface MisspelledPolicy {
 export function findMisspelledPolicies(
   policies: readonly IndexedPolicy[],
   pod: PodEndpoint,
-  cluster: ManifestCluster,
+  cluster: ManifestIndex,
 ): MisspelledPolicy[] {
   const misspelled: MisspelledPolicy[] = []
   for (const indexed of policies) {

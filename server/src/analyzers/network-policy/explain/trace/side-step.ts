@@ -1,6 +1,6 @@
 import { DISPLAY_LIMITS } from '../../../../base/limits.ts'
 import { formatQuantity } from '../../../../base/wording.ts'
-import type { ManifestCluster } from '../../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../../cluster/cluster.ts'
 import type { KubernetesObject } from '../../../../objects/object.ts'
 import { atEntry, atValue, type Place } from '../../../../yaml/path.ts'
 import { type StepDraft, truthToStepResult } from '../../../contract/explanation.ts'
@@ -27,7 +27,7 @@ export function buildSideStep(
   sideResult: ShownSide,
   resolvedRequest: ResolvedConnection,
   fallbackObject: KubernetesObject,
-  cluster: ManifestCluster,
+  cluster: ManifestIndex,
 ): StepDraft {
   const { verdict, policies, others: listNonSelectingPolicies } = sideResult
   const closestRule = findClosestNetworkRule(sideResult)
@@ -151,7 +151,7 @@ const rejectedStep = ({ title, object, policy }: IndexedPolicy): StepDraft => ({
 function buildNonSelectingSteps(
   nonSelectingPolicies: readonly IndexedPolicy[],
   { selectedEnd, verdict, policies }: SideResult,
-  cluster: ManifestCluster,
+  cluster: ManifestIndex,
 ): StepDraft[] {
   const [firstPolicy] = nonSelectingPolicies
   if (!firstPolicy || selectedEnd.type !== 'pod') return []

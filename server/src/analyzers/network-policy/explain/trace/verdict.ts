@@ -1,6 +1,6 @@
 import type { Connection } from '../../../../api/request.ts'
 import { capitalize } from '../../../../base/wording.ts'
-import type { ManifestCluster } from '../../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../../cluster/cluster.ts'
 import type { Reason } from '../../../contract/explanation.ts'
 import { formatConditions } from '../../../contract/truth.ts'
 import { leadWithUnknownNames, type UnknownName, withUnknownNames } from '../../../shared/unknown-names.ts'
@@ -63,7 +63,7 @@ export function describeConnectionVerdict(
   { evaluated, conditions: caseConditions }: ShownCase,
   { unknown: unknownEnds, meant: suggestedRequest, decides }: UnknownEnds,
   opposites: OppositeVerdicts,
-  cluster: ManifestCluster,
+  cluster: ManifestIndex,
 ): Reason {
   const { resolvedConnection, egress, ingress, ports } = evaluated
   const [sides, decidingSides] = [[egress, ingress], findDecidingSides(evaluated)]

@@ -1,5 +1,5 @@
 /** Reads ClusterNetworkPolicy in both versions, AdminNetworkPolicy and BaselineAdminNetworkPolicy into one model. */
-import type { ManifestCluster } from '../../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../../cluster/cluster.ts'
 import type { KubernetesObject } from '../../../../objects/object.ts'
 import { readObjectMeta } from '../../../../objects/object-meta.ts'
 import { type LabelSelector, readLabelSelector, selectsLabels } from '../../../../objects/selectors.ts'
@@ -18,7 +18,7 @@ import {
   type PolicyPort,
 } from '../model.ts'
 
-type Nodes = ManifestCluster['nodes']
+type Nodes = ManifestIndex['nodes']
 
 /**
  * Reads a cluster-wide admin policy into the NetworkPolicy model. `extension` has the fields that a NetworkPolicy

@@ -1,6 +1,6 @@
 /** Reads the peers of a Cilium rule (pkg/policy/utils/parserules.go in Cilium 1.20). */
 
-import type { ManifestCluster } from '../../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../../cluster/cluster.ts'
 import { withNameLabel } from '../../../../cluster/read-namespace.ts'
 import type { Service } from '../../../../cluster/workload.ts'
 import { readLabelSelector, selectsLabels } from '../../../../objects/selectors.ts'
@@ -15,7 +15,7 @@ import { splitEndpointSelector } from './labels.ts'
 import { ENTITIES } from './schema.ts'
 
 export interface RuleContext {
-  cluster: Pick<ManifestCluster, 'services' | 'cidrGroups'>
+  cluster: Pick<ManifestIndex, 'services' | 'cidrGroups'>
   isClusterWide: boolean
   isDeny: boolean
 }

@@ -1,4 +1,4 @@
-import type { ManifestCluster } from '../../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../../cluster/cluster.ts'
 import { atEntry } from '../../../../yaml/path.ts'
 import { defineCheck } from '../../../contract/rule.ts'
 import type { PolicyContext } from '../../analysis/policy-context.ts'
@@ -51,6 +51,6 @@ export default defineCheck<PolicyContext>()({
  * Checks whether a namespace accepts traffic from outside the cluster, which suggests that it may host an ingress
  * controller.
  */
-const hasEntrance = (cluster: ManifestCluster, namespace: string): boolean =>
+const hasEntrance = (cluster: ManifestIndex, namespace: string): boolean =>
   cluster.servicesIn(namespace).some(({ type }) => type === 'LoadBalancer' || type === 'NodePort') ||
   cluster.workloadsIn(namespace).some(({ hostNetwork }) => hostNetwork)

@@ -5,7 +5,7 @@ import { CILIUM_KINDS } from '../../../../cluster/network-policy-kinds.ts'
 import { isFinalObject } from '../../../../objects/object.ts'
 import { hasPlaceholder } from '../../../../yaml/placeholder.ts'
 import { isRuleForDns } from '../../analysis/dns.ts'
-import { type ClusterContext, runningPodOfWorkload } from '../../analysis/pod-policies.ts'
+import { type EvaluationContext, runningPodOfWorkload } from '../../analysis/pod-policies.ts'
 import type { PolicyContext } from '../../analysis/policy-context.ts'
 import { createOpenSamplePod } from '../../analysis/sample-ends.ts'
 import type { PodEndpoint } from '../../evaluate/endpoint.ts'
@@ -44,7 +44,7 @@ export function listMissingDnsRules(context: PolicyContext): MissingDnsRule[] {
 /** Keyed by the policy index, so all policies of a cluster share the result. */
 const cacheOfIndex = memoizeByObject((_index: PolicyIndex): { unlearnedNames?: UnlearnedNames[] } => ({}))
 
-function getUnlearnedNames(context: ClusterContext): UnlearnedNames[] {
+function getUnlearnedNames(context: EvaluationContext): UnlearnedNames[] {
   const cache = cacheOfIndex(context.index)
   cache.unlearnedNames ??= listUnlearnedNames(context)
   return cache.unlearnedNames
@@ -54,7 +54,7 @@ function getUnlearnedNames(context: ClusterContext): UnlearnedNames[] {
  * Lists the Cilium policies whose toFQDNs cannot match. Cilium only learns a name's addresses through a dns rule, and
  * no policy gives any of the selected pods such a rule.
  */
-function listUnlearnedNames(context: ClusterContext): UnlearnedNames[] {
+function listUnlearnedNames(context: EvaluationContext): UnlearnedNames[] {
   const policies = context.index.adminAndCiliumPolicies.filter(
     ({ api, policy }) => api === 'cilium' && !policy.extension?.rejection,
   )
@@ -79,7 +79,7 @@ export const hasNamesAsPeers = ({ action, peers }: NetworkPolicyRule): boolean =
  * Lists the known pods that a policy selects. The fallback is a sample pod that represents all pods it can select.
  * Empty for a node policy.
  */
-function listSelectedPods(indexed: IndexedPolicy, context: ClusterContext): PodEndpoint[] {
+function listSelectedPods(indexed: IndexedPolicy, context: EvaluationContext): PodEndpoint[] {
   const { cluster } = context
   const { podSelector, extension } = indexed.policy
   const isClusterWide = indexed.namespace === CLUSTER_WIDE
@@ -105,7 +105,7 @@ const isNamespaceOpen = ({ namespace, policy }: IndexedPolicy): boolean =>
   namespace === CLUSTER_WIDE || policy.metadata.namespace === '' || hasPlaceholder(namespace)
 
 /** Lists the rules for the DNS port in the policies that certainly select all of these pods. */
-function listPortRules(pods: readonly PodEndpoint[], { evaluator }: ClusterContext): RuleOfPolicy[] {
+function listPortRules(pods: readonly PodEndpoint[], { evaluator }: EvaluationContext): RuleOfPolicy[] {
   const [policies = [], ...policiesOfOtherPods] = pods.map(pod =>
     evaluator.policies('egress', pod).flatMap(({ indexed, selects }) => (selects === true ? [indexed] : [])),
   )

@@ -1,6 +1,6 @@
 /** Asks the evaluator whether a connection between two workloads is certainly denied, and by which policies. */
 import { memoize } from '../../../../base/memoize.ts'
-import type { ManifestCluster } from '../../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../../cluster/cluster.ts'
 import { mayBeInGap } from '../../../../cluster/gap.ts'
 import { NETWORK_POLICY_KINDS } from '../../../../cluster/network-policy-kinds.ts'
 import { WORKLOAD_KINDS } from '../../../../cluster/pod-places.ts'
@@ -38,7 +38,7 @@ const SIDES_IN_ORDER: readonly TrafficSide[] = ['ingress', 'egress']
 
 const hasNamespace = ({ metadata }: Workload): boolean => metadata.namespace !== ''
 
-const createEndpoints = (cluster: ManifestCluster) =>
+const createEndpoints = (cluster: ManifestIndex) =>
   memoize(
     (workload: Workload): PodEndpoint => ({
       ...endpointOfWorkload(workload, cluster),

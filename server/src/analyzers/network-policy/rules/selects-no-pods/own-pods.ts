@@ -4,7 +4,7 @@ import type { LabelSelector } from '../../../../objects/selectors.ts'
 import { atKey } from '../../../../yaml/path.ts'
 import { defineCheck, type RuleContext } from '../../../contract/rule.ts'
 import { formatLabelEntry, type Label } from '../../analysis/diagnosis/label-typo.ts'
-import { diagnosePolicySelector, findMissedNamesake } from '../../analysis/diagnosis/policy-selector.ts'
+import { diagnosePolicySelector, findUnselectedSameNameWorkload } from '../../analysis/diagnosis/policy-selector.ts'
 import {
   correctTypoFix,
   formatLabelsPhrase,
@@ -20,7 +20,7 @@ import { namespaceOfPolicy } from '../../model/defaults.ts'
 
 const messages = {
   typo: 'In {source}, this policy selects no pods in namespace "{namespace}". Did you mean "{suggestion}"?',
-  namesake: 'This policy selects no pods, so it does not apply to {kind} "{name}". Its pods have {labels}.',
+  sameName: 'This policy selects no pods, so it does not apply to {kind} "{name}". Its pods have {labels}.',
   'cron-job':
     'This policy selects no pods: the Jobs of CronJob "{name}" are named "{name}-NUMBER". Select a label of its pod template instead of {key}.',
   added:
@@ -34,7 +34,7 @@ export const ownPods = defineCheck<PolicyContext>()({
   check(context, { report }) {
     const { policy } = context
     const mistake = diagnosePolicySelector(context)
-    if (mistake?.type === 'namesake') reportNamesake(policy.podSelector, mistake.workload, report)
+    if (mistake?.type === 'sameName') reportSameNameWorkload(policy.podSelector, mistake.workload, report)
     if (mistake?.type === 'added-label') reportAddedLabel(mistake.label, mistake.addedBy, context, report)
     if (mistake?.type === 'cron-job') {
       const { workload, key } = mistake
@@ -66,19 +66,19 @@ export const ciliumOwnPods = defineCheck<PolicyContext>()({
     for (const indexed of context.index.adminAndCiliumPolicies) {
       const { policy, namespace } = indexed
       if (isOtherPolicy(context, indexed) || namespace === CLUSTER_WIDE || policy.extension?.when !== true) continue
-      const workload = findMissedNamesake({ ...context, policy })
+      const workload = findUnselectedSameNameWorkload({ ...context, policy })
       const isSelected = (pod: Workload) => matchPolicySelector(indexed, runningPodOfWorkload(pod, context)) !== false
       if (workload && !context.cluster.workloadsIn(namespace).some(isSelected))
-        reportNamesake(policy.podSelector, workload, report)
+        reportSameNameWorkload(policy.podSelector, workload, report)
     }
   },
 })
 
-function reportNamesake(selector: LabelSelector, workload: Workload, report: Report): void {
+function reportSameNameWorkload(selector: LabelSelector, workload: Workload, report: Report): void {
   const { kind, name, object, podPath } = workload
   const related = [{ object, at: atKey(podPath), message: `The labels of the pods of ${kind} "${name}"` }]
   const data = { kind, name, labels: formatLabelsPhrase(listSelectingLabels(workload)) }
-  report('namesake', atKey(selector.path), data, { related, fixes: selectWorkloadFixes(selector, workload) })
+  report('sameName', atKey(selector.path), data, { related, fixes: selectWorkloadFixes(selector, workload) })
 }
 
 /**

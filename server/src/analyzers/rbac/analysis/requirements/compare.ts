@@ -1,7 +1,7 @@
 /** Compares a requirement with the permissions of a workload's service account. */
 
 import type { ApiRequest, GrantedRule } from '../../../../api/request.ts'
-import type { ManifestCluster } from '../../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../../cluster/cluster.ts'
 import { mayBeInGap } from '../../../../cluster/gap.ts'
 import { readPodTexts } from '../../../../cluster/read-containers.ts'
 import type { Workload } from '../../../../cluster/workload.ts'
@@ -20,7 +20,7 @@ import type { Requirement } from './requirement.ts'
 /** The objects that decide what is granted. */
 export interface Grants {
   index: RbacIndex
-  cluster: ManifestCluster
+  cluster: ManifestIndex
 }
 
 /** One verb on one resource that a requirement asks for. */
@@ -79,7 +79,7 @@ function isGranted(request: ApiRequest, { acceptsAnyName }: Requirement, grantee
 }
 
 /** Whether the files show everything that could grant a request which they deny. */
-function isCertainlyDenied(request: ApiRequest, grantee: Grantee, cluster: ManifestCluster): boolean {
+function isCertainlyDenied(request: ApiRequest, grantee: Grantee, cluster: ManifestIndex): boolean {
   const { user, namespace, index } = grantee
   if ((namespace !== '' && !isDns1123Label(namespace)) || !areRolesKnown(grantee)) return false
   const account = index.serviceAccounts.find(

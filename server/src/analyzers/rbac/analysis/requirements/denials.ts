@@ -1,7 +1,7 @@
 /** Finds the containers that certainly lack a permission that they need. */
 
 import { groupBy } from '../../../../base/group-by.ts'
-import type { ManifestCluster } from '../../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../../cluster/cluster.ts'
 import type { Workload } from '../../../../cluster/workload.ts'
 import type { Minor } from '../../../../kubernetes/version.ts'
 import { type ComparedPermission, compareRequirement, type Grants, userOfWorkload } from './compare.ts'
@@ -41,4 +41,4 @@ export function listAccountDenials(user: string, grants: Grants, version: Minor)
  * Includes workloads that are shadowed by another with the same name, because an unused kustomize patch can shadow the
  * real workload.
  */
-const groupWorkloadsByUser = ({ writtenWorkloads }: ManifestCluster) => groupBy(writtenWorkloads, userOfWorkload)
+const groupWorkloadsByUser = ({ writtenWorkloads }: ManifestIndex) => groupBy(writtenWorkloads, userOfWorkload)

@@ -1,4 +1,4 @@
-import type { ManifestCluster } from '../../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../../cluster/cluster.ts'
 import type { Workload } from '../../../../cluster/workload.ts'
 import type { Minor } from '../../../../kubernetes/version.ts'
 import type { StructReader } from '../../../../objects/struct-reader.ts'
@@ -13,7 +13,7 @@ export interface ContainerContext {
   workload: Workload
   version: Minor
   /** Looks up the other objects. A source only calls it after it has recognized its program. */
-  cluster(): ManifestCluster
+  cluster(): ManifestIndex
 }
 
 /** Software that a `RequirementSource` recognizes in a container, with the permissions that it needs. */

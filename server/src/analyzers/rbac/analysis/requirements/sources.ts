@@ -1,4 +1,4 @@
-import type { ManifestCluster } from '../../../../cluster/cluster.ts'
+import type { ManifestIndex } from '../../../../cluster/cluster.ts'
 import { readPodSpec } from '../../../../cluster/read-pod-storage.ts'
 import type { Workload } from '../../../../cluster/workload.ts'
 import type { Minor } from '../../../../kubernetes/version.ts'
@@ -16,11 +16,7 @@ const SOURCES: readonly RequirementSource[] = [findCsiSidecar, findLeaderElectio
  * Lists each container's recognized uses of the API, such as a CSI sidecar or leader election. Omits containers with
  * none.
  */
-export function listProgramsByContainer(
-  workload: Workload,
-  cluster: () => ManifestCluster,
-  version: Minor,
-): Program[][] {
+export function listProgramsByContainer(workload: Workload, cluster: () => ManifestIndex, version: Minor): Program[][] {
   const spec = readPodSpec(workload)
   const containers = [...spec.structs('containers'), ...spec.structs('initContainers')]
   return containers

@@ -25,7 +25,8 @@ export function formatRbacDecision(
   const [firstResult, ...otherResults] = bindings.filter(({ answer }) =>
     decision.allowed ? answer === true : hasConditions(answer),
   )
-  if (!firstResult) return { text: formatDenial(decision, request, preview), notes: namesakeNotes(decision, request) }
+  if (!firstResult)
+    return { text: formatDenial(decision, request, preview), notes: describeSameNameSubject(decision, request) }
   const { binding, given: grantedRole, rule } = firstResult
   const otherBindingNotes =
     otherResults.length > 0
@@ -110,7 +111,7 @@ function notGranted(bindings: readonly BindingResult[]): string {
  * Returns a note if a service account has no binding, but a subject with the same name and another namespace or kind
  * would be allowed.
  */
-function namesakeNotes(
+function describeSameNameSubject(
   { bindings, outside: outOfScopeBindings, bindingsForOtherSubjects }: RbacDecision,
   { user = '' }: RequestAttributes,
 ): string[] {

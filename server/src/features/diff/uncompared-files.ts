@@ -38,7 +38,7 @@ export const describeUnread = ({ uri, reason }: UnreadChange): NotCompared => ({
  * YAML, files that may have been misread, and files outside all compared charts, overlays and folders. The last group
  * is skipped if the user limited the diff to one `target`.
  */
-export function findUnaccountedFiles(
+export function findUncomparedFiles(
   snapshots: Versions<Snapshot>,
   comparedTargets: Versions<readonly Target[]>,
   { target, unreadChanges = [] }: { target?: unknown; unreadChanges?: readonly UnreadChange[] },

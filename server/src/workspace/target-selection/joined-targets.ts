@@ -9,7 +9,7 @@ import type { Resource } from '../targets/resource.ts'
 import type { Target } from '../targets/target.ts'
 
 /** Targets that share a cluster, with their objects. */
-export interface ChosenCluster {
+export interface JoinedTargets {
   targets: readonly Target[]
   /** The optional parts that are enabled. */
   parts: readonly string[]
@@ -26,7 +26,7 @@ export function joinTargets(
   snapshot: Snapshot,
   targets: readonly Target[],
   parts: readonly string[] = [],
-): ChosenCluster {
+): JoinedTargets {
   const { numberOf, reuse } = snapshot.memo(createClusterStore)
   return reuse(JSON.stringify([targets.map(numberOf), parts]), [], () => {
     const sources = once(() => mapObjectsToSources(targets, parts))
@@ -68,7 +68,7 @@ function createClusterStore(_: Snapshot) {
  * `optional` path is in `enabledPaths`, and then has the lowest precedence. Among duplicates the first target wins, but
  * Namespaces are all kept, because their labels are merged.
  */
-function mapObjectsToSources(targets: readonly Target[], enabledPaths: readonly string[]): ChosenCluster['sources'] {
+function mapObjectsToSources(targets: readonly Target[], enabledPaths: readonly string[]): JoinedTargets['sources'] {
   const sources = new Map<KubernetesObject, string>()
   const sourcesByIdentity = new Map<string | undefined, string>()
   const add = ({ object }: Resource, source: string) => {

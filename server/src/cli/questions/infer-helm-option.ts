@@ -23,7 +23,7 @@ interface ChartQuestion {
  * Infers --helm CHART from the request, if --values, --set or --release is used without it; throws unless the request
  * concerns exactly one chart. Returns the options and the paths to read.
  */
-export async function withConcernedChart<Values extends TargetValues>(
+export async function inferHelmOption<Values extends TargetValues>(
   values: Values,
   { paths, request, given: cliOptions }: ChartQuestion,
   terminal: Terminal,
