@@ -16,8 +16,6 @@ export const versions = {
 
 export type Version = keyof typeof versions
 
-export const allVersions = Object.keys(versions) as Version[]
-
 export const oldestVersion: Version = '1.100'
 export const newestVersion: Version = '1.139'
 

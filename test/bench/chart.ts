@@ -104,7 +104,7 @@ export async function chartFigures() {
 }
 
 /** The medians of the last 20 of 40 keystrokes. */
-export async function measureChart(folder: string, { file, from, to }: ChartEdit, request: string) {
+async function measureChart(folder: string, { file, from, to }: ChartEdit, request: string) {
   const [uri, text] = [pathToFileURL(join(folder, file)).href, readFileSync(join(folder, file), 'utf8')]
   const server = await startServer(SERVERS.whichrule, folder)
   const open = await server.open(uri, text)

@@ -156,7 +156,7 @@ const PIECES = [
 ]
 
 /** Each row is one thing that happens to texts. */
-export const MUTATORS: Record<string, Mutator> = {
+const MUTATORS: Record<string, Mutator> = {
   'leave lines out': inLines(() => []),
   'repeat lines': inLines(lines => [...lines, ...lines]),
   'swap lines': inLines(lines => lines.toReversed()),

@@ -5,13 +5,13 @@ import { applyEdit } from '../support/lsp/apply.ts'
 import { cursor, startClient, type TestClient, URI } from '../support/lsp/client.ts'
 
 /** Accepts the first suggestion for what is typed. In the choices of a snippet it takes the first, as Enter does. */
-export const TAB = '⇥'
+const TAB = '⇥'
 
 /** Shift+Tab on a line that is empty yet. */
-export const OUTDENT = '⇤'
+const OUTDENT = '⇤'
 
 /** The key End. */
-export const END = '⇲'
+const END = '⇲'
 
 /** How an editor indents a new line: as VS Code does it with the extension, or as the line above ("keep"). */
 export type Indentation = 'extension' | 'keep'

@@ -2,7 +2,7 @@
 
 export const documents = (...objects: object[]): string => objects.map(object => JSON.stringify(object)).join('\n---\n')
 
-export const role = (name: string, verb = 'get'): string =>
+const role = (name: string, verb = 'get'): string =>
   documents({
     apiVersion: 'rbac.authorization.k8s.io/v1',
     kind: 'Role',

@@ -10,7 +10,7 @@ export function documentAsObject(uri: string, place: StreamDocument): Kubernetes
   return root?.type === 'mapping' ? objectOfRoot(uri, place, root) : undefined
 }
 
-export function objectOfRoot(uri: string, place: StreamDocument, root: MappingNode): KubernetesObject {
+function objectOfRoot(uri: string, place: StreamDocument, root: MappingNode): KubernetesObject {
   return createKubernetesObject({
     uri,
     index: place.index,

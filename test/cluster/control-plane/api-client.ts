@@ -23,7 +23,7 @@ export interface HttpResponse {
 export const ADMINISTRATOR = 'test-administrator'
 
 /** Sends no token. */
-export const ANONYMOUS = 'system:anonymous'
+const ANONYMOUS = 'system:anonymous'
 
 export const tokenFor = (user: string): string => Buffer.from(user).toString('hex')
 

@@ -74,8 +74,8 @@ describe('the role of a program', () => {
   })
 
   it('does not take the binding of an account that exists', () => {
-    const namesake = manifest('v1', 'ServiceAccount', 'blog/web') + clusterRole('web', rule('nodes'))
-    const [first = ''] = titlesFor(namesake + clusterBinding('web', WEB.replace('shop', 'blog')), 'get nodes')
+    const objectsOfSameName = manifest('v1', 'ServiceAccount', 'blog/web') + clusterRole('web', rule('nodes'))
+    const [first = ''] = titlesFor(objectsOfSameName + clusterBinding('web', WEB.replace('shop', 'blog')), 'get nodes')
     assert.match(first, /new ClusterRole/)
   })
 })

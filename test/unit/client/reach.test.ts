@@ -11,7 +11,7 @@ const FOUND = {
 
 const FOCUS = { uri: 'u', scope: {}, workloads: FOUND }
 
-test('everything, each namespace and each workload can be the focus, and only namesakes show their kinds', () => {
+test('everything, each namespace and each workload can be the focus, and only duplicate names show their kinds', () => {
   const workloads = [...FOUND.workloads, 'Deployment/cart', 'Job/seed', 'Pod/seed']
   assert.deepEqual(
     listDiagramScopeChoices({ ...FOUND, workloads }).map(({ label }) => label),

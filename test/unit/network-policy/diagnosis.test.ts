@@ -36,7 +36,7 @@ function applyFirstFix(files: Files): Files {
   return { ...files, [problem.uri]: withEdits(files[problem.uri] ?? '', problem.fixes[0].edits) }
 }
 
-describe('A policy that misses its namesake', () => {
+describe('A policy that misses the workload of the same name', () => {
   const LEDGER = deployment('ledger', 'part: books')
   const MESSAGE =
     'This policy selects no pods, so it does not apply to Deployment "ledger". Its pods have "part: books".'

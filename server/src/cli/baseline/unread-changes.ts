@@ -226,7 +226,7 @@ function countRelevantObjects(file: SourceFile): number {
  * Returns why the engine may miss an object of a text, or undefined if it reads all of them. The engine skips files
  * with a keyword prefilter and a size limit, so this parses the text fully.
  */
-export function explainUnreadObjects(source: SourceText): string | undefined {
+function explainUnreadObjects(source: SourceText): string | undefined {
   if (source.text.length > INPUT_LIMITS.changedFileLength && !mayBeManifest(source)) return 'is too large to be parsed'
   const file = fileOfText(source)
   const hasUnreadObjects = countRelevantObjects(wholeFile(file)) > countRelevantObjects(file)

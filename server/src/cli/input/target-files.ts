@@ -103,7 +103,7 @@ const withObjects = memoizeByObject((file: SourceFile) =>
  * if there is none. Its paths are relative to the repository root, so the whole repository is searched. `others` are
  * loaded without objects, as chart files or to show which paths exist.
  */
-export function findEntryPointFiles(definition: TargetDefinition, reader: ChartReader, cwd: string) {
+function findEntryPointFiles(definition: TargetDefinition, reader: ChartReader, cwd: string) {
   const repositoryFiles = reader.filesIn(repositoryAround(definition.kustomize ?? '', cwd))
   const chartFolders = new Set(
     repositoryFiles.flatMap(({ path }) => (isChartFile(path) ? resolvePath(path, '..') : [])),

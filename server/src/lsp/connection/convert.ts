@@ -55,7 +55,7 @@ const toOrderedRange = (a: Position, b: Position): Range =>
   isPositionBefore(b, a) ? { start: b, end: a } : { start: a, end: b }
 
 /** Counts the lines of a text. The last one has no line break, and can be empty. */
-export function countStreamLines({ documents }: YamlStream): number {
+function countStreamLines({ documents }: YamlStream): number {
   const last = documents.at(-1)
   return last ? last.line + last.document.lineStarts.length : 1
 }

@@ -215,7 +215,7 @@ export function fileContextWithoutBuild(
 const REVISION_WHILE_READING = -1
 
 /** The options for a file. If it is the audit policy of a kube-apiserver, all features use the version of that server. */
-export function optionsWithApiServerVersion(uri: string, snapshot: Snapshot, options: CheckOptions): CheckOptions {
+function optionsWithApiServerVersion(uri: string, snapshot: Snapshot, options: CheckOptions): CheckOptions {
   const firstDocument = snapshot.files.get(uri)?.stream().documents[0]
   if (options.kubernetesVersion !== undefined || !firstDocument) return options
   if (!MAY_BE_AUDIT_POLICY.test(firstDocument.document.text)) return options

@@ -280,7 +280,7 @@ function toWorkspaceEdit({ session, document, uri, stream }: OpenText, edits: re
 }
 
 /** The safe fixes of the whole file. Documents without problems are not checked again. */
-export function* collectSafeEdits({ session, uri, stream, fileContext }: OpenText): Task<TextEdit[]> {
+function* collectSafeEdits({ session, uri, stream, fileContext }: OpenText): Task<TextEdit[]> {
   const fileEdits: TextEdit[] = []
   for (const streamDocument of stream.documents) {
     const { problems } = yield* session.checker.getTask(uri, streamDocument, fileContext)

@@ -140,7 +140,7 @@ async function finishAnswer<R>(answer: HandlerResult<R>, { document }: OpenText,
   throw contentModifiedError()
 }
 
-export const isTask = <R>(answer: R | Task<R>): answer is Task<R> =>
+const isTask = <R>(answer: R | Task<R>): answer is Task<R> =>
   typeof answer === 'object' && answer !== null && 'next' in answer && Symbol.iterator in answer
 
 /** Waits for a file's settings and related files. Returns undefined if the file is not open, or is disabled. */
@@ -197,7 +197,7 @@ async function buildRelatedFiles(
 export const createResponseError = (code: number, message: string): ResponseError<void> =>
   new ResponseError(code, message)
 
-export const contentModifiedError = () => createResponseError(LSPErrorCodes.ContentModified, 'The text has changed.')
+const contentModifiedError = () => createResponseError(LSPErrorCodes.ContentModified, 'The text has changed.')
 
 export const requestCancelledError = (): ResponseError<void> =>
   createResponseError(LSPErrorCodes.RequestCancelled, 'The request was canceled.')

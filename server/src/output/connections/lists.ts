@@ -52,7 +52,7 @@ function groupsInScope({ ends, inScope }: Reach): number[][] {
   return [...groups.values()]
 }
 
-export function reachWorkloadAt({ ends }: Reach, i: number): ReachWorkload | undefined {
+function reachWorkloadAt({ ends }: Reach, i: number): ReachWorkload | undefined {
   const end = ends[i]
   return end?.type === 'workload' ? end : undefined
 }

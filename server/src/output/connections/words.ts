@@ -22,7 +22,7 @@ export function formatAllowedPorts({
 }
 
 /** "ingress rule 1 of db/from-shop" */
-export function formatReachRuleTitle({ rules, policies }: Reach, number: number): string {
+function formatReachRuleTitle({ rules, policies }: Reach, number: number): string {
   const rule = rules[number]
   return rule ? `${rule.direction} rule ${rule.index + 1} of ${policies[rule.policy]?.title ?? ''}` : ''
 }

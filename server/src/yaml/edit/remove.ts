@@ -29,7 +29,7 @@ export function removeChild(document: YamlDocument, path: Path, count = 1): Span
 }
 
 /** Returns the entry or item whose value is the changed collection; undefined if that collection is the root. */
-export function holderOfTarget({ above, parent }: ChangeTarget) {
+function holderOfTarget({ above, parent }: ChangeTarget) {
   const around = above.at(-2)
   return around && childrenOf(around).find(child => child.value === parent)
 }

@@ -14,7 +14,7 @@ export const egress = (rule: string): string =>
 
 export const pod = (name: string, labels: string, namespace = 'shop', ports = ''): string =>
   `apiVersion: v1\nkind: Pod\nmetadata: { name: ${name}, namespace: ${namespace}, labels: { ${labels} } }\nspec: { containers: [{ name: c, ports: [${ports}] }] }\n`
-export const deployment = (name: string, labels: string, ports = ''): string =>
+const deployment = (name: string, labels: string, ports = ''): string =>
   `apiVersion: apps/v1\nkind: Deployment\nmetadata: { name: ${name}, namespace: shop }\nspec:\n  template:\n    metadata: { labels: { ${labels} } }\n    spec: { containers: [{ name: c, ports: [${ports}] }] }\n`
 export const namespace = (name: string, labels = ''): string =>
   `apiVersion: v1\nkind: Namespace\nmetadata: { name: ${name}, labels: { ${labels} } }\n`

@@ -8,7 +8,7 @@ export interface ReadSet extends CaseSet {
 
 /** Cases adapted from other projects' tests, or written for this project. */
 export const OWN = new URL('../../../cases/network-policy/reachability/', import.meta.url)
-export const SCENARIOS = new URL('../../../cases/network-policy/scenarios/', import.meta.url)
+const SCENARIOS = new URL('../../../cases/network-policy/scenarios/', import.meta.url)
 
 export function setsOf(folder: URL): ReadSet[] {
   const files = readdirSync(new URL('cases/', folder))

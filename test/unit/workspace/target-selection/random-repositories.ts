@@ -41,7 +41,7 @@ export const clusterBinding = (name: string, roleName: string, subject: string) 
 
 const admitToDb = (rule: string) => `{podSelector: {matchLabels: {app: db}}, ingress: [{${rule}}]}`
 
-export const DENY_ALL = '{podSelector: {}}'
+const DENY_ALL = '{podSelector: {}}'
 export const ADMIT_WEB = admitToDb('from: [{podSelector: {matchLabels: {app: web}}}]')
 export const ADMIT_TEAM = admitToDb('from: [{namespaceSelector: {matchLabels: {team: sales}}}]')
 export const ADMIT_HTTP = admitToDb('ports: [{port: http}]')

@@ -44,7 +44,7 @@ export function isScopeMismatch(name: ConditionName, request: RequestAttributes)
 }
 
 /** Every string of the rule that a condition compares. */
-export function listConditionValues(rule: AuditRule, name: ConditionName): readonly string[] {
+function listConditionValues(rule: AuditRule, name: ConditionName): readonly string[] {
   if (name !== 'resources') return rule[name]
   return rule.resources.flatMap(entry => [entry.group, ...entry.resources, ...entry.resourceNames])
 }

@@ -6,8 +6,8 @@ import type { GivenFlag } from '../model/read-flags.ts'
 import { isExactMountPath, type ServerContext } from '../model/review.ts'
 import { validateAuditFlags } from '../validate/validate.ts'
 
-export const POLICY_PATH = '/etc/kubernetes/audit/policy.yaml'
-export const LOG_PATH = '/var/log/kubernetes/audit/audit.log'
+const POLICY_PATH = '/etc/kubernetes/audit/policy.yaml'
+const LOG_PATH = '/var/log/kubernetes/audit/audit.log'
 
 /** Log files of at most 1.1 GB, from the last 30 days. */
 const LOG_ARGUMENTS = {

@@ -126,7 +126,7 @@ export const decidePodTraffic = (
 ) => (direction === 'Egress' ? evaluator.side('egress', pod, peer) : evaluator.side('ingress', peer, pod))
 
 /** Whether a rule of another kind than NetworkPolicy is among the reasons. */
-export const hasReasonOfOtherKind = (reasons: readonly Reason[], wanted: Action): boolean =>
+const hasReasonOfOtherKind = (reasons: readonly Reason[], wanted: Action): boolean =>
   reasons.some(({ indexed, action }) => indexed.policy.extension && action === wanted)
 
 /** Whether a Deny rule may block a TCP port that a NetworkPolicy allows. */

@@ -111,7 +111,7 @@ function listUnseenPods(versions: Versions<NetworkVersion>, workloads: readonly 
 }
 
 /** The baseline comes first, so `namedBy` is one of its policies if both versions have a selector. */
-export const listPoliciesOfBothVersions = (versions: Versions<NetworkVersion>): IndexedPolicy[] =>
+const listPoliciesOfBothVersions = (versions: Versions<NetworkVersion>): IndexedPolicy[] =>
   VERSIONS.flatMap(version => {
     const { namespaces, evaluator } = versions[version]
     return [...namespaces.flatMap(evaluator.index.inNamespace), ...evaluator.index.adminAndCiliumPolicies]

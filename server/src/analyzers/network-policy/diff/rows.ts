@@ -39,7 +39,7 @@ export function* findChangedRows(ends: readonly EndClass[], comparison: Comparis
   ]
 }
 
-export const hasChangedPolicy = (end: EndClass, comparison: Comparison): boolean =>
+const hasChangedPolicy = (end: EndClass, comparison: Comparison): boolean =>
   VERSIONS.some(version =>
     SIDES.flatMap(side => comparison[version].evaluator.policies(side, end[version])).some(
       ({ indexed }) =>
@@ -49,7 +49,7 @@ export const hasChangedPolicy = (end: EndClass, comparison: Comparison): boolean
     ),
   )
 
-export const decideInBothVersions = (
+const decideInBothVersions = (
   side: TrafficSide,
   from: Versions<Endpoint>,
   to: Versions<Endpoint>,
@@ -62,7 +62,7 @@ export const decideInBothVersions = (
 /** A pod class or an address group. Only its first member is compared with the ends of a request. */
 type End = Versions<Endpoint> & { members: readonly { pod: Endpoint }[] }
 
-export function changeBetween(from: End, to: End, comparison: Comparison): PortChange | undefined {
+function changeBetween(from: End, to: End, comparison: Comparison): PortChange | undefined {
   const change = findPortChange(
     decideInBothVersions('egress', from, to, comparison),
     decideInBothVersions('ingress', from, to, comparison),

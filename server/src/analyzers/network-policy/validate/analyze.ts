@@ -25,7 +25,7 @@ import { validateNetworkPolicy } from './validate.ts'
 import type { PeerValidationOptions } from './validate-peers.ts'
 import { cidrWarnings, listPolicyCidrs } from './warnings.ts'
 
-export const SERVED: ServedAs = {
+const SERVED: ServedAs = {
   apiVersion: 'networking.k8s.io/v1',
   kinds: ['NetworkPolicy'],
   former: { 'extensions/v1beta1': '1.16' },

@@ -53,7 +53,7 @@ export function buildNewRoleCandidateEdit(
   }
 }
 
-export const listTakenNames = ({ roles, bindings }: RbacIndex): Set<string> =>
+const listTakenNames = ({ roles, bindings }: RbacIndex): Set<string> =>
   new Set([
     ...[...roles, ...bindings].map(({ model }) => model.metadata.name),
     ...bindings.map(({ model }) => model.roleRef.name),

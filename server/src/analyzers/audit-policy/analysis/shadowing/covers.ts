@@ -63,7 +63,7 @@ const urlsCover = (a: readonly string[], b: readonly string[]): boolean => b.eve
  * Returns a predicate that checks whether `patterns` match every path that a given URL pattern matches: "/api*" covers
  * "/apis*". It indexes `patterns` once instead of scanning them on each call.
  */
-export function createUrlCoverageTest(patterns: readonly string[]): (url: string) => boolean {
+function createUrlCoverageTest(patterns: readonly string[]): (url: string) => boolean {
   const paths = new Set(patterns)
   const prefixes = new Set(patterns.flatMap(url => urlPatternPrefix(url) ?? []))
   const lengths = [...new Set([...prefixes].map(prefix => prefix.length))]

@@ -88,7 +88,7 @@ const ORIGINS: Readonly<Record<PublishKey['from'], string>> = {
   secret: 'from the Secret in nodePublishSecretRef',
 }
 
-export const formatTokens = (tokens: Tokens): string =>
+const formatTokens = (tokens: Tokens): string =>
   `{${[...tokens.keys()]
     .sort()
     .map(audience => `"${audience}": …`)

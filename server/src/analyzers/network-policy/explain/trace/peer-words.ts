@@ -63,7 +63,7 @@ function formatInclusion(matches: PeerResult['matches']): string {
   return matches ? 'may include' : 'does not include'
 }
 
-export function formatPeerTarget(peerTarget: PeerTarget): string {
+function formatPeerTarget(peerTarget: PeerTarget): string {
   if (peerTarget.type === 'nodes') return 'its set of nodes'
   if (peerTarget.type === 'entity') return `the entity ${quoteIfNeeded(peerTarget.name)}`
   return `the name ${quoteIfNeeded(peerTarget.written)}`
