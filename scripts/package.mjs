@@ -1,9 +1,10 @@
-/** Packages the built extension and the npm package. With the name of a .vsix file, only the extension. */
+/** Packages the built extension, the npm package and their source maps. With the name of a .vsix file, only the extension. */
 import { execSync, spawnSync } from 'node:child_process'
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { basename, join, resolve } from 'node:path'
+import { basename, join, posix, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { zipSync } from 'fflate'
 import { writePublicTypes } from './public-types.mjs'
 import { root } from './setup.mjs'
 
@@ -85,8 +86,23 @@ export function packageLibrary(folder = root) {
   }
 }
 
+/**
+ * Writes the source maps of all bundles into one archive for resolve-stack.mjs, and returns its path. It is not a .tgz
+ * file, because the release workflow publishes those to npm.
+ */
+export function packageSourceMaps(folder = root) {
+  const paths = ['server/dist', 'client/dist']
+    .flatMap(dist =>
+      readdirSync(root + dist, { recursive: true }).map(path => posix.join(dist, path.replaceAll('\\', '/'))),
+    )
+    .filter(path => path.endsWith('.map'))
+  const file = join(folder, `${name}-${version}-source-maps.zip`)
+  writeFileSync(file, zipSync(Object.fromEntries(paths.map(path => [path, readFileSync(root + path)]))))
+  return file
+}
+
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const [, , file] = process.argv
   console.log(packageExtension(file && resolve(file)))
-  if (!file) console.log(packageLibrary())
+  if (!file) console.log(`${packageLibrary()}\n${packageSourceMaps()}`)
 }

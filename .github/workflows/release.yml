@@ -110,6 +110,7 @@ jobs:
       - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
         with:
           name: packages
+      # The assets are both packages and their source maps, which resolve the stacks in crash reports.
       - run: gh release create "$GITHUB_REF_NAME" whichrule-* --verify-tag --title "Whichrule ${GITHUB_REF_NAME#v}" --notes-file notes.md
         env:
           GH_REPO: ${{ github.repository }}

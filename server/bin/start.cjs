@@ -15,8 +15,9 @@ module.exports = function start(bundle) {
   // V8 rejects the result of another version, but of the source it only compares the length.
   const cache = join(__dirname, '../.cache', `${basename(bundle)}-${statSync(filename).mtimeMs}-${process.version}`)
   const cachedData = ifPossible(() => gunzipSync(readFileSync(cache), AS_IT_IS))
-  const source = `(function (require, __dirname) {${readFileSync(filename, 'utf8')}\n})`
-  const script = new Script(source, { filename, cachedData })
+  // The wrapper is on a line of its own that is not counted, so that the positions in a stack match the source map.
+  const source = `(function (require, __dirname) {\n${readFileSync(filename, 'utf8')}\n})`
+  const script = new Script(source, { filename, cachedData, lineOffset: -1 })
   // At the end, the functions that have run are compiled too.
   if (script.cachedDataRejected !== false) process.once('exit', () => ifPossible(() => keep(script, cache)))
   script.runInThisContext()(require, dirname(filename))

@@ -2,6 +2,7 @@ import { MessageType, ShowMessageNotification } from 'vscode-languageserver'
 import type { BrowserMessageReader } from 'vscode-languageserver/browser'
 import type { StreamMessageReader } from 'vscode-languageserver/node'
 import manifest from '../package.json' with { type: 'json' }
+import { formatCrash } from './base/crash.ts'
 import { connectionOptions } from './lsp/connection/connection-options.ts'
 import { browserEnvironment } from './lsp/files/environment.ts'
 import { createNodeDownloads } from './lsp/node/node-downloads.ts'
@@ -13,9 +14,13 @@ import { downloadCacheFolder } from './node/download/cache.ts'
 /** The global scope of the Web Worker. */
 declare const self: ConstructorParameters<typeof BrowserMessageReader>[0]
 
+/** A Worker reports an exception in `error`, and a rejected promise in `reason`. */
+type UncaughtErrorEvent = Event & { error?: unknown; reason?: unknown }
+
 async function serveInNode(): Promise<void> {
   // The command-line arguments select the transport: --stdio, --node-ipc, --socket or --pipe.
   validateArguments(process)
+  process.on('uncaughtException', exitWithCrash)
   const { createConnection, StreamMessageReader } = await import('vscode-languageserver/node')
   if (process.argv.includes('--stdio')) exitOnInvalidHeader(StreamMessageReader)
   const connection = createConnection(connectionOptions)
@@ -31,6 +36,12 @@ async function serveInNode(): Promise<void> {
     logs: createNodeLogReader(__dirname),
     downloads: createNodeDownloads(downloadCacheFolder()),
   })
+}
+
+/** Editors log the server's stderr. Node's own report has no version, and quotes a whole line of the minified bundle. */
+function exitWithCrash(error: unknown): void {
+  process.stderr.write(`${formatCrash(error)}\n`)
+  process.exit(2)
 }
 
 /**
@@ -51,10 +62,11 @@ function exitOnInvalidHeader(Reader: typeof StreamMessageReader): void {
 
 async function serveInWorker(): Promise<void> {
   const { BrowserMessageReader, BrowserMessageWriter, createConnection } = await import('vscode-languageserver/browser')
-  serveLanguageClient(
-    createConnection(new BrowserMessageReader(self), new BrowserMessageWriter(self), connectionOptions),
-    browserEnvironment,
-  )
+  const connection = createConnection(new BrowserMessageReader(self), new BrowserMessageWriter(self), connectionOptions)
+  const logCrash = (event: UncaughtErrorEvent) => connection.console.error(formatCrash(event.error ?? event.reason))
+  self.addEventListener('error', logCrash)
+  self.addEventListener('unhandledrejection', logCrash)
+  serveLanguageClient(connection, browserEnvironment)
 }
 
 const TRANSPORTS = '--stdio, --node-ipc, --socket=PORT or --pipe=NAME'

@@ -32,7 +32,7 @@ function install() {
     const { status, stdout, stderr } = spawnSync(process.execPath, ['bin/whichrule.mjs'], { cwd: root })
     assert.deepEqual([status, `${stdout}${stderr}`], [0, letter])
   }
-  return { cache, build, prints, kept: () => join(cache, ...readdirSync(cache)) }
+  return { root, cache, build, prints, kept: () => join(cache, ...readdirSync(cache)) }
 }
 
 test('The second run accepts what the first one compiled', () => {
@@ -41,6 +41,13 @@ test('The second run accepts what the first one compiled', () => {
   const { mtimeMs } = statSync(kept())
   prints('a')
   assert.equal(statSync(kept()).mtimeMs, mtimeMs)
+})
+
+test('A stack has the positions of the bundle, with and without the cache', () => {
+  const { root, prints } = install()
+  writeFileSync(join(root, 'dist/cli.cjs'), 'const { stack } = new Error()\nconsole.log(/cjs:[0-9:]+/.exec(stack)[0])')
+  prints('cjs:1:19\n')
+  prints('cjs:1:19\n')
 })
 
 test('Another program of the same length is compiled again', () => {

@@ -1,3 +1,4 @@
+import { formatCrash } from '../base/crash.ts'
 import { runCli } from './run.ts'
 import { createTerminal } from './terminal/terminal.ts'
 
@@ -7,7 +8,7 @@ const terminal = createTerminal(process)
 // result.
 process.exitCode = 2
 process.on('uncaughtException', error => {
-  terminal.fail('the command failed unexpectedly.', error.stack)
+  terminal.fail('the command failed unexpectedly. This is a bug. Report it with the lines below.', formatCrash(error))
   process.exit(2)
 })
 

@@ -2,6 +2,7 @@ import { type Connection, ErrorCodes, type InitializeParams, type InitializeResu
 import manifest from '../../package.json' with { type: 'json' }
 import { registerFileRequests } from './answers.ts'
 import { buildServerCapabilities } from './connection/capabilities.ts'
+import { withCrashLogging } from './connection/log-crashes.ts'
 import { withCanonicalUris } from './connection/translate-uris.ts'
 import { createClientSpellings } from './connection/uri-spelling.ts'
 import type { Environment } from './files/environment.ts'
@@ -16,7 +17,7 @@ import { type ConnectionState, createServerSession } from './session/session.ts'
 /** Serves one client until it exits. Requests before initialize and after shutdown are rejected. */
 export function serveLanguageClient(clientConnection: Connection, host: Environment): void {
   const spellings = createClientSpellings()
-  const connection = withCanonicalUris(clientConnection, spellings)
+  const connection = withCanonicalUris(withCrashLogging(clientConnection), spellings)
   const lifecycle: ConnectionState = { state: 'new' }
   connection.onInitialize((params: InitializeParams): InitializeResult => {
     if (lifecycle.state !== 'new')

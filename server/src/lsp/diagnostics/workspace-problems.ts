@@ -4,6 +4,7 @@
  */
 
 import { type Connection, type Diagnostic, PublishDiagnosticsNotification } from 'vscode-languageserver'
+import { formatCrash } from '../../base/crash.ts'
 import type { Client } from '../connection/client.ts'
 import { createPause, runCancellable } from '../connection/turn.ts'
 import { isConfigurationUri } from '../files/shared-uris.ts'
@@ -62,7 +63,7 @@ export function createWorkspaceProblems(connection: Connection, sources: Sources
     queue.trackOpenFiles()
     if (isUpdateWaiting) return
     isUpdateWaiting = true
-    lastUpdate = lastUpdate.then(checkAgain).catch(error => connection.console.error(String(error)))
+    lastUpdate = lastUpdate.then(checkAgain).catch(error => connection.console.error(formatCrash(error)))
   }
 
   return {

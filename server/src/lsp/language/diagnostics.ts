@@ -4,6 +4,7 @@ import {
   type DocumentDiagnosticReport,
   PublishDiagnosticsNotification,
 } from 'vscode-languageserver'
+import { formatCrash } from '../../base/crash.ts'
 import { type Params, readUriParam } from '../connection/params.ts'
 import { yieldToEventLoop } from '../connection/turn.ts'
 import type { Report } from '../diagnostics/reports.ts'
@@ -71,7 +72,7 @@ export function createDiagnosticsPublisher(connection: Connection, { documents, 
     return connection.sendNotification(PublishDiagnosticsNotification.type, { uri, version, diagnostics: items })
   }
 
-  const logError = (error: unknown) => connection.console.error(String(error))
+  const logError = (error: unknown) => connection.console.error(formatCrash(error))
   return {
     changed: uri => void publish(uri).catch(logError),
     closed: uri => void send(uri, { items: [] }).catch(logError),

@@ -2,8 +2,10 @@
  * The problems of kubebuilder markers in saved Go files, and their fixes. Clients do not send the text of a Go file,
  * because it belongs to another language server.
  */
+
 import { type Connection, type Diagnostic, PublishDiagnosticsNotification } from 'vscode-languageserver'
 import type { Fix, Problem } from '../../api/problem.ts'
+import { formatCrash } from '../../base/crash.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { goFileProblems } from '../../features/check/go-problems.ts'
 import { readRangeParam } from '../connection/params.ts'
@@ -36,7 +38,7 @@ export function createMarkerPublisher(connection: Connection, session: Session):
   return () => {
     if (isCheckQueued) return
     isCheckQueued = true
-    lastCheck = lastCheck.then(publish).catch(error => connection.console.error(String(error)))
+    lastCheck = lastCheck.then(publish).catch(error => connection.console.error(formatCrash(error)))
   }
 }
 
