@@ -1,7 +1,7 @@
 import { formatBindingVia, formatNamespace, USUAL_VERBS } from '../../../server/src/api/answer-notes.ts'
 import type { Action, Permission } from '../../../server/src/api/permissions.ts'
 import { groupBy } from '../../../server/src/base/group-by.ts'
-import { countRuleFromOne } from '../../../server/src/kubernetes/rule-number.ts'
+import { formatGrantingRule } from '../../../server/src/kubernetes/rule-number.ts'
 import { escapeHtml, linkHtml } from '../page/html.ts'
 
 type Entry = Action & { permission: Permission }
@@ -57,8 +57,7 @@ function cellHtml(grants: readonly Entry[]): string {
     ...(danger ? [`Dangerous: can ${danger}`] : []),
     ...new Set(
       grants.map(
-        ({ permission }) =>
-          `${countRuleFromOne(permission.by)}, ${formatBindingVia(permission)}, ${permission.subject}`,
+        ({ permission }) => `${formatGrantingRule(permission)}, ${formatBindingVia(permission)}, ${permission.subject}`,
       ),
     ),
   ]

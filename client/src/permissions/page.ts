@@ -8,7 +8,7 @@ import {
 } from '../../../server/src/api/answer-notes.ts'
 import type { Holder, Holders, Permissions } from '../../../server/src/api/permissions.ts'
 import { groupBy } from '../../../server/src/base/group-by.ts'
-import { countRuleFromOne } from '../../../server/src/kubernetes/rule-number.ts'
+import { formatGrantingRule } from '../../../server/src/kubernetes/rule-number.ts'
 import type { HoldersResult, Limited } from '../../../server/src/lsp/protocol.ts'
 import { answerNotesHtml, escapeHtml, linkHtml, notesHtml, renderPageHtml, tableHtml } from '../page/html.ts'
 import { DANGER, renderPermissionMatrix } from './matrix.ts'
@@ -71,7 +71,7 @@ function grantHtml(holder: Holder): string {
     formatNamespace(holder.grantedIn),
     holder.onlyIn && `(only in ${holder.onlyIn.join(' and ')})`,
   ]
-  const rule = countRuleFromOne(holder.by)
+  const rule = formatGrantingRule(holder)
   const text = scopeParts.filter(Boolean).join(' ')
   const link = linkHtml(escapeHtml(text), holder, `${text}: ${rule}, ${formatBindingVia(holder)}`)
   return `${link} <span class="notes">${escapeHtml(rule)}</span>`

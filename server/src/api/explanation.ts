@@ -244,6 +244,13 @@ export interface ConnectionOutcome {
   )[]
 }
 
+export interface RoleRuleReference {
+  /** The role's kind and name: "Role shop/reader". */
+  role: string
+  /** The 0-based index in the role's rules. */
+  index: number
+}
+
 export interface RbacOutcome {
   /** The answer of RBAC, and of the label-permission webhook if it is called. */
   allowed: boolean | 'depends'
@@ -257,9 +264,11 @@ export interface RbacOutcome {
    * "system:masters".
    */
   by?: string
+  /** The parts of `by`, if it names a rule. */
+  byRule?: RoleRuleReference
   /** The binding that grants the request: "RoleBinding shop/ada-reads". */
   via?: string
-  alsoBy?: { by: string; via: string }[]
+  alsoBy?: { by: string; byRule?: RoleRuleReference; via: string }[]
   /** The check after authorization that denies the request, or on which it depends. */
   check?: 'escalation prevention' | 'the signer check'
   bucketPermission?: {

@@ -1,3 +1,4 @@
+import type { RoleRuleReference } from './explanation.ts'
 import type { RequestProblem } from './request.ts'
 import type { AnswerProvenance } from './target.ts'
 import type { Range } from './text.ts'
@@ -51,6 +52,8 @@ export interface Permission extends PlaceInFile {
   subject: string
   /** The granting rule: "Role shop/reader rules[0]". */
   by: string
+  /** The parts of `by`. Absent for a default role that is not in the files. */
+  byRule?: RoleRuleReference
   /** The granting binding: "RoleBinding shop/b". */
   via: string
 }
@@ -101,6 +104,8 @@ export interface Holder extends PlaceInFile {
   /** The alternative verb, such as "list". Only set in `byOtherVerbs`. */
   verb?: string
   by: string
+  /** The parts of `by`. Absent for a default role that is not in the files. */
+  byRule?: RoleRuleReference
   via: string
 }
 

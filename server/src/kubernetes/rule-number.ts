@@ -1,3 +1,12 @@
-/** Converts a 0-based rule reference for display: "Role shop/reader rules[0]" becomes "Role shop/reader rule 1". */
-export const countRuleFromOne = (by: string): string =>
-  by.replace(/ rules\[(\d+)\]$/, (_, index: string) => ` rule ${Number(index) + 1}`)
+/** JSON counts a role's rules from 0, like a field path. Texts for people count them from 1. */
+import type { Permission } from '../api/permissions.ts'
+
+export type GrantingRule = Pick<Permission, 'by' | 'byRule'>
+
+/** Creates the JSON fields that name a rule. Without an index, they only name the role. */
+export const createGrantingRule = (role: string, index: number | undefined): GrantingRule =>
+  index === undefined ? { by: role } : { by: `${role} rules[${index}]`, byRule: { role, index } }
+
+/** Names a rule for people: "Role shop/reader rule 1". */
+export const formatGrantingRule = ({ by, byRule }: GrantingRule): string =>
+  byRule ? `${byRule.role} rule ${byRule.index + 1}` : by

@@ -12,7 +12,7 @@ import type { ApiRequest } from '../../api/request.ts'
 import type { Range } from '../../api/text.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { toPrintableLine } from '../../base/printable.ts'
-import { countRuleFromOne } from '../../kubernetes/rule-number.ts'
+import { formatGrantingRule } from '../../kubernetes/rule-number.ts'
 import { formatVerbAndTarget } from '../../request/line/format-request.ts'
 import { ANY_NAMESPACE, normalizeRequest } from '../../request/model/normalize.ts'
 import type { View } from '../check/report.ts'
@@ -26,10 +26,10 @@ export function formatPermissionsText(
 ): string {
   const paint = createPaint(color)
   const who = groups.length === 0 ? user : `${user} (${groups.join(', ')})`
-  const rows = permissions.map(({ namespace, words, by: ruleTitle, actions, ...place }) => ({
+  const rows = permissions.map(({ namespace, words, actions, ...grant }) => ({
     heading: [formatNamespace(namespace), words],
-    details: [formatBindingVia(place)],
-    where: `${countRuleFromOne(ruleTitle)}  ${formatLocation(place, nameObject)}`,
+    details: [formatBindingVia(grant)],
+    where: `${formatGrantingRule(grant)}  ${formatLocation(grant, nameObject)}`,
     dangers: [...new Set(actions.flatMap(({ danger }) => danger ?? []))],
   }))
   const qualifier = notes.dependsOn.length > 0 ? 'certain ' : ''
@@ -51,7 +51,7 @@ export function formatHoldersText(
     details: [
       ...(holder.verb ? [holder.verb] : []),
       ...(requestWithoutUser.namespace === ANY_NAMESPACE ? [formatNamespace(holder.grantedIn)] : []),
-      countRuleFromOne(holder.by),
+      formatGrantingRule(holder),
       formatBindingVia(holder),
     ],
     where: formatLocation(holder, view.nameObject),

@@ -1,3 +1,4 @@
+import { formatGrantingRule } from '../../../kubernetes/rule-number.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { atEntry, atKey } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
@@ -24,18 +25,15 @@ import { TEMPLATES } from './templates.ts'
 /** The answer at the end of a line: "allowed · Role shop/reader rule 1", "denied", "denied by the webhook". */
 function answer(explanation: ExplanationDraft): string {
   if (explanation.kind !== 'rbac') return explanation.reason().text
-  const { allowed, by: allowingRule, bucketPermission, dependsOn } = explanation.outcome
+  const { allowed, by, bucketPermission, dependsOn } = explanation.outcome
   if (allowed === 'depends') return `depends on ${formatShortList(dependsOn, unquoted)}`
   if (bucketPermission?.rbac && bucketPermission.webhook !== 'not-called') {
     const grantSuffix = bucketPermission.by.includes(' ') ? ` · ${bucketPermission.by}` : ''
     return allowed ? `allowed${grantSuffix}` : 'denied by the webhook'
   }
-  if (allowed) return allowingRule === undefined ? 'allowed' : `allowed · ${ruleOf(allowingRule)}`
+  if (allowed) return by === undefined ? 'allowed' : `allowed · ${formatGrantingRule({ ...explanation.outcome, by })}`
   return 'denied'
 }
-
-/** Messages count from 1: "Role shop/reader rules[0]" becomes "Role shop/reader rule 1". */
-const ruleOf = (by: string): string => by.replace(/ rules\[(\d+)\]$/, (_, index) => ` rule ${Number(index) + 1}`)
 
 /** The rules of a role, or the role and subjects of a binding. */
 function outline(object: KubernetesObject, context: CheckContext): Outline[] {

@@ -3,6 +3,7 @@ import type { ApiRequest, Request } from '../../../api/request.ts'
 import type { Task } from '../../../base/task.ts'
 import { withoutPeriod } from '../../../base/wording.ts'
 import type { ManifestIndex } from '../../../cluster/cluster.ts'
+import { createGrantingRule, type GrantingRule } from '../../../kubernetes/rule-number.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { isRequestBody } from '../../../request/kubectl/body.ts'
 import { type RequestAttributes, toAuthorizationAttributes } from '../../../request/model/normalize.ts'
@@ -291,8 +292,7 @@ function outcomeOf({ allowed, bypass, byDefault, bindings }: RbacDecision): Rbac
   return { allowed, dependsOn: [], ...first, ...(others.length > 0 && { alsoBy: others }) }
 }
 
-function grantOf(evaluation: BindingResult): { by: string; via: string } {
+function grantOf(evaluation: BindingResult): GrantingRule & { via: string } {
   const { given, binding } = evaluation
-  const number = ruleIndexOfResult(evaluation)
-  return { by: `${given.title}${number === undefined ? '' : ` rules[${number}]`}`, via: binding.title }
+  return { ...createGrantingRule(given.title, ruleIndexOfResult(evaluation)), via: binding.title }
 }

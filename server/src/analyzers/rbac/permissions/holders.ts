@@ -2,6 +2,7 @@ import { formatHolderName } from '../../../api/answer-notes.ts'
 import type { Holder } from '../../../api/permissions.ts'
 import type { ApiRequest } from '../../../api/request.ts'
 import { groupBy } from '../../../base/group-by.ts'
+import type { GrantingRule } from '../../../kubernetes/rule-number.ts'
 import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
 import { ANY_NAMESPACE, normalizeRequest, type RequestAttributes } from '../../../request/model/normalize.ts'
 import { atEntry } from '../../../yaml/path.ts'
@@ -14,7 +15,7 @@ import type { RbacIndex } from '../evaluate/rbac-index.ts'
 import { findAdditionalPermission } from '../evaluate/required.ts'
 import type { DefaultGrant } from '../evaluate/results.ts'
 import type { IndexedBinding, Subject } from '../model/model.ts'
-import { formatDefaultGrants, grantedRuleTitle, unknownGrantReason } from './permissions.ts'
+import { formatDefaultGrants, nameGrantingRule, unknownGrantReason } from './permissions.ts'
 
 /** Finds all subjects that can send the request. The request's own user is ignored. */
 export function findPermissionHolders(asked: ApiRequest, context: CheckContext, index: RbacIndex): HoldersDraft {
@@ -110,8 +111,9 @@ function holdersOfVerb(
     if (namespaceMatch === false) continue
     const { given: grantedRole, rule: allowingRule, answer } = evaluateRole(binding)
     if (answer === false) continue
+    const grantingRule = allowingRule ? nameGrantingRule(grantedRole, allowingRule) : { by: '' }
     for (const subject of binding.model.subjects) {
-      const subjectHolders = holderOf(subject, binding, allowingRule ? grantedRuleTitle(grantedRole, allowingRule) : '')
+      const subjectHolders = holderOf(subject, binding, grantingRule)
       if (isKnown && subjectHolders.some(isKnown)) continue
       if (allowingRule && namespaceMatch === true) holders.push(...subjectHolders)
       if (hasConditions(answer) || hasConditions(namespaceMatch))
@@ -127,7 +129,7 @@ const isUnnamed = (namespace: string): boolean => namespace === FILES_NAMESPACE 
  * Converts a binding's subject to an entry of the "who can" list; [] for an invalid kind. `grantedIn` is '' for all
  * namespaces, and null if the binding's namespace is unknown.
  */
-function holderOf(subject: Subject, binding: IndexedBinding, ruleTitle: string): WithLocation<Holder>[] {
+function holderOf(subject: Subject, binding: IndexedBinding, grantingRule: GrantingRule): WithLocation<Holder>[] {
   const { kind, name, namespace } = subject
   if (kind !== 'User' && kind !== 'Group' && kind !== 'ServiceAccount') return []
   const accountNamespace = kind === 'ServiceAccount' ? namespace || binding.namespace : ''
@@ -138,7 +140,7 @@ function holderOf(subject: Subject, binding: IndexedBinding, ruleTitle: string):
       name: displayText(name),
       namespace: displayedNamespace,
       grantedIn: isUnnamed(binding.namespace) ? null : binding.namespace,
-      by: ruleTitle,
+      ...grantingRule,
       via: binding.title,
       object: binding.object,
       at: atEntry(subject.path),

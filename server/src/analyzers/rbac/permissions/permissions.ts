@@ -1,6 +1,7 @@
 import type { Action, Permission } from '../../../api/permissions.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import { formatMore, listAnd } from '../../../base/wording.ts'
+import { createGrantingRule, type GrantingRule } from '../../../kubernetes/rule-number.ts'
 import { FILES_NAMESPACE, FILES_NAMESPACE_REASON } from '../../../objects/applied-to.ts'
 import { atEntry } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
@@ -69,15 +70,15 @@ function permissionOf(
     ...(limits.length > 0 && { limits }),
     namespace: namespaceReason(binding) === undefined ? binding.namespace : null,
     subject: formatSubject(subject, binding.namespace),
-    by: grantedRuleTitle(grantedRole, effectiveRule),
+    ...nameGrantingRule(grantedRole, effectiveRule),
     via: binding.title,
     ...locateGrantedRule({ binding, given: grantedRole, effective: effectiveRule }),
   }
 }
 
 /** "Role shop/reader rules[0]"; without the index for a default role that is not in the files. */
-export const grantedRuleTitle = (given: GrantedRole, { index }: EffectiveRule): string =>
-  given.role ? `${given.title} rules[${index}]` : given.title
+export const nameGrantingRule = (given: GrantedRole, { index }: EffectiveRule): GrantingRule =>
+  createGrantingRule(given.title, given.role ? index : undefined)
 
 /** The place of the rule if it is in the files, otherwise of the binding. */
 function locateGrantedRule({
