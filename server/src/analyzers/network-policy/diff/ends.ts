@@ -1,4 +1,10 @@
-/** Pairs the pods of two versions by name, and groups them into equivalence classes that no policy can distinguish. */
+/**
+ * Lists the ends (sources and destinations) of the connections that a diff compares. Evaluating every pair of pods
+ * would be slow, so pods that the policies of both versions treat alike form a class, which is evaluated once.
+ *
+ * For example, a namespace has the workloads web, cart and db, and its only policy selects db and denies all ingress.
+ * Then web and cart are in one class, and db is in another. A workload that the change adds gets its own class.
+ */
 import { groupBy } from '../../../base/group-by.ts'
 import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import type { Workload } from '../../../cluster/workload.ts'
@@ -39,52 +45,86 @@ export interface EndClass extends Versions<PodEndpoint> {
   suspects: Suspect[]
 }
 
+/** A member's pod in each version. An added or removed workload has the same pod in both. */
+interface PairedPod extends Versions<PodEndpoint> {
+  member: Member
+}
+
+interface ClassifiedPod {
+  member: Member
+  /** The pod that represents the member's class in each version. */
+  classPods: Versions<PodEndpoint>
+  /** Whether the pod has changed in a way that a policy can distinguish. */
+  isChanged: boolean
+  /** Pods with the same key share an `EndClass`. */
+  key: string
+}
+
 /**
- * Groups pods that the policies of both versions treat alike into classes, so that the diff evaluates each class once.
- * Includes placeholders for pods that are in no file. Added, removed and changed workloads and `requestedEnds` get
- * their own classes. `suspects` are the edited fields that may explain a changed connection.
+ * Groups the workloads of both versions, and placeholders for pods that are in no file, into classes. Added, removed
+ * and changed workloads and `requestedEnds` get their own classes.
  */
 export function buildEndClasses(versions: Versions<NetworkVersion>, requestedEnds: readonly Endpoint[]): EndClass[] {
   const workloads = mapVersions(version => podsByTitle(versions[version].cluster))
-  const workloadPods = [...new Set([...workloads.after.keys(), ...workloads.before.keys()])].map(title => {
-    const [before, after] = [workloads.before.get(title), workloads.after.get(title)]
+  const placeholders = listUnseenPods(versions, [...workloads.before.values(), ...workloads.after.values()])
+  const pairs = [
+    ...pairWorkloads(workloads),
+    ...placeholders.map(placeholder => pairPlaceholder(placeholder, versions)),
+  ]
+  const podsByKey = groupBy(classifyPairs(pairs, versions, requestedEnds), ({ key }) => key)
+  return Array.from(podsByKey.values(), equivalentPods => createEndClass(equivalentPods, versions))
+}
+
+/** Pairs the workloads that have the same title in both versions. */
+function pairWorkloads(workloads: Versions<ReadonlyMap<string, PodEndpoint>>): PairedPod[] {
+  const titles = new Set([...workloads.after.keys(), ...workloads.before.keys()])
+  return Array.from(titles, (title): PairedPod => {
+    const { before, after } = mapVersions(version => workloads[version].get(title))
+    if (before && after) return { member: { title, pod: after }, before, after }
     const pod = (after ?? before) as PodEndpoint
-    const member: Member = { title, pod, ...(!(before && after) && { onlyIn: after ? 'after' : 'before' }) }
-    return { member, before: before ?? pod, after: pod }
+    return { member: { title, pod, onlyIn: after ? 'after' : 'before' }, before: pod, after: pod }
   })
-  const placeholderPods = listUnseenPods(versions, [...workloads.before.values(), ...workloads.after.values()]).map(
-    placeholder => ({
-      member: { ...placeholder, title: placeholder.pod.title } as Member,
-      ...mapVersions(version => withClusterLabels(withUnselectedAccount(placeholder.pod), versions[version].cluster)),
-    }),
-  )
-  const podVersions = [...workloadPods, ...placeholderPods]
-  const pods = mapVersions(version => podVersions.map(versionedPod => versionedPod[version]))
+}
+
+/** A placeholder exists in both versions. Only its Namespace's labels can differ. */
+const pairPlaceholder = (placeholder: UnseenPod, versions: Versions<NetworkVersion>): PairedPod => ({
+  member: { ...placeholder, title: placeholder.pod.title },
+  ...mapVersions(version => withClusterLabels(withUnselectedAccount(placeholder.pod), versions[version].cluster)),
+})
+
+/** Classifies the pods by each version's policies, and combines both results into one key. */
+function classifyPairs(
+  pairs: readonly PairedPod[],
+  versions: Versions<NetworkVersion>,
+  requestedEnds: readonly Endpoint[],
+): ClassifiedPod[] {
+  const pods = mapVersions(version => pairs.map(pair => pair[version]))
   const distinctions = mapVersions(version => findPodDistinctions(pods[version], versions[version].evaluator.index))
   const classes = mapVersions(version => classifyPods(pods[version], distinctions[version]))
-  const keyedPods = podVersions.map(({ member, before, after }, i) => {
+  return pairs.map(({ member, before, after }, i) => {
     const isChanged =
       before !== after &&
       VERSIONS.some(version => distinctions[version].key(before) !== distinctions[version].key(after))
-    const classIds = VERSIONS.map(version => classes[version][i]?.number)
-    return {
-      i,
-      member,
-      isChanged,
-      key: `${classIds} ${requestedEnds.map(end => isRequestedEnd(end, after))} ${member.onlyIn} ${isChanged || member.onlyIn ? member.title : ''}`,
-    }
-  })
-  return Array.from(groupBy(keyedPods, ({ key }) => key).values(), equivalentPods => {
-    const [{ i, member, isChanged }] = equivalentPods as [(typeof equivalentPods)[number]]
-    const classPods = mapVersions(version => classes[version][i]?.pod as PodEndpoint)
-    const suspects = [...(isChanged ? podSuspects(classPods) : []), ...namespaceSuspects(classPods, versions)]
-    return {
-      ...classPods,
-      members: equivalentPods.map(classifiedEnd => classifiedEnd.member),
+    const needsOwnClass = isChanged || member.onlyIn !== undefined
+    const key = JSON.stringify({
+      classBefore: classes.before[i]?.number,
+      classAfter: classes.after[i]?.number,
+      matchesRequestedEnds: requestedEnds.map(end => isRequestedEnd(end, after)),
       onlyIn: member.onlyIn,
-      suspects,
-    }
+      ownTitle: needsOwnClass ? member.title : '',
+    })
+    return { member, classPods: mapVersions(version => classes[version][i]?.pod as PodEndpoint), isChanged, key }
   })
+}
+
+function createEndClass(equivalentPods: readonly ClassifiedPod[], versions: Versions<NetworkVersion>): EndClass {
+  const { member, classPods, isChanged } = equivalentPods[0] as ClassifiedPod
+  return {
+    ...classPods,
+    members: equivalentPods.map(pod => pod.member),
+    onlyIn: member.onlyIn,
+    suspects: [...(isChanged ? podSuspects(classPods) : []), ...namespaceSuspects(classPods, versions)],
+  }
 }
 
 function podsByTitle(cluster: ManifestIndex): Map<string, PodEndpoint> {
