@@ -83,228 +83,246 @@ interface Reading {
   done?: Promise<void>
 }
 
+interface WorkspaceState extends WorkspaceSource {
+  currentReading: Reading
+  /** The Kubernetes version of each group, by the group's name. A restart keeps them. */
+  readonly kubernetesVersions: Map<string, string | undefined>
+  readonly readListeners: (() => void)[]
+  readonly listListeners: ((files: ListedFiles) => void)[]
+  readonly kustomizeFileListeners: (() => void)[]
+}
+
+const createReading = (source: WorkspaceSource, folders: readonly string[], hasAnsweredEarly = false): Reading => ({
+  store: createFileStore(folders, source.host, source.documents, source.downloadCache.contains),
+  isRead: false,
+  hasAnsweredEarly,
+})
+
 /**
  * Creates the workspace, which reads the folders' files in the background and builds their targets on demand. It
  * has no folders until the first `restart`.
  */
-export function watchWorkspace({
-  host,
-  list: listFiles,
-  documents,
-  progress,
-  downloadCache,
-}: WorkspaceSource): Workspace {
-  const { typing } = documents
-  const readListeners: (() => void)[] = []
-  const notifyRead = () => {
-    for (const listener of readListeners) listener()
+export function watchWorkspace(source: WorkspaceSource): Workspace {
+  const state: WorkspaceState = {
+    ...source,
+    currentReading: createReading(source, []),
+    kubernetesVersions: new Map(),
+    readListeners: [],
+    listListeners: [],
+    kustomizeFileListeners: [],
   }
-  const listListeners: ((files: ListedFiles) => void)[] = []
-  const kustomizeFileListeners: (() => void)[] = []
-  const kubernetesVersions = new Map<string, string | undefined>()
-  const createReading = (folders: readonly string[], hasAnsweredEarly = false): Reading => ({
-    store: createFileStore(folders, host, documents, downloadCache.contains),
-    isRead: false,
-    hasAnsweredEarly,
-  })
-  let currentReading = createReading([])
-
-  /**
-   * Copies the editor's text into the store, and starts reading files that were closed or that an edited kustomization
-   * now references.
-   */
-  function syncOpenFiles(): void {
-    const reading = currentReading
-    const closedUris = reading.store.sync()
-    if (closedUris.length > 0) void readAgain(closedUris)
-    const referencedUris = reading.isRead ? takeChangedKustomizeFiles(reading) : []
-    if (referencedUris.length > 0) reading.done = reading.done?.then(() => readAgain(referencedUris))
-  }
-
-  /** Returns the files that have to be read because kustomizations have changed, and tells the listeners of them. */
-  function takeChangedKustomizeFiles({ store }: Reading): string[] {
-    const uris = store.takeChangedKustomizeFiles()
-    if (uris.length > 0) for (const listener of kustomizeFileListeners) listener()
-    return uris
-  }
-
-  /** Returns the current snapshot of a file's group, with the editor's text for open files. */
-  function takeSnapshot(uri: string): Snapshot {
-    syncOpenFiles()
-    const { store } = currentReading
-    // Each file that is read would start the build again, so saved files only join the snapshot after all were read.
-    const isIncluded = (file: string) => currentReading.isRead || documents.get(file) !== undefined
-    const kubernetesVersion = kubernetesVersions.get(store.groupNameOf(uri))
-    return store.groupOf(uri).snapshot({ kubernetesVersion, findDownload: downloadCache.findDownload() }, isIncluded)
-  }
-
-  /**
-   * Builds the targets of a file's group. Edits can arrive whenever the task yields, so it repeats until the snapshot
-   * is stable.
-   */
-  function* build(uri: string): Task<true> {
-    for (;;) {
-      const snapshot = takeSnapshot(uri)
-      const { grouped: groupTargetsIntoClusters } = yield* snapshot.targets()
-      yield* groupTargetsIntoClusters()
-      // After the first build, all objects are parsed here, with pauses. Otherwise the first hover would have to parse
-      // them.
-      if (!currentReading.store.groupOf(uri).lastBuilt) yield* preloadWritten(snapshot)
-      if (snapshot !== takeSnapshot(uri)) continue
-      if (currentReading.isRead) currentReading.store.groupOf(uri).lastBuilt = snapshot
-      return true
-    }
-  }
-
-  /** Builds the targets. Returns false if a keystroke or `isStale` interrupted the build. */
-  async function buildUntilKeystroke(uri: string, isStale: () => boolean): Promise<boolean> {
-    const mustStop = () => typing.isActive() || isStale()
-    if (typing.isActive()) return false
-    return (await progress.showSharedWork('Building targets', runCancellable(build(uri), mustStop))) ?? false
-  }
-
-  async function whenBuilt(uri: string, isStale = () => false): Promise<boolean> {
-    while (!isStale()) {
-      await typing.whenPaused()
-      if (await buildUntilKeystroke(uri, isStale)) return true
-    }
-    return false
-  }
-
-  /**
-   * Reads changed files again, and notifies the listeners if a content differs. A new chart restarts the whole reading.
-   */
-  async function readAgain(uris: readonly string[]): Promise<void> {
-    const reading = currentReading
-    await reading.listed
-    const newCharts = uris.filter(uri => isChartYaml(uri) && !reading.store.files().charts.chartUris.has(uri))
-    if (newCharts.length > 0) {
-      // A chart needs all files in its folder, and the last listing left out those that are not manifests.
-      const files = await listFiles?.(reading.store.folders)
-      const hasNewChart = newCharts.some(uri => files?.charts.chartUris.has(uri))
-      if (reading === currentReading && hasNewChart) return restart(reading.store.folders, true)
-    }
-    const isChanged = await readFiles(reading, uris)
-    if (!reading.isRead) return
-    const hasNewResources = await readFiles(reading, takeChangedKustomizeFiles(reading))
-    // One of the files can have the first role of the workspace, and only then are the Go files read.
-    const hasNewMarkers = await readFiles(reading, reading.store.takeUnreadGoFiles())
-    if (reading === currentReading && (isChanged || hasNewResources || hasNewMarkers)) notifyRead()
-  }
-
-  async function listAgain(): Promise<void> {
-    const reading = currentReading
-    // The reading that is under way has just listed the folders.
-    if (!reading.isRead) return
-    const files = await listFiles?.(reading.store.folders)
-    if (files && reading === currentReading)
-      await readAgain([...new Set([...reading.store.uris(), ...files.uris, ...files.goUris])])
-  }
-
-  /** Reads the files into the store, and returns whether one has changed. It stops if another reading begins. */
-  async function readFiles(reading: Reading, uris: readonly string[]): Promise<boolean> {
-    let isChanged = false
-    const pause = createPause()
-    for (const uri of uris) {
-      if (reading !== currentReading) break
-      isChanged = (await reading.store.read(uri)) || isChanged
-      await pause()
-    }
-    return isChanged
-  }
-
-  async function readAll(reading: Reading): Promise<void> {
-    const { store } = reading
-    await reading.listed
-    await readFiles(reading, store.files().uris)
-    await readFiles(reading, store.valuesFiles())
-    await readFiles(reading, takeChangedKustomizeFiles(reading))
-    await readFiles(reading, store.takeUnreadGoFiles())
-    reading.isRead = true
-    if (reading === currentReading && reading.hasAnsweredEarly) notifyRead()
-  }
-
-  /**
-   * Returns the store after all files were read. A restart can replace the reading while it is awaited, so this repeats
-   * until the current one is done.
-   */
-  async function storeWhenRead(): Promise<FileStore> {
-    for (let reading: Reading | undefined; reading !== currentReading; ) {
-      reading = currentReading
-      await reading.done
-    }
-    return currentReading.store
-  }
-
-  function restart(folders: readonly string[], hasAnsweredEarly = false): void {
-    host.setFolders?.(folders)
-    const reading = createReading(folders, hasAnsweredEarly)
-    currentReading = reading
-    reading.listed = listFiles?.(folders).then(files => {
-      reading.store.setFiles(files)
-      if (reading === currentReading) for (const listener of listListeners) listener(files)
-    })
-    reading.done = progress.showSharedWork('Reading files', readAll(reading))
-  }
-
   return {
     current(uri) {
-      currentReading.hasAnsweredEarly ||= !currentReading.isRead
-      return { snapshot: takeSnapshot(uri), isRead: currentReading.isRead }
+      state.currentReading.hasAnsweredEarly ||= !state.currentReading.isRead
+      return { snapshot: takeSnapshot(state, uri), isRead: state.currentReading.isRead }
     },
-    async whenRead(uri) {
-      for (let reading: Reading | undefined; reading !== currentReading; ) {
-        reading = currentReading
-        await reading.done
-        await typing.whenPaused()
-        // An open kustomization can name further files, which are then awaited as well.
-        syncOpenFiles()
-        await reading.done
-        await whenBuilt(uri)
-      }
-      return takeSnapshot(uri)
-    },
+    whenRead: uri => snapshotWhenRead(state, uri),
     async whenBuilt(uri, isStale) {
       // An editor sends several requests after each edit. Queueing the slow requests lets a hover be answered first.
       await waitInWorkQueue()
-      return whenBuilt(uri, isStale)
+      return whenBuilt(state, uri, isStale)
     },
-    async tryBuild(uri) {
-      if (!currentReading.isRead) {
-        currentReading.hasAnsweredEarly = true
-        return false
-      }
-      if (typing.isActive()) return false
-      // A large workspace is not built here. It only counts as built if nothing has changed since its last build.
-      if (currentReading.store.files().uris.length > QUICK_BUILD.files)
-        return takeSnapshot(uri) === currentReading.store.groupOf(uri).lastBuilt
-      const deadline = performance.now() + QUICK_BUILD.ms
-      return buildUntilKeystroke(uri, () => performance.now() > deadline)
-    },
-    lastBuilt: uri => currentReading.store.groupOf(uri).lastBuilt,
-    changed: readAgain,
-    listAgain,
-    hasFilesIn: folder => currentReading.store.uris().some(uri => uri.startsWith(`${folder}/`)),
-    hasTooManyFiles: () => currentReading.store.files().isCut === true,
-    isChecked: uri => currentReading.store.isChecked(uri),
-    onRead: listener => void readListeners.push(listener),
-    onListed: listener => void listListeners.push(listener),
-    onKustomizeFiles: listener => void kustomizeFileListeners.push(listener),
-    configurationFor: uri => currentReading.store.configurationFor(uri),
-    groupNameOf: uri => currentReading.store.groupNameOf(uri),
-    groupsWhenRead: async () => (await storeWhenRead()).groupNames(),
-    markerFilesWhenRead: async () => (await storeWhenRead()).markerFiles(),
-    async addValues(uri, values) {
-      await currentReading.listed
-      const groupValues = currentReading.store.groupOf(uri).values
-      const newValues = [...new Set(values)].filter(valuesUri => !groupValues.has(valuesUri))
-      for (const valuesUri of newValues) groupValues.add(valuesUri)
-      if (newValues.length > 0) await readAgain(newValues)
-    },
-    setVersion: (uri, version) => void kubernetesVersions.set(currentReading.store.groupNameOf(uri), version),
-    versionsOf: contents => currentReading.store.versionsOf(contents),
-    charts: () => currentReading.store.files().charts,
-    folders: () => currentReading.store.folders,
-    restart: (folders = currentReading.store.folders) => restart(folders),
+    tryBuild: uri => buildIfQuick(state, uri),
+    lastBuilt: uri => state.currentReading.store.groupOf(uri).lastBuilt,
+    changed: uris => readAgain(state, uris),
+    listAgain: () => listAgain(state),
+    hasFilesIn: folder => state.currentReading.store.uris().some(uri => uri.startsWith(`${folder}/`)),
+    hasTooManyFiles: () => state.currentReading.store.files().isCut === true,
+    isChecked: uri => state.currentReading.store.isChecked(uri),
+    onRead: listener => void state.readListeners.push(listener),
+    onListed: listener => void state.listListeners.push(listener),
+    onKustomizeFiles: listener => void state.kustomizeFileListeners.push(listener),
+    configurationFor: uri => state.currentReading.store.configurationFor(uri),
+    groupNameOf: uri => state.currentReading.store.groupNameOf(uri),
+    groupsWhenRead: async () => (await storeWhenRead(state)).groupNames(),
+    markerFilesWhenRead: async () => (await storeWhenRead(state)).markerFiles(),
+    addValues: (uri, values) => addValues(state, uri, values),
+    setVersion: (uri, version) =>
+      void state.kubernetesVersions.set(state.currentReading.store.groupNameOf(uri), version),
+    versionsOf: contents => state.currentReading.store.versionsOf(contents),
+    charts: () => state.currentReading.store.files().charts,
+    folders: () => state.currentReading.store.folders,
+    restart: (folders = state.currentReading.store.folders) => restart(state, folders),
   }
+}
+
+/**
+ * Copies the editor's text into the store, and starts reading files that were closed or that an edited kustomization
+ * now references.
+ */
+function syncOpenFiles(state: WorkspaceState): void {
+  const reading = state.currentReading
+  const closedUris = reading.store.sync()
+  if (closedUris.length > 0) void readAgain(state, closedUris)
+  const referencedUris = reading.isRead ? takeChangedKustomizeFiles(state, reading) : []
+  if (referencedUris.length > 0) reading.done = reading.done?.then(() => readAgain(state, referencedUris))
+}
+
+/** Returns the files that have to be read because kustomizations have changed, and tells the listeners of them. */
+function takeChangedKustomizeFiles(state: WorkspaceState, { store }: Reading): string[] {
+  const uris = store.takeChangedKustomizeFiles()
+  if (uris.length > 0) for (const listener of state.kustomizeFileListeners) listener()
+  return uris
+}
+
+/** Returns the current snapshot of a file's group, with the editor's text for open files. */
+function takeSnapshot(state: WorkspaceState, uri: string): Snapshot {
+  syncOpenFiles(state)
+  const { store } = state.currentReading
+  // Each file that is read would start the build again, so saved files only join the snapshot after all were read.
+  const isIncluded = (file: string) => state.currentReading.isRead || state.documents.get(file) !== undefined
+  const kubernetesVersion = state.kubernetesVersions.get(store.groupNameOf(uri))
+  return store
+    .groupOf(uri)
+    .snapshot({ kubernetesVersion, findDownload: state.downloadCache.findDownload() }, isIncluded)
+}
+
+/**
+ * Builds the targets of a file's group. Edits can arrive whenever the task yields, so it repeats until the snapshot
+ * is stable.
+ */
+function* build(state: WorkspaceState, uri: string): Task<true> {
+  for (;;) {
+    const snapshot = takeSnapshot(state, uri)
+    const { grouped: groupTargetsIntoClusters } = yield* snapshot.targets()
+    yield* groupTargetsIntoClusters()
+    // After the first build, all objects are parsed here, with pauses. Otherwise the first hover would have to parse
+    // them.
+    if (!state.currentReading.store.groupOf(uri).lastBuilt) yield* preloadWritten(snapshot)
+    if (snapshot !== takeSnapshot(state, uri)) continue
+    if (state.currentReading.isRead) state.currentReading.store.groupOf(uri).lastBuilt = snapshot
+    return true
+  }
+}
+
+/** Builds the targets. Returns false if a keystroke or `isStale` interrupted the build. */
+async function buildUntilKeystroke(state: WorkspaceState, uri: string, isStale: () => boolean): Promise<boolean> {
+  const mustStop = () => state.documents.typing.isActive() || isStale()
+  if (state.documents.typing.isActive()) return false
+  return (await state.progress.showSharedWork('Building targets', runCancellable(build(state, uri), mustStop))) ?? false
+}
+
+async function whenBuilt(state: WorkspaceState, uri: string, isStale = () => false): Promise<boolean> {
+  while (!isStale()) {
+    await state.documents.typing.whenPaused()
+    if (await buildUntilKeystroke(state, uri, isStale)) return true
+  }
+  return false
+}
+
+/**
+ * Reads changed files again, and notifies the listeners if a content differs. A new chart restarts the whole reading.
+ */
+async function readAgain(state: WorkspaceState, uris: readonly string[]): Promise<void> {
+  const reading = state.currentReading
+  await reading.listed
+  const newCharts = uris.filter(uri => isChartYaml(uri) && !reading.store.files().charts.chartUris.has(uri))
+  if (newCharts.length > 0) {
+    // A chart needs all files in its folder, and the last listing left out those that are not manifests.
+    const files = await state.list?.(reading.store.folders)
+    const hasNewChart = newCharts.some(uri => files?.charts.chartUris.has(uri))
+    if (reading === state.currentReading && hasNewChart) return restart(state, reading.store.folders, true)
+  }
+  const isChanged = await readFiles(state, reading, uris)
+  if (!reading.isRead) return
+  const hasNewResources = await readFiles(state, reading, takeChangedKustomizeFiles(state, reading))
+  // One of the files can have the first role of the workspace, and only then are the Go files read.
+  const hasNewMarkers = await readFiles(state, reading, reading.store.takeUnreadGoFiles())
+  if (reading === state.currentReading && (isChanged || hasNewResources || hasNewMarkers)) notifyRead(state)
+}
+
+async function listAgain(state: WorkspaceState): Promise<void> {
+  const reading = state.currentReading
+  // The reading that is under way has just listed the folders.
+  if (!reading.isRead) return
+  const files = await state.list?.(reading.store.folders)
+  if (files && reading === state.currentReading)
+    await readAgain(state, [...new Set([...reading.store.uris(), ...files.uris, ...files.goUris])])
+}
+
+/** Reads the files into the store, and returns whether one has changed. It stops if another reading begins. */
+async function readFiles(state: WorkspaceState, reading: Reading, uris: readonly string[]): Promise<boolean> {
+  let isChanged = false
+  const pause = createPause()
+  for (const uri of uris) {
+    if (reading !== state.currentReading) break
+    isChanged = (await reading.store.read(uri)) || isChanged
+    await pause()
+  }
+  return isChanged
+}
+
+async function readAll(state: WorkspaceState, reading: Reading): Promise<void> {
+  const { store } = reading
+  await reading.listed
+  await readFiles(state, reading, store.files().uris)
+  await readFiles(state, reading, store.valuesFiles())
+  await readFiles(state, reading, takeChangedKustomizeFiles(state, reading))
+  await readFiles(state, reading, store.takeUnreadGoFiles())
+  reading.isRead = true
+  if (reading === state.currentReading && reading.hasAnsweredEarly) notifyRead(state)
+}
+
+/**
+ * Returns the store after all files were read. A restart can replace the reading while it is awaited, so this repeats
+ * until the current one is done.
+ */
+async function storeWhenRead(state: WorkspaceState): Promise<FileStore> {
+  for (let reading: Reading | undefined; reading !== state.currentReading; ) {
+    reading = state.currentReading
+    await reading.done
+  }
+  return state.currentReading.store
+}
+
+function restart(state: WorkspaceState, folders: readonly string[], hasAnsweredEarly = false): void {
+  state.host.setFolders?.(folders)
+  const reading = createReading(state, folders, hasAnsweredEarly)
+  state.currentReading = reading
+  reading.listed = state.list?.(folders).then(files => {
+    reading.store.setFiles(files)
+    if (reading === state.currentReading) for (const listener of state.listListeners) listener(files)
+  })
+  reading.done = state.progress.showSharedWork('Reading files', readAll(state, reading))
+}
+
+/** Waits until all files were read and built, and starts over after a restart. */
+async function snapshotWhenRead(state: WorkspaceState, uri: string): Promise<Snapshot> {
+  for (let reading: Reading | undefined; reading !== state.currentReading; ) {
+    reading = state.currentReading
+    await reading.done
+    await state.documents.typing.whenPaused()
+    // An open kustomization can name further files, which are then awaited as well.
+    syncOpenFiles(state)
+    await reading.done
+    await whenBuilt(state, uri)
+  }
+  return takeSnapshot(state, uri)
+}
+
+/** Returns whether the targets of a file's group are built, without waiting for a long build. */
+async function buildIfQuick(state: WorkspaceState, uri: string): Promise<boolean> {
+  if (!state.currentReading.isRead) {
+    state.currentReading.hasAnsweredEarly = true
+    return false
+  }
+  if (state.documents.typing.isActive()) return false
+  // A large workspace is not built here. It only counts as built if nothing has changed since its last build.
+  if (state.currentReading.store.files().uris.length > QUICK_BUILD.files)
+    return takeSnapshot(state, uri) === state.currentReading.store.groupOf(uri).lastBuilt
+  const deadline = performance.now() + QUICK_BUILD.ms
+  return buildUntilKeystroke(state, uri, () => performance.now() > deadline)
+}
+
+/** Adds Helm values files to a file's group, and reads the new ones. */
+async function addValues(state: WorkspaceState, uri: string, values: readonly string[]): Promise<void> {
+  await state.currentReading.listed
+  const groupValues = state.currentReading.store.groupOf(uri).values
+  const newValues = [...new Set(values)].filter(valuesUri => !groupValues.has(valuesUri))
+  for (const valuesUri of newValues) groupValues.add(valuesUri)
+  if (newValues.length > 0) await readAgain(state, newValues)
+}
+
+function notifyRead(state: WorkspaceState): void {
+  for (const listener of state.readListeners) listener()
 }
