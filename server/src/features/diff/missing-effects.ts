@@ -7,7 +7,6 @@ import type { ChangedPolicy, DiffDraft } from '../../analyzers/contract/diff.ts'
 import { ROLES_AND_BINDINGS } from '../../analyzers/rbac/reads.ts'
 import type { Diff, NotCompared } from '../../api/diff.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
-import { memoize } from '../../base/memoize.ts'
 import type { Cause, ObjectChanges, Version, Versions } from '../../objects/changes.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
@@ -47,15 +46,20 @@ interface Edit {
 
 export function createEffectTracker(snapshots: Versions<Snapshot>): EffectTracker {
   const edits: Edit[] = []
-  const causePathsIn = memoize((_source: string): Path[] => [])
+  const causePathsBySource = new Map<string, Path[]>()
+  function recordCause(source: string, path: Path): void {
+    const paths = causePathsBySource.get(source) ?? []
+    paths.push(path)
+    causePathsBySource.set(source, paths)
+  }
   const hasEffect = ({ source, path }: Pick<Edit, 'source' | 'path'>) =>
-    causePathsIn(source).some(causePath => overlaps(causePath, path))
+    (causePathsBySource.get(source) ?? []).some(causePath => overlaps(causePath, path))
 
   function add({ drafts, variant, changes, gaps, omissions, locator }: ComparisonResult): void {
     const entries = drafts.flatMap(({ permissions = [], connections = [] }) => [...permissions, ...connections])
     for (const cause of new Set(entries.flatMap(({ causes }) => causes)))
-      causePathsIn(identifySource(cause, changes)).push(cause.at.path.slice(cause.object.path.length))
-    for (const { cause } of [...omissions, ...gaps]) if (cause) causePathsIn(identifySource(cause, changes)).push([])
+      recordCause(identifySource(cause, changes), cause.at.path.slice(cause.object.path.length))
+    for (const { cause } of [...omissions, ...gaps]) if (cause) recordCause(identifySource(cause, changes), [])
     // A what-if with entries is already in the report, so its other changes are not listed.
     if (variant?.isWhatIf && entries.length > 0) return
     const changedPolicies = drafts.flatMap(draft => draft.findChangedPolicies?.() ?? [])

@@ -118,7 +118,7 @@ export function withTable(answer: ExplanationDraft, table: InstallationTable | u
 /** Formats kind and name, such as "NetworkPolicy db". */
 const titleOf = (object: KubernetesObject): string => `${object.kind} ${readObjectName(object).name}`.trim()
 
-export const describeRejection = (object: KubernetesObject): string => `kube-apiserver rejects ${titleOf(object)}`
+const describeRejection = (object: KubernetesObject): string => `kube-apiserver rejects ${titleOf(object)}`
 
 /**
  * Adds a note and a trace step about an object that was ignored because kube-apiserver rejects it. Either the object

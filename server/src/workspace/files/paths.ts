@@ -32,7 +32,7 @@ export const folderPath = (uri: string): string => resolvePath(uri.replace(/(?<!
  * Checks whether a string is a URI, and thus percent-encoded. In a plain path, "%20" is literal. A single letter is a
  * Windows drive, not a scheme.
  */
-export const hasScheme = (uri: string): boolean => /^[a-z][a-z\d+.-]+:\//i.test(uri)
+const hasScheme = (uri: string): boolean => /^[a-z][a-z\d+.-]+:\//i.test(uri)
 
 /** Encodes a name for a canonical URI. As in VS Code, the only marks that stay are "-", ".", "_" and "~". */
 export const encodeUriSegment = (name: string): string =>

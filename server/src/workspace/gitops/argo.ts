@@ -1,4 +1,13 @@
-/** Builds Applications as Argo CD 3.1 does (reposerver/repository/repository.go). */
+/**
+ * Turns an Argo CD Application into the objects that it deploys. For example, `path: apps/shop` with the destination
+ * namespace shop gives the output of the kustomization in apps/shop, with shop as the default namespace.
+ *
+ * 1. `findSourceContent` finds the folder or downloaded chart of each source. A source that cannot be read is a gap.
+ * 2. `buildSource` builds it with Helm or kustomize, or reads its plain files.
+ * 3. `mergeSources` joins the objects of all sources, and puts them into the destination namespace.
+ *
+ * This mirrors Argo CD 3.1 (reposerver/repository/repository.go).
+ */
 
 import type { RemoteChart } from '../../api/download.ts'
 import { isChartFile, isKustomization } from '../../base/file-names.ts'
@@ -58,9 +67,9 @@ export function readArgoApplication(
     .filter(source => !source.given('ref') || source.given('path') || source.given('chart'))
     .map(source => ({ source, content: findSourceContent(source, application, { repository, project }) }))
   const gaps = sources.flatMap(({ source, content }, i) =>
-    'reason' in content ? toSourceGap({ ...commonFields, title: `${title} ${i}` }, content, source, application) : [],
+    isGap(content) ? toSourceGap({ ...commonFields, title: `${title} ${i}` }, content, source, application) : [],
   )
-  const knownSources = sources.flatMap(({ source, content }) => ('reason' in content ? [] : { source, ...content }))
+  const knownSources = sources.flatMap(({ source, content }) => (isGap(content) ? [] : { source, ...content }))
   if (knownSources.length === 0 && readNamespaceLabels(application).length === 0) return gaps
 
   const apply = (context: Context) => applySources(knownSources, application, context)
@@ -88,6 +97,9 @@ function toSourceGap(
 
 type SourceGap = Pick<Gap, 'id' | 'reason' | 'cause'>
 
+const isGap = (content: object): content is SourceGap => 'cause' in content
+
+/** A source whose files can be read. */
 interface KnownSource {
   source: StructReader
   folder: string
@@ -106,16 +118,17 @@ function* applySources(sources: readonly KnownSource[], application: ArgoApplica
   })
   const namespace = readDestinationNamespace(application)
   const placeInDestination = context.reuse('namespace', [namespace], () =>
-    memoizeByObject((resource: Resource) => {
-      const substitutedResource = substituteVariables(resource, undefined)
-      return namespace === ''
-        ? substitutedResource
-        : withRoot(substitutedResource, inDefaultNamespace(substitutedResource.object, namespace).root)
-    }),
+    memoizeByObject((resource: Resource) => toDestination(resource, namespace)),
   )
   return context.reuse('sources', [placeInDestination, ...sourceBuilds, ...application.inputs], () =>
     mergeSources([buildManagedNamespace(application), ...sourceBuilds], placeInDestination, namespace),
   )
+}
+
+/** Masks the unresolved variables of an object, and gives it the destination's namespace if it has none. */
+function toDestination(resource: Resource, namespace: string): Resource {
+  const masked = substituteVariables(resource, undefined)
+  return namespace === '' ? masked : withRoot(masked, inDefaultNamespace(masked.object, namespace).root)
 }
 
 /** Reads the labels of "managedNamespaceMetadata", which only apply if Argo CD may create the namespace. */
@@ -248,34 +261,40 @@ function mergeSources(
  * Builds one source of an Application. Argo CD chooses the tool by the content of the folder: Helm, kustomize, or none.
  */
 function* buildSource(source: StructReader, folder: string, application: ArgoApplication, context: Context) {
-  const { object, name, inputs } = application
   const { project, reuse } = context
-  // An .argocd-source file overrides the source's settings. If it cannot be evaluated, all objects are unknown.
-  const unsupportedOverride = findOverrideFiles(folder, name, context).find(file => !readOverride(file).isKnown)
-  if (unsupportedOverride) {
-    const reason = `the objects of Application ${name} (${unsupportedOverride.path.slice(toFolderPrefix(folder).length)} changes them)`
-    return reuse(
-      'override',
-      [unsupportedOverride, object],
-      (): Applied => ({
-        resources: [],
-        gaps: [
-          {
-            id: `override ${unsupportedOverride.path} ${formatDeployerTitle(object)}`,
-            reason,
-            cause: { type: 'unsupported' },
-            scope: IN_TARGET,
-            object,
-          },
-        ],
-        files: [],
-      }),
+  const unsupportedOverride = findOverrideFiles(folder, application.name, context).find(
+    file => !readOverride(file).isKnown,
+  )
+  if (unsupportedOverride)
+    return reuse('override', [unsupportedOverride, application.object], () =>
+      toOverrideGap(unsupportedOverride.path, folder, application),
     )
-  }
   const chart = source.given('kustomize') ? undefined : project.charts.at(folder)
   if (chart) return yield* installChart(chart, readRelease(source, folder, application, context), context)
   if (!project.kustomizationAt(folder)) return readDirectory(structAt(source, 'directory'), folder, context)
-  const settings = structAt(source, 'kustomize')
+  return yield* buildKustomizeSource(structAt(source, 'kustomize'), folder, application, context)
+}
+
+/** An .argocd-source file overrides a source's settings. If it cannot be evaluated, all objects of the source are unknown. */
+function toOverrideGap(overridePath: string, folder: string, { object, name }: ArgoApplication): Applied {
+  const fileName = overridePath.slice(toFolderPrefix(folder).length)
+  const gap: Gap = {
+    id: `override ${overridePath} ${formatDeployerTitle(object)}`,
+    reason: `the objects of Application ${name} (${fileName} changes them)`,
+    cause: { type: 'unsupported' },
+    scope: IN_TARGET,
+    object,
+  }
+  return { resources: [], gaps: [gap], files: [] }
+}
+
+/** Builds a folder's kustomization with the `settings` under the source's key "kustomize", such as namePrefix. */
+function buildKustomizeSource(
+  settings: StructReader,
+  folder: string,
+  { object, inputs }: ArgoApplication,
+  context: Context,
+): Task<Applied> {
   const commonLabels = [...settings.textMap('commonLabels')]
   const labelScope = readLabelScope(settings)
   const edit = {
@@ -285,7 +304,7 @@ function* buildSource(source: StructReader, folder: string, application: ArgoApp
     labels: commonLabels.length > 0 ? [{ to: labelScope, added: commonLabels, folder } as const] : [],
     components: settings.texts('components').map(component => joinPath(folder, component)),
   }
-  return yield* buildEditedKustomization(folder, { ...edit, patches: settings, object, inputs }, context)
+  return buildEditedKustomization(folder, { ...edit, patches: settings, object, inputs }, context)
 }
 
 function readLabelScope(kustomize: StructReader): 'selectors' | 'templates' | 'objects' {
@@ -296,7 +315,11 @@ function readLabelScope(kustomize: StructReader): 'selectors' | 'templates' | 'o
 /** Lists the entries of a source's folder, recursively if "recurse" is set. */
 function listDirectoryPaths(settings: StructReader, folder: string, { list }: Reading['repository']): string[] {
   const paths = [...(list(folder) ?? [])]
-  for (const path of settings.bool('recurse') ? paths : []) for (const child of list(path) ?? []) paths.push(child)
+  if (!settings.bool('recurse')) return paths
+  // This is a breadth-first search: the loop also visits the paths that it appends.
+  for (const path of paths) {
+    for (const child of list(path) ?? []) paths.push(child)
+  }
   return paths
 }
 

@@ -1,4 +1,13 @@
-/** Rule 5: looks for a service account or workload that no listed target has, in what is not normally applied on its own. */
+/**
+ * Finds a request's service account or workload in files that are normally not evaluated on their own, so that the
+ * request still gets an answer. For example, config/default defines the account shop/web, but its only overlay moves it
+ * to the namespace e2e. A request for shop/web is then answered from config/default.
+ *
+ * Three places are searched (rule 5 in README.md):
+ * - the bases of overlays, by `findInstalledBases`
+ * - disabled files and, after a pasted error, kustomizations in another namespace, by `withMissingAccount`
+ * - the templates that a chart's values disable, by `enableComponent`
+ */
 
 import type { Participant } from '../../analyzers/contract/reads.ts'
 import { isKustomization } from '../../base/file-names.ts'
@@ -27,30 +36,42 @@ import { hasParticipant, isAccountOrPods, mayHaveParticipant, type Query } from 
 export function* findInstalledBases(snapshot: Snapshot, built: readonly Target[], query: Query): Task<Target[]> {
   const builds = built.filter(target => isEnabled(target) && target.source !== 'files')
   const participants = query.participants.filter(isAccountOrPods)
-  const missing = participants
-    .filter(({ namespace }) => namespace)
-    .filter(participant => !builds.some(target => definesInNamespace(target, participant) && !isOperatorBundle(target)))
-  const project = snapshot.project()
-  const listSought = (base: Kustomization) => [
-    ...participants.filter(({ name, namespace = base.namespace }) => name && namespace && namespace === base.namespace),
-    ...missing.filter(({ namespace = '' }) => mentionsNamespace(base, namespace, project)),
-  ]
-  const { buildIncluded } = yield* snapshot.targets()
-  const bases: Target[] = []
-  for (const kustomization of participants.length > 0 ? listBases(builds, project) : []) {
-    const sought = listSought(kustomization)
-    const base = sought.length > 0 ? yield* buildIncluded(kustomization) : undefined
-    if (base && sought.some(participant => definesInNamespace(base, participant))) bases.push(base)
-  }
-  return bases.filter(
-    base => !bases.some(outer => outer !== base && [...base.files].every(path => outer.files.has(path))),
+  if (participants.length === 0) return []
+  const isDefinedByBuild = (participant: Participant) =>
+    builds.some(target => definesInNamespace(target, participant) && !isOperatorBundle(target))
+  const missingParticipants = participants.filter(
+    participant => participant.namespace && !isDefinedByBuild(participant),
   )
+  const project = snapshot.project()
+  const { buildIncluded } = yield* snapshot.targets()
+  const installedBases: Target[] = []
+  for (const kustomization of listBases(builds, project)) {
+    const candidates = [
+      ...participants.filter(participant => setsNamespaceOf(kustomization, participant)),
+      ...missingParticipants.filter(({ namespace = '' }) => mentionsNamespace(kustomization, namespace, project)),
+    ]
+    if (candidates.length === 0) continue
+    const base = yield* buildIncluded(kustomization)
+    if (candidates.some(participant => definesInNamespace(base, participant))) installedBases.push(base)
+  }
+  return installedBases.filter(base => !installedBases.some(outer => includesBase(outer, base)))
 }
 
-/** A binding's subject (`isBound`) and a Service (`selector`) only refer to accounts and pods. */
+/** Checks whether a kustomization sets the namespace of a named account or workload. If the request gives none, any fits. */
+const setsNamespaceOf = (base: Kustomization, { name, namespace = base.namespace }: Participant): boolean =>
+  Boolean(name) && base.namespace !== '' && namespace === base.namespace
+
+const includesBase = (outer: Target, base: Target): boolean =>
+  outer !== base && [...base.files].every(path => outer.files.has(path))
+
+/**
+ * Checks whether a target defines an account or workload, with a namespace. A binding's subject (`isBound`) and a Service
+ * (`selector`) only refer to one.
+ */
 const definesInNamespace = (target: Target, participant: Participant): boolean =>
   findMatches(participant, target).some(({ namespace, isBound, selector }) => namespace && !isBound && !selector)
 
+/** Lists the kustomizations that the overlays include, without components. */
 function listBases(builds: readonly Target[], project: Project): Kustomization[] {
   const overlays = builds.filter(({ source }) => source === 'kustomization')
   return [...new Set(overlays.flatMap(({ files }) => [...files].filter(isKustomization)))]
@@ -69,20 +90,27 @@ const mentionsNamespace = prefilter((kustomization: Kustomization, namespace: st
 export function withMissingAccount(query: Query, targets: readonly Target[], { nameOf }: Snapshot): readonly Target[] {
   // Every namespace has the account "default".
   const account = query.participants.find(({ type, name }) => type === 'account' && name !== 'default')
-  if (!account) return targets
-  const hasAccount = (target: Target) => hasParticipant(target, account)
-  // An OLM bundle does not count, because it has the account in every namespace, and is not evaluated.
-  const evaluated = targets.filter(target => isEnabled(target) && !isOperatorBundle(target))
-  if (evaluated.some(target => hasAccount(target) || mayHaveParticipant(target, account))) return targets
-  const changeIfAccountAppears = (change: (target: Target) => Target) =>
-    targets.map(target => {
-      const changed = isEnabled(target) && hasAccount(target) ? target : change(target)
-      return hasAccount(changed) ? changed : target
-    })
-  const withEnabled = changeIfAccountAppears(target => enableAccount(target, account, nameOf))
-  const wasDenied = query.request && 'wasDenied' in query.request && query.request.wasDenied
-  if (!wasDenied || withEnabled.some((target, i) => target !== targets[i])) return withEnabled
-  return changeIfAccountAppears(target => moveToAccount(target, account))
+  if (!account || targets.some(target => providesAccount(target, account))) return targets
+  const enabledTargets = targets.map(target =>
+    changeIfAccountAppears(target, account, () => enableAccount(target, account, nameOf)),
+  )
+  const isFound = enabledTargets.some((target, i) => target !== targets[i])
+  const isPastedError = query.request && 'wasDenied' in query.request && query.request.wasDenied
+  if (isFound || !isPastedError) return enabledTargets
+  return targets.map(target => changeIfAccountAppears(target, account, () => moveToAccount(target, account)))
+}
+
+/** An OLM bundle does not count, because it has the account in every namespace, and is not evaluated. */
+const providesAccount = (target: Target, account: Participant): boolean =>
+  isEnabled(target) &&
+  !isOperatorBundle(target) &&
+  (hasParticipant(target, account) || mayHaveParticipant(target, account))
+
+/** Returns the changed target if the change gives it the account, and otherwise the target as it is. */
+function changeIfAccountAppears(target: Target, account: Participant, change: () => Target): Target {
+  if (isEnabled(target) && hasParticipant(target, account)) return target
+  const changedTarget = change()
+  return hasParticipant(changedTarget, account) ? changedTarget : target
 }
 
 /**
@@ -115,7 +143,7 @@ function enableAccount(target: Target, account: Participant, nameOf: Snapshot['n
   return { ...target, isDisabled: false, openParts: [...(target.openParts ?? []), ...parts] }
 }
 
-/** The optional parts of a target that have a participant. */
+/** Lists the paths of a target's disabled files and folders that have an account or workload. */
 export function findPartsWithParticipant(target: Target, participant: Participant): string[] {
   const resourcesByPart = groupBy(target.resources, ({ optional }) => optional)
   return [...resourcesByPart].flatMap(([part, resources]) => {

@@ -43,7 +43,7 @@ export const standsAlone = (target: Target): boolean => isEntryPoint(target) || 
 
 export const isEnabled = ({ isDisabled }: Target): boolean => !isDisabled
 
-export const isApplied = ({ optional }: Resource, { openParts }: Target): boolean =>
+const isApplied = ({ optional }: Resource, { openParts }: Target): boolean =>
   optional === undefined || openParts?.includes(optional) === true
 
 /** Collects the assumptions of a target and of its objects that match `isRead` (by default, all objects). */

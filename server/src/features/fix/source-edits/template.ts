@@ -71,7 +71,7 @@ function stripNonOutputActions(line: string): string {
  * Returns the template lines that can render the value of a key at `column`. `end` is the offset at which to append:
  * the end of the value's last line, after any nested `{{ if }}` blocks have closed.
  */
-export function linesOfValue({ text, offset }: TemplateKey, column: number): { lines: string[]; end: number } {
+function linesOfValue({ text, offset }: TemplateKey, column: number): { lines: string[]; end: number } {
   const openBlocksAt = createBranchFinder(text, [])
   const keyBlocks = openBlocksAt(offset)
   const start = lineEnd(text, offset)
