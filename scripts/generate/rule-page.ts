@@ -3,6 +3,7 @@ import { CONFIG_FILE } from '../../server/src/config/config.ts'
 import { cannotBeDisabled } from '../../server/src/features/check/suppression/comment.ts'
 import { formatRuleMarkdown } from '../../server/src/rules/markdown.ts'
 import type { RulePage } from '../../server/src/rules/rule-page.ts'
+import { hasFixedSeverity } from '../../server/src/rules/severity.ts'
 import { exampleProblems, exampleUri } from './examples.ts'
 
 /** The page of a rule: its documentation, its examples with the reported problems, and how to disable it. */
@@ -35,6 +36,7 @@ function goodExample({ docs }: RulePage): string[] {
 const fenced = (text: string, language: string): string => `\`\`\`${language}\n${text.trimEnd()}\n\`\`\``
 
 function disabling(id: string): string {
+  if (hasFixedSeverity(id)) return '## Disabling the rule\n\nThis rule is always an error, and cannot be disabled.'
   const setting = `In \`${CONFIG_FILE}\`:\n\n${fenced(`rules:\n  ${id}: off`, 'yaml')}`
   if (cannotBeDisabled(id)) return `## Disabling the rule\n\nComments cannot disable this rule. ${setting}`
   return `## Disabling the rule

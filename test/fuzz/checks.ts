@@ -8,6 +8,7 @@ import { applyEdit, editsOf } from '../support/lsp/apply.ts'
 import { PASTED } from '../support/lsp/client.ts'
 import { withEdits } from '../support/ranges.ts'
 import { editStream, streamText } from '../support/stream.ts'
+import { checkOrThrow } from '../support/strict-check.ts'
 import { type Editor, withOpenText } from './editor.ts'
 import { assertFixes, assertReadable, problemsOf } from './fixes.ts'
 import { type Input, URI } from './input.ts'
@@ -70,9 +71,9 @@ export const CHECKS: Record<string, Check> = {
     assertLegible(text, shown)
   },
   'check for several versions': asks(texts =>
-    library.check(texts, { kubernetesVersion: '1.30-1.34', baseline: texts, presets: PRESETS }),
+    checkOrThrow(texts, { kubernetesVersion: '1.30-1.34', baseline: texts, presets: PRESETS }),
   ),
-  'check as an audit policy': asks(texts => library.check(texts, { as: 'audit-policy' })),
+  'check as an audit policy': asks(texts => checkOrThrow(texts, { as: 'audit-policy' })),
   explain: asks((texts, { request }) => library.explain(texts, request)),
   permissions: asks(texts => library.permissions(texts, USER)),
   whoMay: asks((texts, { request }) => library.whoMay(texts, request)),

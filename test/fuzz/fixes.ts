@@ -1,12 +1,13 @@
 import assert from 'node:assert/strict'
-import { check, type Fix, type Problem } from '../../server/src/index.ts'
+import type { Fix, Problem } from '../../server/src/index.ts'
 import { PRESETS } from '../../server/src/rules/presets.ts'
 import { parseStream } from '../../server/src/yaml/parse/stream.ts'
 import { findTemplateParts } from '../../server/src/yaml/template/find-parts.ts'
 import { withEdits } from '../support/ranges.ts'
+import { checkOrThrow } from '../support/strict-check.ts'
 import { URI } from './input.ts'
 
-export const problemsOf = (text: string): Problem[] => check([{ uri: URI, text }], { presets: PRESETS })
+export const problemsOf = (text: string): Problem[] => checkOrThrow([{ uri: URI, text }], { presets: PRESETS })
 
 const isReadable = (text: string): boolean =>
   parseStream(text).documents.every(({ document }) => document.problems.length === 0 && !document.unread)

@@ -1,14 +1,15 @@
 /** Inputs at the limits. They can be slow, but they have to end, and above a limit the result has to say so. */
+
 import assert from 'node:assert/strict'
 import { afterAll, describe, it } from 'vitest'
 import { INPUT_LIMITS } from '../../server/src/base/limits.ts'
-import { check } from '../../server/src/index.ts'
 import { PRESETS } from '../../server/src/rules/presets.ts'
 import { closeEditor } from '../fuzz/editor.ts'
+import { checkOrThrow } from '../support/strict-check.ts'
 import { askEverything } from './editor.ts'
 
 const rulesFound = (text: string): string[] =>
-  check([{ uri: 'file:///large.yaml', text }], { presets: PRESETS }).map(({ rule }) => rule)
+  checkOrThrow([{ uri: 'file:///large.yaml', text }], { presets: PRESETS }).map(({ rule }) => rule)
 
 const repeat = (copies: number, piece: (i: number) => string): string =>
   Array.from({ length: Math.floor(copies) }, (_, i) => piece(i)).join('')

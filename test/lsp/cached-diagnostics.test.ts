@@ -17,6 +17,7 @@ function keptAfter(text: string, before: string, after: string): boolean[] {
   const checker = createChecker(converter, {
     client: readClientCapabilities({ capabilities: {} }),
     docsBase: undefined,
+    logError: assert.fail,
   })
   const [uri, other] = ['file:///work/rbac.yaml', 'file:///work/other.yaml']
   const options = {}

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
-import { type ApiServerVerdict, asServed, type CheckOptions, check } from '../../server/src/index.ts'
+import { type ApiServerVerdict, asServed, type CheckOptions } from '../../server/src/index.ts'
+import { checkOrThrow } from './strict-check.ts'
 
 /** An object with the recorded response of the real kube-apiserver. */
 export interface ValidationCase {
@@ -43,7 +44,7 @@ const optionsOf = ({ kubernetesVersion, featureGates, oldYaml }: ValidationCase)
 })
 
 const verdictsOf = (given: ValidationCase): ApiServerVerdict[] =>
-  check([{ uri: 'file:///object.yaml', text: given.yaml }], optionsOf(given)).flatMap(
+  checkOrThrow([{ uri: 'file:///object.yaml', text: given.yaml }], optionsOf(given)).flatMap(
     ({ apiServer }) => apiServer ?? [],
   )
 

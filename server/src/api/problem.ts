@@ -78,6 +78,8 @@ export interface Problem {
   missingRequests?: readonly ApiRequest[]
   /** Set for an expectation whose answer depends on a source that `whichrule download` can fetch. */
   needsDownload?: true
+  /** For the rule internal/rule-failed: the stack trace of the exception, for a bug report. */
+  stack?: string
   /** The rule's page, relative to the package: 'docs/rules/audit/unreachable-rule.md'. */
   docs: string
 }

@@ -2,6 +2,7 @@ import { analyzers } from '../analyzers/index.ts'
 import { apiServerRules } from './api-server.ts'
 import { configRules } from './config.ts'
 import { expectRules } from './expect.ts'
+import { internalRules } from './internal.ts'
 import { markerRules } from './markers.ts'
 import type { RulePage } from './rule-page.ts'
 import { suppressionRules } from './suppression.ts'
@@ -16,6 +17,7 @@ export const rulePages: readonly RulePage[] = [
   ...yamlRules,
   ...configRules,
   ...suppressionRules,
+  ...internalRules,
 ]
 
 const pagesById = new Map(rulePages.map(rule => [rule.id, rule]))

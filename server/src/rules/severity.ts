@@ -1,5 +1,6 @@
 import type { CheckOptions, Preset, ProblemTag, Severity } from '../api/problem.ts'
 import { ruleById } from './index.ts'
+import { RULE_FAILED } from './internal.ts'
 
 interface Configurable {
   rule: string
@@ -16,7 +17,7 @@ export const SEVERITIES: readonly Severity[] = ['error', 'warning', 'information
 
 /** Whether a rule is always an error. An invalid configuration counts, because its expectations may not be read. */
 export const hasFixedSeverity = (rule: string): boolean =>
-  ['expect/unmet', 'expect/invalid', 'config/invalid-value'].includes(rule)
+  ['expect/unmet', 'expect/invalid', 'config/invalid-value', RULE_FAILED].includes(rule)
 
 export const describeFixedSeverity = (rule: string): string =>
   `${rule} is always an error, so this has no effect. Remove it.`

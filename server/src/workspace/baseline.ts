@@ -1,4 +1,5 @@
 import type { Analyzer } from '../analyzers/contract/analyzer.ts'
+import type { RunRule } from '../analyzers/contract/context.ts'
 import { objectsOfDocument } from '../analyzers/objects.ts'
 import type { SourceText } from '../api/text.ts'
 import { once } from '../base/memoize.ts'
@@ -72,7 +73,7 @@ const identifyOtherObject = ({ root, apiVersion, kind }: KubernetesObject): stri
  */
 export function createAcceptedBaseline(texts: readonly SourceText[], options: FeatureOptions): FindOld {
   const find = createBaseline(texts)
-  const context = createCheckContext(options)
+  const context = { ...createCheckContext(options), runRule: runIgnoringFailure }
   const acceptanceCache = new Map<KubernetesObject, boolean>()
   const wasAccepted = (oldObject: KubernetesObject, analyzer: Analyzer): boolean => {
     const isAccepted =
@@ -103,4 +104,13 @@ function identifyPolicy({ document, path, kind: written }: KubernetesObject, ana
 function stringValueAt(root: Node | undefined, path: readonly string[]): string | undefined {
   const node = deref(nodeAt(root, path))
   return node?.type === 'scalar' && typeof node.value === 'string' && node.value !== '' ? node.value : undefined
+}
+
+/** A rule that throws for the earlier version must not stop the check of the current one, which reports its own failures. */
+const runIgnoringFailure: RunRule = (_, run) => {
+  try {
+    return run()
+  } catch {
+    return []
+  }
 }

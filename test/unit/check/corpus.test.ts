@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, it } from 'vitest'
-import { check, explain } from '../../../server/src/index.ts'
+import { explain } from '../../../server/src/index.ts'
 import { PRESETS } from '../../../server/src/rules/presets.ts'
 import { sampleOf } from '../../support/amount.ts'
 import { findOutsideData } from '../../support/outside-data.ts'
+import { checkOrThrow } from '../../support/strict-check.ts'
 
 const REQUESTS = [
   'get secrets db -n shop --as alice',
@@ -25,7 +26,7 @@ if (corpus) {
           const uri = new URL(`${folder.name}/${file}`, corpus).href
           const text = readFileSync(new URL(uri), 'utf8')
           const lines = text.split('\n').length
-          for (const { range, message } of check([{ uri, text }], {
+          for (const { range, message } of checkOrThrow([{ uri, text }], {
             kubernetesVersion: '1.24-1.37',
             presets: PRESETS,
           })) {

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { asServed, check, explain } from '../../../server/src/index.ts'
+import { asServed, explain } from '../../../server/src/index.ts'
+import { checkOrThrow } from '../../support/strict-check.ts'
 
 const HEADER = 'apiVersion: storage.k8s.io/v1\nkind: CSIDriver\nmetadata: {name: a.example.com}\n'
 
@@ -33,7 +34,7 @@ const HOSTILE: Record<string, string> = {
 for (const [name, text] of Object.entries(HOSTILE)) {
   test(`nothing throws or hangs on ${name}`, () => {
     const uri = 'file:///driver.yaml'
-    for (const { message } of check([{ uri, text }])) {
+    for (const { message } of checkOrThrow([{ uri, text }])) {
       assert.doesNotMatch(message, /^$|native code|\[object/)
       assert.ok(message.length < 500, message.slice(0, 600))
     }

@@ -1,12 +1,13 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
-import { check, explain, loadAuditPolicy, parseRequest, yamlToJson } from '../../../server/src/index.ts'
+import { explain, loadAuditPolicy, parseRequest, yamlToJson } from '../../../server/src/index.ts'
 import { PRESETS } from '../../../server/src/rules/presets.ts'
+import { checkOrThrow } from '../../support/strict-check.ts'
 
 /** Runs every library feature on a text. The test fails on an exception, or on the runner's timeout. */
 function use(text: string): void {
   const uri = 'file:///policy.yaml'
-  for (const { message, fixes } of check([{ uri, text }], { presets: PRESETS })) {
+  for (const { message, fixes } of checkOrThrow([{ uri, text }], { presets: PRESETS })) {
     assert.doesNotMatch(message, /^$|native code|\[object/)
     for (const { title } of fixes) assert.notEqual(title, '')
   }

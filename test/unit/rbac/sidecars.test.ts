@@ -1,6 +1,7 @@
 /** What the CSI sidecars need, in warnings and in the hover. */
 import assert from 'node:assert/strict'
 import { describe, test } from 'vitest'
+import { runUnguarded } from '../../../server/src/analyzers/contract/context.ts'
 import { createDeployedObjects } from '../../../server/src/analyzers/contract/deployed-objects.ts'
 import rbac from '../../../server/src/analyzers/rbac/analyzer.ts'
 import { buildManifestIndex, clusterPartOfObjects } from '../../../server/src/cluster/cluster.ts'
@@ -122,7 +123,7 @@ function readPod(text: string) {
 
 test('A finding has a request for each missing verb', () => {
   const { workload, deployed } = readPod(manifests(sidecar('csi-attacher:v4.8.1', '--leader-election'), READ_ALL))
-  const [finding] = rbac.relations?.checkWorkload?.(workload, () => deployed, NEWEST) ?? []
+  const [finding] = rbac.relations?.checkWorkload?.(workload, () => deployed, NEWEST, runUnguarded) ?? []
   const user = 'system:serviceaccount:disks:csi'
   const lease = { user, apiGroup: 'coordination.k8s.io', resource: 'leases', namespace: 'disks' }
   assert.deepEqual(finding?.missingRequests, [

@@ -1,6 +1,7 @@
 import type { Who } from '../../api/permissions.ts'
 import type { FieldErrorType } from '../../api/problem.ts'
 import type { ApiRequest, Request, RequestBody } from '../../api/request.ts'
+import { flatMap } from '../../base/flat-map.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import type { Task } from '../../base/task.ts'
 import { formatCount } from '../../base/wording.ts'
@@ -15,7 +16,7 @@ import { countExpandedValues } from '../../yaml/size.ts'
 import { hasPlaceholderInCapitals } from '../../yaml/template/script-placeholder.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
 import type { Denial } from './candidate-edit.ts'
-import type { CheckContext, ExplainContext } from './context.ts'
+import { type CheckContext, type ExplainContext, type RunRule, runUnguarded } from './context.ts'
 import type { DeployedObjects } from './deployed-objects.ts'
 import type { Compared, DiffDraft } from './diff.ts'
 import { type Editing, SCHEMA_ONLY } from './editing.ts'
@@ -109,9 +110,9 @@ export interface Relations {
    * Reports problems at a workload because no policy object could show them, such as a missing permission. The
    * workload's namespace is its partition key.
    */
-  checkWorkload?(workload: Workload, deployed: () => DeployedObjects, version: Minor): Finding[]
+  checkWorkload?(workload: Workload, deployed: () => DeployedObjects, version: Minor, runRule: RunRule): Finding[]
   /** The problems of a workload that depend on no other object. */
-  checkWorkloadAlone?(workload: Workload, version: Minor): Finding[]
+  checkWorkloadAlone?(workload: Workload, version: Minor, runRule: RunRule): Finding[]
   /** Markdown about the value at `path` of a workload. `deployed` is only called if there is something to say. */
   hoverWorkload?(workload: Workload, path: Path, deployed: () => DeployedObjects, version: Minor): string | undefined
 }
@@ -201,9 +202,8 @@ export function defineObjectSupport<Model>(definition: SupportDefinition<Model>)
       if (object.document.problems.length > 0) return findings
       if (countExpandedValues(object.root) > INPUT_LIMITS.objectValues) return [...findings, tooLarge(object)]
       const memo = createRuleMemo(model, context.version)
-      const lintFindings: Finding[] = []
-      for (const rule of definition.rules.filter(({ id }) => !context.isRuleOff?.(id)))
-        for (const finding of rule.run(model, context.version, memo)) lintFindings.push(finding)
+      const { version, runRule = runUnguarded } = context
+      const lintFindings = flatMap(definition.rules, rule => runRule(rule.id, () => rule.run(model, version, memo)))
       // The model does not contain fields that the server drops or rejects, so fixes of rules may be wrong.
       const hasValidationErrors = findings.some(({ severity }) => severity === 'error')
       return [...findings, ...(hasValidationErrors ? lintFindings.map(withoutPreferred) : lintFindings)]

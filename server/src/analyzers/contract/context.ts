@@ -24,8 +24,8 @@ export interface CheckContext {
   deployed?: (() => DeployedObjects) | undefined
   /** The custom resources of the whole repository. CRDs are often installed apart from the roles that name them. */
   listDefinitions?: (() => readonly Definition[]) | undefined
-  /** Whether a lint rule is disabled and can be skipped. Default: all rules run. */
-  isRuleOff?: ((ruleId: string) => boolean) | undefined
+  /** Default: all rules run, and their exceptions are not caught. */
+  runRule?: RunRule | undefined
   /** Default: `areInOneFile`. */
   areTogether?: AreTogether | undefined
   /** The object is disabled by default, and its chart only renders it because the check set values. */
@@ -77,3 +77,8 @@ export const resolveServerSettings = (
   gates: options.featureGates ?? {},
   bucketPermission: options.bucketPermission,
 })
+
+/** Runs the code of one lint rule. It returns no results if the rule is off, or if it throws. */
+export type RunRule = <T>(ruleId: string, run: () => T[]) => T[]
+
+export const runUnguarded: RunRule = (_, run) => run()

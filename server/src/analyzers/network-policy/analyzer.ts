@@ -58,8 +58,10 @@ const analyzer = defineAnalyzer<PolicyContext>({
     diff: diffConnections,
   },
   relations: {
-    checkWorkload: (workload, deployed, version) =>
-      workloadWithoutPoliciesRule.run({ workload, ...deployed().memo(createClusterContext) }, version),
+    checkWorkload: (workload, deployed, version, runRule) =>
+      runRule(workloadWithoutPoliciesRule.id, () =>
+        workloadWithoutPoliciesRule.run({ workload, ...deployed().memo(createClusterContext) }, version),
+      ),
     references: selectorReferences,
     partitionKey: policyPartitionKey,
   },

@@ -62,9 +62,11 @@ export default defineAnalyzer<RbacContext>({
   },
   relations: {
     partitionKey: () => '',
-    checkWorkload: checkRequiredPermissions,
+    checkWorkload: (workload, deployed, version, runRule) =>
+      runRule('rbac/missing-permission', () => checkRequiredPermissions(workload, deployed, version)),
     hoverWorkload: hoverRequirements,
-    checkWorkloadAlone: annotationsOnWorkload.run,
+    checkWorkloadAlone: (workload, version, runRule) =>
+      runRule(annotationsOnWorkload.id, () => annotationsOnWorkload.run(workload, version)),
     references: findRbacReferences,
   },
   storage: {

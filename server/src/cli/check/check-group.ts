@@ -1,5 +1,7 @@
 import { dirname, resolve } from 'node:path'
 import type { Problem } from '../../api/problem.ts'
+import { formatCrash } from '../../base/crash.ts'
+import { distinctBy } from '../../base/distinct-by.ts'
 import { quoteForShell } from '../../base/shell.ts'
 import { runSync } from '../../base/task.ts'
 import { type Expectation, listConfiguredExpectations } from '../../config/expectations.ts'
@@ -53,6 +55,13 @@ export function checkGroupFiles(openGroup: OpenGroup, terminal: Pick<Terminal, '
   }
   terminal.progress('')
   return withPermissionFixes(problemsOfBatches.flat(), snapshot, { ...options, target })
+}
+
+/** Prints each distinct stack of the rules that have thrown, and makes the command exit with status 2. */
+export function reportRuleFailures(problems: readonly Problem[], terminal: Terminal): void {
+  const failures = problems.filter(({ stack }) => stack !== undefined)
+  for (const { uri, message, stack } of distinctBy(failures, failure => failure.stack ?? ''))
+    terminal.fail(`${uri}: ${message} Please report the bug with these lines:`, formatCrash(stack))
 }
 
 /** What the command was asked to check. */

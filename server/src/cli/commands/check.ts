@@ -33,6 +33,7 @@ import {
   checkConfigAgainstFiles,
   checkGroupFiles,
   listGroupExpectations,
+  reportRuleFailures,
 } from '../check/check-group.ts'
 import {
   type CheckReport,
@@ -154,6 +155,10 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
   ).map(group => withOwnFiles(group, terminal))
   const results = openGroups.map(group => checkGroup(group, { ...values, least: minSeverity }, terminal))
   reportGaps(openGroups, terminal)
+  reportRuleFailures(
+    results.flatMap(({ problems }) => problems),
+    terminal,
+  )
   const scope = createCheckScope(paths, { ...values, exclude }, cliOptions, terminal)
   if (values['dry-run']) {
     await printFixes(results, terminal)

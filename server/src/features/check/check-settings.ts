@@ -1,3 +1,4 @@
+import type { RunRule } from '../../analyzers/contract/context.ts'
 import type { CheckOptions } from '../../api/problem.ts'
 import type { FindOld } from '../../workspace/baseline.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
@@ -10,8 +11,8 @@ export interface CheckSettings extends CheckOptions {
    * objects.
    */
   isIncomplete?: boolean
-  /** Lets analyzers skip disabled rules. By default, all rules run and disabled findings are dropped afterwards. */
-  isRuleOff?: ((ruleId: string) => boolean) | undefined
+  /** Skips the rules that are off, and catches the exceptions of the others. */
+  runRule?: RunRule | undefined
   /** Finds an object's previous version. Defaults to a lookup in `baseline`. */
   findOld?: FindOld | undefined
   /** Called if the problems depend on other documents. */

@@ -13,7 +13,7 @@ import { findFileNameProblems } from '../../config/read-config.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { createRangeFinder } from '../../objects/ranges.ts'
 import { createTextObject } from '../../objects/text-object.ts'
-import { applyConfiguredSeverity, isProblemDisabled } from '../../rules/severity.ts'
+import { applyConfiguredSeverity } from '../../rules/severity.ts'
 import { createBaseline } from '../../workspace/baseline.ts'
 import { mayBeManifest } from '../../workspace/files/manifests.ts'
 import { resolvePath } from '../../workspace/files/paths.ts'
@@ -38,6 +38,7 @@ import { findingsFromMarkers } from './marker-findings.ts'
 import { namedPolicyFindings } from './named-policy-file.ts'
 import { findOptionProblems, keepValidOptions } from './option-problems.ts'
 import { type ChooseFixes, type LocatedFinding, toProblem } from './problems.ts'
+import { createRuleRunner, type RuleRunner } from './rule-runner.ts'
 import { applyDisableComments } from './suppressed.ts'
 import { syntaxFindings } from './syntax.ts'
 import { textFindings } from './text-findings.ts'
@@ -115,13 +116,18 @@ export function* checkDocumentTask(uri: string, document: StreamDocument, settin
   // Run all rules if the document has a disable comment. Otherwise a comment for a disabled rule would be reported as
   // unused.
   const hasDisableComment = document.document.comments.some(({ text }) => text.includes('whichrule-disable'))
-  const isRuleOff = hasDisableComment ? undefined : (ruleId: string) => isProblemDisabled({ rule: ruleId }, options)
-  const findings = yield* collectFindings(uri, document, policies, { ...settings, isRuleOff })
+  const runner = createRuleRunner(options, hasDisableComment)
+  const findings = yield* runner.runTask(
+    undefined,
+    collectFindings(uri, document, policies, { ...settings, runRule: runner.runRule }, runner),
+  )
+  const failures = runner.listFailures(uri, document)
   const { kept: keptFindings, notes } = applyDisableComments(document, findings)
   const completeSnapshot = isIncomplete ? undefined : snapshot
   const expectations = yield* checkExpectations(uri, document, policies, { ...options, snapshot: completeSnapshot })
   const commentFindings = [
-    ...locateTextFindings(uri, document, 'comment', notes),
+    // The comment for a rule that has failed would look unused.
+    ...locateTextFindings(uri, document, 'comment', failures.length > 0 ? [] : notes),
     ...expectations.flatMap(expectation => locateFindings(expectation.host, 'comment', expectation.findings)),
   ]
   // Severities are applied last, so that a comment for a rule that is disabled does not count as unused.
@@ -138,7 +144,7 @@ export function* checkDocumentTask(uri: string, document: StreamDocument, settin
   const problems = yield* flatMapTask(removeDuplicateFindings(reports), report => [
     toProblem(report, findRisks, report.finding.rule === 'yaml/syntax' ? chooseAcceptedFix : fixes => fixes),
   ])
-  return [...findFileNameProblems(uri, document), ...problems]
+  return [...failures, ...findFileNameProblems(uri, document), ...problems]
 }
 
 /** Returns the problems of these expectations of a configuration, which are about the snapshot or one of its targets. */
@@ -177,6 +183,7 @@ function* collectFindings(
   document: StreamDocument,
   policies: readonly SupportedObject[],
   settings: CheckSettings,
+  runner: RuleRunner,
 ): Task<LocatedFinding[]> {
   const topLevelPolicy = policies.find(({ object }) => object.outerPath.length === 0)
   const syntaxProblems = textFindings(document, settings, topLevelPolicy?.analyzer)
@@ -204,7 +211,7 @@ function* collectFindings(
   const { snapshot, isIncomplete, as: forcedKind, onCrossDocumentRead } = settings
   const needsFileChecks = document.index === 0 && snapshot && !isIncomplete && !forcedKind
   const fileFindings = needsFileChecks ? namedPolicyFindings(uri, policies, snapshot, onCrossDocumentRead) : []
-  const objectFindings = yield* withMarkers(reports.filter(isReadable), uri, document, settings)
+  const objectFindings = yield* withMarkers(reports.filter(isReadable), uri, document, settings, runner)
   return [
     ...syntaxErrors,
     ...locateTextFindings(uri, document, 'audit-policy', fileFindings),
@@ -222,6 +229,7 @@ function* withMarkers(
   uri: string,
   document: StreamDocument,
   { snapshot, isIncomplete, onCrossDocumentRead, ...options }: CheckSettings,
+  runner: RuleRunner,
 ): Task<readonly LocatedFinding[]> {
   if (!snapshot || isIncomplete || snapshot.memo(listMarkers).length === 0) return findings
   if (document.document.text.includes('Role')) onCrossDocumentRead?.()
@@ -229,7 +237,7 @@ function* withMarkers(
     DEAD_ENTRY_RULES.includes(finding.rule) &&
     finding.severity === 'warning' &&
     markerLinksAt(object, finding.at.path, snapshot).length > 0
-  const markerFindings = yield* findingsFromMarkers(uri, document, snapshot, options)
+  const markerFindings = yield* findingsFromMarkers(uri, document, snapshot, options, runner)
   return [
     ...findings.filter(located => !isReportedAtMarker(located)),
     ...markerFindings.flatMap(({ object, finding }) => locateFindings(object, 'rbac', [finding])),

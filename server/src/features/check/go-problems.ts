@@ -1,5 +1,6 @@
 /** The problems in Go files: markers without effect, markers that the generated role lacks, and calls without a permission. */
 
+import type { RunRule } from '../../analyzers/contract/context.ts'
 import type { Finding } from '../../analyzers/contract/finding.ts'
 import { analyzerById } from '../../analyzers/index.ts'
 import {
@@ -23,6 +24,7 @@ import {
 import { formatMarkerItem } from '../../analyzers/rbac/analysis/markers/write.ts'
 import type { CheckOptions, Problem } from '../../api/problem.ts'
 import type { GrantedRule } from '../../api/request.ts'
+import { isGoFile } from '../../base/file-names.ts'
 import type { Definition } from '../../cluster/read-definition.ts'
 import { ruleDocsPath } from '../../rules/rule-page.ts'
 import { applyConfiguredSeverity } from '../../rules/severity.ts'
@@ -40,8 +42,10 @@ import {
   rangeInFile,
   rulesOfMarkers,
 } from '../markers/generated-roles.ts'
+import type { CheckSettings } from './check-settings.ts'
 import { findRecorderProblems } from './event-recorder.ts'
 import { checkPolicy } from './object-findings.ts'
+import { createRuleRunner } from './rule-runner.ts'
 
 /** The RBAC rule IDs that report role entries that grant nothing. These rules also run on markers. */
 export const DEAD_ENTRY_RULES: readonly string[] = [
@@ -52,19 +56,28 @@ export const DEAD_ENTRY_RULES: readonly string[] = [
 
 /** The problems of all Go files of a snapshot. Their ranges count from the start of their files. */
 export function goFileProblems(snapshot: Snapshot, options: CheckOptions): Problem[] {
-  return [...findMarkerProblems(snapshot, options), ...findRecorderProblems(snapshot, options)]
-    .filter(problem => !isDisabled(problem, snapshot))
+  // A mistake in a marker also explains an outdated role, so it is needed even if its rule is off.
+  const { runRule, listFailures } = createRuleRunner(options, true)
+  const problems = [
+    ...findMarkerProblems(snapshot, options, runRule),
+    ...runRule('rbac/missing-permission', () => findRecorderProblems(snapshot, options)),
+  ]
+  // These rules read all Go files together, so each file is affected by a failure.
+  const failures = [...snapshot.files.keys()].filter(isGoFile).flatMap(uri => listFailures(uri))
+  return [...failures, ...problems.filter(problem => !isDisabled(problem, snapshot))]
     .flatMap(problem => applyConfiguredSeverity(problem, options))
     .sort((a, b) => a.range.start.line - b.range.start.line)
 }
 
-function findMarkerProblems(snapshot: Snapshot, options: CheckOptions): Problem[] {
+function findMarkerProblems(snapshot: Snapshot, options: CheckOptions, runRule: RunRule): Problem[] {
   if (snapshot.memo(listMarkers).length === 0) return []
-  const mistakes = findMistakes(snapshot, options)
+  const mistakes = runRule('rbac/marker-without-effect', () => findMistakes(snapshot, { ...options, runRule }))
   const isCorrect = (located: LocatedMarker) => !mistakes.some(mistake => mistake.located === located)
   return [
     ...mistakes.map(({ located, mistake }) => toProblem('rbac/marker-without-effect', located, mistake)),
-    ...snapshot.memo(listGeneratedRoles).flatMap(generated => findOutdated(generated, isCorrect, snapshot)),
+    ...runRule('rbac/generated-role-outdated', () =>
+      snapshot.memo(listGeneratedRoles).flatMap(generated => findOutdated(generated, isCorrect, snapshot)),
+    ),
   ]
 }
 
@@ -95,7 +108,7 @@ interface LocatedMistake {
  * The mistakes in RBAC markers: wrong arguments, markers that controller-gen ignores, and entries that match no
  * request.
  */
-function findMistakes(snapshot: Snapshot, options: CheckOptions): LocatedMistake[] {
+function findMistakes(snapshot: Snapshot, options: CheckOptions & Pick<CheckSettings, 'runRule'>): LocatedMistake[] {
   const markers = snapshot.memo(listMarkers)
   const effectiveMarkers = markers.filter(({ marker }) => isEffectiveMarker(marker))
   const isGranted = createGrantTest(rulesOfMarkers(effectiveMarkers))

@@ -31,6 +31,7 @@ import type { FileEdit } from '../fix/source-edits/file-edit.ts'
 import { type ChartCopy, findChartCopies, findMissingInCharts } from '../markers/chart-copy.ts'
 import { listGeneratedRoles, listMarkers, rulesOfMarkers } from '../markers/generated-roles.ts'
 import { createMarkerFaultTest } from './go-problems.ts'
+import type { RuleRunner } from './rule-runner.ts'
 
 export interface RoleFinding {
   object: KubernetesObject
@@ -46,14 +47,15 @@ export function* findingsFromMarkers(
   document: StreamDocument,
   snapshot: Snapshot,
   options: CheckOptions,
+  { runRule, runTask }: RuleRunner,
 ): Task<RoleFinding[]> {
   const generatedRoles = snapshot.memo(listGeneratedRoles)
   const roleFindings = generatedRoles
     .filter(({ role }) => role.object.outer === document.document)
-    .flatMap(({ role }) => findUnmarkedRules(role, snapshot))
+    .flatMap(({ role }) => runRule('rbac/generated-role-outdated', () => findUnmarkedRules(role, snapshot)))
   if (generatedRoles.length === 0 || !snapshot.project().charts.isOfChart(resolvePath(uri))) return roleFindings
   const host = createTextObject(uri, document)
-  const drifts = (yield* snapshot.memo(createDriftFinder)(options)).filter(
+  const drifts = (yield* runTask('rbac/chart-lacks-permission', snapshot.memo(createDriftFinder)(options))).filter(
     drift => drift.document === document.document,
   )
   return [...roleFindings, ...drifts.map(({ finding }) => ({ object: host, finding }))]

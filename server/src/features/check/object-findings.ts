@@ -1,5 +1,5 @@
 import type { Analyzer } from '../../analyzers/contract/analyzer.ts'
-import { type CheckContext, resolveServerSettings } from '../../analyzers/contract/context.ts'
+import { type CheckContext, resolveServerSettings, runUnguarded } from '../../analyzers/contract/context.ts'
 import type { DeployedObjects } from '../../analyzers/contract/deployed-objects.ts'
 import type { Finding } from '../../analyzers/contract/finding.ts'
 import { analyzers } from '../../analyzers/index.ts'
@@ -45,17 +45,17 @@ export interface Surroundings {
 /** Runs an analyzer's rules on an object, for every Kubernetes version in the configured range. */
 export function checkPolicy(
   { object, analyzer }: SupportedObject,
-  options: CheckOptions & Pick<CheckSettings, 'snapshot' | 'isRuleOff'>,
+  options: CheckOptions & Pick<CheckSettings, 'snapshot' | 'runRule'>,
   { cluster, findOld, isEnabledForCheck }: Surroundings,
 ): AnalyzerFinding[] {
-  const { kubernetesVersion, snapshot, isRuleOff } = options
+  const { kubernetesVersion, snapshot, runRule } = options
   const { gates, bucketPermission } = resolveServerSettings(options)
   // Skip the built-in objects of a live cluster, such as the default ClusterRoles.
   if (object.isFromLiveCluster && analyzer.storage?.isDefault?.(object, resolveVersionRange(kubernetesVersion).to))
     return []
   const context: Omit<CheckContext, 'version'> = {
     gates,
-    isRuleOff,
+    runRule,
     isVersionAssumed: (kubernetesVersion ?? object.clusterVersion) === undefined,
     bucketPermission,
     old: findOld?.(object, analyzer),
@@ -100,18 +100,19 @@ function checkEachVersion(minors: readonly Minor[], check: (version: Minor) => F
 /** Returns the findings that are reported on a workload, such as a namespace without policies. */
 export function checkWorkload(
   object: KubernetesObject,
-  options: CheckOptions,
+  options: CheckOptions & Pick<CheckSettings, 'runRule'>,
   { cluster }: Surroundings,
 ): AnalyzerFinding[] {
   const { to: version } = resolveVersionRange(options.kubernetesVersion)
+  const { runRule = runUnguarded } = options
   return getClusterPart(object).workloads.flatMap(workload =>
     analyzers.flatMap(analyzer => {
       // After a syntax error the content is partly guessed.
       const standaloneFindings =
-        object.document.problems.length > 0 ? [] : analyzer.relations?.checkWorkloadAlone?.(workload, version)
+        object.document.problems.length > 0 ? [] : analyzer.relations?.checkWorkloadAlone?.(workload, version, runRule)
       const related =
         cluster &&
-        analyzer.relations?.checkWorkload?.(workload, () => admittedIn(cluster(), analyzer, options), version)
+        analyzer.relations?.checkWorkload?.(workload, () => admittedIn(cluster(), analyzer, options), version, runRule)
       return [...(standaloneFindings ?? []), ...(related ?? [])].map(finding => ({ analyzer, finding }))
     }),
   )
@@ -130,7 +131,7 @@ export const identifyFindingPlace = ({ finding: { rule, at } }: Pick<AnalyzerFin
   JSON.stringify([rule, at.path, at.part, at.inside, at.span?.start])
 
 /** Finds the chart whose templates folder contains the object's file. */
-export function findChartOfTemplate({ uri }: KubernetesObject, { files }: Snapshot): Chart | undefined {
+function findChartOfTemplate({ uri }: KubernetesObject, { files }: Snapshot): Chart | undefined {
   const end = `/${uri}`.lastIndexOf('/templates/')
   const file = end < 0 ? undefined : files.get(`${uri.slice(0, end)}Chart.yaml`)
   const [object] = file?.documents().flatMap(({ document }) => documentAsObject(file.uri, document) ?? []) ?? []

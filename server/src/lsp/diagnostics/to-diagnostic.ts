@@ -1,6 +1,7 @@
 import { type Diagnostic, DiagnosticSeverity, DiagnosticTag } from 'vscode-languageserver'
 import type { Problem, ProblemTag, Severity } from '../../api/problem.ts'
 import type { Range } from '../../api/text.ts'
+import { formatCrash } from '../../base/crash.ts'
 import type { Client } from '../connection/client.ts'
 
 const SEVERITIES: Record<Severity, DiagnosticSeverity> = {
@@ -20,14 +21,17 @@ export interface DiagnosticWriter {
   client: Pick<Client, 'diagnostics'>
   /** The URI of the folder that the rules' pages are relative to, if it is known. */
   docsBase: string | undefined
+  /** Logs the stack of a rule that has thrown, for which a diagnostic has no room. */
+  logError(message: string): void
 }
 
 /** Converts a problem to a diagnostic; `toClient` converts its ranges. */
 export function toDiagnostic(
-  { rule, severity, message, versions, range, related, tags, docs }: Problem,
+  { rule, severity, message, versions, range, related, tags, docs, stack }: Problem,
   toClient: (range: Range) => Range,
-  { client: { diagnostics: supports }, docsBase }: DiagnosticWriter,
+  { client: { diagnostics: supports }, docsBase, logError }: DiagnosticWriter,
 ): Diagnostic {
+  if (stack !== undefined) logError(`${message}\n${formatCrash(stack)}`)
   return {
     range: toClient(range),
     severity: SEVERITIES[severity],

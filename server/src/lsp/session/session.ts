@@ -80,7 +80,11 @@ export function createServerSession(
   const initializationOptions: unknown = params.initializationOptions
   const client = readClientCapabilities(params)
   const converter = createPositionConverter(client.encoding)
-  const writer = { client, docsBase: readDocsBase(initializationOptions) ?? host.docsBase }
+  const writer = {
+    client,
+    docsBase: readDocsBase(initializationOptions) ?? host.docsBase,
+    logError: (message: string) => connection.console.error(message),
+  }
   const checker = createChecker(converter, writer)
   const askForSettings = (uri: string) =>
     connection

@@ -39,7 +39,7 @@ export function readSuppression(comment: Comment): SuppressionComment | UnknownC
   return { scope, comment, rules: reason < 0 ? rest : rest.slice(0, reason) }
 }
 
-const LOCKED_GROUPS = ['config/', 'suppression/', 'expect/']
+const LOCKED_GROUPS = ['internal/', 'config/', 'suppression/', 'expect/']
 
 /** Rules that comments cannot disable. */
 export const cannotBeDisabled = (rule: string): boolean =>
