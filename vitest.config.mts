@@ -1,10 +1,11 @@
 /** The groups of tests. CONTRIBUTING.md says which command runs which of them. */
 
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config'
 import { root } from './scripts/paths.ts'
+import { listTestFiles } from './scripts/select-tests.ts'
 import { newestVersion, oldestVersion } from './scripts/vscode/versions.ts'
 import { FIXED_AMOUNT, THOROUGH_AMOUNT } from './test/setup/amounts.ts'
 import { COMPILED_FILE, useCompiledEngine } from './test/setup/compiled-engine.ts'
@@ -22,12 +23,13 @@ const SLOW = [
   'test/unit/**/{hostile*,sql-property}.test.ts',
 ]
 
-/** They have random inputs, or tests at the limits. The project "thorough" runs them with more of both. */
-const RANDOM = readdirSync(join(root, 'test'), { recursive: true, encoding: 'utf8' })
-  .map(name => `test/${name.replaceAll('\\', '/')}`)
-  .filter(
-    path => path.endsWith('.test.ts') && /\/amount\.ts'|'fast-check'/.test(readFileSync(join(root, path), 'utf8')),
-  )
+/** They have random inputs, or tests at the limits. The projects "thorough" and "long-random" run them with more of both. */
+const RANDOM = listTestFiles().filter(path => /\/amount\.ts'|'fast-check'/.test(readFileSync(join(root, path), 'utf8')))
+
+const LONG_RANDOM = RANDOM.filter(path => LONG_TESTS.includes(path))
+
+/** A run that includes `test:wide` can leave these out, because cases-without-prefilters.test.ts checks the same expectations. */
+const REDUNDANT = process.env.WHICHRULE_TEST_CASES === 'wide' ? ['test/unit/cli/cases.test.ts'] : []
 
 /** They run the built command line, language server or package. */
 const BUILT = ['test/cli/*.test.ts', 'test/lsp/{process,worker}.test.ts', 'test/unit/client/package.test.ts']
@@ -69,8 +71,12 @@ export default defineConfig({
     reporters: ['default', './test/setup/summary.ts'],
     slowTestThreshold: 5_000,
     projects: [
-      project('quick', { include: ['test/{unit,lsp,fuzz}/**/*.test.ts'], exclude: [...SLOW, ...BUILT, ...LONG_TESTS] }),
+      project('quick', {
+        include: ['test/{unit,lsp,fuzz}/**/*.test.ts'],
+        exclude: [...SLOW, ...BUILT, ...LONG_TESTS, ...REDUNDANT],
+      }),
       project('long', { include: [...LONG_TESTS], exclude: RANDOM }),
+      project('long-random', { include: LONG_RANDOM, globalSetup: BUILD, provide: THOROUGH_AMOUNT }),
       project('built', { include: STARTS, globalSetup: BUILD }),
       project('editor', { include: [SHORT_RUN_IN_VSCODE], globalSetup: BUILD }),
       project('shell', { include: BUILT, exclude: [...SLOW, ...STARTS], globalSetup: BUILD }),
@@ -85,7 +91,12 @@ export default defineConfig({
         globalSetup: WITH_WINDOWS,
         provide: { vscodeVersion: oldestVersion },
       }),
-      project('thorough', { include: RANDOM, exclude: SLOW, globalSetup: BUILD, provide: THOROUGH_AMOUNT }),
+      project('thorough', {
+        include: RANDOM,
+        exclude: [...SLOW, ...LONG_RANDOM],
+        globalSetup: BUILD,
+        provide: THOROUGH_AMOUNT,
+      }),
       // Large inputs leave much in memory, so each file has its own process.
       project('slow', {
         include: SLOW,

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
-import { eventually, startVsCode, type VsCode, withWindow } from '../test/editor/vscode/index.ts'
+import { eventually, repeatGesture, startVsCode, type VsCode, withWindow } from '../test/editor/vscode/index.ts'
 import { findPrograms } from '../test/install/programs.ts'
 import { command } from './install/command.ts'
 import { root } from './paths.ts'
@@ -71,7 +71,7 @@ const PICTURES: Readonly<Record<string, Picture>> = {
       await addFrame(3)
       await code.page.keyboard.press('Enter')
       await eventually(async () => assert.deepEqual(await code.underlined(), []))
-      await eventually(() => code.clickLens('Explain match'))
+      await repeatGesture('click the code lens', () => code.clickLens('Explain match'))
       await showAnswer(code, 'Logged at', 180)
       await addFrame(3)
       await openList(code, 'Verb')
@@ -350,7 +350,7 @@ async function printInTerminal(code: VsCode, line: string): Promise<void> {
 /** VS Code only looks for links when the mouse enters a line. */
 async function hoverOverLink(code: VsCode): Promise<void> {
   const screen = code.page.locator('.xterm-screen')
-  await eventually(async () => {
+  await repeatGesture('hover over the terminal link', async () => {
     await screen.hover({ position: { x: 400, y: 120 } })
     await screen.hover({ position: IN_LINK })
     await code.page.getByText('Explain with Whichrule').waitFor({ timeout: 2_000 })

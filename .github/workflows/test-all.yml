@@ -18,6 +18,8 @@ jobs:
       - run: npm run test:all
         env:
           WHICHRULE_TEST_EDITOR: required
+          # The cases of the command line run with and without prefilters, and need no third run.
+          WHICHRULE_TEST_CASES: wide
   systems:
     uses: ./.github/workflows/test-systems.yml
   cluster:

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { test } from 'vitest'
 import { inWindow } from './in-window.ts'
-import { eventually, type VsCode } from './vscode/index.ts'
+import { eventually, repeatGesture, type VsCode } from './vscode/index.ts'
 
 const folder = fileURLToPath(new URL('allow', import.meta.url))
 
@@ -22,7 +22,7 @@ test('a person pastes a 403, sees its file open, allows it there, and undoes tha
     const path = join(code.folder, 'rbac.yaml')
     const editedText = `# Edited elsewhere.\n${readFileSync(path, 'utf8')}`
     // The file watcher can start late, so the file is written until the edits are withdrawn.
-    await eventually(async () => {
+    await repeatGesture('write the file', async () => {
       writeFileSync(path, editedText)
       await code.answerButton('Apply').waitFor({ state: 'hidden', timeout: 10_000 })
     })

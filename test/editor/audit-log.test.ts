@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { fileURLToPath } from 'node:url'
 import { test } from 'vitest'
 import { inWindow } from './in-window.ts'
-import { eventually } from './vscode/index.ts'
+import { repeatGesture } from './vscode/index.ts'
 
 const folder = fileURLToPath(new URL('audit-logs', import.meta.url))
 
@@ -19,7 +19,7 @@ test('a user reads an audit log from the coverage page', async () => {
     await code.page.locator('.quick-input-list').getByText('audit.log', { exact: true }).waitFor()
     await code.screenshot('audit-log-dialog')
     await path.fill(`${folder}/audit.log`)
-    await eventually(async () => {
+    await repeatGesture('press Enter', async () => {
       // The dialog ignores Enter while it looks up the path.
       if (await path.isVisible()) await path.press('Enter', { timeout: 1_000 })
       const frames = await Promise.all(code.page.frames().map(frame => frame.content().catch(() => '')))

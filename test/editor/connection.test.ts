@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { test } from 'vitest'
 import { inWindow } from './in-window.ts'
-import { eventually, type VsCode } from './vscode/index.ts'
+import { eventually, repeatGesture, type VsCode } from './vscode/index.ts'
 
 const folder = fileURLToPath(new URL('connections', import.meta.url))
 const TALL = { width: 1280, height: 1000, scale: 1 }
@@ -44,7 +44,7 @@ const rows = async (code: VsCode): Promise<string[]> =>
 
 async function askFromLens(code: VsCode): Promise<void> {
   await eventually(async () => assert.deepEqual(await code.lenses(), ['Explain match']))
-  await eventually(() => code.clickLens('Explain match'))
+  await repeatGesture('click the code lens', () => code.clickLens('Explain match'))
   await code.form.change('To', 'postgres')
   await code.form.change('Port', '5432')
 }
@@ -64,7 +64,7 @@ async function readAnswer(code: VsCode): Promise<void> {
 
 /** The answer is drawn into every text that it speaks of. */
 async function followIntoAnotherFile(code: VsCode): Promise<void> {
-  await eventually(async () => {
+  await repeatGesture('click the rule', async () => {
     await code.clickRule('rule 2', 'TCP 5433')
     await code.whenCursorAt('Ln 28, ')
   })
@@ -72,7 +72,9 @@ async function followIntoAnotherFile(code: VsCode): Promise<void> {
   await eventually(async () =>
     assert.deepEqual((await notes(code)).slice(-2), ['16 ✗ not for shop/web', '28 ✗ not for TCP 5432']),
   )
-  await eventually(async () => assert.match(await code.hover('5433'), /allows TCP 5433, not TCP 5432/))
+  await repeatGesture('hover over 5433', async () =>
+    assert.match(await code.hover('5433'), /allows TCP 5433, not TCP 5432/),
+  )
   await code.screenshot('connection-followed')
 }
 
@@ -99,7 +101,7 @@ const warned = async (code: VsCode): Promise<number[]> =>
   (await code.lines()).filter(({ squiggles }) => squiggles.includes('warning')).map(({ line }) => line)
 
 async function readBlock(code: VsCode): Promise<void> {
-  await eventually(async () =>
+  await repeatGesture('hover over ipBlock', async () =>
     assert.match(await code.hover('ipBlock'), /172\.17\.0\.0-172\.17\.0\.255, 172\.17\.2\.0-172\.17\.255\.255/),
   )
   await code.screenshot('block')

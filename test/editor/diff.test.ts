@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { onTestFinished, test } from 'vitest'
 import { inWindow } from './in-window.ts'
-import { eventually, type VsCode } from './vscode/index.ts'
+import { eventually, repeatGesture, type VsCode } from './vscode/index.ts'
 
 const AUTHOR = ['-c', 'user.name=test', '-c', 'user.email=test@example.com', '-c', 'commit.gpgsign=false']
 
@@ -53,7 +53,7 @@ async function editRole(code: VsCode): Promise<void> {
   await code.page.keyboard.insertText('  - {apiGroups: [""], resources: [secrets], verbs: [get]}')
   await seeTotals(code, totals)
   await code.run('View: Close Editors in Other Groups')
-  await eventually(() => code.clickLens(totals))
+  await repeatGesture('click the code lens', () => code.clickLens(totals))
   await seeTotals(code, totals)
   await page(code).locator('.danger', { hasText: 'Secrets' }).first().waitFor()
   await page(code).getByText('Compared with the last commit.').waitFor()

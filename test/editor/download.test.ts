@@ -3,7 +3,7 @@ import { delimiter, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { inject, onTestFinished, test, vi } from 'vitest'
 import { folderWith } from '../support/cli/in-process.ts'
-import { eventually, startVsCode, type VsCode, withWindow } from './vscode/index.ts'
+import { eventually, repeatGesture, startVsCode, type VsCode, withWindow } from './vscode/index.ts'
 
 const FIXTURE = fileURLToPath(new URL('remote-chart', import.meta.url))
 const BUTTON = 'Download Remote Charts'
@@ -32,7 +32,7 @@ async function askWithoutChart(code: VsCode): Promise<void> {
   await eventually(async () => assert.match((await code.input.read()).placeholder, /^NAMESPACE\/ACCOUNT/))
   await code.input.answer('shop/kiln')
   await pageOf(code).getByRole('button', { name: BUTTON }).waitFor()
-  await eventually(() => code.clickLens('Explain match'))
+  await repeatGesture('click the code lens', () => code.clickLens('Explain match'))
   await code.form.change('Verb', 'list')
   await code.form.change('Resource', 'pods')
   await eventually(async () => assert.equal((await labelsOf(code))[0], 'Denied by these files'))

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { test } from 'vitest'
 import { folderWith } from '../support/cli/in-process.ts'
 import { inWindow } from './in-window.ts'
-import { eventually, type VsCode } from './vscode/index.ts'
+import { eventually, repeatGesture, type VsCode } from './vscode/index.ts'
 
 const CONFIG = '.whichrule.yaml'
 const REQUEST = 'list pods -n shop --as ada'
@@ -102,7 +102,7 @@ targets:
     await code.run('View: Close All Editors')
     const path = join(code.folder, 'shop', CONFIG)
     // The file watcher can start late, so the file is deleted until that is noticed.
-    await eventually(async () => {
+    await repeatGesture('delete the file', async () => {
       writeFileSync(path, '')
       rmSync(path)
       await testingIcon(code).waitFor({ state: 'hidden', timeout: 10_000 })
@@ -184,7 +184,7 @@ const testRows = ({ page }: VsCode) => page.locator('.test-explorer .monaco-list
 
 /** Expands the tree of the Testing view, and compares its rows as a screen reader names them. */
 const seeTests = (code: VsCode, patterns: RegExp[]): Promise<void> =>
-  eventually(async () => {
+  repeatGesture('expand a row of the Testing view', async () => {
     const collapsed = testRows(code).and(code.page.locator('[aria-expanded="false"]'))
     if ((await collapsed.count()) > 0) await collapsed.first().locator('.monaco-tl-twistie').click()
     const labels = await testRows(code).evaluateAll(rows => rows.map(row => row.ariaLabel ?? ''))

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { fileURLToPath } from 'node:url'
 import { test } from 'vitest'
 import { inWindow } from './in-window.ts'
-import { eventually, type VsCode } from './vscode/index.ts'
+import { eventually, repeatGesture, type VsCode } from './vscode/index.ts'
 
 const folder = fileURLToPath(new URL('workspace', import.meta.url))
 
@@ -82,7 +82,7 @@ async function readAnswer(code: VsCode): Promise<void> {
 
 /** A click on a row of the tree puts the cursor to the condition. */
 async function reveals(code: VsCode, row: string, position: string): Promise<void> {
-  await eventually(async () => {
+  await repeatGesture('click the rule', async () => {
     await code.clickRule(row)
     await code.whenCursorAt(position)
   })
@@ -172,6 +172,6 @@ async function askFromOldLens(code: VsCode): Promise<void> {
   // Nothing on the screen shows when VS Code releases the old lenses.
   await code.page.waitForTimeout(2_000)
   await code.page.keyboard.press('Control+Home')
-  await eventually(() => code.clickLens('Explain'))
+  await repeatGesture('click the code lens', () => code.clickLens('Explain'))
   await eventually(async () => assert.ok((await code.form.read()).includes('Resource: pods')))
 }

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { test } from 'vitest'
 import { root } from '../../scripts/paths.ts'
 import { inWindow } from './in-window.ts'
-import { eventually, type VsCode } from './vscode/index.ts'
+import { eventually, repeatGesture, type VsCode } from './vscode/index.ts'
 
 const size = { width: 1440, height: 900, scale: 1 }
 
@@ -50,7 +50,7 @@ test('without an open manifest, the commands, a selection and a dropped flow are
     await code.page.keyboard.insertText('User "alice" cannot get path "/metrics"')
     await code.page.keyboard.press('Control+A')
     await code.page.keyboard.press('Shift+F10')
-    await eventually(async () => {
+    await repeatGesture('click Explain Selection', async () => {
       await code.page
         .getByRole('menuitem', { name: 'Explain Selection' })
         .click({ timeout: 1_000 })
@@ -92,7 +92,7 @@ async function printInTerminal(code: VsCode, line: string): Promise<void> {
 /** VS Code only looks for links when the mouse enters a line. */
 async function hoverOverLink(code: VsCode): Promise<void> {
   const screen = code.page.locator('.xterm-screen')
-  await eventually(async () => {
+  await repeatGesture('hover over the terminal link', async () => {
     await screen.hover({ position: { x: 400, y: 120 } })
     await screen.hover({ position: IN_LINK })
     await code.page.getByText('Explain with Whichrule').waitFor({ timeout: 2_000 })
@@ -107,7 +107,7 @@ const IN_LINK = { x: 500, y: 8 }
  */
 async function followLink(code: VsCode): Promise<void> {
   const screen = code.page.locator('.xterm-screen')
-  await eventually(async () => {
+  await repeatGesture('click the terminal link', async () => {
     if (await screen.isVisible()) await screen.click({ position: IN_LINK, modifiers: ['Control'], timeout: 2_000 })
     await screen.waitFor({ state: 'hidden', timeout: 15_000 })
   })

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url'
 import { test } from 'vitest'
 import { inWindow } from './in-window.ts'
 import { type Mistake, typeAndFixMistake } from './type-mistake.ts'
-import { eventually, type VsCode } from './vscode/index.ts'
+import { eventually, repeatGesture, type VsCode } from './vscode/index.ts'
 
 const folder = fileURLToPath(new URL('empty-file', import.meta.url))
 
@@ -53,7 +53,7 @@ test.for(ATTEMPTS)('"$word": a snippet, a mistake, its fix, and Explain Match', 
   inWindow({ folder, file: 'new.yaml', size: { width: 1400, height: 900, scale: 1 } }, async code => {
     await insertFirstSnippet(code, word, snippet)
     await typeAndFixMistake(code, mistake)
-    await eventually(() => code.clickLens('Explain match'))
+    await repeatGesture('click the code lens', () => code.clickLens('Explain match'))
     await eventually(async () => {
       const rows = await code.answer()
       assert.match(rows.map(({ label, description }) => `${label} ${description}`).join('\n'), answer)
@@ -64,7 +64,7 @@ test.for(ATTEMPTS)('"$word": a snippet, a mistake, its fix, and Explain Match', 
 
 async function insertFirstSnippet(code: VsCode, word: string, label: string): Promise<void> {
   await code.type(word)
-  await eventually(async () => assert.equal((await code.complete())[0], label))
+  await repeatGesture('request completion', async () => assert.equal((await code.complete())[0], label))
   await code.page.keyboard.press('Enter')
   await eventually(async () => assert.equal((await code.lenses())[0], 'Explain match'))
   for (const key of ['Escape', 'Escape', 'Control+Home']) await code.page.keyboard.press(key)

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { test } from 'vitest'
 import { inWindow } from './in-window.ts'
-import { eventually, type VsCode } from './vscode/index.ts'
+import { eventually, repeatGesture, type VsCode } from './vscode/index.ts'
 
 const folder = fileURLToPath(new URL('label-permission', import.meta.url))
 const role = 'roles/app-intent.yaml'
@@ -30,7 +30,7 @@ const rows = async (code: VsCode): Promise<string[]> =>
 /** Asserts that only the trailing comma in the embedded JSON is underlined. */
 async function seeWhatIsBroken(code: VsCode): Promise<void> {
   await eventually(async () => assert.deepEqual(await code.underlined(), ['10:36 ,']))
-  await eventually(async () => assert.match(await code.hover(', ],'), /sdewan\/invalid/))
+  await repeatGesture('hover over the comma', async () => assert.match(await code.hover(', ],'), /sdewan\/invalid/))
   await code.screenshot('permission-broken')
 }
 
@@ -78,7 +78,7 @@ async function fix(code: VsCode): Promise<void> {
 }
 
 async function readEntry(code: VsCode): Promise<void> {
-  await eventually(async () =>
+  await repeatGesture('hover over mwan3policies', async () =>
     assert.match(await code.hover('mwan3policies"'), /whose label sdewan-bucket-type matches app-intent/),
   )
   await code.screenshot('permission-hover')

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { test } from 'vitest'
 import { inWindow } from './in-window.ts'
-import { eventually, type VsCode } from './vscode/index.ts'
+import { eventually, repeatGesture, type VsCode } from './vscode/index.ts'
 
 const folder = fileURLToPath(new URL('mounts', import.meta.url))
 const size = { width: 1280, height: 1100, scale: 1 }
@@ -36,7 +36,7 @@ async function fix(code: VsCode): Promise<void> {
 }
 
 async function preview(code: VsCode): Promise<void> {
-  await eventually(() => code.clickLens('Explain match'))
+  await repeatGesture('click the code lens', () => code.clickLens('Explain match'))
   await eventually(async () => {
     const rows = [...(await code.answer()), ...(await code.rules())].map(
       ({ label, description }) => `${label} | ${description}`,

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { test } from 'vitest'
 import { root } from '../../scripts/paths.ts'
 import { inWindow } from './in-window.ts'
-import { eventually, type VsCode } from './vscode/index.ts'
+import { eventually, repeatGesture, type VsCode } from './vscode/index.ts'
 
 const folder = join(root, 'examples/operator')
 const file = 'internal/controller/backup.go'
@@ -47,7 +47,9 @@ test('a person repairs a marker, and follows a 403 to another one, starting in a
 
     await code.open('config/rbac/role.yaml')
     await code.goTo(1, 1)
-    await eventually(async () => assert.match(await code.hover('persistentvolumeclaims'), /Generated from/))
+    await repeatGesture('hover over persistentvolumeclaims', async () =>
+      assert.match(await code.hover('persistentvolumeclaims'), /Generated from/),
+    )
     await code.page.locator('.monaco-hover:visible a', { hasText: 'backup.go:13' }).click()
     await eventually(async () => assert.match((await code.status()).join(), /Ln 13,/))
   })
@@ -57,7 +59,7 @@ test('a person repairs a marker, and follows a 403 to another one, starting in a
 async function regenerateRole(code: VsCode): Promise<void> {
   const path = join(code.folder, 'config/rbac/role.yaml')
   const role = `${readFileSync(path, 'utf8')}- apiGroups: [""]\n  resources: [events]\n  verbs: [create, patch]\n`
-  await eventually(async () => {
+  await repeatGesture('write the file', async () => {
     writeFileSync(path, role)
     assert.deepEqual(await code.problems(), [])
   })

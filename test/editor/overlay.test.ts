@@ -7,7 +7,7 @@ import { eventually, startVsCode, type VsCode, withWindow } from './vscode/index
 const folder = fileURLToPath(new URL('../cases/projects/bookshop/files', import.meta.url))
 const file = 'base/network-policies.yaml'
 
-test('a user chooses an overlay, and answers follow unsaved edits', { retry: 1 }, async () => {
+test('a user chooses an overlay, and answers follow unsaved edits', async () => {
   const { address, stop } = await startVsCode({ version: newestVersion })
   onTestFinished(stop)
   await withWindow(address, { folder, file }, async code => {

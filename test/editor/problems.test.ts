@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { test } from 'vitest'
 import { inWindow } from './in-window.ts'
-import { eventually, type VsCode } from './vscode/index.ts'
+import { eventually, repeatGesture, type VsCode } from './vscode/index.ts'
 
 const folder = fileURLToPath(new URL('workspace', import.meta.url))
 const original = readFileSync(`${folder}/mistakes.yaml`, 'utf8')
@@ -26,7 +26,7 @@ test('a quick fix for an older version of the file says that it was not applied'
   await inWindow({ folder, file: 'mistakes.yaml' }, async code => {
     await eventually(async () => assert.notDeepEqual(await code.lenses(), []))
     await code.fixes('verb')
-    await eventually(async () => {
+    await repeatGesture('write the file', async () => {
       // The file watcher starts late, so the file is written until the editor has reloaded it.
       writeFileSync(join(code.folder, 'mistakes.yaml'), `${original}# Edited elsewhere.\n`)
       assert.ok((await code.lines()).some(({ text }) => text === '# Edited elsewhere.'))
@@ -57,11 +57,11 @@ async function listed(code: VsCode): Promise<void> {
 }
 
 async function readAbout(code: VsCode): Promise<void> {
-  await eventually(async () =>
+  await repeatGesture('hover over verb', async () =>
     assert.match(await code.hover('verb'), /this rule matches every verb\. Did you mean "verbs"\?/),
   )
   await code.screenshot('problems')
-  await eventually(async () =>
+  await repeatGesture('hover over omitStages', async () =>
     assert.match(await code.hover('omitStages'), /^omitStages · list of strings\n.*RequestReceived/s),
   )
   await code.screenshot('hover')

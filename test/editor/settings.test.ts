@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { folderWith } from '../support/cli/in-process.ts'
 import { inWindow } from './in-window.ts'
-import { eventually } from './vscode/index.ts'
+import { eventually, repeatGesture } from './vscode/index.ts'
 
 const SETTINGS = `{
   "whichrule.rules": {
@@ -19,8 +19,10 @@ test('settings.json completes the ids and severities of rules, and marks an unkn
     await eventually(async () => assert.deepEqual(await code.underlined(), ['3:5 "audit/blind-spots"']))
     await code.goTo(4, 1)
     await keyboard.type('"audit/literal-wild')
-    await eventually(async () => assert.match((await code.complete())[0] ?? '', /audit\/literal-wildcard/))
+    await repeatGesture('request completion', async () =>
+      assert.match((await code.complete())[0] ?? '', /audit\/literal-wildcard/),
+    )
     await keyboard.press('Enter')
-    await eventually(async () => assert.ok((await code.complete()).includes('"off"')))
+    await repeatGesture('request completion', async () => assert.ok((await code.complete()).includes('"off"')))
   })
 })

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { fileURLToPath } from 'node:url'
 import { test } from 'vitest'
 import { inWindow } from './in-window.ts'
-import { eventually, type VsCode } from './vscode/index.ts'
+import { eventually, repeatGesture, type VsCode } from './vscode/index.ts'
 
 const folder = fileURLToPath(new URL('empty-file', import.meta.url))
 
@@ -22,7 +22,9 @@ test('an empty file offers the SD-EWAN Role for "role" and "sdewan", before and 
 test('before the server starts, the snippets have the order of their file', async () => {
   await inWindow({ folder, file: 'new.yaml' }, async code => {
     await code.type('csi')
-    await eventually(async () => assert.equal((await code.complete())[0], 'CSIDriver with tokens in secrets'))
+    await repeatGesture('request completion', async () =>
+      assert.equal((await code.complete())[0], 'CSIDriver with tokens in secrets'),
+    )
   })
 })
 
@@ -30,7 +32,7 @@ test('before the server starts, the snippets have the order of their file', asyn
 async function seeSnippetFor(code: VsCode, word: string): Promise<void> {
   for (const key of ['Escape', 'Control+A', 'Delete']) await code.page.keyboard.press(key)
   await code.type(word)
-  await eventually(async () => {
+  await repeatGesture('request completion', async () => {
     const labels = await code.complete()
     assert.ok(labels.includes(TENANTS), labels.join('\n'))
   })

@@ -2,19 +2,19 @@ import assert from 'node:assert/strict'
 import { fileURLToPath } from 'node:url'
 import { test } from 'vitest'
 import { inWindow } from './in-window.ts'
-import { eventually } from './vscode/index.ts'
+import { repeatGesture } from './vscode/index.ts'
 
 const folder = fileURLToPath(new URL('workspace', import.meta.url))
 
 test('the status says what a file is and for which Kubernetes, and changes that', async () => {
   await inWindow({ folder, file: 'policy.yaml' }, async code => {
-    await eventually(async () =>
+    await repeatGesture('open the language status', async () =>
       assert.ok((await code.languageStatus.read()).includes('Audit policy · Kubernetes 1.37 no problems')),
     )
     await code.input.openBy(() => code.languageStatus.click('Change Version'))
     await code.input.type('1.30')
     await code.input.pick('1.30')
-    await eventually(async () =>
+    await repeatGesture('open the language status', async () =>
       assert.ok((await code.languageStatus.read()).includes('Audit policy · Kubernetes 1.30 no problems')),
     )
     await code.screenshot('status')

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { test } from 'vitest'
 import { inWindow } from './in-window.ts'
-import { eventually, type VsCode } from './vscode/index.ts'
+import { eventually, repeatGesture, type VsCode } from './vscode/index.ts'
 
 const folder = fileURLToPath(new URL('chart', import.meta.url))
 const POLICY = 'shop/templates/policy.yaml'
@@ -45,7 +45,7 @@ test('a person asks in a template, selects values and a release, and finds them 
 
 async function askInTemplate(code: VsCode): Promise<void> {
   await shows(code, 'shop')
-  await eventually(async () => assert.match(await code.hover('podSelector'), /shop-db/))
+  await repeatGesture('hover over podSelector', async () => assert.match(await code.hover('podSelector'), /shop-db/))
   await code.explainText('blog-web -> blog-db 6432')
   await says(code, /^Denied/)
 }
@@ -60,7 +60,7 @@ async function selectRelease(code: VsCode): Promise<void> {
   await choose(code, 'Release Name...')
   await eventually(async () => assert.match((await code.input.read()).message, /each question can tell it/))
   await code.input.answer('blog')
-  await eventually(async () => assert.match(await code.hover('podSelector'), /blog-db/))
+  await repeatGesture('hover over podSelector', async () => assert.match(await code.hover('podSelector'), /blog-db/))
   await eventually(async () =>
     assert.match((await code.lines()).find(({ line }) => line === 13)?.decorations.join() ?? '', /^✓/),
   )

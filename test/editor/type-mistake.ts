@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { eventually, type VsCode } from './vscode/index.ts'
+import { eventually, repeatGesture, type VsCode } from './vscode/index.ts'
 
 /** A word in view, and what the user types instead of it. */
 export interface Mistake {
@@ -21,7 +21,7 @@ export async function typeAndFixMistake(code: VsCode, { correct, wrong }: Mistak
     )
   })
   const firstFix = code.page.locator('.action-widget .monaco-list-row.action.focused')
-  await eventually(async () => {
+  await repeatGesture('open the quick fixes', async () => {
     await keyboard.press('Control+.')
     await firstFix.waitFor({ timeout: 3_000 })
   })

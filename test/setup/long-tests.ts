@@ -1,6 +1,6 @@
 /**
- * The test files that take more than about two seconds. `npm test` leaves them to `npm run test:wide`. It keeps the
- * cases and scenarios of the command line, and the tests of the architecture and of the rules' examples.
+ * The test files that take more than about two seconds. Without a path, `npm test` leaves them to `npm run test:wide`.
+ * It keeps the cases and scenarios of the command line, and the tests of the architecture and of the rules' examples.
  */
 export const LONG_TESTS: readonly string[] = [
   'test/fuzz/found.test.ts',

@@ -18,6 +18,7 @@ import {
   workspace,
 } from 'vscode'
 import { eventually } from '../../support/eventually.ts'
+import { repeatGesture } from '../vscode/gestures/repeat.ts'
 import {
   actions,
   applied,
@@ -239,7 +240,7 @@ describe('Explain', () => {
     assert.ok(command)
     // VS Code can release an action's arguments before its command runs, so the command must work without them.
     await commands.executeCommand(command.command)
-    await eventually(async () => {
+    await repeatGesture('copy the request', async () => {
       await commands.executeCommand('whichrule.copyRequest')
       assert.equal(await env.clipboard.readText(), 'get pods')
     })
@@ -254,13 +255,13 @@ describe('Explain', () => {
     const ended = asked.then(() => {
       done = true
     })
-    await eventually(async () => {
+    await repeatGesture('accept the selected item', async () => {
       await commands.executeCommand('workbench.action.acceptSelectedQuickOpenItem')
       assert.ok(done)
     })
     await ended
     const configuration = Uri.joinPath(document.uri, '../../.whichrule.yaml')
-    await eventually(async () => {
+    await repeatGesture('add the request as a test', async () => {
       await commands.executeCommand('whichrule.addAsTest')
       const text = new TextDecoder().decode(await workspace.fs.readFile(configuration))
       assert.match(text, /^expect:\n {2}- 10\.0\.0\.7 -> shop\/web .*80 => denied\n$/)

@@ -4,6 +4,7 @@ import childProcess from 'node:child_process'
 import { before, describe, it } from 'mocha'
 import { commands, extensions, languages, Position, Range, type TextDocument, Uri, window, workspace } from 'vscode'
 import { eventually } from '../../support/eventually.ts'
+import { repeatGesture } from '../vscode/gestures/repeat.ts'
 import { inFolder, offered, problems, reported, ruleOf, supported } from './editor.ts'
 
 const [STRICT, LENIENT] = [0, 1]
@@ -27,7 +28,7 @@ async function untilWatched(folder: number): Promise<void> {
   watcher.onDidChange(() => {
     isWatched = true
   })
-  await eventually(async () => {
+  await repeatGesture('write the file', async () => {
     await workspace.fs.writeFile(inFolder('probe.txt', folder), new Uint8Array(1))
     assert.ok(isWatched, 'VS Code watches the folder')
   })
@@ -90,7 +91,7 @@ describe("together with Red Hat's YAML extension", () => {
     await window.showTextDocument(document, { selection: new Range(4, 2, 4, 2) })
     await eventually(async () => assert.ok((await offered(document.uri, new Position(4, 2))).includes('userGroups')))
     await commands.executeCommand('type', { text: 'ver' })
-    await eventually(async () => {
+    await repeatGesture('accept the suggestion', async () => {
       await commands.executeCommand('acceptSelectedSuggestion')
       assert.equal(document.getText(), `${content}  verbs: []`)
     })

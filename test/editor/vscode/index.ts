@@ -12,6 +12,7 @@
  */
 
 export { eventually } from '../../support/eventually.ts'
+export { repeatGesture } from './gestures/repeat.ts'
 export type { DrawnLine } from './gestures/screen.ts'
 export { findEditor } from './install/editor.ts'
 export { type HostRun, runInHost } from './run-in-host.ts'

@@ -10,6 +10,7 @@ export const codeIntelligence = (page: Page) => {
   const hover = async (text: string): Promise<string> => {
     const hovers = page.locator('.monaco-hover:not(.workbench-hover):visible .hover-contents')
     await insist(
+      `hover over ${text}`,
       async () => {
         // On the title bar, away from everything: what still is shown is about another place.
         await page.mouse.move(640, 4)
@@ -33,14 +34,14 @@ export const codeIntelligence = (page: Page) => {
 
   /** Opens the menu of quick fixes on the first occurrence in view; titles of its entries. */
   const fixes = async (text: string): Promise<string[]> => {
-    await insist(() => openFixes(text), actions)
+    await insist(`open the quick fixes of ${text}`, () => openFixes(text), actions)
     return (await actions.allInnerTexts()).map(title => title.trim())
   }
 
   /** Applies the quick fix of this title there. */
   const applyFix = async (text: string, title: string): Promise<void> => {
     const entry = actions.filter({ hasText: title })
-    await insist(() => openFixes(text), entry)
+    await insist(`open the quick fixes of ${text}`, () => openFixes(text), entry)
     // A menu takes no click before the pointer has moved on it.
     await entry.first().hover({ force: true })
     await entry.first().click()
@@ -49,7 +50,7 @@ export const codeIntelligence = (page: Page) => {
 
   /** Asks for completion at the cursor; labels in view, the best one first. */
   const complete = async (): Promise<string[]> => {
-    await insist(() => page.keyboard.press('Control+Space'), suggestions)
+    await insist('request completion', () => page.keyboard.press('Control+Space'), suggestions)
     return await suggestions.locator('.label-name').allInnerTexts()
   }
 

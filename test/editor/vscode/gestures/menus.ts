@@ -11,11 +11,15 @@ export const menus = (page: Page) => {
    * because VS Code 1.139 stops showing hovers after an automated right click.
    */
   const contextMenu = async (text: string): Promise<string[]> => {
-    await insist(async () => {
-      const { x, y } = await placeOf(page, text)
-      await page.mouse.click(x, y)
-      await page.keyboard.press('Shift+F10')
-    }, entries)
+    await insist(
+      `open the context menu of ${text}`,
+      async () => {
+        const { x, y } = await placeOf(page, text)
+        await page.mouse.click(x, y)
+        await page.keyboard.press('Shift+F10')
+      },
+      entries,
+    )
     return await entries.locator('.action-label').allInnerTexts()
   }
 

@@ -20,10 +20,14 @@ export const quickInput = (page: Page) => {
 
   /** Runs a command from the palette by its title, "Category: Title". */
   const run = async (title: string): Promise<void> => {
-    await insist(async () => {
-      await page.keyboard.press('F1')
-      await input.fill(`>${title}`, { timeout: 5_000 }).catch(() => undefined)
-    }, row(title))
+    await insist(
+      `find the command ${title}`,
+      async () => {
+        await page.keyboard.press('F1')
+        await input.fill(`>${title}`, { timeout: 5_000 }).catch(() => undefined)
+      },
+      row(title),
+    )
     await row(title).click()
     // The pointer would rest on a tab, whose tooltip can take the focus.
     await page.mouse.move(0, 0)
@@ -32,10 +36,14 @@ export const quickInput = (page: Page) => {
   /** Opens a file by its path in the folder, and waits until its editor is active. */
   const open = async (path: string): Promise<void> => {
     const name = basename(path)
-    await insist(async () => {
-      await page.keyboard.press('Control+P')
-      await input.fill(path, { timeout: 5_000 }).catch(() => undefined)
-    }, row(name))
+    await insist(
+      `find the file ${path}`,
+      async () => {
+        await page.keyboard.press('Control+P')
+        await input.fill(path, { timeout: 5_000 }).catch(() => undefined)
+      },
+      row(name),
+    )
     await row(name).click()
     await page
       .locator(`.editor-group-container.active .monaco-editor[data-uri$="/${name}"] .view-line`)
@@ -70,7 +78,8 @@ export const quickInput = (page: Page) => {
   }
 
   /** Repeats a gesture that opens it until it is open. */
-  const openBy = async (gesture: () => Promise<void>): Promise<void> => await insist(gesture, input)
+  const openBy = async (gesture: () => Promise<void>): Promise<void> =>
+    await insist('open the input box', gesture, input)
 
   return { run, open, input: { openBy, type, answer, pick, read } }
 }

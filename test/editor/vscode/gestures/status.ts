@@ -7,10 +7,14 @@ export const languageStatus = (page: Page) => {
   const shown = page.locator('.hover-language-status .element')
 
   const openStatus = async (): Promise<void> =>
-    await insist(async () => {
-      await page.mouse.move(640, 4)
-      await braces.hover({ timeout: 5_000 }).catch(() => undefined)
-    }, shown)
+    await insist(
+      'open the language status',
+      async () => {
+        await page.mouse.move(640, 4)
+        await braces.hover({ timeout: 5_000 }).catch(() => undefined)
+      },
+      shown,
+    )
 
   /** Rests the pointer on the braces; a line for each status: text and detail. */
   const read = async (): Promise<string[]> => {

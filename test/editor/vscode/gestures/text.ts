@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import type { Page } from 'playwright-core'
-import { eventually } from '../../../support/eventually.ts'
 import { insist } from './insist.ts'
+import { repeatGesture } from './repeat.ts'
 import { type DrawnLine, drawnLines, placeOf, underlinedTexts } from './screen.ts'
 
 export const textEditor = (page: Page, folder: string) => {
@@ -23,10 +23,10 @@ export const textEditor = (page: Page, folder: string) => {
   /** Puts the cursor to a line and column, both from 1. */
   const goTo = async (line: number, column: number): Promise<void> => {
     const input = page.locator('.quick-input-widget:visible input[type="text"]')
-    await insist(() => page.keyboard.press('Control+G'), input)
+    await insist('open Go to Line', () => page.keyboard.press('Control+G'), input)
     await input.fill(`:${line}:${column}`)
     // The box ignores Enter until it has read the place.
-    await eventually(async () => {
+    await repeatGesture('press Enter', async () => {
       if (await input.isVisible()) await input.press('Enter', { timeout: 5_000 })
       await input.waitFor({ state: 'hidden', timeout: 5_000 })
     })
@@ -51,7 +51,7 @@ export const textEditor = (page: Page, folder: string) => {
   const save = async (path: string): Promise<string> => {
     const tab = page.locator('.editor-group-container.active .tab.active', { hasText: basename(path) })
     await tab.and(page.locator('.dirty')).waitFor()
-    await insist(() => page.keyboard.press('Control+S'), tab.and(page.locator('.tab:not(.dirty)')))
+    await insist(`save ${path}`, () => page.keyboard.press('Control+S'), tab.and(page.locator('.tab:not(.dirty)')))
     return readFileSync(join(folder, path), 'utf8')
   }
 

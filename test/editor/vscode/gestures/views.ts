@@ -6,7 +6,8 @@ export const views = (page: Page) => {
 
   /** Opens the Problems panel; its rows in view, each in one line: "message source(rule) [Ln 2, Col 7]". */
   const problems = async (): Promise<string[]> => {
-    if (!(await panel.isVisible())) await insist(() => page.keyboard.press('Control+Shift+M'), panel)
+    if (!(await panel.isVisible()))
+      await insist('open the Problems panel', () => page.keyboard.press('Control+Shift+M'), panel)
     const rows = await panel
       .locator('.monaco-list-row')
       .filter({ has: page.locator('.marker-line') })

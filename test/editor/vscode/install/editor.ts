@@ -5,7 +5,7 @@ import { cache } from '../paths.ts'
 import { type Installation, installVsCode } from './vscode.ts'
 
 /** VS Code for the desktop, downloaded from its site. */
-export interface Desktop {
+interface Desktop {
   readonly version: string
   readonly executable: string
 }

@@ -1,0 +1,51 @@
+/** Selects the tests for `npm test -- PATH`: each file with that path runs once, whichever suite it belongs to. */
+import { readdirSync } from 'node:fs'
+import { join, relative, resolve } from 'node:path'
+import { parseCLI } from 'vitest/node'
+import { root } from './paths.ts'
+
+const DEFAULT_PROJECTS = ['quick', 'built', 'editor']
+
+/** Each file outside of test/cluster is in exactly one of these. "thorough" and "oldest-editor" only repeat files. */
+const DISTINCT_PROJECTS = [...DEFAULT_PROJECTS, 'long', 'long-random', 'shell', 'slow', 'editor-tours']
+
+export interface TestSelection {
+  /** The Vitest projects to run. It is empty if the paths match no file that `npm test` can run. */
+  readonly projects: readonly string[]
+  /** A message for each path without a file, and the command for matching files that need a cluster. */
+  readonly notes: readonly string[]
+}
+
+/** Takes the arguments after `npm test --`, which can also contain Vitest's options. */
+export function selectTests(args: readonly string[]): TestSelection {
+  const paths = parseCLI(['vitest', 'run', ...args]).filter
+  if (paths.length === 0) return { projects: DEFAULT_PROJECTS, notes: [] }
+  const files = listTestFiles()
+  const findFiles = (path: string): string[] => files.filter(file => matchesPath(file, path))
+  return {
+    projects: paths.flatMap(findFiles).every(needsCluster) ? [] : DISTINCT_PROJECTS,
+    notes: paths.flatMap(path => describeNotRun(path, findFiles(path))),
+  }
+}
+
+/** Lists all test files, relative to the repository's root. */
+export const listTestFiles = (): string[] =>
+  readdirSync(join(root, 'test'), { recursive: true, encoding: 'utf8' })
+    .filter(name => name.endsWith('.test.ts'))
+    .map(name => `test/${name.replaceAll('\\', '/')}`)
+
+export const needsCluster = (file: string): boolean => file.startsWith('test/cluster/')
+
+/** Matches as Vitest does: any part of the file's path, in any case, with an optional line number. */
+function matchesPath(file: string, path: string): boolean {
+  const relativePath = relative(root, resolve(root, path)) + (path.endsWith('/') ? '/' : '')
+  return [path, relativePath].some(part => normalizePath(file).includes(normalizePath(part)))
+}
+
+const normalizePath = (path: string): string => path.replace(/:\d+$/, '').replaceAll('\\', '/').toLowerCase()
+
+function describeNotRun(path: string, files: readonly string[]): string[] {
+  if (files.length === 0) return [`No test file has "${path}" in its path.`]
+  if (files.some(needsCluster)) return [`Not run: the tests that need a cluster. Use: npm run test:cluster -- ${path}`]
+  return []
+}
