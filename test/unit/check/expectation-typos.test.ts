@@ -61,6 +61,10 @@ describe('A denial does not pass', () => {
     ['stuido/* -> studio/ledger 5432', /Did you mean studio\?/],
     ['studio/(app=glazre) -> studio/ledger 5432', /Did you mean app=glazer\?/],
     ['studio/(name=glazer) -> studio/ledger 5432', /Did you mean app=glazer\?/],
+    ['patch deployments.workloads -n studio --as glazer', /API group workloads/],
+    ['staging/(app=glazer,tier=front) -> studio/ledger 5432', /namespace staging/],
+    ['studio/glazer.v2 -> studio/ledger 5432', /workload studio\/glazer\.v2/],
+    ['list secrets -n default --as glazre', /Did you mean system:serviceaccount:studio:glazer\?/],
     ['studio/glazr -> studio/ledger 5432', /Did you mean studio\/glazer\?/],
   ])('for %s', (request, message) => {
     assert.match(listMessages(`${request} => denied`).join(), message)
@@ -97,6 +101,11 @@ describe('A true line passes', () => {
     'delete ovens.kiln.example.com -n studio --as marta => denied',
     'delete ovens.bakery.example.net -n studio --as marta => denied',
     'get nodes/proxy --as marta => denied',
+    'get requests.custom.metrics.k8s.io -n studio --as marta => denied',
+    'delete pods/other -n studio --as marta => denied',
+    'delete pods/* -n studio --as marta => denied',
+    "delete '*' -n studio --as marta => denied",
+    'studio/other -> studio/ledger 80 => denied',
     'impersonate users --as marta => denied',
     'GET /metrics --as marta => denied',
     'list secrets -n studio --as other => denied',

@@ -119,6 +119,16 @@ const rows: Record<string, Row> = {
     after: { 'deploy/a/eve.yaml': EVE },
     notCompared: ['deploy/a/eve.yaml'],
   },
+  'an ignored template of a chart that is read': {
+    before: { [CONFIG]: 'ignore: [eve.yaml]', ...chart('deploy/a') },
+    after: { 'deploy/a/templates/eve.yaml': EVE },
+    isCompared: true,
+  },
+  'an ignored resource of a kustomization that is read': {
+    before: { [CONFIG]: 'ignore: [a.yaml]', 'deploy/kustomization.yaml': 'resources: [a.yaml]', 'deploy/a.yaml': ANN },
+    after: { 'deploy/a.yaml': EVE },
+    isCompared: true,
+  },
   'ignored documentation and code': {
     before: { [CONFIG]: 'ignore: [docs]' },
     after: { 'deploy/docs/index.md': EVE, 'deploy/docs/mkdocs.yml': 'site_name: shop', 'deploy/docs/a.go': '' },

@@ -1,5 +1,9 @@
 import { expect, it } from 'vitest'
-import { diffAfter, linesOf } from './project.ts'
+import { runSync } from '../../../server/src/base/task.ts'
+import { diffEdit } from '../../../server/src/features/diff/diff.ts'
+import { parseRequest } from '../../../server/src/request/parse-request.ts'
+import { snapshotOfTexts } from '../../support/snapshot.ts'
+import { diffAfter, linesOf, sourcesOf } from './project.ts'
 
 interface Setup {
   verbs?: string
@@ -127,4 +131,18 @@ it.each<[string, Setup, Setup, string[]]>([
   ],
 ])('%s', (_, before, after, lines) => {
   expect(linesOf(diffAfter(files(before), files(after)))).toEqual(lines)
+})
+
+it.each([
+  ['net', 'prod', []],
+  ['net', 'test', [['prod']]],
+  ['edge', 'prod', [['prod']]],
+])('an edit for a write in %s to the bucket %s has the further buckets %j', (namespace, bucket, buckets) => {
+  const open = (patterns: string[]) => snapshotOfTexts(sourcesOf(files({ patterns, isEverywhere: true })))
+  const parsed = parseRequest(
+    `create mwan3rules.batch.sdewan.akraino.org -n ${namespace} -l sdewan-bucket-type=${bucket} --as alice`,
+  )
+  const requests = 'requests' in parsed ? parsed.requests : []
+  const { enabled } = runSync(diffEdit({ before: open(['lab']), after: open(['lab', 'prod']) }, [], requests, {}))
+  expect(enabled.permissions.map(change => change.buckets)).toEqual(buckets)
 })

@@ -1,0 +1,2 @@
+expect:
+  - list pods -n shop --as shop/web => allowed
