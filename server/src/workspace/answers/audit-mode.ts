@@ -32,7 +32,7 @@ export function* describeAuditMode(snapshot: Snapshot, { targets }: JoinedTarget
   const canShareCluster = ({ path }: SourceFile) =>
     ownPaths.has(path) || (entryPoints.length === 0 && !alternatives.some(({ files }) => files.has(path)))
   const candidates = files.filter(canShareCluster)
-  const file = candidates.find(candidate => !candidate.download && findAuditModeLine(candidate) !== undefined)
+  const file = candidates.find(candidate => findAuditModeLine(candidate) !== undefined)
   if (!file) return []
   const place = `${snapshot.nameOf(file.path)}:${findAuditModeLine(file)}`
   return [`With Cilium's audit mode, which ${place} enables: logged, and not dropped`]

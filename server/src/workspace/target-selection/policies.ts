@@ -75,7 +75,7 @@ export const isInNamespace = (policy: KubernetesObject, namespaces: readonly str
  * explicitly selects their labels.
  */
 export function canSelectEnd(policy: KubernetesObject, end: EndPods, target: Target): boolean {
-  if (!policy.memo(isNamespaced) || policy.kind === 'GlobalNetworkPolicy') return true
+  if (!policy.memo(isNamespaced)) return true
   const namespace = findDeployedNamespace(policy, target)
   if (!end.namespaces.some(place => canBeSameNamespace(place, namespace))) return false
   const isMet = (labels: Labels) => canSelectLabels(policy, labels)

@@ -211,8 +211,7 @@ function findUnknownParticipant(
   if (declarations.some(declared => declared.name === name && declared.namespace === namespace))
     return { title: `${noun} ${formatName(participant)} in this target` }
   const similar =
-    findSimilarlyNamed({ namespace, name }, declarations) ??
-    declarations.find(declared => declared.name === name && declared.namespace !== namespace)
+    findSimilarlyNamed({ namespace, name }, declarations) ?? declarations.find(declared => declared.name === name)
   const title = `${noun} ${formatName(participant)}`
   const gapCondition = findGapCondition(participant, scope)
   if (canDownloadName(gapCondition?.gaps ?? [], participant)) return { title, gapCondition }
