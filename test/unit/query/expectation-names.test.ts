@@ -62,3 +62,11 @@ test('an unknown account can only come from an unread chart in its namespace', (
   assert.match(checkDenial(request, remoteRelease('shop')), /shop\/worker may come from/)
   assert.match(checkDenial(request, remoteRelease('blog')), /no file has the service account shop\/worker/)
 })
+
+test('a subresource in a role is only known for its own resource', () => {
+  const roleFor = (resource: string) =>
+    granted('shop/backup', `{ apiGroups: [""], resources: [${resource}/backup], verbs: [get] }`, WEB)
+  const request = 'get pods --subresource=backup -n shop --as other'
+  assert.equal(checkDenial(request, roleFor('pods')), '')
+  assert.match(checkDenial(request, roleFor('services')), /subresource pods\/backup/)
+})
