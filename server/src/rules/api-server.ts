@@ -53,8 +53,9 @@ rules:
     docs: {
       finds: 'A value with an invalid format.',
       why: 'This one value causes the whole object, or the whole audit policy file, to be rejected.',
-      ignores:
+      exceptions: [
         'Values that a program replaces: <CHARTNAME> in a starter chart, ($name) in a Chainsaw test, and "replaced by …".',
+      ],
       bad: `apiVersion: audit.k8s.io/v1
 kind: Policy
 omitStages: [RequestReceived]
@@ -122,7 +123,7 @@ rules:
     docs: {
       finds: 'A field that the API server does not know.',
       why: 'In an audit policy, kube-apiserver ignores the field, and logs at most one line about it. If the field was meant as a condition, the rule matches more requests than intended. For other objects, kubectl rejects the object by default (--validate); other clients get a warning, and the field is dropped.',
-      ignores: 'Keys from templates.',
+      exceptions: ['Keys from templates.'],
       fixes: 'Renames the key to the most similar field, or moves it to the correct place.',
       bad: `apiVersion: audit.k8s.io/v1
 kind: Policy
@@ -204,7 +205,7 @@ rules:
     docs: {
       finds: 'A selector with a label that has no value.',
       why: 'YAML reads a missing value as null, which is also what an unset template value produces. kubectl apply drops such a label, so the selector selects more, or everything if it has no other condition. kubectl create, server-side apply and older versions of kubectl store "", which usually selects nothing.',
-      ignores: 'Values that a template fills in, and kustomize patches, where null removes a label.',
+      exceptions: ['Values that a template fills in, and kustomize patches, where null removes a label.'],
       fixes: 'Changes the value to "", for labels whose value is really empty. Not applied automatically.',
       bad: `${PEERS}        - podSelector:
             matchLabels:

@@ -7,8 +7,9 @@ export const suppressionRules: readonly RulePage[] = [
     docs: {
       finds: 'A whichrule-disable comment that has no effect.',
       why: 'The rule that it names reports nothing there. The comment is misleading, and would hide a future mistake on that line.',
-      ignores:
+      exceptions: [
         'Documents with syntax errors, where most rules report nothing. Comments cannot disable "yaml/syntax", or rules about the configuration, these comments or expectations.',
+      ],
       fixes: 'Removes the comment if it names only this rule.',
       bad: `apiVersion: audit.k8s.io/v1
 kind: Policy

@@ -9,7 +9,7 @@ export const yamlRules: readonly RulePage[] = [
     docs: {
       finds: 'Text that kubectl and kube-apiserver cannot read as YAML or JSON.',
       why: 'The whole file is rejected: kubectl reports an error, and kube-apiserver does not start if the file is its audit policy. Both read YAML 1.1 with go-yaml, which differs from other parsers: an unquoted "*" is an alias without a name, tabs are not allowed as indentation, and a file that starts with "{" must be JSON.',
-      ignores: 'Text within the delimiters of Helm and Jinja templates, and variables such as ${NAME}.',
+      exceptions: ['Text within the delimiters of Helm and Jinja templates, and variables such as ${NAME}.'],
       bad: `apiVersion: audit.k8s.io/v1
 kind: Policy
 omitStages: [RequestReceived]

@@ -13,8 +13,11 @@ export interface RuleDocs {
   finds: string
   /** What happens in the cluster, and why it matters. */
   why: string
-  /** What is deliberately not reported, to avoid false positives. */
-  ignores?: string
+  /**
+   * The cases in which the rule deliberately reports nothing. Each is a full sentence from which users can tell whether it
+   * applies to their file: "The role has an aggregationRule."
+   */
+  exceptions?: readonly string[]
   /** What the quick fixes do. */
   fixes?: string
   bad: string

@@ -60,8 +60,8 @@ export function checkGroupFiles(openGroup: OpenGroup, terminal: Pick<Terminal, '
 /** Prints each distinct stack of the rules that have thrown, and makes the command exit with status 2. */
 export function reportRuleFailures(problems: readonly Problem[], terminal: Terminal): void {
   const failures = problems.filter(({ stack }) => stack !== undefined)
-  for (const { uri, message, stack } of distinctBy(failures, failure => failure.stack ?? ''))
-    terminal.fail(`${uri}: ${message} Please report the bug with these lines:`, formatCrash(stack))
+  for (const { message, stack } of distinctBy(failures, failure => failure.stack ?? ''))
+    terminal.fail(`${message} Please report the bug with these lines:`, formatCrash(stack))
 }
 
 /** What the command was asked to check. */

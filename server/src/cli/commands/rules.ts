@@ -2,6 +2,7 @@ import { wrapWords } from '../../base/wording.ts'
 import { findNearestWord } from '../../kubernetes/nearest.ts'
 import { createColumn } from '../../output/columns.ts'
 import { ruleById, ruleIds, rulePages } from '../../rules/index.ts'
+import { EXCEPTIONS_HEADING } from '../../rules/markdown.ts'
 import { presetOfRule, type RulePage, ruleDocsPath } from '../../rules/rule-page.ts'
 import { type Command, CommandError, type ExitStatus } from '../arguments/command.ts'
 import type { CliArguments } from '../arguments/declaration.ts'
@@ -58,12 +59,12 @@ function list(pages: readonly RulePage[], paint: Paint): string {
 
 function describe(rule: RulePage, paint: Paint): string {
   const { id, severity, docs } = rule
-  const { finds, why, ignores, fixes, bad, good } = docs
+  const { finds, why, exceptions = [], fixes, bad, good } = docs
   const parts = [
     `${paint.bold(id)} (${paint.severity(severity, severity)}, preset ${presetOfRule(rule)})`,
     wrapped(finds),
     ...why.split('\n\n').map(wrapped),
-    ...(ignores === undefined ? [] : [wrapped(`Exceptions: ${ignores}`)]),
+    ...(exceptions.length > 0 ? [[`${EXCEPTIONS_HEADING}:`, ...exceptions.map(toListItem)].join('\n')] : []),
     ...(fixes === undefined ? [] : [wrapped(`Fix: ${fixes}`)]),
     ...(bad === undefined ? [] : [`${paint.bold('Reported:')}\n\n${indented(bad)}`]),
     ...(good === undefined ? [] : [`${paint.bold('Correct:')}\n\n${indented(good)}`]),
@@ -77,3 +78,5 @@ const WIDTH = 96
 const wrapped = (text: string): string => wrapWords(text, WIDTH).join('\n')
 
 const indented = (text: string): string => text.trimEnd().replaceAll(/^(?=.)/gm, '    ')
+
+const toListItem = (text: string): string => wrapped(`- ${text}`).replaceAll('\n', '\n  ')

@@ -14,8 +14,9 @@ export default defineRule<AuditPolicy>()({
   docs: {
     finds: 'A rule that logs the bodies of Secrets, service account tokens or token reviews.',
     why: 'At level Request the log contains the request body; at RequestResponse, also the response body. Anyone who can read the log can then read Secret data, new service account tokens and the tokens in token reviews, for as long as the log is kept. At level Metadata the log still shows who requested which of them.',
-    ignores:
+    exceptions: [
       'Rules shielded by an earlier rule, and verbs whose bodies contain no credential: a problem is reported only if an example request reaches the rule and its events contain the body. ConfigMaps are reported as information, because passwords do not belong there, and not at all if the rule names them. In a template, rules after text that it fills in; each of up to 64 branches is checked on its own. A policy for another server, such as metrics-server, looks the same, so disable the rule there with a comment.',
+    ],
     fixes:
       'Sets the level to Metadata if the rule covers nothing else. Otherwise adds what is missing to an earlier rule that keeps such bodies out of the log, moves a later rule up, or inserts a new one. ConfigMaps are never included automatically.',
     bad: auditPolicyExample(

@@ -14,7 +14,7 @@ export default defineRule<AuditPolicy>()({
   docs: {
     finds: 'An entry in nonResourceURLs that no request can match.',
     why: 'A request below /api/VERSION/ or /apis/GROUP/VERSION/ is a resource request. It is matched by "resources" and "namespaces", never by URL. Other requests are compared by their path, without the query string. Such an entry matches nothing, and a rule without other entries is never used.',
-    ignores: 'Patterns that match discovery requests: /api*, /api/v1, /apis/*, /apis/apps/v1.',
+    exceptions: ['Patterns that match discovery requests: /api*, /api/v1, /apis/*, /apis/apps/v1.'],
     fixes: 'Replaces the URL with the resource, or removes the entry if the list has others. Removes the query string.',
     bad: auditPolicyExample(
       `level: None

@@ -9,7 +9,7 @@ export default defineRule<AuditPolicy>()({
   docs: {
     finds: 'An audit policy that is not the first document in its file.',
     why: 'kube-apiserver reads only the first YAML document of the file that --audit-policy-file names and silently ignores the rest.',
-    ignores: 'Policies embedded in other objects, such as a ConfigMap: each is a separate file.',
+    exceptions: ['Policies embedded in other objects, such as a ConfigMap: each is a separate file.'],
     bad: `apiVersion: audit.k8s.io/v1
 kind: Policy
 omitStages: [RequestReceived]

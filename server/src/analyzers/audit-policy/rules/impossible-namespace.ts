@@ -113,8 +113,9 @@ export default defineRule<AuditPolicy>()({
   docs: {
     finds: 'A namespace in a rule that none of its requests can have.',
     why: 'Entries are compared literally. A namespace name has at most 63 lowercase letters, digits and "-", so "Prod" or "kube_system" matches nothing in any cluster. Requests for cluster-scoped resources have the namespace "", so they match no other name. kube-apiserver loads such a policy without a warning.',
-    ignores:
+    exceptions: [
       'Entries that a template fills in; entries with "*" (see audit/literal-wildcard); Namespaces themselves, whose requests have their own name as namespace. If a rule for cluster-scoped resources also covers namespaced ones, the severity is information.',
+    ],
     fixes:
       'Corrects the name, removes "namespaces", or adds "" to it. These make the rule match more, so none is applied automatically.',
     bad: auditPolicyExample(

@@ -23,7 +23,7 @@ export default defineRule<AuditPolicy>()({
   docs: {
     finds: 'A wildcard in a list that does not support wildcards.',
     why: '"users", userGroups, "namespaces" and resourceNames do not support wildcards: "kube-*" is compared literally, and nothing in a cluster has that name. If a list has only such entries, the rule matches nothing. A missing list sets no condition, which is what "*" usually means.',
-    ignores: '"*" in resources and nonResourceURLs, where it is a wildcard.',
+    exceptions: ['"*" in resources and nonResourceURLs, where it is a wildcard.'],
     fixes:
       'Removes the list if an entry is just "*" (not automatically at level None, or if the rule would match more than intended). For all nodes, or all service accounts of the cluster or a namespace, uses their group.',
     bad: auditPolicyExample(

@@ -40,8 +40,9 @@ export default defineRule<AuditPolicy>()({
   docs: {
     finds: 'A user or group that can never match as written, such as a misspelled service account.',
     why: 'Names are compared literally. A service account is the user system:serviceaccount:NAMESPACE:NAME. The group system:serviceaccounts:NAMESPACE contains all service accounts of a namespace, system:serviceaccounts those of the cluster. A group in "users", a user in userGroups, or an account without its name matches no request, and there is no warning. A request has to match both lists, so a bare account name next to the group system:serviceaccounts also matches nothing.',
-    ignores:
+    exceptions: [
       "Names that do not start like a system name, because the cluster's authenticators may assign them, unless userGroups has only groups of service accounts.",
+    ],
     fixes:
       'Corrects the name, or moves the entry to the right list. A request has to match both lists, so an entry that shares its list with others gets its own rule.',
     bad: auditPolicyExample(

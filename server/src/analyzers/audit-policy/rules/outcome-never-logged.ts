@@ -11,8 +11,9 @@ export default defineRule<AuditPolicy>()({
   docs: {
     finds: "A policy that omits the stage at which a request's outcome is logged.",
     why: 'The RequestReceived event is written before the request is processed, so it has no response code and no body. The log does not show whether a request was allowed, and levels Request and RequestResponse log no more than Metadata. If RequestReceived is also omitted, by the rule or by the policy, only panics, failed logins and long-running requests are still logged.',
-    ignores:
+    exceptions: [
       'Rules that only long-running requests reach and that keep ResponseStarted, whose event has the response code; rules at level None.',
+    ],
     fixes: 'Removes ResponseComplete from omitStages.',
     bad: `apiVersion: audit.k8s.io/v1
 kind: Policy

@@ -15,8 +15,9 @@ export default defineRule<AuditPolicy>()({
   docs: {
     finds: 'A policy that logs each request twice, because it does not omit the RequestReceived stage.',
     why: 'The RequestReceived event has neither a response code nor a body, and it doubles the number of events. At level Metadata, the later event repeats everything in it.',
-    ignores:
+    exceptions: [
       'Policies that omit the stage at the top or in every rule that logs. Policies with a rule that logs the bodies of patches and keeps the stage: before Kubernetes 1.37, kube-apiserver drops the later event of a patch in YAML, so this one is its only trace. Policies of a kube-apiserver in mode blocking-strict, which rejects a request if this event cannot be logged, and has no effect without it.',
+    ],
     fixes: 'Adds omitStages: [RequestReceived] at the top of the policy.',
     bad: `apiVersion: audit.k8s.io/v1
 kind: Policy

@@ -13,8 +13,9 @@ export default defineRule<AuditPolicy>()({
   docs: {
     finds: 'A rule that combines resourceNames with a verb whose requests have no object name, such as "create".',
     why: 'Names are compared with the name in the request URL. A create request has the name in its body, and deletecollection, list and watch are for many objects, so no name matches. The exception is a list or watch with the field selector metadata.name=NAME, which kubelets use to watch single Secrets and ConfigMaps.',
-    ignores:
+    exceptions: [
       'Entries that contain "", which matches requests without a name; subresources, whose create requests have a name; rules without verbs. If the rule has other verbs too, the severity is information for create and deletecollection, and hint for list and watch.',
+    ],
     fixes:
       'Removes resourceNames, or adds "" to it. Both make the rule match more, so neither is applied automatically.',
     bad: auditPolicyExample(

@@ -19,7 +19,7 @@ export default defineRule<AuditPolicy>()({
   docs: {
     finds: 'An entry for an API that the selected Kubernetes version does not serve.',
     why: 'No request for it can succeed in this version, so the entry has no effect. If a resource moved, rules must name its new group to keep matching it; copied policies often still name the old one.',
-    ignores: 'Alpha and beta resources count as served. All entries that can be removed are one problem.',
+    exceptions: ['Alpha and beta resources count as served. All entries that can be removed are one problem.'],
     fixes: 'Changes the group to the one that the resource moved to, or removes what no longer exists.',
     bad: auditPolicyExample(
       `level: RequestResponse

@@ -18,8 +18,9 @@ export default defineRule<AuditPolicy>()({
   docs: {
     finds: 'A rule that hides later rules, because it matches all of their requests first.',
     why: 'Only the first rule that matches a request applies. A later rule for the same requests, or for some of them, has no effect. After a rule without conditions, no rule ever applies. Editors fade the rules that never apply.',
-    ignores:
+    exceptions: [
       'Rules whose requests are matched by several earlier rules together, and policies that a template can add rules to. At the rules that never apply, the severity is hint.',
+    ],
     fixes:
       'Removes the rules that never apply, or changes the order so that they come before the rule that hides them, unless they would then log credentials. Only the author knows which one is right.',
     bad: auditPolicyExample(

@@ -16,8 +16,9 @@ export default defineRule<AuditPolicy>()({
   docs: {
     finds: 'An entry in nonResourceURLs that matches fewer paths than it seems to.',
     why: 'An entry is compared literally with the path of the request. A "*" at the end makes it a prefix: "/healthz/*" matches everything below /healthz but not /healthz itself, "/healthz*" matches both. "/version" does not match /version/.',
-    ignores:
+    exceptions: [
       'Paths that do not resemble one that kube-apiserver serves, because an extension may serve them. Lists that contain both forms, such as "/api" and "/api/*".',
+    ],
     fixes:
       'Changes the entry to the intended path or pattern, and removes an entry that another one covers. A change that makes a rule at level None match more is not applied automatically.',
     bad: auditPolicyExample(

@@ -14,8 +14,9 @@ export default defineRule<AuditPolicy>()({
   docs: {
     finds: 'A verb that matches no request, such as "POST" instead of "create".',
     why: 'Verbs are compared literally with the verb that kube-apiserver assigns to the request: get, list, watch, create, update, patch, delete or deletecollection for resources, and the lowercase HTTP method for other URLs. There is no wildcard. kube-apiserver loads any word, but a rule with only such verbs matches nothing.',
-    ignores:
+    exceptions: [
       'The verb "proxy" of the old proxy paths. The severity is information for post and put in a rule for both kinds of requests, and for list or create next to an HTTP method in a rule for URLs.',
+    ],
     fixes:
       'Changes it to the verbs that requests have, or removes "verbs" if "*" meant all of them (not automatically at level None, or if no condition would be left).',
     bad: auditPolicyExample(

@@ -10,7 +10,9 @@ export default defineRule<AuditPolicy>()({
   docs: {
     finds: 'An empty entry in "resources", which matches the whole core group.',
     why: 'A missing group means the core group, and missing resources mean all of them. The empty entry therefore covers pods, secrets, configmaps, nodes and everything else in the core group, and nothing outside it. It is easily mistaken for "everything" or "nothing".',
-    ignores: 'Entries with a group and no resources, which select a whole group; entries with resources and no group.',
+    exceptions: [
+      'Entries with a group and no resources, which select a whole group; entries with resources and no group.',
+    ],
     fixes: 'Writes out what it means: group: "".',
     bad: auditPolicyExample(
       `level: Metadata

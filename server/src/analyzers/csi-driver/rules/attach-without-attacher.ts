@@ -43,8 +43,9 @@ export default defineRule<DriverRuleContext>()({
   docs: {
     finds: 'A driver that requires attaching, although its controller has no external-attacher.',
     why: 'Kubernetes creates a VolumeAttachment for each PVC-backed volume, and the kubelet waits until it is marked as attached. That is the job of the external-attacher; without it, pods never start: "timed out waiting for external-attacher". attachRequired is true by default.',
-    ignores:
+    exceptions: [
       'Drivers with only inline volumes, drivers whose controller is not in these files, and namespaces in which a workload has the image of the external-attacher or one that a template fills in.',
+    ],
     fixes:
       'Sets attachRequired to false. This is right for drivers that mount volumes without attaching them, and cannot be changed later.',
     bad: exampleDriver(spec('true'), NAME) + controller('csi-provisioner'),

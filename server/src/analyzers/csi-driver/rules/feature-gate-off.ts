@@ -15,7 +15,7 @@ export default defineRule<DriverRuleContext>()({
   docs: {
     finds: 'A field that the API server drops, because its feature gate is off.',
     why: 'The API server accepts the object without a warning, but does not store the field.',
-    ignores: 'Fields that are set to their default, and fields in a condition of a template.',
+    exceptions: ['Fields that are set to their default, and fields in a condition of a template.'],
     version: '1.34',
     bad: exampleDriver('  nodeAllocatableUpdatePeriodSeconds: 60\n'),
     good: exampleDriver('  attachRequired: false\n'),

@@ -25,7 +25,7 @@ export default defineRule<DriverRuleContext>()({
     finds: 'A change to an immutable field of an existing object.',
     why: 'attachRequired and volumeLifecycleModes are immutable; before Kubernetes 1.30, so are podInfoOnMount and fsGroupPolicy. kubectl apply and helm upgrade fail, and the other changes are not applied either. Removing a field changes it to its default, and a different order of the modes is also a change.',
     fixes: 'Restores the previous value.',
-    ignores: 'Files without a baseline to compare with.',
+    exceptions: ['Files without a baseline to compare with.'],
     before: AFTER.replace(', Ephemeral', ''),
     bad: AFTER,
     good: AFTER.replace(', Ephemeral', ''),

@@ -33,8 +33,9 @@ export default defineRule<DriverRuleContext>()({
   docs: {
     finds: 'A driver that does not support inline volumes, although a pod in the files has one.',
     why: 'The kubelet rejects the volume, and the pod never starts: volume mode "Ephemeral" not supported by driver. Either add the mode, if the driver can mount inline volumes, or use a PersistentVolumeClaim in the pod. The modes of an existing CSIDriver are immutable.',
-    ignores:
+    exceptions: [
       'Modes that a template may add. Drivers for which another CSIDriver of the same name has the mode: the pod may be meant for that one.',
+    ],
     fixes: 'Adds the mode Ephemeral to a new object.',
     bad: exampleDriver(spec('Persistent'), NAME) + POD,
     good: exampleDriver(spec('Persistent, Ephemeral'), NAME) + POD,

@@ -25,7 +25,7 @@ export default defineRule<DriverRuleContext>()({
   docs: {
     finds: 'A CSIDriver that nothing uses, while the files refer to a driver with a similar name.',
     why: 'A CSIDriver applies to a driver only by its name. If the name differs, Kubernetes treats the volumes as if there were no CSIDriver: they are attached, the driver gets neither pod info nor tokens, and inline volumes are rejected.',
-    ignores: 'Names that are used in these files, and names without a similar one.',
+    exceptions: ['Names that are used in these files, and names without a similar one.'],
     fixes: 'Changes the name to the one that is used.',
     bad: exampleDriver(SPEC, 'disks.csi.example.com') + CLASS,
     good: exampleDriver(SPEC, 'disk.csi.example.com') + CLASS,

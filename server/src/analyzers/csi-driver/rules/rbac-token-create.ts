@@ -43,7 +43,7 @@ export default defineRule<DriverRuleContext>()({
   docs: {
     finds: 'A driver that gets tokens from the kubelet, although its service account can also create tokens.',
     why: 'The driver runs on each node. With "create serviceaccounts/token" in every namespace, it can act as any service account of the cluster, and so can anyone who compromises a node. With tokenRequests the kubelet passes tokens only for the pods of its own node, so the driver no longer needs this permission.',
-    ignores: 'Drivers whose DaemonSet, role or binding is not in these files.',
+    exceptions: ['Drivers whose DaemonSet, role or binding is not in these files.'],
     bad: example('serviceaccounts/token', 'create'),
     good: example('nodes', 'get'),
   },

@@ -22,8 +22,9 @@ export default defineRule<DriverRuleContext>()({
   docs: {
     finds: "A chart's Kubernetes version check that never passes on managed clusters such as GKE and EKS.",
     why: 'GKE and EKS versions look like v1.35.2-gke.1000 and v1.35.0-eks-1a2b3c. Helm treats the part after the dash as a pre-release, and a constraint without one excludes all pre-releases: ">=1.35.0" is false there, and the guarded part is silently left out. ">=1.35.0-0" includes them.',
-    ignores:
+    exceptions: [
       'Constraints with a pre-release, and versions that do not come from .Capabilities.KubeVersion in the same file.',
+    ],
     fixes: 'Adds "-0" to the versions in the constraint.',
     bad: guarded('>=1.35.0'),
     good: guarded('>=1.35.0-0'),

@@ -10,7 +10,7 @@ export default defineRule<DriverRuleContext>()({
   docs: {
     finds: 'A token request without an audience, which makes the token valid for the API server.',
     why: "With such a token, the driver and anyone who finds it in a log can do everything in the cluster that the pod's service account can do. If the driver uses the token for another system, it only needs a token for that system.",
-    ignores: 'Requests that a template may complete.',
+    exceptions: ['Requests that a template may complete.'],
     bad: exampleDriver(TOKEN_SPEC.replace('vault', '""')),
     good: exampleDriver(TOKEN_SPEC),
   },

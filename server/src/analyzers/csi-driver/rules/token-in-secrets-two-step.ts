@@ -22,8 +22,9 @@ export default defineRule<DriverRuleContext>()({
   docs: {
     finds: "A CSIDriver that enables serviceAccountTokenInSecrets and is applied together with the driver's DaemonSet.",
     why: 'The field takes effect immediately, while a DaemonSet is rolled out node by node. A node that still runs a driver that reads only volume_context finds no tokens, and mounts fail there. Use five steps: (1) API servers at 1.35 or later; (2) all kubelets at 1.35 or later; (3) a driver that reads secrets first, then volume_context; (4) its DaemonSet rolled out on all nodes; (5) the field set to true, in a second update. To go back, unset the field first.',
-    ignores:
+    exceptions: [
       "A field that was already true in the baseline, and one in a condition of a template that is not rendered. A DaemonSet is the driver's if it contains the driver's name or its directory below /var/lib/kubelet/plugins, or if it has a node-driver-registrar and there is no other CSIDriver in the file or target.",
+    ],
     bad: exampleDriver(TOKEN_SPEC) + examplePlugin('vault.csi.example.com'),
     good: exampleDriver(UNSET) + examplePlugin('vault.csi.example.com'),
   },

@@ -33,7 +33,9 @@ export default defineRule<DriverRuleContext>()({
     finds:
       'A CSIDriver that sets serviceAccountTokenInSecrets, although it may be installed on a cluster before Kubernetes 1.35.',
     why: 'Such a cluster rejects kubectl apply. Helm and other clients that validate less get a warning or nothing: the field is dropped, and the tokens stay in volume_context, where a driver that reads only secrets does not find them.',
-    ignores: 'Chart fields that depend on the Kubernetes version, or on a value that tokenRequests does not depend on.',
+    exceptions: [
+      'Chart fields that depend on the Kubernetes version, or on a value that tokenRequests does not depend on.',
+    ],
     fixes: 'Removes the field, or adds a condition on the version in a chart.',
     version: '1.34',
     bad: `${HEAD}  ${FIELD}: true

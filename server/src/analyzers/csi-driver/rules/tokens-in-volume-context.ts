@@ -25,7 +25,9 @@ export default defineRule<DriverRuleContext>()({
   docs: {
     finds: 'A driver whose tokens are passed in volume_context, which is not treated as secret.',
     why: 'The logging library of most drivers hides secrets but not volume_context, so pod tokens were written to logs (CVE-2023-2878 in secrets-store-csi-driver, CVE-2024-3744 in azurefile-csi-driver). In Kubernetes 1.35 and later they can be passed in secrets. The API server warns if the field is unset, but not if it is false.',
-    ignores: 'Clusters before Kubernetes 1.35, and clusters with the feature gate CSIServiceAccountTokenSecrets off.',
+    exceptions: [
+      'Clusters before Kubernetes 1.35, and clusters with the feature gate CSIServiceAccountTokenSecrets off.',
+    ],
     fixes:
       'Sets serviceAccountTokenInSecrets to true. Do this only after every node runs a driver that reads secrets first, then volume_context.',
     bad: HEAD,

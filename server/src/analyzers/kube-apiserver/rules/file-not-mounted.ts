@@ -23,7 +23,7 @@ export default defineRule<ServerContext>()({
   docs: {
     finds: 'An audit policy or webhook configuration that is not mounted in the kube-apiserver container.',
     why: 'The flag names a path in the container, not on the node. If nothing is mounted there, kube-apiserver does not start.',
-    ignores: 'A webhook configuration without an audit policy: kube-apiserver does not read it.',
+    exceptions: ['A webhook configuration without an audit policy: kube-apiserver does not read it.'],
     fixes: 'Mounts the file of the node at the same path.',
     bad: apiServerExample({ flags: [POLICY_FLAG, LOG_FLAG], mounts: [LOG_MOUNT] }),
     good: apiServerExample({ flags: [POLICY_FLAG, LOG_FLAG] }),

@@ -12,7 +12,7 @@ export default defineRule<ServerContext>()({
   docs: {
     finds: 'An invalid audit flag or a stray argument that keeps kube-apiserver from starting.',
     why: 'kube-apiserver does not start. On a control plane with one node, the cluster then has no API until the file on the node is corrected.',
-    ignores: 'Flags that are not about auditing, and values for a backend that is disabled: these are not read.',
+    exceptions: ['Flags that are not about auditing, and values for a backend that is disabled: these are not read.'],
     bad: apiServerExample({ flags: [POLICY_FLAG, LOG_FLAG, 'audit-log-mode: async'] }),
     good: apiServerExample({ flags: [POLICY_FLAG, LOG_FLAG, 'audit-log-mode: batch'] }),
   },

@@ -18,7 +18,7 @@ export default defineRule<ServerContext>()({
   docs: {
     finds: 'An audit log path where kube-apiserver cannot reliably store the log.',
     why: 'The log is written into the container. Only a folder that is mounted from the node is still there after the next restart. A single mounted file cannot be renamed, so it grows until the disk is full. With readOnly, kube-apiserver does not start.',
-    ignores: 'Standard output, which the container runtime keeps, and an emptyDir that another container reads.',
+    exceptions: ['Standard output, which the container runtime keeps, and an emptyDir that another container reads.'],
     fixes:
       'Mounts the folder of the node at the same path. If that folder is already mounted, removes the mount of the file.',
     bad: apiServerExample({ flags: [POLICY_FLAG, LOG_FLAG], mounts: [POLICY_MOUNT] }),

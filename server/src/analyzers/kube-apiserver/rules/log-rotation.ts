@@ -57,7 +57,7 @@ export default defineRule<ServerContext>()({
   docs: {
     finds: 'Rotation settings that keep either too much or too little of the audit log.',
     why: 'Without a limit, the log fills the disk of the control plane, and then etcd also stops. Before Kubernetes 1.36, kube-apiserver keeps all old files unless a flag limits their age or number. With a low limit, events are gone before anyone reads them: only the current file and --audit-log-maxbackup old ones are kept, whatever --audit-log-maxage says. A limit is too low if it may keep less than an hour of events.',
-    ignores: 'A low limit on a server that also sends the events to a webhook.',
+    exceptions: ['A low limit on a server that also sends the events to a webhook.'],
     fixes: 'Keeps ten old files, or sets the size of a file to 100 MB.',
     version: '1.35',
     bad: apiServerExample({ flags: [POLICY_FLAG, LOG_FLAG] }),

@@ -77,7 +77,7 @@ export default defineRule<ServerContext>()({
   docs: {
     finds: 'An audit webhook kubeconfig that keeps kube-apiserver from starting.',
     why: 'The current context has to lead to a cluster with a server, and certificates and tokens have to be in the container of kube-apiserver. Names have to be unique, data has to be PEM in base64, and a user cannot have both a token and a password.',
-    ignores: 'A kubeconfig that no kube-apiserver in the checked files names with --audit-webhook-config-file.',
+    exceptions: ['A kubeconfig that no kube-apiserver in the checked files names with --audit-webhook-config-file.'],
     fixes: 'Uses the only context or cluster of the file.',
     bad: example(''),
     good: example('current-context: audit\n'),

@@ -59,8 +59,9 @@ export default defineRule<PolicyContext>()({
   docs: {
     finds: 'A rule that allows every source or destination, because it lists no peers.',
     why: 'A rule without "from" or "to" applies to every pod and every address on the internet, and one without "ports" to every port. NetworkPolicies are additive, so no other one can block what it allows. An egress rule with only a port lets data out to any host that listens on that port.',
-    ignores:
+    exceptions: [
       'Egress rules for DNS, ingress rules with ports, directions that the policy does not isolate, rules partly written by a template, and rules that netpol/sensitive-port-open or netpol/empty-list reports.',
+    ],
     fixes: 'Removes a rule without peers and ports if the direction has others. Not applied automatically.',
     bad: networkPolicyExample(`podSelector: {}
 policyTypes: [Ingress, Egress]

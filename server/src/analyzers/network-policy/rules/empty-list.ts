@@ -27,8 +27,9 @@ export default defineRule<PolicyContext>()({
   docs: {
     finds: 'An empty list of peers or ports, which allows everything instead of nothing.',
     why: 'An empty list looks as if it allowed nothing, but Kubernetes treats it like a missing one: every peer, or every port. This often happens when a template loops over an empty value, or when the last item is removed.',
-    ignores:
+    exceptions: [
       'A literal "to: []" with only DNS ports, which means any resolver. Next to other ports, a literal "to: []" or "from: []", or the bare key, is usually intended, so the severity is information, unless a template left the list empty. Also ignored are lists that a template or a patch may fill in, and directions that the policy does not isolate. Check the rendered output of a template to find its empty lists.',
+    ],
     fixes:
       'Removes the rule, so that it allows nothing, or removes the key if allowing everything is intended. Not applied automatically.',
     bad: example(''),

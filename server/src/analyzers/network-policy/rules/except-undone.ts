@@ -17,8 +17,9 @@ export default defineRule<PolicyContext>()({
   docs: {
     finds: 'An exclusion that blocks nothing, because the same traffic is allowed elsewhere.',
     why: '"except" only removes addresses from its own ipBlock, and NotIn only pods from its own peer. They block nothing, because peers, rules and policies are additive: what another one allows stays allowed.',
-    ignores:
+    exceptions: [
       'Rules that allow only part of the excluded range, or fewer ports, and rules of the same policy that name exactly this range. These are usually intended.',
+    ],
     fixes:
       'If another rule of the policy allows a wider range, adds the exception there too; removes a wider selector from the same list. Not applied automatically.',
     bad: networkPolicyExample(

@@ -16,7 +16,7 @@ export default defineRule<PolicyContext>()({
   docs: {
     finds: 'A podSelector that selects only pods with hostNetwork.',
     why: "A pod with hostNetwork uses its node's addresses, and most network plugins cannot tell its traffic from the node's. Policies neither restrict such a pod nor recognize it as a peer. An ipBlock with the node addresses may work, but not with Cilium, which has entities for nodes.",
-    ignores: 'Selectors for all pods, and selectors that also match other pods.',
+    exceptions: ['Selectors for all pods, and selectors that also match other pods.'],
     bad: joinDocuments(
       networkPolicyExample(`podSelector:
   matchLabels:

@@ -15,8 +15,9 @@ export default defineRule<PolicyContext>()({
   docs: {
     finds: 'An egress policy that also blocks all ingress traffic, because it does not set policyTypes.',
     why: 'Without policyTypes, a policy always isolates for Ingress, and for Egress only if it has egress rules. A policy meant only for egress then also blocks all ingress traffic to the same pods.',
-    ignores:
+    exceptions: [
       'Policies that have "ingress", even if it is empty, and pods that another policy in the checked files already isolates for ingress.',
+    ],
     fixes: 'Adds policyTypes with only Egress. A second fix lists both directions, which keeps ingress blocked.',
     bad: networkPolicyExample(
       `podSelector:

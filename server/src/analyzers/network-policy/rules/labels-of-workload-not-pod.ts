@@ -14,7 +14,7 @@ export default defineRule<PolicyContext>()({
   docs: {
     finds: "A podSelector that uses a workload's own labels instead of its pods' labels.",
     why: "Policies select pods. The labels in a Deployment's own metadata are not copied to its pods, whose labels come from spec.template.metadata.",
-    ignores: 'Selectors that select a pod, and workloads partly written by a template.',
+    exceptions: ['Selectors that select a pod, and workloads partly written by a template.'],
     fixes: "Selects the pods by the labels in the workload's own selector.",
     bad: joinDocuments(
       networkPolicyExample(`podSelector:

@@ -23,8 +23,9 @@ export default defineRule<PolicyContext>()({
   docs: {
     finds: 'An egress rule whose address range includes the cloud metadata endpoint.',
     why: 'At 169.254.169.254 most clouds return information about the node, including credentials. A rule for "the internet" is rarely meant to include it, and it is the first place an attacker in a pod looks. The files do not show whether the cluster runs in a cloud, so this is only information.',
-    ignores:
+    exceptions: [
       'Rules that do not allow TCP port 80, ranges narrower than /8, policies that allow the port without a peer, and pods for which a Deny rule of another kind matches the address.',
+    ],
     fixes: 'Adds the address to "except". Not applied automatically, because some pods get their credentials there.',
     bad: networkPolicyExample(
       `podSelector:

@@ -17,7 +17,7 @@ export default defineRule<PolicyContext>()({
   docs: {
     finds: 'An ingress peer that selects pods by label in every namespace.',
     why: 'Anyone who can create pods in any namespace can give them these labels and gain access. The namespace label kubernetes.io/metadata.name is set by the API server and cannot be chosen freely.',
-    ignores: 'Egress rules, and policies that do not isolate for ingress.',
+    exceptions: ['Egress rules, and policies that do not isolate for ingress.'],
     fixes:
       'If the checked files have such pods in only one namespace, limits the peer to it. Not applied automatically.',
     bad: networkPolicyExample(

@@ -18,8 +18,9 @@ export default defineRule<PolicyContext>()({
   docs: {
     finds: 'A namespaceSelector for the label "name", which namespaces do not have by default.',
     why: 'Namespaces are selected by label. Every namespace has the label kubernetes.io/metadata.name, but "name" exists only if it was added. Without it, the peer selects nothing.',
-    ignores:
+    exceptions: [
       'Values that a namespace in the checked files has in this label. The warning is for namespaces that Kubernetes creates, and those in the files without the label. The preset tidy adds a hint for other namespaces, unless the selector has further labels.',
+    ],
     fixes: 'Selects by kubernetes.io/metadata.name.',
     bad: networkPolicyExample(
       `podSelector: {}

@@ -21,7 +21,7 @@ export default defineRule<PolicyContext>()({
   docs: {
     finds: 'A policy that pods can escape by setting a label.',
     why: 'Anyone who can create pods also chooses their labels, so the isolation is voluntary. Select all pods, and allow what some of them need in a second policy.',
-    ignores: 'Labels whose pods another policy isolates.',
+    exceptions: ['Labels whose pods another policy isolates.'],
     fixes: 'Selects all pods. Not applied automatically.',
     bad: networkPolicyExample(
       `podSelector:

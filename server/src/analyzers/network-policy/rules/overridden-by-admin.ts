@@ -31,7 +31,7 @@ export default defineRule<PolicyContext>()({
   docs: {
     finds: 'A NetworkPolicy rule that has no effect, because the Admin tier denies all of its traffic first.',
     why: 'The Admin tier decides before NetworkPolicies. They only get the traffic that no rule there matches, or that a rule with the action Pass leaves to them.',
-    ignores: 'Rules of which the Admin tier denies only a part, such as one address of a range.',
+    exceptions: ['Rules of which the Admin tier denies only a part, such as one address of a range.'],
     bad: example('Deny'),
     good: example('Pass'),
   },

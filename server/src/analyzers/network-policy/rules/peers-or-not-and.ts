@@ -12,8 +12,9 @@ export default defineRule<PolicyContext>()({
   docs: {
     finds: 'A namespaceSelector and a podSelector in separate list items that were probably meant as one.',
     why: 'List items in "from" and "to" are combined with OR. As two items they allow every pod in the selected namespaces, plus the selected pods in the policy\'s own namespace. As one item, without the second dash, they allow only the selected pods in the selected namespaces.',
-    ignores:
+    exceptions: [
       'Two items that are a plausible choice, such as "the ingress controller, or my frontend". They are reported only if all namespaces are selected anyway, if the pods are those of the cluster DNS, or if pods with these labels exist only in the other namespaces.',
+    ],
     fixes: 'Joins the two items.',
     bad: networkPolicyExample(`podSelector:
   matchLabels:

@@ -15,7 +15,7 @@ export default defineRule<PolicyContext>()({
   docs: {
     finds: 'A rule that allows nothing new, because another rule of the policy already covers it.',
     why: 'Rules are additive, whatever their order. A rule that a wider one covers has no effect, and cannot narrow the wider one.',
-    ignores: 'Rules covered only by several others together, and rules partly written by a template.',
+    exceptions: ['Rules covered only by several others together, and rules partly written by a template.'],
     fixes:
       'Removes the rule. Not applied automatically if the other rule allows every peer, because that rule may be the mistake.',
     bad: networkPolicyExample(`podSelector:

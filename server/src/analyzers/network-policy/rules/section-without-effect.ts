@@ -14,7 +14,7 @@ export default defineRule<PolicyContext>()({
   docs: {
     finds: 'Ingress or egress rules whose direction is missing from policyTypes.',
     why: 'Rules take effect only if policyTypes lists their direction. Otherwise the policy does not restrict that direction. The same is true of "egress: []" without policyTypes: it looks like a default deny, but an empty list adds no type.',
-    ignores: 'Policies partly written by a template, and policies whose policyTypes are rejected anyway.',
+    exceptions: ['Policies partly written by a template, and policies whose policyTypes are rejected anyway.'],
     fixes: 'Adds the direction to policyTypes, so that the rules take effect and other traffic is blocked.',
     bad: networkPolicyExample(`podSelector:
   matchLabels:

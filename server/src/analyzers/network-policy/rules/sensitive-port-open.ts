@@ -22,8 +22,9 @@ export default defineRule<PolicyContext>()({
   docs: {
     finds: 'A sensitive port, such as a database port, that is open to every pod or to the internet.',
     why: 'A rule without "from" allows every source, an empty namespaceSelector every pod, and 0.0.0.0/0 every address. Many of these servers have no password by default, so one compromised pod is enough to read their data. They are recognized by their well-known ports.',
-    ignores:
+    exceptions: [
       'Rules that netpol/empty-list reports, sources that a Deny rule of another kind blocks, and results that templates, patches or policies of other engines can change.',
+    ],
     fixes: "Allows the pods of the policy's namespace instead. Not applied automatically.",
     bad: networkPolicyExample(OPEN, 'db'),
     good: networkPolicyExample(

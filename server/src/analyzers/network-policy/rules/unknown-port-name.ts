@@ -78,8 +78,9 @@ export default defineRule<PolicyContext>()({
   docs: {
     finds: "A named port that matches none of the pods' container ports.",
     why: 'A port name refers to a container port: of the selected pods for ingress, of the destination pods for egress. Name and protocol must both match, and a port without a protocol is TCP. Otherwise the port allows nothing. Port names of a Service do not count.',
-    ignores:
+    exceptions: [
       'Pods that are not in the checked files, and pods partly written by a template. If the rule applies to all pods of a namespace, an unknown name is information, because the files may not contain all of them. If the rule also lists the similar name that the pods have, it is a hint.',
+    ],
     fixes: 'Changes the name to the one that was probably intended, or the protocol to that of the port.',
     bad: joinDocuments(webPortPolicyExample('htpp\n      - port: control'), WEB_DEPLOYMENT),
     good: joinDocuments(webPortPolicyExample('http\n      - port: control', 'UDP'), WEB_DEPLOYMENT),

@@ -26,8 +26,9 @@ const DEFINITION = {
   docs: {
     finds: 'A workload that no policy protects, although the files contain network policies.',
     why: 'A pod that no policy selects accepts connections from everywhere and can connect to everything. A default deny also protects workloads that are added later. If a database, a queue or an admin port is open, the severity is warning. Each namespace is reported once: at one of its policies, or else at one of its workloads.',
-    ignores:
+    exceptions: [
       'Namespaces without policies if they are "default" or if no policy names its namespace, and directions that the policies of a namespace leave alone, unless a database is open; "whichrule reach" counts those. Workloads that are exempt from this check of kube-score, kube-linter or Polaris, Helm hooks without ports, and the ingress of jobs without ports. Pods that a policy of Cilium isolates, or for which a Deny rule matches all pods or the internet. Pods with hostNetwork, namespaces with a selector that another rule reports, and results that templates, patches or policies of other engines can change.',
+    ],
     fixes:
       'Adds a default deny for the namespace that only allows DNS, or one for ingress alone. Not applied automatically, because it blocks all connections that no policy allows yet.',
     bad: example('\n  matchLabels:\n    role: payments'),

@@ -99,8 +99,9 @@ export default defineRule<PolicyContext>()({
   docs: {
     finds: "A peer that is meant for the cluster's DNS pods but does not match them.",
     why: "The peer matches no DNS pods, so names do not resolve. A podSelector without a namespaceSelector selects pods in the policy's namespace, but the cluster DNS runs in kube-system. Additional labels often come from kustomize: commonLabels, and labels with includeSelectors, also change selectors.",
-    ignores:
+    exceptions: [
       "A missing namespaceSelector in kube-system, in policies without a namespace, and in namespaces that have such pods in the checked files. Labels that the policy itself does not have, because the cluster's DNS pods may have them.",
+    ],
     fixes:
       'Adds a namespaceSelector for kube-system, or removes the label. If kustomize adds the label, changes the selector to matchExpressions, which kustomize never changes.',
     bad: example('podSelector:'),

@@ -13,8 +13,9 @@ export default defineRule<PolicyContext>()({
   docs: {
     finds: "A rule that opens the wrong port, so the target port of the pods' Service stays closed.",
     why: 'Kubernetes accepts any number. The rule then allows nothing that the pods serve, and their clients time out.',
-    ignores:
+    exceptions: [
       'Programs listen on ports that they do not declare. So a port is only reported if it differs from the closed one by a single digit or two swapped ones, or if no rule allows any port of the Service. An ingress port is not a typo of a port that another policy already lists for the pods. Also ignored are numbers that occur anywhere in the workload, its ConfigMaps or the values of its chart, rules for a whole namespace, and namespaces with objects that are not in the checked files.',
+    ],
     fixes: 'Changes the port to that of the pods.',
     bad: joinDocuments(webPortPolicyExample(8008), WEB_DEPLOYMENT, webServiceExample()),
     good: joinDocuments(webPortPolicyExample(8080), WEB_DEPLOYMENT, webServiceExample()),

@@ -15,7 +15,7 @@ export default defineRule<RbacContext>()({
   docs: {
     finds: 'A ClusterRole with both "rules" and an aggregationRule.',
     why: 'A controller replaces the rules of such a role with those of the selected ClusterRoles, so its own rules only apply until a ClusterRole with rules is selected.',
-    ignores: 'Objects that were read from a cluster (with a uid), which show the rules that the controller wrote.',
+    exceptions: ['Objects that were read from a cluster (with a uid), which show the rules that the controller wrote.'],
     bad: `${roleExample([roleRuleExample('[""]', '[pods]', '[get]')])}${SELECTOR}`,
     good: `${roleExample([]).replace('rules:\n', 'rules: []\n')}${SELECTOR}`,
   },

@@ -22,8 +22,9 @@ export default defineRule<RbacContext>()({
   docs: {
     finds: 'An aggregation label that fails to extend the admin, edit or view role.',
     why: 'The controller compares labels literally, and selects only ClusterRoles. A role that it does not select is not added to any other. RoleBindings do not grant the URLs that a role adds.',
-    ignores:
+    exceptions: [
       'The value "false"; labels that an aggregationRule in the files selects, and labels of other domains. URLs work through a ClusterRoleBinding, so for them the severity is information.',
+    ],
     fixes: 'Changes it to the label that the controller selects.',
     bad: role('rbac.authorization.k8s.io/aggregate-to-veiw: "true"'),
     good: role('rbac.authorization.k8s.io/aggregate-to-view: "true"'),

@@ -10,7 +10,7 @@ export default defineRule<RbacContext>()({
   docs: {
     finds: 'Generated metadata that was copied from a cluster into a file.',
     why: 'The output of kubectl get -o yaml contains data that others wrote: the last applied configuration, the marker of the default roles, the tracking ID of Argo CD. In a file they are out of date or wrong.',
-    ignores: 'The default roles themselves.',
+    exceptions: ['The default roles themselves.'],
     fixes: 'Removes it.',
     bad: clusterRoleExample('annotations:', '  kubectl.kubernetes.io/last-applied-configuration: "{}"'),
     good: clusterRoleExample(),

@@ -14,7 +14,9 @@ export default defineRule<RbacContext>()({
   docs: {
     finds: 'A well-known annotation with a value that it does not support.',
     why: 'The API server accepts any text. The tool that reads the annotation ignores an unknown value or fails: a pod gets no cloud identity, a hook does not run, an option has no effect.',
-    ignores: 'Empty values, and values that a template, a tool or a user fills in, such as $(ROLE_ARN) or ACCOUNT_ID.',
+    exceptions: [
+      'Empty values, and values that a template, a tool or a user fills in, such as $(ROLE_ARN) or ACCOUNT_ID.',
+    ],
     fixes: 'Changes it to the intended value, if that is clear: different case, or a Helm value used for Argo CD.',
     bad: accountExample('eks.amazonaws.com/role-arn: uploads'),
     good: accountExample('eks.amazonaws.com/role-arn: arn:aws:iam::123456789012:role/uploads'),

@@ -121,7 +121,7 @@ const rule = defineRule<RbacContext>()({
   docs: {
     finds: 'A well-known annotation that no tool reads as written, for example because it is on the wrong object.',
     why: 'kube-apiserver stores any annotation, but each tool reads an exact key on one kind of object. A cloud identity is read on the ServiceAccount, not on a role, a pod or its workload. Aggregation reads only labels. The settings of an AWS role, a Helm hook or a Helm release are read only together with the annotation that they belong to.',
-    ignores: 'Annotations that their tool also reads on pods, such as eks.amazonaws.com/token-expiration.',
+    exceptions: ['Annotations that their tool also reads on pods, such as eks.amazonaws.com/token-expiration.'],
     fixes: 'Renames it, moves it to the labels, or adds the label that Helm needs.',
     bad: [
       accountExample(

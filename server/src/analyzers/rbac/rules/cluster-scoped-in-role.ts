@@ -110,8 +110,9 @@ export default defineRule<RbacContext>()({
   docs: {
     finds: 'A cluster-scoped permission that is granted only in a namespace, where it has no effect.',
     why: 'Roles and RoleBindings grant access only in their own namespace. Requests for nodes, persistentvolumes or URLs such as /metrics have no namespace, so they are denied. Use a ClusterRole with a ClusterRoleBinding.',
-    ignores:
+    exceptions: [
       'What is checked in a namespace: get, update, patch and delete of the Namespace itself, "use" of security policies, "bind" on clusterroles. Also selfsubjectrulesreviews and similar, which everyone can create, and custom resources, unless a bound Role lists one whose CRD is in the files. Only a RoleBinding that loses all rules of its ClusterRole is a warning. The rest is information, or a hint if a related ClusterRole grants the same.',
+    ],
     fixes: 'Removes the resource from a Role. Not applied automatically, because the access may be needed.',
     bad: roleExample([roleRuleExample('[""]', '[pods, nodes]', '[get, list]')], { kind: 'Role' }),
     good: roleExample([roleRuleExample('[""]', '[pods]', '[get, list]')], { kind: 'Role' }),

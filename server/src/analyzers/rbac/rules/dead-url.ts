@@ -16,7 +16,7 @@ export default defineRule<RbacContext>()({
   docs: {
     finds: 'An entry in nonResourceURLs that no request can match.',
     why: 'An entry is the whole path of a request, or a prefix that ends with "*". Anything else is compared literally. Access to resources (below /api/v1 and /apis/GROUP/VERSION) is granted by "resources", never by URL.',
-    ignores: 'Paths that Kubernetes does not serve, because other programs may use RBAC for their own paths.',
+    exceptions: ['Paths that Kubernetes does not serve, because other programs may use RBAC for their own paths.'],
     fixes: 'Changes it to the intended path, where that is clear.',
     bad: roleExample(['nonResourceURLs: [metrics]\nverbs: [get]']),
     good: roleExample(['nonResourceURLs: [/metrics]\nverbs: [get]']),

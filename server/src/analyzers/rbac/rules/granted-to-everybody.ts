@@ -14,8 +14,9 @@ export default defineRule<RbacContext>()({
   docs: {
     finds: 'A binding that grants write access or another powerful permission to everyone.',
     why: 'system:authenticated is every user and service account of the cluster; in some clouds, everyone with an account there. system:unauthenticated and system:anonymous are everyone who can reach the API server. By default, this rule reports roles that can write, or that have a permission that rbac/escalating-grant lists. The preset security adds all other roles: as a warning if users need no login, otherwise as information.',
-    ignores:
+    exceptions: [
       'The bindings that every cluster has, such as system:discovery for system:authenticated. Reviews of oneself, such as selfsubjectaccessreviews, do not count as write access.',
+    ],
     bad: bindingExample(
       '{kind: Group, name: "system:authenticated", apiGroup: rbac.authorization.k8s.io}',
       '{apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: edit}',

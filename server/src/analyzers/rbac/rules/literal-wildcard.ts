@@ -15,8 +15,9 @@ export default defineRule<RbacContext>()({
   docs: {
     finds: "A wildcard in a resource name or a subject's name, where wildcards are not supported.",
     why: 'Names of objects, users and groups are compared literally; prefixes are not supported. Without resourceNames a rule covers every name. All users are in the group system:authenticated, and all service accounts of a namespace in system:serviceaccounts:NAMESPACE.',
-    ignores:
+    exceptions: [
       'Names of signers and audiences, which do support "*"; names of service accounts (see rbac/wrong-subject-kind). For custom resources the severity is information.',
+    ],
     fixes: 'Removes resourceNames if "*" is meant as every name. This grants more, so it is not applied automatically.',
     bad: roleExample([roleRuleExample('[""]', '[configmaps]', '[get]', '["shop-*"]')], { kind: 'Role' }),
     good: joinDocuments(

@@ -58,8 +58,9 @@ const rule = defineRule<RbacContext>()({
   docs: {
     finds: 'A permission that a controller or CSI sidecar needs, but that no role grants.',
     why: "The program starts, and then gets a 403. This often follows an upgrade. The needs of csi-provisioner, csi-attacher, csi-resizer and csi-snapshotter follow from their version and flags; the warning is at the image. With --leader-elect, --leader-election or --enable-leader-election, a program needs get, create and update on Leases, in the pod's namespace or in the one that a flag such as --leader-election-namespace names; the warning is at the flag. Since client-go 0.24, a lock in a ConfigMap or in Endpoints is not enough. A call of GetEventRecorder(…) of controller-runtime v0.23 or later needs create and patch on events in events.k8s.io; the warning is at the Go call.",
-    ignores:
+    exceptions: [
       "Images and versions that Whichrule does not know, flags with unknown values, and needs that depend on a driver's capabilities; an attacher whose CSIDriver has attachRequired: false; containers with a kubeconfig flag, --master or KUBECONFIG; service accounts that are not in the target, have no binding, or have a role that is not in the files; namespaces in which a remote chart or another unknown source may add a binding. A rule with resourceNames counts, whichever Lease it names. No warning does not mean that a role is complete.",
+    ],
     fixes:
       'Adds all that the container lacks, as `whichrule allow` does. For the event recorder, it edits the marker together with the generated role, or the role if there are no markers. This grants more, so it is not applied automatically.',
     bad: attacherExample('[volumeattachments]'),

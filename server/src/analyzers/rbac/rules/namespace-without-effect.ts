@@ -15,7 +15,7 @@ export default defineRule<RbacContext>()({
   docs: {
     finds: 'A namespace on a subject or object that is not namespaced.',
     why: 'Users and groups are not in a namespace, and the API server silently drops the namespace of a cluster-scoped object. Such a binding grants access everywhere (or in its own namespace), not only where it seems to.',
-    ignores: 'A namespace that a template fills in.',
+    exceptions: ['A namespace that a template fills in.'],
     fixes: 'Removes the namespace.',
     bad: bindingExample('{kind: User, name: alice, namespace: shop}'),
     good: bindingExample('{kind: User, name: alice}'),

@@ -67,8 +67,9 @@ export default defineRule<RbacContext>()({
   docs: {
     finds: 'Text that grants nothing new, such as a rule that another rule already covers.',
     why: 'Permissions are additive: order does not matter and there are no deny rules. Such text is often a copy that was never edited.',
-    ignores:
+    exceptions: [
       'Permissions that other roles grant; rules with another problem; objects partly written by a template or a patch. Bindings that are empty on purpose: those of Kubernetes (system:node), those with autoupdate: "false", and an empty list, [], which a program usually fills in.',
+    ],
     fixes: 'Removes the rule or the entry. If "*" is the mistake, remove that instead.',
     bad: roleExample([
       roleRuleExample('[""]', '[pods, services, pods]', '[get, list]'),

@@ -21,8 +21,9 @@ export default defineRule<RbacContext>()({
   docs: {
     finds: 'A rule that combines resourceNames with a verb whose requests have no object name, such as "create".',
     why: 'resourceNames is compared with the name in the request URL. A create request has the name in its body, and deletecollection, list and watch are for many objects, so they are denied, although "kubectl auth can-i create configmap/x" says yes. Exceptions: a list or watch with the field selector metadata.name=NAME, and "create" when a server-side apply (a patch) creates the object.',
-    ignores:
+    exceptions: [
       'Subresources, whose create requests have a name (pods/exec); rules with only get and create for the gateways of Loki and Tempo; lists that contain ""; verbs that another rule of the role allows for every name; get and watch for service accounts, whose clients send the field selector. If a ClusterRole of the same service account allows the verb, the severity is hint. For list and watch it is hint, or information if the rule has no other verbs; for "create" together with "patch" it is hint, unless the other verbs show that the client does not use server-side apply.',
+    ],
     fixes:
       'Moves the verb to a separate rule without resourceNames. This grants more, so it is not applied automatically.',
     bad: roleExample([roleRuleExample('[""]', '[configmaps]', '[create, get]', '[leader]')]),

@@ -25,8 +25,9 @@ export default defineRule<RbacContext>()({
   docs: {
     finds: 'A resource that the selected Kubernetes version does not serve.',
     why: 'The resource no longer exists (or does not exist yet), so the rule grants less than it seems to.',
-    ignores:
+    exceptions: [
       'Resources that moved to another group (see rbac/unknown-resource). Alpha and beta resources count as served. The text of a template can be for several versions, so it is only checked if a version is set. Roles that can create roles or bindings, which may need the entry to grant it to others.',
+    ],
     fixes:
       'Removes resources that no longer exist. Not applied automatically, because anyone who creates a role with them needs them.',
     bad: roleExample([

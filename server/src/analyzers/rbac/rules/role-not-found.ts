@@ -32,8 +32,9 @@ export default defineRule<RbacContext>()({
   docs: {
     finds: 'A binding to a role that is missing from the files.',
     why: 'Kubernetes accepts a binding to a role that does not exist, but the binding grants nothing until the role is created. A RoleBinding can only use a Role from its own namespace.',
-    ignores:
+    exceptions: [
       'Roles that every cluster has (view, edit, admin, cluster-admin, system:…); names that a template fills in; files without any role of that kind. If the files have the role as the other kind, or an unbound role whose name differs by a typo or, in the same target, by a prefix or suffix, the severity is warning. Without a similar role, a missing ClusterRole is only reported if the same file has a role that nothing binds.',
+    ],
     fixes: 'Changes the name or kind to that of the existing role.',
     bad: joinDocuments(
       ROLE,

@@ -27,8 +27,9 @@ export default defineRule<RbacContext>()({
   docs: {
     finds: 'A binding for a missing service account, while a similar service account has no binding.',
     why: 'Kubernetes accepts any name here. Pods that use the existing service account get no permissions, and their requests are denied.',
-    ignores:
+    exceptions: [
       'Service accounts that resemble none in the files, because they may be created elsewhere; names that a template fills in; objects whose namespace is set by kubectl; similar accounts that already have a binding.',
+    ],
     fixes: 'Changes the name or namespace to that of the existing service account.',
     bad: joinDocuments(ACCOUNT, bindingExample('{kind: ServiceAccount, name: shop-operators, namespace: shop}')),
     good: joinDocuments(ACCOUNT, bindingExample('{kind: ServiceAccount, name: shop-operator, namespace: shop}')),

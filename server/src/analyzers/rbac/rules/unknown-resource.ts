@@ -136,8 +136,9 @@ export default defineRule<RbacContext>()({
   docs: {
     finds: 'An API group or resource that matches no request, such as "Pod" instead of "pods".',
     why: 'Groups and resources are compared literally with the URL of the request. A group has no version, and the core group is "". A resource is a lowercase plural, as "kubectl api-resources" lists it, and is granted only in the group that serves it now. A subresource follows a slash. The only patterns are "*" and "*/status". Kubernetes accepts anything else, but the intended requests are denied. A subresource such as exec does not belong in resourceNames.',
-    ignores:
+    exceptions: [
       'Groups of custom resources, except for uppercase letters, typos in well-known ones, and near misses of the plural of a CRD in the repository, which are information; names that only authorizers use (nodes/metrics, signers, "…/finalizers"). The severity is information or hint if the entry is probably a leftover: Kubernetes removed the resource from its group or never had it, or the role also grants what it means.',
+    ],
     fixes:
       'Changes it to the intended group, name or pattern, or moves the resource to a rule for its group. This changes what the role grants, so it is not applied automatically.',
     bad: roleExample([

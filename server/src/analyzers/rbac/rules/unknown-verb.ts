@@ -104,8 +104,9 @@ export default defineRule<RbacContext>()({
   docs: {
     finds: 'A verb that matches no request, such as "post" instead of "create".',
     why: 'Verbs are compared literally with the verb of the request. For resources, that is get, list, watch, create, update, patch, delete or deletecollection, and most subresources support only one or two of them. For URLs such as /healthz, it is the lowercase HTTP method. Kubernetes accepts any other word but grants nothing for it.',
-    ignores:
+    exceptions: [
       'Verbs that only authorizers use (bind, escalate, impersonate, use, approve, sign, attest). Other programs may check verbs of their own, so for an unknown word the severity is hint, and in roles with such verbs on custom resources it is not reported. It is also hint next to the verbs that the word means.',
+    ],
     fixes: 'Changes it to the verbs that such requests have, or removes it.',
     bad: roleExample([roleRuleExample('[""]', '[pods]', '[GET, lsit]'), 'nonResourceURLs: [/metrics]\nverbs: [list]']),
     good: roleExample([roleRuleExample('[""]', '[pods]', '[get, list]'), 'nonResourceURLs: [/metrics]\nverbs: [get]']),

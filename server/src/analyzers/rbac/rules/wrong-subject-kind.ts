@@ -75,8 +75,9 @@ export default defineRule<RbacContext>()({
   docs: {
     finds: 'A subject whose name does not fit its kind, such as a group listed as a user.',
     why: 'A User matches only user names, and a Group only group names, literally and without wildcards. A service account is the user system:serviceaccount:NAMESPACE:NAME, and in the groups system:serviceaccounts and system:serviceaccounts:NAMESPACE. Other forms match no one.',
-    ignores:
+    exceptions: [
       "Names that the cluster's own authenticators do not assign, because they may be either. If the files have a service account with that name, the severity is information. A service account under its user name works, and a user and a group can share a name, so for these the severity is hint.",
+    ],
     fixes: 'Changes it to the intended user, group or service account.',
     bad: bindingExample(
       '{kind: User, name: "system:serviceaccounts:shop"}\n  - {kind: User, name: "system:serviceaccount:dev:*"}',

@@ -19,8 +19,9 @@ export default defineRule<PolicyContext>()({
   docs: {
     finds: 'An admin policy rule that is never reached, because an earlier rule matches all of its traffic.',
     why: 'In a tier, the first matching rule decides, and policies with a lower priority number come first. An exception must come before the wider rule.',
-    ignores:
+    exceptions: [
       'Rules covered only by several others together. If both rules have the same action, it is a hint of the preset tidy.',
+    ],
     fixes: 'Removes the rule. Not applied automatically, because the order may be the mistake.',
     bad: adminPolicyExample('Ingress', [DENY, ACCEPT]),
     good: adminPolicyExample('Ingress', [ACCEPT, DENY]),

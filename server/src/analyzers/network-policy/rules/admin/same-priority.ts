@@ -32,8 +32,9 @@ export default defineRule<PolicyContext>()({
   docs: {
     finds: 'Two admin policies that have the same priority and disagree about a connection.',
     why: 'The API does not define which of them comes first, so the result depends on the network plugin.',
-    ignores:
+    exceptions: [
       'Equal priorities with the same final result, and selectors that only overlap for pods that are not in the checked files. If the result depends on NetworkPolicies, only one of the selected workloads is checked.',
+    ],
     bad: example(10),
     good: example(5),
   },

@@ -18,7 +18,7 @@ export default defineRule<PolicyContext>()({
   docs: {
     finds: 'A Cilium policy that kube-apiserver stores, but the Cilium agent rejects.',
     why: 'kubectl apply succeeds, but the whole policy neither allows nor denies anything. The usual causes are a default deny with empty lists, two kinds of peers in one rule, http rules without TCP, and a range in "port".',
-    ignores: 'What an option of the agent can make valid, such as fromNodes.',
+    exceptions: ['What an option of the agent can make valid, such as fromNodes.'],
     fixes: 'Repairs the common causes. Not applied automatically, because the policy then starts to block connections.',
     bad: example('[]'),
     good: example('[{}]'),

@@ -44,8 +44,9 @@ export default defineRule<PolicyContext>()({
   docs: {
     finds: 'A blocked connection that a workload is configured to make.',
     why: 'A client that a policy forgets only gets timeouts. Its settings show what it needs: a URL, a host with a port, or a name with ".svc" in env, command, args, or a ConfigMap that it reads. An egress rule shows the same if it names pods that have a Service and its port, but no ingress rule at all. Each cause is reported once, at the policy that lacks the rule, with links to the settings or egress rules.',
-    ignores:
+    exceptions: [
       'Bare host names, lines of comments, and a setting that the destination or an allowed workload also has, because it may come from a common block. An address of pods that a policy allows by label to connect in the opposite direction, because it is usually an allowed origin. Results that an ipBlock, hostNetwork, a source that was not read or a policy of another engine can change, pods that no NetworkPolicy isolates, and workloads of other targets. Denials that a warning about a selector or a port explains. Settings that are only denied by a policy without rules that its chart disables by default. Egress rules for or to a whole namespace, and those of which a part works.',
+    ],
     fixes:
       'Adds the rule that whichrule allow proposes: to this policy if it selects no other workload, or else in a new policy. If both ends deny the connection, the other end may need a second fix. Not applied automatically.',
     bad: example(DENY_INGRESS),

@@ -37,8 +37,9 @@ export default defineRule<PolicyContext>()({
   docs: {
     finds: "A policy that keeps its pods from using the cluster's DNS.",
     why: 'Pods that are isolated for egress reach only what a rule allows, and the cluster DNS runs in pods too. A rule for a database is of little use if its name does not resolve. DNS uses UDP, and TCP for large responses. A port without a protocol is TCP only. In a policy for administrators, a Deny rule for 0.0.0.0/0 also matches the DNS pods. In a policy of Cilium, a deny rule also isolates the pods. Its toFQDNs allows nothing unless a policy for the same pods has rules.dns, through which Cilium learns the addresses. This is reported once, at the rule that opens port 53, or else at toFQDNs.',
-    ignores:
+    exceptions: [
       'A default deny for the whole namespace, a policy that blocks both directions completely, and rules for port 53 with unknown peers, which may be a custom DNS server. The severity is information if only TCP is missing, if the policy has no egress rules or only rules for addresses and kube-apiserver, if other policies allow DNS for most of the pods, or if the files contain nothing else of the namespace. If no rule opens port 53, toFQDNs is not reported while a remote chart or another unknown source may have the dns rule. If only its own policy opens the port, it is then information.',
+    ],
     fixes:
       'Adds a rule for the DNS pods in kube-system, the missing protocol, or a dns rule for all names. Only TCP next to UDP is a preferred fix.',
     bad: joinDocuments(networkPolicyExample(TO_WEB), WEB_DEPLOYMENT),

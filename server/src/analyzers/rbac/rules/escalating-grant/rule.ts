@@ -35,8 +35,9 @@ export default defineRule<RbacContext>()({
       '"get" on pods/exec, pods/attach or pods/portforward is not read access: before Kubernetes 1.35, it is enough for a WebSocket connection. Later versions also require "create".',
       ...ROWS,
     ].join('\n\n'),
-    ignores:
+    exceptions: [
       'Rules limited by resourceNames, unless they name a role or an identity that has one of these permissions, in the files or in every cluster. Names do not limit escalate, pods/exec and pods/attach, or update and patch on a workload, a namespace or a MutatingAdmissionPolicy. Bindings for everyone and for the "default" service account are left to rbac/granted-to-everybody and rbac/default-service-account.',
+    ],
     bad: example('pods', 'pods/exec', 'secrets'),
     good: example('pods', 'pods/log'),
   },

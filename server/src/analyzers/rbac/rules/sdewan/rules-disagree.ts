@@ -184,8 +184,9 @@ export default defineRule<RbacContext>()({
   docs: {
     finds: 'A role whose rules and permission annotation do not allow the same writes.',
     why: 'A write needs both: first RBAC checks the rules, then the webhook checks the annotation. A resource without a key is denied for labeled objects, and a key without a rule is never used. Guarded resources are not in the core group, and kubectl apply needs the verb patch. The webhook never restricts reads.',
-    ignores:
+    exceptions: [
       'Resources that a misspelled key is meant for, and the keys of a role that cannot write any guarded resource: it may exist only for its annotation.',
+    ],
     fixes: 'Adds the key if all other keys have the same label values, corrects the API group, or adds patch.',
     bad: guardedRoleExample(`'{"mwan3rules": ["app-intent"], "firewallrules": ["app-intent"]}'`, {
       verbs: '[create, update]',

@@ -109,8 +109,9 @@ export default defineRule<RbacContext>()({
   docs: {
     finds: 'Write access that the SD-EWAN webhook does not restrict by bucket.',
     why: 'RBAC alone decides who can write an object whose label is missing, empty or misspelled. The same applies to sdewanapplications, because the webhook is registered for "sdewanapplication", which does not exist. A role that allows every bucket of every resource can write every labeled object that RBAC allows.',
-    ignores:
+    exceptions: [
       "The operator's role, sdewan-manager-role, which needs every bucket to update finalizers. Objects without the label, if no role in the files has the annotation.",
+    ],
     fixes: 'Renames a label with a similar name; otherwise offers the buckets that the roles name.',
     bad: joinDocuments(guardedRoleExample(`'{"*": ["*"]}'`), guardedObjectExample('')),
     good: joinDocuments(GOOD_ROLE, guardedObjectExample('  labels:\n    sdewan-bucket-type: app-intent\n')),
