@@ -1,4 +1,7 @@
-/** Provides the input of the rules: each object as each target builds it, with the clusters to check it against. */
+/**
+ * Provides the input of the lint rules: each object as Helm, kustomize, Flux or Argo CD builds it, and the other
+ * objects that are deployed with it.
+ */
 
 import type { CheckOptions } from '../api/problem.ts'
 import { groupBy } from '../base/group-by.ts'

@@ -1,4 +1,7 @@
-/** Describes an edit for the user: its grants, its side effects, and the copies that it does not fix. */
+/**
+ * Describes a proposed edit for the user: what it grants, what else it opens, and which other installations still deny
+ * the request.
+ */
 
 import type { CandidateEdit } from '../../analyzers/contract/candidate-edit.ts'
 import { formatPermissions, formatSubjectName } from '../../analyzers/shared/granted-rule.ts'

@@ -1,4 +1,7 @@
-/** Decides whether an edit that works also fits the repository. */
+/**
+ * Decides whether an edit that allows a request also suits the repository. For example, it should not cause a new
+ * warning.
+ */
 
 import {
   type CandidateEdit,

@@ -1,4 +1,4 @@
-/** Chooses where to write new objects. */
+/** Chooses the file for a new role, binding or policy that `allow` proposes. */
 
 import { type NewObject, type NewObjects, pickUnusedName } from '../../analyzers/contract/candidate-edit.ts'
 import { dependsOnTargetNamespace, FILES_NAMESPACE } from '../../objects/applied-to.ts'

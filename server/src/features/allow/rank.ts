@@ -1,4 +1,4 @@
-/** The order in which edits are offered. */
+/** Sorts the edits that `allow` proposes, with the best edit first. */
 
 import type { Diff, PermissionChange } from '../../api/diff.ts'
 import type { Request } from '../../api/request.ts'

@@ -1,6 +1,6 @@
 /**
- * Verifies the proposed edits for one denial. Verification diffs whole targets and is expensive, so proposals that
- * cannot win are skipped.
+ * Verifies the proposed edits for one reason why a request is denied. Verifying an edit needs an expensive diff, so
+ * edits that cannot rank high enough are skipped.
  */
 
 import type { Task } from '../../base/task.ts'

@@ -1,4 +1,7 @@
-/** Removes denials one at a time until the selected cluster allows the requests. */
+/**
+ * Combines edits until the selected cluster allows the requests. Each edit removes one reason for a denial, such as a
+ * missing egress rule.
+ */
 
 import type { ExplainOptions } from '../../api/explanation.ts'
 import { findTableRow } from '../../api/installations.ts'

@@ -1,4 +1,7 @@
-/** The problems in Go files: markers without effect, markers that the generated role lacks, and calls without a permission. */
+/**
+ * Finds the problems in Go files: kubebuilder RBAC markers that have no effect, markers that the generated role lacks,
+ * and calls that need a permission which nothing grants.
+ */
 
 import type { RunRule } from '../../analyzers/contract/context.ts'
 import type { Finding } from '../../analyzers/contract/finding.ts'

@@ -1,4 +1,7 @@
-/** Makes a line in a kustomization's list count as a change, even if the file that it names is in both versions. */
+/**
+ * Makes a diff notice that a line was added to or removed from a kustomization's `resources`, even if the listed file
+ * exists in both versions.
+ */
 
 import { mapVersions, otherVersion, type Version, type Versions } from '../../objects/changes.ts'
 import { listKustomizationInputs } from '../../workspace/project/kustomization.ts'

@@ -1,4 +1,7 @@
-/** Configured targets add to a diff, and never narrow it. */
+/**
+ * Makes a diff compare all charts and overlays of a repository, even if .whichrule.yaml only names some of them as
+ * targets.
+ */
 
 import { createMemo, memoizeByObject } from '../../base/memoize.ts'
 import { createReuse } from '../../base/reuse.ts'

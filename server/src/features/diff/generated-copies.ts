@@ -1,4 +1,7 @@
-/** Keeps a generated bundle, such as dist/install.yaml, from failing the check when it catches up with its source. */
+/**
+ * Recognizes that a generated bundle, such as dist/install.yaml, only gains permissions that its source already
+ * granted. Regenerating the bundle then does not fail `diff --fail-on danger`.
+ */
 
 import type { Diff, PermissionChange } from '../../api/diff.ts'
 import type { Task } from '../../base/task.ts'

@@ -1,6 +1,7 @@
 /**
- * Values files are often layered, so one can enable the template that reads a changed key of another. This file tries
- * the toggles of the chart's policy templates for each changed values file.
+ * Finds the effect of a changed values file on templates that are disabled by default. For example, values-common.yaml
+ * can enable a role whose rules are in values-prod.yaml. So each changed values file is also compared with the values
+ * that enable the chart's policy templates.
  */
 
 import { ROLES_AND_BINDINGS } from '../../analyzers/rbac/reads.ts'

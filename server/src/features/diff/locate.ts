@@ -1,4 +1,4 @@
-/** Maps the causes of a diff entry to targets and source ranges. */
+/** Finds the file, the line and the chart or overlay that caused each entry of a diff. */
 
 import type { EntryDraft } from '../../analyzers/contract/diff.ts'
 import type { DiffLocation } from '../../api/diff.ts'

@@ -1,6 +1,6 @@
 /**
- * Accounts for each changed role, binding and network policy, so that "No change" does not rest on a comparison that
- * found nothing. Such an object must cause an entry, or be not compared, or else it is listed.
+ * Makes sure that a diff mentions every role, binding and network policy that changed. If such an object causes no
+ * reported effect, and is not listed as not compared, it is listed under "Changed, but these files show no effect".
  */
 
 import type { ChangedPolicy, DiffDraft } from '../../analyzers/contract/diff.ts'

@@ -1,4 +1,7 @@
-/** Finds the comparisons that show what a chart's default values, or a kustomization that omits a file, would hide. */
+/**
+ * Adds comparisons for changed objects that are disabled by default. For example, a chart is also compared with
+ * networkPolicy.enabled=true, and a kustomization with a file that it does not list.
+ */
 
 import { formatShortList, unquoted } from '../../analyzers/shared/quoting.ts'
 import { distinctBy } from '../../base/distinct-by.ts'

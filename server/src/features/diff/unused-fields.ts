@@ -1,4 +1,7 @@
-/** Reports changes to the Flux and Argo CD fields that Whichrule does not evaluate, also in objects that build nothing here. */
+/**
+ * Reports changes to the fields of Flux and Argo CD objects that Whichrule does not evaluate, even if the object
+ * deploys nothing from this repository.
+ */
 
 import { formatShortList, unquoted } from '../../analyzers/shared/quoting.ts'
 import { groupBy } from '../../base/group-by.ts'

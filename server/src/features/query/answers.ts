@@ -1,4 +1,7 @@
-/** Computes the answers to a request as drafts, which refer to object paths instead of source ranges. */
+/**
+ * Computes the answers to a request. The results are drafts, which point at the fields of objects. explain.ts converts
+ * these fields to lines in files.
+ */
 
 import type { Analyzer } from '../../analyzers/contract/analyzer.ts'
 import { resolveServerSettings } from '../../analyzers/contract/context.ts'

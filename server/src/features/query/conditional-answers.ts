@@ -1,4 +1,7 @@
-/** Qualifies answers with the unknowns that they depend on, and with relevant objects that kube-apiserver rejects. */
+/**
+ * Adds two kinds of caveats to an answer: the unknown facts that it depends on, and the objects that were left out
+ * because kube-apiserver rejects them.
+ */
 
 import { type ExplanationDraft, type Reason, type StepDraft, withNotes } from '../../analyzers/contract/explanation.ts'
 import type { Headline, InstallationTable } from '../../api/explanation.ts'

@@ -1,4 +1,7 @@
-/** Finds the Flux Kustomizations and Argo CD Applications that no list names. Someone may still apply them by hand. */
+/**
+ * Finds the Flux Kustomizations and Argo CD Applications that no kustomization.yaml lists. They count as not deployed,
+ * but someone may still apply them by hand.
+ */
 
 import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'

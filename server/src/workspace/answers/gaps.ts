@@ -1,4 +1,7 @@
-/** Turns gaps (sources that could not be read) and unknown changes to objects into conditions of an answer. */
+/**
+ * Makes an answer uncertain if missing information could change it. That is a source that could not be read (a gap), or
+ * a patch whose effect is unknown.
+ */
 
 import type { AnalyzerId } from '../../analyzers/contract/explanation.ts'
 import type { Participant } from '../../analyzers/contract/reads.ts'

@@ -1,5 +1,6 @@
 /**
- * Finds the renderings that a diff needs to cover a chart's changed lines, and reports the lines that stay uncovered.
+ * Finds the chart values under which each changed template line runs, so that a diff can render the chart with them.
+ * Lines for which no such values are found are reported.
  */
 
 import type { Task } from '../../base/task.ts'

@@ -1,4 +1,4 @@
-/** Gives features access to the search for chart values. */
+/** Lets the code in features/ search for the chart values that enable a template. */
 
 import { buildCallGraph } from '../../helm/analysis/call-graph.ts'
 import type { ValueSearch } from '../../helm/analysis/offered-values.ts'

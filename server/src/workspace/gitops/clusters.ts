@@ -1,4 +1,7 @@
-/** Decides which entry points share a cluster. No file states that, so it is inferred from folders and from objects that conflict. */
+/**
+ * Decides which root Flux and Argo CD objects (entry points) deploy to the same cluster. No file states that, so it is
+ * inferred from their folders and from objects that conflict.
+ */
 
 import { isKustomization } from '../../base/file-names.ts'
 import { groupBy } from '../../base/group-by.ts'

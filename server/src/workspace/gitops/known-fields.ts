@@ -1,6 +1,7 @@
 /**
- * The fields of Flux and Argo CD that are evaluated or harmless. Any other field is a gap, so a new release of these tools
- * cannot bring a silent wrong answer. Source: their CRDs of August 2026.
+ * Lists the fields of Flux and Argo CD objects that Whichrule evaluates, or that cannot affect an answer. Any other
+ * field makes answers uncertain, so that a new release of these tools cannot silently cause a wrong answer. Source:
+ * their CRDs of August 2026.
  */
 
 import type { KubernetesObject } from '../../objects/object.ts'

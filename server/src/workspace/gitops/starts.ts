@@ -1,6 +1,6 @@
 /**
- * Finds starts, the candidate roots of entry points. A start is a top-level kustomization, folder, file or chart that
- * contains Flux or Argo CD applications.
+ * Finds the places from which Flux or Argo CD may start to deploy a cluster. Such a start is a top-level kustomization,
+ * folder, file or chart that contains Flux or Argo CD applications.
  */
 
 import type { TargetDefinition } from '../../api/target.ts'

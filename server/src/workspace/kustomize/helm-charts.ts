@@ -1,4 +1,7 @@
-/** "helmCharts" of a kustomization: kustomize 5.8, plugin/builtin/helmchartinflationgenerator. */
+/**
+ * Renders the charts that a kustomization lists under "helmCharts". Mirrors kustomize 5.8,
+ * plugin/builtin/helmchartinflationgenerator.
+ */
 
 import type { Reuse } from '../../base/reuse.ts'
 import { completedTask, mapTask, onceTask, type Task } from '../../base/task.ts'

@@ -1,6 +1,7 @@
 /**
- * The fields of kustomize that are evaluated or harmless. Any other field is a gap, so a new release cannot bring a silent
- * wrong answer. Source: api/types of kustomize 5.8.1.
+ * Lists the fields of a kustomization that Whichrule evaluates, or that cannot affect an answer. Any other field makes
+ * answers uncertain, so that a new release of kustomize cannot silently cause a wrong answer. Source: api/types of
+ * kustomize 5.8.1.
  */
 
 import type { KubernetesObject } from '../../objects/object.ts'

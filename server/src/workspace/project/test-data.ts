@@ -1,4 +1,7 @@
-/** Recognizes test data by its folder, as Go and Semgrep do. */
+/**
+ * Recognizes manifests that are only test data by their folder, such as testdata/ or tests/. Go and Semgrep use folder
+ * names in the same way.
+ */
 
 import { isInsideFolder, listAncestorFolders, toFolderPrefix } from '../files/paths.ts'
 

@@ -1,4 +1,7 @@
-/** Determines which of a cluster's policies kube-apiserver would store. */
+/**
+ * Determines which of a cluster's policies take effect. It leaves out a policy that kube-apiserver rejects, and a
+ * policy that a later one with the same name replaces.
+ */
 
 import type { Analyzer } from '../../analyzers/contract/analyzer.ts'
 import type { ServerSettings } from '../../analyzers/contract/context.ts'

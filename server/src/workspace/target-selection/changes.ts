@@ -1,6 +1,6 @@
 /**
- * Decides which objects are relevant to a diff. A diff has no participants, so an object is relevant if some query
- * would read it together with a changed object.
+ * Decides which unchanged objects a diff needs. An object is needed if some request would be decided by it together
+ * with a changed object, such as the binding of a changed role.
  */
 
 import { namesLabels } from '../../analyzers/network-policy/reads.ts'

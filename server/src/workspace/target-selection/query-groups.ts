@@ -1,4 +1,7 @@
-/** Rule 2: joins the targets of a query into the groups that become its rows. */
+/**
+ * Joins the charts, overlays and folders of a query into groups that can be installed together. Each group becomes one
+ * row of the answer (rule 2 in README.md).
+ */
 
 import { isNamedParticipant, type Participant } from '../../analyzers/contract/reads.ts'
 import { distinctBy } from '../../base/distinct-by.ts'

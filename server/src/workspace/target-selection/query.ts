@@ -1,4 +1,7 @@
-/** Defines the query for target selection, and checks which targets have its participants. */
+/**
+ * Defines what target selection needs to know about a query, and checks which targets have the accounts, users and pods
+ * that it names.
+ */
 
 import type { AnalyzerId } from '../../analyzers/contract/explanation.ts'
 import { isNamedParticipant, type Participant } from '../../analyzers/contract/reads.ts'

@@ -1,10 +1,11 @@
 /**
- * Rule 5: infers a chart's release name and namespace from a query. No file states them, so this is a heuristic.
+ * Infers a chart's release name and namespace from a query (rule 5 in README.md).
+ * No file states them, so this is a heuristic.
  *
  * For example, the query names the service account blog/diary-notes, and the chart is named notes:
  *
  * 1. The default release in the namespace blog has the account "notes", which does not match.
- * 2. A probe release named "zq0x" has the account "zq0x-notes". This shows where the chart prints the release name.
+ * 2. A trial release named "zq0x" has the account "zq0x-notes". This shows where the chart prints the release name.
  * 3. So the release must be "diary". It wins because it has more of the query's participants than the default release.
  */
 

@@ -1,4 +1,4 @@
-/** Decides whether a query needs test data, which otherwise gets no row. */
+/** Decides whether a query needs the manifests in folders such as testdata/, which answers normally leave out. */
 
 import { isNamedParticipant, type Participant } from '../../analyzers/contract/reads.ts'
 import { without } from '../targets/group.ts'

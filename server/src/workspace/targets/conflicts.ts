@@ -1,6 +1,6 @@
 /**
- * Finds the alternatives, which never share a cluster. Two targets conflict if both define one object, such as
- * the Deployment shop/web in overlays/dev and in overlays/prod.
+ * Finds the charts, overlays and folders that cannot be installed in the same cluster. Two of them conflict if both
+ * define the same object, such as the Deployment shop/web in overlays/dev and in overlays/prod.
  */
 
 import { ROLES_AND_BINDINGS } from '../../analyzers/rbac/reads.ts'

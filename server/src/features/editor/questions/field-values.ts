@@ -1,4 +1,7 @@
-/** The lists of the form's fields: first what the files name, then what every cluster has. */
+/**
+ * Lists the choices for each field in the form of Explain Match. Names from the files come first, followed by the names
+ * that every cluster has.
+ */
 
 import type { RequestValue } from '../../../analyzers/contract/editing.ts'
 import { analyzerById } from '../../../analyzers/index.ts'

@@ -1,4 +1,7 @@
-/** Lists the names that the objects of a target define or refer to, to tell a typo from a name that is meant. */
+/**
+ * Lists the names that the objects of a chart, overlay or folder define or refer to. A name in an expectation that is
+ * not among them may be a typo.
+ */
 
 import { memoizeByObject } from '../../../base/memoize.ts'
 import { isAccessRole } from '../../../cluster/access.ts'

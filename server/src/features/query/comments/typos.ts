@@ -1,4 +1,7 @@
-/** Decides whether a mistake in its request keeps an expectation from testing anything. */
+/**
+ * Finds expectations that test nothing because of a mistake in the request. For example, a misspelled service account
+ * is always denied.
+ */
 
 import type { Finding } from '../../../analyzers/contract/finding.ts'
 import type { Participant } from '../../../analyzers/contract/reads.ts'
