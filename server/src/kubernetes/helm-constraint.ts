@@ -1,4 +1,7 @@
-/** Versions and constraints as Masterminds/semver 3.5, Helm's library, reads them. npm's grammar is a different one. */
+/**
+ * Parses versions and version constraints like Masterminds/semver 3.5, the library that Helm uses. npm's semver package
+ * has a different grammar.
+ */
 import type { Minor } from './version.ts'
 
 export interface SemanticVersion {

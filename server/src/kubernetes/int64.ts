@@ -1,4 +1,4 @@
-/** Whether Go's strconv.ParseInt(text, 10, 64) accepts it. */
+/** Checks whether the text is a decimal 64-bit integer, as Go's strconv.ParseInt(text, 10, 64) defines it. */
 export function isInt64(text: string): boolean {
   if (!/^[+-]?[0-9]+$/.test(text)) return false
   const digits = text.replace(/^[+-]?0*/, '')

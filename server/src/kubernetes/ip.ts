@@ -1,4 +1,6 @@
-/** An address as Go's net.IP compares it: an IPv4-mapped IPv6 address is the IPv4 address. */
+/**
+ * A parsed IP address. As in Go's net.IP, an IPv4-mapped IPv6 address such as ::ffff:10.0.0.1 equals its IPv4 address.
+ */
 export interface IpAddress {
   family: 4 | 6
   /** 32 or 128 bits. */

@@ -1,4 +1,4 @@
-/** A request line's URL, as Go's net/url reads it (ParseRequestURI, ParseQuery): what the API server sees. */
+/** Parses the URL of an HTTP request as kube-apiserver does with Go's net/url (ParseRequestURI, ParseQuery). */
 export interface RequestUrl {
   /** With decoded percent escapes, but not cleaned. */
   path: string

@@ -1,7 +1,7 @@
 /**
  * Well-known users, groups, verbs, URLs and virtual resources. data/well-known.json is derived from kube-apiserver's
- * source and default roles, kubeadm's constants, and documentation. Minor versions are strings, and are omitted before
- * 1.16.
+ * source and default roles, kubeadm's constants, and documentation. That file writes Kubernetes versions as strings. An
+ * entry that was introduced before Kubernetes 1.16 has no starting version.
  */
 import data from './data/well-known.json' with { type: 'json' }
 

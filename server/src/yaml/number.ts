@@ -1,4 +1,4 @@
-/** Parses numbers like Go's strconv does for go-yaml v2's resolve.go. */
+/** Parses YAML numbers like go-yaml v2 (resolve.go), which uses Go's strconv package. */
 
 const SHORT_DECIMAL = /^[1-9][0-9]{0,14}$/
 const INTEGER = /^([-+]?)(?:0[xX]([0-9a-fA-F]+)|0[bB]([01]+)|0[oO]?([0-7]+)|(0|[1-9][0-9]*))$/

@@ -1,4 +1,4 @@
-/** Represents template output in a scalar's text. */
+/** The character that stands for the unknown output of a template expression in a parsed YAML scalar. */
 export const PLACEHOLDER = '\ue000'
 
 /** While parsing, replaces each character of a template line without output. */

@@ -1,7 +1,7 @@
 /**
- * The located tree: the content of a YAML or JSON document, with the place of every key, value and comment. It does not
- * change after it was built. Offsets are UTF-16 units from the start of the document's own text (not of the stream), so
- * that a document can move in its stream without being parsed again; `end` is exclusive.
+ * The syntax tree of a YAML or JSON document, with the position of every key, value and comment. The tree is immutable.
+ * Offsets count UTF-16 code units from the start of the document, not from the start of a multi-document file. A
+ * document can therefore move within its file without being parsed again. `end` is exclusive.
  */
 export interface Span {
   start: number

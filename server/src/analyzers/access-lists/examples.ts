@@ -1,4 +1,7 @@
-/** A role for a rule's page; each of `rules` is the YAML of one rule, without the dash on its first line. */
+/**
+ * Builds the YAML of an example role for a lint rule's documentation. Each item of `rules` is the YAML of one RBAC
+ * rule, without the leading dash.
+ */
 export function roleExample(rules: readonly string[], { kind = 'ClusterRole', name = 'shop-operator' } = {}): string {
   const namespace = kind === 'Role' ? '\n  namespace: shop' : ''
   const items = rules.map(rule => `  - ${rule.trim().replaceAll('\n', '\n    ')}\n`).join('')

@@ -1,4 +1,7 @@
-/** Declares which objects, and which unreadable sources (gaps), can affect a mount query. */
+/**
+ * Declares which objects can affect the explanation of a CSI mount. It also declares which gaps can affect it. A gap is
+ * a source that could not be read, such as a remote chart.
+ */
 
 import { canScopeHold } from '../../cluster/gap.ts'
 import { isWorkload } from '../../cluster/pod-places.ts'

@@ -1,8 +1,10 @@
 /**
- * Checks kube-apiserver's audit flags and mounts. Static pods, kubeadm, k3s and kops each have a reader that produces
- * the same model, `ApiServer`, which also builds the edits for fixes. This analyzer answers no queries itself, but
- * `auditSetup` adds the log and webhook destinations to audit policy explanations. `named-files.ts` links policies and
- * kubeconfigs to the servers that use them.
+ * Checks kube-apiserver's audit flags and mounts. Static pods, kubeadm, k3s and kops each have their own reader. All
+ * readers produce the same model, `ApiServer`, which also builds the edits for quick fixes.
+ *
+ * This analyzer does not explain requests itself. When the audit policy analyzer explains a request, `auditSetup` adds
+ * which log file or webhook receives the events. `named-files.ts` links policies and kubeconfigs to the servers that
+ * use them.
  */
 import { flatMapTask } from '../../base/task.ts'
 import { Kubeconfig } from '../../generated/validators.js'

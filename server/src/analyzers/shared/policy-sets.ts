@@ -1,6 +1,7 @@
 /**
- * Compares policies as sets of what they grant or admit. Equal sets prove that a change has no effect, whatever else the
- * cluster has. Unequal sets prove nothing.
+ * Compares two versions of policies by reducing each version to the set of permissions or connections that it allows.
+ * If the sets are equal, the change has no effect, regardless of the other objects in the cluster. If the sets differ,
+ * the change may or may not have an effect.
  */
 
 import { groupBy } from '../../base/group-by.ts'

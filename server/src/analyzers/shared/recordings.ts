@@ -1,4 +1,4 @@
-/** How a request is logged, for the coverage of an audit policy and for a diff. */
+/** Formats the level at which an audit policy logs a request, and the deciding rule, for `coverage` and `diff`. */
 import type { Recording } from '../../api/coverage.ts'
 import type { AuditChange } from '../../api/diff.ts'
 import type { AuditOutcome } from '../../api/explanation.ts'

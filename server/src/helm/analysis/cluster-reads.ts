@@ -1,6 +1,7 @@
 /**
- * Finds chart changes whose effect depends on the cluster or on randomness (`lookup`, `.Capabilities`, `randAlpha`), by
- * taint tracking during a rendering. Like `helm template`, a rendering shows only one possible result of such a change.
+ * Finds chart changes whose effect depends on the cluster or on randomness (`lookup`, `.Capabilities`, `randAlpha`). It
+ * uses taint tracking to follow such values while the chart is rendered. The rendered output alone is not enough,
+ * because it shows only one of the possible results, as `helm template` does.
  */
 
 import type { Task } from '../../base/task.ts'

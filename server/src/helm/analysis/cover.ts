@@ -1,6 +1,7 @@
 /**
- * Searches for values that make a chart run given statements, like generating test inputs to cover changed code. A
- * toggle is a boolean value, or a word that the template compares a value with.
+ * Searches for chart values that make Helm execute given template statements, much like generating test inputs to cover
+ * changed code. The search varies "toggles". A toggle is a boolean chart value, or a string that a template compares a
+ * value with, such as "strict" in `eq .Values.mode "strict"`.
  */
 
 import { distinctBy } from '../../base/distinct-by.ts'

@@ -1,6 +1,6 @@
 /**
- * Finds the values that a chart offers for changing its policies. They are found by trial rendering, never guessed from
- * their names.
+ * Finds the chart values through which users can change the chart's policies, such as a list of extra RBAC rules. It
+ * sets a value and renders the chart to see the effect, instead of guessing from the value's name.
  */
 
 import { distinctBy } from '../../base/distinct-by.ts'

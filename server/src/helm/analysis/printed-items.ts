@@ -1,4 +1,4 @@
-/** Compares the items of a list of values with what a template prints from them. */
+/** Checks which items of a list in a chart's values appear in the rendered output. */
 import type { Json } from '../../yaml/change.ts'
 import { cutDocuments } from '../../yaml/parse/cut.ts'
 import { parseDocument } from '../../yaml/parse/parse-document.ts'

@@ -1,4 +1,7 @@
-/** Runs templates and records each branch taken, together with the value changes that could flip it. */
+/**
+ * Runs templates and records which branch each condition takes, and which changes to the chart's values could make it
+ * take the other branch.
+ */
 
 import { distinctBy } from '../../base/distinct-by.ts'
 import type { LoadedChart } from '../load/load.ts'

@@ -1,4 +1,4 @@
-/** The paths of values, as --set writes them. */
+/** Helpers for the paths of chart values in the notation of Helm's --set, such as "rbac.create". */
 
 import { type Dict, isDict } from '../model/value.ts'
 

@@ -1,4 +1,7 @@
-/** YAML, JSON, base64 and checksums, and the functions whose result differs in each installation. */
+/**
+ * Template functions for YAML, JSON, base64 and checksums. This file also has the functions whose result differs each
+ * time a chart is installed, such as random strings.
+ */
 import { sha1 } from '@noble/hashes/legacy.js'
 import { sha256, sha512 } from '@noble/hashes/sha2.js'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'

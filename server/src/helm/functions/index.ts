@@ -1,4 +1,4 @@
-/** All functions of templates, and the methods of Helm's objects. */
+/** The table of all functions that templates can call, and the methods of Helm's built-in objects. */
 import { compareSemanticVersions, parseSemanticVersion, satisfiesConstraint } from '../../kubernetes/helm-constraint.ts'
 import { failRendering, spendCharacters } from '../model/failure.ts'
 import { toSprigString } from '../model/format.ts'

@@ -1,4 +1,4 @@
-/** Comparisons, defaults and arithmetic of Go, Sprig 3.3 and Helm. */
+/** The template functions of Go, Sprig 3.3 and Helm for comparisons, default values and arithmetic. */
 import { failRendering, spendSteps } from '../model/failure.ts'
 import {
   createList,

@@ -1,4 +1,7 @@
-/** Regular expressions and globs of charts. RE2 takes linear time, and has Go's syntax. */
+/**
+ * Compiles the regular expressions and globs that charts use. The RE2 engine has Go's syntax and matches in linear
+ * time.
+ */
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoize, memoizeLast } from '../../base/memoize.ts'
 import { failAsUnsupported, failRendering, spendCharacters, spendSteps } from '../model/failure.ts'

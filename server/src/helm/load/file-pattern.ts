@@ -1,4 +1,7 @@
-/** Matches paths like Go's filepath.Match. It has no braces and no `**`, and only `^` negates a class. */
+/**
+ * Matches paths against glob patterns like Go's filepath.Match. Braces and `**` are not supported, and only `^` negates
+ * a character class.
+ */
 
 import { spendSteps } from '../model/failure.ts'
 

@@ -1,4 +1,7 @@
-/** Reads the formats V7, ustar, PAX, GNU and star, like Go's archive/tar. It throws for what it cannot read exactly. */
+/**
+ * Reads tar archives in the formats V7, ustar, PAX, GNU and star, like Go's archive/tar. It throws an error if it
+ * cannot read an archive exactly.
+ */
 
 export interface TarFile {
   name: string

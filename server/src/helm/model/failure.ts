@@ -1,4 +1,4 @@
-/** Render errors, and the step budget that limits a rendering. */
+/** The errors that rendering a chart can raise, and the limit on the number of steps that rendering may take. */
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import type { Origin, RenderingGap } from './types.ts'
 

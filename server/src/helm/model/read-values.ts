@@ -1,4 +1,4 @@
-/** Values from YAML and from --set. */
+/** Parses chart values from YAML files and from --set arguments. */
 
 import { deref, fieldsOf } from '../../yaml/fields.ts'
 import { cutDocuments } from '../../yaml/parse/cut.ts'

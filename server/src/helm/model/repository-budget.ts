@@ -1,6 +1,6 @@
 /**
- * A shared budget for all charts of a repository. A limit per rendering is not enough, because a few lines can define
- * thousands of releases.
+ * Limits the total work of rendering all charts in a repository. A separate limit for each Helm release is not enough,
+ * because a few lines of configuration can define thousands of releases.
  */
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { attemptWithBudget, type Budget, RenderError } from './failure.ts'

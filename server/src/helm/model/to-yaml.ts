@@ -1,6 +1,6 @@
 /**
- * Prints YAML like go-yaml v2.4 (encode.go, sorter.go, emitterc.go). Each character counts, because charts take checksums of
- * the result and embed it in strings.
+ * Prints YAML like go-yaml v2.4 (encode.go, sorter.go, emitterc.go). The output must be identical to Helm's, because
+ * charts compute checksums of it and embed it in strings.
  */
 import { resolvePlainScalar } from '../../yaml/resolve.ts'
 import { resolveTaggedScalar } from '../../yaml/resolve-tag.ts'

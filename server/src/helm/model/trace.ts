@@ -1,5 +1,6 @@
 /**
- * Source maps for rendered text. Rendering only links each string to its inputs, and locations are resolved on demand.
+ * Source maps from rendered text back to templates and values. During rendering, each string only records the inputs
+ * that it was built from. Source positions are computed later, on demand.
  */
 import { groupBy } from '../../base/group-by.ts'
 import { once } from '../../base/memoize.ts'

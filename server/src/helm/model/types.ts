@@ -1,4 +1,7 @@
-/** The input and output types of chart rendering. Paths are snapshot file paths. */
+/**
+ * The input and output types of chart rendering. Paths identify files in the snapshot, Whichrule's view of the
+ * workspace.
+ */
 
 import type { RemoteChart, RemoteSource } from '../../api/download.ts'
 import type { Path } from '../../yaml/path.ts'

@@ -1,4 +1,4 @@
-/** Go's values, as templates see them. */
+/** Represents the Go values that templates work with, such as strings, numbers, lists and maps. */
 import type { Span } from '../../yaml/tree.ts'
 import { spendSteps } from './failure.ts'
 import type { Source } from './trace.ts'

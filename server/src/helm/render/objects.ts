@@ -1,4 +1,7 @@
-/** The built-in objects of templates, as `helm install` 4.2 has them in a cluster without add-ons. */
+/**
+ * Creates Helm's built-in objects, such as .Capabilities, with the content that `helm install` 4.2 gives them in a
+ * cluster without add-ons.
+ */
 import { memoize } from '../../base/memoize.ts'
 import { builtInResources, isServedAt } from '../../kubernetes/resources.ts'
 import type { Minor } from '../../kubernetes/version.ts'

@@ -1,4 +1,4 @@
-/** The templates of an installation, in the order in which Helm's engine.go runs them. */
+/** Lists the templates of a chart and its subcharts, in the order in which Helm's engine.go runs them. */
 
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { LoadedChart } from '../load/load.ts'

@@ -1,4 +1,4 @@
-/** The grammar of Go's text/template. Variables become numbered slots of their template. */
+/** Parses Go's text/template syntax. Each variable is resolved to an index into its template's array of variables. */
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { Span } from '../../yaml/tree.ts'
 import { failRendering, toRenderError } from '../model/failure.ts'

@@ -1,6 +1,7 @@
 /**
- * Prints whole objects with the package `yaml`. It follows YAML 1.2, where "no" and "0b1" are strings, so the quotes are chosen
- * here: go-yaml has to read the same values.
+ * Prints whole objects with the npm package `yaml`. That package follows YAML 1.2 and leaves strings such as "no" and
+ * "0b1" unquoted, but Kubernetes' parser go-yaml would read them as a boolean and a number. This file therefore decides
+ * which strings to quote.
  */
 import { Document, isPair, isScalar, type Scalar, type ToStringOptions, visit } from 'yaml'
 import type { Json } from '../change.ts'

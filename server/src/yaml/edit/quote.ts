@@ -1,4 +1,4 @@
-/** The quotes of a string. */
+/** The quoting style of a YAML string. */
 export type Quote = 'plain' | 'single' | 'double'
 
 /**

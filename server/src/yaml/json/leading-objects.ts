@@ -1,6 +1,6 @@
 /**
- * kubectl reads the JSON objects at the start of a file one after the other, without a "---" between them. If something else
- * follows the first one, it reads that as YAML (k8s.io/apimachinery, pkg/util/yaml/decoder.go).
+ * kubectl reads consecutive JSON objects at the start of a file, without a "---" between them. If the text after the
+ * first object is not JSON, kubectl reads that text as YAML (k8s.io/apimachinery, pkg/util/yaml/decoder.go).
  */
 
 /** Whether the text is exactly one JSON object. */

@@ -1,7 +1,7 @@
 /**
- * Filters out false template parts in valid YAML, which kubectl applies literally. For example, "{#" in one string and
- * "#}" in another must not mask the content between them. Template syntax that appears only in comments does not make a
- * file a template.
+ * Tells real template expressions from text that only looks like template syntax in a valid YAML file. For example,
+ * "{#" in one string and "#}" in another are not a Jinja comment, so the content between them must still be checked.
+ * Template syntax that appears only in YAML comments does not make a file a template.
  */
 
 import { findLastIndexBefore } from '../../base/search.ts'

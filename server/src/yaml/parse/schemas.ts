@@ -1,6 +1,7 @@
 /**
- * Parses large CRD schemas lazily. They are most of the text of many repositories, and no query reads them. A large
- * schema is only parsed when its entries are accessed, so its syntax errors are not in the document's `problems`.
+ * Parses large CRD schemas lazily. They make up most of the YAML in many repositories, and are not needed to explain a
+ * request. A large schema is only parsed when its entries are accessed, so its syntax errors are not in the document's
+ * `problems`.
  */
 import { once } from '../../base/memoize.ts'
 import type { YamlDocument } from '../document.ts'

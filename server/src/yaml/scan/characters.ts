@@ -1,6 +1,6 @@
 /**
- * Character classes of libyaml (go-yaml v2, yamlprivateh.go) for UTF-16 units. The end of the text is NUL: the scanner
- * adds one, and a text that contains NUL is rejected before scanning.
+ * The character classes of libyaml (go-yaml v2, yamlprivateh.go), for UTF-16 code units. The scanner appends a NUL
+ * character to mark the end of the input. Input that already contains NUL is rejected before scanning.
  */
 
 const BLANK = 1

@@ -1,7 +1,7 @@
 /**
- * Finds envsubst variables without braces ("$NAME"). Embedded scripts and configuration files use the same syntax
- * literally, so as a heuristic only single-word values count ("$APP", "web-$STAGE", "$NETWORK/24"), and free-text
- * fields are skipped.
+ * Finds envsubst variables without braces ("$NAME"). Embedded scripts and configuration files also contain "$NAME",
+ * where it is not meant for envsubst. As a heuristic, variables are therefore recognized only in single-word values
+ * ("$APP", "web-$STAGE", "$NETWORK/24"), and never in free-text fields.
  */
 import { childrenOf, isCollection, type Node, type Span } from '../tree.ts'
 

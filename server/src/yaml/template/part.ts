@@ -1,4 +1,6 @@
-/** The effect of a template part on the text around it. */
+/**
+ * The role of a template tag ("part"), such as "{{ if … }}": whether it prints text, controls a block, or does neither.
+ */
 export type PartKind =
   /** It has output. */
   | 'output'

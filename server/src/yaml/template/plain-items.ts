@@ -1,6 +1,6 @@
 /**
- * A template's tree contains the list items of all branches at once. This file finds combinations of items that can be
- * rendered together.
+ * When a template is parsed without rendering, a YAML list contains the items of all "if" and "else" branches at once.
+ * This file finds the combinations of items that can appear together in the rendered output.
  */
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { findLastIndexBefore } from '../../base/search.ts'

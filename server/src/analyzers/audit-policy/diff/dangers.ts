@@ -1,6 +1,7 @@
 /**
- * Finds dangerous changes to an audit policy. It compares requests instead of the findings of `audit/blind-spot` and
- * `audit/credentials-logged`, because widening a rule that already has a finding adds no new finding.
+ * Finds dangerous changes to an audit policy, by comparing how the old and the new policy log requests. Comparing the
+ * findings of `audit/blind-spot` and `audit/credentials-logged` would miss some changes: if an audit rule already has a
+ * finding, making it match more requests adds no new finding.
  */
 
 import { distinctBy } from '../../../base/distinct-by.ts'

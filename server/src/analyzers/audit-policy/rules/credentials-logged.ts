@@ -13,12 +13,15 @@ export default defineRule<AuditPolicy>()({
   severity: 'warning',
   docs: {
     finds: 'A rule that logs the bodies of Secrets, service account tokens or token reviews.',
-    why: 'At level Request the log contains the request body; at RequestResponse, also the response body. Anyone who can read the log can then read Secret data, new service account tokens and the tokens in token reviews, for as long as the log is kept. At level Metadata the log still shows who requested which of them.',
+    why: 'At level Request, the audit log contains the request body. At level RequestResponse, it also contains the response body. Anyone who can read the log can then read Secret data, new service account tokens and the tokens in token reviews. Level Metadata logs no bodies, but still shows who accessed which object.\n\nLogging the bodies of ConfigMaps is also reported, because some ConfigMaps contain passwords. The severity is then only information.\n\nWhichrule assumes that every audit policy is for kube-apiserver. If your policy is for another server, such as metrics-server, disable audit/credentials-logged in that file with a comment.',
     exceptions: [
-      'Rules shielded by an earlier rule, and verbs whose bodies contain no credential: a problem is reported only if an example request reaches the rule and its events contain the body. ConfigMaps are reported as information, because passwords do not belong there, and not at all if the rule names them. In a template, rules after text that it fills in; each of up to 64 branches is checked on its own. A policy for another server, such as metrics-server, looks the same, so disable the rule there with a comment.',
+      'An earlier audit rule already matches these requests at level Metadata or None, so their bodies are not logged.',
+      'The logged bodies contain no credentials. For example, "get secrets" at level Request is safe, because only the response contains the Secret.',
+      'The audit rule logs the bodies of ConfigMaps and lists "configmaps" explicitly. Whichrule assumes that this is intended.',
+      'The policy is in a template that Whichrule has not rendered, and the audit rule comes after an expression such as "toYaml .Values.extraRules". That expression may insert rules that match the requests first.',
     ],
     fixes:
-      'Sets the level to Metadata if the rule covers nothing else. Otherwise adds what is missing to an earlier rule that keeps such bodies out of the log, moves a later rule up, or inserts a new one. ConfigMaps are never included automatically.',
+      'If the audit rule lists only resources with credentials, the quick fix lowers its level to Metadata. Otherwise the quick fix makes a rule at level Metadata match these resources first, by extending, moving or inserting such a rule. A separate quick fix also keeps the bodies of ConfigMaps out of the log.',
     bad: auditPolicyExample(
       `level: RequestResponse
 verbs: ["create", "update", "patch"]

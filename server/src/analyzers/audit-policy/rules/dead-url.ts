@@ -13,9 +13,12 @@ export default defineRule<AuditPolicy>()({
   severity: 'warning',
   docs: {
     finds: 'An entry in nonResourceURLs that no request can match.',
-    why: 'A request below /api/VERSION/ or /apis/GROUP/VERSION/ is a resource request. It is matched by "resources" and "namespaces", never by URL. Other requests are compared by their path, without the query string. Such an entry matches nothing, and a rule without other entries is never used.',
-    exceptions: ['Patterns that match discovery requests: /api*, /api/v1, /apis/*, /apis/apps/v1.'],
-    fixes: 'Replaces the URL with the resource, or removes the entry if the list has others. Removes the query string.',
+    why: 'A request for a path below /api/VERSION/ or /apis/GROUP/VERSION/ is a resource request. kube-apiserver matches resource requests against "resources" and "namespaces", never against nonResourceURLs. An entry such as "/api/v1/events*" therefore matches nothing.\n\nFor all other requests, kube-apiserver compares only the path and ignores the query string. An entry with a query string, such as "/readyz?verbose", therefore matches nothing.',
+    exceptions: [
+      'The entry matches API discovery requests, which are non-resource requests. Examples are "/api*", "/api/v1", "/apis/*" and "/apis/apps/v1".',
+    ],
+    fixes:
+      'For the URL of a resource, the quick fix replaces nonResourceURLs with an entry in "resources". If the list has other URLs, the quick fix removes the reported URL instead. For a URL with a query string, the quick fix removes the query string.',
     bad: auditPolicyExample(
       `level: None
 nonResourceURLs: ["/api/v1/events*"]`,

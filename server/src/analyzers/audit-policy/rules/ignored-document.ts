@@ -9,7 +9,9 @@ export default defineRule<AuditPolicy>()({
   docs: {
     finds: 'An audit policy that is not the first document in its file.',
     why: 'kube-apiserver reads only the first YAML document of the file that --audit-policy-file names and silently ignores the rest.',
-    exceptions: ['Policies embedded in other objects, such as a ConfigMap: each is a separate file.'],
+    exceptions: [
+      "The policy is embedded in another object, such as a ConfigMap, and that object is not the first document. The embedded policy becomes a file of its own, so the object's position does not matter.",
+    ],
     bad: `apiVersion: audit.k8s.io/v1
 kind: Policy
 omitStages: [RequestReceived]

@@ -111,13 +111,16 @@ export default defineRule<AuditPolicy>()({
   id: 'audit/impossible-namespace',
   severity: 'warning',
   docs: {
-    finds: 'A namespace in a rule that none of its requests can have.',
-    why: 'Entries are compared literally. A namespace name has at most 63 lowercase letters, digits and "-", so "Prod" or "kube_system" matches nothing in any cluster. Requests for cluster-scoped resources have the namespace "", so they match no other name. kube-apiserver loads such a policy without a warning.',
+    finds:
+      'An entry in "namespaces" that can never match, because the name is invalid or the rule\'s resources are cluster-scoped.',
+    why: 'kube-apiserver compares the entries in "namespaces" literally, and does not warn about invalid names. A namespace name consists of at most 63 lowercase letters, digits and hyphens, so "Prod" or "kube_system" matches nothing in any cluster.\n\nRequests for cluster-scoped resources, such as nodes, have no namespace. A rule with a "namespaces" list matches these requests only if the list contains the empty string "". If the rule also lists namespaced resources, it still matches some requests, so the severity is only information.',
     exceptions: [
-      'Entries that a template fills in; entries with "*" (see audit/literal-wildcard); Namespaces themselves, whose requests have their own name as namespace. If a rule for cluster-scoped resources also covers namespaced ones, the severity is information.',
+      'The namespace name contains a template expression or a placeholder, so its final value is unknown.',
+      'The name is invalid because it contains "*". The rule audit/literal-wildcard reports such names.',
+      'The cluster-scoped resource is "namespaces" itself. A request for the Namespace shop counts as a request in the namespace shop.',
     ],
     fixes:
-      'Corrects the name, removes "namespaces", or adds "" to it. These make the rule match more, so none is applied automatically.',
+      'The quick fixes correct the name, remove the "namespaces" list, or add "" to that list. They make the audit rule match more requests, so "whichrule check --fix" does not apply them.',
     bad: auditPolicyExample(
       'level: None\nnamespaces: ["Staging"]',
       `${NODES}\nnamespaces: ["kube-system"]`,

@@ -22,10 +22,10 @@ export default defineRule<AuditPolicy>()({
   severity: 'warning',
   docs: {
     finds: 'A wildcard in a list that does not support wildcards.',
-    why: '"users", userGroups, "namespaces" and resourceNames do not support wildcards: "kube-*" is compared literally, and nothing in a cluster has that name. If a list has only such entries, the rule matches nothing. A missing list sets no condition, which is what "*" usually means.',
-    exceptions: ['"*" in resources and nonResourceURLs, where it is a wildcard.'],
+    why: 'The lists "users", userGroups, "namespaces" and resourceNames do not support wildcards. For example, "kube-*" is compared literally, so it does not match kube-system. If every entry of a list contains a wildcard, the list matches nothing. To match all values, leave out the list instead of writing "*".',
+    exceptions: ['The "*" is in "resources" or nonResourceURLs. These two lists support wildcards.'],
     fixes:
-      'Removes the list if an entry is just "*" (not automatically at level None, or if the rule would match more than intended). For all nodes, or all service accounts of the cluster or a namespace, uses their group.',
+      'If the entry is just "*", the quick fix removes the whole list. If the entry is a pattern for nodes or service accounts, the quick fix uses the equivalent group. For example, the user "system:node:*" becomes the group system:nodes.',
     bad: auditPolicyExample(
       `level: None
 users: ["system:serviceaccount:kube-system:*"]`,

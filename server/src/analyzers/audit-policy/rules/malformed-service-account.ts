@@ -39,12 +39,12 @@ export default defineRule<AuditPolicy>()({
   severity: 'warning',
   docs: {
     finds: 'A user or group that can never match as written, such as a misspelled service account.',
-    why: 'Names are compared literally. A service account is the user system:serviceaccount:NAMESPACE:NAME. The group system:serviceaccounts:NAMESPACE contains all service accounts of a namespace, system:serviceaccounts those of the cluster. A group in "users", a user in userGroups, or an account without its name matches no request, and there is no warning. A request has to match both lists, so a bare account name next to the group system:serviceaccounts also matches nothing.',
+    why: 'kube-apiserver compares user and group names literally, and does not warn about a name that can never match. Typical mistakes are a group in "users", a user in userGroups, and an incomplete service account name.\n\nA service account has the user name system:serviceaccount:NAMESPACE:NAME. The group system:serviceaccounts:NAMESPACE contains all service accounts of a namespace. The group system:serviceaccounts contains all service accounts of the cluster.\n\nIf a rule has both "users" and userGroups, a request has to match both lists. For example, a rule with the user "web" and the group system:serviceaccounts matches nothing, because no service account has the user name "web".',
     exceptions: [
-      "Names that do not start like a system name, because the cluster's authenticators may assign them, unless userGroups has only groups of service accounts.",
+      'The name is an ordinary name such as "alice", which your cluster\'s authenticator may assign. Such a user is still reported if the rule\'s userGroups lists only groups of service accounts.',
     ],
     fixes:
-      'Corrects the name, or moves the entry to the right list. A request has to match both lists, so an entry that shares its list with others gets its own rule.',
+      'The quick fix corrects the name, or moves it from "users" to userGroups or the other way around. If other names remain in the original list, the moved name gets a new rule. In a single rule, a request would have to match both lists.',
     bad: auditPolicyExample(
       'level: None\nusers: ["system:serviceaccounts:kube-system:replicaset-controller"]',
       'level: None\nusers: ["system:nodes"]\nverbs: ["get"]',

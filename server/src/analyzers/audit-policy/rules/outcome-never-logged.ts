@@ -9,12 +9,13 @@ export default defineRule<AuditPolicy>()({
   id: 'audit/outcome-never-logged',
   severity: 'warning',
   docs: {
-    finds: "A policy that omits the stage at which a request's outcome is logged.",
-    why: 'The RequestReceived event is written before the request is processed, so it has no response code and no body. The log does not show whether a request was allowed, and levels Request and RequestResponse log no more than Metadata. If RequestReceived is also omitted, by the rule or by the policy, only panics, failed logins and long-running requests are still logged.',
+    finds: "A policy that omits the stage ResponseComplete, at which a request's outcome is logged.",
+    why: 'Without ResponseComplete, an ordinary request is logged only at the stage RequestReceived. kube-apiserver writes that event before it processes the request, so the event has no response code and no body. The log then does not show whether the request was allowed, and the levels Request and RequestResponse log no more than Metadata.\n\nIf RequestReceived is also omitted, ordinary requests are not logged at all. Only panics, failed logins and long-running requests such as watches still appear in the log.',
     exceptions: [
-      'Rules that only long-running requests reach and that keep ResponseStarted, whose event has the response code; rules at level None.',
+      'The audit rule applies only to long-running requests, such as watches, and does not omit ResponseStarted. For these requests, the ResponseStarted event has the response code.',
+      'The audit rule has level None, so it logs nothing at any stage.',
     ],
-    fixes: 'Removes ResponseComplete from omitStages.',
+    fixes: 'The quick fix removes ResponseComplete from omitStages.',
     bad: `apiVersion: audit.k8s.io/v1
 kind: Policy
 omitStages: [ResponseStarted, ResponseComplete]

@@ -14,11 +14,13 @@ export default defineRule<AuditPolicy>()({
   severity: 'hint',
   docs: {
     finds: 'A policy that logs each request twice, because it does not omit the RequestReceived stage.',
-    why: 'The RequestReceived event has neither a response code nor a body, and it doubles the number of events. At level Metadata, the later event repeats everything in it.',
+    why: 'By default, kube-apiserver logs one event when a request arrives (RequestReceived), and another when the request completes (ResponseComplete). The first event has neither a response code nor a body, and the second event repeats its information. Omitting RequestReceived roughly halves the number of events.',
     exceptions: [
-      'Policies that omit the stage at the top or in every rule that logs. Policies with a rule that logs the bodies of patches and keeps the stage: before Kubernetes 1.37, kube-apiserver drops the later event of a patch in YAML, so this one is its only trace. Policies of a kube-apiserver in mode blocking-strict, which rejects a request if this event cannot be logged, and has no effect without it.',
+      'RequestReceived is listed in omitStages, either at the top of the policy or in every rule that logs requests.',
+      'A rule that keeps RequestReceived logs patch requests at level Request or RequestResponse. Before Kubernetes 1.37, kube-apiserver can lose the ResponseComplete event of such a request if the patch is written in YAML. The RequestReceived event is then the only record of the patch.',
+      'The checked files show that kube-apiserver uses the policy in the audit mode blocking-strict. That mode needs the stage, because it rejects a request only if the RequestReceived event cannot be written.',
     ],
-    fixes: 'Adds omitStages: [RequestReceived] at the top of the policy.',
+    fixes: 'The quick fix adds RequestReceived to omitStages at the top of the policy.',
     bad: `apiVersion: audit.k8s.io/v1
 kind: Policy
 rules:

@@ -12,12 +12,14 @@ export default defineRule<AuditPolicy>()({
   severity: 'warning',
   docs: {
     finds: 'A rule that combines resourceNames with a verb whose requests have no object name, such as "create".',
-    why: 'Names are compared with the name in the request URL. A create request has the name in its body, and deletecollection, list and watch are for many objects, so no name matches. The exception is a list or watch with the field selector metadata.name=NAME, which kubelets use to watch single Secrets and ConfigMaps.',
+    why: "kube-apiserver compares resourceNames with the object name in the request's URL. The URL of a create request has no name, because the name is in the body. The URLs of deletecollection, list and watch requests have no name either, because these requests cover many objects.\n\nA list or watch request does have a name if it uses the field selector metadata.name=NAME. Kubelets use this selector to watch individual Secrets and ConfigMaps.\n\nThe problem is a warning if the audit rule has no verbs other than create and deletecollection. Otherwise the audit rule can still match some requests, so the severity is information or hint.",
     exceptions: [
-      'Entries that contain "", which matches requests without a name; subresources, whose create requests have a name; rules without verbs. If the rule has other verbs too, the severity is information for create and deletecollection, and hint for list and watch.',
+      'The resourceNames list contains the empty string "", which matches requests without a name.',
+      "The entry lists a subresource, such as pods/exec. A create request for a subresource has the object's name in its URL.",
+      'The audit rule has no "verbs" list, so it applies to all verbs.',
     ],
     fixes:
-      'Removes resourceNames, or adds "" to it. Both make the rule match more, so neither is applied automatically.',
+      'One quick fix removes resourceNames, and another adds "" to that list. Both make the audit rule match more requests, so "whichrule check --fix" applies neither.',
     bad: auditPolicyExample(
       `level: Request
 verbs: ["create"]

@@ -18,9 +18,12 @@ export default defineRule<AuditPolicy>()({
   severity: 'hint',
   docs: {
     finds: 'An entry for an API that the selected Kubernetes version does not serve.',
-    why: 'No request for it can succeed in this version, so the entry has no effect. If a resource moved, rules must name its new group to keep matching it; copied policies often still name the old one.',
-    exceptions: ['Alpha and beta resources count as served. All entries that can be removed are one problem.'],
-    fixes: 'Changes the group to the one that the resource moved to, or removes what no longer exists.',
+    why: 'The entry names an API that was removed or does not exist yet in this Kubernetes version, so no request for that API can succeed. If a resource has moved to another API group, the audit rule must name the new group. For example, many copied policies still list ingresses under "extensions" instead of "networking.k8s.io".\n\nIf several obsolete entries can simply be deleted, Whichrule reports them together as one problem.',
+    exceptions: [
+      'The resource exists as an alpha or beta API in this Kubernetes version. Whichrule assumes that your cluster enables that API.',
+    ],
+    fixes:
+      'If the resource has moved, the quick fix changes the entry to the new API group. If the API no longer exists, the quick fix removes the entry.',
     bad: auditPolicyExample(
       `level: RequestResponse
 resources:

@@ -12,11 +12,13 @@ export default defineRule<AuditPolicy>()({
   severity: 'warning',
   docs: {
     finds: 'An API group or resource that matches no request, such as "Pod" instead of "pods".',
-    why: 'Groups and resources are compared literally with the URL of the request. A group has no version, and the core group is "". A resource is a lowercase plural, as "kubectl api-resources" lists it, and matches only in its own group. The only patterns are "*", "*/status" and "pods/*". kube-apiserver loads anything else, but the intended requests fall through to later rules.',
+    why: 'kube-apiserver compares API groups and resources literally with the request\'s URL. It accepts a wrong name without a warning, and the requests that you meant to match fall through to later rules.\n\nWrite an API group without its version, and write the core group as "". Write a resource as the lowercase plural that "kubectl api-resources" shows, under the group that it belongs to. Wildcards in resources work only in the forms "*", "*/status" and "pods/*".',
     exceptions: [
-      'Groups of custom resources, except for uppercase letters and typos in well-known ones; names that only roles use (nodes/metrics, "…/finalizers").',
+      'The API group may belong to a custom resource, so Whichrule cannot tell which names exist. Uppercase letters, and typos in the names of well-known third-party APIs, are still reported.',
+      'The resource is a name that Kubernetes uses only for permission checks, such as nodes/metrics or deployments/finalizers.',
     ],
-    fixes: 'Changes it to the intended group, name or pattern, or moves the resource to an entry for its group.',
+    fixes:
+      'The quick fix replaces the group, resource or pattern with the name that was probably meant. If a resource is listed under the wrong API group, the quick fix moves it to an entry for the right group.',
     bad: auditResourcesExample(['group: ""\nresources: ["Service", "deployments"]', 'group: rbac']),
     good: auditResourcesExample([
       'group: ""\nresources: ["services"]',

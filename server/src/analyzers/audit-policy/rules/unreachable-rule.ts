@@ -17,12 +17,13 @@ export default defineRule<AuditPolicy>()({
   severity: 'warning',
   docs: {
     finds: 'A rule that hides later rules, because it matches all of their requests first.',
-    why: 'Only the first rule that matches a request applies. A later rule for the same requests, or for some of them, has no effect. After a rule without conditions, no rule ever applies. Editors fade the rules that never apply.',
+    why: 'kube-apiserver uses only the first rule that matches a request. A rule therefore never applies if an earlier rule matches all of its requests. For example, a rule without conditions matches every request, so it hides all rules after it.\n\nThe warning appears on the earlier rule. Each hidden rule gets a hint, and editors show it as faded text.',
     exceptions: [
-      'Rules whose requests are matched by several earlier rules together, and policies that a template can add rules to. At the rules that never apply, the severity is hint.',
+      'Several earlier rules together match all requests of a later rule, but no single earlier rule matches them all.',
+      'The policy is in a template that Whichrule has not rendered, and the template can add or change rules.',
     ],
     fixes:
-      'Removes the rules that never apply, or changes the order so that they come before the rule that hides them, unless they would then log credentials. Only the author knows which one is right.',
+      'One quick fix removes the hidden rules. Another reorders the policy, so that the hidden rules come before the rule that hides them. Reordering is not offered if the hidden rules would then log credentials.',
     bad: auditPolicyExample(
       'level: Metadata',
       `level: None

@@ -15,12 +15,13 @@ export default defineRule<AuditPolicy>()({
   severity: 'hint',
   docs: {
     finds: 'An entry in nonResourceURLs that matches fewer paths than it seems to.',
-    why: 'An entry is compared literally with the path of the request. A "*" at the end makes it a prefix: "/healthz/*" matches everything below /healthz but not /healthz itself, "/healthz*" matches both. "/version" does not match /version/.',
+    why: 'kube-apiserver compares each entry literally with the request\'s path, so "/version" does not match /version/. An entry that ends with "*" matches every path that starts with the text before the "*". For example, "/healthz/*" matches the paths below /healthz, but not /healthz itself. Write "/healthz*" to match both.',
     exceptions: [
-      'Paths that do not resemble one that kube-apiserver serves, because an extension may serve them. Lists that contain both forms, such as "/api" and "/api/*".',
+      'The path does not resemble any path that kube-apiserver serves. Whichrule assumes that an extension serves it.',
+      'The list has entries for both the path and the paths below it, such as "/api" and "/api/*".',
     ],
     fixes:
-      'Changes the entry to the intended path or pattern, and removes an entry that another one covers. A change that makes a rule at level None match more is not applied automatically.',
+      'The quick fix changes the entry to the path or pattern that was probably meant. If another entry already matches the same paths, the quick fix removes the redundant entry.',
     bad: auditPolicyExample(
       `level: None
 nonResourceURLs: ["/healthz/*", "/metrcs"]`,

@@ -13,12 +13,12 @@ export default defineRule<AuditPolicy>()({
   severity: 'warning',
   docs: {
     finds: 'A verb that matches no request, such as "POST" instead of "create".',
-    why: 'Verbs are compared literally with the verb that kube-apiserver assigns to the request: get, list, watch, create, update, patch, delete or deletecollection for resources, and the lowercase HTTP method for other URLs. There is no wildcard. kube-apiserver loads any word, but a rule with only such verbs matches nothing.',
+    why: 'kube-apiserver assigns a verb to each request, and compares that verb literally with the rule\'s "verbs". A resource request has the verb get, list, watch, create, update, patch, delete or deletecollection. The verb of a non-resource request, such as a request for /healthz, is its lowercase HTTP method.\n\nkube-apiserver accepts any other word in "verbs" without a warning, but that word matches no request. Unlike in RBAC, "*" is not a wildcard here.\n\nIn two cases, the severity is only information. The first case is "post" or "put" in a rule that applies to both resource and non-resource requests. The second case is a resource verb such as "list" in a rule for nonResourceURLs that also lists a valid HTTP method.',
     exceptions: [
-      'The verb "proxy" of the old proxy paths. The severity is information for post and put in a rule for both kinds of requests, and for list or create next to an HTTP method in a rule for URLs.',
+      'The verb is "proxy", which kube-apiserver assigns to requests for legacy paths below /api/v1/proxy/.',
     ],
     fixes:
-      'Changes it to the verbs that requests have, or removes "verbs" if "*" meant all of them (not automatically at level None, or if no condition would be left).',
+      'The quick fix replaces the word with the verbs that were probably meant, for example "POST" with "create". For "*", the quick fix removes the "verbs" list, because a rule without that list matches every verb.',
     bad: auditPolicyExample(
       `level: Request
 verbs: ["POST", "apply"]

@@ -9,11 +9,12 @@ export default defineRule<AuditPolicy>()({
   severity: 'warning',
   docs: {
     finds: 'An empty entry in "resources", which matches the whole core group.',
-    why: 'A missing group means the core group, and missing resources mean all of them. The empty entry therefore covers pods, secrets, configmaps, nodes and everything else in the core group, and nothing outside it. It is easily mistaken for "everything" or "nothing".',
+    why: 'An entry without "group" applies to the core API group, and an entry without "resources" applies to all resources of its group. The empty entry {} therefore matches pods, secrets, nodes and all other core resources, but no resources of other groups. Readers easily assume that it matches everything, or nothing.',
     exceptions: [
-      'Entries with a group and no resources, which select a whole group; entries with resources and no group.',
+      'The entry has "group" but no "resources". This is the usual way to match a whole API group.',
+      'The entry has "resources" but no "group". It matches the listed resources in the core group.',
     ],
-    fixes: 'Writes out what it means: group: "".',
+    fixes: 'The quick fix replaces the empty entry with group: "", which matches the same requests and is explicit.',
     bad: auditPolicyExample(
       `level: Metadata
 verbs: [create, update, patch, delete]

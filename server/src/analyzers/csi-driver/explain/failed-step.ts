@@ -1,4 +1,7 @@
-/** Explains a pasted attach or mount error. It really happened, so the answer has no tick, whatever the files say. */
+/**
+ * Explains an attach or mount error that the user pasted. The error really happened, so the answer is never shown as a
+ * success, even if the manifests suggest that the mount works.
+ */
 
 import type { Mount } from '../../../api/request.ts'
 import type { ManifestIndex } from '../../../cluster/cluster.ts'

@@ -1,4 +1,4 @@
-/** What the values of a CSIDriver mean, for hover and completion. */
+/** Descriptions of the values of CSIDriver fields, shown in hovers and completions. */
 export const LIFECYCLE_WORDS: Readonly<Record<string, string>> = {
   Persistent: 'PVC-backed volumes, including generic ephemeral volumes.',
   Ephemeral: 'Inline volumes ("csi:" under volumes), which exist as long as the pod.',

@@ -42,12 +42,15 @@ export default defineRule<DriverRuleContext>()({
   severity: 'warning',
   docs: {
     finds: 'A driver that requires attaching, although its controller has no external-attacher.',
-    why: 'Kubernetes creates a VolumeAttachment for each PVC-backed volume, and the kubelet waits until it is marked as attached. That is the job of the external-attacher; without it, pods never start: "timed out waiting for external-attacher". attachRequired is true by default.',
+    why: 'Unless a CSIDriver sets attachRequired: false, Kubernetes creates a VolumeAttachment for each of the driver\'s PVC-backed volumes. The kubelet waits until the external-attacher sidecar marks the VolumeAttachment as attached. Without that sidecar, pods never start, and their events say "timed out waiting for external-attacher".',
     exceptions: [
-      'Drivers with only inline volumes, drivers whose controller is not in these files, and namespaces in which a workload has the image of the external-attacher or one that a template fills in.',
+      'The driver supports only inline volumes (the mode Ephemeral), which are never attached.',
+      "The Deployment or StatefulSet of the driver's controller is not in the checked files.",
+      "Another workload in the controller's namespace runs the external-attacher image.",
+      "A workload in the controller's namespace gets its image from an unrendered template expression, so it may be the external-attacher.",
     ],
     fixes:
-      'Sets attachRequired to false. This is right for drivers that mount volumes without attaching them, and cannot be changed later.',
+      'The quick fix sets attachRequired to false. Use it only if the driver mounts volumes without attaching them. The field cannot be changed after the CSIDriver is created.',
     bad: exampleDriver(spec('true'), NAME) + controller('csi-provisioner'),
     good: exampleDriver(spec('false'), NAME) + controller('csi-provisioner'),
   },

@@ -1,4 +1,6 @@
-/** A CSIDriver for the examples of rules; `lines` is its spec. */
+/**
+ * Builds the YAML of a CSIDriver for the examples in the lint rules' documentation. `lines` is the YAML of its spec.
+ */
 export const exampleDriver = (lines: string, name = 'vault.csi.example.com'): string => `apiVersion: storage.k8s.io/v1
 kind: CSIDriver
 metadata:

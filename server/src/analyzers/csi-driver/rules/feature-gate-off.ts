@@ -14,8 +14,11 @@ export default defineRule<DriverRuleContext>()({
   severity: 'information',
   docs: {
     finds: 'A field that the API server drops, because its feature gate is off.',
-    why: 'The API server accepts the object without a warning, but does not store the field.',
-    exceptions: ['Fields that are set to their default, and fields in a condition of a template.'],
+    why: "Some CSIDriver fields need a feature gate. If the gate is disabled, kube-apiserver accepts the object without a warning, but does not store the field. If your cluster enables the gate, also enable it in Whichrule's featureGates setting.",
+    exceptions: [
+      'The field is set to its default value, so dropping it changes nothing.',
+      'The field is inside a conditional block of a template that Whichrule has not rendered.',
+    ],
     version: '1.34',
     bad: exampleDriver('  nodeAllocatableUpdatePeriodSeconds: 60\n'),
     good: exampleDriver('  attachRequired: false\n'),

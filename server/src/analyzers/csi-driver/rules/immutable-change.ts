@@ -22,10 +22,12 @@ export default defineRule<DriverRuleContext>()({
   id: 'csi/immutable-change',
   severity: 'error',
   docs: {
-    finds: 'A change to an immutable field of an existing object.',
-    why: 'attachRequired and volumeLifecycleModes are immutable; before Kubernetes 1.30, so are podInfoOnMount and fsGroupPolicy. kubectl apply and helm upgrade fail, and the other changes are not applied either. Removing a field changes it to its default, and a different order of the modes is also a change.',
-    fixes: 'Restores the previous value.',
-    exceptions: ['Files without a baseline to compare with.'],
+    finds: 'A change to an immutable field of an existing CSIDriver.',
+    why: 'The fields attachRequired and volumeLifecycleModes are immutable. Before Kubernetes 1.30, podInfoOnMount and fsGroupPolicy are also immutable. If you change an immutable field, kube-apiserver rejects the whole update of the CSIDriver, so kubectl apply and helm upgrade fail.\n\nRemoving a field resets it to its default, which counts as a change if the field had another value. Reordering volumeLifecycleModes also counts as a change.',
+    fixes: "The quick fix restores the field's previous value.",
+    exceptions: [
+      'Whichrule has no earlier version of the file to compare with. On the command line, name an earlier version with an option such as --baseline git:HEAD.',
+    ],
     before: AFTER.replace(', Ephemeral', ''),
     bad: AFTER,
     good: AFTER.replace(', Ephemeral', ''),

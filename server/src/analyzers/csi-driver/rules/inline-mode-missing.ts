@@ -31,12 +31,15 @@ export default defineRule<DriverRuleContext>()({
   id: 'csi/inline-mode-missing',
   severity: 'warning',
   docs: {
-    finds: 'A driver that does not support inline volumes, although a pod in the files has one.',
-    why: 'The kubelet rejects the volume, and the pod never starts: volume mode "Ephemeral" not supported by driver. Either add the mode, if the driver can mount inline volumes, or use a PersistentVolumeClaim in the pod. The modes of an existing CSIDriver are immutable.',
+    finds:
+      'A CSIDriver that does not allow inline volumes, although a pod in the checked files uses the driver for an inline volume.',
+    why: 'An inline volume is a "csi" volume that is defined directly in a pod\'s spec. The kubelet rejects such a volume unless the CSIDriver lists Ephemeral in volumeLifecycleModes, so the pod never starts. The kubelet\'s error is: volume mode "Ephemeral" not supported by driver.\n\nIf the driver can mount inline volumes, add Ephemeral to volumeLifecycleModes. That field is immutable, so you have to recreate an existing CSIDriver. If the driver cannot mount inline volumes, use a PersistentVolumeClaim in the pod.',
     exceptions: [
-      'Modes that a template may add. Drivers for which another CSIDriver of the same name has the mode: the pod may be meant for that one.',
+      'The CSIDriver is in a template that Whichrule has not rendered, and a template expression may supply volumeLifecycleModes.',
+      'Another CSIDriver with the same name lists Ephemeral. The pod may be meant for a cluster with that other CSIDriver.',
     ],
-    fixes: 'Adds the mode Ephemeral to a new object.',
+    fixes:
+      'The quick fix adds Ephemeral to volumeLifecycleModes. The field is immutable, so the fix is not offered if Whichrule finds the CSIDriver in an earlier version of the files (--baseline).',
     bad: exampleDriver(spec('Persistent'), NAME) + POD,
     good: exampleDriver(spec('Persistent, Ephemeral'), NAME) + POD,
   },

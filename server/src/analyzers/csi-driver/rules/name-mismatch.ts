@@ -24,9 +24,12 @@ export default defineRule<DriverRuleContext>()({
   severity: 'warning',
   docs: {
     finds: 'A CSIDriver that nothing uses, while the files refer to a driver with a similar name.',
-    why: 'A CSIDriver applies to a driver only by its name. If the name differs, Kubernetes treats the volumes as if there were no CSIDriver: they are attached, the driver gets neither pod info nor tokens, and inline volumes are rejected.',
-    exceptions: ['Names that are used in these files, and names without a similar one.'],
-    fixes: 'Changes the name to the one that is used.',
+    why: "Kubernetes finds a volume's CSIDriver object by the exact driver name. If the names differ, Kubernetes behaves as if the CSIDriver did not exist. It then tries to attach the driver's volumes, passes neither pod information nor tokens to the driver, and rejects inline volumes.",
+    exceptions: [
+      "An object in the checked files, such as a StorageClass or the driver's DaemonSet, uses the CSIDriver's exact name.",
+      'The checked files use no similar driver name, or the similar name has a CSIDriver of its own.',
+    ],
+    fixes: 'The quick fix renames the CSIDriver to the name that the other objects use.',
     bad: exampleDriver(SPEC, 'disks.csi.example.com') + CLASS,
     good: exampleDriver(SPEC, 'disk.csi.example.com') + CLASS,
   },

@@ -15,7 +15,7 @@ export default defineRule<DriverRuleContext>()({
   severity: 'warning',
   docs: {
     finds: 'A CSIDriver whose name exceeds the limit of 63 characters for driver names.',
-    why: 'A CSIDriver applies to a driver by its name. The API server accepts up to 253 characters for the object, but at most 63 in PersistentVolumes, VolumeAttachments and CSINodes. So the object exists, but is never used.',
+    why: 'kube-apiserver accepts up to 253 characters in the name of a CSIDriver object. But PersistentVolumes, VolumeAttachments and CSINodes can only refer to a driver name of at most 63 characters. A CSIDriver with a longer name can therefore be created, but is never used.',
     bad: exampleDriver(HEAD, 'object-storage-with-a-cache-on-every-node-of-the-cluster.csi.example.com'),
     good: exampleDriver(HEAD, 'object-storage.csi.example.com'),
   },

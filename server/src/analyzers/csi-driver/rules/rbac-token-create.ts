@@ -41,9 +41,10 @@ export default defineRule<DriverRuleContext>()({
   preset: 'security',
   severity: 'warning',
   docs: {
-    finds: 'A driver that gets tokens from the kubelet, although its service account can also create tokens.',
-    why: 'The driver runs on each node. With "create serviceaccounts/token" in every namespace, it can act as any service account of the cluster, and so can anyone who compromises a node. With tokenRequests the kubelet passes tokens only for the pods of its own node, so the driver no longer needs this permission.',
-    exceptions: ['Drivers whose DaemonSet, role or binding is not in these files.'],
+    finds:
+      'A driver that gets tokens from the kubelet, but still has RBAC permission to create service account tokens itself.',
+    why: 'A driver that can create serviceaccounts/token in every namespace can act as any service account in the cluster. The driver runs on each node, so anyone who compromises a node gains the same access. A driver with tokenRequests does not need this permission, because the kubelet passes it the tokens of the pods that mount its volumes.',
+    exceptions: ["The driver's DaemonSet, its role or its role binding is not in the checked files."],
     bad: example('serviceaccounts/token', 'create'),
     good: example('nodes', 'get'),
   },

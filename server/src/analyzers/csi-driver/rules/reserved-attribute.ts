@@ -36,7 +36,7 @@ export default defineRule<DriverRuleContext>()({
   severity: 'warning',
   docs: {
     finds: 'A volume attribute that only the kubelet should set.',
-    why: "With podInfoOnMount the kubelet overwrites the attribute. Without it, the driver receives the value that the pod's author wrote, and a driver that trusts it mistakes one pod for another. The same applies to the key for tokens if the real ones are passed in secrets. These attributes start with csi.storage.k8s.io/.",
+    why: "The kubelet uses volume attributes that start with csi.storage.k8s.io/ to tell the driver which pod mounts a volume. With podInfoOnMount: true, the kubelet overwrites these pod attributes, so setting them yourself has no effect. Without podInfoOnMount, the driver receives the values that the pod's author wrote. If the driver trusts those values, one pod can impersonate another.\n\nThe attribute csi.storage.k8s.io/serviceAccount.tokens can also be forged. The kubelet overwrites it only if the CSIDriver has tokenRequests and does not enable serviceAccountTokenInSecrets.",
     bad: exampleDriver(SPEC) + pod('csi.storage.k8s.io/pod.namespace: kube-system'),
     good: exampleDriver(SPEC) + pod('role: web'),
   },

@@ -21,11 +21,12 @@ export default defineRule<DriverRuleContext>()({
   severity: 'warning',
   docs: {
     finds: "A chart's Kubernetes version check that never passes on managed clusters such as GKE and EKS.",
-    why: 'GKE and EKS versions look like v1.35.2-gke.1000 and v1.35.0-eks-1a2b3c. Helm treats the part after the dash as a pre-release, and a constraint without one excludes all pre-releases: ">=1.35.0" is false there, and the guarded part is silently left out. ">=1.35.0-0" includes them.',
+    why: 'GKE and EKS report versions such as v1.35.2-gke.1000 and v1.35.0-eks-1a2b3c. Helm treats a version with such a suffix as a pre-release, and the constraint ">=1.35.0" matches no pre-release. On these clusters, Helm therefore silently leaves out the block that depends on the check. The constraint ">=1.35.0-0" also matches pre-releases.',
     exceptions: [
-      'Constraints with a pre-release, and versions that do not come from .Capabilities.KubeVersion in the same file.',
+      'The constraint already has a pre-release suffix, such as "-0".',
+      'The compared version is neither .Capabilities.KubeVersion nor a variable that the same file sets from it.',
     ],
-    fixes: 'Adds "-0" to the versions in the constraint.',
+    fixes: 'The quick fix adds "-0" to the versions in the constraint.',
     bad: guarded('>=1.35.0'),
     good: guarded('>=1.35.0-0'),
   },

@@ -9,8 +9,10 @@ export default defineRule<DriverRuleContext>()({
   severity: 'warning',
   docs: {
     finds: 'A token request without an audience, which makes the token valid for the API server.',
-    why: "With such a token, the driver and anyone who finds it in a log can do everything in the cluster that the pod's service account can do. If the driver uses the token for another system, it only needs a token for that system.",
-    exceptions: ['Requests that a template may complete.'],
+    why: 'kube-apiserver accepts a token that was requested without an audience. The driver, and anyone who finds the token in a log, can then use all permissions of the pod\'s service account. If the driver needs the token for another system, such as Vault, set "audience" to the value that this system expects.',
+    exceptions: [
+      'The entry in tokenRequests has no "audience", but contains an unrendered template expression that may add that key.',
+    ],
     bad: exampleDriver(TOKEN_SPEC.replace('vault', '""')),
     good: exampleDriver(TOKEN_SPEC),
   },

@@ -21,9 +21,12 @@ export default defineRule<DriverRuleContext>()({
   severity: 'warning',
   docs: {
     finds: "A CSIDriver that enables serviceAccountTokenInSecrets and is applied together with the driver's DaemonSet.",
-    why: 'The field takes effect immediately, while a DaemonSet is rolled out node by node. A node that still runs a driver that reads only volume_context finds no tokens, and mounts fail there. Use five steps: (1) API servers at 1.35 or later; (2) all kubelets at 1.35 or later; (3) a driver that reads secrets first, then volume_context; (4) its DaemonSet rolled out on all nodes; (5) the field set to true, in a second update. To go back, unset the field first.',
+    why: 'serviceAccountTokenInSecrets moves a pod\'s tokens from the volume_context field of the CSI request to its "secrets" field. This change takes effect on all nodes immediately, but a DaemonSet is rolled out node by node. Mounts fail on nodes where the old driver still looks for the tokens only in volume_context.\n\nTo migrate safely, first upgrade the API servers and then all kubelets to Kubernetes 1.35 or later. Next, roll out a driver version that looks for tokens in "secrets" and falls back to volume_context. Once all nodes run that version, set serviceAccountTokenInSecrets: true in a separate update. To roll back, remove that field before you downgrade the driver.',
     exceptions: [
-      "A field that was already true in the baseline, and one in a condition of a template that is not rendered. A DaemonSet is the driver's if it contains the driver's name or its directory below /var/lib/kubelet/plugins, or if it has a node-driver-registrar and there is no other CSIDriver in the file or target.",
+      'You compare with an earlier version of the files (--baseline), and serviceAccountTokenInSecrets was already true in that version.',
+      "The comparison with an earlier version shows that the CSIDriver is new, or that the DaemonSet's pod template has not changed.",
+      'The field is inside a conditional block of a template that Whichrule has not rendered.',
+      "Whichrule does not find the driver's DaemonSet in the same file, chart or overlay. It looks for a DaemonSet that mentions the driver's name, for example in a path below /var/lib/kubelet/plugins. If there is only one CSIDriver, a DaemonSet with a node-driver-registrar container also counts.",
     ],
     bad: exampleDriver(TOKEN_SPEC) + examplePlugin('vault.csi.example.com'),
     good: exampleDriver(UNSET) + examplePlugin('vault.csi.example.com'),

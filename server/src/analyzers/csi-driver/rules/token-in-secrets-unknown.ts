@@ -32,11 +32,13 @@ export default defineRule<DriverRuleContext>()({
   docs: {
     finds:
       'A CSIDriver that sets serviceAccountTokenInSecrets, although it may be installed on a cluster before Kubernetes 1.35.',
-    why: 'Such a cluster rejects kubectl apply. Helm and other clients that validate less get a warning or nothing: the field is dropped, and the tokens stay in volume_context, where a driver that reads only secrets does not find them.',
+    why: 'Before Kubernetes 1.35, the field serviceAccountTokenInSecrets does not exist, so kubectl apply fails. With Helm and other clients that validate less strictly, kube-apiserver accepts the object and drops the field. The kubelet then still passes the tokens in the volume_context field of the CSI request. A driver that reads only the request\'s "secrets" field does not find them.\n\nIn a Helm chart, the field is also reported as a warning if kubeVersion in Chart.yaml allows a version before 1.35.',
     exceptions: [
-      'Chart fields that depend on the Kubernetes version, or on a value that tokenRequests does not depend on.',
+      'The chart sets the field only inside a condition on the Kubernetes version.',
+      'The chart has a separate value that enables the field, so users of older clusters can leave the field out and still use tokenRequests.',
     ],
-    fixes: 'Removes the field, or adds a condition on the version in a chart.',
+    fixes:
+      "The quick fix removes the field. If the problem is the chart's kubeVersion, the quick fix instead wraps the field in a check for Kubernetes 1.35 or later.",
     version: '1.34',
     bad: `${HEAD}  ${FIELD}: true
 `,

@@ -24,12 +24,13 @@ export default defineRule<DriverRuleContext>()({
   severity: 'information',
   docs: {
     finds: 'A driver whose tokens are passed in volume_context, which is not treated as secret.',
-    why: 'The logging library of most drivers hides secrets but not volume_context, so pod tokens were written to logs (CVE-2023-2878 in secrets-store-csi-driver, CVE-2024-3744 in azurefile-csi-driver). In Kubernetes 1.35 and later they can be passed in secrets. The API server warns if the field is unset, but not if it is false.',
+    why: 'By default, the kubelet passes a pod\'s service account tokens to the driver in the volume_context field of the CSI request. Most drivers redact the request\'s "secrets" field in their logs, but not volume_context. Tokens have leaked into logs this way (CVE-2023-2878 in secrets-store-csi-driver, CVE-2024-3744 in azurefile-csi-driver).\n\nIn Kubernetes 1.35 and later, serviceAccountTokenInSecrets: true makes the kubelet pass the tokens in the "secrets" field instead. kube-apiserver warns if serviceAccountTokenInSecrets is unset, but not if it is false. Whichrule reports both cases.',
     exceptions: [
-      'Clusters before Kubernetes 1.35, and clusters with the feature gate CSIServiceAccountTokenSecrets off.',
+      'You check the files for a Kubernetes version before 1.35, which does not have serviceAccountTokenInSecrets.',
+      "The feature gate CSIServiceAccountTokenSecrets is disabled in Whichrule's featureGates setting.",
     ],
     fixes:
-      'Sets serviceAccountTokenInSecrets to true. Do this only after every node runs a driver that reads secrets first, then volume_context.',
+      'The quick fix sets serviceAccountTokenInSecrets to true. Apply it only after every node runs a driver version that looks for tokens in "secrets" and falls back to volume_context.',
     bad: HEAD,
     good: `${HEAD}  ${FIELD}: true
 `,

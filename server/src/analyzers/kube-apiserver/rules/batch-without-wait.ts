@@ -11,8 +11,8 @@ export default defineRule<ServerContext>()({
   severity: 'warning',
   docs: {
     finds: 'Audit batching with a wait time of zero, which keeps a CPU core busy.',
-    why: 'kube-apiserver never waits for the next event, and starts one empty batch after the other. It uses a whole CPU core, even if the cluster is idle. For the log file, the default wait time is zero.',
-    fixes: 'Sets the waiting time to one second.',
+    why: "In batch mode with a wait time of zero, kube-apiserver does not wait for events, and processes empty batches in a busy loop. The loop uses a whole CPU core, even if the cluster is idle. The default of --audit-log-batch-max-wait is zero, so set that flag whenever the log's batch size is greater than 1.",
+    fixes: 'The quick fix sets the wait time to one second.',
     bad: apiServerExample({ flags: [POLICY_FLAG, LOG_FLAG, ...BATCH_FLAGS] }),
     good: apiServerExample({ flags: [POLICY_FLAG, LOG_FLAG, ...BATCH_FLAGS, WAIT_FLAG] }),
   },

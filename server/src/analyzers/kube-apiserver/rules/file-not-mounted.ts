@@ -22,9 +22,11 @@ export default defineRule<ServerContext>()({
   severity: 'error',
   docs: {
     finds: 'An audit policy or webhook configuration that is not mounted in the kube-apiserver container.',
-    why: 'The flag names a path in the container, not on the node. If nothing is mounted there, kube-apiserver does not start.',
-    exceptions: ['A webhook configuration without an audit policy: kube-apiserver does not read it.'],
-    fixes: 'Mounts the file of the node at the same path.',
+    why: 'The flags --audit-policy-file and --audit-webhook-config-file name paths in the kube-apiserver container, not on the node. If the file is not mounted at that path, kube-apiserver does not start.',
+    exceptions: [
+      'The webhook configuration is not mounted, but --audit-policy-file is not set. Without a policy, kube-apiserver does not read the webhook configuration.',
+    ],
+    fixes: 'The quick fix mounts the file from the node into the container, at the same path.',
     bad: apiServerExample({ flags: [POLICY_FLAG, LOG_FLAG], mounts: [LOG_MOUNT] }),
     good: apiServerExample({ flags: [POLICY_FLAG, LOG_FLAG] }),
   },

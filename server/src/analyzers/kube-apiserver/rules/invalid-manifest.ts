@@ -79,8 +79,9 @@ export default defineRule<ServerContext>()({
   severity: 'error',
   docs: {
     finds: 'A kube-apiserver configuration that kubeadm or the kubelet rejects.',
-    why: 'kube-apiserver does not start. In kubeadm.k8s.io/v1beta4 and later, extraArgs is a list of names and values; before, it was a mapping. All values are strings, also numbers. Each volume needs its own path, and a static pod cannot read objects from the API. k3s and RKE2 start with a repeated kube-apiserver-arg, but only use the last one.',
-    fixes: 'Converts the arguments to the right form.',
+    why: 'kubeadm rejects extraArgs in the wrong format. In kubeadm.k8s.io/v1beta4 and later, extraArgs is a list of entries with "name" and "value". In earlier versions, it is a mapping from flag names to values. Every value must be a string, so numbers and booleans need quotes.\n\nkube-apiserver does not start if two of its volumes are mounted at the same path. As a static pod, it also cannot mount a ConfigMap, Secret or PersistentVolumeClaim.\n\nIf a k3s or RKE2 configuration repeats the key kube-apiserver-arg, only the last occurrence is used. The server still starts, so this case is only a warning.',
+    fixes:
+      "The quick fix converts extraArgs to the format that the file's apiVersion requires, or puts a value in quotes.",
     bad: `apiVersion: kubeadm.k8s.io/v1beta4
 kind: ClusterConfiguration
 apiServer:

@@ -11,8 +11,11 @@ export default defineRule<ServerContext>()({
   severity: 'error',
   docs: {
     finds: 'An invalid audit flag or a stray argument that keeps kube-apiserver from starting.',
-    why: 'kube-apiserver does not start. On a control plane with one node, the cluster then has no API until the file on the node is corrected.',
-    exceptions: ['Flags that are not about auditing, and values for a backend that is disabled: these are not read.'],
+    why: 'kube-apiserver exits at startup if a flag is unknown or has an invalid value. If the control plane has only one node, the Kubernetes API is then unavailable until someone corrects the file on that node.',
+    exceptions: [
+      'The flag is not related to auditing. Whichrule checks only the audit flags.',
+      'The value has the right type, and the flag belongs to an audit backend that is not enabled. For example, kube-apiserver does not validate --audit-log-mode unless --audit-log-path is set.',
+    ],
     bad: apiServerExample({ flags: [POLICY_FLAG, LOG_FLAG, 'audit-log-mode: async'] }),
     good: apiServerExample({ flags: [POLICY_FLAG, LOG_FLAG, 'audit-log-mode: batch'] }),
   },

@@ -17,10 +17,13 @@ export default defineRule<ServerContext>()({
   severity: 'warning',
   docs: {
     finds: 'An audit log path where kube-apiserver cannot reliably store the log.',
-    why: 'The log is written into the container. Only a folder that is mounted from the node is still there after the next restart. A single mounted file cannot be renamed, so it grows until the disk is full. With readOnly, kube-apiserver does not start.',
-    exceptions: ['Standard output, which the container runtime keeps, and an emptyDir that another container reads.'],
+    why: "kube-apiserver writes the audit log inside its container. The log is lost when the pod is replaced, unless the log's folder is mounted from the node.\n\nIf only the log file is mounted, kube-apiserver cannot rename the file to rotate it, so the file grows until the disk is full. If the mount has readOnly: true, kube-apiserver does not start.",
+    exceptions: [
+      'The log goes to standard output (--audit-log-path=-), which the container runtime stores.',
+      'The log is in an emptyDir volume that another container, such as a log shipper, also mounts.',
+    ],
     fixes:
-      'Mounts the folder of the node at the same path. If that folder is already mounted, removes the mount of the file.',
+      "The quick fix mounts the log's folder from the node, at the same path. If both the folder and the log file are already mounted, the quick fix removes the file's mount.",
     bad: apiServerExample({ flags: [POLICY_FLAG, LOG_FLAG], mounts: [POLICY_MOUNT] }),
     good: apiServerExample({ flags: [POLICY_FLAG, LOG_FLAG] }),
   },

@@ -56,9 +56,9 @@ export default defineRule<ServerContext>()({
   severity: 'information',
   docs: {
     finds: 'Rotation settings that keep either too much or too little of the audit log.',
-    why: 'Without a limit, the log fills the disk of the control plane, and then etcd also stops. Before Kubernetes 1.36, kube-apiserver keeps all old files unless a flag limits their age or number. With a low limit, events are gone before anyone reads them: only the current file and --audit-log-maxbackup old ones are kept, whatever --audit-log-maxage says. A limit is too low if it may keep less than an hour of events.',
-    exceptions: ['A low limit on a server that also sends the events to a webhook.'],
-    fixes: 'Keeps ten old files, or sets the size of a file to 100 MB.',
+    why: 'Without a limit, the audit log fills the disk of the control plane node, which also stops etcd if it uses that disk. Before Kubernetes 1.36, kube-apiserver keeps all old log files unless a flag limits their age or number.\n\nWith a low limit, events are deleted before anyone reads them. --audit-log-maxbackup limits the number of old files, even if --audit-log-maxage would keep them for longer. Whichrule reports a limit that keeps less than an hour of events, assuming 20 events of 1 KB per second.',
+    exceptions: ['The limit is low, but kube-apiserver also sends the events to a webhook.'],
+    fixes: 'The quick fix sets --audit-log-maxbackup to 10 files, or --audit-log-maxsize to 100 MB.',
     version: '1.35',
     bad: apiServerExample({ flags: [POLICY_FLAG, LOG_FLAG] }),
     good: apiServerExample({ flags: [POLICY_FLAG, LOG_FLAG, 'audit-log-maxbackup: "10"'] }),

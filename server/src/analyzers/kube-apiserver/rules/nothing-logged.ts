@@ -11,8 +11,8 @@ export default defineRule<ServerContext>()({
   severity: 'warning',
   docs: {
     finds: 'An audit setup that logs nothing, because it lacks either a policy or a backend.',
-    why: 'kube-apiserver starts, reports nothing, and logs nothing. It needs both a policy and a log file or webhook.',
-    fixes: 'Adds the missing flags with their mounts.',
+    why: 'Auditing needs both a policy (--audit-policy-file) and a backend (--audit-log-path or --audit-webhook-config-file). If either is missing, kube-apiserver starts normally, but writes no audit events.',
+    fixes: 'The quick fix adds the missing flags and the volume mounts that they need.',
     bad: apiServerExample({ flags: [POLICY_FLAG] }),
     good: apiServerExample({ flags: [POLICY_FLAG, LOG_FLAG] }),
   },

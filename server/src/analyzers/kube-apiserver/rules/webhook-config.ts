@@ -76,9 +76,10 @@ export default defineRule<ServerContext>()({
   severity: 'error',
   docs: {
     finds: 'An audit webhook kubeconfig that keeps kube-apiserver from starting.',
-    why: 'The current context has to lead to a cluster with a server, and certificates and tokens have to be in the container of kube-apiserver. Names have to be unique, data has to be PEM in base64, and a user cannot have both a token and a password.',
-    exceptions: ['A kubeconfig that no kube-apiserver in the checked files names with --audit-webhook-config-file.'],
-    fixes: 'Uses the only context or cluster of the file.',
+    why: 'kube-apiserver reads the webhook\'s kubeconfig at startup, and exits if the file is invalid. The key current-context must name a context, and that context must name a cluster with a "server" URL. The certificate, key and token files that the kubeconfig uses must be mounted in the kube-apiserver container.\n\nClusters, contexts and users must each have unique names. Fields such as certificate-authority-data must contain base64-encoded PEM. A user cannot have both a token and a password.',
+    exceptions: ['No --audit-webhook-config-file flag in the checked files refers to the kubeconfig.'],
+    fixes:
+      'If current-context is missing or wrong and the file has only one context, the quick fix selects that context. A missing or wrong cluster name is fixed in the same way.',
     bad: example(''),
     good: example('current-context: audit\n'),
   },

@@ -11,8 +11,8 @@ export default defineRule<ServerContext>()({
   preset: 'tidy',
   severity: 'hint',
   docs: {
-    finds: 'An audit flag that has no effect, because of another flag or because it is deprecated.',
-    why: 'kube-apiserver accepts it and does not use it: options of batches in another mode, options of a backend that is disabled, or the rotation of standard output.',
+    finds: 'An audit flag that is deprecated, or that has no effect because of another flag.',
+    why: 'kube-apiserver silently ignores audit flags that do not apply to its configuration. It ignores batch flags unless the mode is "batch". It ignores the flags of the log or webhook backend unless that backend is enabled. It ignores rotation flags if the log goes to standard output.',
     bad: apiServerExample({ flags: [POLICY_FLAG, LOG_FLAG, 'audit-log-batch-max-size: "10"'] }),
     good: apiServerExample({ flags: [POLICY_FLAG, LOG_FLAG, ...BATCH_FLAGS, WAIT_FLAG] }),
   },

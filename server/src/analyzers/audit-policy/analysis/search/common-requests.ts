@@ -1,4 +1,7 @@
-/** Creates the search space for examples: only requests that real clients send, with familiar values first. */
+/**
+ * Lists the requests from which the examples in messages are chosen. It includes only requests that real clients send,
+ * and puts familiar values first.
+ */
 import { ANONYMOUS } from '../../../../kubernetes/identities.ts'
 import { findResourceInGroup, isBuiltInGroup, isServedAt, resourcesInGroup } from '../../../../kubernetes/resources.ts'
 import type { Minor } from '../../../../kubernetes/version.ts'

@@ -1,8 +1,13 @@
 /**
- * An exact depth-first search for the requests that reach a rule. It assigns one request attribute ("part") at a time,
- * and drops the flattened rules ("boxes") that no longer match. Two kinds of pruning keep it small: choices that leave
- * the same boxes are explored once, and a box that is certain to match shadows all later boxes. Diffs, examples and the
- * safety checks of fixes use this search. `shadowing/` has a cheaper check, which runs on every keystroke.
+ * An exact depth-first search for the requests that reach an audit rule, which means that no earlier rule matches them.
+ * Rules are first flattened into "boxes", which list the accepted values of each request attribute ("part"), such as
+ * the verb. The search picks a value for one attribute at a time, and drops the boxes that do not accept that value.
+ *
+ * Two kinds of pruning keep the search small. If several values leave the same boxes, only one value is explored. Once
+ * a box is certain to match, all later boxes are dropped, because the first match wins.
+ *
+ * Diffs, example requests and the safety checks of fixes use this search. `shadowing/` has a cheaper check for
+ * unreachable rules, which runs on every keystroke.
  */
 import { INPUT_LIMITS } from '../../../../base/limits.ts'
 import type { RequestAttributes } from '../../../../request/model/normalize.ts'

@@ -11,13 +11,14 @@ export default defineRule<AuditPolicy>()({
   preset: 'tidy',
   severity: 'hint',
   docs: {
-    finds: 'Text that does not change what is logged, such as a duplicate entry.',
-    why: 'A rule at level None writes no events, so it has no stages to omit, and level Metadata has no managed fields. Only long-running requests and failed logins have the stage ResponseStarted. Non-resource requests are logged without a request body, and the data of watch, exec, attach, portforward, proxy and log is never logged, so a higher level logs no more than Metadata.',
+    finds: 'A setting or list entry that does not change what is logged, such as a duplicate entry.',
+    why: 'Some settings omit data that would not be logged anyway. omitStages has no effect at level None, which writes no events. omitManagedFields has no effect at level Metadata, which logs no bodies. Omitting ResponseStarted affects only long-running requests and failed logins, because other requests do not have that stage.\n\nFor some requests, a level above Metadata adds nothing to the log. kube-apiserver does not log the request body of a non-resource request. It also never logs the data that watch, exec, attach, portforward, proxy and log requests stream.',
     exceptions: [
-      'A rule that repeats an earlier rule (see audit/unreachable-rule); level Request for read requests, which is a common way to skip their responses.',
+      'A whole audit rule repeats an earlier rule. The rule audit/unreachable-rule reports that case.',
+      'Read requests are logged at level Request, although they have no request body. This is a common way to keep their responses out of the log.',
     ],
     fixes:
-      'Removes the text, or sets the level to Metadata. The level is not changed automatically, because the events name it.',
+      'The quick fix removes the redundant setting or entry, or lowers the level to Metadata. "whichrule check --fix" does not lower the level, because that would change the "level" field of the logged events.',
     bad: auditPolicyExample(
       'level: None\nusers: ["system:kube-proxy", "system:kube-proxy"]\nomitStages: [ResponseStarted]',
       'level: RequestResponse\nresources:\n  - group: ""\n    resources: ["pods/exec"]',

@@ -1,6 +1,7 @@
 /**
- * Readers for k3s, RKE2 and kops. These installers mount the files themselves or run kube-apiserver directly on the
- * node, so the whole file system is modeled as mounted.
+ * Reads kube-apiserver's flags from k3s, RKE2 and kops configurations. These installers mount the audit files
+ * themselves, or run kube-apiserver directly on the node. The model therefore treats the node's whole file system as
+ * mounted.
  */
 import { createReader, type StructReader } from '../../../../objects/struct-reader.ts'
 import { deref, fieldsOf } from '../../../../yaml/fields.ts'
