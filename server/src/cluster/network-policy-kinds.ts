@@ -1,4 +1,4 @@
-/** The kinds of policies that decide about connections, and are evaluated. */
+/** The kinds of network policies that Whichrule evaluates. */
 import type { KubernetesObject } from '../objects/object.ts'
 
 export const ADMIN_KINDS = {

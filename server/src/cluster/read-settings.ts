@@ -1,4 +1,4 @@
-/** The settings that a workload's containers get: from their own fields, and from ConfigMaps. */
+/** Reads the configuration of a workload's containers from env, command, args and ConfigMaps. */
 import type { KubernetesObject } from '../objects/object.ts'
 import { createReader, type StructReader } from '../objects/struct-reader.ts'
 import type { Path } from '../yaml/path.ts'

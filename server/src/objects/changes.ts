@@ -1,4 +1,4 @@
-/** Pairs the objects of two versions, and finds the places in which they differ. */
+/** Pairs each object before a change with the same object after the change, and finds the fields that differ. */
 
 import { memoize, memoizeByObject, once } from '../base/memoize.ts'
 import { nodeAt } from '../yaml/locate.ts'

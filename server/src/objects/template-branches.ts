@@ -1,4 +1,7 @@
-/** Prunes the tree of an unrendered template, which contains all branches at once, to selected branches. */
+/**
+ * The YAML tree of an unrendered template contains all of its if/else branches at once. This module prunes the tree so
+ * that only selected branches remain.
+ */
 
 import { isDeepTree } from '../yaml/deep.ts'
 import { deref } from '../yaml/fields.ts'

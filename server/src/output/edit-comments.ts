@@ -1,4 +1,4 @@
-/** Describes a candidate edit as comment lines for YAML or a patch. */
+/** Describes an edit that `whichrule allow` proposes, as comment lines for its YAML or patch output. */
 import type { AllowEdit } from '../api/allow.ts'
 import { DISPLAY_LIMITS } from '../base/limits.ts'
 import { toPrintableLine } from '../base/printable.ts'

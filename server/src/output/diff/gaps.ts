@@ -1,4 +1,7 @@
-/** Annotates diff lines with the gaps (sources that could not be read) that they depend on, without repetition. */
+/**
+ * Adds a note to the diff lines whose result depends on a source that could not be read (a gap), and avoids repeating
+ * the same note.
+ */
 import { groupBy } from '../../base/group-by.ts'
 import type { Block, DraftBlock } from './blocks.ts'
 import type { DraftLine } from './lines.ts'

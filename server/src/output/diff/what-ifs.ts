@@ -1,4 +1,7 @@
-/** Summarizes the entries of what-ifs. */
+/**
+ * Summarizes the what-ifs of a diff: effects that only occur if someone enables an option, such as the Helm value
+ * vault.enabled=true.
+ */
 import { formatPermissions } from '../../analyzers/shared/granted-rule.ts'
 import { formatPortRanges } from '../../analyzers/shared/port-ranges.ts'
 import { formatFileLine } from '../../api/answer-notes.ts'

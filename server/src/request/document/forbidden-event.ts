@@ -1,6 +1,7 @@
 /**
- * kube-apiserver can answer 403 after it has authorized a request: an apply that creates also needs "create", and a role
- * must not escalate. The event then has the decision "allow", and only its message says what is missing.
+ * kube-apiserver can answer 403 after it has authorized a request. For example, a server-side apply that creates an
+ * object also needs "create", and a new role must not grant more than its author has. The audit event then has the
+ * decision "allow", and only its message names the missing permission.
  */
 import type { ApiRequest } from '../../api/request.ts'
 import {

@@ -1,6 +1,6 @@
 /**
- * What an event of an audit log means. Most events are repeats, and reading a request costs more than parsing its JSON,
- * so repeats are recognized by the raw fields.
+ * Interprets the events of an audit log. Most events repeat an earlier request, and converting an event to a request is
+ * slower than parsing its JSON. So duplicates are detected from the raw JSON fields, before the conversion.
  */
 import type { ApiRequest } from '../../api/request.ts'
 import {

@@ -1,4 +1,7 @@
-/** Errors about a connection or a mount. Most do not name their pod, so it is looked up in the files. */
+/**
+ * Handles error messages about a failed connection or mount. Most messages do not name the pod, so the pod is looked up
+ * in the files.
+ */
 
 import type { ParsedRequest } from '../../api/request.ts'
 import { connectionToAddress, isLoopbackHost, parseUrlAddress } from '../line/connection.ts'

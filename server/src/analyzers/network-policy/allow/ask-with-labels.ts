@@ -1,4 +1,7 @@
-/** Asks the user to repeat a request with pod labels, if they decide which policy denies the connection. */
+/**
+ * Asks the user to repeat a request with the pods' labels, if the labels are needed to tell which policy denies the
+ * connection.
+ */
 
 import { distinctBy } from '../../../base/distinct-by.ts'
 import { listAnd, listFirstNames } from '../../../base/wording.ts'

@@ -1,4 +1,4 @@
-/** Writes an end of a connection as a peer of a Cilium rule. */
+/** Writes the source or destination of a connection as a peer of a Cilium rule. */
 
 import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import type { Json } from '../../../yaml/change.ts'

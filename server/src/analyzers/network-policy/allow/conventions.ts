@@ -1,4 +1,4 @@
-/** How the neighboring rules write labels and ports, so that a new rule looks like them. */
+/** Detects how the existing rules write labels and ports, so that a new rule can follow the same style. */
 import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import type { LabelSelector, Labels } from '../../../objects/selectors.ts'
 import type { Json } from '../../../yaml/change.ts'

@@ -1,5 +1,6 @@
 /**
- * Plans edits that allow a connection by correcting a port or label that matches nothing, instead of adding another.
+ * Plans edits that allow a connection by correcting a port or label that matches nothing, instead of adding a new port
+ * or peer.
  */
 
 import type { ConnectionChange, ConnectionEnd } from '../../../api/diff.ts'

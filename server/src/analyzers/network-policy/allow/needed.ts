@@ -1,4 +1,6 @@
-/** Resolves the requests of `allow` to the ends and ports that the policies must allow. */
+/**
+ * Resolves the requests given to `whichrule allow` to the sources, destinations and ports that the policies must allow.
+ */
 import type { Connection, Request } from '../../../api/request.ts'
 import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { isDnsWorkload } from '../analysis/dns.ts'

@@ -1,4 +1,4 @@
-/** Finds the addresses in the text of a setting, whatever its format is. */
+/** Finds network addresses, such as URLs and host:port pairs, in a configuration value of any format. */
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 
 /** A host that has the form of a Service's name. */

@@ -1,4 +1,7 @@
-/** Decides which opened connections are dangerous. A danger must be new, so all connections of a pod are compared. */
+/**
+ * Decides which newly allowed connections are dangerous, such as a pod's first access to the internet. A risk that the
+ * pod already had does not count, so all of its connections before and after the change are compared.
+ */
 
 import { groupBy } from '../../../base/group-by.ts'
 import { flatMapTask, type Task } from '../../../base/task.ts'

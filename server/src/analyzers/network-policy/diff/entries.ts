@@ -1,4 +1,4 @@
-/** Merges the pairs of ends that have the same change and the same cause into one diff entry. */
+/** Merges connections into one diff entry if they changed in the same way and for the same reason. */
 import type { ConnectionChange, ConnectionEnd } from '../../../api/diff.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import { memoize, memoizeByObject } from '../../../base/memoize.ts'

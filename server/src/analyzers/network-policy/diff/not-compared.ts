@@ -1,4 +1,4 @@
-/** The changed policies whose effect the list of connections does not show. */
+/** Lists the changed policies whose effect is missing from the diff's list of opened and closed connections. */
 import { type ObjectChanges, VERSIONS, type Versions } from '../../../objects/changes.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import type { DiffDraft } from '../../contract/diff.ts'

@@ -1,4 +1,7 @@
-/** Groups the peers that are not pods into classes that the policies of both versions treat alike. */
+/**
+ * Groups the peers that are not pods, such as IP ranges. Peers share a group if the policies treat them alike, both
+ * before and after the change.
+ */
 import type { Versions } from '../../../objects/changes.ts'
 import { type AddressGroup, groupAddressesByRules } from '../analysis/address-groups.ts'
 import { API_SERVER } from '../evaluate/api-server.ts'

@@ -1,4 +1,6 @@
-/** Reads a network policy as the set of its peers and ports. */
+/**
+ * Reads a network policy as an unordered set of peers and ports, so that two versions of the policy can be compared.
+ */
 
 import { ADMIN_KINDS, CILIUM_KINDS, CLUSTER_WIDE_KINDS } from '../../../cluster/network-policy-kinds.ts'
 import { type Fields, toFields, toList } from '../../../objects/policy-fields.ts'

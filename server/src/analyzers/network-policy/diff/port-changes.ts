@@ -1,4 +1,4 @@
-/** Compares what the evaluators of two versions decide about one connection. */
+/** Compares the ports that are allowed between one source and one destination before and after a change. */
 import type { PortRange } from '../../../api/explanation.ts'
 import { memoizeByObject } from '../../../base/memoize.ts'
 import {

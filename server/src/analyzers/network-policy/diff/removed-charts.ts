@@ -1,4 +1,7 @@
-/** Recognizes the pods of an uninstalled remote chart. No file shows them, so only their labels tie them to the chart. */
+/**
+ * Recognizes the pods of a remote chart that the change uninstalls. No file defines these pods, so they are recognized
+ * by their labels.
+ */
 
 import { destinationOf, type Gap, remoteSourceOf } from '../../../cluster/gap.ts'
 import { mapVersions, type Versions } from '../../../objects/changes.ts'

@@ -1,4 +1,7 @@
-/** The namespaces that a change removes or empties. Their pods that no file shows are assumed to be removed too. */
+/**
+ * Finds the namespaces that a change removes or empties. The diff assumes that all pods in these namespaces are
+ * removed, including pods that no file defines.
+ */
 import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { destinationOf } from '../../../cluster/gap.ts'
 import { mapVersions, type Versions } from '../../../objects/changes.ts'

@@ -1,4 +1,7 @@
-/** Computes the rows of a diff: the port changes between each pod class and its peers. entries.ts merges them. */
+/**
+ * Computes the rows of a diff. A row has the ports that were opened or closed between a class of pods (see ends.ts) and
+ * its peers. entries.ts merges the rows.
+ */
 import { memoize } from '../../../base/memoize.ts'
 import { flatMapTask, type Task } from '../../../base/task.ts'
 import { countAddresses } from '../../../kubernetes/ip-ranges.ts'

@@ -1,4 +1,6 @@
-/** Lists the suspects for a changed verdict: the fields that may have caused it, the most likely first. */
+/**
+ * Lists the fields that may have caused a connection to become allowed or denied. The most likely cause comes first.
+ */
 import { memoize } from '../../../base/memoize.ts'
 import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import {

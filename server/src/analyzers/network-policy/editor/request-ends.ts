@@ -1,4 +1,6 @@
-/** Converts the ends that the files know to the words of a request line. */
+/**
+ * Formats the sources and destinations found in the files as a user would type them in a request, such as "shop/web".
+ */
 
 import type { End } from '../../../api/request.ts'
 import { distinctBy } from '../../../base/distinct-by.ts'

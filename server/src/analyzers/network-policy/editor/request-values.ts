@@ -1,4 +1,4 @@
-/** The values that the fields of a connection offer. */
+/** Lists the suggestions for the source, destination and port fields of the editor's request form. */
 import type { Connection, End } from '../../../api/request.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import type { ManifestIndex } from '../../../cluster/cluster.ts'

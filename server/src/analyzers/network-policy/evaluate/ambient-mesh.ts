@@ -1,4 +1,7 @@
-/** In Istio's ambient mode, ztunnel sends TCP between pods of the mesh through a tunnel (HBONE), and policies see its port. */
+/**
+ * In Istio's ambient mode, ztunnel sends TCP traffic between pods of the mesh through a tunnel (HBONE). Policies see
+ * the tunnel's port instead of the application's port.
+ */
 import type { Endpoint } from './endpoint.ts'
 import { EVERY_PORT, includesPort, type PortSet } from './port-set.ts'
 

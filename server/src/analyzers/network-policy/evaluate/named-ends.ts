@@ -1,4 +1,7 @@
-/** The ends that rules name although no file shows their addresses: DNS names, nodes and kube-apiserver. */
+/**
+ * Models the endpoints that rules refer to by name, and whose IP addresses are in no file: DNS names, nodes and
+ * kube-apiserver.
+ */
 
 import { displayText } from '../../../yaml/placeholder.ts'
 import type { NetworkPolicyRule, Peer } from '../model/model.ts'

@@ -1,4 +1,4 @@
-/** Models the ends that are somewhere on the internet: "internet" in a request, and host names. */
+/** Models the endpoints that are somewhere on the internet: host names, and the word "internet" in a request. */
 
 import { type Cidr, parseCidr } from '../../../kubernetes/cidr.ts'
 import { parseIp } from '../../../kubernetes/ip.ts'

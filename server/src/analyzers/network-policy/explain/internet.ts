@@ -1,6 +1,7 @@
 /**
- * Evaluates "internet" in a request. It is not one address: like in a diff, it is allowed if the allowed addresses cover
- * the internet (`coversInternet`). One address or name with that verdict then serves as the example to explain.
+ * Evaluates the word "internet" in a request, which means many addresses. As in a diff, the connection counts as
+ * allowed if the allowed addresses cover the internet (`coversInternet`). The explanation then uses one address or host
+ * name with the same verdict as an example.
  */
 
 import { countAddresses } from '../../../kubernetes/ip-ranges.ts'

@@ -1,4 +1,7 @@
-/** Evaluates a connection again with the opposite of an assumption, to tell whether its verdict rests on it. */
+/**
+ * Finds out whether a verdict depends on an assumption, by evaluating the connection again with the opposite
+ * assumption.
+ */
 import type { ConnectionOutcome } from '../../../api/explanation.ts'
 import { INPUT_LIMITS } from '../../../base/limits.ts'
 import { listAnd } from '../../../base/wording.ts'

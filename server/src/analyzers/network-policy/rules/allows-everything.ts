@@ -58,11 +58,18 @@ export default defineRule<PolicyContext>()({
   severity: 'information',
   docs: {
     finds: 'A rule that allows every source or destination, because it lists no peers.',
-    why: 'A rule without "from" or "to" applies to every pod and every address on the internet, and one without "ports" to every port. NetworkPolicies are additive, so no other one can block what it allows. An egress rule with only a port lets data out to any host that listens on that port.',
+    why:
+      'A rule without "from" or "to" applies to every pod and every address on the internet. A rule without "ports" applies to every port. NetworkPolicies are additive, so no other NetworkPolicy can block the traffic that such a rule allows.\n\n' +
+      'An egress rule that lists only a port lets the pods send data to any host that listens on that port.',
     exceptions: [
-      'Egress rules for DNS, ingress rules with ports, directions that the policy does not isolate, rules partly written by a template, and rules that netpol/sensitive-port-open or netpol/empty-list reports.',
+      'The rule is an egress rule that lists a DNS port.',
+      'The rule is an ingress rule that lists ports.',
+      "policyTypes does not list the rule's direction, so the rule has no effect.",
+      'A template that Whichrule cannot render writes part of the policy.',
+      'netpol/sensitive-port-open or netpol/empty-list covers the same rule.',
     ],
-    fixes: 'Removes a rule without peers and ports if the direction has others. Not applied automatically.',
+    fixes:
+      'The quick fix removes a rule that has neither peers nor ports, if the policy has other rules for the same direction. The fix is not applied automatically.',
     bad: networkPolicyExample(`podSelector: {}
 policyTypes: [Ingress, Egress]
 ingress:

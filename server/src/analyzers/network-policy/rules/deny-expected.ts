@@ -32,7 +32,10 @@ export default defineRule<PolicyContext>()({
   docs: {
     finds: 'A default-deny policy that blocks nothing, because another policy allows everything for the same pods.',
     why: 'NetworkPolicies are additive: they have no deny rules, and their order does not matter. A policy without rules isolates the pods, but traffic that another policy allows stays allowed.',
-    exceptions: ['Other policies that select fewer pods, or allow only some traffic.'],
+    exceptions: [
+      'The policy that allows everything selects only some of the pods that the default deny selects.',
+      'The other policies allow only certain peers or ports.',
+    ],
     bad: joinDocuments(
       networkPolicyExample(`podSelector:
   matchLabels:

@@ -26,12 +26,16 @@ export default defineRule<PolicyContext>()({
   severity: 'warning',
   docs: {
     finds: 'An empty list of peers or ports, which allows everything instead of nothing.',
-    why: 'An empty list looks as if it allowed nothing, but Kubernetes treats it like a missing one: every peer, or every port. This often happens when a template loops over an empty value, or when the last item is removed.',
+    why:
+      'An empty list looks as if it allowed nothing. But Kubernetes treats it like a missing list, which allows every peer or every port. A list often ends up empty when a template loops over an empty value, or when someone removes the last item.\n\n' +
+      'In a rule that lists ports, a hand-written "from: []" or "to: []" is a common way to allow everyone on these ports. The severity is then information, also if the key has no value at all. If a template left the list empty, the severity stays warning.',
     exceptions: [
-      'A literal "to: []" with only DNS ports, which means any resolver. Next to other ports, a literal "to: []" or "from: []", or the bare key, is usually intended, so the severity is information, unless a template left the list empty. Also ignored are lists that a template or a patch may fill in, and directions that the policy does not isolate. Check the rendered output of a template to find its empty lists.',
+      'An egress rule has a hand-written "to: []" and lists only DNS ports. This is a common way to allow any DNS server.',
+      'A template or a patch that Whichrule cannot evaluate may add items to the list. Check the rendered output to find such empty lists.',
+      "policyTypes does not list the rule's direction, so the rule has no effect.",
     ],
     fixes:
-      'Removes the rule, so that it allows nothing, or removes the key if allowing everything is intended. Not applied automatically.',
+      'One quick fix removes the whole rule, so that it no longer allows any traffic. The other quick fix removes only the empty key, in case you intend to allow everything. Neither fix is applied automatically.',
     bad: example(''),
     good: example('\n      - podSelector: {}'),
   },

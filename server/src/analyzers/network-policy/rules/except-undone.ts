@@ -16,12 +16,13 @@ export default defineRule<PolicyContext>()({
   severity: 'warning',
   docs: {
     finds: 'An exclusion that blocks nothing, because the same traffic is allowed elsewhere.',
-    why: '"except" only removes addresses from its own ipBlock, and NotIn only pods from its own peer. They block nothing, because peers, rules and policies are additive: what another one allows stays allowed.',
+    why: '"except" only removes addresses from its own ipBlock, and NotIn only removes pods from its own peer. Neither is a deny rule. If another peer, rule or policy allows the excluded traffic, that traffic stays allowed.',
     exceptions: [
-      'Rules that allow only part of the excluded range, or fewer ports, and rules of the same policy that name exactly this range. These are usually intended.',
+      'The other rule allows only part of the excluded range, or only some of the ports.',
+      'Another rule of the same policy allows exactly the excluded range. This is usually intended.',
     ],
     fixes:
-      'If another rule of the policy allows a wider range, adds the exception there too; removes a wider selector from the same list. Not applied automatically.',
+      'If another rule of the policy allows a wider range, the quick fix also adds the "except" entry to that rule. If a wider selector in the same list of peers allows the excluded pods, the quick fix removes that selector. These fixes are not applied automatically.',
     bad: networkPolicyExample(
       `podSelector:
   matchLabels:

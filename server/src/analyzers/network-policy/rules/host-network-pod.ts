@@ -15,8 +15,13 @@ export default defineRule<PolicyContext>()({
   severity: 'warning',
   docs: {
     finds: 'A podSelector that selects only pods with hostNetwork.',
-    why: "A pod with hostNetwork uses its node's addresses, and most network plugins cannot tell its traffic from the node's. Policies neither restrict such a pod nor recognize it as a peer. An ipBlock with the node addresses may work, but not with Cilium, which has entities for nodes.",
-    exceptions: ['Selectors for all pods, and selectors that also match other pods.'],
+    why:
+      "A pod with hostNetwork uses its node's addresses, and most network plugins cannot tell the pod's traffic from the node's traffic. With these plugins, policies neither restrict such a pod nor recognize it as a peer.\n\n" +
+      'To allow such a pod as a peer, try an ipBlock with the node addresses. With Cilium, use the entities "host" and "remote-node" in a Cilium policy instead.',
+    exceptions: [
+      'The podSelector is empty, so it selects all pods.',
+      'The podSelector also matches pods that do not use hostNetwork.',
+    ],
     bad: joinDocuments(
       networkPolicyExample(`podSelector:
   matchLabels:
@@ -76,9 +81,8 @@ spec:
     ),
   },
   messages: {
-    selected:
-      'Most network plugins do not apply policies to the pods of {kind} "{name}", because they use hostNetwork.',
-    peer: 'Most network plugins do not match the pods of {kind} "{name}" by label, because they use hostNetwork. {advice}.',
+    selected: 'Most network plugins do not apply policies to {kind} "{name}", because it uses hostNetwork.',
+    peer: 'Most network plugins do not match {kind} "{name}" by label, because it uses hostNetwork. {advice}.',
   },
   check(context, { report }) {
     const { policy } = context

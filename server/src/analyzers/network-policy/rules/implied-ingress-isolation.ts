@@ -14,11 +14,13 @@ export default defineRule<PolicyContext>()({
   severity: 'warning',
   docs: {
     finds: 'An egress policy that also blocks all ingress traffic, because it does not set policyTypes.',
-    why: 'Without policyTypes, a policy always isolates for Ingress, and for Egress only if it has egress rules. A policy meant only for egress then also blocks all ingress traffic to the same pods.',
+    why: 'Without policyTypes, a policy always isolates its pods for ingress, even if it has only egress rules. A policy that is meant only for egress then also blocks all ingress traffic to the same pods.',
     exceptions: [
-      'Policies that have "ingress", even if it is empty, and pods that another policy in the checked files already isolates for ingress.',
+      'The policy has the key "ingress", even with an empty list.',
+      'Another policy in the checked files already isolates the same pods for ingress.',
     ],
-    fixes: 'Adds policyTypes with only Egress. A second fix lists both directions, which keeps ingress blocked.',
+    fixes:
+      'One quick fix adds policyTypes with only Egress. The other quick fix lists both Ingress and Egress, which keeps ingress blocked.',
     bad: networkPolicyExample(
       `podSelector:
   matchLabels:

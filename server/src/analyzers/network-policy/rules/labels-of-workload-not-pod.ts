@@ -14,8 +14,11 @@ export default defineRule<PolicyContext>()({
   docs: {
     finds: "A podSelector that uses a workload's own labels instead of its pods' labels.",
     why: "Policies select pods. The labels in a Deployment's own metadata are not copied to its pods, whose labels come from spec.template.metadata.",
-    exceptions: ['Selectors that select a pod, and workloads partly written by a template.'],
-    fixes: "Selects the pods by the labels in the workload's own selector.",
+    exceptions: [
+      'The selector matches at least one pod in the checked files.',
+      'A template that Whichrule cannot render writes the pod labels of a workload in the namespace.',
+    ],
+    fixes: "The quick fix replaces the labels in the podSelector with the labels in the workload's spec.selector.",
     bad: joinDocuments(
       networkPolicyExample(`podSelector:
   matchLabels:

@@ -22,11 +22,15 @@ export default defineRule<PolicyContext>()({
   severity: 'information',
   docs: {
     finds: 'An egress rule whose address range includes the cloud metadata endpoint.',
-    why: 'At 169.254.169.254 most clouds return information about the node, including credentials. A rule for "the internet" is rarely meant to include it, and it is the first place an attacker in a pod looks. The files do not show whether the cluster runs in a cloud, so this is only information.',
+    why: 'At 169.254.169.254, most clouds return information about the node, including credentials. A rule for "the internet" is rarely meant to include this address, and an attacker in a pod tries it first. The severity is only information, because the files do not show whether the cluster runs in a cloud.',
     exceptions: [
-      'Rules that do not allow TCP port 80, ranges narrower than /8, policies that allow the port without a peer, and pods for which a Deny rule of another kind matches the address.',
+      'The rule does not allow TCP port 80.',
+      'The range is narrower than /8, such as 169.254.0.0/16. Its author probably included the address on purpose.',
+      'The policy also has an egress rule without "to" that allows TCP port 80, so excluding the address would not block it.',
+      'A deny rule in an admin policy or a Cilium policy blocks the address for all selected pods.',
     ],
-    fixes: 'Adds the address to "except". Not applied automatically, because some pods get their credentials there.',
+    fixes:
+      'The quick fix adds 169.254.169.254/32 to "except". The fix is not applied automatically, because some pods get their credentials from this address.',
     bad: networkPolicyExample(
       `podSelector:
   matchLabels:

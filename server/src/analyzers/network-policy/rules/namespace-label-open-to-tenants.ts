@@ -16,10 +16,14 @@ export default defineRule<PolicyContext>()({
   severity: 'information',
   docs: {
     finds: 'An ingress peer that selects pods by label in every namespace.',
-    why: 'Anyone who can create pods in any namespace can give them these labels and gain access. The namespace label kubernetes.io/metadata.name is set by the API server and cannot be chosen freely.',
-    exceptions: ['Egress rules, and policies that do not isolate for ingress.'],
+    why: 'Anyone who can create pods in any namespace can give those pods the selected labels and gain access. To prevent this, also select the namespace by its label kubernetes.io/metadata.name. kube-apiserver sets that label, so users cannot forge it.',
+    exceptions: [
+      'The peer is in an egress rule.',
+      'policyTypes lists only Egress, so the ingress rules have no effect.',
+      'Another ingress rule of the policy allows all traffic anyway.',
+    ],
     fixes:
-      'If the checked files have such pods in only one namespace, limits the peer to it. Not applied automatically.',
+      'If all matching pods in the checked files are in one namespace, the quick fix limits the peer to that namespace. The fix is not applied automatically.',
     bad: networkPolicyExample(
       `podSelector:
   matchLabels:

@@ -17,11 +17,14 @@ export default defineRule<PolicyContext>()({
   severity: 'warning',
   docs: {
     finds: 'A namespaceSelector for the label "name", which namespaces do not have by default.',
-    why: 'Namespaces are selected by label. Every namespace has the label kubernetes.io/metadata.name, but "name" exists only if it was added. Without it, the peer selects nothing.',
+    why:
+      'A namespaceSelector matches labels, not names. Every namespace has the label kubernetes.io/metadata.name, but the label "name" exists only if someone added it. If no namespace has that label, the peer selects nothing.\n\n' +
+      'The severity is warning if Kubernetes itself creates the namespace, as with kube-system, or if the checked files define the Namespace without the label. For any other namespace, Whichrule does not know the labels. The selector is then reported as a hint, and only with the preset "tidy".',
     exceptions: [
-      'Values that a namespace in the checked files has in this label. The warning is for namespaces that Kubernetes creates, and those in the files without the label. The preset tidy adds a hint for other namespaces, unless the selector has further labels.',
+      'A Namespace in the checked files has the label "name" with the selected value.',
+      'Whichrule does not know the namespace\'s labels, and matchLabels has other labels next to "name". Your platform probably sets all of these labels.',
     ],
-    fixes: 'Selects by kubernetes.io/metadata.name.',
+    fixes: 'The quick fix replaces the key "name" with kubernetes.io/metadata.name.',
     bad: networkPolicyExample(
       `podSelector: {}
 policyTypes: [Ingress]

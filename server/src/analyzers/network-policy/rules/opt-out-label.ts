@@ -20,9 +20,9 @@ export default defineRule<PolicyContext>()({
   severity: 'warning',
   docs: {
     finds: 'A policy that pods can escape by setting a label.',
-    why: 'Anyone who can create pods also chooses their labels, so the isolation is voluntary. Select all pods, and allow what some of them need in a second policy.',
-    exceptions: ['Labels whose pods another policy isolates.'],
-    fixes: 'Selects all pods. Not applied automatically.',
+    why: 'A podSelector that uses only NotIn or DoesNotExist selects all pods except the pods with a certain label. Anyone who can create pods can set that label and escape the policy. Select all pods instead, and add a second policy that allows the extra traffic that some pods need.',
+    exceptions: ['Another policy isolates the pods that have the label.'],
+    fixes: 'The quick fix changes the podSelector so that it selects all pods. The fix is not applied automatically.',
     bad: networkPolicyExample(
       `podSelector:
   matchExpressions:

@@ -29,9 +29,9 @@ export default defineRule<PolicyContext>()({
   id: 'netpol/overridden-by-admin',
   severity: 'warning',
   docs: {
-    finds: 'A NetworkPolicy rule that has no effect, because the Admin tier denies all of its traffic first.',
-    why: 'The Admin tier decides before NetworkPolicies. They only get the traffic that no rule there matches, or that a rule with the action Pass leaves to them.',
-    exceptions: ['Rules of which the Admin tier denies only a part, such as one address of a range.'],
+    finds: 'A NetworkPolicy rule that has no effect, because an admin policy denies all of its traffic first.',
+    why: 'AdminNetworkPolicies, and ClusterNetworkPolicies in the Admin tier, are evaluated before NetworkPolicies. NetworkPolicies only decide about a connection if no rule of these admin policies matches it, or if the first matching rule has the action Pass.',
+    exceptions: ["The admin policies deny only part of the rule's traffic, such as one address of a range."],
     bad: example('Deny'),
     good: example('Pass'),
   },

@@ -11,11 +11,13 @@ export default defineRule<PolicyContext>()({
   severity: 'warning',
   docs: {
     finds: 'A namespaceSelector and a podSelector in separate list items that were probably meant as one.',
-    why: 'List items in "from" and "to" are combined with OR. As two items they allow every pod in the selected namespaces, plus the selected pods in the policy\'s own namespace. As one item, without the second dash, they allow only the selected pods in the selected namespaces.',
+    why:
+      'List items in "from" and "to" are combined with OR. As two items, a namespaceSelector and a podSelector allow every pod in the selected namespaces, plus the selected pods in the policy\'s own namespace. As one item, without the second dash, they allow only the selected pods in the selected namespaces.\n\n' +
+      "Two items are only reported if there is one of three signs of a mistake. The namespaceSelector selects all namespaces, which makes the podSelector redundant. Or the podSelector has the labels of the cluster DNS. Or the matching pods exist in the selected namespaces, but not in the policy's own namespace.",
     exceptions: [
-      'Two items that are a plausible choice, such as "the ingress controller, or my frontend". They are reported only if all namespaces are selected anyway, if the pods are those of the cluster DNS, or if pods with these labels exist only in the other namespaces.',
+      'The two items make sense as alternatives, such as "the namespace of the ingress controller, or the frontend pods in this namespace".',
     ],
-    fixes: 'Joins the two items.',
+    fixes: 'The quick fix puts both selectors into one list item.',
     bad: networkPolicyExample(`podSelector:
   matchLabels:
     app: web

@@ -14,10 +14,13 @@ export default defineRule<PolicyContext>()({
   tags: ['unnecessary'],
   docs: {
     finds: 'A rule that allows nothing new, because another rule of the policy already covers it.',
-    why: 'Rules are additive, whatever their order. A rule that a wider one covers has no effect, and cannot narrow the wider one.',
-    exceptions: ['Rules covered only by several others together, and rules partly written by a template.'],
+    why: 'Rules are additive, whatever their order. If a wider rule already allows the same traffic, a narrower rule has no effect. In particular, it does not restrict the wider rule.',
+    exceptions: [
+      "Several other rules together allow all of the rule's traffic, but no single rule does.",
+      'A template that Whichrule cannot render writes part of the policy.',
+    ],
     fixes:
-      'Removes the rule. Not applied automatically if the other rule allows every peer, because that rule may be the mistake.',
+      'The quick fix removes the redundant rule. The fix is not applied automatically if the wider rule allows every peer, because the wider rule may be the mistake.',
     bad: networkPolicyExample(`podSelector:
   matchLabels:
     app: web

@@ -13,9 +13,15 @@ export default defineRule<PolicyContext>()({
   severity: 'warning',
   docs: {
     finds: 'Ingress or egress rules whose direction is missing from policyTypes.',
-    why: 'Rules take effect only if policyTypes lists their direction. Otherwise the policy does not restrict that direction. The same is true of "egress: []" without policyTypes: it looks like a default deny, but an empty list adds no type.',
-    exceptions: ['Policies partly written by a template, and policies whose policyTypes are rejected anyway.'],
-    fixes: 'Adds the direction to policyTypes, so that the rules take effect and other traffic is blocked.',
+    why:
+      'If a policy has policyTypes, its rules only take effect for the directions that are listed there. The policy does not restrict traffic in the other direction.\n\n' +
+      '"egress: []" in a policy without policyTypes looks like a default deny, but blocks no egress. Kubernetes only adds Egress to the default policyTypes if the policy has at least one egress rule.',
+    exceptions: [
+      'A template that Whichrule cannot render writes part of the policy.',
+      'policyTypes contains an invalid value. kube-apiserver rejects such a policy, which is reported separately.',
+    ],
+    fixes:
+      'The quick fix adds the missing direction to policyTypes. The rules then take effect, and other traffic in that direction is blocked.',
     bad: networkPolicyExample(`podSelector:
   matchLabels:
     app: web

@@ -21,11 +21,14 @@ export default defineRule<PolicyContext>()({
   severity: 'warning',
   docs: {
     finds: 'A sensitive port, such as a database port, that is open to every pod or to the internet.',
-    why: 'A rule without "from" allows every source, an empty namespaceSelector every pod, and 0.0.0.0/0 every address. Many of these servers have no password by default, so one compromised pod is enough to read their data. They are recognized by their well-known ports.',
+    why: 'A rule without "from" allows every source. An empty namespaceSelector allows every pod, and 0.0.0.0/0 allows every IPv4 address. Many databases and similar servers have no password by default, so one compromised pod is enough to read their data. Whichrule recognizes these servers by their well-known ports.',
     exceptions: [
-      'Rules that netpol/empty-list reports, sources that a Deny rule of another kind blocks, and results that templates, patches or policies of other engines can change.',
+      'netpol/empty-list already warns about an empty list in the same rule.',
+      'A deny rule in an admin policy or a Cilium policy blocks these sources.',
+      'The result may depend on something that Whichrule cannot evaluate, such as an unrendered template, a patch, a remote chart or a Calico policy.',
     ],
-    fixes: "Allows the pods of the policy's namespace instead. Not applied automatically.",
+    fixes:
+      "The quick fix restricts the rule to the pods of the policy's namespace. It is only offered if the rule has at most one port and one peer. The fix is not applied automatically.",
     bad: networkPolicyExample(OPEN, 'db'),
     good: networkPolicyExample(
       `${OPEN}

@@ -77,11 +77,15 @@ export default defineRule<PolicyContext>()({
   severity: 'warning',
   docs: {
     finds: "A named port that matches none of the pods' container ports.",
-    why: 'A port name refers to a container port: of the selected pods for ingress, of the destination pods for egress. Name and protocol must both match, and a port without a protocol is TCP. Otherwise the port allows nothing. Port names of a Service do not count.',
+    why:
+      "In an ingress rule, a port name refers to a container port of the policy's own pods. In an egress rule, it refers to a container port of the destination pods. The port names of a Service do not count. A named port allows nothing unless both its name and its protocol match, and the default protocol is TCP.\n\n" +
+      'If the rule applies to all pods of a namespace, an unknown name has the severity information, because a pod that is not in the checked files may have that port. The severity is hint if the rule also lists a similar name that the pods do have, such as "http" next to the unknown "https".',
     exceptions: [
-      'Pods that are not in the checked files, and pods partly written by a template. If the rule applies to all pods of a namespace, an unknown name is information, because the files may not contain all of them. If the rule also lists the similar name that the pods have, it is a hint.',
+      'The pods that should have the port are not in the checked files.',
+      "A template that Whichrule cannot render writes part of these pods' definition.",
     ],
-    fixes: 'Changes the name to the one that was probably intended, or the protocol to that of the port.',
+    fixes:
+      "The quick fix replaces the name with the most similar name of a container port. If only the protocol is wrong, the fix sets the container port's protocol.",
     bad: joinDocuments(webPortPolicyExample('htpp\n      - port: control'), WEB_DEPLOYMENT),
     good: joinDocuments(webPortPolicyExample('http\n      - port: control', 'UDP'), WEB_DEPLOYMENT),
   },

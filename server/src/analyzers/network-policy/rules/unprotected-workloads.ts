@@ -25,12 +25,24 @@ const DEFINITION = {
   severity: 'information',
   docs: {
     finds: 'A workload that no policy protects, although the files contain network policies.',
-    why: 'A pod that no policy selects accepts connections from everywhere and can connect to everything. A default deny also protects workloads that are added later. If a database, a queue or an admin port is open, the severity is warning. Each namespace is reported once: at one of its policies, or else at one of its workloads.',
+    why:
+      'A pod that no policy selects accepts connections from everywhere and can connect to everything. A default-deny policy protects all pods of a namespace, including workloads that are added later.\n\n' +
+      'Each namespace is reported once: at one of its policies, or at one of its workloads if it has no policies. The severity rises to warning if an unprotected workload has the port of a database, a message queue or an admin interface.',
     exceptions: [
-      'Namespaces without policies if they are "default" or if no policy names its namespace, and directions that the policies of a namespace leave alone, unless a database is open; "whichrule reach" counts those. Workloads that are exempt from this check of kube-score, kube-linter or Polaris, Helm hooks without ports, and the ingress of jobs without ports. Pods that a policy of Cilium isolates, or for which a Deny rule matches all pods or the internet. Pods with hostNetwork, namespaces with a selector that another rule reports, and results that templates, patches or policies of other engines can change.',
+      'The workload is in the namespace "default" or has no namespace, and "default" has no policies.',
+      'The workload\'s namespace has no policies, and no NetworkPolicy in the checked files names a namespace other than "default".',
+      'Only egress is unrestricted, and no policy in the namespace restricts egress for any pod.',
+      'Only ingress is unrestricted, and all policies in the namespace are for egress. A workload with a sensitive port, such as a database port, is still reported.',
+      'The workload has an annotation that exempts it from the NetworkPolicy check of kube-score, kube-linter or Polaris.',
+      'The workload is a Helm hook without ports.',
+      'The workload is a Job or CronJob without ports, and only its ingress is unrestricted.',
+      'A Cilium policy isolates the pods, or a deny rule blocks their traffic with all pods or with the internet.',
+      'The pods use hostNetwork.',
+      'A policy in the namespace has a faulty podSelector that is reported separately, for example by netpol/selects-no-pods.',
+      'The result may depend on something that Whichrule cannot evaluate, such as an unrendered template, a patch, a remote chart or a Calico policy.',
     ],
     fixes:
-      'Adds a default deny for the namespace that only allows DNS, or one for ingress alone. Not applied automatically, because it blocks all connections that no policy allows yet.',
+      'The quick fixes add a default-deny policy to the namespace. The new policy either blocks everything except DNS, or blocks only ingress. The fixes are not applied automatically, because they block connections that no policy allows yet.',
     bad: example('\n  matchLabels:\n    role: payments'),
     good: example(' {}'),
   },

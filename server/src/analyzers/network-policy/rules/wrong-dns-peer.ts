@@ -98,12 +98,16 @@ export default defineRule<PolicyContext>()({
   severity: 'warning',
   docs: {
     finds: "A peer that is meant for the cluster's DNS pods but does not match them.",
-    why: "The peer matches no DNS pods, so names do not resolve. A podSelector without a namespaceSelector selects pods in the policy's namespace, but the cluster DNS runs in kube-system. Additional labels often come from kustomize: commonLabels, and labels with includeSelectors, also change selectors.",
+    why:
+      "If the peer matches no DNS pods, the policy's pods cannot resolve names. One cause is a podSelector without a namespaceSelector. Such a peer selects pods in the policy's namespace, but the cluster DNS runs in kube-system.\n\n" +
+      'The other cause is an extra label in the podSelector that the DNS pods do not have. The label often comes from kustomize, which adds commonLabels, and labels with includeSelectors, to selectors.',
     exceptions: [
-      "A missing namespaceSelector in kube-system, in policies without a namespace, and in namespaces that have such pods in the checked files. Labels that the policy itself does not have, because the cluster's DNS pods may have them.",
+      'The peer has no namespaceSelector, but the policy is in kube-system, or has no namespace and may be applied there.',
+      "The peer has no namespaceSelector, but the checked files contain matching DNS pods in the policy's namespace.",
+      "The extra label neither comes from kustomize nor appears in the policy's own metadata.labels. The DNS pods of your cluster may really have that label.",
     ],
     fixes:
-      'Adds a namespaceSelector for kube-system, or removes the label. If kustomize adds the label, changes the selector to matchExpressions, which kustomize never changes.',
+      'The quick fix adds a namespaceSelector for kube-system, or removes the extra label. If kustomize adds the label, the fix rewrites the selector with matchExpressions, which kustomize never changes.',
     bad: example('podSelector:'),
     good: example(`namespaceSelector:
           matchLabels:

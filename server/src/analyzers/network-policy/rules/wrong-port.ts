@@ -12,11 +12,16 @@ export default defineRule<PolicyContext>()({
   severity: 'warning',
   docs: {
     finds: "A rule that opens the wrong port, so the target port of the pods' Service stays closed.",
-    why: 'Kubernetes accepts any number. The rule then allows nothing that the pods serve, and their clients time out.',
+    why:
+      'Kubernetes does not check that the pods listen on the port in a rule. If the number is wrong, the real port stays closed, and clients time out.\n\n' +
+      "A container can listen on a port that it does not declare, so an undeclared port is only reported in two cases. In the first case, the number looks like a typo of a blocked targetPort: one digit differs or two digits are swapped, as in 8008 for 8080. In the second case, no ingress rule allows any targetPort of the pods' Services.",
     exceptions: [
-      'Programs listen on ports that they do not declare. So a port is only reported if it differs from the closed one by a single digit or two swapped ones, or if no rule allows any port of the Service. An ingress port is not a typo of a port that another policy already lists for the pods. Also ignored are numbers that occur anywhere in the workload, its ConfigMaps or the values of its chart, rules for a whole namespace, and namespaces with objects that are not in the checked files.',
+      'The port of an ingress rule resembles a targetPort, but another policy already lists that targetPort for the same pods.',
+      "The number appears anywhere in the workload, its ConfigMaps or its chart's values, so the container may listen on that port.",
+      "The rule's destinations are all pods of a namespace.",
+      'A source that Whichrule has not read, such as a remote chart, may add workloads or policies to the namespace.',
     ],
-    fixes: 'Changes the port to that of the pods.',
+    fixes: "The quick fix replaces the port with the Service's targetPort.",
     bad: joinDocuments(webPortPolicyExample(8008), WEB_DEPLOYMENT, webServiceExample()),
     good: joinDocuments(webPortPolicyExample(8080), WEB_DEPLOYMENT, webServiceExample()),
   },

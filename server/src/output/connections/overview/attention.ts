@@ -1,5 +1,6 @@
 /**
- * Finds the connections that the overview highlights: one-sided rules, and destinations that are open to all sources.
+ * Finds the connections that the overview highlights: connections that one side's policy allows but the other side's
+ * policy denies, and destinations that are open to all sources.
  */
 import { joinPortRanges } from '../../../analyzers/shared/port-ranges.ts'
 import type { ReachSide, ReachVerdict } from '../../../api/reach.ts'

@@ -1,4 +1,4 @@
-/** The allowed connections of many workloads as a short list, for the terminal and the editor. */
+/** Summarizes the allowed connections of many workloads in a short list, for the terminal and the editor. */
 import type { Reach, ReachVerdict } from '../../../api/reach.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import { memoizeByObject } from '../../../base/memoize.ts'

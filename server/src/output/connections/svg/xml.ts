@@ -1,4 +1,4 @@
-/** Text of an element or of an attribute in double quotes. Characters that XML 1.0 does not allow become "?". */
+/** Escapes text for an XML element or a double-quoted attribute. Characters that XML 1.0 does not allow become "?". */
 export const escapeXml = (text: string): string =>
   text.replaceAll(NO_XML, '?').replaceAll(/[&<>"']/g, char => ENTITIES[char] ?? char)
 

@@ -1,4 +1,7 @@
-/** Finds the port of a rule that matches nothing, and was probably meant as the port of a given connection. */
+/**
+ * Finds a mistaken port in a rule: the port matches nothing, and its author probably meant the port of a given
+ * connection.
+ */
 import { readPodSettings } from '../../../../cluster/read-settings.ts'
 import type { Workload } from '../../../../cluster/workload.ts'
 import { editDistance, findNearestWord } from '../../../../kubernetes/nearest.ts'

@@ -18,11 +18,12 @@ export default defineRule<PolicyContext>()({
   severity: 'warning',
   docs: {
     finds: 'An admin policy rule that is never reached, because an earlier rule matches all of its traffic.',
-    why: 'In a tier, the first matching rule decides, and policies with a lower priority number come first. An exception must come before the wider rule.',
-    exceptions: [
-      'Rules covered only by several others together. If both rules have the same action, it is a hint of the preset tidy.',
-    ],
-    fixes: 'Removes the rule. Not applied automatically, because the order may be the mistake.',
+    why:
+      'Admin policies, such as ClusterNetworkPolicy, belong to the Admin tier or the Baseline tier. Within a tier, policies with a lower priority number come first, and the first matching rule decides. So a rule that makes an exception must come before the wider rule.\n\n' +
+      'If both rules have the same action, the later rule is only redundant. It is then reported as a hint, and only with the preset "tidy".',
+    exceptions: ["Several earlier rules together match all of the rule's traffic, but no single rule does."],
+    fixes:
+      'The quick fix removes the rule that is never reached. The fix is not applied automatically, because the real mistake may be the order of the rules.',
     bad: adminPolicyExample('Ingress', [DENY, ACCEPT]),
     good: adminPolicyExample('Ingress', [ACCEPT, DENY]),
   },

@@ -31,9 +31,10 @@ export default defineRule<PolicyContext>()({
   severity: 'warning',
   docs: {
     finds: 'Two admin policies that have the same priority and disagree about a connection.',
-    why: 'The API does not define which of them comes first, so the result depends on the network plugin.',
+    why: 'The API does not define the order of two admin policies, such as ClusterNetworkPolicies, that have the same tier and priority. If one policy accepts a connection and the other denies it, the result depends on the network plugin.',
     exceptions: [
-      'Equal priorities with the same final result, and selectors that only overlap for pods that are not in the checked files. If the result depends on NetworkPolicies, only one of the selected workloads is checked.',
+      'Connections get the same result whichever policy comes first.',
+      'The two policies select pods by different labels, and no workload in the checked files matches both selectors.',
     ],
     bad: example(10),
     good: example(5),

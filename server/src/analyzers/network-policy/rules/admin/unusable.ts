@@ -21,8 +21,12 @@ export default defineRule<PolicyContext>()({
   severity: 'warning',
   docs: {
     finds: 'An admin policy that kube-apiserver accepts, but that cannot work as written.',
-    why: 'The CRDs do not check selectors or the action of a rule with domainNames. Before v1beta1, they accept host bits in networks. In v1alpha1, they also accept any protocol and a reversed portRange. The network plugin may then skip the rule or the whole policy. A policy without rules has no effect, because these kinds never isolate pods.',
-    fixes: 'Corrects the selector, the network, the protocol or the range. Not applied automatically.',
+    why:
+      'The CRDs of admin policies, such as ClusterNetworkPolicy, do not validate everything. kube-apiserver stores a policy with one of the following mistakes, and the network plugin may then skip the rule or the whole policy.\n\n' +
+      'The CRDs accept invalid selectors, and domainNames in a rule that does not accept traffic. Before v1beta1, they accept a network with host bits, such as 192.0.2.1/24. In v1alpha1, they also accept an unknown protocol, and a portRange that starts above its end.\n\n' +
+      'An admin policy without rules is also reported. It has no effect, because an admin policy does not isolate the selected pods as a NetworkPolicy does.',
+    fixes:
+      'The quick fix corrects the selector, the network, the protocol or the port range. The fix is not applied automatically.',
     bad: adminPolicyExample('Egress', [['Deny', 'networks: [192.0.2.1/24]']]),
     good: adminPolicyExample('Egress', [['Deny', 'networks: [192.0.2.0/24]']]),
   },

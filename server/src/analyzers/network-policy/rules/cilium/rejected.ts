@@ -17,9 +17,12 @@ export default defineRule<PolicyContext>()({
   severity: 'error',
   docs: {
     finds: 'A Cilium policy that kube-apiserver stores, but the Cilium agent rejects.',
-    why: 'kubectl apply succeeds, but the whole policy neither allows nor denies anything. The usual causes are a default deny with empty lists, two kinds of peers in one rule, http rules without TCP, and a range in "port".',
-    exceptions: ['What an option of the agent can make valid, such as fromNodes.'],
-    fixes: 'Repairs the common causes. Not applied automatically, because the policy then starts to block connections.',
+    why: 'kubectl apply succeeds, but Cilium ignores the whole policy, so the policy neither allows nor denies anything. The usual causes are a default deny that is written with empty lists, two kinds of peers in one rule, http rules for a port that is not TCP, and a port range in the field "port".',
+    exceptions: [
+      'The policy is valid if an option of the Cilium agent is enabled. For example, fromNodes needs such an option.',
+    ],
+    fixes:
+      'The quick fixes correct the common causes. "whichrule check --fix" only applies them with --unsafe, because the corrected policy starts to block connections.',
     bad: example('[]'),
     good: example('[{}]'),
   },

@@ -43,12 +43,25 @@ export default defineRule<PolicyContext>()({
   severity: 'warning',
   docs: {
     finds: 'A blocked connection that a workload is configured to make.',
-    why: 'A client that a policy forgets only gets timeouts. Its settings show what it needs: a URL, a host with a port, or a name with ".svc" in env, command, args, or a ConfigMap that it reads. An egress rule shows the same if it names pods that have a Service and its port, but no ingress rule at all. Each cause is reported once, at the policy that lacks the rule, with links to the settings or egress rules.',
+    why:
+      'If the policies have no rule for a client, its connections time out. Whichrule finds the Services that a workload calls by looking for addresses in its env, command, args and ConfigMaps. An address is a URL, a host with a port, or a name that contains ".svc".\n\n' +
+      'An egress rule can also show that a connection is needed. Suppose that the policy of "web" allows egress to the pods of "db", which have a Service and listen on the allowed port. The connection is reported if "db" is isolated and has no ingress rule at all.\n\n' +
+      'Each cause is reported once, at the policy that lacks a rule. The problem links to the addresses or egress rules that show the need for the connection.',
     exceptions: [
-      'Bare host names, lines of comments, and a setting that the destination or an allowed workload also has, because it may come from a common block. An address of pods that a policy allows by label to connect in the opposite direction, because it is usually an allowed origin. Results that an ipBlock, hostNetwork, a source that was not read or a policy of another engine can change, pods that no NetworkPolicy isolates, and workloads of other targets. Denials that a warning about a selector or a port explains. Settings that are only denied by a policy without rules that its chart disables by default. Egress rules for or to a whole namespace, and those of which a part works.',
+      'The address is a bare host name, such as DB_HOST=db, or is in a comment line.',
+      'The destination itself, or a workload that is allowed to connect, has the same setting. The setting may then come from shared configuration that the blocked workload does not use.',
+      'A policy allows the opposite direction between the two workloads, by their labels. For example, an API has the URL of its frontend as an allowed CORS origin, but never connects to the frontend.',
+      'An ipBlock may allow the connection, or one of the workloads uses hostNetwork.',
+      'The result may depend on something that Whichrule cannot evaluate, such as an unrendered template, a patch, a remote chart or a Calico policy.',
+      'No NetworkPolicy isolates the pods, and only another kind of policy blocks the connection.',
+      'The workload is not deployed together with the policy, for example because it belongs to another overlay.',
+      'Another warning already reports the wrong selector or port that blocks the connection.',
+      'The address is only blocked by a policy that has no rules and that its Helm chart disables by default. Users who enable such a policy are expected to add their own rules.',
+      'The only sign of the connection is an egress rule that applies to all pods of a namespace, or that allows all pods of a namespace as destinations. Such a rule does not show which pods need to connect.',
+      'The only sign of the connection is an egress rule that also lists an ipBlock, or that also matches other pods that the client can reach.',
     ],
     fixes:
-      'Adds the rule that whichrule allow proposes: to this policy if it selects no other workload, or else in a new policy. If both ends deny the connection, the other end may need a second fix. Not applied automatically.',
+      'The quick fix adds the rule that the command "whichrule allow" proposes. The rule goes into the reported policy if that policy selects no other workload, and otherwise into a new policy. If both the client\'s egress and the destination\'s ingress are blocked, you may need a second fix for the other side. The fix is not applied automatically.',
     bad: example(DENY_INGRESS),
     good: example(ALLOW_CLIENT),
   },

@@ -25,12 +25,19 @@ export default defineRule<PolicyContext>()({
   severity: 'warning',
   docs: {
     finds: 'A selector that matches nothing, although the files show what it was probably meant to select.',
-    why: "Kubernetes accepts such a selector. If it is the policy's podSelector, the pods it was written for stay open, and no error ever shows it. If it is in a peer, the intended traffic is blocked. commonLabels, and labels with includeSelectors, also change the selectors of policies, even in peers for other namespaces, whose pods do not get the label. A CronJob adds a number to the names of its Jobs, so job-name is never its own name. Without a namespaceSelector, a peer selects only pods in the policy's namespace.",
+    why:
+      "Kubernetes accepts a selector that matches nothing, without a warning. If the policy's own podSelector matches nothing, the policy does not protect the pods that it was written for. If the selector of a peer matches nothing, the intended traffic is blocked.\n\n" +
+      "The cause is often a typo. Another cause is a missing namespaceSelector, without which a peer selects only pods in the policy's namespace. The label job-name never equals the name of a CronJob, because a CronJob adds a number to the names of its Jobs.\n\n" +
+      'kustomize can also break a selector. It adds commonLabels, and labels with includeSelectors, to the podSelectors of NetworkPolicies. This includes peers for pods outside the kustomization, although those pods do not get the labels.\n\n' +
+      'The severity is information if a suspected typo in a pod label is uncertain: the label differs in more than one letter, it contains a digit, or the rule already allows the pods with the similar label. The severity is also information if the matching pods are in another namespace.',
     exceptions: [
-      'Labels that resemble none in the checked files, because operators and other files may create the pods or the namespace; namespaces with workloads partly written by a template; a workload that another policy selects by its labels. The severity is information if a label differs in more than one letter or has a digit, if the rule already allows the similar pods, or if the pods are in another namespace. For the namespace label "name", see netpol/namespace-label-unknown.',
+      'The checked files contain no similar label, and no other sign of which pods were meant. An operator or another repository may create the pods or the namespace.',
+      'A template that Whichrule cannot render writes the pod labels of a workload in the namespace.',
+      'The only sign of a mistake is that the policy is named after a workload, and another policy already selects that workload by its labels.',
+      'A namespaceSelector uses the label "name". netpol/namespace-label-unknown checks such selectors.',
     ],
     fixes:
-      "Changes the label to the similar one, takes the labels of the workload's own selector, keeps the labels of a kustomization out of selectors, or changes a peer to matchExpressions. Adding a namespaceSelector is not a preferred fix, because it opens the pods to another namespace.",
+      "The quick fix corrects the misspelled label, or copies the labels from the workload's own selector. If kustomize adds the label, the fix changes the kustomization so that it leaves selectors alone, or rewrites the peer with matchExpressions. If the pods are in another namespace, the fix adds a namespaceSelector. That fix is not applied automatically, because it allows traffic between namespaces.",
     bad: example('app: wbe', 'ap: web'),
     good: example('app: web', 'app: web'),
   },

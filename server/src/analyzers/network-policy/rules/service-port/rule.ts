@@ -10,12 +10,17 @@ export default defineRule<PolicyContext>()({
   severity: 'warning',
   docs: {
     finds: "A rule that uses a Service's port or address, although policies only see the port and address of the pod.",
-    why: 'Before policies are applied, a connection to a Service is redirected to a pod and its targetPort. Policies never see the Service port, and with most network plugins they do not see its cluster IP either.',
+    why:
+      "A connection to a Service is redirected to a pod and its targetPort before policies are applied. So policies never see the Service's port. With most network plugins, they do not see the Service's cluster IP either.\n\n" +
+      "If the rule applies to all pods of a namespace, a Service's port is reported with the severity information, because a pod that is not in the checked files may listen on that port. If the rule also allows the targetPort, the Service's port is only redundant, and is reported at most as a hint.",
     exceptions: [
-      'Services and pods that are not in the checked files, ports that a container has or that a Service targets, egress on several ports to every pod of the cluster, and ranges wider than /24. If the rule applies to all pods of a namespace, a port is information, because the files may not contain all of them. If the rule also allows the port of the pods, it is a hint.',
+      'The Service or its pods are not in the checked files.',
+      'The number is also a container port of the destination pods, or the targetPort of one of their Services.',
+      'The rule is an egress rule that allows several ports to every pod in the cluster.',
+      'The ipBlock that contains the cluster IP is wider than /24 (/120 for IPv6), so it was probably not written for this Service.',
     ],
     fixes:
-      "Changes the port to that of the pods. Replaces an ipBlock with the Service's selector, which is not applied automatically.",
+      "For a port, the quick fix replaces the Service's port with its targetPort. For a cluster IP, the quick fix replaces the ipBlock with the Service's selector. The fix for a cluster IP is not applied automatically.",
     bad: joinDocuments(webPortPolicyExample(80), WEB_DEPLOYMENT, webServiceExample()),
     good: joinDocuments(webPortPolicyExample(8080), WEB_DEPLOYMENT, webServiceExample()),
   },

@@ -1,4 +1,7 @@
-/** Finds what kubectl and kube-apiserver reject in a Cilium policy. For the agent's reasons, see rejections.ts. */
+/**
+ * Finds the mistakes for which kubectl or kube-apiserver rejects a Cilium policy. rejections.ts finds the mistakes for
+ * which the Cilium agent rejects it.
+ */
 import { distinctBy } from '../../../../base/distinct-by.ts'
 import { listAnd, listOr } from '../../../../base/wording.ts'
 import { API_VERSIONS, CILIUM_KINDS } from '../../../../cluster/network-policy-kinds.ts'

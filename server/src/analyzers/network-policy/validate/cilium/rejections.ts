@@ -1,6 +1,6 @@
 /**
  * Finds why the Cilium agent rejects a policy that kube-apiserver stores (pkg/policy/api/rule_validation.go in Cilium
- * 1.20). What an option of the agent can make valid is accepted.
+ * 1.20). Fields that are only valid with an option of the agent, such as fromNodes, are not reported.
  */
 
 import { RE2JS } from 're2js'

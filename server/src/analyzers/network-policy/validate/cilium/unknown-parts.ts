@@ -1,6 +1,6 @@
 /**
- * The fields and values of a Cilium policy that the schema lacks, and whose meaning is unknown. A field that is certainly
- * a mistake is not among them, because the cluster drops it.
+ * Finds the fields and values of a Cilium policy that are not in the schema, so that their effect is unknown. A field
+ * that is certainly a mistake is left out, because the cluster drops that field.
  */
 import type { KubernetesObject } from '../../../../objects/object.ts'
 import { deref } from '../../../../yaml/fields.ts'
