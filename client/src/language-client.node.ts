@@ -1,2 +1,5 @@
-/** A separate bundle that is loaded with the first policy, because most YAML files contain none. */
+/**
+ * The language client is a separate bundle. It is only loaded when a policy is found, because most YAML files contain
+ * no policy.
+ */
 export { LanguageClient, TransportKind } from 'vscode-languageclient/node'

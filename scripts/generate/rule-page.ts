@@ -25,7 +25,7 @@ function badExample(rule: RulePage): string[] {
   if (bad === undefined) return []
   const said = formatProblemBlocks(exampleProblems(rule, bad), new Map([[exampleUri(rule), bad]]))
   const saying = `Whichrule says${version === undefined ? '' : ` for Kubernetes ${version}`}:`
-  const change = before === undefined ? [] : ['Before the change:', fenced(before, 'yaml'), 'After it:']
+  const change = before === undefined ? [] : ['Before the change:', fenced(before, 'yaml'), 'After the change:']
   return ['## Reported', ...change, fenced(bad, 'yaml'), saying, fenced(said, 'text')]
 }
 
@@ -37,15 +37,15 @@ const fenced = (text: string, language: string): string => `\`\`\`${language}\n$
 
 function disabling(id: string): string {
   if (hasFixedSeverity(id)) return '## Disabling the rule\n\nThis rule is always an error, and cannot be disabled.'
-  const setting = `In \`${CONFIG_FILE}\`:\n\n${fenced(`rules:\n  ${id}: off`, 'yaml')}`
+  const setting = `To disable the rule for all files, add this setting to \`${CONFIG_FILE}\`:\n\n${fenced(`rules:\n  ${id}: off`, 'yaml')}`
   if (cannotBeDisabled(id)) return `## Disabling the rule\n\nComments cannot disable this rule. ${setting}`
   return `## Disabling the rule
 
-For the next line, with the reason after \`--\`:
+To disable the rule for one line, put this comment above that line. Write your reason after \`--\`:
 
 ${fenced(`# whichrule-disable-next-line ${id} -- why`, 'yaml')}
 
-For the whole document:
+To disable the rule for a whole YAML document, put this comment in the document:
 
 ${fenced(`# whichrule-disable ${id} -- why`, 'yaml')}
 

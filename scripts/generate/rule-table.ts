@@ -13,16 +13,22 @@ export function rulesIndex(rules: readonly RulePage[]): string {
   ])
   return `# Rules
 
-Everything that Whichrule reports. \`whichrule rules ID\` shows the text of a rule's page. To change the severity of a rule
-or disable it, see [configuration](../configuration.md) and [comments](../configuration.md#comments).
+This page lists every rule that Whichrule checks. To read about a rule in the terminal, run \`whichrule rules ID\`.
+You can change a rule's severity or disable the rule in the [configuration file](../configuration.md).
 
 ## Presets
 
+A preset is a group of rules that you enable together.
+
 ${table(['preset', 'finds'], presets)}
 
-The preset recommended is always on, and editors fade what tidy finds. To turn on more, use \`--preset security\`, the setting
-\`whichrule.presets\`, or \`presets: [security]\` in \`.whichrule.yaml\`. Files do not say which risks are intended, so mark those
-with a comment, which the light bulb writes.
+The preset \`recommended\` is always enabled. In an editor, \`tidy\` is also enabled by default, and its problems appear as hints.
+To enable another preset, use \`--preset security\` on the command line, the editor setting \`whichrule.presets\`, or
+\`presets: [security]\` in \`.whichrule.yaml\`.
+
+The preset \`security\` also reports risks that you take on purpose, such as an operator that has to read Secrets. To accept such a risk,
+add a [\`whichrule-disable-next-line\` comment](../configuration.md#comments) above the reported line. In an editor, a quick fix
+inserts this comment for you.
 
 ## All rules
 

@@ -1,4 +1,4 @@
-/** The part of VS Code's Git extension that is used here, and of its API (version 1). */
+/** The types for the parts of VS Code's Git extension API (version 1) that Whichrule uses. */
 import { type Event, extensions, type Uri } from 'vscode'
 
 export interface GitExtension {

@@ -1,4 +1,4 @@
-/** The part of a diagnostic that is needed to find repeats. */
+/** The fields of a diagnostic that are needed to detect that another extension reports the same problem. */
 export interface DiagnosticKey {
   code: string | undefined
   source: string | undefined

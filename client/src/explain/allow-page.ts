@@ -1,4 +1,4 @@
-/** The HTML of the edits below an answer. */
+/** Renders the HTML for the proposed edits that would allow a request. They appear below the answer. */
 
 import { formatFileLine, withPeriod } from '../../../server/src/api/answer-notes.ts'
 import { formatQuantity } from '../../../server/src/base/wording.ts'

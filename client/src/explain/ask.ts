@@ -1,4 +1,7 @@
-/** The text box for errors, kubectl commands and request lines. */
+/**
+ * The input box in which the user enters a request to explain: an error message, a kubectl command or a one-line
+ * request.
+ */
 
 import { env, l10n, type QuickPick, type QuickPickItem, ThemeIcon, UIKind, window } from 'vscode'
 import { INPUT_LIMITS } from '../../../server/src/base/limits.ts'

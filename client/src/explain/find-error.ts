@@ -1,6 +1,6 @@
 /**
- * These patterns only decide what is underlined, because the server does not run until a link is followed. The server then reads
- * the whole line. In logs, the quotes of a 403 error are escaped.
+ * These patterns find error messages to underline as links. They do not parse the error: the language server parses the
+ * whole line after the user follows the link. In logs, the quotes of a 403 error are escaped.
  */
 const FORBIDDEN = /\bUser \S+(?: \S+){0,4}? cannot \S+ .{1,500}?(?:in the namespace \S+|at the cluster scope)/
 const FORBIDDEN_PATH = /\bUser \S+ cannot \S+ path \S+/

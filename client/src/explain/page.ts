@@ -1,4 +1,7 @@
-/** The HTML of an answer: the verdict, its causes, what would change it, and all the rest folded. */
+/**
+ * Renders an answer as HTML. The verdict, its causes and the edits that would change it are visible. Other details are
+ * collapsed.
+ */
 
 import { RESULT_OF_WORD, SIGNS, TARGETS_IN_LINE, titleOfTarget } from '../../../server/src/api/answer-notes.ts'
 import { capitalize } from '../../../server/src/base/wording.ts'

@@ -1,4 +1,7 @@
-/** A button in a page posts its command to the extension, because VS Code itself only runs the commands of links. */
+/**
+ * VS Code runs commands from links in a webview, but not from buttons. So a button sends its command to the extension
+ * as a message.
+ */
 
 export interface PageCommand {
   command: string

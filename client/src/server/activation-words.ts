@@ -1,4 +1,4 @@
-/** "audit.k8s.io" in base64, for each of the three positions in a group of three bytes. */
+/** The three base64 encodings of "audit.k8s.io". The encoding depends on the string's byte offset, modulo 3. */
 const IN_BASE64 = ['YXVkaXQuazhzLmlv', 'F1ZGl0Lms4cy5pb', 'hdWRpdC5rOHMuaW']
 
 /** Words of the kinds, and of the objects that contain audit policies whose header may be missing. */

@@ -1,4 +1,4 @@
-/** The files of the walkthrough, by their paths in examples/, and what its steps ask about them. */
+/** The example files that the walkthrough opens (paths in examples/), and the sample requests that its steps run. */
 
 export const AUDIT_POLICY = 'bookstore/audit-policy.yaml'
 

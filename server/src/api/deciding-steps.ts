@@ -1,4 +1,7 @@
-/** Finds the steps of a trace that explain its verdict. The editor marks them, and a broken expectation links to the first. */
+/**
+ * Finds the steps of an evaluation trace that decided the verdict. The editor highlights these steps. The diagnostic of
+ * a failed expectation links to the first step.
+ */
 
 import { RESULT_OF_WORD, verdictOfFiles } from './answer-notes.ts'
 import type { Explanation, TraceStep } from './explanation.ts'

@@ -1,4 +1,7 @@
-/** Reads an answer whose installations disagree. The command line and the editor client share this. */
+/**
+ * Helpers for an answer that differs between installations, such as the staging and production overlays of one
+ * application. The command line and the editor client share them.
+ */
 
 import { titleOfTarget } from './answer-notes.ts'
 import type { Explanation, InstallationTable, TableRow } from './explanation.ts'

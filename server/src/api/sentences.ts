@@ -1,4 +1,7 @@
-/** The sentences below a verdict, which the terminal and the editor show in the same order. */
+/**
+ * Lists the explanatory sentences that appear below a verdict such as "Denied", so that the terminal and the editor
+ * show them in the same order.
+ */
 
 import { withPeriod } from './answer-notes.ts'
 import { findDecidingSteps } from './deciding-steps.ts'

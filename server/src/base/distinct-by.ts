@@ -1,4 +1,4 @@
-/** The first item for each key, in their order. */
+/** Removes items with duplicate keys. It keeps the first item for each key, and preserves the order. */
 export function distinctBy<Item>(items: Iterable<Item>, keyOf: (item: Item) => unknown): Item[] {
   const firstByKey = new Map<unknown, Item>()
   for (const item of items) {

@@ -1,4 +1,7 @@
-/** Which folders and files are read. The command line, the language server and the extension all decide it here. */
+/**
+ * Decides which folders and files Whichrule reads. The command line, the language server and the extension share this
+ * code.
+ */
 
 import { prefilter } from './prefilter.ts'
 

@@ -1,6 +1,7 @@
 /**
- * Servers accept tokens under any name, or without one, so only the parameters that kustomize defines are shown. Text
- * before "==" is not a name, but base64 with its padding.
+ * Matches the values in a URL's query string that must be hidden. Any parameter can contain a token, so only the
+ * parameters that kustomize defines stay visible. Text before "==" is treated as padded base64, and not as a parameter
+ * name.
  */
 const PARAMETER_VALUE = /([?&])(?!(?:ref|version|timeout|submodules)=)([\w.-]+=(?!=))?[^\s&"']+/g
 

@@ -1,4 +1,4 @@
-/** One line of any text, without the characters that control a terminal. */
+/** Converts any text to a single line without terminal control characters. */
 export const toPrintableLine = (text: string): string =>
   text.replace(/[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu, char => (char === '\n' ? ' ' : REPLACEMENT))
 

@@ -1,2 +1,2 @@
-/** Shorter work shows no progress, because it would only flicker. */
+/** The delay before a progress indicator appears. For work that ends sooner, the indicator would only flicker. */
 export const PROGRESS_DELAY_MS = 500

@@ -1,4 +1,6 @@
-/** Returns the last value with this key if it was made from the same inputs, which are compared by identity. */
+/**
+ * Returns the cached value for a key if that value was computed from the same inputs. Inputs are compared by identity.
+ */
 export type Reuse = <T>(key: string, inputs: readonly unknown[], make: () => T) => T
 
 /** Creates a cache whose values survive an edit as long as their inputs are unchanged. */

@@ -29,7 +29,10 @@ export const apiServerRules: readonly RulePage[] = [
     severity: 'error',
     docs: {
       finds: 'A missing required field.',
-      why: 'kubectl apply fails, and nothing changes. For an audit policy, kube-apiserver logs the error and does not start. Missing, null and empty values are treated the same. A missing name is not reported if a program fills it in: "name: ##NAME##", or a comment such as "# name is set at runtime".',
+      why: 'kube-apiserver rejects an object that lacks a required field. If the field is missing from an audit policy, kube-apiserver logs the error and does not start. A null or empty value counts as missing.',
+      exceptions: [
+        'The object\'s name is missing, but the file shows that a program fills it in. Examples are "name: ##NAME##" and the comment "# name is set at runtime".',
+      ],
       bad: `apiVersion: audit.k8s.io/v1
 kind: Policy
 omitStages: [RequestReceived]
@@ -54,7 +57,7 @@ rules:
       finds: 'A value with an invalid format.',
       why: 'This one value causes the whole object, or the whole audit policy file, to be rejected.',
       exceptions: [
-        'Values that a program replaces: <CHARTNAME> in a starter chart, ($name) in a Chainsaw test, and "replaced by …".',
+        'The value is a placeholder that a program replaces. Examples are <CHARTNAME> in a Helm starter chart, ($name) in a Chainsaw test, and a value that says "replaced by …".',
       ],
       bad: `apiVersion: audit.k8s.io/v1
 kind: Policy
@@ -80,7 +83,7 @@ rules:
     docs: {
       finds: 'A value that the field does not allow.',
       why: 'This one value causes the whole object, or the whole audit policy file, to be rejected. Values are case-sensitive: "metadata" is not "Metadata".',
-      fixes: 'Changes it to the most similar allowed value.',
+      fixes: 'The quick fix replaces the value with the most similar allowed value.',
       bad: `apiVersion: audit.k8s.io/v1
 kind: Policy
 omitStages: [RequestReceived]
@@ -95,8 +98,9 @@ rules:
     severity: 'error',
     docs: {
       finds: 'A field that is not allowed in combination with another one.',
-      why: 'The object is rejected while it has both, for example an ipBlock and a selector in one peer of a NetworkPolicy, or "values" with the operator Exists.',
-      fixes: 'Splits the peer into two, which match either one or the other.',
+      why: 'kube-apiserver rejects an object that has both fields. For example, one peer of a NetworkPolicy cannot have both an ipBlock and a selector. Likewise, a selector expression with the operator Exists cannot have "values".',
+      fixes:
+        'The quick fix splits such a NetworkPolicy peer into one peer with the ipBlock and one with the selectors. Traffic is then allowed if it matches either peer.',
       bad: `${PEERS}        - ipBlock: { cidr: 192.0.2.0/24 }
           podSelector:
             matchLabels: { app: gate }
@@ -123,8 +127,8 @@ rules:
     docs: {
       finds: 'A field that the API server does not know.',
       why: 'In an audit policy, kube-apiserver ignores the field, and logs at most one line about it. If the field was meant as a condition, the rule matches more requests than intended. For other objects, kubectl rejects the object by default (--validate); other clients get a warning, and the field is dropped.',
-      exceptions: ['Keys from templates.'],
-      fixes: 'Renames the key to the most similar field, or moves it to the correct place.',
+      exceptions: ['The key is a template expression whose value Whichrule does not know.'],
+      fixes: 'The quick fix renames the key to the most similar field, or moves the key to the correct place.',
       bad: `apiVersion: audit.k8s.io/v1
 kind: Policy
 omitStages: [RequestReceived]
@@ -150,8 +154,8 @@ rules:
     severity: 'error',
     docs: {
       finds: 'A value or document of the wrong type, such as a string instead of a list.',
-      why: 'The object, or the audit policy file, is rejected. Values are not converted: an unquoted number, true, yes or on is not a string.',
-      fixes: 'Quotes the value, or changes it to a list.',
+      why: 'kube-apiserver rejects the object or the audit policy file, because it does not convert values to the expected type. For example, YAML reads an unquoted 80 as a number, and an unquoted true, yes or on as a boolean. A field that expects a string accepts none of these values.',
+      fixes: 'The quick fix puts the value in quotes, or wraps it in a list.',
       bad: `apiVersion: audit.k8s.io/v1
 kind: Policy
 omitStages: [RequestReceived]
@@ -174,8 +178,8 @@ rules:
     severity: 'error',
     docs: {
       finds: 'An apiVersion and kind that this version of Kubernetes does not serve.',
-      why: 'kubectl reports "no matches for kind" and applies nothing. kube-apiserver does not start with such an audit policy. The audit policy versions v1beta1 and v1alpha1 were removed in Kubernetes 1.24, and NetworkPolicies of extensions/v1beta1 in 1.16.',
-      fixes: 'Changes it to a version that is served.',
+      why: 'kubectl reports "no matches for kind" and does not apply the object. kube-apiserver does not start with such an audit policy. The audit policy versions v1beta1 and v1alpha1 were removed in Kubernetes 1.24. The NetworkPolicy version extensions/v1beta1 was removed in Kubernetes 1.16.',
+      fixes: 'The quick fix changes apiVersion to a version that Kubernetes serves.',
       bad: `apiVersion: audit.k8s.io/v1beta1
 kind: Policy
 omitStages: [RequestReceived]
@@ -190,8 +194,11 @@ rules:
     severity: 'error',
     docs: {
       finds: 'A document that looks like a supported object, but lacks apiVersion or kind.',
-      why: 'kubectl rejects the object, because its type is unknown. kube-apiserver does not start with an audit policy without apiVersion. It loads one without kind, which other tools do not recognize; the severity is then information.',
-      fixes: 'Adds the missing line.',
+      why: [
+        'kubectl rejects the object, because its type is unknown. kube-apiserver does not start if its audit policy has no apiVersion.',
+        'If an audit policy only lacks "kind", kube-apiserver loads it, but other tools do not recognize the file. The severity is then information.',
+      ].join('\n\n'),
+      fixes: 'The quick fix adds the missing apiVersion or kind.',
       bad: `omitStages: [RequestReceived]
 rules:
   - level: Metadata
@@ -204,9 +211,16 @@ rules:
     severity: 'warning',
     docs: {
       finds: 'A selector with a label that has no value.',
-      why: 'YAML reads a missing value as null, which is also what an unset template value produces. kubectl apply drops such a label, so the selector selects more, or everything if it has no other condition. kubectl create, server-side apply and older versions of kubectl store "", which usually selects nothing.',
-      exceptions: ['Values that a template fills in, and kustomize patches, where null removes a label.'],
-      fixes: 'Changes the value to "", for labels whose value is really empty. Not applied automatically.',
+      why: [
+        'YAML reads a label without a value, such as "app:", as null. This often happens when a template variable is not set.',
+        'The effect depends on the client. kubectl apply drops the label, so the selector selects more objects, or all objects if it has no other condition. kubectl create, server-side apply and older versions of kubectl store the value "", which usually selects nothing.',
+      ].join('\n\n'),
+      exceptions: [
+        'The value is a template expression that Whichrule has not rendered.',
+        'The file is a kustomize patch, in which null removes a label.',
+      ],
+      fixes:
+        'The quick fix sets the value to "". It is not applied automatically, because it is only right if you mean a label with an empty value.',
       bad: `${PEERS}        - podSelector:
             matchLabels:
               app:
@@ -222,8 +236,11 @@ rules:
     severity: 'warning',
     docs: {
       finds: 'A value that the API server accepts with a warning.',
-      why: 'kubectl prints the warning, and the object is stored. The notation is deprecated or ambiguous: in Kubernetes 1.33 and later, address ranges with bits after the prefix, leading zeros, IPv4 addresses written as IPv6, and IPv6 addresses in an unusual form. Kubernetes 1.36 and later rejects all but the last, unless the stored object already has them.',
-      fixes: 'Writes the range in the standard form.',
+      why: [
+        "kube-apiserver stores the object, but kubectl prints a warning that the value's notation is deprecated or ambiguous.",
+        'Kubernetes 1.33 and later warns about CIDRs with host bits (192.0.2.5/24), with leading zeros, or with an IPv4 address written as IPv6. Kubernetes 1.36 and later rejects these three forms, unless the stored object already has the value. An IPv6 address that is not in canonical form, such as 2001:DB8:0:0::, only causes a warning.',
+      ].join('\n\n'),
+      fixes: 'The quick fix rewrites the CIDR in its canonical form.',
       bad: `${PEERS}        - ipBlock: { cidr: "2001:DB8:0:0::/64" }
 `,
       good: `${PEERS}        - ipBlock: { cidr: "2001:db8::/64" }

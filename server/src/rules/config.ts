@@ -7,9 +7,9 @@ export const configRules: readonly RulePage[] = [
     exampleFile: '.whichrule.yaml',
     docs: {
       finds: 'A setting in .whichrule.yaml that is unknown or invalid.',
-      why: 'The line has no effect, so the intended setting or rule keeps its default. Only the first YAML document is read. A file named .whichrule.yml or whichrule.yaml is not read at all, so it is reported too.',
+      why: 'Whichrule ignores an invalid setting, and uses the default instead. It only reads the first YAML document of .whichrule.yaml. It also reports a file named .whichrule.yml or whichrule.yaml, because it reads no settings from files with these names.',
       fixes:
-        'Changes it to the most similar key, rule id or preset, or to the intended severity: warning for "warn", information for "info", off for "none".',
+        'The quick fix corrects a misspelled key, rule id, preset or severity. For example, it changes "warn" to "warning", "info" to "information", and "none" to "off".',
       bad: `kubernetesVerson: "1.30"
 rules:
   apiserver/warning: info
@@ -28,7 +28,10 @@ rules:
     exampleFile: '.whichrule.yaml',
     docs: {
       finds: 'An entry of assumeEmpty that matches no source in the repository.',
-      why: 'The entry has no effect. If it is misspelled, answers still depend on the source. If the source was removed, a later source with that name would be trusted without a review.',
+      why: [
+        'The setting assumeEmpty lists sources that Whichrule cannot download, such as a private Helm chart. Whichrule assumes that these sources add no roles, bindings, policies or pods.',
+        'An entry that matches no source has no effect. If the entry is misspelled, Whichrule still treats the content of the intended source as unknown. If you removed the source, also remove the entry. Otherwise a new source with the same name would be trusted without a review.',
+      ].join('\n\n'),
       bad: 'assumeEmpty: [HelmRelease shop/removed]\n',
       good: 'assumeEmpty: []\n',
     },

@@ -20,10 +20,13 @@ export const expectRules: readonly RulePage[] = [
     id: 'expect/unmet',
     severity: 'error',
     docs: {
-      finds: 'An expectation that the policies do not meet.',
-      why: 'An expectation is an "# expect:" comment, or an item of "expect" in .whichrule.yaml. It says what the policies must do: which requests are logged, which connections are allowed, what a user can do. A change has broken this promise, in this file or in a related one. An answer that depends on something unknown is not "allowed" or "denied"; expect "depends" if that is intended.',
+      finds: 'An expectation (a test of your policies) that fails.',
+      why: [
+        'An expectation is a request with the answer that you expect, such as "shop/web -> shop/db 5432 => allowed". You write it in an "# expect:" comment, or under "expect" in .whichrule.yaml. It fails if your policies give another answer. The cause can be in this file or in another file.',
+        'If the answer depends on something that is not in your files, both "allowed" and "denied" fail. Write "=> depends" if you accept such an uncertain answer.',
+      ].join('\n\n'),
       fixes:
-        'Replaces the expected answer, if the change is intended and the new answer is definite. An editor can also change the policies to allow or log the request.',
+        'If the actual answer is certain, the quick fix makes it the expected answer. Use this fix only if the new behavior is intended. In an editor, another fix can change the policies so that they allow or log the request.',
       bad: `${PROMISE}\n${HEAD}  - level: Metadata\n    omitStages: [RequestReceived]\n`,
       good: `${PROMISE}\n${WITH_DEPLOYMENTS}`,
     },
@@ -32,9 +35,13 @@ export const expectRules: readonly RulePage[] = [
     id: 'expect/invalid',
     severity: 'error',
     docs: {
-      finds: 'An expectation that cannot be checked.',
-      why: 'It looks like a test, but tests nothing: its request or its answer cannot be read, it has a name that neither the files nor Kubernetes know, a denial names no user, no policy answers it, or its document has too many expectations. It can also be in the wrong place: in a comment that does not start with "expect:", or in another list of .whichrule.yaml. Write "other" for a name that is unknown on purpose.',
-      fixes: 'Adds the missing answer, or corrects a misspelled one.',
+      finds: 'An expectation (a test of your policies) that Whichrule cannot check.',
+      why: [
+        'An expectation is a request with the answer that you expect, such as "shop/web -> shop/db 5432 => allowed". It tests nothing if Whichrule cannot parse it, or if your files have no policy that can answer the request. An expectation that RBAC denies a request must also name the user.',
+        'A request with a typo is usually denied, so a test that expects "denied" would pass by accident. Therefore, the request\'s users, groups, resources, workloads and namespaces must appear in your files or be built into Kubernetes. To test an unknown name on purpose, write "other", as in "list secrets -n shop --as other => denied".',
+        'Whichrule also reports expectations that would never run. This happens if a comment does not start with "expect:", if a line is in the wrong list of .whichrule.yaml, or if one document has too many expectations.',
+      ].join('\n\n'),
+      fixes: 'The quick fix adds the expected answer if it is missing, or corrects its spelling.',
       bad: `${PROMISE.toLowerCase()}\n${WITH_DEPLOYMENTS}`,
       good: `${PROMISE}\n${WITH_DEPLOYMENTS}`,
     },
@@ -44,7 +51,10 @@ export const expectRules: readonly RulePage[] = [
     severity: 'information',
     docs: {
       finds: 'An expectation that is only met because a Flux Kustomization or an Argo CD Application is not deployed.',
-      why: 'No kustomization lists the application, so Whichrule leaves its objects out of the cluster. If someone applies it by hand, the real answer differs from the expected one. Add the application to its list if it is deployed. Otherwise delete it, or add its folder to "ignore" in .whichrule.yaml.',
+      why: [
+        'An expectation is a test of your policies, such as "shop/web -> shop/db 5432 => denied". If no kustomization.yaml lists a Flux Kustomization or an Argo CD Application, Whichrule assumes that this application is not deployed. The reported expectation would fail if someone applied the application by hand.',
+        'If the application is deployed, add it to "resources" in the kustomization.yaml. Otherwise delete the application, or add its folder to "ignore" in .whichrule.yaml.',
+      ].join('\n\n'),
     },
   },
 ]

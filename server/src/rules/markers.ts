@@ -9,12 +9,14 @@ export const markerRules: readonly RulePage[] = [
     severity: 'information',
     docs: {
       finds: "A permission that is in an operator's generated role but missing from its chart.",
-      why: 'controller-gen writes the role from the markers in the Go files, but the copy in the chart is kept by hand. If it falls behind, everyone who installs the chart gets a 403 after the next upgrade.',
+      why: "controller-gen generates an operator's role from the +kubebuilder:rbac markers in its Go files. The copy of that role in the Helm chart is usually maintained by hand. If the copy lacks a new permission, the operator gets a 403 error wherever it is installed from the chart.",
       exceptions: [
-        'Permissions that any chart of the repository grants with any values. resourceNames and the scope of a role are not compared. A chart that grants less than half of the role is not taken for a copy.',
+        'A chart in the repository grants the permission, even if only with values that are not the defaults.',
+        'The chart grants the permission, but only for some resourceNames or only in one namespace. Whichrule does not compare these restrictions.',
+        "The chart grants less than half of the generated role's permissions, so it probably has no copy of that role.",
       ],
       fixes:
-        "Adds the permissions to the chart's role. This changes what the role grants, so it is not applied automatically.",
+        "The quick fix adds the missing permissions to the chart's role. The role then grants more, so the fix is not applied automatically.",
     },
   },
   {
@@ -22,9 +24,12 @@ export const markerRules: readonly RulePage[] = [
     severity: 'warning',
     docs: {
       finds: 'A generated role that no longer matches its kubebuilder markers.',
-      why: 'If the role lacks a permission, controller-gen has not run since the marker changed, and the operator gets a 403. If no marker asks for a permission, the next run removes it. A role counts as generated if the markers give nearly its permissions.',
+      why: [
+        "controller-gen generates an operator's role from the +kubebuilder:rbac markers in its Go files. If a marker has a permission that the role lacks, the operator gets a 403 error until you regenerate and apply the role. If the role has a permission that no marker has, the next run of controller-gen removes that permission.",
+        "Whichrule assumes that a role is generated if its permissions are largely the same as the markers' permissions.",
+      ].join('\n\n'),
       exceptions: [
-        'The markers of a Go package if the role has less than half of each of its files, or nothing that other files do not give. The option "paths" of controller-gen probably leaves that package out.',
+        "The marker is in a Go package that controller-gen probably does not read for this role. Whichrule assumes this if the role does not seem to be generated from any file of the package. For example, the role has less than half of the permissions that each file's markers ask for.",
       ],
     },
   },
@@ -33,12 +38,17 @@ export const markerRules: readonly RulePage[] = [
     severity: 'warning',
     docs: {
       finds: 'A kubebuilder RBAC marker that grants nothing, for example because controller-gen ignores it.',
-      why: 'controller-gen silently ignores a marker directly above a declaration, inside one, in a block comment, and with a typo in its start. It validates no value, so resources=node becomes a rule that matches no request. The severity is error if controller-gen or kube-apiserver rejects the result.',
+      why: [
+        'controller-gen silently ignores a +kubebuilder:rbac marker that is directly above a Go declaration, inside a declaration, or in a block comment. It also ignores a marker with a typo in "+kubebuilder:rbac". It does not validate names, so resources=node (instead of nodes) becomes a rule that matches no request.',
+        'The severity is error if controller-gen rejects the marker, or if kube-apiserver rejects the generated role.',
+        'To disable this rule in a Go file, start the whichrule-disable comment with // instead of #.',
+      ].join('\n\n'),
       exceptions: [
-        'Tests, vendored code, and an ignored marker whose permissions other markers give. In a Go file, a comment that disables a rule starts with //.',
+        'The marker is in a test file or in vendored code.',
+        'The marker is ignored, but other markers grant the same permissions.',
       ],
       fixes:
-        'Adds the empty line, moves the marker, or corrects the word. This changes what the role grants, so it is not applied automatically.',
+        'The quick fix adds an empty line between the marker and the declaration, moves the marker to the top level, or corrects the typo. This changes what the generated role grants, so the fix is not applied automatically.',
     },
   },
 ]

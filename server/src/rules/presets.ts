@@ -3,9 +3,11 @@ import { findNearestWord } from '../kubernetes/nearest.ts'
 
 /** What each preset finds, for help texts, pages and settings. */
 export const PRESET_DESCRIPTIONS: Readonly<Record<Preset, string>> = {
-  recommended: 'What the cluster rejects or drops, text that matches nothing, and files that contradict each other.',
-  security: 'What works as written but is risky, such as permissions that lead to others, or ports open to everyone.',
-  tidy: 'Text without effect.',
+  recommended:
+    'Objects and fields that Kubernetes rejects or ignores, entries that can never match, and files that contradict each other.',
+  security:
+    'Configuration that works but is risky, such as permissions that allow privilege escalation, or ports that are open to everyone.',
+  tidy: 'Harmless lines that have no effect, such as duplicate entries.',
 }
 
 export const PRESETS = Object.keys(PRESET_DESCRIPTIONS) as readonly Preset[]

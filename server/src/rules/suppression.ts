@@ -6,11 +6,14 @@ export const suppressionRules: readonly RulePage[] = [
     severity: 'hint',
     docs: {
       finds: 'A whichrule-disable comment that has no effect.',
-      why: 'The rule that it names reports nothing there. The comment is misleading, and would hide a future mistake on that line.',
+      why: [
+        'The comment disables a rule that reports nothing on that line or in that document. Such a comment is misleading, and would hide a future mistake.',
+        'A comment is also reported if it names a rule that comments cannot disable. These rules are yaml/syntax and all rules whose ids start with config/, expect/, internal/ or suppression/.',
+      ].join('\n\n'),
       exceptions: [
-        'Documents with syntax errors, where most rules report nothing. Comments cannot disable "yaml/syntax", or rules about the configuration, these comments or expectations.',
+        'The document has a syntax error. Most rules do not run on such a document, so Whichrule cannot tell whether the comment is needed.',
       ],
-      fixes: 'Removes the comment if it names only this rule.',
+      fixes: 'The quick fix removes the comment, unless the comment also names other rules.',
       bad: `apiVersion: audit.k8s.io/v1
 kind: Policy
 omitStages: [RequestReceived]
@@ -31,8 +34,8 @@ rules:
     severity: 'warning',
     docs: {
       finds: 'A whichrule-disable comment that is malformed or names an unknown rule.',
-      why: 'The comment has no effect. Use "# whichrule-disable-next-line RULE -- why" for the line below, or "# whichrule-disable RULE -- why" for the whole document, with the rule id that is shown with each problem.',
-      fixes: 'Renames it to the most similar rule id.',
+      why: 'The comment has no effect. Use "# whichrule-disable-next-line RULE -- reason" for the line below, or "# whichrule-disable RULE -- reason" for the whole YAML document. Replace RULE with the rule id that is shown with the problem.',
+      fixes: 'The quick fix replaces the unknown id with the most similar rule id.',
       bad: `apiVersion: audit.k8s.io/v1
 kind: Policy
 omitStages: [RequestReceived]

@@ -8,8 +8,11 @@ export const yamlRules: readonly RulePage[] = [
     severity: 'error',
     docs: {
       finds: 'Text that kubectl and kube-apiserver cannot read as YAML or JSON.',
-      why: 'The whole file is rejected: kubectl reports an error, and kube-apiserver does not start if the file is its audit policy. Both read YAML 1.1 with go-yaml, which differs from other parsers: an unquoted "*" is an alias without a name, tabs are not allowed as indentation, and a file that starts with "{" must be JSON.',
-      exceptions: ['Text within the delimiters of Helm and Jinja templates, and variables such as ${NAME}.'],
+      why: [
+        'kubectl rejects the file, and kube-apiserver does not start if the file is its audit policy. Both programs read YAML 1.1 with the library go-yaml, so they may reject a file that another parser accepts.',
+        'Common mistakes are tabs as indentation, and an unquoted "*", which YAML reads as the start of an alias. A file that starts with "{" must be valid JSON.',
+      ].join('\n\n'),
+      exceptions: ['The text is inside a Helm or Jinja expression such as {{ … }}, or is a variable such as ${NAME}.'],
       bad: `apiVersion: audit.k8s.io/v1
 kind: Policy
 omitStages: [RequestReceived]
@@ -32,8 +35,11 @@ rules:
     severity: 'error',
     docs: {
       finds: 'A key that is set twice in the same mapping.',
-      why: 'The last value overwrites the first. An audit policy still loads: kube-apiserver 1.26 and later logs a single line, and earlier versions log nothing. Without "---", kubectl applies one mixture of both objects.',
-      fixes: 'Adds a missing "---".',
+      why: [
+        'The last value of the key overwrites the first value. An audit policy with a duplicate key still loads. kube-apiserver 1.26 and later logs one line about the key, and earlier versions log nothing.',
+        'Keys are also duplicated if the "---" between two objects is missing. kubectl then applies a single object that mixes the fields of both.',
+      ].join('\n\n'),
+      fixes: 'If the "---" between two objects is missing, the quick fix adds it.',
       bad: `apiVersion: audit.k8s.io/v1
 kind: Policy
 omitStages: [RequestReceived]
@@ -60,7 +66,7 @@ rules:
     severity: 'error',
     docs: {
       finds: 'Text that is ignored because it comes after the end of a document.',
-      why: 'The first line sets the indentation. For go-yaml, which kubectl and kube-apiserver use, a later line with less indentation ends the document, and the text after it is silently ignored.',
+      why: 'If the first line of a YAML document is indented, a later line with less indentation ends the document. kubectl and kube-apiserver silently ignore that line and the text after it.',
       bad: `  apiVersion: audit.k8s.io/v1
   kind: Policy
   rules:
@@ -80,7 +86,10 @@ omitStages: [RequestReceived]
     severity: 'warning',
     docs: {
       finds: `An object that is only checked for what kube-apiserver rejects, because it has more than ${formatCount(INPUT_LIMITS.objectValues)} values.`,
-      why: 'Rules compare the parts of an object with each other, which could take very long for an object of this size. So the object can have problems that are not reported. Each scalar, list and mapping is a value, and so are every 20 characters of a string. Aliases count with all that they refer to.',
+      why: [
+        'Many checks compare the parts of an object with each other, which could take very long for an object of this size. Whichrule skips these checks, so the object may have problems that are not reported.',
+        'Each scalar, list and mapping counts as one value. A long string counts as one more value for every 20 characters. A YAML alias counts as much as the content that it refers to.',
+      ].join('\n\n'),
     },
   },
   {
@@ -88,7 +97,7 @@ omitStages: [RequestReceived]
     severity: 'error',
     docs: {
       finds: `A document that is only partly checked, because it has more than ${formatCount(INPUT_LIMITS.documentProblems)} problems.`,
-      why: 'A generated List can have millions of problems, which would not fit into memory. They usually have the same cause: fix it, and the rest is checked.',
+      why: 'Whichrule stops at this limit, because a generated object of kind List can have millions of problems, which would not fit into memory. So many problems usually have one common cause. After you fix that cause, Whichrule checks the rest of the document.',
     },
   },
 ]

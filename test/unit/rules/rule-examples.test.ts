@@ -48,3 +48,13 @@ test('the summary of each rule is one sentence of at most 22 words', () => {
     [],
   )
 })
+
+test('each exception of a rule starts like a sentence and ends with a period', () => {
+  // The names of these programs stay lowercase at the start of a sentence.
+  const sentenceStart = /^(?:[A-Z"]|(?:kube-apiserver|kubectl|kubelet|kustomize|controller-gen) )/
+  const exceptions = rulePages.flatMap(({ docs }) => docs.exceptions ?? [])
+  assert.deepEqual(
+    exceptions.filter(text => !sentenceStart.test(text) || !text.endsWith('.')),
+    [],
+  )
+})

@@ -1,4 +1,6 @@
-/** Generates the completion scripts of shells from the declarations of the commands. They do not start Node. */
+/**
+ * Generates shell completion scripts from the command declarations. The scripts complete a word without starting Node.
+ */
 
 import { quoteForShell } from '../../base/shell.ts'
 import type { Command } from './command.ts'

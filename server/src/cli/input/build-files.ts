@@ -1,4 +1,4 @@
-/** The one search for the files that kustomizations and charts are built from, for all commands. */
+/** Finds the files that are needed to build kustomizations and charts. All commands share this search. */
 
 import { basename, dirname, join, posix, resolve } from 'node:path'
 import type { SourceText } from '../../api/text.ts'

@@ -1,6 +1,6 @@
 /**
- * Finds the files outside of PATH that a command needs: the kustomizations and charts that enclose its files, to interpret
- * patches and templates, and the bases and dependencies that its kustomizations and charts are built from.
+ * Finds the files that a command needs outside of its PATH argument. A patch or template in PATH needs the
+ * kustomization or chart that it belongs to. A kustomization or chart in PATH needs its bases and dependencies.
  */
 
 import { dirname, posix, resolve } from 'node:path'

@@ -1,4 +1,6 @@
-/** Compares what a log shows with the answers of the files. */
+/**
+ * Replays the requests of a log against the policies in the files, and compares each answer with the logged outcome.
+ */
 import { formatHeadline, formatTargetNames } from '../../api/answer-notes.ts'
 import type { Explanation } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'

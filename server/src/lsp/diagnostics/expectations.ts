@@ -1,4 +1,7 @@
-/** Finds the expectations of the workspace, and reads their results from the problems of their documents. */
+/**
+ * Finds the expectations (policy tests) in the workspace. Whether each test passed is derived from the diagnostics of
+ * its document.
+ */
 
 import type { Diagnostic } from 'vscode-languageserver'
 import type { Problem } from '../../api/problem.ts'

@@ -1,6 +1,7 @@
 /**
- * Publishes the diagnostics of files that need not be open, and keeps them up to date: always those of broken
- * expectations, and after a workspace check all others. The extension also gets the result of each expectation.
+ * Publishes and updates diagnostics for the workspace's files, including closed files. Failed expectations (policy
+ * tests) are always published. Other problems are published after the user has run a workspace check. The extension
+ * also gets the result of each expectation.
  */
 
 import { type Connection, type Diagnostic, PublishDiagnosticsNotification } from 'vscode-languageserver'

@@ -1,4 +1,7 @@
-/** Tracks kustomize resources, patches and generator files that the listing by extension misses. kustomize accepts any file name. */
+/**
+ * Tracks the resources, patches and generator files of kustomizations that a search by file extension misses. kustomize
+ * accepts any file name.
+ */
 
 import { isManifestFileName, KUSTOMIZATION_FILES } from '../../base/file-names.ts'
 import { memoizeByObject } from '../../base/memoize.ts'

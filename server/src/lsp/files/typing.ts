@@ -1,8 +1,8 @@
 /**
- * Debounces keystrokes with two delays. Until the pause (`PAUSE_MS`), only the edited document is checked, so the cost
- * of a keystroke does not grow with the repository. At the pause, open files are checked against their related files.
- * When typing is finished (`FINISH_MS`), held-back diagnostics appear. The server cannot see the cursor, so only time
- * decides.
+ * Debounces keystrokes with two delays. While the user types, only the edited document is checked, so the cost of a
+ * keystroke does not grow with the repository. After `PAUSE_MS` without a keystroke, open files are checked against
+ * their related files. After `FINISH_MS`, diagnostics that were hidden during typing appear. The server relies on
+ * timers because it cannot see the cursor.
  */
 export interface Typing {
   /** True from a keystroke until the pause. */

@@ -1,4 +1,7 @@
-/** Answers the requests behind the form of Explain Match: the sample for an object, and the lists of the fields. */
+/**
+ * Handles the LSP requests of the Explain Match form. They return a sample request for an object, and the choices for
+ * each form field.
+ */
 
 import type { Task } from '../../base/task.ts'
 import {

@@ -1,4 +1,7 @@
-/** The bytes of events that a lower level or omitManagedFields removes. */
+/**
+ * The sizes in bytes of the bodies in audit events. They show how much a lower audit level or omitManagedFields would
+ * save.
+ */
 export type BodySizes = Record<'request' | 'response', { all: number; managedFields: number }>
 
 export const emptyBodySizes = (): BodySizes => ({

@@ -1,4 +1,7 @@
-/** All sources of one run share a budget, because a repository can name a thousand that are each below their own limit. */
+/**
+ * All downloads of one run share a total limit. A limit per download is not enough, because a repository can refer to a
+ * thousand sources.
+ */
 import { INPUT_LIMITS } from '../../base/limits.ts'
 
 export interface DownloadBudget {

@@ -1,6 +1,7 @@
 /**
- * Finds the one spelling of a path. Paths are compared as texts, also with those that Git reports, but a file system can
- * accept other letter case, short names such as RUNNER~1, and substituted drives.
+ * Finds the canonical spelling of a path. Whichrule compares paths as strings, including the paths that Git reports.
+ * But a file system can accept several spellings: another letter case, short names such as RUNNER~1, and substituted
+ * drives.
  */
 import { realpathSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'

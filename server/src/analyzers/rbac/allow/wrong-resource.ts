@@ -1,4 +1,7 @@
-/** Corrects the rules that were meant for a request, and name its resource with the wrong API group or plural. */
+/**
+ * Corrects role rules that would allow a denied request if they did not have the wrong API group or a misspelled
+ * plural.
+ */
 
 import type { GrantedRule } from '../../../api/request.ts'
 import { groupBy } from '../../../base/group-by.ts'

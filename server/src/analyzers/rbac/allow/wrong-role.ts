@@ -1,4 +1,4 @@
-/** Corrects a binding that was copied from another one, and still has its roleRef. */
+/** Corrects a binding that was copied from another binding, and still refers to the original's role by mistake. */
 
 import type { GrantedRule } from '../../../api/request.ts'
 import type { RequestAttributes } from '../../../request/model/normalize.ts'

@@ -1,4 +1,4 @@
-/** Resolves the rules that a role or binding grants after a request writes it. */
+/** For a request that creates or updates a role or binding, resolves the rules that the written object would grant. */
 import type { GrantedRule, RequestBody } from '../../../api/request.ts'
 import { findBodyCheck } from '../../../request/kubectl/body.ts'
 import type { RequestAttributes } from '../../../request/model/normalize.ts'

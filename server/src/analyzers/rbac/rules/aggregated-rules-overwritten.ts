@@ -14,8 +14,10 @@ export default defineRule<RbacContext>()({
   severity: 'warning',
   docs: {
     finds: 'A ClusterRole with both "rules" and an aggregationRule.',
-    why: 'A controller replaces the rules of such a role with those of the selected ClusterRoles, so its own rules only apply until a ClusterRole with rules is selected.',
-    exceptions: ['Objects that were read from a cluster (with a uid), which show the rules that the controller wrote.'],
+    why: 'If a ClusterRole has an aggregationRule, Kubernetes replaces its "rules" with the rules of the ClusterRoles that the aggregationRule selects. The rules that you wrote are lost as soon as a selected ClusterRole has any rules.',
+    exceptions: [
+      'The ClusterRole has metadata.uid, which shows that it was exported from a cluster. Kubernetes itself wrote the rules of such a role.',
+    ],
     bad: `${roleExample([roleRuleExample('[""]', '[pods]', '[get]')])}${SELECTOR}`,
     good: `${roleExample([]).replace('rules:\n', 'rules: []\n')}${SELECTOR}`,
   },

@@ -21,11 +21,16 @@ export default defineRule<RbacContext>()({
   severity: 'warning',
   docs: {
     finds: 'An aggregation label that fails to extend the admin, edit or view role.',
-    why: 'The controller compares labels literally, and selects only ClusterRoles. A role that it does not select is not added to any other. RoleBindings do not grant the URLs that a role adds.',
+    why: [
+      'A label such as rbac.authorization.k8s.io/aggregate-to-view: "true" adds a ClusterRole\'s rules to the default role view. The label has no effect if its key is misspelled, if its value is not exactly "true", or if it is on a Role.',
+      'Whichrule also reports a ClusterRole that adds nonResourceURLs to a default role, because RoleBindings do not grant URLs. The severity is then information, because a ClusterRoleBinding does grant them.',
+    ].join('\n\n'),
     exceptions: [
-      'The value "false"; labels that an aggregationRule in the files selects, and labels of other domains. URLs work through a ClusterRoleBinding, so for them the severity is information.',
+      'The label is correct, and its value is "false".',
+      'An aggregationRule in your files selects the label.',
+      'The label has another domain, as in example.com/aggregate-to-view.',
     ],
-    fixes: 'Changes it to the label that the controller selects.',
+    fixes: 'The quick fix corrects the label\'s key, or sets its value to "true".',
     bad: role('rbac.authorization.k8s.io/aggregate-to-veiw: "true"'),
     good: role('rbac.authorization.k8s.io/aggregate-to-view: "true"'),
   },

@@ -9,9 +9,11 @@ export default defineRule<RbacContext>()({
   severity: 'hint',
   docs: {
     finds: 'Generated metadata that was copied from a cluster into a file.',
-    why: 'The output of kubectl get -o yaml contains data that others wrote: the last applied configuration, the marker of the default roles, the tracking ID of Argo CD. In a file they are out of date or wrong.',
-    exceptions: ['The default roles themselves.'],
-    fixes: 'Removes it.',
+    why: 'The output of "kubectl get -o yaml" contains labels and annotations that tools have added. Examples are kubectl\'s last-applied-configuration, Argo CD\'s tracking ID, and the label that marks the default roles of Kubernetes. In a manifest, these values are out of date or wrong.',
+    exceptions: [
+      'The label kubernetes.io/bootstrapping is on one of the default roles of Kubernetes, where it belongs.',
+    ],
+    fixes: 'The quick fix removes the label or annotation.',
     bad: clusterRoleExample('annotations:', '  kubectl.kubernetes.io/last-applied-configuration: "{}"'),
     good: clusterRoleExample(),
   },

@@ -12,12 +12,14 @@ export default defineRule<RbacContext>()({
   id: 'rbac/annotation-value',
   severity: 'warning',
   docs: {
-    finds: 'A well-known annotation with a value that it does not support.',
-    why: 'The API server accepts any text. The tool that reads the annotation ignores an unknown value or fails: a pod gets no cloud identity, a hook does not run, an option has no effect.',
+    finds: 'A well-known annotation with an invalid value.',
+    why: 'kube-apiserver accepts any text as the value of an annotation. The tool that reads the annotation then ignores an invalid value, or fails. For example, a pod gets no cloud identity, or a Helm hook does not run.',
     exceptions: [
-      'Empty values, and values that a template, a tool or a user fills in, such as $(ROLE_ARN) or ACCOUNT_ID.',
+      'The value is empty.',
+      'The value has a template expression or a placeholder, such as $(ROLE_ARN) or ACCOUNT_ID.',
     ],
-    fixes: 'Changes it to the intended value, if that is clear: different case, or a Helm value used for Argo CD.',
+    fixes:
+      'The quick fix writes the intended value if that value is clear. For example, it corrects the letter case, or replaces a Helm term with the equivalent term of Argo CD.',
     bad: accountExample('eks.amazonaws.com/role-arn: uploads'),
     good: accountExample('eks.amazonaws.com/role-arn: arn:aws:iam::123456789012:role/uploads'),
   },

@@ -120,9 +120,15 @@ const rule = defineRule<RbacContext>()({
   severity: 'warning',
   docs: {
     finds: 'A well-known annotation that no tool reads as written, for example because it is on the wrong object.',
-    why: 'kube-apiserver stores any annotation, but each tool reads an exact key on one kind of object. A cloud identity is read on the ServiceAccount, not on a role, a pod or its workload. Aggregation reads only labels. The settings of an AWS role, a Helm hook or a Helm release are read only together with the annotation that they belong to.',
-    exceptions: ['Annotations that their tool also reads on pods, such as eks.amazonaws.com/token-expiration.'],
-    fixes: 'Renames it, moves it to the labels, or adds the label that Helm needs.',
+    why: [
+      'kube-apiserver stores any annotation, but each tool looks for an exact key on a particular kind of object. For example, the annotation for a cloud identity works on a ServiceAccount, but not on a role, a pod or a Deployment. The keys for ClusterRole aggregation work only as labels.',
+      'Some annotations also need a second annotation on the same object. For example, helm.sh/hook-weight has no effect without helm.sh/hook.',
+    ].join('\n\n'),
+    exceptions: [
+      'The annotation is on a pod, and its tool reads it from pods as well as from service accounts. An example is eks.amazonaws.com/token-expiration.',
+    ],
+    fixes:
+      "The quick fix corrects the annotation's key, moves the annotation to metadata.labels, or adds the label that Helm needs to adopt the object.",
     bad: [
       accountExample(
         'iam.gke.io/gcp-serviceaccount: uploads@shop.iam.gserviceaccount.com',

@@ -109,11 +109,18 @@ export default defineRule<RbacContext>()({
   severity: 'warning',
   docs: {
     finds: 'A cluster-scoped permission that is granted only in a namespace, where it has no effect.',
-    why: 'Roles and RoleBindings grant access only in their own namespace. Requests for nodes, persistentvolumes or URLs such as /metrics have no namespace, so they are denied. Use a ClusterRole with a ClusterRoleBinding.',
+    why: [
+      'Roles and RoleBindings grant access only in their own namespace. Requests for nodes, persistentvolumes or URLs such as /metrics have no namespace, so they are denied. Use a ClusterRole with a ClusterRoleBinding.',
+      "The severity is warning if a RoleBinding grants nothing at all, because everything in its ClusterRole is cluster-scoped. Other cases have the severity information. An entry in a Role is only a hint if a related ClusterRole has the same permission. A ClusterRole is related if it has the Role's name, or is bound cluster-wide to the same service account.",
+    ].join('\n\n'),
     exceptions: [
-      'What is checked in a namespace: get, update, patch and delete of the Namespace itself, "use" of security policies, "bind" on clusterroles. Also selfsubjectrulesreviews and similar, which everyone can create, and custom resources, unless a bound Role lists one whose CRD is in the files. Only a RoleBinding that loses all rules of its ClusterRole is a warning. The rest is information, or a hint if a related ClusterRole grants the same.',
+      'The permission works in a namespace, although its resource is cluster-scoped. This is true of get, update, patch and delete on the Role\'s own Namespace, "use" on security policies, and "bind" on clusterroles.',
+      'Every user can already create the resource, as with selfsubjectrulesreviews.',
+      'The resource is a custom resource. Whichrule only checks a custom resource if its CRD is in your files, and a Role that has a binding lists the resource.',
+      'A RoleBinding uses a ClusterRole that also has namespaced permissions, and that ClusterRole also has a ClusterRoleBinding.',
     ],
-    fixes: 'Removes the resource from a Role. Not applied automatically, because the access may be needed.',
+    fixes:
+      'The quick fix removes the resource from the Role. It is not applied automatically, because you may need to move the permission to a ClusterRole instead.',
     bad: roleExample([roleRuleExample('[""]', '[pods, nodes]', '[get, list]')], { kind: 'Role' }),
     good: roleExample([roleRuleExample('[""]', '[pods]', '[get, list]')], { kind: 'Role' }),
   },

@@ -15,9 +15,14 @@ export default defineRule<RbacContext>()({
   severity: 'warning',
   docs: {
     finds: 'An entry in nonResourceURLs that no request can match.',
-    why: 'An entry is the whole path of a request, or a prefix that ends with "*". Anything else is compared literally. Access to resources (below /api/v1 and /apis/GROUP/VERSION) is granted by "resources", never by URL.',
-    exceptions: ['Paths that Kubernetes does not serve, because other programs may use RBAC for their own paths.'],
-    fixes: 'Changes it to the intended path, where that is clear.',
+    why: [
+      'An entry in nonResourceURLs must be the whole path of a request, or a prefix that ends with "*". An entry with a host, a query string or no leading slash matches nothing, and a "*" in the middle is not a wildcard.',
+      'Paths of resources, such as /api/v1/pods, also match nothing. Grant access to resources with the field "resources".',
+    ].join('\n\n'),
+    exceptions: [
+      'The path is well formed, but Kubernetes does not serve it. Other programs may use RBAC to protect their own paths.',
+    ],
+    fixes: 'The quick fix adds the leading slash, or removes the host or the query string.',
     bad: roleExample(['nonResourceURLs: [metrics]\nverbs: [get]']),
     good: roleExample(['nonResourceURLs: [/metrics]\nverbs: [get]']),
   },

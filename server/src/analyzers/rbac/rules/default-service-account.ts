@@ -13,7 +13,10 @@ export default defineRule<RbacContext>()({
   severity: 'information',
   docs: {
     finds: 'A binding for the "default" service account.',
-    why: 'Every pod that does not set a service account runs as "default" of its namespace, and so gets these permissions. A separate service account limits them to the pods that need them. For roles with a permission that rbac/escalating-grant lists, such as admin and edit, the severity is warning.',
+    why: [
+      'Every pod that does not set a service account runs as its namespace\'s "default" service account, and so gets the permissions of this binding. Create a separate service account for the pods that need the permissions.',
+      'The severity is warning if the bound role allows privilege escalation, as admin and edit do. The page of rbac/escalating-grant lists the permissions that count.',
+    ].join('\n\n'),
     bad: bindingExample('{kind: ServiceAccount, name: default, namespace: shop}'),
     good: bindingExample('{kind: ServiceAccount, name: shop-operator, namespace: shop}'),
   },

@@ -13,9 +13,13 @@ export default defineRule<RbacContext>()({
   severity: 'warning',
   docs: {
     finds: 'A binding that grants write access or another powerful permission to everyone.',
-    why: 'system:authenticated is every user and service account of the cluster; in some clouds, everyone with an account there. system:unauthenticated and system:anonymous are everyone who can reach the API server. By default, this rule reports roles that can write, or that have a permission that rbac/escalating-grant lists. The preset security adds all other roles: as a warning if users need no login, otherwise as information.',
+    why: [
+      'The group system:authenticated contains every user and service account of the cluster. With some cloud providers, it contains everyone who has an account with that provider. The group system:serviceaccounts contains every service account. A binding for system:unauthenticated or system:anonymous applies to anyone who can reach the API server without logging in.',
+      'By default, Whichrule reports such a binding if its role allows writes or privilege escalation (see rbac/escalating-grant). If you enable the preset "security", bindings of all other roles are also reported. Their severity is warning if the subject needs no login, and otherwise information.',
+    ].join('\n\n'),
     exceptions: [
-      'The bindings that every cluster has, such as system:discovery for system:authenticated. Reviews of oneself, such as selfsubjectaccessreviews, do not count as write access.',
+      'Every cluster already grants this role to this subject. An example is system:discovery for system:authenticated.',
+      'The role only lets users ask about their own identity or permissions, for example by creating selfsubjectaccessreviews. This does not count as a write, so only the preset "security" reports the binding.',
     ],
     bad: bindingExample(
       '{kind: Group, name: "system:authenticated", apiGroup: rbac.authorization.k8s.io}',

@@ -14,11 +14,16 @@ export default defineRule<RbacContext>()({
   severity: 'warning',
   docs: {
     finds: "A wildcard in a resource name or a subject's name, where wildcards are not supported.",
-    why: 'Names of objects, users and groups are compared literally; prefixes are not supported. Without resourceNames a rule covers every name. All users are in the group system:authenticated, and all service accounts of a namespace in system:serviceaccounts:NAMESPACE.',
+    why: [
+      'RBAC compares the names of objects, users and groups literally, so "shop-*" does not match "shop-web". To cover every object name, leave out resourceNames. To bind all users, use the group system:authenticated. To bind all service accounts of a namespace, use the group system:serviceaccounts:NAMESPACE.',
+      'For custom resources, the severity is information, because the program that checks the permission may give "*" a meaning.',
+    ].join('\n\n'),
     exceptions: [
-      'Names of signers and audiences, which do support "*"; names of service accounts (see rbac/wrong-subject-kind). For custom resources the severity is information.',
+      'The resource is one whose names do support "*", such as signers.',
+      'The wildcard is in the user name of a service account, as in system:serviceaccount:dev:*. The rule rbac/wrong-subject-kind reports that mistake.',
     ],
-    fixes: 'Removes resourceNames if "*" is meant as every name. This grants more, so it is not applied automatically.',
+    fixes:
+      'If the name is just "*", the quick fix removes resourceNames. The role then grants more, so the fix is not applied automatically.',
     bad: roleExample([roleRuleExample('[""]', '[configmaps]', '[get]', '["shop-*"]')], { kind: 'Role' }),
     good: joinDocuments(
       roleExample([roleRuleExample('[""]', '[configmaps]', '[get]', '[shop-settings]')], { kind: 'Role' }),

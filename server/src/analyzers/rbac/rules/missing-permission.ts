@@ -57,12 +57,24 @@ const rule = defineRule<RbacContext>()({
   severity: 'warning',
   docs: {
     finds: 'A permission that a controller or CSI sidecar needs, but that no role grants.',
-    why: "The program starts, and then gets a 403. This often follows an upgrade. The needs of csi-provisioner, csi-attacher, csi-resizer and csi-snapshotter follow from their version and flags; the warning is at the image. With --leader-elect, --leader-election or --enable-leader-election, a program needs get, create and update on Leases, in the pod's namespace or in the one that a flag such as --leader-election-namespace names; the warning is at the flag. Since client-go 0.24, a lock in a ConfigMap or in Endpoints is not enough. A call of GetEventRecorder(…) of controller-runtime v0.23 or later needs create and patch on events in events.k8s.io; the warning is at the Go call.",
+    why: [
+      'A program that lacks a permission starts normally, and later gets a 403 error. This often happens after an upgrade. Whichrule only knows the following three kinds of requirements, so a role without a warning may still be incomplete.',
+      "The sidecars csi-provisioner, csi-attacher, csi-resizer and csi-snapshotter need permissions that depend on their version and flags. The warning appears at the container's image.",
+      "A container with the flag --leader-elect, --leader-election or --enable-leader-election needs get, create and update on Leases. It needs them in the pod's namespace, unless a flag such as --leader-election-namespace names another namespace. With client-go 0.24 and later, permissions on ConfigMaps or Endpoints are not enough for leader election. The warning appears at the flag.",
+      'Go code that calls GetEventRecorder(…) of controller-runtime v0.23 or later needs create and patch on events in the API group events.k8s.io. The warning appears at the call.',
+    ].join('\n\n'),
     exceptions: [
-      "Images and versions that Whichrule does not know, flags with unknown values, and needs that depend on a driver's capabilities; an attacher whose CSIDriver has attachRequired: false; containers with a kubeconfig flag, --master or KUBECONFIG; service accounts that are not in the target, have no binding, or have a role that is not in the files; namespaces in which a remote chart or another unknown source may add a binding. A rule with resourceNames counts, whichever Lease it names. No warning does not mean that a role is complete.",
+      "Whichrule does not know the sidecar's image or version, or cannot determine the value of a flag.",
+      'The sidecar only needs the permission if the CSI driver has a certain capability.',
+      'The sidecar is csi-attacher, and its CSIDriver has attachRequired: false.',
+      'The container has a kubeconfig flag, the flag --master or the variable KUBECONFIG, so it may not use its service account.',
+      'The service account is not among the objects that are applied together with the workload, such as the objects of its chart.',
+      'The service account has no binding, or is bound to a role that is not in your files.',
+      'A source that Whichrule has not read, such as a remote chart, may add a binding in the namespace.',
+      'The role limits its permissions on Leases with resourceNames. Whichrule does not check whether these names include the Lease that the program uses.',
     ],
     fixes:
-      'Adds all that the container lacks, as `whichrule allow` does. For the event recorder, it edits the marker together with the generated role, or the role if there are no markers. This grants more, so it is not applied automatically.',
+      'The quick fix adds all permissions that the container lacks, as "whichrule allow" does. For GetEventRecorder, it edits the +kubebuilder:rbac marker and the generated role, or only the role if the project has no markers. The role then grants more, so the fix is not applied automatically.',
     bad: attacherExample('[volumeattachments]'),
     good: attacherExample('[volumeattachments, volumeattachments/status]'),
   },

@@ -14,9 +14,9 @@ export default defineRule<RbacContext>()({
   tags: ['unnecessary'],
   docs: {
     finds: 'A namespace on a subject or object that is not namespaced.',
-    why: 'Users and groups are not in a namespace, and the API server silently drops the namespace of a cluster-scoped object. Such a binding grants access everywhere (or in its own namespace), not only where it seems to.',
-    exceptions: ['A namespace that a template fills in.'],
-    fixes: 'Removes the namespace.',
+    why: 'Users and groups do not belong to a namespace, so RBAC ignores the "namespace" of such a subject. kube-apiserver also silently drops metadata.namespace from a ClusterRole or ClusterRoleBinding. In both cases, the namespace looks like a restriction, but restricts nothing.',
+    exceptions: ['The namespace is a template expression whose value Whichrule does not know.'],
+    fixes: 'The quick fix removes the namespace.',
     bad: bindingExample('{kind: User, name: alice, namespace: shop}'),
     good: bindingExample('{kind: User, name: alice}'),
   },

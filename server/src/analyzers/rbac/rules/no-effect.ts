@@ -65,12 +65,17 @@ export default defineRule<RbacContext>()({
   preset: 'tidy',
   severity: 'hint',
   docs: {
-    finds: 'Text that grants nothing new, such as a rule that another rule already covers.',
-    why: 'Permissions are additive: order does not matter and there are no deny rules. Such text is often a copy that was never edited.',
+    finds: 'A redundant rule or list entry in a role, or a binding without subjects.',
+    why: 'RBAC permissions are additive: the order of rules does not matter, and there are no deny rules. So a rule has no effect if another rule of the role already grants the same permissions. A redundant rule is often a copy that someone forgot to edit.',
     exceptions: [
-      'Permissions that other roles grant; rules with another problem; objects partly written by a template or a patch. Bindings that are empty on purpose: those of Kubernetes (system:node), those with autoupdate: "false", and an empty list, [], which a program usually fills in.',
+      'The permission is only repeated in another role.',
+      'The redundant rule has another mistake, which Whichrule reports instead.',
+      'A template or a patch writes a part of the object that Whichrule cannot see.',
+      'The binding is probably empty on purpose, because its name starts with "system:", or it has the annotation rbac.authorization.kubernetes.io/autoupdate: "false".',
+      'The binding has "subjects: []", which usually means that a program adds the subjects later.',
     ],
-    fixes: 'Removes the rule or the entry. If "*" is the mistake, remove that instead.',
+    fixes:
+      'The quick fix removes the redundant rule or entry. If the entry is only redundant because of an unintended "*", remove the "*" yourself instead.',
     bad: roleExample([
       roleRuleExample('[""]', '[pods, services, pods]', '[get, list]'),
       roleRuleExample('[""]', '[pods]', '[get]'),

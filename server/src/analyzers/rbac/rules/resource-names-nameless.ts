@@ -20,12 +20,21 @@ export default defineRule<RbacContext>()({
   severity: 'warning',
   docs: {
     finds: 'A rule that combines resourceNames with a verb whose requests have no object name, such as "create".',
-    why: 'resourceNames is compared with the name in the request URL. A create request has the name in its body, and deletecollection, list and watch are for many objects, so they are denied, although "kubectl auth can-i create configmap/x" says yes. Exceptions: a list or watch with the field selector metadata.name=NAME, and "create" when a server-side apply (a patch) creates the object.',
+    why: [
+      'RBAC compares resourceNames with the object name in the request\'s URL. The URL of a create request has no name, because the name is in the body. Requests with deletecollection, list or watch have no name because they are for many objects. A rule with resourceNames does not allow these requests, even though "kubectl auth can-i create configmap/x" says yes.',
+      'A list or watch request does match resourceNames if it has the field selector metadata.name=NAME. So the severity for these two verbs is hint, or information if the rule has no other verbs.',
+      'The verb "create" does work with resourceNames when a server-side apply, which is a patch request, creates the object. So the severity is usually hint if the rule also has "patch". It stays warning if the rule has "update" but neither "list" nor "delete", which suggests a client that does not use server-side apply.',
+      'The severity is also hint if a ClusterRole of the same service account allows create or deletecollection for every name.',
+    ].join('\n\n'),
     exceptions: [
-      'Subresources, whose create requests have a name (pods/exec); rules with only get and create for the gateways of Loki and Tempo; lists that contain ""; verbs that another rule of the role allows for every name; get and watch for service accounts, whose clients send the field selector. If a ClusterRole of the same service account allows the verb, the severity is hint. For list and watch it is hint, or information if the rule has no other verbs; for "create" together with "patch" it is hint, unless the other verbs show that the client does not use server-side apply.',
+      'The verb is "create" on a subresource such as pods/exec. These requests have the object\'s name in their URL.',
+      'Another rule of the same role allows the verb for every name.',
+      'The verb is list or watch, the rule has both get and watch, and the role is bound to service accounts. Client libraries send the required field selector when they watch a single object.',
+      'The list resourceNames contains "", which matches requests without a name.',
+      'The rule only grants get and create in the API groups loki.grafana.com or tempo.grafana.com. The gateways of Loki and Tempo check both verbs with a name.',
     ],
     fixes:
-      'Moves the verb to a separate rule without resourceNames. This grants more, so it is not applied automatically.',
+      'The quick fix moves the verb to a separate rule without resourceNames. The role then grants more, so the fix is not applied automatically.',
     bad: roleExample([roleRuleExample('[""]', '[configmaps]', '[create, get]', '[leader]')]),
     good: roleExample([
       roleRuleExample('[""]', '[configmaps]', '[get]', '[leader]'),

@@ -26,10 +26,13 @@ export default defineRule<RbacContext>()({
     finds: 'A resource that the selected Kubernetes version does not serve.',
     why: 'The resource no longer exists (or does not exist yet), so the rule grants less than it seems to.',
     exceptions: [
-      'Resources that moved to another group (see rbac/unknown-resource). Alpha and beta resources count as served. The text of a template can be for several versions, so it is only checked if a version is set. Roles that can create roles or bindings, which may need the entry to grant it to others.',
+      'The resource has moved to another API group. The rule rbac/unknown-resource reports that case.',
+      'The resource exists as an alpha or beta API in the selected Kubernetes version.',
+      'The role is in an unrendered template, and you have not set a Kubernetes version. A template may be written for several versions.',
+      'The role allows writing roles or bindings, so it may need the entry. Kubernetes only lets users grant permissions that they have themselves, even for resources that do not exist.',
     ],
     fixes:
-      'Removes resources that no longer exist. Not applied automatically, because anyone who creates a role with them needs them.',
+      'The quick fix removes a resource that no longer exists. It is not applied automatically, because a user still needs the permission in order to create another role that lists the resource.',
     bad: roleExample([
       roleRuleExample('[policy]', '[podsecuritypolicies]', '[use]', '[restricted]'),
       roleRuleExample('[policy]', '[poddisruptionbudgets]', '[get]'),

@@ -31,11 +31,18 @@ export default defineRule<RbacContext>()({
   severity: 'information',
   docs: {
     finds: 'A binding to a role that is missing from the files.',
-    why: 'Kubernetes accepts a binding to a role that does not exist, but the binding grants nothing until the role is created. A RoleBinding can only use a Role from its own namespace.',
+    why: [
+      'Kubernetes accepts a binding to a role that does not exist, but the binding grants nothing until the role is created. A RoleBinding can only use a Role from its own namespace.',
+      'The severity is warning if your files contain the role that you probably meant. For example, roleRef says Role, but the object with that name is a ClusterRole. Another example is a role that has no binding, and whose name differs from roleRef.name only by a typo.',
+    ].join('\n\n'),
     exceptions: [
-      'Roles that every cluster has (view, edit, admin, cluster-admin, system:…); names that a template fills in; files without any role of that kind. If the files have the role as the other kind, or an unbound role whose name differs by a typo or, in the same target, by a prefix or suffix, the severity is warning. Without a similar role, a missing ClusterRole is only reported if the same file has a role that nothing binds.',
+      'Every cluster has the role. Examples are view, edit, admin, cluster-admin and the roles whose names start with "system:".',
+      "The role's name is a template expression whose value Whichrule does not know.",
+      'Your files have no role of that kind, so the roles are probably defined elsewhere.',
+      'A source that Whichrule has not read, such as a remote chart, may contain the role.',
+      "The missing role is a ClusterRole, no role has a similar name, and the binding's file has no unused role. Platforms and operators often install ClusterRoles for others to bind.",
     ],
-    fixes: 'Changes the name or kind to that of the existing role.',
+    fixes: 'The quick fix changes the name or kind in roleRef, so that the binding refers to the existing role.',
     bad: joinDocuments(
       ROLE,
       bindingExample(SUBJECT, '{apiGroup: rbac.authorization.k8s.io, kind: Role, name: pods-reader}'),

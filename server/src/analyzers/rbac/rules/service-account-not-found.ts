@@ -26,11 +26,14 @@ export default defineRule<RbacContext>()({
   severity: 'warning',
   docs: {
     finds: 'A binding for a missing service account, while a similar service account has no binding.',
-    why: 'Kubernetes accepts any name here. Pods that use the existing service account get no permissions, and their requests are denied.',
+    why: 'Kubernetes does not check whether the service account in a binding exists. If the subject has the wrong name or namespace, the service account that you meant does not get the role. The requests of its pods are then denied.',
     exceptions: [
-      'Service accounts that resemble none in the files, because they may be created elsewhere; names that a template fills in; objects whose namespace is set by kubectl; similar accounts that already have a binding.',
+      'No service account in your files has the same or a similar name. The service account may be created elsewhere.',
+      'The similar service account already has a binding.',
+      "The subject's name or namespace is a template expression whose value Whichrule does not know.",
+      'A ServiceAccount with that name is in your files, but has no namespace. It may get the right namespace from "kubectl apply -n".',
     ],
-    fixes: 'Changes the name or namespace to that of the existing service account.',
+    fixes: "The quick fix changes the subject's name or namespace to match the existing service account.",
     bad: joinDocuments(ACCOUNT, bindingExample('{kind: ServiceAccount, name: shop-operators, namespace: shop}')),
     good: joinDocuments(ACCOUNT, bindingExample('{kind: ServiceAccount, name: shop-operator, namespace: shop}')),
   },

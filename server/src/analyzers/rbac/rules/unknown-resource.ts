@@ -135,12 +135,17 @@ export default defineRule<RbacContext>()({
   severity: 'warning',
   docs: {
     finds: 'An API group or resource that matches no request, such as "Pod" instead of "pods".',
-    why: 'Groups and resources are compared literally with the URL of the request. A group has no version, and the core group is "". A resource is a lowercase plural, as "kubectl api-resources" lists it, and is granted only in the group that serves it now. A subresource follows a slash. The only patterns are "*" and "*/status". Kubernetes accepts anything else, but the intended requests are denied. A subresource such as exec does not belong in resourceNames.',
+    why: [
+      'RBAC compares API groups and resources literally with the URL of the request. Kubernetes accepts a role with a wrong name, but the requests that you meant to allow are denied.',
+      'Write an API group without its version, and the core group as "". Write a resource as the lowercase plural that "kubectl api-resources" lists, with the group that serves it in your Kubernetes version. Write a subresource after a slash, as in pods/exec, and not in resourceNames. The only wildcards are "*" and "*/SUBRESOURCE", as in "*/status".',
+      'The severity is information or hint if the entry is probably a harmless leftover. For example, Kubernetes has removed the resource from that group, or the role also has the correct entry.',
+    ].join('\n\n'),
     exceptions: [
-      'Groups of custom resources, except for uppercase letters, typos in well-known ones, and near misses of the plural of a CRD in the repository, which are information; names that only authorizers use (nodes/metrics, signers, "…/finalizers"). The severity is information or hint if the entry is probably a leftover: Kubernetes removed the resource from its group or never had it, or the role also grants what it means.',
+      'The entry is for a custom resource. Whichrule then only reports uppercase letters, typos in well-known API groups, and names that are nearly the plural of a CRD in your repository.',
+      'The name is not an API resource, but Kubernetes uses it in permission checks. Examples are nodes/metrics, signers and deployments/finalizers.',
     ],
     fixes:
-      'Changes it to the intended group, name or pattern, or moves the resource to a rule for its group. This changes what the role grants, so it is not applied automatically.',
+      'The quick fix corrects the API group or the resource, or moves the resource to a rule for its own group. This changes what the role grants, so the fix is not applied automatically.',
     bad: roleExample([
       roleRuleExample('[""]', '[Secret, pods/logs]', '[get]'),
       roleRuleExample('[extensions]', '[deployments]', '[get]'),

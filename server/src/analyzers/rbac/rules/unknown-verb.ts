@@ -103,11 +103,15 @@ export default defineRule<RbacContext>()({
   severity: 'warning',
   docs: {
     finds: 'A verb that matches no request, such as "post" instead of "create".',
-    why: 'Verbs are compared literally with the verb of the request. For resources, that is get, list, watch, create, update, patch, delete or deletecollection, and most subresources support only one or two of them. For URLs such as /healthz, it is the lowercase HTTP method. Kubernetes accepts any other word but grants nothing for it.',
+    why: [
+      "RBAC compares a rule's verbs literally with the verb of the request. A resource request has the verb get, list, watch, create, update, patch, delete or deletecollection. Most subresources support only a few of these verbs. A request for a URL such as /healthz has its lowercase HTTP method as the verb. Kubernetes accepts a role with any other word, but that word matches no request.",
+      'The severity is hint if the word resembles no real verb, because another program may define its own verbs. The severity is also hint if the role already grants the intended verb, for example "get" next to "describe".',
+    ].join('\n\n'),
     exceptions: [
-      'Verbs that only authorizers use (bind, escalate, impersonate, use, approve, sign, attest). Other programs may check verbs of their own, so for an unknown word the severity is hint, and in roles with such verbs on custom resources it is not reported. It is also hint next to the verbs that the word means.',
+      'Kubernetes uses the verb in special permission checks. Examples are bind, escalate, impersonate, use, approve, sign and attest.',
+      'The word resembles no real verb, and the role has nonstandard verbs on a custom resource. Such a role is probably for an application that defines its own verbs.',
     ],
-    fixes: 'Changes it to the verbs that such requests have, or removes it.',
+    fixes: 'The quick fix replaces the word with the verbs that were probably meant, or removes the word.',
     bad: roleExample([roleRuleExample('[""]', '[pods]', '[GET, lsit]'), 'nonResourceURLs: [/metrics]\nverbs: [list]']),
     good: roleExample([roleRuleExample('[""]', '[pods]', '[get, list]'), 'nonResourceURLs: [/metrics]\nverbs: [get]']),
   },

@@ -74,11 +74,15 @@ export default defineRule<RbacContext>()({
   severity: 'warning',
   docs: {
     finds: 'A subject whose name does not fit its kind, such as a group listed as a user.',
-    why: 'A User matches only user names, and a Group only group names, literally and without wildcards. A service account is the user system:serviceaccount:NAMESPACE:NAME, and in the groups system:serviceaccounts and system:serviceaccounts:NAMESPACE. Other forms match no one.',
+    why: [
+      'A subject of kind User matches only user names, and a subject of kind Group matches only group names. Names are compared literally, without wildcards. A service account has the user name system:serviceaccount:NAMESPACE:NAME. It belongs to the groups system:serviceaccounts and system:serviceaccounts:NAMESPACE. A subject that mixes up these forms matches no one.',
+      'Whichrule also reports a User or Group that has the name of a ServiceAccount in your files. The severity is then information, or warning if the subject has a namespace.',
+      'Two cases work but are confusing, so their severity is hint. In the first, a service account is bound as a User with its full user name. In the second, the same name is a User in one binding and a Group in another.',
+    ].join('\n\n'),
     exceptions: [
-      "Names that the cluster's own authenticators do not assign, because they may be either. If the files have a service account with that name, the severity is information. A service account under its user name works, and a user and a group can share a name, so for these the severity is hint.",
+      'The name is not one that Kubernetes assigns, and your files do not use it for another kind of subject. For example, "developers" can be a user or a group.',
     ],
-    fixes: 'Changes it to the intended user, group or service account.',
+    fixes: 'The quick fix changes the subject to the intended user, group or service account.',
     bad: bindingExample(
       '{kind: User, name: "system:serviceaccounts:shop"}\n  - {kind: User, name: "system:serviceaccount:dev:*"}',
     ),

@@ -1,4 +1,4 @@
-/** Compares a requirement with the permissions of a workload's service account. */
+/** Checks whether a workload's service account has a permission that the workload needs. */
 
 import type { ApiRequest, GrantedRule } from '../../../../api/request.ts'
 import type { ManifestIndex } from '../../../../cluster/cluster.ts'

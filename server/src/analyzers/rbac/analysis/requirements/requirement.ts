@@ -1,4 +1,7 @@
-/** A permission that a program needs. Sources produce requirements and know nothing about roles. */
+/**
+ * A requirement is a permission that a program needs. Requirements are derived from images, flags and Go code, without
+ * reading any role.
+ */
 
 import type { GrantedRule } from '../../../../api/request.ts'
 import { listAnd } from '../../../../base/wording.ts'

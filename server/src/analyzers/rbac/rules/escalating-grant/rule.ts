@@ -1,3 +1,4 @@
+import { listOr } from '../../../../base/wording.ts'
 import { bindingExample, joinDocuments, roleExample, roleRuleExample } from '../../../access-lists/examples.ts'
 import { defineRule } from '../../../contract/rule.ts'
 import { ESCALATIONS } from '../../analysis/escalation/escalations.ts'
@@ -18,10 +19,10 @@ const example = (...resources: string[]): string =>
 const ROWS = ESCALATIONS.map(({ verbs, resources, needs, actionPrefix, needsImpersonation, what, source }) => {
   const also = [
     needs ? ` and on ${needs.join(' or ')}` : '',
-    actionPrefix ? `, together with ${actionPrefix}VERB for another permission of this list` : '',
+    actionPrefix ? `, together with ${actionPrefix}VERB for another permission of this list,` : '',
     needsImpersonation ? ' under constrained impersonation' : '',
   ].join('')
-  return `With ${verbs.join(', ')} on ${resources.join(', ')}${also}, one can ${what} (${source}).`
+  return `Anyone with ${listOr(verbs)} on ${listOr(resources)}${also} can ${what} (${source}).`
 })
 
 export default defineRule<RbacContext>()({
@@ -31,12 +32,15 @@ export default defineRule<RbacContext>()({
   docs: {
     finds: 'A permission that allows privilege escalation, such as reading Secrets or creating pods.',
     why: [
-      "Some permissions lead to others. Each role gets one problem, at its most dangerous permission. It is a warning if a binding grants the permission in all namespaces or in a namespace with a stronger service account, if it lifts a namespace's isolation, or if a label makes view, edit or admin stronger than they are meant to be. Otherwise it is information. Use a RoleBinding or resourceNames to limit the permission, or mark it with a comment if it is intended.",
-      '"get" on pods/exec, pods/attach or pods/portforward is not read access: before Kubernetes 1.35, it is enough for a WebSocket connection. Later versions also require "create".',
+      'Some permissions let a user gain further permissions. For example, anyone who can create pods can run a pod as any service account of that namespace. Limit such a permission with a RoleBinding or with resourceNames. If the permission is intended, add a whichrule-disable comment.',
+      "Whichrule reports the most dangerous permission of each role. The severity is warning if a binding grants the permission in all namespaces, or if the permission gives access to a service account with dangerous cluster-wide permissions. It is also warning if the permission can remove a namespace's restrictions, such as its NetworkPolicies, or if an aggregation label makes view, edit or admin more powerful than intended. In other cases, the severity is information.",
+      '"get" on pods/exec, pods/attach or pods/portforward is more than read access. Before Kubernetes 1.35, "get" is enough to exec, attach or forward ports over a WebSocket connection. Later versions also require "create".',
+      'Whichrule reports the following permissions. The source of each statement is in parentheses, where "CIS" means a section of the CIS Kubernetes Benchmark.',
       ...ROWS,
     ].join('\n\n'),
     exceptions: [
-      'Rules limited by resourceNames, unless they name a role or an identity that has one of these permissions, in the files or in every cluster. Names do not limit escalate, pods/exec and pods/attach, or update and patch on a workload, a namespace or a MutatingAdmissionPolicy. Bindings for everyone and for the "default" service account are left to rbac/granted-to-everybody and rbac/default-service-account.',
+      'The permission is limited by resourceNames. It is still reported if one of the names is a role or identity that itself allows privilege escalation, such as cluster-admin. Whichrule also ignores resourceNames for the verb escalate, for pods/exec and pods/attach, and for update and patch on workloads, namespaces and MutatingAdmissionPolicies.',
+      'The role is only bound to a "default" service account, or to a subject that includes everyone, such as system:authenticated. The rules rbac/default-service-account and rbac/granted-to-everybody report these bindings instead.',
     ],
     bad: example('pods', 'pods/exec', 'secrets'),
     good: example('pods', 'pods/log'),

@@ -13,6 +13,7 @@ import { isNearName } from '../../analysis/sdewan/near-names.ts'
 import { serializePathKey } from '../../analysis/sdewan/superseded.ts'
 import { isRoleModel } from '../../model/model.ts'
 import { mappingAtKey } from '../../model/sdewan/annotation.ts'
+import { SDEWAN_BACKGROUND } from './background.ts'
 import { GOOD_ROLE, guardedObjectExample } from './examples.ts'
 
 const misplaced = defineCheck<RbacContext>()({
@@ -130,8 +131,11 @@ export default defineRule<RbacContext>()({
   docs: {
     finds:
       'A permission annotation or bucket label that the SD-EWAN webhook ignores, because it is misplaced or misspelled.',
-    why: 'The webhook reads the permission from one annotation of a Role or ClusterRole, by its exact name, and the bucket from a label of the guarded object. A role without the annotation allows no bucket. For an object without the label, RBAC alone decides who can write it.',
-    fixes: 'Renames it, or moves it to the annotations or labels of the same object.',
+    why: [
+      SDEWAN_BACKGROUND,
+      "The webhook only reads the annotation from a Role or ClusterRole, and only under its exact name. A role without the annotation allows no bucket. Likewise, the webhook only reads an object's bucket from the label, and not from an annotation. If the label is missing, RBAC alone decides who can write the object.",
+    ].join('\n\n'),
+    fixes: 'The quick fix corrects the key, or moves the entry to the annotations or labels of the same object.',
     bad: joinDocuments(
       GOOD_ROLE.replace('sdewan-bucket-type-permission', 'sdewan-bucket-type-permissions'),
       guardedObjectExample('  annotations:\n    sdewan-bucket-type: app-intent\n'),

@@ -15,6 +15,7 @@ import { findIgnoredClusterRole } from '../../analysis/sdewan/ignored-cluster-ro
 import { type RbacIndex, rbacObjectTitle } from '../../evaluate/rbac-index.ts'
 import { type ClusterRole, isBindingModel } from '../../model/model.ts'
 import { resolveBucketNames } from '../../model/sdewan/names.ts'
+import { SDEWAN_BACKGROUND } from './background.ts'
 import { GOOD_ROLE, guardedBindingExample, guardedRoleExample } from './examples.ts'
 
 const clusterRoleInRoleBinding = defineCheck<RbacContext>()({
@@ -113,9 +114,12 @@ export default defineRule<RbacContext>()({
   severity: 'warning',
   docs: {
     finds: 'A binding that works for RBAC, but that the SD-EWAN webhook ignores.',
-    why: 'The webhook looks up bindings by the name of the user, so it ignores groups. For a RoleBinding it reads the Role with that name, whatever roleRef.kind is. Aggregation copies the rules of a ClusterRole, but not its annotation. In each case, the subjects can write only unlabeled objects.',
+    why: [
+      SDEWAN_BACKGROUND,
+      "The webhook misses a role's annotation in three cases. First, it looks up bindings by the user's name, so it ignores bindings for groups. Second, it assumes that a RoleBinding refers to a Role, even if roleRef.kind is ClusterRole. Third, aggregation copies a ClusterRole's rules into another role, but not its annotation. In each case, the binding only lets its subjects write objects without a bucket label.",
+    ].join('\n\n'),
     fixes:
-      'For a RoleBinding to a ClusterRole: copies the ClusterRole to a Role and binds that, or changes the binding to a ClusterRoleBinding, which extends what RBAC allows to all namespaces.',
+      'There are two quick fixes for a RoleBinding that refers to a ClusterRole. The first copies the ClusterRole to a Role, and binds that Role. The second changes the binding to a ClusterRoleBinding, which grants the role in all namespaces.',
     bad: joinDocuments(
       GOOD_ROLE,
       guardedBindingExample('{kind: Group, apiGroup: rbac.authorization.k8s.io, name: ops}'),

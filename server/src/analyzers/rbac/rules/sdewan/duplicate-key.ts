@@ -12,15 +12,19 @@ import {
 } from '../../analysis/sdewan/json-edits.ts'
 import type { Annotation } from '../../model/sdewan/annotation.ts'
 import type { BucketEntry } from '../../model/sdewan/entries.ts'
+import { SDEWAN_BACKGROUND } from './background.ts'
 import { GOOD_ROLE, guardedRoleExample } from './examples.ts'
 
 export default defineRule<RbacContext>()({
   id: 'sdewan/duplicate-key',
   severity: 'warning',
   docs: {
-    finds: 'A key that appears twice in the permission annotation.',
-    why: 'If a key is repeated, encoding/json keeps only the last value; the lists are not merged. The label values of the first key are not allowed.',
-    fixes: 'Merges the lists into the first one.',
+    finds: 'A key that appears twice in the JSON of an SD-EWAN permission annotation.',
+    why: [
+      SDEWAN_BACKGROUND,
+      'If the JSON has the same key twice, the webhook keeps only the last list. Buckets that are only in the earlier list are not allowed.',
+    ].join('\n\n'),
+    fixes: 'The quick fix merges the lists of the repeated key into one list.',
     bad: guardedRoleExample(`'{"mwan3rules": ["app-intent"], "mwan3policies": ["*"], "mwan3rules": ["basic"]}'`),
     good: GOOD_ROLE,
   },

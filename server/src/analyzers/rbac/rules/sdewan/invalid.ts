@@ -15,6 +15,7 @@ import { serializePathKey } from '../../analysis/sdewan/superseded.ts'
 import type { Annotation } from '../../model/sdewan/annotation.ts'
 import { type BucketEntry, isNullNode } from '../../model/sdewan/entries.ts'
 import { FAULT_WORDS } from '../../model/sdewan/faults/words.ts'
+import { SDEWAN_BACKGROUND } from './background.ts'
 import { GOOD_ROLE, guardedRoleExample } from './examples.ts'
 
 const notString = defineCheck<RbacContext>()({
@@ -160,8 +161,13 @@ export default defineRule<RbacContext>()({
   severity: 'error',
   docs: {
     finds: 'A permission annotation that the SD-EWAN webhook cannot parse.',
-    why: 'The webhook parses the annotation with encoding/json, which allows no comments, trailing commas or single quotes. If the syntax or the type of one value is wrong, it writes to its log and ignores the whole annotation, including the correct entries. If the JSON is not in quotes or in a block scalar, kube-apiserver rejects the role. The JSON must be an object whose values are lists of strings.',
-    fixes: 'Corrects unambiguous errors in the JSON, puts a value in a list or in quotes, and quotes a mapping.',
+    why: [
+      SDEWAN_BACKGROUND,
+      'The annotation must be a JSON object whose values are lists of strings. Comments, trailing commas and single quotes are not allowed. After any syntax or type error, the webhook logs the error and ignores the whole annotation, including the correct entries.',
+      'In YAML, the JSON must be in quotes or in a block scalar. Otherwise the annotation is not a string, and kube-apiserver rejects the role.',
+    ].join('\n\n'),
+    fixes:
+      'The quick fix corrects the JSON if the intent is clear. For example, it wraps a single value in a list, or adds missing quotes.',
     bad: joinDocuments(
       guardedRoleExample(`'{"mwan3rules": ["app-intent"], "mwan3policies": ["*"],}'`),
       guardedRoleExample(`'{"mwan3rules": "app-intent", "mwan3policies": ["basic", 7]}'`, { name: 'services' }),

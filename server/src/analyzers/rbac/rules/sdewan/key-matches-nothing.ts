@@ -11,16 +11,20 @@ import { atEntryKey, editAnnotationJson, removeBucketEntry, replaceJsonSpan } fr
 import type { Annotation } from '../../model/sdewan/annotation.ts'
 import type { BucketEntry } from '../../model/sdewan/entries.ts'
 import { resourcesMatchingKeys } from '../../model/sdewan/keys.ts'
+import { SDEWAN_BACKGROUND } from './background.ts'
 import { GOOD_ROLE, guardedRoleExample } from './examples.ts'
 
 export default defineRule<RbacContext>()({
   id: 'sdewan/key-matches-nothing',
   severity: 'warning',
   docs: {
-    finds: 'A key of the permission annotation that matches no guarded resource.',
-    why: 'The webhook compares each key with the lowercase plural of the requested resource, without its group or subresource. It trims nothing, and only * and ? are wildcards. It does not check its keys, so the label values of any other key silently allow nothing.',
+    finds: 'A key in an SD-EWAN permission annotation that matches none of the resources that the webhook checks.',
+    why: [
+      SDEWAN_BACKGROUND,
+      'The webhook compares each key with the lowercase plural of the requested resource, without its API group or subresource. It does not trim spaces, and only * and ? are wildcards. A key that matches no resource causes no error, but its entry allows nothing.',
+    ].join('\n\n'),
     fixes:
-      "Changes it to the intended key, or removes the entry if that key exists. If the new key also matches resources outside the role's rules, the fix says so and is not applied automatically.",
+      "The quick fix corrects the key, or removes the entry if the correct key already exists. If the new key also matches resources that the role's rules do not list, the fix's title says so, and the fix is not applied automatically.",
     bad: guardedRoleExample(`'{"Mwan3Rule": ["app-intent"], "mwan3polices": ["app-intent"], "mwan3.*": ["basic"]}'`),
     good: GOOD_ROLE,
   },

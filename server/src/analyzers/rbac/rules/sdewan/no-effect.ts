@@ -5,6 +5,7 @@ import { bucketAnnotationOfRole, createBucketContext } from '../../analysis/sdew
 import { editAnnotationJson, removeBucketValue } from '../../analysis/sdewan/json-edits.ts'
 import { isNullNode } from '../../model/sdewan/entries.ts'
 import { isMatchAllPattern } from '../../model/sdewan/pattern.ts'
+import { SDEWAN_BACKGROUND } from './background.ts'
 import { GOOD_ROLE, guardedRoleExample } from './examples.ts'
 
 export default defineRule<RbacContext>()({
@@ -12,9 +13,13 @@ export default defineRule<RbacContext>()({
   severity: 'hint',
   tags: ['unnecessary'],
   docs: {
-    finds: 'A redundant label value in the permission annotation.',
-    why: 'The list allows the same buckets without it: "*" allows every label value, and the webhook reads null as the empty string, which matches nothing.',
-    fixes: 'Removes the value. If "*" is the mistake, remove that instead.',
+    finds: 'A redundant label value in an SD-EWAN permission annotation.',
+    why: [
+      SDEWAN_BACKGROUND,
+      'A value is redundant if its list already has the same value, or has "*", which allows every bucket. A null is also redundant, because the webhook reads it as an empty string, which matches no bucket.',
+    ].join('\n\n'),
+    fixes:
+      'The quick fix removes the redundant value. If you did not mean to allow every bucket, remove the "*" yourself instead.',
     bad: guardedRoleExample(`'{"mwan3rules": ["app-intent", "app-intent"], "mwan3policies": ["basic", "*"]}'`),
     good: GOOD_ROLE,
   },

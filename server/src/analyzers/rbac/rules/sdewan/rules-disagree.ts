@@ -21,6 +21,7 @@ import {
   READ_VERBS,
   ruleHasGuardedGroup,
 } from '../../model/sdewan/own-resources.ts'
+import { SDEWAN_BACKGROUND } from './background.ts'
 import { GOOD_ROLE, guardedRoleExample } from './examples.ts'
 
 const resourceWithoutKey = defineCheck<RbacContext>()({
@@ -182,12 +183,18 @@ export default defineRule<RbacContext>()({
   id: 'sdewan/rules-disagree',
   severity: 'information',
   docs: {
-    finds: 'A role whose rules and permission annotation do not allow the same writes.',
-    why: 'A write needs both: first RBAC checks the rules, then the webhook checks the annotation. A resource without a key is denied for labeled objects, and a key without a rule is never used. Guarded resources are not in the core group, and kubectl apply needs the verb patch. The webhook never restricts reads.',
+    finds: 'A role whose rules and SD-EWAN permission annotation do not allow the same writes.',
+    why: [
+      SDEWAN_BACKGROUND,
+      "A write must pass two checks: RBAC checks the role's rules, and then the webhook checks the annotation. If a resource is only in the rules, the webhook denies writes to its labeled objects. If a resource is only in the annotation, RBAC denies the writes. In both cases, another role of the user can still supply the missing permission.",
+      'Whichrule also reports three related mistakes. The first is a rule that lists an SD-EWAN resource in the core API group. The second is a rule with update but without patch, which kubectl apply needs. The third is an annotation for a resource that the role can only read, because the webhook never restricts reads.',
+    ].join('\n\n'),
     exceptions: [
-      'Resources that a misspelled key is meant for, and the keys of a role that cannot write any guarded resource: it may exist only for its annotation.',
+      'A resource is only missing from the annotation because its key is misspelled. The rule sdewan/key-matches-nothing reports the key instead.',
+      'The role has no rule for any guarded resource. Such a role may exist only for its annotation, while another role grants the writes.',
     ],
-    fixes: 'Adds the key if all other keys have the same label values, corrects the API group, or adds patch.',
+    fixes:
+      'The quick fix corrects the API group, adds the verb patch, or adds the missing resource to the annotation. It only adds a resource if all other resources in the annotation have the same list of buckets.',
     bad: guardedRoleExample(`'{"mwan3rules": ["app-intent"], "firewallrules": ["app-intent"]}'`, {
       verbs: '[create, update]',
     }),

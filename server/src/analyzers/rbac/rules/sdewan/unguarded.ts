@@ -14,6 +14,7 @@ import { isNearName } from '../../analysis/sdewan/near-names.ts'
 import { mappingAtKey } from '../../model/sdewan/annotation.ts'
 import { suggestPlural } from '../../model/sdewan/names.ts'
 import { isMatchAllPattern } from '../../model/sdewan/pattern.ts'
+import { SDEWAN_BACKGROUND } from './background.ts'
 import { GOOD_ROLE, guardedObjectExample, guardedRoleExample } from './examples.ts'
 
 const allowsAll = defineCheck<RbacContext>()({
@@ -108,11 +109,16 @@ export default defineRule<RbacContext>()({
   severity: 'information',
   docs: {
     finds: 'Write access that the SD-EWAN webhook does not restrict by bucket.',
-    why: 'RBAC alone decides who can write an object whose label is missing, empty or misspelled. The same applies to sdewanapplications, because the webhook is registered for "sdewanapplication", which does not exist. A role that allows every bucket of every resource can write every labeled object that RBAC allows.',
+    why: [
+      SDEWAN_BACKGROUND,
+      'If an object\'s bucket label is missing, empty or misspelled, RBAC alone decides who can write the object. The webhook also never checks sdewanapplications, because its configuration misspells that resource as "sdewanapplication". Finally, the annotation {"*": ["*"]} allows every bucket of every resource, so it restricts nothing.',
+    ].join('\n\n'),
     exceptions: [
-      "The operator's role, sdewan-manager-role, which needs every bucket to update finalizers. Objects without the label, if no role in the files has the annotation.",
+      'The role that allows every bucket is sdewan-manager-role. The SD-EWAN operator needs this role to update finalizers.',
+      'An object has no bucket label, but no role in your files has the permission annotation either.',
     ],
-    fixes: 'Renames a label with a similar name; otherwise offers the buckets that the roles name.',
+    fixes:
+      'The quick fix corrects a misspelled label. If the label is missing, the quick fixes offer to add it with one of the buckets that your roles allow.',
     bad: joinDocuments(guardedRoleExample(`'{"*": ["*"]}'`), guardedObjectExample('')),
     good: joinDocuments(GOOD_ROLE, guardedObjectExample('  labels:\n    sdewan-bucket-type: app-intent\n')),
   },

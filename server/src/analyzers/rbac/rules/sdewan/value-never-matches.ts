@@ -8,6 +8,7 @@ import { atEntryKey, editAnnotationJson, removeBucketEntry } from '../../analysi
 import { bucketValueFixes, formatBucketValueFault } from '../../analysis/sdewan/value-words.ts'
 import { isNullNode } from '../../model/sdewan/entries.ts'
 import { findBucketValueFault } from '../../model/sdewan/label-values.ts'
+import { SDEWAN_BACKGROUND } from './background.ts'
 import { GOOD_ROLE, guardedRoleExample } from './examples.ts'
 
 const impossibleValue = defineCheck<RbacContext>()({
@@ -75,10 +76,13 @@ export default defineRule<RbacContext>()({
   id: 'sdewan/value-never-matches',
   severity: 'warning',
   docs: {
-    finds: 'An entry in the permission annotation that no bucket label can match.',
-    why: 'Values are compared with the value of one label, which has at most 63 characters: letters, digits, "-", "_" and ".", with a letter or digit at both ends. "label=value", two values in one string, an empty list and an empty annotation allow no bucket.',
+    finds: "An entry in an SD-EWAN permission annotation that can never match an object's label.",
+    why: [
+      SDEWAN_BACKGROUND,
+      'The webhook compares each string in the annotation\'s lists with the value of the bucket label. A label value has at most 63 letters, digits, "-", "_" and ".", and starts and ends with a letter or digit. So strings such as "sdewan-bucket-type=basic" or "basic,app-intent" never match. An empty list or an empty annotation also allows no bucket.',
+    ].join('\n\n'),
     fixes:
-      'Reduces "label=value" to the value, splits several values in one string, and removes spaces, empty values and empty entries.',
+      'The quick fix shortens "label=value" to the value, splits a string that has several values, or removes spaces, empty values and empty entries.',
     bad: guardedRoleExample(`'{"mwan3rules": ["sdewan-bucket-type=app-intent"], "mwan3policies": []}'`),
     good: GOOD_ROLE,
   },
