@@ -11,13 +11,13 @@ inputs:
     description: Set it to false to skip "whichrule check".
     default: "true"
   fail-on:
-    description: The lowest severity for which "whichrule check" fails, error or warning, or never. For "whichrule diff", put --fail-on into the input diff.
+    description: The lowest severity for which "whichrule check" fails. Use error, warning or never. To make "whichrule diff" fail, add --fail-on to the "diff" input instead.
     default: error
   sarif:
-    description: A file to which the problems are also written, for code scanning.
+    description: The path of a SARIF file to which the problems are also written, for code scanning.
     default: ""
   diff:
-    description: The paths and options for "whichrule diff", such as "--fail-on danger .". Without --baseline, it compares a pull request with its base. The result goes to the job summary. Adding the label whichrule-accepted to the pull request accepts the result for that commit.
+    description: The paths and options for "whichrule diff", such as "--fail-on danger .". Without --baseline, it compares a pull request with its base. The result goes to the job summary. Adding the label whichrule-accepted to the pull request makes a failing diff pass, but only for the current commit.
     default: ""
   download:
     description: The paths and options for "whichrule download", such as ".". It runs first, and contacts the servers that the files name.

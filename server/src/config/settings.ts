@@ -25,7 +25,7 @@ export const SOURCE_EXAMPLE = 'HelmRelease shop/ledger'
 
 export const settings: { [K in keyof Config]-?: Setting<NonNullable<Config[K]>> } = {
   kubernetesVersion: {
-    description: `The Kubernetes version, ${KNOWN_VERSIONS}, or a range such as "1.33-1.36", which reports problems in any of its versions. Default: the newest.`,
+    description: `The Kubernetes version, ${KNOWN_VERSIONS}, or a range such as "1.33-1.36". With a range, a problem is reported if it occurs in any of those versions. Default: the newest.`,
     read: readVersion,
   },
   featureGates: {
@@ -34,45 +34,46 @@ export const settings: { [K in keyof Config]-?: Setting<NonNullable<Config[K]>> 
   },
   namespace: {
     description:
-      'The namespace that these files are applied to, as with "kubectl apply -n". It is that of objects without one. Default: unknown.',
+      'The namespace that these files are applied to, as with "kubectl apply -n". Objects without metadata.namespace are placed in it. Default: unknown.',
     read: readNamespace,
   },
   presets: {
     description:
-      'The sets of rules to turn on in addition to "recommended": "security" finds what works but is risky, and "tidy" finds text without effect.',
+      'The sets of rules to enable in addition to "recommended". "security" finds valid but risky configuration, and "tidy" finds configuration that has no effect.',
     read: readPresets,
   },
   rules: {
-    description: 'The severity for a rule id, or "off". A severity also turns on a rule whose preset is off.',
+    description:
+      'The severity for a rule id, or "off". Setting a severity enables the rule, even if its preset is not enabled.',
     read: (value, reading) => readMap(value, reading, readRule),
   },
   bucketPermission: {
     description:
-      'The names that the label-permission webhook uses: the annotation of roles, the label, and the API group and resources (plurals) that it guards. Default: those of the SD-EWAN operator of Akraino ICN.',
+      'Describes an admission webhook that limits writes by label. Set the role annotation and the object label that it reads, and the API group and resources that it checks. Default: the names that the SD-EWAN operator of Akraino ICN uses.',
     read: (value, reading) => readTextSettings<BucketPermission>(value, reading, BUCKET_EXAMPLES),
   },
   targets: {
     description:
-      'The targets that problems and answers are about, by name. They replace the search for kustomizations and charts, but a diff still compares the others too. Each is a kustomization, a Helm chart with values, or a context of kubectl. Paths are relative to the folder of this file.',
+      'The targets to check, by name. A target is a kustomization, a Helm chart with values, or a kubectl context. Whichrule uses these targets instead of searching for kustomizations and charts. "whichrule diff" still also compares the ones that you do not list. Paths are relative to the folder of this file.',
     read: (value, reading) => readMap(value, reading, (_, setting) => readTargetSetting(setting, reading)),
   },
   expect: {
     description:
-      'What must stay true in every installation: a list of "REQUEST => ANSWER". A target can have such a list too. A broken expectation is an error.',
+      'Tests for your policies. Each item is a request with its expected answer, such as "shop/web -> shop/db 5432 => allowed". A different answer is reported as an error. If you have several environments, such as overlays for dev and prod, the answer must hold in each. To test only one target, put "expect" under that target.',
     read: readExpectSetting,
   },
   operations: {
     description:
-      'Operations that "whichrule coverage" and "Show Audit Coverage" list in addition: a title with a request, or a list of requests.',
+      'Additional operations for "whichrule coverage" and "Show Audit Coverage" to list. Each key is a title, and its value is a request or a list of requests.',
     read: (value, reading) => readMap(value, reading, (_, setting) => readRequests(setting, reading)),
   },
   ignore: {
     description:
-      'Globs for files that are not checked, relative to the folder of this file: * and ? within a name, ** for any number of folders, {a,b} for either. A folder includes everything in it, and a pattern without "/" matches at any depth.',
+      'Globs for files that are not checked, relative to the folder of this file. * and ? match within a file or folder name, ** matches any number of folders, and {a,b} matches a or b. A folder includes everything in it, and a pattern without "/" matches at any depth.',
     read: readIgnore,
   },
   assumeEmpty: {
-    description: `Sources that cannot be downloaded, and that you trust to add no roles, bindings, policies or pods. Name each as "whichrule targets" prints it, such as "${SOURCE_EXAMPLE}". Answers then state this assumption instead of depending on the source.`,
+    description: `Remote charts and other sources that cannot be downloaded, and that you trust to add no roles, bindings, policies or pods. Name each as "whichrule targets" prints it, such as "${SOURCE_EXAMPLE}". Whichrule then treats the source as empty and says so, instead of reporting that an answer depends on it.`,
     read: readSourceNames,
   },
 }

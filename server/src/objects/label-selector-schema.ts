@@ -26,5 +26,8 @@ export const selectorRequirement = structSchema('A condition for one label.', {
 export const labelSelectorSchema = (description: string, requirement: Schema = selectorRequirement): Schema =>
   structSchema(description, {
     matchLabels: textMapSchema('Labels that the object must have, with exactly these values.', 'The label value.'),
-    matchExpressions: listSchema('Conditions that the object must all meet, in addition to matchLabels.', requirement),
+    matchExpressions: listSchema(
+      'Conditions on labels. The object must meet all of them, in addition to matchLabels.',
+      requirement,
+    ),
   })

@@ -12,14 +12,17 @@ import {
   untilVersion,
 } from './schema-terms.ts'
 
-const ownerReference = structSchema('An owner of this object. The object is deleted when its owners are.', {
-  apiVersion: textSchema("The owner's API version."),
-  kind: textSchema("The owner's kind."),
-  name: textSchema("The owner's name."),
-  uid: textSchema("The owner's UID."),
-  controller: boolSchema('Whether the owner is the controller of this object.'),
-  blockOwnerDeletion: boolSchema('Whether foreground deletion of the owner waits for this object.'),
-})
+const ownerReference = structSchema(
+  'An owner of this object. The object is garbage collected after all of its owners are deleted.',
+  {
+    apiVersion: textSchema("The owner's API version."),
+    kind: textSchema("The owner's kind."),
+    name: textSchema("The owner's name."),
+    uid: textSchema("The owner's UID."),
+    controller: boolSchema('Whether the owner is the controller of this object.'),
+    blockOwnerDeletion: boolSchema('Whether foreground deletion of the owner waits for this object.'),
+  },
+)
 
 const managedFields = structSchema('The fields that a manager set; written by the API server.', {
   apiVersion: textSchema('API version in which the fields were set.'),
@@ -35,8 +38,11 @@ const managedFields = structSchema('The fields that a manager set; written by th
 export const objectMeta = structSchema('Name, labels, annotations and other metadata of the object.', {
   name: textSchema('Name of the object, unique for its kind in its namespace.'),
   namespace: textSchema('Namespace of the object.'),
-  labels: textMapSchema('Short values by key, for selectors.', 'At most 63 letters, digits, "-", "_" or ".".'),
-  annotations: textMapSchema('Any text by key, for tools and people; selectors do not use it.', 'Any text.'),
+  labels: textMapSchema('Key-value pairs that selectors can match.', 'At most 63 letters, digits, "-", "_" or ".".'),
+  annotations: textMapSchema(
+    'Key-value pairs with any text, for tools and people. Selectors cannot match them.',
+    'Any text.',
+  ),
   finalizers: textListSchema('Tasks that must be completed before the object is deleted.', 'Name of a finalizer.'),
   ownerReferences: listSchema('The owners of this object.', ownerReference),
   generateName: textSchema('Prefix for a name that the API server generates.'),

@@ -79,7 +79,7 @@ describe('the hover of a CSIDriver', () => {
         'kind: CSIDriver\nmetadata:\n  name: vault.csi.example.com\nspec:\n',
         'kind: CSI|Driver\nmetadata:\n  name: vault.csi.example.com\nspec:\n  storageCapacity: "true"\n',
       ],
-      says: [/Part of it cannot be read\. This is what is written here\./],
+      says: [/Part of this CSIDriver cannot be read\. This summary covers only the fields that could be read\./],
     },
     {
       it: 'shows how long a token is valid',

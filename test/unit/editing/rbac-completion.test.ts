@@ -203,7 +203,7 @@ const beside: { it: string; text: string; label: string; detail: string; documen
     text: verbsOf(RBAC, 'clusterroles'),
     label: 'escalate',
     detail: '',
-    documentation: /more permissions than its own/,
+    documentation: /permissions that the user does not have/,
   },
   {
     it: 'where the webhook does not look',

@@ -13,13 +13,13 @@ import type { Terminal } from '../terminal/terminal.ts'
 import { CommandError } from './command.ts'
 
 export const NAMESPACE_OPTION = {
-  namespace: { short: 'n', value: 'NS', description: 'The namespace of objects and requests that have none.' },
+  namespace: { short: 'n', value: 'NS', description: 'The namespace for objects and requests that do not name one.' },
 } as const
 
 export const VERSION_OPTION = {
   'kubernetes-version': {
     value: 'V',
-    description: `The server version, ${KNOWN_VERSIONS}. Default: the configured one, or ${formatMinor(NEWEST)}.`,
+    description: `The Kubernetes version, ${KNOWN_VERSIONS}. Default: the version in .whichrule.yaml, or ${formatMinor(NEWEST)}.`,
   },
 } as const
 
@@ -34,7 +34,7 @@ export const BUCKET_OPTIONS = {
     value: 'K=V',
     multiple: true,
     description:
-      'Names of a label-permission webhook: annotation=, label=, group=, resources=A,B. Default: those of the SD-EWAN operator.',
+      'For a webhook that limits writes by label, set the names that it uses: annotation=, label=, group= or resources=A,B. Default: the names of the SD-EWAN operator.',
   },
 } as const
 

@@ -21,7 +21,9 @@ export const createCompletionCommand = (listCommands: ListCommands): Command => 
     'whichrule completion fish | source',
   ],
   usage: [SHELLS.join('|')],
-  notes: ['To keep it, add that line to ~/.bashrc, to ~/.zshrc after compinit, or to ~/.config/fish/config.fish.'],
+  notes: [
+    'To enable completion permanently, add the example line for your shell to ~/.bashrc, to ~/.zshrc after compinit, or to ~/.config/fish/config.fish.',
+  ],
   options: {},
   exitStatus: '0 success, 2 unknown shell.',
   listWords: () => SHELLS,

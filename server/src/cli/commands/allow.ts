@@ -27,9 +27,12 @@ const OPTIONS = {
   ...formatOption(ALLOW_FORMATS),
   write: {
     description:
-      'Apply the first edit to the files. With --requests, an edit that is dangerous or for several subjects is only printed.',
+      'Apply the proposed patch to the files. With --requests, the patch is only printed if it grants dangerous access or affects several subjects.',
   },
-  exact: { description: 'Grant only the request. By default, a service account also gets related verbs and objects.' },
+  exact: {
+    description:
+      'Grant only the request. By default, a service account also gets related verbs, such as watch with list, and usually access to all objects of the resource.',
+  },
   ...QUESTION_OPTIONS,
 } as const
 
@@ -43,12 +46,12 @@ export const allowCommand: Command<typeof OPTIONS> = {
   ],
   usage: ['VERB RESOURCE [NAME] [OPTIONS] [-f PATH]…', '"REQUEST" [OPTIONS] [PATH…]'],
   notes: [
-    'Prints the edit as a patch. A REQUEST has the same forms as for "whichrule explain". Several requests get one edit.',
+    'Prints the edit as a patch. A REQUEST has the same forms as for "whichrule explain". If you pass several requests, a single edit covers all of them.',
     PATHS_HELP,
   ],
   options: OPTIONS,
   exitStatus:
-    '0 the edit allows every request, or none is needed, 1 no edit allows at least one of them, the files deny a request that worked in the log, or --write leaves something to apply, 2 the command failed, or a file could not be read or written.',
+    '0 the edit allows every request, or no edit is needed. 1 no edit was found for a request, the files deny a request that succeeded in the log, or --write could not write the whole edit. 2 the command failed, or a file could not be read or written.',
   run,
 }
 

@@ -72,20 +72,20 @@ import { isStdinRedirected, type Terminal } from '../terminal/terminal.ts'
 
 const OPTIONS = {
   ...formatOption(CHECK_FORMATS),
-  preset: { value: 'NAME', choices: PRESETS, multiple: true, description: 'More rules.' },
+  preset: { value: 'NAME', choices: PRESETS, multiple: true, description: 'Enable an additional set of rules.' },
   severity: {
     value: 'LEVEL',
     choices: SEVERITIES,
     description:
-      'List problems down to this severity. Default: warning; information with security; hint with tidy or json.',
+      'The lowest severity to list. The default is warning. It is information with the preset security, and hint with the preset tidy or --format json.',
   },
-  fix: { description: 'Apply the safe fixes, which never log less, allow more or move a rule.' },
-  unsafe: { description: 'With --fix, also apply the other usual fixes.' },
+  fix: { description: 'Apply the safe fixes, which never reduce audit logging, allow more access or move a rule.' },
+  unsafe: { description: 'With --fix, also apply recommended fixes that are not safe. Review the result.' },
   'dry-run': { description: 'With --fix, print the fixes as a patch and write nothing.' },
   'fail-on': {
     value: 'LEVEL',
     choices: FAIL_ON,
-    description: 'Exit with 1 from this severity on, by default error.',
+    description: 'Exit with 1 if a problem has at least this severity. Default: error.',
   },
   exclude: {
     value: 'GLOB',
@@ -97,14 +97,15 @@ const OPTIONS = {
   baseline: {
     value: 'PATH|git:REV',
     isPath: true,
-    description: 'The earlier version of the files, to find changes that Kubernetes rejects.',
+    description:
+      'Compare with this earlier version of the files to find updates that Kubernetes rejects, such as a changed roleRef.',
   },
   'read-as': { choices: ['audit-policy'], description: 'Read each file as kube-apiserver reads --audit-policy-file.' },
   ...INPUT_OPTIONS,
   ...CLUSTER_OPTIONS,
   'kubernetes-version': {
     value: 'V',
-    description: `${KNOWN_VERSIONS}, or a range such as 1.33-1.36. Default: the configured one, or the newest.`,
+    description: `The Kubernetes version, ${KNOWN_VERSIONS}, or a range such as 1.33-1.36. Default: the version in .whichrule.yaml, or the newest.`,
   },
   ...BUCKET_OPTIONS,
 } as const

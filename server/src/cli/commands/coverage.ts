@@ -19,12 +19,13 @@ const OPTIONS = {
     multiple: true,
     isPath: true,
     description:
-      'Also show which rules fill this audit log, and what the policy would drop. It can be compressed with gzip, or - for standard input.',
+      'Also show how much of this audit log each rule accounts for, and which events the policy would drop. FILE can be compressed with gzip. Use - for standard input.',
   },
   sql: {
     value: 'ENGINE',
     choices: ENGINES,
-    description: 'Only print a query that does the same where the log already is.',
+    description:
+      'Only print an SQL query that counts events and bytes per rule, for an audit log that is stored in a database.',
   },
   filename: INPUT_OPTIONS.filename,
   ...VERSION_OPTION,
@@ -39,7 +40,7 @@ export const coverageCommand: Command<typeof OPTIONS> = {
   ],
   usage: ['[OPTIONS] [POLICY]'],
   notes: [
-    'Lists security-relevant operations, such as reading Secrets, with their level and the rule that decides. POLICY is a file, a folder with one audit policy, or - for standard input. Default: the current folder.',
+    'Lists security-relevant operations, such as reading Secrets, each with its audit level and the rule that sets the level. POLICY is a file, a folder with one audit policy, or - for standard input. Default: the current folder.',
   ],
   options: OPTIONS,
   exitStatus:

@@ -33,12 +33,16 @@ import { BUILDING, runWithProgress } from '../terminal/progress.ts'
 import type { Terminal } from '../terminal/terminal.ts'
 
 const OPTIONS = {
-  'dry-run': { description: 'List the addresses, and contact nothing.' },
-  update: { description: 'Download version ranges, Git tags and URLs without a commit again.' },
+  'dry-run': { description: 'List the URLs to download, without contacting any server.' },
+  update: {
+    description:
+      'Refresh cached downloads that can change: version ranges, Git tags, and URLs that are not pinned to a commit.',
+  },
   baseline: {
     value: 'PATH|git:REV',
     isPath: true,
-    description: 'Also download for this earlier version, for "whichrule diff".',
+    description:
+      'Also download the remote sources of this earlier version of the files, so that "whichrule diff" can compare them.',
   },
   ...IN_PROCESS_OPTIONS,
   ...NAMESPACE_OPTION,
@@ -47,11 +51,11 @@ const OPTIONS = {
 
 export const downloadCommand: Command<typeof OPTIONS> = {
   name: 'download',
-  summary: 'get remote charts and resources, for the other commands',
+  summary: 'download remote charts and resources, so that other commands can read them',
   examples: ['whichrule download --dry-run', 'whichrule download --baseline git:origin/main...'],
   usage: ['[OPTIONS] [PATH…]'],
   notes: [
-    'Runs your Helm, kubectl and Git, which contact the servers that the files name. The downloads go into a cache, which all other commands read offline. WHICHRULE_CACHE sets its folder.',
+    'Runs your Helm, kubectl and Git, which contact the servers that the files name. The downloads go into a cache, which all other commands read offline. The environment variable WHICHRULE_CACHE sets the cache folder.',
     PATHS_HELP,
   ],
   options: OPTIONS,

@@ -19,11 +19,12 @@ const OPTIONS = {
   'fail-on': {
     value: 'VERDICT',
     choices: ['denied'],
-    description: 'Fail if a request is denied. In a log, only those that it shows as allowed count.',
+    description:
+      'Fail if a request is denied. For a log, fail only if the files deny a request that the log shows as allowed.',
   },
   verbose: {
     description:
-      'Also say why each other rule does not match, and which targets were left out. For a log, print every answer.',
+      'Also say why each other rule does not match, and which charts, overlays or other targets were not used for the answer. For a log, print every answer.',
   },
   ...QUESTION_OPTIONS,
 } as const
@@ -41,7 +42,7 @@ export const explainCommand: Command<typeof OPTIONS> = {
   ],
   usage: ['VERB RESOURCE [NAME] [OPTIONS] [-f PATH]…', '"REQUEST" [OPTIONS] [PATH…]'],
   notes: [
-    'A REQUEST can also be a kubectl command, an HTTP line, a connection, "mount POD volume NAME", an error message or an audit event. docs/requests.md in this package lists all forms.',
+    'A REQUEST can also be a kubectl command, an HTTP request line, a connection such as "web -> db 5432", "mount POD volume NAME", an error message or an audit event. For all forms, see "Requests" in Whichrule\'s docs (docs/requests.md in this package).',
     PATHS_HELP,
   ],
   options: OPTIONS,

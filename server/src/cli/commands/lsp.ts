@@ -1,14 +1,14 @@
 import { type Command, CommandError, type ExitStatus } from '../arguments/command.ts'
 
 const OPTIONS = {
-  stdio: { description: 'Standard input and output.' },
-  'node-ipc': { description: 'The IPC channel of the Node process that forked this one.' },
-  socket: { value: 'PORT', description: 'A local port that the editor listens on.' },
+  stdio: { description: 'Communicate over standard input and output.' },
+  'node-ipc': { description: 'Communicate over the IPC channel of the parent Node process.' },
+  socket: { value: 'PORT', description: 'Connect to a local port that the editor listens on.' },
   pipe: {
     value: 'NAME',
     isPath: true,
     isVerbatim: true,
-    description: 'A pipe or socket file that the editor listens on.',
+    description: 'Connect to a pipe or socket file that the editor listens on.',
   },
 } as const
 
@@ -17,7 +17,9 @@ export const lspCommand: Command<typeof OPTIONS> = {
   summary: 'start the language server for editors (--stdio)',
   examples: ['whichrule lsp --stdio'],
   usage: ['OPTION'],
-  notes: ['An editor starts this command. docs/editors.md in this package explains the setup.'],
+  notes: [
+    'An editor starts this command. See "Set up other editors" in Whichrule\'s docs (docs/editors.md in this package).',
+  ],
   options: OPTIONS,
   exitStatus: '0 after a normal shutdown, 1 if the editor closed the connection without one, 2 the command failed.',
   run,

@@ -41,7 +41,7 @@ export const permissionsCommand: Command<typeof OPTIONS> = {
   ],
   usage: ['--as USER [OPTIONS] [PATH…]', 'VERB RESOURCE [NAME] [OPTIONS] [-f PATH]…', '"REQUEST" [OPTIONS] [PATH…]'],
   notes: [
-    'A REQUEST has the same forms as for "whichrule explain", and its user is ignored. Without a namespace, all namespaces are listed.',
+    'A REQUEST has the same forms as for "whichrule explain", and its user is ignored. If you name no namespace, permissions in all namespaces are listed.',
     PATHS_HELP,
   ],
   options: OPTIONS,

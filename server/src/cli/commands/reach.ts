@@ -38,13 +38,13 @@ const OPTIONS = {
   workload: {
     value: 'NAME',
     description:
-      'Only the connections of NAME, NS/NAME or NS/KIND/NAME, with their rules. "NS/*" is a whole namespace.',
+      'List only the connections of this workload, with the rules that decide them. Write NAME, NS/NAME or NS/KIND/NAME, or "NS/*" for a whole namespace.',
   },
   ...INPUT_OPTIONS,
   ...CLUSTER_OPTIONS,
   namespace: {
     ...CLUSTER_OPTIONS.namespace,
-    description: 'Only the connections with an end in NS. Also the namespace of objects that have none.',
+    description: 'List only connections from or to this namespace. Objects without a namespace are also placed in it.',
   },
 } as const
 

@@ -40,7 +40,7 @@ export const servedCommand: Command<typeof OPTIONS> = {
   ],
   usage: ['[OPTIONS] [PATH…]'],
   notes: [
-    'Prints network policies, roles, bindings, ServiceAccounts and CSIDrivers with defaults and without unknown fields. A comment explains each difference. With -k, --helm or --target, all built objects are printed.',
+    'Prints network policies, roles, bindings, ServiceAccounts and CSIDrivers with defaults and without unknown fields. A comment explains each difference from your file. With -k, --helm or --target, the rendered objects of all other kinds are also printed.',
     PATHS_HELP,
   ],
   options: OPTIONS,

@@ -33,11 +33,11 @@ const OPTIONS = {
 
 export const targetsCommand: Command<typeof OPTIONS> = {
   name: 'targets',
-  summary: 'list the charts, overlays and entry points, and what was not read',
+  summary: 'list the charts, overlays and GitOps clusters, and their unread sources',
   examples: ['whichrule targets', 'whichrule targets --helm charts/shop --values production.yaml'],
   usage: ['[OPTIONS] [PATH…]'],
   notes: [
-    'A target is a set of objects that are applied together: by Flux, Argo CD, a kustomization, a chart, or as plain files. A source is not read if it is not in the files, or cannot be built.',
+    'A target is a set of objects that are applied together: by Flux, Argo CD, a kustomization, a chart, or as plain files. A source of objects is listed as not read if it cannot be built, or if it is not in the files, such as a remote chart that is not downloaded.',
     PATHS_HELP,
   ],
   options: OPTIONS,

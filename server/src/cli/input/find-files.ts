@@ -27,7 +27,7 @@ export type InputFile = {
 export const STDIN_URI = '<stdin>'
 
 export const PATHS_HELP =
-  'A PATH is a file, a folder, a glob in quotes, or - for standard input. Default: the current folder. The folder of a kustomization or chart includes its bases and local dependencies.'
+  'A PATH is a file, a folder, a glob in quotes, or - for standard input. Default: the current folder. For a kustomization or chart, its bases and local dependencies are also read.'
 
 type OnOtherFile = (path: string) => void
 

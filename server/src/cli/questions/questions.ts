@@ -36,7 +36,8 @@ export const QUESTION_OPTIONS = {
   requests: {
     value: 'FILE|-',
     isPath: true,
-    description: 'A log or one request per line, also gzipped. Other lines and repeats are skipped.',
+    description:
+      'Read requests from a log, or from a file with one request per line. The file can be gzipped. Duplicates and lines without a request are skipped.',
   },
   ...INPUT_OPTIONS,
   ...CLUSTER_OPTIONS,

@@ -20,7 +20,7 @@ export const REQUEST_OPTIONS = {
   'as-group': { value: 'GROUP', multiple: true, description: 'A group of the user.' },
   'all-namespaces': { short: 'A', description: 'The request is for all namespaces.' },
   subresource: { value: 'NAME', description: 'The subresource, such as log.' },
-  selector: { short: 'l', value: 'K=V,…', description: 'The labels of the object.' },
+  selector: { short: 'l', value: 'K=V,…', description: 'The labels of the requested object.' },
 } as const
 
 type RequestValues = CliArguments<typeof REQUEST_OPTIONS>['values']

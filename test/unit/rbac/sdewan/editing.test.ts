@@ -103,7 +103,7 @@ test('the name of the annotation shows all its entries as a table', () => {
 
 test('the label of a guarded object says what it is for', () => {
   const { text, position } = cursorIn(role(`'{}'`).replace('sdewan-bucket-type: ', 'sdewan-bucket-|type: '))
-  assert.match(hoverAt('role.yaml', stream(text).stream, position)?.markdown ?? '', /The bucket of the object/)
+  assert.match(hoverAt('role.yaml', stream(text).stream, position)?.markdown ?? '', /the object's bucket/)
 })
 
 describe('the completion of a label permission', () => {
@@ -203,6 +203,6 @@ test('the hover of a cloud annotation describes it', () => {
   )
   assert.equal(
     hoverAt('account.yaml', stream(text).stream, position)?.markdown,
-    "The lifetime of the pods' tokens in seconds. Default: 86400.\n\nRead on a ServiceAccount or a Pod.\n\nHas no effect without `eks.amazonaws.com/role-arn`.",
+    "The lifetime of the pods' tokens in seconds. Default: 86400.\n\nIt belongs on a ServiceAccount or a Pod.\n\nHas no effect without `eks.amazonaws.com/role-arn`.",
   )
 })

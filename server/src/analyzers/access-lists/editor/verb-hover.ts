@@ -25,12 +25,12 @@ const RESOURCE_VERBS: Readonly<Record<string, VerbWords>> = {
   },
   watch: {
     http: 'GET with ?watch',
-    what: 'Streams the changes of a collection or an object, including the contents, as controllers and kubelets do constantly. Audit logs never contain the changes.',
+    what: 'Streams the changes of a collection or an object, including the contents, as controllers and kubelets do constantly. The audit event of a watch never contains the streamed objects.',
     kubectl: 'get --watch, wait',
   },
   create: {
     http: 'POST',
-    what: 'Creates an object. The request has no object name, so resourceNames never matches it, except for subresources: evictions, tokens, and connections to pods/exec, pods/attach and pods/portforward with SPDY.',
+    what: 'Creates an object. The request has no object name, so resourceNames never matches it. Requests for subresources do have a name, for example evictions, tokens, and connections to pods/exec, pods/attach and pods/portforward with SPDY.',
     kubectl: 'create, run, expose, apply of a new object',
   },
   update: { http: 'PUT', what: 'Replaces a whole object, as most controllers do.', kubectl: 'replace' },
@@ -79,7 +79,7 @@ export function verbHover(verb: string, requests: RequestKind, specialMeaning?: 
   return joinParagraphs(
     `${inlineCode(verb)} · verb`,
     ofResources && formatVerb(ofResources, requests === 'both' ? 'For resources: ' : ''),
-    ofUrls && formatVerb(ofUrls, requests === 'both' ? 'For other URLs: ' : ''),
+    ofUrls && formatVerb(ofUrls, requests === 'both' ? 'For non-resource URLs: ' : ''),
     ofResources || ofUrls ? undefined : (specialMeaning ?? formatUnknown(verb, requests)),
   )
 }

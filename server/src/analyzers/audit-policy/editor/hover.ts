@@ -70,7 +70,7 @@ const HOVERS: Partial<Record<RuleField, ValueHover>> = {
 
 const HOSTS: readonly [string, string][] = [
   ['kubeadm', '`apiServer.extraArgs` and `apiServer.extraVolumes` of the ClusterConfiguration'],
-  ['kind', '`extraMounts` of the control-plane node and the same two in `kubeadmConfigPatches`'],
+  ['kind', '`extraMounts` of the control-plane node and the same two kubeadm fields in `kubeadmConfigPatches`'],
   ['Talos', '`cluster.apiServer.auditPolicy` of the machine configuration'],
   ['managed control planes (EKS, GKE, AKS)', 'the provider uses its own policy and does not read this file'],
 ]
@@ -78,7 +78,7 @@ const HOSTS: readonly [string, string][] = [
 /** What a policy is and how it takes effect, because many people look for it in the cluster. */
 const POLICY_HOVER = joinParagraphs(
   '**Policy** of audit.k8s.io/v1',
-  `Not a cluster object, so ${inlineCode('kubectl apply')} does not work. kube-apiserver reads the file once, at startup, from ${inlineCode('--audit-policy-file')}. It must be on each control plane node and mounted into the kube-apiserver Pod. Changes need a restart.`,
+  `Not a cluster object, so ${inlineCode('kubectl apply')} does not work. kube-apiserver reads the file once, at startup, from ${inlineCode('--audit-policy-file')}. The file must be on each control plane node and mounted into the kube-apiserver Pod. Changes need a restart.`,
   `Events go to the file in ${inlineCode('--audit-log-path')} or the webhook in ${inlineCode('--audit-webhook-config-file')}. Without either, nothing is logged.`,
   HOSTS.map(([host, how]) => `- **${host}**: ${how}`).join('\n'),
 )

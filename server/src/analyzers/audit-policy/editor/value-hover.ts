@@ -36,7 +36,7 @@ function formatLiteral(name: string): string {
   const group = name.includes('*') ? suggestGroupForPattern(name) : undefined
   const instead = group === undefined ? '' : ` Use the group ${inlineCode(group)} instead.`
   if (name.includes('*')) return `Compared literally: "*" is not a wildcard here.${instead}`
-  return 'Compared literally with the authenticated user. With `--as`, that is the user who sends the request.'
+  return 'Compared literally with the authenticated user. With `kubectl --as`, that is the real user, not the impersonated one.'
 }
 
 /**

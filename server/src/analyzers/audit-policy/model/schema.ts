@@ -15,10 +15,10 @@ const stage = enumSchema('Stage name, case-sensitive.', STAGE_WORDS)
 /** The fields of an entry of `resources`. */
 export const entryFields = {
   group: textSchema(
-    'API group without a version: "apps", "rbac.authorization.k8s.io". Missing or "": only the core group. In Kubernetes 1.36 and later, "*" means all groups.',
+    'API group without a version: "apps", "rbac.authorization.k8s.io". A missing or empty group means only the core group. In Kubernetes 1.36 and later, "*" means all groups.',
   ),
   resources: textListSchema(
-    'Plural names. Missing or empty: all resources and subresources of the group. "pods" does not include "pods/log".',
+    'Plural resource names. A missing or empty list matches all resources and subresources of the group. "pods" does not include "pods/log".',
     '"pods", "pods/log", "pods/*" (pods and all its subresources), "*/status" (this subresource of any resource), "*" (everything).',
   ),
   resourceNames: textListSchema(
@@ -30,15 +30,15 @@ export const entryFields = {
 export const ruleFields = {
   level: enumSchema('How much is logged for the requests that match this rule.', LEVEL_WORDS),
   users: textListSchema(
-    'User names. Missing or empty: all users, and requests without a user.',
+    'User names. A missing or empty list matches all users, and requests without a user.',
     'User name. Wildcards are not supported.',
   ),
   userGroups: textListSchema(
-    'Group names. The user must be in at least one of these groups. Missing or empty: any group.',
+    'Group names. The user must be in at least one of these groups. A missing or empty list matches any group.',
     'Group name. Wildcards are not supported.',
   ),
   verbs: textListSchema(
-    'API verbs (get, list, watch, create, update, patch, delete, deletecollection), or lowercase HTTP methods for non-resource requests. Missing or empty: all verbs.',
+    'API verbs (get, list, watch, create, update, patch, delete, deletecollection), or lowercase HTTP methods for non-resource requests. A missing or empty list matches all verbs.',
     'Verb. Wildcards are not supported, not even "*".',
   ),
   resources: listSchema(
@@ -53,10 +53,10 @@ export const ruleFields = {
     'URL paths of non-resource requests ("/healthz", "/version", discovery).',
     'A path, a path prefix that ends in "*", or "*" for all paths.',
   ),
-  omitStages: listSchema('Stages that this rule does not log, in addition to those of the policy.', stage),
+  omitStages: listSchema('Stages that this rule does not log, in addition to the top-level omitStages.', stage),
   omitManagedFields: sinceVersion(
     '1.23',
-    boolSchema('Omits metadata.managedFields from the logged bodies. Overrides the value of the policy.'),
+    boolSchema('Omits metadata.managedFields from the logged bodies. Overrides the top-level omitManagedFields.'),
   ),
 }
 
@@ -74,7 +74,10 @@ export const policyFields = {
     'Rules, tried from top to bottom. The first rule whose conditions all match decides how a request is logged, and later rules are ignored. A request that no rule matches is not logged.',
     rule,
   ),
-  omitStages: listSchema('Stages that are not logged, whichever rule matches. A rule can add to them.', stage),
+  omitStages: listSchema(
+    'Stages that are not logged, whichever rule matches. A rule can omit further stages with its own omitStages.',
+    stage,
+  ),
   omitManagedFields: sinceVersion('1.23', boolSchema('Omits metadata.managedFields from the logged bodies.')),
   metadata: objectMeta,
 }

@@ -37,12 +37,16 @@ function driverHover(object: KubernetesObject, context: CheckContext): string {
   const { name } = resolvedDriver.driver.metadata
   const title = `**CSIDriver${name === '' ? '' : ` ${escapeMarkdown(quoteIfNeeded(name))}`}**`
   const effects = listDriverEffects(resolvedDriver, context.version).map(({ words }) => `- ${escapeMarkdown(words)}`)
-  const incompleteNote = object.document.template ? 'A template may add or change fields' : 'Part of it cannot be read'
+  const incompleteNote = object.document.template
+    ? 'A template may add or change fields'
+    : 'Part of this CSIDriver cannot be read'
   return joinParagraphs(
     title,
     effects.join('\n'),
     escapeMarkdown(formatDriverUsage(object, context)),
-    resolvedDriver.driver.incomplete ? `${incompleteNote}. This is what is written here.` : '',
+    resolvedDriver.driver.incomplete
+      ? `${incompleteNote}. This summary covers only the fields that could be read.`
+      : '',
   )
 }
 
@@ -55,7 +59,7 @@ function fieldHover(object: KubernetesObject, field: string, context: CheckConte
   const isCleared = resolvedDriver.cleared.has(field) && resolvedDriver.driver.given.has(field)
   return joinParagraphs(
     formatFieldDocs(field, schema),
-    isCleared ? `Here: kube-apiserver ${formatMinor(version)} drops it, because its feature gate is off.` : '',
+    isCleared ? `kube-apiserver ${formatMinor(version)} drops this field, because its feature gate is off.` : '',
     effect && !isCleared ? `Here: ${escapeMarkdown(effect.words)}` : '',
     formatChange(field, version),
   )

@@ -21,13 +21,13 @@ export const TEMPLATES: readonly Template[] = [
   {
     label: 'CSIDriver with tokens in secrets',
     documentation:
-      'A driver that gets pod tokens in secrets. Needs Kubernetes 1.35 or later, and a driver that reads secrets on every node.',
+      'A driver that gets pod tokens in the "secrets" field of NodePublishVolume. Needs Kubernetes 1.35 or later, and the driver on every node must read that field.',
     snippet: driver(`${TOKENS}\nserviceAccountTokenInSecrets: true`),
   },
   {
     label: 'CSIDriver with tokens in volume_context',
     documentation:
-      'A driver that gets pod tokens in volume_context. Use it until every node runs a driver that reads secrets first.',
+      'A driver that gets pod tokens in volume_context. Use it until the driver on every node can also read them from the "secrets" field.',
     snippet: driver(TOKENS),
   },
   {

@@ -13,7 +13,9 @@ import {
 import { FS_GROUP_WORDS, LIFECYCLE_WORDS } from './words.ts'
 
 const tokenRequest = structSchema("A token for the pod's service account, for one audience.", {
-  audience: textSchema('The intended recipient of the token. "" or missing: the API server. Must be unique.'),
+  audience: textSchema(
+    'The intended recipient of the token. If it is empty or missing, the token is for the API server. Each audience can be listed only once.',
+  ),
   expirationSeconds: integerSchema('How many seconds the token is valid, 600 to 4294967296. Default: 3600.'),
 })
 
@@ -33,19 +35,19 @@ const FS_GROUP =
   "Whether the kubelet applies the pod's fsGroup to the files of a volume. Drivers with VOLUME_MOUNT_GROUP do this themselves. Default: ReadWriteOnceWithFSType, which skips most network file systems; use File or None for them. Mutable in Kubernetes 1.30 and later."
 
 const TOKENS =
-  'Pod tokens that the kubelet requests and passes to NodePublishVolume, under the key csi.storage.k8s.io/serviceAccount.tokens. Not for raw block volumes. Mutable.'
+  'Pod tokens that the kubelet requests and passes to NodePublishVolume, under the key csi.storage.k8s.io/serviceAccount.tokens. Raw block volumes get no tokens. Mutable.'
 
 const REPUBLISH =
   'Whether the kubelet repeats NodePublishVolume every 60 to 90 seconds while the pod runs, so that the driver gets new tokens before the old ones expire. Drivers without tokenRequests rarely need it. The call must be idempotent and cheap, and must never unmount. Default: false. Mutable.'
 
 const SE_LINUX =
-  'Whether the driver supports "-o context=…": the kubelet then mounts with the SELinux label of the pod, and no files are relabeled. Before Kubernetes 1.37 only for ReadWriteOncePod volumes, in 1.37 and later for all PVC-backed volumes. Each volume must be a separate mount: directories of one NFS or SMB export cannot have different labels. Default: false. Mutable.'
+  'Whether the driver supports "-o context=…": the kubelet then mounts with the SELinux label of the pod, and no files are relabeled. Before Kubernetes 1.37, this applies only to ReadWriteOncePod volumes. In 1.37 and later, it applies to all PVC-backed volumes. Each volume must be a separate mount: directories of one NFS or SMB export cannot have different labels. Default: false. Mutable.'
 
 const UPDATE_PERIOD =
   'How often the kubelet updates the volume limit of its node, in seconds; at least 10. If it is unset, the kubelet does this only when the driver registers. Mutable.'
 
 const IN_SECRETS =
-  'Whether NodePublishVolume gets the tokens in secrets. If it is false or unset, they are in volume_context, which many drivers log. Needs tokenRequests. Set it to true only after every node runs a driver that reads secrets. Mutable.'
+  'Whether the kubelet passes the tokens in the "secrets" field of NodePublishVolume. If this is false or unset, the tokens are in volume_context, which many drivers log. Needs tokenRequests. Set it to true only after the driver on every node reads the tokens from "secrets". Mutable.'
 
 const PREVENT =
   'Whether the scheduler places pods with a volume of this driver only on nodes where the driver is registered. Default: false. Mutable.'

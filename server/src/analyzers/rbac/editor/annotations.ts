@@ -44,7 +44,7 @@ export function annotationKeyHover(
     knownAnnotation.needs === undefined ? undefined : `Has no effect without ${inlineCode(knownAnnotation.needs)}.`
   return joinParagraphs(
     escapeMarkdown(knownAnnotation.means),
-    `Read on ${escapeMarkdown(knownAnnotation.belongs)}.`,
+    `It belongs on ${escapeMarkdown(knownAnnotation.belongs)}.`,
     prerequisiteNote,
   )
 }

@@ -56,7 +56,7 @@ const AUTOUPDATE: KeySuggestion = {
   values: ['true', 'false'],
   detail: 'only on default roles and bindings',
   documentation: () =>
-    'On a default role or binding: with `"false"`, kube-apiserver does not add missing permissions and subjects when it starts. On others, only `kubectl auth reconcile` reads it.',
+    'On a default role or binding: with `"false"`, kube-apiserver does not add missing permissions and subjects when it starts. On other roles and bindings, only `kubectl auth reconcile` reads it.',
 }
 
 function permission({ bucketPermission }: CheckContext): KeySuggestion {

@@ -46,7 +46,7 @@ function formatRules(rules: readonly EffectiveRule[], incomplete: boolean): stri
 function formatAggregation(role: AnyRole, rules: readonly EffectiveRule[]): string | undefined {
   if (role.kind === 'Role' || !role.aggregationRule) return undefined
   const from = [...new Set(rules.flatMap(({ from: source }) => (source ? [source.title] : [])))]
-  const absenceNote = from.length === 0 ? ' These files have none of them.' : ''
+  const absenceNote = from.length === 0 ? ' None of those ClusterRoles is in these files.' : ''
   return `Kubernetes replaces its rules with those of the ClusterRoles that ${inlineCode('aggregationRule')} selects.${absenceNote}`
 }
 

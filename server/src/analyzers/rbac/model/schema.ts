@@ -28,23 +28,26 @@ const rule = structSchema(
       'A lowercase verb, or "*" for every verb.',
     ),
     resourceNames: textListSchema(
-      'Names of objects, compared literally. Missing or empty: any name. A create, list, watch or deletecollection request has no name, so it matches none of them.',
+      'Names of objects, compared literally. A missing or empty list allows any name. Requests that create an object or delete a collection have no name, so they never match a listed name. A list or watch request matches only if it selects the name with a field selector on metadata.name.',
       'The name of an object; wildcards are not supported.',
     ),
     nonResourceURLs: textListSchema(
-      'Paths of non-resource URLs, such as /healthz or /metrics. Only in a ClusterRole that a ClusterRoleBinding grants, and not together with "resources".',
+      'Paths of non-resource URLs, such as /healthz or /metrics. They work only in a ClusterRole that a ClusterRoleBinding grants. The same rule cannot also have "resources".',
       'A path, a prefix that ends with "*", or "*" for every path.',
     ),
   },
 )
 
-const rules = listSchema('The granted permissions. A request is allowed if one rule allows all of it.', rule)
+const rules = listSchema(
+  'The granted permissions. A request is allowed if a single rule matches its verb, API group, resource and name.',
+  rule,
+)
 
 const aggregationRule = structSchema(
   'Aggregates the rules of other ClusterRoles. A controller overwrites "rules" with them.',
   {
     clusterRoleSelectors: listSchema(
-      'Selectors of ClusterRoles. Those that any selector matches are aggregated.',
+      'Selectors of ClusterRoles. A ClusterRole is aggregated if any of the selectors matches it.',
       labelSelectorSchema('Selects ClusterRoles by their labels; {} selects every ClusterRole.'),
     ),
   },
@@ -52,8 +55,10 @@ const aggregationRule = structSchema(
 
 const subject = structSchema('Who the role is granted to.', {
   kind: enumSchema('The kind of subject.', SUBJECT_WORDS),
-  name: textSchema('Compared literally; wildcards are not supported.'),
-  namespace: textSchema("The namespace of a ServiceAccount. Default in a RoleBinding: the binding's own."),
+  name: textSchema(
+    'The name of the user, group or service account. It is compared literally; wildcards are not supported.',
+  ),
+  namespace: textSchema("The namespace of a ServiceAccount. In a RoleBinding, it defaults to the binding's namespace."),
   apiGroup: textSchema(
     'Default: rbac.authorization.k8s.io for User and Group, "" for ServiceAccount. No other value is valid.',
   ),
@@ -74,7 +79,10 @@ const ROLES = {
 
 const binding = (kinds: Readonly<Record<string, string>>): Record<string, Schema> => ({
   roleRef: roleRef(kinds),
-  subjects: listSchema('Users, groups and service accounts that get the role. Missing or empty: none.', subject),
+  subjects: listSchema(
+    'Users, groups and service accounts that get the role. If the list is missing or empty, no one gets the role.',
+    subject,
+  ),
 })
 
 const reference = structSchema('A reference to another object.', {
@@ -104,7 +112,7 @@ const KINDS: Readonly<Record<RbacObject['kind'], Described>> = {
   ClusterRole: {
     apiVersion: RBAC_V1,
     description:
-      'Permissions that a ClusterRoleBinding grants in the whole cluster, and a RoleBinding only in its own namespace.',
+      'A set of permissions. A ClusterRoleBinding grants them in the whole cluster. A RoleBinding grants them only in its own namespace.',
     fields: { rules, aggregationRule },
   },
   RoleBinding: {
@@ -126,7 +134,10 @@ const KINDS: Readonly<Record<RbacObject['kind'], Described>> = {
         'Secrets for pulling the images of pods that use this service account.',
         structSchema('A Secret in the same namespace.', { name: textSchema('The name of the Secret.') }),
       ),
-      secrets: listSchema('Secrets that pods with this service account can use.', reference),
+      secrets: listSchema(
+        'Secrets that pods with this service account can use. The list is enforced only if the annotation kubernetes.io/enforce-mountable-secrets is "true".',
+        reference,
+      ),
     },
   },
 }
@@ -144,7 +155,8 @@ function schemaFor(kind: RbacObject['kind']): Schema {
 /** An object that a label-permission webhook guards is a custom resource, whose own fields are unknown. */
 const guarded: Schema = {
   type: ['object', 'null'],
-  description: 'A custom resource that a webhook guards: writing it requires a role that allows its label.',
+  description:
+    'A custom resource whose writes an admission webhook checks. To write it, a user needs a role whose permission annotation allows the value of its label.',
   properties: {
     apiVersion: textSchema('The group and version of the custom resource.'),
     kind: textSchema('The kind of the custom resource.'),

@@ -74,25 +74,26 @@ const V1ALPHA1 = {
   }),
 }
 
-const Allow = 'Allows the traffic at this end. No later rule or tier is read, but the other end must also allow it.'
+const Allow =
+  'Allows the traffic in this direction, and skips all later rules and tiers. The policies of the pod at the other end must also allow the traffic.'
 const Deny = 'Blocks the traffic. No later rule or tier can allow it.'
 const Pass = 'Skips the rest of this tier, including its other policies. The next tier decides.'
 
-const tier = strictEnumSchema('Whether the policy is read before or after NetworkPolicies.', {
-  Admin: 'Read before NetworkPolicies, which cannot override it.',
-  Baseline: 'Read only if no NetworkPolicy isolates the pod in this direction.',
+const tier = strictEnumSchema('Whether the policy is evaluated before or after NetworkPolicies.', {
+  Admin: 'The policy is evaluated before NetworkPolicies, which cannot override it.',
+  Baseline: 'The policy is evaluated only if no NetworkPolicy isolates the pod in this direction.',
 })
 
 const priority = withConstraints(
   { bounds: [0, 1000] },
   int32Schema(
-    'From 0 to 1000. Within a tier, lower numbers are read first. For equal numbers, the order is undefined.',
+    'From 0 to 1000. Within a tier, policies with lower numbers are evaluated first. For equal numbers, the order is undefined.',
   ),
 )
 
 const domainNames = setOf(
-  'Destinations by DNS name, only for rules that allow traffic. Does not allow DNS itself. Experimental channel only.',
-  textSchema('"example.com", or "*.example.com" for all names below it.'),
+  'Destinations by DNS name, only for rules that allow traffic. The DNS lookup itself needs another rule. Only the experimental CRDs have this field.',
+  textSchema('"example.com", or "*.example.com" for all of its subdomains.'),
 )
 
 type Variant = typeof V1ALPHA1 & { description: string; order: Fields; actions: Record<string, string>; peers: Fields }
@@ -100,21 +101,21 @@ type Variant = typeof V1ALPHA1 & { description: string; order: Fields; actions: 
 const VARIANTS = {
   ClusterNetworkPolicy: {
     ...V1ALPHA2,
-    description: 'Ordered rules for pods in any namespace, read before or after NetworkPolicies.',
+    description: 'Ordered rules for pods in any namespace, evaluated before or after NetworkPolicies.',
     order: { tier, priority },
     actions: { Accept: Allow, Deny, Pass },
     peers: { domainNames },
   },
   AdminNetworkPolicy: {
     ...V1ALPHA1,
-    description: 'Ordered rules for pods in any namespace, read before NetworkPolicies.',
+    description: 'Ordered rules for pods in any namespace, evaluated before NetworkPolicies.',
     order: { priority },
     actions: { Allow, Deny, Pass },
     peers: { domainNames },
   },
   BaselineAdminNetworkPolicy: {
     ...V1ALPHA1,
-    description: 'Ordered rules for pods that no NetworkPolicy isolates. Its name must be "default".',
+    description: 'Ordered rules for pods that no NetworkPolicy isolates. The policy must be named "default".',
     order: {},
     actions: { Allow, Deny },
     peers: {},
@@ -132,7 +133,7 @@ const podFields = ({ requiredInPods }: Variant): Fields => ({
   ),
   pods: requiredFieldsSchema(requiredInPods, 'The pods that match both selectors, except hostNetwork pods.', {
     namespaceSelector: selector(
-      `Selects namespaces by label. {}${requiredInPods.includes('namespaceSelector') ? '' : ' or missing'}: all namespaces.`,
+      `Selects namespaces by label. {}${requiredInPods.includes('namespaceSelector') ? '' : ' or a missing selector'} selects all namespaces.`,
     ),
     podSelector: selector('Selects pods by label in those namespaces. {} selects all pods.'),
   }),
@@ -140,10 +141,12 @@ const podFields = ({ requiredInPods }: Variant): Fields => ({
 
 const ADDRESS_FIELDS: Fields = {
   networks: setOf(
-    'Ranges of destination addresses, including those of pods and nodes. For an exception, use an earlier rule.',
+    'Ranges of destination addresses, including those of pods and nodes. To treat part of a range differently, match that part in an earlier rule.',
     withConstraints({ bounds: [0, 43] }, textSchema('Address and prefix length: "192.0.2.0/24", "2001:db8::/32".')),
   ),
-  nodes: selector('The addresses of the Nodes with these labels. {} selects all Nodes. Experimental channel only.'),
+  nodes: selector(
+    'The addresses of the Nodes with these labels. {} selects all Nodes. Only the experimental CRDs have this field.',
+  ),
 }
 
 /** Builds the schema of `ingress` (side "from") or `egress` (side "to"). */
@@ -160,11 +163,17 @@ function buildRulesSchema(variant: Variant, side: 'from' | 'to', peer: Schema): 
         textSchema('A name for logs and messages. It does not have to be unique.'),
       ),
       action: strictEnumSchema('What happens to the traffic that the rule matches.', actions),
-      [side]: nonEmptyList(`The ${side === 'from' ? 'sources' : 'destinations'}. Any matching peer is enough.`, peer),
-      [portsKey]: nonEmptyList('Missing: all ports and protocols. Any match is enough.', port),
+      [side]: nonEmptyList(
+        `The ${side === 'from' ? 'sources' : 'destinations'}. Traffic has to match only one of the peers.`,
+        peer,
+      ),
+      [portsKey]: nonEmptyList(
+        'The destination ports. Traffic has to match only one item. Without this list, the rule matches all ports and protocols.',
+        port,
+      ),
     },
   )
-  const traffic = `Rules for traffic ${side === 'from' ? 'to' : 'from'} the subject.`
+  const traffic = `Rules for traffic ${side === 'from' ? 'to' : 'from'} the pods that "subject" selects.`
   return withConstraints(
     { bounds: [0, maxItems] },
     listSchema(`${traffic} The first match decides. Without a match, the policy has no effect.`, rule),
@@ -189,7 +198,7 @@ function schemaFor(kind: AdminKind, variant: Variant): Schema {
       {
         ...variant.order,
         subject: unionSchema(
-          'The pods that the policy applies to: either "namespaces" or "pods". It does not isolate them.',
+          'The pods that the policy applies to: either "namespaces" or "pods". Unlike a NetworkPolicy, the policy does not block traffic that none of its rules matches.',
           pods,
         ),
         ingress: buildRulesSchema(variant, 'from', source),

@@ -51,11 +51,11 @@ export const ENTITIES = {
 const PROTOCOLS = {
   TCP: 'TCP only.',
   UDP: 'UDP only.',
-  SCTP: "SCTP only. Needs the agent's support for SCTP.",
+  SCTP: 'SCTP only. SCTP must be enabled in the Cilium agent.',
   ANY: 'TCP, UDP and SCTP.',
   ...describeAll(
     ['VRRP', 'IGMP', 'GRE', 'IPIP', 'IPV6', 'ESP', 'AH'],
-    'Has no ports. Needs the agent option enable-extended-ip-protocols.',
+    'This protocol has no ports. The Cilium agent needs the option enable-extended-ip-protocols.',
   ),
 }
 
@@ -81,18 +81,22 @@ export const ICMP_TYPES = {
 }
 
 const port = structSchema('One port or range.', {
-  port: textSchema('A number in quotes, or the name of a container port. Not the port of a Service. "0": all ports.'),
+  port: textSchema(
+    'A number in quotes, or the name of a container port. Use the port of the pod, not of its Service. "0" matches all ports.',
+  ),
   endPort: atMost(65535, int32Schema('The last port of a range, without quotes.')),
   protocol: strictEnumSchema('Default: ANY.', PROTOCOLS),
 })
 
-const ports = atMost(40, listSchema('Any matching port is enough.', port))
+const ports = atMost(40, listSchema('The ports. Traffic has to match only one of them.', port))
 
 const dnsName = unionSchema('Either "matchName" or "matchPattern".', {
   matchName: atMost(255, textSchema('Exactly this name.')),
   matchPattern: atMost(
     255,
-    textSchema('"*" matches within one label, and a leading "**." one or more labels. "*" alone matches all names.'),
+    textSchema(
+      'A pattern for DNS names. "*" matches any characters except dots, and a leading "**." matches subdomains at any depth. "*" alone matches all names.',
+    ),
   ),
 })
 
@@ -111,7 +115,7 @@ const tls = (description: string) =>
 
 const headerMatch = requiredFieldsSchema(['name'], 'One header.', {
   name: textSchema('The name of the header.'),
-  value: textSchema('The value that it must have.'),
+  value: textSchema('The value that the header must have.'),
   secret,
   mismatch: strictEnumSchema('What happens if the value differs. Default: the request is denied.', {
     LOG: 'Allows and logs the request.',
@@ -126,7 +130,7 @@ const httpRequest = structSchema('A request must match all fields. {} matches ev
   path: textSchema('A regular expression (RE2) for the whole path.'),
   host: textSchema('A regular expression for the Host header.'),
   headers: textListSchema('Headers that must be present.', '"Name" or "Name: value".'),
-  headerMatches: listSchema('Headers that must have a value.', headerMatch),
+  headerMatches: listSchema('Headers that must have a specific value.', headerMatch),
 })
 
 /** These fields of toPorts configure a proxy. It filters requests, so they cannot change a connection's verdict. */
@@ -163,7 +167,7 @@ const cidrSet = structSchema('One of "cidr", "cidrGroupRef" and "cidrGroupSelect
   except: listSchema('Ranges inside "cidr" that this item does not match.', cidr),
 })
 
-const serviceNamespace = textSchema('The namespace of the Service. Missing: all namespaces.')
+const serviceNamespace = textSchema('The namespace of the Service. Default: all namespaces.')
 
 const service = structSchema('A Service, by name or by labels.', {
   k8sService: structSchema('One Service.', { serviceName: textSchema('Its name.'), namespace: serviceNamespace }),
@@ -180,29 +184,34 @@ const icmpType = requiredFieldsSchema(['type'], 'One type of message.', {
 
 const icmps = listSchema(
   'ICMP messages. A rule cannot also have toPorts.',
-  structSchema('Types of messages.', { fields: atMost(40, listSchema('Any matching type is enough.', icmpType)) }),
+  structSchema('Types of messages.', {
+    fields: atMost(40, listSchema('The ICMP types. A message has to match only one of them.', icmpType)),
+  }),
 )
 
 const authentication = requiredFieldsSchema(['mode'], 'Mutual authentication of the two pods.', {
   mode: strictEnumSchema('Whether the pods must authenticate each other.', {
-    required: 'They must.',
-    disabled: 'They need not.',
+    required: 'The pods must authenticate each other.',
+    disabled: 'The pods do not have to authenticate each other.',
     'test-always-fail': 'Authentication always fails. For tests.',
   }),
 })
 
 const peerFields = (prefix: 'from' | 'to') => ({
   [`${prefix}Endpoints`]: listSchema(
-    'Pods. Any matching selector is enough.',
+    'The pods at the other end of the connection. A pod has to match only one of the selectors.',
     selector(
-      "Selects pods by label. A namespaced policy means its own namespace, unless there is a key for the namespace: io.kubernetes.pod.namespace, or io.cilium.k8s.namespace.labels.KEY for a namespace's label.",
+      "Selects pods by label. A CiliumNetworkPolicy selects only pods in its own namespace by default. To select other namespaces, use the key io.kubernetes.pod.namespace for a namespace's name, or io.cilium.k8s.namespace.labels.KEY for a namespace's label.",
     ),
   ),
   [`${prefix}Entities`]: listSchema('Well-known groups of peers.', strictEnumSchema('An entity.', ENTITIES)),
   [`${prefix}CIDR`]: listSchema('Addresses outside the cluster. Never matches a pod or node.', cidr),
-  [`${prefix}CIDRSet`]: listSchema('Like a list of CIDRs, with exceptions. Never matches a pod or node.', cidrSet),
+  [`${prefix}CIDRSet`]: listSchema(
+    'Address ranges outside the cluster, each with optional exceptions. Never matches a pod or node.',
+    cidrSet,
+  ),
   [`${prefix}Nodes`]: listSchema(
-    'Nodes. Without the Helm value nodeSelectorLabels, Cilium rejects the policy.',
+    'The nodes at the other end of the connection. Cilium rejects the policy unless its Helm value nodeSelectorLabels is enabled.',
     selector('Selects nodes by label.'),
   ),
   [`${prefix}Groups`]: listSchema('Groups of a cloud provider, such as security groups.', anyStructSchema('A group.')),
@@ -214,18 +223,24 @@ const peerFields = (prefix: 'from' | 'to') => ({
 
 function ruleSchema(prefix: 'from' | 'to', action: 'allow' | 'deny'): Schema {
   const [isEgress, allows] = [prefix === 'to', action === 'allow']
-  const toFQDNs = listSchema('Addresses outside the cluster, by DNS name. Needs a dns rule for the name.', dnsName)
-  return structSchema('Matches if a peer and a port match. It can have one kind of peer. {} matches nothing.', {
-    ...peerFields(prefix),
-    ...(isEgress && allows && { toFQDNs }),
-    ...(isEgress && { toServices: listSchema('The pods that these Services select.', service) }),
-    toPorts: listSchema(
-      'The ports of the destination. Missing: all ports.',
-      structSchema('A group of ports.', { ports, ...(allows && PROXY_FIELDS) }),
-    ),
-    icmps,
-    ...(allows && { authentication }),
-  })
+  const toFQDNs = listSchema(
+    'Addresses outside the cluster, by DNS name. A "dns" rule under toPorts must also allow the lookup of that name.',
+    dnsName,
+  )
+  return structSchema(
+    'The rule matches traffic if one of its peers and one of its ports match. It cannot mix kinds of peers, such as endpoints and CIDRs. {} matches nothing.',
+    {
+      ...peerFields(prefix),
+      ...(isEgress && allows && { toFQDNs }),
+      ...(isEgress && { toServices: listSchema('The pods that these Services select.', service) }),
+      toPorts: listSchema(
+        'The ports of the destination. Default: all ports.',
+        structSchema('A group of ports.', { ports, ...(allows && PROXY_FIELDS) }),
+      ),
+      icmps,
+      ...(allows && { authentication }),
+    },
+  )
 }
 
 const spec = structSchema('The selected pods or nodes, and at least one rule.', {
@@ -244,10 +259,13 @@ const spec = structSchema('The selected pods or nodes, and at least one rule.', 
   ),
   ingressDeny: listSchema('Denies these incoming connections, whatever any policy allows.', ruleSchema('from', 'deny')),
   egressDeny: listSchema('Denies these outgoing connections, whatever any policy allows.', ruleSchema('to', 'deny')),
-  enableDefaultDeny: structSchema("With false, a direction's rules do not deny the other connections.", {
-    ingress: boolSchema('Default: true if there is a rule in ingress or ingressDeny.'),
-    egress: boolSchema('Default: true if there is a rule in egress or egressDeny.'),
-  }),
+  enableDefaultDeny: structSchema(
+    'Whether this policy denies connections that no rule allows. Set it separately for ingress and egress.',
+    {
+      ingress: boolSchema('Default: true if there is a rule in ingress or ingressDeny.'),
+      egress: boolSchema('Default: true if there is a rule in egress or egressDeny.'),
+    },
+  ),
   labels: listSchema(
     "Labels that identify the rules in Cilium's tools. They select nothing.",
     requiredFieldsSchema(['key'], 'A label.', {

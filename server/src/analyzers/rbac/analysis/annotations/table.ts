@@ -36,7 +36,7 @@ export const KNOWN_ANNOTATIONS: readonly KnownAnnotation[] = [
   {
     key: 'rbac.authorization.kubernetes.io/autoupdate',
     means:
-      'On a default role or binding: whether kube-apiserver adds missing permissions and subjects when it starts. On others, only kubectl auth reconcile reads it.',
+      'On a default role or binding: whether kube-apiserver adds missing permissions and subjects when it starts. On other roles and bindings, only kubectl auth reconcile reads it.',
     on: RBAC,
     belongs: 'a role or binding',
     value: BOOLEAN,
@@ -102,7 +102,7 @@ export const KNOWN_ANNOTATIONS: readonly KnownAnnotation[] = [
   {
     key: 'iam.gke.io/gcp-service-account',
     means:
-      'The Google service account that pods act as on GKE. It has to allow this for PROJECT.svc.id.goog[NAMESPACE/NAME].',
+      'The Google service account that pods act as on GKE. Its IAM policy must allow impersonation by PROJECT.svc.id.goog[NAMESPACE/NAME].',
     ...ON_ACCOUNT,
     value: GOOGLE_ACCOUNT,
     mistaken: ['iam.gke.io/gcp-serviceaccount', 'iam.gke.io/service-account'],
@@ -122,7 +122,7 @@ export const KNOWN_ANNOTATIONS: readonly KnownAnnotation[] = [
   },
   {
     key: 'azure.workload.identity/tenant-id',
-    means: "The tenant of that application, if it is not the cluster's own.",
+    means: "The tenant ID of the pods' Microsoft Entra identity, if it differs from the cluster's tenant.",
     ...ON_ACCOUNT,
     value: GUID,
   },

@@ -27,23 +27,23 @@ export function bucketNameHover(
 }
 
 const GENERAL =
-  'The labels of the objects that users and service accounts with this role can write; groups are ignored. A webhook checks them after RBAC, for create, update, patch and delete, but never for reads.'
+  'Lists, for each resource, the label values of the objects that this role can write. A webhook checks the label after RBAC, for create, update, patch and delete, but never for reads. The webhook counts only bindings to users and service accounts, not to groups.'
 
 const formatLabel = ({ label, annotation }: BucketNames): string =>
-  `The bucket of the object: a webhook allows writes only for users whose roles allow this bucket in ${inlineCode(annotation)}. Without ${inlineCode(label)}, RBAC alone decides who can write the object.`
+  `The value of this label is the object's bucket. A webhook allows writes only for users whose roles allow this bucket in ${inlineCode(annotation)}. Without ${inlineCode(label)}, RBAC alone decides who can write the object.`
 
 function formatAnnotation(annotation: Annotation, names: BucketNames): string {
   const { state, grants } = annotation
-  if (state === 'unknown') return 'A template fills it in.'
-  if (state === 'absent') return 'It is empty and allows nothing.'
-  if (!grants) return 'It is not valid, so the webhook ignores all of it.'
+  if (state === 'unknown') return 'A template fills in the annotation.'
+  if (state === 'absent') return 'The annotation is empty and allows nothing.'
+  if (!grants) return 'The annotation is not valid, so the webhook ignores all of it.'
   const lines = [...grants].map(([key, values]) => {
     const { matched: matchedResources } = evaluateBucketKey(key, names)
     const resourcesText = matchedResources.length === 0 ? 'no resource' : formatShortList(matchedResources, codeInTable)
     return `| ${codeInTable(key)} | ${resourcesText} | ${formatLabelValues(values)} |`
   })
   return lines.length === 0
-    ? 'It is empty and allows nothing.'
+    ? 'The annotation is empty and allows nothing.'
     : ['| key | resources | label values |', '| --- | --- | --- |', ...lines].join('\n')
 }
 
