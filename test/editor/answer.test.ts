@@ -20,7 +20,7 @@ test('an answer starts at the rule that decides, and a folded row has the others
     await code.run('Problems: Focus on Problems View')
     await code.run('View: Move Panel Right')
     await code.explainText('delete pods -n shop --as shop/web')
-    const reason = 'Rule 4 of Role shop/web lacks "delete" in its verbs.'
+    const reason = 'Rule 4 of Role shop/web allows get and list, not delete.'
     await eventually(async () => assert.deepEqual(await readLabels(code), ['Denied', reason]))
     await code.screenshot('answer-decides')
     const readRules = async () => (await code.rules()).map(({ label }) => label)

@@ -70,7 +70,10 @@ async function followIntoAnotherFile(code: VsCode): Promise<void> {
   })
   await code.page.locator('.tab.active', { hasText: 'from-shop.yaml' }).waitFor()
   await eventually(async () =>
-    assert.deepEqual((await notes(code)).slice(-2), ['16 ✗ not for shop/web', '28 ✗ not for TCP 5432']),
+    assert.deepEqual((await notes(code)).slice(-2), [
+      '16 ✗ selects namespace analytics, not shop',
+      '28 ✗ allows TCP 5433, not TCP 5432',
+    ]),
   )
   await repeatGesture('hover over 5433', async () =>
     assert.match(await code.hover('5433'), /allows TCP 5433, not TCP 5432/),

@@ -56,8 +56,8 @@ async function askFromPalette(code: VsCode): Promise<void> {
   })
   await code.page.keyboard.press('Enter')
   await notesAre(code, [
-    '7 ✗ only for system:kube-proxy',
-    '13 ✗ secrets is not pods',
+    '7 ✗ matches user system:kube-proxy, not alice',
+    '13 ✗ matches pods, not secrets',
     '15 ✓ matches this request',
     '20 – rule 4 not reached, but would match',
   ])
@@ -92,9 +92,9 @@ async function reveals(code: VsCode, row: string, position: string): Promise<voi
 async function followEdits(code: VsCode): Promise<void> {
   await code.replace('"secrets", ', '')
   await notesAre(code, [
-    '7 ✗ only for system:kube-proxy',
-    '13 ✗ secrets is not pods',
-    '18 ✗ secrets is not configmaps',
+    '7 ✗ matches user system:kube-proxy, not alice',
+    '13 ✗ matches pods, not secrets',
+    '18 ✗ matches configmaps, not secrets',
     '20 ✓ matches this request',
   ])
   await eventually(async () => {

@@ -115,9 +115,9 @@ test('of a policy that could not be read whole the verdict says so', () => {
 
 test('a hole is shown as a gap in the text around it', () => {
   const { trace } = explained({ rules: [{ users: [`${PLACEHOLDER}-admin`], verbs: ['list'] }] })
-  assert.equal(trace()[0]?.reason, 'verbs: get is not list')
+  assert.equal(trace()[0]?.reason, 'matches list, not get')
   const { trace: other } = explained({
     rules: [{ verbs: ['list'], userGroups: [`team-${PLACEHOLDER}`] }, { namespaces: [PLACEHOLDER] }],
   })
-  assert.equal(other()[1]?.reason, 'namespaces: depends on template values')
+  assert.equal(other()[1]?.reason, 'depends on template values in "namespaces"')
 })

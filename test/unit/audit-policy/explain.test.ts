@@ -64,10 +64,10 @@ const cases: Case[] = [
     verdict: 'Logged at level Metadata: Rule 5 is the first match',
     writes: 'ResponseStarted, ResponseComplete; no bodies',
     trace: [
-      '✗ rule 1: users: only for system:kube-proxy @ rules[0].users',
-      '✗ rule 2: nonResourceURLs: this is a resource request @ rules[1].nonResourceURLs',
-      '✗ rule 3: namespaces: shop is not kube-system @ rules[2].namespaces',
-      '✗ rule 4: resources: pods does not include pods/log (near miss) @ rules[3].resources[0].resources[0]',
+      '✗ rule 1: matches user system:kube-proxy, not alice @ rules[0].users',
+      '✗ rule 2: matches non-resource URLs, not the resource pods/log @ rules[1].nonResourceURLs',
+      '✗ rule 3: matches namespace kube-system, not shop @ rules[2].namespaces',
+      '✗ rule 4: matches pods, not pods/log (near miss) @ rules[3].resources[0].resources[0]',
       '✓ rule 5: Metadata @ rules[4]',
       '  ✓ resources: pods/log (core) @ rules[4].resources[0].resources[0]',
       '  ✓ writes: ResponseStarted, ResponseComplete; no bodies @ rules[4].level',
@@ -80,8 +80,8 @@ const cases: Case[] = [
     verdict: 'Logged at level Metadata: Rule 8 is the first match',
     writes: 'ResponseComplete; no bodies',
     trace: [
-      '✗ rule 7: verbs: list is not among create, update and 4 more (near miss) @ rules[6].verbs',
-      '  ✗ verbs: list is not among create, update and 4 more @ rules[6].verbs',
+      '✗ rule 7: matches create, update and 4 more, not list (near miss) @ rules[6].verbs',
+      '  ✗ verbs: matches create, update and 4 more, not list @ rules[6].verbs',
       '  ✓ resources: every resource (core) @ rules[6].resources[0]',
       '✓ rule 8: Metadata @ rules[7]',
       '  ✓ userGroups: dev @ rules[7].userGroups[0]',
@@ -94,7 +94,7 @@ const cases: Case[] = [
     verdict: 'Logged at level Request: Rule 7 is the first match',
     writes: 'ResponseComplete; request body in ResponseComplete if it succeeds',
     trace: [
-      '✗ rule 6: resources: services is not among secrets, configmaps @ rules[5].resources[0].resources',
+      '✗ rule 6: matches secrets and configmaps, not services @ rules[5].resources[0].resources',
       '✓ rule 7: Request @ rules[6]',
       '  ✓ verbs: create @ rules[6].verbs[0]',
       '  ✓ resources: every resource (core) @ rules[6].resources[0]',
@@ -112,9 +112,9 @@ const cases: Case[] = [
     request: { ...bob, verb: 'get', resource: 'secrets', namespace: 'shop', name: 'c' },
     verdict: 'Not logged: No rule matches',
     trace: [
-      '✗ rule 6: resourceNames: c is not among a, b (near miss) @ rules[5].resources[0].resourceNames',
-      '✗ rule 8: userGroups: only for members of dev or ops @ rules[7].userGroups',
-      '✗ rule 9: nonResourceURLs: this is a resource request @ rules[8].nonResourceURLs',
+      '✗ rule 6: matches the names a and b, not c (near miss) @ rules[5].resources[0].resourceNames',
+      '✗ rule 8: matches members of dev or ops, but the user is in qa @ rules[7].userGroups',
+      '✗ rule 9: matches non-resource URLs, not the resource secrets @ rules[8].nonResourceURLs',
     ],
   },
   {
@@ -129,7 +129,7 @@ const cases: Case[] = [
     request: { ...bob, verb: 'list', resource: 'secrets', namespace: 'shop' },
     verdict: 'Not logged: No rule matches',
     trace: [
-      '✗ rule 6: resourceNames: the request has no object name, expected a, b (near miss) @ rules[5].resources[0].resourceNames',
+      '✗ rule 6: matches the names a and b, but the request has no object name (near miss) @ rules[5].resources[0].resourceNames',
     ],
   },
   {
@@ -137,10 +137,10 @@ const cases: Case[] = [
     request: { ...bob, verb: 'patch', apiGroup: 'apps', resource: 'deployments', namespace: 'shop', name: 'web' },
     verdict: 'Not logged: No rule matches',
     trace: [
-      '✗ rule 4: resources: group apps is not "" (core) @ rules[3].resources',
-      '✗ rule 7: resources: group apps is not extensions (near miss) @ rules[6].resources[1].group',
+      '✗ rule 4: matches API group "" (core), not apps @ rules[3].resources',
+      '✗ rule 7: matches API group extensions, not apps (near miss) @ rules[6].resources[1].group',
       '  ✓ verbs: patch @ rules[6].verbs[2]',
-      '  ✗ resources: group apps is not extensions @ rules[6].resources[1].group',
+      '  ✗ resources: matches API group extensions, not apps @ rules[6].resources[1].group',
     ],
   },
   {
@@ -148,10 +148,10 @@ const cases: Case[] = [
     request: { user: 'carol', groups: ['qa', 'hr'], verb: 'get', path: '/metrics' },
     verdict: 'Not logged: No rule matches',
     trace: [
-      '✗ rule 2: userGroups: only for members of system:authenticated @ rules[1].userGroups',
-      '✗ rule 3: namespaces: this is a non-resource request @ rules[2].namespaces',
-      '✗ rule 8: userGroups: only for members of dev or ops @ rules[7].userGroups',
-      '✗ rule 9: nonResourceURLs: /metrics is not among /healthz, /livez @ rules[8].nonResourceURLs',
+      '✗ rule 2: matches members of system:authenticated, but the user is in qa and hr @ rules[1].userGroups',
+      '✗ rule 3: matches resources by namespace, not the URL /metrics @ rules[2].namespaces',
+      '✗ rule 8: matches members of dev or ops, but the user is in qa and hr @ rules[7].userGroups',
+      '✗ rule 9: matches /healthz and /livez, not /metrics @ rules[8].nonResourceURLs',
     ],
   },
   {
@@ -173,8 +173,8 @@ const cases: Case[] = [
       'Logged at level RequestResponse: Rule 9 is the first match. Authentication failed: there is no user, and rules with users or userGroups never match',
     writes: 'ResponseStarted; response body in ResponseStarted',
     trace: [
-      '✗ rule 1: users: authentication failed, so there is no user @ rules[0].users',
-      '✗ rule 8: userGroups: authentication failed, so there is no user @ rules[7].userGroups',
+      '✗ rule 1: matches user system:kube-proxy, but authentication failed, so there is no user @ rules[0].users',
+      '✗ rule 8: matches members of dev or ops, but authentication failed, so there is no user @ rules[7].userGroups',
       '✓ rule 9: RequestResponse @ rules[8]',
     ],
   },
@@ -183,8 +183,8 @@ const cases: Case[] = [
     request: { user: 'carol', groups: [], verb: 'list', resource: 'nodes' },
     verdict: 'Not logged: No rule matches',
     trace: [
-      '✗ rule 3: namespaces: no namespace, expected kube-system @ rules[2].namespaces',
-      '✗ rule 8: userGroups: only for members of dev or ops @ rules[7].userGroups',
+      '✗ rule 3: matches namespace kube-system, but the request has no namespace @ rules[2].namespaces',
+      '✗ rule 8: matches members of dev or ops, but the user is in no group @ rules[7].userGroups',
     ],
   },
 ]

@@ -122,7 +122,9 @@ const cases: Case[] = [
     it: 'what a user can do',
     text: `# expect: get pods web -n shop --as bob => allowed\n# expect: list pods -n shop --as bob => allowed\n${ROLE}`,
     others: [BINDING],
-    unmet: ['allowed: Rule 1 of Role shop/reader lacks "list" in its verbs. The answer is "Denied", ...'],
+    unmet: [
+      'allowed: Rule 1 of Role shop/reader allows get, not list. The answer is "Denied", but "allowed" is expected.',
+    ],
   },
   {
     it: 'the request of a command that fails first',

@@ -56,7 +56,7 @@ test('the cause has its line, and the rules start with the one that decides', ()
     '    match verbs: get',
     '    match writes: ResponseComplete; no bodies',
     '> not-reached 1 other rule: does not match; rule 3: not reached, but would match',
-    '    no-match rule 1: users: only for bob',
+    '    no-match rule 1: matches user bob, not alice',
     '    not-reached rule 3: not reached, but would match',
   ])
 })

@@ -46,7 +46,7 @@ for (const options of [{ openFile: `${PROD}/kustomization.yaml` }, { row: PROD }
   test(`the headline is the verdict of the installation of ${Object.keys(options)}`, () => {
     const explained = ask(options)
     assert.equal(readHeadline(explained), '✗ Denied in overlays/prod')
-    assert.match(readReason(explained), /^Rule 1 of Role shop\/web lacks /)
+    assert.match(readReason(explained), /^Rule 1 of Role shop\/web allows /)
     assert.deepEqual(readCurrent(explained), [PROD])
   })
 

@@ -39,12 +39,12 @@ test('each rule has a few words at the line that decides, and the hover has the 
   assert.deepEqual(
     notes.map(({ line, tone, text }) => `${line} ${tone} ${text}`),
     [
-      '4 near ✗ pods does not include pods/log',
+      '4 near ✗ matches pods, not pods/log',
       '5 match ✓ matches this request',
       '8 other – rules 3 and 4 not reached, but rule 3 would match',
     ],
   )
-  assert.match(notes[0]?.hover.join() ?? '', /^✗ rule 1: resources: pods does not include pods\/log/)
+  assert.match(notes[0]?.hover.join() ?? '', /^✗ rule 1: matches pods, not pods\/log/)
 })
 
 test('if several reasons belong to one line, that of the matching rule is shown', () => {
@@ -89,8 +89,8 @@ const across: [what: string, folder: string, request: string, drawn: string[]][]
     'shop/web -> db/postgres TCP 5432',
     [
       'policies/from-shop.yaml:7 denied ✗ isolates the pod for ingress',
-      'policies/from-shop.yaml:16 denied ✗ not for shop/web',
-      'policies/from-shop.yaml:28 denied ✗ not for TCP 5432',
+      'policies/from-shop.yaml:16 denied ✗ selects namespace analytics, not shop',
+      'policies/from-shop.yaml:28 denied ✗ allows TCP 5433, not TCP 5432',
     ],
   ],
   ['a connection that no policy is about', 'connections', 'analytics/(app=report) -> 10.0.0.7 443', []],

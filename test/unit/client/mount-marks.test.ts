@@ -14,7 +14,11 @@ const TOGGLE = 'serviceAccountTokenInSecrets'
 const CASES = [
   { notes: [`${TOGGLE} ✓ tokens in secrets`, MODE, VOLUME], crossed: [] },
   { without: TOGGLE, notes: ['tokenRequests ✓ tokens in volume_context', MODE, VOLUME], crossed: ['warning'] },
-  { without: 'volumeLifecycleModes', notes: ['spec ✗ does not allow inline volumes'], crossed: ['Ephemeral'] },
+  {
+    without: 'volumeLifecycleModes',
+    notes: ['spec ✗ allows PVC-backed volumes, not inline volumes'],
+    crossed: ['Ephemeral'],
+  },
   { asked: 'kubelet 1.34', notes: [`${TOGGLE} ✗ ignored by kubelet 1.34`, MODE, VOLUME], crossed: ['tokens'] },
 ]
 

@@ -41,7 +41,7 @@ test('a leaning has its verdict, the reason with the link, and then what was not
   assert.deepEqual(readTexts(html, /<h1>(.*?)<\/h1>/g), ['? Denied by these files'])
   const [reason] = readCauses(html)
   assert.match(html, /Rule 4 of Role .*Not read: the chart/s)
-  assert.match(reason ?? '', /^Rule 4 of Role shop\/web lacks .* rbac\.yaml:\d+$/)
+  assert.match(reason ?? '', /^Rule 4 of Role shop\/web allows .* rbac\.yaml:\d+$/)
 })
 
 test('the remedy follows what was not read, unless the download button replaces it', () => {

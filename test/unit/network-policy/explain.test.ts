@@ -96,19 +96,20 @@ const RULES: { name: string; rules: string; request?: string; reason: string; pa
   {
     name: 'a name that no container has',
     rules: '[{ ports: [{ port: postgres }] }]',
-    reason: 'is for any source, but db/postgres has no port named postgres, only pg (near miss)',
+    reason:
+      'is for any source and allows TCP postgres, but db/postgres has no port named postgres, only pg (near miss)',
     path: 'spec.ingress[0].ports[0].port',
   },
   {
     name: 'a name for another protocol',
     rules: '[{ ports: [{ port: pg, protocol: UDP }] }]',
-    reason: 'is for any source, but db/postgres has pg on TCP, not on UDP (near miss)',
+    reason: 'is for any source and allows UDP pg, but db/postgres has pg on TCP, not on UDP (near miss)',
     path: 'spec.ingress[0].ports[0].port',
   },
   {
     name: 'several ports',
     rules: '[{ ports: [{ port: 1 }, { port: 2 }] }]',
-    reason: 'is for any source, but allows TCP 1, TCP 2, not TCP 5432 (near miss)',
+    reason: 'is for any source, but allows TCP 1 and TCP 2, not TCP 5432 (near miss)',
     path: 'spec.ingress[0].ports',
   },
   {
@@ -126,62 +127,60 @@ const RULES: { name: string; rules: string; request?: string; reason: string; pa
   {
     name: 'a podSelector alone, whose labels fit',
     rules: '[{ from: [{ podSelector: { matchLabels: { app: web } } }] }]',
-    reason:
-      "the labels match, but the peer selects only pods in db, the policy's namespace; this pod is in shop (near miss)",
+    reason: "selects pods in the policy's namespace db, not in shop; the pod's labels match (near miss)",
     path: 'spec.ingress[0].from[0].podSelector',
   },
   {
     name: 'a podSelector alone, whose labels do not fit',
     rules: '[{ from: [{ podSelector: { matchLabels: { app: api } } }] }]',
-    reason: "selects only pods in db, the policy's namespace; this pod is in shop",
+    reason: "selects pods in the policy's namespace db, not in shop",
     path: 'spec.ingress[0].from[0].podSelector',
   },
   {
     name: 'all pods of the own namespace',
     rules: '[{ from: [{ podSelector: {} }] }]',
-    reason: "selects only pods in db, the policy's namespace; this pod is in shop",
+    reason: "selects pods in the policy's namespace db, not in shop",
     path: 'spec.ingress[0].from[0].podSelector',
   },
   {
     name: 'the namespace fits, one label of the pod does not',
     rules:
       '[{ from: [{ namespaceSelector: { matchLabels: { team: front } }, podSelector: { matchLabels: { app: api } } }] }]',
-    reason: 'the namespace matches, but the pod has app=web, expected app=api (near miss)',
+    reason: 'selects pods with app=api, but the pod has app=web; the namespace matches (near miss)',
     path: 'spec.ingress[0].from[0].podSelector.matchLabels.app',
   },
   {
     name: 'the namespace fits, two labels of the pod do not',
     rules:
       '[{ from: [{ namespaceSelector: { matchLabels: { team: front } }, podSelector: { matchLabels: { app: api, tier: back } } }] }]',
-    reason: 'the namespace matches, but the pod has app=web, expected app=api',
+    reason: 'selects pods with app=api, but the pod has app=web; the namespace matches',
     path: 'spec.ingress[0].from[0].podSelector.matchLabels.app',
   },
   {
     name: 'the pod fits, one label of the namespace does not',
     rules:
       '[{ from: [{ namespaceSelector: { matchLabels: { team: ops } }, podSelector: { matchLabels: { app: web } } }] }]',
-    reason: 'the pod matches, but the namespace has team=front, expected team=ops (near miss)',
+    reason: "selects namespaces with team=ops, but the namespace has team=front; the pod's labels match (near miss)",
     path: 'spec.ingress[0].from[0].namespaceSelector.matchLabels.team',
   },
   {
     name: 'neither namespace nor pod fits',
     rules:
       '[{ from: [{ namespaceSelector: { matchLabels: { team: ops } }, podSelector: { matchLabels: { app: api } } }] }]',
-    reason: 'the namespace has team=front, expected team=ops',
+    reason: 'selects namespaces with team=ops, but the namespace has team=front',
     path: 'spec.ingress[0].from[0].namespaceSelector.matchLabels.team',
   },
   {
     name: 'all pods of a namespace with another label',
     rules: '[{ from: [{ namespaceSelector: { matchLabels: { team: ops } }, podSelector: {} }] }]',
-    reason: 'the namespace has team=front, expected team=ops',
+    reason: 'selects namespaces with team=ops, but the namespace has team=front',
     path: 'spec.ingress[0].from[0].namespaceSelector.matchLabels.team',
   },
   {
     name: 'the name of the namespace under another key',
     rules:
       '[{ from: [{ namespaceSelector: { matchExpressions: [{ key: ns, operator: In, values: [shop, ops] }] }, podSelector: { matchLabels: { app: web } } }] }]',
-    reason:
-      'the pod matches, but the namespace has no label "ns", expected one of shop, ops; its name is in the label kubernetes.io/metadata.name (near miss)',
+    reason: `selects namespaces with ns in (shop, ops), but the namespace has no label "ns"; its name is in the label kubernetes.io/metadata.name, and the pod's labels match (near miss)`,
     path: 'spec.ingress[0].from[0].namespaceSelector.matchExpressions[0].values',
   },
   {
@@ -189,47 +188,47 @@ const RULES: { name: string; rules: string; request?: string; reason: string; pa
     rules:
       '[{ from: [{ namespaceSelector: { matchLabels: { name: shop } }, podSelector: { matchLabels: { app: api } } }] }]',
     reason:
-      'the namespace has no label "name", expected name=shop; its name is in the label kubernetes.io/metadata.name',
+      'selects namespaces with name=shop, but the namespace has no label "name"; its name is in the label kubernetes.io/metadata.name',
     path: 'spec.ingress[0].from[0].namespaceSelector.matchLabels.name',
   },
   {
     name: 'one of two labels differs',
     rules: '[{ from: [{ namespaceSelector: {}, podSelector: { matchLabels: { app: web, tier: back } } }] }]',
-    reason: 'the pod has tier=front, expected tier=back (near miss)',
+    reason: 'selects pods with tier=back, but the pod has tier=front (near miss)',
     path: 'spec.ingress[0].from[0].podSelector.matchLabels.tier',
   },
   {
     name: 'a label of namespaces that this one has not',
     rules: '[{ from: [{ namespaceSelector: { matchLabels: { name: shop } } }] }]',
     reason:
-      'the namespace has no label "name", expected name=shop; its name is in the label kubernetes.io/metadata.name (near miss)',
+      'selects namespaces with name=shop, but the namespace has no label "name"; its name is in the label kubernetes.io/metadata.name (near miss)',
     path: 'spec.ingress[0].from[0].namespaceSelector.matchLabels.name',
   },
   {
     name: 'an expression',
     rules:
       '[{ from: [{ namespaceSelector: {}, podSelector: { matchExpressions: [{ key: app, operator: NotIn, values: [web] }] } }] }]',
-    reason: 'the pod has app=web, expected any value except web',
+    reason: 'selects pods with app other than web, but the pod has app=web',
     path: 'spec.ingress[0].from[0].podSelector.matchExpressions[0].values',
   },
   {
     name: 'an address in an exception',
     rules: '[{ from: [{ ipBlock: { cidr: 10.0.0.0/8, except: [10.2.0.0/16, 10.1.0.0/16] } }] }]',
     request: '10.1.2.3 -> db/postgres 5432',
-    reason: '10.1.2.3 is in 10.1.0.0/16, which is excluded (near miss)',
+    reason: 'excludes 10.1.0.0/16, which contains 10.1.2.3 (near miss)',
     path: 'spec.ingress[0].from[0].ipBlock.except[1]',
   },
   {
     name: 'an address outside of the block',
     rules: '[{ from: [{ ipBlock: { cidr: 10.0.0.0/8 } }] }]',
     request: '2001:db8::1 -> db/postgres 5432',
-    reason: '2001:db8::1 is not in 10.0.0.0/8',
+    reason: 'selects 10.0.0.0/8, not 2001:db8::1',
     path: 'spec.ingress[0].from[0].ipBlock.cidr',
   },
   {
     name: 'neither peer nor port',
     rules: '[{ from: [{ podSelector: {} }], ports: [{ port: 1 }] }]',
-    reason: 'matches neither the peer nor the port',
+    reason: 'allows TCP 1, not TCP 5432, and no peer matches shop/web',
     path: 'spec.ingress[0]',
   },
 ]
@@ -278,7 +277,7 @@ Ingress rule 1 of db/p allows TCP 5433, not TCP 5432.  a.yaml:6
     const other = `${HEAD}metadata: { name: other, namespace: db }\nspec: { podSelector: { matchLabels: { app: pg, tier: data } } }\n`
     const { trace, outcome } = ask(TO_POSTGRES, other, PODS)
     assert.equal(outcome.allowed, true)
-    assert.equal(stepNamed(trace, 'db/other').reason, 'db/postgres has no label "tier", expected tier=data')
+    assert.equal(stepNamed(trace, 'db/other').reason, 'selects pods with tier=data, but the pod has no label "tier"')
   })
 })
 
@@ -291,7 +290,7 @@ describe('the verdict of a denied connection', () => {
     assert.match(ask(TO_POSTGRES, ingress(`[${far}, ${near}]`), PODS).verdict, words)
     assert.match(
       ask(TO_POSTGRES, ingress(`[${far}]`), PODS).verdict,
-      /^Denied: Ingress rule 1 of db\/p allows every port, but not from shop\/web\. Peer 1: the labels match, but the peer selects only pods in db, the policy's namespace; this pod is in shop/,
+      /^Denied: Ingress rule 1 of db\/p allows every port, but not from shop\/web\. Peer 1: selects pods in the policy's namespace db, not in shop; the pod's labels match/,
     )
   })
 

@@ -132,8 +132,8 @@ test.each([
 )
 
 test.each([
-  ['app: cart', 'selects app=cart, but the pod has app=carts (near miss)'],
-  ['apps: carts', 'selects apps=carts, but the pod has app=carts (near miss)'],
+  ['app: cart', 'selects pods with app=cart, but the pod has app=carts (near miss)'],
+  ['apps: carts', 'selects pods with apps=carts, but the pod has app=carts (near miss)'],
 ])('A policy for %s names both spellings', (labels, reason) => {
   const text = CARTS + selecting('base', '') + selecting('typo', labels)
   const [answer] = explain([{ uri: 'a.yaml', text }], 'shop/web -> shop/carts 80')

@@ -49,7 +49,7 @@ const allSteps = (steps: readonly TraceStep[] = []): TraceStep[] => steps.flatMa
 
 const REASONS = {
   'list secrets -n shop --as shop/web': 'Denied: No rule of ClusterRole reader allows it',
-  'list pods -n shop --as shop/web': 'Denied: Rule 1 of ClusterRole reader lacks "list" in its verbs',
+  'list pods -n shop --as shop/web': 'Denied: Rule 1 of ClusterRole reader allows get, not list',
   'get pods -n bank --as shop/web': 'Denied: RoleBinding shop/web applies only in namespace shop, not in bank',
   'get nodes --as shop/web':
     'Denied: No role allows it cluster-wide, and RoleBinding shop/web applies only in its namespace',
@@ -76,7 +76,12 @@ test('a subject in the wrong namespace is a note', () =>
 test('the direction that decides comes first, and only it has near misses and notes', () => {
   const marks = ({ label, steps }: TraceStep) => [label, ...allSteps(steps).flatMap(one => one.brief ?? one.near ?? [])]
   assert.deepEqual(answerTo('shop/web -> shop/db 5432').trace.map(marks), [
-    ['ingress of shop/db', 'isolates the pod for ingress', 'not for TCP 5432', 'not for shop/web'],
+    [
+      'ingress of shop/db',
+      'isolates the pod for ingress',
+      'allows TCP 9090, not TCP 5432',
+      'selects pods with app=api, but the pod has app=web',
+    ],
     ['egress of shop/web'],
   ])
 })
@@ -93,8 +98,8 @@ test('the reason of a mount says where the tokens are', () => {
 const answerWith = (request: string, ...objects: string[]) => answerTo(request, '1.36', objects)
 
 test.each([
-  ['list namespaces', 'cluster-admin', 'only in namespace shop'],
-  ['get /metrics', 'cluster-admin', 'only in namespace shop'],
+  ['list namespaces', 'cluster-admin', 'applies in namespace shop, not cluster-wide'],
+  ['get /metrics', 'cluster-admin', 'applies in namespace shop, not cluster-wide'],
   ['list nodes', 'view', 'no rule allows it'],
 ])('the answer to %s does not advise binding %s cluster-wide', (request, role, brief) => {
   const answer = answerWith(`${request} --as shop/web`, binding('RoleBinding', role, 'web'))
@@ -104,21 +109,24 @@ test.each([
 })
 
 test.each([
-  ['apiGroups: [apps], resources: [pods], verbs: [list]', 'not the core group', true],
-  ['apiGroups: [""], resources: [pods], verbs: [list], resourceNames: [a]', 'only for some names', true],
-  ['apiGroups: [""], resources: [pods], verbs: [get]', 'lacks "list"', true],
-  ['apiGroups: [""], resources: [secrets], verbs: [get]', 'lacks "pods"', undefined],
-  ['apiGroups: [apps], resources: [deployments], verbs: [list]', 'lacks "pods"', undefined],
+  ['apiGroups: [apps], resources: [pods], verbs: [list]', 'allows API group apps, not "" (core)', true],
+  [
+    'apiGroups: [""], resources: [pods], verbs: [list], resourceNames: [a]',
+    'allows the name a, not requests without a name',
+    true,
+  ],
+  ['apiGroups: [""], resources: [pods], verbs: [get]', 'allows get, not list', true],
+  ['apiGroups: [""], resources: [secrets], verbs: [get]', 'allows secrets, not pods', undefined],
+  ['apiGroups: [apps], resources: [deployments], verbs: [list]', 'allows deployments, not pods', undefined],
 ])('the brief of the rule {%s} is: %s', (lists, brief, near) => {
   const role = `${RBAC}\nkind: ClusterRole\nmetadata: {name: reader}\nrules: [{${lists}}]`
-  const { reason, trace } = answerWith('list pods -n shop --as shop/web', role, binding('RoleBinding', 'reader', 'web'))
+  const { trace } = answerWith('list pods -n shop --as shop/web', role, binding('RoleBinding', 'reader', 'web'))
   const step = allSteps(trace).find(({ label }) => label === 'rule 1')
   assert.deepEqual(
     [trace[0]?.brief, step?.brief, step?.near],
     [near ? 'rule 1 of the role does not match' : 'no rule allows it', brief, near],
   )
   assert.equal(trace[0]?.steps?.at(-1)?.role, near ? 'group' : 'policy')
-  assert.doesNotMatch(reason, /lacks ""/)
 })
 
 test.each(['shop/webb -> shop/db 5432', 'get pods -n shop --as shop/webb'])(

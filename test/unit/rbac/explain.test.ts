@@ -52,13 +52,13 @@ const cases: { says: string; documents: string[]; request: ApiRequest; verdict: 
     says: 'which verbs the role has instead',
     documents: bound,
     request: pods('watch'),
-    verdict: 'Denied: Rule 1 of Role shop/reader lacks "watch" in its verbs',
+    verdict: 'Denied: Rule 1 of Role shop/reader allows get and list, not watch',
   },
   {
     says: 'that a resource does not cover its subresource',
     documents: bound,
     request: pods('get', { subresource: 'log' }),
-    verdict: 'Denied: Rule 1 of Role shop/reader does not allow it: pods does not include pods/log',
+    verdict: 'Denied: Rule 1 of Role shop/reader allows pods, not pods/log',
   },
   {
     says: 'that the binding is for another namespace',
@@ -133,7 +133,7 @@ const cases: { says: string; documents: string[]; request: ApiRequest; verdict: 
     says: 'that the rules for a custom resource are known if the files add some',
     documents: [binding('RoleBinding', 'b', 'ClusterRole edit', ALICE), widgetViewer],
     request: pods('delete', WIDGETS),
-    verdict: 'Denied: ClusterRole edit lacks "delete" in its verbs',
+    verdict: 'Denied: The closest rule of ClusterRole edit allows get, not delete',
   },
   {
     says: 'that members of system:masters are never asked about',

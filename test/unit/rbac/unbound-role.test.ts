@@ -23,7 +23,7 @@ const CREATE = 'create mwan3rules.batch.sdewan.akraino.org'
 
 test.each([
   ['get pods -n shop', 'rule 1 allows it'],
-  ['list pods -n shop --as alice', 'rule 1 still lacks "list" in its verbs'],
+  ['list pods -n shop --as alice', 'rule 1 allows get, not list'],
   ['get pods', 'rule 1 allows it only in namespace shop'],
   ['delete secrets -n shop', 'still no rule allows it'],
   [`${CREATE} -n shop -l sdewan-bucket-type=wheat`, 'rule 2 allows it, and its annotation allows bucket wheat'],

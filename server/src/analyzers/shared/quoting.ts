@@ -39,6 +39,20 @@ export function joinShortList(
   return last === 'and' ? listAnd(words) : listOr(words)
 }
 
+/** A rule's values. `noun` names the field if the values alone are ambiguous: "namespaces dev and prod". */
+export function formatRuleValues(values: readonly string[], noun?: string, formatted?: FormattedText): string {
+  const list = joinShortList(values, 'and', formatted)
+  return noun ? `${noun}${values.length > 1 ? 's' : ''} ${list}` : list
+}
+
+/** A rule's values, and then the requested value that is not among them: "get and list, not update". */
+export const formatValueMismatch = (
+  values: readonly string[],
+  requested: string,
+  noun?: string,
+  formatted: FormattedText = quoteIfNeeded,
+): string => `${formatRuleValues(values, noun, formatted)}, not ${formatted(requested)}`
+
 /** For words that need no quotes. */
 export const unquoted: FormattedText = text => text
 

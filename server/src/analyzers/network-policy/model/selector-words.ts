@@ -38,7 +38,7 @@ const namespaceNames = (condition: LabelCondition | undefined): readonly string[
 /** "…" for conditions that a template fills in. */
 function wordsOf(selector: LabelSelector): string[] {
   const conditions = conditionsOf(selector)
-  const words = conditions.map(formatCondition)
+  const words = conditions.map(formatLabelCondition)
   return selector.incomplete && !conditions.some(isTemplated) ? [...words, '…'] : words
 }
 
@@ -48,7 +48,7 @@ const isTemplated = ({ key, operator, values }: LabelCondition): boolean =>
 const formatAll = (wanted: readonly string[]): string => shortenList(wanted, PHRASES_LIMIT).join(' and ')
 
 /** Formats a condition as a phrase that follows "pods with": "app=web", "no label tier". */
-function formatCondition({ key, operator, values }: LabelCondition): string {
+export function formatLabelCondition({ key, operator, values }: LabelCondition): string {
   const label = quoteIfNeeded(key)
   switch (operator) {
     case 'In':

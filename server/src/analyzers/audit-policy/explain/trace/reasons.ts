@@ -1,52 +1,53 @@
 import { hasConditions } from '../../../contract/truth.ts'
-import { formatApiGroup, formatShortList, joinShortList, quoteIfNeeded } from '../../../shared/quoting.ts'
+import {
+  formatApiGroup,
+  formatRuleValues,
+  formatValueMismatch,
+  joinShortList,
+  quoteIfNeeded,
+} from '../../../shared/quoting.ts'
 import type { Failed, Matched, MatchedCondition } from './condition-result.ts'
-
-/** "verbs: get is not among create, update" */
-export function formatConditionFailure(failed: Failed): string {
-  return `${failedConditionLabel(failed)}: ${formatFailureCause(failed)}`
-}
 
 /** The field whose condition failed. */
 export const failedConditionLabel = ({ condition, cause }: Failed): string =>
   cause.type === 'name' ? 'resourceNames' : condition
 
 /**
- * Formats why a rule's condition does not match: "get is not among create, update". `cause.had` is the request's value,
- * and `cause.wanted` has the rule's values.
+ * Formats why a rule's condition does not match: "matches create and update, not get". `cause.had` is the request's
+ * value, and `cause.wanted` has the rule's values.
  */
 export function formatFailureCause({ answer, cause, condition }: Failed): string {
-  if (hasConditions(answer)) return 'depends on template values'
+  if (hasConditions(answer)) return `depends on template values in "${condition}"`
   switch (cause.type) {
     case 'no-user':
-      return 'authentication failed, so there is no user'
+      return `matches ${condition === 'users' ? formatRuleValues(cause.wanted, 'user') : formatMembers(cause.wanted)}, but authentication failed, so there is no user`
     case 'not-a-resource-request':
-      return 'this is a non-resource request'
+      return `matches ${condition === 'namespaces' ? 'resources by namespace' : 'resources'}, not the URL ${quoteIfNeeded(cause.had)}`
     case 'a-resource-request':
-      return 'this is a resource request'
+      return `matches non-resource URLs, not the resource ${quoteIfNeeded(cause.had)}`
     case 'none-listed':
-      return `only for members of ${joinShortList(cause.wanted, 'or')}`
+      return `matches ${formatMembers(cause.wanted)}, but the user is in ${joinShortList(cause.had, 'and') || 'no group'}`
     case 'group':
-      return `group ${notIn(cause.had, cause.wanted, formatApiGroup)}`
+      return `matches ${formatValueMismatch(cause.wanted, cause.had, 'API group', formatApiGroup)}`
     case 'resource':
-      return cause.near
-        ? `${formatShortList(cause.wanted)} does not include ${quoteIfNeeded(cause.had)}`
-        : notIn(cause.had, cause.wanted)
+      return `matches ${formatValueMismatch(cause.wanted, cause.had)}`
     case 'name':
       return cause.had === ''
-        ? `${cause.why}, expected ${formatShortList(cause.wanted)}`
-        : notIn(cause.had, cause.wanted)
-    case 'not-listed':
-      if (condition === 'users') return `only for ${joinShortList(cause.wanted, 'and')}`
-      if (condition === 'namespaces' && cause.had === '')
-        return `no namespace, expected ${formatShortList(cause.wanted)}`
-      return notIn(cause.had, cause.wanted)
+        ? `matches ${formatRuleValues(cause.wanted, 'the name')}, but ${cause.why}`
+        : `matches ${formatValueMismatch(cause.wanted, cause.had, 'the name')}`
+    case 'not-listed': {
+      const noun = NOUNS[condition]
+      return noun && cause.had === ''
+        ? `matches ${formatRuleValues(cause.wanted, noun)}, but the request has no ${noun}`
+        : `matches ${formatValueMismatch(cause.wanted, cause.had, noun)}`
+    }
   }
 }
 
-function notIn(had: string, wanted: readonly string[], format = quoteIfNeeded): string {
-  return `${format(had)} is not ${wanted.length > 1 ? 'among ' : ''}${formatShortList(wanted, format)}`
-}
+/** Verbs and URLs are recognizable without a noun. */
+const NOUNS: Partial<Record<Failed['condition'], string>> = { users: 'user', namespaces: 'namespace' }
+
+const formatMembers = (groups: readonly string[]): string => `members of ${joinShortList(groups, 'or')}`
 
 /** The part of the rule that matched: "dev", "pods/log (core)". */
 export const formatConditionMatch = ({ matched }: MatchedCondition): string => formatMatched(matched)

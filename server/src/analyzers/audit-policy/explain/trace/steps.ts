@@ -14,7 +14,7 @@ import { LEVELS } from '../../model/levels.ts'
 import type { AuditRule } from '../../model/model.ts'
 import type { ConditionResult, Failed } from './condition-result.ts'
 import { evaluateAuditConditions } from './conditions.ts'
-import { failedConditionLabel, formatConditionFailure, formatConditionMatch, formatFailureCause } from './reasons.ts'
+import { failedConditionLabel, formatConditionMatch, formatFailureCause } from './reasons.ts'
 import { formatAuditEvents } from './writes.ts'
 
 /** Builds the trace step for a rule that does not or may not match. The step points at the failing condition. */
@@ -37,7 +37,7 @@ export function buildUnmatchedRuleStep(rule: AuditRule, request: RequestAttribut
     role: 'rule',
     label,
     result: truthToStepResult(answer),
-    reason: formatConditionFailure(mainFailure),
+    reason: formatFailureCause(mainFailure),
     brief: formatFailureCause(mainFailure),
     at: atValue(mainFailure.at),
   }

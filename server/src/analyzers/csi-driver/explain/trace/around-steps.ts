@@ -21,17 +21,21 @@ const FIELD = 'volumeLifecycleModes'
 export function buildLifecycleStep(simulation: ShownMount, { lifecycle }: Preview): StepDraft {
   const { mode, error } = lifecycle
   const { volume } = simulation.facts
-  const volumeKind = volume.inline ? 'inline volume' : 'PVC-backed volume'
+  const volumeKind = formatVolumeKind(volume.inline)
   const place = simulation.object ? locateDriverField(simulation, FIELD) : placeOrDriverPlace(simulation, volume.at)
   if (error !== undefined) {
     const reason = `${volumeKind}, not mounted by the kubelet: ${error}`
-    const brief = simulation.object ? `does not allow ${volumeKind}s` : 'needs a CSIDriver'
+    // There are only two modes, and a stored CSIDriver has at least one.
+    const supportedKind = formatVolumeKind(!volume.inline)
+    const brief = simulation.object ? `allows ${supportedKind}s, not ${volumeKind}s` : 'needs a CSIDriver'
     return { label: mode, result: 'no-match', reason, ...place, ...markDecidingStep(brief) }
   }
   const why = describeModeSupport(simulation)
   const mark = simulation.object && !volume.isBlock && markDecidingStep(`allows ${volumeKind}s`)
   return { label: mode, result: 'match', reason: `${volumeKind}; ${why}`, ...place, ...mark }
 }
+
+const formatVolumeKind = (isInline: boolean): string => (isInline ? 'inline volume' : 'PVC-backed volume')
 
 function describeModeSupport(shown: ShownMount): string {
   if (shown.facts.volume.isBlock) return 'the modes do not matter for raw block volumes'

@@ -41,7 +41,7 @@ export const buildMisspelledPolicyStep = ({ indexed, typo }: MisspelledPolicy): 
   role: 'policy',
   label: indexed.title,
   result: 'no-match',
-  reason: `selects ${formatLabel(typo.written)}, but the pod has ${formatLabel(typo.meant)} (near miss)`,
+  reason: `selects pods with ${formatLabel(typo.written)}, but the pod has ${formatLabel(typo.meant)} (near miss)`,
   at: atValue(typo.at),
   near: true,
   object: indexed.object,

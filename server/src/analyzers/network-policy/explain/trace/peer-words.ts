@@ -1,16 +1,34 @@
 import { NAMESPACE_NAME_LABEL } from '../../../../kubernetes/names.ts'
 import { FILES_NAMESPACE } from '../../../../objects/applied-to.ts'
+import { OPERATOR_WORDS } from '../../../../objects/label-selector-schema.ts'
 import { type LabelSelector, selectsAll, selectsLabels } from '../../../../objects/selectors.ts'
 import { formatLabelSet } from '../../../../request/line/connection.ts'
 import { formatConditions, hasConditions } from '../../../contract/truth.ts'
-import { formatNamespaceName, formatShortList, quoteIfNeeded, quoteValue } from '../../../shared/quoting.ts'
+import { formatNamespaceName, formatRuleValues, quoteIfNeeded, quoteValue } from '../../../shared/quoting.ts'
 import { type Endpoint, findLabelsOfUnnamedNamespace } from '../../evaluate/endpoint.ts'
 import type { Peer, PeerTarget } from '../../model/model.ts'
-import { formatPeerPods } from '../../model/selector-words.ts'
+import { formatLabelCondition, formatPeerPods, type LabelCondition } from '../../model/selector-words.ts'
 import type { FailedRequirement, PeerResult } from '../results.ts'
 
-/** Why a peer matches the end, or does not: "the pod matches, but the namespace has no label "team", expected team=ops". */
-export function formatPeerMatchPhrase({ cause, peer, matches }: PeerResult, end: Endpoint): string {
+/** Why a peer matches the end, or does not, with hints such as which of its two selectors matches. */
+export const formatPeerMatchPhrase = (result: PeerResult, end: Endpoint): string =>
+  formatPeerCause(result, end) + formatPeerHints(result, end)
+
+function formatPeerHints({ cause, peer }: PeerResult, end: Endpoint): string {
+  if (cause.type === 'pod-labels')
+    return isNonEmptyMatch(peer.namespaceSelector, 'namespace', end) ? '; the namespace matches' : ''
+  if (cause.type !== 'namespace-labels' && cause.type !== 'other-namespace') return ''
+  const hints = [
+    cause.type === 'namespace-labels' &&
+      isByName(cause.unmet, end) &&
+      `its name is in the label ${NAMESPACE_NAME_LABEL}`,
+    isNonEmptyMatch(peer.podSelector, 'pod', end) && "the pod's labels match",
+  ].filter(Boolean)
+  return hints.length > 0 ? `; ${hints.join(', and ')}` : ''
+}
+
+/** Why a peer matches the end, or does not: "selects pods with app=api, but the pod has app=web". */
+export function formatPeerCause({ cause, matches }: PeerResult, end: Endpoint): string {
   switch (cause.type) {
     case 'selected':
       return `selects ${end.title}${hasConditions(matches) ? `, if ${formatConditions(matches)}` : ''}`
@@ -19,20 +37,19 @@ export function formatPeerMatchPhrase({ cause, peer, matches }: PeerResult, end:
     case 'not-a-pod':
       return `selects pods, but ${end.title} ${end.unknown ? 'is outside the pod network' : 'is an address'}`
     case 'other-namespace': {
-      const subject = isNonEmptyMatch(peer.podSelector, 'pod', end) ? 'the labels match, but the peer ' : ''
       const actual = formatUnnamedNamespace(end) ?? formatNamespaceName(cause.had)
-      return `${subject}selects only pods in ${policyNamespace(cause.wanted)}; this pod is in ${actual}`
+      return `selects pods in ${policyNamespace(cause.wanted)}, not in ${actual}`
     }
     case 'namespace-labels':
-      return `${formatMatchingPrefix('pod', peer, end)}the namespace ${formatUnmetByNamespace(cause.unmet, end)}${formatByName(cause.unmet, end)}`
+      return formatNamespaceMismatch(cause.unmet, end)
     case 'pod-labels':
-      return `${formatMatchingPrefix('namespace', peer, end)}the pod has ${formatUnmetRequirement(cause.unmet)}`
+      return formatPodMismatch(cause.unmet)
     case 'outside':
-      return `${cause.address} is not in ${quoteIfNeeded(cause.cidr)}`
+      return `selects ${quoteIfNeeded(cause.cidr)}, not ${cause.address}`
     case 'excepted':
-      return `${cause.address} is in ${quoteIfNeeded(cause.except)}, which is excluded`
+      return `excludes ${quoteIfNeeded(cause.except)}, which contains ${cause.address}`
     case 'no-pod-ip':
-      return `the pod's address is unknown, so ${quoteIfNeeded(cause.cidr)} does not match`
+      return `selects ${quoteIfNeeded(cause.cidr)}, but the pod's address is unknown`
     case 'unknown-address':
       return `the address of ${end.title} is unknown and may be in ${quoteIfNeeded(cause.cidr)}`
     case 'cluster-ip':
@@ -69,12 +86,22 @@ function formatPeerTarget(peerTarget: PeerTarget): string {
   return `the name ${quoteIfNeeded(peerTarget.written)}`
 }
 
-/** Formats a namespace's label mismatch: "has …", or "is assumed to have …" if the Namespace is in no file. */
-export function formatUnmetByNamespace(unmet: FailedRequirement, end: Endpoint): string {
-  const unnamedNamespace = unmet.wanted.key === NAMESPACE_NAME_LABEL && formatUnnamedNamespace(end)
-  if (unnamedNamespace) return `is ${unnamedNamespace}, not one that the selector names`
+/** "selects pods with app=api, but the pod has app=web". Only the requirement that fails is named. */
+export const formatPodMismatch = (unmet: FailedRequirement): string =>
+  formatSelectorMismatch('pods', unmet, `the pod has ${formatActualLabel(unmet)}`)
+
+/** "selects namespace ops, not shop". The labels of a Namespace that is in no file are described as assumed. */
+export function formatNamespaceMismatch(unmet: FailedRequirement, end: Endpoint): string {
+  const { key, operator, values } = toLabelCondition(unmet)
+  if (key === NAMESPACE_NAME_LABEL && end.type === 'pod') {
+    const actual = formatUnnamedNamespace(end) ?? formatNamespaceName(end.namespace)
+    return operator === 'In' && values.length > 0
+      ? `selects ${formatRuleValues(values, 'namespace')}, not ${actual}`
+      : formatSelectorMismatch('namespaces', unmet, `the pod is in ${actual}`)
+  }
   const isAssumed = end.type === 'pod' && end.isNamespaceAssumed && unmet.had === undefined
-  return `${isAssumed ? 'is assumed to have' : 'has'} ${formatUnmetRequirement(unmet)}`
+  const actual = `the namespace ${isAssumed ? 'is assumed to have' : 'has'} ${formatActualLabel(unmet)}`
+  return formatSelectorMismatch('namespaces', unmet, actual)
 }
 
 /** Returns "(team=web)" if the request gives the namespace only by its labels. */
@@ -83,37 +110,21 @@ function formatUnnamedNamespace(end: Endpoint): string | undefined {
   return labels ? formatLabelSet(labels) : undefined
 }
 
-/** Formats a failed selector requirement as a phrase that follows "has": "app=web, expected app=api". */
-export function formatUnmetRequirement({
-  wanted: requirement,
-  had: actualValue,
-  isDropped,
-}: FailedRequirement): string {
-  const { key } = requirement
-  if (isDropped) return `no label ${quoteValue(key)} for Cilium, which ignores it`
-  const actualLabel =
-    actualValue === undefined ? `no label ${quoteValue(key)}` : `${quoteIfNeeded(key)}=${quoteIfNeeded(actualValue)}`
-  if ('value' in requirement)
-    return `${actualLabel}, expected ${quoteIfNeeded(key)}=${quoteIfNeeded(requirement.value)}`
-  switch (requirement.operator) {
-    case 'In':
-      return `${actualLabel}, expected ${requirement.values.length > 1 ? 'one of ' : ''}${formatShortList(requirement.values)}`
-    case 'NotIn':
-      return `${actualLabel}, expected any value except ${formatShortList(requirement.values)}`
-    case 'Exists':
-      return actualLabel
-    case 'DoesNotExist':
-      return `${actualLabel}, expected none`
-    default:
-      return `${actualLabel}; ${quoteIfNeeded(requirement.operator)} is not an operator`
-  }
+function formatSelectorMismatch(objects: 'pods' | 'namespaces', unmet: FailedRequirement, actual: string): string {
+  const condition = toLabelCondition(unmet)
+  return Object.hasOwn(OPERATOR_WORDS, condition.operator)
+    ? `selects ${objects} with ${formatLabelCondition(condition)}, but ${actual}`
+    : `selects no ${objects}, because ${quoteIfNeeded(condition.operator)} is not an operator`
 }
 
-/** "the pod matches, but " if the other selector has conditions, and all of them match. */
-const formatMatchingPrefix = (what: 'pod' | 'namespace', peer: Peer, end: Endpoint): string =>
-  isNonEmptyMatch(what === 'pod' ? peer.podSelector : peer.namespaceSelector, what, end)
-    ? `the ${what} matches, but `
-    : ''
+const toLabelCondition = ({ wanted }: FailedRequirement): LabelCondition =>
+  'value' in wanted ? { key: wanted.key, operator: 'In', values: [wanted.value] } : wanted
+
+/** Formats the label that fails a requirement, as a phrase that follows "has". */
+function formatActualLabel({ wanted: { key }, had: value, isDropped }: FailedRequirement): string {
+  if (isDropped) return `no label ${quoteValue(key)} for Cilium, which ignores it`
+  return value === undefined ? `no label ${quoteValue(key)}` : `${quoteIfNeeded(key)}=${quoteIfNeeded(value)}`
+}
 
 function isNonEmptyMatch(selector: LabelSelector | undefined, what: 'pod' | 'namespace', end: Endpoint): boolean {
   if (!selector || selectsAll(selector) || end.type !== 'pod') return false
@@ -127,9 +138,6 @@ function isByName({ wanted, had }: FailedRequirement, end: Endpoint): boolean {
     ? wanted.value === end.namespace
     : wanted.operator === 'In' && wanted.values.includes(end.namespace)
 }
-
-const formatByName = (unmet: FailedRequirement, end: Endpoint): string =>
-  isByName(unmet, end) ? `; its name is in the label ${NAMESPACE_NAME_LABEL}` : ''
 
 /**
  * Checks whether the peer would match except for one condition. For selectors, exactly one requirement must fail
@@ -161,4 +169,4 @@ function isNearNamespace(unmet: FailedRequirement, { podSelector }: Peer, end: E
 }
 
 const policyNamespace = (name: string): string =>
-  `${name === FILES_NAMESPACE ? '' : `${quoteIfNeeded(name)}, `}the policy's namespace`
+  `the policy's namespace${name === FILES_NAMESPACE ? '' : ` ${quoteIfNeeded(name)}`}`

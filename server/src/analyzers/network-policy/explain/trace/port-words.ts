@@ -37,13 +37,13 @@ export function formatPortCause(
     case 'other-number':
       return `${portText}, which is ${formatShortList(cause.numbers.map(String))} on ${destination.title}, not ${formatRequestedPort(requestedPort)}`
     case 'other-protocol':
-      return `${destination.title} has ${name} on ${formatShortList(cause.protocols)}, not on ${port.isAnyProtocol ? requestedPort.protocol : quoteIfNeeded(protocolOfPort(port))}`
+      return `${portText}, but ${destination.title} has ${name} on ${formatShortList(cause.protocols)}, not on ${port.isAnyProtocol ? requestedPort.protocol : quoteIfNeeded(protocolOfPort(port))}`
     case 'no-such-name':
-      return `${destination.title} has no port named ${name}${cause.known.length > 0 ? `, only ${formatShortList(cause.known)}` : ''}`
+      return `${portText}, but ${destination.title} has no port named ${name}${cause.known.length > 0 ? `, only ${formatShortList(cause.known)}` : ''}`
     case 'names-unknown':
-      return `the port named ${name} on ${destination.title} is unknown`
+      return `${portText}, but its number on ${destination.title} is unknown`
     case 'name-of-address':
-      return `an address has no port named ${name}`
+      return `${portText}, but an address has no named ports`
   }
 }
 

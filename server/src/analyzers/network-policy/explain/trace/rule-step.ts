@@ -1,13 +1,13 @@
 import { atEntry, atValue } from '../../../../yaml/path.ts'
 import { type StepDraft, truthToStepResult } from '../../../contract/explanation.ts'
 import { formatConditions, hasConditions, type Truth } from '../../../contract/truth.ts'
-import { formatShortList, unquoted } from '../../../shared/quoting.ts'
+import { joinShortList, unquoted } from '../../../shared/quoting.ts'
 import { type Action, actionOfRule, networkRuleLabel } from '../../model/model.ts'
 import { isUnresolvedPortName } from '../port-result.ts'
 import type { NetworkPolicyRuleResult, PeerResult, PortResult, ShownSide, SideResult } from '../results.ts'
 import type { ResolvedConnection } from '../side-result.ts'
 import { findNearPeer, isNearMiss } from './closest-rule.ts'
-import { formatPeerMatchPhrase } from './peer-words.ts'
+import { formatPeerCause, formatPeerMatchPhrase } from './peer-words.ts'
 import { findNearestPort, formatPolicyPort, formatPortCause, formatRequestedPort } from './port-words.ts'
 
 /**
@@ -32,17 +32,14 @@ export function buildNetworkRuleStep(
   const steps = [...peers.map(peer => peerStep(peer, side)), ...ports.map(port => portStep(port, resolvedRequest))]
   const { reason, at, brief } = (matches === false ? failureOf : matchOf)(evaluation, side, resolvedRequest)
   const isShownAsNearMiss = side.isDeciding && side.verdict !== 'allowed' && isNearMiss(evaluation, side)
-  const unmatchedPeerOrPort =
-    evaluation.peerMatches === false ? side.otherEnd.title : formatRequestedPort(resolvedRequest.connection)
   return {
     role: 'rule',
     label: networkRuleLabel(rule),
     result: resultOf(evaluation, side),
     reason: isShownAsNearMiss && matches === false ? `${reason} (near miss)` : reason,
     at,
-    ...(side.isDeciding && brief !== undefined && { brief }),
+    ...((matches === false ? isShownAsNearMiss : side.isDeciding) && { brief: brief ?? reason }),
     ...(isShownAsNearMiss && { near: true }),
-    ...(isShownAsNearMiss && matches !== true && { brief: `not for ${unmatchedPeerOrPort}` }),
     ...(matches === true && rule.action === 'Deny' && { denies: true }),
     ...(isShownAsNearMiss && isClosest && { decides: true }),
     // The reason of a matching rule already names its peer and port, so the children are marked as repeats.
@@ -97,40 +94,46 @@ function failureOf(
   side: SideResult,
   resolvedRequest: ResolvedConnection,
 ): StepDetails {
-  const { rule, peers, peerMatches, portMatches } = evaluation
+  const { rule, peers, ports, peerMatches, portMatches } = evaluation
   if (rule.noMatch !== undefined) return { reason: `${rule.noMatch}, so it does not match`, at: atEntry(rule.path) }
   if (peerMatches !== false) {
     const peerPhrase = peers.length > 0 ? formatPeerMatch(peerMatches) : `is for ${anyone(side)}`
     const at = atValue(placeOfPorts(evaluation))
-    return { reason: `${peerPhrase}, but ${describePortMismatch(evaluation, resolvedRequest)}`, at }
+    const brief = describePortMismatch(evaluation, resolvedRequest)
+    // The text for a port name that does not resolve has its own "but".
+    const isUnresolved = ports.length === 1 && ports.every(({ cause }) => isUnresolvedPortName(cause))
+    return { reason: `${peerPhrase}${isUnresolved ? ' and' : ', but'} ${brief}`, brief, at }
   }
-  if (portMatches === false) return { reason: 'matches neither the peer nor the port', at: atEntry(rule.path) }
+  const { title } = side.otherEnd
+  if (portMatches === false)
+    return {
+      reason: `${describePortMismatch(evaluation, resolvedRequest)}, and no peer matches ${title}`,
+      at: atEntry(rule.path),
+    }
   const nearMissPeer = findNearPeer(evaluation, side)
   const shownPeer = nearMissPeer ?? (peers.length === 1 ? peers[0] : undefined)
-  if (!shownPeer) return { reason: `none of its ${peers.length} peers matches`, at: atEntry(rule.path) }
-  return { reason: formatPeerMatchPhrase(shownPeer, side.otherEnd), at: atValue(shownPeer.at) }
+  if (!shownPeer) return { reason: `none of its ${peers.length} peers matches ${title}`, at: atEntry(rule.path) }
+  return {
+    reason: formatPeerMatchPhrase(shownPeer, side.otherEnd),
+    brief: formatPeerCause(shownPeer, side.otherEnd),
+    at: atValue(shownPeer.at),
+  }
 }
 
 /** For a rule whose peers are not ruled out. An unknown address or label only may match. */
-export const formatPeerMatch = (peerMatches: Truth): string =>
+const formatPeerMatch = (peerMatches: Truth): string =>
   hasConditions(peerMatches) ? 'may match the peer' : 'matches the peer'
 
 /** Describes why a rule's ports do not match: "allows TCP 5433, not TCP 5432", or that a port name does not resolve. */
 export function describePortMismatch(
   { rule, ports }: NetworkPolicyRuleResult,
   { connection, to }: ResolvedConnection,
-  unresolvedNamePrefix = '',
 ): string {
   const verb = actionOfRule(rule) === 'Accept' ? 'allows' : 'is for'
-  const [firstPort, ...otherPorts] = ports
-  if (firstPort && otherPorts.length === 0) {
-    const causeText = formatPortCause(firstPort, connection, to)
-    return isUnresolvedPortName(firstPort.cause) ? unresolvedNamePrefix + causeText : `${verb} ${causeText}`
-  }
-  const nearestPort = findNearestPort(ports)
+  const nearestPort = ports.length === 1 ? ports[0] : findNearestPort(ports)
   if (nearestPort) return `${verb} ${formatPortCause(nearestPort, connection, to)}`
   const portTexts = ports.map(({ port }) => formatPolicyPort(port))
-  return `${verb} ${formatShortList(portTexts, unquoted)}, not ${formatRequestedPort(connection)}`
+  return `${verb} ${joinShortList(portTexts, 'and', unquoted)}, not ${formatRequestedPort(connection)}`
 }
 
 const placeOfPorts = ({ rule, ports }: NetworkPolicyRuleResult) =>

@@ -13,7 +13,7 @@ import type { NetworkPolicyRuleResult, PolicyResult, ShownSide, SideResult } fro
 import type { ResolvedConnection } from '../side-result.ts'
 import { findClosestNetworkRule } from './closest-rule.ts'
 import { buildMisspelledPolicyStep, findMisspelledPolicies } from './misspelled-policies.ts'
-import { formatUnmetByNamespace, formatUnmetRequirement } from './peer-words.ts'
+import { formatNamespaceMismatch, formatPodMismatch } from './peer-words.ts'
 import { buildNetworkRuleStep, EFFECTS } from './rule-step.ts'
 import { formatPolicyRank, formatSide, listDenyingPolicies, policyAllows } from './side-words.ts'
 
@@ -175,11 +175,8 @@ function buildNonSelectingSteps(
       findLabelTypo(policy.podSelector, [selectedEnd.labels])
     const isShownAsNearMiss =
       unmetPodLabel?.only && !unmetNamespaceLabel && api !== 'admin' && verdict === 'denied' && mayBeMeantForPod()
-    const namespaceMismatch =
-      unmetNamespaceLabel && `its namespace ${formatUnmetByNamespace(unmetNamespaceLabel, selectedEnd)}`
-    const mismatch = unmetPodLabel
-      ? `${selectedEnd.title} has ${formatUnmetRequirement(unmetPodLabel)}`
-      : (namespaceMismatch ?? 'does not select it')
+    const namespaceMismatch = unmetNamespaceLabel && formatNamespaceMismatch(unmetNamespaceLabel, selectedEnd)
+    const mismatch = unmetPodLabel ? formatPodMismatch(unmetPodLabel) : (namespaceMismatch ?? 'does not select it')
     return {
       role: 'policy',
       label: title,

@@ -12,7 +12,7 @@ import type { ResolvedConnection } from '../side-result.ts'
 import { findClosestNetworkRule } from './closest-rule.ts'
 import { formatAdmittedPods, formatPeerMatchPhrase } from './peer-words.ts'
 import { formatRequestedPort } from './port-words.ts'
-import { describePortMismatch, formatPeerMatch } from './rule-step.ts'
+import { describePortMismatch } from './rule-step.ts'
 import {
   findAllowingRule,
   formatAllowingRule,
@@ -214,10 +214,7 @@ function formatDenial(
   }
   const { rule, ports, peerMatches } = closestRule.evaluation
   const title = `${capitalize(side)} ${formatNetworkRuleTitle(rule, closestRule.policy.indexed)}`
-  if (peerMatches !== false)
-    return [
-      `${title} ${describePortMismatch(closestRule.evaluation, resolvedRequest, `${formatPeerMatch(peerMatches)}, but `)}`,
-    ]
+  if (peerMatches !== false) return [`${title} ${describePortMismatch(closestRule.evaluation, resolvedRequest)}`]
   const nearMissPeer = closestRule.nearPeer
   const isRepeated = nearMissPeer?.cause.type === 'namespace-labels' && opposites.namespaceLabels !== undefined
   const direction = side === 'egress' ? 'to' : 'from'

@@ -48,7 +48,7 @@ export function evaluateBucketEntry(entry: EvaluatedEntry['entry'], write: Guard
   // If a key is repeated, only the last one counts.
   const keyFits = !entry.lost && matchesBucketPattern(entry.key, resource)
   const fits = keyFits ? entry.values.map(({ pattern }) => matchesBucketPattern(pattern ?? '', bucket)) : undefined
-  return { entry, keyFits, fits, near: !entry.lost && !fits?.includes(true) && isNear(entry, keyFits, write) }
+  return { entry, write, keyFits, fits, near: !entry.lost && !fits?.includes(true) && isNear(entry, keyFits, write) }
 }
 
 /** Whether the entry would allow the write if its key or a value were spelled correctly. */

@@ -70,6 +70,8 @@ export interface EvaluatedBinding {
 
 export interface EvaluatedEntry {
   entry: BucketEntry
+  /** The write that the entry was compared with. */
+  write: GuardedWrite
   keyFits: boolean
   /** Whether each value matches; undefined if the key does not match, because values are then not compared. */
   fits: readonly boolean[] | undefined

@@ -1,6 +1,6 @@
 import { atKey, atValue, type Place } from '../../../../yaml/path.ts'
 import type { StepDraft } from '../../../contract/explanation.ts'
-import { quoteIfNeeded } from '../../../shared/quoting.ts'
+import { formatValueMismatch, quoteIfNeeded } from '../../../shared/quoting.ts'
 import { entryAllowsBucket } from '../../evaluate/sdewan/evaluate-binding.ts'
 import type { BindingResult, EvaluatedBinding, EvaluatedEntry } from '../../evaluate/sdewan/results.ts'
 
@@ -135,14 +135,12 @@ function toStepResult(bindingResult: BindingResult, isMatch: boolean): StepDraft
 /**
  * Builds the trace step for one annotation entry, such as "mwan3rules": ["app-*"], with a child step for each value.
  */
-export function buildBucketEntryStep(
-  { entry, keyFits: keyMatches, fits: valueMatches, near: isNearMiss }: EvaluatedEntry,
-  annotation: EvaluatedBinding['annotation'],
-): StepDraft {
+export function buildBucketEntryStep(evaluated: EvaluatedEntry, annotation: EvaluatedBinding['annotation']): StepDraft {
+  const { entry, write, fits: valueMatches, near: isNearMiss } = evaluated
   const at = (span: { start: number; end: number }, jsonPath = entry.inside): Place =>
     annotation?.at(jsonPath, span) ?? atValue([])
-  const isAllowed = valueMatches?.includes(true) ?? false
-  const reason = describeEntryMatch(entry, keyMatches, isAllowed)
+  const isAllowed = entryAllowsBucket(evaluated)
+  const reason = describeEntryMatch(evaluated)
   return {
     role: 'rule',
     label: quoteIfNeeded(entry.key),
@@ -155,7 +153,7 @@ export function buildBucketEntryStep(
         ({ pattern, node, inside: jsonPath }, i): StepDraft => ({
           label: quoteIfNeeded(pattern ?? ''),
           result: valueMatches[i] ? 'match' : 'no-match',
-          reason: valueMatches[i] ? 'matches the bucket' : 'does not match the bucket',
+          reason: valueMatches[i] ? 'matches the bucket' : formatBucketMismatch([pattern ?? ''], write.bucket),
           at: at(node, jsonPath),
         }),
       ),
@@ -163,8 +161,14 @@ export function buildBucketEntryStep(
   }
 }
 
-function describeEntryMatch(entry: EvaluatedEntry['entry'], keyFits: boolean, isAllowed: boolean): string {
+function describeEntryMatch(evaluated: EvaluatedEntry): string {
+  const { entry, write, keyFits } = evaluated
   if (entry.lost) return 'the key is repeated below, and only the last one counts'
-  if (!keyFits) return 'does not match the resource'
-  return isAllowed ? 'matches the resource and the bucket' : 'matches the resource, but no value matches the bucket'
+  if (!keyFits) return `is for ${formatValueMismatch([entry.key], write.resource, 'resource')}`
+  if (entryAllowsBucket(evaluated)) return 'matches the resource and the bucket'
+  const patterns = entry.values.map(({ pattern }) => pattern ?? '')
+  return formatBucketMismatch(patterns, write.bucket)
 }
+
+const formatBucketMismatch = (patterns: readonly string[], bucket: string): string =>
+  patterns.length === 0 ? 'lists no buckets' : `allows ${formatValueMismatch(patterns, bucket, 'bucket')}`

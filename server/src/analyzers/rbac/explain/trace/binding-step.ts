@@ -3,7 +3,7 @@ import type { RequestAttributes } from '../../../../request/model/normalize.ts'
 import { atEntry, atKey } from '../../../../yaml/path.ts'
 import { type StepDraft, truthToStepResult } from '../../../contract/explanation.ts'
 import { hasConditions } from '../../../contract/truth.ts'
-import { quoteIfNeeded } from '../../../shared/quoting.ts'
+import { formatNamespaceName, quoteIfNeeded } from '../../../shared/quoting.ts'
 import { type BindingResult, formatUnknownRole } from '../../evaluate/results.ts'
 import { formatRoleRule, formatSubject } from '../../model/words.ts'
 import { buildRoleRuleSteps } from './rule-step.ts'
@@ -103,12 +103,14 @@ export function buildOutOfScopeStep(
   isClosest: boolean,
 ): StepDraft {
   const { model, object, title } = evaluation.binding
+  const requestedScope = request.namespace === '' ? 'cluster-wide' : `in ${formatNamespaceName(request.namespace)}`
+  const reason = `applies in ${formatBindingNamespace(evaluation)}, not ${requestedScope}`
   return {
     role: 'policy',
     label: title,
     result: 'no-match',
-    reason: `applies only in ${formatBindingNamespace(evaluation)}`,
-    brief: evaluation.answer === false ? 'no rule allows it' : `only in ${formatBindingNamespace(evaluation)}`,
+    reason,
+    brief: evaluation.answer === false ? 'no rule allows it' : reason,
     ...(evaluation.rule && { near: true }),
     at: atKey([...model.metadata.path, 'namespace']),
     object,

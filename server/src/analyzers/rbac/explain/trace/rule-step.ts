@@ -3,13 +3,12 @@ import type { RequestAttributes } from '../../../../request/model/normalize.ts'
 import { atEntry, atValue } from '../../../../yaml/path.ts'
 import { type StepDraft, truthToStepResult } from '../../../contract/explanation.ts'
 import { hasConditions } from '../../../contract/truth.ts'
-import { quoteValue } from '../../../shared/quoting.ts'
 import type { EffectiveRule } from '../../evaluate/aggregate.ts'
 import { evaluateRoleRule } from '../../evaluate/evaluate-rule.ts'
 import type { ListResult, RuleResult } from '../../evaluate/results.ts'
 import type { PolicyRule } from '../../model/model.ts'
 import { formatRoleRule } from '../../model/words.ts'
-import { formatListResult } from './list-words.ts'
+import { formatListMismatch, formatListResult } from './list-words.ts'
 
 /**
  * Builds a trace step for each rule of a role, up to the first rule that allows the request. `closest`, the nearest
@@ -37,8 +36,7 @@ function ruleStep({ effective: effectiveRule, answer, lists, near: isNearMiss }:
     mismatchedLists[0] ??
     lists.find(listResult => hasConditions(listResult.answer))
   const isUncertain = hasConditions(answer)
-  const reason =
-    blamedList && !isUncertain ? `${blamedList.list}: ${formatListResult(blamedList)}` : formatGrant(rule, lists)
+  const reason = blamedList && !isUncertain ? formatListResult(blamedList) : formatGrant(rule, lists)
   const nearMissSuffix = isNearMiss ? ' (near miss)' : ''
   return {
     role: 'rule',
@@ -47,7 +45,7 @@ function ruleStep({ effective: effectiveRule, answer, lists, near: isNearMiss }:
     reason: isUncertain
       ? 'depends on a part that a template fills in or that could not be read'
       : reason + nearMissSuffix,
-    ...(!isUncertain && { brief: blamedList ? briefOf(blamedList) : 'allows it' }),
+    ...(!isUncertain && { brief: blamedList ? formatListMismatch(blamedList) : 'allows it' }),
     at: blamedList ? atValue(blamedList.at) : atEntry(rule.path),
     ...(isNearMiss && { near: isNearMiss }),
     ...objectOf(effectiveRule),
@@ -59,11 +57,6 @@ function ruleStep({ effective: effectiveRule, answer, lists, near: isNearMiss }:
  * A mismatch in these lists is reported first, because the verbs of a rule for another resource or URL are irrelevant.
  */
 const isResourceOrUrlList = ({ list }: ListResult): boolean => list === 'resources' || list === 'nonResourceURLs'
-
-function briefOf({ list, had }: ListResult): string {
-  if (had !== '') return `lacks ${quoteValue(had)}`
-  return list === 'apiGroups' ? 'not the core group' : 'only for some names'
-}
 
 /** An aggregated rule is located in the role that it comes from. */
 const objectOf = ({ from }: EffectiveRule): { object?: KubernetesObject } => (from ? { object: from.object } : {})

@@ -6,7 +6,7 @@ import type { StepDraft } from '../../../contract/explanation.ts'
 import { quoteIfNeeded } from '../../../shared/quoting.ts'
 import type { UnboundRole } from '../../evaluate/results.ts'
 import type { AnnotationPreview, PreviewAnnotation } from '../../evaluate/sdewan/results.ts'
-import { formatNearRule } from './list-words.ts'
+import { formatListResult } from './list-words.ts'
 import { buildRoleRuleSteps } from './rule-step.ts'
 
 /** "Role shop/reader has no binding. Once it is bound, rule 1 allows it" */
@@ -21,7 +21,7 @@ function formatOutcome(
   if (!allowingRule) {
     const nearMiss = nearest()
     return nearMiss
-      ? `rule ${nearMiss.rule.effective.index + 1} still ${formatNearRule(nearMiss)}`
+      ? `rule ${nearMiss.rule.effective.index + 1} ${formatListResult(nearMiss.list)}`
       : 'still no rule allows it'
   }
   const name = `rule ${allowingRule.index + 1}`

@@ -9,7 +9,7 @@ import { type BindingResult, formatUnknownRole, type RbacDecision, ruleIndexOfRe
 import type { PreviewAnnotation } from '../../evaluate/sdewan/results.ts'
 import { formatSubject } from '../../model/words.ts'
 import { formatBindingNamespace, formatBindingResult } from './binding-step.ts'
-import { formatNearRule } from './list-words.ts'
+import { formatListResult } from './list-words.ts'
 import { formatUnboundRole } from './unbound-role.ts'
 
 /** Returns the one-sentence reason for a decision, with notes: "Rule 1 of ClusterRole viewer allows it". */
@@ -94,8 +94,10 @@ const formatOutside = (evaluation: BindingResult, { namespace }: RequestAttribut
 function formatNear({ binding, given, nearest }: BindingResult): string {
   const near = nearest()
   if (!near) return `${binding.title} grants ${given.title}, which does not exist`
-  const where = given.role ? `Rule ${near.rule.effective.index + 1} of ${given.title}` : given.title
-  return `${where} ${formatNearRule(near)}`
+  const where = given.role
+    ? `Rule ${near.rule.effective.index + 1} of ${given.title}`
+    : `The closest rule of ${given.title}`
+  return `${where} ${formatListResult(near.list)}`
 }
 
 function notGranted(bindings: readonly BindingResult[]): string {
