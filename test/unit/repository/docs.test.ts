@@ -46,6 +46,7 @@ const pages = [
   'README.md',
   'SECURITY.md',
   'CONTRIBUTING.md',
+  'RELEASING.md',
   'ARCHITECTURE.md',
   ...readdirSync(`${root}docs`, { recursive: true, encoding: 'utf8' }).map(
     name => `docs/${name.replaceAll('\\', '/')}`,
