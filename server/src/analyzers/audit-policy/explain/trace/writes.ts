@@ -22,7 +22,7 @@ export function formatAuditEvents(
   const condition = dependsOnSuccess && user !== undefined ? ' if it succeeds' : ''
   const canBeLost =
     losesYamlPatches(version) && hasRequestBody && verb === 'patch' && !stages.includes('RequestReceived')
-  const lossNote = canBeLost ? ' (a patch in YAML can leave no event)' : ''
+  const lossNote = canBeLost ? ' (the event can be lost if the patch is sent as YAML)' : ''
   const optionalBodyNote = hasRequestBody && verb.startsWith('delete') ? ' (the request body is optional)' : ''
   return `${stages.join(', ')}; ${formatBodies(events)}${condition}${lossNote}${optionalBodyNote}`
 }
