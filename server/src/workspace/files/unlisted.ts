@@ -1,4 +1,7 @@
-/** Creates and describes gaps for the kinds that a kubectl context is not allowed to list in a live cluster. */
+/**
+ * If a kubectl context is not allowed to list a kind, the objects of that kind are unknown. This file records that as a
+ * `Gap`, and describes it for messages.
+ */
 
 import { listAnd, listOr } from '../../base/wording.ts'
 import { formatSearchScope, type Gap, type UnlistedKind } from '../../cluster/gap.ts'

@@ -2,7 +2,8 @@
  * Turns an Argo CD Application into the objects that it deploys. For example, `path: apps/shop` with the destination
  * namespace shop gives the output of the kustomization in apps/shop, with shop as the default namespace.
  *
- * 1. `findSourceContent` finds the folder or downloaded chart of each source. A source that cannot be read is a gap.
+ * 1. `findSourceContent` finds the folder or downloaded chart of each source. If a source cannot be read, a `Gap`
+ *    records that its objects are unknown.
  * 2. `buildSource` builds it with Helm or kustomize, or reads its plain files.
  * 3. `mergeSources` joins the objects of all sources, and puts them into the destination namespace.
  *

@@ -5,7 +5,7 @@
  * For example, the query names the service account blog/diary-notes, and the chart is named notes:
  *
  * 1. The default release in the namespace blog has the account "notes", which does not match.
- * 2. A trial release named "zq0x" has the account "zq0x-notes". This shows where the chart prints the release name.
+ * 2. A trial release named "zq0x" has the account "zq0x-notes". So the chart names the account "RELEASE-notes".
  * 3. So the release must be "diary". It wins because it has more of the query's participants than the default release.
  */
 

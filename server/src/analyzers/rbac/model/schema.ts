@@ -159,7 +159,7 @@ const guarded: Schema = {
     'A custom resource whose writes an admission webhook checks. To write it, a user needs a role whose permission annotation allows the value of its label.',
   properties: {
     apiVersion: textSchema('The group and version of the custom resource.'),
-    kind: textSchema('The kind of the custom resource.'),
+    kind: textSchema('The kind of this custom resource, such as Mwan3Rule.'),
     metadata: objectMeta,
   },
 }

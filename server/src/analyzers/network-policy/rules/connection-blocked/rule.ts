@@ -57,8 +57,7 @@ export default defineRule<PolicyContext>()({
       'The workload is not deployed together with the policy, for example because it belongs to another overlay.',
       'Another warning already reports the wrong selector or port that blocks the connection.',
       'The address is only blocked by a policy that has no rules and that its Helm chart disables by default. Users who enable such a policy are expected to add their own rules.',
-      'The only sign of the connection is an egress rule that applies to all pods of a namespace, or that allows all pods of a namespace as destinations. Such a rule does not show which pods need to connect.',
-      'The only sign of the connection is an egress rule that also lists an ipBlock, or that also matches other pods that the client can reach.',
+      'Only an egress rule suggests that the client needs the connection, and that rule also allows an ipBlock or other reachable pods. Such a rule may match the blocked pods by accident.',
     ],
     fixes:
       'The quick fix adds the rule that the command "whichrule allow" proposes. The rule goes into the reported policy if that policy selects no other workload, and otherwise into a new policy. If both the client\'s egress and the destination\'s ingress are blocked, you may need a second fix for the other side. The fix is not applied automatically.',
