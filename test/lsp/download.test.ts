@@ -284,3 +284,13 @@ test('a source under assumeEmpty is not downloaded, and an unknown entry is repo
   assert.deepEqual(await editor.download(), EMPTY_RESULT)
   assert.equal((await editor.explain()).word, 'Denied')
 })
+
+test('an entry of assumeEmpty is reported once its release is renamed', async () => {
+  const config = 'assumeEmpty: [HelmRelease shop/kiln]\n'
+  const { client, root, problems } = await openEditor({ '.whichrule.yaml': config })
+  const uri = `${root}/.whichrule.yaml`
+  client.open(config, uri)
+  assert.deepEqual(await problems(uri), [])
+  client.open(releaseOf('glaze'), `${root}/release.yaml`)
+  await eventually(async () => assert.deepEqual(await problems(uri), ['1 config/unknown-source']))
+})

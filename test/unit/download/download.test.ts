@@ -289,3 +289,14 @@ test('--update only gets what can change', () => {
   assert.ok(isMutableSource({ type: 'resources', url: 'github.com/a/b?ref=v1' }))
   assert.ok(!isMutableSource({ type: 'resources', url: `github.com/a/b?ref=${'0'.repeat(40)}` }))
 })
+
+test('a failed update still names its release, although the old download stays', async () => {
+  installHelm()
+  const source = { ...WEB, version: '1.x' }
+  const findMissing = async (findDownload: FindDownload) => (findDownload(source) ? [] : [toUnread(source)])
+  const options = { folder: useCache(), findMissing }
+  assert.deepEqual((await downloadRemoteSources(options)).failed, [])
+  const { failed, unread } = await downloadRemoteSources({ ...options, update: true, totalBytes: 1 })
+  assert.equal(failed.length, 1)
+  assert.deepEqual(unread, [toUnread(source)])
+})

@@ -25,6 +25,7 @@ export interface RuleRunner {
 export function createRuleRunner(options: CheckOptions, runsDisabledRules = false): RuleRunner {
   const errorsByRule = new Map<string | undefined, unknown>()
   const isOff = (rule: string | undefined) => rule !== undefined && isProblemDisabled({ rule }, options)
+  const shouldRun = (rule: string | undefined) => runsDisabledRules || !isOff(rule)
   function recordFailure(ruleId: string | undefined, error: unknown): [] {
     if (!isOff(ruleId)) errorsByRule.set(ruleId, error)
     return []
@@ -32,14 +33,14 @@ export function createRuleRunner(options: CheckOptions, runsDisabledRules = fals
   return {
     runRule(ruleId, run) {
       try {
-        return runsDisabledRules || !isOff(ruleId) ? run() : []
+        return shouldRun(ruleId) ? run() : []
       } catch (error) {
         return recordFailure(ruleId, error)
       }
     },
     *runTask(ruleId, task) {
       try {
-        return yield* task
+        return shouldRun(ruleId) ? yield* task : []
       } catch (error) {
         return recordFailure(ruleId, error)
       }

@@ -3,7 +3,7 @@ import type { CheckOptions, Problem } from '../../api/problem.ts'
 import { memoize, memoizeByObject } from '../../base/memoize.ts'
 import { runSync, type Task } from '../../base/task.ts'
 import { listConfiguredExpectations } from '../../config/expectations.ts'
-import { findExtraDocumentProblems, readConfig } from '../../config/read-config.ts'
+import { findExtraDocumentProblems, listAssumeEmptyItems, readConfig } from '../../config/read-config.ts'
 import { checkAssumedSources } from '../../features/check/assumed-sources.ts'
 import { checkConfiguredExpectations, checkDocumentTask } from '../../features/check/diagnostics.ts'
 import { findFinishedProblems } from '../../features/check/unfinished.ts'
@@ -137,6 +137,7 @@ function* findProblems(
   if (streamDocument.index > 0) return findExtraDocumentProblems(uri, streamDocument)
   const { problems } = readConfig({ uri, text: streamDocument.document.text }, ruleIds)
   if (!snapshot || isIncomplete) return problems
+  if (listAssumeEmptyItems(streamDocument).length > 0) onCrossDocumentRead?.()
   // A live cluster is not read for a check, and a new target only exists once the configuration is saved.
   const expectations = listConfiguredExpectations(streamDocument.document).filter(
     ({ target }) => target === undefined || snapshot.settings.targets?.some(({ name }) => name === target),

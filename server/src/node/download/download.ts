@@ -59,7 +59,7 @@ export interface DownloadFailure {
 export interface DownloadResult {
   downloaded: RemoteSource[]
   failed: DownloadFailure[]
-  /** The sources that the targets needed in the last round, with those that failed or cannot be downloaded. */
+  /** The sources that the targets lacked in any round, and those that still cannot be downloaded after the last. */
   unread: readonly UnreadSource[]
 }
 
@@ -76,7 +76,8 @@ export async function downloadRemoteSources(options: DownloadOptions): Promise<D
   const budget = createDownloadBudget(options.totalBytes)
   for (let round = 0; !options.signal?.aborted; round++) {
     const { untriedSources, unread } = await listMissingSources(options, triedKeys)
-    result.unread = unread
+    // A source whose update fails keeps its old download, so it is only missing in the round in which it is tried.
+    result.unread = [...result.unread.filter(({ source }) => source), ...unread]
     if (untriedSources.length === 0) break
     const remainingQuota = round < LIMITS.rounds ? LIMITS.sources - triedKeys.size : 0
     const batch = untriedSources.slice(0, remainingQuota)
