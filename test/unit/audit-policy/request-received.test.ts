@@ -34,7 +34,7 @@ it.each([
   ['level: Metadata, omitStages: [RequestReceived]', false],
 ])('the answer says if a patch can leave no event: %s', (rule, expected) => {
   const [answer] = explain([policyWith(rule)], 'patch pods web -n shop --as alice', { kubernetesVersion: '1.36' })
-  assert.equal(JSON.stringify(answer?.trace).includes('can leave no event'), expected)
+  assert.equal(JSON.stringify(answer?.trace).includes('the event can be lost'), expected)
 })
 
 it('Kubernetes 1.37 keeps the event of a patch in YAML', () => {

@@ -64,9 +64,9 @@ export default defineRule<PolicyContext>()({
     exceptions: [
       'The rule is an egress rule that lists a DNS port.',
       'The rule is an ingress rule that lists ports.',
-      "policyTypes does not list the rule's direction, so the rule has no effect.",
+      "The field policyTypes does not list the rule's direction, so the rule has no effect.",
       'A template that Whichrule cannot render writes part of the policy.',
-      'netpol/sensitive-port-open or netpol/empty-list covers the same rule.',
+      'The lint rule netpol/sensitive-port-open or netpol/empty-list covers the same rule.',
     ],
     fixes:
       'The quick fix removes a rule that has neither peers nor ports, if the policy has other rules for the same direction. The fix is not applied automatically.',

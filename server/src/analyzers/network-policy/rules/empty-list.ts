@@ -32,7 +32,7 @@ export default defineRule<PolicyContext>()({
     exceptions: [
       'An egress rule has a hand-written "to: []" and lists only DNS ports. This is a common way to allow any DNS server.',
       'A template or a patch that Whichrule cannot evaluate may add items to the list. Check the rendered output to find such empty lists.',
-      "policyTypes does not list the rule's direction, so the rule has no effect.",
+      "The field policyTypes does not list the rule's direction, so the rule has no effect.",
     ],
     fixes:
       'One quick fix removes the whole rule, so that it no longer allows any traffic. The other quick fix removes only the empty key, in case you intend to allow everything. Neither fix is applied automatically.',

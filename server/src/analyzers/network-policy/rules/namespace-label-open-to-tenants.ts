@@ -19,7 +19,7 @@ export default defineRule<PolicyContext>()({
     why: 'Anyone who can create pods in any namespace can give those pods the selected labels and gain access. To prevent this, also select the namespace by its label kubernetes.io/metadata.name. kube-apiserver sets that label, so users cannot forge it.',
     exceptions: [
       'The peer is in an egress rule.',
-      'policyTypes lists only Egress, so the ingress rules have no effect.',
+      'The field policyTypes lists only Egress, so the ingress rules have no effect.',
       'Another ingress rule of the policy allows all traffic anyway.',
     ],
     fixes:

@@ -18,7 +18,7 @@ export default defineRule<PolicyContext>()({
       '"egress: []" in a policy without policyTypes looks like a default deny, but blocks no egress. Kubernetes only adds Egress to the default policyTypes if the policy has at least one egress rule.',
     exceptions: [
       'A template that Whichrule cannot render writes part of the policy.',
-      'policyTypes contains an invalid value. kube-apiserver rejects such a policy, which is reported separately.',
+      'The field policyTypes contains an invalid value. kube-apiserver rejects such a policy, which is reported separately.',
     ],
     fixes:
       'The quick fix adds the missing direction to policyTypes. The rules then take effect, and other traffic in that direction is blocked.',

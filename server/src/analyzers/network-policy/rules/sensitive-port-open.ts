@@ -23,7 +23,7 @@ export default defineRule<PolicyContext>()({
     finds: 'A sensitive port, such as a database port, that is open to every pod or to the internet.',
     why: 'A rule without "from" allows every source. An empty namespaceSelector allows every pod, and 0.0.0.0/0 allows every IPv4 address. Many databases and similar servers have no password by default, so one compromised pod is enough to read their data. Whichrule recognizes these servers by their well-known ports.',
     exceptions: [
-      'netpol/empty-list already warns about an empty list in the same rule.',
+      'The lint rule netpol/empty-list already warns about an empty list in the same rule.',
       'A deny rule in an admin policy or a Cilium policy blocks these sources.',
       'The result may depend on something that Whichrule cannot evaluate, such as an unrendered template, a patch, a remote chart or a Calico policy.',
     ],
