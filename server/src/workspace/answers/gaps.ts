@@ -195,8 +195,8 @@ const canApplyTo = ({ kind }: KubernetesObject, request: Request | undefined): b
   !(request && 'verb' in request && !request.namespace && (kind === 'Role' || kind === 'RoleBinding'))
 
 /**
- * Returns one condition for the gaps, and for the first of `objects` that has an unknown change. A gap is only named if
- * it is the only source, or has the name of a participant. Any other name would suggest a cause that nothing shows.
+ * Returns one condition for the gaps, and for the first of `objects` that has an unknown change. A gap is named if
+ * it is the only source, or has the name of a participant. Naming an arbitrary one would suggest that it is the cause.
  */
 export function describeUnreadSources(
   objects: readonly KubernetesObject[],
@@ -208,7 +208,10 @@ export function describeUnreadSources(
   const sources = listSources(gaps)
   if (sources.length === 0) return []
   const hasParticipantName = (gap: Gap) => participants.some(participant => isGapNamed(gap, participant))
-  const named = sources.length === 1 ? sources : listSources(gaps.filter(hasParticipantName))
+  // A result always says that it hit one of Whichrule's own limits.
+  const firstLimit = gaps.find(({ cause }) => cause.type === 'limit')
+  const named =
+    sources.length === 1 ? sources : listSources(gaps.filter(gap => gap === firstLimit || hasParticipantName(gap)))
   if (named.length === 0) {
     const unread = formatQuantity(sources.length, 'source')
     return [{ reason: `${unread} that were not read`, unread, gaps }]
