@@ -17,7 +17,7 @@ import { loadAllTargets } from '../query/targets.ts'
 
 /**
  * Returns a problem for each entry that matches no source, and the names of the sources that are assumed to be empty.
- * An entry for a HelmRelease whose chart is downloaded is no problem, because another machine may lack that chart.
+ * An entry for a HelmRelease whose chart is downloaded is not reported, because another machine may lack that chart.
  */
 export function* checkAssumedSources(
   uri: string,

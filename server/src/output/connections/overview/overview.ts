@@ -20,7 +20,7 @@ import { createPeerNamer, type NamePeers } from './names.ts'
 export interface Overview {
   /** The non-empty sections. */
   sections: { title: string; rows: OverviewRow[] }[]
-  /** The connections that the files do not decide. They are no findings, so they are folded below `title`. */
+  /** The connections whose verdict is uncertain. They are not mistakes, so views collapse them under `title`. */
   uncertain: { title: string; rows: OverviewRow[] } | undefined
   /** The sentence about all pairs without a row. */
   denied: string
