@@ -100,9 +100,6 @@ export const AllowRequest = new RequestType<ExplainParams & { level?: string }, 
   'whichrule/allow',
 )
 
-/** The URI scheme of the virtual documents in an edit preview. */
-export const PREVIEW_SCHEME = 'whichrule-preview'
-
 /** Example requests for the file. */
 export const RequestExamplesRequest = new RequestType<RequestExamplesParams, string[], void>(
   'whichrule/requestExamples',

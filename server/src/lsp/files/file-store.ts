@@ -17,7 +17,7 @@ import { CONFIG_FILE } from '../../config/config.ts'
 import { folderPath } from '../../workspace/files/paths.ts'
 import { editedFile, type SourceFile } from '../../workspace/files/source-file.ts'
 import type { TestDataSettings } from '../../workspace/project/test-data.ts'
-import { PREVIEW_SCHEME, RENDERED_SCHEME } from '../protocol.ts'
+import { RENDERED_SCHEME } from '../protocol.ts'
 import type { FindConfiguration } from './configurations.ts'
 import type { OpenDocuments } from './documents.ts'
 import type { Environment } from './environment.ts'
@@ -25,7 +25,7 @@ import { createFileGroup, type FileGroup } from './file-groups.ts'
 import { findChartFolders, mayHaveRole } from './file-kinds.ts'
 import { type Content, type FileUse, isOnlyForMarkers, type ListedFiles, toSourceFile } from './file-source.ts'
 import { createKustomizeFiles } from './kustomize-files.ts'
-import { isWalkthroughUri, WALKTHROUGH_SCHEME } from './shared-uris.ts'
+import { isWalkthroughUri, PREVIEW_SCHEME, WALKTHROUGH_SCHEME } from './shared-uris.ts'
 
 export interface FileStore {
   folders: readonly string[]

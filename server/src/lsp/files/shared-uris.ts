@@ -12,3 +12,6 @@ export const isConfigurationUri = (uri: string): boolean => uri.endsWith('/.whic
 export const WALKTHROUGH_SCHEME = 'whichrule-walkthrough'
 
 export const isWalkthroughUri = (uri: string): boolean => uri.startsWith(`${WALKTHROUGH_SCHEME}:`)
+
+/** The URI scheme of the virtual documents in an edit preview. */
+export const PREVIEW_SCHEME = 'whichrule-preview'
