@@ -37,6 +37,7 @@ const TOURS: readonly Tour[] = [
     answer: /^Allowed.*Rule 1/s,
     changes: [
       ['Verb', 'delete', /^Denied/],
+      ['Resource', 'deployments', /^Denied/, { Resource: 'deployments.apps' }],
       ['Resource', 'exec', /^Denied/, { Verb: 'create', Resource: 'pods/exec' }],
       ['Name', 'web-0', /^Allowed.*Rule 2/s],
       ['Who', 'everyone', /^Who can create pods\/exec.*User jane/s, { Who: 'everyone who can' }],
@@ -66,6 +67,8 @@ const TOURS: readonly Tour[] = [
     answer: /^Allowed.*Ingress rule 1/s,
     changes: [
       ['Port', '80', /^Denied.*not TCP 80/s, { Port: 'TCP 80' }],
+      ['From', 'dashboard', /^Denied/, { From: 'ops/team-dashboard' }],
+      ['From', 'shop/web', /^Denied/],
       ['To', 'internet', /^Allowed/],
       ['From', 'role=db', /^Denied/, { From: 'shop/(role=db)' }],
       ['To', 'dns', /^Denied/, { To: 'kube-system/kube-dns', Port: 'UDP 53' }],

@@ -231,6 +231,7 @@ test.each([
   [POD, 'resource', 'logs', 'get pods/log web -n shop --as jun'],
   [POD, 'resource', 'scale', 'patch deployments.apps/scale web -n shop --as jun'],
   ['get statefulsets -n shop', 'resource', 'scale', 'patch statefulsets.apps/scale -n shop'],
+  [POD, 'resource', 'deployments', 'get deployments.apps web -n shop --as jun'],
   [POD, 'verb', 'edit', 'update pods web -n shop --as jun'],
   [POD, 'who', 'kubelet', 'get pods web -n shop --as system:node:node-1'],
   [CONNECTION, 'port', 'https', 'shop/cart -> shop/orders TCP 443'],

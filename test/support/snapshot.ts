@@ -1,9 +1,9 @@
 import type { SourceText } from '../../server/src/api/text.ts'
 import { groupBy } from '../../server/src/base/group-by.ts'
+import { getRequestFiles } from '../../server/src/features/query/request-files.ts'
 import type { SourceDocument } from '../../server/src/objects/source-documents.ts'
 import type { RequestFiles } from '../../server/src/request/model/request-files.ts'
 import { fileOfStream, fileOfText } from '../../server/src/workspace/files/source-file.ts'
-import { getRequestFiles } from '../../server/src/workspace/request-files.ts'
 import { createSnapshot, type Snapshot } from '../../server/src/workspace/snapshot/snapshot.ts'
 
 /** A snapshot of documents that are already parsed, so that a test can pass the same ones to an editor feature. */

@@ -46,6 +46,8 @@ export function askForFieldValue(
     if (typeof result === 'string') return result
     return void showItems(result.problem)
   }
+  // VS Code would sort the rows again. Its typings lack this property (microsoft/vscode#73904).
+  Object.assign(picker, { sortByLabel: false })
   picker.title = field.label
   picker.placeholder = l10n.t('Select or enter {0}', field.prompt)
   picker.busy = true
@@ -75,7 +77,6 @@ function listItems(choices: readonly FieldChoice[], typed: string, problem?: str
     choice,
   }))
   if (typed === '' || items[0]?.label === typed) return items
-  // With the text as its label, VS Code would sort the row before the names that contain the text.
   const typedItem = { label: l10n.t('As typed'), description: typed, alwaysShow: true }
   if (problem === undefined) return [...items, typedItem]
   return [{ ...typedItem, detail: problem, iconPath: new ThemeIcon('warning') }, ...items]

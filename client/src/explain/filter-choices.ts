@@ -1,35 +1,34 @@
 import type { FieldChoice } from '../../../server/src/lsp/protocol.ts'
 
+type Choice = Pick<FieldChoice, 'label' | 'name' | 'detail' | 'keywords'>
+
 /**
- * Returns the choices that contain the typed text: an equal label or keyword first, then those that have it as a whole
- * word. A name that starts with it comes before a set of labels. A number is never the start of a longer one, so
- * that Enter does not turn port 80 into 8080.
+ * Returns the choices that contain the typed text, in the order in which they are shown. Their names decide first: an equal
+ * name, then the shortest that starts with the text, then the shortest that contains it. Matches in a namespace, an API
+ * group or a set of labels follow.
  */
-export function filterChoices<T extends Pick<FieldChoice, 'label' | 'detail' | 'keywords'>>(
-  choices: readonly T[],
-  typed: string,
-): T[] {
+export function filterChoices<T extends Choice>(choices: readonly T[], typed: string): T[] {
   const text = typed.toLowerCase()
-  const tests: ((choice: T) => boolean)[] = [
-    ({ label }) => label.toLowerCase() === text,
-    ({ keywords = [] }) => keywords.includes(text),
-    ({ label }) => isName(label) && hasWord(label, text),
-    ({ label }) =>
-      isName(label) &&
-      !/\d$/.test(text) &&
-      label
-        .toLowerCase()
-        .split('/')
-        .some(part => part.startsWith(text)),
-    ({ label }) => hasWord(label, text),
-    ({ label }) => !/\d$/.test(text) && label.toLowerCase().includes(text),
+  if (text === '') return [...choices]
+  // A number is never the start of a longer one, so that Enter does not turn port 80 into 8080.
+  const canBeIncomplete = !/(?:^|[\s.:])\d+$/.test(text)
+  const findByName = (test: (name: string) => boolean) =>
+    choices.filter(choice => test(nameOf(choice))).sort((a, b) => nameOf(a).length - nameOf(b).length)
+  const matches = [
+    choices.filter(({ label }) => label.toLowerCase() === text),
+    findByName(name => name === text),
+    choices.filter(({ keywords = [] }) => keywords.includes(text)),
+    findByName(name => canBeIncomplete && name.startsWith(text)),
+    findByName(name => hasWord(name.replaceAll('-', ' '), text)),
+    findByName(name => canBeIncomplete && name.includes(text)),
+    choices.filter(({ label }) => hasWord(label, text)),
+    choices.filter(({ label }) => canBeIncomplete && label.toLowerCase().includes(text)),
+    choices.filter(({ detail = '' }) => !/\d/.test(text) && hasWord(detail, text)),
   ]
-  const inDetail = ({ detail = '' }: T) => !/\d/.test(text) && hasWord(detail, text)
-  return text === '' ? [...choices] : [...new Set([...tests, inDetail].flatMap(test => choices.filter(test)))]
+  return [...new Set(matches.flat())]
 }
 
-/** A set of labels, such as shop/(app=web), is not a name. */
-const isName = (label: string): boolean => !label.includes('=')
+const nameOf = ({ name = '' }: Choice): string => name.toLowerCase()
 
 /** "*" is a word, so that "shop/*" does not select shop/web. */
 const splitWords = (text: string): string =>

@@ -63,6 +63,8 @@ export interface ApiRequest {
    * off before its scope.
    */
   hasUnknownNamespace?: boolean
+  /** True if "other", as the namespace of the request or its account, stands for a namespace that no file has. */
+  hasUnnamedNamespace?: boolean
   name?: string
   /** The authorizer gets the name even for create and deletecollection, as in an access review or a server-side apply. */
   isNameAuthorized?: boolean
@@ -127,6 +129,8 @@ export interface ConnectionRequest extends Connection {
   wasDenied?: boolean
   /** True if a flow log shows that a packet passed. In Cilium's audit mode, `wasDenied` can also be true. */
   wasAllowed?: boolean
+  /** True if the network plugin is known to be Cilium, as for a Hubble flow. Otherwise only a Cilium policy shows that. */
+  usesCilium?: boolean
   /**
    * Set if the connection was inferred from an error that names no source. The answer lists this text among its
    * assumptions.
@@ -140,30 +144,34 @@ export interface ConnectionRequest extends Connection {
  */
 export type Entity = 'host' | 'remote-node' | 'ingress'
 
-/**
- * One end of a connection. A name without a namespace resolves to a workload or Service in the files, and falls back to
- * the namespace that the files are applied to. If it matches in several namespaces, the answer can be "depends".
- * `podName` can also name a workload, or a Service if no workload has that name. A `service` without a namespace is in
- * the source's namespace. With `podName` or `workload`, `namespaceLabels` only apply if the files lack the Namespace.
- * A namespace that is only known by its labels, as in "(team=web)/*", has the name "other" and `namespaceLabels`.
- */
+/** One end of a connection: an address, a host outside the cluster, or pods. */
 export type End =
   /** `ip` can also be "internet": all DNS names, half of IPv4, or a range as large as global IPv6. */
-  | { ip: string; entity?: Entity }
+  { ip: string; entity?: Entity } | { host: string } | PodsEnd
+
+/**
+ * The pods at one end of a connection. A name without a namespace resolves to a workload or Service in the files, and falls
+ * back to the namespace that the files are applied to. If it matches in several namespaces, the answer can be "depends".
+ * `podName` can also name a workload, or a Service if no workload has that name. With `podName` or `workload`,
+ * `namespaceLabels` only apply if the files lack the Namespace.
+ */
+export type PodsEnd = {
+  namespace?: string
+  /** True if `namespace` stands for one that no file has, as in "other/*" and "(team=web)/*". */
+  hasUnnamedNamespace?: boolean
+  /** Set for a DNS name such as "go.dev", which the files do not tell from this host outside the cluster. */
+  possibleHost?: string
+} & (
+  | { podName: string; podLabels?: Record<string, string>; namespaceLabels?: Record<string, string> }
   | {
-      namespace?: string
-      podName: string
-      podLabels?: Record<string, string>
-      namespaceLabels?: Record<string, string>
-    }
-  | {
-      namespace?: string
       workload: { kind: string; name: string }
       podLabels?: Record<string, string>
       namespaceLabels?: Record<string, string>
     }
-  | { namespace?: string; podLabels: Record<string, string>; namespaceLabels?: Record<string, string> }
-  | { namespace?: string; service: string }
+  | { podLabels: Record<string, string>; namespaceLabels?: Record<string, string> }
+  /** Without a namespace, it is in that of the source, as in DNS. With `hasUnknownNamespace`, it can be in any. */
+  | { service: string; hasUnknownNamespace?: boolean }
+)
 
 /**
  * A volume that a kubelet mounts. With `volume.type` and `volume.driver`, nothing is looked up, and the driver has only the

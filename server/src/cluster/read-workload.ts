@@ -64,7 +64,9 @@ function readContainers(spec: StructReader): { ports: ContainerPort[]; incomplet
 }
 
 function readAddresses(status: StructReader | undefined): Pick<Workload, 'podIPs' | 'hostIPs'> {
-  return { podIPs: addressesIn(status, 'podIP'), hostIPs: addressesIn(status, 'hostIP') }
+  // A pod that has ended keeps its address in its status, although another pod may have it now.
+  const hasEnded = ['Succeeded', 'Failed'].includes(status?.text('phase') ?? '')
+  return { podIPs: hasEnded ? [] : addressesIn(status, 'podIP'), hostIPs: addressesIn(status, 'hostIP') }
 }
 
 /** The list, and the single address from older servers, which is also the first in the list. */

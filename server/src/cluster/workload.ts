@@ -104,3 +104,8 @@ export interface Backend {
   /** The port of the pods, instead of `port`. Only an OpenShift Route has it. */
   targetPort?: number
 }
+
+export const selectsWorkload = ({ namespace, selector }: Service, workload: Workload): boolean =>
+  namespace === workload.namespace &&
+  selector.size > 0 &&
+  [...selector].every(([key, value]) => workload.labels.get(key) === value)

@@ -19,6 +19,7 @@ import { FORMS, requestProblem } from './model/problem.ts'
 import type { RequestFiles } from './model/request-files.ts'
 import { createUser, isDefaultUser } from './model/user.ts'
 import { splitShellWords, type Word } from './model/words.ts'
+import { resolveRequests } from './resolve-request.ts'
 
 /**
  * Parses a request in any supported form: an HTTP line, a verb and resource, a kubectl command, a pasted error, a
@@ -33,7 +34,7 @@ export function parseRequest(
   kubernetesVersion = '',
 ): ParsedRequest {
   const documentResult = isRequestDocument(text) ? parseRequestDocuments(text) : undefined
-  if (documentResult && 'requests' in documentResult) return documentResult
+  if (documentResult && 'requests' in documentResult) return resolveRequests(documentResult, files)
   const lines = withoutBorders(text)
   const requests = parseForbiddenErrors(lines)
   if (requests.length > 0) return { requests: namespace === ANY_NAMESPACE ? requests.map(widenUnknownScope) : requests }
@@ -42,7 +43,7 @@ export function parseRequest(
   const escalationRequests = parseEscalationErrors(lines.join(' '), explicitNamespace ?? '')
   if (escalationRequests.length > 0) return { requests: escalationRequests }
   const pastedResult =
-    parseFlows(readHubbleFlows(text)) ??
+    parseFlows(readHubbleFlows(text), files) ??
     explainObjectError(lines.join(''), files, kubernetesVersion || undefined) ??
     readPodError(lines.join(''), files, explicitNamespace) ??
     describeUnusableError(text)
@@ -51,7 +52,7 @@ export function parseRequest(
   if (documentResult) return documentResult
   const defaultNamespace = namespace ?? files?.namespace ?? 'default'
   const lineResult = parseLine(text, files, defaultNamespace, parseVersionRange(kubernetesVersion)?.to ?? NEWEST)
-  if (!('problem' in lineResult)) return lineResult
+  if (!('problem' in lineResult)) return resolveRequests(lineResult, files)
   return findMultilineProblem(text, lineResult.problem.offset) ?? lineResult
 }
 

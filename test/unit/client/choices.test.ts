@@ -68,29 +68,32 @@ test('a request in the clipboard is offered literally, on one line', () => {
 })
 
 const CHOICES = [
-  { label: 'podtemplates' },
-  { label: 'pods/exec', detail: 'kubectl exec' },
-  { label: 'pods', detail: 'po' },
-  { label: 'services', detail: 'svc' },
-  { label: 'TCP 8080', detail: 'rule 80' },
-  { label: 'TCP 80' },
-  { label: 'shop/web-db' },
-  { label: 'shop/web' },
+  { label: 'podtemplates', name: 'podtemplates' },
+  { label: 'pods/exec', name: 'pods/exec', detail: 'kubectl exec' },
+  { label: 'pods', name: 'pods', detail: 'po' },
+  { label: 'services', name: 'services', detail: 'svc' },
+  { label: 'TCP 8080', name: 'TCP 8080', detail: 'rule 80' },
+  { label: 'TCP 80', name: 'TCP 80' },
+  { label: 'web-team/db', name: 'db' },
+  { label: 'shop/old-web', name: 'old-web' },
+  { label: 'shop/web-s3', name: 'web-s3' },
+  { label: 'shop/web', name: 'web' },
 ]
 
 test.each([
   ['', CHOICES.map(({ label }) => label)],
   ['pods', ['pods', 'pods/exec']],
-  ['pod', ['podtemplates', 'pods/exec', 'pods']],
+  ['pod', ['pods', 'pods/exec', 'podtemplates']],
   ['EXEC', ['pods/exec']],
-  ['web', ['shop/web', 'shop/web-db']],
+  ['web', ['shop/web', 'shop/web-s3', 'shop/old-web', 'web-team/db']],
+  ['s3', ['shop/web-s3']],
   ['svc', ['services']],
   ['sv', []],
   ['80', ['TCP 80']],
   ['tcp 80', ['TCP 80']],
   ['808', []],
   ['*', []],
-  ['/', ['pods/exec', 'shop/web-db', 'shop/web']],
+  ['/', ['pods/exec', 'web-team/db', 'shop/old-web', 'shop/web-s3', 'shop/web']],
 ])('typing "%s" into a field leaves %j', (typed, labels) =>
   assert.deepEqual(
     filterChoices(CHOICES, typed).map(({ label }) => label),
@@ -99,6 +102,9 @@ test.each([
 )
 
 test('the start of a workload name comes before a set of labels that has the word', () => {
-  const choices = [{ label: 'shop/(app=cryostat,component=reports)' }, { label: 'shop/cryostat-v4' }]
+  const choices = [
+    { label: 'shop/(app=cryostat,component=reports)' },
+    { label: 'shop/cryostat-v4', name: 'cryostat-v4' },
+  ]
   assert.deepEqual(filterChoices(choices, 'cryostat'), choices.toReversed())
 })

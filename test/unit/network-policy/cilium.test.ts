@@ -190,7 +190,7 @@ const ENTITIES = Object.entries({
   cluster: [true, true, true, false, true],
   host: [false, true, false, false, 'where kube-apiserver runs'],
   'remote-node': [false, false, true, false, 'where kube-apiserver runs'],
-  world: [false, false, false, true, 'where kube-apiserver runs'],
+  world: [false, false, false, true, false],
   'host, remote-node, world': [false, true, true, true, true],
   'kube-apiserver': [false, 'the addresses of kube-apiserver', 'the addresses of kube-apiserver', false, true],
   'ingress, health, init, unmanaged, none': [false, false, false, false, false],
@@ -232,7 +232,7 @@ const NETWORK_POLICIES: Case[] = [
       ANY_POLICY,
       networkPolicy('podSelector: {}, policyTypes: [Egress], egress: [{to: [{ipBlock: {cidr: 0.0.0.0/0}}]}]'),
     ],
-    { [IN]: false, 'shop/web -> 203.0.113.1 80': true, 'shop/web -> kube-apiserver 443': 'where kube-apiserver runs' },
+    { [IN]: false, 'shop/web -> 203.0.113.1 80': true, 'shop/web -> kube-apiserver 443': false },
   ],
   [
     'a rule without peers opens kube-apiserver',

@@ -36,7 +36,13 @@ const ROWS: [request: string, objects: string[], verdict: RegExp][] = [
     /^Depends: It is denied if \(app=db\) is in a\. a\/deny denies all ingress/,
   ],
   ['(app=web) -> (app=db) 80', [closed('a')], /^Depends: It is denied if \(app=web\) and \(app=db\) are in a\./],
-  ['b/web -> db.a 80', [closed('a')], /^Denied: a\/deny denies all ingress/],
+  ['b/web -> db.a.svc 80', [closed('a')], /^Denied: a\/deny denies all ingress/],
+  [
+    'b/web -> db.a 80',
+    [closed('a')],
+    /^Depends: .* It is denied if db\.a is in the cluster\. .* It is allowed if db\.a is a host/,
+  ],
+  ['a/web -> db.a 80', [closed('c')], /^Allowed: .*db\.a is read as a host outside the cluster/],
   ['b/web -> db.a 80', [closed('c')], /^Allowed: No policy isolates b\/web for egress/],
 ]
 

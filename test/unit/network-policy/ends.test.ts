@@ -6,7 +6,10 @@ import { resolveEndpoints } from '../../../server/src/analyzers/network-policy/e
 import { suggestConnections } from '../../../server/src/analyzers/network-policy/explain/suggested-ends.ts'
 import { objectsOfDocument } from '../../../server/src/analyzers/objects.ts'
 import { buildManifestIndex, clusterPartOfObjects } from '../../../server/src/cluster/cluster.ts'
+import { getRequestFiles } from '../../../server/src/features/query/request-files.ts'
 import { parseRequest } from '../../../server/src/request/parse-request.ts'
+import { fileOfText } from '../../../server/src/workspace/files/source-file.ts'
+import { createSnapshot } from '../../../server/src/workspace/snapshot/snapshot.ts'
 import { parseStream } from '../../../server/src/yaml/parse/stream.ts'
 
 const maker = (kind: string, name: string, apiVersion = 'apps/v1') =>
@@ -27,9 +30,10 @@ const TEXT = [
 const cluster = buildManifestIndex(
   parseStream(TEXT).documents.map(at => clusterPartOfObjects(objectsOfDocument('a.yaml', at))),
 )
+const files = getRequestFiles(createSnapshot([fileOfText({ uri: 'a.yaml', text: TEXT })]))
 
 function anyEnd(text: string) {
-  const parsed = parseRequest(`${text} -> 192.0.2.1 TCP 1`)
+  const parsed = parseRequest(`${text} -> 192.0.2.1 TCP 1`, files)
   const [request] = 'requests' in parsed ? parsed.requests : []
   assert(request && 'from' in request, text)
   const [suggestion] = suggestConnections(
@@ -58,6 +62,13 @@ function end(text: string) {
 const ENDS: [text: string, of: string | undefined, one: boolean][] = [
   ['shop/debug', 'debug', true],
   ['shop/web', 'web', false],
+  ['deploy/web', 'web', false],
+  ['deployment.apps/web', 'web', false],
+  ['cronjob/report', 'night', false],
+  ['pod/debug', 'debug', true],
+  ['db-0.data', 'db', true],
+  ['db-0.data.shop', 'db', true],
+  ['db-0.data.shop.svc.cluster.local.', 'db', true],
   ['shop/Deployment/web', 'web', false],
   ['shop/deploy/web', 'web', false],
   ['shop/web-6d4cf56db6-x2x9k', 'web', true],
@@ -83,12 +94,25 @@ describe('the end of a connection', () => {
     })
   }
 
-  for (const text of ['shop/data', 'data', 'data.shop', 'data.shop.svc', 'data.shop.svc.cluster.local', '10.96.0.9']) {
+  for (const text of [
+    'shop/data',
+    'data',
+    'svc/data',
+    'shop/service/data',
+    'data.shop',
+    'data.shop.svc',
+    'data.shop.svc.cluster.local',
+    '10.96.0.9',
+  ]) {
     it(`${text} is the pods of the Service`, () => assert.equal(end(text).workload?.name, 'db'))
   }
 
-  for (const text of ['example.com', 'www.example.com', 'data.example']) {
+  for (const text of ['example.com', 'www.example.com', 'data.io', 'web-1.example.dev']) {
     it(`${text} is outside the cluster`, () => assert.equal(anyEnd(text).type, 'address'))
+  }
+
+  for (const text of ['data.svc', 'data.cluster.local', '10-1-2-3.shop.pod.cluster.local']) {
+    it(`${text} is rejected`, () => assert('problem' in parseRequest(`web -> ${text} 80`, files)))
   }
 
   it('given by labels has these and no others', () => {

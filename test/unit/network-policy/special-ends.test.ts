@@ -46,11 +46,11 @@ describe('kube-apiserver', () => {
     assertAnswers(text, Object.fromEntries(NAMES.map(name => [`shop/web -> ${name} 443`, expected])))
   })
 
-  it('has only its own ports if the request names none', () => {
+  it('is asked on port 443 of its Service if the request names no port', () => {
     assertAnswers(withEgress('{ports: [{port: 53}]}'), { 'shop/web -> kube-apiserver': false })
     assert.match(
       answerTo(withEgress('{ports: [{port: 6443}]}'), 'shop/web -> kube-apiserver').verdict,
-      /^Allowed on TCP 6443/,
+      /^Depends: It is allowed if kube-apiserver listens on port 6443/,
     )
   })
 })

@@ -143,13 +143,17 @@ describe('a workload that no file has', () => {
       ['cart -> shop/sts/prod-web 80', 'depends', /Did you mean shop\/Deployment\/prod-web\?$/],
       [
         'other/cart -> prod-web 80',
-        true,
-        /^Allowed.*other\/cart is not in these files; its labels do not matter\. Did you mean shop\/cart\?$/,
+        'depends',
+        /^Depends: other\/cart is not in these files\. Did you mean shop\/cart\? No policy isolates/,
       ],
       ['ops/probe -> cart 80', true, /^Allowed.*ops\/probe is not in these files; its labels do not matter$/],
       ['cart -> kube-system/kube-dns UDP 53', true, /^[^.]*$/],
       ['cart-6d4cf56db6-x2x8q -> store 80', true, /^[^.]*$/],
-      ['cart -> example.com 443', true, /^Allowed: No policy isolates shop\/cart for egress$/],
+      [
+        'cart -> example.com 443',
+        true,
+        /^Allowed: No policy isolates shop\/cart for egress\. example\.com is read as a host outside the cluster$/,
+      ],
     ],
   )
 })

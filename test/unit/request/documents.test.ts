@@ -172,7 +172,7 @@ const odd: [text: string, start: string][] = [
   ['resource: pods', '0: The request has no "verb".'],
   [
     'from: {ip: 5}\nto: {ip: b}\nport: 80',
-    '6: "from" must be {ip}, {namespace, podName}, {namespace, workload: {kind, name}}, {namespace, service} or {namespace, podLabels}.',
+    '6: "from" must be {ip}, {host}, {namespace, podName}, {namespace, workload: {kind, name}}, {namespace, service} or {namespace, podLabels}.',
   ],
   ['from: {ip: a}\nto: {ip: b}\nport: x', '32: "port" must be a number from 1 to 65535.'],
   ['{verb: get, user: {nam: x}}', '18: "user" must be a name, {name, groups}, or null.'],

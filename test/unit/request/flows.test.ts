@@ -96,6 +96,6 @@ test('JSON has the workload and labels of a pod, and what an address is', () => 
   const from = { namespace: 'shop', workload: { kind: 'Deployment', name: 'web' }, podLabels: { app: 'web' } }
   const to = { ip: '10.0.2.9', entity: 'remote-node' }
   assert.deepEqual(parseRequest(JSON.stringify({ flow })), {
-    requests: [{ from, to, protocol: 'TCP', port: 5432, isPasted: true, wasDenied: true }],
+    requests: [{ from, to, protocol: 'TCP', port: 5432, isPasted: true, usesCilium: true, wasDenied: true }],
   })
 })

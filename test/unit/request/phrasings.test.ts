@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
+import { getRequestFiles } from '../../../server/src/features/query/request-files.ts'
 import { formatRequestTitle } from '../../../server/src/request/line/format-request.ts'
 import { normalizeRequest } from '../../../server/src/request/model/normalize.ts'
 import { parseRequest } from '../../../server/src/request/parse-request.ts'
 import { fileOfText } from '../../../server/src/workspace/files/source-file.ts'
-import { getRequestFiles } from '../../../server/src/workspace/request-files.ts'
 import { createSnapshot } from '../../../server/src/workspace/snapshot/snapshot.ts'
 
 const text = `apiVersion: rbac.authorization.k8s.io/v1

@@ -89,8 +89,8 @@ const odd = [
 ]
 const text = fc.oneof(fc.constantFrom(...odd), fc.string({ maxLength: 8 }))
 const verb = fc.oneof(
-  fc.constantFrom('get', 'list', 'watch', 'create', 'delete', 'deletecollection', 'patch', 'use', ''),
-  text,
+  fc.constantFrom('get', 'list', 'watch', 'create', 'delete', 'deletecollection', 'patch', 'use'),
+  text.filter(Boolean),
 )
 const resource = fc.oneof(fc.constantFrom('pods', 'nodes', 'namespaces', 'deployments', 'widgets', 'Pod', 'po'), text)
 const request: fc.Arbitrary<ApiRequest> = fc.record(
@@ -117,10 +117,10 @@ test('any request is read back from its line', () => {
 })
 
 test('every request of a kubectl or HTTP line is read back from its own line', () => {
-  const cases: { line: string; error?: string }[] = JSON.parse(
+  const cases: { line: string; verb?: string; error?: string }[] = JSON.parse(
     readFileSync(new URL('../../cases/audit-policy/request-info.json', import.meta.url), 'utf8'),
   )
-  const lines = cases.filter(({ error }) => error === undefined).map(({ line }) => line)
+  const lines = cases.filter(({ verb, error }) => verb && error === undefined).map(({ line }) => line)
   for (const line of [...lines, 'kubectl get all', 'kubectl drain n1', 'kubectl logs web-0 -n shop']) {
     const parsed = parseRequest(line)
     assert('requests' in parsed, line)

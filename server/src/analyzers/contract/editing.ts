@@ -89,6 +89,8 @@ export interface RequestValue {
   text: string
   /** Shown instead of `text`: "The internet". */
   label?: string
+  /** The name by which the list is ranked, if it is not a part of `text`. */
+  name?: string | undefined
   /** Where it comes from: "selected by db-policy". */
   detail?: string
   /** Other words that find it in the list: "logs" for pods/log. */

@@ -4,7 +4,7 @@
  */
 
 import type { ConnectionOutcome } from '../../api/explanation.ts'
-import type { End, Request } from '../../api/request.ts'
+import type { PodsEnd, Request } from '../../api/request.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { Gap } from '../../cluster/gap.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
@@ -47,19 +47,22 @@ export interface Participant {
   labels?: Readonly<Record<string, string>> | undefined
   /** Set if the request gives the namespace by its labels. */
   namespaceLabels?: Record<string, string> | undefined
+  /** True if `namespace` stands for one that no file has. No files are applied to it. */
+  hasUnnamedNamespace?: boolean | undefined
   /** For a list of who has access: the request is in no namespace, rather than in any. */
   isClusterWide?: boolean
 }
 
-export const toPodsParticipant = (end: Exclude<End, { ip: string }>): Participant => ({
+export const toPodsParticipant = (end: PodsEnd): Participant => ({
   type: 'pods',
   namespace: end.namespace,
   name: nameAt(end),
   labels: 'podLabels' in end ? end.podLabels : undefined,
   namespaceLabels: findGivenNamespaceLabels(end),
+  hasUnnamedNamespace: end.hasUnnamedNamespace,
 })
 
-function nameAt(end: End): string | undefined {
+function nameAt(end: PodsEnd): string | undefined {
   if ('workload' in end) return end.workload.name
   if ('podName' in end) return end.podName
   return 'service' in end ? end.service : undefined

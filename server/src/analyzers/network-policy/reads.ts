@@ -12,6 +12,7 @@ import { isWorkload } from '../../cluster/pod-places.ts'
 import { isFinalObject, type KubernetesObject } from '../../objects/object.ts'
 import { type Labels, meetsRequirement } from '../../objects/selectors.ts'
 import { createReader, type StructReader } from '../../objects/struct-reader.ts'
+import { isPodsEnd } from '../../request/line/connection.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { listMappings } from '../../yaml/walk.ts'
 import { type GapQuestion, type Reads, toPodsParticipant } from '../contract/reads.ts'
@@ -44,7 +45,7 @@ function findConnectionGaps(
   { connection: outcome, namespacesOf }: GapQuestion,
 ): Gap[] {
   const sides = [['egress', from] as const, ['ingress', to] as const].flatMap(([direction, end]) => {
-    if ('ip' in end || outcome?.hosts?.includes(toPodsParticipant(end).name ?? '')) return []
+    if (!isPodsEnd(end) || outcome?.hosts?.includes(toPodsParticipant(end).name ?? '')) return []
     const namespaces = namespacesOf(toPodsParticipant(end))
     return describeSide(
       direction,

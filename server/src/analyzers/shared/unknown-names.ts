@@ -48,9 +48,14 @@ export function describeUnknownName(
   }
 }
 
-/** Returns a `dependsOn` entry for each probable typo, because the answer may be about the wrong object. */
-export const listNameMistakeReasons = (names: readonly UnknownName[]): string[] =>
-  names.flatMap(({ title, isMistake }) => (isMistake ? `what is meant by ${title}` : []))
+/**
+ * Returns a `dependsOn` entry for each probable typo, because the answer may be about the wrong object. With
+ * `countsAllSuggestions`, the same name in another namespace gets one too.
+ */
+export const listNameMistakeReasons = (names: readonly UnknownName[], countsAllSuggestions = false): string[] =>
+  names.flatMap(({ title, isMistake, suggestion }) =>
+    isMistake || (countsAllSuggestions && suggestion) ? `what is meant by ${title}` : [],
+  )
 
 /** "web is not in these files. Did you mean shop/prod-web?" */
 export function formatUnknownNames(names: readonly UnknownName[], note = ''): string {

@@ -1,16 +1,18 @@
 import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
+import { toPodsParticipant } from '../../analyzers/contract/reads.ts'
 import { joinShortList } from '../../analyzers/shared/quoting.ts'
 import type { Reach } from '../../api/reach.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { formatCommandLine } from '../../base/shell.ts'
 import { listConnections, listWorkloads } from '../../features/query/reach.ts'
-import { parseScope } from '../../features/query/reach-scope.ts'
+import { readScopeEnd } from '../../features/query/reach-scope.ts'
 import { isDns1123Label } from '../../kubernetes/names.ts'
 import { findNearestBy } from '../../kubernetes/nearest.ts'
 import { findSimilarlyNamed } from '../../kubernetes/similar-name.ts'
 import { formatNamespacedName } from '../../objects/applied-to.ts'
 import { formatReach, REACH_FORMATS } from '../../output/connections/formats.ts'
+import { ANY_POD, parseConnectionEnd } from '../../request/line/connection.ts'
 import { type Command, CommandError, type ExitStatus } from '../arguments/command.ts'
 import type { CliArguments } from '../arguments/declaration.ts'
 import { createSuggestion } from '../arguments/near-misses.ts'
@@ -69,7 +71,7 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
   const namespace = parseNamespaceOption(values.namespace)
   const workload = values.workload ?? (namespace && `${namespace}/*`)
   const format = values.format ?? 'text'
-  if (workload !== undefined && !/^[^/]+(?:\/[^/]+){0,2}$/.test(workload)) {
+  if (workload !== undefined && 'problem' in parseConnectionEnd({ text: workload, offset: 0, quoted: false })) {
     throw new CommandError(`--workload ${workload}: use NAME, NAMESPACE/NAME, NAMESPACE/KIND/NAME or "NAMESPACE/*".`)
   }
   const options = {
@@ -79,7 +81,7 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
   }
   const { groups } = await readFilesToCheck(pathsOrDefault(positionals, values), terminal, values, options, {
     analyzers: ['network-policy'],
-    namespaces: workload?.includes('/') ? [parseScope(workload).namespace] : [],
+    namespaces: workload === undefined ? [] : [readScopeEnd(workload).namespace ?? []].flat(),
   })
   const mergedGroup = openGroupsAsCluster(groups, options, values.target)
   const { snapshot, options: settings } = mergedGroup
@@ -118,13 +120,13 @@ function rejectWorkloadsAsPaths(words: readonly string[], cwd: string): void {
 /** Throws for an unknown --workload and suggests the nearest name, because a typo is likely. */
 function rejectUnknown(workloads: ReturnType<typeof listWorkloads>, workload: string, source: string): void {
   if (workloads.length === 0) return
-  const { namespace, name } = parseScope(workload)
+  const { namespace, name = ANY_POD } = toPodsParticipant(readScopeEnd(workload))
   const closestWorkload =
-    name === undefined
+    name === ANY_POD
       ? findNearestBy(namespace ?? '', workloads, candidate => candidate.namespace)
       : (workloads.find(candidate => candidate.name === name) ?? findSimilarlyNamed({ namespace, name }, workloads))
   const hint = closestWorkload
-    ? ` Did you mean ${formatNamespacedName(closestWorkload.namespace, name === undefined ? '*' : closestWorkload.name)}?`
+    ? ` Did you mean ${formatNamespacedName(closestWorkload.namespace, name === ANY_POD ? name : closestWorkload.name)}?`
     : ''
   throw new CommandError(`no workload ${workload} in ${source}.${hint}`)
 }

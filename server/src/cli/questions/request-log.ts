@@ -1,4 +1,5 @@
 /** Reads `--requests`: a list of requests, the log of a pod, an audit log, or Hubble's flows. */
+
 import type { ApiRequest, Request } from '../../api/request.ts'
 import { formatQuantity, listFirstNames } from '../../base/wording.ts'
 import type { LogScope } from '../../features/query/log-scope.ts'
@@ -19,6 +20,7 @@ import { readJsonFlow } from '../../request/flow/json.ts'
 import { parseJsonLine, readHubbleFlows } from '../../request/flow/parse.ts'
 import type { JsonObject } from '../../request/model/value.ts'
 import { isErrorText, parseRequest } from '../../request/parse-request.ts'
+import { resolveRequests } from '../../request/resolve-request.ts'
 import { CommandError } from '../arguments/command.ts'
 import { type NumberedLine, readLineBatches } from '../input/lines.ts'
 import type { Terminal } from '../terminal/terminal.ts'
@@ -143,7 +145,7 @@ export class RequestLog {
   }
 
   private addFlow(flow: Flow, line: NumberedLine): void {
-    const connection = connectionOfFlow(flow)
+    const connection = connectionOfFlow(flow, this.context.files)
     if ('problem' in connection) this.skip(line, connection.problem.message)
     else if (connection.wasAllowed || connection.wasDenied) {
       this.eventCount++
@@ -156,7 +158,7 @@ export class RequestLog {
     const document = json && readDocumentRequests(json)
     const results =
       document && 'requests' in document
-        ? document.requests.map(request => ({ requests: [request] }))
+        ? document.requests.map(request => resolveRequests({ requests: [request] }, files))
         : [parseRequest(line.text, files, namespace, kubernetesVersion)]
     const isError = isErrorText(line.text)
     if (isError) this.isRecorded = true

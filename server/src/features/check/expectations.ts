@@ -9,7 +9,7 @@ import type { End } from '../../api/request.ts'
 import type { Range } from '../../api/text.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { type Expectation, listConfiguredExpectations } from '../../config/expectations.ts'
-import { ANY_POD } from '../../request/line/connection.ts'
+import { ANY_POD, formatEnd, isPodsEnd } from '../../request/line/connection.ts'
 import { OTHER } from '../../request/model/normalize.ts'
 import { DEFAULT_USER } from '../../request/model/user.ts'
 import { parseRequest } from '../../request/parse-request.ts'
@@ -103,7 +103,7 @@ function shortenRequest(text: string): string {
 }
 
 function shortenEnd(end: End): string {
-  if ('ip' in end) return end.ip
+  if (!isPodsEnd(end)) return formatEnd(end)
   const { name, labels = {}, namespace, namespaceLabels } = toPodsParticipant(end)
   const podName = name ?? labels['app.kubernetes.io/name'] ?? Object.values(labels).join(',')
   if (podName !== ANY_POD && podName !== OTHER) return podName

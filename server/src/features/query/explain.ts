@@ -16,13 +16,14 @@ import { isMount } from '../../request/line/mount.ts'
 import { requestProblem } from '../../request/model/problem.ts'
 import { isRequestMapping } from '../../request/model/value.ts'
 import { parseRequest } from '../../request/parse-request.ts'
-import { getRequestFiles } from '../../workspace/request-files.ts'
+import { resolveRequests } from '../../request/resolve-request.ts'
 import { renewBudget, type Snapshot, snapshotForTarget } from '../../workspace/snapshot/snapshot.ts'
 import { formatPlace, type Place } from '../../yaml/path.ts'
 import { markerSteps } from '../markers/links.ts'
 import { type AnswerOptions, answerRequest, type DeployedAnswer } from './answers.ts'
 import { moveAuditToSentRequests } from './command-answers.ts'
 import { findRemedy } from './missing-sources.ts'
+import { getRequestFiles } from './request-files.ts'
 import { formatVerdict } from './verdict.ts'
 
 /** The title of the answers of an analyzer: "Audit". */
@@ -59,11 +60,9 @@ export function toShownExplanation(answer: DeployedAnswer) {
 
 /** Parses a request string, or validates a request object, since JavaScript callers can pass anything. */
 export function readRequestInput(input: Request | string, snapshot: Snapshot, options: ExplainOptions): ParsedRequest {
-  if (typeof input === 'string') {
-    const files = getRequestFiles(snapshotForTarget(snapshot, options))
-    return parseRequest(input, files, options.namespace, options.kubernetesVersion)
-  }
-  if (isRequest(input)) return { requests: [input] }
+  const files = getRequestFiles(snapshotForTarget(snapshot, options))
+  if (typeof input === 'string') return parseRequest(input, files, options.namespace, options.kubernetesVersion)
+  if (isRequest(input)) return resolveRequests({ requests: [input] }, files)
   return requestProblem(
     0,
     'This is not a request. Pass a text, or an object with "verb", with "from" and "to", or with "volume".',

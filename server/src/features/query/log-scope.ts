@@ -11,7 +11,7 @@ import { listParticipants } from '../../workspace/target-selection/participants.
 import { hasParticipant } from '../../workspace/target-selection/query.ts'
 import { appliedObjects } from '../../workspace/targets/target.ts'
 import { canBecomeText, hasPlaceholder } from '../../yaml/placeholder.ts'
-import { readResourceNames } from './comments/known-names.ts'
+import { readResourceNames } from './known-names.ts'
 
 /** What the files can tell apart in the audit events of one user. */
 export interface LogScope {

@@ -1,33 +1,54 @@
-import type { ReachScope } from '../../analyzers/contract/reach.ts'
-import type { ManifestIndex } from '../../cluster/cluster.ts'
-import type { Workload } from '../../cluster/workload.ts'
+/** Decides which workloads `reach --workload` lists. The option has the syntax of an end of a connection. */
 
-/**
- * Parses a scope such as "shop/web", "shop/Deployment/web", "shop/*", "web" or "Deployment/web". With two parts, a
- * capitalized first part is a kind rather than a namespace.
- */
-export function parseScope(text: string): { namespace?: string; kind?: string; name?: string } {
-  const parts = text.split('/')
-  const name = parts.pop()
-  const kind = parts.length > 1 || /^[A-Z]/.test(parts[0] ?? '') ? parts.pop() : undefined
-  return { namespace: parts.length > 0 ? parts.join('/') : undefined, kind, name: name === '*' ? undefined : name }
+import type { ReachScope } from '../../analyzers/contract/reach.ts'
+import { toPodsParticipant } from '../../analyzers/contract/reads.ts'
+import type { PodsEnd } from '../../api/request.ts'
+import type { ManifestIndex } from '../../cluster/cluster.ts'
+import { findWorkloadOfPod } from '../../cluster/find-workload.ts'
+import { selectsWorkload, type Workload } from '../../cluster/workload.ts'
+import { ANY_POD, isAnyPod, isPodsEnd, parseConnectionEnd } from '../../request/line/connection.ts'
+import type { RequestFiles } from '../../request/model/request-files.ts'
+
+/** Returns the pods that a text such as "shop/web" or "deploy/web" names. Any other text is a name that no workload has. */
+export function readScopeEnd(text: string, files?: RequestFiles): PodsEnd {
+  const end = parseConnectionEnd({ text, offset: 0, quoted: false }, files)
+  return 'problem' in end || !isPodsEnd(end) ? { podName: text } : end
 }
 
 /**
- * Converts a text such as "shop/web" or "web" to a workload filter; undefined matches all workloads. A name without a
- * namespace is first looked up in the namespace that the files are applied to, and otherwise matches in all namespaces.
+ * Converts the pods that `text` names to a workload filter. A name without a namespace is first looked up in the namespace
+ * that the files are applied to, and otherwise matches in all namespaces.
  */
 export function resolveReachScope(
-  text: string | undefined,
+  text: string,
+  end: PodsEnd,
   cluster: ManifestIndex,
 ): Omit<ReachScope, 'mostConnections'> {
-  if (text === undefined) return { title: '', isIn: () => true }
-  const { namespace, kind, name } = parseScope(text)
-  const matchesKindAndName = (workload: Pick<Workload, 'kind' | 'name'>) =>
-    workload.name === (name ?? workload.name) && workload.kind === (kind ?? workload.kind)
-  const scopeNamespace = namespace ?? cluster.workloadsIn(cluster.namespace).find(matchesKindAndName)?.namespace
-  return {
-    title: name === undefined ? (namespace ?? '') : text,
-    isIn: workload => matchesKindAndName(workload) && workload.namespace === (scopeNamespace ?? workload.namespace),
-  }
+  const findIn = (namespace: string) => findWorkloads(end, namespace, cluster)
+  const local = findIn(end.namespace ?? cluster.namespace)
+  const searchesAll = local.length === 0 && end.namespace === undefined
+  const workloads = searchesAll
+    ? [...new Set(cluster.workloads.map(({ namespace }) => namespace))].flatMap(findIn)
+    : local
+  const keys = new Set(workloads.map(keyOf))
+  return { title: isAnyPod(end) ? (end.namespace ?? '') : text, isIn: workload => keys.has(keyOf(workload)) }
+}
+
+const keyOf = ({ kind, namespace, name }: Pick<Workload, 'kind' | 'namespace' | 'name'>): string =>
+  `${namespace}/${kind}/${name}`
+
+/** As in a request, a name means workloads, or else the pods of a Service. */
+function findWorkloads(end: PodsEnd, namespace: string, cluster: ManifestIndex): readonly Workload[] {
+  const workloads = cluster.workloadsIn(namespace)
+  const { name, labels = {} } = toPodsParticipant(end)
+  if (name === undefined || name === ANY_POD)
+    return workloads.filter(workload =>
+      Object.entries(labels).every(([key, value]) => workload.labels.get(key) === value),
+    )
+  if ('workload' in end)
+    return workloads.filter(workload => workload.name === name && workload.kind === end.workload.kind)
+  const owner = 'service' in end ? undefined : findWorkloadOfPod(workloads, name)?.workload
+  if (owner) return workloads.filter(workload => workload.name === owner.name)
+  const service = cluster.servicesIn(namespace).find(candidate => candidate.name === name)
+  return workloads.filter(workload => service && selectsWorkload(service, workload))
 }

@@ -4,10 +4,12 @@
  */
 
 import type { Connection, End, ParsedRequest } from '../../api/request.ts'
+import { memoize } from '../../base/memoize.ts'
 import { listFirstNames } from '../../base/wording.ts'
-import { type Address, connectionToAddress, isLoopbackHost } from '../line/connection.ts'
+import { type Address, connectionToAddress, isLoopbackHost, parseConnectionEnd } from '../line/connection.ts'
+import { CLUSTER_DNS } from '../line/well-known-ends.ts'
 import { type Rejected, requestProblem } from '../model/problem.ts'
-import type { FileNetwork, FilePod, FileService } from '../model/request-files.ts'
+import type { FileNetwork, FilePod, FileService, RequestFiles } from '../model/request-files.ts'
 
 export interface DialError {
   address: Address
@@ -24,16 +26,33 @@ interface Destination {
   connectFrom(source: End): Connection | Rejected
 }
 
+/** The sources that the policies do not certainly let through to a destination. */
+interface Suspects {
+  destination: Destination
+  cutOff: readonly FilePod[]
+  mayBeCutOff: readonly FilePod[]
+  areAllAllowed: boolean
+}
+
+const NO_NETWORK: FileNetwork = { pods: [], services: [], hasGaps: false, decide: () => 'allowed' }
+
 /**
  * Infers the connections behind a dial error. Pods whose configuration mentions the host are assumed to be the sources.
  * Otherwise it searches for denied connections to the possible destinations, and asks the user unless there is exactly
- * one.
+ * one. `namespace` is the default namespace for workloads.
  */
-export function findFailedConnections(error: DialError, network: FileNetwork, pods: readonly FilePod[]): ParsedRequest {
+export function findFailedConnections(
+  error: DialError,
+  files: RequestFiles | undefined,
+  namespace: string | undefined,
+): ParsedRequest {
   const { address } = error
-  const callers = isForApiServer(error) ? [] : pods.filter(pod => callsHost(pod, address.host))
-  if (callers.length > 0)
-    return connectionsToParsedRequest(callers.map(pod => writtenDestination(error).connectFrom(endOf(pod))))
+  const namedEnd = parseConnectionEnd({ text: address.host, offset: 0, quoted: false }, files)
+  if ('problem' in namedEnd && !error.isLookup) return namedEnd
+  const network = files?.network?.(namespace, 'problem' in namedEnd ? CLUSTER_DNS.end : namedEnd) ?? NO_NETWORK
+  const written = writtenDestination(error, files)
+  const callers = isForApiServer(error) ? [] : network.pods.filter(pod => callsHost(pod, address.host))
+  if (callers.length > 0) return connectionsToParsedRequest(callers.map(pod => written.connectFrom(endOf(pod))))
   if (!error.isLookup && isLoopbackHost(address.host)) {
     const advice = `Check that a container of the pod listens on port ${address.port}, or configure the address of a Service`
     return requestProblem(
@@ -41,17 +60,20 @@ export function findFailedConnections(error: DialError, network: FileNetwork, po
       `${address.host} is a loopback address of the pod itself, which no policy can block. ${advice}.`,
     )
   }
-  const destinations = possibleDestinations(error, network.services)
-  const candidates = destinations.map(destination => ({
-    destination,
-    cutOff: findBlockedPods(destination, pods, network),
-  }))
-  const [firstMatch, ...otherMatches] = candidates.flatMap(({ destination, cutOff }) =>
-    cutOff.map(pod => ({ destination, pod })),
+  const destinations = guessDestinations(error, network.services) ?? [written]
+  const suspects = destinations.map(destination => findSuspects(destination, network))
+  return inferOnlyConnection(suspects) ?? requestProblem(0, formatSourceQuestion(suspects, network))
+}
+
+/** Returns the only connection that is denied, or else the only one that may be. */
+function inferOnlyConnection(suspects: readonly Suspects[]): ParsedRequest | undefined {
+  const isAnyCutOff = suspects.some(({ cutOff }) => cutOff.length > 0)
+  const [match, ...otherMatches] = suspects.flatMap(({ destination, cutOff, mayBeCutOff }) =>
+    (isAnyCutOff ? cutOff : mayBeCutOff).map(pod => ({ destination, pod })),
   )
-  if (!firstMatch || otherMatches.length > 0) return requestProblem(0, formatSourceQuestion(candidates, network))
-  const connection = firstMatch.destination.connectFrom(endOf(firstMatch.pod))
-  const assumption = `the error is about ${titleOfPod(firstMatch.pod)} -> ${firstMatch.destination.title}, the only such connection that is denied`
+  if (!match || otherMatches.length > 0) return undefined
+  const connection = match.destination.connectFrom(endOf(match.pod))
+  const assumption = `the error is about ${titleOfPod(match.pod)} -> ${match.destination.title}, the only such connection that ${isAnyCutOff ? 'is' : 'may be'} denied`
   return 'problem' in connection ? connection : { requests: [{ ...connection, assumption, isPasted: true }] }
 }
 
@@ -84,19 +106,19 @@ const isForApiServer = ({ address, url = '' }: DialError): boolean =>
   API_PATH.test(url) &&
   [443, 6443].includes(address.port ?? 0)
 
-function writtenDestination({ address, isLookup }: DialError): Destination {
+function writtenDestination({ address, isLookup }: DialError, files: RequestFiles | undefined): Destination {
   const { host, port } = address
   if (!isLookup)
-    return { title: `${host} ${port}`, host, connectFrom: source => connectionToAddress(address, source, 0) }
-  const to = { namespace: 'kube-system', podName: 'kube-dns' }
-  return { title: 'kube-system/kube-dns UDP 53', host, connectFrom: from => ({ from, to, protocol: 'UDP', port: 53 }) }
+    return { title: `${host} ${port}`, host, connectFrom: source => connectionToAddress(address, source, 0, files) }
+  const { end: to, listensOn } = CLUSTER_DNS
+  return { title: 'kube-system/kube-dns UDP 53', host, connectFrom: from => ({ from, to, ...listensOn }) }
 }
 
 /**
  * Lists the destinations that the error's address may stand for. An unknown private address may be any Service with
- * that port.
+ * that port. Returns undefined if the address means what it says.
  */
-function possibleDestinations(error: DialError, services: readonly FileService[]): Destination[] {
+function guessDestinations(error: DialError, services: readonly FileService[]): Destination[] | undefined {
   const { host, port = 0 } = error.address
   const destinationAt = (title: string, name: string, to: End): Destination => ({
     title: `${title} ${port}`,
@@ -115,44 +137,50 @@ function possibleDestinations(error: DialError, services: readonly FileService[]
   })
   // The Service "kubernetes" always has the first address of the range for Services.
   if (isUnknownPrivateIp && port === 443 && /(?:\.1|:1\])$/.test(host)) return [apiServer]
-  return serviceDestinations.length > 0 ? serviceDestinations : [writtenDestination(error)]
+  return serviceDestinations.length > 0 ? serviceDestinations : undefined
 }
 
-/**
- * Finds the pods that policies block from reaching the destination. Prefers pods whose configuration mentions its host
- * name.
- */
-function findBlockedPods(destination: Destination, pods: readonly FilePod[], { isDenied }: FileNetwork): FilePod[] {
-  const isCutOff = (pod: FilePod) => {
+/** Asks for the connection of each pod to the destination. Denied pods whose configuration mentions its host name suffice. */
+function findSuspects(destination: Destination, { pods, decide }: FileNetwork): Suspects {
+  const decideFor = memoize((pod: FilePod) => {
     const connection = destination.connectFrom(endOf(pod))
-    return !('problem' in connection) && !isOwnService(pod, connection.to) && isDenied(connection)
+    if ('problem' in connection) return 'depends'
+    return isOwnService(pod, connection.to) ? 'allowed' : decide(connection)
+  })
+  const deniedCallers = pods.filter(pod => callsHost(pod, destination.host) && decideFor(pod) === 'denied')
+  const sources = deniedCallers.length > 0 ? deniedCallers : pods
+  return {
+    destination,
+    cutOff: sources.filter(pod => decideFor(pod) === 'denied'),
+    mayBeCutOff: sources.filter(pod => decideFor(pod) === 'depends'),
+    areAllAllowed: sources.every(pod => decideFor(pod) === 'allowed'),
   }
-  const callers = pods.filter(pod => callsHost(pod, destination.host)).filter(isCutOff)
-  return callers.length > 0 ? callers : pods.filter(isCutOff)
 }
 
 const isOwnService = (pod: FilePod, to: End): boolean =>
   'service' in to
-    ? pod.services().includes(to.service) && pod.namespace === to.namespace
+    ? pod.services().includes(to.service) && (pod.namespace ?? to.namespace) === to.namespace
     : 'podName' in to && pod.services().includes(to.podName)
 
-/** Formats the message that asks the user to name the source, with the blocked pods as suggestions. */
-function formatSourceQuestion(
-  candidates: readonly { destination: Destination; cutOff: readonly FilePod[] }[],
-  { hasGaps }: FileNetwork,
-): string {
-  const blockedCandidates = candidates.filter(({ cutOff }) => cutOff.length > 0)
-  const [first] = blockedCandidates
-  const [pod] = first?.cutOff ?? []
-  if (!first || !pod) {
-    const titles = candidates.map(({ destination }) => destination.title)
-    const unreadSourcesNote = hasGaps ? ' Some sources were not read, so their workloads are not known.' : ''
-    return `The error does not name its source, and no workload in the files is cut off from ${listFirstNames(titles)}.${unreadSourcesNote} Enter "NAMESPACE/POD -> ${titles[0]}".`
+/** Formats the message that asks the user to name the source, with the suspects as suggestions. */
+function formatSourceQuestion(suspects: readonly Suspects[], { hasGaps }: FileNetwork): string {
+  const formatList = (heading: string, key: 'cutOff' | 'mayBeCutOff') => {
+    const lists = suspects
+      .filter(suspect => suspect[key].length > 0)
+      .map(suspect => `from ${suspect.destination.title}: ${listFirstNames(suspect[key].map(titleOfPod))}`)
+    return lists.length > 0 ? `${heading} ${lists.join('; ')}. ` : ''
   }
-  const lists = blockedCandidates.map(
-    ({ destination, cutOff }) => `from ${destination.title}: ${listFirstNames(cutOff.map(titleOfPod))}`,
+  const [example] = (['cutOff', 'mayBeCutOff'] as const).flatMap(key =>
+    suspects.flatMap(suspect => suspect[key].map(pod => `${titleOfPod(pod)} -> ${suspect.destination.title}`)),
   )
-  return `The error does not name its source. Cut off ${lists.join('; ')}. Enter one, such as "${titleOfPod(pod)} -> ${first.destination.title}".`
+  if (example !== undefined)
+    return `The error does not name its source. ${formatList('Cut off', 'cutOff')}${formatList('Possibly cut off', 'mayBeCutOff')}Enter one, such as "${example}".`
+  const titles = suspects.map(({ destination }) => destination.title)
+  const allClear = suspects.every(({ areAllAllowed }) => areAllAllowed)
+    ? `, and no workload in the files is cut off from ${listFirstNames(titles)}`
+    : ''
+  const unreadSourcesNote = hasGaps ? ' Some sources were not read, so their workloads are not known.' : ''
+  return `The error does not name its source${allClear}.${unreadSourcesNote} Enter "NAMESPACE/POD -> ${titles[0]}".`
 }
 
 /**

@@ -6,7 +6,7 @@
 import type { ParsedRequest } from '../../api/request.ts'
 import { connectionToAddress, isLoopbackHost, parseUrlAddress } from '../line/connection.ts'
 import { EXAMPLES, requestProblem } from '../model/problem.ts'
-import type { FileNetwork, RequestFiles } from '../model/request-files.ts'
+import type { RequestFiles } from '../model/request-files.ts'
 import { isClientFailure, readClientError } from './client-errors.ts'
 import { isMountError, readMountError } from './mount-errors.ts'
 import { connectionsToParsedRequest, type DialError, findFailedConnections } from './open-end.ts'
@@ -42,12 +42,13 @@ export function readPodError(
 ): ParsedRequest | undefined {
   if (isMountError(text)) return readMountError(text, files, namespace)
   const webhook = parseUrlAddress(WEBHOOK.exec(text)?.[1])
-  if (webhook) return connectionsToParsedRequest([connectionToAddress(webhook, { podName: 'kube-apiserver' }, 0)])
+  if (webhook)
+    return connectionsToParsedRequest([connectionToAddress(webhook, { podName: 'kube-apiserver' }, 0, files)])
   const error = readDialError(text) ?? readClientError(text)
   if (!error) return isClientFailure(text) ? requestProblem(0, whyNotByPolicy(text) ?? NAME_BOTH_ENDS) : undefined
   const otherCause = whyNotByPolicy(text)
   if (otherCause !== undefined) return requestProblem(0, otherCause)
-  return findFailedConnections(error, files?.network?.(namespace) ?? NO_NETWORK, files?.pods?.(namespace) ?? [])
+  return findFailedConnections(error, files, namespace)
 }
 
 function readDialError(text: string): DialError | undefined {
@@ -69,5 +70,3 @@ function whyNotByPolicy(text: string): string | undefined {
     return `The resolver ${resolver} is a loopback address, which no policy can block. Check /etc/resolv.conf and dnsPolicy.`
   return undefined
 }
-
-const NO_NETWORK: FileNetwork = { services: [], hasGaps: false, isDenied: () => false }

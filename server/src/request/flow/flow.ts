@@ -1,7 +1,9 @@
 /** The model of a Hubble flow, shared by the text and JSON parsers. */
+
 import type { Connection, ConnectionRequest, End, Entity } from '../../api/request.ts'
 import { formatConnection, parseConnectionEnd, parseProtocolAndPort } from '../line/connection.ts'
 import type { Rejected } from '../model/problem.ts'
+import type { RequestFiles } from '../model/request-files.ts'
 import type { Word } from '../model/words.ts'
 
 /** One packet, from its sender to its receiver. */
@@ -40,16 +42,16 @@ export const isDeniedFlow = ({ verdict, isReply }: Flow): boolean =>
 const isPassedFlow = ({ verdict }: Flow): boolean => verdict === 'forwarded' || verdict === 'audited'
 
 /** The connection that a packet belongs to. */
-export function connectionOfFlow(flow: Flow): ConnectionRequest | Rejected {
+export function connectionOfFlow(flow: Flow, files?: RequestFiles): ConnectionRequest | Rejected {
   const [client, server] = flow.isReply ? [flow.destination, flow.source] : [flow.source, flow.destination]
   const service = parseProtocolAndPort([flow.protocol, server.port].filter(text => text !== '').map(toWord))
   if ('problem' in service) return service
-  const from = endOf(client)
+  const from = endOf(client, files)
   if ('problem' in from) return from
-  const to = endOf(server)
+  const to = endOf(server, files)
   if ('problem' in to) return to
   const outcome = { ...(isDeniedFlow(flow) && { wasDenied: true }), ...(isPassedFlow(flow) && { wasAllowed: true }) }
-  return { from, to, ...service, isPasted: true, ...outcome }
+  return { from, to, ...service, isPasted: true, usesCilium: true, ...outcome }
 }
 
 const toWord = (text: string): Word => ({ text, offset: 0, quoted: false })
@@ -60,10 +62,15 @@ const ENTITIES: readonly Entity[] = ['host', 'remote-node', 'ingress']
  * Converts an endpoint of a Hubble flow to a connection's source or destination. A pod name loses its generated suffix,
  * so that it matches the workload in the files.
  */
-function endOf({ name, identities, podLabels, namespaceLabels }: FlowEnd): End | Rejected {
+function endOf(
+  { name, identities, podLabels, namespaceLabels }: FlowEnd,
+  files: RequestFiles | undefined,
+): End | Rejected {
   if (identities.includes('kube-apiserver')) return { podName: 'kube-apiserver' }
-  const end = parseConnectionEnd(toWord(name))
-  if ('problem' in end || 'service' in end) return end
+  // Hubble always starts with the namespace, and no file can make a host of the world a Service.
+  const qualifiedName = name.replace(/^([^/]+)\/([^/]+)$/, '$1/pod/$2')
+  const end = parseConnectionEnd(toWord(qualifiedName), identities.includes('world') ? undefined : files)
+  if ('problem' in end || 'service' in end || 'host' in end) return end
   if ('ip' in end) {
     const entity = ENTITIES.find(candidate => identities.includes(candidate))
     return { ...end, ...(entity && { entity }) }

@@ -1,5 +1,6 @@
 import type { ConnectionRequest, ParsedRequest } from '../../api/request.ts'
 import { groupBy } from '../../base/group-by.ts'
+import type { RequestFiles } from '../model/request-files.ts'
 import { isRequestMapping, type JsonObject } from '../model/value.ts'
 import { connectionOfFlow, type Flow, flowKey, isDeniedFlow } from './flow.ts'
 import { readJsonFlow } from './json.ts'
@@ -27,8 +28,10 @@ export function parseJsonLine(text: string): JsonObject | undefined {
  * Converts Hubble flows to deduplicated connections. If a policy denied any flow, only denied flows are returned.
  * An empty list gives undefined, so that the caller can try other formats.
  */
-export function parseFlows(flows: readonly Flow[]): ParsedRequest | undefined {
-  const results = (flows.some(isDeniedFlow) ? flows.filter(isDeniedFlow) : flows).map(connectionOfFlow)
+export function parseFlows(flows: readonly Flow[], files?: RequestFiles): ParsedRequest | undefined {
+  const results = (flows.some(isDeniedFlow) ? flows.filter(isDeniedFlow) : flows).map(flow =>
+    connectionOfFlow(flow, files),
+  )
   const connections = results.filter((result): result is ConnectionRequest => !('problem' in result))
   if (connections.length === 0) return results.find(result => 'problem' in result)
   return { requests: [...groupBy(connections, flowKey).values()].flatMap(repeats => repeats.slice(0, 1)) }

@@ -1,4 +1,4 @@
-import type { Connection, End } from '../../api/request.ts'
+import type { Connection, End, PodsEnd } from '../../api/request.ts'
 import { isLoopbackIp, parseIp } from '../../kubernetes/ip.ts'
 import {
   isDns1123Label,
@@ -13,6 +13,7 @@ import type { RequestFiles } from '../model/request-files.ts'
 import { resolveResourceName } from '../model/resource-words.ts'
 import { type FieldType, isRequestMapping, isText, isTextMap } from '../model/value.ts'
 import type { Word } from '../model/words.ts'
+import { resolveDnsName } from './dns-names.ts'
 import { findWellKnownEnd } from './well-known-ends.ts'
 
 const PROTOCOLS: Readonly<Record<string, Connection['protocol']>> = { TCP: 'TCP', UDP: 'UDP', SCTP: 'SCTP' }
@@ -23,6 +24,8 @@ const ARROWS: ReadonlySet<string> = new Set(['->', '→'])
 export const ANY_POD = '*'
 
 export const isAnyPod = (end: End): boolean => 'podName' in end && end.podName === ANY_POD
+
+export const isPodsEnd = (end: End): end is PodsEnd => !('ip' in end || 'host' in end)
 
 /** Optional words before a port or a protocol: "on port 5432", "over UDP". */
 const PORT_PREFIXES: ReadonlySet<string> = new Set(['on', 'at', 'over', 'port'])
@@ -49,7 +52,7 @@ export function parseConnectionLine(
   if ('problem' in writtenSource) return writtenSource
   const source = findWellKnownEnd(writtenSource, files)?.end ?? writtenSource
   const address = portWords.length === 0 ? parseUrlAddress(to.text) : undefined
-  const urlConnection = address && connectionToAddress(address, source, to.offset)
+  const urlConnection = address && connectionToAddress(address, source, to.offset, files)
   if (urlConnection) return 'problem' in urlConnection ? urlConnection : { requests: [urlConnection] }
   const destination = parseConnectionEnd(to, files)
   if ('problem' in destination) return destination
@@ -87,10 +90,15 @@ const DEFAULT_PORTS: ReadonlyMap<string | undefined, number> = new Map([
  * Builds a TCP connection to a host and port. As in cluster DNS, a host without a dot resolves to a Service in the
  * source's namespace.
  */
-export function connectionToAddress({ host, port }: Address, from: End, offset: number): Connection | Rejected {
-  const isService = !('ip' in from) && isDns1123Label(host) && host !== LOCALHOST
+export function connectionToAddress(
+  { host, port }: Address,
+  from: End,
+  offset: number,
+  files: RequestFiles | undefined,
+): Connection | Rejected {
+  const isService = isPodsEnd(from) && isDns1123Label(host) && host !== LOCALHOST
   const home = 'namespace' in from && from.namespace !== undefined && { namespace: from.namespace }
-  const to = isService ? { ...home, service: host } : parseConnectionEnd({ text: host, offset, quoted: false })
+  const to = isService ? { ...home, service: host } : parseConnectionEnd({ text: host, offset, quoted: false }, files)
   if ('problem' in to) return to
   const service = parseProtocolAndPort([{ text: `${port ?? 'TCP'}`, offset, quoted: false }])
   return 'problem' in service ? service : { from, to, ...service }
@@ -133,7 +141,8 @@ export function parseProtocolAndPort(
 
 /**
  * Parses a source or destination, such as "10.0.0.7", "shop/(app=web)", "db.shop.svc", "shop/web-0" or
- * "shop/deployment/web". A bare name or DNS name is returned as `podName`.
+ * "deployment/web". This is the only place that decides whether a name means a host, a Service or pods. `files` decide for
+ * a name that has several readings.
  */
 export function parseConnectionEnd(word: Word, files?: RequestFiles): End | Rejected {
   const { text, offset } = word
@@ -146,26 +155,43 @@ export function parseConnectionEnd(word: Word, files?: RequestFiles): End | Reje
   }
   if (NAMESPACE_LABELS.test(text)) return readEndInLabeledNamespace(word, files)
   if (/[(=]/.test(text)) return readLabels(text, offset)
-  const serviceMatch = SERVICE_NAME.exec(text)
-  if (serviceMatch) return { namespace: serviceMatch[2] ?? '', service: serviceMatch[1] ?? '' }
-  if (isDns1123Subdomain(text)) return { podName: text }
-  const host = text.toLowerCase().replace(/\.$/, '')
-  if (host.includes('.') && isDns1123Subdomain(host)) return parseConnectionEnd({ ...word, text: host })
-  const [namespace = '', podOrKind = '', workloadName, ...extraSegments] = text.split('/')
-  if (!isDns1123Label(namespace) || podOrKind === '' || extraSegments.length > 0) {
+  const name = text.includes('.') ? text.toLowerCase().replace(/\.$/, '') : text
+  if (!isDns1123Subdomain(name)) return readQualifiedName(word, files)
+  return name.includes('.') ? resolveDnsName(name, offset, files) : { podName: name }
+}
+
+/** Reads NAMESPACE/POD, NAMESPACE/KIND/NAME or KIND/NAME. A namespace in the files takes precedence over a kind of its name. */
+function readQualifiedName({ text, offset }: Word, files: RequestFiles | undefined): End | Rejected {
+  const [first = '', second = '', third, ...extraSegments] = text.split('/')
+  const startsWithKind =
+    third === undefined && isDns1123Subdomain(second) && hasPods(first) && !files?.hasNamespace?.(first)
+  if (startsWithKind) return endOfKind(kindOf(first), second)
+  if (!isDns1123Label(first) || second === '' || third === '' || extraSegments.length > 0) {
     return requestProblem(
       offset,
       `"${text}" is not a valid source or destination. Use an IP address, a DNS name, NAMESPACE/POD or NAMESPACE/(app=web).`,
     )
   }
-  if (workloadName !== undefined) return { namespace, workload: { kind: kindOf(podOrKind), name: workloadName } }
-  return isDns1123Subdomain(podOrKind) || podOrKind === ANY_POD
-    ? { namespace, podName: podOrKind }
-    : requestProblem(offset, `"${podOrKind}" is not a valid pod name.`)
+  if (third !== undefined) return endOfKind(kindOf(second), third, { namespace: first })
+  return isDns1123Subdomain(second) || second === ANY_POD
+    ? { namespace: first, podName: second }
+    : requestProblem(offset, `"${second}" is not a valid pod name.`)
 }
 
-/** web.shop.svc, web.shop.svc.cluster.local */
-const SERVICE_NAME = /^([a-z0-9-]+)\.([a-z0-9-]+)\.svc(?:\.[a-z0-9.-]+)?$/
+function endOfKind(kind: string, name: string, place?: { namespace: string }): PodsEnd {
+  if (kind === 'Service') return { ...(place ?? { hasUnknownNamespace: true }), service: name }
+  return kind === 'Pod' ? { ...place, podName: name } : { ...place, workload: { kind, name } }
+}
+
+const kindOf = (word: string): string => resolveResourceName(word).known?.kind ?? word
+
+const KINDS_WITH_PODS = [
+  ...['Pod', 'Service', 'Deployment', 'StatefulSet', 'DaemonSet'],
+  ...['ReplicaSet', 'ReplicationController', 'Job', 'CronJob', 'Rollout'],
+]
+
+/** Whether a word such as "deploy" names a kind with pods. A capital marks a custom kind, because no namespace has one. */
+const hasPods = (word: string): boolean => /^[A-Z][a-z]/.test(word) || KINDS_WITH_PODS.includes(kindOf(word))
 
 /** The start of (team=web)/(app=api) and (team=web)/* */
 const NAMESPACE_LABELS = /^(\([^()]*\))\/(.*)$/
@@ -194,14 +220,18 @@ function readEndInLabeledNamespace({ text, offset }: Word, files: RequestFiles |
       `Several namespaces have these labels, such as ${namespace} and ${others[0]}. Name one of them.`,
     )
   if (namespace !== undefined) return { ...pods, namespace }
-  return { ...pods, namespace: namespaceLabels[NAMESPACE_NAME_LABEL] ?? OTHER, namespaceLabels }
+  const name = namespaceLabels[NAMESPACE_NAME_LABEL]
+  if (name !== undefined) return { ...pods, namespace: name, namespaceLabels }
+  // The policies of a real namespace "other" must not apply.
+  const unusedName = files?.hasNamespace?.(OTHER) ? `${OTHER}-unnamed` : OTHER
+  return { ...pods, namespace: unusedName, hasUnnamedNamespace: true, namespaceLabels }
 }
 
 const LABELS_IN_PARENTHESES = /^(?:([^/]+)\/)?\((.*)\)$/
 /** A label key can contain a slash. Its prefix is a domain with a dot, which a namespace cannot have. */
 const BARE_LABELS = /^(?:([^/.=]+)\/)?(.*)$/
 
-function readLabels(text: string, offset: number): Extract<End, { podLabels: object }> | Rejected {
+function readLabels(text: string, offset: number): Extract<PodsEnd, { podLabels: object }> | Rejected {
   const [, namespace, inner = ''] = LABELS_IN_PARENTHESES.exec(text) ?? BARE_LABELS.exec(text) ?? []
   const pairs = inner.split(',').map(pair => pair.split('='))
   const areLabelsValid = pairs.every(
@@ -212,8 +242,6 @@ function readLabels(text: string, offset: number): Extract<End, { podLabels: obj
   }
   return { namespace, podLabels: Object.fromEntries(pairs.map(([key = '', value = '']) => [key, value])) }
 }
-
-const kindOf = (word: string): string => resolveResourceName(word).known?.kind ?? word
 
 const looksLikeAddress = (text: string): boolean =>
   /^(?:\d+\.){3}\d+$/.test(text) || (/^\[?[0-9A-Fa-f:.]+\]?$/.test(text) && text.includes(':'))
@@ -267,13 +295,16 @@ const piece = ({ text, offset, quoted }: Word, start: number, end?: number): Wor
 /** "shop/web → db/postgres TCP 5432", "10.0.0.7 → shop/(app=web) TCP 80"; can be parsed as a request again. */
 export function formatConnection({ from, to, protocol, port }: Connection): string {
   // A Service without a namespace is written as a URL, because a bare name could be parsed as a workload.
-  if ('service' in to && to.namespace === undefined && (protocol ?? 'TCP') === 'TCP')
+  if ('service' in to && to.namespace === undefined && !to.hasUnknownNamespace && (protocol ?? 'TCP') === 'TCP')
     return `${formatEnd(from)} → tcp://${[to.service, port].filter(Boolean).join(':')}`
   return [formatEnd(from), '→', formatEnd(to), protocol ?? (port && 'TCP'), port].filter(Boolean).join(' ')
 }
 
 export function formatEnd(end: End): string {
   if ('ip' in end) return end.ip
+  if ('host' in end) return end.host
+  if (end.possibleHost !== undefined) return end.possibleHost
+  if ('service' in end && end.namespace === undefined && end.hasUnknownNamespace) return `svc/${end.service}`
   if ('service' in end) return end.namespace === undefined ? end.service : `${end.service}.${end.namespace}.svc`
   const namespaceLabels = findGivenNamespaceLabels(end)
   const namespace = namespaceLabels ? formatLabelSet(namespaceLabels) : end.namespace
@@ -298,8 +329,9 @@ export function formatLabelSet(labels: Record<string, string>): string {
 /** Whether an untyped value can be the source or destination of a connection. */
 export function isConnectionEnd(value: unknown): value is End {
   if (!isRequestMapping(value)) return false
-  const { ip, namespace, podName, workload, service, podLabels, namespaceLabels } = value
+  const { ip, host, namespace, podName, workload, service, podLabels, namespaceLabels } = value
   if (ip !== undefined) return isText(ip)
+  if (host !== undefined) return isText(host)
   if (service !== undefined) return isText(service) && (namespace === undefined || isText(namespace))
   const isNamed = isText(podName) || isWorkload(workload) || isTextMap(podLabels)
   return (
@@ -311,7 +343,7 @@ const isTextMapOrNone = (value: unknown): boolean => value === undefined || isTe
 const isWorkload = (value: unknown): boolean => isRequestMapping(value) && isText(value.kind) && isText(value.name)
 
 const END: FieldType = {
-  what: '{ip}, {namespace, podName}, {namespace, workload: {kind, name}}, {namespace, service} or {namespace, podLabels}',
+  what: '{ip}, {host}, {namespace, podName}, {namespace, workload: {kind, name}}, {namespace, service} or {namespace, podLabels}',
   holds: isConnectionEnd,
 }
 

@@ -8,7 +8,7 @@ export const INTERNET = 'internet'
 
 export const KUBELET = 'kubelet'
 
-/** Like the kubelet, a source with this name is on the destination's own node. */
+/** Like the kubelet, a source with this name is the destination's own node, and a destination is another node. */
 export const NODE = 'node'
 
 interface WellKnownEnd {
@@ -57,7 +57,7 @@ export function findWellKnownEnd(end: End, files: RequestFiles | undefined): Wel
   if (!('podName' in end) || end.namespace !== undefined) return undefined
   const wellKnown = WELL_KNOWN_ENDS.get(end.podName)
   if (!wellKnown?.end) return undefined
-  const objects = [...(files?.pods?.(undefined) ?? []), ...(files?.network?.(undefined).services ?? [])]
+  const objects = [...(files?.pods?.(undefined) ?? []), ...(files?.services?.() ?? [])]
   const isComponent = ({ namespace }: (typeof objects)[number]) => !!namespace && namespace === wellKnown.namespace
   return objects.some(object => object.name === end.podName && !isComponent(object)) ? undefined : wellKnown
 }

@@ -1,4 +1,4 @@
-import type { Connection, ErrorCause, RequestBody } from '../../api/request.ts'
+import type { Connection, End, ErrorCause, RequestBody } from '../../api/request.ts'
 import type { FindResource } from './resource-words.ts'
 import type { MeantUser } from './user.ts'
 
@@ -10,10 +10,15 @@ export interface RequestFiles {
   objectsOfKind?(kind: string): readonly FileObject[]
   /** The names of the Namespaces in all files that have these labels. */
   namespacesWith?(labels: Record<string, string>): readonly string[]
+  /** Whether the files define this namespace, have an object in it, or select it by name. */
+  hasNamespace?(name: string): boolean
+  /** The Services and workloads that a request would find under this name, in any namespace if none is given. */
+  findByName?(name: string, namespace?: string): readonly NameMatch[]
   /** The workloads, for errors that do not name their pod. */
   pods?(namespace: string | undefined): readonly FilePod[]
-  /** Returns the Services and policy verdicts needed to infer the endpoints of a connection error. */
-  network?(namespace: string | undefined): FileNetwork
+  services?(): readonly FileService[]
+  /** Returns what is needed to infer the ends of a connection error that names `destination`. */
+  network?(namespace: string | undefined, destination: End): FileNetwork
   /** Finds the places in the files that an error about a rejected object is about. */
   findCauses?(error: ObjectError, kubernetesVersion: string | undefined): readonly ErrorCause[]
   resource: FindResource
@@ -32,6 +37,14 @@ export interface FileObject {
   namespace: string
   labels: Record<string, string>
   body?: RequestBody | undefined
+}
+
+export interface NameMatch {
+  kind: string
+  /** Differs from the requested name if that is the name of a pod: "db" for "db-0". */
+  name: string
+  /** True if the name is only that of an assumed release. A chart that prints a bare release name has every name. */
+  isReleaseName: boolean
 }
 
 export interface FilePod {
@@ -61,10 +74,12 @@ export interface FileService extends Pick<FilePod, 'namespace' | 'name'> {
 }
 
 export interface FileNetwork {
+  pods: readonly FilePod[]
   services: readonly FileService[]
   /** Whether some sources, such as remote charts, could not be read and may contain more workloads. */
   hasGaps: boolean
-  isDenied(connection: Connection): boolean
+  /** Answers a connection like a typed request. 'denied' also stands for a denial in one installation, or by these files. */
+  decide(connection: Connection): 'allowed' | 'likely allowed' | 'depends' | 'denied'
 }
 
 /** What such an error tells about the object. */

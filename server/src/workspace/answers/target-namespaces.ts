@@ -66,8 +66,10 @@ const isOpenCluster = ({ policies, manifests }: Cluster): boolean =>
   manifests.isOpen || policies.some(({ object }) => dependsOnTargetNamespace(object))
 
 /** Lists the namespaces in a request, ordered by how likely the files are applied to them. */
-export const listRequestNamespaces = (request: Request): string[] =>
-  [
-    'verb' in request ? request.namespace : undefined,
-    ...listParticipants(request).map(participant => participant.namespace),
-  ].flatMap(name => (name && ![ANY_NAMESPACE, OTHER].includes(name) ? name : []))
+export function listRequestNamespaces(request: Request): string[] {
+  const isOwnNamed = 'verb' in request && !(request.hasUnnamedNamespace && request.namespace === OTHER)
+  const participants = listParticipants(request).filter(({ hasUnnamedNamespace }) => !hasUnnamedNamespace)
+  return [isOwnNamed ? request.namespace : undefined, ...participants.map(({ namespace }) => namespace)].flatMap(
+    name => (name && name !== ANY_NAMESPACE ? name : []),
+  )
+}

@@ -95,7 +95,7 @@ function* findAccountsNamed(name: string, snapshot: Snapshot): Task<DeclaredPart
     const missing = isInAccountName(chart) ? [participant] : []
     const [guessed] = yield* guessReleases(
       chart,
-      { participants: missing, missing, acceptsBareName: true },
+      { participants: missing, missing, rendered: [], acceptsBareName: true },
       releaseOptions,
     )
     return guessed ?? (yield* chart.deploy(releaseOptions))

@@ -39,16 +39,23 @@ export function* findInstalledBases(snapshot: Snapshot, built: readonly Target[]
   if (participants.length === 0) return []
   const isDefinedByBuild = (participant: Participant) =>
     builds.some(target => definesInNamespace(target, participant) && !isOperatorBundle(target))
-  const missingParticipants = participants.filter(
-    participant => participant.namespace && !isDefinedByBuild(participant),
-  )
+  const missingParticipants = participants.filter(participant => !isDefinedByBuild(participant))
   const project = snapshot.project()
   const { buildIncluded } = yield* snapshot.targets()
   const installedBases: Target[] = []
-  for (const kustomization of listBases(builds, project)) {
+  const overlayBases = listBases(
+    builds.filter(({ source }) => source === 'kustomization'),
+    project,
+  )
+  // What an entry point deploys is one installation, so its bases are only searched for a name that it lacks.
+  const entryPointBases = missingParticipants.length > 0 ? listBases(builds.filter(isEntryPoint), project) : []
+  for (const kustomization of new Set([...overlayBases, ...entryPointBases])) {
+    const wanted = overlayBases.includes(kustomization) ? participants : missingParticipants
     const candidates = [
-      ...participants.filter(participant => setsNamespaceOf(kustomization, participant)),
-      ...missingParticipants.filter(({ namespace = '' }) => mentionsNamespace(kustomization, namespace, project)),
+      ...wanted.filter(participant => setsNamespaceOf(kustomization, participant)),
+      ...missingParticipants.filter(
+        ({ namespace }) => namespace && mentionsNamespace(kustomization, namespace, project),
+      ),
     ]
     if (candidates.length === 0) continue
     const base = yield* buildIncluded(kustomization)
@@ -71,10 +78,9 @@ const includesBase = (outer: Target, base: Target): boolean =>
 const definesInNamespace = (target: Target, participant: Participant): boolean =>
   findMatches(participant, target).some(({ namespace, isBound, selector }) => namespace && !isBound && !selector)
 
-/** Lists the kustomizations that the overlays include, without components. */
+/** Lists the kustomizations of these builds that another kustomization includes, without components. */
 function listBases(builds: readonly Target[], project: Project): Kustomization[] {
-  const overlays = builds.filter(({ source }) => source === 'kustomization')
-  return [...new Set(overlays.flatMap(({ files }) => [...files].filter(isKustomization)))]
+  return [...new Set(builds.flatMap(({ files }) => [...files].filter(isKustomization)))]
     .flatMap(path => project.kustomizationAt(resolvePath(path, '..')) ?? [])
     .filter(base => project.isIncluded(base.folder) && !base.isComponent)
 }

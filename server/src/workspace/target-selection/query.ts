@@ -36,7 +36,9 @@ export interface Query {
  */
 export const isAboutEverything = ({ analyzer, participants, request }: Query): boolean =>
   analyzer === 'csi-driver' ||
-  participants.some(({ type, namespace, name }) => type === 'account' && [namespace, name].includes(OTHER)) ||
+  participants.some(
+    ({ type, name, hasUnnamedNamespace }) => type === 'account' && (hasUnnamedNamespace || name === OTHER),
+  ) ||
   !participants.some(
     participant => isAccountOrPods(participant) && (request !== undefined || isNamedParticipant(participant)),
   )

@@ -14,7 +14,6 @@ import { distinctBy } from '../../base/distinct-by.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { findNearestWord } from '../../kubernetes/nearest.ts'
 import { isWellKnownName } from '../../request/line/well-known-ends.ts'
-import { OTHER } from '../../request/model/normalize.ts'
 import type { ChartTarget, InstallableChart, ReleaseOptions } from '../charts/chart-target.ts'
 import { listDeclaredParticipants } from '../snapshot/declared-participants.ts'
 import { readObjectName } from '../targets/resource.ts'
@@ -42,6 +41,8 @@ export interface ReleaseGuess {
   participants: readonly Participant[]
   /** The accounts and pods that no target has. Only these give a release its name. */
   missing: readonly Participant[]
+  /** The releases that were rendered so far. A typo of one of their names gives no release its name. */
+  rendered: readonly ChartTarget[]
   /** If true, a whole name can be the release's name. Otherwise the chart must add a part, as in blog-redis. */
   acceptsBareName: boolean
 }
@@ -76,15 +77,14 @@ export function* guessReleases(
 
 /** Lists the release names that the missing participants suggest, shortest first. */
 function listReleaseNames(
-  { missing, acceptsBareName }: ReleaseGuess,
+  { missing, rendered, acceptsBareName }: ReleaseGuess,
   probe: ChartTarget,
   byDefault: ChartTarget,
 ): string[] {
-  // If both ends suggest the same release, neither is a typo.
-  const [ofFirst = [], ofSecond = []] = missing.map(participant => readReleaseNames(participant, probe))
-  const doEndsAgree = ofFirst.some(name => ofSecond.includes(name))
   const names = missing
-    .filter(participant => doEndsAgree || !isMisspelled(participant, byDefault))
+    .filter(
+      participant => !isDeclaredIn(byDefault, participant) && !isMisspelled(participant, [byDefault, ...rendered]),
+    )
     .flatMap(participant =>
       readReleaseNames(participant, probe, text => acceptsBareName || participant.name === undefined || text !== PROBE),
     )
@@ -99,18 +99,28 @@ const hasReleaseLabel = (release: ChartTarget, { labels = {} }: Participant, pro
       listDeclaredParticipants(release).some(declared => declared.labels?.get(key) === value),
   )
 
+const isDeclaredIn = (release: ChartTarget, { name }: Participant): boolean =>
+  listDeclaredParticipants(release).some(declared => declared.name === name)
+
 /**
- * Checks whether a participant's name equals or nearly matches a name in the default release, so that it must not be
- * read as a release name. With the workloads shop-db and shop-web, this is true for "shop-db" and the typo "shop-wbe",
- * but not for the prefixed "my-shop-web".
+ * Checks whether a participant's name is a typo of a name in any release, so that no chart reads it as a release name. Only
+ * the words that differ are compared: "shop-wbe" is a typo of shop-web, but "mail-web" and "my-shop-web" are not.
  */
-function isMisspelled({ name }: Participant, byDefault: ChartTarget): boolean {
+function isMisspelled({ name }: Participant, releases: readonly ChartTarget[]): boolean {
   if (name === undefined) return false
-  const defaultNames = listDeclaredParticipants(byDefault).map(declared => declared.name)
-  if (defaultNames.includes(name)) return true
-  const hasPrefix = defaultNames.some(defaultName => name.endsWith(`-${defaultName}`))
-  return !hasPrefix && findNearestWord(name, defaultNames) !== undefined
+  const knownNames = new Set(releases.flatMap(listDeclaredParticipants).map(declared => declared.name))
+  return [...knownNames].some(knownName => {
+    const [written, known] = [keepOwnWords(name, knownName), keepOwnWords(knownName, name)]
+    return written !== '' && known !== '' && findNearestWord(written, [known]) !== undefined
+  })
 }
+
+/** Removes the words that `otherName` has too: "shop-wbe" and "shop-web" give "wbe". */
+const keepOwnWords = (name: string, otherName: string): string =>
+  name
+    .split('-')
+    .filter(word => !otherName.split('-').includes(word))
+    .join('-')
 
 /**
  * Lists the release names under which the chart would produce the name or a label of a service account or pod. `probe`
@@ -168,7 +178,7 @@ export function* deployForParticipants(
   releaseOptions: ReleaseOptions,
 ): Task<ChartTarget> {
   if (releaseOptions.namespace !== undefined) return yield* chart.deploy(releaseOptions)
-  const participants = allParticipants.filter(({ namespace }) => namespace !== OTHER)
+  const participants = allParticipants.filter(({ hasUnnamedNamespace }) => !hasUnnamedNamespace)
   const isPerson = participants.some(({ type }) => type === 'user')
   const namespace = participants.find(
     participant => participant.namespace && (isAccountOrPods(participant) || isPerson),

@@ -33,7 +33,7 @@ export function findConnectionDenial(
   requests: readonly Request[],
 ): Denial | undefined {
   const { cluster } = context
-  const evaluator = createEvaluatorForObjects(objects, context)
+  const evaluator = createEvaluatorForObjects(objects, context, requests)
   const places = indexPolicyPlaces(objects, object => readNetworkPolicyObject(object, context), evaluator.index)
   for (const needed of listNeededConnections(requests, cluster, places)) {
     const connection = withInternetExample(needed, evaluator, decision => verdictAtNeededPorts(decision, needed))

@@ -4,7 +4,6 @@
  */
 import { NAMESPACE_NAME_LABEL } from '../../../kubernetes/names.ts'
 import { type LabelSelector, selectsAll, selectsLabels } from '../../../objects/selectors.ts'
-import { OTHER } from '../../../request/model/normalize.ts'
 import type { Change, Json } from '../../../yaml/change.ts'
 import type { PodEndpoint } from '../evaluate/endpoint.ts'
 import { opensPort } from '../evaluate/ports.ts'
@@ -63,8 +62,9 @@ function addPods(rule: NetworkPolicyRule, pod: PodEndpoint, pods: PodChoice): Ch
  * peers.
  */
 function addNamespace(rule: NetworkPolicyRule, pod: PodEndpoint, podLabels: PodChoice): Change | undefined {
-  const namespaceLabels =
-    pod.namespace === OTHER ? new Map(Object.entries(chooseNamespaceLabels(pod))) : pod.namespaceLabels
+  const namespaceLabels = pod.hasUnnamedNamespace
+    ? new Map(Object.entries(chooseNamespaceLabels(pod)))
+    : pod.namespaceLabels
   const admitsPod = ({ podSelector }: Peer) => !podSelector || selectsLabels(podSelector, pod.labels)
   const [expressionChange] = rule.peers
     .filter(admitsPod)

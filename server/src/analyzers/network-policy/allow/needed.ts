@@ -24,6 +24,8 @@ export interface NeededConnection {
   to: Endpoint
   /** Pod ports, not Service ports. Empty if neither the request nor the files name a port. */
   ports: NeededPort[]
+  /** The request has no port, so one allowed port is enough. */
+  isForAnyPort?: boolean
   /** The request names a Service or a host, so the client needs DNS. */
   isByName: boolean
 }
@@ -55,7 +57,14 @@ export const listNeededConnections = (
       return { protocol: connectionAtPod.protocol, port: connectionAtPod.port }
     })
     const ports = [...new Map(portsOfPods.map(podPort => [formatNeededPort(podPort), podPort])).values()]
-    return { request, from, to, ports, isByName: namesServiceOrHost(connection, cluster) }
+    return {
+      request,
+      from,
+      to,
+      ports,
+      isForAnyPort: port === 0,
+      isByName: namesServiceOrHost(connection, cluster),
+    }
   })
 
 function namesServiceOrHost(connection: Connection, cluster: ManifestIndex): boolean {
@@ -72,7 +81,7 @@ function dialedPorts(connection: Connection, to: Endpoint, cluster: ManifestInde
   const { protocol, port = 0 } = connection
   if (port === 53 && to.type === 'pod' && isDnsWorkload(to)) return DNS_PORTS
   const requestedPort = { protocol: protocol ?? 'TCP', port }
-  if (port === 0 ? isApiServer(to) : dialsApiService(to, requestedPort)) return apiServerPorts(cluster)
+  if (dialsApiService(to, requestedPort)) return apiServerPorts(cluster)
   if (port > 0) return [requestedPort]
   const { service } = resolveDestination(connection, cluster)
   const declaredPorts = service?.ports ?? (to.type === 'pod' ? to.ports : [])

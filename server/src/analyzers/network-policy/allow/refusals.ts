@@ -1,7 +1,7 @@
 /** Explains why no edit can allow a connection, and what the user can do instead. */
 import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
 import { OTHER } from '../../../request/model/normalize.ts'
-import { type Endpoint, findLabelsOfUnnamedNamespace, type PodEndpoint } from '../evaluate/endpoint.ts'
+import { type Endpoint, findLabelsOfUnnamedNamespace } from '../evaluate/endpoint.ts'
 import { formatNetworkRuleTitle } from '../explain/trace/side-words.ts'
 import type { Tier } from '../model/model.ts'
 import type { NeededConnection } from './needed.ts'
@@ -43,9 +43,9 @@ export function whyRuleIsUnwritable(
   const unselectable = ends.find(hasOnlyVersionLabels)
   if (unselectable)
     return `The labels of ${unselectable.title} change with each release or run. Add a label that stays the same`
-  const unnamed = sides.find(({ selectedEnd }) => isInMadeUpNamespace(selectedEnd))?.selectedEnd
+  const unnamed = sides.find(({ selectedEnd }) => selectedEnd.hasUnnamedNamespace)?.selectedEnd
   if (unnamed) return `The rule belongs in the namespace of ${unnamed.title}, which no file has. Name that namespace`
-  if (sides.some(hasPeerInMadeUpNamespace))
+  if (sides.some(hasPeerInUnnamedNamespace))
     return `The namespace "${OTHER}" stands for one that no file has. Name a namespace, or give its labels, as in "(team=web)/*"`
   if (sides.some(lacksPeerNamespace)) return 'The files do not name the namespace of one end. Add it to the request'
   return undefined
@@ -57,11 +57,8 @@ const isWorkloadWithoutLabels = (end: Endpoint): boolean =>
 const hasOnlyVersionLabels = (end: Endpoint): boolean =>
   end.type === 'pod' && end.labels.size > 0 && stableLabels(end).size === 0 && !end.hostNetwork
 
-const hasPeerInMadeUpNamespace = ({ peer }: DenyingSide): boolean =>
-  peer.type === 'pod' && isInMadeUpNamespace(peer) && !findLabelsOfUnnamedNamespace(peer)
-
-/** The files can have a real namespace with that name. */
-const isInMadeUpNamespace = ({ namespace, workload }: PodEndpoint): boolean => namespace === OTHER && !workload
+const hasPeerInUnnamedNamespace = ({ peer }: DenyingSide): boolean =>
+  peer.type === 'pod' && peer.hasUnnamedNamespace === true && !findLabelsOfUnnamedNamespace(peer)
 
 function lacksPeerNamespace({ selectedEnd, peer, isPeerNamespaceGiven }: DenyingSide): boolean {
   if (peer.type === 'address') return false

@@ -35,9 +35,8 @@ export const ENDS = {
 
 export function findDenyingSides(needed: NeededConnection, evaluator: Evaluator): DenyingSide[] {
   const sides = SIDES.flatMap(side => findDenyingSide(side, needed, evaluator) ?? [])
-  // A request without a port is satisfied if any port is allowed.
   const isAllowed = (port: NeededPort) => sides.every(({ ports }) => !ports.includes(port))
-  return needed.request.port === undefined && needed.ports.some(isAllowed) ? [] : sides
+  return needed.isForAnyPort && needed.ports.some(isAllowed) ? [] : sides
 }
 
 /**

@@ -1,5 +1,6 @@
 /** The entry point of `diff` for network policies: lists the connections that a change opens and closes. */
 
+import type { Request } from '../../../api/request.ts'
 import { flatMapTask, type Task } from '../../../base/task.ts'
 import { mapVersions } from '../../../objects/changes.ts'
 import type { Compared, DiffDraft } from '../../contract/diff.ts'
@@ -24,7 +25,7 @@ import { listWorkloadChanges } from './workload-changes.ts'
  * policies treat alike are compared once, as a class. An added or removed workload gets a single entry.
  */
 export function* diffConnections({ changes, except, ...compared }: Compared): Task<DiffDraft> {
-  const versions = mapVersions(version => networkVersion(compared[version]))
+  const versions = mapVersions(version => networkVersion(compared[version], except))
   const { objects, context } = compared.before
   const places = indexPolicyPlaces(
     objects,
@@ -69,8 +70,8 @@ export function* diffConnections({ changes, except, ...compared }: Compared): Ta
   }
 }
 
-const networkVersion = ({ objects, context }: Compared['after']): NetworkVersion => ({
+const networkVersion = ({ objects, context }: Compared['after'], requests: readonly Request[]): NetworkVersion => ({
   cluster: context.cluster,
-  evaluator: createEvaluatorForObjects(objects, context),
+  evaluator: createEvaluatorForObjects(objects, context, requests),
   namespaces: namespacesWithPolicies(objects),
 })

@@ -6,6 +6,7 @@ import type { End } from '../../../api/request.ts'
 import { distinctBy } from '../../../base/distinct-by.ts'
 import { runSync } from '../../../base/task.ts'
 import { EMPTY_CLUSTER, type ManifestIndex } from '../../../cluster/cluster.ts'
+import { destinationOf, type Gap, mayAddObjects } from '../../../cluster/gap.ts'
 import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import type { Labels } from '../../../objects/selectors.ts'
@@ -29,7 +30,7 @@ import { matchesSelector, type Placeholder, type SelectorInUse } from '../reach/
 
 /** An end that a request line can name. */
 export interface RequestEnd extends RequestValue {
-  type: 'workload' | 'selected' | 'named' | 'fixed' | 'namespace'
+  type: 'workload' | 'selected' | 'named' | 'release' | 'fixed' | 'namespace'
   endpoint: Endpoint
 }
 
@@ -47,11 +48,14 @@ export function listRequestEnds(policies: readonly IndexedPolicy[], cluster: Man
       toPodsEnd(pod, { type: 'selected', detail: `selected by ${formatPolicyName(indexed)}` }, cluster),
     ),
     ...placeholders.flatMap(placeholder => toPlaceholderEnd(placeholder, namespaces, cluster)),
+    ...cluster.gaps.flatMap(gap => toReleaseEnd(gap, cluster)),
     ...addresses.flatMap(address => toAddressEnd(address, cluster)),
     ...listWellKnownEnds(cluster),
     ...namespaces.flatMap(namespace => toPodsEnd({ namespace, labels: new Map() }, { type: 'namespace' }, cluster)),
   ]
-  return distinctBy(ends, ({ text }) => text)
+  // If a selector gives the labels of a release's pods, these get a definite answer, and the release's name does not.
+  const labels = new Set(ends.map(({ label }) => label))
+  return distinctBy(ends, ({ text }) => text).filter(({ type, text }) => type !== 'release' || !labels.has(text))
 }
 
 export function parseRequestEnd(text: string): End | undefined {
@@ -81,7 +85,7 @@ function toPodsEnd(
   if (labels.size > 0) {
     const label = formatByNameLabel(namespace, labels)
     const text = formatEnd({ ...place, podLabels: Object.fromEntries(labels) })
-    return createEnd({ ...origin, text, ...(label && { label }) }, cluster)
+    return createEnd({ ...origin, text, ...(label && { label, name: [...labels.values()][0] }) }, cluster)
   }
   const text = formatEnd({ ...place, podName: ANY_POD })
   return createEnd({ ...origin, text, label: `Any other pod in ${namespace}` }, cluster)
@@ -108,6 +112,14 @@ function toPlaceholderEnd(placeholder: Placeholder, namespaces: string[], cluste
 
 const ROLE_WORDS: Partial<Record<SelectorInUse['role'], string>> = { selected: 'selected by', excluded: 'excluded by' }
 
+/** Names the pods of an unread HelmRelease or Application after it. */
+function toReleaseEnd(gap: Gap, cluster: ManifestIndex): RequestEnd[] {
+  const [namespace, podName] = [destinationOf(gap), gap.applicationName]
+  if (namespace === undefined || podName === undefined || !mayAddObjects(gap)) return []
+  const detail = `${gap.object?.kind ?? 'release'}, not read`
+  return createEnd({ type: 'release', text: formatEnd({ namespace, podName }), detail }, cluster)
+}
+
 function toAddressEnd({ address, range, indexed, rule }: KnownAddress, cluster: ManifestIndex): RequestEnd[] {
   const ruleName = formatRuleName(rule, indexed)
   const detail = address === range ? ruleName : `in ${displayText(range)}, ${ruleName}`
@@ -122,7 +134,8 @@ function listWellKnownEnds(cluster: ManifestIndex): RequestEnd[] {
     const text = formatEnd(takenNames.has(podName) ? { namespace, podName } : end)
     const changes = listensOn && { sets: { port: `${listensOn.protocol} ${listensOn.port}` } }
     const endpoint = podName === NODE ? OWN_NODE : resolveRequestEnd({ namespace, ...end }, cluster)
-    return [{ type: 'fixed', text, label, ...changes, endpoint }]
+    const keywords = [...WELL_KNOWN_ENDS].flatMap(([name = '', alias]) => (alias.end === end ? name : []))
+    return [{ type: 'fixed', text, label, keywords, ...changes, endpoint }]
   })
 }
 

@@ -8,18 +8,19 @@ import type { Service } from '../../../cluster/workload.ts'
 import type { IPBlock, NetworkPolicyRule } from '../model/model.ts'
 import type { AddressEndpoint, Endpoint } from './endpoint.ts'
 
-/**
- * Modeled as an address: kube-apiserver has the IP of a node or of an external machine, even if it runs as a pod in
- * kube-system.
- */
+/** Modeled as an address: kube-apiserver is assumed to have the IP of a node, even if it runs as a pod in kube-system. */
 export const API_SERVER: AddressEndpoint = {
   type: 'address',
   title: 'kube-apiserver',
   requestName: 'kube-system/kube-apiserver',
   ip: undefined,
   unknown: true,
+  isNode: true,
   isApiServer: true,
 }
+
+/** For lint rules. An answer can state an assumption, but a warning must also hold if a provider runs kube-apiserver. */
+export const API_SERVER_ANYWHERE: AddressEndpoint = { ...API_SERVER, isNode: false }
 
 export const isApiServer = (end: Endpoint): boolean => end.type === 'address' && end.isApiServer === true
 
@@ -55,6 +56,10 @@ type TcpPort = { protocol: 'TCP'; port: number }
 const tcp = (port: number): TcpPort => ({ protocol: 'TCP', port })
 
 const SERVICE_PORT = 443
+
+/** The only port of the Service "kubernetes". */
+export const API_SERVICE_PORT = tcp(SERVICE_PORT)
+
 const OWN_PORT = 6443
 
 /** Checks whether a rule lists port 6443, which, unlike 443, shows that the rule is intended for kube-apiserver. */

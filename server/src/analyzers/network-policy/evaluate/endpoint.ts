@@ -4,7 +4,6 @@ import { NAMESPACE_NAME_LABEL } from '../../../kubernetes/names.ts'
 import { FILES_NAMESPACE, formatNamespacedName } from '../../../objects/applied-to.ts'
 import type { Labels } from '../../../objects/selectors.ts'
 import { formatLabelSet } from '../../../request/line/connection.ts'
-import { OTHER } from '../../../request/model/normalize.ts'
 import { displayText } from '../../../yaml/placeholder.ts'
 import type { Labeled } from './selector.ts'
 
@@ -34,6 +33,8 @@ export interface PodEndpoint extends Labeled, EndpointBase {
   namespaceLabels: Labels
   /** The namespace is unknown, so it may have more labels than `namespaceLabels`. */
   isNamespaceUnknown?: boolean
+  /** `namespace` stands for one that no file has. A request can give its labels. */
+  hasUnnamedNamespace?: boolean
   /** A template may add labels to its namespace. */
   isNamespaceIncomplete?: boolean
   /** No file has its namespace, which is assumed to have only the label with its name. */
@@ -110,10 +111,10 @@ export function formatByNameLabel(namespace: string, labels: Labels): string | u
 
 /** Returns the labels of a namespace that a request only gives by its labels, as in "(team=web)/*". */
 export function findLabelsOfUnnamedNamespace({
-  namespace,
+  hasUnnamedNamespace,
   namespaceLabels,
 }: PodEndpoint): Record<string, string> | undefined {
-  if (namespace !== OTHER || namespaceLabels.size < 2) return undefined
+  if (!hasUnnamedNamespace || namespaceLabels.size < 2) return undefined
   return Object.fromEntries([...namespaceLabels].filter(([key]) => key !== NAMESPACE_NAME_LABEL))
 }
 

@@ -35,12 +35,13 @@ const locatedAt = memoizeByObject((end: Endpoint) =>
 )
 
 /**
- * Narrows the peer's locations relative to the selected pod: its own node or a remote node. An unknown source address
- * is assumed not to be the pod's own node.
+ * Narrows the peer's locations relative to the selected pod: its own node or a remote node. A source whose address is
+ * unknown, such as kube-apiserver, is assumed not to be the pod's own node.
  */
 export function peerAsSeenFrom(selectedEnd: PodEndpoint, peer: Endpoint, side: 'egress' | 'ingress'): Endpoint {
   const locations = locationsOfEndpoint(peer)
   if (locations === NO_POD && side === 'ingress') return locatedAt(peer)(ELSEWHERE)
+  if (locations === NODES && side === 'ingress' && isApiServer(peer)) return locatedAt(peer)(REMOTE_NODE)
   const addresses = locations === NODES && selectedEnd.hostIPs.length > 0 ? addressesOfEndpoint(peer) : []
   if (addresses.length === 0) return peer
   return locatedAt(peer)(addresses.some(ip => selectedEnd.hostIPs.some(isSameAddress(ip))) ? HOST : REMOTE_NODE)

@@ -55,7 +55,7 @@ export interface PolicyIndex {
   applicableIn(namespace: string): readonly IndexedPolicy[]
   /** A prefilter of `around`, in the same order: omits policies that certainly do not select the pod. */
   candidates(pod: PodEndpoint): readonly IndexedPolicy[]
-  /** Cilium is assumed to be the network plugin, because the cluster has a Cilium policy. */
+  /** Cilium is assumed to be the network plugin, because the cluster has a Cilium policy, or Hubble saw the request. */
   isCilium: boolean
   /** The patterns of all dns rules of Cilium. */
   lookups: readonly string[]
@@ -77,17 +77,19 @@ export function policiesByNamespace(
 
 /**
  * Indexes a cluster's policies by namespace and selector. `objectsIn` returns the NetworkPolicies of a namespace, which
- * are read lazily, or the admin and Cilium policies for the key OTHER_KINDS.
+ * are read lazily, or the admin and Cilium policies for the key OTHER_KINDS. `usesCilium` is set if a request shows the
+ * network plugin.
  */
 export function indexPolicies(
   objectsIn: (key: string) => readonly KubernetesObject[],
   read: (object: KubernetesObject) => NetworkPolicy,
   cluster: ManifestIndex = EMPTY_CLUSTER,
+  usesCilium = false,
 ): PolicyIndex {
   const adminAndCiliumPolicies = objectsIn(OTHER_KINDS)
     .flatMap(cluster.memo(otherKindsIn))
     .sort((a, b) => priorityOfPolicy(a) - priorityOfPolicy(b))
-  const isCilium = adminAndCiliumPolicies.some(({ api }) => api === 'cilium')
+  const isCilium = usesCilium || adminAndCiliumPolicies.some(({ api }) => api === 'cilium')
   const api = isCilium ? 'cilium' : 'kubernetes'
   const inNamespace = memoize((namespace: string) =>
     // An unknown namespace is "", which collides with the key OTHER_KINDS.

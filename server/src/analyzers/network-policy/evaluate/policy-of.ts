@@ -1,3 +1,4 @@
+import type { Request } from '../../../api/request.ts'
 import { isGateEnabled } from '../../../kubernetes/feature-gates.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import type { CheckContext, ExplainContext } from '../../contract/context.ts'
@@ -17,7 +18,13 @@ export const readNetworkPolicyObject = (
     endPort: isGateEnabled('NetworkPolicyEndPort', version, gates),
   })
 
-export const createEvaluatorForObjects = (objects: readonly KubernetesObject[], context: ExplainContext): Evaluator =>
-  createEvaluator(
-    indexPolicies(policiesByNamespace(objects), object => readNetworkPolicyObject(object, context), context.cluster),
-  )
+/** Creates the evaluator of a cluster. `requests` can show that its network plugin is Cilium. */
+export function createEvaluatorForObjects(
+  objects: readonly KubernetesObject[],
+  context: ExplainContext,
+  requests: readonly Request[] = [],
+): Evaluator {
+  const read = (object: KubernetesObject) => readNetworkPolicyObject(object, context)
+  const usesCilium = requests.some(request => 'from' in request && request.usesCilium)
+  return createEvaluator(indexPolicies(policiesByNamespace(objects), read, context.cluster, usesCilium))
+}

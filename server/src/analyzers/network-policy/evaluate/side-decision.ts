@@ -1,6 +1,7 @@
 /**
  * Adjusts the policies' decision for special cases: loopback, the pod's own node, hostNetwork and other policy engines.
  */
+import { ANY_POD } from '../../../request/line/connection.ts'
 import { type Condition, FILLED_IN, holdsOnlyIf } from '../../contract/truth.ts'
 import { combineCases, type PortDecision, uncertainPorts } from './decision.ts'
 import { type Endpoint, isLoopback, isSameAddress, type PodEndpoint } from './endpoint.ts'
@@ -71,11 +72,12 @@ export function combineLocations(
   return { ...decision, ...combinedPorts, unknownConditions }
 }
 
-/** The same pod by name: replicas of a workload are different pods. */
+/** The same pod by name: replicas of a workload are different pods, and so are two ends "shop/*". */
 const isSamePod = (a: Endpoint, b: Endpoint): boolean =>
   a.type === 'pod' &&
   b.type === 'pod' &&
   a.podName !== undefined &&
+  a.podName !== ANY_POD &&
   a.podName === b.podName &&
   a.namespace === b.namespace
 

@@ -4,7 +4,6 @@ import type { Connection } from '../../../api/request.ts'
 import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { formatPortRanges, joinPortRanges } from '../../shared/port-ranges.ts'
 import { applyMeshTunnel, isTunneled } from '../evaluate/ambient-mesh.ts'
-import { apiServerPorts, isApiServer } from '../evaluate/api-server.ts'
 import { uncertainPorts } from '../evaluate/decision.ts'
 import type { Evaluator } from '../evaluate/evaluator.ts'
 import {
@@ -45,7 +44,7 @@ export function evaluateAnyPort(
 ): EvaluatedConnection {
   const { end, service } = resolveDestination(request, cluster)
   const protocolPorts = EVERY_PORT.filter(({ protocol }) => protocol === (request.protocol ?? protocol))
-  const servicePorts = isApiServer(end) ? apiServerPorts(cluster) : service?.ports
+  const servicePorts = service?.ports
   const declaredPorts = intersectPorts(protocolPorts, toSet(servicePorts ?? (end.type === 'pod' ? end.ports : [])))
   const resolveAt = (protocol: Required<Connection>['protocol'], port: number) =>
     resolveEndpoints({ ...request, protocol, port }, cluster, adjustPod)

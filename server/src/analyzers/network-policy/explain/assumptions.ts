@@ -3,8 +3,9 @@ import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { containsIp, parseCidr } from '../../../kubernetes/cidr.ts'
 import type { IpAddress } from '../../../kubernetes/ip.ts'
 import { isInAmbientMesh, isTunneled, TUNNEL } from '../evaluate/ambient-mesh.ts'
-import { isApiServer } from '../evaluate/api-server.ts'
+import { API_SERVER_ENTITY, isApiServer } from '../evaluate/api-server.ts'
 import { isSameAddress } from '../evaluate/endpoint.ts'
+import { CLUSTER_ENTITIES } from '../evaluate/locations.ts'
 import { hasAllIpv4, matchHostName } from '../evaluate/peer.ts'
 import { isTheInternet } from '../evaluate/public-addresses.ts'
 import { actionOfRule } from '../model/model.ts'
@@ -73,12 +74,21 @@ function restsOnPublicAddress({ otherEnd, verdict, policies }: SideResult): bool
 }
 
 /**
- * Checks whether the verdict depends on where kube-apiserver connects from. It does not if a rule allows every source.
+ * Checks whether the verdict depends on where kube-apiserver runs. It does not if a rule allows every source. For egress,
+ * only Cilium tells a node from an external machine.
  */
-const restsOnApiServer = ({ side, otherEnd: peer, verdict, policies }: SideResult): boolean =>
-  side === 'ingress' &&
-  isApiServer(peer) &&
-  (verdict !== 'allowed' || isOnlyByPeers(policies.flatMap(({ rules }) => rules)))
+function restsOnApiServer({ side, otherEnd: peer, verdict, policies }: SideResult): boolean {
+  if (!isApiServer(peer)) return false
+  const rules = policies.flatMap(policy => policy.rules)
+  if (side === 'ingress') return verdict !== 'allowed' || isOnlyByPeers(rules)
+  const fittingPeers = rules.filter(({ portMatches }) => portMatches !== false).flatMap(({ peers }) => peers)
+  const hasEntity = (...names: string[]) =>
+    fittingPeers.some(({ peer: { target } }) => target?.type === 'entity' && names.includes(target.name))
+  const hasCiliumRange =
+    policies.some(({ indexed }) => indexed.api === 'cilium') && fittingPeers.some(({ peer }) => peer.ipBlock)
+  const isLocationDecisive = hasCiliumRange || hasEntity('world', 'host', 'remote-node')
+  return isLocationDecisive && !hasEntity('all', API_SERVER_ENTITY, ...CLUSTER_ENTITIES)
+}
 
 function isOnlyByPeers(rules: readonly NetworkPolicyRuleResult[]): boolean {
   const fitting = rules.filter(({ portMatches }) => portMatches !== false)

@@ -1,10 +1,11 @@
 import type { ConnectionOutcome } from '../../../api/explanation.ts'
-import type { Connection, Request } from '../../../api/request.ts'
+import type { Connection, ConnectionRequest, End, Request } from '../../../api/request.ts'
 import { memoize, once } from '../../../base/memoize.ts'
-import { flatMapTask, type Task } from '../../../base/task.ts'
+import { completedTask, flatMapTask, type Task } from '../../../base/task.ts'
+import { listAnd } from '../../../base/wording.ts'
 import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
-import { isAnyPod } from '../../../request/line/connection.ts'
+import { formatEnd, isAnyPod } from '../../../request/line/connection.ts'
 import type { ExplainContext } from '../../contract/context.ts'
 import { type ExplanationDraft, type StepDraft, withNotes } from '../../contract/explanation.ts'
 import { listNameMistakeReasons } from '../../shared/unknown-names.ts'
@@ -33,9 +34,19 @@ export function createConnectionExplainer(
   read: (object: KubernetesObject) => NetworkPolicy,
   { cluster }: ExplainContext,
 ): (request: Request) => Task<ExplanationDraft[]> {
-  const objectsIn = policiesByNamespace(objects)
   const readOnce = memoize(read)
-  const evaluator = createEvaluator(indexPolicies(objectsIn, readOnce, cluster))
+  const explainerFor = memoize((usesCilium: boolean) => createExplainer(objects, readOnce, cluster, usesCilium))
+  return request => (isConnection(request) ? explainerFor(request.usesCilium ?? false)(request) : completedTask([]))
+}
+
+function createExplainer(
+  objects: readonly KubernetesObject[],
+  readOnce: (object: KubernetesObject) => NetworkPolicy,
+  cluster: ManifestIndex,
+  usesCilium: boolean,
+): (request: Connection) => Task<ExplanationDraft[]> {
+  const objectsIn = policiesByNamespace(objects)
+  const evaluator = createEvaluator(indexPolicies(objectsIn, readOnce, cluster, usesCilium))
   const places = once(() => indexPolicyPlaces(objects, readOnce, evaluator.index))
   const readNamespaces = new Set<string>()
   const evaluate = (connection: Connection, adjustPod?: AdjustPod): EvaluatedConnection => {
@@ -44,7 +55,6 @@ export function createConnectionExplainer(
     return evaluateConnection({ ...connection, protocol, port }, evaluator, cluster, adjustPod)
   }
   return function* (request) {
-    if (!isConnection(request)) return []
     const answers: AnswerForNamespace[] = []
     for (const { connection, condition, assumptions } of suggestConnections(request, cluster, places())) {
       // Reading thousands of policies takes longer than evaluating them.
@@ -56,7 +66,8 @@ export function createConnectionExplainer(
       answers.push({ connection, evaluated: evaluate(connection), condition, assumptions })
       yield
     }
-    const chosenAnswer = chooseAnswer(answers)
+    const likeliestAnswer = chooseAnswer(answers)
+    const chosenAnswer = likeliestAnswer && compareWithHosts(likeliestAnswer, evaluate)
     const object = chosenAnswer && (findDecidingObject(chosenAnswer.evaluated) ?? objects[0] ?? findAnyObject(cluster))
     if (!object) return []
     const draft = explanationOf(request, chosenAnswer, { evaluate, object, cluster, places: places() })
@@ -75,11 +86,13 @@ interface AnswerForNamespace extends SuggestedConnection {
   evaluated: EvaluatedConnection
 }
 
+type ChosenAnswer = AnswerForNamespace & { notes: string[] }
+
 /**
  * Picks the answer to show if the ends can be in several namespaces. The last answer is the least informative (a
  * namespace without policies), so an answer that differs from it wins. `condition` is "" if all answers agree.
  */
-function chooseAnswer(answers: readonly AnswerForNamespace[]): (AnswerForNamespace & { notes: string[] }) | undefined {
+function chooseAnswer(answers: readonly AnswerForNamespace[]): ChosenAnswer | undefined {
   const fallbackAnswer = answers.at(-1)
   if (!fallbackAnswer) return undefined
   const differingAnswer = answers.find(({ evaluated }) => resultOf(evaluated) !== resultOf(fallbackAnswer.evaluated))
@@ -94,7 +107,25 @@ function chooseAnswer(answers: readonly AnswerForNamespace[]): (AnswerForNamespa
   }
 }
 
-const isConnection = (request: Request): request is Connection => 'from' in request && 'to' in request
+/** A name such as "go.dev" can also be a host. If that reading has another verdict, the answer gets a condition. */
+function compareWithHosts(answer: ChosenAnswer, evaluate: ExplanationContext['evaluate']): ChosenAnswer {
+  const { connection, evaluated, condition, notes } = answer
+  const asHost = (end: End): End => ('possibleHost' in end && end.possibleHost ? { host: end.possibleHost } : end)
+  const ambiguousEnds = [connection.from, connection.to].filter(end => asHost(end) !== end)
+  if (ambiguousEnds.length === 0) return answer
+  const names = listAnd(ambiguousEnds.map(formatEnd))
+  const { allowed } = evaluate({ ...connection, from: asHost(connection.from), to: asHost(connection.to) }).outcome
+  if (allowed === evaluated.outcome.allowed)
+    return { ...answer, notes: [...notes, `The answer is the same if ${names} is a host outside the cluster`] }
+  const hostVerdict = { true: 'is allowed', false: 'is denied', depends: 'may be allowed' }[`${allowed}` as const]
+  return {
+    ...answer,
+    condition: listAnd([condition, `${names} is in the cluster`].filter(Boolean)),
+    notes: [...notes, `It ${hostVerdict} if ${names} is a host outside the cluster`],
+  }
+}
+
+const isConnection = (request: Request): request is ConnectionRequest => 'from' in request && 'to' in request
 
 const resultOf = ({ outcome }: EvaluatedConnection): string => JSON.stringify([outcome.allowed, outcome.ports])
 
@@ -118,8 +149,10 @@ function explanationOf(request: Connection, answer: AnswerForNamespace, context:
     evaluated.resolvedConnection,
     cluster,
   )
+  // If another name may be meant, a tick would be for pods that the user did not ask about.
+  const hasDoubtfulTick = evaluated.outcome.allowed === true && unknownEnds.some(({ suggestion }) => suggestion)
   const uncertainties = [
-    ...listNameMistakeReasons(unknownEnds),
+    ...listNameMistakeReasons(unknownEnds, hasDoubtfulTick),
     ...(condition ? ['the namespace that the request means'] : []),
   ]
   const outcome: ConnectionOutcome =
@@ -132,10 +165,13 @@ function explanationOf(request: Connection, answer: AnswerForNamespace, context:
     object,
     reason() {
       const doLabelsMatter = [evaluated.egress, evaluated.ingress].some(({ verdict }) => verdict === 'depends')
-      const decides = doLabelsMatter || condition !== ''
+      const decides = doLabelsMatter || condition !== '' || hasDoubtfulTick
+      // If any labels are allowed, none are worth suggesting. The note on an unread release already has its name.
       const unknown = unknownEnds
-        .map(end => suggestLabeledPods(end, request[end.side], connection[end.side], context))
-        .filter(({ mayBeUnread, meantPods }) => decides || meantPods || !mayBeUnread)
+        .map(end =>
+          outcome.allowed === true ? end : suggestLabeledPods(end, request[end.side], connection[end.side], context),
+        )
+        .filter(({ mayBeUnread, needsDownload, meantPods }) => (decides && !needsDownload) || meantPods || !mayBeUnread)
       const names = { unknown, meant: withSuggestedEnds(request, unknown), decides }
       const reevaluate: Reevaluate = adjustPod => evaluate(connection, adjustPod)
       const oppositeVerdicts =

@@ -5,6 +5,7 @@
  */
 
 import type { Connection, End } from '../../../api/request.ts'
+import { isGapNamed } from '../../../cluster/gap.ts'
 import type { Labels } from '../../../objects/selectors.ts'
 import { findLabelsOfUnnamedNamespace, type PodEndpoint } from '../evaluate/endpoint.ts'
 import type { IndexedPolicy } from '../evaluate/policies.ts'
@@ -45,7 +46,11 @@ export function withLikelyLabels(
 ): LabeledConnection | undefined {
   const unknownPods = listUnknownPods(connection, evaluated)
   if (unknownPods.length === 0) return undefined
-  const labelsByEnd = findLabelsByName(unknownPods, evaluated) ?? findLabelsOfAllowingRule(evaluated)
+  // The pods of a release hardly have the labels of another application.
+  const { gaps } = evaluated.egress.context.cluster
+  const areReleases = unknownPods.every(({ pod }) => gaps.some(gap => isGapNamed(gap, pod)))
+  const labelsByEnd =
+    findLabelsByName(unknownPods, evaluated) ?? (areReleases ? {} : findLabelsOfAllowingRule(evaluated))
   if (!labelsByEnd) return undefined
   const labelsOf = ({ end }: UnknownPod) => labelsByEnd[end] ?? { podLabels: new Map() }
   const labeledEnds = unknownPods.map(pod => [pod.end, toLabeledEnd(pod, labelsOf(pod))] as const)
@@ -123,6 +128,7 @@ function toLabeledEnd({ name, pod }: UnknownPod, labels: ExampleLabels): End {
   if ('podLabels' in labels)
     return {
       namespace: pod.namespace,
+      hasUnnamedNamespace: pod.hasUnnamedNamespace,
       podName: name,
       podLabels: Object.fromEntries(labels.podLabels),
       namespaceLabels: findLabelsOfUnnamedNamespace(pod),

@@ -8,7 +8,7 @@ import { isLoopbackIp, parseIp } from '../../../kubernetes/ip.ts'
 import { FILES_NAMESPACE, formatNamespacedName } from '../../../objects/applied-to.ts'
 import { canDifferFromText } from '../../../objects/object.ts'
 import { type Labels, selectsLabels } from '../../../objects/selectors.ts'
-import { ANY_POD, formatEnd } from '../../../request/line/connection.ts'
+import { ANY_POD, formatEnd, isPodsEnd } from '../../../request/line/connection.ts'
 import { INTERNET, KUBELET, NODE } from '../../../request/line/well-known-ends.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { isTunneled, TUNNEL } from '../evaluate/ambient-mesh.ts'
@@ -27,7 +27,7 @@ import {
   isSameAddress,
   type PodEndpoint,
 } from '../evaluate/endpoint.ts'
-import { NODES, OWN_NODE } from '../evaluate/named-ends.ts'
+import { OTHER_NODES, OWN_NODE } from '../evaluate/named-ends.ts'
 import { THE_INTERNET } from '../evaluate/public-addresses.ts'
 
 /** Changes what is assumed about the pods at the ends of a connection. */
@@ -72,17 +72,22 @@ export const resolveDestination = ({ to, port }: Connection, cluster: ManifestIn
  */
 function endpointOf(end: End, cluster: ManifestIndex, port?: number): ResolvedEnd {
   const resolved = resolveEnd(end, cluster, port)
-  const isUnnamedNamespace = resolved.end.type === 'pod' && findLabelsOfUnnamedNamespace(resolved.end) !== undefined
-  return isUnnamedNamespace ? { ...resolved, end: { ...resolved.end, title: formatEnd(end) } } : resolved
+  if (resolved.end.type !== 'pod' || !isPodsEnd(end) || !end.hasUnnamedNamespace) return resolved
+  const pod = { ...resolved.end, hasUnnamedNamespace: true }
+  return { ...resolved, end: findLabelsOfUnnamedNamespace(pod) ? { ...pod, title: formatEnd(end) } : pod }
 }
 
 function resolveEnd(end: End, cluster: ManifestIndex, port: number | undefined): ResolvedEnd {
   if ('ip' in end && end.ip === INTERNET) return { end: THE_INTERNET }
   if ('ip' in end && end.entity) return { end: entityEndpoint(end.ip, end.entity) }
   if ('ip' in end) return addressEndpoint(end.ip, cluster, port)
+  if ('host' in end)
+    return { end: { type: 'address', title: end.host, ip: undefined, unknown: true, hostName: end.host } }
   if ('service' in end) return serviceEndpoint(end.namespace ?? cluster.namespace, end.service, cluster)
-  // A name that has no namespace at this point is a host name.
-  if ('podName' in end && end.namespace === undefined) return { end: hostEndpoint(end.podName, port === undefined) }
+  if (isNodeEnd(end))
+    return {
+      end: { ...(port === undefined ? OWN_NODE : OTHER_NODES), title: formatEnd(end), requestName: formatEnd(end) },
+    }
   const { namespace = cluster.namespace } = end
   const { podLabels } = end
   const requestLabels = podLabels && new Map(Object.entries(podLabels))
@@ -113,14 +118,9 @@ function withNamespaceLabels(resolved: ResolvedEnd, labels: Record<string, strin
   return { ...resolved, end: { ...end, isNamespaceIncomplete: false, isNamespaceAssumed: false, namespaceLabels } }
 }
 
-/**
- * Resolves a name that has no namespace: a node, its kubelet, or an external host. A kubelet only connects to the pods of its
- * own node.
- */
-function hostEndpoint(name: string, isSource: boolean): Endpoint {
-  if (name === KUBELET || name === NODE) return { ...(isSource ? OWN_NODE : NODES), title: name, requestName: name }
-  return { type: 'address', title: name, ip: undefined, unknown: true, hostName: name }
-}
+/** Whether an end is "node" or "kubelet". A workload with that name has its namespace at this point. */
+export const isNodeEnd = (end: End): boolean =>
+  'podName' in end && end.namespace === undefined && [NODE, KUBELET].includes(end.podName)
 
 /** Resolves a name to a pod or workload. The fallbacks are a Service, kube-apiserver, and an unknown pod. */
 function namedEnd(

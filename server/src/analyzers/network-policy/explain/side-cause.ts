@@ -86,7 +86,10 @@ function findAdditive(decision: SideDecision, port: Port, allPolicies: readonly 
   const policies = allPolicies.filter(({ indexed, isReached }) => isReached && indexed.tier === 'NetworkPolicy')
   const verdict = verdictAtPort(decision.byPolicies, port)
   if (verdict === 'depends') return { why: 'policies', ...findConditions(decision, port, policies) }
-  const hasSay = policies.some(({ isolates, allows }) => isolates || allows === true)
+  // A policy that only may select the pod is no evidence that the pod is isolated.
+  const hasSay = policies.some(
+    ({ selects, isolates, allows }) => holdsAsWritten(selects) && (isolates || allows === true),
+  )
   return { why: hasSay ? 'policies' : 'unmatched', conditions: [], likely: verdict }
 }
 

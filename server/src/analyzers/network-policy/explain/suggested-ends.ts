@@ -4,15 +4,16 @@ import { groupBy } from '../../../base/group-by.ts'
 import { listAnd } from '../../../base/wording.ts'
 import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { findWorkloadOfPod } from '../../../cluster/find-workload.ts'
-import { mayBeInGap } from '../../../cluster/gap.ts'
+import { destinationOf, isGapNamed, mayBeInGap } from '../../../cluster/gap.ts'
 import { WORKLOAD_KINDS } from '../../../cluster/pod-places.ts'
 import type { Workload } from '../../../cluster/workload.ts'
 import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
-import { ANY_POD } from '../../../request/line/connection.ts'
+import { ANY_POD, formatEnd, isPodsEnd } from '../../../request/line/connection.ts'
 import { WELL_KNOWN_ENDS } from '../../../request/line/well-known-ends.ts'
 import { formatNamespaceName } from '../../shared/quoting.ts'
+import { API_SERVICE_PORT, isApiServer } from '../evaluate/api-server.ts'
 import type { PolicyPlaces } from '../evaluate/policy-places.ts'
-import { formatLabels } from './resolve-ends.ts'
+import { formatLabels, isNodeEnd, resolveDestination } from './resolve-ends.ts'
 import { resolveServicePort } from './service-port.ts'
 
 /** A connection that a request can mean. */
@@ -34,17 +35,24 @@ export function suggestConnections(
   cluster: ManifestIndex,
   places: PolicyPlaces,
 ): SuggestedConnection[] {
-  const ends = [connection.from, connection.to]
-    .map(end => asService(end, cluster, places.namespaces))
-    .map(end => asNamespace(end, cluster, places))
+  const ends = [connection.from, connection.to].map(end => asNamespace(end, cluster, places))
   const namespacesByEnd = listCandidateNamespaces(ends, connection.from, cluster, places)
   const ambiguousNamespaces = new Set(namespacesByEnd.filter(isAmbiguous).flat())
   const placements = [undefined, ...ambiguousNamespaces].map(preferredNamespace =>
     ends.map((end, i) => placeEnd(end, namespacesByEnd[i] ?? [], preferredNamespace)),
   )
   return distinctBy(placements, placedEnds => JSON.stringify(placedEnds))
-    .map(placedEnds => buildSuggestion(connection, placedEnds, namespacesByEnd))
-    .map(suggestion => withPodPort(suggestion, cluster))
+    .map(placedEnds => buildSuggestion(connection, placedEnds, namespacesByEnd, cluster))
+    .map(suggestion => withPodPort(withApiServicePort(suggestion, cluster), cluster))
+}
+
+/** Clients only reach kube-apiserver through one port of its Service, so a request without a port is about that one. */
+function withApiServicePort(suggestion: SuggestedConnection, cluster: ManifestIndex): SuggestedConnection {
+  const { connection } = suggestion
+  const { protocol = 'TCP', port } = connection
+  if (port !== undefined || protocol !== 'TCP' || !isApiServer(resolveDestination(connection, cluster).end))
+    return suggestion
+  return { ...suggestion, connection: { ...connection, ...API_SERVICE_PORT } }
 }
 
 function withPodPort(suggestion: SuggestedConnection, cluster: ManifestIndex): SuggestedConnection {
@@ -73,6 +81,7 @@ function listCandidateNamespaces(
     end =>
       findNamespacesBySource(end, source, cluster) ??
       findKnownNamespaces(end, cluster) ??
+      findNamespacesOfReleases(end, cluster, places) ??
       (hasOnlyExplicitNamespaces ? findNamespacesByLabels(end, cluster, places) : undefined),
   )
   if (!hasOnlyExplicitNamespaces) return knownNamespacesByEnd.map(namespaces => namespaces ?? [cluster.namespace])
@@ -82,6 +91,15 @@ function listCandidateNamespaces(
   return knownNamespacesByEnd.map(
     (namespaces, i) => namespaces ?? [...new Set([...(likelyByEnd[i] ?? []), ...fallbacks])],
   )
+}
+
+/**
+ * The namespaces into which an unread HelmRelease or Application with an end's name installs; undefined if there are none.
+ * An operator's pods run elsewhere, so a namespace in which a selector has that name stays possible.
+ */
+function findNamespacesOfReleases(end: End, { gaps }: ManifestIndex, places: PolicyPlaces): string[] | undefined {
+  const namespaces = gaps.filter(gap => isGapNamed(gap, { name: nameOf(end) })).flatMap(gap => destinationOf(gap) ?? [])
+  return namespaces.length > 0 ? [...new Set([...namespaces, ...listLikelyNamespaces(end, [], places)])] : undefined
 }
 
 /** The namespaces in which a selector has an end's name as a label value, with the `preferred` ones first. */
@@ -105,25 +123,37 @@ function buildSuggestion(
   connection: Connection,
   placedEnds: readonly End[],
   namespacesByEnd: NamespacesByEnd,
+  cluster: ManifestIndex,
 ): SuggestedConnection {
   const [from = connection.from, to = connection.to] = placedEnds
   return {
     connection: { ...connection, from, to },
     condition: formatCandidates(placedEnds.filter((_, i) => isAmbiguous(namespacesByEnd[i]))),
-    assumptions: [connection.from, connection.to].flatMap((requestedEnd, i) =>
-      isAmbiguous(namespacesByEnd[i]) ? [] : (describeReading(requestedEnd, placedEnds[i] ?? requestedEnd) ?? []),
-    ),
+    assumptions: [
+      ...[connection.from, connection.to].flatMap((requestedEnd, i) =>
+        isAmbiguous(namespacesByEnd[i])
+          ? []
+          : (describeReading(requestedEnd, placedEnds[i] ?? requestedEnd, cluster) ?? []),
+      ),
+      ...(isNodeEnd(to)
+        ? [`${formatEnd(to)} is read as another node than the one that ${formatEnd(connection.from)} runs on`]
+        : []),
+    ],
   }
 }
 
-function describeReading(written: End, placed: End): string | undefined {
-  if ('ip' in written || 'ip' in placed || written.namespace !== undefined) return undefined
+function describeReading(written: End, placed: End, cluster: ManifestIndex): string | undefined {
+  if ('host' in written) return `${written.host} is read as a host outside the cluster`
+  if (!isPodsEnd(written) || !isPodsEnd(placed) || written.namespace !== undefined) return undefined
   const { namespace = FILES_NAMESPACE } = placed
   if (namespace === FILES_NAMESPACE) return undefined
   const name = nameOf(written)
   if (name === undefined) return `${formatLabelsPhrase(written)} is assumed to be in namespace ${namespace}`
-  const isNamespace = name === namespace && nameOf(placed) !== name
-  return isNamespace ? `${name} is a namespace, and is read as ${namespace}/${nameOf(placed)}` : undefined
+  if (name === namespace && nameOf(placed) !== name)
+    return `${name} is a namespace, and is read as ${namespace}/${nameOf(placed)}`
+  const isRelease =
+    !findKnownNamespaces(written, cluster) && cluster.gaps.some(gap => isGapNamed(gap, { name, namespace }))
+  return isRelease ? `${name} is assumed to be in namespace ${namespace}, where its chart is installed` : undefined
 }
 
 const isAmbiguous = (homes: readonly string[] = []): boolean => homes.length > 1
@@ -140,14 +170,6 @@ function formatCandidates(placed: readonly End[]): string {
 function formatLabelsPhrase(end: End): string {
   const labels = ('podLabels' in end && end.podLabels) || {}
   return `(${formatLabels(new Map(Object.entries(labels)))})`
-}
-
-/** "db.shop" is a Service if the files know the namespace, unless a pod has this name. Other names with dots are hosts. */
-function asService(end: End, cluster: ManifestIndex, ofPolicies: readonly string[]): End {
-  if (!isHost(end, cluster)) return end
-  const [service = '', namespace = '', ...more] = end.podName.split('.')
-  const isKnown = cluster.namespaces.has(namespace) || hasObjects(namespace, cluster, ofPolicies)
-  return more.length === 0 && isKnown ? { service, namespace } : end
 }
 
 /** A name that is not a workload or Service, but a namespace, means its only workload, or else any pod in it. */
@@ -174,12 +196,6 @@ function findNamespacesByLabels(end: End, cluster: ManifestIndex, places: Policy
   return namespaces.length > 0 ? namespaces : undefined
 }
 
-const isHost = (end: End, cluster: ManifestIndex): end is { podName: string } =>
-  'podName' in end &&
-  end.namespace === undefined &&
-  end.podName.includes('.') &&
-  !cluster.workloads.some(({ name }) => name === end.podName)
-
 const hasObjects = (namespace: string, cluster: ManifestIndex, ofPolicies: readonly string[]): boolean =>
   ofPolicies.includes(namespace) ||
   cluster.workloadsIn(namespace).length > 0 ||
@@ -190,17 +206,18 @@ const hasObjects = (namespace: string, cluster: ManifestIndex, ofPolicies: reado
  * if they are unknown.
  */
 function findNamespacesBySource(end: End, source: End, cluster: ManifestIndex): readonly string[] | undefined {
-  if (!('service' in end) || end.namespace !== undefined) return undefined
+  if (!('service' in end) || end.namespace !== undefined || end.hasUnknownNamespace) return undefined
   const sourceHomes = findKnownNamespaces(source, cluster)
   return sourceHomes?.length ? sourceHomes : undefined
 }
 
 /** The namespaces that an end can be in; none for addresses, undefined if no file has the name. */
 function findKnownNamespaces(end: End, cluster: ManifestIndex): readonly string[] | undefined {
-  if ('ip' in end || isHost(end, cluster)) return []
+  if (!isPodsEnd(end)) return []
   if (end.namespace !== undefined) return [end.namespace]
   const name = nameOf(end)
-  const lists = [cluster.workloads, cluster.services].map(objects => objects.filter(object => object.name === name))
+  const objectLists = 'service' in end ? [cluster.services, cluster.workloads] : [cluster.workloads, cluster.services]
+  const lists = objectLists.map(objects => objects.filter(object => object.name === name))
   const named = lists.find(({ length }) => length > 0) ?? cluster.workloads.filter(workload => isPodOf(end, workload))
   const homes = new Set(named.map(({ namespace }) => namespace))
   if (homes.size === 0) return findComponentNamespaces(name)

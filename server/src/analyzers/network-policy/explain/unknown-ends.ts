@@ -3,7 +3,7 @@ import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { canDownloadName, mayBeInGap } from '../../../cluster/gap.ts'
 import { WORKLOAD_KINDS } from '../../../cluster/pod-places.ts'
 import { FILES_NAMESPACE, formatNamespacedName } from '../../../objects/applied-to.ts'
-import { isAnyPod } from '../../../request/line/connection.ts'
+import { isAnyPod, isPodsEnd } from '../../../request/line/connection.ts'
 import { canBecomeText } from '../../../yaml/placeholder.ts'
 import { describeUnknownName, type UnknownName } from '../../shared/unknown-names.ts'
 import { isClusterDnsName } from '../evaluate/dns-pod.ts'
@@ -81,10 +81,8 @@ export function withSuggestedEnds(asked: Connection, unknown: readonly UnknownEn
  */
 function unknownEnd(end: End, endpoint: Endpoint, cluster: ManifestIndex): Omit<UnknownEnd, 'side'>[] {
   // An end with labels needs no workload, because policies only match labels.
-  if ('ip' in end || endpoint.type !== 'pod' || !endpoint.unknown || 'podLabels' in end || isAnyPod(end)) return []
-  const requestedName = writtenNameOf(end)
-  const isService = 'service' in end || (end.namespace === undefined && requestedName.includes('.'))
-  const [name = '', namespace = end.namespace] = isService ? requestedName.split('.') : [requestedName]
+  if (!isPodsEnd(end) || endpoint.type !== 'pod' || !endpoint.unknown || 'podLabels' in end || isAnyPod(end)) return []
+  const [name, { namespace }, isService] = [writtenNameOf(end), end, 'service' in end]
   const services = 'workload' in end ? [] : cluster.services
   if (isClusterDnsName(endpoint.namespace, name)) return []
   if (services.some(service => service.namespace === endpoint.namespace && service.name === name)) return []

@@ -117,8 +117,14 @@ function withUnknownAccount(
 ): ExplanationDraft {
   if (unknownNames.length === 0 || answer.kind !== 'rbac') return answer
   const { outcome } = answer
-  const reportedNames =
-    outcome.allowed === true ? unknownNames.map(unknownName => ({ ...unknownName, isMistake: false })) : unknownNames
+  // If every account may send the request, no other name is worth suggesting.
+  const withoutSuggestion = (name: UnknownName) => ({
+    ...name,
+    suggestion: undefined,
+    meant: undefined,
+    isMistake: false,
+  })
+  const reportedNames = outcome.allowed === true ? unknownNames.map(withoutSuggestion) : unknownNames
   const reasons = listNameMistakeReasons(reportedNames)
   const annotatedAnswer = {
     ...answer,

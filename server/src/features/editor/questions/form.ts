@@ -12,7 +12,7 @@ import {
   type RequestFields,
   writeRequestFields,
 } from '../../../request/request-fields.ts'
-import { getOpenRequestFiles } from '../../../workspace/request-files.ts'
+import { getOpenRequestFiles } from '../../query/request-files.ts'
 import { type FormContext, listFieldValues } from './field-values.ts'
 
 /** A field as the form shows it. */
@@ -29,6 +29,8 @@ export interface FormField {
 /** A value of a field, with the request line that results from choosing it. */
 export interface FieldChoice {
   label: string
+  /** The part of the label that names the thing, by which the list is ranked: "web" for shop/web. Absent for a set of labels. */
+  name?: string | undefined
   detail?: string | undefined
   /** Other words that find it in the list. */
   keywords?: readonly string[] | undefined
@@ -119,8 +121,16 @@ function readTypedValue(id: FieldId, text: string, values: readonly RequestValue
 }
 
 function toChoice(id: FieldId, value: RequestValue, fields: RequestFields): FieldChoice {
-  const { text, label, detail, keywords, sets } = value
+  const { text, label, name = findName(id, text), detail, keywords, sets } = value
   const current: FieldChanges = fields
   const request = writeRequestFields({ ...fields, [id]: text, ...sets })
-  return { label: label ?? text, detail, keywords, request, isCurrent: current[id] === text }
+  return { label: label ?? text, name, detail, keywords, request, isCurrent: current[id] === text }
+}
+
+/** Removes a resource's group, or a workload's or account's namespace. A subresource stays, and so ranks after its resource. */
+function findName(id: FieldId, text: string): string | undefined {
+  if (text.startsWith('/')) return text
+  if (id === 'resource') return text.replace(/\.[^/]*/, '')
+  if (id === 'bucket') return text.split('=').at(-1)
+  return /[=*]/.test(text) ? undefined : text.split('/').at(-1)
 }

@@ -8,12 +8,12 @@ import { parseRequest, usesDefaultNamespace } from '../../../request/parse-reque
 import type { FeatureOptions } from '../../../workspace/feature-options.ts'
 import { resolvePath } from '../../../workspace/files/paths.ts'
 import { fileOfStream } from '../../../workspace/files/source-file.ts'
-import { getOpenRequestFiles } from '../../../workspace/request-files.ts'
 import { createSnapshot, type Snapshot } from '../../../workspace/snapshot/snapshot.ts'
 import type { SupportedObject } from '../../../workspace/snapshot/supported-objects.ts'
 import { type AnswerOptions, answerRequest, type DeployedAnswer } from '../answers.ts'
 import { type CommandAnswers, moveAuditToSentRequests } from '../command-answers.ts'
 import { decideCommand } from '../overall.ts'
+import { getOpenRequestFiles } from '../request-files.ts'
 import { answerWord } from './answer-words.ts'
 import { findNameScope, type NameScope } from './unknown-names.ts'
 

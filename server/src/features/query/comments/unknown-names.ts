@@ -27,8 +27,8 @@ import { readObjectName } from '../../../workspace/targets/resource.ts'
 import { appliedObjects, type Target } from '../../../workspace/targets/target.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { type AnswerOptions, findAnsweringAnalyzers } from '../answers.ts'
+import { type Label, listKnownLabels, listKnownNamespaceLabels, listKnownNamespaces } from '../known-names.ts'
 import { adviseOnGaps } from '../missing-sources.ts'
-import { type Label, listKnownLabels, listKnownNamespaceLabels, listKnownNamespaces } from './known-names.ts'
 
 export interface UnknownName {
   /** "service account shop/wbe" */
@@ -140,20 +140,24 @@ export function findUnknownPods(
   const { namespace, name } = pods
   if (name === undefined || name === ANY_POD || name === OTHER)
     return findUnknownNamespaceLabel(pods, scope) ?? findUnknownLabels(pods, scope)
-  const needsNoFile = isWellKnownName(pods) || (namespace === undefined && name.includes('.'))
-  const unknownWorkload = needsNoFile ? undefined : findUnknownParticipant('workload', pods, scope, labeledPods)
+  const unknownWorkload = isWellKnownName(pods)
+    ? undefined
+    : findUnknownParticipant('workload', pods, scope, labeledPods)
   return unknownWorkload && { ...unknownWorkload, deliberateForm: formatName({ namespace, name: `(app=${OTHER})` }) }
 }
 
 /** If neither the namespace nor a label is known, the pods are deployed from elsewhere, which is fine. */
-function findUnknownLabels({ namespace, labels = {} }: Participant, scope: NameScope): UnknownName | undefined {
+function findUnknownLabels(
+  { namespace, hasUnnamedNamespace, labels = {} }: Participant,
+  scope: NameScope,
+): UnknownName | undefined {
   const knownLabels = scope.targets.flatMap(listKnownLabels)
   const givenLabels = Object.entries(labels).filter(([, value]) => value !== OTHER)
   const newLabels = givenLabels.filter(label => !includesLabel(knownLabels, label))
   const misspelledLabel = findMisspelledLabel(newLabels, knownLabels)
   if (misspelledLabel) return misspelledLabel
   const isFromElsewhere = newLabels.length > 0 && newLabels.length === givenLabels.length
-  const unknownNamespace = isFromElsewhere ? undefined : findUnknownNamespace(namespace, scope)
+  const unknownNamespace = isFromElsewhere || hasUnnamedNamespace ? undefined : findUnknownNamespace(namespace, scope)
   const labelsText = Object.entries(labels).map(formatLabel).join(',')
   return unknownNamespace && { ...unknownNamespace, deliberateForm: `${OTHER}/(${labelsText || `app=${OTHER}`})` }
 }

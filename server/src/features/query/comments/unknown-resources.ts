@@ -5,7 +5,7 @@ import { findVirtualResource, isOpenGroup, suggestApiGroup } from '../../../kube
 import { formatResource } from '../../../request/line/format-request.ts'
 import { normalizeRequest, OTHER } from '../../../request/model/normalize.ts'
 import { isVirtualResource } from '../../../request/model/resource-words.ts'
-import { type KnownResource, listKnownObjectNames, listKnownResources } from './known-names.ts'
+import { type KnownResource, listKnownObjectNames, listKnownResources } from '../known-names.ts'
 import type { NameScope, UnknownName } from './unknown-names.ts'
 
 /**

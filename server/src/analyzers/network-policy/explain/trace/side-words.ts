@@ -1,4 +1,5 @@
 import { NODE } from '../../../../request/line/well-known-ends.ts'
+import { holdsAsWritten } from '../../../contract/truth.ts'
 import { formatShortList, unquoted } from '../../../shared/quoting.ts'
 import { isTunneled, TUNNEL } from '../../evaluate/ambient-mesh.ts'
 import { addressesOfEndpoint, isLoopback } from '../../evaluate/endpoint.ts'
@@ -20,7 +21,7 @@ export function formatSide(sideResult: SideResult): string | undefined {
     case 'unselected':
       return 'no policy selects it'
     case 'unmatched':
-      return 'no rule decides, and no policy isolates it'
+      return `no rule decides, and no policy ${formatIsolates([sideResult])} it`
     case 'loopback':
       return isLoopback(peer)
         ? `${peer.title} is a loopback address, so the traffic stays in ${selectedEnd.title}, and no policy can block it`
@@ -45,6 +46,10 @@ export function formatSide(sideResult: SideResult): string | undefined {
   }
 }
 
+/** The verb for sides that are open by default. A policy may still select a pod whose labels are unknown. */
+export const formatIsolates = (sides: readonly SideResult[]): string =>
+  sides.some(({ policies }) => policies.some(({ isolates }) => isolates)) ? 'is known to isolate' : 'isolates'
+
 /** Lists the isolating policies that a denial is attributed to, those of the pod's namespace first. */
 export function listDenyingPolicies({ by, policies }: SideResult): PolicyResult[] {
   if (by) return [by]
@@ -52,7 +57,7 @@ export function listDenyingPolicies({ by, policies }: SideResult): PolicyResult[
   return policies.filter(({ selects, isolates }) => isolates && selects === true).sort((a, b) => rank(a) - rank(b))
 }
 
-export const policyAllows = (evaluation: PolicyResult): boolean => evaluation.allows === true
+export const policyAllows = ({ allows, selects }: PolicyResult): boolean => allows === true && holdsAsWritten(selects)
 
 /** "Admin tier, priority 10"; undefined in the tier of NetworkPolicies. */
 export function formatPolicyRank({ tier, policy }: IndexedPolicy): string | undefined {
@@ -87,7 +92,7 @@ export function formatAllowingRule(side: SideResult): string {
 /** The text for an assumption. */
 export function formatAssumption(
   assumption: Exclude<Assumption, 'cilium-defaults'>,
-  { verdict, why, selectedEnd, otherEnd: peer, policies }: SideResult,
+  { side, verdict, why, selectedEnd, otherEnd: peer, policies }: SideResult,
 ): string {
   switch (assumption) {
     case 'ipBlock-pod-ip':
@@ -105,6 +110,8 @@ export function formatAssumption(
     case 'service-ip':
       return `the address ${peer.title} belongs to a Service; most network plugins compare ipBlocks with the pod's address instead`
     case 'apiserver-node':
+      if (side === 'egress')
+        return 'this assumes that kube-apiserver runs on a node; in a managed cluster, it may be outside'
       return "the source is assumed to be another node; with Konnectivity, kube-apiserver connects through an agent's pod"
 
     case 'cilium-cluster-name':

@@ -17,6 +17,7 @@ import {
   findAllowingRule,
   formatAllowingRule,
   formatAssumption,
+  formatIsolates,
   formatNetworkRuleTitle,
   formatRuling,
   formatSide,
@@ -166,7 +167,7 @@ function formatAllowed(sides: readonly SideResult[]): string {
   return (
     sideText ??
     (unisolatedEnds.length > 0
-      ? `${sentenceStart} policy isolates ${unisolatedEnds.join(' or ')}`
+      ? `${sentenceStart} policy ${formatIsolates(sides.filter(isOpenByDefault))} ${unisolatedEnds.join(' or ')}`
       : 'Policies apply only to pods, and both ends are addresses')
   )
 }

@@ -13,7 +13,7 @@ import { joinShortList } from '../../../shared/quoting.ts'
 import { isWrittenForWorkload, mayDenyTcpPort, runningPodOfWorkload } from '../../analysis/pod-policies.ts'
 import { isOtherPolicy, type PolicyContext } from '../../analysis/policy-context.ts'
 import { selectedWorkloads } from '../../analysis/selected-pods.ts'
-import { API_SERVER, apiServerPorts, listsApiServerPort } from '../../evaluate/api-server.ts'
+import { API_SERVER_ANYWHERE, apiServerPorts, listsApiServerPort } from '../../evaluate/api-server.ts'
 import type { PodEndpoint } from '../../evaluate/endpoint.ts'
 import { CLUSTER_WIDE, type IndexedPolicy } from '../../evaluate/policies.ts'
 import { isolatesDirection, namespaceOfPolicy } from '../../model/defaults.ts'
@@ -89,7 +89,7 @@ const hasRuleForApiServer = (policy: NetworkPolicy, context: PolicyContext): boo
  * Checks for an explicit deny rule, which shows that the denial is intended, and which no added rule could override.
  */
 const isDeniedByRule = (pod: PodEndpoint, context: PolicyContext): boolean =>
-  apiServerPorts(context.cluster).every(({ port }) => mayDenyTcpPort(pod, 'Egress', API_SERVER, port, context))
+  apiServerPorts(context.cluster).every(({ port }) => mayDenyTcpPort(pod, 'Egress', API_SERVER_ANYWHERE, port, context))
 
 /** Sorts the most specific policy first, regardless of the order of the files. */
 const bySpecificity = (a: IndexedPolicy, b: IndexedPolicy): number =>

@@ -11,6 +11,7 @@ import type { PolicyContext } from '../../analysis/policy-context.ts'
 import { podsMatchingPeer } from '../../analysis/selected-pods.ts'
 import {
   API_SERVER,
+  API_SERVER_ANYWHERE,
   API_SERVER_ENTITY,
   apiServerPorts,
   isOnlyApiServiceIp,
@@ -29,11 +30,11 @@ import { appendNetworkRules } from '../../model/parts.ts'
 export function isCutOffFromApiServer(pod: PodEndpoint, context: PolicyContext): boolean {
   const { cluster, evaluator } = context
   if (pod.hostNetwork || mayBeInGap(cluster, NETWORK_POLICY_KINDS, pod.namespace)) return false
-  const decision = evaluator.side('egress', pod, API_SERVER)
+  const decision = evaluator.side('egress', pod, API_SERVER_ANYWHERE)
   if (possibleApiServerPorts(cluster).some(port => verdictAtPort(decision, port) !== 'denied')) return false
   // Unlike the evaluator, this also finds the policies without a namespace, which may be applied to the pod's.
   const policies = findIsolatingPolicies(pod, 'Egress', context)
-  const mayAllow = (rule: NetworkPolicyRule) => matchPeers(rule, API_SERVER, pod) !== false
+  const mayAllow = (rule: NetworkPolicyRule) => matchPeers(rule, API_SERVER_ANYWHERE, pod) !== false
   return policies?.every(({ policy }) => !rulesWithApiPort(policy, context).some(mayAllow)) ?? false
 }
 

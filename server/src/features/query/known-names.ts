@@ -3,20 +3,20 @@
  * not among them may be a typo.
  */
 
-import { memoizeByObject } from '../../../base/memoize.ts'
-import { isAccessRole } from '../../../cluster/access.ts'
-import { destinationOf } from '../../../cluster/gap.ts'
-import { CILIUM_NAMESPACE_LABEL_PREFIX } from '../../../kubernetes/names.ts'
-import type { KubernetesObject } from '../../../objects/object.ts'
-import { createReader } from '../../../objects/struct-reader.ts'
-import { getClusterPart } from '../../../workspace/snapshot/cluster.ts'
-import { listDeclaredParticipants } from '../../../workspace/snapshot/declared-participants.ts'
-import { listNetworkPolicies } from '../../../workspace/target-selection/policies.ts'
-import { readObjectName } from '../../../workspace/targets/resource.ts'
-import { appliedObjects, type Target } from '../../../workspace/targets/target.ts'
-import { fieldOf } from '../../../yaml/fields.ts'
-import type { Node } from '../../../yaml/tree.ts'
-import { listMappings } from '../../../yaml/walk.ts'
+import { memoizeByObject } from '../../base/memoize.ts'
+import { isAccessRole } from '../../cluster/access.ts'
+import { destinationOf } from '../../cluster/gap.ts'
+import { CILIUM_NAMESPACE_LABEL_PREFIX } from '../../kubernetes/names.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import { createReader } from '../../objects/struct-reader.ts'
+import { getClusterPart } from '../../workspace/snapshot/cluster.ts'
+import { listDeclaredParticipants } from '../../workspace/snapshot/declared-participants.ts'
+import { listNetworkPolicies } from '../../workspace/target-selection/policies.ts'
+import { readObjectName } from '../../workspace/targets/resource.ts'
+import { appliedObjects, type Target } from '../../workspace/targets/target.ts'
+import { fieldOf } from '../../yaml/fields.ts'
+import type { Node } from '../../yaml/tree.ts'
+import { listMappings } from '../../yaml/walk.ts'
 
 export type Label = readonly [key: string, value: string]
 

@@ -1,34 +1,51 @@
-import { resolveServerSettings } from '../analyzers/contract/context.ts'
-import { analyzerById, analyzers } from '../analyzers/index.ts'
-import { objectsOfDocument } from '../analyzers/objects.ts'
-import { locateErrorCauses } from '../analyzers/shared/error-causes.ts'
-import type { ExplainOptions } from '../api/explanation.ts'
-import { memoize, once } from '../base/memoize.ts'
-import { runSync } from '../base/task.ts'
-import { isPodNameOf } from '../cluster/find-workload.ts'
-import { listVolumeNames } from '../cluster/pod-claims.ts'
-import { readAccessObject } from '../cluster/read-access.ts'
-import { readPodTexts } from '../cluster/read-containers.ts'
-import type { Definition } from '../cluster/read-definition.ts'
-import type { Namespace, Service, Workload } from '../cluster/workload.ts'
-import { formatIp } from '../kubernetes/ip.ts'
-import { findResourceInGroup, isBuiltInGroup } from '../kubernetes/resources.ts'
-import { resolveVersionRange } from '../kubernetes/version.ts'
-import { FILES_NAMESPACE } from '../objects/applied-to.ts'
-import type { KubernetesObject } from '../objects/object.ts'
-import { readObjectMeta } from '../objects/object-meta.ts'
-import { createReader } from '../objects/struct-reader.ts'
-import { SIGNING_REQUEST } from '../request/kubectl/body.ts'
-import type { FileNetwork, FileObject, FilePod, RequestFiles } from '../request/model/request-files.ts'
-import { type FindResource, guessResourcePlural } from '../request/model/resource-words.ts'
-import { hasPlaceholder } from '../yaml/placeholder.ts'
-import { findLiveClusterInfo, type SourceFile } from './files/source-file.ts'
-import { type Cluster, getClusterPart, policyObjects } from './snapshot/cluster.ts'
-import type { Snapshot } from './snapshot/snapshot.ts'
-import { findMeantUser } from './target-selection/account-names.ts'
-import { admittedPolicies } from './target-selection/admitted.ts'
-import { openTarget, targetWithNames } from './target-selection/open-target.ts'
-import { appliedObjects, isEnabled } from './targets/target.ts'
+import type { ExplanationDraft } from '../../analyzers/contract/explanation.ts'
+import { type Participant, toPodsParticipant } from '../../analyzers/contract/reads.ts'
+import { analyzers } from '../../analyzers/index.ts'
+import { objectsOfDocument } from '../../analyzers/objects.ts'
+import { locateErrorCauses } from '../../analyzers/shared/error-causes.ts'
+import type { ExplainOptions } from '../../api/explanation.ts'
+import type { End } from '../../api/request.ts'
+import { memoize, once } from '../../base/memoize.ts'
+import { runSync } from '../../base/task.ts'
+import { isPodNameOf } from '../../cluster/find-workload.ts'
+import { listVolumeNames } from '../../cluster/pod-claims.ts'
+import { readAccessObject } from '../../cluster/read-access.ts'
+import { readPodTexts } from '../../cluster/read-containers.ts'
+import type { Definition } from '../../cluster/read-definition.ts'
+import type { Namespace } from '../../cluster/workload.ts'
+import { selectsWorkload } from '../../cluster/workload.ts'
+import { formatIp } from '../../kubernetes/ip.ts'
+import { findResourceInGroup, isBuiltInGroup } from '../../kubernetes/resources.ts'
+import { resolveVersionRange } from '../../kubernetes/version.ts'
+import { FILES_NAMESPACE } from '../../objects/applied-to.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import { readObjectMeta } from '../../objects/object-meta.ts'
+import { createReader } from '../../objects/struct-reader.ts'
+import { SIGNING_REQUEST } from '../../request/kubectl/body.ts'
+import { isPodsEnd } from '../../request/line/connection.ts'
+import type {
+  FileNetwork,
+  FileObject,
+  FilePod,
+  FileService,
+  NameMatch,
+  RequestFiles,
+} from '../../request/model/request-files.ts'
+import { type FindResource, guessResourcePlural } from '../../request/model/resource-words.ts'
+import { isChart } from '../../workspace/charts/chart-target.ts'
+import { findLiveClusterInfo, type SourceFile } from '../../workspace/files/source-file.ts'
+import { type Cluster, getClusterPart } from '../../workspace/snapshot/cluster.ts'
+import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
+import { findMeantUser } from '../../workspace/target-selection/account-names.ts'
+import { joinTargets } from '../../workspace/target-selection/joined-targets.ts'
+import { listTargetsFor } from '../../workspace/target-selection/list.ts'
+import { openTarget, targetWithNames } from '../../workspace/target-selection/open-target.ts'
+import { findMatches } from '../../workspace/target-selection/participants.ts'
+import { appliedObjects, isEnabled, isTestData, type Target } from '../../workspace/targets/target.ts'
+import { hasPlaceholder } from '../../yaml/placeholder.ts'
+import { answerRequest } from './answers.ts'
+import { listKnownNamespaces } from './known-names.ts'
+import { chooseVerdictWord } from './verdict.ts'
 
 /**
  * Returns the lookups that the request parser uses. They are lazy, so files are only read if a request names a file, a
@@ -61,6 +78,14 @@ function readRequestFiles(snapshot: Snapshot): RequestFiles {
   const clusterIn = memoize((namespace: string | undefined) =>
     runSync(targetWithNames(snapshot, { namespace })).cluster().appliedTo(FILES_NAMESPACE),
   )
+  const findByName = memoize((name: string) =>
+    memoize((namespace: string) =>
+      findNameMatches(snapshot, { type: 'pods', name, namespace: namespace || undefined }),
+    ),
+  )
+  const getNetwork = memoize((namespace: string | undefined) =>
+    memoize((destination: string) => describeNetwork(snapshot, namespace, JSON.parse(destination))),
+  )
   const resource = createResourceFinder(writtenObjects, () => written().manifests.definitions)
   return {
     objectsAt: path => objectsAt(path, [...files.values()], listObjectsOfFile),
@@ -72,7 +97,10 @@ function readRequestFiles(snapshot: Snapshot): RequestFiles {
         ),
     namespacesWith: labels => findNamespacesWith(labels, snapshot.memo(listNamespaces)),
     pods: memoize(namespace => listPods(clusterIn(namespace))),
-    network: memoize(namespace => describeNetwork(clusterIn(namespace))),
+    services: once(() => listServices(clusterIn(undefined))),
+    hasNamespace: name => snapshot.memo(collectNamespaceNames).has(name),
+    findByName: (name, namespace = '') => findByName(name)(namespace),
+    network: (namespace, destination) => getNetwork(namespace)(JSON.stringify(destination)),
     findCauses(error, kubernetesVersion) {
       const causesIn = ({ policies }: Cluster) =>
         policies.flatMap(policy =>
@@ -100,6 +128,28 @@ function listNamespaces({ files, project, targets }: Snapshot): Namespace[] {
     .filter(({ name }) => !hasPlaceholder(name))
 }
 
+function collectNamespaceNames(snapshot: Snapshot): ReadonlySet<string> {
+  return new Set([
+    ...runSync(snapshot.targets()).built.flatMap(listKnownNamespaces),
+    ...snapshot.memo(listNamespaces).map(({ name }) => name),
+    ...(snapshot.settings.targets ?? []).flatMap(({ namespace }) => namespace ?? []),
+  ])
+}
+
+/** Lists the targets that a connection with these pods would be compared with. Charts get the releases that the pods suggest. */
+const listTargetsWith = (snapshot: Snapshot, participants: Participant[], namespace?: string): readonly Target[] =>
+  runSync(listTargetsFor(snapshot, { analyzer: 'network-policy', participants }, { namespace })).targets
+
+function findNameMatches(snapshot: Snapshot, pods: Participant): NameMatch[] {
+  return listTargetsWith(snapshot, [pods]).flatMap(target =>
+    findMatches(pods, target).map(({ kind = 'Service', name }) => ({
+      kind,
+      name,
+      isReleaseName: isChart(target) && target.release === name && !name.includes(target.chart.name),
+    })),
+  )
+}
+
 function findNamespacesWith(wanted: Record<string, string>, namespaces: readonly Namespace[]): string[] {
   const matches = namespaces.filter(({ labels }) =>
     Object.entries(wanted).every(([key, value]) => labels.get(key) === value),
@@ -124,36 +174,40 @@ const listPods = ({ manifests }: Cluster): FilePod[] =>
     ),
   }))
 
-const selectsWorkload = ({ namespace, selector }: Service, workload: Workload): boolean =>
-  namespace === workload.namespace &&
-  selector.size > 0 &&
-  [...selector].every(([key, value]) => workload.labels.get(key) === value)
+const listServices = ({ manifests }: Cluster): FileService[] =>
+  manifests.services.map(({ namespace, name, ports, addresses }) => ({
+    namespace: writtenNamespace(namespace),
+    name,
+    ports: ports.filter(({ protocol }) => ['', 'TCP'].includes(protocol)).map(({ port }) => port),
+    addresses: addresses.map(formatIp),
+  }))
 
 /**
- * Returns a cluster's Services and a check for denied connections. The parser uses them to infer the ends that an error
- * such as "dial tcp" does not name.
+ * Returns the workloads and Services that an error about `destination` can be about. The parser uses them to infer the ends
+ * that an error such as "dial tcp" does not name.
  */
-function describeNetwork(cluster: Cluster): FileNetwork {
-  const { manifests } = cluster
-  const analyzer = analyzerById('network-policy')
-  const explain = once(() => {
-    const server = resolveServerSettings({})
-    const { accepted } = admittedPolicies(cluster, analyzer, server)
-    return analyzer.questions.explain(policyObjects(accepted), { ...server, cluster: manifests })
-  })
+function describeNetwork(snapshot: Snapshot, namespace: string | undefined, destination: End): FileNetwork {
+  const participants = isPodsEnd(destination) ? [toPodsParticipant(destination)] : []
+  const targets = listTargetsWith(snapshot, participants, namespace).filter(isEnabled)
+  const deployedTargets = targets.every(isTestData) ? targets : targets.filter(target => !isTestData(target))
+  const cluster = joinTargets(snapshot, deployedTargets, [])
+    .read()
+    .appliedTo(namespace ?? FILES_NAMESPACE)
   return {
-    services: manifests.services.map(({ namespace, name, ports, addresses }) => ({
-      namespace: writtenNamespace(namespace),
-      name,
-      ports: ports.filter(({ protocol }) => ['', 'TCP'].includes(protocol)).map(({ port }) => port),
-      addresses: addresses.map(formatIp),
-    })),
-    hasGaps: manifests.gaps.length > 0,
-    isDenied: connection =>
-      runSync(explain()(connection)).some(
-        ({ kind, outcome }) => kind === 'network-policy' && outcome.allowed === false,
-      ),
+    pods: listPods(cluster),
+    services: listServices(cluster),
+    hasGaps: cluster.manifests.gaps.length > 0,
+    decide: connection => summarizeAnswer(runSync(answerRequest(connection, snapshot, { namespace }))[0]),
   }
+}
+
+function summarizeAnswer(answer: ExplanationDraft | undefined): ReturnType<FileNetwork['decide']> {
+  if (!answer) return 'allowed'
+  const headlines = answer.table ?? [answer.leaning ?? chooseVerdictWord(answer)]
+  const words = headlines.map(({ word, likely }) => likely ?? word)
+  if (words.includes('Denied')) return 'denied'
+  if (words.includes('Depends')) return 'depends'
+  return headlines.some(({ likely }) => likely) ? 'likely allowed' : 'allowed'
 }
 
 function objectsAt<T extends { uri: string }>(

@@ -1,0 +1,78 @@
+/** Asks one question in several spellings, on random repositories with all types of sources. */
+import assert from 'node:assert/strict'
+import fc from 'fast-check'
+import { test } from 'vitest'
+import { openWorkspace, type SourceText } from '../../../../server/src/index.ts'
+import { runsOf } from '../../../support/amount.ts'
+import { anyLayout, anyTeam, FURTHER_FILE, namespaceOf, policy, SPECS } from './random-repositories.ts'
+
+const workload = (kind: string, name: string) =>
+  `apiVersion: apps/v1\nkind: ${kind}\nmetadata: {name: ${name}, namespace: shop}\nspec: {template: {metadata: {labels: {app: ${name}}}, spec: {containers: [{name: a, image: a, ports: [{name: http, containerPort: 80}]}]}}}`
+
+const SERVICE =
+  'apiVersion: v1\nkind: Service\nmetadata: {name: db, namespace: shop}\nspec: {selector: {app: db}, ports: [{port: 80}]}'
+
+const SOURCES = ['shop/deployment/web', 'deploy/web', 'web', 'shop/pod/web-6d4cf56db6-x2x8q']
+
+const DESTINATIONS = [
+  ...['shop/sts/db', 'statefulset/db', 'db', 'pod/db-0', 'svc/db', 'shop/service/db'],
+  ...[
+    'db.shop',
+    'db.shop.svc',
+    'db.shop.svc.cluster.local.',
+    'db-0.db',
+    'db-0.db.shop',
+    'db-0.db.shop.svc.cluster.local',
+  ],
+]
+
+const SPELLINGS = [
+  ...SOURCES.map(source => `${source} -> shop/db 80`),
+  ...DESTINATIONS.map(destination => `shop/web -> ${destination} 80`),
+  'shop/web -> http://db.shop/',
+  'shop/web-6d4cf56db6-x2x8q:40112 (ID:1001) -> shop/db-0:80 (ID:1002) to-endpoint FORWARDED (TCP Flags: SYN)',
+  JSON.stringify({ from: { namespace: 'shop', podName: 'web' }, to: { podName: 'db.shop' }, port: 80 }),
+]
+
+/** With `isOpen`, no object names its namespace, so the request decides where the files are applied. */
+const anyRepository = fc
+  .tuple(anyLayout, fc.subarray(SPECS), anyTeam, fc.boolean())
+  .map(([layOut, specs, team, isOpen]): SourceText[] => {
+    const objects = [
+      [workload('Deployment', 'web'), workload('StatefulSet', 'db'), SERVICE].join('\n---\n'),
+      namespaceOf('shop', team),
+      ...specs.map((spec, i) => policy(`p${i}`, 'shop', spec)),
+    ]
+    return [...layOut(objects.map(text => (isOpen ? text.replaceAll(', namespace: shop', '') : text))), FURTHER_FILE]
+  })
+
+function verdictOf(workspace: ReturnType<typeof openWorkspace>, request: string) {
+  const [answer] = workspace.explain(request)
+  return answer?.table?.map(({ word }) => word).join() ?? answer?.word
+}
+
+test('all spellings of a connection get one verdict', () => {
+  fc.assert(
+    fc.property(anyRepository, files => {
+      const workspace = openWorkspace(files)
+      const expected = verdictOf(workspace, 'shop/web -> shop/db 80')
+      assert.ok(expected)
+      for (const request of SPELLINGS) assert.equal(verdictOf(workspace, request), expected, request)
+    }),
+    { numRuns: runsOf(200) },
+  )
+})
+
+test('a pasted timeout says that no workload is cut off exactly if the typed request is allowed', () => {
+  fc.assert(
+    fc.property(anyRepository, fc.constantFrom('db.shop', 'db.shop.svc'), (files, host) => {
+      const workspace = openWorkspace(files)
+      const error = `curl: (28) Failed to connect to ${host} port 80 after 3001 ms: Connection timed out`
+      const expected = verdictOf(workspace, 'shop/web -> shop/db 80')
+      if (expected === 'Allowed')
+        assert.match(workspace.explain(error).problem?.message ?? '', /no workload .* is cut off/)
+      else assert.equal(verdictOf(workspace, error), expected)
+    }),
+    { numRuns: runsOf(200) },
+  )
+})
