@@ -30,8 +30,8 @@ it.each([
   ['one workload is cut off from the Service with that port', CLOSED, TIMEOUT, /^Denied: .*shop\/web -> shop\/pg 80/],
   ['several are cut off', CLOSED + workload('blog/web'), TIMEOUT, /Cut off from shop\/pg 80: shop\/web, blog\/web\./],
   ['one of them names the Service', CLOSED + CALLER, TIMEOUT, /^Denied: .*shop\/job -> shop\/pg 80/],
-  ['a Role isolates no pod', SHOP + ROLE, TIMEOUT, /no workload in the files is cut off/],
-  ['none is cut off', SHOP, TIMEOUT, /no workload in the files is cut off from shop\/pg 80/],
+  ['a Role isolates no pod', SHOP + ROLE, TIMEOUT, /does not name its source\. Enter/],
+  ['none is cut off', SHOP, TIMEOUT, /does not name its source\. Enter "NAMESPACE\/POD -> shop\/pg 80"/],
   [
     'the address is public',
     SHOP + isolate('web'),

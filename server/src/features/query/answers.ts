@@ -201,7 +201,7 @@ function* answerWithoutObjects(
   options: AnswerOptions,
 ): Task<ExplanationDraft[]> {
   if (rows.every(isDefinite) && !hasNoTarget) return []
-  const drafts = yield* askWritten(request, analyzer, snapshot.memo(writtenPolicies)(analyzer), options)
+  const drafts = yield* askCluster(request, analyzer, snapshot.memo(writtenPolicies)(analyzer), options)
   return snapshot.project().charts.folders.size > 0 ? drafts.flatMap(withoutPolicies) : drafts
 }
 
@@ -278,7 +278,7 @@ function* askAuditPolicies(request: Request, analyzer: Analyzer, snapshot: Snaps
   yield* preloadWritten(snapshot)
   const cluster = auditPolicies ? clusterWith(auditPolicies)(snapshot) : snapshot.memo(writtenPolicies)(analyzer)
   const sentAs = 'verb' in request ? request.sentAs : undefined
-  return (yield* askWritten(sentAs ?? request, analyzer, cluster, options)).map((answer): DeployedAnswer => {
+  return (yield* askCluster(sentAs ?? request, analyzer, cluster, options)).map((answer): DeployedAnswer => {
     const getDestinationSteps = once(() =>
       analyzers.flatMap(otherAnalyzer => traceAuditDestinations(otherAnalyzer, answer, snapshot, options)),
     )
@@ -333,7 +333,8 @@ const clusterWith = memoizeByObject((policies: readonly SupportedObject[]) =>
   memoizeByObject((snapshot: Snapshot) => createCluster(policies, snapshot.written().manifests)),
 )
 
-function askWritten(request: Request, analyzer: Analyzer, cluster: Cluster, options: AnswerOptions) {
+/** Evaluates a request in one cluster, without selecting targets. Its files are applied to the likeliest namespace. */
+export function askCluster(request: Request, analyzer: Analyzer, cluster: Cluster, options: AnswerOptions) {
   const [likely = FILES_NAMESPACE] = hasObjectWithoutNamespace(cluster) ? listRequestNamespaces(request) : []
   return getExplainer(cluster.appliedTo(options.namespace ?? likely), analyzer, options)(request)
 }

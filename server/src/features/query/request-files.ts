@@ -1,10 +1,10 @@
-import type { ExplanationDraft } from '../../analyzers/contract/explanation.ts'
+import { resolveServerSettings } from '../../analyzers/contract/context.ts'
 import { type Participant, toPodsParticipant } from '../../analyzers/contract/reads.ts'
-import { analyzers } from '../../analyzers/index.ts'
+import { analyzerById, analyzers } from '../../analyzers/index.ts'
 import { objectsOfDocument } from '../../analyzers/objects.ts'
 import { locateErrorCauses } from '../../analyzers/shared/error-causes.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
-import type { End } from '../../api/request.ts'
+import type { Connection, End } from '../../api/request.ts'
 import { memoize, once } from '../../base/memoize.ts'
 import { runSync } from '../../base/task.ts'
 import { isPodNameOf } from '../../cluster/find-workload.ts'
@@ -37,13 +37,17 @@ import { findLiveClusterInfo, type SourceFile } from '../../workspace/files/sour
 import { type Cluster, getClusterPart } from '../../workspace/snapshot/cluster.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { findMeantUser } from '../../workspace/target-selection/account-names.ts'
-import { joinTargets } from '../../workspace/target-selection/joined-targets.ts'
+import { admittedPolicies } from '../../workspace/target-selection/admitted.ts'
+import { selectTargets } from '../../workspace/target-selection/clusters.ts'
+import { type JoinedTargets, joinTargets } from '../../workspace/target-selection/joined-targets.ts'
 import { listTargetsFor } from '../../workspace/target-selection/list.ts'
 import { openTarget, targetWithNames } from '../../workspace/target-selection/open-target.ts'
 import { findMatches } from '../../workspace/target-selection/participants.ts'
+import { hasAnyParticipant } from '../../workspace/target-selection/query.ts'
 import { appliedObjects, isEnabled, isTestData, type Target } from '../../workspace/targets/target.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
-import { answerRequest } from './answers.ts'
+import { answerRequest, askCluster } from './answers.ts'
+import { readAllowedOutcome } from './conditional-answers.ts'
 import { listKnownNamespaces } from './known-names.ts'
 import { chooseVerdictWord } from './verdict.ts'
 
@@ -190,24 +194,35 @@ function describeNetwork(snapshot: Snapshot, namespace: string | undefined, dest
   const participants = isPodsEnd(destination) ? [toPodsParticipant(destination)] : []
   const targets = listTargetsWith(snapshot, participants, namespace).filter(isEnabled)
   const deployedTargets = targets.every(isTestData) ? targets : targets.filter(target => !isTestData(target))
-  const cluster = joinTargets(snapshot, deployedTargets, [])
-    .read()
-    .appliedTo(namespace ?? FILES_NAMESPACE)
+  const allTargets = joinTargets(snapshot, deployedTargets, [])
+  const cluster = allTargets.read().appliedTo(namespace ?? FILES_NAMESPACE)
+  const query = { analyzer: 'network-policy', participants } as const
+  const installations = once(() => runSync(selectTargets(snapshot, query, { namespace })).clusters)
   return {
     pods: listPods(cluster),
     services: listServices(cluster),
     hasGaps: cluster.manifests.gaps.length > 0,
-    decide: connection => summarizeAnswer(runSync(answerRequest(connection, snapshot, { namespace }))[0]),
+    screen(connection) {
+      const sources = isPodsEnd(connection.from) ? [toPodsParticipant(connection.from)] : []
+      const withSource = installations().filter(({ targets }) =>
+        targets.some(target => hasAnyParticipant(target, { participants: sources })),
+      )
+      const results = [allTargets, ...withSource].map(joined => evaluateIn(joined, connection, namespace))
+      return results.includes(false) ? false : (results.find(result => result === 'depends') ?? true)
+    },
+    isAllowed(connection) {
+      const [answer] = runSync(answerRequest(connection, snapshot, { namespace }))
+      const headlines = answer ? (answer.table ?? [answer.leaning ?? chooseVerdictWord(answer)]) : []
+      return headlines.every(({ word, likely = word }) => likely === 'Allowed')
+    },
   }
 }
 
-function summarizeAnswer(answer: ExplanationDraft | undefined): ReturnType<FileNetwork['decide']> {
-  if (!answer) return 'allowed'
-  const headlines = answer.table ?? [answer.leaning ?? chooseVerdictWord(answer)]
-  const words = headlines.map(({ word, likely }) => likely ?? word)
-  if (words.includes('Denied')) return 'denied'
-  if (words.includes('Depends')) return 'depends'
-  return headlines.some(({ likely }) => likely) ? 'likely allowed' : 'allowed'
+function evaluateIn(joined: JoinedTargets, connection: Connection, namespace: string | undefined): boolean | 'depends' {
+  const analyzer = analyzerById('network-policy')
+  const { accepted } = admittedPolicies(joined.read(), analyzer, resolveServerSettings({}))
+  const [answer] = runSync(askCluster(connection, analyzer, accepted, { namespace }))
+  return readAllowedOutcome(answer) ?? true
 }
 
 function objectsAt<T extends { uri: string }>(

@@ -31,10 +31,9 @@ interface Suspects {
   destination: Destination
   cutOff: readonly FilePod[]
   mayBeCutOff: readonly FilePod[]
-  areAllAllowed: boolean
 }
 
-const NO_NETWORK: FileNetwork = { pods: [], services: [], hasGaps: false, decide: () => 'allowed' }
+const NO_NETWORK: FileNetwork = { pods: [], services: [], hasGaps: false, screen: () => true, isAllowed: () => true }
 
 /**
  * Infers the connections behind a dial error. Pods whose configuration mentions the host are assumed to be the sources.
@@ -62,19 +61,22 @@ export function findFailedConnections(
   }
   const destinations = guessDestinations(error, network.services) ?? [written]
   const suspects = destinations.map(destination => findSuspects(destination, network))
-  return inferOnlyConnection(suspects) ?? requestProblem(0, formatSourceQuestion(suspects, network))
+  return inferOnlyConnection(suspects, network) ?? requestProblem(0, formatSourceQuestion(suspects, network))
 }
 
 /** Returns the only connection that is denied, or else the only one that may be. */
-function inferOnlyConnection(suspects: readonly Suspects[]): ParsedRequest | undefined {
+function inferOnlyConnection(suspects: readonly Suspects[], { isAllowed }: FileNetwork): ParsedRequest | undefined {
   const isAnyCutOff = suspects.some(({ cutOff }) => cutOff.length > 0)
   const [match, ...otherMatches] = suspects.flatMap(({ destination, cutOff, mayBeCutOff }) =>
     (isAnyCutOff ? cutOff : mayBeCutOff).map(pod => ({ destination, pod })),
   )
   if (!match || otherMatches.length > 0) return undefined
   const connection = match.destination.connectFrom(endOf(match.pod))
+  if ('problem' in connection) return connection
+  // A tick for a guessed source would be an all-clear for the error.
+  if (isAllowed(connection)) return undefined
   const assumption = `the error is about ${titleOfPod(match.pod)} -> ${match.destination.title}, the only such connection that ${isAnyCutOff ? 'is' : 'may be'} denied`
-  return 'problem' in connection ? connection : { requests: [{ ...connection, assumption, isPasted: true }] }
+  return { requests: [{ ...connection, assumption, isPasted: true }] }
 }
 
 export const connectionsToParsedRequest = (connections: readonly (Connection | Rejected)[]): ParsedRequest =>
@@ -140,20 +142,18 @@ function guessDestinations(error: DialError, services: readonly FileService[]): 
   return serviceDestinations.length > 0 ? serviceDestinations : undefined
 }
 
-/** Asks for the connection of each pod to the destination. Denied pods whose configuration mentions its host name suffice. */
-function findSuspects(destination: Destination, { pods, decide }: FileNetwork): Suspects {
-  const decideFor = memoize((pod: FilePod) => {
+/** Screens the connection of each pod to the destination. Denied pods whose configuration mentions its host name suffice. */
+function findSuspects(destination: Destination, { pods, screen }: FileNetwork): Suspects {
+  const isAllowed = memoize((pod: FilePod) => {
     const connection = destination.connectFrom(endOf(pod))
-    if ('problem' in connection) return 'depends'
-    return isOwnService(pod, connection.to) ? 'allowed' : decide(connection)
+    return 'problem' in connection || isOwnService(pod, connection.to) || screen(connection)
   })
-  const deniedCallers = pods.filter(pod => callsHost(pod, destination.host) && decideFor(pod) === 'denied')
+  const deniedCallers = pods.filter(pod => callsHost(pod, destination.host) && isAllowed(pod) === false)
   const sources = deniedCallers.length > 0 ? deniedCallers : pods
   return {
     destination,
-    cutOff: sources.filter(pod => decideFor(pod) === 'denied'),
-    mayBeCutOff: sources.filter(pod => decideFor(pod) === 'depends'),
-    areAllAllowed: sources.every(pod => decideFor(pod) === 'allowed'),
+    cutOff: sources.filter(pod => isAllowed(pod) === false),
+    mayBeCutOff: sources.filter(pod => isAllowed(pod) === 'depends'),
   }
 }
 
@@ -162,7 +162,10 @@ const isOwnService = (pod: FilePod, to: End): boolean =>
     ? pod.services().includes(to.service) && (pod.namespace ?? to.namespace) === to.namespace
     : 'podName' in to && pod.services().includes(to.podName)
 
-/** Formats the message that asks the user to name the source, with the suspects as suggestions. */
+/**
+ * Formats the message that asks the user to name the source, with the suspects as suggestions. It never says that no workload
+ * is cut off, because that needs a selection of targets for each one, which takes minutes in a large repository.
+ */
 function formatSourceQuestion(suspects: readonly Suspects[], { hasGaps }: FileNetwork): string {
   const formatList = (heading: string, key: 'cutOff' | 'mayBeCutOff') => {
     const lists = suspects
@@ -175,12 +178,8 @@ function formatSourceQuestion(suspects: readonly Suspects[], { hasGaps }: FileNe
   )
   if (example !== undefined)
     return `The error does not name its source. ${formatList('Cut off', 'cutOff')}${formatList('Possibly cut off', 'mayBeCutOff')}Enter one, such as "${example}".`
-  const titles = suspects.map(({ destination }) => destination.title)
-  const allClear = suspects.every(({ areAllAllowed }) => areAllAllowed)
-    ? `, and no workload in the files is cut off from ${listFirstNames(titles)}`
-    : ''
   const unreadSourcesNote = hasGaps ? ' Some sources were not read, so their workloads are not known.' : ''
-  return `The error does not name its source${allClear}.${unreadSourcesNote} Enter "NAMESPACE/POD -> ${titles[0]}".`
+  return `The error does not name its source.${unreadSourcesNote} Enter "NAMESPACE/POD -> ${suspects[0]?.destination.title}".`
 }
 
 /**

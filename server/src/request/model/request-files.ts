@@ -78,8 +78,10 @@ export interface FileNetwork {
   services: readonly FileService[]
   /** Whether some sources, such as remote charts, could not be read and may contain more workloads. */
   hasGaps: boolean
-  /** Answers a connection like a typed request. 'denied' also stands for a denial in one installation, or by these files. */
-  decide(connection: Connection): 'allowed' | 'likely allowed' | 'depends' | 'denied'
+  /** Quickly evaluates a connection in the installations of the destination, and in all files together. The worst result counts. */
+  screen(connection: Connection): boolean | 'depends'
+  /** Whether the typed request is allowed, or only an unread source could deny it. This selects targets, which is slow. */
+  isAllowed(connection: Connection): boolean
 }
 
 /** What such an error tells about the object. */

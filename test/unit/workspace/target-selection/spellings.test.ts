@@ -63,14 +63,14 @@ test('all spellings of a connection get one verdict', () => {
   )
 })
 
-test('a pasted timeout says that no workload is cut off exactly if the typed request is allowed', () => {
+test('a pasted timeout gets the verdict of the typed request, unless that is allowed', () => {
   fc.assert(
     fc.property(anyRepository, fc.constantFrom('db.shop', 'db.shop.svc'), (files, host) => {
       const workspace = openWorkspace(files)
       const error = `curl: (28) Failed to connect to ${host} port 80 after 3001 ms: Connection timed out`
       const expected = verdictOf(workspace, 'shop/web -> shop/db 80')
       if (expected === 'Allowed')
-        assert.match(workspace.explain(error).problem?.message ?? '', /no workload .* is cut off/)
+        assert.match(workspace.explain(error).problem?.message ?? '', /does not name its source/)
       else assert.equal(verdictOf(workspace, error), expected)
     }),
     { numRuns: runsOf(200) },
