@@ -24,15 +24,16 @@ import { resolveRequests } from './resolve-request.ts'
 /**
  * Parses a request in any supported form: an HTTP line, a verb and resource, a kubectl command, a pasted error, a
  * Hubble flow, a connection, a mount, or a YAML or JSON document.
- * `files` resolves -f arguments, custom resources and pods. `namespace` applies if the text names none, and defaults to
+ * `givenFiles` resolves -f arguments, custom resources and pods. `namespace` applies if the text names none, and defaults to
  * the kubectl context's namespace. `kubernetesVersion` is also used as kubectl's version, and defaults to the newest.
  */
 export function parseRequest(
   text: string,
-  files?: RequestFiles,
+  givenFiles?: RequestFiles,
   namespace?: string,
   kubernetesVersion = '',
 ): ParsedRequest {
+  const files = givenFiles && withNamespace(givenFiles, namespace)
   const documentResult = isRequestDocument(text) ? parseRequestDocuments(text) : undefined
   if (documentResult && 'requests' in documentResult) return resolveRequests(documentResult, files)
   const lines = withoutBorders(text)
@@ -55,6 +56,12 @@ export function parseRequest(
   if (!('problem' in lineResult)) return resolveRequests(lineResult, files)
   return findMultilineProblem(text, lineResult.problem.offset) ?? lineResult
 }
+
+/** The files are applied to the namespace of --namespace, so they have it. */
+const withNamespace = (files: RequestFiles, namespace: string | undefined): RequestFiles => ({
+  ...files,
+  hasNamespace: name => name === namespace || files.hasNamespace?.(name) === true,
+})
 
 /** In a who-has-access query, an error without its scope asks about every namespace. */
 const widenUnknownScope = (request: ApiRequest): ApiRequest =>

@@ -20,6 +20,8 @@ import { listMappings } from '../../yaml/walk.ts'
 
 export type Label = readonly [key: string, value: string]
 
+export const BUILT_IN_NAMESPACES = ['default', 'kube-system', 'kube-public', 'kube-node-lease']
+
 /** The labels by which Kubernetes and Cilium select a namespace by its name. */
 const NAMESPACE_KEYS = ['kubernetes.io/metadata.name', 'io.kubernetes.pod.namespace']
 

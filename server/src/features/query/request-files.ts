@@ -32,7 +32,7 @@ import type {
   RequestFiles,
 } from '../../request/model/request-files.ts'
 import { type FindResource, guessResourcePlural } from '../../request/model/resource-words.ts'
-import { isChart } from '../../workspace/charts/chart-target.ts'
+import { isChart, toReleaseOptions } from '../../workspace/charts/chart-target.ts'
 import { findLiveClusterInfo, type SourceFile } from '../../workspace/files/source-file.ts'
 import { type Cluster, getClusterPart } from '../../workspace/snapshot/cluster.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
@@ -44,11 +44,12 @@ import { listTargetsFor } from '../../workspace/target-selection/list.ts'
 import { openTarget, targetWithNames } from '../../workspace/target-selection/open-target.ts'
 import { findMatches } from '../../workspace/target-selection/participants.ts'
 import { hasAnyParticipant } from '../../workspace/target-selection/query.ts'
+import { mayPrintValue } from '../../workspace/target-selection/rendered-charts.ts'
 import { appliedObjects, isEnabled, isTestData, type Target } from '../../workspace/targets/target.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { answerRequest, askCluster } from './answers.ts'
 import { readAllowedOutcome } from './conditional-answers.ts'
-import { listKnownNamespaces } from './known-names.ts'
+import { BUILT_IN_NAMESPACES, listKnownNamespaces } from './known-names.ts'
 import { chooseVerdictWord } from './verdict.ts'
 
 /**
@@ -102,7 +103,9 @@ function readRequestFiles(snapshot: Snapshot): RequestFiles {
     namespacesWith: labels => findNamespacesWith(labels, snapshot.memo(listNamespaces)),
     pods: memoize(namespace => listPods(clusterIn(namespace))),
     services: once(() => listServices(clusterIn(undefined))),
-    hasNamespace: name => snapshot.memo(collectNamespaceNames).has(name),
+    hasNamespace: memoize(
+      name => snapshot.memo(collectNamespaceNames).has(name) || hasChartWithNamespace(snapshot, name),
+    ),
     findByName: (name, namespace = '') => findByName(name)(namespace),
     network: (namespace, destination) => getNetwork(namespace)(JSON.stringify(destination)),
     findCauses(error, kubernetesVersion) {
@@ -134,10 +137,17 @@ function listNamespaces({ files, project, targets }: Snapshot): Namespace[] {
 
 function collectNamespaceNames(snapshot: Snapshot): ReadonlySet<string> {
   return new Set([
+    ...BUILT_IN_NAMESPACES,
     ...runSync(snapshot.targets()).built.flatMap(listKnownNamespaces),
     ...snapshot.memo(listNamespaces).map(({ name }) => name),
     ...(snapshot.settings.targets ?? []).flatMap(({ namespace }) => namespace ?? []),
   ])
+}
+
+/** Checks whether a chart names a namespace, as in a namespaceSelector. Only charts with that word are rendered. */
+function hasChartWithNamespace(snapshot: Snapshot, name: string): boolean {
+  const charts = runSync(snapshot.targets()).charts.filter(chart => mayPrintValue(chart, name))
+  return charts.some(chart => listKnownNamespaces(runSync(chart.deploy(toReleaseOptions({})))).includes(name))
 }
 
 /** Lists the targets that a connection with these pods would be compared with. Charts get the releases that the pods suggest. */
@@ -199,7 +209,7 @@ function describeNetwork(snapshot: Snapshot, namespace: string | undefined, dest
   const query = { analyzer: 'network-policy', participants } as const
   const installations = once(() => runSync(selectTargets(snapshot, query, { namespace })).clusters)
   return {
-    pods: listPods(cluster),
+    pods: listPods(cluster).filter(pod => !hasPlaceholder(`${pod.namespace}/${pod.name}`)),
     services: listServices(cluster),
     hasGaps: cluster.manifests.gaps.length > 0,
     screen(connection) {

@@ -2,7 +2,7 @@
 
 import type { End, PodsEnd } from '../../api/request.ts'
 import { type Rejected, requestProblem } from '../model/problem.ts'
-import type { RequestFiles } from '../model/request-files.ts'
+import type { NameMatch, RequestFiles } from '../model/request-files.ts'
 
 /** The Services of every cluster, as SERVICE.NAMESPACE. */
 const BUILT_IN_SERVICES = ['kubernetes.default', 'kube-dns.kube-system']
@@ -22,7 +22,7 @@ const REPLICA_NAME = /-\d+$/
 export function resolveDnsName(name: string, offset: number, files: RequestFiles | undefined): End | Rejected {
   const [first = '', second = '', third = '', fourth] = name.split('.')
   if (third === 'svc' || BUILT_IN_SERVICES.includes(name)) return { namespace: second, service: first }
-  if (fourth === 'svc') return { namespace: third, podName: first }
+  if (fourth === 'svc') return (files && findPodBehindService(name, files)) ?? { namespace: third, podName: first }
   if (CLUSTER_SUFFIX.test(name))
     return requestProblem(
       offset,
@@ -44,24 +44,30 @@ function resolveShortName(name: string, files: RequestFiles): PodsEnd | undefine
 function resolveServiceName(name: string, files: RequestFiles): PodsEnd | undefined {
   const [service = '', namespace = ''] = name.split('.')
   const matches = files.findByName?.(service, namespace) ?? []
-  if (matches.some(({ kind, isReleaseName }) => kind === 'Service' && !isReleaseName)) return { namespace, service }
-  if (isReplica(service, undefined, files)) return { podName: service }
+  if (matches.some(isService)) return { namespace, service }
+  if (REPLICA_NAME.test(service) && hasPod(service, undefined, files)) return { podName: service }
   return matches.length > 0 || files.hasNamespace?.(namespace) ? { namespace, service, possibleHost: name } : undefined
 }
 
-/** Resolves POD.SERVICE.NAMESPACE. */
+/** Resolves POD.SERVICE.NAMESPACE. A name such as "api.shop.de" is a host, even if a chart has a Service "shop". */
 function resolveReplicaName(name: string, files: RequestFiles): PodsEnd | undefined {
-  const [podName = '', service = '', namespace = ''] = name.split('.')
-  if (isReplica(podName, namespace, files)) return { namespace, podName }
-  const isNamedLikeReplica = REPLICA_NAME.test(podName)
+  const [podName = '', , namespace = ''] = name.split('.')
   const isKnownNamespace = files.hasNamespace?.(namespace)
-  if (!isNamedLikeReplica && !isKnownNamespace) return undefined
-  if (files.findByName?.(service, namespace).some(({ kind, isReleaseName }) => kind === 'Service' && !isReleaseName))
-    return { namespace, podName }
-  return isNamedLikeReplica && isKnownNamespace ? { namespace, podName, possibleHost: name } : undefined
+  const isNamedLikeReplica = REPLICA_NAME.test(podName)
+  if (!isKnownNamespace && !isNamedLikeReplica && !hasPod(podName, namespace, files)) return undefined
+  const possiblePod = isNamedLikeReplica && isKnownNamespace ? { namespace, podName, possibleHost: name } : undefined
+  return findPodBehindService(name, files) ?? possiblePod
 }
 
-function isReplica(podName: string, namespace: string | undefined, files: RequestFiles): boolean {
-  const matches = REPLICA_NAME.test(podName) ? (files.findByName?.(podName, namespace) ?? []) : []
-  return matches.some(({ kind, name }) => kind === 'StatefulSet' && name !== podName)
+/** Finds the pod in POD.SERVICE.NAMESPACE. If no workload has such pods, it is one of the Service's. */
+function findPodBehindService(name: string, files: RequestFiles): PodsEnd | undefined {
+  const [podName = '', service = '', namespace = ''] = name.split('.')
+  if (hasPod(podName, namespace, files)) return { namespace, podName }
+  return files.findByName?.(service, namespace).some(isService) ? { namespace, service } : undefined
 }
+
+const isService = ({ kind, isReleaseName }: NameMatch): boolean => kind === 'Service' && !isReleaseName
+
+/** Checks whether a workload creates a pod with this name, as the StatefulSet "db" does for "db-0". */
+const hasPod = (podName: string, namespace: string | undefined, files: RequestFiles): boolean =>
+  podName.includes('-') && (files.findByName?.(podName, namespace) ?? []).some(({ name }) => name !== podName)

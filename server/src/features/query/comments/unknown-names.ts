@@ -27,7 +27,13 @@ import { readObjectName } from '../../../workspace/targets/resource.ts'
 import { appliedObjects, type Target } from '../../../workspace/targets/target.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { type AnswerOptions, findAnsweringAnalyzers } from '../answers.ts'
-import { type Label, listKnownLabels, listKnownNamespaceLabels, listKnownNamespaces } from '../known-names.ts'
+import {
+  BUILT_IN_NAMESPACES,
+  type Label,
+  listKnownLabels,
+  listKnownNamespaceLabels,
+  listKnownNamespaces,
+} from '../known-names.ts'
 import { adviseOnGaps } from '../missing-sources.ts'
 
 export interface UnknownName {
@@ -51,8 +57,6 @@ export interface NameScope {
   /** Says how to provide sources that were not read. */
   adviseOn(gaps: readonly Gap[]): string
 }
-
-const BUILT_IN_NAMESPACES = ['default', 'kube-system', 'kube-public', 'kube-node-lease']
 
 export function* findNameScope(request: Request, snapshot: Snapshot, options: AnswerOptions): Task<NameScope> {
   const participants = listParticipants(request)
