@@ -2,7 +2,7 @@ import { hasEscapedLetter } from '../base/escaped-letter.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import { memoizeByObject } from '../base/memoize.ts'
 import { prefilter } from '../base/prefilter.ts'
-import { hasUnknownVersion } from '../cluster/network-policy-kinds.ts'
+import { hasKindInAnyCase, hasUnknownVersion } from '../cluster/network-policy-kinds.ts'
 import { findNearestWord } from '../kubernetes/nearest.ts'
 import { isBuiltInGroup, isExtraGroup } from '../kubernetes/resources.ts'
 import type { KubernetesObject } from '../objects/object.ts'
@@ -106,12 +106,13 @@ function isHandledBy(object: KubernetesObject, analyzer: Analyzer, settings: Det
 const groupOf = (apiVersion: string): string => apiVersion.slice(0, Math.max(apiVersion.indexOf('/'), 0))
 
 /**
- * Checks whether the object is one of the custom kinds. A wrong API group is tolerated only for kinds that are
+ * Checks whether the object is one of the custom kinds, in any case. A wrong API group is tolerated only for kinds that are
  * validated, so that the mistake is reported.
  */
 function isCustom({ apiVersion, kind = '' }: KubernetesObject, { group, kinds, apiVersions }: CustomKinds): boolean {
-  if (apiVersion === undefined || !kinds.includes(kind)) return false
-  return groupOf(apiVersion) === group || (apiVersions !== undefined && isWrongGroup(groupOf(apiVersion), group))
+  if (apiVersion === undefined) return false
+  if (groupOf(apiVersion) === group) return hasKindInAnyCase(kinds, kind)
+  return kinds.includes(kind) && apiVersions !== undefined && isWrongGroup(groupOf(apiVersion), group)
 }
 
 /**

@@ -32,3 +32,7 @@ export function hasUnknownVersion({ apiVersion = '', kind = '' }: KubernetesObje
   const isOfItsGroup = knownVersions.some(known => known.startsWith(`${group}/`))
   return isOfItsGroup && VERSION.test(version) && !knownVersions.includes(apiVersion)
 }
+
+/** kubectl rejects a kind with a wrong capital. The object still counts as that kind, so that the mistake is reported. */
+export const hasKindInAnyCase = (kinds: readonly string[], kind: string): boolean =>
+  kinds.some(known => known.toLowerCase() === kind.toLowerCase())

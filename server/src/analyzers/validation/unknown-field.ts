@@ -88,13 +88,14 @@ function suggestMoveIntoSibling(
   const [siblingKey] = structs.find(([, { properties }]) => properties && Object.hasOwn(properties, key)) ?? []
   if (siblingKey === undefined) return undefined
   const struct = deref(nodeAt(root, [...parent, siblingKey]))
-  const canMove = struct?.type === 'mapping' && fieldOf(struct, key) === undefined
+  if (struct?.type === 'mapping' && fieldOf(struct, key))
+    return { advice: `"${siblingKey}" already has this field.`, fixes: [] }
   const move: FixPlan = {
     title: `Move to "${siblingKey}"`,
     preferred: true,
     changes: [{ op: 'moveEntry', path: [...objectPath, ...path], to: [...objectPath, ...parent, siblingKey] }],
   }
-  return { advice: `It belongs in "${siblingKey}".`, fixes: canMove ? [move] : [] }
+  return { advice: `It belongs in "${siblingKey}".`, fixes: struct?.type === 'mapping' ? [move] : [] }
 }
 
 /** Detects a key that is indented too deeply, such as `toPorts` inside a peer of its rule. */
@@ -105,13 +106,13 @@ function suggestMoveUp(object: KubernetesObject, path: Path, schema: Schema | un
   if (!owner) return undefined
   const sibling = path[owner.length]
   const mapping = deref(nodeAt(object.root, owner))
-  const canMove = mapping?.type === 'mapping' && fieldOf(mapping, key) === undefined
+  if (mapping?.type !== 'mapping' || fieldOf(mapping, key)) return undefined
   const move: FixPlan = {
     title: `Move "${key}" up, next to "${sibling}"`,
     preferred: true,
     changes: [{ op: 'moveEntry', path: [...object.path, ...path], to: [...object.path, ...owner] }],
   }
-  return { advice: `It belongs next to "${sibling}".`, fixes: canMove ? [move] : [] }
+  return { advice: `It belongs next to "${sibling}".`, fixes: [move] }
 }
 
 const removal = (path: Path): FixPlan => ({ title: `Remove "${path.at(-1)}"`, changes: [{ op: 'remove', path }] })

@@ -1,4 +1,4 @@
-import { ADMIN_KINDS, CILIUM_KINDS } from '../../../cluster/network-policy-kinds.ts'
+import { ADMIN_KINDS, CILIUM_KINDS, hasKindInAnyCase } from '../../../cluster/network-policy-kinds.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 
 /** The APIs whose policies decide about connections. Each has its own reader, and its own meaning of a peer. */
@@ -6,6 +6,7 @@ export type PolicyApi = 'kubernetes' | 'admin' | 'cilium'
 
 /** Expects an object that this analyzer handles. */
 export function policyApiOf({ apiVersion = '', kind = '' }: KubernetesObject): PolicyApi {
-  if (ADMIN_KINDS.kinds.includes(kind)) return 'admin'
-  return CILIUM_KINDS.kinds.includes(kind) && apiVersion.startsWith(`${CILIUM_KINDS.group}/`) ? 'cilium' : 'kubernetes'
+  if (hasKindInAnyCase(ADMIN_KINDS.kinds, kind)) return 'admin'
+  const isCilium = hasKindInAnyCase(CILIUM_KINDS.kinds, kind) && apiVersion.startsWith(`${CILIUM_KINDS.group}/`)
+  return isCilium ? 'cilium' : 'kubernetes'
 }

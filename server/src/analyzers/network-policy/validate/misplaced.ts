@@ -76,6 +76,8 @@ function inPeer(object: KubernetesObject, path: Path, key: string): Misplaced | 
     const advice = `Select a namespace with "namespaceSelector" and the label ${NAMESPACE_NAME_LABEL}.`
     return { advice, fixes: toNamespaceSelector(object, path) }
   }
+  if (key === 'nodeSelector')
+    return { advice: 'A NetworkPolicy cannot select nodes. Use an ipBlock with their addresses.', fixes: [] }
   if (key === 'cidr' || key === 'except') return { advice: 'It belongs in "ipBlock".', fixes: [] }
   if (key === 'matchLabels' || key === 'matchExpressions') {
     const fixes = wrapIn(object, path, ['podSelector', 'namespaceSelector'])
@@ -134,13 +136,14 @@ function inNestedSelector(object: KubernetesObject, path: Path, selector: Mappin
   if (selectedBy(key) === undefined || selectedBy(key) === selectedBy(outerKey))
     return { advice: `Its fields belong directly in "${outerKey}".`, fixes: unwrap(object, path, selector) }
   if (holderKey === 'spec' || !PEER_SELECTORS.includes(key) || !PEER_SELECTORS.includes(outerKey)) return undefined
+  if (!isFieldUnset(object, path.slice(0, -1), String(key)))
+    return { advice: 'The peer already has this field.', fixes: [] }
   const move: FixPlan = {
     title: `Move "${key}" up, next to "${outerKey}"`,
     preferred: true,
     changes: [{ op: 'moveEntry', path: [...object.path, ...path], to: [...object.path, ...path.slice(0, -2)] }],
   }
-  const fixes = isFieldUnset(object, path.slice(0, -1), String(key)) ? [move] : []
-  return { advice: `It belongs next to "${outerKey}".`, fixes }
+  return { advice: `It belongs next to "${outerKey}".`, fixes: [move] }
 }
 
 /** Replaces a key with the entries of its value. */
