@@ -232,7 +232,8 @@ function* accumulateResources(
     ...charts,
   ]
   // Also build the files that the kustomization omits or comments out, so that a query can try enabling them.
-  const disabledResources = yield* mapTask(project.optionalFor(kustomization), function* (path) {
+  const disabledPaths = project.optionalFor(kustomization).filter(path => !project.isPatch(path))
+  const disabledResources = yield* mapTask(disabledPaths, function* (path) {
     return (yield* includePath(path, parentFolders, builder)).resources.map(resource => markAsOptional(resource, path))
   })
   const resourceLists = [...bases.map(base => base.resources), ...disabledResources]

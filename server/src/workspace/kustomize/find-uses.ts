@@ -34,10 +34,11 @@ export function findKustomizeUses(project: Project, builtTargets: readonly Targe
   const inclusionsByFile = groupBy(inclusions, ({ uri }) => uri)
   return memoize(uri => {
     const inclusions = inclusionsByFile.get(uri) ?? []
-    if (inclusions.length === 0 && !project.isIncluded(resolvePath(uri))) return undefined
+    const isPatch = project.isPatch(resolvePath(uri))
+    if (inclusions.length === 0 && !isPatch && !project.isIncluded(resolvePath(uri))) return undefined
     const [firstNamespace = '', ...otherNamespaces] = new Set(inclusions.map(inclusion => inclusion.namespace))
     return {
-      isPatch: project.isPatch(resolvePath(uri)),
+      isPatch,
       namespace: otherNamespaces.length === 0 ? firstNamespace : '',
       labels:
         inclusions[0]?.labels.filter(labelSet => inclusions.every(({ labels }) => labels.includes(labelSet))) ?? [],

@@ -32,6 +32,8 @@ export interface Kustomization {
   components: readonly string[]
   /** The files and folders in comments such as "#- ../network-policy", which users can enable. */
   commented: readonly string[]
+  /** Those of `commented` that are under a key for patches. */
+  commentedPatches: readonly string[]
   /** The files with patches and other changes. */
   patches: readonly string[]
   /** The gaps for remote resources, remote components and generator plugins. */
@@ -58,6 +60,7 @@ export const emptyKustomization = (folder: string, object: KubernetesObject): Ku
   resources: [],
   components: [],
   commented: [],
+  commentedPatches: [],
   patches: [],
   remote: [],
 })
@@ -74,7 +77,7 @@ export function readKustomization({ uri, document }: SourceDocument): Kustomizat
  * disabled.
  */
 export function toKustomization(object: KubernetesObject): Kustomization {
-  const { uri, document } = object
+  const { uri } = object
   const rawFields = asRecord(nodeToValue(object.root))
   // kustomize ignores the case of keys.
   const fields = new Map(
@@ -84,7 +87,7 @@ export function toKustomization(object: KubernetesObject): Kustomization {
   )
   const field = (key: string) => fields.get(key.toLowerCase())
   const listPaths = (keys: readonly string[]) => [...new Set(keys.flatMap(key => readLocalPaths(field(key), uri)))]
-  const commentedOutPaths = document.comments.flatMap(({ text }) => /^# *- +([\w./-]+) *$/.exec(text)?.[1] ?? [])
+  const commentedItems = listCommentedItems(object)
   return {
     folder: resolvePath(uri, '..'),
     namespace: asText(field('namespace')),
@@ -95,12 +98,29 @@ export function toKustomization(object: KubernetesObject): Kustomization {
     vars: asList(field('vars')).map(item => asText(asRecord(item).name)),
     resources: listPaths(['resources', 'bases']),
     components: listPaths(['components']),
-    commented: commentedOutPaths.map(path => resolvePath(uri, `../${path}`)),
+    commented: commentedItems.map(({ path }) => path),
+    commentedPatches: commentedItems.flatMap(({ key, path }) => (TRANSFORMER_FIELDS.includes(key) ? path : [])),
     patches: listPaths(TRANSFORMER_FIELDS),
     remote: listRemoteGaps(field, rawFields.generators, object),
     isComponent: rawFields.kind === 'Component',
     object,
   }
+}
+
+/** Lists the paths in list items that are commented out, each with the key above it, which can be a comment too. */
+function listCommentedItems({ uri, document, root }: KubernetesObject): { key: string; path: string }[] {
+  const keys = [
+    ...root.entries.map(({ key }) => ({ start: key.start, name: key.type === 'scalar' ? key.text : '' })),
+    ...document.comments.flatMap(({ text, start }) => {
+      const name = /^# ?([a-z]\w*): *$/.exec(text)?.[1] ?? ''
+      return [...TRANSFORMER_FIELDS, 'resources', 'bases', 'components'].includes(name) ? { start, name } : []
+    }),
+  ].sort((a, b) => a.start - b.start)
+  return document.comments.flatMap(({ text, start }) => {
+    const path = /^# *- +(?:path: +)?([\w./-]+) *$/.exec(text)?.[1]
+    if (path === undefined) return []
+    return { key: keys.findLast(key => key.start < start)?.name ?? '', path: resolvePath(uri, `../${path}`) }
+  })
 }
 
 /**

@@ -157,6 +157,7 @@ interface KustomizationIndex {
   byFolder: ReadonlyMap<string, Kustomization>
   /** Resources, components and patches. */
   included: ReadonlySet<string>
+  /** Also those that are commented out. */
   patches: ReadonlySet<string>
   /** The paths that a kustomization names in a comment, or only lists in the other version of a diff. */
   listDisabled(kustomization: Kustomization): readonly string[]
@@ -172,11 +173,17 @@ function indexKustomizations(files: readonly SourceFile[], unlisted: UnlistedPat
   const byFolder = new Map(reversed.map(kustomization => [kustomization.folder, kustomization]))
   const kustomizations = [...byFolder.values()].reverse()
   const listDisabled = ({ commented, folder }: Kustomization) => [...commented, ...(unlisted?.get(folder) ?? [])]
+  const included = new Set(kustomizations.flatMap(listKustomizationInputs))
   return {
     kustomizations,
     byFolder,
-    included: new Set(kustomizations.flatMap(listKustomizationInputs)),
-    patches: new Set(kustomizations.flatMap(({ patches }) => patches)),
+    included,
+    patches: new Set(
+      kustomizations.flatMap(({ patches, commentedPatches }) => [
+        ...patches,
+        ...commentedPatches.filter(path => !included.has(path)),
+      ]),
+    ),
     listDisabled,
     disabled: new Set(kustomizations.flatMap(listDisabled)),
   }
