@@ -45,8 +45,17 @@ export function formatTargetNames(names: readonly string[]): string {
 export const DOWNLOAD_ADVICE = 'To read the remote charts and resources, run "whichrule download"'
 
 /** Names the source of an answer's objects, for phrases such as "no permissions in these files". */
-export const formatSource = ({ context }: { context?: string | undefined }): string =>
-  context === undefined ? 'these files' : 'the cluster'
+export function formatSource({
+  context,
+  configuredTargets,
+}: Pick<AnswerProvenance, 'context' | 'configuredTargets'>): string {
+  if (context !== undefined) return 'the cluster'
+  return configuredTargets ? formatConfiguredTargets(configuredTargets) : 'these files'
+}
+
+/** "the configured target prod" */
+export const formatConfiguredTargets = (names: readonly string[]): string =>
+  `the configured ${names.length > 1 ? 'targets' : 'target'} ${formatTargetNames(names)}`
 
 /** Returns the provenance of an answer that uses the files as written, without targets. */
 export const emptyProvenance = (): AnswerProvenance => ({ targets: [], assumptions: [], notes: [] })

@@ -51,6 +51,8 @@ export interface ValuesToggle {
 export interface AnswerProvenance {
   /** The names of the targets that the answer is about, such as "overlays/prod". Empty if the files are read as written. */
   targets: string[]
+  /** The names of the targets in .whichrule.yaml, if the answer is only about those. */
+  configuredTargets?: string[]
   /** The kubectl context, if the answer is based only on a live cluster. */
   context?: string | undefined
   /** The answer's assumptions: "chart shop with values.yaml, release blog, namespace blog". */

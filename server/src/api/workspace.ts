@@ -11,8 +11,9 @@ import type { SourceText } from './text.ts'
 
 export interface WorkspaceOptions extends CheckOptions {
   /**
-   * The targets to build in addition to the plain files: [{ kustomize: 'overlays/prod' }]. Default: the Flux and Argo
-   * CD entry points, and the kustomizations and charts that nothing else includes. `diff` always compares those too.
+   * The targets that queries are about, as in .whichrule.yaml: [{ kustomize: 'overlays/prod' }]. Default: the
+   * discovered targets, which are the Flux and Argo CD entry points, and the kustomizations and charts that nothing else
+   * includes. `check`, `diff` and `targets` always use those too.
    */
   targets?: readonly TargetDefinition[] | undefined
   /**

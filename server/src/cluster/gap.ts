@@ -2,7 +2,7 @@ import type { RemoteSource } from '../api/download.ts'
 import { listAnd } from '../base/wording.ts'
 import { isDns1123Label } from '../kubernetes/names.ts'
 import { FILES_NAMESPACE } from '../objects/applied-to.ts'
-import type { KubernetesObject } from '../objects/object.ts'
+import type { KubernetesObject, WrittenSpan } from '../objects/object.ts'
 import { canBecomeText, hasPlaceholder, PLACEHOLDER } from '../yaml/placeholder.ts'
 import type { Node } from '../yaml/tree.ts'
 
@@ -42,7 +42,7 @@ export type GapCause =
    * The real tool fails too. For a chart, `template` is the text of the template. With `needsValues`, Helm stops at
    * `required` or `fail`, and the target still has the template's objects.
    */
-  | { type: 'failure'; template?: string | undefined; needsValues?: boolean }
+  | { type: 'failure'; template?: string | undefined; needsValues?: boolean; mistake?: TemplateMistake | undefined }
   /** kustomize rejects a build whose objects were all read. Its scope is empty, so it only becomes a note. */
   | { type: 'rejected'; folder: string; mistake: string }
   /** Some Helm values are unknown. The objects rendered without them have `title` as their `changedBy`. */
@@ -59,6 +59,13 @@ export type GapCause =
   /** The source was skipped because it exceeded a limit. */
   | { type: 'limit' }
   | ({ type: 'unlisted' } & UnlistedKind)
+
+/** A failure that no user of a chart is meant to see: a nil pointer, an undefined helper, or invalid YAML. */
+export interface TemplateMistake {
+  /** 'no template "shop.name" is defined' */
+  description: string
+  source: WrittenSpan
+}
 
 /** Objects in a running cluster that the user of a context cannot list. */
 export interface UnlistedKind {

@@ -35,24 +35,36 @@ export const ANSWER_WORDS: Readonly<Record<Explanation['kind'] | 'kube-apiserver
   'kube-apiserver': [],
 }
 
-const ALL_ANSWER_WORDS: ReadonlySet<string> = new Set(Object.values(ANSWER_WORDS).flat())
+const ALL_ANSWER_WORDS: ReadonlySet<string> = new Set(
+  Object.values(ANSWER_WORDS).flatMap(words => words.map(word => word.toLowerCase())),
+)
 
-/** Checks whether a text is a valid request, "=>" and a possible answer. */
+/** Checks whether a text is a valid request, "=>" and a possible answer in any case. */
 export function readsAsExpectation(text: string): boolean {
   const arrow = text.lastIndexOf('=>')
-  const hasAnswer = arrow >= 0 && ALL_ANSWER_WORDS.has(text.slice(arrow + 2).trim())
+  const hasAnswer =
+    arrow >= 0 &&
+    ALL_ANSWER_WORDS.has(
+      text
+        .slice(arrow + 2)
+        .trim()
+        .toLowerCase(),
+    )
   return hasAnswer && !('problem' in parseRequest(text.slice(0, arrow).trim()))
 }
 
 /** Matches the "#" of a comment, alone and with a first word that may be meant as "expect:". */
 const COMMENT_STARTS = [/^[#\s]*[a-z]+\s*:\s*/i, /^[#\s]*/, /^[#\s]*[a-z]+\s+/i]
 
+/** An editor turns "# expect: …" into "# # expect: …" when it comments the line out. */
+export const isCommentedOutComment = (text: string): boolean => /^#+\s+#/.test(text)
+
 /**
  * Finds where the request starts in a comment that reads as an expectation, such as "# expected: web -> db => denied".
- * Returns undefined for other comments, and for a list item that is commented out, because that is how people disable a test.
+ * Returns undefined for other comments, and for a list item or a comment that is commented out, because that is how people disable a test.
  */
 export function findRequestInComment(text: string): number | undefined {
-  if (!text.includes('=>') || /^[#\s]*- /.test(text)) return undefined
+  if (!text.includes('=>') || /^[#\s]*- /.test(text) || isCommentedOutComment(text)) return undefined
   const offsets = COMMENT_STARTS.flatMap(start => start.exec(text)?.[0].length ?? [])
   return offsets.find(offset => readsAsExpectation(text.slice(offset)))
 }

@@ -2,6 +2,7 @@ import { analyzers } from '../analyzers/index.ts'
 import { apiServerRules } from './api-server.ts'
 import { configRules } from './config.ts'
 import { expectRules } from './expect.ts'
+import { helmRules } from './helm.ts'
 import { internalRules } from './internal.ts'
 import { markerRules } from './markers.ts'
 import type { RulePage } from './rule-page.ts'
@@ -15,6 +16,7 @@ export const rulePages: readonly RulePage[] = [
   ...expectRules,
   ...apiServerRules,
   ...yamlRules,
+  ...helmRules,
   ...configRules,
   ...suppressionRules,
   ...internalRules,

@@ -4,6 +4,7 @@
  */
 
 import type { CheckOptions } from '../api/problem.ts'
+import { distinctBy } from '../base/distinct-by.ts'
 import { groupBy } from '../base/group-by.ts'
 import { memoize, memoizeByObject, once } from '../base/memoize.ts'
 import type { Reuse } from '../base/reuse.ts'
@@ -12,13 +13,21 @@ import type { Gap } from '../cluster/gap.ts'
 import { type KubernetesObject, listSelectorAdditions } from '../objects/object.ts'
 import type { SourceDocument } from '../objects/source-documents.ts'
 import type { YamlDocument } from '../yaml/document.ts'
-import { isChart, isFileOfChart, type ReleaseOptions, toReleaseOptions } from './charts/chart-target.ts'
-import { type CheckedRelease, listCheckedReleases } from './charts/checked-release.ts'
+import { createConditionalTest } from './answers/template-conditions.ts'
+import {
+  type InstallableChart,
+  isChart,
+  isFileOfChart,
+  type ReleaseOptions,
+  toReleaseOptions,
+} from './charts/chart-target.ts'
+import { type CheckedRelease, listCheckedReleases, listSwitchedTemplates } from './charts/checked-release.ts'
 import { listDocumentObjects } from './files/source-file.ts'
 import { findApplicationObjects } from './gitops/read-applications.ts'
 import { withHash } from './kustomize/output.ts'
 import { hasPatchDirective } from './project/directives.ts'
 import type { Cluster } from './snapshot/cluster.ts'
+import { findReader } from './snapshot/merge-targets.ts'
 import type { Snapshot } from './snapshot/snapshot.ts'
 import { createNamedTargetFinder } from './target-selection/arguments.ts'
 import { isAsWritten } from './target-selection/joined-targets.ts'
@@ -58,25 +67,31 @@ export function* findBuiltObjects(
   // Grouping is slow and cached. Run it here, where the task can pause, because the finder below needs it synchronously.
   yield* groupTargets()
   const releaseOptions = toReleaseOptions(options)
-  const releases = yield* renderChartsOfFile(snapshot, source.uri, releaseOptions)
+  const releases = yield* renderChartsOfFile(snapshot, source.uri, options)
   const objects = snapshot.memo(createBuiltObjectFinder)(source, releases, releaseOptions)
   if (typeof options.target !== 'string') return objects
   return objects.filter(({ overlay }) => overlay === undefined || snapshot.nameOf(overlay) === options.target)
 }
 
 /**
- * Renders the releases to check for each chart that contains a file. An included chart is also rendered alone, because
- * its parent can disable a policy that the chart's other users get.
+ * Renders the releases to check for each chart that contains a file, the one without further values first. An included
+ * chart is also rendered alone, because its parent can disable a policy that the chart's other users get. That does not hold
+ * once a configured target gives it its real values.
  */
-function* renderChartsOfFile(
-  snapshot: Snapshot,
-  uri: string,
-  releaseOptions: ReleaseOptions,
-): Task<CheckedRelease[][]> {
+export function* renderChartsOfFile(snapshot: Snapshot, uri: string, options: CheckOptions): Task<CheckedRelease[][]> {
   const path = snapshot.files.get(uri)?.path ?? ''
-  const { charts, includedCharts } = yield* snapshot.targets()
-  const owningCharts = [...charts, ...includedCharts].filter(chart => isFileOfChart(chart, path))
-  return yield* mapTask(owningCharts, chart => listCheckedReleases(chart, releaseOptions, path))
+  const { charts, includedCharts, configured } = yield* snapshot.targets()
+  const owningCharts = [
+    ...charts.filter(chart => isFileOfChart(chart, path)),
+    ...includedCharts.filter(chart => isFileOfChart(chart, path) && !findReader(chart, configured)),
+  ]
+  const isSelected = ({ path }: InstallableChart) =>
+    typeof options.target !== 'string' || snapshot.nameOf(path) === options.target
+  const releaseOptions = toReleaseOptions(options)
+  return yield* mapTask(owningCharts.filter(isSelected), function* (chart) {
+    const releases = yield* listCheckedReleases(chart, releaseOptions, path)
+    return [...releases, ...(yield* listSwitchedTemplates(chart, releaseOptions, path))]
+  })
 }
 
 /** Indexes a target's resources by the documents that contribute values to them. */
@@ -117,9 +132,15 @@ const hasKnownNamespaces = ({ scope }: Gap): boolean => scope.namespaces.type !=
 
 /**
  * `isWide` omits gaps with unknown namespaces. Otherwise one remote resource anywhere would suppress all diagnostics
- * about missing objects.
+ * about missing objects. With `comparedWith`, the cluster only has the objects that can contradict that one: an object under
+ * a condition of an unrendered template, such as Jinja, may never exist together with those of other files.
  */
-type ReadCluster = (targets: readonly Target[], enabled?: Enabled, isWide?: boolean) => Cluster
+type ReadCluster = (
+  targets: readonly Target[],
+  enabled?: Enabled,
+  isWide?: boolean,
+  comparedWith?: KubernetesObject,
+) => Cluster
 
 /**
  * Creates a cached function that builds the cluster for a list of targets. Equal arguments return the same instance, so
@@ -129,18 +150,29 @@ function createClusterCache(snapshot: Snapshot, builtTargets: readonly Target[],
   const targetIds = new Map(builtTargets.map((target, i) => [target, i]))
   const getOrAssignId = (target: Target) => targetIds.get(target) ?? targetIds.set(target, targetIds.size).size - 1
   const clusters = new Map<string, Cluster>()
-  return (targets, enabledParts = true, omitsGapsWithoutNamespace = false) => {
+  const isConditional = snapshot.memo(createConditionalTest)
+  const readCluster: ReadCluster = (targets, enabledParts = true, omitsGapsWithoutNamespace = false, comparedWith) => {
     const allGaps = targets.flatMap(target => target.gaps)
     const gaps = omitsGapsWithoutNamespace ? allGaps.filter(hasKnownNamespaces) : allGaps
-    const key = JSON.stringify([targets.map(getOrAssignId), enabledParts, gaps.length])
+    const onlyFile = comparedWith && isConditional(comparedWith) ? comparedWith.uri : undefined
+    const key = JSON.stringify([
+      targets.map(getOrAssignId),
+      enabledParts,
+      gaps.length,
+      comparedWith && (onlyFile ?? ''),
+    ])
+    const canContradict = (object: KubernetesObject) => (onlyFile ? object.uri === onlyFile : !isConditional(object))
     const read = () => {
-      const objects = listObjects(targets, enabledParts)
+      const allObjects = listObjects(targets, enabledParts)
+      const objects = comparedWith ? allObjects.filter(canContradict) : allObjects
+      if (comparedWith && objects.length === allObjects.length) return readCluster(targets, enabledParts)
       return isAsWritten(snapshot, objects, gaps) ? snapshot.written() : snapshot.reader.read(objects, key, reuse, gaps)
     }
     const cluster = clusters.get(key) ?? read()
     clusters.set(key, cluster)
     return cluster
   }
+  return readCluster
 }
 
 function listObjects(targets: readonly Target[], enabled: Enabled): KubernetesObject[] {
@@ -152,7 +184,7 @@ function listObjects(targets: readonly Target[], enabled: Enabled): KubernetesOb
 
 /** The three clusters of a `BuiltObject`, for all objects of one target. */
 interface TargetClusters {
-  targetCluster(enabled: Enabled, releaseOptions: ReleaseOptions): Cluster
+  targetCluster(object: KubernetesObject, enabled: Enabled, releaseOptions: ReleaseOptions): Cluster
   shared(): Cluster
   withCharts(releaseOptions: ReleaseOptions): Task<Cluster>
 }
@@ -169,12 +201,21 @@ function createClusterFinder(snapshot: Snapshot): (target: Target) => TargetClus
   const entryPoints = builtTargets.filter(isEntryPoint).filter(isEnabled)
   const findNamedTargets = createNamedTargetFinder(snapshot)
   const groupSets = groups.map(group => new Set(group))
+  const isConditional = snapshot.memo(createConditionalTest)
+  const readForObject = (targets: readonly Target[]) => {
+    let unconditional: Cluster | undefined
+    return (object: KubernetesObject) => {
+      if (isConditional(object)) return readCluster(targets, true, false, object)
+      unconditional ??= readCluster(targets, true, false, object)
+      return unconditional
+    }
+  }
   // Thousands of folders can be in the same groups, so their siblings are only collected once.
   const findSiblings = memoize((groupIndexes: string) => {
     const members = new Set((JSON.parse(groupIndexes) as number[]).flatMap(index => groups[index] ?? []))
     const siblings = builtTargets.filter(target => members.has(target))
     const plain = siblings.filter(isPlain)
-    return { siblings, shared: once(() => readCluster(siblings)), plain: once(() => readCluster(plain)) }
+    return { siblings, shared: once(() => readCluster(siblings)), plain: readForObject(plain) }
   })
   function* listTargetsWithCharts(target: Target, siblings: readonly Target[], releaseOptions: ReleaseOptions) {
     // Any target may be applied to the cluster of any entry point, and so may a chart that no entry point installs.
@@ -189,12 +230,14 @@ function createClusterFinder(snapshot: Snapshot): (target: Target) => TargetClus
     const { siblings, shared, plain } =
       indexes.length > 0
         ? findSiblings(JSON.stringify(indexes))
-        : { siblings: [target], shared: readOwnCluster, plain: readOwnCluster }
+        : { siblings: [target], shared: readOwnCluster, plain: readForObject([target]) }
     return {
-      targetCluster(enabledParts, releaseOptions) {
+      targetCluster(object, enabledParts, releaseOptions) {
         const named = findNamedTargets(target, releaseOptions)
-        if (!isPlain(target)) return readCluster([target, ...named], enabledParts)
-        return named.length > 0 ? readCluster([...siblings.filter(isPlain), ...named]) : plain()
+        if (!isPlain(target)) return readCluster([target, ...named], enabledParts, false, object)
+        return named.length > 0
+          ? readCluster([...siblings.filter(isPlain), ...named], true, false, object)
+          : plain(object)
       },
       shared,
       *withCharts(releaseOptions) {
@@ -270,7 +313,7 @@ function toBuiltObject(
   return {
     object,
     overlay: source === 'files' ? undefined : path,
-    targetCluster: () => clusters.targetCluster(enabledParts, releaseOptions),
+    targetCluster: () => clusters.targetCluster(object, enabledParts, releaseOptions),
     shared: clusters.shared,
     withCharts: () => clusters.withCharts(releaseOptions),
   }
@@ -278,9 +321,13 @@ function toBuiltObject(
 
 /**
  * Removes duplicates across a chart's releases, so that each object is only checked in the first release that renders
- * it.
+ * it. A template that was rendered alone is checked for each new text.
  */
 function keepFirstRelease(builds: readonly BuiltObject[]): BuiltObject[] {
-  const byName = groupBy(builds, ({ object }) => JSON.stringify([object.kind, readObjectName(object)]))
-  return [...byName.values()].flatMap(same => same.filter(({ release }) => release === same[0]?.release))
+  const ofWholeReleases = builds.filter(({ release }) => !release?.isAlone)
+  const byName = groupBy(ofWholeReleases, ({ object }) => JSON.stringify([object.kind, readObjectName(object)]))
+  const firstBuilds = [...byName.values()].flatMap(same => same.filter(({ release }) => release === same[0]?.release))
+  const texts = new Set(firstBuilds.map(({ object }) => object.document.text))
+  const ofTemplates = builds.filter(({ release, object }) => release?.isAlone && !texts.has(object.document.text))
+  return [...firstBuilds, ...distinctBy(ofTemplates, ({ object }) => `${object.path} ${object.document.text}`)]
 }

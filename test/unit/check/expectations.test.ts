@@ -89,11 +89,17 @@ const cases: Case[] = [
   },
   {
     it: 'nothing if its comment lacks "expect:", and prose is no expectation',
-    text: `# Expected : get pods -n shop => None\n# except get pods=>None\n#   list pods => None\n# Expect: nothing else\n${AUDIT}`,
+    text: `# Expected : get pods -n shop => None\n# except get pods=>None\n#   list pods => None\n# Expect: nothing else\n${AUDIT}# expect: get pods => Metadata\n`,
     unmet: ['get pods -n shop', 'get pods', 'list pods'].map(
       request => `${request}: This expectation is never checked, ...`,
     ),
   },
+  {
+    it: 'nothing if a comment has an arrow, and no file has an expectation',
+    text: `# list pods => None\n${AUDIT}`,
+    unmet: [],
+  },
+  { it: 'nothing if it is commented out', text: `# # expect: get pods => None\n${AUDIT}`, unmet: [] },
   {
     it: 'a policy in a string',
     text: `kind: ConfigMap\ndata:\n  policy: |\n${setIn(`# expect: get pods => None\n${AUDIT}`)}`,

@@ -30,6 +30,8 @@ export interface CheckContext {
   areTogether?: AreTogether | undefined
   /** The object is disabled by default, and its chart only renders it because the check set values. */
   isEnabledForCheck?: boolean | undefined
+  /** The name of the Helm release that has the object. */
+  releaseName?: string | undefined
   /** For the text of a chart's template: what its Chart.yaml says. */
   chart?: (() => Chart | undefined) | undefined
 }

@@ -163,6 +163,7 @@ function compare(
   const sharedSnapshot = newVersion.snapshot.withFiles(unsharedFiles.map(({ uri }) => [uri, undefined]))
   const before = withAllFiles(sharedSnapshot, [...oldVersion.snapshot.files.values()]).withDefinitions(
     oldVersion.group.definitions,
+    oldVersion.snapshot.settings.only,
   )
   // The target may exist in only one version.
   const versions = [

@@ -17,7 +17,8 @@ import {
 import { hasExpectations } from '../../features/query/comments/read.ts'
 import type { ConfigFile } from '../../node/files/configuration.ts'
 import type { SourceFile } from '../../workspace/files/source-file.ts'
-import { createSnapshot } from '../../workspace/snapshot/snapshot.ts'
+import { listAskedTargetNames, snapshotForQuery } from '../../workspace/snapshot/query-snapshot.ts'
+import { createSnapshot, type Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { parseStream } from '../../yaml/parse/stream.ts'
 import { isInFolders } from '../input/enclosing-files.ts'
 import type { OpenGroup } from '../input/group.ts'
@@ -98,7 +99,7 @@ export async function checkConfigAgainstFiles(
   const problems = runSync(checkConfiguredExpectations(uri, document, evaluated, { ...options, snapshot }))
   const results = expectations.map(expectation => {
     const listed = describeConfiguredExpectation(uri, document, expectation)
-    return withProblem({ skipReason: findSkipReason(expectation, opened, scope), ...listed }, problems)
+    return withProblem({ skipReason: findSkipReason(expectation, opened, scope), ...listed }, problems, snapshot)
   })
   const { assumedEmpty, problems: unknownSources } = runSync(checkAssumedSources(uri, document, snapshot, options))
   // A source can be in the part of the files that was not read.
@@ -123,8 +124,17 @@ export function listGroupExpectations(
     .flatMap(({ uri, stream }) =>
       stream().documents.flatMap(document => listCommentExpectations(uri, document, { ...options, snapshot })),
     )
-    .map(expectation => withProblem(expectation, problems))
+    .map(expectation => withProblem(expectation, problems, snapshot))
 }
 
-const withProblem = (expectation: ListedExpectation, problems: readonly Problem[]): ExpectationResult =>
-  expectation.skipReason ? expectation : { ...expectation, problem: findExpectationProblem(expectation, problems) }
+function withProblem(
+  expectation: ListedExpectation,
+  problems: readonly Problem[],
+  snapshot: Snapshot,
+): ExpectationResult {
+  const { skipReason, target, uri } = expectation
+  if (skipReason) return { ...expectation, configuredTargets: [] }
+  const configuredTargets =
+    target === undefined ? listAskedTargetNames(snapshotForQuery(snapshot, { askingFile: uri })) : []
+  return { ...expectation, configuredTargets, problem: findExpectationProblem(expectation, problems) }
+}

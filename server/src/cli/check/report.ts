@@ -40,7 +40,11 @@ export interface CheckReport {
 }
 
 /** It is met if it has neither a `skipReason` nor a `problem`. The problem is also among those of the report. */
-export type ExpectationResult = ListedExpectation & { problem?: Problem | undefined }
+export interface ExpectationResult extends ListedExpectation {
+  problem?: Problem | undefined
+  /** The names of the configured targets, if it has no target of its own and is only about these. */
+  configuredTargets: readonly string[]
+}
 
 /** "shop/web -> shop/db 5432 => allowed (production)" */
 export const formatExpectationTitle = ({ text, target }: ListedExpectation): string =>

@@ -79,7 +79,10 @@ const OPTIONS = {
     description:
       'The lowest severity to list. The default is warning. It is information with the preset security, and hint with the preset tidy or --format json.',
   },
-  fix: { description: 'Apply the safe fixes, which never reduce audit logging, allow more access or move a rule.' },
+  fix: {
+    description:
+      'Apply the safe fixes, which never log less or allow more than the object as you wrote it, and never move a rule. A fix that makes a rejected object valid puts that object into effect.',
+  },
   unsafe: { description: 'With --fix, also apply recommended fixes that are not safe. Review the result.' },
   'dry-run': { description: 'With --fix, print the fixes as a patch and write nothing.' },
   'fail-on': {

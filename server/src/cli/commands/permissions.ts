@@ -82,7 +82,7 @@ async function printHolders(
 ): Promise<ExitStatus> {
   const parsed = parseRequest(
     text,
-    getRequestFiles(snapshot),
+    getRequestFiles(snapshot, options),
     options.namespace ?? ANY_NAMESPACE,
     options.kubernetesVersion,
   )

@@ -26,7 +26,7 @@ import {
 import { formatJsonOutput } from '../formats/json.ts'
 import { PATHS_HELP } from '../input/find-files.ts'
 import { reportGaps } from '../input/gaps.ts'
-import { createObjectNamer, describeSearchedInput, openGroupsAsCluster } from '../input/group.ts'
+import { createObjectNamer, describeSearchedInput, narrowGroupToQuery, openGroupsAsCluster } from '../input/group.ts'
 import { INPUT_OPTIONS } from '../input/input-options.ts'
 import { readFilesToCheck } from '../input/load-input.ts'
 import { withNamedChart } from '../input/named-chart.ts'
@@ -83,7 +83,7 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
     analyzers: ['network-policy'],
     namespaces: workload === undefined ? [] : [readScopeEnd(workload).namespace ?? []].flat(),
   })
-  const mergedGroup = openGroupsAsCluster(groups, options, values.target)
+  const mergedGroup = narrowGroupToQuery(openGroupsAsCluster(groups, options, values.target))
   const { snapshot, options: settings } = mergedGroup
   const mostConnections = format === 'json' ? undefined : DISPLAY_LIMITS.listedConnections
   const listing = runWithProgress(

@@ -16,7 +16,13 @@ import {
 import { formatServedYaml } from '../formats/served.ts'
 import { PATHS_HELP } from '../input/find-files.ts'
 import { reportGaps, targetsOfGroup } from '../input/gaps.ts'
-import { describeSearchedInput, type FileGroup, openFileGroup, resolveCheckOptions } from '../input/group.ts'
+import {
+  describeSearchedInput,
+  type FileGroup,
+  narrowGroupToQuery,
+  openFileGroup,
+  resolveCheckOptions,
+} from '../input/group.ts'
 import { INPUT_OPTIONS } from '../input/input-options.ts'
 import { readFilesToCheck } from '../input/load-input.ts'
 import { withNamedChart } from '../input/named-chart.ts'
@@ -109,7 +115,7 @@ function serveTargets(
     )
     return { ...openGroup, snapshot: createSnapshot(files, snapshot.settings) }
   })
-  const selectedGroups = filterGroupsByTarget(fullGroups, targetName)
+  const selectedGroups = filterGroupsByTarget(fullGroups, targetName).map(narrowGroupToQuery)
   reportGaps(selectedGroups, terminal)
   return selectedGroups.flatMap(openGroup =>
     targetsOfGroup(openGroup, terminal).map(({ source, path, files, resources }) => {

@@ -1,4 +1,4 @@
-import { withoutDownloadCache } from '../../api/answer-notes.ts'
+import { formatConfiguredTargets, withoutDownloadCache } from '../../api/answer-notes.ts'
 import type { Problem, RelatedPlace } from '../../api/problem.ts'
 import type { Range } from '../../api/text.ts'
 import { groupBy } from '../../base/group-by.ts'
@@ -161,7 +161,16 @@ function formatExpectationCount({ expectations }: CheckReport): string {
   const total = count(statuses.length, 'expectation')
   if (statuses.length === 0) return ''
   if (met === 0) return ` ${total} not met.`
-  return met === statuses.length ? ` ${total} met.` : ` ${met} of ${total} met.`
+  const scope = formatExpectationScope(expectations.filter(expectation => statusOfExpectation(expectation) === 'met'))
+  return met === statuses.length ? ` ${total} met${scope}.` : ` ${met} of ${total} met${scope}.`
+}
+
+/** " in the configured target prod", or ", 2 of them in the configured target prod". */
+function formatExpectationScope(met: CheckReport['expectations']): string {
+  const narrowed = met.filter(({ configuredTargets }) => configuredTargets.length > 0)
+  if (narrowed.length === 0) return ''
+  const names = formatConfiguredTargets([...new Set(narrowed.flatMap(({ configuredTargets }) => configuredTargets))])
+  return narrowed.length === met.length ? ` in ${names}` : `, ${narrowed.length} of them in ${names}`
 }
 
 function formatAssumedCount({ assumedEmpty: { length } }: CheckReport): string {

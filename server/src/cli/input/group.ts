@@ -10,6 +10,7 @@ import { resolvePath } from '../../workspace/files/paths.ts'
 import { fileOfText, type SourceFile } from '../../workspace/files/source-file.ts'
 import { describeSearchedPlace } from '../../workspace/files/unlisted.ts'
 import type { TestDataSettings } from '../../workspace/project/test-data.ts'
+import { snapshotForQuery } from '../../workspace/snapshot/query-snapshot.ts'
 import { createSnapshot, type Snapshot, type SnapshotSettings } from '../../workspace/snapshot/snapshot.ts'
 import { isEnabled } from '../../workspace/targets/target.ts'
 import { openUserCache } from './cache.ts'
@@ -24,7 +25,7 @@ export interface FileGroup {
   around: readonly SourceFile[]
   /** The files in `around` whose problems are not reported. */
   unchecked: ReadonlySet<SourceFile>
-  /** Explicit targets, which replace automatic discovery. */
+  /** The targets of the configuration, which add to the discovered ones, or of options, which replace them. */
   definitions: readonly TargetDefinition[] | undefined
   input?: SnapshotSettings['input']
   testDataSettings?: TestDataSettings | undefined
@@ -150,3 +151,9 @@ export function resolveCheckOptions(group: Configured, cliOptions: CheckOptions)
 
 /** Names the live cluster object at a location. Returns undefined for locations in real files. */
 export type NameObject = (uri: string, range?: Range) => string | undefined
+
+/** Leaves out the targets that a query does not ask, so that the report on unread sources does not build them. */
+export const narrowGroupToQuery = (opened: OpenGroup): OpenGroup => ({
+  ...opened,
+  snapshot: snapshotForQuery(opened.snapshot, { target: opened.target }),
+})

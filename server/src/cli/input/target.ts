@@ -147,5 +147,11 @@ export function filterGroupsByTarget<T extends { snapshot: Snapshot }>(
 function withKustomizationAsTarget<T extends { snapshot: Snapshot }>(group: T, folder: string) {
   const { snapshot } = group
   if (!snapshot.project().kustomizationAt(folder)) return []
-  return [{ ...group, snapshot: snapshot.withDefinitions([{ kustomize: folder }]), target: snapshot.nameOf(folder) }]
+  return [
+    {
+      ...group,
+      snapshot: snapshot.withDefinitions([{ kustomize: folder }], 'selected'),
+      target: snapshot.nameOf(folder),
+    },
+  ]
 }

@@ -19,7 +19,7 @@ import {
   parseNamespaceOption,
   requireSingleVersion,
 } from '../arguments/options.ts'
-import { type OpenGroup, openFileGroup, openGroupsAsCluster } from '../input/group.ts'
+import { narrowGroupToQuery, type OpenGroup, openFileGroup, openGroupsAsCluster } from '../input/group.ts'
 import { INPUT_OPTIONS } from '../input/input-options.ts'
 import { readFilesToCheck } from '../input/load-input.ts'
 import { withNamedChart } from '../input/named-chart.ts'
@@ -80,8 +80,11 @@ export async function openQuestions(command: string, args: Arguments, terminal: 
   const needsMarkers = requestsFile !== undefined || clusterNeeds.analyzers?.includes('rbac') === true
   const { groups } = await readFilesToCheck(folders, terminal, values, cliOptions, { ...clusterNeeds, needsMarkers })
   const openGroups = groups.map(group => openFileGroup(group, cliOptions))
-  const chosen = filterGroupsByTarget(openGroups, values.target)
-  const together = chosen.length === 1 && chosen[0] ? chosen[0] : openGroupsAsCluster(groups, cliOptions, values.target)
+  const chosen = filterGroupsByTarget(openGroups, values.target).map(narrowGroupToQuery)
+  const together =
+    chosen.length === 1 && chosen[0]
+      ? chosen[0]
+      : narrowGroupToQuery(openGroupsAsCluster(groups, cliOptions, values.target))
   const { namespace, kubernetesVersion } = chosen[0]?.options ?? {}
   const context = { files: getRequestFiles(together.snapshot), namespace, kubernetesVersion }
   const parsedTexts = requestTexts.map(text => readRequest(text, context, command === 'explain'))

@@ -10,7 +10,8 @@ import { distinctBy } from '../../base/distinct-by.ts'
 import { mapTask, runSync, type Task } from '../../base/task.ts'
 import { formatRequestTitle } from '../../request/line/format-request.ts'
 import { CLUSTER_DNS } from '../../request/line/well-known-ends.ts'
-import { renewBudget, type Snapshot, snapshotForTarget } from '../../workspace/snapshot/snapshot.ts'
+import { snapshotForQuery } from '../../workspace/snapshot/query-snapshot.ts'
+import { renewBudget, type Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { answerRequest } from '../query/answers.ts'
 import { readRequestInput } from '../query/explain.ts'
 import { describeEdit } from './describe.ts'
@@ -43,7 +44,7 @@ export function* allowRequests(
   wholeSnapshot: Snapshot,
   { isLog: isFromLog = false, ...options }: AllowSettings,
 ): Task<Allowance> {
-  const snapshot = snapshotForTarget(wholeSnapshot, options)
+  const snapshot = snapshotForQuery(wholeSnapshot, options)
   const requiredRequests = requests.filter(request => !('verb' in request && request.isOptional))
   const resolvedRequests = yield* mapTask(requiredRequests, request => resolveAccount(request, snapshot, options))
   const distinctRequests = distinctBy(resolvedRequests, request => JSON.stringify(request))

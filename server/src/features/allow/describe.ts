@@ -13,6 +13,7 @@ import { mapTask, type Task } from '../../base/task.ts'
 import { listAnd } from '../../base/wording.ts'
 import { resolvePath } from '../../workspace/files/paths.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
+import { withDiscoveredTargets } from '../../workspace/snapshot/snapshot.ts'
 import { isEnabled } from '../../workspace/targets/target.ts'
 import { findOtherDenyingTargets } from './question.ts'
 import { findUnstatedEffects, type Search, type VerifiedEdit } from './verified-edit.ts'
@@ -93,7 +94,7 @@ const formatGrant = ({ rule, subject, buckets = [] }: PermissionChange): string 
 
 /** Returns the names of the targets that are built from an edited file, such as the overlays of a base. */
 function* changedTargets({ snapshot, texts }: VerifiedEdit): Task<string[]> {
-  const { built, charts } = yield* snapshot.targets()
+  const { built, charts } = yield* withDiscoveredTargets(snapshot).targets()
   const paths = [...texts.keys()].map(uri => resolvePath(uri))
   const applied = built.filter(target => isEnabled(target) && target.resources.length > 0)
   const changed = [...applied, ...charts].filter(({ files }) => paths.some(path => files.has(path)))

@@ -1,7 +1,7 @@
 /** Checks the setting `assumeEmpty` against the sources that the repository has. */
 
 import type { CheckOptions, Problem } from '../../api/problem.ts'
-import { mapTask, type Task } from '../../base/task.ts'
+import type { Task } from '../../base/task.ts'
 import { listAssumedEmpty } from '../../cluster/gap.ts'
 import { findUnknownSourceProblems, listAssumeEmptyItems } from '../../config/read-config.ts'
 import { applyConfiguredSeverity } from '../../rules/severity.ts'
@@ -9,7 +9,7 @@ import { isChart } from '../../workspace/charts/chart-target.ts'
 import { formatDependencyTitle } from '../../workspace/charts/install.ts'
 import { deployerKindOf } from '../../workspace/files/deployers.ts'
 import { formatDeployerTitle } from '../../workspace/gitops/application.ts'
-import { type Snapshot, withoutConfiguredTargets } from '../../workspace/snapshot/snapshot.ts'
+import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { readObjectName } from '../../workspace/targets/resource.ts'
 import { appliedObjects, type Target } from '../../workspace/targets/target.ts'
 import type { StreamDocument } from '../../yaml/document.ts'
@@ -26,10 +26,7 @@ export function* checkAssumedSources(
   options: CheckOptions,
 ): Task<{ problems: Problem[]; assumedEmpty: string[] }> {
   if (listAssumeEmptyItems(document).length === 0) return { problems: [], assumedEmpty: [] }
-  const discovery = withoutConfiguredTargets(snapshot)
-  const targets = (yield* mapTask(discovery ? [snapshot, discovery] : [snapshot], each =>
-    loadAllTargets(each, options),
-  )).flat()
+  const targets = yield* loadAllTargets(snapshot, options)
   const gaps = targets.flatMap(target => target.gaps)
   const names = [...gaps.flatMap(gap => gap.names ?? []), ...targets.flatMap(listSourceNames)]
   return {

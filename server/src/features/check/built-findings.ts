@@ -11,6 +11,7 @@ import { groupBy } from '../../base/group-by.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { findWrittenPlace, type KubernetesObject } from '../../objects/object.ts'
 import { applyConfiguredSeverity } from '../../rules/severity.ts'
+import { createConditionalTest } from '../../workspace/answers/template-conditions.ts'
 import type { FindOld } from '../../workspace/baseline.ts'
 import type { BuiltObject } from '../../workspace/built-objects.ts'
 import { type Cluster, placeInNamespace } from '../../workspace/snapshot/cluster.ts'
@@ -123,13 +124,16 @@ function* checkBuild(build: BuiltObject, settings: BuiltSettings): Task<Analyzer
   return [...withWrittenNames(confirmedFindings, build, settings), ...workloadFindings]
 }
 
-/** Checks a workload in its shared cluster. A permission is only missing if no chart of the repository grants it either. */
+/**
+ * Checks a workload in its shared cluster. A permission is only missing if no chart of the repository grants it either. A
+ * workload under a condition of an unrendered template is checked alone.
+ */
 function* checkBuiltWorkload(
   object: KubernetesObject,
   build: BuiltObject,
   settings: BuiltSettings,
 ): Task<AnalyzerFinding[]> {
-  const { lookUp } = settings
+  const lookUp = settings.snapshot.memo(createConditionalTest)(object) ? undefined : settings.lookUp
   const checkInCluster = (cluster: () => Cluster) =>
     checkWorkload(object, settings, { cluster: lookUp && (() => lookUp(cluster())) })
   const reports = checkInCluster(build.shared)

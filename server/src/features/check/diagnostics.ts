@@ -38,6 +38,7 @@ import { findingsFromMarkers } from './marker-findings.ts'
 import { namedPolicyFindings } from './named-policy-file.ts'
 import { findOptionProblems, keepValidOptions } from './option-problems.ts'
 import { type ChooseFixes, type LocatedFinding, toProblem } from './problems.ts'
+import { findRenderFailures } from './render-failures.ts'
 import { createRuleRunner, type RuleRunner } from './rule-runner.ts'
 import { applyDisableComments } from './suppressed.ts'
 import { syntaxFindings } from './syntax.ts'
@@ -211,10 +212,13 @@ function* collectFindings(
   const { snapshot, isIncomplete, as: forcedKind, onCrossDocumentRead } = settings
   const needsFileChecks = document.index === 0 && snapshot && !isIncomplete && !forcedKind
   const fileFindings = needsFileChecks ? namedPolicyFindings(uri, policies, snapshot, onCrossDocumentRead) : []
+  const canRender = snapshot && !isIncomplete && syntaxErrors.length === 0
+  const renderFailures = canRender ? yield* findRenderFailures({ uri, document }, snapshot, settings) : []
   const objectFindings = yield* withMarkers(reports.filter(isReadable), uri, document, settings, runner)
   return [
     ...syntaxErrors,
     ...locateTextFindings(uri, document, 'audit-policy', fileFindings),
+    ...locateTextFindings(uri, document, 'yaml', renderFailures),
     ...embeddedErrors,
     ...objectFindings,
   ]

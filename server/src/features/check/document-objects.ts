@@ -24,7 +24,7 @@ import {
   identifyFindingPlace,
   type SourceFinding,
 } from './object-findings.ts'
-import { isForOtherVersions, mergeRenderedFindings } from './rendered-findings.ts'
+import { addSwitchedFindings, isForOtherVersions, mergeRenderedFindings } from './rendered-findings.ts'
 
 /** The context that is shared while one document is checked. */
 interface DocumentCheck {
@@ -49,7 +49,8 @@ export function* checkObjectsOfDocument(
 ): Task<SourceFinding[]> {
   const { snapshot, isIncomplete, onCrossDocumentRead, findOld = createBaseline(settings.baseline) } = settings
   const source = snapshot?.sourceDocument(uri, document.document)
-  const builtObjects = snapshot && source ? yield* findBuiltObjects(snapshot, source, settings) : []
+  const allBuilds = snapshot && source ? yield* findBuiltObjects(snapshot, source, settings) : []
+  const builtObjects = allBuilds.filter(({ release }) => !release?.isAlone)
   const file = snapshot?.files.get(uri)
   const chartFile = file && snapshot?.project().charts.isOfChart(file.path) ? file : undefined
   // Editing the values or an overlay can change these problems, even if the template currently renders nothing.
@@ -88,12 +89,23 @@ export function* checkObjectsOfDocument(
     .map(report => (chartFile ? withConditionNote(report, renderedFindings, chartFile) : report))
 
   const renderedObjects = builtObjects.filter(({ object }) => object.rendered)
-  if (!builtSettings || renderedObjects.length === 0) return textFindings
+  const switchedObjects = allBuilds.filter(({ release }) => release?.isAlone)
+  if (!builtSettings || renderedObjects.length + switchedObjects.length === 0) return textFindings
+  const checkAlone = (builds: readonly BuiltObject[]) =>
+    checkBuiltObjects(document.document, builds, {
+      ...builtSettings,
+      lookUp: undefined,
+      limit: createProblemLimit(settings),
+    })
+  const switchedFindings = yield* checkAlone(switchedObjects)
   // Check the rendered objects again without their cluster, to see which findings other objects resolve or change.
-  const standaloneSettings = { ...builtSettings, lookUp: undefined, limit: createProblemLimit(settings) }
   const standaloneFindings =
-    textFindings.length === 0 ? [] : yield* checkBuiltObjects(document.document, renderedObjects, standaloneSettings)
-  return mergeRenderedFindings(textFindings, renderedFindings, standaloneFindings)
+    textFindings.length + switchedFindings.length === 0 ? [] : yield* checkAlone(renderedObjects)
+  const findings =
+    renderedObjects.length === 0
+      ? textFindings
+      : mergeRenderedFindings(textFindings, renderedFindings, standaloneFindings)
+  return addSwitchedFindings(findings, switchedFindings, standaloneFindings)
 }
 
 /**

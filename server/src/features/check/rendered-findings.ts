@@ -29,7 +29,7 @@ export function withRenderingNote(finding: Finding, { object, release }: BuiltOb
   const isCausedByUnsetValue = finding.apiServer && hasDefaultValues && hasEmptyOutput(object, finding)
   const notes = [
     ...(isCausedByUnsetValue ? ['A value is empty here unless the user of the chart sets it.'] : []),
-    ...(toggles.length > 0 ? [`Checked with ${joinShortList(toggles, 'and', argument => argument)}.`] : []),
+    ...(toggles.length > 0 ? [formatToggles(toggles)] : []),
   ]
   // Helm accepts duplicate keys. kustomize does not, and Flux passes Helm's output through kustomize.
   const isDuplicateKey = finding.rule === 'yaml/duplicate-key'
@@ -39,6 +39,9 @@ export function withRenderingNote(finding: Finding, { object, release }: BuiltOb
   if (isCausedByUnsetValue) return { ...findingWithNotes, severity: 'information' }
   return isUncertainError ? { ...findingWithNotes, severity: 'warning' } : findingWithNotes
 }
+
+export const formatToggles = (toggles: readonly string[]): string =>
+  `Checked with ${joinShortList(toggles, 'and', argument => argument)}.`
 
 /**
  * Checks whether an advisory finding is about a scalar that the chart's user still has to fill in. Such advice would be
@@ -57,7 +60,9 @@ export function isAboutToggleValue({ at }: Finding, { object, release }: BuiltOb
   if (!release?.toggles.length) return false
   const node = nodeAt(object.document.root, at.path)
   if (node?.type !== 'scalar' || at.part === 'key' || isWrittenLiterally(object, node)) return false
-  return release.toggles.some(toggle => node.text.includes(readSetValue(toggle)))
+  // A boolean toggle is never printed, but a label can be true as well.
+  const words = release.toggles.map(readSetValue).filter(value => value !== 'true' && value !== 'false')
+  return words.some(word => node.text.includes(word))
 }
 
 /** Returns "b" for the --set arguments "a=b" and "a={b}". */
@@ -155,6 +160,25 @@ export function mergeRenderedFindings(
     report => `${findStartOffset(report)} ${report.finding.rule}`,
   )
   return [...mergedReports, ...outputOnlyReports]
+}
+
+/**
+ * Adds the errors and warnings that a template only has with further switches. `isolatedReports` are those that its usual
+ * output has without other objects. The check with other objects has already decided about these.
+ */
+export function addSwitchedFindings(
+  reports: readonly SourceFinding[],
+  switchedReports: readonly SourceFinding[],
+  isolatedReports: readonly SourceFinding[],
+): SourceFinding[] {
+  const isSerious = ({ finding: { severity } }: SourceFinding) => severity === 'error' || severity === 'warning'
+  const knownLines = new Set([...reports, ...isolatedReports].filter(isSerious).map(identifyLine))
+  const newReports = switchedReports.filter(report => isSerious(report) && !knownLines.has(identifyLine(report)))
+  const newLines = new Set(newReports.map(identifyLine))
+  return [
+    ...reports.filter(report => !newLines.has(identifyLine(report))),
+    ...distinctBy(newReports.toSorted(byMessageLength), identifyLine),
+  ]
 }
 
 const isMoreSevere = (a: Finding, b: Finding): boolean =>

@@ -2,6 +2,7 @@ import type { ExplainOptions } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { isChart } from '../../workspace/charts/chart-target.ts'
+import { snapshotForQuery } from '../../workspace/snapshot/query-snapshot.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { selectTargets } from '../../workspace/target-selection/clusters.ts'
 import { listParticipants } from '../../workspace/target-selection/participants.ts'
@@ -14,9 +15,10 @@ import { findAnsweringAnalyzers } from './answers.ts'
  */
 export function* findConcernedCharts(
   requests: readonly Request[],
-  snapshot: Snapshot,
+  wholeSnapshot: Snapshot,
   options: ExplainOptions,
 ): Task<string[]> {
+  const snapshot = snapshotForQuery(wholeSnapshot, options)
   const { charts } = yield* snapshot.targets()
   if (requests.length === 0 || charts.length === 1) return [...new Set(charts.map(({ chart }) => chart.folder))]
   const byRequest = yield* mapTask(requests, function* (request) {

@@ -17,7 +17,8 @@ import { requestProblem } from '../../request/model/problem.ts'
 import { isRequestMapping } from '../../request/model/value.ts'
 import { parseRequest } from '../../request/parse-request.ts'
 import { resolveRequests } from '../../request/resolve-request.ts'
-import { renewBudget, type Snapshot, snapshotForTarget } from '../../workspace/snapshot/snapshot.ts'
+import { snapshotForQuery } from '../../workspace/snapshot/query-snapshot.ts'
+import { renewBudget, type Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { formatPlace, type Place } from '../../yaml/path.ts'
 import { markerSteps } from '../markers/links.ts'
 import { type AnswerOptions, answerRequest, type DeployedAnswer } from './answers.ts'
@@ -39,11 +40,12 @@ export interface ExplainSettings extends AnswerOptions {
 /** Answers one request, with source ranges for all trace steps. */
 export function* explainRequest(
   request: Request,
-  snapshot: Snapshot,
+  wholeSnapshot: Snapshot,
   settings: ExplainSettings = {},
 ): Task<Explanation[]> {
+  const snapshot = snapshotForQuery(wholeSnapshot, settings)
   const { locate, mostSteps } = settings
-  renewBudget(snapshotForTarget(snapshot, settings))
+  renewBudget(snapshot)
   const answers = yield* answerRequest(request, snapshot, settings)
   const furtherSteps: FurtherSteps = (object, step) => markerSteps(object, step, request, snapshot)
   return yield* mapTask(answers, function* (answer) {
@@ -60,7 +62,7 @@ export function toShownExplanation(answer: DeployedAnswer) {
 
 /** Parses a request string, or validates a request object, since JavaScript callers can pass anything. */
 export function readRequestInput(input: Request | string, snapshot: Snapshot, options: ExplainOptions): ParsedRequest {
-  const files = getRequestFiles(snapshotForTarget(snapshot, options))
+  const files = getRequestFiles(snapshot, options)
   if (typeof input === 'string') return parseRequest(input, files, options.namespace, options.kubernetesVersion)
   if (isRequest(input)) return resolveRequests({ requests: [input] }, files)
   return requestProblem(

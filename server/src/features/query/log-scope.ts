@@ -5,6 +5,7 @@ import type { Task } from '../../base/task.ts'
 import { defaultRulesAt } from '../../kubernetes/default-roles.ts'
 import { resolveVersionRange } from '../../kubernetes/version.ts'
 import { toApiRequest, toAuthorizationAttributes } from '../../request/model/normalize.ts'
+import { snapshotForQuery } from '../../workspace/snapshot/query-snapshot.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { selectTargets } from '../../workspace/target-selection/clusters.ts'
 import { listParticipants } from '../../workspace/target-selection/participants.ts'
@@ -22,7 +23,8 @@ export interface LogScope {
 }
 
 /** Looks up the user of an audit event. The result holds for all events with that user and these groups. */
-export function* findLogScope(event: ApiRequest, snapshot: Snapshot, options: ExplainOptions): Task<LogScope> {
+export function* findLogScope(event: ApiRequest, wholeSnapshot: Snapshot, options: ExplainOptions): Task<LogScope> {
+  const snapshot = snapshotForQuery(wholeSnapshot, options)
   const request = toApiRequest({ ...toAuthorizationAttributes(event), namespace: '' })
   const participants = listParticipants(request)
   const { clusters } = yield* selectTargets(snapshot, { analyzer: 'rbac', request, participants }, options)

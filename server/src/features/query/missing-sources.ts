@@ -3,7 +3,7 @@ import type { RemoteSource } from '../../api/download.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
-import { mapTask, type Task } from '../../base/task.ts'
+import type { Task } from '../../base/task.ts'
 import {
   canBeDownloaded,
   type Gap,
@@ -16,7 +16,7 @@ import { CONFIG_FILE } from '../../config/config.ts'
 import { formatDependencyTitle } from '../../workspace/charts/install.ts'
 import { deployerKindOf } from '../../workspace/files/deployers.ts'
 import { keyOfSource } from '../../workspace/files/downloads.ts'
-import { type Snapshot, withoutConfiguredTargets } from '../../workspace/snapshot/snapshot.ts'
+import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { isEnabled, isEntryPoint, type Target } from '../../workspace/targets/target.ts'
 
 /** A source that was not read. */
@@ -29,23 +29,11 @@ export interface UnreadSource {
 
 /**
  * Lists the remote sources that `whichrule download` has to fetch. Once downloaded, they can reference further sources.
- * Unless a target is selected, this includes the targets that the configuration does not name, because `diff` compares them.
  */
-export function* findMissingSources(snapshot: Snapshot, { target }: ExplainOptions = {}): Task<UnreadSource[]> {
-  const discovery = target === undefined ? withoutConfiguredTargets(snapshot) : undefined
-  const sources = yield* mapTask(discovery ? [snapshot, discovery] : [snapshot], each =>
-    listSourcesOfTargets(each, target),
-  )
-  return sources.flat()
-}
-
-export const listDownloadableSources = (unread: readonly UnreadSource[]): RemoteSource[] =>
-  distinctBy(
-    unread.flatMap(({ source }) => source ?? []),
-    keyOfSource,
-  )
-
-function* listSourcesOfTargets(snapshot: Snapshot, requestedTarget: ExplainOptions['target']): Task<UnreadSource[]> {
+export function* findMissingSources(
+  snapshot: Snapshot,
+  { target: requestedTarget }: ExplainOptions = {},
+): Task<UnreadSource[]> {
   const { built: builtTargets, charts } = yield* snapshot.targets()
   const isRequestedTarget = ({ path }: { path: string }) =>
     typeof requestedTarget !== 'string' || snapshot.nameOf(path) === requestedTarget
@@ -67,6 +55,12 @@ function* listSourcesOfTargets(snapshot: Snapshot, requestedTarget: ExplainOptio
     ...dependencies.filter(({ name }) => !snapshot.project().assumeEmpty.includes(name)),
   ]
 }
+
+export const listDownloadableSources = (unread: readonly UnreadSource[]): RemoteSource[] =>
+  distinctBy(
+    unread.flatMap(({ source }) => source ?? []),
+    keyOfSource,
+  )
 
 const canChangeAnswers = (gap: Gap): boolean => mayAddObjects(gap) && gap.scope.kinds?.length !== 0
 

@@ -19,7 +19,8 @@ import { askSnapshot } from '../../workspace/answers/ask.ts'
 import type { SnapshotQuery } from '../../workspace/answers/context.ts'
 import { describeRowCondition, type Row } from '../../workspace/answers/rows.ts'
 import { policyObjects } from '../../workspace/snapshot/cluster.ts'
-import { type Snapshot, snapshotForTarget } from '../../workspace/snapshot/snapshot.ts'
+import { snapshotForQuery } from '../../workspace/snapshot/query-snapshot.ts'
+import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { findMeantUser, withAccountOf } from '../../workspace/target-selection/account-names.ts'
 import { listParticipants } from '../../workspace/target-selection/participants.ts'
 import type { Target } from '../../workspace/targets/target.ts'
@@ -36,7 +37,7 @@ export function* listPermissions(who: Who, snapshot: Snapshot, settings: Setting
     user,
     doubt: ambiguityNote,
     ...accountDetails
-  } = findMeantUser(who.user, snapshotForTarget(snapshot, settings), settings.namespace)
+  } = findMeantUser(who.user, snapshotForQuery(snapshot, settings), settings.namespace)
   const groups = groupsOfUser(user, who.groups)
   if (ambiguityNote)
     return {

@@ -35,6 +35,7 @@ import { type FindResource, guessResourcePlural } from '../../request/model/reso
 import { isChart, toReleaseOptions } from '../../workspace/charts/chart-target.ts'
 import { findLiveClusterInfo, type SourceFile } from '../../workspace/files/source-file.ts'
 import { type Cluster, getClusterPart } from '../../workspace/snapshot/cluster.ts'
+import { type QueryScope, snapshotForQuery } from '../../workspace/snapshot/query-snapshot.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { findMeantUser } from '../../workspace/target-selection/account-names.ts'
 import { admittedPolicies } from '../../workspace/target-selection/admitted.ts'
@@ -56,14 +57,15 @@ import { chooseVerdictWord } from './verdict.ts'
  * Returns the lookups that the request parser uses. They are lazy, so files are only read if a request names a file, a
  * user or a custom resource.
  */
-export const getRequestFiles = (snapshot: Snapshot): RequestFiles => snapshot.memo(readRequestFiles)
+export const getRequestFiles = (snapshot: Snapshot, scope: QueryScope = {}): RequestFiles =>
+  snapshotForQuery(snapshot, scope).memo(readRequestFiles)
 
 /**
  * Like `getRequestFiles`, but also resolves the custom resources of the open chart. The editor does not parse the
  * templates of other charts.
  */
 export function getOpenRequestFiles(snapshot: Snapshot, options: ExplainOptions): RequestFiles {
-  const files = getRequestFiles(snapshot)
+  const files = getRequestFiles(snapshot, options)
   if (options.openFile === undefined || snapshot.project().charts.folders.size === 0) return files
   const open = once(() => runSync(openTarget(snapshot, options)))
   const resource = createResourceFinder(

@@ -14,20 +14,22 @@ import type { KubernetesObject } from '../../objects/object.ts'
 import { toReleaseOptions } from '../../workspace/charts/chart-target.ts'
 import { listInputsOfUnknownChanges } from '../../workspace/kustomize/build.ts'
 import { describeUnknownKustomizationFields } from '../../workspace/kustomize/known-fields.ts'
+import { findReader } from '../../workspace/snapshot/merge-targets.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { describeUnknownChange, readObjectName } from '../../workspace/targets/resource.ts'
 import { collectAssumptions, type Target } from '../../workspace/targets/target.ts'
 
 /**
  * Builds all targets, entry points first. Charts are rendered with their default release, and are skipped if
- * `options.target` names a different target.
+ * `options.target` names a different target. A discovered entry point is left out if it is also configured.
  */
 export function* loadAllTargets(snapshot: Snapshot, options: ExplainOptions): Task<Target[]> {
-  const { built, charts } = yield* snapshot.targets()
+  const { built, charts, configured } = yield* snapshot.targets()
   const { target: name } = options
   const wanted = charts.filter(({ path }) => typeof name !== 'string' || snapshot.nameOf(path) === name)
   const rendered = yield* mapTask(wanted, chart => chart.deploy(toReleaseOptions(options)))
-  return [...built, ...rendered]
+  const isRepeated = (target: Target) => !configured.includes(target) && findReader(target, configured) !== undefined
+  return [...built.filter(target => !isRepeated(target)), ...rendered]
 }
 
 /**

@@ -21,16 +21,28 @@ export interface CoverageGoal {
   needsBothBranches: boolean
   /** The statement itself is unchanged, so it is not reported if no values reach it. */
   isOptional?: boolean
-  /** Also try dummy values, such as "x" for any string. Otherwise only toggles are tried. */
-  canUseDummies?: boolean
+  /** Default: 'toggles'. */
+  tries?: keyof typeof TRIED_VALUES
   /** The templates that must run the statement. By default any can, which for a common helper means rendering them all. */
   templates?: ReadonlySet<ChartFile>
+}
+
+/** Which assignments a search may try. */
+const TRIED_VALUES = {
+  /** Only keys that the values have. */
+  switches: ({ isSwitch }: Assignment) => isSwitch === true,
+  /** Also keys that only the templates have. */
+  toggles: ({ isMadeUp }: Assignment) => !isMadeUp,
+  /** Also dummy values, such as "x" for any string. */
+  dummies: () => true,
 }
 
 export interface Coverage {
   renderings: CoveringValues[]
   /** The statements for which no values were found, or not all were tried. */
   unreached: PlacedStatement[]
+  /** The --set arguments of each attempt with which a template failed. */
+  failures: string[][]
 }
 
 /** The values for one further rendering. */
@@ -78,13 +90,18 @@ export function* coverStatements(
   const graph = buildCallGraph(chart)
   const progress: CoverageProgress = { successes: [], renderings: new Map(), unreached: [], undecided: [] }
   const withRecentTraces = createTraceCache()
+  const failures: string[][] = []
   for (const goal of goals) {
     const path = graph.pathTo(goal.targetStatement)
     const templates = new Set([...path.templates].filter(file => goal.templates?.has(file) ?? true))
-    const trace = withRecentTraces(createTrace(chart, release, repositoryBudget, searchBudget))
+    const trace = withRecentTraces(createTrace(chart, release, repositoryBudget, searchBudget, failures))
     yield* coverGoal(progress, goal, { ...path, templates }, trace)
   }
-  return { renderings: [...progress.renderings.values()], unreached: [...progress.unreached, ...progress.undecided] }
+  return {
+    renderings: [...progress.renderings.values()],
+    unreached: [...progress.unreached, ...progress.undecided],
+    failures,
+  }
 }
 
 /**
@@ -94,7 +111,7 @@ export function* coverStatements(
  */
 function* coverGoal(
   progress: CoverageProgress,
-  { targetStatement, needsBothBranches, isOptional = false, canUseDummies = false }: CoverageGoal,
+  { targetStatement, needsBothBranches, isOptional = false, tries = 'toggles' }: CoverageGoal,
   path: PathToStatement,
   trace: Trace,
 ): Task<void> {
@@ -102,7 +119,7 @@ function* coverGoal(
   const canAddRendering = progress.renderings.size < INPUT_LIMITS.alternatives
   let successfulAttempt = progress.successes.find(attempt => attempt.trace.reached.has(statement))
   if (!successfulAttempt && canAddRendering && !isInUnreachedBranch(progress, targetStatement)) {
-    successfulAttempt = yield* findValuesToReach(statement, path, trace, canUseDummies)
+    successfulAttempt = yield* findValuesToReach(statement, path, trace, tries)
     if (successfulAttempt) progress.successes.push(successfulAttempt)
   }
   if (!successfulAttempt) {
@@ -139,13 +156,15 @@ const formatAssignment = ({ path, text }: Assignment): string => `${path}=${text
 
 /**
  * Returns a function that renders templates with extra --set assignments, and reports which branches ran. It returns
- * undefined if rendering fails or a budget is used up. All its calls share one render budget.
+ * undefined if rendering fails or a budget is used up. A failure is added to `failures`. All its calls share one
+ * render budget.
  */
 function createTrace(
   chart: LoadedChart,
   release: Release,
   repositoryBudget: RepositoryBudget,
   searchBudget: Budget,
+  failures: string[][],
 ): Trace {
   const budget = createRenderBudget()
   return (assignments, templates) => {
@@ -156,7 +175,9 @@ function createTrace(
       traceBranches(chart, { ...release, values }, templates),
     )
     searchBudget.steps -= stepsBefore - budget.steps
-    return result instanceof RenderError ? undefined : result
+    if (!(result instanceof RenderError)) return result
+    failures.push(assignments.map(formatAssignment))
+    return undefined
   }
 }
 
@@ -186,7 +207,7 @@ function* findValuesToReach(
   targetStatement: Statement,
   { templates, branches }: PathToStatement,
   trace: Trace,
-  canUseDummies: boolean,
+  triedValues: keyof typeof TRIED_VALUES,
 ): Task<Attempt | undefined> {
   const queue: { assignments: readonly Assignment[]; progress: number }[] = [{ assignments: [], progress: 0 }]
   for (let tries = 0; tries < INPUT_LIMITS.alternatives; tries++) {
@@ -199,7 +220,7 @@ function* findValuesToReach(
     yield
     if (!result) continue
     if (result.reached.has(targetStatement)) {
-      if (canUseDummies || !isToggleUsedAsData(assignments, result)) return { assignments, trace: result }
+      if (triedValues === 'dummies' || !isToggleUsedAsData(assignments, result)) return { assignments, trace: result }
       continue
     }
     const decisionsOnPath = result.decisions.filter(({ control }) => branches.has(control))
@@ -214,7 +235,7 @@ function* findValuesToReach(
     const alternatives = isSubchartDisabled
       ? result.subchartToggles
       : blockingDecisions.flatMap(decision => decision.alternatives())
-    const usable = alternatives.filter(({ isMadeUp }) => canUseDummies || !isMadeUp)
+    const usable = alternatives.filter(TRIED_VALUES[triedValues])
     const progress = passedConditions.size + (isSubchartDisabled ? 0 : 1)
     queue.push(
       ...extensionsOf(assignments, usable).map(extendedAssignments => ({

@@ -59,7 +59,7 @@ function listConditionalStatements(
  */
 export function coverTemplates(search: ValueSearch): Task<Coverage> {
   const { chart, release } = search
-  const goals = listConditionalStatements(search, () => true).map(goal => ({ ...goal, canUseDummies: true }))
+  const goals = listConditionalStatements(search, () => true).map(goal => ({ ...goal, tries: 'dummies' as const }))
   return coverStatements(chart.loaded, release, goals, chart.budget)
 }
 
@@ -83,6 +83,21 @@ export function* findToggleArguments(
   const { renderings } = yield* coverStatements(search.chart.loaded, search.release, goals, search.chart.budget, budget)
   const sets = renderings.map(({ set }) => set)
   return { toggles: distinctBy(sets, set => set.toSorted().join()), isCut: budget.steps < 0 }
+}
+
+/** Finds the switches that run each line of a template, and those with which it fails. No value is made up. */
+export function* findLineSwitches(chart: Chart, release: Release, template: ChartFile): Task<string[][]> {
+  const templates = new Set([template])
+  const goals = buildCallGraph(chart.loaded)
+    .statementsIn(template)
+    .filter(({ statement, parent }) => parent && !isControlStatement(statement))
+    .map(
+      (targetStatement): CoverageGoal => ({ targetStatement, needsBothBranches: false, templates, tries: 'switches' }),
+    )
+  const budget = { steps: INPUT_LIMITS.valueSearchSteps }
+  const { renderings, failures } = yield* coverStatements(chart.loaded, release, goals, chart.budget, budget)
+  const sets = [...renderings.map(({ set }) => set), ...failures].filter(set => set.length > 0)
+  return distinctBy(sets, set => set.toSorted().join())
 }
 
 /** Finds the --set arguments ("networkPolicy.enabled=true") that make a template with empty output render an object. */

@@ -23,6 +23,8 @@ export interface Assignment {
   isMadeUp?: boolean
   /** The values lack the key, so only its use shows whether it is a boolean. */
   isNew?: boolean
+  /** The values have this key, as a boolean or as a string that the template compares with `text`. */
+  isSwitch?: boolean
 }
 
 export interface Decision {
@@ -127,7 +129,7 @@ function listSubchartToggles(chart: LoadedChart, prefix: string, templates: Read
     if (!subchart) return []
     const [condition = ''] = readTextValue(fields, 'condition').trim().split(',')
     return [
-      ...(condition === '' ? [] : [{ path: prefix + condition, text: 'true' }]),
+      ...(condition === '' ? [] : [{ path: prefix + condition, text: 'true', isSwitch: true }]),
       ...listSubchartToggles(subchart, `${prefix}${escapeSetKey(key)}.`, templates),
     ]
   })
@@ -151,7 +153,8 @@ const PLACEHOLDER_VALUE = 'x'
  * `conditionStrings` is ["ha"], and one proposal is mode=ha. A dummy only changes truthiness. "{a}" is a --set list.
  */
 function assignmentsFor({ path, value }: Read, conditionStrings: readonly string[]): Assignment[] {
-  const assignEach = (texts: readonly string[]) => texts.map(text => ({ path, text }))
+  const isSwitch = typeof value === 'boolean' || typeof value === 'string'
+  const assignEach = (texts: readonly string[]) => texts.map(text => ({ path, text, isSwitch }))
   const assignDummy = (text: string, at = path): Assignment => ({ path: at, text, isMadeUp: true })
   if (typeof value === 'boolean') return assignEach([String(!value)])
   if (typeof value === 'string')

@@ -5,7 +5,11 @@ import type { Origin, RenderingGap } from './types.ts'
 export class RenderError extends Error {
   /** The innermost place that is in a file. */
   origin: Origin | undefined
+  /** For an undefined name, the statements that were running, the innermost first. */
+  readonly statements: Origin[] = []
   readonly kind: RenderingGap['cause']
+  /** True if the template uses a name that does not exist, which is its author's mistake. */
+  isUndefinedName = false
 
   constructor(message: string, kind: RenderingGap['cause'] = 'failure', origin?: Origin) {
     super(message)
@@ -17,6 +21,11 @@ export class RenderError extends Error {
 /** Aborts the rendering in a case where Helm also fails. */
 export function failRendering(message: string): never {
   throw new RenderError(message)
+}
+
+/** Aborts the rendering at a field of a missing value, or at a helper that is not defined. */
+export function failAtUndefinedName(message: string, kind: RenderingGap['cause']): never {
+  throw Object.assign(new RenderError(message, kind), { isUndefinedName: true })
 }
 
 export function failAsUnsupported(subject: string): never {

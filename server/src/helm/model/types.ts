@@ -87,6 +87,8 @@ export interface RenderingGap {
   template?: ChartFile
   /** Set if Helm stops at `required` or `fail`, and the template was still rendered. `output` is absent if it is empty. */
   continued?: { output: Output | undefined }
+  /** If a value or helper does not exist, the statements that were running, the innermost first. */
+  undefinedNameAt?: readonly Origin[]
   /** The name or alias of a missing dependency. */
   dependency?: string
   /** Where it can be downloaded. */

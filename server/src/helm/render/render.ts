@@ -81,12 +81,17 @@ const SECRET = /kind["']?: ?["']?Secret\b/
  * Converts a render error to a gap. The message is shortened and redacted, because `fail` can print whole pages or
  * quote a Secret.
  */
-function gapOf({ message, kind, origin }: RenderError, fallback: Origin): RenderingGap {
+function gapOf({ message, kind, origin, statements }: RenderError, fallback: Origin): RenderingGap {
   const line = (SECRET.test(message) ? 'its message contains a Secret' : message)
     .trim()
     .replace(/\s+/g, ' ')
     .replace(/\ue000+/g, '…')
-  return { origin: origin ?? fallback, reason: truncate(line, DISPLAY_LIMITS.hintLength), cause: kind }
+  return {
+    origin: origin ?? fallback,
+    reason: truncate(line, DISPLAY_LIMITS.hintLength),
+    cause: kind,
+    undefinedNameAt: statements,
+  }
 }
 
 /** Lists the gaps from chart loading: invalid chart files, and missing dependencies that are not disabled. */
@@ -124,10 +129,11 @@ function runOrExplain(
   const onRead = (_: unknown, key: string) => {
     readsMissingDependency ||= missingDependencies.has(key)
   }
-  const classify = ({ message, kind, origin }: RenderError): RenderError => {
+  const classify = ({ message, kind, origin, statements }: RenderError): RenderError => {
     if (kind === 'unsupported') return new RenderError(message, kind, origin)
     const isCausedByDependency = readsMissingDependency || (kind === 'dependency' && missingDependencies.size > 0)
-    return new RenderError(message, isCausedByDependency ? 'dependency' : 'failure', origin)
+    if (isCausedByDependency) return new RenderError(message, 'dependency', origin)
+    return Object.assign(new RenderError(message, 'failure', origin), { statements })
   }
   const stops: RenderError[] = []
   const onStop = (error: RenderError) => void stops.push(classify(error))

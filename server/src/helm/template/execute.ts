@@ -6,6 +6,7 @@ import { FUNCTIONS, findTemplateMethod } from '../functions/index.ts'
 import { defineFunction, invokeFunction, type Result, toPlainValue } from '../functions/signature.ts'
 import {
   failAsUnsupported,
+  failAtUndefinedName,
   failRendering,
   RenderError,
   spendCharacters,
@@ -105,7 +106,7 @@ export const withoutNoValue = (output: Traced): Traced => replaceInTraced(output
 function include(frame: Frame, name: string, dot: Result): Traced {
   spendKey(name)
   const template = frame.find(name)
-  if (!template) throw new RenderError(`no template "${name}" is defined`, 'dependency')
+  if (!template) failAtUndefinedName(`no template "${name}" is defined`, 'dependency')
   return executeTemplate(template, dot ?? undefined, frame)
 }
 
@@ -136,7 +137,9 @@ function runAll(frame: Frame, statements: readonly Statement[], dot: Result): Ju
       if (jump) return jump
     } catch (thrown) {
       const error = toRenderError(thrown)
-      error.origin ??= frame.source.locate(statement)
+      const origin = frame.source.locate(statement)
+      error.origin ??= origin
+      if (origin && error.isUndefinedName) error.statements.push(origin)
       throw error
     }
   }
@@ -256,7 +259,7 @@ function readField(frame: Frame, receiver: Value, name: string, args: readonly R
   spendKey(name)
   const method = (isDict(receiver) || isList(receiver)) && receiver.type && findTemplateMethod(receiver.type, name)
   if (method) return invokeFunction(name, method, [receiver, ...args])
-  if (receiver === null) failRendering(`nil pointer evaluating interface {}.${name}`)
+  if (receiver === null) failAtUndefinedName(`nil pointer evaluating interface {}.${name}`, 'failure')
   if (!isDict(receiver)) failRendering(`cannot evaluate field ${name} in type ${goTypeOf(receiver)}`)
   if (receiver.isStruct && !receiver.has(name)) failAsUnsupported(`the field ${name} of ${goTypeOf(receiver)}`)
   if (args.length > 0) failRendering(`${name} is not a method but has arguments`)

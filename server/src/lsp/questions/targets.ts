@@ -173,12 +173,9 @@ function listConfiguredOffers({ session, uri }: OpenText, snapshot: Snapshot, wi
     }))
 }
 
-/**
- * Lists the entry points, kustomizations and charts that are found in the files. A configuration that lists targets
- * usually hides them, but they are offered here, so that the user can save more.
- */
+/** Lists the entry points, kustomizations and charts that are found in the files, by their folders. */
 function* listDetectedOffers(snapshot: Snapshot): Task<TargetOffer[]> {
-  const snapshotWithoutConfig = snapshot.settings.targets ? snapshot.withDefinitions(undefined) : snapshot
+  const snapshotWithoutConfig = snapshot.withDefinitions(undefined)
   const { built: builtTargets, charts } = yield* snapshotWithoutConfig.targets()
   const builtOffers = yield* flatMapTask(builtTargets, ({ source, path }): TargetOffer[] => {
     if (source === 'files' || source === 'output') return []

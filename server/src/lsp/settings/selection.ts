@@ -102,7 +102,7 @@ export function targetOptionForFiles(
   const path = folderPath(kustomize ?? '')
   // A known overlay is selected by its name, which keeps the other targets of its cluster in the answer.
   if (runSync(snapshot.targets()).built.some(target => target.path === path)) return snapshot.nameOf(path)
-  // A configuration that lists targets hides the others, but the user can still select one of them.
+  // A configured target has another name than its folder.
   const targets = runSync(snapshot.withDefinitions(undefined).targets()).built
   return targets.some(target => target.path === path) ? selection : undefined
 }
@@ -114,7 +114,7 @@ export function targetOptionForFiles(
 export function snapshotWithTarget(selection: TargetDefinition | undefined, snapshot: Snapshot, uri: string): Snapshot {
   // A target with a name comes from .whichrule.yaml, so the snapshot already has it.
   if (selection?.helm === undefined || selection.name !== undefined) return snapshot
-  const withSelectedChart = snapshot.withDefinitions([selection])
+  const withSelectedChart = snapshot.withDefinitions([selection], 'selected')
   const { charts } = runSync(withSelectedChart.targets())
   return charts.some(chart => isFileOfChart(chart, resolvePath(uri))) ? withSelectedChart : snapshot
 }

@@ -7,7 +7,7 @@ import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { Task } from '../../base/task.ts'
 import { deployerKindOf } from '../files/deployers.ts'
-import { withoutConfiguredTargets } from '../snapshot/snapshot.ts'
+import { withDiscoveredTargets } from '../snapshot/snapshot.ts'
 import type { JoinedTargets } from '../target-selection/joined-targets.ts'
 import { createReadTest } from '../target-selection/relevance.ts'
 import { appliedObjects, isEnabled, isEntryPoint, type Target } from '../targets/target.ts'
@@ -21,7 +21,7 @@ export function* findDisabledApplications<T>(
   const entryPoints = targets.filter(isEntryPoint)
   if (entryPoints.length === 0) return []
   // A configured target only has the files that it reaches.
-  const { built } = yield* (withoutConfiguredTargets(snapshot) ?? snapshot).targets()
+  const { built } = yield* withDiscoveredTargets(snapshot).targets()
   const applications = [
     ...built.filter(target => isEntryPoint(target) && !isEnabled(target)),
     ...entryPoints.flatMap(listOptionalApplications),

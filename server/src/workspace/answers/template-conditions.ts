@@ -78,3 +78,16 @@ export const findDocumentBranches = memoizeByObject((file: SourceFile) => {
   }
   return starts
 })
+
+/** Creates a predicate for objects that an unrendered template only writes under a condition, for use with `snapshot.memo`. */
+export const createConditionalTest = ({ files }: Snapshot) =>
+  function isConditional({ uri, outer, rendered }: KubernetesObject): boolean {
+    const file = rendered ? undefined : files.get(uri)
+    return file !== undefined && findConditionalDocuments(file).has(outer)
+  }
+
+const findConditionalDocuments = memoizeByObject((file: SourceFile): ReadonlySet<YamlDocument> => {
+  const startsInBranch = ([{ template, text, root }, branch]: [YamlDocument, Branch]) =>
+    (template ? createBranchFinder(text, branch)(root?.start ?? 0) : branch).length > 0
+  return new Set([...findDocumentBranches(file)].filter(startsInBranch).map(([document]) => document))
+})

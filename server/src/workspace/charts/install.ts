@@ -6,7 +6,14 @@ import { groupBy } from '../../base/group-by.ts'
 import { memoize } from '../../base/memoize.ts'
 import { prefilter } from '../../base/prefilter.ts'
 import { flatMapTask, runSync, type Task } from '../../base/task.ts'
-import { type Gap, type GapInput, IN_ALL_NAMESPACES, IN_TARGET, scopeOfDestination } from '../../cluster/gap.ts'
+import {
+  type Gap,
+  type GapInput,
+  IN_ALL_NAMESPACES,
+  IN_TARGET,
+  scopeOfDestination,
+  type TemplateMistake,
+} from '../../cluster/gap.ts'
 import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import { WORKLOAD_KINDS } from '../../cluster/pod-places.ts'
 import { OVER_BUDGET } from '../../helm/model/repository-budget.ts'
@@ -21,7 +28,7 @@ import type { FileAt } from '../files/source-file.ts'
 import { inputsOfValues, versionInput } from '../targets/gap-inputs.ts'
 import { type Build, gapsOfUnread, type Resource, toResource } from '../targets/resource.ts'
 import { findAbsentApis, findDefinedApis, type ReleaseApis } from './apis.ts'
-import { isInstalledByHelm, readObjectsOfKinds, readRenderedObjects } from './rendered-objects.ts'
+import { findWrittenSpan, isInstalledByHelm, readObjectsOfKinds, readRenderedObjects } from './rendered-objects.ts'
 import { canChangeValues, canPrintKind, findFileKinds, listWrittenKinds } from './template-kinds.ts'
 
 export interface Installation extends Build, ReleaseApis {
@@ -61,13 +68,15 @@ const installedCharts = new WeakMap<Rendered, InstalledChart>()
 export const installedChartOf = ({ rendered }: KubernetesObject): InstalledChart | undefined =>
   rendered && installedCharts.get(rendered)
 
-interface InstallSettings extends Pick<InstalledChart, 'inlineValues'> {
+export interface InstallSettings extends Pick<InstalledChart, 'inlineValues'> {
   /** If true, objects without a namespace do not get the release namespace, as in `helm template`. */
   keepsNamespaces?: boolean
   /** The same release before a template was enabled. Identical output is reused instead of parsed again. */
   base?: Installation | undefined
   /** Only the templates that can print one of these kinds are rendered. */
   onlyKinds?: readonly string[] | undefined
+  /** Only this template is rendered. */
+  onlyTemplate?: ChartFile | undefined
 }
 
 const mayAffectKinds = prefilter(
@@ -83,8 +92,8 @@ export function* installRelease(
   fileAt: FileAt,
   settings: InstallSettings = {},
 ): Task<Installation> {
-  const { inlineValues, onlyKinds } = settings
-  const skips = onlyKinds && ((file: ChartFile) => !mayAffectKinds(file, onlyKinds))
+  const { inlineValues } = settings
+  const skips = createSkipTest(settings)
   const rendering = yield* renderChart(chart, { ...release, ...(skips && { skips }) })
   const installedChart = { chart, release, inlineValues }
   const parsedOutputs = yield* flatMapTask(rendering.outputs, output => [
@@ -105,7 +114,7 @@ export function* installRelease(
     resources: parsedOutputs.flatMap(({ resources }) => resources),
     printed: groupBy(parsedOutputs, ({ origin }) => origin.file),
     gaps: [
-      ...renderingGaps.map(gap => toGap(gap, findKinds(gap), chart, release)),
+      ...renderingGaps.map(gap => toGap(gap, findKinds(gap), installedChart, fileAt)),
       ...objects.flatMap(object => findSyntaxGap(object, chart, fileAt) ?? []),
       ...listUnreadGaps(chart, release),
     ],
@@ -114,6 +123,11 @@ export function* installRelease(
     findSkippedApis: memoize(group => findDefinedApis(parsedOutputs, group)),
     silent: rendering.silent,
   }
+}
+
+function createSkipTest({ onlyKinds, onlyTemplate }: InstallSettings): ((file: ChartFile) => boolean) | undefined {
+  if (onlyTemplate) return file => file !== onlyTemplate && !canChangeValues(file)
+  return onlyKinds && (file => !mayAffectKinds(file, onlyKinds))
 }
 
 /**
@@ -155,10 +169,11 @@ function findSyntaxGap(
   if (!templateSource) return undefined
   const line = templateSource.object.toRange(templateSource.span).start.line + 1
   const place = `${toPathInChart(fileAt(templateSource.object.uri)?.path ?? templateSource.object.uri, chart)}:${line}`
+  const mistake = { description: `it prints invalid YAML (${problem.message})`, source: templateSource }
   return {
     id: `invalid ${chart.name} ${toPathInChart(resolvePath(uri), chart)} ${problem.message}`,
     reason: `${place} of chart ${chart.name}, which prints invalid YAML (${problem.message})`,
-    cause: { type: 'failure', template: fileAt(resolvePath(uri))?.text() },
+    cause: { type: 'failure', template: fileAt(resolvePath(uri))?.text(), mistake },
     scope: { ...IN_TARGET, kinds: [kind ?? ''] },
   }
 }
@@ -212,11 +227,12 @@ const formatOrigin = ({ file, start }: Origin, chart: Chart): string =>
  * their namespaces and kinds, and a diff compares `inputs` to tell whether they may have changed.
  */
 function toGap(
-  { origin, reason, template, dependency, remote, continued }: RenderingGap,
+  gap: RenderingGap,
   kinds: readonly string[] | undefined,
-  chart: Chart,
-  release: Release,
+  { chart, release }: InstalledChart,
+  fileAt: FileAt,
 ): Gap {
+  const { origin, reason, template, dependency, remote, continued } = gap
   const place = formatOrigin(origin, chart)
   if (dependency !== undefined)
     return {
@@ -238,8 +254,24 @@ function toGap(
   const id = `template ${chart.name} ${toPathInChart(origin.file.path, chart)} ${reason}`
   if (Object.values(OVER_BUDGET).includes(reason))
     return { id, reason: fullReason, cause: { type: 'limit' }, scope: { ...IN_ALL_NAMESPACES, kinds } }
-  const cause = { type: 'failure', template: template?.text(), needsValues: continued !== undefined } as const
+  const cause = {
+    type: 'failure',
+    template: template?.text(),
+    needsValues: continued !== undefined,
+    mistake: findMistake(gap, fileAt),
+  } as const
   return { id, reason: fullReason, cause, scope: { ...IN_TARGET, kinds } }
+}
+
+/** Locates an undefined name in the template or in a helper of its own chart. A library chart only passes it on. */
+function findMistake(
+  { reason, template, undefinedNameAt = [] }: RenderingGap,
+  fileAt: FileAt,
+): TemplateMistake | undefined {
+  const folder = template?.path.slice(0, template.path.lastIndexOf('templates/') + 'templates/'.length)
+  const origin = folder === undefined ? undefined : undefinedNameAt.find(({ file }) => file.path.startsWith(folder))
+  const source = origin && findWrittenSpan(origin, fileAt)
+  return source && { description: reason, source }
 }
 
 /** Returns the values that a dependency receives: the values under its name, and the global values. */

@@ -2,7 +2,7 @@
 
 import { isKustomization } from '../../base/file-names.ts'
 import { runSync } from '../../base/task.ts'
-import { resolvePath } from '../files/paths.ts'
+import { folderPath, resolvePath } from '../files/paths.ts'
 import type { Project } from '../project/project.ts'
 import { isEnabled, type Target } from '../targets/target.ts'
 import type { Snapshot } from './snapshot.ts'
@@ -16,7 +16,11 @@ export function createDisabledTest(snapshot: Snapshot): (uri: string) => boolean
   const project = snapshot.project()
   const { built } = runSync(snapshot.targets())
   const readFiles = new Set(built.flatMap(({ files }) => [...files]))
-  const usedFiles = new Set(built.filter(isEnabled).flatMap(target => listUsedFiles(target, project)))
+  const findFolder = ({ path }: Target) =>
+    folderPath(snapshot.settings.targets?.find(({ name }) => name === path)?.kustomize ?? path)
+  const usedFiles = new Set(
+    built.filter(isEnabled).flatMap(target => listUsedFiles(target, findFolder(target), project)),
+  )
   return uri => {
     const path = resolvePath(uri)
     return readFiles.has(path) && !usedFiles.has(path) && !project.charts.isOfChart(path)
@@ -25,9 +29,9 @@ export function createDisabledTest(snapshot: Snapshot): (uri: string) => boolean
 
 /**
  * Lists the files that a target really applies. `files` also contains its optional parts, which are only read to report
- * their effect.
+ * their effect. `root` is its folder, which differs from its path if the configuration names it.
  */
-function listUsedFiles({ path: root, files, resources }: Target, project: Project): string[] {
+function listUsedFiles({ files, resources }: Target, root: string, project: Project): string[] {
   const listPaths = (isOptional: boolean) =>
     resources.flatMap(({ object, optional }) =>
       (optional !== undefined) === isOptional ? resolvePath(object.uri) : [],

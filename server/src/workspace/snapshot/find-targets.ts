@@ -35,11 +35,15 @@ export interface Targets {
   charts: readonly InstallableChart[]
   /** The charts that a kustomization or an application installs. */
   includedCharts: readonly InstallableChart[]
+  /** Those of `built` and `charts` that .whichrule.yaml defines. Empty if no further targets were discovered. */
+  configured: readonly TargetFiles[]
   /** Builds a kustomization that another one includes, as if it were applied alone. */
   buildIncluded(kustomization: Kustomization): Task<Target>
   /** Groups the built targets into possible clusters for check and diff. Each target is in at least one group. */
   grouped(): Task<GroupedTargets>
 }
+
+export type TargetFiles = Pick<Target, 'path' | 'files'>
 
 export interface GroupedTargets {
   groups: readonly TargetGroup[]
@@ -48,7 +52,7 @@ export interface GroupedTargets {
 }
 
 export interface TargetSettings extends TestDataSettings {
-  /** The configured targets. They replace the discovery of kustomizations and charts. */
+  /** The configured targets. `findTargets` then discovers no kustomizations and charts. */
   targets?: readonly TargetDefinition[] | undefined
   /** For the charts that entry points install. */
   kubernetesVersion?: string | undefined
@@ -93,6 +97,7 @@ export function* findTargets(
     built,
     charts: charts.filter(chart => !includedCharts.includes(chart)),
     includedCharts,
+    configured: [],
     *buildIncluded(kustomization) {
       return markGaps(yield* withApplications(yield* buildOverlay(kustomization), tools, reuse))
     },

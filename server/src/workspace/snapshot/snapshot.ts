@@ -22,6 +22,7 @@ import {
 } from '../project/project.ts'
 import { type Cluster, type ClusterReader, createClusterReader, getClusterPart } from './cluster.ts'
 import { createTargetNamer, findTargets, type TargetSettings, type Targets } from './find-targets.ts'
+import { mergeTargets } from './merge-targets.ts'
 import { createFirstRevisions, type Revisions, updateRevisions } from './revisions.ts'
 
 /** An immutable view of all files at one moment. All cross-file lookups go through it. */
@@ -31,16 +32,16 @@ export interface Snapshot {
   /** Returns a snapshot with these files replaced, or removed if undefined. Unaffected results are reused. */
   withFiles(changed: Iterable<readonly [uri: string, file: SourceFile | undefined]>): Snapshot
   /**
-   * Returns a snapshot that uses these targets instead of discovery, or discovery if undefined. Its builds are cached
-   * across edits.
+   * Returns the same files with other target definitions, or with none if undefined. Without `only`, they add to the
+   * discovered targets. Its builds are cached across edits.
    */
-  withDefinitions(definitions: readonly TargetDefinition[] | undefined): Snapshot
+  withDefinitions(definitions: readonly TargetDefinition[] | undefined, only?: SnapshotSettings['only']): Snapshot
   /** Returns a snapshot in which these paths are disabled, as if their kustomizations had them commented out. */
   withUnlisted(unlisted: UnlistedPaths): Snapshot
   /** Returns a snapshot that uses another state of the download cache. All targets are rebuilt. */
   withDownloads(findDownload: FindDownload | undefined): Snapshot
   settings: SnapshotSettings
-  /** Finds and builds the targets. Diagnostics and answers are based on them. */
+  /** Finds and builds the targets: the configured and the discovered ones, unless `settings.only` is set. */
   targets(): Task<Targets>
   /**
    * Returns all objects under the names written in their files. Used for editing and navigation, and for files that are
@@ -62,6 +63,11 @@ export interface Snapshot {
 }
 
 export interface SnapshotSettings extends DetectionSettings, TargetSettings {
+  /**
+   * Set if no targets are discovered besides `targets`. 'configured' is for a query (see `snapshotForQuery`), and 'selected'
+   * for targets that the user has picked.
+   */
+  only?: 'configured' | 'selected' | undefined
   findDownload?: FindDownload | undefined
   assumeEmpty?: readonly string[] | undefined
   /** The folder that display names are relative to. Defaults to the common ancestor of all files. */
@@ -82,7 +88,8 @@ interface Lineage extends BuildState {
   buildStateFor(definitions: string): BuildState
 }
 
-export function createSnapshot(files: readonly SourceFile[], settings: SnapshotSettings = {}): Snapshot {
+export function createSnapshot(files: readonly SourceFile[], given: SnapshotSettings = {}): Snapshot {
+  const settings: SnapshotSettings = given.input === 'options' ? { ...given, only: 'selected' } : given
   const reader = createClusterReader(settings)
   const lineage = {
     settings,
@@ -92,6 +99,9 @@ export function createSnapshot(files: readonly SourceFile[], settings: SnapshotS
   }
   return assembleSnapshot(new Map(files.map(file => [file.uri, file])), createFirstRevisions(), lineage)
 }
+
+const serializeDefinitions = ({ targets, only }: SnapshotSettings): string =>
+  JSON.stringify(targets ? { targets, only } : {})
 
 const sourcesByDocument = memoizeByObject(
   (file: SourceFile) => new Map(file.documents().map(source => [source.document.document, source])),
@@ -103,23 +113,25 @@ const sourcesByDocument = memoizeByObject(
  */
 function assembleSnapshot(files: ReadonlyMap<string, SourceFile>, revisions: Revisions, lineage: Lineage): Snapshot {
   const { settings, reader, reuse, unlisted } = lineage
-  const configuredOverlays = settings.targets?.flatMap(({ kustomize }) => kustomize ?? [])
-  const project = once(() =>
-    readProject([...files.values()], getDownloads(settings.findDownload), lineage, {
-      configuredOverlays,
+  const withDefinitionsAsJson = memoizeLast(json => {
+    const { targets, only } = JSON.parse(json)
+    const state = lineage.buildStateFor(json)
+    return assembleSnapshot(files, revisions, { ...lineage, settings: { ...settings, targets, only }, ...state })
+  })
+  const mergesTargets = settings.targets !== undefined && settings.only === undefined
+  const project = once((): Project => {
+    if (mergesTargets) return snapshot.withDefinitions(undefined).project()
+    return readProject([...files.values()], getDownloads(settings.findDownload), lineage, {
+      configuredOverlays: settings.targets?.flatMap(({ kustomize }) => kustomize ?? []),
       unlisted,
       assumeEmpty: settings.assumeEmpty,
-    }),
-  )
-  // The same files with other configured targets (`settings.targets`), cached by the JSON of that configuration.
-  const withDefinitionsAsJson = memoizeLast(json =>
-    assembleSnapshot(files, revisions, {
-      ...lineage,
-      settings: { ...settings, targets: JSON.parse(json) ?? undefined },
-      ...lineage.buildStateFor(json),
-    }),
-  )
-  const targets = onceTask(function* () {
+    })
+  })
+  const targets = onceTask(function* (): Task<Targets> {
+    if (mergesTargets) {
+      const configured = yield* snapshot.withDefinitions(settings.targets, 'configured').targets()
+      return mergeTargets(configured, yield* snapshot.withDefinitions(undefined).targets())
+    }
     yield* searchFiles(files.values())
     return yield* findTargets(project(), settings, revisions.structure, reuse)
   })
@@ -129,9 +141,9 @@ function assembleSnapshot(files: ReadonlyMap<string, SourceFile>, revisions: Rev
   const snapshot: Snapshot = {
     files,
     withFiles: changed => withFiles(snapshot, changed, lineage),
-    withDefinitions(definitions) {
-      const json = JSON.stringify(definitions ?? null)
-      return json === JSON.stringify(settings.targets ?? null) ? snapshot : withDefinitionsAsJson(json)
+    withDefinitions(definitions, only) {
+      const json = serializeDefinitions({ targets: definitions, only })
+      return json === serializeDefinitions(settings) ? snapshot : withDefinitionsAsJson(json)
     },
     withUnlisted: paths => assembleSnapshot(files, { ...revisions, structure: {} }, { ...lineage, unlisted: paths }),
     withDownloads: findDownload =>
@@ -225,13 +237,8 @@ export const renewBudget = (snapshot: Snapshot): void => snapshot.project().char
 
 /** Returns a snapshot that uses the target defined in the query's options, if there is such a definition. */
 export const snapshotForTarget = (snapshot: Snapshot, { target }: Pick<ExplainOptions, 'target'>): Snapshot =>
-  typeof target === 'object' ? snapshot.withDefinitions([target]) : snapshot
+  typeof target === 'object' ? snapshot.withDefinitions([target], 'selected') : snapshot
 
-/**
- * Returns the same files without the configured targets, which would replace discovery. Returns undefined if there are
- * none, or if options such as --helm define them.
- */
-export function withoutConfiguredTargets(snapshot: Snapshot): Snapshot | undefined {
-  const { targets, input } = snapshot.settings
-  return targets && input !== 'options' ? snapshot.withDefinitions(undefined) : undefined
-}
+/** The counterpart of `snapshotForQuery`: returns the snapshot with the discovered targets too. */
+export const withDiscoveredTargets = (snapshot: Snapshot): Snapshot =>
+  snapshot.settings.only === 'configured' ? snapshot.withDefinitions(snapshot.settings.targets) : snapshot

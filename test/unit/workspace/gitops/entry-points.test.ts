@@ -551,7 +551,7 @@ test('Unknown values only concern the answers that their release can change', ()
 
 test('A definition follows the entry point of a folder without a kustomization', () => {
   const files = { ...APP, ...cluster('dev'), ...cluster('prod') }
-  assert.deepEqual(describe(files, { targets: [{ kustomize: 'clusters/prod/', name: 'live' }] }), [
+  assert.deepEqual(describe(files, { targets: [{ kustomize: 'clusters/prod/', name: 'live' }], only: 'selected' }), [
     'live: prod/ada=view',
   ])
 })

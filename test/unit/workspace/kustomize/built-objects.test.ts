@@ -18,7 +18,9 @@ interface Manifest {
 
 function build({ texts }: OverlayProject) {
   const files = texts.map(text => fileOfText(text))
-  const [target] = runSync(createSnapshot(files, { targets: [{ kustomize: 'prod' }] }).targets()).built
+  const [target] = runSync(
+    createSnapshot(files, { targets: [{ kustomize: 'prod' }], only: 'selected' }).targets(),
+  ).built
   assert.ok(target)
   const objects = target.resources.flatMap(({ object, optional }) => (optional === undefined ? object : []))
   const known = objects.filter(object => !hasUnknownChanges(object))

@@ -1,8 +1,9 @@
 import { memoizeByObject } from '../../../base/memoize.ts'
 import { mayBeInGap } from '../../../cluster/gap.ts'
 import { isPathSegmentName } from '../../../kubernetes/names.ts'
-import type { KubernetesObject } from '../../../objects/object.ts'
+import { isWrittenLiterally, type KubernetesObject } from '../../../objects/object.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
+import { nodeAt } from '../../../yaml/locate.ts'
 import { atKey, atValue, type Path } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { bindingExample, joinDocuments, roleExample, roleRuleExample } from '../../access-lists/examples.ts'
@@ -34,6 +35,7 @@ export default defineRule<RbacContext>()({
     why: [
       'Kubernetes accepts a binding to a role that does not exist, but the binding grants nothing until the role is created. A RoleBinding can only use a Role from its own namespace.',
       'The severity is warning if your files contain the role that you probably meant. For example, roleRef says Role, but the object with that name is a ClusterRole. Another example is a role that has no binding, and whose name differs from roleRef.name only by a typo.',
+      'It is also a warning if a Helm chart binds a role that is named after its release, and does not have that role.',
     ].join('\n\n'),
     exceptions: [
       'Every cluster has the role. Examples are view, edit, admin, cluster-admin and the roles whose names start with "system:".',
@@ -67,6 +69,10 @@ export default defineRule<RbacContext>()({
     const { name, kind, path } = model.roleRef
     const title = rbacObjectTitle(kind, kind === 'Role' ? model.metadata.namespace : '', name)
     if (missing.why === 'none') {
+      // A toggle that only enables the binding says nothing about the role's own toggle.
+      if (!context.isEnabledForCheck && isNamedAfterRelease(model, object, context.releaseName))
+        return report('none', atValue([...path, 'name']), { title }, { severity: 'warning' })
+      if (!missing.hasRolesOfKind) return
       // Platforms and operators install ClusterRoles for others to bind.
       if (kind === 'Role' || filesWithUnboundRole(getDeployedRbacIndex(object, context)).has(object.uri))
         report('none', atValue([...path, 'name']), { title })
@@ -91,6 +97,18 @@ export default defineRule<RbacContext>()({
   },
 })
 
+/** Checks whether a chart builds the name of a binding's role from its release name. No one else can provide such a role. */
+function isNamedAfterRelease(
+  { roleRef: { name, path } }: AnyBinding,
+  object: KubernetesObject,
+  releaseName: string | undefined,
+): boolean {
+  const node = nodeAt(object.document.root, [...path, 'name'])
+  return (
+    node !== undefined && releaseName !== undefined && name.includes(releaseName) && !isWrittenLiterally(object, node)
+  )
+}
+
 /** Returns the files with an unbound role, which may have been renamed without its binding. */
 const filesWithUnboundRole = memoizeByObject(
   (index: RbacIndex) => new Set(index.roles.flatMap(role => (isUnbound(role, index) ? role.object.uri : []))),
@@ -113,11 +131,11 @@ const setTo = (path: Path, value: string): FixPlan => ({
 })
 
 /** Why the files do not have the role of a binding, and the similar role that they have. */
-type MissingRole = { why: 'kind' | 'namespace' | 'near'; other: IndexedRole } | { why: 'none' }
+type MissingRole = { why: 'kind' | 'namespace' | 'near'; other: IndexedRole } | { why: 'none'; hasRolesOfKind: boolean }
 
 /**
  * Diagnoses why a binding's role is not found: wrong kind, wrong namespace, or a similar name. Returns undefined if the
- * role exists, may exist, or is a default role, or if the files have no role of its kind.
+ * role exists, may exist, or is a default role.
  */
 function missingRole(
   binding: AnyBinding,
@@ -151,7 +169,7 @@ function missingRole(
     bindableRoles.find(role => isNameTypo(name, role.model.metadata.name) && isValid(role)) ??
     (renamedRoles.length === 1 && renamedRoles[0])
   if (similarRole) return { why: 'near', other: similarRole }
-  return bindableRoles.length > 0 ? { why: 'none' } : undefined
+  return { why: 'none', hasRolesOfKind: bindableRoles.length > 0 }
 }
 
 const withKind = <Binding extends AnyBinding>(binding: Binding, kind: string): Binding => ({

@@ -8,6 +8,7 @@ import { parseRequest, usesDefaultNamespace } from '../../../request/parse-reque
 import type { FeatureOptions } from '../../../workspace/feature-options.ts'
 import { resolvePath } from '../../../workspace/files/paths.ts'
 import { fileOfStream } from '../../../workspace/files/source-file.ts'
+import { snapshotForQuery } from '../../../workspace/snapshot/query-snapshot.ts'
 import { createSnapshot, type Snapshot } from '../../../workspace/snapshot/snapshot.ts'
 import type { SupportedObject } from '../../../workspace/snapshot/supported-objects.ts'
 import { type AnswerOptions, answerRequest, type DeployedAnswer } from '../answers.ts'
@@ -55,8 +56,9 @@ export function createCommentAnswerer(
 }
 
 /** Returns a function that parses a request line and answers it. */
-export const createAnswerer = (snapshot: Snapshot, options: AnswerOptions): Answerer =>
+export const createAnswerer = (wholeSnapshot: Snapshot, options: AnswerOptions): Answerer =>
   function* (text, row) {
+    const snapshot = snapshotForQuery(wholeSnapshot, options)
     const { namespace, kubernetesVersion } = options
     const files = getOpenRequestFiles(snapshot, options)
     const parsed = parseRequest(text, files, namespace, kubernetesVersion)

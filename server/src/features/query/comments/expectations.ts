@@ -29,7 +29,14 @@ import {
   type Verdict,
 } from './answer.ts'
 import { toExpectedWord } from './answer-words.ts'
-import { type CommentScope, findRequestComments, hasExpectations, policiesOfFile, type RequestComment } from './read.ts'
+import {
+  type CommentScope,
+  findRequestComments,
+  hasExpectations,
+  policiesOfFile,
+  type RequestComment,
+  usesExpectations,
+} from './read.ts'
 import { describeTypo, describeVagueDenial, type Mistake } from './typos.ts'
 import { describeUnmetExpectation } from './unmet-message.ts'
 
@@ -83,9 +90,9 @@ export const listExpectationComments = (
   findRequestComments(uri, document, documentPolicies).flatMap(({ host, comments, objects: policies }) => {
     // A comment in a document without policies is about the file's other policies. There, a malformed "expect:" is
     // ignored, because it may be meant for another tool.
-    const expectations = comments.filter(
-      comment => comment.keyword.text === 'expect' && (policies.length > 0 || isWellFormed(comment)),
-    )
+    const expectations = comments
+      .filter(comment => comment.keyword.text === 'expect' && (policies.length > 0 || isWellFormed(comment)))
+      .filter(({ mayBeProse }) => !mayBeProse || snapshot?.memo(usesExpectations))
     // An analyzer with `relations`, such as RBAC, needs objects from other files.
     const canEvaluate = snapshot || (policies.length > 0 && policies.every(({ analyzer }) => !analyzer.relations))
     if (expectations.length === 0 || !canEvaluate) return []

@@ -1,7 +1,16 @@
 import { groupBy } from '../../../base/group-by.ts'
-import { type Expectation, type ExpectationPart, findRequestInComment } from '../../../config/expectations.ts'
+import { memoizeByObject } from '../../../base/memoize.ts'
+import { CONFIG_FILE } from '../../../config/config.ts'
+import {
+  type Expectation,
+  type ExpectationPart,
+  findRequestInComment,
+  isCommentedOutComment,
+  listConfiguredExpectations,
+} from '../../../config/expectations.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { createTextObject } from '../../../objects/text-object.ts'
+import type { SourceFile } from '../../../workspace/files/source-file.ts'
 import type { Snapshot } from '../../../workspace/snapshot/snapshot.ts'
 import { type SupportedObject, supportedObjects } from '../../../workspace/snapshot/supported-objects.ts'
 import type { StreamDocument, YamlDocument } from '../../../yaml/document.ts'
@@ -13,11 +22,30 @@ export interface RequestComment extends Expectation {
   keyword: ExpectationPart
   /** The comment reads as an expectation, but lacks "expect:". The span of `keyword` is then all that precedes the request. */
   lacksKeyword?: true
+  /** It does not even start like "expect", so it may only be meant for people: "# web -> db => allowed". */
+  mayBeProse?: boolean
 }
 
 /** Checks with a quick text search whether a document may have "expect" comments. Most documents have none. */
 export const hasExpectations = ({ text }: Pick<YamlDocument, 'text'>): boolean =>
   text.includes('expect:') || (text.includes('=>') && /#.*=>/.test(text))
+
+/** Checks whether any file has an `# expect:` comment, or the configuration a list of expectations. For use with `snapshot.memo`. */
+export const usesExpectations = ({ files }: Snapshot): boolean => [...files.values()].some(hasExpectation)
+
+const hasExpectation = memoizeByObject((file: SourceFile): boolean => {
+  if (!file.text().includes('expect:')) return false
+  const isExpectation = ({ keyword, expected, lacksKeyword }: RequestComment) =>
+    keyword.text === 'expect' && expected !== undefined && !lacksKeyword
+  const isConfiguration = file.path.split('/').at(-1) === CONFIG_FILE
+  return file
+    .stream()
+    .documents.some(({ document }) =>
+      isConfiguration
+        ? listConfiguredExpectations(document).length > 0
+        : document.comments.flatMap(readComment).some(isExpectation),
+    )
+})
 
 const KEYWORD = /^(#[#\s]*)(explain|expect):/
 
@@ -67,11 +95,19 @@ export function findRequestComments(
  * Parses "# explain: REQUEST" or "# expect: REQUEST => ANSWER" into parts with offsets. Returns [] for other comments.
  */
 function readComment(comment: Comment): RequestComment[] {
+  if (isCommentedOutComment(comment.text)) return []
   const [head = '', marks = '', keyword = ''] = KEYWORD.exec(comment.text) ?? []
   const requestStart = keyword === 'expect' ? undefined : findRequestInComment(comment.text)
   if (requestStart !== undefined) {
     const start = { text: 'expect', start: comment.start, end: comment.start + requestStart }
-    return [{ keyword: start, ...splitAtArrow(comment, requestStart), lacksKeyword: true }]
+    return [
+      {
+        keyword: start,
+        ...splitAtArrow(comment, requestStart),
+        lacksKeyword: true,
+        mayBeProse: !/^[#\s]*expect/i.test(comment.text),
+      },
+    ]
   }
   if (keyword === '') return []
   const parts =

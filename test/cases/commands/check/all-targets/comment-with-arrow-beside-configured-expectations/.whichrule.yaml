@@ -1,0 +1,2 @@
+expect:
+  - internet -> shop/* 80 => denied

@@ -1,0 +1,3 @@
+{{- define "mill.metricsPort" -}}
+{{ .Values.metric.port }}
+{{- end }}

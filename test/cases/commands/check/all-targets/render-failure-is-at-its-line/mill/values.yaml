@@ -1,0 +1,5 @@
+policy:
+  enabled: false
+  metrics: false
+metrics:
+  port: 9090
