@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { test } from 'vitest'
 import { createNodeEnvironment } from '../../server/src/lsp/node/node-host.ts'
+import { CurrentTargetRequest } from '../../server/src/lsp/protocol.ts'
 import { type Files, folderWith } from '../support/cli/in-process.ts'
 import { startClient } from '../support/lsp/client.ts'
 
@@ -56,4 +57,19 @@ test('the server reads no path that leaves the repository', async () => {
 test('the server reads no configuration that is a link out of the repository', async () => {
   const links = { 'repo/.whichrule.yaml': '../outside/configuration.yaml' }
   assert.doesNotMatch(await answerWith({ 'repo/inside.yaml': 'token: canary' }, links), /canary/)
+})
+
+test.each([
+  ['inside.yaml', true],
+  ['../outside/missing.yaml', false],
+])('if the configuration is a link to %s, a target can be saved: %s', async (linkTarget, canSave) => {
+  const folder = folderWith({ 'repo/.git/HEAD': '', 'repo/inside.yaml': '', 'outside/other.yaml': '' })
+  symlinkSync(linkTarget, join(folder, 'repo/.whichrule.yaml'))
+  const root = pathToFileURL(join(folder, 'repo')).href
+  const client = await startClient({ host: createNodeEnvironment(undefined), workspaceFolders: [root] })
+  const uri = `${root}/rbac.yaml`
+  client.open(TEMPLATE, uri)
+  const current = await client.connection.sendRequest(CurrentTargetRequest, { textDocument: { uri } })
+  assert.ok(current)
+  assert.equal(current.configuration !== undefined, canSave)
 })

@@ -101,7 +101,7 @@ function settingsOf(
     ...(objectsUri === undefined
       ? []
       : [item('go-to-file', l10n.t('Open Its Objects'), '', () => window.showTextDocument(Uri.parse(objectsUri)))]),
-    ...(name === undefined
+    ...(name === undefined && configuration !== undefined
       ? [
           item('save', l10n.t('Save to .whichrule.yaml...'), '', () =>
             saveTarget(pickerContext, unnamedTarget, Uri.parse(configuration)),

@@ -86,7 +86,7 @@ export async function saveTarget(
   const name = await askForText({
     title: l10n.t('Enter a name for the target'),
     value: suggestTargetName(unnamedSelection),
-    prompt: l10n.t('The targets in .whichrule.yaml replace the search for kustomizations and charts.'),
+    prompt: l10n.t('Answers are then about the targets in .whichrule.yaml.'),
     validateInput: text => (text.trim() === '' ? l10n.t('Enter a name, such as production.') : undefined),
   })
   if (name === undefined) return

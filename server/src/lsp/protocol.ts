@@ -330,8 +330,8 @@ export interface CurrentTarget {
   selection?: SelectedTarget | undefined
   assumptions: string[]
   gaps: string[]
-  /** The URI of the file's .whichrule.yaml, even if it does not exist yet. */
-  configuration: string
+  /** The URI of the file's .whichrule.yaml, even if it does not exist yet. Absent if it is a link that leaves the repository. */
+  configuration?: string | undefined
   /** For a cluster: the URI of the text with its objects. */
   objectsUri?: string
 }

@@ -111,7 +111,9 @@ function readSelectionParam(params: unknown): SelectedTarget {
  */
 function* describeCurrentTarget({ session, uri }: OpenText, { snapshot, options }: QueryContext): Task<CurrentTarget> {
   const { selection, cluster: liveCluster } = session.selections.selectionFor(uri) ?? {}
-  const sharedFields = { configuration: session.workspace.groupNameOf(uri), isSelected: selection !== undefined }
+  const configuration = session.workspace.groupNameOf(uri)
+  const isWritable = session.host.isSafeToWrite?.(configuration) ?? true
+  const sharedFields = { ...(isWritable && { configuration }), isSelected: selection !== undefined }
   if (liveCluster) {
     const names = [selection?.name ?? `cluster ${selection?.context}`]
     const gaps = [...liveCluster.unread, ...(liveCluster.cluster?.gaps ?? []).map(({ reason }) => reason)]
