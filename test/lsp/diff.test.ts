@@ -180,3 +180,18 @@ test('A configured target does not hide a danger in another overlay', async () =
   assert.deepEqual(await editor.lines(), ['staging/rbac.yaml:5 + get on secrets'])
   assert.deepEqual(await editor.changeLenses('staging/rbac.yaml'), ['+1 permission for shop/web, 1 dangerous'])
 })
+
+test('A values file that moves is no change if the configuration follows', async () => {
+  const configure = (path: string) => `targets:\n  prod: {helm: mill, values: [${path}]}\n`
+  const editor = await openChanged(
+    {
+      '.whichrule.yaml': configure('envs/prod.yaml'),
+      'envs/prod.yaml': 'resource: secrets\n',
+      'mill/Chart.yaml': 'apiVersion: v2\nname: mill\nversion: 1.0.0\n',
+      'mill/values.yaml': 'resource: pods\n',
+      'mill/templates/access.yaml': `${role('mill', '"{{ .Values.resource }}"')}---\n${binding('mill')}`,
+    },
+    { '.whichrule.yaml': configure('prod.yaml'), 'prod.yaml': 'resource: secrets\n', 'envs/prod.yaml': null },
+  )
+  assert.deepEqual(await editor.lines(), [])
+})

@@ -247,3 +247,18 @@ test('No test is proposed for a typo, or in a file outside the folders', async (
   const shown = answers[0]?.explanations[0]
   assert.equal(await client.connection.sendRequest('whichrule/proposeExpectation', { ...params, shown }), null)
 })
+
+test('A comment with an arrow is reported once the configuration has an expectation', async () => {
+  const files = { [ROLE]: `# get pods -n lab --as ada => allowed\n${FILES[ROLE]}` }
+  assert.deepEqual(await (await openChart(files)).problems(ROLE), [])
+  assert.deepEqual(await (await openChart({ ...FILES, ...files })).problems(ROLE), ['1 expect/invalid'])
+})
+
+test('An entry of assumeEmpty has the path of a kustomization from the configuration', async () => {
+  const editor = await openChart({
+    [`deploy/${CONFIG}`]: 'assumeEmpty: [generators of people]\nexpect:\n  - list secrets -n lab --as ada => denied\n',
+    [`deploy/${ROLE}`]: FILES[ROLE],
+    'deploy/people/kustomization.yaml': 'resources: [role.yaml]\ngenerators: [ksops.yaml]\n',
+  })
+  assert.deepEqual(await editor.problems(`deploy/${CONFIG}`), [])
+})

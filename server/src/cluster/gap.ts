@@ -19,10 +19,10 @@ export interface Gap {
   /** The inputs that determine the source's content. If present, a diff compares only these inputs. */
   inputs?: readonly GapInput[] | undefined
   /**
-   * The entries of `assumeEmpty` that match it, the usual one first: "HelmRelease shop/db". A gap that an edit of the
-   * repository can close, such as a missing file, has none.
+   * Its entry of `assumeEmpty`, from `nameSource`: "HelmRelease shop/db". A gap that an edit of the repository can close,
+   * such as a missing file, has none.
    */
-  names?: readonly string[]
+  name?: string | undefined
   /** The name of the HelmRelease or Application, which its pods and accounts often have too. */
   applicationName?: string
   /** True if `assumeEmpty` names it. Answers state that assumption instead of depending on it. A diff still compares its inputs. */
@@ -153,9 +153,7 @@ export const mayBeInGap = ({ gaps }: { gaps: readonly Gap[] }, kinds: readonly s
 export const mayAddObjects = ({ isAssumedEmpty }: Gap): boolean => !isAssumedEmpty
 
 /** Lists what to write under `assumeEmpty` for these gaps. */
-export const listGapNames = (gaps: readonly Gap[]): string[] => [
-  ...new Set(gaps.flatMap(({ names }) => names?.[0] ?? [])),
-]
+export const listGapNames = (gaps: readonly Gap[]): string[] => [...new Set(gaps.flatMap(({ name }) => name ?? []))]
 
 export const listAssumedEmpty = (gaps: readonly Gap[]): string[] => listGapNames(gaps.filter(gap => gap.isAssumedEmpty))
 

@@ -77,11 +77,20 @@ export function findExtraDocumentProblems(uri: string, document: StreamDocument)
   return [toProblem(uri, document, { rule: 'config/invalid-value', message, path: [], span })]
 }
 
-/** Reports the entries of `assumeEmpty` that are not among the `names` of the repository's sources. */
-export function findUnknownSourceProblems(uri: string, document: StreamDocument, names: readonly string[]): Problem[] {
+/**
+ * Reports the entries of `assumeEmpty` that are not among the `names` of the repository's sources. If `names` may be
+ * incomplete, it only reports probable typos.
+ */
+export function findUnknownSourceProblems(
+  uri: string,
+  document: StreamDocument,
+  names: readonly string[],
+  isIncomplete = false,
+): Problem[] {
   return listAssumeEmptyItems(document).flatMap((item, index) => {
     if (names.includes(item.text)) return []
     const similar = names.find(name => name.endsWith(item.text)) ?? findNearestWord(item.text, names)
+    if (isIncomplete && !similar) return []
     const advice = similar ? `Did you mean "${similar}"?` : 'Remove it, or use a name that "whichrule targets" prints.'
     return toProblem(uri, document, {
       rule: 'config/unknown-source',

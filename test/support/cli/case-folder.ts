@@ -86,6 +86,15 @@ export function commitAll(repository: string): void {
   git('-c', 'maintenance.auto=false', 'commit', '--allow-empty', '--message', 'before')
 }
 
+/** Restores the files of the commit, and deletes all others. */
+export function discardChanges(repository: string): void {
+  for (const args of [
+    ['reset', '--hard'],
+    ['clean', '-fdx'],
+  ])
+    execFileSync('git', args, { cwd: repository, env: ENVIRONMENT, stdio: 'pipe' })
+}
+
 export function readTexts({ top, repository }: CaseFolder): Texts {
   return new Map([...walkFiles(top)].map(([path, text]) => [relative(repository, path).replaceAll(sep, '/'), text]))
 }

@@ -58,7 +58,7 @@ function listFolders(folder: string): string[] {
   return entries.filter(entry => entry.isDirectory()).map(entry => entry.name)
 }
 
-const readCase = (id: string): Case => JSON.parse(readFileSync(join(CASES, id, 'case.json'), 'utf8'))
+export const readCase = (id: string): Case => JSON.parse(readFileSync(join(CASES, id, 'case.json'), 'utf8'))
 
 export const hasLinks = (id: string): boolean => readCase(id).links !== undefined
 

@@ -45,7 +45,7 @@ test.each([
   ['explain', 'list pods -n shop --as alice'],
 ])('no command prints the data of a Secret: %s', async (...args) => {
   const { stdout, stderr } = await runIn(folderWith(FILES), args)
-  assert.match(stdout + stderr, /shop|values: /)
+  assert.match(stdout + stderr, /shop|may contain a Secret/)
   assert.doesNotMatch(stdout + stderr, /canary/i)
 })
 
@@ -56,6 +56,6 @@ test('a message of "fail" that quotes a Secret is not shown', async () => {
     'templates/fail.yaml': '{{ fail (include "web/templates/secret.yaml" . | toJson) }}',
   }
   const { stdout, stderr } = await runIn(folderWith(files), ['targets'])
-  assert.match(stdout + stderr, /its message contains a Secret/)
+  assert.match(stdout + stderr, /its message may contain a Secret/)
   assert.doesNotMatch(stdout + stderr, /canary/i)
 })

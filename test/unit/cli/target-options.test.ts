@@ -42,7 +42,7 @@ async function holdersFor(files: Files, ...args: string[]) {
   return JSON.parse(stdout).holders.map(({ name }: { name: string }) => name)
 }
 
-test('the targets of the configuration replace the search, as far as they use the files', async () => {
+test('a query is about the targets of the configuration, as far as they use the files', async () => {
   assert.deepEqual(await namesFor(FILES, ''), ['live', 'shop'])
   assert.deepEqual(await namesFor(CONFIGURED, ''), ['production', 'test'])
   assert.deepEqual(await namesFor(CONFIGURED, 'live'), ['production'])

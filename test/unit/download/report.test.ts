@@ -33,3 +33,17 @@ test('the report groups failures by cause, names their releases, and lists the e
   ])
   assert.equal(counts, 'downloaded 1 source; 3 failed and 1 cannot be downloaded')
 })
+
+test.each([
+  'helm failed: failed to fetch https://a.io/index.yaml : 503 Service Unavailable',
+  'helm failed: response status code 502: Bad Gateway',
+  "git failed: unable to access 'https://a.io/x/': The requested URL returned error: 500",
+  'helm failed: dial tcp 192.0.2.1:443: i/o timeout',
+  'helm did not finish within 120 seconds.',
+])('the advice is to try again, and not an entry, after: %s', reason => {
+  const source = toChart('clay')
+  const unread = [{ name: 'HelmRelease shop/clay', source }]
+  const text = describeDownload({ downloaded: [], failed: [{ source, reason }], unread }).details.join('\n')
+  assert.match(text, /Try again later\./)
+  assert.doesNotMatch(text, /assumeEmpty/)
+})

@@ -10,7 +10,7 @@ import { isJsonnetFile, mayBeDataFile } from '../../base/file-names.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { once } from '../../base/memoize.ts'
 import { CONFIG_FILE } from '../../config/config.ts'
-import { isReadByAnswers, type UnreadChange } from '../../features/diff/uncompared-files.ts'
+import { isReadByAnswers, JSONNET_REASON, type UnreadChange } from '../../features/diff/uncompared-files.ts'
 import { isPathWithin, realPathOf } from '../../node/files/boundary.ts'
 import { decodeText } from '../../node/files/decode.ts'
 import { describeSystemError } from '../../node/files/read-file.ts'
@@ -50,7 +50,7 @@ export function findUnreadChanges(versions: ReadVersions): UnreadChange[] {
   const isAnalyzed = createSnapshotCheck(versions)
   const otherPaths = listOtherChangedPaths(versions, isAnalyzed)
   const candidates = [
-    ...otherPaths.filter(isJsonnetFile).map(path => ({ path, reason: 'is Jsonnet and is not built' })),
+    ...otherPaths.filter(isJsonnetFile).map(path => ({ path, reason: JSONNET_REASON })),
     ...ignoredFiles(versions),
     ...unreadFiles(versions),
     ...referencedPaths.flatMap(referencedFiles),

@@ -1,12 +1,15 @@
 /** Reads the two versions that diff compares. */
 
+import { resolve } from 'node:path'
 import { formatShortList, unquoted } from '../../analyzers/shared/quoting.ts'
 import type { Diff } from '../../api/diff.ts'
 import type { CheckOptions } from '../../api/problem.ts'
+import type { TargetDefinition } from '../../api/target.ts'
 import { isManifestFileName } from '../../base/file-names.ts'
 import { isGlob } from '../../config/glob.ts'
 import { diffSnapshots } from '../../features/diff/diff.ts'
 import { mergeDiffs } from '../../features/diff/merge.ts'
+import { followMovedTargets } from '../../features/diff/moved-targets.ts'
 import type { UnreadChange } from '../../features/diff/uncompared-files.ts'
 import { isPathWithin } from '../../node/files/boundary.ts'
 import { cacheTreeReads, type SkipReason } from '../../node/files/tree.ts'
@@ -18,9 +21,11 @@ import { CommandError, type OnMissing } from '../arguments/command.ts'
 import { type FileGroup, openGroupsAsCluster } from '../input/group.ts'
 import { readFilesToCheck } from '../input/load-input.ts'
 import {
+  createCliConfigFinder,
   expandTargetOption,
   filterGroupsByTarget,
   isExternalTarget,
+  listConfiguredTargets,
   pathsOrDefault,
   type TargetValues,
 } from '../input/target.ts'
@@ -165,20 +170,35 @@ function compare(
     oldVersion.group.definitions,
     oldVersion.snapshot.settings.only,
   )
+  const after = followMovedTargets(
+    newVersion.snapshot,
+    oldVersion.group.definitions,
+    listCurrentTargets(groups.before, terminal),
+  )
   // The target may exist in only one version.
   const versions = [
-    { isOld: false, snapshot: newVersion.snapshot },
+    { isOld: false, snapshot: after },
     { isOld: true, snapshot: before },
   ]
   const selected = filterGroupsByTarget(versions, values.target)
   const snapshots = {
     before: selected.find(({ isOld }) => isOld)?.snapshot ?? before,
-    after: selected.find(({ isOld }) => !isOld)?.snapshot ?? newVersion.snapshot,
+    after: selected.find(({ isOld }) => !isOld)?.snapshot ?? after,
   }
   return runWithProgress(
     diffSnapshots(snapshots, { ...newVersion.options, target: selected[0]?.target, unreadChanges }),
     'Comparing the versions',
     terminal,
+  )
+}
+
+/** Lists the targets in the current versions of the groups' configurations. */
+function listCurrentTargets(groups: readonly FileGroup[], terminal: Terminal): TargetDefinition[] {
+  const findConfig = createCliConfigFinder(terminal)
+  return groups.flatMap(({ config, definitions }) =>
+    config && definitions
+      ? listConfiguredTargets(findConfig({ path: resolve(terminal.cwd, config.uri) }), terminal.cwd)
+      : [],
   )
 }
 

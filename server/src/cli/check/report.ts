@@ -1,6 +1,6 @@
 import type { Fix, FixRisk, Problem, Severity } from '../../api/problem.ts'
 import { groupBy } from '../../base/group-by.ts'
-import { formatQuantity } from '../../base/wording.ts'
+import { formatQuantity, listAnd } from '../../base/wording.ts'
 import type { ListedExpectation } from '../../features/check/expectations.ts'
 import { SEVERITIES } from '../../rules/severity.ts'
 import type { NameObject } from '../input/group.ts'
@@ -110,3 +110,7 @@ export const isFailedReport = ({
   failOn,
 }: Pick<CheckReport, 'problems' | 'minor' | 'failOn'>): boolean =>
   failOn !== 'never' && [...problems, ...minor].some(hasSeverityAtLeast(failOn))
+
+/** Returns the sentence about the sources that are assumed to be empty, if any, for the formats that have no summary. */
+export const describeAssumedSources = ({ assumedEmpty }: Pick<CheckReport, 'assumedEmpty'>): string[] =>
+  assumedEmpty.length > 0 ? [`Not read, and assumed to be empty: ${listAnd(assumedEmpty)}.`] : []

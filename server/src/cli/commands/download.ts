@@ -4,13 +4,8 @@ import { toPrintableLine } from '../../base/printable.ts'
 import { formatQuantity } from '../../base/wording.ts'
 import { findMissingSources } from '../../features/query/missing-sources.ts'
 import { downloadCacheFolder } from '../../node/download/cache.ts'
-import {
-  type DownloadFailure,
-  type DownloadOptions,
-  downloadRemoteSources,
-  listMissingSources,
-} from '../../node/download/download.ts'
-import { describeDownload, findSourceNames } from '../../node/download/report.ts'
+import { type DownloadOptions, downloadRemoteSources, listMissingSources } from '../../node/download/download.ts'
+import { describeDownload, listNeededFailures } from '../../node/download/report.ts'
 import { formatRemoteSource } from '../../node/download/source.ts'
 import { type Command, CommandError, type ExitStatus } from '../arguments/command.ts'
 import type { CliArguments } from '../arguments/declaration.ts'
@@ -72,16 +67,21 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
     namespace: parseNamespaceOption(values.namespace),
   }
   const versions = await readAllVersions(words, values, cliOptions, terminal)
-  const openGroups = versions.flatMap(groups => openAsCommandsDo(groups, cliOptions))
+  const [currentGroups = [], ...baselineGroups] = versions.map(groups => openAsCommandsDo(groups, cliOptions))
   const findMissing = async (findDownload: FindDownload) => {
-    const updatedGroups = openGroups.map(({ snapshot }) => ({ snapshot: snapshot.withDownloads(findDownload) }))
-    return filterGroupsByTarget(updatedGroups, values.target).flatMap(({ snapshot, target }) =>
-      runWithProgress(findMissingSources(snapshot, { target }), BUILDING, terminal),
+    const updatedGroups = [...currentGroups, ...baselineGroups.flat()].map(opened => ({
+      snapshot: opened.snapshot.withDownloads(findDownload),
+      isOfBaseline: !currentGroups.includes(opened),
+    }))
+    // Otherwise a pull request could not replace a chart that has vanished. `diff` lists it as not compared.
+    return filterGroupsByTarget(updatedGroups, values.target).flatMap(({ snapshot, target, isOfBaseline }) =>
+      runWithProgress(findMissingSources(snapshot, { target }), BUILDING, terminal).map(unread =>
+        isOfBaseline ? { ...unread, isOptional: true } : unread,
+      ),
     )
   }
   const options = { folder: downloadCacheFolder(), update: values.update, findMissing }
-  const assumeEmpty = versions[0].flatMap(({ config }) => config?.config.assumeEmpty ?? [])
-  await (values['dry-run'] ? printAddresses(options, terminal) : download(options, assumeEmpty, terminal))
+  await (values['dry-run'] ? printAddresses(options, terminal) : download(options, terminal))
   return 0
 }
 
@@ -124,18 +124,11 @@ async function printAddresses(options: DownloadOptions, terminal: Terminal): Pro
 
 const lineOf = (source: RemoteSource): string => `${toPrintableLine(formatRemoteSource(source))}\n`
 
-/**
- * Downloads and reports. A source in the current `assumeEmpty` is only tried if the baseline does not list it yet. It may
- * fail, or else the pull request that adds the entry could never pass.
- */
-async function download(options: DownloadOptions, assumeEmpty: readonly string[], terminal: Terminal): Promise<void> {
+async function download(options: DownloadOptions, terminal: Terminal): Promise<void> {
   const result = await downloadWithProgress(options, terminal)
   const { details, counts } = describeDownload(result)
   for (const line of details) terminal.err(line)
-
-  const isNeeded = ({ source }: DownloadFailure) =>
-    findSourceNames(source, result.unread).some(name => !assumeEmpty.includes(name))
-  if (result.failed.some(isNeeded)) terminal.fail(`${counts}.`)
+  if (listNeededFailures(result).length > 0) terminal.fail(`${counts}.`)
   else terminal.err(`whichrule: ${counts}.`)
 }
 

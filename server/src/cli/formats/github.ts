@@ -1,5 +1,5 @@
 import type { Problem, Severity } from '../../api/problem.ts'
-import { type CheckReport, describeSkippedExpectations, type View } from '../check/report.ts'
+import { type CheckReport, describeAssumedSources, describeSkippedExpectations, type View } from '../check/report.ts'
 
 const COMMAND: Record<Severity, string> = { error: 'error', warning: 'warning', information: 'notice', hint: 'notice' }
 
@@ -7,14 +7,17 @@ type Annotation = Pick<Problem, 'uri' | 'range' | 'rule' | 'severity' | 'message
 
 /** Workflow commands of GitHub Actions: annotations next to the changed lines. */
 export function formatGithubReport(
-  { problems, expectations }: CheckReport,
+  { problems, expectations, assumedEmpty }: CheckReport,
   { nameObject }: View = { color: false },
 ): string {
   const skipped = describeSkippedExpectations(expectations).map(
     (note): Annotation => ({ ...note, rule: 'Skipped expectations', severity: 'warning' }),
   )
-  return [...problems, ...skipped]
-    .map(each => `${workflowCommand(each, nameObject?.(each.uri, each.range))}\n`)
+  return [
+    ...[...problems, ...skipped].map(each => workflowCommand(each, nameObject?.(each.uri, each.range))),
+    ...describeAssumedSources({ assumedEmpty }).map(text => `::notice title=Assumption::${escapeData(text)}`),
+  ]
+    .map(line => `${line}\n`)
     .join('')
 }
 

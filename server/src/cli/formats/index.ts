@@ -27,7 +27,7 @@ export const CHECK_FORMATS = Object.keys(checkFormats) as CheckFormatName[]
 
 /** For programs: the problems as the library returns them. */
 export function formatJsonReport(
-  { kubernetesVersion, problems, files, documents, expectations }: CheckReport,
+  { kubernetesVersion, problems, files, documents, expectations, assumedEmpty }: CheckReport,
   view: View = { color: false },
 ): string {
   return formatJsonOutput(
@@ -38,6 +38,7 @@ export function formatJsonReport(
       files: files.length,
       documents: documents(),
       ...(expectations.length > 0 && { expectations: expectations.map(toJsonExpectation) }),
+      ...(assumedEmpty.length > 0 && { assumedEmpty }),
     },
     view,
     2,

@@ -1,6 +1,12 @@
 import type { Problem } from '../../api/problem.ts'
 import { groupBy } from '../../base/group-by.ts'
-import { type CheckReport, formatExpectationTitle, hasSeverityAtLeast, type View } from '../check/report.ts'
+import {
+  type CheckReport,
+  describeAssumedSources,
+  formatExpectationTitle,
+  hasSeverityAtLeast,
+  type View,
+} from '../check/report.ts'
 
 /**
  * JUnit XML: a suite for each file, and a case for each expectation and each other problem. Errors are failures, and so
@@ -8,10 +14,14 @@ import { type CheckReport, formatExpectationTitle, hasSeverityAtLeast, type View
  * passing case.
  */
 export function formatJunitReport(
-  { problems, files, failOn, expectations }: CheckReport,
+  { problems, files, failOn, expectations, assumedEmpty }: CheckReport,
   { nameObject }: View = { color: false },
 ): string {
-  const view = { nameObject, isFailure: hasSeverityAtLeast(failOn === 'warning' ? 'warning' : 'error') }
+  const view = {
+    nameObject,
+    assumptions: describeAssumedSources({ assumedEmpty }),
+    isFailure: hasSeverityAtLeast(failOn === 'warning' ? 'warning' : 'error'),
+  }
   const ofExpectations = expectations.map(expectation => ({
     ...expectation,
     name: formatExpectationTitle(expectation),
@@ -42,6 +52,8 @@ interface TestCase {
 }
 
 interface JunitView extends Pick<View, 'nameObject'> {
+  /** Each suite states them, because JUnit has no output for a whole run. */
+  assumptions: readonly string[]
   isFailure(problem: Problem): boolean
 }
 
@@ -49,7 +61,9 @@ function suite(uri: string, cases: readonly TestCase[], view: JunitView): string
   const failures = cases.filter(({ problem }) => problem && view.isFailure(problem)).length
   const skipped = cases.filter(({ skipReason }) => skipReason !== undefined).length
   const head = element('testsuite', { name: uri, tests: cases.length, failures, errors: 0, skipped })
-  return [`  ${head}`, ...cases.flatMap(each => testCase(each, view)).map(line => `    ${line}`), '  </testsuite>']
+  const output = view.assumptions.map(text => `<system-out>${escapeXml(text)}</system-out>`)
+  const lines = [...cases.flatMap(each => testCase(each, view)), ...output]
+  return [`  ${head}`, ...lines.map(line => `    ${line}`), '  </testsuite>']
 }
 
 function testCase({ uri, name, problem, skipReason }: TestCase, { nameObject, isFailure }: JunitView): string[] {

@@ -9,6 +9,7 @@ import { type RulePage, ruleDocsPath } from '../../rules/rule-page.ts'
 import { VERSION } from '../arguments/version.ts'
 import {
   type CheckReport,
+  describeAssumedSources,
   describeSkippedExpectations,
   isFailedReport,
   pathInObject,
@@ -30,11 +31,13 @@ const LEVEL: Record<Severity, 'error' | 'warning' | 'note'> = {
 export function formatSarifReport(report: CheckReport, view: View = { color: false }): string {
   const index = new Map(rulePages.map(({ id }, i) => [id, i]))
   const fingerprints = fingerprintsOf(report, view)
-  const notifications = describeSkippedExpectations(report.expectations).map(({ uri, range, message }) => ({
+  const skipped = describeSkippedExpectations(report.expectations).map(({ uri, range, message }) => ({
     level: 'warning',
     message: { text: message },
     locations: [location(uri, range, '', view)],
   }))
+  const assumptions = describeAssumedSources(report).map(text => ({ level: 'note', message: { text } }))
+  const notifications = [...skipped, ...assumptions]
   const run = {
     tool: {
       driver: { name: 'Whichrule', version: VERSION, semanticVersion: VERSION, rules: rulePages.map(descriptor) },

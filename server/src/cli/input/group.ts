@@ -29,6 +29,7 @@ export interface FileGroup {
   definitions: readonly TargetDefinition[] | undefined
   input?: SnapshotSettings['input']
   testDataSettings?: TestDataSettings | undefined
+  pathFromConfiguration?: SnapshotSettings['pathFromConfiguration']
 }
 
 export interface OpenGroup {
@@ -52,6 +53,7 @@ export function openFileGroup(
     ...group.testDataSettings,
     targets: group.definitions,
     assumeEmpty: group.config?.config.assumeEmpty,
+    pathFromConfiguration: group.pathFromConfiguration,
     input: group.input,
     findDownload: openUserCache(),
   }
@@ -74,6 +76,7 @@ export function openGroupsAsCluster(
     config: groups[0]?.config,
     input: groups[0]?.input,
     testDataSettings: groups[0]?.testDataSettings,
+    pathFromConfiguration: groups[0]?.pathFromConfiguration,
     files,
     around: findMissingFiles(files, contextFiles),
     unchecked: new Set(groups.flatMap(group => [...group.unchecked])),

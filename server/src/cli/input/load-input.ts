@@ -11,6 +11,7 @@ import { isFileAt } from '../../node/files/walk.ts'
 import type { ClusterQuestion } from '../../node/targets/cluster.ts'
 import { folderPath, resolvePath } from '../../workspace/files/paths.ts'
 import { fileOfText, type SourceFile, savedFile } from '../../workspace/files/source-file.ts'
+import { pathsOfTarget } from '../../workspace/targets/target.ts'
 import { CommandError, type OnMissing, unlessMissing } from '../arguments/command.ts'
 import { noteNewerVersions } from '../arguments/options.ts'
 import type { Terminal } from '../terminal/terminal.ts'
@@ -30,7 +31,6 @@ import {
   formatTargetOption,
   listConfiguredTargets,
   type NamedTarget,
-  pathsOfTarget,
   type TargetValues,
   targetsFromOptions,
 } from './target.ts'
@@ -98,10 +98,14 @@ export async function readFilesToCheck(
   const groups: FileGroup[] = []
   for (const config of new Set([...byConfig.read.keys(), ...byConfig.targets.keys(), ...byConfig.skipped.keys()])) {
     const group = await buildGroup(config, byConfig, usesOptionTargets, context)
+    const testDataSettings = findTestDataSettings(pathArguments, cwd)
+    // A repository without a configuration would get one in its root.
+    const configFolder = resolve(cwd, config ? dirname(config.uri) : (testDataSettings?.repository ?? ''))
     groups.push({
       ...withBuildFiles(group, inputs.builds.get(config)),
       input: inputOf(pathArguments, inputs.candidates, targets),
-      testDataSettings: findTestDataSettings(pathArguments, cwd),
+      testDataSettings,
+      pathFromConfiguration: path => folderPath(relative(configFolder, resolve(cwd, path))),
     })
   }
   noteNewerVersions(

@@ -9,6 +9,7 @@ import { createPathCheck, type OutsideError } from '../../node/files/boundary.ts
 import { type ConfigFile, createConfigFinder, withForwardSlashes } from '../../node/files/configuration.ts'
 import { folderPath } from '../../workspace/files/paths.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
+import { pathsOfTarget } from '../../workspace/targets/target.ts'
 import { CommandError } from '../arguments/command.ts'
 import type { Terminal } from '../terminal/terminal.ts'
 
@@ -65,9 +66,6 @@ export function listConfiguredTargets(file: ConfigFile | undefined, cwd: string)
     return { ...target, outside: new Map(outside) }
   })
 }
-
-export const pathsOfTarget = ({ kustomize, helm, values = [] }: Target): string[] =>
-  [kustomize ?? [], helm ?? [], values].flat()
 
 /** Returns a function that finds the configuration of a file. `named` are the absolute paths on the command line. */
 export const createCliConfigFinder = (

@@ -1,21 +1,22 @@
 /**
- * Recognizes that a generated bundle, such as dist/install.yaml, only gains permissions that its source already
- * granted. Regenerating the bundle then does not fail `diff --fail-on danger`.
+ * Recognizes that a copy, such as dist/install.yaml or deploy/v0.2.0/, only gains permissions that its original already
+ * granted. Making the copy then does not fail `diff --fail-on danger`.
  */
 
 import type { Diff, PermissionChange } from '../../api/diff.ts'
 import type { Task } from '../../base/task.ts'
+import { isOlderVersion, parseVersionedPath, type VersionedPath } from '../../base/versioned-path.ts'
 import type { Versions } from '../../objects/changes.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
-import { isEnabled, type Target } from '../../workspace/targets/target.ts'
+import { isEnabled, isPlain, type Target } from '../../workspace/targets/target.ts'
 import { findMostSimilar } from './cluster-pairs.ts'
 import { compare } from './compare.ts'
 import type { Comparison } from './comparison.ts'
 import type { DiffSettings } from './settings.ts'
 
 /**
- * Marks a danger of plain files as uncertain if the baseline's most similar kustomization already granted it to that
- * subject. Built targets are never excused: what dev has is still new in prod.
+ * Marks a danger of plain files as uncertain if their previous numbered copy, or the baseline's most similar kustomization,
+ * already granted it to that subject. Built targets are never excused: what dev has is still new in prod.
  */
 export function* markCopiedDangers(
   diff: Diff,
@@ -27,25 +28,45 @@ export function* markCopiedDangers(
   let { permissions } = diff
   for (const folder of after.filter(({ source }) => source === 'files')) {
     const isDangerOfFolder = ({ danger, target }: PermissionChange) => danger && target === nameOf(folder.path)
-    const original = permissions.some(isDangerOfFolder) && (yield* findSimilarKustomization(folder, snapshots.before))
-    if (!original) continue
+    if (!permissions.some(isDangerOfFolder)) continue
     const allDangers = listGainedDangers(yield* compare(snapshots, { before: [], after: [folder] }, settings))
-    const ownDangers = listGainedDangers(yield* compare(snapshots, { before: [original], after: [folder] }, settings))
-    const isCopied = (entry: PermissionChange) =>
-      isDangerOfFolder(entry) && allDangers.has(serializeDanger(entry)) && !ownDangers.has(serializeDanger(entry))
-    const reason = `whether these files are a copy of ${nameOf(original.path)}, which already has it`
-    permissions = permissions.map(entry =>
-      isCopied(entry) ? { ...entry, isDangerUnknown: true, dependsOn: [reason, ...(entry.dependsOn ?? [])] } : entry,
-    )
+    for (const original of yield* findOriginals(folder, snapshots.before)) {
+      const ownDangers = listGainedDangers(yield* compare(snapshots, { before: [original], after: [folder] }, settings))
+      const isCopied = (entry: PermissionChange) =>
+        isDangerOfFolder(entry) &&
+        !entry.isDangerUnknown &&
+        allDangers.has(serializeDanger(entry)) &&
+        !ownDangers.has(serializeDanger(entry))
+      const reason = `whether these files are a copy of ${nameOf(original.path)}, which already has it`
+      permissions = permissions.map(entry =>
+        isCopied(entry) ? { ...entry, isDangerUnknown: true, dependsOn: [reason, ...(entry.dependsOn ?? [])] } : entry,
+      )
+    }
   }
   return { ...diff, permissions }
 }
 
-function* findSimilarKustomization(folder: Target, snapshot: Snapshot): Task<Target | undefined> {
-  const { built } = yield* snapshot.targets()
-  const kustomizations = built.filter(target => target.source === 'kustomization' && isEnabled(target))
-  const candidates = kustomizations.map(target => [target])
-  return findMostSimilar([folder], candidates)[0]
+function* findOriginals(folder: Target, baseline: Snapshot): Task<Target[]> {
+  const enabled = (yield* baseline.targets()).built.filter(isEnabled)
+  const kustomizations = enabled.filter(({ source }) => source === 'kustomization').map(target => [target])
+  return [...findPreviousCopy(folder, enabled.filter(isPlain), baseline), ...findMostSimilar([folder], kustomizations)]
+}
+
+/** Finds the plain files with the same path as `folder`, and the highest version below its own. */
+function findPreviousCopy(folder: Target, candidates: readonly Target[], { nameOf }: Snapshot): Target[] {
+  const listPaths = ({ files }: Target) => [...files].flatMap(path => parseVersionedPath(nameOf(path)) ?? [])
+  const ownPaths = listPaths(folder)
+  const isOlderCopy = (path: VersionedPath) =>
+    ownPaths.some(ownPath => ownPath.literals.join('\n') === path.literals.join('\n') && isOlderVersion(path, ownPath))
+  return candidates
+    .flatMap(target =>
+      listPaths(target)
+        .filter(isOlderCopy)
+        .map(path => ({ target, path })),
+    )
+    .sort((a, b) => (isOlderVersion(a.path, b.path) ? 1 : -1))
+    .slice(0, 1)
+    .map(({ target }) => target)
 }
 
 const serializeDanger = ({ subject, namespace, danger }: PermissionChange): string =>

@@ -1,7 +1,7 @@
 /**
  * Finds the effect of a changed values file on templates that are disabled by default. For example, values-common.yaml
  * can enable a role whose rules are in values-prod.yaml. So each changed values file is also compared with the values
- * that enable the chart's policy templates.
+ * that enable the chart's policy templates. These lie below the file, so that it can turn a template off.
  */
 
 import { ROLES_AND_BINDINGS } from '../../analyzers/rbac/reads.ts'
@@ -60,10 +60,10 @@ function* findWhatIfs(
   const { toggles, isCut } = yield* release.findKindToggles(POLICY_KINDS)
   for (const set of toggles) {
     if (!hasBudget()) return { whatIfs, isCut: true }
-    const policies = yield* deployVersions(charts, { ...options, set, onlyKinds: POLICY_KINDS })
+    const policies = yield* deployVersions(charts, { ...options, baseSet: set, onlyKinds: POLICY_KINDS })
     if (!(yield* changesPolicy(policies))) continue
     const variant = { name: listAnd(set.toSorted()), isWhatIf: true }
-    whatIfs.push({ ...comparison, ...(yield* deployVersions(charts, { ...options, set })), variant })
+    whatIfs.push({ ...comparison, ...(yield* deployVersions(charts, { ...options, baseSet: set })), variant })
   }
   return { whatIfs, isCut }
 }

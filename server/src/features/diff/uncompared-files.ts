@@ -7,7 +7,7 @@
 
 import { objectsOfDocument } from '../../analyzers/objects.ts'
 import type { NotCompared } from '../../api/diff.ts'
-import { isKustomization, isManifestFileName } from '../../base/file-names.ts'
+import { isJsonnetFile, isKustomization, isManifestFileName } from '../../base/file-names.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { isWorkload } from '../../cluster/pod-places.ts'
@@ -26,6 +26,8 @@ export interface UnreadChange {
   /** Completes the phrase "FILE, which ...", for example "is ignored by .whichrule.yaml". */
   reason: string
 }
+
+export const JSONNET_REASON = 'is Jsonnet and is not built'
 
 export const describeUnread = ({ uri, reason }: UnreadChange): NotCompared => ({
   target: '',
@@ -53,9 +55,13 @@ export function findUncomparedFiles(
     findChangedFiles(snapshots, version).filter(
       file =>
         !hasSelectedTarget &&
+        !(version === 'before' && snapshots.before.project().isUnapplied(file.path)) &&
         !comparedTargets[version].some(({ files }) => files.has(file.path)) &&
         (hasChangedObject(file, version, snapshots) || isChangedBuildInput(file, version, snapshots)),
     ),
+  )
+  const deletedJsonnetFiles = findChangedFiles(snapshots, 'before').filter(
+    ({ uri, path }) => isJsonnetFile(path) && !snapshots.after.files.has(uri),
   )
   return [
     ...invalidFiles.map(({ path }) => ({
@@ -63,7 +69,7 @@ export function findUncomparedFiles(
       reason: `${nameOf(path)}, which is invalid YAML`,
       ...(isNewError(path) && { isError: true as const }),
     })),
-    ...findChangedFiles(snapshots, 'after').flatMap(file => {
+    ...[...findChangedFiles(snapshots, 'after'), ...deletedJsonnetFiles].flatMap(file => {
       const isListed = unreadChanges.some(({ uri }) => uri === file.uri)
       const reason = isListed ? undefined : findReadingFault(file, snapshots.after)
       return reason === undefined ? [] : describeUnread({ uri: nameOf(file.path), reason })
@@ -83,6 +89,7 @@ function findReadingFault(file: SourceFile, snapshot: Snapshot): string | undefi
   const { charts } = snapshot.project()
   if (snapshot.memo(listAmbiguousPaths).has(file.path))
     return 'has a name that cannot be told from that of another file'
+  if (isJsonnetFile(file.path)) return JSONNET_REASON
   if (charts.isOfChart(file.path) || !isManifestFileName(file.path)) return undefined
   if (file.text().length > INPUT_LIMITS.changedFileLength && file.objects().length === 0)
     return 'is too large to be parsed'

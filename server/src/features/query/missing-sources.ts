@@ -4,16 +4,9 @@ import type { ExplainOptions } from '../../api/explanation.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import type { Task } from '../../base/task.ts'
-import {
-  canBeDownloaded,
-  type Gap,
-  listGapNames,
-  mayAddObjects,
-  needsValues,
-  remoteSourceOf,
-} from '../../cluster/gap.ts'
+import { canBeDownloaded, type Gap, listGapNames, needsValues, remoteSourceOf } from '../../cluster/gap.ts'
 import { CONFIG_FILE } from '../../config/config.ts'
-import { formatDependencyTitle } from '../../workspace/charts/install.ts'
+import { nameDependency } from '../../workspace/charts/install.ts'
 import { deployerKindOf } from '../../workspace/files/deployers.ts'
 import { keyOfSource } from '../../workspace/files/downloads.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
@@ -25,10 +18,13 @@ export interface UnreadSource {
   name: string
   /** Undefined if it is of a kind that cannot be downloaded, such as a Git branch. */
   source: RemoteSource | undefined
+  /** True if a failed download is no error, for example because `assumeEmpty` names the source. */
+  isOptional?: boolean
 }
 
 /**
- * Lists the remote sources that `whichrule download` has to fetch. Once downloaded, they can reference further sources.
+ * Lists the remote sources that `whichrule download` has to try, also if `assumeEmpty` names them. Once downloaded, they
+ * can reference further sources.
  */
 export function* findMissingSources(
   snapshot: Snapshot,
@@ -42,18 +38,17 @@ export function* findMissingSources(
   const gaps = builtTargets
     .filter(isRequestedTarget)
     .flatMap(target => target.gaps.filter(gap => isGapNeeded(gap, target)))
-  const dependencies = charts.filter(isRequestedTarget).flatMap(({ chart }) =>
-    chart.missingSources.map(({ dependency, source }) => ({
-      name: formatDependencyTitle(dependency, chart),
-      source,
-    })),
-  )
-  return [
-    ...gaps
-      .filter(canChangeAnswers)
-      .flatMap(gap => listGapNames([gap]).map(name => ({ name, source: remoteSourceOf(gap) }))),
-    ...dependencies.filter(({ name }) => !snapshot.project().assumeEmpty.includes(name)),
-  ]
+  const dependencies = charts
+    .filter(isRequestedTarget)
+    .flatMap(({ chart }) =>
+      chart.missingSources.map(({ dependency, source }) => ({ name: nameDependency(dependency, chart), source })),
+    )
+  const ofGaps = gaps
+    .filter(({ scope }) => scope.kinds?.length !== 0)
+    .flatMap(gap => (gap.name === undefined ? [] : { name: gap.name, source: remoteSourceOf(gap) }))
+  return [...ofGaps, ...dependencies]
+    .map(unread => ({ ...unread, isOptional: snapshot.project().assumeEmpty.includes(unread.name) }))
+    .filter(({ source, isOptional }) => source !== undefined || !isOptional)
 }
 
 export const listDownloadableSources = (unread: readonly UnreadSource[]): RemoteSource[] =>
@@ -61,8 +56,6 @@ export const listDownloadableSources = (unread: readonly UnreadSource[]): Remote
     unread.flatMap(({ source }) => source ?? []),
     keyOfSource,
   )
-
-const canChangeAnswers = (gap: Gap): boolean => mayAddObjects(gap) && gap.scope.kinds?.length !== 0
 
 /**
  * Returns a predicate for gaps (unread sources) that can actually be deployed. If the repository has a self-managing

@@ -2,9 +2,11 @@
  * Template functions for YAML, JSON, base64 and checksums. This file also has the functions whose result differs each
  * time a chart is installed, such as random strings.
  */
+
 import { sha1 } from '@noble/hashes/legacy.js'
 import { sha256, sha512 } from '@noble/hashes/sha2.js'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
+import { decodeBase64 } from '../../base/base64.ts'
 import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 import { RenderError, spendSteps } from '../model/failure.ts'
 import { formatHex, toJson } from '../model/format.ts'
@@ -30,12 +32,9 @@ export function encodeBase64(text: string): string {
   return btoa(Array.from(utf8ToBytes(text), byte => String.fromCharCode(byte)).join(''))
 }
 
-function decodeBase64(text: string): string {
-  const packed = text.replace(/[\r\n]/g, '')
-  // For invalid input, Sprig returns the error message.
-  if (packed.length % 4 !== 0 || !/^[A-Za-z0-9+/]*={0,2}$/.test(packed)) return unknown(Math.ceil(packed.length * 0.75))
-  return new TextDecoder().decode(Uint8Array.from(atob(packed), char => char.charCodeAt(0)))
-}
+/** For invalid input, Sprig returns the error message. */
+const decodeOrUnknown = (text: string): string =>
+  decodeBase64(text) ?? unknown(Math.ceil(text.replace(/[\r\n]/g, '').length * 0.75))
 
 const checksum = (hash: (bytes: Uint8Array) => Uint8Array, length: number) =>
   defineFunction('s', text => (isUnreadable(text) ? unknown(length) : bytesToHex(hash(utf8ToBytes(text)))))
@@ -115,7 +114,7 @@ export const ENCODING_FUNCTIONS: Functions = {
     return value
   }),
   b64enc: defineFunction('s', encodeBase64),
-  b64dec: defineFunction('s', decodeBase64),
+  b64dec: defineFunction('s', decodeOrUnknown),
   sha1sum: checksum(sha1, 40),
   sha256sum: checksum(sha256, 64),
   sha512sum: checksum(sha512, 128),

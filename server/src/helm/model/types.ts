@@ -43,6 +43,8 @@ export interface Release {
   namespace: string
   /** "1.34" */
   kubernetesVersion: string
+  /** True if some values come from a Secret. Error messages are then not shown, because they can quote values. */
+  hasSecretValues?: boolean
   /** As for "helm template --is-upgrade". Default: an installation. */
   isUpgrade?: boolean | undefined
   /** The APIs that the cluster has next to those of Kubernetes, as for "helm template --api-versions". */

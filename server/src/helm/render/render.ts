@@ -81,8 +81,12 @@ const SECRET = /kind["']?: ?["']?Secret\b/
  * Converts a render error to a gap. The message is shortened and redacted, because `fail` can print whole pages or
  * quote a Secret.
  */
-function gapOf({ message, kind, origin, statements }: RenderError, fallback: Origin): RenderingGap {
-  const line = (SECRET.test(message) ? 'its message contains a Secret' : message)
+function gapOf(
+  { message, kind, origin, statements }: RenderError,
+  fallback: Origin,
+  hasSecretValues = false,
+): RenderingGap {
+  const line = (hasSecretValues || SECRET.test(message) ? 'its message may contain a Secret' : message)
     .trim()
     .replace(/\s+/g, ' ')
     .replace(/\ue000+/g, '…')
@@ -191,7 +195,7 @@ export function* renderLoadedChart(
   const budget = createRenderBudget()
   const createFailedRendering = (error: RenderError): Rendering => ({
     outputs: [],
-    gaps: [gapOf(error, chart.origin)],
+    gaps: [gapOf(error, chart.origin, release.hasSecretValues)],
     borrowed: [],
     ranges: [],
     silent: [],
@@ -222,7 +226,10 @@ export function* renderLoadedChart(
     if (renderResult instanceof RenderError) {
       isEmptyByFile.set(file, false)
       const affectsOnlyThisTemplate = !isPartial && budget.steps >= 0
-      gaps.push({ ...gapOf(renderResult, originOf(chart, file)), ...(affectsOnlyThisTemplate && { template: file }) })
+      gaps.push({
+        ...gapOf(renderResult, originOf(chart, file), release.hasSecretValues),
+        ...(affectsOnlyThisTemplate && { template: file }),
+      })
       if (budget.steps < 0) break
     } else {
       const { text, stops } = renderResult
@@ -242,7 +249,11 @@ export function* renderLoadedChart(
       if (output) outputs.push(output)
       if (isManifest) isEmptyByFile.set(file, !output && stops.length === 0 && isEmptyByFile.get(file) !== false)
       gaps.push(
-        ...stops.map(stop => ({ ...gapOf(stop, originOf(chart, file)), template: file, continued: { output } })),
+        ...stops.map(stop => ({
+          ...gapOf(stop, originOf(chart, file), release.hasSecretValues),
+          template: file,
+          continued: { output },
+        })),
       )
     }
     yield

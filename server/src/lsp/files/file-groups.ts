@@ -82,7 +82,9 @@ export function createFileGroup(
 }
 
 /** The targets of a configuration, with URIs in place of paths. */
-export function readTargetDefinitions(configuration: ConfigurationFile | undefined): (TargetDefinition & Target)[] {
+export function readTargetDefinitions(
+  configuration: Pick<ConfigurationFile, 'uri' | 'config'> | undefined,
+): (TargetDefinition & Target)[] {
   if (!configuration) return []
   const toUri = (path: string) => uriNextTo(configuration.uri, path)
   return Object.entries(configuration.config.targets ?? {}).map(([name, target]) => ({

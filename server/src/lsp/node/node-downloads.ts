@@ -4,7 +4,7 @@ import { capitalize } from '../../base/wording.ts'
 import { cacheEntriesFolder, cacheEntryName, openDownloadCache } from '../../node/download/cache.ts'
 import { downloadRemoteSources } from '../../node/download/download.ts'
 import { summarizeFailureReason } from '../../node/download/failure-cause.ts'
-import { describeDownload } from '../../node/download/report.ts'
+import { describeDownload, listNeededFailures } from '../../node/download/report.ts'
 import { formatRemoteSource, hostOfSource, titleOfSource } from '../../node/download/source.ts'
 import { isPathWithin } from '../../node/files/boundary.ts'
 import { normalizeUri } from '../connection/uri-spelling.ts'
@@ -43,7 +43,7 @@ export function createNodeDownloads(folder: string): Downloads {
         details,
         summary: `${capitalize(counts)}.`,
         downloaded: result.downloaded.map(formatRemoteSource),
-        failures: result.failed.map(({ source, reason }) => ({
+        failures: listNeededFailures(result).map(({ source, reason }) => ({
           address: formatRemoteSource(source),
           reason,
           cause: summarizeFailureReason(reason),

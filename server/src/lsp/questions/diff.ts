@@ -1,15 +1,20 @@
 /** Compares the files with the baseline that the client has sent. */
+
 import type { CancellationToken } from 'vscode-languageserver'
 import type { Diff } from '../../api/diff.ts'
 import { createReuse } from '../../base/reuse.ts'
 import { mapTask, onceTask, type Task } from '../../base/task.ts'
+import { readConfig } from '../../config/read-config.ts'
 import { diffSnapshots } from '../../features/diff/diff.ts'
+import { followMovedTargets } from '../../features/diff/moved-targets.ts'
 import { mapVersions } from '../../objects/changes.ts'
 import type { Locate } from '../../objects/object.ts'
 import { buildDiffSections, formatDiffTotals, listDiffNotes } from '../../output/diff/plan.ts'
+import { ruleIds } from '../../rules/index.ts'
 import { isSameFile, type SourceFile } from '../../workspace/files/source-file.ts'
 import { type Snapshot, withAllFiles } from '../../workspace/snapshot/snapshot.ts'
 import { runCancellable } from '../connection/turn.ts'
+import { readTargetDefinitions } from '../files/file-groups.ts'
 import { relocateObject } from '../files/located-object.ts'
 import { isWalkthroughUri } from '../files/shared-uris.ts'
 import type { DiffResult } from '../protocol.ts'
@@ -79,12 +84,24 @@ export async function diffOfFileGroup(session: Session, group: string): Promise<
   const { selection } = selections.selectionFor(group) ?? {}
   return session.memo(createDiffCache).reuse(group, [after, baselines.contents(), options, selection], () =>
     onceTask(function* () {
-      const snapshots = { before: getBaselineSnapshot(session, group, after), after }
+      const snapshots = { before: withOwnTargetPaths(getBaselineSnapshot(session, group, after), group), after }
       const target = targetOptionForFiles(selection, after)
       const locate = mapVersions<Locate>(version => object => relocateObject(object, snapshots[version], converter))
       const diff = yield* diffSnapshots(snapshots, { ...options, target, locate })
       return target === undefined ? diff : { ...diff, notes: [ONLY_SELECTED, ...diff.notes] }
     }),
+  )
+}
+
+/** The editor compares with the current configuration, so it is the baseline that can lack a target's path. */
+function withOwnTargetPaths(baseline: Snapshot, configurationUri: string): Snapshot {
+  const text = baseline.files.get(configurationUri)?.text()
+  if (text === undefined) return baseline
+  const { config } = readConfig({ uri: configurationUri, text }, ruleIds)
+  return followMovedTargets(
+    baseline,
+    baseline.settings.targets,
+    readTargetDefinitions({ uri: configurationUri, config }),
   )
 }
 

@@ -9,7 +9,7 @@ import { CONFIG_FILE } from '../../config/config.ts'
 import { formatSourceEntry, type UnreadSource } from '../../features/query/missing-sources.ts'
 import { keyOfSource } from '../../workspace/files/downloads.ts'
 import type { DownloadFailure, DownloadResult } from './download.ts'
-import { summarizeFailureReason } from './failure-cause.ts'
+import { isTemporaryFailure, summarizeFailureReason } from './failure-cause.ts'
 import { formatRemoteSource } from './source.ts'
 
 interface DownloadReport {
@@ -21,8 +21,11 @@ interface DownloadReport {
 
 export function describeDownload(result: DownloadResult): DownloadReport {
   const { failed, unread } = result
-  const unsupportedNames = listNames(unread.filter(({ source }) => !source))
-  const failedNames = failed.flatMap(({ source, isLocal }) => (isLocal ? [] : findSourceNames(source, unread)))
+  const needed = unread.filter(({ isOptional }) => !isOptional)
+  const unsupportedNames = listNames(needed.filter(({ source }) => !source))
+  const failedNames = failed.flatMap(({ source, reason, isLocal }) =>
+    isLocal || isTemporaryFailure(reason) ? [] : findSourceNames(source, needed),
+  )
   const byCause = [...groupBy(failed, ({ reason, isLocal }) => (isLocal ? reason : summarizeFailureReason(reason)))]
   const details = [
     ...byCause
@@ -34,13 +37,19 @@ export function describeDownload(result: DownloadResult): DownloadReport {
   return { details: details.map(toPrintableLine), counts: formatCounts(result, unsupportedNames.length) }
 }
 
+/** Lists the failures that are errors, because the current files need the source and do not assume it to be empty. */
+export function listNeededFailures({ failed, unread }: DownloadResult): DownloadFailure[] {
+  const needed = unread.filter(({ isOptional }) => !isOptional)
+  return failed.filter(({ source }) => findSourceNames(source, needed).length > 0)
+}
+
 const UNSUPPORTED =
   'These sources are of a kind that cannot be downloaded, such as a Git branch, an OCI artifact or a Secret.'
 
 const listNames = (unread: readonly UnreadSource[]): string[] => [...new Set(unread.map(({ name }) => name))].sort()
 
 /** Lists the HelmReleases and Applications that need a source. Several can share one chart. */
-export const findSourceNames = (wanted: RemoteSource, unread: readonly UnreadSource[]): string[] =>
+const findSourceNames = (wanted: RemoteSource, unread: readonly UnreadSource[]): string[] =>
   listNames(unread.filter(({ source }) => source && keyOfSource(source) === keyOfSource(wanted)))
 
 /** Lists the sources that failed for one cause. The program's own words are long, so they are only shown for the first. */
@@ -77,9 +86,12 @@ function suggestEntries(names: readonly string[]): string[] {
 const formatBlock = (heading: string, lines: readonly string[]): string[] =>
   lines.length > 0 ? [heading, ...lines.map(line => `  ${line}`)] : []
 
-function formatCounts({ downloaded, failed }: DownloadResult, unsupportedCount: number): string {
+function formatCounts(result: DownloadResult, unsupportedCount: number): string {
+  const { downloaded, failed } = result
+  const optionalCount = failed.length - listNeededFailures(result).length
+  const failureNote = optionalCount > 0 ? ` (${optionalCount} not required)` : ''
   const rest = [
-    ...(failed.length > 0 ? [`${failed.length} failed`] : []),
+    ...(failed.length > 0 ? [`${failed.length} failed${failureNote}`] : []),
     ...(unsupportedCount > 0 ? [`${unsupportedCount} cannot be downloaded`] : []),
   ]
   if (downloaded.length + rest.length === 0) return 'nothing to download'

@@ -27,6 +27,7 @@ import { resolvePath, toFolderPrefix } from '../files/paths.ts'
 import type { FileAt } from '../files/source-file.ts'
 import { inputsOfValues, versionInput } from '../targets/gap-inputs.ts'
 import { type Build, gapsOfUnread, type Resource, toResource } from '../targets/resource.ts'
+import { nameSource } from '../targets/source-name.ts'
 import { findAbsentApis, findDefinedApis, type ReleaseApis } from './apis.ts'
 import { findWrittenSpan, isInstalledByHelm, readObjectsOfKinds, readRenderedObjects } from './rendered-objects.ts'
 import { canChangeValues, canPrintKind, findFileKinds, listWrittenKinds } from './template-kinds.ts'
@@ -237,8 +238,8 @@ function toGap(
   if (dependency !== undefined)
     return {
       id: `dependency ${chart.name} ${dependency}`,
-      reason: `the ${formatDependencyTitle(dependency, chart)} (${place}: ${reason})`,
-      names: [formatDependencyTitle(dependency, chart)],
+      reason: `the ${nameDependency(dependency, chart)} (${place}: ${reason})`,
+      name: nameDependency(dependency, chart),
       cause: { type: 'dependency', name: dependency, source: remote },
       scope: scopeOfDestination(release.namespace),
       inputs: [
@@ -283,5 +284,5 @@ function valuesOfDependency(dependency: string, { loaded }: Chart, { defaults, v
   }))
 }
 
-export const formatDependencyTitle = (dependency: string, chart: Chart): string =>
-  `dependency ${dependency} of chart ${chart.name}`
+export const nameDependency = (name: string, chart: Chart): string =>
+  nameSource({ type: 'dependency', name, chart: chart.name })

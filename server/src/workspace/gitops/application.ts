@@ -30,6 +30,7 @@ import { emptyKustomization, type Kustomization } from '../project/kustomization
 import { listInputPaths, type Project } from '../project/project.ts'
 import { inputsOfValues } from '../targets/gap-inputs.ts'
 import { type Build, type Resource, readObjectName, withAssumptions, withUnknownChange } from '../targets/resource.ts'
+import { nameObjectSource } from '../targets/source-name.ts'
 import type { Repository } from './repository.ts'
 
 export interface Application {
@@ -108,13 +109,13 @@ export function scopeOfInstallation(destination: string, installer: KubernetesOb
  */
 export function toGapApplication(application: Pick<Application, 'object' | 'title' | 'cluster'>, sourceGap: Gap) {
   const { object } = application
-  const { reason, names = [], applicationName = readObjectName(object).name } = sourceGap
+  const { reason, name = nameObjectSource(object), applicationName = readObjectName(object).name } = sourceGap
   const gap: Gap = {
     ...sourceGap,
     object,
     applicationName,
     reason: elideVariables(reason),
-    names: isBuildError(sourceGap) ? [] : [...names, formatDeployerTitle(object)].map(elideVariables),
+    name: isBuildError(sourceGap) ? undefined : name,
   }
   const apply = function* (): Task<Applied> {
     yield
@@ -180,8 +181,8 @@ interface ChartSettings extends Omit<Release, 'kubernetesVersion'> {
   title: string
   /** The titles of missing or encrypted values sources. Their values can change, add or remove any object. */
   unknown: readonly string[]
-  /** The titles of the Secrets and ConfigMaps with values. Unlike a missing file, they can be assumed to be empty. */
-  valuesObjects?: readonly string[]
+  /** The names of the Secrets and ConfigMaps with values, by their titles. Unlike a missing file, they can be assumed to be empty. */
+  sourceNames?: ReadonlyMap<string, string>
   /** The titles of the sources that set a single unknown value, which is rendered as a placeholder. */
   unknownTexts?: readonly string[]
   /** The data that a diff compares to detect changes to the unknown values. */
@@ -205,7 +206,7 @@ export function installChart(chart: Chart, settings: ChartSettings, context: Con
     unknown: unreadSources,
     unknownTexts: placeholderSources = [],
     unknownInputs = [],
-    valuesObjects = [],
+    sourceNames,
     assumed = [],
     inputs,
     ...release
@@ -225,7 +226,7 @@ export function installChart(chart: Chart, settings: ChartSettings, context: Con
         id: `values ${title} ${source}`,
         reason: `the values of ${title} from ${source.replaceAll(PLACEHOLDER, '…')}`,
         cause: { type: 'values', title: firstUnreadSource ?? source },
-        names: valuesObjects.includes(source) ? [source, title].map(elideVariables) : [],
+        name: sourceNames?.get(source),
         scope,
         inputs: [...unknownInputs, ...inputsOfValues(release.values)],
       })

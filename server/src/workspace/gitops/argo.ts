@@ -28,6 +28,7 @@ import { withoutNestedCharts } from '../charts/find-charts.ts'
 import { joinPath, toFolderPrefix } from '../files/paths.ts'
 import { withMetadata } from '../kustomize/labels.ts'
 import { gapsOfUnread, type Resource, readObjectName, toResource, withRoot } from '../targets/resource.ts'
+import { nameSource } from '../targets/source-name.ts'
 import {
   type Application,
   type Applied,
@@ -91,7 +92,8 @@ function toSourceGap(
   application: ArgoApplication,
 ): Application {
   const scope = scopeOfInstallation(readDestinationNamespace(application), application.object)
-  const namedGap = { ...gap, names: [`Application ${application.name}`], applicationName: application.name }
+  const name = nameSource({ type: 'object', kind: 'Application', namespace: '', name: application.name })
+  const namedGap = { ...gap, name, applicationName: application.name }
   const withInputs = (inputs?: GapInput[]) => toGapApplication(common, { ...namedGap, scope, inputs })
   return { ...withInputs(), resolve: context => withInputs(inputsOfSource(source, application, context)) }
 }

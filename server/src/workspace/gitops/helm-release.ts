@@ -1,6 +1,7 @@
 /** Builds HelmReleases as Flux 2.7 does (helm-controller and pkg/chartutil/values.go). */
 
 import type { RemoteChart, RemoteSource } from '../../api/download.ts'
+import { decodeBase64 } from '../../base/base64.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { Task } from '../../base/task.ts'
 import { type GapInput, scopeOfDestination } from '../../cluster/gap.ts'
@@ -18,6 +19,7 @@ import { applyPatch, readPatches } from '../kustomize/patches.ts'
 import type { Project } from '../project/project.ts'
 import { fieldInputs, versionInput } from '../targets/gap-inputs.ts'
 import { type Resource, readObjectName } from '../targets/resource.ts'
+import { nameSource } from '../targets/source-name.ts'
 import {
   type Application,
   type Applied,
@@ -84,6 +86,19 @@ const listValuesSources = (object: KubernetesObject): string[] =>
     .structs('valuesFrom')
     .map(item => formatValuesSourceTitle(item, object))
 
+/** Returns the entries of `assumeEmpty` for a release's "valuesFrom", by the titles of the objects. */
+export function nameValuesSources(release: KubernetesObject): Map<string, string> {
+  const { namespace } = readObjectName(release)
+  return new Map(
+    readSpec(release)
+      .structs('valuesFrom')
+      .map(item => [
+        formatValuesSourceTitle(item, release),
+        nameSource({ type: 'object', kind: item.text('kind'), namespace, name: item.text('name') }),
+      ]),
+  )
+}
+
 /**
  * Lists the inputs that a diff compares for a release whose chart is unavailable: the chart's source and version, the
  * values, and the release settings.
@@ -114,12 +129,11 @@ function inputsOfRelease(
 }
 
 /**
- * Returns the input that a diff compares for one item of "valuesFrom". Encrypted values and Secrets are compared as
- * opaque text.
+ * Returns the input that a diff compares for one item of "valuesFrom". Encrypted values are compared as opaque text.
  */
 function inputOfValuesSource(item: StructReader, source: KubernetesObject | undefined): GapInput {
   const [key, targetPath] = [item.text('valuesKey') || 'values.yaml', item.text('targetPath')]
-  const yaml = source?.memo(readConfigData).get(key)
+  const yaml = source && readValuesText(source, key)
   if (yaml !== undefined && !hasPlaceholder(yaml)) return { name: targetPath, yaml }
   const stored = ['data', 'stringData'].map(field => source && structAt(createReader(source.root, []), field).text(key))
   return {
@@ -171,7 +185,8 @@ function toChartApplication(object: KubernetesObject, releaseChart: ReleaseChart
       defaults,
       skipCrds: skipsCrds(spec),
       unknown: [...missingFiles, ...values.unknown],
-      valuesObjects: needs,
+      sourceNames: nameValuesSources(object),
+      hasSecretValues: sources.some(source => source?.kind === 'Secret'),
       inputs: [object, ...sources],
     }
     return applyPostRenderers(yield* installChart(releaseChart.chart, settings, context))(object)
@@ -270,7 +285,7 @@ function toPlaceholderLayer(item: StructReader, chart: Chart): ValuesLayer | und
 const parseDefaults = memoizeByObject((file: ChartFile) => parseDocument(file.text()).root)
 
 /**
- * Reads the values of one item of "valuesFrom". Returns undefined if the values are missing, encrypted or in a Secret.
+ * Reads the values of one item of "valuesFrom". Returns undefined if the values are missing or encrypted.
  */
 function readValuesLayer(
   item: StructReader,
@@ -278,13 +293,23 @@ function readValuesLayer(
   project: Project,
 ): ValuesLayer | undefined {
   const [key, targetPath] = [item.text('valuesKey') || 'values.yaml', item.text('targetPath')]
-  const text = source?.memo(readConfigData).get(key)
+  const text = source && readValuesText(source, key)
   if (!source || text === undefined || hasPlaceholder(text)) return undefined
   const [, , quoted] = /^(["'])(.*)\1$/s.exec(text) ?? []
   if (targetPath !== '') return { set: `${targetPath}=${quoted ?? text}`, isString: quoted !== undefined }
   const { root, problems } = parseDocument(text)
   if (problems.length > 0) return undefined
-  return root ? readInlineValues(source, [...source.path, 'data', key], root, project) : { set: '' }
+  const field = nodeAt(source.root, ['stringData', key]) ? 'stringData' : 'data'
+  return root ? readInlineValues(source, [...source.path, field, key], root, project) : { set: '' }
+}
+
+/** Reads one entry of a ConfigMap or Secret. An encrypted entry is a placeholder. */
+function readValuesText(source: KubernetesObject, key: string): string | undefined {
+  if (source.kind !== 'Secret') return source.memo(readConfigData).get(key)
+  const fields = createReader(source.root, [])
+  const encoded = fields.textMap('data').get(key)
+  const text = fields.textMap('stringData').get(key) ?? (encoded && decodeBase64(encoded))
+  return text?.includes('ENC[') ? PLACEHOLDER : text
 }
 
 /** Removes the disabled hooks from a chart's output, and applies the patches and images of "postRenderers". */

@@ -1,9 +1,3 @@
-/**
- * Builds kustomizations in process, without running kustomize. Unreadable inputs are recorded in the build's `gaps`,
- * and unsupported changes in an object's `changedBy`. Each step caches its result per resource, so an edit only
- * rebuilds the edited objects.
- */
-
 import { distinctBy } from '../../base/distinct-by.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoizeByObject, once } from '../../base/memoize.ts'
@@ -16,7 +10,7 @@ import { createReader } from '../../objects/struct-reader.ts'
 import { replaceScalars } from '../../yaml/edit/replace-scalars.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
-import { formatFolderTitle } from '../files/paths.ts'
+import { formatFolderTitle, relativePath, resolvePath } from '../files/paths.ts'
 import { listGeneratorFiles } from '../project/generator-inputs.ts'
 import { type Kustomization, TRANSFORMER_FIELDS } from '../project/kustomization.ts'
 import type { Project } from '../project/project.ts'
@@ -29,6 +23,7 @@ import {
   withRoot,
   withUnknownChange,
 } from '../targets/resource.ts'
+import { nameSource } from '../targets/source-name.ts'
 import { findBuildFailures, findKustomizationSyntaxError } from './failures.ts'
 import { withGeneratedResources } from './generators.ts'
 import { inflateCharts } from './helm-charts.ts'
@@ -229,6 +224,7 @@ function* accumulateResources(
     parentBuild,
     ...(yield* mapTask(kustomization.resources, path => includePath(path, parentFolders, builder))),
     ...kustomization.remote.map(gap => includeRemote(gap, project)),
+    ...(kustomization.hasGeneratorPlugins ? [includeGeneratorPlugins(kustomization, project)] : []),
     ...charts,
   ]
   // Also build the files that the kustomization omits or comments out, so that a query can try enabling them.
@@ -261,6 +257,15 @@ function includeRemote(gap: Gap, project: Project): Build {
   const files = project.downloadedFiles(remoteSourceOf(gap))
   if (!files) return { resources: [], gaps: [gap] }
   return { resources: files.flatMap(({ path }) => project.resourcesAt(path)).map(asKustomizeReads), gaps: [] }
+}
+
+function includeGeneratorPlugins({ folder, object }: Kustomization, project: Project): Build {
+  const gap = createGapForSource(`the generators of ${formatFolderTitle(folder)}`, { type: 'unsupported' })
+  // The folder of a download differs between machines.
+  const downloadFolder = project.fileAt(resolvePath(object.uri))?.download?.folder
+  const path =
+    downloadFolder === undefined ? project.pathFromConfiguration(folder) : relativePath(downloadFolder, folder)
+  return { resources: [], gaps: [{ ...gap, object, name: nameSource({ type: 'generators', folder: path }) }] }
 }
 
 /**

@@ -18,6 +18,7 @@ import { listHelmChartItems } from '../project/generator-inputs.ts'
 import type { Kustomization } from '../project/kustomization.ts'
 import { fieldInputs, inputsOfValues, versionInput } from '../targets/gap-inputs.ts'
 import { type Build, createGapForSource, withAssumptions } from '../targets/resource.ts'
+import { nameSource } from '../targets/source-name.ts'
 
 type Files = { charts: Charts; fileAt: FileAt }
 
@@ -75,7 +76,7 @@ function createChartGap(
       scopeOfDestination(chartItem.text('namespace')),
     ),
     object: kustomizationObject,
-    ...(cause.type === 'remote' && { names: [`chart ${chartItem.text('name')}`] }),
+    ...(cause.type === 'remote' && { name: nameSource({ type: 'chart', name: chartItem.text('name') }) }),
     inputs: [
       versionInput(chartItem.text('version')),
       ...fieldInputs(kustomizationObject, chartItem.path, remainingFields),

@@ -1,6 +1,6 @@
 import type { RemoteResources } from '../../api/download.ts'
 import { isKustomization } from '../../base/file-names.ts'
-import { hasAmbiguousLogin, hideCredentials } from '../../base/hide-credentials.ts'
+import { hasAmbiguousLogin } from '../../base/hide-credentials.ts'
 import type { Reuse } from '../../base/reuse.ts'
 import type { Gap } from '../../cluster/gap.ts'
 import type { AddedLabels, KubernetesObject } from '../../objects/object.ts'
@@ -11,9 +11,10 @@ import { documentAsObject } from '../../objects/whole-object.ts'
 import type { Change } from '../../yaml/change.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { nodeToValue } from '../../yaml/value.ts'
-import { formatFolderTitle, resolvePath } from '../files/paths.ts'
+import { resolvePath } from '../files/paths.ts'
 import { versionInput } from '../targets/gap-inputs.ts'
 import { createGapForSource } from '../targets/resource.ts'
+import { nameSource } from '../targets/source-name.ts'
 
 /** A parsed kustomization.yaml. All paths are normalized by `resolvePath`. */
 export interface Kustomization {
@@ -36,7 +37,8 @@ export interface Kustomization {
   commentedPatches: readonly string[]
   /** The files with patches and other changes. */
   patches: readonly string[]
-  /** The gaps for remote resources, remote components and generator plugins. */
+  hasGeneratorPlugins: boolean
+  /** The gaps for remote resources and components. */
   remote: readonly Gap[]
   isComponent: boolean
   object: KubernetesObject
@@ -62,6 +64,7 @@ export const emptyKustomization = (folder: string, object: KubernetesObject): Ku
   commented: [],
   commentedPatches: [],
   patches: [],
+  hasGeneratorPlugins: false,
   remote: [],
 })
 
@@ -101,7 +104,8 @@ export function toKustomization(object: KubernetesObject): Kustomization {
     commented: commentedItems.map(({ path }) => path),
     commentedPatches: commentedItems.flatMap(({ key, path }) => (TRANSFORMER_FIELDS.includes(key) ? path : [])),
     patches: listPaths(TRANSFORMER_FIELDS),
-    remote: listRemoteGaps(field, rawFields.generators, object),
+    hasGeneratorPlugins: asList(rawFields.generators).length > 0,
+    remote: listRemoteGaps(field, object),
     isComponent: rawFields.kind === 'Component',
     object,
   }
@@ -132,21 +136,16 @@ const readLocalPaths = (list: unknown, uri: string): string[] =>
     return path === '' || path.includes('\n') || REMOTE.test(path) ? [] : [resolvePath(uri, `../${path}`)]
   })
 
-/** Lists the gaps for a kustomization's external inputs: remote resources, remote components and generator plugins. */
-function listRemoteGaps(field: (key: string) => unknown, generators: unknown, object: KubernetesObject): Gap[] {
+/** Lists the gaps for a kustomization's remote resources and components. */
+function listRemoteGaps(field: (key: string) => unknown, object: KubernetesObject): Gap[] {
   const listUrls = (key: string) =>
     asList(field(key))
       .map(asText)
       .filter(path => REMOTE.test(path))
-  const title = formatFolderTitle(resolvePath(object.uri, '..'))
   return [
     ...['resources', 'bases'].flatMap(listUrls).map(url => createRemoteGap(url, toRemoteResources(url))),
     // A component changes its parent's resources, so it cannot be downloaded and built alone.
     ...listUrls('components').map(url => createRemoteGap(url, undefined)),
-    ...asList(generators).map(() => ({
-      ...createGapForSource(`the generators of ${title}`, { type: 'unsupported' }),
-      names: [`generators of ${title}`],
-    })),
   ].map(gap => ({ ...gap, object }))
 }
 
@@ -157,11 +156,9 @@ export const listKustomizationInputs = ({ resources, components, patches }: Kust
   ...patches,
 ]
 
-const formatRemoteTitle = (url: string): string => hideCredentials(url).replace(/\?.*/, '')
-
 const createRemoteGap = (url: string, source: RemoteResources | undefined): Gap => ({
-  ...createGapForSource(formatRemoteTitle(url), { type: 'remote', source }),
-  names: [formatRemoteTitle(url)],
+  ...createGapForSource(nameSource({ type: 'url', url }), { type: 'remote', source }),
+  name: nameSource({ type: 'url', url }),
   // The id hides the text before an ambiguous "@", which may be the host and path, so compare the full URL in that
   // case.
   inputs: [versionInput(readRevision(url)), ...(hasAmbiguousLogin(url) ? [{ name: 'url', text: url }] : [])],

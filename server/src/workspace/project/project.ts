@@ -24,6 +24,8 @@ import { type Kustomization, listKustomizationInputs, readKustomization, toKusto
 export interface Project {
   /** The sources that are assumed to add no objects if they cannot be read. */
   assumeEmpty: readonly string[]
+  /** Returns a path as .whichrule.yaml would write it. */
+  pathFromConfiguration(path: string): string
   /** The top-level kustomizations, or the configured kustomizations if there are any. */
   overlays: readonly Kustomization[]
   charts: Charts
@@ -54,6 +56,8 @@ export interface Project {
   isLeftOut(path: string): boolean
   isIncluded(path: string): boolean
   isPatch(path: string): boolean
+  /** In a diff, checks whether only the other version applies the file. It then starts no target. */
+  isUnapplied(path: string): boolean
   /** Checks whether a Chainsaw test uses the file as an assertion or patch. */
   isAssertion(path: string): boolean
 }
@@ -95,14 +99,12 @@ export interface BuildState {
 
 export const createBuildState = (): BuildState => ({ reuse: createReuse(), renewChartBudget: createChartBudget() })
 
-/** The paths that a kustomization only lists in the other version of a diff, by the kustomization's folder. */
-export type UnlistedPaths = ReadonlyMap<string, readonly string[]>
-
 interface ProjectSettings {
   /** The folders of the configured kustomizations. Default: those that no other kustomization includes. */
   configuredOverlays?: readonly string[] | undefined
-  unlisted?: UnlistedPaths | undefined
+  unapplied?: ReadonlySet<string> | undefined
   assumeEmpty?: readonly string[] | undefined
+  pathFromConfiguration?: Project['pathFromConfiguration']
 }
 
 /** Classifies files as kustomizations, charts and plain files. */
@@ -110,11 +112,11 @@ export function readProject(
   sourceFiles: readonly SourceFile[],
   downloads: Downloads,
   { reuse, renewChartBudget }: BuildState,
-  { configuredOverlays, unlisted, assumeEmpty = [] }: ProjectSettings = {},
+  { configuredOverlays, unapplied, assumeEmpty = [], pathFromConfiguration = path => path }: ProjectSettings = {},
 ): Project {
   const files = new Map(sourceFiles.map(file => [file.path, file]))
   const charts = findCharts(files, downloads, reuse, renewChartBudget(sourceFiles, downloads))
-  const index = indexKustomizations(sourceFiles, unlisted)
+  const index = indexKustomizations(sourceFiles)
   const fileAt = (path: string) => files.get(path) ?? downloads.fileAt(path)
   const findDownloadedKustomization = (folder: string) =>
     downloads.list(folder) &&
@@ -123,7 +125,9 @@ export function readProject(
   const roles = assignFileRoles(sourceFiles, index, charts)
   return {
     ...roles,
+    isUnapplied: path => unapplied?.has(path) === true,
     assumeEmpty,
+    pathFromConfiguration,
     charts,
     overlays: configuredOverlays
       ? configuredOverlays.flatMap(folder => index.byFolder.get(folderPath(folder)) ?? [])
@@ -159,8 +163,7 @@ interface KustomizationIndex {
   included: ReadonlySet<string>
   /** Also those that are commented out. */
   patches: ReadonlySet<string>
-  /** The paths that a kustomization names in a comment, or only lists in the other version of a diff. */
-  listDisabled(kustomization: Kustomization): readonly string[]
+  /** The paths that a kustomization names in a comment. */
   disabled: ReadonlySet<string>
 }
 
@@ -168,11 +171,10 @@ interface KustomizationIndex {
  * Indexes the kustomizations by folder, and records the paths that they include. If a folder has several
  * kustomizations, the first wins.
  */
-function indexKustomizations(files: readonly SourceFile[], unlisted: UnlistedPaths | undefined): KustomizationIndex {
+function indexKustomizations(files: readonly SourceFile[]): KustomizationIndex {
   const reversed = files.flatMap(readKustomizationFile).toReversed()
   const byFolder = new Map(reversed.map(kustomization => [kustomization.folder, kustomization]))
   const kustomizations = [...byFolder.values()].reverse()
-  const listDisabled = ({ commented, folder }: Kustomization) => [...commented, ...(unlisted?.get(folder) ?? [])]
   const included = new Set(kustomizations.flatMap(listKustomizationInputs))
   return {
     kustomizations,
@@ -184,8 +186,7 @@ function indexKustomizations(files: readonly SourceFile[], unlisted: UnlistedPat
         ...commentedPatches.filter(path => !included.has(path)),
       ]),
     ),
-    listDisabled,
-    disabled: new Set(kustomizations.flatMap(listDisabled)),
+    disabled: new Set(kustomizations.flatMap(({ commented }) => commented)),
   }
 }
 
@@ -194,7 +195,7 @@ function indexKustomizations(files: readonly SourceFile[], unlisted: UnlistedPat
  * kustomization, or a kustomization disables it.
  */
 function assignFileRoles(files: readonly SourceFile[], index: KustomizationIndex, charts: Charts) {
-  const { byFolder, included: includedPaths, patches, disabled: disabledPaths, listDisabled } = index
+  const { byFolder, included: includedPaths, patches, disabled: disabledPaths } = index
   const testAssertionPaths = findAssertionFiles(files)
   const looseFiles = files
     .filter(({ path }) => !testAssertionPaths.has(path) && !isGoFile(path))
@@ -209,7 +210,7 @@ function assignFileRoles(files: readonly SourceFile[], index: KustomizationIndex
     optionalFor: memoize((kustomization: Kustomization) => {
       if (!byFolder.has(kustomization.folder)) return []
       const neighbors = (looseFilesByFolder().get(kustomization.folder) ?? []).map(({ path }) => path)
-      return [...new Set([...neighbors, ...listDisabled(kustomization).filter(path => !includedPaths.has(path))])]
+      return [...new Set([...neighbors, ...kustomization.commented.filter(path => !includedPaths.has(path))])]
     }),
     isPlain: (path: string) => plainPaths.has(path),
     isLeftOut: (path: string) =>
@@ -283,13 +284,7 @@ export const toLiteralProject = (project: Project): Project => ({
  * Finds the kustomizations that no other kustomization includes. In an include cycle, the first member counts as the
  * root.
  */
-function findOverlays({
-  kustomizations,
-  byFolder,
-  included,
-  disabled,
-  listDisabled,
-}: KustomizationIndex): Kustomization[] {
+function findOverlays({ kustomizations, byFolder, included, disabled }: KustomizationIndex): Kustomization[] {
   const roots = kustomizations.filter(({ folder }) => !included.has(folder) && !disabled.has(folder))
   const visitedKustomizations = new Set<Kustomization>()
   return [...roots, ...byFolder.values()].filter(root => {
@@ -297,7 +292,7 @@ function findOverlays({
     const descendants = new Set([root])
     for (const kustomization of descendants) {
       visitedKustomizations.add(kustomization)
-      for (const path of [...listKustomizationInputs(kustomization), ...listDisabled(kustomization)]) {
+      for (const path of [...listKustomizationInputs(kustomization), ...kustomization.commented]) {
         const child = byFolder.get(path)
         if (child && !visitedKustomizations.has(child)) descendants.add(child)
       }

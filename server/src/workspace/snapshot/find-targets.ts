@@ -72,23 +72,25 @@ export function* findTargets(
   const kubernetesVersion = formatMinor(resolveVersionRange(settings.kubernetesVersion).to)
   const { entryPoints, tools } = yield* findEntryPoints(project, { definitions, kubernetesVersion, structure }, reuse)
   const isDeployedByGitOps = (path: string) => entryPoints.some(({ files }) => files.has(path))
+  const startsNoTarget = (path: string) => isDeployedByGitOps(path) || project.isUnapplied(path)
+  const isSkippedOverlay = definitions ? isDeployedByGitOps : startsNoTarget
   const buildOverlay = createOverlayBuilder(project, { definitions, kubernetesVersion }, reuse)
   const overlays = yield* mapTask(
-    project.overlays.filter(({ object }) => !isDeployedByGitOps(resolvePath(object.uri))),
+    project.overlays.filter(({ object }) => !isSkippedOverlay(resolvePath(object.uri))),
     buildOverlay,
   )
   const nonGitOpsTargets = [
     ...overlays,
     ...listOutputTargets(project),
     ...findMissingTargetFolders(project, definitions).map(createUnknownTarget),
-    ...(yield* readPlainFiles(project, isDeployedByGitOps, settings, structure, reuse)),
+    ...(yield* readPlainFiles(project, startsNoTarget, settings, structure, reuse)),
   ]
   const markGaps = reuse('assumeEmpty', project.assumeEmpty, () => createGapMarker(project.assumeEmpty))
   const built = [
     ...entryPoints,
     ...(yield* mapTask(nonGitOpsTargets, target => withApplications(target, tools, reuse))),
   ].map(markGaps)
-  const isIncluded = (path: string) => isDeployedByGitOps(path) || overlays.some(({ files }) => files.has(path))
+  const isIncluded = (path: string) => startsNoTarget(path) || overlays.some(({ files }) => files.has(path))
   const charts = yield* listCharts(project, definitions, structure, reuse)
   const isInstalled = ({ chart, isNamed }: InstallableChart) =>
     !isNamed && chart.files.every(({ path }) => isIncluded(path))

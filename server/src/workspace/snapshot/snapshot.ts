@@ -12,14 +12,7 @@ import { getDownloads } from '../files/downloads.ts'
 import { isSameFile, type SourceFile } from '../files/source-file.ts'
 import { findKustomizeUses, withKustomizeUse } from '../kustomize/find-uses.ts'
 import type { FindKustomizeUse } from '../kustomize/kustomize-use.ts'
-import {
-  type BuildState,
-  createBuildState,
-  type Project,
-  readProject,
-  searchFiles,
-  type UnlistedPaths,
-} from '../project/project.ts'
+import { type BuildState, createBuildState, type Project, readProject, searchFiles } from '../project/project.ts'
 import { type Cluster, type ClusterReader, createClusterReader, getClusterPart } from './cluster.ts'
 import { createTargetNamer, findTargets, type TargetSettings, type Targets } from './find-targets.ts'
 import { mergeTargets } from './merge-targets.ts'
@@ -36,8 +29,8 @@ export interface Snapshot {
    * discovered targets. Its builds are cached across edits.
    */
   withDefinitions(definitions: readonly TargetDefinition[] | undefined, only?: SnapshotSettings['only']): Snapshot
-  /** Returns a snapshot in which these paths are disabled, as if their kustomizations had them commented out. */
-  withUnlisted(unlisted: UnlistedPaths): Snapshot
+  /** Returns a snapshot in which the files at these paths start no target, unless it is configured. */
+  withUnapplied(paths: ReadonlySet<string>): Snapshot
   /** Returns a snapshot that uses another state of the download cache. All targets are rebuilt. */
   withDownloads(findDownload: FindDownload | undefined): Snapshot
   settings: SnapshotSettings
@@ -70,6 +63,8 @@ export interface SnapshotSettings extends DetectionSettings, TargetSettings {
   only?: 'configured' | 'selected' | undefined
   findDownload?: FindDownload | undefined
   assumeEmpty?: readonly string[] | undefined
+  /** Needed if display names are not relative to .whichrule.yaml, as on the command line. */
+  pathFromConfiguration?: Project['pathFromConfiguration'] | undefined
   /** The folder that display names are relative to. Defaults to the common ancestor of all files. */
   root?: string
   /**
@@ -83,7 +78,7 @@ export interface SnapshotSettings extends DetectionSettings, TargetSettings {
 interface Lineage extends BuildState {
   settings: SnapshotSettings
   reader: ClusterReader
-  unlisted?: UnlistedPaths
+  unapplied?: ReadonlySet<string>
   /** Returns the separate state for a list of target definitions, serialized as JSON. */
   buildStateFor(definitions: string): BuildState
 }
@@ -112,7 +107,7 @@ const sourcesByDocument = memoizeByObject(
  * edits, so unchanged results are reused.
  */
 function assembleSnapshot(files: ReadonlyMap<string, SourceFile>, revisions: Revisions, lineage: Lineage): Snapshot {
-  const { settings, reader, reuse, unlisted } = lineage
+  const { settings, reader, reuse, unapplied } = lineage
   const withDefinitionsAsJson = memoizeLast(json => {
     const { targets, only } = JSON.parse(json)
     const state = lineage.buildStateFor(json)
@@ -123,8 +118,9 @@ function assembleSnapshot(files: ReadonlyMap<string, SourceFile>, revisions: Rev
     if (mergesTargets) return snapshot.withDefinitions(undefined).project()
     return readProject([...files.values()], getDownloads(settings.findDownload), lineage, {
       configuredOverlays: settings.targets?.flatMap(({ kustomize }) => kustomize ?? []),
-      unlisted,
+      unapplied,
       assumeEmpty: settings.assumeEmpty,
+      pathFromConfiguration: settings.pathFromConfiguration ?? snapshot.nameOf,
     })
   })
   const targets = onceTask(function* (): Task<Targets> {
@@ -145,7 +141,7 @@ function assembleSnapshot(files: ReadonlyMap<string, SourceFile>, revisions: Rev
       const json = serializeDefinitions({ targets: definitions, only })
       return json === serializeDefinitions(settings) ? snapshot : withDefinitionsAsJson(json)
     },
-    withUnlisted: paths => assembleSnapshot(files, { ...revisions, structure: {} }, { ...lineage, unlisted: paths }),
+    withUnapplied: paths => assembleSnapshot(files, { ...revisions, structure: {} }, { ...lineage, unapplied: paths }),
     withDownloads: findDownload =>
       findDownload === settings.findDownload
         ? snapshot

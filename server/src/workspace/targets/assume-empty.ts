@@ -10,7 +10,7 @@ import { type Build, type Resource, withAssumptions } from './resource.ts'
  * empty, the objects that were rendered without it become certain.
  */
 export function markAssumedEmpty<T extends Build>(build: T, assumeEmpty: readonly string[]): T {
-  const isListed = ({ names = [] }: Gap) => names.some(name => assumeEmpty.includes(name))
+  const isListed = ({ name }: Gap) => name !== undefined && assumeEmpty.includes(name)
   if (!build.gaps.some(isListed)) return build
   const gaps = build.gaps.map(gap => (isListed(gap) ? asAssumedEmpty(gap) : gap))
   const unknownValues = listUnknownValues(gaps.filter(mayAddObjects))

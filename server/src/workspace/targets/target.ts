@@ -1,4 +1,4 @@
-import type { TargetSummary } from '../../api/target.ts'
+import type { TargetDefinition, TargetSummary } from '../../api/target.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { Build, Resource } from './resource.ts'
@@ -59,3 +59,6 @@ export const appliedObjects = memoizeByObject((target: Target): KubernetesObject
   ...target.resources.flatMap(resource => (isApplied(resource, target) ? resource.object : [])),
   ...(target.embedded ?? []),
 ])
+
+export const pathsOfTarget = ({ kustomize, helm, values = [] }: TargetDefinition): string[] =>
+  [kustomize ?? [], helm ?? [], values].flat()

@@ -1,0 +1,36 @@
+/** Makes a diff notice that a file is applied in only one version, even if it exists in both. */
+
+import type { Task } from '../../base/task.ts'
+import { mapVersions, otherVersion, type Versions } from '../../objects/changes.ts'
+import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
+import { isEnabled, isEntryPoint, isPlain, type Target } from '../../workspace/targets/target.ts'
+
+/**
+ * Marks each file in the version in which its kustomization or entry point does not apply it. Otherwise the folder of a
+ * deleted Application would become a target of its own, and seem to be installed anew.
+ */
+export function* markUnappliedFiles(snapshots: Versions<Snapshot>): Task<Versions<Snapshot>> {
+  const builds = { before: yield* listBuilds(snapshots.before), after: yield* listBuilds(snapshots.after) }
+  return mapVersions(version => {
+    const paths = builds[otherVersion(version)].flatMap(target => findLostFiles(target, builds[version]))
+    const unapplied = new Set(paths.filter(snapshots[version].project().has))
+    return unapplied.size > 0 ? snapshots[version].withUnapplied(unapplied) : snapshots[version]
+  })
+}
+
+function* listBuilds(snapshot: Snapshot): Task<Target[]> {
+  const { built } = yield* snapshot.targets()
+  return built.filter(target => isEnabled(target) && !isPlain(target))
+}
+
+/**
+ * Lists the files of a target that its counterparts in the other version lack. Without a counterpart there are none, because
+ * the files of a new kustomization, or of the first entry point, may have been applied by hand.
+ */
+function findLostFiles(target: Target, otherBuilds: readonly Target[]): string[] {
+  const counterparts = otherBuilds.filter(build =>
+    isEntryPoint(target) ? isEntryPoint(build) : build.path === target.path,
+  )
+  if (counterparts.length === 0 || counterparts.includes(target)) return []
+  return [...target.files].filter(path => !counterparts.some(({ files }) => files.has(path)))
+}

@@ -1,0 +1,3 @@
+assumeEmpty: [HelmRelease yard/ledger]
+expect:
+  - get pods -n yard --as system:serviceaccount:yard:nobody => denied

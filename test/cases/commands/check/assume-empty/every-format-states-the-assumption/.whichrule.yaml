@@ -1,0 +1,1 @@
+assumeEmpty: [HelmRelease yard/ledger]

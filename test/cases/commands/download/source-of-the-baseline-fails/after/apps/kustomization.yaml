@@ -1,0 +1,1 @@
+resources: [pods.yaml, policy.yaml]
