@@ -48,6 +48,8 @@ export interface BranchTrace {
 interface Read {
   path: string
   value: Value
+  /** It was read before a condition, which may or may not use it through a variable. */
+  isEarlier?: boolean
 }
 
 /**
@@ -88,9 +90,14 @@ export function traceBranches(chart: LoadedChart, release: Release, templates: R
       const { read: firstRead, constant } = startIndexes.get(control) ?? { read: 0, constant: 0 }
       const [end, conditionConstants] = [reads.length, constants.slice(constant)]
       // A variable, or a field that a helper has stored in the scope, was set from values that were read before.
+      const listEarlierReads = () =>
+        reads
+          .slice(0, firstRead)
+          .reverse()
+          .map(read => ({ ...read, isEarlier: true }))
       const readsOfCondition = () => [
         ...reads.slice(firstRead, end),
-        ...(usesVariable(control) || firstRead === end ? reads.slice(0, firstRead).reverse() : []),
+        ...(usesVariable(control) || firstRead === end ? listEarlierReads() : []),
       ]
       decisions.push({ control, branch, alternatives: () => alternativesTo(readsOfCondition(), conditionConstants) })
     },
@@ -152,8 +159,9 @@ const PLACEHOLDER_VALUE = 'x'
  * Proposes --set assignments that may flip a condition that has read this value. For `eq .Values.mode "ha"`,
  * `conditionStrings` is ["ha"], and one proposal is mode=ha. A dummy only changes truthiness. "{a}" is a --set list.
  */
-function assignmentsFor({ path, value }: Read, conditionStrings: readonly string[]): Assignment[] {
-  const isSwitch = typeof value === 'boolean' || typeof value === 'string'
+function assignmentsFor({ path, value, isEarlier }: Read, conditionStrings: readonly string[]): Assignment[] {
+  // Every template reads empty strings such as nameOverride, and trying them for each condition takes seconds.
+  const isSwitch = typeof value === 'boolean' || (typeof value === 'string' && !(isEarlier && value === ''))
   const assignEach = (texts: readonly string[]) => texts.map(text => ({ path, text, isSwitch }))
   const assignDummy = (text: string, at = path): Assignment => ({ path: at, text, isMadeUp: true })
   if (typeof value === 'boolean') return assignEach([String(!value)])
