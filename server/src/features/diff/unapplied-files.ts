@@ -1,7 +1,7 @@
 /** Makes a diff notice that a file is applied in only one version, even if it exists in both. */
 
 import type { Task } from '../../base/task.ts'
-import { mapVersions, otherVersion, type Versions } from '../../objects/changes.ts'
+import { mapVersions, otherVersion, type Version, type Versions } from '../../objects/changes.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { isEnabled, isEntryPoint, isPlain, type Target } from '../../workspace/targets/target.ts'
 
@@ -12,7 +12,11 @@ import { isEnabled, isEntryPoint, isPlain, type Target } from '../../workspace/t
 export function* markUnappliedFiles(snapshots: Versions<Snapshot>): Task<Versions<Snapshot>> {
   const builds = { before: yield* listBuilds(snapshots.before), after: yield* listBuilds(snapshots.after) }
   return mapVersions(version => {
-    const paths = builds[otherVersion(version)].flatMap(target => findLostFiles(target, builds[version]))
+    const paths = builds[otherVersion(version)].flatMap(target => {
+      const lostFiles = findLostFiles(target, builds[version])
+      // A moved file that Flux or Argo CD no longer reaches is not applied. One that leaves an overlay may be applied by hand.
+      return isEntryPoint(target) ? [...lostFiles, ...findMovedFiles(lostFiles, version, snapshots)] : lostFiles
+    })
     const unapplied = new Set(paths.filter(snapshots[version].project().has))
     return unapplied.size > 0 ? snapshots[version].withUnapplied(unapplied) : snapshots[version]
   })
@@ -20,7 +24,7 @@ export function* markUnappliedFiles(snapshots: Versions<Snapshot>): Task<Version
 
 function* listBuilds(snapshot: Snapshot): Task<Target[]> {
   const { built } = yield* snapshot.targets()
-  return built.filter(target => isEnabled(target) && !isPlain(target))
+  return built.filter(target => isEntryPoint(target) || (isEnabled(target) && !isPlain(target)))
 }
 
 /**
@@ -33,4 +37,12 @@ function findLostFiles(target: Target, otherBuilds: readonly Target[]): string[]
   )
   if (counterparts.length === 0 || counterparts.includes(target)) return []
   return [...target.files].filter(path => !counterparts.some(({ files }) => files.has(path)))
+}
+
+/** Finds where `version` has those of the other version's files that it lacks, by their unchanged text. */
+function findMovedFiles(paths: readonly string[], version: Version, snapshots: Versions<Snapshot>): string[] {
+  const [project, otherProject] = [snapshots[version].project(), snapshots[otherVersion(version)].project()]
+  const texts = new Set(paths.filter(path => !project.has(path)).map(path => otherProject.fileAt(path)?.text()))
+  if (texts.size === 0) return []
+  return project.files.filter(file => !otherProject.has(file.path) && texts.has(file.text())).map(({ path }) => path)
 }
