@@ -2,6 +2,7 @@ import { chooseAnswerResult, formatHeadline, formatProvenanceLine, SIGNS } from 
 import type { FoldedRow, OutlineRow, StepRow } from '../../server/src/api/outline.ts'
 import { listSentences } from '../../server/src/api/sentences.ts'
 import { summarizeCommand } from '../../server/src/features/query/overall.ts'
+import { getRequestFiles } from '../../server/src/features/query/request-files.ts'
 import {
   type Explanation,
   explain,
@@ -13,7 +14,6 @@ import {
 } from '../../server/src/index.ts'
 import { formatRequestTitle } from '../../server/src/request/line/format-request.ts'
 import { fileOfText } from '../../server/src/workspace/files/source-file.ts'
-import { getRequestFiles } from '../../server/src/workspace/request-files.ts'
 import { createSnapshot } from '../../server/src/workspace/snapshot/snapshot.ts'
 
 type Result = TraceStep['result']

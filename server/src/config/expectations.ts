@@ -42,14 +42,8 @@ const ALL_ANSWER_WORDS: ReadonlySet<string> = new Set(
 /** Checks whether a text is a valid request, "=>" and a possible answer in any case. */
 export function readsAsExpectation(text: string): boolean {
   const arrow = text.lastIndexOf('=>')
-  const hasAnswer =
-    arrow >= 0 &&
-    ALL_ANSWER_WORDS.has(
-      text
-        .slice(arrow + 2)
-        .trim()
-        .toLowerCase(),
-    )
+  const answer = text.slice(arrow + 2).trim()
+  const hasAnswer = arrow >= 0 && ALL_ANSWER_WORDS.has(answer.toLowerCase())
   return hasAnswer && !('problem' in parseRequest(text.slice(0, arrow).trim()))
 }
 
@@ -61,7 +55,8 @@ export const isCommentedOutComment = (text: string): boolean => /^#+\s+#/.test(t
 
 /**
  * Finds where the request starts in a comment that reads as an expectation, such as "# expected: web -> db => denied".
- * Returns undefined for other comments, and for a list item or a comment that is commented out, because that is how people disable a test.
+ * Returns undefined for other comments, and for a list item or a comment that is commented out, because that is how people
+ * disable a test.
  */
 export function findRequestInComment(text: string): number | undefined {
   if (!text.includes('=>') || /^[#\s]*- /.test(text) || isCommentedOutComment(text)) return undefined

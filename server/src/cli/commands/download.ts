@@ -73,7 +73,7 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
       snapshot: opened.snapshot.withDownloads(findDownload),
       isOfBaseline: !currentGroups.includes(opened),
     }))
-    // Otherwise a pull request could not replace a chart that has vanished. `diff` lists it as not compared.
+    // The baseline's sources may fail, so that a pull request can replace a chart that has vanished.
     return filterGroupsByTarget(updatedGroups, values.target).flatMap(({ snapshot, target, isOfBaseline }) =>
       runWithProgress(findMissingSources(snapshot, { target }), BUILDING, terminal).map(unread =>
         isOfBaseline ? { ...unread, isOptional: true } : unread,

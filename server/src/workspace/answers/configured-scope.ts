@@ -30,19 +30,16 @@ export function* describeConfiguredScope<T>(
     participant => participant.name !== undefined && canBeNamedAfterRelease(participant) && !isProvided(participant),
   )
   const otherTargets = missing.length > 0 ? yield* findOtherTargets(context, missing, options) : []
-  const [first] = otherTargets
-  const advice = `To ask about ${otherTargets.length > 1 ? 'one of them' : 'it'}, add --target ${quoteForShell(first ?? '')}`
-  const name = missing.map(({ name }) => name).join(' or ')
-  const notes = first
-    ? [
-        `No configured target has ${name}, but ${formatShortList(otherTargets, unquoted)} ${otherTargets.length > 1 ? 'do' : 'does'}. ${advice}`,
-      ]
-    : []
-  if (query.request || notes.length > 0) return { configuredTargets, notes }
-  return {
-    configuredTargets,
-    notes: [`This list is about ${formatConfiguredTargets(configuredTargets)}. For another target, add --target`],
-  }
+  if (otherTargets.length > 0) return { configuredTargets, notes: [formatOtherTargets(otherTargets, missing)] }
+  const listNote = `This list is about ${formatConfiguredTargets(configuredTargets)}. For another target, add --target`
+  return { configuredTargets, notes: query.request ? [] : [listNote] }
+}
+
+function formatOtherTargets(targets: readonly string[], missing: readonly Participant[]): string {
+  const names = missing.map(({ name }) => name).join(' or ')
+  const [verb, pronoun] = targets.length > 1 ? ['do', 'one of them'] : ['does', 'it']
+  const advice = `To ask about ${pronoun}, add --target ${quoteForShell(targets[0] ?? '')}`
+  return `No configured target has ${names}, but ${formatShortList(targets, unquoted)} ${verb}. ${advice}`
 }
 
 const hasName = (target: Target, participant: Participant): boolean => findMatches(participant, target).length > 0
