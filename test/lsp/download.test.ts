@@ -275,14 +275,16 @@ test('an expectation that depends on a remote chart has the quick fix Download R
   assert.deepEqual(await problems(uri), [])
 })
 
-test('a source under assumeEmpty is not downloaded, and an unknown entry is reported', async () => {
+test('a source under assumeEmpty is read once it is downloaded, and an unknown entry is reported', async () => {
   const config = 'assumeEmpty:\n  - HelmRelease shop/kiln\n  - HelmRelease shop/removed\n'
   const editor = await openEditor({ '.whichrule.yaml': config })
   const uri = `${editor.root}/.whichrule.yaml`
   editor.client.open(config, uri)
   assert.deepEqual(await editor.problems(uri), ['3 config/unknown-source'])
-  assert.deepEqual(await editor.download(), EMPTY_RESULT)
   assert.equal((await editor.explain()).word, 'Denied')
+  assert.deepEqual(await editor.download(), KILN_RESULT)
+  assert.equal((await editor.explain()).word, 'Allowed')
+  assert.deepEqual(await editor.problems(uri), ['3 config/unknown-source'])
 })
 
 test('an entry of assumeEmpty is reported once its release is renamed', async () => {

@@ -41,7 +41,8 @@ test('each request is answered as kube-apiserver 1.37 answers it', () => {
 
 test('an explanation has the same outcome, and a trace that ends at the rule', () => {
   for (const { policyYaml, cases } of lines) {
-    const [sample] = cases
+    // A typed request must have a verb.
+    const sample = cases.find(({ request }) => request.verb !== '')
     assert(sample)
     const { request, expect } = sample
     const [answer] = explain([{ uri: 'policy.yaml', text: policyYaml }], request, { kubernetesVersion: '1.37' })

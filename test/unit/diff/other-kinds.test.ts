@@ -154,8 +154,7 @@ const ROWS: Record<string, [string, string, ...string[]]> = {
   'the first policy of Cilium': [
     TO_ANY_ADDRESS,
     TO_ANY_ADDRESS + egress('toEntities: [all]'),
-    'kind: CiliumNetworkPolicy # shop/db ? may lose: to kube-apiserver',
-    'kind: CiliumNetworkPolicy # shop/db - no longer to other nodes',
+    'kind: CiliumNetworkPolicy # shop/db - no longer to kube-apiserver and other nodes',
   ],
 }
 
