@@ -61,7 +61,9 @@ describe('The files have the problems of what kustomize builds with', () => {
   for (const project of [...SUPPORTED, SAME_NAMES, SHARED_WITH_ANOTHER, TWO_NAMESPACES]) {
     for (const overlay of project.overlays) {
       it(`${project.title}, overlay ${overlay}`, () => {
-        const found = openWorkspace(project.texts, { targets: [{ kustomize: overlay }], presets: PRESETS }).check()
+        const found = openWorkspace(project.texts, { targets: [{ kustomize: overlay }], presets: PRESETS }).check({
+          target: overlay,
+        })
         assert.deepEqual(rulesOf(found), rulesOf(check(readBuilt(project, overlay), { presets: PRESETS })))
       })
     }
