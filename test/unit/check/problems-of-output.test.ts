@@ -73,10 +73,6 @@ const EXPLAINED = [
   'check/charts/empty-value, : rbac/annotation-value',
   // The label that breaks these peers is reported once, in the kustomization.
   'check/kustomize/one-cause-many-warnings, locks: netpol/wrong-dns-peer',
-  // The chart binds its account in the namespace that it is installed into, and the output has the namespace "default".
-  ...['one-file-goes-and-another-is-dropped', 'values-move-and-gain-secrets', 'values-stay-and-target-points-away'].map(
-    name => `diff/housekeeping/${name}/before, charts/mill: rbac/service-account-not-found`,
-  ),
 ]
 
 test('each error and warning in the output of the examples and cases is reported for their sources', () => {
