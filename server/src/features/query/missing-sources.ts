@@ -18,7 +18,7 @@ export interface UnreadSource {
   name: string
   /** Undefined if it is of a kind that cannot be downloaded, such as a Git branch. */
   source: RemoteSource | undefined
-  /** True if a failed download is no error, for example because `assumeEmpty` names the source. */
+  /** The download may fail: the source is listed in `assumeEmpty`, or only the baseline uses it. */
   isOptional?: boolean
 }
 

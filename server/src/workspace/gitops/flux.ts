@@ -218,8 +218,8 @@ export const formatValuesSourceTitle = (item: StructReader, owner: KubernetesObj
   formatApplicationTitle(item.text('kind'), { namespace: readObjectName(owner).namespace, name: item.text('name') })
 
 /**
- * Reads the entries of a ConfigMap or Secret as variables. SOPS-encrypted values become placeholders. So do all Secret values, which
- * could otherwise leak in any encoding into an answer or a template's error message.
+ * Reads the entries of a ConfigMap or Secret. SOPS-encrypted values and all values of a Secret are replaced with
+ * placeholders, so that variable substitution cannot leak them into an answer.
  */
 export function readConfigData({ root, kind }: KubernetesObject): Map<string, string> {
   const fields = createReader(root, [])
