@@ -129,10 +129,10 @@ function restsOnNode({ selectedEnd, otherEnd: peer, why, verdict }: SideResult):
   return verdict === 'denied' && selectedEnd.type === 'pod' && selectedEnd.hostIPs.length > 0 && mayBeNode
 }
 
-/** An ipBlock is compared with a Service address, while most plugins see the address of a pod. */
-function restsOnServiceIp({ otherEnd: peer, policies }: SideResult, cluster: ManifestIndex): boolean {
+/** An ipBlock is compared with a destination's Service address, while most plugins see the address of a pod. */
+function restsOnServiceIp({ side, otherEnd: peer, policies }: SideResult, cluster: ManifestIndex): boolean {
   const ip = peer.type === 'address' ? peer.ip : peer.serviceIPs[0]
-  if (!ip || !isServiceAddress(ip, cluster)) return false
+  if (side === 'ingress' || !ip || !isServiceAddress(ip, cluster)) return false
   return policies.some(({ rules }) => rules.some(({ peers }) => peers.some(({ peer }) => peer.ipBlock)))
 }
 
