@@ -9,6 +9,8 @@ import type { Assumption } from '../assumptions.ts'
 import type { PlacedRule, PolicyResult, SideResult } from '../results.ts'
 import { EFFECTS } from './rule-step.ts'
 
+const NODE_TRAFFIC = 'traffic between a pod and its node is always allowed'
+
 /**
  * Summarizes what decides one side: "no policy selects it", "2 policies isolate it". Returns undefined if the selected
  * end is an address.
@@ -27,8 +29,8 @@ export function formatSide(sideResult: SideResult): string | undefined {
         ? `${peer.title} is a loopback address, so the traffic stays in ${selectedEnd.title}, and no policy can block it`
         : `${selectedEnd.title} can always reach itself`
     case 'node-local':
-      if (peer.requestName === NODE) return 'traffic between a pod and its node is always allowed'
-      return `${peer.title} ${addressesOfEndpoint(peer).length > 0 ? 'is' : 'runs on'} the node of ${selectedEnd.title}; traffic between a pod and its node is always allowed`
+      if (peer.requestName === NODE) return NODE_TRAFFIC
+      return `${peer.title} ${addressesOfEndpoint(peer).length > 0 ? 'is' : 'runs on'} the node of ${selectedEnd.title}; ${NODE_TRAFFIC}`
     case 'host-network':
       return `${selectedEnd.title} uses hostNetwork, where the effect of policies is undefined`
     case 'host-network-peer':
@@ -103,8 +105,8 @@ export function formatAssumption(
         : `the address of ${peer.title} is unknown and is assumed to match no ipBlock; some network plugins never match pods`
     case 'node-local':
       return why === 'node-local'
-        ? 'traffic between a pod and its node is always allowed'
-        : `traffic between a pod and its node is always allowed; ${peer.title} is assumed not to be the node of ${selectedEnd.title}`
+        ? NODE_TRAFFIC
+        : `${NODE_TRAFFIC}; ${peer.title} is assumed not to be the node of ${selectedEnd.title}`
     case 'loopback':
       return 'connections through its Service depend on the network plugin'
     case 'service-ip':

@@ -1,6 +1,7 @@
 import type { Connection } from '../../../../api/request.ts'
 import { capitalize } from '../../../../base/wording.ts'
 import type { ManifestIndex } from '../../../../cluster/cluster.ts'
+import { NODE } from '../../../../request/line/well-known-ends.ts'
 import type { Reason } from '../../../contract/explanation.ts'
 import { formatConditions } from '../../../contract/truth.ts'
 import { leadWithUnknownNames, type UnknownName, withUnknownNames } from '../../../shared/unknown-names.ts'
@@ -134,7 +135,13 @@ const rejectionsOf = ({ rejected }: SideResult): string[] =>
   rejected.map(({ title, policy }) => `${title} is left out; Cilium rejects it, because ${policy.extension?.rejection}`)
 
 const formatUnread = (side: SideResult): string =>
-  `${side.why === 'other-engine' ? 'It is up to ' : ''}${formatSide(side)}`
+  `${side.why === 'other-engine' ? 'It is up to ' : ''}${formatSideSentence(side)}`
+
+/** The other texts of an exempt side start with a name, which must keep its case. */
+function formatSideSentence(side: SideResult): string | undefined {
+  const text = formatSide(side)
+  return text && side.why === 'node-local' && side.otherEnd.requestName === NODE ? capitalize(text) : text
+}
 
 const isOpenByDefault = ({ why }: SideResult): boolean => why === 'unselected' || why === 'unmatched'
 
@@ -159,7 +166,7 @@ function formatAllowed(sides: readonly SideResult[]): string {
       `${rulePhrases.join(' and ')} allow${rulePhrases.length > 1 ? '' : 's'} it${formatAdmittedPeer(sides)}`,
     )
   const exemptSide = findExemptSide(sides)
-  const sideText = exemptSide && formatSide(exemptSide)
+  const sideText = exemptSide && formatSideSentence(exemptSide)
   const unisolatedEnds = sides
     .filter(isOpenByDefault)
     .map(({ side, selectedEnd }) => `${selectedEnd.title} for ${side}`)
