@@ -28,12 +28,14 @@ export function readCoreService(object: KubernetesObject): Service | undefined {
     ...(spec?.texts('externalIPs') ?? []),
     ...balancers.map(({ node, path }) => createReader(node, path).text('ip')),
   ]
+  const type = spec?.text('type') ?? ''
   return {
     object,
     name: metadata.name,
     namespace: metadata.namespace || 'default',
     metadata,
-    type: spec?.text('type') ?? '',
+    type,
+    mayReplaceSource: ['NodePort', 'LoadBalancer'].includes(type) && spec?.text('externalTrafficPolicy') !== 'Local',
     selector: spec?.textMap('selector') ?? new Map(),
     ports,
     clusterIPs: addresses.flatMap(text => parseIp(text) ?? []),

@@ -55,6 +55,8 @@ export interface Service {
   metadata: ObjectMeta
   /** "LoadBalancer", "NodePort" …; "" if unset. */
   type: string
+  /** Whether traffic from outside the cluster can arrive with a node's address as its source. */
+  mayReplaceSource: boolean
   /** If it is empty, the Service does not select pods. */
   selector: Labels
   ports: ServicePort[]

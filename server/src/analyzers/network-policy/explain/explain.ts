@@ -16,7 +16,7 @@ import type { NetworkPolicy } from '../model/model.ts'
 import { evaluateAnyPort } from './any-port.ts'
 import { withLikelyLabels } from './likely-labels.ts'
 import { describeOppositeVerdicts, type Reevaluate } from './opposite-assumptions.ts'
-import { isOnlyDnsBlocked, otherCausesOfFailure } from './other-causes.ts'
+import { describeReplacedSource, isOnlyDnsBlocked, otherCausesOfFailure } from './other-causes.ts'
 import { type EvaluatedConnection, evaluateConnection } from './outcome.ts'
 import type { AdjustPod } from './resolve-ends.ts'
 import { type SuggestedConnection, suggestConnections } from './suggested-ends.ts'
@@ -44,7 +44,7 @@ function createExplainer(
   readOnce: (object: KubernetesObject) => NetworkPolicy,
   cluster: ManifestIndex,
   usesCilium: boolean,
-): (request: Connection) => Task<ExplanationDraft[]> {
+): (request: ConnectionRequest) => Task<ExplanationDraft[]> {
   const objectsIn = policiesByNamespace(objects)
   const evaluator = createEvaluator(indexPolicies(objectsIn, readOnce, cluster, usesCilium))
   const places = once(() => indexPolicyPlaces(objects, readOnce, evaluator.index))
@@ -74,6 +74,8 @@ function createExplainer(
     const isDnsBlocked = () => isOnlyDnsBlocked(chosenAnswer.evaluated, evaluator, cluster)
     const notes = () => [
       ...otherCausesOfFailure(chosenAnswer.evaluated, isDnsBlocked()),
+      // A recorded flow already has the address that the pod saw.
+      ...(request.wasAllowed || request.wasDenied ? [] : describeReplacedSource(chosenAnswer.evaluated)),
       ...chosenAnswer.assumptions,
       ...chosenAnswer.notes,
     ]
