@@ -44,7 +44,8 @@ export function withFailedStep(answer: ExplanationDraft, step: FailedStep, clust
 }
 
 function describeAttaching(isAttached: boolean, { workloads }: ManifestIndex): string {
-  if (!isAttached) return "the cluster's CSIDriver must differ, because this one does not attach it"
+  if (!isAttached)
+    return "in these files, it needs no attaching. Check that the cluster's CSIDriver exists and has attachRequired: false"
   return workloads.some(mayAttach)
     ? "attachRequired is true, and the external-attacher's log has the cause"
     : 'attachRequired is true, but no workload here runs an external-attacher'
