@@ -73,11 +73,14 @@ function formatExpiry(tokens: Tokens, isRenewed: boolean): string {
  * Says who applies the pod's fsGroup, and at what cost. The kubelet does so after each NodePublishVolume, and only it
  * reads fsGroupChangePolicy (SetUpAt in csi_mounter.go, skipPermissionChange in volume_linux.go).
  */
-function describeFsGroup(pod: PodFacts, { fsGroup, republish }: Mounted): string[] {
+function describeFsGroup(pod: PodFacts, { fsGroup, republish, readOnly }: Mounted): string[] {
   if (pod.fsGroup === undefined) return []
   const group = `fsGroup ${pod.fsGroup}`
   if (fsGroup.by === 'driver') return [`The driver applies ${group} itself, so fsGroupChangePolicy has no effect`]
-  if (fsGroup.by === 'none') return [`The kubelet ${fsGroup.unlessFsType ? 'might' : 'does'} not apply ${group}`]
+  if (fsGroup.by === 'none') {
+    const remedy = readOnly || fsGroup.why === 'block' ? '' : '; it would with fsGroupPolicy: File in the CSIDriver'
+    return [`The kubelet ${fsGroup.unlessFsType ? 'might' : 'does'} not apply ${group}${remedy}`]
+  }
   const exception = fsGroup.unlessDriver ? ', unless the driver has VOLUME_MOUNT_GROUP' : ''
   const walk = (when: string) => `The kubelet applies ${group} to every file ${when}${exception}`
   if (pod.fsGroupChangePolicy === 'OnRootMismatch')
