@@ -232,12 +232,12 @@ const rejected: [what: string, rules: string, verdict: string][] = [
   [
     'a level in lower case',
     '[{level: metadata}]',
-    'Does not load: kube-apiserver rejects the policy: invalid rules[0].level. As written, the only rule matches, and it has the unknown level metadata',
+    'Does not load: kube-apiserver rejects the policy: invalid level in rule 1. As written, the only rule matches, and it has the unknown level metadata',
   ],
   [
     'no level',
     '[{verbs: [get]}]',
-    'Does not load: kube-apiserver rejects the policy: invalid rules[0].level. As written, the only rule matches, and it has no level',
+    'Does not load: kube-apiserver rejects the policy: invalid level in rule 1. As written, the only rule matches, and it has no level',
   ],
 ]
 for (const [what, rules, verdict] of rejected) {

@@ -11,9 +11,10 @@ function answerTo(body: string) {
 }
 
 for (const [body, reason] of [
-  ['omitStages: [RequestResponse]\nrules:\n  - level: Metadata\n', 'invalid omitStages[0]'],
-  ['rules:\n  - level: Metadata\n  - level: Everything\n', 'invalid rules[1].level'],
-  ['rules:\n  - level: Metadata\n  - level: None\n    verbs: get\n', 'wrong type at rules[1].verbs'],
+  ['omitStages: [RequestResponse]\nrules:\n  - level: Metadata\n', 'invalid omitStages'],
+  ['rules:\n  - level: Metadata\n  - level: Everything\n', 'invalid level in rule 2'],
+  ['rules:\n  - level: Metadata\n  - level: None\n    verbs: get\n', 'wrong type for verbs in rule 2'],
+  ['rules:\n  - level: None\n    resources: [{group: a_b}]\n', 'invalid resources.group in rule 1'],
 ] as const) {
   test(`the answer says that kube-apiserver rejects a policy: ${reason}`, () => {
     const { verdict, outcome } = answerTo(body)

@@ -29,16 +29,22 @@ export function loadAuditPolicyDocument(
   return decodeRejection(analysis) ?? laterRejection(analysis, warnings) ?? accepted(analysis, warnings, version)
 }
 
-/** The first reason why kube-apiserver does not start with a policy, in a few words: "invalid omitStages[0]". */
+/** The first reason why kube-apiserver does not start with a policy, in a few words: "invalid level in rule 2". */
 export function describeAuditRejection({ document }: KubernetesObject, analysis: FileValidation): string | undefined {
   // A template's syntax errors may disappear when it is rendered.
   if (document.problems.length > 0) return document.template ? undefined : 'syntax error'
   const { header, structure, errors, policy } = analysis
   if (header) return 'invalid apiVersion or kind'
   const wrong = structure.find(({ type }) => type === 'Decode')
-  if (wrong) return `wrong type at ${formatPath(wrong.path)}`
-  if (errors[0]) return `invalid ${errors[0].path}`
+  if (wrong) return `wrong type for ${nameField(formatPath(wrong.path))}`
+  if (errors[0]) return `invalid ${nameField(errors[0].path)}`
   return policy.rules.length === 0 && !policy.incomplete ? 'no rules' : undefined
+}
+
+/** Turns "rules[2].resources[0].group" into "resources.group in rule 3", because messages count from 1. */
+function nameField(path: string): string {
+  const [, index, field = ''] = /^(?:rules\[(\d+)\]\.?)?(.*)/.exec(path) ?? []
+  return [field.replace(/\[\d+\]/g, ''), index && `rule ${Number(index) + 1}`].filter(Boolean).join(' in ')
 }
 
 const NOT_A_MAPPING = "failed decoding: couldn't get version/kind; json parse error"
