@@ -36,7 +36,7 @@ export default defineRule<ServerContext>()({
     below: 'kube-apiserver does not start: {path} is a file, but the path of the audit log needs a folder there.',
     quotes: 'The audit log is not written to this path: the quotes are part of it, because no shell removes them.',
     volume: 'kube-apiserver does not start: the pod has no volume with the name of this mount.',
-    file: 'The audit log cannot be rotated: a mounted file cannot be renamed. Mount its folder instead.',
+    file: 'The audit log cannot be rotated: a mounted file cannot be renamed. Mount only its folder.',
   },
   check(context, { report }) {
     const { server } = context
