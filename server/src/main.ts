@@ -31,11 +31,13 @@ async function serveInNode(): Promise<void> {
       'Whichrule cannot read a .whichrule.yaml, so its settings have no effect. The log says which and why.'
     void connection.sendNotification(ShowMessageNotification.type, { type: MessageType.Warning, message })
   }
-  serveLanguageClient(connection, {
+  const lifecycle = serveLanguageClient(connection, {
     ...createNodeEnvironment(process.argv[1], reportConfiguration),
     logs: createNodeLogReader(__dirname),
     downloads: createNodeDownloads(downloadCacheFolder()),
   })
+  // The LSP library sets the exit status when standard input is closed, but not when a socket or pipe is.
+  process.once('beforeExit', () => process.exit(lifecycle.state === 'down' ? 0 : 1))
 }
 
 /** Editors log the server's stderr. Node's own report has no version, and quotes a whole line of the minified bundle. */

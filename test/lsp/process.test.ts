@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { type ChildProcess, fork, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { createServer, type Socket } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
@@ -77,6 +78,27 @@ for (const [words, args] of Object.entries(STDIO)) {
     await initialize(connection)
     server.stdin?.end()
     assert.equal(await exitOf(server), 1)
+  })
+}
+
+for (const [when, status] of [
+  ['without a shutdown', 1],
+  ['after a shutdown', 0],
+] as const) {
+  test(`whichrule lsp --socket ends with ${status} if the socket is closed ${when}`, async () => {
+    const editor = createServer().listen(0, '127.0.0.1')
+    onTestFinished(() => void editor.close())
+    await once(editor, 'listening')
+    const address = editor.address()
+    assert.ok(address && typeof address === 'object')
+    const server = spawn(process.execPath, [built('bin/whichrule.mjs'), 'lsp', `--socket=${address.port}`])
+    const [socket] = (await once(editor, 'connection')) as [Socket]
+    const connection = createProtocolConnection(new StreamMessageReader(socket), new StreamMessageWriter(socket))
+    connection.listen()
+    await initialize(connection, null)
+    if (status === 0) await connection.sendRequest('shutdown')
+    socket.end()
+    assert.equal(await exitOf(server), status)
   })
 }
 

@@ -15,7 +15,7 @@ import { createRequestRouter, createResponseError } from './session/requests.ts'
 import { type ConnectionState, createServerSession } from './session/session.ts'
 
 /** Serves one client until it exits. Requests before initialize and after shutdown are rejected. */
-export function serveLanguageClient(clientConnection: Connection, host: Environment): void {
+export function serveLanguageClient(clientConnection: Connection, host: Environment): ConnectionState {
   const spellings = createClientSpellings()
   const connection = withCanonicalUris(withCrashLogging(clientConnection), spellings)
   const lifecycle: ConnectionState = { state: 'new' }
@@ -43,6 +43,7 @@ export function serveLanguageClient(clientConnection: Connection, host: Environm
     lifecycle.state = 'down'
   })
   connection.listen()
+  return lifecycle
 }
 
 const downloadCapabilities = ({ downloads }: Environment): { experimental?: DownloadCapabilities } =>
