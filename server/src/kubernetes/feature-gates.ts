@@ -1,6 +1,6 @@
 import rows from './data/feature-gates.json' with { type: 'json' }
 import { findNearestWord } from './nearest.ts'
-import { type Minor, minorOfVersion } from './version.ts'
+import { formatMinor, type Minor, minorOfVersion, type VersionRange } from './version.ts'
 
 export type FeatureGate = keyof typeof rows
 
@@ -37,3 +37,15 @@ export function isGateEnabled(gate: FeatureGate, version: Minor, flags: Readonly
   if (step === undefined || step.stage === 'gone') return false
   return step.stage === 'GA' ? step.on : (flags[gate] ?? step.on)
 }
+
+/** Returns a note for each known gate that cannot have its given value at either end of the range. */
+export const describeIgnoredGates = (flags: Readonly<Record<string, boolean>>, { from, to }: VersionRange): string[] =>
+  Object.entries(flags)
+    .filter(
+      ([gate, on]) => isKnownGate(gate) && [from, to].every(version => isGateEnabled(gate, version, flags) !== on),
+    )
+    .map(
+      ([gate, on]) => `${gate}=${on} is ignored: this feature gate cannot be changed in Kubernetes ${formatMinor(to)}.`,
+    )
+
+const isKnownGate = (name: string): name is FeatureGate => GATES.has(name)

@@ -1,5 +1,6 @@
 import type { BucketPermission } from '../../api/bucket-permission.ts'
-import { suggestGate } from '../../kubernetes/feature-gates.ts'
+import type { CheckOptions } from '../../api/problem.ts'
+import { describeIgnoredGates, suggestGate } from '../../kubernetes/feature-gates.ts'
 import { isDns1123Label } from '../../kubernetes/names.ts'
 import {
   describeNewerVersion,
@@ -7,6 +8,7 @@ import {
   KNOWN_VERSIONS,
   NEWEST,
   parseVersionRange,
+  resolveVersionRange,
   versionProblem,
 } from '../../kubernetes/version.ts'
 import type { Terminal } from '../terminal/terminal.ts'
@@ -74,10 +76,13 @@ export function parseVersionOption(text: string | undefined): string | undefined
   throw new CommandError(versionProblem(text))
 }
 
-/** Warns once per version that is newer than the supported versions, and names the fallback. */
-export function noteNewerVersions(versions: readonly (string | undefined)[], terminal: Terminal): void {
-  for (const note of new Set(versions.flatMap(version => describeNewerVersion(version) ?? [])))
-    terminal.err(`whichrule: ${note}`)
+/** Warns once about each version that is newer than the supported versions, and each feature gate without effect. */
+export function noteIgnoredOptions(options: readonly CheckOptions[], terminal: Terminal): void {
+  const notes = options.flatMap(({ kubernetesVersion, featureGates = {} }) => [
+    describeNewerVersion(kubernetesVersion) ?? [],
+    describeIgnoredGates(featureGates, resolveVersionRange(kubernetesVersion)),
+  ])
+  for (const note of new Set(notes.flat())) terminal.err(`whichrule: ${note}`)
 }
 
 /** A single version, for a command that gives one answer. */

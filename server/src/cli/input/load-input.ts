@@ -13,7 +13,7 @@ import { folderPath, resolvePath } from '../../workspace/files/paths.ts'
 import { fileOfText, type SourceFile, savedFile } from '../../workspace/files/source-file.ts'
 import { pathsOfTarget } from '../../workspace/targets/target.ts'
 import { CommandError, type OnMissing, unlessMissing } from '../arguments/command.ts'
-import { noteNewerVersions } from '../arguments/options.ts'
+import { noteIgnoredOptions } from '../arguments/options.ts'
 import type { Terminal } from '../terminal/terminal.ts'
 import {
   findEnclosingChartFiles,
@@ -108,8 +108,11 @@ export async function readFilesToCheck(
       pathFromConfiguration: path => folderPath(relative(configFolder, resolve(cwd, path))),
     })
   }
-  noteNewerVersions(
-    groups.map(group => resolveKubernetesVersion(group, cliOptions)),
+  noteIgnoredOptions(
+    groups.map(group => ({
+      ...resolveCheckOptions(group, cliOptions),
+      kubernetesVersion: resolveKubernetesVersion(group, cliOptions),
+    })),
     terminal,
   )
   const readUris = new Set(inputs.read.map(({ uri }) => uri))
