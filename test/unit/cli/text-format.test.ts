@@ -95,8 +95,8 @@ const totals: [files: string[], empty: number, said: string][] = [
   [['a.yaml'], 0, 'No problems in 1 file.'],
   [['a.yaml'], 1, 'No problems in 1 file, which contains no supported objects.'],
   [['a.yaml', 'b.yaml'], 2, 'No problems in 2 files, none of which contains supported objects.'],
-  [['a.yaml', 'b.yaml'], 1, 'No problems in 2 files, 1 of which contains no supported objects.'],
-  [['a.yaml', 'b.yaml', 'c.yaml'], 2, 'No problems in 3 files, 2 of which contain no supported objects.'],
+  [['a.yaml', 'b.yaml'], 1, 'No problems in 2 files (1 with nothing to check).'],
+  [['a.yaml', 'b.yaml', 'c.yaml'], 2, 'No problems in 3 files (2 with nothing to check).'],
 ]
 for (const [files, empty, said] of totals) {
   test(`the text format says of ${files.length} files with ${empty} of others: ${said}`, () => {

@@ -28,6 +28,8 @@ export interface CheckReport {
   ignored: number
   /** Files that were found but not read. */
   unread: number
+  /** The charts and other targets that have a build error, such as a failing template. */
+  failedTargets?: readonly string[]
   /** The unread sources that `assumeEmpty` names. */
   assumedEmpty: readonly string[]
   /** Whether something failed, so that the report is incomplete. */

@@ -158,7 +158,7 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
     values.target,
   ).map(group => withOwnFiles(group, terminal))
   const results = openGroups.map(group => checkGroup(group, { ...values, least: minSeverity }, terminal))
-  reportGaps(openGroups, terminal)
+  const failedTargets = reportGaps(openGroups, terminal)
   reportRuleFailures(
     results.flatMap(({ problems }) => problems),
     terminal,
@@ -185,6 +185,7 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
   const fullReport = {
     ...toReport(filesToCheck, finalResults, configurations, cliOptions, terminal),
     failOn,
+    failedTargets,
     defaultFolder,
   }
   // JSON has all problems. The other formats have one problem per root cause.

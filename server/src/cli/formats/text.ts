@@ -131,21 +131,25 @@ function totals(
     ignored,
     unread,
     empty: countEmptyFiles,
+    failedTargets = [],
     defaultFolder,
   }: CheckReport,
   nameObject?: NameObject,
 ): string {
+  const empty = countEmptyFiles()
   const skippedNotes = [
+    ...(empty > 0 && empty < files.length ? [`${empty} with nothing to check`] : []),
     ...(ignored > 0 ? [`${ignored} more ignored`] : []),
     ...(unread > 0 ? [`${unread} more not read`] : []),
   ]
   const cluster = files.length === 1 ? nameObject?.(files[0] ?? '') : undefined
   const where =
     (cluster ?? count(files.length, 'file')) + (skippedNotes.length > 0 ? ` (${skippedNotes.join(', ')})` : '')
-  const emptyFilesNote = emptyNote(files.length, countEmptyFiles())
+  const emptyFilesNote = empty > 0 && empty === files.length ? emptyNote(empty) : ''
   const problemsNoun = nameReportedProblems(hiddenProblems)
   const folderNote = defaultFolder ? 'Checked the current folder. ' : ''
-  if (problems.length === 0) return `${folderNote}No ${problemsNoun} in ${where}${emptyFilesNote}.`
+  if (problems.length === 0)
+    return `${folderNote}No ${problemsNoun} in ${where}${emptyFilesNote}${failureNote(failedTargets)}.`
   const fixes = fixNote(problems.filter(({ uri }) => writable.has(uri)))
   const unfixableCount = problems.filter(
     ({ fixes, uri }) => notUtf8.has(uri) && fixes.some(fix => fix.preferred),
@@ -193,11 +197,13 @@ function fixNote(problems: readonly Problem[]): string {
 }
 
 /** A file without supported objects has no problems, but that does not mean it is correct. */
-function emptyNote(files: number, empty: number): string {
-  if (empty === 0) return ''
-  if (files === 1) return ', which contains no supported objects'
-  if (files === empty) return ', none of which contains supported objects'
-  return `, ${empty} of which ${empty === 1 ? 'contains' : 'contain'} no supported objects`
+const emptyNote = (files: number): string =>
+  files === 1 ? ', which contains no supported objects' : ', none of which contains supported objects'
+
+function failureNote(targets: readonly string[]): string {
+  const [first] = targets
+  if (first === undefined) return ''
+  return `, but ${targets.length > 1 ? count(targets.length, 'target') : toPrintableLine(first)} could not be fully built`
 }
 
 const count = (number: number, noun: string): string => `${number} ${noun}${number === 1 ? '' : 's'}`

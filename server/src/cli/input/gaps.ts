@@ -30,9 +30,10 @@ export const targetsOfGroup = (opened: OpenGroup, terminal: Terminal): Target[] 
 
 /**
  * Warns in one line about the sources that could not be read ("gaps"). It names one, preferably a build error, and
- * counts the others. Sources that a controller fetches are common, so they are only counted.
+ * counts the others. Sources that a controller fetches are common, so they are only counted. Returns the names of
+ * the targets that have a build error.
  */
-export function reportGaps(groups: readonly OpenGroup[], terminal: Terminal): void {
+export function reportGaps(groups: readonly OpenGroup[], terminal: Terminal): string[] {
   const targets = groups.flatMap(opened => targetsOfGroup(opened, terminal).map(target => ({ opened, target })))
   const allGaps = targets.flatMap(owner => gapsToReport(owner.target, owner.opened).map(gap => ({ ...owner, gap })))
   // Kinds that could not be listed in a live cluster share one sentence.
@@ -49,7 +50,13 @@ export function reportGaps(groups: readonly OpenGroup[], terminal: Terminal): vo
     gaps.some(({ gap, target }) => canBeDownloaded(gap) && isApplied(gap, target)) && `${DOWNLOAD_ADVICE}.`,
   ].filter(Boolean)
   if (sentences.length > 0) terminal.err(`whichrule: ${sentences.join(' ')}`)
+  return [
+    ...new Set(gaps.filter(({ gap }) => isBuildError(gap)).map(({ opened, target }) => nameTarget(target, opened))),
+  ]
 }
+
+const nameTarget = ({ source, path }: Target, { snapshot }: OpenGroup): string =>
+  `${source === 'chart' ? 'chart ' : ''}${snapshot.nameOf(path)}`
 
 /**
  * Lists the unreadable sources of a chart or overlay, except in kustomizations and templates that were only loaded as
