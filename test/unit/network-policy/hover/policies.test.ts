@@ -15,8 +15,15 @@ const policies: Case[] = [
       '1. pods with app=web in namespace shop, or every pod in namespaces with team=alice: TCP 5432',
       '**Egress** · not restricted by this policy.',
       'Traffic that another policy allows is also allowed.',
+      'Whether a changed policy affects existing connections',
     ],
     never: ['In these files', 'template', 'policyTypes are'],
+  },
+  {
+    it: 'a key has its effect and the description of the field',
+    text: ingress('- ports: [{ port: 5432 }]').replace('ingress:', 'ing|ress:'),
+    on: 'ingress',
+    says: ['the selected pods accept traffic only from', 'Replies on an allowed connection need no rule.'],
   },
   {
     it: 'the name tells the same, with the workloads of other files',

@@ -1,6 +1,7 @@
 import { escapeMarkdown, joinParagraphs } from '../../../base/markdown.ts'
 import { capitalize } from '../../../base/wording.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
+import { schemaAt } from '../../../objects/schema-terms.ts'
 import type { Path } from '../../../yaml/path.ts'
 import type { Spot } from '../../../yaml/spot.ts'
 import type { CheckContext } from '../../contract/context.ts'
@@ -9,6 +10,7 @@ import { readNetworkPolicyObject } from '../evaluate/policy-of.ts'
 import { isolatesDirection } from '../model/defaults.ts'
 import { type Direction, type NetworkPolicyRule, type Peer, rulesForDirection } from '../model/model.ts'
 import { DIRECTIONS, SECTIONS } from '../model/parts.ts'
+import { networkPolicySchema } from '../model/schema.ts'
 import { exceptHover, ipBlockHover } from './block-hover.ts'
 import { allowsAllTraffic, describeImpliedTypes, EVERYTHING, isPolicyTypeUnknown } from './direction-words.ts'
 import { describePeerMatches } from './found.ts'
@@ -21,16 +23,19 @@ import { peerNamespacesHover, peerPodsHover, podSelectorHover } from './selector
 
 type HoverText = string | undefined
 
-/** The effect of the part of the policy at `path`, in addition to the description in the schema. */
+/** The effect of the part of the policy at `path`. A key also gets its description from the schema. */
 export function networkPolicyHover(
   object: KubernetesObject,
-  { path }: Omit<Spot, 'span'>,
+  { path, part }: Omit<Spot, 'span'>,
   context: CheckContext,
 ): HoverText {
   const relativePath = path.slice(object.path.length)
   const policyContext = () => createPolicyContext(object, readNetworkPolicyObject(object, context), context)
-  if (WHOLE.has(relativePath.join('.'))) return wholePolicyHover(policyContext())
-  return relativePath[0] === 'spec' ? specHover(relativePath.slice(1), policyContext()) : undefined
+  if (WHOLE.has(relativePath.join('.')))
+    return joinParagraphs(wholePolicyHover(policyContext()), escapeMarkdown(networkPolicySchema.description))
+  const effect = relativePath[0] === 'spec' ? specHover(relativePath.slice(1), policyContext()) : undefined
+  const schema = part === 'key' ? schemaAt(networkPolicySchema, relativePath) : undefined
+  return effect && joinParagraphs(effect, schema && escapeMarkdown(schema.description))
 }
 
 const WHOLE: ReadonlySet<string> = new Set(['apiVersion', 'kind', 'metadata', 'metadata.name', 'spec'])
