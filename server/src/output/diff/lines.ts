@@ -63,9 +63,10 @@ export const sortDiffLines = (lines: readonly DraftLine[]): DraftLine[] =>
   lines.toSorted((a, b) => rankDiffLine(a) - rankDiffLine(b))
 
 function describePermission(entry: PermissionChange): Described {
-  const { change, rule, buckets, keptFor } = entry
+  const { change, rule, buckets, keptFor, couldAlready } = entry
   const kept = keptFor ? `, except those named ${listAnd(keptFor.map(quoteIfNeeded))}` : ''
-  const text = `${formatPermissions(rule)}${kept}${buckets ? `, ${formatBuckets(buckets)}` : ''}`
+  const note = couldAlready ? ` (no new danger: could already ${couldAlready})` : ''
+  const text = `${formatPermissions(rule)}${kept}${buckets ? `, ${formatBuckets(buckets)}` : ''}${note}`
   return { entry, title: permissionTitle(entry), lines: [draftDiffLine(change === 'gained' ? '+' : '-', text, entry)] }
 }
 

@@ -24,7 +24,7 @@ import type { BucketNames } from '../model/sdewan/names.ts'
 import { type BucketGrant, bucketsOfPermission } from './buckets.ts'
 import { type Budget, STEPS } from './budget.ts'
 import { describeGrantGaps, type Grant, indexGrantsByNamespace, rulesOfGrants } from './grants.ts'
-import { describeNewDanger, serializeHolderTraits } from './new-dangers.ts'
+import { describeKnownDanger, describeNewDanger, serializeHolderTraits } from './new-dangers.ts'
 import { hasAllEntries, serializeBindingUnknowns, serializeRuleUnknowns } from './unknown-values.ts'
 
 /** One holder's grants in one version. */
@@ -43,6 +43,7 @@ export interface Holder {
 interface Permission {
   rule: GrantedRule
   danger?: Danger | undefined
+  couldAlready?: string | undefined
   keptFor?: string[]
 }
 
@@ -203,11 +204,11 @@ function breakDown(
   { version, grants, index }: Holder,
 ): Permission[] {
   const recipient = { holder, namespace, index, earlierRules: rules.other, heldRules: () => rulesOfGrants(grants) }
-  return findUncoveredPermissions(policyRule, namespace, [...rules.other, ...rules.leftOut]).map(rule =>
-    version === 'after'
-      ? { rule, danger: describeNewDanger(rule, recipient) }
-      : { rule, keptFor: listAllowedNames(rules.other, rule) },
-  )
+  return findUncoveredPermissions(policyRule, namespace, [...rules.other, ...rules.leftOut]).map(rule => {
+    if (version === 'before') return { rule, keptFor: listAllowedNames(rules.other, rule) }
+    const danger = describeNewDanger(rule, recipient)
+    return danger ? { rule, danger } : { rule, couldAlready: describeKnownDanger(rule, recipient) }
+  })
 }
 
 /**
@@ -216,7 +217,7 @@ function breakDown(
  */
 function joinIfMany(permissions: Permission[], names: BucketNames): Permission[] {
   if (permissions.length <= INPUT_LIMITS.comparedPermissions) return permissions
-  const groups = groupBy(permissions, ({ rule, danger, keptFor }) => JSON.stringify([rule.apiGroups, danger, keptFor]))
+  const groups = groupBy(permissions, ({ rule, ...traits }) => JSON.stringify([rule.apiGroups, traits]))
   return [...groups.values()].flatMap(alike => {
     const [first] = alike as [Permission]
     if (first.rule.apiGroups?.includes(names.group)) return alike

@@ -61,6 +61,13 @@ export function describeNewDanger(permission: GrantedRule, recipient: Recipient)
   )
 }
 
+/** For a permission without a new danger: the danger that it would have if the recipient could not already do the same. */
+export function describeKnownDanger(permission: GrantedRule, recipient: Recipient): string | undefined {
+  if (recipient.earlierRules.length === 0) return undefined
+  const danger = describeNewDanger(permission, { ...recipient, earlierRules: [] })
+  return danger?.isUnknown ? undefined : danger?.text
+}
+
 /** A cache key with all that `describeNewDanger` reads of the holder. Most holders of a rule have the same key. */
 export function serializeHolderTraits(holder: string, { resourceNames }: PolicyRule): string {
   const isNamedByRule = resourceNames.includes(subjectOfHolder(holder).name)

@@ -265,11 +265,20 @@ function toEntries(
   return [...groupBy(attributedParts, ({ causes }) => causes[0]).values()]
     .flatMap(partGroup => [
       ...groupBy(partGroup, part =>
-        JSON.stringify([part.grant.namespace, part.danger, part.keptFor, part.dependsOn, part.buckets]),
+        JSON.stringify([
+          part.grant.namespace,
+          part.danger,
+          part.couldAlready,
+          part.keptFor,
+          part.dependsOn,
+          part.buckets,
+        ]),
       ).values(),
     ])
     .flatMap(partGroup => {
-      const [{ grant, causes, danger, keptFor = [], dependsOn, buckets }] = partGroup as [(typeof partGroup)[number]]
+      const [{ grant, causes, danger, couldAlready, keptFor = [], dependsOn, buckets }] = partGroup as [
+        (typeof partGroup)[number],
+      ]
       return joinGrantedRules(partGroup.map(({ rule }) => rule)).map(rule => ({
         change: version === 'after' ? 'gained' : 'lost',
         subject: subjectOfHolder(grant.holder),
@@ -278,6 +287,7 @@ function toEntries(
         ...(buckets && { buckets }),
         ...(keptFor.length > 0 && { keptFor }),
         ...(danger && { danger: danger.text }),
+        ...(couldAlready && { couldAlready }),
         ...(danger?.rank !== undefined && { dangerRank: danger.rank }),
         ...(danger?.isUnknown && { isDangerUnknown: true as const }),
         ...(dependsOn.length > 0 && { dependsOn }),
