@@ -60,9 +60,12 @@ export function buildOverview(reach: Reach): Overview {
   )
   const incomingConnections = listedConnections.filter(({ from }) => from.type !== 'workloads')
   const outgoingConnections = listedConnections.filter(({ to }) => to.type !== 'workloads')
+  const oneSidedConnections = [...new Set([...findOneSided(graph, 'egress'), ...findOneSided(graph, 'ingress')])]
   const attentionRows = [
-    ...listOneSidedRows(graph, namePeers),
-
+    ...listOneSidedRows(
+      oneSidedConnections.filter(connection => !hasGuessedLabels(connection)),
+      namePeers,
+    ),
     ...listOpenRows(openDestinations, namePeers),
   ]
   const sections = [
@@ -74,13 +77,24 @@ export function buildOverview(reach: Reach): Overview {
   ]
   return {
     sections: sections.filter(({ rows }) => rows.length > 0),
-    uncertain: summarizeUncertain(graph, namePeers),
+    uncertain: summarizeUncertain(graph, oneSidedConnections.filter(hasGuessedLabels), namePeers),
     denied: describeDenied(reach, graph),
   }
 }
 
-function summarizeUncertain(graph: PeerGraph, namePeers: NamePeers): Overview['uncertain'] {
-  const rows = [...listUndecidedRows(graph, namePeers), ...listHostNetworkRows(graph, namePeers)]
+function summarizeUncertain(
+  graph: PeerGraph,
+  guessed: readonly PeerConnection[],
+  namePeers: NamePeers,
+): Overview['uncertain'] {
+  const guessedRows = listOneSidedRows(guessed, namePeers).map(
+    (row): OverviewRow => ({
+      ...row,
+      type: 'depends',
+      note: `${row.note} Further labels of these pods can change that.`,
+    }),
+  )
+  const rows = [...guessedRows, ...listUndecidedRows(graph, namePeers), ...listHostNetworkRows(graph, namePeers)]
   const count = rows.flatMap(({ connections }) => connections).length
   if (count === 0) return undefined
   return {
@@ -170,8 +184,7 @@ function toFlatRow(namespaces: readonly PeerConnection[][], ports: string): Over
 }
 
 /** Builds the rows for connections that one end's policy allows, but the other end's policy denies. */
-function listOneSidedRows(graph: PeerGraph, namePeers: NamePeers): OverviewRow[] {
-  const oneSidedConnections = new Set([...findOneSided(graph, 'egress'), ...findOneSided(graph, 'ingress')])
+function listOneSidedRows(oneSidedConnections: readonly PeerConnection[], namePeers: NamePeers): OverviewRow[] {
   return [...groupBy(oneSidedConnections, describeOneSided)].flatMap(([note, connectionsWithNote]) =>
     mergeConnections(connectionsWithNote, () => note).map(connections => ({
       type: 'one-sided',
@@ -182,6 +195,10 @@ function listOneSidedRows(graph: PeerGraph, namePeers: NamePeers): OverviewRow[]
     })),
   )
 }
+
+/** Checks whether an end is only known from a selector, so that its pods can have further labels. */
+const hasGuessedLabels = ({ from, to }: PeerConnection): boolean =>
+  [from, to].some(({ members }) => members.every(member => 'podLabels' in member && member.podLabels))
 
 function describeOneSided({ verdict: { egress, ingress } }: PeerConnection): string {
   if (ingress.allowed === 'none') return 'The source allows it, but the destination does not.'
