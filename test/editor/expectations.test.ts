@@ -25,6 +25,19 @@ roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: reader}
 subjects: [{apiGroup: rbac.authorization.k8s.io, kind: User, name: ada}]
 `
 
+test('Add as Test is disabled, and says why, if the test would fail', async () => {
+  await inWindow({ folder: folderWith({ 'role.yaml': ROLE }), file: 'role.yaml', size }, async code => {
+    await code.explainText('list pods -n shop --as mallory')
+    await seeVerdict(code, /Denied/)
+    const button = code.answerButton('Add as Test')
+    await eventually(async () =>
+      assert.match((await button.getAttribute('title')) ?? '', /no file has the user mallory/),
+    )
+    assert.ok(await button.isDisabled())
+    await code.screenshot('test-disabled')
+  })
+})
+
 test('a person adds an answer as a test, breaks it in another file, and follows its link', async () => {
   await inWindow({ folder: folderWith({ 'role.yaml': ROLE }), file: 'role.yaml', size }, async code => {
     await code.explainText(REQUEST)

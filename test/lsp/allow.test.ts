@@ -112,7 +112,7 @@ test('An unmet expectation about a mount has no quick fix that allows it', async
   const volumes = '[{name: data, csi: {driver: disk.example.com}}]'
   const pod = `apiVersion: v1\nkind: Pod\nmetadata: {name: web, namespace: shop}\nspec: {volumes: ${volumes}}\n`
   const { first } = await actionsOf(`# expect: mount shop/web volume data => mounted\n${driver}---\n${pod}`)
-  assert.match(first?.title ?? '', /^Accept/)
+  assert.match(first?.title ?? '', /^Expect "not mounted"/)
 })
 
 test('Fix All allows nothing', async () => {

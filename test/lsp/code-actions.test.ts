@@ -261,10 +261,10 @@ test('Only the extension gets a command that shows why an expectation is not met
     return actions.map(({ title, command }) => [title, ...(command?.arguments ?? [])])
   }
   const log = 'Log this request at level None'
-  assert.deepEqual(await titles({}), [[log], ['Accept the new answer']])
+  assert.deepEqual(await titles({}), [[log], ['Expect "Metadata" (only if the change is intended)']])
   assert.deepEqual(await titles({ commands: true }), [
     [log, { uri: URI, request: 'get pods', document: 0 }, 'None'],
-    ['Accept the new answer'],
+    ['Expect "Metadata" (only if the change is intended)'],
     ['Show why', URI, 'get pods', 0],
   ])
 })

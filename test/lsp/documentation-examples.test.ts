@@ -113,7 +113,7 @@ test.each(EXAMPLES)('The form has a choice for each peer of $name', async ({ tex
     const shown = result && 'answers' in result ? result.answers[0]?.explanations[0] : undefined
     assert.ok(shown, request)
     const proposal = await connection.sendRequest(ProposeExpectationRequest, { textDocument, request, shown })
-    return proposal?.expectation ?? `no test for ${request}: ${shown.verdict}`
+    return proposal && 'expectation' in proposal ? proposal.expectation : `no test for ${request}: ${shown.verdict}`
   }
   const choose = (label: string) =>
     choices.find(choice => choice.label === label)?.request ?? assert.fail(choices.map(choice => choice.label).join())

@@ -9,9 +9,9 @@ import {
   type Answers,
   CheckExpectationsRequest,
   CheckWorkspaceRequest,
-  type ExpectationProposal,
   type ExpectationResult,
   ExpectationsNotification,
+  type ProposeResult,
 } from '../../server/src/lsp/protocol.ts'
 import { folderWith } from '../support/cli/in-process.ts'
 import { PLAIN, startClient, type TestClient, VSCODE } from '../support/lsp/client.ts'
@@ -57,7 +57,7 @@ async function open(configuration = FILES[CONFIG], where?: 'browser') {
   async function propose(path: string, request: string) {
     const { answers, deciding } = await ask<Answers>('whichrule/explain', path, { request })
     const shown = answers[deciding]?.explanations[0]
-    return ask<ExpectationProposal | null>('whichrule/proposeExpectation', path, { request, shown })
+    return ask<ProposeResult>('whichrule/proposeExpectation', path, { request, shown })
   }
   const results = async () => summarize(await runTests(client))
   return { ...project, firstDiagnostic, showWhyArguments, propose, results }
@@ -203,7 +203,7 @@ test('An answer is proposed as a test, under the selected target if the configur
   const proposal = { configuration: uriOf(CONFIG), expectation: `${request} => Metadata` }
   assert.deepEqual(await propose(AUDIT, request), proposal)
   await select(POLICY, { name: 'store' })
-  assert.equal((await propose(POLICY, 'get configmaps -n shop --as shop/shop-app'))?.target, 'store')
+  assert.match(JSON.stringify(await propose(POLICY, 'get configmaps -n shop --as shop/shop-app')), /"target":"store"/)
 })
 
 test('A test that is commented out is no problem', async () => {
@@ -230,22 +230,27 @@ test.skipIf(process.platform === 'win32').each([
 ])('No test is proposed if the configuration is a link to %s outside the repository', async (_, name) => {
   const { propose, uriOf } = await open()
   const request = 'get pods -n lab --as ada'
-  assert.ok(await propose(ROLE, request))
+  assert.ok('expectation' in ((await propose(ROLE, request)) ?? {}))
   const path = fileURLToPath(uriOf(CONFIG))
   rmSync(path)
   symlinkSync(join(folderWith({ 'outside.yaml': 'key: value\n' }), name), path)
-  assert.equal(await propose(ROLE, request), null)
+  assert.match(JSON.stringify(await propose(ROLE, request)), /^{"reason":.*outside of the repository/)
 })
 
 test('No test is proposed for a typo, or in a file outside the folders', async () => {
   const { client, propose } = await open()
-  assert.equal(await propose(ROLE, 'get pods -n lab --as lab/nobody'), null)
+  assert.match(
+    JSON.stringify(await propose(ROLE, 'get pods -n lab --as lab/nobody')),
+    /^{"reason":"The test would fail.*lab\/nobody/,
+  )
   const textDocument = { uri: 'whichrule-walkthrough:/audit.yaml' }
   client.open(FILES[AUDIT], textDocument.uri)
   const params = { textDocument, request: 'get pods --as ada' }
   const { answers } = await client.connection.sendRequest<Answers>('whichrule/explain', params)
   const shown = answers[0]?.explanations[0]
-  assert.equal(await client.connection.sendRequest('whichrule/proposeExpectation', { ...params, shown }), null)
+  assert.deepEqual(await client.connection.sendRequest('whichrule/proposeExpectation', { ...params, shown }), {
+    reason: 'A test can only rely on files in a workspace folder.',
+  })
 })
 
 test('A comment with an arrow is reported once the configuration has an expectation', async () => {

@@ -8,47 +8,56 @@ import {
   l10n,
   workspace,
 } from 'vscode'
-import type { AddedExpectation, ExpectationProposal, ProposeParams } from '../../../server/src/lsp/protocol.ts'
+import type {
+  AddedExpectation,
+  ExpectationProposal,
+  ProposeParams,
+  ProposeResult,
+} from '../../../server/src/lsp/protocol.ts'
 import { rewriteConfiguration } from '../base/apply-files.ts'
 import { notify } from '../base/notifications.ts'
 import type { Server } from '../server/server.ts'
 import { type Explained, findDecidingExplanation } from './explained.ts'
 import { ANSWER_COMMANDS } from './page.ts'
+import type { TestButton } from './page-script.ts'
 import { revealRange } from './reveal.ts'
 import type { ExplainSession } from './session.ts'
 
 /**
- * Registers the command, and asks the server for a proposal after each answer. `showButton` gets whether there is one.
- * The answer never waits for it.
+ * Registers the command, and asks the server for a proposal after each answer. The answer never
+ * waits for it.
  */
 export function offerAddingTest(
   context: ExtensionContext,
   server: Server,
   session: ExplainSession,
-  showButton: (isShown: boolean) => void,
+  showButton: (state: TestButton) => void,
 ): void {
-  let proposal: Promise<ExpectationProposal | undefined> | undefined
+  let proposal: Promise<ProposeResult | undefined> | undefined
   let cancellation: CancellationTokenSource | undefined
   let lastParamsJson: string | undefined
 
   async function update(explained: Explained | undefined): Promise<void> {
     const params = explained && toProposeParams(explained)
     // The button stays while the same verdict is verified again, so that it does not flicker after each edit.
-    if (JSON.stringify(params) !== lastParamsJson) showButton(false)
+    if (JSON.stringify(params) !== lastParamsJson) showButton({ isShown: false })
     lastParamsJson = JSON.stringify(params)
     cancellation?.cancel()
     cancellation = new CancellationTokenSource()
     const { token } = cancellation
     proposal = params && requestProposal(server, params, token)
-    const isProposed = (await proposal) !== undefined
-    if (!token.isCancellationRequested) showButton(isProposed)
+    const result = await proposal
+    if (token.isCancellationRequested) return
+    showButton(result && 'reason' in result ? { isShown: true, ...result } : { isShown: Boolean(result) })
   }
 
   context.subscriptions.push(
     session.onDidChange(update),
     commands.registerCommand(ANSWER_COMMANDS.addAsTest, async () => {
       const latestProposal = await proposal
-      if (latestProposal) await addTest(server, latestProposal)
+      if (!latestProposal) return
+      if ('reason' in latestProposal) notify('information', latestProposal.reason)
+      else await addTest(server, latestProposal)
     }),
   )
 }
@@ -61,10 +70,10 @@ function toProposeParams(explained: Explained): ProposeParams | undefined {
 }
 
 async function requestProposal(server: Server, params: ProposeParams, token: CancellationToken) {
-  const proposal = await server.ask<ExpectationProposal | null>('whichrule/proposeExpectation', params, token)
-  if (!proposal) return undefined
+  const proposal = await server.ask<ProposeResult>('whichrule/proposeExpectation', params, token)
+  if (!proposal || 'reason' in proposal) return proposal
   const isReadOnly = workspace.fs.isWritableFileSystem(server.uriOf(proposal.configuration).scheme) === false
-  return isReadOnly ? undefined : proposal
+  return isReadOnly ? { reason: l10n.t('The workspace is read-only.') } : proposal
 }
 
 async function addTest(server: Server, { configuration, expectation, target }: ExpectationProposal): Promise<void> {

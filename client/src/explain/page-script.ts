@@ -1,9 +1,12 @@
 export const FOCUS_EDITOR = 'workbench.action.focusActiveEditorGroup'
 
-/**
- * The message that moves the focus to the first field. A boolean shows or hides "Add as Test". Every other message is
- * the HTML of the page.
- */
+/** The message with the state of "Add as Test". With a `reason`, the button is disabled. */
+export interface TestButton {
+  isShown: boolean
+  reason?: string
+}
+
+/** The message that moves the focus to the first field. Every other string is the HTML of the page. */
 export const FOCUS_FIRST_FIELD = 'focusFirstField'
 
 /**
@@ -42,6 +45,12 @@ function focusFirstField() {
   scrollTo(0, 0)
   restoreFocus()
 }
+let testButton = {}
+function updateTestButton() {
+  main.classList.toggle('can-add-test', testButton.isShown === true)
+  const button = main.querySelector('.add-test button')
+  if (button) Object.assign(button, { ariaDisabled: 'reason' in testButton, title: testButton.reason ?? '' })
+}
 function replaceContent(html) {
   const hadEdits = main.querySelector('.edit') !== null
   main.innerHTML = html
@@ -53,9 +62,10 @@ function replaceContent(html) {
   if (announcement.textContent !== verdict) announcement.textContent = verdict
 }
 addEventListener('message', ({ data }) => {
-  if (typeof data === 'boolean') main.classList.toggle('can-add-test', data)
+  if (typeof data === 'object') testButton = data
   else if (data === '${FOCUS_FIRST_FIELD}') focusFirstField()
   else replaceContent(data)
+  updateTestButton()
 })
 editor.postMessage('ready')
 `

@@ -59,7 +59,7 @@ export function answerHtml(
 
 const DOWNLOAD_BUTTON = buttonHtml(DOWNLOAD.title, { command: DOWNLOAD.command }, 'secondary')
 
-/** It is hidden until the server proposes an expectation, and comes last so that no other button moves then. */
+/** It is hidden until the server has tried the expectation, and comes last so that no other button moves then. */
 const TEST_BUTTON = `<span class="add-test">${buttonHtml('Add as Test', { command: ANSWER_COMMANDS.addAsTest }, 'secondary')}</span>`
 
 const editButtons = (explained: Explained): string[] => [

@@ -5,15 +5,15 @@ import { newNonce } from '../page/panel.ts'
 import type { EditOffers } from './allow-offers.ts'
 import { EDIT_COMMANDS, editsHtml } from './allow-page.ts'
 import { ANSWER_COMMANDS, answerHtml, WELCOME_HTML } from './page.ts'
-import { ANSWER_SCRIPT, FOCUS_EDITOR, FOCUS_FIRST_FIELD } from './page-script.ts'
+import { ANSWER_SCRIPT, FOCUS_EDITOR, FOCUS_FIRST_FIELD, type TestButton } from './page-script.ts'
 import type { ExplainSession } from './session.ts'
 
 /** The view "Whichrule", which shows the answers of every kind. */
 export interface ExplainView {
   /** Brings the view to the front and focuses it. Escape returns to the editor. */
   show(focus: AnswerFocus): Promise<void>
-  /** Shows or hides "Add as Test". The page is not rendered again, which could swallow a click. */
-  showTestButton(isShown: boolean): void
+  /** Shows, disables or hides "Add as Test". The page is not rendered again, which could swallow a click. */
+  showTestButton(state: TestButton): void
 }
 
 /** Which control of the page gets the focus. */
@@ -42,7 +42,7 @@ export function createExplainView(
 ): ExplainView {
   let view: WebviewView | undefined
   let shownHtml: string | undefined
-  let hasTestButton = false
+  let testButton: TestButton = { isShown: false }
 
   function update(): void {
     const edits = offers.current && editsHtml(offers.current)
@@ -53,9 +53,9 @@ export function createExplainView(
     shownHtml = html
   }
 
-  function showTestButton(isShown: boolean): void {
-    hasTestButton = isShown
-    view?.webview.postMessage(isShown)
+  function showTestButton(state: TestButton): void {
+    testButton = state
+    view?.webview.postMessage(state)
   }
 
   function resolveWebviewView(newView: WebviewView): void {
@@ -68,7 +68,7 @@ export function createExplainView(
       // The page has loaded, which it does again if the user moves the view.
       shownHtml = undefined
       update()
-      showTestButton(hasTestButton)
+      showTestButton(testButton)
     })
     newView.webview.options = OPTIONS
     newView.webview.html = renderPageHtml({ title: 'Answer', nonce: newNonce(), body: '', script: ANSWER_SCRIPT })

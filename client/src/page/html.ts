@@ -184,6 +184,7 @@ h1 .depends, th.depends, .sign-near, .sign-depends, .side-effect { color: var(--
 .sign-denies { color: var(--vscode-errorForeground); }
 .buttons { display: flex; flex-wrap: wrap; gap: 0.4em; }
 main:not(.can-add-test) :is(.add-test, .buttons:has(> .add-test:only-child)) { display: none; }
+button[aria-disabled="true"] { opacity: 0.5; cursor: default; }
 button.secondary { color: var(--vscode-button-secondaryForeground); background: var(--vscode-button-secondaryBackground); border-color: var(--vscode-contrastBorder, var(--vscode-panel-border)); }
 .tree { margin: 0; padding-left: 1em; list-style: none; }
 .tree .row { padding-left: 2.1em; text-indent: -2.1em; }

@@ -24,8 +24,14 @@ export const formatTargetLines = (about: AnswerProvenance): string[] => [
 ]
 
 /** Formats the targets and assumptions of a request's answer in one line, if there are any. */
-export const formatProvenanceLine = (about: AnswerProvenance): string[] => {
-  const parts = formatTargetNotes({ ...about, notes: [] })
+export function formatProvenanceLine(answer: AnswerProvenance & Headline): string[] {
+  const { targets, otherReasonIn } = answer
+  const parts = formatTargetNotes({ ...answer, targets: otherReasonIn ? [] : targets, notes: [] })
+  if (otherReasonIn)
+    parts.unshift(
+      `The reason is for ${formatTargetNames(targets.filter(name => !otherReasonIn.includes(name)))}`,
+      `Also ${verdictOfFiles(answer).toLowerCase()} in ${formatTargetNames(otherReasonIn)}`,
+    )
   return parts.length > 0 ? [parts.join(' · ')] : []
 }
 

@@ -18,7 +18,7 @@ export function narrowToShown(explanation: Explanation): Explanation {
   const row = findTableRow(explanation)
   if (!row) return explanation
   const { word, likely, extent } = row
-  const { table: _, shown: __, ...rest } = explanation
+  const { table: _, shown: __, otherReasonIn: ___, ...rest } = explanation
   const allowed = word === 'Depends' ? 'depends' : word === 'Allowed'
   return { ...rest, word, likely, extent, targets: [], outcome: { ...rest.outcome, allowed } } as Explanation
 }

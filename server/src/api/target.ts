@@ -51,6 +51,8 @@ export interface ValuesToggle {
 export interface AnswerProvenance {
   /** The names of the targets that the answer is about, such as "overlays/prod". Empty if the files are read as written. */
   targets: string[]
+  /** Those of `targets` in which the answer has the same verdict, but for another reason. */
+  otherReasonIn?: string[]
   /** The names of the targets in .whichrule.yaml, if the answer is only about those. */
   configuredTargets?: string[]
   /** The kubectl context, if the answer is based only on a live cluster. */
@@ -62,7 +64,7 @@ export interface AnswerProvenance {
    * networkPolicy.enabled=true: denied".
    */
   notes: string[]
-  /** For a request, notes on the targets that were left out, and are not known to change the verdict. */
+  /** For a request, notes on the targets and sources that were left out, and are not known to change the verdict. */
   omissions?: string[]
   /** For a list, the names of the omitted targets. A note then names both the omitted and the listed targets. */
   notShown?: string[]

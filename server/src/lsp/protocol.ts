@@ -402,8 +402,10 @@ export interface ExpectationProposal {
   target?: string | undefined
 }
 
-/** Returns the expectation for an answer, or null if a check would not find it met. */
-export const ProposeExpectationRequest = new RequestType<ProposeParams, ExpectationProposal | null, void>(
+/** The expectation for an answer, the sentence that says why there can be none, or null for "Depends". */
+export type ProposeResult = ExpectationProposal | { reason: string } | null
+
+export const ProposeExpectationRequest = new RequestType<ProposeParams, ProposeResult, void>(
   'whichrule/proposeExpectation',
 )
 

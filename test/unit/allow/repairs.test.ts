@@ -219,7 +219,7 @@ describe('a program', () => {
     const files = { 'a.yaml': ACCOUNT + granted('shop/web', PODS, WEB).replaceAll('/v1', '/v1beta1') }
     assert.match(
       allow(files, 'get pods -n shop --as shop/web').advice.join(),
-      /^kube-apiserver rejects RoleBinding shop\/web/,
+      /^The edit does not use the role of RoleBinding shop\/web, which has an error.*v1beta1/,
     )
   })
 

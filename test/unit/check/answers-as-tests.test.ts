@@ -53,7 +53,8 @@ function addAsTest(request: string, snapshot: Snapshot, faults: string[]): strin
   // An expectation is about all audit policies of a project, so there is none if they disagree.
   const hasOtherVerdict = others.some(({ kind, verdict }) => kind === shown?.kind && verdict !== shown.verdict)
   if (!shown || shown.word === 'Depends' || shown.word === 'Does not load' || hasOtherVerdict) return undefined
-  const line = runSync(proposeExpectation(request, shown, snapshot, {}))
+  const proposal = runSync(proposeExpectation(request, shown, snapshot, {}))
+  const line = proposal && 'expectation' in proposal ? proposal.expectation : undefined
   if (line === undefined || line.includes('→') || listRulesOfProblems(line, snapshot).length > 0) {
     faults.push(`${[...snapshot.files.keys()][0]}: ${request}: ${line ?? shown.verdict}`)
     return undefined

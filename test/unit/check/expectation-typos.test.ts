@@ -185,6 +185,7 @@ describe('The line that is proposed as a test', () => {
     const snapshot = snapshotOf({ 'app.yaml': STUDIO })
     const [shown] = explainInput(request, snapshot, {})
     assert.ok(shown)
-    assert.equal(runSync(proposeExpectation(request, shown, snapshot, {})), line)
+    const proposal = runSync(proposeExpectation(request, shown, snapshot, {}))
+    assert.equal(proposal && 'expectation' in proposal ? proposal.expectation : undefined, line)
   })
 })

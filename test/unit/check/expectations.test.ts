@@ -70,21 +70,21 @@ const OTHER_KINDS = {
   CiliumNetworkPolicy: cilium('db', 'ingressDeny', 'fromEndpoints: [{}]'),
 }
 
-const NOT_NONE = 'None: Rule 2 is the first match. The answer is "Logged at level Metadata", but "None" is expected.'
+const NOT_NONE = 'None: Expected "None", but the answer is "Logged at level Metadata". Rule 2 is the first match.'
 
 const cases: Case[] = [
   ...Object.entries(OTHER_KINDS).map(([kind, text]) => ({
     it: `a connection in a ${kind}`,
     text: `${text}# expect: shop/web -> shop/db TCP 80 => denied\n# expect: shop/web -> shop/db TCP 81 => allowed\n`,
     others: [pod('web'), pod('db')],
-    unmet: ['allowed: Ingress ...'],
+    unmet: ['allowed: Expected "allowed", but the answer is "Denied". Ingress ...'],
   })),
   { it: 'the level of a request', text: `# expect: get pods -n shop => Metadata\n${AUDIT}`, unmet: [] },
   {
     it: 'another level',
     text: `# expect: create events -n shop => Metadata\n${AUDIT}`,
     unmet: [
-      'Metadata: Rule 1 is the first match, and it has level None. The answer is "Not logged", but "Metadata" is expected.',
+      'Metadata: Expected "Metadata", but the answer is "Not logged". Rule 1 is the first match, and it has level None.',
     ],
   },
   {
@@ -110,26 +110,28 @@ const cases: Case[] = [
     text: `# expect: shop/web -> shop/db 5432 => allowed\n# expect: shop/web -> shop/db 80 => allowed\n${NETWORK}`,
     others: [pod('web'), pod('db')],
     unmet: [
-      'allowed: Ingress rule 1 of shop/db allows TCP 5432, not TCP 80. The answer is "Denied", but "allowed" is expected.',
+      'allowed: Expected "allowed", but the answer is "Denied". Ingress rule 1 of shop/db allows TCP 5432, not TCP 80.',
     ],
   },
   {
     it: 'a connection that depends on something unknown',
     text: `# expect: shop/* -> shop/db 5432 => allowed\n# expect: shop/* -> shop/db 5432 => depends\n${NETWORK}`,
     others: [pod('db')],
-    unmet: ['allowed: It is allowed if shop/* has app=web. The answer is "Depends", but "allowed" is expected.'],
+    unmet: ['allowed: Expected "allowed", but the answer is "Depends". It is allowed if shop/* has app=web.'],
   },
   {
     it: 'an audit policy that depends on a template',
     text: `# expect: get pods => Metadata\n${AUDIT.replace('resources: [{', 'users: ["{{ .Values.user }}"]\n  #')}`,
-    unmet: ['Metadata: Rule 1 may match, depending on template values. The answer is "Depends", ...'],
+    unmet: [
+      'Metadata: Expected "Metadata", but the answer is "Depends". Rule 1 may match, depending on template values.',
+    ],
   },
   {
     it: 'what a user can do',
     text: `# expect: get pods web -n shop --as bob => allowed\n# expect: list pods -n shop --as bob => allowed\n${ROLE}`,
     others: [BINDING],
     unmet: [
-      'allowed: Rule 1 of Role shop/reader allows get, not list. The answer is "Denied", but "allowed" is expected.',
+      'allowed: Expected "allowed", but the answer is "Denied". Rule 1 of Role shop/reader allows get, not list.',
     ],
   },
   {
@@ -137,7 +139,7 @@ const cases: Case[] = [
     text: `# expect: kubectl exec web -n shop --user bob => allowed\n${ROLE}`,
     others: [BINDING],
     unmet: [
-      'allowed: No rule of Role shop/reader allows it. The answer to "get pods/exec web in shop · bob" is "Denied", ...',
+      'allowed: Expected "allowed", but the answer to "get pods/exec web in shop · bob" is "Denied". No rule of Role shop/reader allows it.',
     ],
   },
   {
@@ -145,7 +147,9 @@ const cases: Case[] = [
     text: `# expect: get pods web -n shop --as bob => allowed\n${ROLE.replace(', namespace: shop', '')}`,
     others: [BINDING.replace(', namespace: shop', '')],
     options: { namespace: 'ops' },
-    unmet: ['allowed: RoleBinding ops/readers applies only in namespace ops, not in shop. ...'],
+    unmet: [
+      'allowed: Expected "allowed", but the answer is "Denied". RoleBinding ops/readers applies only in namespace ops, not in shop.',
+    ],
   },
   {
     it: 'a request that cannot be read',
@@ -200,7 +204,7 @@ describe('an expectation is about', () => {
 })
 
 const fixes = [
-  ['get pods => None', 'Accept the new answer', 'get pods => Metadata'],
+  ['get pods => None', 'Expect "Metadata" (only if the change is intended)', 'get pods => Metadata'],
   ['get pods => metadata', 'Change to "Metadata"', 'get pods => Metadata'],
   ['get pods', 'Add "=> Metadata"', 'get pods => Metadata'],
   ['get pods =>', 'Add "=> Metadata"', 'get pods => Metadata'],

@@ -423,7 +423,7 @@ describe('A policy that the agent rejects is left out as a whole, and named', ()
 it('A policy that kube-apiserver rejects is left out, and named', () => {
   const { outcome, verdict } = answerTo(withPods(toPorts('{port: "81", protocol: tcp}')), IN)
   assert.equal(outcome.allowed, true)
-  assert.match(verdict, /kube-apiserver rejects CiliumNetworkPolicy a/)
+  assert.match(verdict, /^Allowed: CiliumNetworkPolicy a has an error. kube-apiserver rejects .*"tcp"/)
 })
 
 describe('The answer under Cilium', () => {

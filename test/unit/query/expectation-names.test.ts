@@ -23,7 +23,7 @@ test.each([
 ])('an expectation about %s needs no file with its name', (_, request) => assert.equal(checkDenial(request), ''))
 
 test('a built-in account is no typo', () =>
-  assert.match(checkDenial('create secrets -n shop --as kube-system/job-controller'), /The answer is "Depends"/))
+  assert.match(checkDenial('create secrets -n shop --as kube-system/job-controller'), /the answer is "Depends"/))
 
 test('a resource is unknown if the files only define others of its group', () => {
   const definition = manifest(

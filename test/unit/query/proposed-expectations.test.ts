@@ -29,6 +29,6 @@ test.each([
 test('a command with several requests is not reduced to its first one', () => {
   const files = { 'all.yaml': podGrant('shop/reader', 'list', '{ kind: Group, name: "system:authenticated" }') }
   const request = 'kubectl get pods,secrets -n shop'
-  const line = runSync(proposeExpectation(request, ask(files, request), snapshotOfTexts(toSources(files)), {}))
-  assert.equal(line, undefined)
+  const proposal = runSync(proposeExpectation(request, ask(files, request), snapshotOfTexts(toSources(files)), {}))
+  assert.match(proposal && 'error' in proposal ? proposal.error : '', /the answer to "list secrets/)
 })

@@ -19,7 +19,8 @@ import { quoteForShell } from '../../base/shell.ts'
 import { capitalize } from '../../base/wording.ts'
 import { summarizeCommand } from '../../features/query/overall.ts'
 import { createColumn } from '../../output/columns.ts'
-import { formatRequestTitle } from '../../request/line/format-request.ts'
+import { formatRequestTitle, formatVerbAndTarget } from '../../request/line/format-request.ts'
+import { normalizeRequest } from '../../request/model/normalize.ts'
 import type { View } from '../check/report.ts'
 import { createPaint, type Paint } from '../terminal/color.ts'
 import { formatJsonOutput } from './json.ts'
@@ -59,10 +60,28 @@ export function formatAnswers(
   const { text: summary, deciding: decidingIndex } = summarizeCommand(answers, main)
   const nextStep = answers[decidingIndex]?.explanations.map(suggestNextStep).find(step => step !== undefined)
   return [
-    ...(summary === undefined ? [] : [`${createPaint(view.color).bold(toPrintableLine(summary))}\n`]),
+    ...(summary === undefined ? [] : [formatSummary(summary, answers[decidingIndex] as AnsweredRequest, view)]),
     ...parts.slice(0, -1),
     ...parts.slice(-1).map(last => (nextStep ? `${last}${nextStep}\n` : last)),
   ]
+}
+
+/** Formats the verdict of a kubectl command, and below it the reason of the request that decides. */
+function formatSummary(summary: string, { request, explanations }: AnsweredRequest, view: View): string {
+  const paint = createPaint(view.color)
+  const reasons = explanations.flatMap(explanation => {
+    if (explanation.kind !== 'rbac' || !('verb' in request)) return []
+    const [reason] = listShownSentences(explanation)
+    // The summary of an allowed command is about all its requests, and the reason only about the main one.
+    const scope = explanation.word === 'Allowed' ? `For ${formatVerbAndTarget(normalizeRequest(request))}: ` : ''
+    return `${toPrintableLine(scope)}${formatSentence(reason, paint, view)}\n`
+  })
+  return `${paint.bold(toPrintableLine(summary))}\n${reasons.join('')}`
+}
+
+function listShownSentences(explanation: Explanation): [Sentence, ...Sentence[]] {
+  const [reason, ...notes] = listSentences(narrowToShown(explanation))
+  return [{ ...reason, text: attributeToShown(reason.text, explanation) }, ...notes]
 }
 
 /** Says how to allow a denied request, or how to get one verdict instead of a table. */
@@ -86,9 +105,7 @@ function text({ request, explanations }: AnsweredRequest, view: View): string {
   const blocks = explanations.map(explanation => {
     const result = chooseAnswerResult(explanation)
     const shown = narrowToShown(explanation)
-    const [reason, ...reasonNotes] = listSentences(shown)
     const { remedy, needsDownload, omissions = [] } = explanation
-    const sentences = [{ ...reason, text: attributeToShown(reason.text, explanation) }, ...reasonNotes]
     const details = [
       ...formatProvenanceLine(shown),
       ...(view.isVerbose ? omissions : []),
@@ -97,7 +114,7 @@ function text({ request, explanations }: AnsweredRequest, view: View): string {
     return [
       `${paint.bold(paint.result(result, `${SIGNS[result]} ${formatHeadline(explanation)}`))}  ${title}`,
       ...formatTable(explanation, paint, view),
-      ...sentences.map(sentence => formatSentence(sentence, paint, view)),
+      ...listShownSentences(explanation).map(sentence => formatSentence(sentence, paint, view)),
       ...explanation.notes.map(toPrintableLine),
       ...details.map(line => paint.dim(toPrintableLine(line))),
       ...drawTree(toBranches(outlineAnswer(shown), paint, view)),

@@ -10,6 +10,7 @@ import { canBeDownloaded, destinationOf } from '../../cluster/gap.ts'
 import { formatKindAndName } from '../../objects/changes.ts'
 import { resolvePath } from '../../workspace/files/paths.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
+import { causesRejection } from '../../workspace/target-selection/admitted.ts'
 import { listParticipants } from '../../workspace/target-selection/participants.ts'
 import { createBindingTest } from '../../workspace/target-selection/relevance.ts'
 import { adviseOnMarkers } from '../markers/marker-edits.ts'
@@ -24,7 +25,7 @@ export function* adviseAfterEdit(edit: VerifiedEdit, otherCopies: readonly strin
   return [
     ...(yield* adviseOnMarkers(objectEdits, search.start.snapshot, search.options)),
     ...new Set(edit.candidateEdits.flatMap(({ advice }) => advice ?? [])),
-    ...(yield* nameRejectedBindings(search)),
+    ...(yield* nameRemainingMistakes(edit, search)),
     ...warnOfGeneratedFiles(edit),
     ...nameOtherCopies(otherCopies),
     ...(yield* adviseDownload(edit, search)),
@@ -32,19 +33,23 @@ export function* adviseAfterEdit(edit: VerifiedEdit, otherCopies: readonly strin
 }
 
 /**
- * Returns advice about the requester's bindings that kube-apiserver rejects, for example because of a removed API
- * version. Once such a binding is fixed, its role is the better place for the edit.
+ * Returns advice about the errors that an edit leaves in the objects that it changes, and in the requester's bindings.
+ * Once a rejected binding is fixed, its role is the better place for the edit.
  */
-function* nameRejectedBindings({ start, questions, options }: Search): Task<string[]> {
-  const bindings = yield* mapTask(questions, function* (question) {
-    const { listRejected } = yield* findEditScope(start, question, options)
-    return listRejected().filter(createBindingTest({ participants: listParticipants(question.requests[0]) }))
+function* nameRemainingMistakes(edit: VerifiedEdit, { questions, options }: Search): Task<string[]> {
+  const objectEdits = edit.candidateEdits.flatMap(({ edits }) => edits)
+  const editedTitles = objectEdits.flatMap(change => ('object' in change ? formatKindAndName(change.object) : []))
+  const advice = yield* mapTask(questions, function* (question) {
+    const bindsUser = createBindingTest({ participants: listParticipants(question.requests[0]) })
+    return (yield* findEditScope(edit, question, options)).listMistakes().flatMap(mistake => {
+      const title = formatKindAndName(mistake.object)
+      if (editedTitles.includes(title)) return `${title} still has an error. ${mistake.finding.message}`
+      return causesRejection(mistake) && bindsUser(mistake.object)
+        ? `The edit does not use the role of ${title}, which has an error. ${mistake.finding.message}`
+        : []
+    })
   })
-  const titles = new Set(bindings.flat().map(formatKindAndName))
-  if (titles.size === 0) return []
-  return [
-    `kube-apiserver rejects ${formatShortList([...titles], unquoted)}, so the edit does not use its role. "whichrule check" says why. Fix that first, and ask again.`,
-  ]
+  return [...new Set(advice.flat())]
 }
 
 /** Warns about edited files that have Go's standard "Code generated ... DO NOT EDIT" comment. */

@@ -12,6 +12,7 @@ import { answerRequest } from '../query/answers.ts'
 import { readAllowedOutcome } from '../query/conditional-answers.ts'
 import { formatVerdict } from '../query/verdict.ts'
 import { findEditScope, type Question } from './question.ts'
+import { withQuickFixes } from './quick-fixes.ts'
 import { removeDenial } from './remove-denial.ts'
 import type { Search, VerifiedEdit } from './verified-edit.ts'
 
@@ -72,7 +73,11 @@ function* removeAllDenials(search: Search): Task<Progress & { edits: VerifiedEdi
       const cluster = yield* findEditScope(currentEdit, question, options)
       const denial = cluster.findDenial()
       if (!denial) break
-      const verifiedEdits = yield* removeDenial({ denial, cluster, question }, currentEdit, search)
+      const verifiedEdits = yield* removeDenial(
+        { denial: yield* withQuickFixes(denial, cluster), cluster, question },
+        currentEdit,
+        search,
+      )
       if (verifiedEdits.length > 0) {
         edits = currentEdit === start ? verifiedEdits : verifiedEdits.slice(0, 1)
         for (const request of denial.requests) progress.edited.add(request)

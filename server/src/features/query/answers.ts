@@ -49,8 +49,8 @@ import {
   readAllowedOutcome,
   serializeAllowedPorts,
   withConditions,
+  withMistakes,
   withoutPolicies,
-  withRejection,
   withTable,
 } from './conditional-answers.ts'
 import { isForAnyUser } from './overall.ts'
@@ -158,18 +158,18 @@ function qualifyDrafts(
   snapshot: Snapshot,
   { openFile }: AnswerOptions,
 ): ExplanationDraft[] {
-  const { rows, rejected, hasNoTarget } = answer
+  const { rows, mistakes, hasNoTarget } = answer
   const { isObserved, isFinal, isSame, participants, verdictWordOf } = question
-  const noteRejection = (drafts: ExplanationDraft[]) => (rejected ? withRejection(drafts, rejected) : drafts)
-  if (isObserved) return noteRejection(drafts).map(draft => withEvidence(draft, answer, snapshot))
+  const addMistakes = (drafts: ExplanationDraft[]) => (mistakes ? withMistakes(drafts, mistakes) : drafts)
+  if (isObserved) return addMistakes(drafts).map(draft => withEvidence(draft, answer, snapshot))
   if (hasNoTarget && !isFinal?.(drafts))
     return drafts.map(draft => withoutVerdict(draft, participants, answer, snapshot))
-  if (!verdictWordOf) return noteRejection(listMountDrafts(drafts, answer, question))
+  if (!verdictWordOf) return listMountDrafts(drafts, answer, question)
   const table = buildTable(answer, verdictWordOf, openFile)
   const conditions = listSharedConditions(answer, isSame)
   const deniedIn = rows.filter(row => isDefinite(row) && verdictWordOf(row.value) === 'denied').map(({ name }) => name)
   const isDeniedInSome = deniedIn.length > 0 && deniedIn.length < rows.length
-  return noteRejection(drafts.map(draft => withConditions(draft, conditions))).map(draft => ({
+  return addMistakes(drafts.map(draft => withConditions(draft, conditions))).map(draft => ({
     ...withTable(draft, table),
     ...(isDeniedInSome && { deniedIn: [...new Set(deniedIn)] }),
   }))
@@ -243,6 +243,7 @@ function createQuestion(
   return {
     ...common,
     verdictWordOf: ([first]) => (first ? formatAnswer(first) : defaultWord),
+    reasonOf: ([first]) => (first && !isAllowedWithoutPolicy(first) ? first.reason().text : undefined),
     isSame: (a, b) => resultOf(a) === resultOf(b) && serializeAllowedPorts(a[0]) === serializeAllowedPorts(b[0]),
     weightOf: answers =>
       answers.length === 0 ? 0 : 1 + [isAllowedByDefault, 'depends', !isAllowedByDefault].indexOf(resultOf(answers)),

@@ -1,13 +1,14 @@
 /**
- * Adds two kinds of caveats to an answer: the unknown facts that it depends on, and the objects that were left out
- * because kube-apiserver rejects them.
+ * Adds two kinds of caveats to an answer: the unknown facts that it depends on, and the mistakes for which
+ * kube-apiserver rejects an object or drops a field.
  */
 
-import { type ExplanationDraft, type Reason, type StepDraft, withNotes } from '../../analyzers/contract/explanation.ts'
+import { type ExplanationDraft, type StepDraft, withNotes } from '../../analyzers/contract/explanation.ts'
 import type { Headline, InstallationTable } from '../../api/explanation.ts'
 import { groupBy } from '../../base/group-by.ts'
-import type { KubernetesObject } from '../../objects/object.ts'
+import { isSameObject, type KubernetesObject } from '../../objects/object.ts'
 import type { Answer } from '../../workspace/answers/ask.ts'
+import type { RelevantMistakes } from '../../workspace/answers/mistakes.ts'
 import {
   type Condition,
   hasFile,
@@ -16,9 +17,10 @@ import {
   keepsVerdict,
   type Row,
 } from '../../workspace/answers/rows.ts'
-import { isBindingObject } from '../../workspace/snapshot/declared-participants.ts'
+import { causesRejection, type Mistake } from '../../workspace/target-selection/admitted.ts'
 import { readObjectName } from '../../workspace/targets/resource.ts'
-import { atValue } from '../../yaml/path.ts'
+import { formatPath } from '../../yaml/path.ts'
+import { displayText } from '../../yaml/placeholder.ts'
 import { chooseVerdictWord, formatAnswer, formatInSentence, toLeaning } from './verdict.ts'
 
 export const readAllowedOutcome = (answer: ExplanationDraft | undefined): boolean | 'depends' | undefined =>
@@ -121,57 +123,57 @@ export function withTable(answer: ExplanationDraft, table: InstallationTable | u
 /** Formats kind and name, such as "NetworkPolicy db". */
 const titleOf = (object: KubernetesObject): string => `${object.kind} ${readObjectName(object).name}`.trim()
 
-const describeRejection = (object: KubernetesObject): string => `kube-apiserver rejects ${titleOf(object)}`
-
 /**
- * Adds a note and a trace step about an object that was ignored because kube-apiserver rejects it. Either the object
- * would change the verdict, or (`isVerdictUnaffected`) it would only bind the request's user or select its pod. Empty
- * `answers` mean that no valid policy is left, so the Kubernetes default applies.
+ * Adds the mistakes that `check` reports to an answer. Empty `answers` mean that no valid policy is left, so the
+ * Kubernetes default applies.
  */
-export function withRejection(
+export function withMistakes(
   answers: readonly ExplanationDraft[],
-  {
-    object,
-    value: answersIfAccepted,
-    isSame: isVerdictUnaffected,
-  }: { object: KubernetesObject; value: readonly ExplanationDraft[]; isSame?: boolean },
+  { mistakes, valueIfFixed, changeResult }: RelevantMistakes<ExplanationDraft[]>,
 ): ExplanationDraft[] {
-  const isBindingOfUser = isVerdictUnaffected === true && isBindingObject(object)
-  const rejectionStep: StepDraft = isBindingOfUser
-    ? {
-        role: 'policy',
-        label: titleOf(object),
-        result: 'no-match',
-        near: true,
-        reason: 'would apply to this user, but kube-apiserver rejects it',
-        at: atValue([...object.path, 'subjects']),
-        object,
-      }
-    : {
-        label: titleOf(object),
-        result: 'not-reached',
-        reason: `would ${isVerdictUnaffected ? 'select the pod' : 'change the answer'}, but kube-apiserver rejects it`,
-        at: atValue(object.path),
-        object,
-      }
-  return (answers.length > 0 ? answers : answersIfAccepted.flatMap(withoutPolicies)).map(answer => ({
-    ...answer,
-    reason: () =>
-      isBindingOfUser && answer.trace().length === 0
-        ? describeOnlyBinding(object, answersIfAccepted)
-        : withNotes(answer.reason(), describeRejection(object)),
-    trace: () => [rejectionStep, ...answer.trace()],
-  }))
+  const [text, ...furtherTexts] = mistakes.map(describeMistake) as [string, ...string[]]
+  const fixedNotes = valueIfFixed.map(answer =>
+    changeResult ? `Once that is fixed: ${formatAnswer(answer)}` : `If it were accepted: ${answer.reason().text}`,
+  )
+  const rejectedObjects = mistakes.filter(causesRejection).map(({ object }) => object)
+  return (answers.length > 0 ? answers : valueIfFixed.flatMap(withoutPolicies)).map(answer => {
+    // "No binding applies" would be misleading if the user's only binding is rejected.
+    const isReason = () => changeResult || answer.trace().length === 0
+    return {
+      ...answer,
+      reason: () =>
+        isReason()
+          ? { ...answer.reason(), text, notes: [...furtherTexts, ...fixedNotes] }
+          : withNotes(answer.reason(), text),
+      trace: () => [
+        ...mistakes.map(toMistakeStep),
+        ...answer.trace().filter(step => !isAboutAny(step, rejectedObjects)),
+      ],
+    }
+  })
 }
 
-/**
- * Explains a denial when the user's only binding is rejected, since "No binding applies" would be misleading. The notes
- * show what would still be missing if the binding were accepted.
- */
-const describeOnlyBinding = (binding: KubernetesObject, asIfAccepted: readonly ExplanationDraft[]): Reason => ({
-  text: `${describeRejection(binding)}, and no other binding applies`,
-  notes: asIfAccepted.map(answer => `If it were accepted: ${answer.reason().text}`),
-})
+const describeMistake = ({ object, finding }: Mistake): string =>
+  `${titleOf(object)} has an error. ${displayText(finding.message).replace(/\.$/, '')}`
+
+function toMistakeStep(mistake: Mistake): StepDraft {
+  const { object, finding } = mistake
+  const field = formatPath(finding.at.path.slice(object.path.length)) || 'its content'
+  return {
+    role: 'policy',
+    label: titleOf(object),
+    result: 'no-match',
+    reason: causesRejection(mistake) ? `is rejected because of ${field}` : `${field} is ignored`,
+    cause: describeMistake(mistake),
+    decides: true,
+    at: finding.at,
+    object,
+  }
+}
+
+/** A rejected role is evaluated as an empty one, so its steps would wrongly say that it has no rules. */
+const isAboutAny = ({ object, steps = [] }: StepDraft, objects: readonly KubernetesObject[]): boolean =>
+  objects.some(rejected => object && isSameObject(object, rejected)) || steps.some(step => isAboutAny(step, objects))
 
 /**
  * Returns the default answer for a cluster without policies: RBAC denies, and connections are allowed. Used when all

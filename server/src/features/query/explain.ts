@@ -23,7 +23,7 @@ import { formatPlace, type Place } from '../../yaml/path.ts'
 import { markerSteps } from '../markers/links.ts'
 import { type AnswerOptions, answerRequest, type DeployedAnswer } from './answers.ts'
 import { moveAuditToSentRequests } from './command-answers.ts'
-import { findRemedy } from './missing-sources.ts'
+import { findRemedy, TARGETS_ADVICE } from './missing-sources.ts'
 import { getRequestFiles } from './request-files.ts'
 import { formatVerdict } from './verdict.ts'
 
@@ -141,7 +141,7 @@ function toExplanation(answer: DeployedAnswer, provenance: AnswerProvenance, con
     ...result
   } = answer
   const verdict = formatVerdict(answer, provenance.context)
-  const remedy = verdict.word === 'Depends' && findRemedy(gapCondition?.gaps ?? [])
+  const remedy = verdict.word === 'Depends' && gapCondition?.gaps && (findRemedy(gapCondition.gaps) ?? TARGETS_ADVICE)
   const steps = trace().map(step => toStep(object, step, locateWithCache, conversion))
   return {
     ...result,

@@ -93,6 +93,8 @@ function formatAssumeEmptyEdit(names: readonly string[]): string {
 export const formatSourceEntry = (name: string): string =>
   /^\w[\w ./-]*$/.test(name) ? name : `'${name.replaceAll("'", "''")}'`
 
+export const TARGETS_ADVICE = 'For details, run "whichrule targets"'
+
 export const VALUES_ADVICE = 'Pass the real values with --values or --set, or define a target in .whichrule.yaml'
 
 /**
@@ -108,6 +110,6 @@ export function adviseOnGaps(gaps: readonly Gap[], targets: readonly Target[], h
     gaps.every(({ cause }) => cause.type === 'unsupported') && targets.some(({ source }) => source === 'kustomization')
   const fallback = canKubectlBuild
     ? 'To let kubectl build it, move the expectation to a target, and run "whichrule check --target NAME --external"'
-    : 'For details, run "whichrule targets"'
+    : TARGETS_ADVICE
   return findRemedy(gaps) ?? fallback
 }

@@ -1,4 +1,5 @@
 import type { ExplanationDraft } from '../../analyzers/contract/explanation.ts'
+import { formatHeadline } from '../../api/answer-notes.ts'
 import type { Explanation, RbacOutcome, VerdictWord } from '../../api/explanation.ts'
 import type { ApiRequest, Request } from '../../api/request.ts'
 import { EXISTS, IS_NEW } from '../../request/kubectl/commands.ts'
@@ -49,8 +50,8 @@ const isAuditQuestion = ({ request, explanations }: CommandAnswers[number]): boo
  * Formats why a command fails. A post-authorization check, such as escalation prevention, applies to any write, so the
  * verb is shown as "write".
  */
-function formatFailure({ verdict, check, request }: Failure, condition: string | undefined): string {
-  const cause = check ? `${verdict} ${verdict === 'Denied' ? 'by' : 'on'} ${check}` : verdict
+function formatFailure({ verdict, headline, check, request }: Failure, condition: string | undefined): string {
+  const cause = check ? `${verdict} ${verdict === 'Denied' ? 'by' : 'on'} ${check}` : headline
   const start = condition ? `Depends on whether ${condition}. If so, ${cause.toLowerCase()}` : cause
   const title = formatRequestTitle(check ? { ...request, verb: 'write', name: request.body?.name ?? '' } : request)
   return `${start}: ${title}`
@@ -60,6 +61,8 @@ interface Failure {
   index: number
   request: ApiRequest
   verdict: VerdictWord
+  /** "Denied by these files" */
+  headline: string
   check: RbacOutcome['check']
 }
 
@@ -94,8 +97,10 @@ const listFailures = (answers: CommandAnswers, verdict: VerdictWord): Failure[] 
   answers.flatMap((answer, index) => {
     const { request, explanations } = answer
     if (!('verb' in request) || request.isOptional || !listRbacVerdicts(answer).includes(verdict)) return []
-    const [check] = explanations.flatMap(({ kind, outcome }) => (kind === 'rbac' && outcome.check) || [])
-    return [{ index, request, verdict, check }]
+    const explanation = explanations.find(({ kind }) => kind === 'rbac')
+    if (explanation?.kind !== 'rbac') return []
+    const headline = formatHeadline('word' in explanation ? explanation : chooseVerdictWord(explanation))
+    return [{ index, request, verdict, headline, check: explanation.outcome.check }]
   })
 
 const findFailureInOtherState = ({ request }: Failure, failures: readonly Failure[]): Failure | undefined =>

@@ -11,8 +11,8 @@ import { listOr } from '../../base/wording.ts'
 import type { Gap } from '../../cluster/gap.ts'
 import { formatLabelSet } from '../../request/line/connection.ts'
 import type { Answer } from '../../workspace/answers/ask.ts'
+import { formatUnchecked } from '../../workspace/answers/gaps.ts'
 import { describeUnreadToolFiles } from '../../workspace/answers/provenance.ts'
-import type { Condition } from '../../workspace/answers/rows.ts'
 import { isChart } from '../../workspace/charts/chart-target.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { VALUES_ADVICE } from './missing-sources.ts'
@@ -89,8 +89,7 @@ const EVIDENCE = {
 
 /**
  * Adjusts an answer if the user has pasted proof of a denial, such as a "Forbidden" error. If the files allow the
- * request, a note says that the cluster must differ from them. Otherwise "depends" becomes "denied", and the sources
- * that could not be read (gaps) become notes.
+ * request, a note says that the cluster must differ from them. Otherwise "depends" becomes "denied".
  */
 export function withEvidence(draft: ExplanationDraft, answer: Answer<unknown>, snapshot: Snapshot): ExplanationDraft {
   if (draft.kind !== 'rbac' && draft.kind !== 'network-policy') return draft
@@ -102,7 +101,7 @@ export function withEvidence(draft: ExplanationDraft, answer: Answer<unknown>, s
     return { ...draft, reason: () => withNotes(draft.reason(), ...notes), clusterDifference: notes }
   }
   const notes = [
-    ...shown.conditions.map(formatUnchecked),
+    ...shown.conditions.filter(({ holdsIf }) => holdsIf).map(formatUnchecked),
     ...(hasNoTarget ? [`These files have nothing about ${phrases.about}`, ...describeUnreadToolFiles(snapshot)] : []),
   ]
   const reason = (): Reason => {
@@ -124,12 +123,4 @@ function listUnverifiedInputs({ rows, gaps }: Answer<unknown>): string[] {
   const release = rows.flatMap(({ cluster }) => cluster.targets).find(isChart)
   const valuesNotes = release ? [`This assumes ${release.assumptions[0]}`, VALUES_ADVICE] : []
   return [...valuesNotes, ...(gaps.length > 0 ? [`Not checked: ${formatShortList(reasonsOf(gaps), unquoted)}`] : [])]
-}
-
-/** Formats an unknown that a pasted denial makes irrelevant: "4 remote sources were not checked". */
-function formatUnchecked({ reason, gaps = [] }: Condition): string {
-  const count = reasonsOf(gaps).length
-  if (count < 2) return `Not checked: ${reason}`
-  const areRemote = gaps.every(({ cause }) => cause.type === 'remote' || cause.type === 'dependency')
-  return `${count} ${areRemote ? 'remote sources' : 'sources'} were not checked`
 }

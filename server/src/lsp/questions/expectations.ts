@@ -8,9 +8,9 @@ import { readObjectParam, readOptionalTextParam, readTextParam } from '../connec
 import {
   AddExpectationRequest,
   CheckExpectationsRequest,
-  type ExpectationProposal,
   ProposeExpectationRequest,
   type ProposeParams,
+  type ProposeResult,
 } from '../protocol.ts'
 import type { Requests } from '../session/requests.ts'
 import type { OpenText, Session } from '../session/session.ts'
@@ -32,22 +32,25 @@ export function registerExpectationRequests({ answer, answerText }: Requests, se
 async function handleProposal(
   { session: { workspace, selections, scopes, host }, uri }: OpenText,
   params: ProposeParams,
-): Promise<Task<ExpectationProposal | null> | null> {
+): Promise<Task<ProposeResult> | ProposeResult> {
   const request = readTextParam(params, 'request')
   readObjectParam(readObjectParam(params.shown, 'shown').outcome, 'shown.outcome')
   const configuration = workspace.groupNameOf(uri)
   const { selection } = selections.selectionFor(uri) ?? {}
-  // A test cannot rely on a live cluster, or on files outside the folders, such as those of the walkthrough.
+  if (params.shown.word === 'Depends') return null
+  if (selection?.context !== undefined) return { reason: 'A test cannot rely on a live cluster.' }
   const isInFolders = workspace.isChecked(configuration) && (workspace.isChecked(uri) || isGoFile(uri))
-  if (!isInFolders || selection?.context !== undefined) return null
-  if (host.isSafeToWrite?.(configuration) === false) return null
+  if (!isInFolders) return { reason: 'A test can only rely on files in a workspace folder.' }
+  if (host.isSafeToWrite?.(configuration) === false)
+    return { reason: '.whichrule.yaml links to a file outside of the repository.' }
   const { options, isDisabled } = await scopes.settingsFor(configuration)
-  if (isDisabled) return null
+  if (isDisabled) return { reason: 'Whichrule is disabled for .whichrule.yaml.' }
   const snapshot = await workspace.whenRead(uri)
   const target = snapshot.settings.targets?.find(({ name }) => name === selection?.name)?.name
-  function* propose(): Task<ExpectationProposal | null> {
-    const expectation = yield* proposeExpectation(request, params.shown, snapshot, { ...options, target })
-    return expectation === undefined ? null : { configuration, expectation, target }
+  function* propose(): Task<ProposeResult> {
+    const result = yield* proposeExpectation(request, params.shown, snapshot, { ...options, target })
+    if (!result) return null
+    return 'error' in result ? { reason: `The test would fail. ${result.error}` } : { configuration, ...result, target }
   }
   return propose()
 }

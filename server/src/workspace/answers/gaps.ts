@@ -9,7 +9,14 @@ import type { ConnectionOutcome } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { formatMore, formatQuantity, listAnd } from '../../base/wording.ts'
-import { destinationOf, type Gap, isGapNamed, listUnknownValues, mayAddObjects } from '../../cluster/gap.ts'
+import {
+  canScopeHold,
+  destinationOf,
+  type Gap,
+  isGapNamed,
+  listUnknownValues,
+  mayAddObjects,
+} from '../../cluster/gap.ts'
 import { isWorkload } from '../../cluster/pod-places.ts'
 import { hasUnknownChanges, type KubernetesObject } from '../../objects/object.ts'
 import { describeUnlisted, listUnlistedKinds } from '../files/unlisted.ts'
@@ -23,7 +30,7 @@ import { describeUnknownChange, readObjectName } from '../targets/resource.ts'
 import type { Target } from '../targets/target.ts'
 import { findOriginObjects } from './origins.ts'
 import { findRelevantGaps, mayAffectParticipants, type QueryWithOutcome } from './relevant-gaps.ts'
-import type { ClusterQuery, Condition, Row } from './rows.ts'
+import { type ClusterQuery, type Condition, isDefinite, type Row } from './rows.ts'
 
 const listChangedObjects = memoizeByObject(({ sources }: JoinedTargets) =>
   [...sources.keys()].filter(object => object.changedBy !== undefined),
@@ -69,6 +76,7 @@ interface GapQuery<T>
     Omit<QueryWithOutcome, 'analyzer' | 'connection'> {
   analyzer: { id: AnalyzerId }
   isFinal?(value: T): boolean
+  isObserved?: ((value: T) => boolean) | undefined
   connectionOf?(value: T): ConnectionOutcome | undefined
 }
 
@@ -113,6 +121,26 @@ export function findAssumedGaps<T>({ cluster, value }: Row<T>, query: GapQuery<T
     () => true,
   )
   return gaps.filter(({ isAssumedEmpty }) => isAssumedEmpty)
+}
+
+/** Returns the assumption of a definite RBAC denial: a chart or repository binds no account of another namespace. */
+export function describeIgnoredGaps<T>(rows: readonly Row<T>[], query: GapQuery<T>): string[] {
+  if (query.analyzer.id !== 'rbac' || query.isObserved || !rows.every(isDefinite)) return []
+  const ignoredGaps = rows
+    .filter(({ value }) => !query.isFinal?.(value))
+    .flatMap(({ cluster }) => cluster.targets.flatMap(({ gaps }) => gaps))
+    .filter(mayAddObjects)
+    .filter(({ scope }) => !scope.accounts && canScopeHold(scope, { kinds: ['ClusterRoleBinding'] }))
+  const count = countSources(ignoredGaps)
+  return count > 0 ? [`no grant from ${formatQuantity(count, 'unread source')} in other namespaces`] : []
+}
+
+const countSources = (gaps: readonly Gap[]): number => new Set(gaps.map(({ reason }) => reason)).size
+
+/** Formats an unknown that a pasted denial makes irrelevant: "Not checked: 4 sources". */
+export function formatUnchecked({ reason, gaps = [] }: Condition): string {
+  const count = countSources(gaps)
+  return `Not checked: ${count < 2 ? reason : formatQuantity(count, 'source')}`
 }
 
 /**

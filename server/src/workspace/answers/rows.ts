@@ -2,7 +2,7 @@
 
 import { titleOfTarget } from '../../api/answer-notes.ts'
 import { mapTask, type Task } from '../../base/task.ts'
-import { listAnd, shortenList } from '../../base/wording.ts'
+import { type ListLimit, listAnd, shortenList } from '../../base/wording.ts'
 import type { Gap } from '../../cluster/gap.ts'
 import { FILES_NAMESPACE_REASON } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
@@ -80,12 +80,17 @@ export function nameClusters(clusters: readonly JoinedTargets[], { nameOf }: Sna
     isChart(target) && hasOtherRelease(target)
       ? `${nameOf(target.path)} (release ${target.release})`
       : nameOf(target.path)
-  return clusters.map(({ targets }) => {
+  const nameCluster = ({ targets }: JoinedTargets, limit: ListLimit) => {
     const [first = '', ...others] = targets.map(nameTarget)
     if (others.length === 0) return first
-    const titles = shortenList(others.map(titleOfTarget), { most: 2 })
-    return `${titleOfTarget(first)} with ${listAnd(titles)}`
-  })
+    return `${titleOfTarget(first)} with ${listAnd(shortenList(others.map(titleOfTarget), limit))}`
+  }
+  const shortNames = clusters.map(cluster => nameCluster(cluster, { most: 2, kept: 1 }))
+  // A user selects a row by its name.
+  const isAmbiguous = (name: string) => shortNames.indexOf(name) !== shortNames.lastIndexOf(name)
+  return shortNames.map((name, i) =>
+    isAmbiguous(name) ? nameCluster(clusters[i] as JoinedTargets, { most: Infinity }) : name,
+  )
 }
 
 /**

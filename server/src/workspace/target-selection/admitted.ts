@@ -5,19 +5,40 @@
 
 import type { Analyzer } from '../../analyzers/contract/analyzer.ts'
 import type { ServerSettings } from '../../analyzers/contract/context.ts'
+import type { Finding } from '../../analyzers/contract/finding.ts'
+import { groupBy } from '../../base/group-by.ts'
 import { memoize } from '../../base/memoize.ts'
 import { onceTask, type Task } from '../../base/task.ts'
-import { canDifferFromText, createKubernetesObject, type KubernetesObject } from '../../objects/object.ts'
+import {
+  canDifferFromText,
+  createKubernetesObject,
+  isFinalObject,
+  type KubernetesObject,
+} from '../../objects/object.ts'
 import { isAtScriptPlaceholder } from '../../objects/script-placeholders.ts'
 import { createReader, structAt } from '../../objects/struct-reader.ts'
+import type { FixPlan } from '../../yaml/change.ts'
+import { editsForChanges } from '../../yaml/edit/edit.ts'
+import { createPrintableDocument, printDocument } from '../../yaml/edit/print.ts'
 import { keyName } from '../../yaml/key.ts'
+import { parseDocument } from '../../yaml/parse/parse-document.ts'
+import type { Path } from '../../yaml/path.ts'
+import { applySpanEdits } from '../../yaml/span-edit.ts'
+import { nodeToValue } from '../../yaml/value.ts'
 import { type Cluster, createCluster } from '../snapshot/cluster.ts'
+
+/** An error that `check` reports in a policy, and for which kube-apiserver rejects the policy or drops one of its fields. */
+export interface Mistake {
+  object: KubernetesObject
+  finding: Finding
+}
 
 export interface AdmittedPolicies {
   /** The cluster with the analyzer's policies that kube-apiserver accepts and that no later duplicate replaces. */
   accepted: Cluster
-  /** The cluster as it would be if kube-apiserver accepted all policies. */
-  asIfAccepted: Cluster
+  mistakes: readonly Mistake[]
+  /** Returns the cluster as it would be if some of the `mistakes` were fixed. */
+  without(fixed: readonly Mistake[]): Cluster
   rejected: readonly KubernetesObject[]
   /** The policies that were rejected, or replaced by a duplicate. */
   leftOut: ReadonlySet<KubernetesObject>
@@ -33,11 +54,7 @@ export const admittedPolicies = (
   { version, gates, bucketPermission }: ServerSettings,
 ): AdmittedPolicies => cluster.memo(createStore)(analyzer)(JSON.stringify({ version, gates, bucketPermission }))
 
-/**
- * Computes which policies kube-apiserver would store, cached per analyzer and JSON-encoded server settings. Among
- * duplicates in a file, the last valid object wins. A rejected object has no effect, and `asIfAccepted` lets an answer
- * check whether the rejection matters.
- */
+/** Computes which policies kube-apiserver would store, cached per analyzer and JSON-encoded server settings. */
 const createStore = ({ deployed, manifests, fallbackPolicy }: Cluster) =>
   memoize((analyzer: Analyzer) =>
     memoize((settings: string): AdmittedPolicies => {
@@ -48,57 +65,82 @@ const createStore = ({ deployed, manifests, fallbackPolicy }: Cluster) =>
           manifests,
           fallbackPolicy,
         )
-      // Answers about volume mounts report a rejected CSIDriver themselves.
-      const isRejected = (object: KubernetesObject) =>
-        analyzer.id !== 'csi-driver' &&
-        !object.isFromLiveCluster &&
-        object.memo(createRejectionTest)(analyzer)(settings)
-      const rejected = objects.filter(isRejected)
-      const asIfAccepted = clusterOf(latestObjects(objects))
-      const storedObjects =
-        rejected.length > 0
-          ? latestObjects(objects.filter(object => !isRejected(object)))
-          : asIfAccepted.policies.map(({ object }) => object)
-      const storedSet = new Set(storedObjects)
-      const storedIdentities = new Set(
-        rejected.length > 0 ? storedObjects.map(object => object.memo(identityInFile)) : [],
-      )
-      const leftOut = new Set(objects.filter(object => !storedSet.has(object)))
-      // A rejected role without a valid duplicate becomes an empty role, because a missing role would count as unknown.
-      const toEffectiveObjects = (object: KubernetesObject) => {
-        if (storedSet.has(object)) return [object]
-        return isRejected(object) && !storedIdentities.has(object.memo(identityInFile) ?? '')
-          ? object.memo(withoutEffect)
-          : []
+      const listMistakes = (object: KubernetesObject) => object.memo(createMistakeFinder)(analyzer)(settings)
+      const mistakes = objects.flatMap(listMistakes)
+      const rejected = findRejectedObjects(mistakes)
+      const { effective, leftOut } = storeObjects(objects, rejected)
+      // The requests of a log try the same sets of mistakes again and again.
+      const admitWithout = memoize((fixedFlags: string) => {
+        const isFixed = (_: Mistake, i: number) => fixedFlags[i] === '1'
+        const fixedByObject = groupBy(mistakes.filter(isFixed), ({ object }) => object)
+        const fixedCopies = new Map(Array.from(fixedByObject, ([object, fixed]) => [object, withFixes(object, fixed)]))
+        // One fix can also resolve another mistake: renaming "verb" gives a rule its required verbs.
+        const remains = (mistake: Mistake, i: number) =>
+          !isFixed(mistake, i) && listMistakes(fixedCopies.get(mistake.object) ?? mistake.object).some(causesRejection)
+        const stored = storeObjects(objects, findRejectedObjects(mistakes.filter(remains))).effective
+        return clusterOf(stored.map(object => fixedCopies.get(object) ?? object))
+      })
+      const without = (fixed: readonly Mistake[]) => {
+        const fixedSet = new Set(fixed)
+        return admitWithout(mistakes.map(mistake => Number(fixedSet.has(mistake))).join(''))
       }
-      return {
-        asIfAccepted,
-        rejected,
-        leftOut,
-        accepted: rejected.length > 0 ? clusterOf(objects.flatMap(toEffectiveObjects)) : asIfAccepted,
-      }
+      return { accepted: clusterOf(effective), mistakes, without, rejected: [...rejected], leftOut }
     }),
   )
 
+/** An unknown field is only dropped, as for clients without strict validation. */
+export const causesRejection = ({ finding }: Mistake): boolean => finding.apiServer?.stage !== 'strict'
+
+const findRejectedObjects = (mistakes: readonly Mistake[]): ReadonlySet<KubernetesObject> =>
+  new Set(mistakes.filter(causesRejection).map(({ object }) => object))
+
+/** Applies objects in their order. Among duplicates in a file, the last valid object wins. */
+function storeObjects(objects: readonly KubernetesObject[], rejected: ReadonlySet<KubernetesObject>) {
+  const stored = new Set(latestObjects(objects.filter(object => !rejected.has(object))))
+  const storedIdentities = new Set([...stored].map(object => object.memo(identityInFile)))
+  const effective = objects.flatMap(object => {
+    if (stored.has(object)) return [object]
+    const hasValidDuplicate = storedIdentities.has(object.memo(identityInFile) ?? '')
+    return rejected.has(object) && !hasValidDuplicate ? object.memo(withoutEffect) : []
+  })
+  return { effective, leftOut: new Set(objects.filter(object => !stored.has(object))) }
+}
+
 /**
- * Checks whether kube-apiserver rejects an object, cached per analyzer and JSON-encoded settings. An unknown field is
- * only dropped, as for clients without strict validation. Unrendered templates and objects with unknown changes count
- * as accepted.
+ * Lists an object's mistakes, cached per analyzer and JSON-encoded settings. Unrendered templates and objects with
+ * unknown changes have none. Answers about volume mounts report a rejected CSIDriver themselves.
  */
-const createRejectionTest = (object: KubernetesObject) =>
+const createMistakeFinder = (object: KubernetesObject) =>
   memoize((analyzer: Analyzer) =>
-    memoize(
-      (settings: string) =>
-        !canDifferFromText(object) &&
-        object.changedBy === undefined &&
-        analyzer
-          .validate(object, JSON.parse(settings))
-          .some(
-            ({ apiServer, at }) =>
-              apiServer?.fatal && apiServer.stage !== 'strict' && !isAtScriptPlaceholder(object, at),
-          ),
-    ),
+    memoize((settings: string): Mistake[] => {
+      if (analyzer.id === 'csi-driver' || object.isFromLiveCluster || !isFinalObject(object)) return []
+      return analyzer
+        .validate(object, JSON.parse(settings))
+        .filter(({ apiServer, at }) => apiServer?.fatal && !isAtScriptPlaceholder(object, at))
+        .map(finding => ({ object, finding }))
+    }),
   )
+
+export const chooseFix = ({ finding: { fixes = [] } }: Mistake): FixPlan | undefined =>
+  fixes.find(({ preferred }) => preferred) ?? fixes[0]
+
+/**
+ * Applies quick fixes to a copy of an object that is only good for evaluation. Patches can have changed the
+ * object, so the fixes edit its printed value instead of its file.
+ */
+function withFixes(object: KubernetesObject, mistakes: readonly Mistake[]): KubernetesObject {
+  const changes = mistakes.flatMap(mistake => chooseFix(mistake)?.changes ?? [])
+  if (changes.length === 0) return object
+  const toCopyPath = (path: Path) => path.slice(object.path.length)
+  const copyChanges = changes.map(change =>
+    change.op === 'moveEntry' || change.op === 'join'
+      ? { ...change, path: toCopyPath(change.path), to: toCopyPath(change.to) }
+      : { ...change, path: toCopyPath(change.path) },
+  )
+  const copy = parseDocument(printDocument(createPrintableDocument(nodeToValue(object.root) as object), {}))
+  const { root } = parseDocument(applySpanEdits(copy.text, editsForChanges(copy, copyChanges)))
+  return root?.type === 'mapping' ? createKubernetesObject({ ...object, root }) : object
+}
 
 /**
  * Replaces a rejected role with an empty role, and drops other rejected objects. A missing role would count as unknown,
@@ -157,7 +199,7 @@ const createValidation = (cluster: Cluster) =>
     memoize((settings: string) =>
       onceTask(function* () {
         for (const [i, object] of cluster.deployed(analyzer).objects.entries()) {
-          if (!object.isFromLiveCluster) object.memo(createRejectionTest)(analyzer)(settings)
+          object.memo(createMistakeFinder)(analyzer)(settings)
           if (i % 20 === 19) yield
         }
         cluster.memo(createStore)(analyzer)(settings)

@@ -311,6 +311,9 @@ it('A rejected policy is named if it selects the pod of a denied connection', ()
     'templates/more.yaml': `apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: { name: more }
 spec: { podSelector: { matchLabels: { app: ${app} } }, ingress: [{ ports: [{ port: 99999 }] }] }\n`,
   })
-  assert.match(ask('shop-jobs -> shop-db 5432', rejectedFor('db')).verdict, /^Denied.*rejects NetworkPolicy more/)
+  assert.match(
+    ask('shop-jobs -> shop-db 5432', rejectedFor('db')).verdict,
+    /^Denied.*NetworkPolicy more has an error. kube-apiserver rejects/,
+  )
   assert.doesNotMatch(ask('shop-jobs -> shop-db 5432', rejectedFor('web')).verdict, /rejects/)
 })

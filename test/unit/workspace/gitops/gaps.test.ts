@@ -126,7 +126,7 @@ test('A leaning meets no expectation', () => {
   const problems = open({ 'all.yaml': text }).check()
   assert.match(
     problems.find(({ rule }) => rule === 'expect/unmet')?.message ?? '',
-    /"Denied by these files", but .* Not read: the chart/,
+    /"Denied by these files"\. Not read: the chart/,
   )
 })
 

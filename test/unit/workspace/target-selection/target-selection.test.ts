@@ -90,7 +90,10 @@ test('an answer about something that no entry point reaches says so', () => {
 test('an error is denied whatever a gap has', () => {
   const files = overlay('shop', `${granting('get')}\n---\n${RELEASE}`)
   assert.equal(ask(files, LIST).word, 'Depends')
-  assert.match(ask(files, ERROR).verdict, /^Denied: .*Not checked: the chart of HelmRelease shop\/web/)
+  const { verdict, omissions, needsDownload } = ask(files, ERROR)
+  assert.equal(verdict, 'Denied: Rule 1 of Role shop/web allows get, not list')
+  assert.match(String(omissions), /^Not checked: the chart of HelmRelease shop\/web/)
+  assert.equal(needsDownload, undefined)
   assert.equal(ask(ELSEWHERE, ERROR.replace(':web', ':jobs')).word, 'Denied')
 })
 

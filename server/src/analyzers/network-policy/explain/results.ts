@@ -139,6 +139,8 @@ export interface SideResult {
   policies: PolicyResult[]
   /** The policies for this direction that apply to the pod's namespace, but do not select the pod. */
   others(): IndexedPolicy[]
+  /** Checks whether one of `others` would allow the connection if it selected the pod. */
+  wouldAllow(policy: IndexedPolicy): boolean
   /** The policies that would select the pod if Cilium did not reject them. */
   rejected: IndexedPolicy[]
 }

@@ -58,6 +58,12 @@ export function explainSideDecision(
       !isRejected(indexed) && holdsAsWritten(appliesToDirection(indexed, directionOfSide(side)))
     return namespacePolicies.filter(indexed => !selectingPolicies.has(indexed) && affectsDirection(indexed))
   }
+  const wouldAllow = (indexed: IndexedPolicy) => {
+    const peerContext = createPeerContext({ indexed, selects: true, isolates: true }, indexed.namespace)
+    return rulesForDirection(indexed.policy, directionOfSide(side)).some(
+      rule => !rule.action && describeRule(rule, peer, resolvedRequest, peerContext).matches === true,
+    )
+  }
   return {
     ...{
       side,
@@ -67,6 +73,7 @@ export function explainSideDecision(
       context,
       policies,
       others: listNonSelectingPolicies,
+      wouldAllow,
     },
     verdict: verdictAtPort(decision, resolvedRequest.connection),
     rejected: namespacePolicies.filter(

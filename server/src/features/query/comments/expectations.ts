@@ -1,6 +1,7 @@
 import type { AnalyzerId } from '../../../analyzers/contract/explanation.ts'
 import type { Finding } from '../../../analyzers/contract/finding.ts'
 import { quoteValue } from '../../../analyzers/shared/quoting.ts'
+import { verdictOfFiles } from '../../../api/answer-notes.ts'
 import { INPUT_LIMITS } from '../../../base/limits.ts'
 import { once } from '../../../base/memoize.ts'
 import { mapTask, type Task } from '../../../base/task.ts'
@@ -37,7 +38,7 @@ import {
   type RequestComment,
   usesExpectations,
 } from './read.ts'
-import { describeTypo, describeVagueDenial, type Mistake } from './typos.ts'
+import { describeTypo, describeVagueDenial, findUnknownName, type RequestMistake } from './typos.ts'
 import { describeUnmetExpectation } from './unmet-message.ts'
 
 /** The findings for the comments in one text. Their spans are offsets in the document of `host`. */
@@ -141,22 +142,31 @@ export function* checkExpectation(expectation: Expectation, ask: Answerer): Task
   }
   const mismatch = comparable.find(({ word }) => word !== expected.text)
   const mistake = yield* describeMistake(answer, expected.text, comparable)
-  if (mistake !== undefined) return [{ ...invalidExpectation(request, mistake.message), ...mistake }]
+  // If the verdict is the opposite one, an unknown name can also come from a typo in the policy.
+  if (mistake !== undefined && !(mismatch && hasOppositeVerdict(mismatch, expected)))
+    return [{ ...invalidExpectation(request, mistake.message), ...mistake }]
   if (!mismatch) return yield* reportDisabledApplications(expected, comparable)
   const shown = (yield* findDisagreeingRow(expectation, mismatch, ask)) ?? mismatch
-  const failure = yield* describeUnmetExpectation({ ...expectation, expected }, shown, answer)
-  const acceptance = editFix('Accept the new answer', { span: expected, newText: mismatch.word })
+  const unknownName = mistake && (yield* findUnknownName(answer))
+  const title = `Expect "${mismatch.word}" (only if the change is intended)`
   return [
     {
       rule: 'expect/unmet',
       severity: 'error',
-      ...failure,
+      ...(yield* describeUnmetExpectation({ ...expectation, expected }, shown, answer, unknownName)),
       at: { path: [], part: 'value', span: expected },
       request: request.text,
       target: expectation.target,
-      fixes: isDefiniteAnswer(mismatch) ? [acceptance] : [],
+      fixes: isDefiniteAnswer(mismatch) && !mistake ? [editFix(title, { span: expected, newText: mismatch.word })] : [],
     },
   ]
+}
+
+/** Checks whether the files that were read give another verdict than the expected one, in any installation. */
+function hasOppositeVerdict({ word, explanation }: Verdict, expected: ExpectationPart): boolean {
+  const headlines = explanation?.table ?? [explanation?.leaning ?? []].flat()
+  const words = [word, ...headlines.map(headline => toExpectedWord({ word: verdictOfFiles(headline) }))]
+  return words.some(actual => actual !== 'depends' && actual !== expected.text)
 }
 
 /** No fix writes "depends", because that would stay met whatever the policies say. */
@@ -179,7 +189,7 @@ function* describeMistake(
   answer: AnsweredRequests,
   expected: string,
   verdicts: readonly Verdict[],
-): Task<Mistake | undefined> {
+): Task<RequestMistake | undefined> {
   // An audit policy matches names as text, so it needs none of them in the files.
   if (verdicts.some(({ kind }) => kind === 'audit-policy')) return undefined
   // RBAC has no deny rules, so a typo cannot make "allowed" pass. A typo can cause "depends", so that is still checked.

@@ -43,7 +43,7 @@ export function toExpectation(
         { span: keyword, newText: 'expect' },
         { span: request, newText: `${text} => ${word}` },
       ])
-      const isOffered = edits.length > 0 && word !== 'depends' && runSync(isMet(text, word, ask))
+      const isOffered = edits.length > 0 && word !== 'depends' && runSync(findError(text, word, ask)) === undefined
       return isOffered ? [{ title: `Expect this answer: ${word}`, edits }] : []
     })
   })
@@ -51,18 +51,19 @@ export function toExpectation(
 
 /**
  * Turns the answer that a user sees into a line for the configuration: "list pods -n shop --as other => denied". Returns
- * undefined for "Depends", and unless `check` finds that line met. `options.target` names a configured target.
+ * undefined for "Depends", and the error if `check` does not find that line met. `options.target` names a configured target.
  */
 export function* proposeExpectation(
   text: string,
   shown: Pick<Explanation, 'kind' | 'word' | 'outcome'>,
   snapshot: Snapshot,
   options: CheckOptions & { target?: string | undefined },
-): Task<string | undefined> {
+): Task<{ expectation: string } | { error: string } | undefined> {
   if (shown.word === 'Depends') return undefined
   const word = toExpectedWord(shown)
   const line = writeExpectedRequest(text, word, { ...options, snapshot })
-  return (yield* isMet(line, word, createAnswerer(snapshot, options))) ? `${line} => ${word}` : undefined
+  const error = yield* findError(line, word, createAnswerer(snapshot, options))
+  return error === undefined ? { expectation: `${line} => ${word}` } : { error }
 }
 
 /** Rewrites a pasted text as one line, and writes `other` for any user or pod. Other lines stay as they were typed. */
@@ -92,8 +93,8 @@ const withOtherLabel = (end: End): End =>
     ? { namespace: end.namespace, namespaceLabels: end.namespaceLabels, podLabels: { app: OTHER } }
     : end
 
-function* isMet(line: string, word: string, ask: Answerer): Task<boolean> {
+function* findError(line: string, word: string, ask: Answerer): Task<string | undefined> {
   const toPart = (text: string) => ({ text, start: 0, end: text.length })
   const findings = yield* checkExpectation({ request: toPart(line), expected: toPart(word) }, ask)
-  return findings.every(({ severity }) => severity !== 'error')
+  return findings.find(({ severity }) => severity === 'error')?.message
 }

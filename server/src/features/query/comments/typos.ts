@@ -22,22 +22,25 @@ import {
 } from './unknown-names.ts'
 import { findUnknownResource } from './unknown-resources.ts'
 
-export type Mistake = Pick<Finding, 'message' | 'needsDownload'>
+export type RequestMistake = Pick<Finding, 'message' | 'needsDownload'>
 
-/** Returns the message about the first unknown name in a request for RBAC, a connection or a mount. */
-export function* describeTypo(answer: AnsweredRequests): Task<Mistake | undefined> {
+/** Finds the first unknown name in a request for RBAC, a connection or a mount. */
+export function* findUnknownName(answer: AnsweredRequests): Task<UnknownName | undefined> {
   const { request, mayBeSubresource } = answer
   if ('isPodAssumed' in request) return undefined
   const scope = yield* answer.findNameScope()
-  const unknownName =
-    'verb' in request
-      ? (findUnknownSubject(request, scope) ?? findUnknownResource(request, mayBeSubresource, scope))
-      : listParticipants(request)
-          .flatMap(pods => findUnknownPods(pods, scope, findSuggestedLabels(pods, answer)) ?? [])
-          .at(-1)
+  if ('verb' in request)
+    return findUnknownSubject(request, scope) ?? findUnknownResource(request, mayBeSubresource, scope)
+  return listParticipants(request)
+    .flatMap(pods => findUnknownPods(pods, scope, findSuggestedLabels(pods, answer)) ?? [])
+    .at(-1)
+}
+
+export function* describeTypo(answer: AnsweredRequests): Task<RequestMistake | undefined> {
+  const unknownName = yield* findUnknownName(answer)
   return (
     unknownName && {
-      message: formatUnknownName(unknownName, scope),
+      message: formatUnknownName(unknownName, yield* answer.findNameScope()),
       needsDownload: unknownName.gapCondition?.gaps?.some(canBeDownloaded),
     }
   )

@@ -15,24 +15,28 @@ import { atKey } from '../../../yaml/path.ts'
 import { toShownExplanation } from '../explain.ts'
 import type { AnsweredRequests, Verdict } from './answer.ts'
 import { toExpectedWord } from './answer-words.ts'
+import type { UnknownName } from './unknown-names.ts'
 
 /**
- * Returns the message and the link to the deciding rule. The message starts with the cause, because editors cut it off:
- * 'Rule 1 of db allows TCP 5433, not TCP 5432. The answer is "Denied", but "allowed" is expected.'
+ * Returns the message and the link to the deciding rule:
+ * 'Expected "allowed", but the answer is "Denied". Rule 1 of db allows TCP 5433, not TCP 5432.'
  */
 export function* describeUnmetExpectation(
   { expected, target }: Expectation & { expected: ExpectationPart },
   { explanation: draft, word, request }: Verdict,
   answer: AnsweredRequests,
+  unknownName: UnknownName | undefined,
 ): Task<Pick<Finding, 'message' | 'related' | 'needsDownload'>> {
-  const subject = answer.answers.length > 1 ? `The answer to ${quoteValue(formatRequestTitle(request))}` : 'The answer'
-  const expectation = `"${expected.text}" is expected${target === undefined ? '' : ` in ${target}`}`
-  if (!draft) return { message: `No policy applies. ${subject} is "${capitalize(word)}", but ${expectation}.` }
+  const subject = answer.answers.length > 1 ? `the answer to ${quoteValue(formatRequestTitle(request))}` : 'the answer'
+  const start = `Expected "${expected.text}"${target === undefined ? '' : ` in ${target}`}, but ${subject} is`
+  // No similar name is suggested, because it may be the typo.
+  const nameNotes = unknownName && !unknownName.gapCondition ? [`No file has the ${unknownName.title}.`] : []
+  if (!draft) return { message: [`${start} "${capitalize(word)}". No policy applies.`, ...nameNotes].join(' ') }
   const { explanation, placeOf } = toShownExplanation(draft)
   const shown = narrowToShown(explanation)
   const reasons = listLocatedReasons({ ...shown, remedy: undefined })
   const reason = attributeToShown(reasons.map(({ text }) => text).join(' '), explanation)
-  const verdict = `${subject} is ${formatVerdicts(explanation, word)}, but ${expectation}`
+  const verdict = `${start} ${formatVerdicts(explanation, word)}`
   const gaps = draft.gapCondition && shown.word === 'Depends' ? (draft.gapCondition.gaps ?? []) : undefined
   const unread = [
     ...shown.reasonNotes.filter(note => note === shown.unread),
@@ -40,7 +44,7 @@ export function* describeUnmetExpectation(
   ]
   // If the files give the expected answer, the cause is what was not read.
   const isOnlyUncertain = shown.likely !== undefined && toExpectedWord({ word: shown.likely }) === expected.text
-  const sentences = isOnlyUncertain ? [verdict, ...unread] : [reason, verdict, ...unread]
+  const sentences = isOnlyUncertain ? [verdict, ...unread] : [verdict, reason, ...nameNotes, ...unread]
   const places = reasons.flatMap(({ step }) => (step && placeOf(step)) ?? [])
   // If no audit rule matches, the policy itself decides.
   const wholePolicy =

@@ -9,6 +9,7 @@ import { findLabelTypo, type Label, type LabelTypo } from '../../analysis/diagno
 import type { PodEndpoint } from '../../evaluate/endpoint.ts'
 import { lookupInCluster } from '../../evaluate/lookup.ts'
 import type { IndexedPolicy } from '../../evaluate/policies.ts'
+import type { SideResult } from '../results.ts'
 
 interface MisspelledPolicy {
   indexed: IndexedPolicy
@@ -37,13 +38,24 @@ export function findMisspelledPolicies(
   return misspelled
 }
 
-export const buildMisspelledPolicyStep = ({ indexed, typo }: MisspelledPolicy): StepDraft => ({
+/** Finds a policy that would allow a denied connection, if its podSelector did not have a typo. */
+export function findMisspelledCause(side: SideResult): MisspelledPolicy | undefined {
+  const { verdict, ruling, selectedEnd, others, wouldAllow, context } = side
+  if (verdict !== 'denied' || ruling || selectedEnd.type !== 'pod') return undefined
+  return findMisspelledPolicies(others(), selectedEnd, context.cluster).find(({ indexed }) => wouldAllow(indexed))
+}
+
+export const describeMisspelledCause = ({ indexed, typo }: MisspelledPolicy): string =>
+  `${indexed.title} would allow it, but selects pods with ${formatLabel(typo.written)}, not ${formatLabel(typo.meant)}`
+
+export const buildMisspelledPolicyStep = ({ indexed, typo }: MisspelledPolicy, decides: boolean): StepDraft => ({
   role: 'policy',
   label: indexed.title,
   result: 'no-match',
   reason: `selects pods with ${formatLabel(typo.written)}, but the pod has ${formatLabel(typo.meant)} (near miss)`,
   at: atValue(typo.at),
   near: true,
+  ...(decides && { decides }),
   object: indexed.object,
 })
 

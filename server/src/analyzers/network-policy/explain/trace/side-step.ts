@@ -12,7 +12,7 @@ import { findRequirementUnmetByPod, findUnmetRequirement } from '../peer-result.
 import type { NetworkPolicyRuleResult, PolicyResult, ShownSide, SideResult } from '../results.ts'
 import type { ResolvedConnection } from '../side-result.ts'
 import { findClosestNetworkRule } from './closest-rule.ts'
-import { buildMisspelledPolicyStep, findMisspelledPolicies } from './misspelled-policies.ts'
+import { buildMisspelledPolicyStep, findMisspelledCause, findMisspelledPolicies } from './misspelled-policies.ts'
 import { formatNamespaceMismatch, formatPodMismatch } from './peer-words.ts'
 import { buildNetworkRuleStep, EFFECTS } from './rule-step.ts'
 import { formatPolicyRank, formatSide, listDenyingPolicies, policyAllows } from './side-words.ts'
@@ -30,10 +30,11 @@ export function buildSideStep(
   cluster: ManifestIndex,
 ): StepDraft {
   const { verdict, policies, others: listNonSelectingPolicies } = sideResult
-  const closestRule = findClosestNetworkRule(sideResult)
+  const misspelledCause = findMisspelledCause(sideResult)?.indexed
+  const closestRule = misspelledCause ? undefined : findClosestNetworkRule(sideResult)
   const policyOfRule = sideResult.ruling?.policy ?? policies.find(policyAllows) ?? closestRule?.policy
   // A denial that names no rule names the isolating policies.
-  const namedPolicies = policyOfRule || verdict !== 'denied' ? [] : listDenyingPolicies(sideResult)
+  const namedPolicies = policyOfRule || misspelledCause || verdict !== 'denied' ? [] : listDenyingPolicies(sideResult)
   const decidingPolicy = policyOfRule ?? namedPolicies[0]
   const rank = (policyResult: PolicyResult) =>
     2 * TIERS.indexOf(policyResult.indexed.tier) -
@@ -47,7 +48,7 @@ export function buildSideStep(
       ...(markedPolicies.includes(policy) && { decides: true as const }),
     })),
     ...sideResult.rejected.map(rejectedStep),
-    ...buildNonSelectingSteps(listNonSelectingPolicies(), sideResult, cluster),
+    ...buildNonSelectingSteps(listNonSelectingPolicies(), sideResult, cluster, misspelledCause),
   ]
   return {
     // Without a policy, the step is about the pod's labels.
@@ -152,6 +153,7 @@ function buildNonSelectingSteps(
   nonSelectingPolicies: readonly IndexedPolicy[],
   { selectedEnd, verdict, policies }: SideResult,
   cluster: ManifestIndex,
+  cause: IndexedPolicy | undefined,
 ): StepDraft[] {
   const [firstPolicy] = nonSelectingPolicies
   if (!firstPolicy || selectedEnd.type !== 'pod') return []
@@ -195,7 +197,10 @@ function buildNonSelectingSteps(
       reason: nonSelectingPolicies.length === 1 ? 'selects other pods' : 'select other pods',
       at: atEntry(firstPolicy.policy.podSelector.path),
       object: firstPolicy.object,
-      steps: [...misspelledPolicies.map(buildMisspelledPolicyStep), ...steps],
+      steps: [
+        ...misspelledPolicies.map(policy => buildMisspelledPolicyStep(policy, policy.indexed === cause)),
+        ...steps,
+      ],
     },
   ]
 }

@@ -11,6 +11,7 @@ import type { EvaluatedConnection } from '../outcome.ts'
 import type { SideResult } from '../results.ts'
 import type { ResolvedConnection } from '../side-result.ts'
 import { findClosestNetworkRule } from './closest-rule.ts'
+import { describeMisspelledCause, findMisspelledCause } from './misspelled-policies.ts'
 import { formatAdmittedPods, formatPeerMatchPhrase } from './peer-words.ts'
 import { formatRequestedPort } from './port-words.ts'
 import { describePortMismatch } from './rule-step.ts'
@@ -192,7 +193,7 @@ export const describeDenialCause = (side: SideResult, resolvedConnection: Resolv
   side.verdict === 'denied' ? formatDenial(side, resolvedConnection, {})[0] : undefined
 
 /**
- * Explains a denial. The first sentence names the deny rule, the closest rule or the isolating policies. A second can
+ * Explains a denial. The first sentence names the deny rule, a misspelled podSelector, the closest rule or the isolating policies. A second can
  * say why the nearest peer fails, unless `opposites` already does.
  */
 function formatDenial(
@@ -202,6 +203,8 @@ function formatDenial(
 ): string[] {
   const { side, selectedEnd, otherEnd: peerEndpoint, ruling: denyRule } = sideResult
   if (denyRule) return [`${capitalize(side)} ${formatRuling(denyRule)}`]
+  const misspelledPolicy = findMisspelledCause(sideResult)
+  if (misspelledPolicy) return [describeMisspelledCause(misspelledPolicy)]
   const closestRule = findClosestNetworkRule(sideResult)
   const policies = listDenyingPolicies(sideResult)
   if (!closestRule) {

@@ -7,6 +7,7 @@ import type { StepDraft } from '../../../contract/explanation.ts'
 import type { BindingResult, RbacDecision, UnboundRole } from '../../evaluate/results.ts'
 import type { PreviewAnnotation } from '../../evaluate/sdewan/results.ts'
 import { buildBindingStep, buildOutOfScopeStep } from './binding-step.ts'
+import { buildMisspelledSubjectStep } from './misspelled-subject.ts'
 import { buildUnboundRoleStep } from './unbound-role.ts'
 import { findClosestBinding } from './verdict.ts'
 
@@ -41,7 +42,9 @@ export function buildRbacTrace(
   const results = [
     ...new Set([...decidingBindings, ...orderedBindings, ...outOfScopeBindings.filter(({ rule }) => rule)]),
   ]
+  const misspelledSubject = buildMisspelledSubjectStep(decision, request)
   return [
+    ...(misspelledSubject ? [misspelledSubject] : []),
     ...results
       .slice(0, DISPLAY_LIMITS.items)
       .map(result =>

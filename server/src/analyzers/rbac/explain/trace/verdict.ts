@@ -10,6 +10,7 @@ import type { PreviewAnnotation } from '../../evaluate/sdewan/results.ts'
 import { formatSubject } from '../../model/words.ts'
 import { formatBindingNamespace, formatBindingResult } from './binding-step.ts'
 import { formatListResult } from './list-words.ts'
+import { buildMisspelledSubjectStep } from './misspelled-subject.ts'
 import { formatUnboundRole } from './unbound-role.ts'
 
 /** Returns the one-sentence reason for a decision, with notes: "Rule 1 of ClusterRole viewer allows it". */
@@ -77,6 +78,8 @@ export function findClosestBinding(
 
 function formatDenial(decision: RbacDecision, request: RequestAttributes, preview?: PreviewAnnotation): string {
   const { bindings, unbound } = decision
+  const misspelling = buildMisspelledSubjectStep(decision, request)?.cause
+  if (misspelling) return misspelling
   const closest = findClosestBinding(decision, request)
   if (closest) return closest.scope === false ? formatOutside(closest, request) : formatNear(closest)
   const known = bindings.filter(({ answer }) => answer === false)

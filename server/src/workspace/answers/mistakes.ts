@@ -1,0 +1,65 @@
+/** Finds the mistakes in policies that explain a result, by evaluating the query again as if they were fixed. */
+
+import type { Task } from '../../base/task.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import { causesRejection, type Mistake } from '../target-selection/admitted.ts'
+import { createBindingTest } from '../target-selection/relevance.ts'
+import { readObjectName } from '../targets/resource.ts'
+import type { QueryContext } from './context.ts'
+import type { Row } from './rows.ts'
+
+export interface RelevantMistakes<T> {
+  mistakes: readonly [Mistake, ...Mistake[]]
+  /** The result without the mistakes. */
+  valueIfFixed: T
+  /** If false, the mistake is in a rejected policy that would isolate a denied pod, or bind the denied user. */
+  changeResult: boolean
+}
+
+/** Finds the mistakes that change a row's result, or else a rejected policy that is about its user or pods. */
+export function* findRelevantMistakes<T>(context: QueryContext<T>, row: Row<T>): Task<RelevantMistakes<T> | undefined> {
+  const { query, admittedIn, ask } = context
+  const { mistakes, without } = admittedIn(row.cluster)
+  if (mistakes.length === 0) return undefined
+  function* evaluateWithout(fixed: readonly Mistake[]) {
+    return (yield* ask(row.cluster, without(fixed))).value
+  }
+  const [cause, ...furtherCauses] = yield* findCauses(mistakes, function* (fixed) {
+    return !query.isSame(yield* evaluateWithout(fixed), row.value)
+  })
+  const valueIfFixed = yield* evaluateWithout(cause ? [cause, ...furtherCauses] : mistakes)
+  if (cause) return { mistakes: [cause, ...furtherCauses], valueIfFixed, changeResult: true }
+  // The mistake that makes a policy invalid can also be why it does not allow the request.
+  const { allowed, byPolicies = [] } = query.connectionOf?.(valueIfFixed) ?? {}
+  const isolating = byPolicies.filter(({ effect }) => allowed === false && effect === 'isolate')
+  const isolates = (object: KubernetesObject) => isolating.some(({ policy }) => isNameOf(policy, object))
+  const bindsUser = query.isFinal?.(valueIfFixed)
+    ? () => false
+    : createBindingTest({ participants: query.participants })
+  const rejection = mistakes.filter(causesRejection).find(({ object }) => isolates(object) || bindsUser(object))
+  return rejection && { mistakes: [rejection], valueIfFixed, changeResult: false }
+}
+
+function isNameOf(policy: string, object: KubernetesObject): boolean {
+  const { name, namespace } = readObjectName(object)
+  return policy === name || policy.endsWith(`${namespace}/${name}`)
+}
+
+/**
+ * Returns a minimal set of mistakes that must be fixed to change a result, or [] if fixing all changes nothing. It
+ * bisects like QuickXplain, because a repository with an old apiVersion has hundreds of rejected objects.
+ */
+export function* findCauses(
+  mistakes: readonly Mistake[],
+  changesResult: (fixed: readonly Mistake[]) => Task<boolean>,
+): Task<readonly Mistake[]> {
+  function* minimize(suspects: readonly Mistake[], fixed: readonly Mistake[]): Task<readonly Mistake[]> {
+    if (fixed.length > 0 && (yield* changesResult(fixed))) return []
+    if (suspects.length === 1) return suspects
+    const middle = Math.floor(suspects.length / 2)
+    const [firstHalf, secondHalf] = [suspects.slice(0, middle), suspects.slice(middle)]
+    const secondCauses = yield* minimize(secondHalf, [...fixed, ...firstHalf])
+    return [...(yield* minimize(firstHalf, [...fixed, ...secondCauses])), ...secondCauses]
+  }
+  return mistakes.length > 0 && (yield* changesResult(mistakes)) ? yield* minimize(mistakes, []) : []
+}

@@ -1,0 +1,2 @@
+expect:
+  - cider/mill -> cider/cellar 80 => allowed

@@ -1,0 +1,2 @@
+expect:
+  - list pods -n cider --as cider/taster => allowed

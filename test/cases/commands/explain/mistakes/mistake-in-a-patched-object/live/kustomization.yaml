@@ -1,0 +1,2 @@
+namespace: perry
+resources: [../base]

@@ -1,0 +1,30 @@
+apiVersion: rbac.authorization.k8s.io/v1beta1
+kind: Role
+metadata: {name: old-1, namespace: cider}
+rules: []
+---
+apiVersion: rbac.authorization.k8s.io/v1beta1
+kind: Role
+metadata: {name: old-2, namespace: cider}
+rules: []
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: taster
+  namespace: cider
+  lables: {team: cider}
+rules:
+  - {apiGroups: [""], resources: [configmaps], verb: [get]}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: {name: taster, namespace: cider}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: taster}
+subjects:
+  - {apiGroup: rbac.authorization.k8s.io, kind: User, name: ines}
+---
+apiVersion: rbac.authorization.k8s.io/v1beta1
+kind: Role
+metadata: {name: old-3, namespace: cider}
+rules: []
