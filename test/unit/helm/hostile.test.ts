@@ -68,7 +68,6 @@ test('a text that is derived very often still has an origin', () => {
   const template = '{{ $s := toYaml "a" }}{{ range 30000 }}{{ $s = indent 1 $s | trim }}{{ end }}{{ $s }}'
   const [output] = open(shop({ 'templates/a.yaml': template })).render().outputs
   assert.equal(output?.originOf({ start: 0, end: 1 }).file.path, 'shop/templates/a.yaml')
-  assert.equal(output?.files.size, 1)
 })
 
 test('values', () => {

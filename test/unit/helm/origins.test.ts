@@ -69,7 +69,6 @@ for (const [template, text, origins] of CASES) {
       output.originOf({ start: index, end: index + text.length }),
     )
     assert.deepEqual(found.map(describeOrigin), origins)
-    assert.ok(found.every(({ file }) => output.files.has(file)))
   })
 }
 
@@ -84,5 +83,4 @@ test('values in an object lead to their path', () => {
   const [output] = render().outputs
   const start = output?.text.indexOf('watch') ?? 0
   assert.deepEqual(output?.originOf({ start, end: start + 5 }), { file, start: 4, end: 4 })
-  assert.deepEqual([...(output?.files ?? [])].map(({ path }) => path).sort(), ['release.yaml', 'shop/templates/a.yaml'])
 })

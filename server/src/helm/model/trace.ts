@@ -12,8 +12,6 @@ import type { ChartFile, Origin } from './types.ts'
 export interface Source {
   /** Maps a span to its file location. If there is none, callers fall back to the action that printed the text. */
   locate(span: Span): Origin | undefined
-  /** The sources that the text was built from; absent for a file. */
-  inputs?(): readonly Source[]
 }
 
 /** A string with its source. Variables and pipelines keep it; maps and lists only keep the string. */
@@ -27,11 +25,7 @@ export const NOWHERE: Source = { locate: () => undefined }
 
 export const sourceOfChartFile = (file: ChartFile): Source => ({ locate: ({ start, end }) => ({ file, start, end }) })
 
-export const createTraced = (text: string, source: Source): Traced => ({
-  text,
-  locate: source.locate,
-  inputs: () => [source],
-})
+export const createTraced = (text: string, source: Source): Traced => ({ text, locate: source.locate })
 
 /** A part of a text, up to the start of the next one. */
 export interface Piece {
@@ -70,7 +64,7 @@ export function joinTracedPieces(text: string, pieces: readonly Piece[], onlyCom
     const to = first === last ? from : locateIn(last, span)
     return from && to?.file === from.file && to.end > from.end ? { ...from, end: to.end } : from
   }
-  return { text, locate, inputs: () => pieces.flatMap(({ source, inner }) => (inner ? [source, inner] : source)) }
+  return { text, locate }
 }
 
 /** The lines of a text, without the spaces around them. */
@@ -103,7 +97,7 @@ export function deriveTraced(text: string, inputs: readonly Traced[]): Traced {
     const end = Math.min(span.end, line.start + line.text.length)
     return sourceLine?.input.locate(shift({ start: Math.min(span.start, end), end }, sourceLine.start - line.start))
   }
-  const result: Traced = { text, locate, inputs: () => inputs }
+  const result: Traced = { text, locate }
   return result
 }
 
@@ -133,16 +127,5 @@ export function replaceTracedSpans(input: Traced, spans: readonly Span[], replac
   const toInputOffset = (offset: number) => offset + (offsetShifts[findLastIndexBefore(offsetShifts, offset)]?.by ?? 0)
   const locate = ({ start, end }: Span) =>
     input.locate({ start: toInputOffset(start), end: end > start ? toInputOffset(end - 1) + 1 : toInputOffset(start) })
-  return { text, locate, inputs: () => [input] }
-}
-
-export function collectSourceFiles(root: Source): Set<ChartFile> {
-  const files = new Set<ChartFile>()
-  const sources = new Set([root])
-  for (const source of sources) {
-    const file = source.inputs ? undefined : source.locate({ start: 0, end: 0 })?.file
-    if (file) files.add(file)
-    for (const input of source.inputs?.() ?? []) sources.add(input)
-  }
-  return files
+  return { text, locate }
 }

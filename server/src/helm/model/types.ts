@@ -74,8 +74,6 @@ export interface Output {
    * key or value in a values file if `toYaml` printed them, and otherwise the action that printed them.
    */
   originOf(span: Span): Origin
-  /** All files that `originOf` can return. */
-  files: ReadonlySet<ChartFile>
 }
 
 /** A part of a chart that could not be rendered. */

@@ -1,6 +1,5 @@
 import { distinctBy } from '../../base/distinct-by.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
-import { once } from '../../base/memoize.ts'
 import type { Task } from '../../base/task.ts'
 import { truncate } from '../../base/wording.ts'
 import { PLACEHOLDER } from '../../yaml/placeholder.ts'
@@ -8,7 +7,7 @@ import type { Span } from '../../yaml/tree.ts'
 import type { LoadedChart } from '../load/load.ts'
 import { attemptWithBudget, createRenderBudget, RenderError, toRenderError } from '../model/failure.ts'
 import { attemptWithinRepository, OVER_BUDGET, type RepositoryBudget } from '../model/repository-budget.ts'
-import { collectSourceFiles, createTraced, replaceInTraced, replaceTracedSpans, type Traced } from '../model/trace.ts'
+import { createTraced, replaceInTraced, replaceTracedSpans, type Traced } from '../model/trace.ts'
 import type { ChartFile, Origin, Output, Release, Rendering, RenderingGap } from '../model/types.ts'
 import { isBlankTemplate } from '../template/parse.ts'
 import { sourceOfFileInChart } from './objects.ts'
@@ -60,7 +59,6 @@ function separatorsIn(text: string): Span[] {
 function outputOf(renderedText: Traced, origin: Origin): Output {
   // U+E000 is the placeholder for an unknown value, such as a random string. A run of them collapses into one.
   const result = replaceInTraced(renderedText, /\ue000{2,}/g, PLACEHOLDER)
-  const files = once(() => collectSourceFiles(result).add(origin.file))
   return {
     origin,
     text: result.text,
@@ -68,9 +66,6 @@ function outputOf(renderedText: Traced, origin: Origin): Output {
       // A template loop can chain so many derived strings that `locate` overflows the stack.
       const locatedOrigin = attemptWithBudget(createRenderBudget(), () => result.locate(span))
       return locatedOrigin instanceof RenderError ? origin : (locatedOrigin ?? origin)
-    },
-    get files() {
-      return files()
     },
   }
 }

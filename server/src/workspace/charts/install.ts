@@ -121,7 +121,7 @@ export function* installRelease(
     ],
     assumptions: listRenderingAssumptions(rendering, release),
     absentApis: findAbsentApis(rendering, release, file => canPrintKind(file, API_DEPENDENT_KINDS) || hasFailure),
-    findSkippedApis: memoize(group => findDefinedApis(parsedOutputs, group)),
+    findSkippedApis: createApiFinder(parsedOutputs),
     silent: rendering.silent,
   }
 }
@@ -130,6 +130,10 @@ function createSkipTest({ onlyKinds, onlyTemplate }: InstallSettings): ((file: C
   if (onlyTemplate) return file => file !== onlyTemplate && !canChangeValues(file)
   return onlyKinds && (file => !mayAffectKinds(file, onlyKinds))
 }
+
+/** A closure in `installRelease` would keep the whole rendering alive, because its closures share their variables. */
+const createApiFinder = (outputs: readonly PrintedObjects[]) =>
+  memoize((group: string) => findDefinedApis(outputs, group))
 
 /**
  * Parses one template's output, or reuses the result from `base` if the text is the same. Invalid YAML yields no

@@ -1,4 +1,4 @@
-import { memoizeByObject } from '../../base/memoize.ts'
+import { memoizeByObject, memoizeLast } from '../../base/memoize.ts'
 import { textOfField, withTextAt } from '../../objects/changed-tree.ts'
 import { findWrittenPlace, type KubernetesObject, type PatchedValue } from '../../objects/object.ts'
 import { createReader, type StructReader, structAt } from '../../objects/struct-reader.ts'
@@ -90,8 +90,11 @@ export const readPatchOfTransformer = memoizeByObject(({ root, object, at }: Pat
 
 type PatchDocument = Pick<Patch, 'object' | 'at'> & { document: YamlDocument }
 
+/** Flux adds the same patches to hundreds of Kustomizations. */
+const parsePatchText = memoizeLast(text => parseStream(text), 200)
+
 const parseInlinePatch = (text: string, object: KubernetesObject, at: Path): PatchDocument[] =>
-  parseStream(text).documents.map(({ document }) => ({
+  parsePatchText(text).documents.map(({ document }) => ({
     document: object.document.template ? document : withoutPlaceholders(document),
     object,
     at,
