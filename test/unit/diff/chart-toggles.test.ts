@@ -156,3 +156,18 @@ test('a changed value behind an alias is named, and an anchor alone is no change
   assert.deepEqual(reasonsAfter('{a: &a {k: 1, m: [x]}, b: {<<: *a}}'), [])
   assert.match(reasonsAfter('{a: &a {k: 2, m: [x]}, b: *a}').join(), /a\.k, b\.k changed$/)
 })
+
+test('a role is compared first, and the lines beyond the budget of the search are listed', () => {
+  const slowPod = (i: number) =>
+    when(`.Values.pod${i}`, `{{- range until 300000 }}{{ end }}\napiVersion: v1\nkind: Pod\nmetadata: {name: p${i}}\n`)
+  const pods = Array.from({ length: 40 }, (_, i) => [`chart/templates/a-${i}.yaml`, slowPod(i)])
+  const { permissions, notCompared } = diffAfter(CHART, {
+    ...Object.fromEntries(pods),
+    ...role(when('.Values.vault.enabled', SECRETS)),
+  })
+  assert.deepEqual(
+    permissions.map(({ rule }) => rule.resources),
+    [['secrets']],
+  )
+  assert.match(notCompared.at(-1)?.reason ?? '', /a-\d+\.yaml:\d+, .*was not tried/)
+})

@@ -19,6 +19,7 @@ import {
   type Versions,
 } from '../../objects/changes.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
+import type { ChangeCoverage } from '../../workspace/charts/change-coverage.ts'
 import { type ChartTarget, isChart, type PlacedStatement } from '../../workspace/charts/chart-target.ts'
 import { deployerKindOf } from '../../workspace/files/deployers.ts'
 import { keyOfSource } from '../../workspace/files/downloads.ts'
@@ -59,9 +60,8 @@ export function* flipToggles(snapshots: Versions<Snapshot>, cluster: Comparison,
     }
   })
   const { nameOf } = snapshots.after
-  const missedStatements = coverages.flatMap(({ missed }) => missed)
   const omissions = [
-    ...describeMissedLines(missedStatements, after, nameOf),
+    ...describeMissedLines(coverages, after, nameOf),
     ...describeChangedDependencies(before, after),
     ...distinctBy(
       comparisons.flatMap(comparison => describeToggledApplications(comparison, cluster)),
@@ -77,8 +77,10 @@ function coverVersion(chart: ChartTarget, version: Version, snapshots: Versions<
 }
 
 /** Names the first line of each file that has changed statements whose effect is unknown. */
-function describeMissedLines(statements: readonly PlacedStatement[], chart: ChartTarget, nameOf: Snapshot['nameOf']) {
-  const id = 'depends on other values or on the cluster'
+function describeMissedLines(coverages: readonly ChangeCoverage[], chart: ChartTarget, nameOf: Snapshot['nameOf']) {
+  const statements = coverages.flatMap(({ missed }) => missed)
+  const limit = coverages.some(({ isCut }) => isCut) ? ', or was not tried because the change is too large' : ''
+  const id = `depends on other values or on the cluster${limit}`
   const names = distinctBy(statements, ({ file }) => file.path).map(
     placed => `${nameOf(placed.file.path)}:${findFirstLine(placed)}`,
   )

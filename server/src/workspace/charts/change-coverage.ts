@@ -3,6 +3,7 @@
  * Lines for which no such values are found are reported.
  */
 
+import { INPUT_LIMITS } from '../../base/limits.ts'
 import type { Task } from '../../base/task.ts'
 import type { PlacedStatement } from '../../helm/analysis/call-graph.ts'
 import { type CoveringValues, coverStatements } from '../../helm/analysis/cover.ts'
@@ -21,6 +22,8 @@ export interface ChangeCoverage {
   renderings: CoveringValues[]
   /** The changed statements that depend on other values, on the cluster, on the release or on a random value. */
   missed: PlacedStatement[]
+  /** Set if the search used up its budget, so that `missed` also has statements that were not tried. */
+  isCut?: boolean
 }
 
 /**
@@ -30,10 +33,13 @@ export interface ChangeCoverage {
 export function* coverChanges(chart: Chart, release: Release, counterpartOf: CounterpartOf): Task<ChangeCoverage> {
   const changed = findChangedStatements(chart, counterpartOf)
   if (!changed) return { renderings: [], missed: [] }
-  const coverage = yield* coverStatements(chart.loaded, release, listCoverageGoals(changed), chart.budget)
+  const budget = { steps: INPUT_LIMITS.valueSearchSteps }
+  const coverage = yield* coverStatements(chart.loaded, release, listCoverageGoals(changed), chart.budget, budget)
   const decidedByCluster = yield* findPlacesDecidedByCluster(changed, chart, release, coverage)
   return {
-    renderings: coverage.renderings,
+    // A diff names the first values that show an entry, and these should have no unrelated toggle.
+    renderings: coverage.renderings.toSorted((a, b) => a.set.length - b.set.length),
     missed: [...decidedByCluster, ...listReleaseComparisons(changed), ...coverage.unreached],
+    isCut: budget.steps < 0,
   }
 }
