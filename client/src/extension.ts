@@ -18,6 +18,7 @@ import { registerTemplateCompletions, snippetFilesOfExtension, suggestFirstValue
 import { registerExplainCommands } from './explain/commands.ts'
 import { registerPermissionCommands } from './permissions/commands.ts'
 import { registerReachCommand } from './reach/commands.ts'
+import { watchServerActivity } from './server/activity.ts'
 import { diagnosticsMiddleware } from './server/diagnostics.ts'
 import { registerMarkerFixes, reportSavedGoFiles } from './server/go-files.ts'
 import { type Policies, watchPolicies } from './server/policies.ts'
@@ -34,11 +35,13 @@ import { offerWalkthrough } from './walkthrough/steps.ts'
 export function activateExtension(context: ExtensionContext, launcher: ServerLauncher): void {
   const { diagnosticCollectionProvider } = coexistWithYamlExtension(context, rulePageUri)
   const bindCommand = createCommandBinder(context)
+  const activity = watchServerActivity()
   const server = createServerHandle(context, launcher, {
     documentSelector: selector,
     diagnosticCollectionProvider,
     middleware: {
       ...diagnosticsMiddleware,
+      ...activity.middleware,
       ...createCompletionMiddleware(document => document === policies.active?.document),
       ...createCodeLensMiddleware(bindCommand),
       ...createCodeActionMiddleware(bindCommand),
@@ -49,7 +52,7 @@ export function activateExtension(context: ExtensionContext, launcher: ServerLau
   showLanguageStatus(context, policies)
   indentNewLines(context, policies)
   registerTypingCorrections(context, server, policies)
-  registerExplainCommands(context, server, policies)
+  registerExplainCommands(context, server, policies, activity)
   reportSavedGoFiles(context, server)
   registerMarkerFixes(context, server)
   registerPermissionCommands(context, server)

@@ -113,7 +113,7 @@ function impatientWindow() {
       events.push('begin')
       user.cancel()
     },
-    report() {},
+    report: (message: unknown) => void events.push(String(message)),
     done: () => void events.push('end'),
   })
   return { events, createWorkDoneProgress, attachWorkDoneProgress: vi.fn() }
@@ -150,6 +150,15 @@ test('Overlapping builds are shown once, until the last one ends', async () => {
   await vi.runAllTimersAsync()
   await builds
   assert.deepEqual(window.events, ['begin', 'end'])
+})
+
+test('A visible progress shows the phase and its count, and then its title again', async () => {
+  const window = impatientWindow()
+  const progress = createProgressReporter(window, () => false)
+  void progress.showSharedWork('Building', new Promise(() => {}))
+  await vi.advanceTimersByTimeAsync(2 * PROGRESS_DELAY_MS)
+  for (const done of [2, 9]) progress.report({ phase: 'Rendering charts', done, total: 9 })
+  assert.deepEqual(window.events, ['begin', 'Rendering charts: 3 of 9', 'Building'])
 })
 
 test('Work that waits for a pause in typing is only shown after it', async () => {

@@ -1,5 +1,6 @@
 import { commands, type ExtensionContext, env, type Position } from 'vscode'
 import type { Range } from '../../../server/src/api/text.ts'
+import type { ServerActivity } from '../server/activity.ts'
 import type { Policies } from '../server/policies.ts'
 import type { Server } from '../server/server.ts'
 import { completeSteps } from '../walkthrough/steps.ts'
@@ -18,15 +19,20 @@ import { createExplainSession, type ExplainSession } from './session.ts'
 import { createExplainView, type ExplainView } from './view.ts'
 
 /** "Explain Match": its commands, its view, and the notes in the editor. */
-export function registerExplainCommands(context: ExtensionContext, server: Server, policies: Policies): void {
+export function registerExplainCommands(
+  context: ExtensionContext,
+  server: Server,
+  policies: Policies,
+  activity: ServerActivity,
+): void {
   const session = createExplainSession(context, server, policies)
   registerExplainDecorations(context, session)
   const offers = createEditOffers(context, session)
-  const view = createExplainView(context, session, offers, server.canDownload)
+  const view = createExplainView(context, session, offers, server.canDownload, activity)
   const showAnswer = createShowing(view, session)
   offerAddingTest(context, server, session, view.showTestButton)
   registerAllowCommands(context, server, { session, offers, show: showAnswer })
-  registerAskingCommands(context, server, session, showAnswer)
+  registerAskingCommands(context, server, { session, view }, showAnswer)
   const { registerCommand } = commands
   context.subscriptions.push(
     session.onDidChange(setContexts),
@@ -56,7 +62,7 @@ export function registerExplainCommands(context: ExtensionContext, server: Serve
 function registerAskingCommands(
   context: ExtensionContext,
   server: Server,
-  session: ExplainSession,
+  { session, view }: { session: ExplainSession; view: ExplainView },
   show: ShowAnswer,
 ): void {
   const ask = createRequestPrompt(context, server, show)
@@ -64,7 +70,7 @@ function registerAskingCommands(
   const { registerCommand } = commands
   context.subscriptions.push(
     registerCommand('whichrule.explain', async (uriArgument?: unknown, position?: Position) => {
-      const about = await findObjectToExplain(server, uriArgument, position)
+      const about = await view.showWhile(findObjectToExplain(server, uriArgument, position))
       if (about) await (about.request === undefined ? ask(about, '') : show({ ...about, request: about.request }))
     }),
     registerCommand('whichrule.explainText', async (uriArgument?: unknown, text?: unknown) => {
@@ -105,7 +111,7 @@ type ShowAnswer = (question: ExplainedRequest, trigger?: 'new question' | 'chang
 function createShowing(view: ExplainView, session: ExplainSession): ShowAnswer {
   return async (question, trigger = 'new question') => {
     const isNew = trigger === 'new question'
-    await session.ask(question)
+    await view.showWhile(session.ask(question))
     await view.show(isNew ? 'first field' : 'unchanged')
     const reveal = isNew ? revealDecidingRule : scrollToVisibleCause
     if (session.current) await reveal(visibleExplanations(session.current))

@@ -30,6 +30,8 @@ export const WELCOME_HTML = `<p>See which rule matches a request, and why the ot
 <p class="buttons">${buttonHtml('Explain Match', { command: ANSWER_COMMANDS.explain })}
 ${buttonHtml(PASTE_TITLE, { command: ANSWER_COMMANDS.explainText }, 'secondary')}</p>`
 
+export const waitingHtml = (activity = 'Explaining the request'): string => paragraphHtml(`${activity}...`)
+
 /**
  * Renders the form and the answer. `editsHtml` replaces the buttons that request edits. `advice` lists the manual
  * steps after an applied edit.

@@ -1,10 +1,12 @@
 import { commands, type ExtensionContext, type WebviewView, window } from 'vscode'
+import { PROGRESS_DELAY_MS } from '../../../server/src/base/progress.ts'
 import { runListedCommand } from '../page/buttons.ts'
 import { REVEAL, renderPageHtml } from '../page/html.ts'
 import { newNonce } from '../page/panel.ts'
+import type { ServerActivity } from '../server/activity.ts'
 import type { EditOffers } from './allow-offers.ts'
 import { EDIT_COMMANDS, editsHtml } from './allow-page.ts'
-import { ANSWER_COMMANDS, answerHtml, WELCOME_HTML } from './page.ts'
+import { ANSWER_COMMANDS, answerHtml, WELCOME_HTML, waitingHtml } from './page.ts'
 import { ANSWER_SCRIPT, FOCUS_EDITOR, FOCUS_FIRST_FIELD, type TestButton } from './page-script.ts'
 import type { ExplainSession } from './session.ts'
 
@@ -12,6 +14,8 @@ import type { ExplainSession } from './session.ts'
 export interface ExplainView {
   /** Brings the view to the front and focuses it. Escape returns to the editor. */
   show(focus: AnswerFocus): Promise<void>
+  /** Opens the view without moving the focus. If `work` is slow, the view says what the server is doing. */
+  showWhile<T>(work: Promise<T>): Promise<T>
   /** Shows, disables or hides "Add as Test". The page is not rendered again, which could swallow a click. */
   showTestButton(state: TestButton): void
 }
@@ -39,18 +43,45 @@ export function createExplainView(
   session: ExplainSession,
   offers: EditOffers,
   canDownload: () => boolean,
+  activity: ServerActivity,
 ): ExplainView {
   let view: WebviewView | undefined
   let shownHtml: string | undefined
   let testButton: TestButton = { isShown: false }
+  /** The number of slow requests that the user is waiting for. */
+  let waitCount = 0
+  let activityText: string | undefined
+
+  function render(): string {
+    if (waitCount > 0) return waitingHtml(activityText)
+    if (!session.current) return WELCOME_HTML
+    const edits = offers.current && editsHtml(offers.current)
+    return answerHtml(session.current, canDownload(), edits, offers.applied?.advice)
+  }
 
   function update(): void {
-    const edits = offers.current && editsHtml(offers.current)
-    const html = session.current
-      ? answerHtml(session.current, canDownload(), edits, offers.applied?.advice)
-      : WELCOME_HTML
+    const html = render()
     if (html !== shownHtml) view?.webview.postMessage(html)
     shownHtml = html
+  }
+
+  async function showWhile<T>(work: Promise<T>): Promise<T> {
+    let isWaiting = false
+    const startWaiting = () => {
+      isWaiting = true
+      waitCount++
+      update()
+    }
+    // An answer stays for a moment, so that a quick change of a field does not flicker.
+    const timer = setTimeout(startWaiting, session.current ? PROGRESS_DELAY_MS : 0)
+    try {
+      if (!view?.visible) await commands.executeCommand(`${ANSWER_VIEW_ID}.focus`, { preserveFocus: true })
+      return await work
+    } finally {
+      clearTimeout(timer)
+      if (isWaiting) waitCount--
+      update()
+    }
   }
 
   function showTestButton(state: TestButton): void {
@@ -82,8 +113,13 @@ export function createExplainView(
     ),
     session.onDidChange(update),
     offers.onDidChange(update),
+    activity.onDidChange(text => {
+      activityText = text
+      if (waitCount > 0) update()
+    }),
   )
   return {
+    showWhile,
     showTestButton,
     async show(focus) {
       if (focus === 'first field') view?.webview.postMessage(FOCUS_FIRST_FIELD)

@@ -1,5 +1,10 @@
-/** Work that can pause after each step, so that the language server can answer other requests or cancel it. */
-export type Task<T> = Generator<undefined, T, void>
+import type { PhaseProgress } from './progress.ts'
+
+/**
+ * Work that can pause after each step, so that the language server can answer other requests or cancel it. A step can
+ * report its progress.
+ */
+export type Task<T> = Generator<PhaseProgress | undefined, T, void>
 
 /** Runs all steps without pausing. */
 export function runSync<T>(steps: Task<T>): T {
@@ -35,6 +40,18 @@ export function* mapTask<T, U>(items: Iterable<T>, work: (item: T) => Task<U>): 
   return results
 }
 
+/** `mapTask` that reports its progress. The last report has `done === total`, and ends the phase. */
+export function* mapPhase<T, U>(phase: string, items: readonly T[], work: (item: T) => Task<U>): Task<U[]> {
+  const results: U[] = []
+  const total = items.length
+  for (const [done, item] of items.entries()) {
+    yield { phase, done, total }
+    results.push(yield* work(item))
+  }
+  yield { phase, done: total, total }
+  return results
+}
+
 /** Memoizes a task for all callers. If a caller is canceled, the next caller resumes the work. */
 export function onceTask<T>(start: () => Task<T>): () => Task<T> {
   let suspendedTask: Task<T> | undefined
@@ -46,7 +63,7 @@ export function onceTask<T>(start: () => Task<T>): () => Task<T> {
       suspendedTask = undefined
       lastStep = runningTask.next()
       suspendedTask = runningTask
-      yield
+      yield lastStep.done ? undefined : lastStep.value
     }
     return lastStep.value
   }

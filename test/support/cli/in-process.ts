@@ -19,6 +19,7 @@ export async function runIn(cwd: string, args: string[], options: RunOptions = {
   const [stdout, stderr] = [createOutput(), createOutput()]
   const input = Readable.from([Buffer.from(stdin)], { objectMode: false })
   const terminal = createTerminal({
+    uptime: () => 0,
     stdout: stdout.stream,
     stderr: stderr.stream,
     stdin: input,

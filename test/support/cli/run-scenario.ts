@@ -58,5 +58,6 @@ export async function runInShell({ commands, stdin }: Scenario, cwd: string): Pr
   child.stdin.end(stdin)
   const ended = new Promise<number>(resolve => child.on('close', code => resolve(code ?? -1)))
   const [stdout, stderr, exit] = await Promise.all([text(child.stdout), text(child.stderr), ended])
-  return { stdout, stderr, exit }
+  // On a slow machine, a command also prints its phases.
+  return { stdout, stderr: stderr.replace(/^whichrule: [A-Z].*\.\.\.\n/gm, ''), exit }
 }

@@ -12,7 +12,9 @@ const ERASE = '\r\u001b[K'
 
 function openLine({ isTTY = true, columns = 80, env = {} } = {}) {
   const written: string[] = []
-  return { written, line: createProgressLine({ isTTY, columns, write: text => written.push(text) }, env) }
+  const start = performance.now()
+  const uptime = () => (performance.now() - start) / 1000
+  return { written, line: createProgressLine({ isTTY, columns, write: text => written.push(text) }, env, uptime) }
 }
 
 describe('The progress line', () => {
@@ -21,14 +23,14 @@ describe('The progress line', () => {
 
   it('appears after the delay, and is not redrawn for each file', () => {
     const { line, written } = openLine()
-    line.show('1 of 9')
+    line.show('Reading', '1 of 9')
     vi.advanceTimersByTime(PROGRESS_DELAY_MS)
-    line.show('2 of 9')
-    line.show('3 of 9')
+    line.show('Reading', '2 of 9')
+    line.show('Reading', '3 of 9')
     vi.advanceTimersByTime(PROGRESS_DELAY_MS)
-    line.show('4 of 9')
+    line.show('Reading', '4 of 9')
     line.show('')
-    assert.deepEqual(written, [`${ERASE}2 of 9`, `${ERASE}4 of 9`, ERASE])
+    assert.deepEqual(written, [`${ERASE}Reading: 2 of 9 (0 s)`, `${ERASE}Reading: 4 of 9 (1 s)`, ERASE])
   })
 
   it('is erased for other output, and then waits again', () => {
@@ -37,7 +39,15 @@ describe('The progress line', () => {
     line.show('Explaining')
     line.makeRoom()
     line.show('Explaining')
-    assert.deepEqual(written, [`${ERASE}Explaining`, ERASE])
+    assert.deepEqual(written, [`${ERASE}Explaining (0 s)`, ERASE])
+  })
+
+  it('is one plain line for each phase in a pipe, after ten seconds', () => {
+    const { line, written } = openLine({ isTTY: false })
+    line.show('Reading', '1 of 9')
+    vi.advanceTimersByTime(10_000)
+    for (const phase of ['Building', 'Building', '', 'Checking', 'Building']) line.show(phase, '1 of 9')
+    assert.deepEqual(written, ['whichrule: Building...\n', 'whichrule: Checking...\n'])
   })
 
   it.each([
@@ -70,9 +80,24 @@ it.each([
 ])('%s says what it is doing, and erases that at the end', async (args, title) => {
   const shown: string[] = []
   const baseline = args[0] === 'diff' ? [folderWith({ ...FILES, 'policy.yaml': '' })] : []
-  await runIn(folderWith(FILES), [...args, ...baseline], { progress: text => shown.push(text) })
+  await runIn(folderWith(FILES), [...args, ...baseline], { progress: (...parts) => shown.push(parts.join(': ')) })
   for (const expected of ['Reading files: 3 of 3', title]) assert.ok(shown.includes(expected), expected)
   assert.equal(shown.at(-1), '')
+})
+
+it('A question names the phases of the engine, with their counts', async () => {
+  const chart = (name: string) => ({
+    [`${name}/Chart.yaml`]: `apiVersion: v2\nname: ${name}\nversion: 1.0.0\n`,
+    [`${name}/templates/pod.yaml`]: pod(name),
+  })
+  const overlay = { 'live/kustomization.yaml': 'resources: [policy.yaml]\n', 'live/policy.yaml': POLICY }
+  const shown: string[] = []
+  await runIn(folderWith({ ...chart('web'), ...chart('db'), ...overlay }), ['explain', 'shop/web -> shop/db 80'], {
+    progress: (...parts) => shown.push(parts.join(': ')),
+  })
+  for (const expected of ['Building targets: 1 of 1', 'Rendering charts: 2 of 2'])
+    assert.ok(shown.includes(expected), expected)
+  assert.deepEqual(shown.slice(-2), ['Explaining the request', ''])
 })
 
 it('A problem of the options is reported once, however many batches are checked', () => {

@@ -30,6 +30,7 @@ test.each([
 ])('only text in a terminal is wrapped: terminal %s, format %s', async (isTTY, format, expected) => {
   const stdout = Object.assign(new PassThrough(), { isTTY, columns: 10 })
   const terminal = createTerminal({
+    uptime: () => 0,
     stdout,
     stderr: new PassThrough(),
     stdin: new PassThrough(),

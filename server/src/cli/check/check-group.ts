@@ -2,6 +2,7 @@ import { dirname, resolve } from 'node:path'
 import type { Problem } from '../../api/problem.ts'
 import { formatCrash } from '../../base/crash.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
+import { BUILDING } from '../../base/progress.ts'
 import { quoteForShell } from '../../base/shell.ts'
 import { runSync } from '../../base/task.ts'
 import { type Expectation, listConfiguredExpectations } from '../../config/expectations.ts'
@@ -18,11 +19,11 @@ import { hasExpectations } from '../../features/query/comments/read.ts'
 import type { ConfigFile } from '../../node/files/configuration.ts'
 import type { SourceFile } from '../../workspace/files/source-file.ts'
 import { listAskedTargetNames, snapshotForQuery } from '../../workspace/snapshot/query-snapshot.ts'
-import { createSnapshot, type Snapshot } from '../../workspace/snapshot/snapshot.ts'
+import { createSnapshot, preloadWritten, type Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { parseStream } from '../../yaml/parse/stream.ts'
 import { isInFolders } from '../input/enclosing-files.ts'
 import type { OpenGroup } from '../input/group.ts'
-import { BUILDING, runWithProgress } from '../terminal/progress.ts'
+import { runWithProgress } from '../terminal/progress.ts'
 import type { Terminal } from '../terminal/terminal.ts'
 import { findUnreportedSyntaxErrors } from './named-syntax.ts'
 import type { ExpectationResult } from './report.ts'
@@ -36,13 +37,14 @@ export function checkGroupFiles(openGroup: OpenGroup, terminal: Pick<Terminal, '
   const files = [...snapshot.files.values()].filter(file => !group.unchecked.has(file))
   if (!files[0]) return []
   runWithProgress(snapshot.targets(), BUILDING, terminal)
+  runWithProgress(preloadWritten(snapshot), BUILDING, terminal)
   // Each batch would parse the baseline again.
   const batchSize = options.baseline ? files.length : Math.ceil(files.length / BATCHES)
   const namedUris = new Set(group.files.flatMap(file => (file.isNamed ? file.uri : [])))
   const isNamedByUser = ({ uri }: SourceFile) => namedUris.has(uri)
   const problemsOfBatches = [checkOptions(files[0].uri, snapshot, { ...options, target })]
   for (let start = 0; start < files.length; start += batchSize) {
-    terminal.progress(`Checking files: ${start + 1} of ${files.length}`)
+    terminal.progress('Checking files', `${start + 1} of ${files.length}`)
     const batch = new Set(files.slice(start, start + batchSize))
     const problems = checkFiles(
       snapshot,

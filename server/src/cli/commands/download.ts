@@ -1,6 +1,7 @@
 import type { FindDownload, RemoteSource } from '../../api/download.ts'
 import type { CheckOptions } from '../../api/problem.ts'
 import { toPrintableLine } from '../../base/printable.ts'
+import { BUILDING } from '../../base/progress.ts'
 import { formatQuantity } from '../../base/wording.ts'
 import { findMissingSources } from '../../features/query/missing-sources.ts'
 import { downloadCacheFolder } from '../../node/download/cache.ts'
@@ -24,7 +25,7 @@ import {
   pathsOrDefault,
   type TargetValues,
 } from '../input/target.ts'
-import { BUILDING, runWithProgress } from '../terminal/progress.ts'
+import { runWithProgress } from '../terminal/progress.ts'
 import type { Terminal } from '../terminal/terminal.ts'
 
 const OPTIONS = {
@@ -137,13 +138,13 @@ const PROGRESS_INTERVAL_MS = 200
 async function downloadWithProgress(options: DownloadOptions, terminal: Terminal) {
   let status = ''
   // The progress line only appears on an update after a delay, and a slow server causes no updates.
-  const timer = setInterval(() => terminal.progress(status), PROGRESS_INTERVAL_MS)
+  const timer = setInterval(() => terminal.progress('Downloading', status), PROGRESS_INTERVAL_MS)
   try {
     return await downloadRemoteSources({
       ...options,
       onProgress({ source, state, finished, total }) {
-        status = `Downloading: ${finished} of ${total} done`
-        terminal.progress(status)
+        status = `${finished} of ${total} done`
+        terminal.progress('Downloading', status)
         if (state === 'downloaded') void terminal.out(lineOf(source))
       },
     })

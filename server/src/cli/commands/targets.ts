@@ -1,6 +1,7 @@
 import { DOWNLOAD_ADVICE } from '../../api/answer-notes.ts'
 import type { TargetSummary } from '../../api/target.ts'
 import { toPrintableLine } from '../../base/printable.ts'
+import { BUILDING } from '../../base/progress.ts'
 import { listTargets } from '../../features/query/targets.ts'
 import type { Command, ExitStatus } from '../arguments/command.ts'
 import type { CliArguments } from '../arguments/declaration.ts'
@@ -19,7 +20,7 @@ import { readFilesToCheck } from '../input/load-input.ts'
 import { withNamedChart } from '../input/named-chart.ts'
 import { expandTargetOption, filterGroupsByTarget, pathsOrDefault } from '../input/target.ts'
 import { createPaint } from '../terminal/color.ts'
-import { BUILDING, runWithProgress } from '../terminal/progress.ts'
+import { runWithProgress } from '../terminal/progress.ts'
 import type { Terminal } from '../terminal/terminal.ts'
 
 const FORMATS = ['text', 'json'] as const

@@ -39,7 +39,7 @@ export async function* streamWithProgress(
   for await (const chunk of streamOfDescriptor(descriptor, terminal.stdin) as AsyncIterable<Uint8Array>) {
     read += chunk.length
     const share = size > 0 ? `${Math.floor((100 * read) / size)}%` : `${Math.floor(read / 1_000_000)} MB`
-    terminal.progress(`Reading ${file}: ${share}`)
+    terminal.progress(`Reading ${file}`, share)
     yield chunk
   }
   if (read === 0) onEmpty?.()

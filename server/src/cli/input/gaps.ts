@@ -4,6 +4,7 @@
 
 import { DOWNLOAD_ADVICE } from '../../api/answer-notes.ts'
 import { once } from '../../base/memoize.ts'
+import { BUILDING } from '../../base/progress.ts'
 import { quoteForShell } from '../../base/shell.ts'
 import { formatQuantity } from '../../base/wording.ts'
 import { canBeDownloaded, failedTemplateOf, type Gap, isBuildError } from '../../cluster/gap.ts'
@@ -13,7 +14,7 @@ import { isInsideFolder } from '../../workspace/files/paths.ts'
 import type { SourceFile } from '../../workspace/files/source-file.ts'
 import { describeUnlisted, listUnlistedKinds } from '../../workspace/files/unlisted.ts'
 import type { Target } from '../../workspace/targets/target.ts'
-import { BUILDING, runWithProgress } from '../terminal/progress.ts'
+import { runWithProgress } from '../terminal/progress.ts'
 import type { Terminal } from '../terminal/terminal.ts'
 import type { OpenGroup } from './group.ts'
 

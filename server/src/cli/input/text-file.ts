@@ -2,6 +2,7 @@ import { createReadStream } from 'node:fs'
 import { mayMatterInGo } from '../../base/file-names.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
+import { READING } from '../../base/progress.ts'
 import { ITEMS_LIMIT, listFirstTexts } from '../../base/wording.ts'
 import { OutsideError } from '../../node/files/boundary.ts'
 import { BYTE_ORDER_MARK, type DecodedText, decodeText } from '../../node/files/decode.ts'
@@ -47,7 +48,7 @@ export async function readInputFiles(files: readonly InputFile[], terminal: Term
   const unread: SourceFile[] = []
   const oversizedFiles: SkippedFile[] = []
   const overBudgetFiles: SkippedFile[] = []
-  for (const file of iterateWithProgress(files, 'Reading files', terminal)) {
+  for (const file of iterateWithProgress(files, READING, terminal)) {
     // A file that the user named has another size limit than a file that was found in a folder.
     const isFromSearch = file.limit === INPUT_LIMITS.foundFileBytes
     try {

@@ -1,10 +1,10 @@
 import { toPrintableLine } from '../../base/printable.ts'
-import { PROGRESS_DELAY_MS } from '../../base/progress.ts'
+import { PROGRESS_DELAY_MS, PROGRESS_REDRAW_MS } from '../../base/progress.ts'
 
 /** The last line of a terminal, which says what a command is doing. */
 export interface ProgressLine {
-  /** An empty text erases the line. */
-  show(text: string): void
+  /** `detail` is the part that changes within a phase: "3 of 10". An empty phase erases the line. */
+  show(phase: string, detail?: string): void
   /** Erases the line before other output, and restarts the delay before progress is shown. */
   makeRoom(): void
 }
@@ -13,11 +13,25 @@ type Screen = Partial<Pick<NodeJS.WriteStream, 'isTTY' | 'columns'>> & { write(t
 
 const ERASE_LINE = '\r\u001b[K'
 
-/** No one can read a line that changes more often. */
-const REDRAW_MS = 100
+/** A CI log that stays empty for longer looks like a hang. */
+const SILENT_SECONDS = 10
 
-export function createProgressLine(screen: Screen, env: NodeJS.ProcessEnv): ProgressLine {
-  if (!screen.isTTY || env.TERM === 'dumb') return { show() {}, makeRoom() {} }
+/** Creates the progress for a file or pipe: one plain line for each phase of a slow command. */
+function createProgressLog(screen: Screen, uptime: () => number): ProgressLine {
+  const printedPhases = new Set([''])
+  return {
+    show(phase) {
+      if (printedPhases.has(phase) || uptime() < SILENT_SECONDS) return
+      printedPhases.add(phase)
+      screen.write(`whichrule: ${toPrintableLine(phase)}...\n`)
+    },
+    makeRoom() {},
+  }
+}
+
+/** `uptime` returns the seconds since the command has started. */
+export function createProgressLine(screen: Screen, env: NodeJS.ProcessEnv, uptime: () => number): ProgressLine {
+  if (!screen.isTTY || env.TERM === 'dumb') return createProgressLog(screen, uptime)
   let shownText = ''
   let silentSince = performance.now()
   let drawnAt = 0
@@ -29,10 +43,13 @@ export function createProgressLine(screen: Screen, env: NodeJS.ProcessEnv): Prog
     screen.write(ERASE_LINE + toPrintableLine(text).slice(0, screen.columns ? screen.columns - 1 : undefined))
   }
   const isDue = (): boolean =>
-    shownText === '' ? performance.now() - silentSince >= PROGRESS_DELAY_MS : performance.now() - drawnAt >= REDRAW_MS
+    shownText === ''
+      ? performance.now() - silentSince >= PROGRESS_DELAY_MS
+      : performance.now() - drawnAt >= PROGRESS_REDRAW_MS
   return {
-    show(text) {
-      if (text === '' || isDue()) draw(text)
+    show(phase, detail) {
+      if (phase === '') draw('')
+      else if (isDue()) draw(`${phase}${detail ? `: ${detail}` : ''} (${Math.floor(uptime())} s)`)
     },
     makeRoom() {
       draw('')

@@ -4,7 +4,7 @@ import { toPrintableLine } from '../../base/printable.ts'
 import { nativeRealPath } from '../../node/files/spelling.ts'
 import { DISK, type FileTree } from '../../node/files/tree.ts'
 import { printableOutput } from './printable.ts'
-import { createProgressLine } from './progress-line.ts'
+import { createProgressLine, type ProgressLine } from './progress-line.ts'
 import { wrapToWidth } from './wrap.ts'
 
 /**
@@ -35,10 +35,10 @@ export interface Terminal {
   /** The reader has closed the pipe (`| head`). Further output is dropped, and the exit status is still the command's. */
   isClosed(): boolean
   /**
-   * Replaces the last line of a terminal, until something else is written. Nothing is shown in a file or pipe, or before
-   * the command has been silent for half a second.
+   * Replaces the last line of a terminal, once the command has been silent for half a second. A file or pipe gets one
+   * line for each phase, after ten seconds.
    */
-  progress(text: string): void
+  progress: ProgressLine['show']
   stdin: NodeJS.ReadableStream
 }
 
@@ -51,14 +51,15 @@ interface StandardStreams {
   stdin: NodeJS.ReadableStream
   env: NodeJS.ProcessEnv
   cwd(): string
+  uptime(): number
 }
 
-export function createTerminal({ stdout, stderr, stdin, env, cwd }: StandardStreams): Terminal {
+export function createTerminal({ stdout, stderr, stdin, env, cwd, uptime }: StandardStreams): Terminal {
   const color = wantsColor(env, stdout.isTTY === true)
   const width = (stdout.isTTY && stdout.columns) || undefined
   let failed = false
   let closed = false
-  const progressLine = createProgressLine(stderr, env)
+  const progressLine = createProgressLine(stderr, env, uptime)
   stderr.on('error', throwUnlessClosed)
   stdout.on('error', error => {
     throwUnlessClosed(error)

@@ -104,9 +104,7 @@ function* findEdits(requests: readonly Request[], searchSettings: Omit<Search, '
   // There is no edit and no denial, so the requests are already allowed.
   if (!bestEdit) return baseResult
 
-  const offeredEdits = yield* mapTask(yield* withExactSecond(edits, search), edit =>
-    describeWithAdvice(edit, search, edit === bestEdit),
-  )
+  const offeredEdits = yield* mapTask(yield* withExactSecond(edits, search), edit => describeWithAdvice(edit, search))
   const otherCopies = offeredEdits[0]?.otherCopies ?? []
   const otherSearches = questionsOfOtherCopies.map(copyQuestions => ({ ...searchSettings, questions: copyQuestions }))
   offeredEdits.push(...(yield* editOtherCopies(otherCopies, otherSearches)))
@@ -119,8 +117,8 @@ function* findEdits(requests: readonly Request[], searchSettings: Omit<Search, '
 }
 
 /** Describes an edit together with the steps that remain after it. */
-function* describeWithAdvice(edit: VerifiedEdit, search: Search, isFirst = false): Task<AllowEdit> {
-  const described = yield* describeEdit(edit, search, isFirst)
+function* describeWithAdvice(edit: VerifiedEdit, search: Search): Task<AllowEdit> {
+  const described = yield* describeEdit(edit, search)
   const advice = yield* adviseAfterEdit(edit, described.otherCopies ?? [], search)
   return advice.length > 0 ? { ...described, advice } : described
 }

@@ -20,14 +20,10 @@ import { findUnstatedEffects, type Search, type VerifiedEdit } from './verified-
 
 /**
  * Converts a verified edit to the public `AllowEdit`, with sentences about its purpose, affected targets, side effects
- * and dangers. The other values files of a chart are only compared for the first edit, which is printed in full.
+ * and dangers.
  */
-export function* describeEdit(
-  verifiedEdit: VerifiedEdit,
-  { start, questions, options }: Search,
-  isFirst: boolean,
-): Task<AllowEdit> {
-  const edit = { ...verifiedEdit, alsoOpens: yield* verifiedEdit.findAllChanges(isFirst) }
+export function* describeEdit(verifiedEdit: VerifiedEdit, { start, questions, options }: Search): Task<AllowEdit> {
+  const edit = { ...verifiedEdit, alsoOpens: yield* verifiedEdit.findAllChanges() }
   const { texts, printed: printedDocuments, candidateEdits, alsoOpens } = edit
   const sideEffects = [...alsoOpens.permissions, ...alsoOpens.connections]
   const deniedQuestions = questions.filter(({ copy }) => copy)

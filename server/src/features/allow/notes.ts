@@ -8,8 +8,10 @@ import type { Request } from '../../api/request.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { canBeDownloaded, destinationOf } from '../../cluster/gap.ts'
 import { formatKindAndName } from '../../objects/changes.ts'
+import { isValuesFileOf } from '../../workspace/charts/values-files.ts'
 import { resolvePath } from '../../workspace/files/paths.ts'
-import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
+import type { SourceFile } from '../../workspace/files/source-file.ts'
+import { type Snapshot, withDiscoveredTargets } from '../../workspace/snapshot/snapshot.ts'
 import { causesRejection } from '../../workspace/target-selection/admitted.ts'
 import { listParticipants } from '../../workspace/target-selection/participants.ts'
 import { createBindingTest } from '../../workspace/target-selection/relevance.ts'
@@ -28,6 +30,7 @@ export function* adviseAfterEdit(edit: VerifiedEdit, otherCopies: readonly strin
     ...(yield* nameRemainingMistakes(edit, search)),
     ...warnOfGeneratedFiles(edit),
     ...nameOtherCopies(otherCopies),
+    ...(yield* mentionValuesFiles(edit)),
     ...(yield* adviseDownload(edit, search)),
   ]
 }
@@ -63,6 +66,23 @@ function nameOtherCopies(otherCopies: readonly string[]): string[] {
   return [
     `Other copies still deny it: ${formatShortList(otherCopies, unquoted)}. To edit a copy, select it and ask again.`,
   ]
+}
+
+/** Points out that an edit of a chart was not compared with its further values files, which can take a minute. */
+function* mentionValuesFiles({ snapshot, texts }: VerifiedEdit): Task<string[]> {
+  const editedPaths = [...texts.keys()].map(uri => resolvePath(uri))
+  const project = snapshot.project()
+  const { charts } = yield* withDiscoveredTargets(snapshot).targets()
+  const editedCharts = charts.filter(({ chart }) => chart.files.some(({ path }) => editedPaths.includes(path)))
+  const isFurtherFile = (file: SourceFile) =>
+    editedCharts.some(
+      chart =>
+        !chart.definition.values?.some(uri => resolvePath(uri) === file.path) &&
+        isValuesFileOf(chart.chart, file, project),
+    )
+  return [...snapshot.files.values()].some(isFurtherFile)
+    ? ['The chart has further values files. After the edit, "whichrule diff" also compares them.']
+    : []
 }
 
 /**

@@ -10,7 +10,7 @@ import {
   type WorkDoneProgressReporter,
   type WorkDoneProgressServerReporter,
 } from 'vscode-languageserver'
-import { PROGRESS_DELAY_MS } from '../../base/progress.ts'
+import { formatProgressCount, type PhaseProgress, PROGRESS_DELAY_MS, PROGRESS_REDRAW_MS } from '../../base/progress.ts'
 import {
   AllowRequest,
   DiffRequest,
@@ -30,6 +30,8 @@ export interface Progress {
    * Shows a request that a user has started. The token of `answer` is also canceled if the user cancels the progress.
    */
   showRequest<T>(method: string, token: CancellationToken, answer: Answer<T>): T | Promise<T>
+  /** Puts a phase and its count into each visible progress. */
+  report(progress: PhaseProgress): void
   /** Reports to a progress that the client has started itself. Without a token, nothing is sent. */
   attach(token: ProgressToken | undefined): WorkDoneProgressReporter
 }
@@ -38,6 +40,9 @@ type Answer<T> = (token: CancellationToken) => T | Promise<T>
 
 /** Returns the function that ends the progress. */
 type ShowProgress = (title: string, cancel?: () => void) => () => void
+
+/** The title of each progress that the client shows. */
+type VisibleProgress = Map<WorkDoneProgressServerReporter, string>
 
 type ProgressWindow = Pick<Connection['window'], 'createWorkDoneProgress' | 'attachWorkDoneProgress'>
 
@@ -55,7 +60,10 @@ const REQUEST_TITLES: ReadonlyMap<string, string> = new Map([
  * nothing.
  */
 export function createProgressReporter(window: ProgressWindow, isTyping: () => boolean): Progress {
-  const show: ShowProgress = (title, cancel) => showAfterDelay(window, isTyping, title, cancel)
+  const visible: VisibleProgress = new Map()
+  const show: ShowProgress = (title, cancel) => showAfterDelay(window, isTyping, visible, title, cancel)
+  let reportedAt = 0
+  let hasPhase = false
   const sharedWorkByTitle = new Map<string, { count: number; end(): void }>()
   return {
     async showSharedWork(title, work) {
@@ -75,6 +83,15 @@ export function createProgressReporter(window: ProgressWindow, isTyping: () => b
     showRequest(method, token, answer) {
       const title = REQUEST_TITLES.get(method)
       return title === undefined ? answer(token) : answerWithProgress(show, title, token, answer)
+    },
+    report(progress) {
+      const isRunning = progress.done < progress.total
+      const isDue = isRunning ? performance.now() - reportedAt >= PROGRESS_REDRAW_MS : hasPhase
+      if (!isDue) return
+      reportedAt = performance.now()
+      hasPhase = isRunning
+      for (const [reporter, title] of visible)
+        reporter.report(isRunning ? `${progress.phase}: ${formatProgressCount(progress)}` : title)
     },
     attach: token => window.attachWorkDoneProgress(token),
   }
@@ -114,6 +131,7 @@ async function answerWithProgress<T>(
 function showAfterDelay(
   window: ProgressWindow,
   isTyping: () => boolean,
+  visible: VisibleProgress,
   title: string,
   cancel?: () => void,
 ): () => void {
@@ -122,6 +140,7 @@ function showAfterDelay(
     const createdReporter = await window.createWorkDoneProgress()
     if (cancel) createdReporter.token.onCancellationRequested(cancel)
     createdReporter.begin('Whichrule', undefined, title, cancel !== undefined)
+    visible.set(createdReporter, title)
     return createdReporter
   }
   function beginUnlessTyping(): void {
@@ -135,7 +154,12 @@ function showAfterDelay(
   let timer = setTimeout(beginUnlessTyping, PROGRESS_DELAY_MS)
   return () => {
     clearTimeout(timer)
-    reporter?.then(createdReporter => createdReporter.done()).catch(ignoreFailure)
+    reporter
+      ?.then(createdReporter => {
+        visible.delete(createdReporter)
+        createdReporter.done()
+      })
+      .catch(ignoreFailure)
   }
 }
 

@@ -1,3 +1,4 @@
+import type { PhaseProgress } from '../../base/progress.ts'
 import type { Task } from '../../base/task.ts'
 
 /** Lets waiting messages be handled first, including cancellations. */
@@ -43,11 +44,16 @@ export function createPause(): () => Promise<void> {
  * Runs a task in time slices, and lets other messages be handled between them. Returns undefined if `isStale` cancels
  * it.
  */
-export async function runCancellable<T>(steps: Task<T>, isStale: () => boolean): Promise<T | undefined> {
+export async function runCancellable<T>(
+  steps: Task<T>,
+  isStale: () => boolean,
+  report?: (progress: PhaseProgress) => void,
+): Promise<T | undefined> {
   let sliceStart = performance.now()
   for (;;) {
     const step = steps.next()
     if (step.done) return step.value
+    if (step.value) report?.(step.value)
     if (performance.now() - sliceStart < TIME_SLICE_MS) continue
     await waitInWorkQueue()
     if (isStale()) return undefined

@@ -1,3 +1,4 @@
+import { BUILDING, READING } from '../../base/progress.ts'
 import type { Task } from '../../base/task.ts'
 import { preloadWritten, type Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import type { Progress } from '../connection/progress.ts'
@@ -199,7 +200,8 @@ function* build(state: WorkspaceState, uri: string): Task<true> {
 async function buildUntilKeystroke(state: WorkspaceState, uri: string, isStale: () => boolean): Promise<boolean> {
   const mustStop = () => state.documents.typing.isActive() || isStale()
   if (state.documents.typing.isActive()) return false
-  return (await state.progress.showSharedWork('Building targets', runCancellable(build(state, uri), mustStop))) ?? false
+  const { showSharedWork, report } = state.progress
+  return (await showSharedWork(BUILDING, runCancellable(build(state, uri), mustStop, report))) ?? false
 }
 
 async function whenBuilt(state: WorkspaceState, uri: string, isStale = () => false): Promise<boolean> {
@@ -244,8 +246,9 @@ async function listAgain(state: WorkspaceState): Promise<void> {
 async function readFiles(state: WorkspaceState, reading: Reading, uris: readonly string[]): Promise<boolean> {
   let isChanged = false
   const pause = createPause()
-  for (const uri of uris) {
+  for (const [done, uri] of uris.entries()) {
     if (reading !== state.currentReading) break
+    if (!reading.isRead) state.progress.report({ phase: READING, done, total: uris.length })
     isChanged = (await reading.store.read(uri)) || isChanged
     await pause()
   }
@@ -283,7 +286,7 @@ function restart(state: WorkspaceState, folders: readonly string[], hasAnsweredE
     reading.store.setFiles(files)
     if (reading === state.currentReading) for (const listener of state.listListeners) listener(files)
   })
-  reading.done = state.progress.showSharedWork('Reading files', readAll(state, reading))
+  reading.done = state.progress.showSharedWork(READING, readAll(state, reading))
 }
 
 /** Waits until all files were read and built, and starts over after a restart. */

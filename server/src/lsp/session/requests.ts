@@ -127,13 +127,18 @@ async function runAfterTyping<R>(typing: Typing, wait: () => Promise<void>, run:
 }
 
 /** Runs a handler's task to its end. The request fails if it is canceled, or if the file changes meanwhile. */
-async function finishAnswer<R>(answer: HandlerResult<R>, { document }: OpenText, token: CancellationToken): Promise<R> {
+async function finishAnswer<R>(
+  answer: HandlerResult<R>,
+  { document, session }: OpenText,
+  token: CancellationToken,
+): Promise<R> {
   const resultOrTask = await answer
   if (!isTask(resultOrTask)) return resultOrTask
   const { revision } = document
   const result = await runCancellable(
     resultOrTask,
     () => token.isCancellationRequested || document.revision !== revision,
+    session.progress.report,
   )
   if (result !== undefined) return result
   throwIfCancelled(token)

@@ -86,7 +86,7 @@ interface GapQuery<T>
  */
 export function findGapConditions<T>(
   { cluster, value, values }: Omit<Row<T>, 'name'>,
-  { failed, isComplete }: TargetSelection,
+  { failed, isComplete, unsearched }: TargetSelection,
   gapQuery: GapQuery<T>,
 ): Condition[] {
   if (!isComplete) return [{ reason: 'further combinations of targets (too many to try)' }]
@@ -101,7 +101,11 @@ export function findGapConditions<T>(
     return conditions.map(condition => ({ ...condition, keepsVerdict: true }))
   }
   const uncovered = withoutCoveredPolicies(uncertainObjects, cluster, query.analyzer, listDecidingObjects)
-  const [condition] = [...describeUnknowns(cluster, uncovered, query), ...describeFailedTargets(failed, cluster, query)]
+  const [condition] = [
+    ...describeUnknowns(cluster, uncovered, query),
+    ...describeFailedTargets(failed, cluster, query),
+    ...(unsearched && query.connection?.allowed === true ? [{ reason: 'a chart that was not searched' }] : []),
+  ]
   return condition ? [withLeaning(condition, cluster, query)] : []
 }
 

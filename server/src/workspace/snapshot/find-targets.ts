@@ -6,8 +6,9 @@
 import type { TargetDefinition } from '../../api/target.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { memoize, memoizeByObject } from '../../base/memoize.ts'
+import { BUILDING } from '../../base/progress.ts'
 import { createReuse, type Reuse } from '../../base/reuse.ts'
-import { flatMapTask, mapTask, onceTask, type Task } from '../../base/task.ts'
+import { flatMapTask, mapPhase, mapTask, onceTask, type Task } from '../../base/task.ts'
 import { formatMinor, resolveVersionRange } from '../../kubernetes/version.ts'
 import { inDefaultNamespace } from '../../objects/applied-to.ts'
 import { createKubernetesObject } from '../../objects/object.ts'
@@ -75,7 +76,8 @@ export function* findTargets(
   const startsNoTarget = (path: string) => isDeployedByGitOps(path) || project.isUnapplied(path)
   const isSkippedOverlay = definitions ? isDeployedByGitOps : startsNoTarget
   const buildOverlay = createOverlayBuilder(project, { definitions, kubernetesVersion }, reuse)
-  const overlays = yield* mapTask(
+  const overlays = yield* mapPhase(
+    BUILDING,
     project.overlays.filter(({ object }) => !isSkippedOverlay(resolvePath(object.uri))),
     buildOverlay,
   )

@@ -215,14 +215,16 @@ export function withAllFiles(snapshot: Snapshot, files: readonly SourceFile[]): 
 
 /** Warms the caches for the slow part of `written`. Yields regularly to keep the editor responsive. */
 export function* preloadWritten(snapshot: Snapshot): Task<void> {
-  let count = 0
+  const [phase, total] = ['Parsing files', snapshot.files.size]
+  let done = 0
   for (const file of snapshot.files.values()) {
     for (const object of snapshot.writtenObjectsIn(file)) {
       getClusterPart(object)
       snapshot.reader.policyOf(object)
     }
-    if (++count % 50 === 0) yield
+    if (++done % 50 === 0) yield { phase, done, total }
   }
+  yield { phase, done: total, total }
 }
 
 /**

@@ -21,7 +21,7 @@ import { type TargetGroup, without } from '../targets/group.ts'
 import { isEnabled, isEntryPoint, type Target } from '../targets/target.ts'
 import { chooseTargets, findOperatorBundles } from './choose.ts'
 import { type JoinedTargets, joinTargets } from './joined-targets.ts'
-import { listTargetsFor } from './list.ts'
+import { type ListedTargets, listTargetsFor } from './list.ts'
 import { createOrder } from './order.ts'
 import {
   hasAnyParticipant,
@@ -37,7 +37,7 @@ import { createDefinitionLister, groupForQuery } from './query-groups.ts'
 import { createReadTest, createRelevanceTest, hasFailedFor } from './relevance.ts'
 import { findApplicableTestData, findNeedlessTestData } from './test-data.ts'
 
-export interface TargetSelection {
+export interface TargetSelection extends Pick<ListedTargets, 'unsearched'> {
   /** The rows of the answer, most likely first. Never empty. */
   clusters: readonly JoinedTargets[]
   /** The first clusters, which no strong preference tells apart. A pasted error, or an edit, is about one of these. */
@@ -104,6 +104,7 @@ export function* selectTargets(snapshot: Snapshot, asked: Query, options: Explai
     selected,
     entryPoints: enabled.filter(isEntryPoint),
     releases: listed.targets.filter(isChart),
+    unsearched: listed.unsearched,
   }
 }
 

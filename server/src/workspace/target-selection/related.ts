@@ -1,7 +1,8 @@
 /** Finds the targets that contribute relevant objects to a cluster. Target selection and the diff share this search. */
 
 import type { Participant } from '../../analyzers/contract/reads.ts'
-import { mapTask, type Task } from '../../base/task.ts'
+import { RENDERING } from '../../base/progress.ts'
+import { mapPhase, mapTask, type Task } from '../../base/task.ts'
 import type { ChartTarget, InstallableChart, ReleaseOptions } from '../charts/chart-target.ts'
 import type { Target } from '../targets/target.ts'
 import { deployForParticipants, inOtherNamespace } from './releases.ts'
@@ -46,12 +47,9 @@ export function* findRelated<Test extends { isRelated(candidate: Target): boolea
 
 /** Renders a default release of each chart, limited to the objects of `kinds`. */
 function* renderKinds({ charts, kinds, participants, releaseOptions }: RelatedSearch<unknown>) {
-  const releases = new Map<InstallableChart, ChartTarget>()
-  for (const chart of kinds.length > 0 ? charts : []) {
-    releases.set(
-      chart,
-      yield* chart.deploy({ ...inOtherNamespace(chart, participants, releaseOptions), onlyKinds: kinds }),
-    )
-  }
-  return releases
+  const releases = yield* mapPhase(RENDERING, kinds.length > 0 ? charts : [], function* (chart) {
+    const options = { ...inOtherNamespace(chart, participants, releaseOptions), onlyKinds: kinds }
+    return [chart, yield* chart.deploy(options)] as const
+  })
+  return new Map(releases)
 }

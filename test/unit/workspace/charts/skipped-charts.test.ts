@@ -86,6 +86,18 @@ test('allow does not search the charts again for each edit that it tries', () =>
   expect(countSearches(['a', 'b', 'c', 'd'])).toBe(countSearches(['a']))
 })
 
+test('a chart that does not mention the missing end is not fully rendered', () => {
+  const snapshot = snapshotOfTexts([
+    ...chart('cache', { 'templates/pod.yaml': pod('redis'), 'templates/policy.yaml': policy('redis', 'ingress: []') }),
+    ...chart('shop', { 'templates/pod.yaml': pod('{{ .Release.Name }}-web') }),
+  ])
+  const deploy = spyOnChart(snapshot, 'shop')
+  expect(allowInputs(['default/unknown -> default/redis:6379'], snapshot, {}).notes?.join()).toContain(
+    'Not searched: 1 chart',
+  )
+  expect(deploy.mock.calls.filter(([{ onlyKinds }]) => !onlyKinds)).toEqual([])
+})
+
 test.each([
   ['{{ .Release.Name }}-db', 'blog-db'],
   ['{{ .Release.Name }}db', 'blogdb'],
