@@ -34,8 +34,16 @@ describe('completion: what is not offered', () => {
   ]
   for (const { it: title, text } of nothing) it(title, () => assert.deepEqual(labels(text), []))
 
+  /** The other label shows that the list is not simply empty. */
+  function assertOmits(text: string, omitted: string, offered: string): void {
+    assert.deepEqual(
+      [omitted, offered].filter(label => labels(text).includes(label)),
+      [offered],
+    )
+  }
+
   it('a key that is there already', () => {
-    assert.ok(!labels(rule('verbs: [get]\n|')).includes('verbs'))
+    assertOmits(rule('verbs: [get]\n|'), 'verbs', 'users')
   })
 
   it('a field that only the server writes', () => {
@@ -44,11 +52,11 @@ describe('completion: what is not offered', () => {
   })
 
   it('a word that the list has already', () => {
-    assert.ok(!labels(rule('verbs: [get, |]')).includes('get'))
+    assertOmits(rule('verbs: [get, |]'), 'get', 'list')
   })
 
   it('a verb of API objects in a rule for URLs', () => {
-    assert.ok(!labels(rule('nonResourceURLs: [/x]\nverbs: [|]')).includes('watch'))
+    assertOmits(rule('nonResourceURLs: [/x]\nverbs: [|]'), 'watch', 'post')
   })
 
   it('what the version does not serve', () => {
@@ -61,7 +69,9 @@ describe('completion: what is not offered', () => {
   })
 
   it('the text at the cursor itself', () => {
-    assert.ok(labels(rule('users: [ad|]')).every(label => /^[\x20-\x7e]*$/.test(label)))
+    const found = labels(rule('users: [ad|]'))
+    assert.notDeepEqual(found, [])
+    assert.ok(found.every(label => /^[\x20-\x7e]*$/.test(label)))
   })
 })
 
@@ -98,7 +108,8 @@ describe('completion: a whole policy', () => {
   })
 
   it('is not offered after the first rule', () => {
-    assert.ok(!labels(`${policy('- level: None')}|`).includes('Audit policy'))
+    const found = labels(`${policy('- level: None')}|`)
+    assert.ok(found.includes('omitStages') && !found.includes('Audit policy'))
   })
 })
 
@@ -114,8 +125,10 @@ describe('completion: documentation', () => {
       'resources: [{resources: [|]}]',
       '|',
     ]
-    for (const { label, documentation } of places.flatMap(place => completions(rule(place)).found)) {
-      assert.ok(documentation, label)
+    for (const place of places) {
+      const { found } = completions(rule(place))
+      assert.notDeepEqual(found, [], place)
+      for (const { label, documentation } of found) assert.ok(documentation, label)
     }
   })
 })
