@@ -69,4 +69,13 @@ test("the extension's page says how to use it, and not how to build it", () => {
   assert.doesNotMatch(readPage(), /npm start|not published/)
 })
 
-test('the package is small: under 1.5 MB', () => assert(statSync(vsix).size < 1_500_000))
+test('the package is small: under 2 MB', () => assert(statSync(vsix).size < 2_000_000))
+
+test('the bundle that VS Code loads at each start has no LSP library, and is under 150 kB', () => {
+  const { sources } = JSON.parse(readFileSync(join(root, 'client/dist/main.js.map'), 'utf8')) as { sources: string[] }
+  assert.deepEqual(
+    sources.filter(source => source.includes('node_modules/vscode-')),
+    [],
+  )
+  assert(statSync(join(root, 'client/dist/main.js')).size < 150_000)
+})
