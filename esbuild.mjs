@@ -1,7 +1,10 @@
-import { execFileSync } from 'node:child_process'
+/** Builds all bundles. With --watch, they are not minified, and are built again after each edit. */
+import { execFileSync, spawn } from 'node:child_process'
 import { rmSync, writeFileSync } from 'node:fs'
-import { build } from 'esbuild'
+import { context } from 'esbuild'
 import { thirdPartyNotices } from './scripts/notices.mjs'
+
+const isWatching = process.argv.includes('--watch')
 
 /** Compiles the validators first, because the bundles contain them. */
 execFileSync(process.execPath, ['--import', 'tsx', 'scripts/compile-schemas.ts'], { stdio: 'inherit' })
@@ -35,6 +38,16 @@ const common = {
     // The package's build for browsers has ES modules, so the bundles only contain the printer.
     yaml: './node_modules/yaml/browser/index.js',
   },
+}
+
+const watchedBuilds = []
+
+async function build(options) {
+  const buildContext = await context(isWatching ? { ...options, minify: false, logLevel: 'info' } : options)
+  const result = await buildContext.rebuild()
+  if (isWatching) watchedBuilds.push(buildContext)
+  else await buildContext.dispose()
+  return result
 }
 
 /** Both entries share one file. Only the entry "cache" imports modules of Node. */
@@ -113,3 +126,16 @@ const notices = {
 }
 for (const [file, bundles] of Object.entries(notices))
   writeFileSync(file, thirdPartyNotices(bundles.map(({ metafile }) => metafile)))
+
+if (isWatching) {
+  await Promise.all(watchedBuilds.map(buildContext => buildContext.watch()))
+  // An edited schema gives new validators, and these trigger a build.
+  const tsx = ['node_modules/tsx/dist/cli.mjs', 'watch', '--clear-screen=false', 'scripts/compile-schemas.ts']
+  const schemaWatcher = spawn(process.execPath, tsx, { stdio: ['ignore', 'inherit', 'inherit'] })
+  for (const signal of ['SIGINT', 'SIGTERM'])
+    process.once(signal, () => {
+      schemaWatcher.kill()
+      process.exit()
+    })
+  console.log('Watching for changes.')
+}

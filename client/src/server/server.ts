@@ -81,6 +81,7 @@ export function createServerHandle(
 
   const launch = async (): Promise<RunningServer | undefined> => {
     output ??= window.createOutputChannel('Whichrule', { log: true })
+    output.info(`Whichrule ${context.extension.packageJSON.version} is starting.`)
     const clientProvidesFiles = !(workspace.workspaceFolders ?? []).every(({ uri }) => launcher.reads(uri))
     const channels = { outputChannel: output, traceOutputChannel: output }
     const uriConverters = { code2Protocol: String, protocol2Code: uriOf }
