@@ -1,9 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { runSync } from '../../../server/src/base/task.ts'
-import { checkDocument } from '../../../server/src/features/check/diagnostics.ts'
-import { check } from '../../../server/src/index.ts'
-import { editedFile } from '../../../server/src/workspace/files/source-file.ts'
+import { checkDocument, checkFiles } from '../../../server/src/features/check/diagnostics.ts'
+import { editedFile, fileOfText } from '../../../server/src/workspace/files/source-file.ts'
 import { createSnapshot } from '../../../server/src/workspace/snapshot/snapshot.ts'
 import type { StreamDocument, YamlStream } from '../../../server/src/yaml/document.ts'
 import { parseStream } from '../../../server/src/yaml/parse/stream.ts'
@@ -61,8 +60,11 @@ function openEditor() {
 const saidInEditor = (editor: ReturnType<typeof openEditor>, streams: ReadonlyMap<string, YamlStream>) =>
   [...streams].flatMap(([uri, { documents }]) => documents.flatMap(at => said(editor.problemsOf(uri, at))))
 
-const saidAfresh = (streams: ReadonlyMap<string, YamlStream>) =>
-  said(check([...streams].map(([uri, stream]) => ({ uri, text: streamText(stream) }))))
+/** Like open files, named files keep their severities if no target applies them. */
+function saidAfresh(streams: ReadonlyMap<string, YamlStream>) {
+  const snapshot = createSnapshot([...streams].map(([uri, stream]) => fileOfText({ uri, text: streamText(stream) })))
+  return said(checkFiles(snapshot, {}, { isChecked: () => true, isNamed: () => true }))
+}
 
 const ROUNDS = runsOf(300)
 
