@@ -1,6 +1,6 @@
 /**
  * The roles and bindings that kube-apiserver creates in every cluster, with the default feature gates
- * (plugin/pkg/auth/authorizer/rbac/bootstrappolicy, 1.24 to 1.36; later versions are assumed to be the same).
+ * (plugin/pkg/auth/authorizer/rbac/bootstrappolicy).
  * In the data file, namespaced roles are keyed "NAMESPACE/NAME", and each rule is one line:
  *   VERBS [@API_GROUPS] RESOURCES_OR_URLS [=NAME] [>=1.34] [<1.35]
  * Without "@", resources are in the core group, and "*" means all URLs.

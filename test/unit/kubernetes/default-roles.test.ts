@@ -21,7 +21,7 @@ function isAllowed(role: string, request: ApiRequest, kubernetesVersion?: string
 
 const on = (verb: string, resource: string, apiGroup = ''): ApiRequest => ({ user: 'alice', verb, resource, apiGroup })
 
-/** From bootstrappolicy/testdata of the releases. */
+/** From bootstrappolicy of the releases. */
 const rows: [role: string, request: ApiRequest, allowed: boolean | 'depends', version?: string][] = [
   ['view', on('list', 'pods'), true],
   ['view', on('get', 'secrets'), false],
@@ -42,6 +42,10 @@ const rows: [role: string, request: ApiRequest, allowed: boolean | 'depends', ve
   ['admin', on('update', 'resourcequotas'), false],
   ['system:controller:statefulset-controller', on('list', 'persistentvolumeclaims'), false, '1.30'],
   ['system:controller:statefulset-controller', on('list', 'persistentvolumeclaims'), true, '1.31'],
+  ['system:controller:node-controller', on('list', 'leases', 'coordination.k8s.io'), false, '1.36'],
+  ['system:controller:node-controller', on('list', 'leases', 'coordination.k8s.io'), true, '1.37'],
+  ['system:node', on('create', 'podcertificaterequests', 'certificates.k8s.io'), false, '1.36'],
+  ['system:node', on('create', 'podcertificaterequests', 'certificates.k8s.io'), true, '1.37'],
   ['system:kube-dns', on('list', 'services'), true],
 ]
 

@@ -29,7 +29,7 @@ test('the tables contain every resource once', () => {
   assert.equal(builtInGroups.length, 28)
   assert.equal(subresources.length, 66)
   assert.equal(subresources.filter(({ connect }) => connect).length, 6)
-  assert.equal(builtInResources.flatMap(({ versions }) => versions).length, 212)
+  assert.equal(builtInResources.flatMap(({ versions }) => versions).length, 214)
   assert.equal(extraResources.length, 134)
   assert.equal(new Set(extraResources.map(full)).size, 134)
   assert.equal(new Set(extraResources.map(({ group }) => group)).size, 22)

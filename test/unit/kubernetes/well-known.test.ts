@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
+import { defaultRulesAt, defaultSubjectsOf } from '../../../server/src/kubernetes/default-roles.ts'
 import { impliedGroups, parseServiceAccountUser } from '../../../server/src/kubernetes/identities.ts'
 import { findResourceInGroup, isBuiltInGroup, isExtraGroup } from '../../../server/src/kubernetes/resources.ts'
+import { NEWEST } from '../../../server/src/kubernetes/version.ts'
 import {
   describeRequestlessGroup,
   findVirtualResource,
@@ -31,7 +33,7 @@ test('the tables of names are whole', () => {
   ]
   assert.deepEqual(
     sizes.map(list => list.length),
-    [24, 14, 48, 18, 44, 27],
+    [24, 14, 52, 18, 44, 27],
   )
   assert.deepEqual([resourceVerbs.size, urlVerbs.size], [9, 7])
 })
@@ -67,6 +69,16 @@ test('users and groups are found by name', () => {
   assert(findWellKnownUser('system:kube-proxy') && findWellKnownGroup('system:nodes'))
   assert(findWellKnownUser('system:serviceaccount:kube-system:job-controller'))
   assert.equal(findWellKnownUser('system:kubeproxy'), undefined)
+})
+
+test('the service account of each controller with a default role is well known', () => {
+  const controllerRoles = [...defaultRulesAt(NEWEST).keys()].filter(role => role.startsWith('system:controller:'))
+  const users = controllerRoles.flatMap(role => defaultSubjectsOf(role, NEWEST)).map(user => user.replace('User ', ''))
+  assert(users.length > 0)
+  assert.deepEqual(
+    users.filter(user => !findWellKnownUser(user)),
+    [],
+  )
 })
 
 const identities: [user: string, groups: string[]][] = [
