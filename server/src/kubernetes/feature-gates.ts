@@ -6,7 +6,8 @@ export type FeatureGate = keyof typeof rows
 
 interface GateStage {
   since: Minor
-  stage: 'alpha' | 'beta' | 'GA' | 'gone'
+  /** A gate is usually locked to its default when it becomes generally available. If it is not, its stage is "unlocked GA". */
+  stage: 'alpha' | 'beta' | 'unlocked GA' | 'GA' | 'gone'
   on: boolean
 }
 
@@ -29,8 +30,8 @@ export const suggestGate = (name: string): string | undefined =>
   GATES.has(name) ? undefined : findNearestWord(name, GATES.keys())
 
 /**
- * Whether a gate is on: its value in --feature-gates, or else its default in that version. A gate that is generally
- * available can no longer be changed; one that does not exist yet, or was removed with its feature, is off.
+ * Whether a gate is on: its value in --feature-gates, or else its default in that version. A gate in the stage "GA"
+ * can no longer be changed; one that does not exist yet, or was removed with its feature, is off.
  */
 export function isGateEnabled(gate: FeatureGate, version: Minor, flags: Readonly<Record<string, boolean>>): boolean {
   const step = GATES.get(gate)?.findLast(({ since }) => since <= version)
