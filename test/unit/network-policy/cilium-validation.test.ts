@@ -70,6 +70,9 @@ const SEVERITIES: [rules: string, severities: string[]][] = [
   ['ingress: [{fromEndpoints: [{matchExpressions: [{key: a, operator: Like}]}]}]', ['error']],
   ['ingress: [{}]\n  policyTypes: [Ingress]', ['error']],
   ['ingress: [{fromRequires: [{}]}]', ['warning']],
+  [withPorts('{port: "9092", protocol: TCP}', ', rules: {kafka: [{topic: a}]}'), ['warning']],
+  [withPorts('{port: "80", protocol: TCP}', ', rules: {l7proto: a, l7: [{b: c}]}'), ['warning', 'warning']],
+  [withPorts('{port: "80", protocol: TCP}', ', rules: {}'), ['error']],
   [withPorts('{port: "80", protocol: ICMP}'), ['error']],
   // The unknown field may be the rules that the spec seems to lack.
   ['ingressPass: [{}]', ['warning']],
@@ -90,4 +93,23 @@ describe('What another version of Cilium or a template can make valid is no erro
         severities,
       ),
     )
+})
+
+const WITHOUT_SPEC: [fields: string, problems: string[]][] = [
+  ['spec:', ['error apiserver/invalid']],
+  ['specs: []', ['error netpol/rejected-by-cilium']],
+  ['sepc: {}', ['error apiserver/unknown-field']],
+  ['ruleSets: []', ['warning apiserver/unknown-field']],
+  ['{{- include "spec" . }}', []],
+]
+
+describe('A policy without a spec has at most one problem', () => {
+  for (const [fields, problems] of WITHOUT_SPEC)
+    it(fields, () => {
+      const text = `apiVersion: cilium.io/v2\nkind: CiliumNetworkPolicy\nmetadata: {name: a}\n${fields}\n`
+      assert.deepEqual(
+        rejectionsIn(text).map(({ severity, rule }) => `${severity} ${rule}`),
+        problems,
+      )
+    })
 })

@@ -138,9 +138,6 @@ export const PROXY_FIELDS = {
   rules: structSchema('Sends the connections through a proxy, which only passes these requests.', {
     http: listSchema('The allowed HTTP requests. Needs "protocol: TCP".', httpRequest),
     dns: listSchema('The names that may be looked up. toFQDNs only learns addresses from these lookups.', dnsName),
-    kafka: listSchema('The allowed Kafka requests. Deprecated.', anyStructSchema('A Kafka request.')),
-    l7proto: textSchema('The protocol of "l7". Deprecated.'),
-    l7: listSchema('The allowed requests of "l7proto". Deprecated.', anyStructSchema('A request.')),
   }),
   serverNames: withConstraints(
     { bounds: [1, Infinity], isSet: true },

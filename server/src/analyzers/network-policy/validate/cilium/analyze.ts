@@ -115,6 +115,7 @@ const toVersionWarning = ({ apiServer: _, message, fixes = [], ...finding }: Fin
 function check(part: Part): Finding[] {
   const { node, path, object } = part
   if (isUnsetNode(node) || path[object.path.length] === 'metadata') return []
+  if (path.length === object.path.length) return checkHasSpec(part)
   const checkPart = CHECKS.get(fieldPatternOf(path)) ?? CHECKS.get(String(path.at(-1)))
   return [checkPart?.(part, node.type === 'scalar' ? node.text : '') || []].flat()
 }
@@ -139,6 +140,13 @@ const needsExactlyOne =
     if (given === undefined || given.length === 1) return false
     return invalid(part, given.length === 0 ? `needs ${listOr(keys)}.` : `can only have one of ${listAnd(given)}.`)
   }
+
+/** Mirrors the CRD's CEL rule. An unknown field can be the spec that seems to be missing. */
+function checkHasSpec(part: Part): Finding[] {
+  const keys = createReader(part.node, part.path).keys()
+  const lacksSpec = listGivenKeys(part, ['spec', 'specs'])?.length === 0
+  return lacksSpec && keys.every(key => schemaAt(ciliumSchema, [key])) ? [invalid(part, 'needs spec or specs.')] : []
+}
 
 const SECTION_KEYS = ['ingress', 'egress', 'ingressDeny', 'egressDeny']
 
@@ -211,7 +219,7 @@ const CHECKS = new Map(
     '[].port': checkPort,
     '[].protocol': (part, text) =>
       /^icmp/i.test(text) && invalid(part, 'cannot be ICMP. Use "icmps" instead of "toPorts".'),
-    '[].rules': needsExactlyOne('http', 'dns', 'kafka', 'l7proto'),
+    '[].rules': needsExactlyOne('http', 'dns'),
     '[].type': checkIcmpType,
   }),
 )

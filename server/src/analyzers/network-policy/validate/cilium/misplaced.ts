@@ -13,6 +13,9 @@ const ADVICE = new Map(
     from: 'Use fromEndpoints, fromEntities or fromCIDR.',
     to: 'Use toEndpoints, toEntities, toCIDR or toFQDNs.',
     port: 'It belongs in an item of "ports".',
+    ...Object.fromEntries(
+      ['kafka', 'l7proto', 'l7'].map(key => [key, 'Only Cilium 1.19 and earlier have this field.']),
+    ),
   }),
 )
 

@@ -59,9 +59,9 @@ export function listAgentRejections(object: KubernetesObject): Rejection[] {
   const specs = listSpecs(root)
   // An unknown field can be the spec or the rules that seem to be missing.
   const isFullyKnown = listUnknownParts(object).length === 0
-  const lacksSpec = specs.length === 0 && isFullyKnown && !root.incomplete()
+  const hasEmptySpecs = specs.length === 0 && root.given('specs') && isFullyKnown && !root.incomplete()
   return [
-    ...(lacksSpec ? [{ at: atKey([...object.path, 'kind']), reason: 'it has no spec' }] : []),
+    ...(hasEmptySpecs ? [{ at: atKey([...object.path, 'specs']), reason: 'it has no spec' }] : []),
     ...(isFullyKnown ? specs.flatMap(checkHasRules) : []),
     ...specs.flatMap(spec => checkSpec(spec, object)),
   ].filter(({ at }) => !isAtScriptPlaceholder(object, at))
