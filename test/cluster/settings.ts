@@ -10,12 +10,12 @@ export const DEFAULT_MINOR: Minor = 34
 const minorOfRelease = (release: string): Minor => minorOfVersion(release.split('.', 2).join('.'))
 
 /** The release to install, such as "1.30.3" for 30. Throws if there is none. */
-export function releaseToInstall(minor: Minor): string {
+export function releaseToInstall(program: string, minor: Minor): string {
   const release = RELEASES.find(one => minorOfRelease(one) === minor)
   if (release !== undefined) return release
   const available = RELEASES.map(minorOfRelease).map(formatMinor).join(', ')
   throw new Error(
-    `Kubernetes ${formatMinor(minor)} cannot be installed. Use KUBEBUILDER_ASSETS, or one of ${available}.`,
+    `${program} ${formatMinor(minor)} cannot be installed. Download it into the folder that KUBEBUILDER_ASSETS names, or test one of ${available}.`,
   )
 }
 

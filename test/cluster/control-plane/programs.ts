@@ -1,5 +1,6 @@
 /** Finds the real programs: in KUBEBUILDER_ASSETS, on PATH, or in .cache, where micromamba installs them. */
 import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs'
+import { resolve } from 'node:path'
 import { command } from '../../../scripts/install/command.ts'
 import { exclusively } from '../../../scripts/install/exclusive.ts'
 import { executablesNamed, pathFolders } from '../../../scripts/install/executables.ts'
@@ -24,7 +25,7 @@ interface Source {
 
 export type Program = keyof typeof PROGRAMS
 
-const assets = process.env.KUBEBUILDER_ASSETS
+const assets = process.env.KUBEBUILDER_ASSETS && resolve(process.env.KUBEBUILDER_ASSETS)
 const folders = [...(assets ? [assets] : []), ...pathFolders()]
 
 /** The Kubernetes version under test: the chosen one, or that of the first kube-apiserver that is found, or the default. */
@@ -38,16 +39,21 @@ export async function findProgram(program: Program, version: Minor = minor): Pro
   const { conda, versionArgs }: Source = PROGRAMS[program]
   for (const path of executablesNamed([program], folders))
     if (!versionArgs || (await readMinor(path, versionArgs)) === version) return path
-  const spec = versionArgs ? `${conda}=${releaseToInstall(version)}` : conda
+  const spec = versionArgs ? `${conda}=${releaseToInstall(program, version)}` : conda
   const folder = `${cache}/${spec.replace('=', '-')}`
   const wanted = versionArgs ? `${program} ${formatMinor(version)}` : program
   if (!existsSync(folder)) await install(spec, folder, wanted)
   return `${folder}/bin/${program}`
 }
 
+/** Rejects if the kube-apiserver in KUBEBUILDER_ASSETS does not run, because another version would silently be tested. */
 async function foundMinor(): Promise<Minor | undefined> {
-  const [path] = executablesNamed(['kube-apiserver'], folders)
-  return path === undefined ? undefined : await readMinor(path, PROGRAMS['kube-apiserver'].versionArgs)
+  const downloaded = assets && existsSync(`${assets}/kube-apiserver`) ? `${assets}/kube-apiserver` : undefined
+  const path = downloaded ?? executablesNamed(['kube-apiserver'], folders)[0]
+  const found = path === undefined ? undefined : await readMinor(path, PROGRAMS['kube-apiserver'].versionArgs)
+  if (downloaded && found === undefined)
+    throw new Error(`${downloaded} does not run. Make it executable, or download the file for this platform.`)
+  return found
 }
 
 /** Undefined for a program that does not run, such as the shim of a version manager without a selected version. */
