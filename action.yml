@@ -53,6 +53,9 @@ runs:
         }
         has() { git cat-file -e "$1^{commit}" 2> /dev/null; }
         [[ $BASE =~ ^[0-9a-f]{40,64}$ && $TIP =~ ^[0-9a-f]{40,64}$ ]] || fail 'the event does not name its commits.'
+        if [[ $(git rev-parse --git-dir 2>&1) = *safe.directory* ]]; then
+          fail 'the checkout belongs to another user. Run this in an earlier step: git config --global --add safe.directory "$GITHUB_WORKSPACE"'
+        fi
         is_shallow=$(git rev-parse --is-shallow-repository) || fail 'the repository is not checked out.'
         # In a shallow clone, only the text of a commit still has its parents.
         parents=($(git cat-file commit HEAD | sed -n '1,/^$/s/^parent //p'))

@@ -1,7 +1,7 @@
 /** The steps of action.yml, also on a hostile pull request. installed.test.ts runs the step that installs the package. */
 import assert from 'node:assert/strict'
 import { existsSync, lstatSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
-import { test } from 'vitest'
+import { test, vi } from 'vitest'
 import { parse } from 'yaml'
 import { root } from '../../scripts/paths.ts'
 import { packageChart } from '../support/chart-archive.ts'
@@ -100,6 +100,22 @@ test('The action fails if the checkout is not the pull request, and runs nothing
   assert.match(log, /^::error::.*does not contain the pull request/m)
   const hostile = runner.run(COMMAND_STEPS, ONLY_DIFF, { ...pullRequest, base: '--upload-pack=$(echo run)' })
   assert.match(hostile.log, /^::error::.*does not name its commits/m)
+})
+
+test('If another user owns the checkout, the action names the step from its page, and that step helps', () => {
+  const runner = prepareRunner()
+  const pullRequest = checkOut(runner, 'merge', '')
+  const [, advice = ''] = /- run: (git config .*)/.exec(readFileSync(`${root}/docs/ci.md`, 'utf8')) ?? assert.fail()
+  vi.stubEnv('GIT_TEST_ASSUME_DIFFERENT_OWNER', '1')
+  const { log } = runner.run(COMMAND_STEPS, ONLY_DIFF, pullRequest)
+  assert.ok(commandsIn(log)[0]?.endsWith(advice), log)
+  const withOwnSettings = [{ env: {}, run: advice }, ...COMMAND_STEPS].map(step => ({
+    ...step,
+    run: `export GIT_CONFIG_GLOBAL="$RUNNER_TEMP/gitconfig"\n${step.run}`,
+  }))
+  const advised = runner.run(withOwnSettings, ONLY_DIFF, pullRequest)
+  assert.deepEqual(advised.statuses, [0, 0, 1], advised.log)
+  assert.match(runner.read(SUMMARY), /changed\.yaml/)
 })
 
 test('The action downloads for both versions first, and skips the diff without a pull request', () => {

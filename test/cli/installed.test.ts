@@ -58,6 +58,8 @@ test('The installed package is under 12 MB, without source maps and internal dec
   ])
 })
 
+const COMPILE = `node "${root}/node_modules/typescript/bin/tsc" --strict --skipLibCheck false --module nodenext`
+
 const TYPED_PROGRAM = `
 import { openWorkspace, type Problem } from 'whichrule'
 import { openCache } from 'whichrule/cache'
@@ -70,8 +72,7 @@ export const count: number = openWorkspace([]).check()
 test('A program that uses both entries compiles without skipLibCheck, and runs', () => {
   const { cwd, run } = openProjectWithPackage()
   writeFileSync(join(cwd, 'program.mts'), TYPED_PROGRAM)
-  const compile = `node "${root}/node_modules/typescript/bin/tsc" --strict --skipLibCheck false --module nodenext`
-  const { status, stdout, stderr } = run(`${compile} program.mts && node program.mjs`)
+  const { status, stdout, stderr } = run(`${COMPILE} program.mts && node program.mjs`)
   assert.equal(status, 0, stdout + stderr)
 })
 
@@ -92,13 +93,17 @@ test('The package contains the skill', () =>
     read('skills/whichrule/SKILL.md'),
   ))
 
-test('The example of the library prints what its page says', () => {
+test('The example of the library compiles as TypeScript, and prints what its page says', () => {
   const { cwd, run } = openProjectWithPackage()
   const [, code = '', printed] = /```js\n([^`]*)```\n[^`]*```\n([^`]*)```/.exec(read('docs/library.md')) ?? []
   cpSync(`${root}/examples`, join(cwd, 'examples'), { recursive: true })
   writeFileSync(join(cwd, 'example.mjs'), code)
   const { stdout, stderr } = run('node example.mjs')
   assert.equal(stdout, printed, stderr)
+  const compiled = run(
+    `cp example.mjs typed.mts && ${COMPILE} --typeRoots "${root}/node_modules/@types" --types node typed.mts`,
+  )
+  assert.equal(compiled.status, 0, compiled.stdout)
 })
 
 test('The action installs the package and runs it', () => {
@@ -127,4 +132,9 @@ test('pre-commit runs the hook', async () => {
     assert.match(tryHook(file), /Failed[\s\S]*policy.yaml:5:12: error/)
   writeFileSync(join(cwd, 'policy.yaml'), FIXED)
   assert.match(tryHook('policy.yaml'), /Passed/)
+  cpSync(`${root}/examples/first-look/role.yaml`, join(cwd, 'role.yaml'))
+  assert.match(tryHook('role.yaml'), /Passed[\s\S]*role.yaml:\d+:\d+: warning/)
+  writeFileSync(join(cwd, 'scratch.yaml'), POLICY)
+  writeFileSync(join(cwd, '.gitignore'), 'scratch.yaml\n')
+  assert.match(tryHook('role.yaml'), /Passed/)
 })

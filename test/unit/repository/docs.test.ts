@@ -97,3 +97,12 @@ test('every command that is shown with its output runs on examples/', () => {
     [],
   )
 })
+
+test('the setup for Helix starts the server for YAML files and for Helm templates', () => {
+  const [setup = ''] = blocks(read('docs/editors.md'), 'toml')
+  const entries = setup.matchAll(/^name = "(\w+)"\nlanguage-servers = .*"whichrule"/gm)
+  assert.deepEqual(
+    Array.from(entries, ([, language]) => language),
+    ['yaml', 'helm'],
+  )
+})
