@@ -2,6 +2,7 @@
 import { execFileSync, spawn } from 'node:child_process'
 import { rmSync, writeFileSync } from 'node:fs'
 import { context } from 'esbuild'
+import { siteAddress } from './scripts/addresses.mjs'
 import { thirdPartyNotices } from './scripts/notices.mjs'
 
 const isWatching = process.argv.includes('--watch')
@@ -69,6 +70,7 @@ const commandLine = await build({
   platform: 'node',
   format: 'cjs',
   outExtension: { '.js': '.cjs' },
+  define: { 'process.env.WHICHRULE_SITE': JSON.stringify(siteAddress ?? '') },
   minify: true,
 })
 

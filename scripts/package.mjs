@@ -5,23 +5,30 @@ import { tmpdir } from 'node:os'
 import { basename, join, posix, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { zipSync } from 'fflate'
+import { repositoryAddress as address, siteAddress } from './addresses.mjs'
 import { writePublicTypes } from './public-types.mjs'
 import { root } from './setup.mjs'
 
 const { name, version } = JSON.parse(readFileSync(`${root}package.json`, 'utf8'))
-
-/** The address of the public repository, which the release workflow sets. */
-const address = process.env.WHICHRULE_REPOSITORY
 
 /** Adds the repository to the package.json in a folder. npm's trusted publishing rejects a package without it. */
 function addRepository(folder) {
   if (!address) return
   const file = join(folder, 'package.json')
   const manifest = JSON.parse(readFileSync(file, 'utf8'))
-  manifest.repository = { type: 'git', url: `${address}.git` }
+  manifest.repository = { type: 'git', url: `git+${address}.git` }
   manifest.bugs = { url: `${address}/issues` }
-  manifest.homepage = `${address}#readme`
+  manifest.homepage = siteAddress
   writeFileSync(file, `${JSON.stringify(manifest, null, 2)}\n`)
+}
+
+/** Adds a link to the site before a README's first section, or at its end if it has no sections. */
+function withSiteLink(page) {
+  if (!siteAddress) return page
+  return page.replace(
+    /\n(?=## )|$/,
+    `\nRead the [documentation](${siteAddress}), or try Whichrule in the playground there.\n$&`,
+  )
 }
 
 /** On an extension's page, VS Code only loads pictures by https. It removes the address of a packed file, and data URLs. */
@@ -53,7 +60,7 @@ export function packageExtension(file = `${root}${name}-${version}.vsix`) {
   for (const path of ['.vscodeignore', ...named]) cpSync(root + path, join(copy, path), { recursive: true })
   addRepository(copy)
   const page = withFirstSteps(readFileSync(`${root}README.md`, 'utf8'))
-  writeFileSync(`${copy}/README.md`, address ? page : withoutLocalLinks(page))
+  writeFileSync(`${copy}/README.md`, address ? withSiteLink(page) : withoutLocalLinks(page))
   const { status, stdout, stderr } = spawnSync(
     process.execPath,
     [`${root}node_modules/@vscode/vsce/vsce`, 'package', ...options],
@@ -72,10 +79,11 @@ export function packageLibrary(folder = root) {
   const copy = mkdtempSync(join(tmpdir(), 'whichrule-pack-'))
   const file = `${name}-${version}.tgz`
   try {
-    for (const path of ['package.json', 'README.md', 'THIRD_PARTY_NOTICES.txt', 'bin', 'dist'])
+    for (const path of ['package.json', 'THIRD_PARTY_NOTICES.txt', 'bin', 'dist'])
       cpSync(`${root}server/${path}`, join(copy, path), { recursive: true })
     for (const path of ['docs', 'skills', 'LICENSE', 'SECURITY.md'])
       cpSync(root + path, join(copy, path), { recursive: true, filter: file => basename(file) !== 'images' })
+    writeFileSync(join(copy, 'README.md'), withSiteLink(readFileSync(`${root}server/README.md`, 'utf8')))
     addRepository(copy)
     writePublicTypes(copy)
     execSync('npm pack --silent', { cwd: copy })

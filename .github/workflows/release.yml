@@ -23,6 +23,8 @@ jobs:
           grep -q . notes.md || { echo "::error::CHANGELOG.md has no notes for this version, or lists it as unreleased."; exit 1; }
       - run: npm ci
       - run: npm run build
+        env:
+          WHICHRULE_REPOSITORY: ${{ github.server_url }}/${{ github.repository }}
       - run: npm run package
         env:
           WHICHRULE_REPOSITORY: ${{ github.server_url }}/${{ github.repository }}

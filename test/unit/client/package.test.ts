@@ -64,6 +64,15 @@ test("without the address of a repository, the extension's page has no picture o
   assert.doesNotMatch(readPage(), /\]\((?!https:)/)
 })
 
+test("in a release, the extension's page and its manifest link to the site", () => {
+  const release = join(folder, 'release.vsix')
+  const env = { ...process.env, WHICHRULE_REPOSITORY: 'https://github.com/Example/whichrule' }
+  execFileSync(process.execPath, ['scripts/package.mjs', release], { cwd: root, env })
+  const files = unzipSync(readFileSync(release))
+  for (const name of ['readme.md', 'package.json'])
+    assert.match(Buffer.from(files[`extension/${name}`] ?? []).toString(), /https:\/\/example\.github\.io\/whichrule\//)
+})
+
 test("the extension's page says how to use it, and not how to build it", () => {
   assert.match(readPage(), /^# Whichrule\n.*Open Walkthrough/s)
   assert.doesNotMatch(readPage(), /npm start|not published/)

@@ -3,6 +3,7 @@ import { createColumn } from '../../output/columns.ts'
 import { wrapToWidth } from '../terminal/wrap.ts'
 import type { Command } from './command.ts'
 import { HELP_OPTION, listSpellings, type Option } from './declaration.ts'
+import { findSiteAddress } from './site.ts'
 import { VERSION } from './version.ts'
 
 const WIDEST = 120
@@ -33,6 +34,7 @@ export function formatProgramHelp(commands: readonly Command[], width = WIDEST):
       width,
     ),
     wrapToWidth('Commands read the current folder by default. "whichrule help COMMAND" lists the options.', width),
+    `Documentation: ${findSiteAddress() ?? 'the folder docs in this package'}`,
   ])
 }
 

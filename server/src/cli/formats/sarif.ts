@@ -6,6 +6,7 @@ import type { Range } from '../../api/text.ts'
 import { rulePages } from '../../rules/index.ts'
 import { formatRuleMarkdown } from '../../rules/markdown.ts'
 import { type RulePage, ruleDocsPath } from '../../rules/rule-page.ts'
+import { findSiteAddress } from '../arguments/site.ts'
 import { VERSION } from '../arguments/version.ts'
 import {
   type CheckReport,
@@ -40,7 +41,13 @@ export function formatSarifReport(report: CheckReport, view: View = { color: fal
   const notifications = [...skipped, ...assumptions]
   const run = {
     tool: {
-      driver: { name: 'Whichrule', version: VERSION, semanticVersion: VERSION, rules: rulePages.map(descriptor) },
+      driver: {
+        name: 'Whichrule',
+        version: VERSION,
+        semanticVersion: VERSION,
+        informationUri: findSiteAddress(),
+        rules: rulePages.map(descriptor),
+      },
     },
     columnKind: 'utf16CodeUnits',
     invocations: [
@@ -73,6 +80,7 @@ function descriptor(rule: RulePage) {
     shortDescription: { text: rule.docs.finds },
     fullDescription: { text: `${rule.docs.finds} ${rule.docs.why}` },
     help: { text: `${rule.docs.finds}\n\n${rule.docs.why}`, markdown: formatRuleMarkdown(rule) },
+    helpUri: findSiteAddress(ruleDocsPath(rule.id)),
     defaultConfiguration: { level: LEVEL[rule.severity] },
     properties: { docs: ruleDocsPath(rule.id), tags: [rule.id.split('/', 1)[0]] },
   }
