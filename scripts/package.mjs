@@ -2,7 +2,7 @@
 import { execSync, spawnSync } from 'node:child_process'
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { basename, join, posix, resolve } from 'node:path'
+import { join, posix, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { zipSync } from 'fflate'
 import { repositoryAddress as address, siteAddress } from './addresses.mjs'
@@ -82,7 +82,7 @@ export function packageLibrary(folder = root) {
     for (const path of ['package.json', 'THIRD_PARTY_NOTICES.txt', 'bin', 'dist'])
       cpSync(`${root}server/${path}`, join(copy, path), { recursive: true })
     for (const path of ['docs', 'skills', 'LICENSE', 'SECURITY.md'])
-      cpSync(root + path, join(copy, path), { recursive: true, filter: file => basename(file) !== 'images' })
+      cpSync(root + path, join(copy, path), { recursive: true })
     writeFileSync(join(copy, 'README.md'), withSiteLink(readFileSync(`${root}server/README.md`, 'utf8')))
     addRepository(copy)
     writePublicTypes(copy)

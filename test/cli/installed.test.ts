@@ -8,6 +8,7 @@ import { build } from 'esbuild'
 import { afterAll, test } from 'vitest'
 import { root } from '../../scripts/paths.ts'
 import { findPrograms } from '../install/programs.ts'
+import { listPagePictures } from '../support/page-pictures.ts'
 import { COMMAND_STEPS, createRunner, INSTALL_STEP } from './action-runner.ts'
 import { FIXED, POLICY } from './workspace.ts'
 
@@ -92,6 +93,13 @@ test('The package contains the skill', () =>
     openProject().run(`tar -xOf ${packed} package/skills/whichrule/SKILL.md`).stdout,
     read('skills/whichrule/SKILL.md'),
   ))
+
+test('The package has exactly the pictures that its pages show', () => {
+  const pictures = openProject()
+    .run(`tar -tf ${packed}`)
+    .stdout.match(/docs\/images\/.+/g)
+  assert.deepEqual(new Set(pictures), new Set(listPagePictures()))
+})
 
 test('The example of the library compiles as TypeScript, and prints what its page says', () => {
   const { cwd, run } = openProjectWithPackage()

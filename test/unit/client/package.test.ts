@@ -6,6 +6,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { unzipSync } from 'fflate'
 import { afterAll, beforeAll, test } from 'vitest'
+import { listPagePictures } from '../../support/page-pictures.ts'
 
 const root = fileURLToPath(new URL('../../../', import.meta.url))
 const folder = mkdtempSync(join(tmpdir(), 'whichrule-package-'))
@@ -55,6 +56,11 @@ test('the package contains what the extension needs to run, its documentation, a
     .filter(path => !path.startsWith('docs/images/'))
     .map(path => path.replace(ONE_OF_MANY, '$1/*$2').replace(/^(docs\/rules|examples)\/[a-z-]+\//, '$1/*/'))
   assert.deepEqual([...new Set(kinds)].sort(), CONTENTS)
+})
+
+test('the package has exactly the pictures that its pages show', () => {
+  const packed = Object.keys(unzipSync(readFileSync(vsix))).filter(path => path.startsWith('extension/docs/images/'))
+  assert.deepEqual(new Set(packed), new Set(listPagePictures().map(path => `extension/${path}`)))
 })
 
 const readPage = (): string => Buffer.from(unzipSync(readFileSync(vsix))['extension/readme.md'] ?? []).toString()
