@@ -35,6 +35,7 @@ const { metafile } = await bundle({
 })
 const { thirdPartyNotices } = await import('./notices.mjs' as string)
 writeFileSync(`${outdir}/THIRD_PARTY_NOTICES.txt`, thirdPartyNotices([metafile]))
+cpSync(`${root}/NOTICE`, `${outdir}/NOTICE.txt`)
 
 await build(site, { base: values.base })
 if (values.serve) await serve({ root: site, base: values.base })

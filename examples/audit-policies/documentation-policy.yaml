@@ -1,4 +1,4 @@
-# The audit policy from the Kubernetes documentation, with our own comments: nine rules, tried from top to bottom.
+# From https://kubernetes.io/docs/tasks/debug/debug-cluster/audit/ (The Kubernetes Authors, CC BY 4.0), with our own comments.
 # explain: get pods/log web-0 -n shop --as alice --as-group dev
 # explain: update configmaps app -n kube-system --as alice
 # explain: GET /version as alice groups system:authenticated

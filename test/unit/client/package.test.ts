@@ -15,6 +15,7 @@ const vsix = join(folder, 'whichrule.vsix')
 /** What is packed; files of a kind in one folder count as one. vsce renames the license, the README and the changelog. */
 const CONTENTS = [
   'LICENSE.txt',
+  'NOTICE',
   'SECURITY.md',
   'THIRD_PARTY_NOTICES.txt',
   'changelog.md',

@@ -45,7 +45,7 @@ test('the npm package names every package that it bundles, with its license text
     readFileSync(join(folder, 'package/THIRD_PARTY_NOTICES.txt'), 'utf8'),
     bundles.map(name => join(root, 'server/dist', name)),
   )
-  for (const name of ['LICENSE', 'SECURITY.md']) assert.ok(existsSync(join(folder, 'package', name)), name)
+  for (const name of ['LICENSE', 'NOTICE', 'SECURITY.md']) assert.ok(existsSync(join(folder, 'package', name)), name)
 })
 
 test('a bundled package without a license text fails the build', async () => {
