@@ -80,7 +80,7 @@ function descriptor(rule: RulePage) {
     shortDescription: { text: rule.docs.finds },
     fullDescription: { text: `${rule.docs.finds} ${rule.docs.why}` },
     help: { text: `${rule.docs.finds}\n\n${rule.docs.why}`, markdown: formatRuleMarkdown(rule) },
-    helpUri: findSiteAddress(ruleDocsPath(rule.id)),
+    helpUri: findSiteAddress(`rules/${rule.id}.html`),
     defaultConfiguration: { level: LEVEL[rule.severity] },
     properties: { docs: ruleDocsPath(rule.id), tags: [rule.id.split('/', 1)[0]] },
   }
