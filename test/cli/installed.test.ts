@@ -143,6 +143,6 @@ test('pre-commit runs the hook', async () => {
   cpSync(`${root}/examples/first-look/role.yaml`, join(cwd, 'role.yaml'))
   assert.match(tryHook('role.yaml'), /Passed[\s\S]*role.yaml:\d+:\d+: warning/)
   writeFileSync(join(cwd, 'scratch.yaml'), POLICY)
-  writeFileSync(join(cwd, '.gitignore'), 'scratch.yaml\n')
+  writeFileSync(join(cwd, '.whichrule.yaml'), 'ignore: [scratch.yaml]\n')
   assert.match(tryHook('role.yaml'), /Passed/)
 })

@@ -1,4 +1,6 @@
+import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
+import { root } from '../../scripts/paths.ts'
 import type { Engine } from '../../server/src/node/audit-log/sql.ts'
 import { installedPackage } from './npm-packages.ts'
 
@@ -30,11 +32,16 @@ export const openEngine: Readonly<Record<Engine, (log: string) => Promise<Query>
     const folder = await installedPackage('@duckdb/node-api@1.5.6-r.1')
     const { DuckDBInstance }: DuckDb = createRequire(`${folder}/`)('@duckdb/node-api')
     const connection = await (await DuckDBInstance.create()).connect()
-    // Neither delimiters nor quotes: each line is one value.
-    const options = `header = false, columns = {'event': 'VARCHAR'}, delim = '\\x01', quote = '', escape = '', max_line_size = 100000000`
-    await connection.run(`CREATE VIEW audit_log AS SELECT * FROM read_csv('${log}', ${options})`)
+    await connection.run(readDocumentedView().replace('audit.log', log))
     return async sql => textsOf((await connection.runAndReadAll(sql)).getRowObjects())
   },
+}
+
+/** Returns the statement with which docs/cli.md creates the view in DuckDB. */
+function readDocumentedView(): string {
+  const statement = /^CREATE VIEW audit_log [^;]*/m.exec(readFileSync(`${root}/docs/cli.md`, 'utf8'))?.[0]
+  if (statement === undefined) throw new Error('docs/cli.md does not create the view audit_log.')
+  return statement
 }
 
 const textsOf = (rows: Record<string, unknown>[]): Row[] =>
