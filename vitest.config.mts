@@ -70,6 +70,13 @@ export default defineConfig({
     maxWorkers: availableParallelism(),
     reporters: ['default', './test/setup/summary.ts'],
     slowTestThreshold: 5_000,
+    coverage: {
+      include: ['{server,client}/src/**/*.ts'],
+      // The two entry points import modules that only exist for browsers, so Vitest cannot transform them.
+      exclude: ['server/src/generated/**', 'server/src/main.ts', 'client/src/main.web.ts'],
+      reporter: ['html', 'text-summary'],
+      reportOnFailure: true,
+    },
     projects: [
       project('quick', {
         include: ['test/{unit,lsp,fuzz}/**/*.test.ts'],

@@ -1,7 +1,7 @@
 /**
  * Lets the tests run the engine as plain ES modules, which esbuild compiles in a second. Vitest would transform each of its files,
  * and turn each use of an import into a call, which takes a third of the time of the tests. Watch mode needs that to know which tests
- * a change affects, so it gets the sources.
+ * a change affects, and a coverage report lists the sources, so both get the sources.
  */
 import { readdirSync, rmSync } from 'node:fs'
 import { dirname, join, relative, resolve, sep } from 'node:path'
@@ -34,15 +34,15 @@ export async function compileEngine(): Promise<void> {
 }
 
 export function useCompiledEngine(): Plugin {
-  let isWatching = false
+  let needsSources = false
   return {
     name: 'compiled-engine',
     enforce: 'pre',
     configureVitest({ vitest }) {
-      isWatching = vitest.config.watch
+      needsSources = vitest.config.watch || vitest.config.coverage.enabled
     },
     resolveId(source, importer) {
-      if (isWatching || importer === undefined || !/^\..*\.ts$/.test(source)) return undefined
+      if (needsSources || importer === undefined || !/^\..*\.ts$/.test(source)) return undefined
       const path = resolve(dirname(importer), source)
       if (!path.startsWith(SOURCES + sep)) return undefined
       return join(COMPILED, relative(SOURCES, path).replace(/\.ts$/, '.mjs'))
