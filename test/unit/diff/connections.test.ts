@@ -235,3 +235,15 @@ it('advises once to download what was not compared', () => {
     'Run "whichrule download --baseline git:main" to compare them.',
   ])
 })
+
+it('a connection that opens because a Namespace is added points at that Namespace', () => {
+  const fromTeam = policy(
+    'shop/db',
+    'app: db',
+    'ingress: [{ from: [{ namespaceSelector: { matchLabels: { team: a } } }] }]',
+  )
+  const namespace = manifest('v1', 'Namespace', 'lab', '', '  labels: { team: a }\n')
+  const { connections } = diffAfter({ 'rest.yaml': PODS + workload('lab/job') + fromTeam }, { 'lab.yaml': namespace })
+  const opened = connections.filter(({ from, after }) => from.workloads?.includes('lab/job') && after.length > 0)
+  expect(opened.map(({ to, location }) => [to.name, location.uri])).toEqual([['shop/db', 'file:///project/lab.yaml']])
+})

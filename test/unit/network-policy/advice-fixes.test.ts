@@ -125,3 +125,13 @@ describe('what advice on a policy offers', () => {
     it(`${one.rule} ${one.it}`, () => assert.deepEqual(offered(one), []))
   }
 })
+
+it('An IPv6 range is only taken for a cluster IP if it is narrow', () => {
+  const isReported = (cidr: string) =>
+    checkAll([
+      { uri: 'file:///policy.yaml', text: policy(toService('port: 80').replace('10.96.11.7/32', cidr)) },
+      { uri: 'file:///service.yaml', text: service('{port: 80}').replace('10.96.11.7', '"fd00:96::7"') },
+    ]).some(({ message }) => message.includes('contains the cluster IP of Service "data/db"'))
+  assert.equal(isReported('fd00:96::/120'), true)
+  assert.equal(isReported('fd00:96::/112'), false)
+})

@@ -445,6 +445,10 @@ describe('The answer under Cilium', () => {
     ])
   })
 
+  it('describes port 0 without a protocol as every port', () => {
+    assert.match(traceOf(withPods(toPorts('{port: "0"}')), IN).join('\n'), /^match rule 1: .*; every port\)?$/m)
+  })
+
   it('says that a deny rule isolates', () => {
     assert.match(
       answerTo(withPods(ofShop('egressDeny: [{toEntities: [world]}]')), IN).verdict,

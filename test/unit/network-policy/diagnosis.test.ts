@@ -186,3 +186,12 @@ describe('The reason of a denial', () => {
     ['prefers a typo to a further port', [to('ledger', 80), to('legder', 7140)], /^Egress rule 2/],
   ])('%s', (_, rules, expected) => assert.match(reasonOf(`egress: [${rules.join()}]`), expected))
 })
+
+test('A label value that only differs in a digit is not a typo', () => {
+  const suggestsLabel = (written: string) =>
+    problemsIn({ 'all.yaml': join(deployment('ledger', 'shard: books1'), policy('guard', `shard: ${written}`)) }).some(
+      ({ message }) => message.includes('Did you mean'),
+    )
+  assert.equal(suggestsLabel('boks1'), true)
+  assert.equal(suggestsLabel('books2'), false)
+})

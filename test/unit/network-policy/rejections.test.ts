@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
+import { parse } from 'yaml'
 import { fixTexts } from '../../../server/src/features/fix/fix-texts.ts'
 import { check, type Problem, type SourceText } from '../../../server/src/index.ts'
+import { withEdits } from '../../support/ranges.ts'
 
 const HEAD = `apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -265,6 +267,12 @@ const rows: Row[] = [
     ],
   },
   {
+    when: 'an egress rule has its peers in an entry of ports',
+    text: 'spec:\n  podSelector: {}\n  egress:\n    - ports:\n        - port: 80\n          to:\n            - podSelector: {}\n',
+    on: ['to'],
+    says: ['kubectl rejects the object: spec.egress[0].ports[0] has no field "to". "to" belongs in the rule, next to'],
+  },
+  {
     when: 'the types are no list',
     text: 'spec:\n  podSelector: {}\n  policyTypes: Ingress\n',
     on: ['Ingress'],
@@ -337,4 +345,16 @@ describe('the problems of a NetworkPolicy that the API server rejects', () => {
       assert.equal(texts[0]?.text, HEAD + (corrected ?? text))
     })
   }
+})
+
+it('The fix that splits a peer with a selector and an ipBlock keeps the exceptions', () => {
+  const ipBlock = 'ipBlock:\n            cidr: 10.0.0.0/8\n            except:\n              - 10.1.0.0/16'
+  const text = HEAD + peer(`podSelector: {}\n          ${ipBlock}`)
+  const fixes = saidByServer([{ uri: 'file:///policy.yaml', text }]).flatMap(({ fixes }) => fixes)
+  const split = fixes.find(({ title }) => title.startsWith('Split into two peers'))
+  assert.ok(split)
+  assert.deepEqual(parse(withEdits(text, split.edits)).spec.ingress[0].from, [
+    { podSelector: {} },
+    { ipBlock: { cidr: '10.0.0.0/8', except: ['10.1.0.0/16'] } },
+  ])
 })
