@@ -6,8 +6,8 @@ import { seedRequests, seedTexts } from './texts.ts'
 const pick = <T>(random: Random, from: readonly T[]): T => from[random(from.length)] as T
 
 /** Loads the seed corpus, and returns a deterministic generator of inputs. */
-export function openInputs(folders?: readonly string[]): (seed: number) => Input {
-  const groups = seedTexts(folders)
+export function openInputs(): (seed: number) => Input {
+  const groups = seedTexts()
   const requests = seedRequests()
   return seed => {
     const random = randomFrom(seed)

@@ -6,13 +6,10 @@ import { openInputs } from './inputs.ts'
 import { describeFailure } from './smaller.ts'
 import { failuresOf } from './try.ts'
 
-/** Excludes the external corpus, so that the inputs are the same on every machine. */
-const FOLDERS = ['test/cases/', 'test/fixtures/', 'examples/']
-
 afterAll(closeEditor)
 
 test('every check passes for mutated texts', async () => {
-  const inputOf = openInputs(FOLDERS)
+  const inputOf = openInputs()
   for (let seed = firstSeed; seed < firstSeed + runsOf(250); seed++) {
     const input = inputOf(seed)
     for (const failure of await failuresOf(input)) assert.fail(await describeFailure(failure, input))

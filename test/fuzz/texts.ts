@@ -1,10 +1,10 @@
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
+import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { REQUEST_FORMS } from '../support/request-forms.ts'
 
 const ROOT = new URL('../../', import.meta.url)
 
-/** Folders with a subfolder for each kind; the last one has public files and is not part of the project. */
-const FOLDERS = ['test/cases/', 'test/fixtures/', 'examples/', '../shared/corpus/']
+/** Folders with a subfolder for each kind. */
+const FOLDERS = ['test/cases/', 'test/fixtures/', 'examples/']
 
 /** This subfolder has whole projects, and some of them are made to be expensive. */
 const COMMAND_CASES = 'commands'
@@ -13,10 +13,8 @@ const COMMAND_CASES = 'commands'
 const MAX_LENGTH = 12_000
 
 /** The texts to start from, in groups that are tried equally often. */
-export function seedTexts(folders: readonly string[] = FOLDERS): string[][] {
-  return folders
-    .map(folder => new URL(folder, ROOT))
-    .filter(folder => existsSync(folder))
+export function seedTexts(): string[][] {
+  return FOLDERS.map(folder => new URL(folder, ROOT))
     .flatMap(folder =>
       readdirSync(folder, { withFileTypes: true })
         .filter(entry => entry.isDirectory() && entry.name !== COMMAND_CASES)

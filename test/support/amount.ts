@@ -20,7 +20,7 @@ export const seed = inject('seed')
 export const runsOf = (fullAmount: number): number => Math.ceil((fullAmount * inject('percentOfRuns')) / 100)
 
 /**
- * Random inputs for a property: from those that a program has generated, other people's files, or the files of a table that has its
+ * Random inputs for a property: from those that a program has generated, or the files of a table that has its
  * own test. A case with an expected result that we have written is never sampled, because it is the only test of its fault.
  */
 export function sampleOf<T>(inputs: readonly T[], fullAmount = inputs.length): T[] {

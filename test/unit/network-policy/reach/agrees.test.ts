@@ -8,7 +8,7 @@ import { effective } from '../../diff/random-requests.ts'
 import { allows, policiesOn, rulesOn, tellingAddresses, tellingPorts, verdictOn, withUnusedLabel } from './lookup.ts'
 import { POD_IPS, policies, workloads } from './random-manifests.ts'
 import { NAMED_ENDS, OTHER_KINDS, OTHER_PORTS } from './random-other-kinds.ts'
-import { OWN, scenarioSets, setsOf } from './sets.ts'
+import { reachabilitySets, scenarioSets } from './sets.ts'
 
 const PROTOCOLS = ['TCP', 'UDP', 'SCTP'] as const
 
@@ -117,7 +117,7 @@ function endOf({ kind, namespace, name, podLabels }: ReachWorkload): End {
 }
 
 describe('every cell of the matrix says what explain says', () => {
-  for (const set of [...sampleOf(scenarioSets(), 10), ...sampleOf(setsOf(OWN), 10)])
+  for (const set of [...sampleOf(scenarioSets(), 10), ...sampleOf(reachabilitySets(), 10)])
     it(set.id, () => assertAgrees(set.texts))
 
   it('whatever the policies are', () =>

@@ -4,7 +4,7 @@ import { reach } from '../../../../server/src/index.ts'
 import { formatReach } from '../../../../server/src/output/connections/formats.ts'
 import { renderReachSvg } from '../../../../server/src/output/connections/svg/svg.ts'
 import { writeWorkload } from '../../../support/mall.ts'
-import { OWN, scenarioSets, setsOf } from './sets.ts'
+import { reachabilitySets, scenarioSets } from './sets.ts'
 
 /** Names that the API server would reject, but that are still read. */
 const HOSTILE = [
@@ -53,7 +53,7 @@ describe('a picture as SVG', () => {
     it(`takes ${JSON.stringify(name)} for a name`, () => assertWellFormed(renderReachSvg(hostile(name))))
 
   it('is well formed whatever the policies are', () => {
-    for (const { texts } of [...scenarioSets(), ...setsOf(OWN)]) assertWellFormed(renderReachSvg(reach(texts)))
+    for (const { texts } of [...scenarioSets(), ...reachabilitySets()]) assertWellFormed(renderReachSvg(reach(texts)))
   })
 
   it('has a title and a description, and colours for light and dark', () => {
@@ -118,7 +118,7 @@ describe('a picture as SVG', () => {
   })
 
   it('puts no box or label over another', () => {
-    for (const { texts } of [...scenarioSets(), ...setsOf(OWN)]) {
+    for (const { texts } of [...scenarioSets(), ...reachabilitySets()]) {
       const boxes = [
         ...renderReachSvg(reach(texts)).matchAll(
           /class="(?:box|label)" x="([\d.]+)" y="([\d.]+)" width="([\d.]+)" height="([\d.]+)"/g,

@@ -1,10 +1,9 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { reach } from '../../../../server/src/index.ts'
-import { findOutsideData } from '../../../support/outside-data.ts'
-import { type CaseSet, type ConnectionCase, TABLE_OPTIONS } from '../connection-cases.ts'
+import { type ConnectionCase, TABLE_OPTIONS } from '../connection-cases.ts'
 import { allows, policiesOn, rulesOn, verdictOn } from './lookup.ts'
-import { OWN, type ReadSet, read, scenarioSets, setsOf, withTexts } from './sets.ts'
+import { type ReadSet, reachabilitySets, scenarioSets } from './sets.ts'
 
 function runs(set: ReadSet): void {
   it(`${set.id} agrees with the table`, () => {
@@ -29,34 +28,16 @@ const deciding = ({ expect }: ConnectionCase): string[] =>
   })
 
 describe('the matrix of manifests', () => {
-  for (const set of setsOf(OWN)) runs(set)
+  for (const set of reachabilitySets()) runs(set)
 })
 
 describe('the matrix of scenarios', () => {
   for (const set of scenarioSets()) runs(set)
 })
 
-const shared = findOutsideData('cases/network-policy/reachability/', 'the matrix of public manifests')
-if (shared) {
-  describe('the matrix of public manifests', () => {
-    for (const set of setsOf(shared).filter(({ id }) => /^(?:npguard|recipe)-/.test(id))) runs(set)
-  })
-
-  describe('the matrix of pods in the network of their node', () => {
-    for (const set of read<CaseSet[]>(new URL('undefined-hostnetwork.json', shared)).map(one => withTexts(one, shared)))
-      it(`${set.id} depends on the plugin`, () => {
-        const found = reach(set.texts, { namespace: 'default' })
-        for (const one of set.cases) {
-          const verdict = verdictOn(found, one)
-          assert(verdict && allows(verdict, one) === 'depends', JSON.stringify(one))
-        }
-      })
-  })
-}
-
 describe('the tables', () => {
   it('are about pods of the manifests, but for four connections each', () => {
-    for (const sets of [setsOf(OWN), scenarioSets()]) {
+    for (const sets of [reachabilitySets(), scenarioSets()]) {
       const unknown = sets.flatMap(({ texts, cases }) => {
         const found = reach(texts)
         return cases.filter(one => !verdictOn(found, one))

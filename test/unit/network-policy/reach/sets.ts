@@ -7,20 +7,20 @@ export interface ReadSet extends CaseSet {
 }
 
 /** Cases adapted from other projects' tests, or written for this project. */
-export const OWN = new URL('../../../cases/network-policy/reachability/', import.meta.url)
+export const REACHABILITY = new URL('../../../cases/network-policy/reachability/', import.meta.url)
 const SCENARIOS = new URL('../../../cases/network-policy/scenarios/', import.meta.url)
 
-export function setsOf(folder: URL): ReadSet[] {
-  const files = readdirSync(new URL('cases/', folder))
-  return files.map(file => withTexts(read(new URL(`cases/${file}`, folder)), folder))
+export function reachabilitySets(): ReadSet[] {
+  const files = readdirSync(new URL('cases/', REACHABILITY))
+  return files.map(file => withTexts(read(new URL(`cases/${file}`, REACHABILITY)), REACHABILITY))
 }
 
 export const scenarioSets = (): ReadSet[] =>
   read<CaseSet[]>(new URL('cases.json', SCENARIOS)).map(set => withTexts(set, SCENARIOS))
 
-export const withTexts = (set: CaseSet, folder: URL): ReadSet => ({
+const withTexts = (set: CaseSet, folder: URL): ReadSet => ({
   ...set,
   texts: set.manifestFiles.map(uri => ({ uri, text: readFileSync(new URL(uri, folder), 'utf8') })),
 })
 
-export const read = <T = CaseSet>(file: URL): T => JSON.parse(readFileSync(file, 'utf8')) as T
+const read = <T = CaseSet>(file: URL): T => JSON.parse(readFileSync(file, 'utf8')) as T
