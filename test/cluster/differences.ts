@@ -36,8 +36,10 @@ export function findSurprises(differences: readonly Difference[], rows: readonly
   const added = differences.filter(difference => !known.some(pattern => matches(pattern, difference)))
   const gone = known.filter(pattern => !differences.some(difference => matches(pattern, difference)))
   return [
-    ...added.map(difference => `A new difference:\n${format(difference)}`),
-    ...gone.map(pattern => `This no longer differs. Remove it from known-differences.yaml:\n${format(pattern)}`),
+    ...added.map(difference => `A new difference:\n${formatDifference(difference)}`),
+    ...gone.map(
+      pattern => `This no longer differs. Remove it from the known differences:\n${formatDifference(pattern)}`,
+    ),
   ]
 }
 
@@ -61,7 +63,7 @@ function toRegExp(pattern: string): RegExp {
   return new RegExp(`^${literals.join('.*')}$`, 's')
 }
 
-const format = (difference: Difference): string =>
+export const formatDifference = (difference: Difference): string =>
   ([...FIELDS, 'input'] as const)
     .flatMap(field =>
       difference[field] === undefined ? [] : `  ${field}: ${difference[field].replaceAll('\n', '\n    ')}`,

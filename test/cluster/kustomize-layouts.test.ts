@@ -12,11 +12,10 @@ import { runSync } from '../../server/src/base/task.ts'
 import { fileOfText, wholeFile } from '../../server/src/workspace/files/source-file.ts'
 import { createKustomizeBuilder } from '../../server/src/workspace/kustomize/build.ts'
 import { createSnapshot } from '../../server/src/workspace/snapshot/snapshot.ts'
-import type { Resource } from '../../server/src/workspace/targets/resource.ts'
-import { nodeToValue } from '../../server/src/yaml/value.ts'
 import { randomFrom } from '../support/random.ts'
 import { findProgram, kubernetesVersion } from './control-plane/programs.ts'
-import { type BuiltObject, compareObjects } from './kustomize/compare.ts'
+import { formatDifference } from './differences.ts'
+import { type BuiltObject, compareObjects, listBuiltObjects } from './kustomize/compare.ts'
 import { type Layout, randomLayout, TOP } from './kustomize/layouts.ts'
 import type { Fields } from './kustomize/objects.ts'
 import { seed } from './settings.ts'
@@ -45,21 +44,12 @@ function buildWithKustomize(layout: Layout): Fields[] {
   }
 }
 
-/** A generated object has its type and its hash outside of its fields. */
-function toBuiltObject({ object, hash = '' }: Resource): BuiltObject {
-  const { apiVersion, kind, root, changedBy } = object
-  const written = nodeToValue(root) as { metadata: { name: string } }
-  const metadata = { ...written.metadata, name: written.metadata.name + hash }
-  return { fields: { apiVersion, kind, ...written, metadata }, isMarked: changedBy !== undefined }
-}
-
 function buildWithWhichrule(layout: Layout): BuiltObject[] {
   const files = Object.entries(layout).map(([uri, text]) => wholeFile(fileOfText({ uri, text })))
   const project = createSnapshot(files).project()
   const top = project.kustomizationAt(TOP)
   assert.ok(top)
-  const { resources, generated = [] } = runSync(createKustomizeBuilder(project, kubernetesVersion, createReuse())(top))
-  return [...resources, ...generated].filter(({ optional }) => optional === undefined).map(toBuiltObject)
+  return listBuiltObjects(runSync(createKustomizeBuilder(project, kubernetesVersion, createReuse())(top)))
 }
 
 const random = randomFrom(seed)
@@ -73,7 +63,7 @@ for (const [i, { layout, compare }] of cases.entries())
   test(`layout ${i + 1} of seed ${seed}`, () => {
     const { differences } = compare()
     if (differences.length > 0)
-      assert.fail(`The objects differ:\n${differences.join('\n')}\n\n${describeLayout(layout)}`)
+      assert.fail(`The objects differ:\n${differences.map(formatDifference).join('\n')}\n\n${describeLayout(layout)}`)
   })
 
 test('most objects are compared exactly', () => {

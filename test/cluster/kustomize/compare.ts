@@ -1,5 +1,9 @@
 /** Compares the objects of two builds in every field. A field that is null counts as absent. */
+
+import type { Build, Resource } from '../../../server/src/workspace/targets/resource.ts'
 import { canBecomeText, displayText, hasPlaceholder, PLACEHOLDER } from '../../../server/src/yaml/placeholder.ts'
+import { nodeToValue } from '../../../server/src/yaml/value.ts'
+import type { Difference } from '../differences.ts'
 import type { Fields } from './objects.ts'
 
 export interface BuiltObject {
@@ -9,8 +13,8 @@ export interface BuiltObject {
 }
 
 export interface Comparison {
-  readonly differences: readonly string[]
-  /** The number of objects that kustomize builds. */
+  readonly differences: readonly Difference[]
+  /** The number of objects that the real program builds. */
   readonly total: number
   /** The number of objects that have no exemption other than a hash. */
   readonly exact: number
@@ -34,12 +38,12 @@ function fits(ours: unknown, theirs: unknown): boolean {
   return (ours ?? null) === (theirs ?? null)
 }
 
-function compareValues(ours: unknown, theirs: unknown, path: string): string[] {
+function compareValues(ours: unknown, theirs: unknown, path: string): Difference[] {
   if (Array.isArray(ours) && Array.isArray(theirs) && ours.length === theirs.length)
     return ours.flatMap((item, i) => compareValues(item, theirs[i], `${path}[${i}]`))
   if (isMap(ours) && isMap(theirs))
     return Object.keys({ ...ours, ...theirs }).flatMap(key => compareValues(ours[key], theirs[key], `${path}.${key}`))
-  return fits(ours, theirs) ? [] : [`${path}: Whichrule has ${show(ours)}, kustomize has ${show(theirs)}`]
+  return fits(ours, theirs) ? [] : [{ case: path, whichrule: show(ours), real: show(theirs) }]
 }
 
 /** Both ways to write the data of a Secret give the same object in a cluster, and so does leaving out its usual type. */
@@ -48,7 +52,7 @@ function normalize(object: Fields): Fields {
   const { data, stringData, type = 'Opaque', ...rest } = object
   const decoded = Object.entries(asMap(data)).map(([key, text]) => [
     key,
-    Buffer.from(String(text), 'base64').toString(),
+    hasPlaceholder(String(text)) ? PLACEHOLDER : Buffer.from(String(text), 'base64').toString(),
   ])
   return { ...rest, type, data: { ...Object.fromEntries(decoded), ...asMap(stringData) } }
 }
@@ -56,15 +60,20 @@ function normalize(object: Fields): Fields {
 const nameOf = ({ metadata }: Fields): string => String(asMap(metadata).name)
 const titleOf = (object: Fields): string => displayText(`${object.kind} ${nameOf(object)}`)
 
-/** Pairs the objects by name, and the remaining ones by kind, so that a wrong name is reported as one field. */
+const namespaceOf = ({ metadata }: Fields): unknown => asMap(metadata).namespace
+
+type IsPair = (ours: Fields, theirs: Fields) => boolean
+const hasSameName: IsPair = (ours, theirs) => fits(nameOf(ours), nameOf(theirs))
+const hasSameIdentity: IsPair = (ours, theirs) =>
+  ours.apiVersion === theirs.apiVersion && nameOf(ours) === nameOf(theirs) && namespaceOf(ours) === namespaceOf(theirs)
+
+/** Pairs the objects of a kind by API version, namespace and name, then by name, and then in order, so that a wrong name is reported as one field. */
 function pairObjects(ours: readonly BuiltObject[], theirs: readonly Fields[]): Map<Fields, BuiltObject> {
   const pairs = new Map<Fields, BuiltObject>()
   const unpaired = new Set(ours)
-  for (const needsName of [true, false])
+  for (const isPair of [hasSameIdentity, hasSameName, () => true])
     for (const their of theirs.filter(object => !pairs.has(object))) {
-      const isPair = ({ fields }: BuiltObject) =>
-        fields.kind === their.kind && (!needsName || fits(nameOf(fields), nameOf(their)))
-      const our = [...unpaired].find(isPair)
+      const our = [...unpaired].find(({ fields }) => fields.kind === their.kind && isPair(fields, their))
       if (our && unpaired.delete(our)) pairs.set(their, our)
     }
   return pairs
@@ -72,6 +81,18 @@ function pairObjects(ours: readonly BuiltObject[], theirs: readonly Fields[]): M
 
 const isExact = ({ fields, isMarked }: BuiltObject): boolean =>
   !isMarked && !hasPlaceholder(JSON.stringify(fields).replaceAll(`${UNKNOWN_HASH}"`, '"'))
+
+/** A generated object has its type and its hash outside of its fields. */
+function toBuiltObject({ object, hash = '' }: Resource): BuiltObject {
+  const { apiVersion, kind, root, changedBy } = object
+  const written = asMap(nodeToValue(root))
+  const metadata = hash ? { ...asMap(written.metadata), name: nameOf(written) + hash } : written.metadata
+  return { fields: { apiVersion, kind, ...written, metadata }, isMarked: changedBy !== undefined }
+}
+
+/** Lists the objects that Whichrule's build applies. */
+export const listBuiltObjects = ({ resources, generated = [] }: Build): BuiltObject[] =>
+  [...resources, ...generated].filter(({ optional }) => optional === undefined).map(toBuiltObject)
 
 export function compareObjects(ours: readonly BuiltObject[], theirs: readonly Fields[]): Comparison {
   const pairs = pairObjects(ours, theirs)
@@ -82,8 +103,8 @@ export function compareObjects(ours: readonly BuiltObject[], theirs: readonly Fi
     isMarked ? [] : compareValues(normalize(fields), normalize(their), `${titleOf(their)} `),
   )
   const differences = [
-    ...missing.map(their => `${titleOf(their)}: only kustomize builds it`),
-    ...extra.map(({ fields }) => `${titleOf(fields)}: only Whichrule builds it`),
+    ...missing.map(their => ({ case: titleOf(their), whichrule: 'not built', real: 'built' })),
+    ...extra.map(({ fields }) => ({ case: titleOf(fields), whichrule: 'built', real: 'not built' })),
     ...inFields,
   ]
   return { differences, total: theirs.length, exact: paired.filter(isExact).length }
