@@ -30,7 +30,6 @@ export const LONG_TESTS: readonly string[] = [
   'test/unit/audit-policy/loading.test.ts',
   'test/unit/audit-policy/unknown.test.ts',
   'test/unit/base/git-ignore.test.ts',
-  'test/unit/check/corpus.test.ts',
   'test/unit/check/expectation-typos.test.ts',
   'test/unit/check/problem-ranges.test.ts',
   'test/unit/check/problems-of-output.test.ts',

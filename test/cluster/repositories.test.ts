@@ -1,0 +1,154 @@
+/** Runs `npm run test:repositories` on a local repository, in a copy of this project into which the tests put bugs. */
+import assert from 'node:assert/strict'
+import { execFileSync, spawnSync } from 'node:child_process'
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { delimiter, dirname, join } from 'node:path'
+import { afterAll, afterEach, test } from 'vitest'
+import { root } from '../../scripts/paths.ts'
+import type { Repository } from '../repositories/list.ts'
+import { ENVIRONMENT } from '../support/cli/run-scenario.ts'
+import { findProgram } from './control-plane/programs.ts'
+
+const programs = [await findProgram('kustomize'), await findProgram('helm')]
+const env = { ...process.env, ...ENVIRONMENT, PATH: [...programs.map(dirname), process.env.PATH].join(delimiter) }
+
+const folder = mkdtempSync(join(tmpdir(), 'whichrule-repositories-'))
+afterAll(() => rmSync(folder, { recursive: true }))
+const project = join(folder, 'project')
+const shop = join(folder, 'example/shop')
+
+const git = (cwd: string, ...args: string[]) => execFileSync('git', args, { cwd, env, encoding: 'utf8' }).trim()
+
+function commit(cwd: string, files: Record<string, string>): string {
+  for (const [path, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(cwd, path)), { recursive: true })
+    writeFileSync(join(cwd, path), text)
+  }
+  git(cwd, 'init', '--quiet')
+  git(cwd, 'add', '.')
+  git(cwd, 'commit', '--quiet', '--message=Change')
+  return git(cwd, 'rev-parse', 'HEAD')
+}
+
+const role = (resource: string) => `apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata: {name: reader}
+rules: [{apiGroups: [""], resources: [${resource}], verbs: [get]}]
+`
+
+const pod = (name: string) => `apiVersion: v1
+kind: Pod
+metadata: {name: ${name}, labels: {app: ${name}}}
+spec: {containers: [{name: main, image: ${name}}]}
+`
+
+const POLICY = `apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: {name: web-to-db}
+spec:
+  podSelector: {}
+  ingress: [{from: [{podSelector: {matchLabels: {app: web}}}], ports: [{port: 5432}]}]
+`
+
+const table = (port: number) => `default/web[Pod] => default/db[Pod] : TCP ${port}
+default/web[Pod] => 0.0.0.0-255.255.255.255[External] : All Connections
+default/db[Pod] => 0.0.0.0-255.255.255.255[External] : All Connections
+`
+
+commit(shop, {
+  'overlay/kustomization.yaml': 'namePrefix: prod-\nresources: [role.yaml]\n',
+  'overlay/role.yaml': role('pods'),
+  'remote/kustomization.yaml': 'resources: [https://example.com/role.yaml]\n',
+  'chart/Chart.yaml': 'apiVersion: v2\nname: shop\nversion: 1.0.0\n',
+  'chart/templates/account.yaml': 'apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: {{ lower "WEB" }}}\n',
+  'tests/db/all.yaml': [pod('web'), pod('db'), POLICY].join('---\n'),
+  'right/db_connlist_output.txt': table(5432),
+  'wrong/db_connlist_output.txt': table(5433),
+})
+
+const SHOP: Repository = {
+  url: `file://${shop}`,
+  commit: commit(shop, { 'overlay/role.yaml': role('configmap') }),
+  requests: ['default/web -> default/db 5432'],
+  connections: 'right',
+}
+
+const SOURCES = ['.gitignore', 'esbuild.mjs', 'package.json', 'package-lock.json', 'tsconfig.json']
+for (const path of [...SOURCES, 'client', 'scripts', 'server', 'test'])
+  cpSync(join(root, path), join(project, path), {
+    recursive: true,
+    filter: source => source !== join(root, 'test/cases'),
+  })
+symlinkSync(join(root, 'node_modules'), join(project, 'node_modules'))
+commit(project, {})
+afterEach(() => void git(project, 'checkout', '--quiet', '.'))
+
+/** Changes the copy of a file in server/src. */
+function edit(path: string, from: string | RegExp, to: string): void {
+  const file = join(project, 'server/src', path)
+  const text = readFileSync(file, 'utf8')
+  assert.notEqual(text.replace(from, to), text, `${path} does not contain ${from}.`)
+  writeFileSync(file, text.replace(from, to))
+}
+
+function run(list: readonly Repository[], ...args: string[]) {
+  writeFileSync(join(project, 'test/repositories/list.yaml'), JSON.stringify(list))
+  const command = ['run', '--silent', 'test:repositories', '--', ...args]
+  const { status, stdout, stderr } = spawnSync('npm', command, { cwd: project, env, encoding: 'utf8' })
+  assert.match(stdout, /^# Real repositories/, stderr)
+  return { status, report: stdout }
+}
+
+test('A repository passes, and the report counts what was compared', () => {
+  const { status, report } = run([SHOP])
+  assert.ok(report.includes('| example/shop | 2 | 2 | 2 | 1 | 10 | 0 |'), report)
+  assert.equal(status, 0)
+})
+
+test('A crash of the command line fails', () => {
+  edit('cli/main.ts', /$/, "if (process.argv[2] === 'diff') throw new Error('a bug')\n")
+  const { status, report } = run([SHOP])
+  assert.match(report, /whichrule diff .* crashed:\n.*Error: a bug/s)
+  assert.equal(status, 1)
+})
+
+test('An object that differs from that of kustomize or Helm fails', () => {
+  edit('workspace/kustomize/names.ts', 'prefix + name + suffix', 'name + suffix')
+  edit('helm/functions/strings.ts', /\blower: .*/, "lower: defineFunction('s', text => text),")
+  const { status, report } = run([SHOP])
+  assert.match(
+    report,
+    /kustomization overlay: Role prod-reader .metadata.name\n +whichrule: "reader"\n +real: "prod-reader"/,
+  )
+  assert.match(report, /chart chart: ServiceAccount web .metadata.name\n +whichrule: "WEB"\n +real: "web"/)
+  assert.equal(status, 1)
+})
+
+test('A connection that differs fails, unless it is a known difference', () => {
+  const known = { cases: ['db: reach ...'], whichrule: '...', real: '...', reason: 'The table is wrong.' }
+  const { status, report } = run([{ ...SHOP, connections: 'wrong', knownDifferences: [known] }])
+  assert.match(report, /db: explain default\/web\[Pod\] -> default\/db\[Pod\] TCP 5432\n +whichrule: allowed: true/)
+  assert.doesNotMatch(report, /db: reach/)
+  assert.equal(status, 1)
+})
+
+test('A repository that cannot be fetched and an invalid request fail, and the other repositories still run', () => {
+  const { status, report } = run([
+    { ...SHOP, url: `file://${folder}/example/deleted` },
+    { ...SHOP, requests: ['web ->'] },
+  ])
+  assert.match(report, /### example\/deleted\n.*git fetch .* failed.*### example\/shop\n.*printed no result/s)
+  assert.equal(status, 1)
+})
+
+test('--base prints the output that differs and the runs that are much slower, and does not fail', () => {
+  const busyLoop = 'while (process.cpuUsage().user < 3e6);'
+  edit('cli/main.ts', /$/, `if (process.argv[2] === 'explain') { console.log('a new line'); ${busyLoop} }\n`)
+  const { status, report } = run([SHOP], '--base', 'HEAD')
+  const [, slowdowns = '', changes = ''] = report.split(/^## (?:Much slower than|Output that differs from) HEAD$/m)
+  assert.match(slowdowns, /^whichrule explain .* takes \d\.\d s of CPU time instead of/m)
+  assert.match(changes, /^\+a new line$/m)
+  assert.deepEqual(changes.match(/^\$ whichrule \w+/gm), ['$ whichrule explain'])
+  assert.equal(status, 0)
+})
