@@ -143,11 +143,11 @@ test('A repository that cannot be fetched and an invalid request fail, and the o
 })
 
 test('--base prints the output that differs and the runs that are much slower, and does not fail', () => {
-  const busyLoop = 'while (process.cpuUsage().user < 3e6);'
+  const busyLoop = 'while (process.cpuUsage().user + process.cpuUsage().system < 3e6);'
   edit('cli/main.ts', /$/, `if (process.argv[2] === 'explain') { console.log('a new line'); ${busyLoop} }\n`)
   const { status, report } = run([SHOP], '--base', 'HEAD')
   const [, slowdowns = '', changes = ''] = report.split(/^## (?:Much slower than|Output that differs from) HEAD$/m)
-  assert.match(slowdowns, /^whichrule explain .* takes \d\.\d s of CPU time instead of/m)
+  assert.match(slowdowns, /^whichrule explain .* takes [\d.]+ s of CPU time instead of/m)
   assert.match(changes, /^\+a new line$/m)
   assert.deepEqual(changes.match(/^\$ whichrule \w+/gm), ['$ whichrule explain'])
   assert.equal(status, 0)
