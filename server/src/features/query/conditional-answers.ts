@@ -129,16 +129,16 @@ const titleOf = (object: KubernetesObject): string => `${object.kind} ${readObje
  */
 export function withMistakes(
   answers: readonly ExplanationDraft[],
-  { mistakes, valueIfFixed, changeResult }: RelevantMistakes<ExplanationDraft[]>,
+  { mistakes, valueIfFixed, isDecisive }: RelevantMistakes<ExplanationDraft[]>,
 ): ExplanationDraft[] {
   const [text, ...furtherTexts] = mistakes.map(describeMistake) as [string, ...string[]]
   const fixedNotes = valueIfFixed.map(answer =>
-    changeResult ? `Once that is fixed: ${formatAnswer(answer)}` : `If it were accepted: ${answer.reason().text}`,
+    isDecisive ? `Once that is fixed: ${formatAnswer(answer)}` : `If it were accepted: ${answer.reason().text}`,
   )
   const rejectedObjects = mistakes.filter(causesRejection).map(({ object }) => object)
   return (answers.length > 0 ? answers : valueIfFixed.flatMap(withoutPolicies)).map(answer => {
     // "No binding applies" would be misleading if the user's only binding is rejected.
-    const isReason = () => changeResult || answer.trace().length === 0
+    const isReason = () => isDecisive || answer.trace().length === 0
     return {
       ...answer,
       reason: () =>

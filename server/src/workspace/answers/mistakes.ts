@@ -13,7 +13,7 @@ export interface RelevantMistakes<T> {
   /** The result without the mistakes. */
   valueIfFixed: T
   /** If false, the mistake is in a rejected policy that would isolate a denied pod, or bind the denied user. */
-  changeResult: boolean
+  isDecisive: boolean
 }
 
 /** Finds the mistakes that change a row's result, or else a rejected policy that is about its user or pods. */
@@ -28,7 +28,7 @@ export function* findRelevantMistakes<T>(context: QueryContext<T>, row: Row<T>):
     return !query.isSame(yield* evaluateWithout(fixed), row.value)
   })
   const valueIfFixed = yield* evaluateWithout(cause ? [cause, ...furtherCauses] : mistakes)
-  if (cause) return { mistakes: [cause, ...furtherCauses], valueIfFixed, changeResult: true }
+  if (cause) return { mistakes: [cause, ...furtherCauses], valueIfFixed, isDecisive: true }
   // The mistake that makes a policy invalid can also be why it does not allow the request.
   const { allowed, byPolicies = [] } = query.connectionOf?.(valueIfFixed) ?? {}
   const isolating = byPolicies.filter(({ effect }) => allowed === false && effect === 'isolate')
@@ -37,7 +37,7 @@ export function* findRelevantMistakes<T>(context: QueryContext<T>, row: Row<T>):
     ? () => false
     : createBindingTest({ participants: query.participants })
   const rejection = mistakes.filter(causesRejection).find(({ object }) => isolates(object) || bindsUser(object))
-  return rejection && { mistakes: [rejection], valueIfFixed, changeResult: false }
+  return rejection && { mistakes: [rejection], valueIfFixed, isDecisive: false }
 }
 
 function isNameOf(policy: string, object: KubernetesObject): boolean {
