@@ -84,5 +84,6 @@ test('the texts that mention the newest Kubernetes version are reviewed', () => 
 
 test('the pages that state the supported versions mention the newest one', () => {
   const files = listMentions(NEWEST).map(mention => mention.split(':')[0])
-  for (const page of ['README.md', 'docs/how-it-works.md']) assert(files.includes(page), page)
+  for (const page of ['README.md', 'docs/how-it-works.md'])
+    assert(files.includes(page), `${page} does not mention Kubernetes ${formatMinor(NEWEST)}.`)
 })
