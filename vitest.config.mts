@@ -1,50 +1,31 @@
-/** The groups of tests. CONTRIBUTING.md says which command runs which of them. */
+/** One project for each suite. A file's name or folder decides its suite; CONTRIBUTING.md says which command runs which. */
 
 import { readFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config'
 import { root } from './scripts/paths.ts'
-import { listTestFiles } from './scripts/select-tests.ts'
+import { findSuite, listTestFiles, type Suite } from './scripts/select-tests.ts'
 import { newestVersion, oldestVersion } from './scripts/vscode/versions.ts'
 import { FIXED_AMOUNT, THOROUGH_AMOUNT } from './test/setup/amounts.ts'
 import { COMPILED_FILE, useCompiledEngine } from './test/setup/compiled-engine.ts'
-import { LONG_TESTS } from './test/setup/long-tests.ts'
 import { UNSUPPORTED_TESTS } from './test/setup/posix-tests.ts'
 
-/** They take long and rarely fail. */
-const SLOW = [
-  'test/{large-inputs,other-editors,site}/*.test.ts',
-  'test/fuzz/random.test.ts',
-  'test/lsp/long-answers.test.ts',
-  'test/cli/{action,completion,hostile-cases,installed}.test.ts',
-  'test/unit/{repository/license-notices,yaml/bounds,rbac/growth,helm/growth}.test.ts',
-  'test/editor/{two-folders,web-host}.test.ts',
-  'test/unit/**/{hostile*,sql-property}.test.ts',
-]
-
-/** They have random inputs, or tests at the limits. The projects "thorough" and "long-random" run them with more of both. */
-const RANDOM = listTestFiles().filter(path => /\/amount\.ts'|'fast-check'/.test(readFileSync(join(root, path), 'utf8')))
-
-const LONG_RANDOM = RANDOM.filter(path => LONG_TESTS.includes(path))
-
-/** A run that includes `test:wide` can leave these out, because cases-without-prefilters.test.ts checks the same expectations. */
-const REDUNDANT = process.env.WHICHRULE_TEST_CASES === 'wide' ? ['test/unit/cli/cases.test.ts'] : []
-
-/** They run the built command line, language server or package. */
-const BUILT = ['test/cli/*.test.ts', 'test/lsp/{process,worker}.test.ts', 'test/unit/client/package.test.ts']
-
-/** Of these, `npm test` only runs those that show that the programs start, read their input and set their status. */
-const STARTS = ['test/cli/{process,start,tour}.test.ts', 'test/lsp/worker.test.ts', 'test/unit/client/package.test.ts']
-
-const SHORT_RUN_IN_VSCODE = 'test/editor/kinds.test.ts'
+/** The editor tests that also run in the oldest supported VS Code. */
+const FOR_OLDEST_VSCODE = 'test/editor/{explain-match,expectations,problems,in-host,last-commit,web-host}.test.ts'
 
 const BUILD = 'test/setup/build.ts'
 
-const WITH_WINDOWS = [BUILD, 'test/setup/vscode.ts']
+const SLOW_FILES = 'test/**/*.slow.test.ts'
+
+/** Lists the quick tests that have random inputs, or inputs at the limits. `test:slow` runs them again, with more of both. */
+const listRandomTests = (): string[] =>
+  listTestFiles()
+    .filter(path => findSuite(path) === 'quick')
+    .filter(path => /\/amount\.ts'|'fast-check'/.test(readFileSync(join(root, path), 'utf8')))
 
 /** The files of a project share their processes, so that each process loads the engine only once. */
-const project = (name: string, options: TestProjectInlineConfiguration['test']): TestProjectInlineConfiguration => ({
+const project = (name: Suite, options: TestProjectInlineConfiguration['test']): TestProjectInlineConfiguration => ({
   plugins: [useCompiledEngine()],
   test: {
     server: { deps: { external: [COMPILED_FILE] } },
@@ -64,12 +45,13 @@ const project = (name: string, options: TestProjectInlineConfiguration['test']):
   },
 })
 
-export default defineConfig({
+export default defineConfig(({ mode }) => ({
   test: {
     globalSetup: ['test/setup/engine.ts', 'test/setup/cache.ts'],
     maxWorkers: availableParallelism(),
     reporters: ['default', './test/setup/summary.ts'],
     slowTestThreshold: 5_000,
+    hideSkippedTests: true,
     coverage: {
       include: ['{server,client}/src/**/*.ts'],
       // The two entry points import modules that only exist for browsers, so Vitest cannot transform them.
@@ -78,41 +60,22 @@ export default defineConfig({
       reportOnFailure: true,
     },
     projects: [
-      project('quick', {
-        include: ['test/{unit,lsp,fuzz}/**/*.test.ts'],
-        exclude: [...SLOW, ...BUILT, ...LONG_TESTS, ...REDUNDANT],
-      }),
-      project('long', { include: [...LONG_TESTS], exclude: RANDOM }),
-      project('long-random', { include: LONG_RANDOM, globalSetup: BUILD, provide: THOROUGH_AMOUNT }),
-      project('built', { include: STARTS, globalSetup: BUILD }),
-      project('editor', { include: [SHORT_RUN_IN_VSCODE], globalSetup: BUILD }),
-      project('shell', { include: BUILT, exclude: [...SLOW, ...STARTS], globalSetup: BUILD }),
-      // One window for each kind of policy and each page. What they show is also tested over the protocol.
-      project('editor-tours', {
-        include: ['test/editor/*.test.ts'],
-        exclude: [...SLOW, SHORT_RUN_IN_VSCODE],
-        globalSetup: WITH_WINDOWS,
-      }),
-      project('oldest-editor', {
-        include: ['test/editor/{explain-match,expectations,problems,in-host,last-commit,web-host}.test.ts'],
-        globalSetup: WITH_WINDOWS,
-        provide: { vscodeVersion: oldestVersion },
-      }),
-      project('thorough', {
-        include: RANDOM,
-        exclude: [...SLOW, ...LONG_RANDOM],
-        globalSetup: BUILD,
-        provide: THOROUGH_AMOUNT,
-      }),
-      // Large inputs leave much in memory, so each file has its own process.
+      project('quick', { include: ['test/**/*.test.ts'], exclude: [SLOW_FILES, 'test/{smoke,editor,cluster}/**'] }),
+      project('smoke', { include: ['test/smoke/*.test.ts'], exclude: [SLOW_FILES], globalSetup: BUILD }),
       project('slow', {
-        include: SLOW,
+        include: [SLOW_FILES, ...(mode === 'thorough' ? listRandomTests() : [])],
         globalSetup: BUILD,
+        // Large inputs leave much in memory, so each file has its own process.
         isolate: true,
         testTimeout: 1_200_000,
         provide: THOROUGH_AMOUNT,
       }),
+      project('editor', {
+        include: [mode === 'oldest' ? FOR_OLDEST_VSCODE : 'test/editor/*.test.ts'],
+        globalSetup: [BUILD, 'test/setup/vscode.ts'],
+        provide: { vscodeVersion: mode === 'oldest' ? oldestVersion : newestVersion },
+      }),
       project('cluster', { include: ['test/cluster/**/*.test.ts'], globalSetup: BUILD }),
     ],
   },
-})
+}))

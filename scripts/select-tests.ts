@@ -4,14 +4,14 @@ import { join, relative, resolve } from 'node:path'
 import { parseCLI } from 'vitest/node'
 import { root } from './paths.ts'
 
-const DEFAULT_PROJECTS = ['quick', 'built', 'editor']
+/** The name of a Vitest project. */
+export type Suite = 'quick' | 'smoke' | 'slow' | 'editor' | 'cluster'
 
-/** Each file outside of test/cluster is in exactly one of these. "thorough" and "oldest-editor" only repeat files. */
-const DISTINCT_PROJECTS = [...DEFAULT_PROJECTS, 'long', 'long-random', 'shell', 'slow', 'editor-tours']
+const DEFAULT_SUITES: readonly Suite[] = ['quick', 'smoke']
 
 export interface TestSelection {
   /** The Vitest projects to run. It is empty if the paths match no file that `npm test` can run. */
-  readonly projects: readonly string[]
+  readonly projects: readonly Suite[]
   /** A message for each path without a file, and the command for matching files that need a cluster. */
   readonly notes: readonly string[]
 }
@@ -19,11 +19,12 @@ export interface TestSelection {
 /** Takes the arguments after `npm test --`, which can also contain Vitest's options. */
 export function selectTests(args: readonly string[]): TestSelection {
   const paths = parseCLI(['vitest', 'run', ...args]).filter
-  if (paths.length === 0) return { projects: DEFAULT_PROJECTS, notes: [] }
+  if (paths.length === 0) return { projects: DEFAULT_SUITES, notes: [] }
   const files = listTestFiles()
   const findFiles = (path: string): string[] => files.filter(file => matchesPath(file, path))
+  const suites = new Set(paths.flatMap(findFiles).map(findSuite))
   return {
-    projects: paths.flatMap(findFiles).every(needsCluster) ? [] : DISTINCT_PROJECTS,
+    projects: [...suites].filter(suite => suite !== 'cluster'),
     notes: paths.flatMap(path => describeNotRun(path, findFiles(path))),
   }
 }
@@ -34,7 +35,11 @@ export const listTestFiles = (): string[] =>
     .filter(name => name.endsWith('.test.ts'))
     .map(name => `test/${name.replaceAll('\\', '/')}`)
 
-export const needsCluster = (file: string): boolean => file.startsWith('test/cluster/')
+/** Returns the suite of a test file, such as "slow" for test/lsp/form.slow.test.ts. */
+export function findSuite(file: string): Suite {
+  if (file.endsWith('.slow.test.ts')) return 'slow'
+  return (['smoke', 'editor', 'cluster'] as const).find(folder => file.startsWith(`test/${folder}/`)) ?? 'quick'
+}
 
 /** Matches as Vitest does: any part of the file's path, in any case, with an optional line number. */
 function matchesPath(file: string, path: string): boolean {
@@ -46,6 +51,7 @@ const normalizePath = (path: string): string => path.replace(/:\d+$/, '').replac
 
 function describeNotRun(path: string, files: readonly string[]): string[] {
   if (files.length === 0) return [`No test file has "${path}" in its path.`]
-  if (files.some(needsCluster)) return [`Not run: the tests that need a cluster. Use: npm run test:cluster -- ${path}`]
+  if (files.map(findSuite).includes('cluster'))
+    return [`Not run: the tests that need a cluster. Use: npm run test:cluster -- ${path}`]
   return []
 }

@@ -7,6 +7,9 @@ permissions:
 jobs:
   test:
     uses: ./.github/workflows/test-all.yml
+    with:
+      # Whether a tag is released must not depend on chance. The nightly run tries other seeds.
+      seed: "2"
   build:
     needs: test
     runs-on: ubuntu-latest

@@ -4,6 +4,11 @@ on:
     - cron: "17 3 * * *"
   workflow_dispatch:
   workflow_call:
+    inputs:
+      seed:
+        description: The seed of the random inputs. By default, each run takes a new one.
+        type: string
+        default: ""
 permissions:
   contents: read
 jobs:
@@ -11,15 +16,21 @@ jobs:
     runs-on: ubuntu-latest
     # As root on Debian, the tests install their browser and editors.
     container: node:20-bookworm
+    env:
+      WHICHRULE_TEST_EDITOR: required
     steps:
       - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
         with:
           persist-credentials: false
-      - run: npm run test:all
+      - run: npm test
+      - if: ${{ !cancelled() }}
+        run: npm run test:slow
         env:
-          WHICHRULE_TEST_EDITOR: required
-          # The cases of the command line run with and without prefilters, and need no third run.
-          WHICHRULE_TEST_CASES: wide
+          WHICHRULE_TEST_SEED: ${{ inputs.seed }}
+      - if: ${{ !cancelled() }}
+        run: npm run test:editor
+      - if: ${{ !cancelled() }}
+        run: npm run test:editor -- --mode oldest
   systems:
     uses: ./.github/workflows/test-systems.yml
   cluster:

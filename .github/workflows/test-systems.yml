@@ -29,7 +29,8 @@ jobs:
       - run: npm test
         env:
           WHICHRULE_TEST_EDITOR: required
-      - run: npm run test:wide
+      # The other slow tests need Linux.
+      - run: npm run test:slow -- test/unit/ test/lsp/ test/fuzz/found
         env:
           WHICHRULE_TEST_SEED: 1
           WHICHRULE_TEST_PERCENT: 10

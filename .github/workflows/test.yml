@@ -17,7 +17,7 @@ jobs:
       - run: npm test
         env:
           WHICHRULE_TEST_EDITOR: required
-  # Also runs test:wide.
+  # Also runs the slow tests of the engine and the language server.
   systems:
     uses: ./.github/workflows/test-systems.yml
   cluster:

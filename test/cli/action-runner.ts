@@ -7,7 +7,7 @@ import { dirname, join, resolve } from 'node:path'
 import { onTestFinished } from 'vitest'
 import { parse } from 'yaml'
 import { root } from '../../scripts/paths.ts'
-import { ENVIRONMENT } from '../support/cli/run-scenario.ts'
+import { ENVIRONMENT } from '../support/cli/shell.ts'
 
 interface Step {
   if?: string

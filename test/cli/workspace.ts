@@ -3,7 +3,7 @@ import { chmodSync, chownSync, mkdtempSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { onTestFinished } from 'vitest'
-import { CLI } from '../support/cli/run-scenario.ts'
+import { CLI } from '../support/cli/shell.ts'
 
 /** Root ignores file permissions, so if root runs the tests, their commands run as another user. */
 const USER = process.getuid?.() === 0 ? 65534 : undefined

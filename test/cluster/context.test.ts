@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { afterAll, beforeAll, test } from 'vitest'
 import type { Reach } from '../../server/src/index.ts'
-import { CLI } from '../support/cli/run-scenario.ts'
+import { CLI } from '../support/cli/shell.ts'
 import { auditFlags, readAuditEvents } from './control-plane/audit-log.ts'
 import { type Cluster, startCluster } from './control-plane/cluster.ts'
 

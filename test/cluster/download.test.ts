@@ -12,7 +12,7 @@ import { cacheEntriesFolder } from '../../server/src/node/download/cache.ts'
 import { downloadRemoteSources } from '../../server/src/node/download/download.ts'
 import { packageChart } from '../support/chart-archive.ts'
 import { type Files, folderWith } from '../support/cli/in-process.ts'
-import { CLI, ENVIRONMENT } from '../support/cli/run-scenario.ts'
+import { CLI, ENVIRONMENT } from '../support/cli/shell.ts'
 import {
   application,
   documents,

@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url'
 import { beforeEach, test, vi } from 'vitest'
 import { parseAllDocuments } from 'yaml'
 import { runWith } from '../support/cli/in-process.ts'
-import { CLI } from '../support/cli/run-scenario.ts'
+import { CLI } from '../support/cli/shell.ts'
 import { ask, projects } from '../support/project-questions.ts'
 import { pathWithRenderers } from './control-plane/renderers.ts'
 

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { afterAll, beforeAll, test, vi } from 'vitest'
-import { CLI } from '../support/cli/run-scenario.ts'
+import { CLI } from '../support/cli/shell.ts'
 import { auditFlags, readAuditEvents } from './control-plane/audit-log.ts'
 import { type Cluster, startCluster } from './control-plane/cluster.ts'
 

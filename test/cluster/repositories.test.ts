@@ -7,7 +7,7 @@ import { delimiter, dirname, join } from 'node:path'
 import { afterAll, afterEach, test } from 'vitest'
 import { root } from '../../scripts/paths.ts'
 import type { Repository } from '../repositories/list.ts'
-import { ENVIRONMENT } from '../support/cli/run-scenario.ts'
+import { ENVIRONMENT } from '../support/cli/shell.ts'
 import { findProgram } from './control-plane/programs.ts'
 
 const programs = [await findProgram('kustomize'), await findProgram('helm')]

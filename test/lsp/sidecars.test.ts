@@ -1,24 +1,17 @@
 /** The warning, quick fix and hover of a CSI sidecar, whose role is in another file. */
 import assert from 'node:assert/strict'
-import { readdirSync, readFileSync, statSync } from 'node:fs'
-import { join } from 'node:path'
 import { describe, test, vi } from 'vitest'
 import { type CodeAction, CodeActionRequest, CodeActionResolveRequest, HoverRequest } from 'vscode-languageserver'
-import { root } from '../../scripts/paths.ts'
 import { FileRequest, FilesRequest } from '../../server/src/lsp/protocol.ts'
+import { readCase } from '../support/cli/case-file.ts'
 import { startClient } from '../support/lsp/client.ts'
 
 const FOLDER = 'memory:/driver'
 
 /** Opens the workload of a case, and waits for its warning. */
 async function openCase(name: string, workloadPath: string) {
-  const folder = join(root, 'test/cases/commands/check/csi-sidecars', name)
-  const paths = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter(path =>
-    statSync(join(folder, path)).isFile(),
-  )
-  const files = new Map(
-    paths.map(path => [`${FOLDER}/${path.replaceAll('\\', '/')}`, readFileSync(join(folder, path), 'utf8')]),
-  )
+  const contents = readCase(`check/csi-sidecars/${name}`).files
+  const files = new Map(Array.from(contents, ([path, content]) => [`${FOLDER}/${path}`, content.toString()]))
   const client = await startClient(
     { initializationOptions: { files: true }, workspaceFolders: [FOLDER] },
     connection => {

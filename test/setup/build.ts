@@ -1,7 +1,7 @@
-import { readdirSync, statSync } from 'node:fs'
 import type { TestProject } from 'vitest/node'
 import { command } from '../../scripts/install/command.ts'
 import { root } from '../../scripts/paths.ts'
+import { isStale, listSources } from './stale.ts'
 
 /** Each build writes these files. The last one is only written if the build succeeds. */
 const OUTPUTS = ['server/dist/cli.cjs', 'client/dist/main.js', 'server/THIRD_PARTY_NOTICES.txt']
@@ -13,16 +13,7 @@ export default async function setup(project: TestProject): Promise<void> {
 }
 
 async function buildIfChanged(): Promise<void> {
-  const built = Math.min(...OUTPUTS.map(changedAt))
-  if (listSources().some(path => changedAt(path) > built))
+  const sources = ['client/src', 'server/src', 'scripts'].flatMap(listSources)
+  if (isStale(OUTPUTS, ['esbuild.mjs', 'package.json', 'package-lock.json', ...sources]))
     await command(process.execPath, ['esbuild.mjs'], { cwd: root })
 }
-
-const changedAt = (path: string): number => statSync(`${root}/${path}`, { throwIfNoEntry: false })?.mtimeMs ?? 0
-
-const listSources = (): string[] => [
-  ...['esbuild.mjs', 'package.json', 'package-lock.json'],
-  ...['client/src', 'server/src', 'scripts']
-    .flatMap(folder => readdirSync(`${root}/${folder}`, { recursive: true }).map(path => `${folder}/${path}`))
-    .filter(path => !path.includes('generated')),
-]

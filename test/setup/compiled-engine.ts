@@ -1,5 +1,5 @@
 /**
- * Lets the tests run the engine as plain ES modules, which esbuild compiles in a second. Vitest would transform each of its files,
+ * Lets the tests run the engine as plain ES modules, which esbuild compiles in several seconds. Vitest would transform each of its files,
  * and turn each use of an import into a call, which takes a third of the time of the tests. Watch mode needs that to know which tests
  * a change affects, and a coverage report lists the sources, so both get the sources.
  */

@@ -1,13 +1,23 @@
+import { writeFileSync } from 'node:fs'
 import type { TestProject } from 'vitest/node'
 import { command } from '../../scripts/install/command.ts'
 import { root } from '../../scripts/paths.ts'
 import { compileEngine } from './compiled-engine.ts'
+import { isStale, listSources } from './stale.ts'
 
-/** The engine imports validators that are generated from its schemas. */
+/** It is written last, so a compilation that fails or is interrupted is repeated. */
+const STAMP = '.cache/engine/stamp'
+
+const INPUTS = ['scripts/compile-schemas.ts', 'test/setup/compiled-engine.ts', 'package.json', 'package-lock.json']
+
+/** Compiles the engine if it has changed, and before that the validators, which are generated from its schemas. */
 export default async function setup(project: TestProject): Promise<void> {
   project.onTestsRerun(compileValidators)
+  if (project.vitest.config.watch) return compileValidators()
+  if (!isStale([STAMP, 'server/src/generated/validators.js'], [...INPUTS, ...listSources('server/src')])) return
   await compileValidators()
-  if (!project.vitest.config.watch) await compileEngine()
+  await compileEngine()
+  writeFileSync(`${root}/${STAMP}`, '')
 }
 
 async function compileValidators(): Promise<void> {

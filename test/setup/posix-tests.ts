@@ -1,10 +1,10 @@
 /** Test files that need `sh`, symbolic links, named pipes or file modes, which an ordinary user does not have on Windows. */
 const POSIX_TESTS = [
-  'test/cli/process.test.ts',
-  'test/lsp/{boundary,node-files,unread-files}.test.ts',
-  'test/unit/cli/{boundary,changed-paths,chart-files,exclude,kustomize-files,unread-changes}.test.ts',
-  'test/unit/download/{download,repository}.test.ts',
-  'test/unit/{scripts/open-tab,repository/security}.test.ts',
+  'test/smoke/process.test.ts',
+  'test/lsp/{boundary,node-files,unread-files.slow}.test.ts',
+  'test/unit/cli/{boundary,changed-paths.slow,chart-files,exclude,kustomize-files,unread-changes.slow}.test.ts',
+  'test/unit/download/{download,repository.slow}.test.ts',
+  'test/unit/{scripts/open-tab,repository/security.slow}.test.ts',
 ]
 
 export const IS_WINDOWS = process.platform === 'win32'

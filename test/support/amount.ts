@@ -1,6 +1,6 @@
 /**
- * The number of random runs and their seed. A test file that imports this module or fast-check runs in the project
- * "thorough", and also in `npm test`, with few runs and a fixed seed. A long test only runs in "long-random".
+ * The number of random runs and their seed. A quick test that imports this module or fast-check runs in `npm test`, with few runs and a
+ * fixed seed, and again in `npm run test:slow`.
  */
 import { inject } from 'vitest'
 import type { Amount } from '../setup/amounts.ts'

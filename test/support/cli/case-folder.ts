@@ -1,72 +1,41 @@
-/** Lays out the files of a case of test/cases/commands, and finds what a command has changed in them. */
+/** Writes the files of a case into a folder, and finds what a command has changed in them. */
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
-import {
-  cpSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  readlinkSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join, relative, sep } from 'node:path'
-import { onTestFinished } from 'vitest'
-import { root } from '../../../scripts/paths.ts'
-import { ENVIRONMENT } from './run-scenario.ts'
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { dirname, join, relative, sep } from 'node:path'
+import type { Case, Contents } from './case-file.ts'
+import { ENVIRONMENT, splitArguments } from './shell.ts'
 
-export interface CaseFolder {
-  /** It contains the repository, and the files that the case has outside of it. */
-  top: string
-  repository: string
-}
-
-/** The text of each file and the target of each link, by the path from the repository. */
+/** The text of each file, by its path from the repository. */
 export type Texts = Map<string, string>
 
-/** The keys of case.json that describe its files. */
-export interface CaseSetup {
-  base?: string
-  deleted?: string[]
-  links?: Record<string, string>
-  expand?: string[]
+/** A file that a command has changed, created or deleted. */
+export interface Edit {
+  path: string
+  before: string | undefined
+  after: string | undefined
 }
-
-export const CASES = `${root}/test/cases/commands`
 
 const REPEATED_BLOCK = /^# repeat (\d+) times\r?\n(.*?)^# end repeat\r?\n/gms
 
-/**
- * Copies a case into a temporary Git repository, which is deleted after the test. Without `needsCommit`, the repository
- * is only an empty folder .git, because starting Git takes longer than most cases.
- */
-export function createCaseFolder(
-  source: string,
-  { base, deleted = [], links = {}, expand = [] }: CaseSetup,
-  needsCommit: boolean,
-): CaseFolder {
-  const top = mkdtempSync(join(tmpdir(), 'whichrule-case-'))
-  onTestFinished(() => rmSync(top, { recursive: true }))
-  const repository = existsSync(join(source, 'repo')) ? join(top, 'repo') : top
-  const [before, after] = [join(source, 'before'), join(source, 'after')]
-  if (base) copyFiles(join(CASES, 'bases', base), repository)
-  copyFiles(existsSync(before) ? before : source, top)
-  for (const [path, target] of Object.entries(links)) symlinkSync(target, join(repository, path))
-  for (const path of expand) expandRepeatedBlocks(join(repository, path))
-  if (needsCommit) commitAll(repository)
-  else mkdirSync(join(repository, '.git'))
-  for (const path of deleted) rmSync(join(repository, path), { recursive: true })
-  if (existsSync(after)) copyFiles(after, repository)
-  return { top, repository }
+/** Writes the files of a case into `repo/` below an empty folder, and returns the path of that repository. */
+export function unpackCase(testCase: Case, folder: string): string {
+  const { setup, files, changedFiles } = testCase
+  const repository = join(folder, 'repo')
+  mkdirSync(repository, { recursive: true })
+  writeFiles(repository, files)
+  for (const path of setup.expanded) expandRepeatedBlocks(join(repository, path))
+  createRepository(repository, testCase)
+  for (const path of setup.deleted) rmSync(join(repository, path), { recursive: true })
+  writeFiles(repository, changedFiles)
+  return repository
 }
 
-function copyFiles(from: string, to: string): void {
-  const skipped = [join(from, 'case.json'), join(from, 'after')]
-  cpSync(from, to, { recursive: true, verbatimSymlinks: true, filter: path => !skipped.includes(path) })
+function writeFiles(repository: string, files: Contents): void {
+  for (const [path, content] of files) {
+    mkdirSync(dirname(join(repository, path)), { recursive: true })
+    writeFileSync(join(repository, path), content)
+  }
 }
 
 /** Generates a large file from a short one, so that the large file does not have to be committed. */
@@ -79,57 +48,45 @@ function expandRepeatedBlocks(path: string): void {
   writeFileSync(path, expanded)
 }
 
+/** If no command reads commits, the repository is only an empty folder .git, because starting Git takes longer than most cases. */
+function createRepository(repository: string, { steps }: Case): void {
+  const args = steps.flatMap(({ command }) => splitArguments(command))
+  if (args.some(arg => arg === 'diff' || arg.startsWith('--base'))) commitAll(repository)
+  else mkdirSync(join(repository, '.git'))
+}
+
 export function commitAll(repository: string): void {
-  const git = (...args: string[]) => execFileSync('git', args, { cwd: repository, env: ENVIRONMENT, stdio: 'pipe' })
-  git('init', '--template=')
-  git('add', '--all', '--force')
-  git('-c', 'maintenance.auto=false', 'commit', '--allow-empty', '--message', 'before')
+  runGit(repository, 'init', '--template=')
+  runGit(repository, 'add', '--all', '--force')
+  runGit(repository, '-c', 'maintenance.auto=false', 'commit', '--allow-empty', '--message', 'before')
 }
 
 /** Restores the files of the commit, and deletes all others. */
 export function discardChanges(repository: string): void {
-  for (const args of [
-    ['reset', '--hard'],
-    ['clean', '-fdx'],
-  ])
-    execFileSync('git', args, { cwd: repository, env: ENVIRONMENT, stdio: 'pipe' })
+  runGit(repository, 'reset', '--hard')
+  runGit(repository, 'clean', '-fdx')
 }
 
-export function readTexts({ top, repository }: CaseFolder): Texts {
-  return new Map([...walkFiles(top)].map(([path, text]) => [relative(repository, path).replaceAll(sep, '/'), text]))
+function runGit(repository: string, ...args: string[]): void {
+  execFileSync('git', args, { cwd: repository, env: ENVIRONMENT, stdio: 'pipe' })
 }
 
-function* walkFiles(folder: string): Generator<[path: string, text: string]> {
-  for (const entry of readdirSync(folder, { withFileTypes: true })) {
+/** Reads the files of an unpacked case, including those next to its repository. */
+export function readTexts(repository: string): Texts {
+  const paths = listFiles(dirname(repository))
+  return new Map(paths.map(path => [relative(repository, path).replaceAll(sep, '/'), readFileSync(path, 'utf8')]))
+}
+
+function listFiles(folder: string): string[] {
+  return readdirSync(folder, { withFileTypes: true }).flatMap(entry => {
     const path = join(folder, entry.name)
-    if (entry.isSymbolicLink()) yield [path, readlinkSync(path)]
-    else if (entry.isFile()) yield [path, readFileSync(path, 'utf8')]
-    else if (entry.name !== '.git') yield* walkFiles(path)
-  }
+    if (entry.isDirectory() && entry.name !== '.git') return listFiles(path)
+    return entry.isFile() ? path : []
+  })
 }
 
-/** Undoes the edits of a command, so that another command finds the same files at the same paths. */
-export function restoreTexts({ repository }: CaseFolder, before: Texts, after: Texts): void {
-  for (const path of findEdits(before, after).keys()) {
-    const text = before.get(path)
-    if (text === undefined) rmSync(join(repository, path))
-    else writeFileSync(join(repository, path), text)
-  }
-}
-
-/** The added lines of each file that has changed, appeared or vanished. */
-export function findEdits(before: Texts, after: Texts): Map<string, string[]> {
-  const paths = [...new Set([...before.keys(), ...after.keys()])]
-  const changedPaths = paths.filter(path => before.get(path) !== after.get(path))
-  return new Map(changedPaths.map(path => [path, findAddedLines(before.get(path), after.get(path))]))
-}
-
-/** A line that only moves is not added, but a further copy of a line is. */
-function findAddedLines(before = '', after = ''): string[] {
-  const addedLines = after.split('\n')
-  for (const line of before.split('\n')) {
-    const index = addedLines.indexOf(line)
-    if (index >= 0) addedLines.splice(index, 1)
-  }
-  return addedLines
+export function findEdits(before: Texts, after: Texts): Edit[] {
+  const paths = [...new Set([...before.keys(), ...after.keys()])].sort()
+  const pairs = paths.map(path => ({ path, before: before.get(path), after: after.get(path) }))
+  return pairs.filter(pair => pair.before !== pair.after)
 }

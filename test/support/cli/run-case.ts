@@ -1,147 +1,89 @@
-/** Runs a case of test/cases/commands, whose README describes the format. */
+/** Runs a case of test/cases/commands, and compares or updates its recording. */
 import assert from 'node:assert/strict'
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
-import { CASES, type CaseFolder, type CaseSetup, createCaseFolder, findEdits, readTexts } from './case-folder.ts'
+import { readFileSync, writeFileSync } from 'node:fs'
+import { structuredPatch } from 'diff'
+import { expect } from 'vitest'
+import { VERSION } from '../../../server/src/cli/arguments/version.ts'
+import type { runCli } from '../../../server/src/cli/run.ts'
+import { type Case, formatCase, formatSection, getCasePath, parseCase, type Step } from './case-file.ts'
+import { type Edit, findEdits, readTexts, unpackCase } from './case-folder.ts'
+import { listFailures } from './expectations.ts'
+import { folderWith, runIn } from './in-process.ts'
+import { type CommandResult, needsShell, runInShell, splitArguments } from './shell.ts'
 
-type Verdict = boolean | 'depends'
+export type RunStep = (repository: string, step: Step) => Promise<CommandResult>
 
-interface Expectation {
-  status: number | number[]
-  stdout?: string[]
-  output?: string[]
-  not?: string[]
-  allowed?: Verdict | Verdict[]
-  table?: string[]
-  targets?: string[]
-  files?: Record<string, { adds?: string[]; not?: string[] }>
+interface Recording {
+  text: string
+  /** The expectations that the step did not meet, with its command and output. */
+  failure: string | undefined
 }
 
-interface Step {
-  args: string[]
-  expect: Expectation
+export const hasShellCommand = ({ command }: Step): boolean => needsShell(command)
+
+/** Runs a step in this process, if it needs no shell. `run` is another build of the command line. */
+export function runStep(repository: string, step: Step, run?: typeof runCli): Promise<CommandResult> {
+  const { command, stdin } = step
+  if (hasShellCommand(step)) return runInShell(repository, command, stdin)
+  return runIn(repository, splitArguments(command), { stdin, ...(run && { run }) })
 }
 
-interface Case extends Step, CaseSetup {
-  about: string
-  then?: Step[]
+/** Fails if an expectation is not met, or if the output is not the recorded one. With UPDATE=1, it records the output. */
+export async function runCase(id: string): Promise<void> {
+  if (process.env.UPDATE === '1') return updateCase(getCasePath(id), runStep)
+  return compareCase(id, runStep)
 }
 
-interface Explanation {
-  outcome?: { allowed?: Verdict }
-  table?: { verdict: string; targets: string[] }[]
-  targets?: string[]
+export async function compareCase(id: string, run: RunStep): Promise<void> {
+  const text = readFileSync(getCasePath(id), 'utf8')
+  const advice =
+    'The output is not the recorded one. If you intended that, run the test with UPDATE=1, and read the diff'
+  expect(await recordCase(parseCase(text), run), advice).toBe(text)
 }
 
-interface Answer {
-  explanations?: Explanation[]
+export async function updateCase(path: string, run: RunStep): Promise<void> {
+  const text = readFileSync(path, 'utf8')
+  const updatedText = await recordCase(parseCase(text), run)
+  if (updatedText !== text) writeFileSync(path, updatedText)
 }
 
-export interface CommandResult {
-  stdout: string
-  stderr: string
-  status: number
+/** Returns the text of the case with today's output. Throws if an expectation is not met. */
+async function recordCase(testCase: Case, run: RunStep): Promise<string> {
+  const repository = unpackCase(testCase, folderWith({}))
+  const recordings: Recording[] = []
+  for (const step of testCase.steps) recordings.push(await recordStep(repository, step, run))
+  const failures = recordings.flatMap(({ failure }) => failure ?? [])
+  const isKnownFailure = testCase.setup.knownFailure !== undefined
+  if (failures.length > 0 && !isKnownFailure) assert.fail(failures.join('\n'))
+  if (failures.length === 0 && isKnownFailure)
+    assert.fail('All expectations are met. Remove the line "> known failure".')
+  return formatCase(
+    testCase,
+    recordings.map(({ text }) => text),
+  )
 }
 
-type RunCommand = (folder: CaseFolder, args: string[]) => Promise<CommandResult>
-
-/** The ids of all cases, such as "diff/manifests/binding-defined-twice". */
-export const listCases = (): string[] => listFolders(CASES).flatMap(findCases)
-
-function findCases(id: string): string[] {
-  if (existsSync(join(CASES, id, 'case.json'))) return [id]
-  return listFolders(join(CASES, id)).flatMap(name => findCases(`${id}/${name}`))
+async function recordStep(repository: string, step: Step, run: RunStep): Promise<Recording> {
+  const textsBefore = readTexts(repository)
+  const result = await run(repository, step)
+  const edits = findEdits(textsBefore, readTexts(repository))
+  const text = formatOutput(step, result) + edits.map(formatEdit).join('')
+  const failures = listFailures(step.expectations, result, edits)
+  const failure = `${step.command}: ${failures.join('; ')}\n\n${text.slice(0, 4000)}`
+  return { text, failure: failures.length > 0 ? failure : undefined }
 }
 
-function listFolders(folder: string): string[] {
-  const entries = readdirSync(folder, { withFileTypes: true })
-  return entries.filter(entry => entry.isDirectory()).map(entry => entry.name)
+/** SARIF is not recorded, because it describes every rule, in about 3,000 lines. */
+function formatOutput({ command }: Step, { stdout, stderr }: CommandResult): string {
+  const isSarif = stdout !== '' && command.includes('--format sarif')
+  return formatStream('stdout', isSarif ? '<SARIF>\n' : stdout) + formatStream('stderr', stderr)
 }
 
-export const readCase = (id: string): Case => JSON.parse(readFileSync(join(CASES, id, 'case.json'), 'utf8'))
+const formatStream = (name: string, text: string): string =>
+  text === '' ? '' : formatSection(name, text.replaceAll(VERSION, '<version>'))
 
-export const hasLinks = (id: string): boolean => readCase(id).links !== undefined
-
-const readsCommit = ({ args }: Step): boolean => args.some(arg => arg === 'diff' || arg.startsWith('--base'))
-
-export async function runCase(id: string, runCommand: RunCommand): Promise<void> {
-  const source = join(CASES, id)
-  const testCase = readCase(id)
-  const steps = [testCase, ...(testCase.then ?? [])]
-  const folder = createCaseFolder(source, testCase, steps.some(readsCommit))
-  for (const step of steps) await runStep(step, folder, runCommand)
-}
-
-async function runStep({ args, expect }: Step, folder: CaseFolder, runCommand: RunCommand): Promise<void> {
-  const textsBefore = readTexts(folder)
-  const { stdout, stderr, status } = await runCommand(folder, args)
-  const output = `${stdout}\n${stderr}`
-  const faults = [
-    ...checkStatus(status, [expect.status].flat()),
-    ...checkPatterns('standard output', stdout, expect.stdout),
-    ...checkPatterns('the output', output, expect.output, expect.not),
-    ...(expect.allowed === undefined ? [] : checkVerdicts(stdout, [expect.allowed].flat())),
-    ...(expect.table === undefined ? [] : checkTable(stdout, expect.table)),
-    ...(expect.targets === undefined ? [] : checkTargets(stdout, expect.targets)),
-    ...checkEdits(findEdits(textsBefore, readTexts(folder)), expect.files),
-  ]
-  assert(faults.length === 0, `whichrule ${args.join(' ')}: ${faults.join('; ')}\n\n${output.slice(0, 4000)}`)
-}
-
-const checkStatus = (status: number, accepted: number[]): string[] =>
-  accepted.includes(status) ? [] : [`the status is ${status}, not ${accepted.join(' or ')}`]
-
-function checkPatterns(subject: string, text: string, required: string[] = [], forbidden: string[] = []): string[] {
-  const isInText = (pattern: string): boolean => new RegExp(pattern, 'm').test(text)
-  return [
-    ...required.filter(pattern => !isInText(pattern)).map(pattern => `${subject} lacks /${pattern}/`),
-    ...forbidden.filter(isInText).map(pattern => `${subject} has /${pattern}/`),
-  ]
-}
-
-function checkVerdicts(stdout: string, accepted: Verdict[]): string[] {
-  const verdicts = listExplanations(stdout).flatMap(({ outcome }) => outcome?.allowed ?? [])
-  if (verdicts.length > 0 && verdicts.every(verdict => accepted.includes(verdict))) return []
-  return [`allowed is ${verdicts.join(' and ') || 'missing'}, not ${accepted.join(' or ')}`]
-}
-
-function checkTable(stdout: string, expected: string[]): string[] {
-  const rows = listExplanations(stdout).flatMap(({ table = [] }) => table)
-  const texts = rows.map(({ verdict, targets }) => `${verdict}: ${targets.join(', ')}`)
-  return texts.join('; ') === expected.join('; ')
-    ? []
-    : [`the table is [${texts.join('; ')}], not [${expected.join('; ')}]`]
-}
-
-function checkTargets(stdout: string, expected: string[]): string[] {
-  const names = listExplanations(stdout).flatMap(({ targets = [] }) => targets)
-  return names.join() === expected.join() ? [] : [`the targets are [${names}], not [${expected}]`]
-}
-
-/** "explain" prints one answer, a list of them, or one on each line. */
-function listExplanations(stdout: string): Explanation[] {
-  const answers = parseAnswers(stdout) ?? stdout.split('\n').flatMap(line => parseAnswers(line) ?? [])
-  return answers.flatMap(answer => answer.explanations ?? [])
-}
-
-function parseAnswers(text: string): Answer[] | undefined {
-  try {
-    return [JSON.parse(text)].flat()
-  } catch {
-    return undefined
-  }
-}
-
-function checkEdits(edits: Map<string, string[]>, files: Expectation['files'] = {}): string[] {
-  const paths = [...edits.keys()]
-  const unexpectedPaths = paths.filter(path => !Object.keys(files).some(place => isAt(place, path)))
-  const patternFaults = Object.entries(files).flatMap(([place, { adds, not }]) => {
-    const addedLines = paths.filter(path => isAt(place, path)).flatMap(path => edits.get(path) ?? [])
-    return checkPatterns(`the edit of ${place}`, addedLines.join('\n'), adds, not)
-  })
-  return [...unexpectedPaths.map(path => `${path} was written`), ...patternFaults]
-}
-
-function isAt(place: string, path: string): boolean {
-  return place.endsWith('/') ? path.startsWith(place) : path === place
+function formatEdit({ path, before = '', after = '' }: Edit): string {
+  const { hunks } = structuredPatch(path, path, before, after, undefined, undefined, { context: 2 })
+  const lines = hunks.flatMap(hunk => [`@@ line ${hunk.newStart}`, ...hunk.lines])
+  return formatSection(`edit ${path}`, lines.map(line => `${line}\n`).join(''))
 }

@@ -5,7 +5,7 @@ import { symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'vitest'
 import { folderWith, runIn } from '../../support/cli/in-process.ts'
-import { ENVIRONMENT } from '../../support/cli/run-scenario.ts'
+import { ENVIRONMENT } from '../../support/cli/shell.ts'
 
 const binding = (user: string) => `apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

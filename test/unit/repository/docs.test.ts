@@ -87,7 +87,7 @@ test('docs/README.md lists every page', () => {
   )
 })
 
-// cli/documented-commands.test.ts compares their output.
+// cli/documented-commands.slow.test.ts compares their output.
 test('every command that is shown with its output runs on examples/', () => {
   const commands = ['README.md', ...guides.map(name => `docs/${name}`)].flatMap(
     page => read(page).match(/^\$ .*/gm) ?? [],

@@ -2,38 +2,37 @@ import { execFileSync } from 'node:child_process'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { root } from '../../../scripts/paths.ts'
-import { listTestFiles, needsCluster, selectTests } from '../../../scripts/select-tests.ts'
+import { findSuite, listTestFiles, selectTests } from '../../../scripts/select-tests.ts'
 import { IS_WINDOWS, POSIX_ADVICE } from '../../setup/posix-tests.ts'
 
-const LONG_TEST = 'test/unit/network-policy/cilium.test.ts'
+const SLOW_TEST = 'test/unit/rbac/election.slow.test.ts'
 
 /** Asks Vitest for the files of these projects. A file is listed once for each project that has it. */
 function listFilesOf(projects: readonly string[]): string[] {
   const args = ['node_modules/vitest/vitest.mjs', 'list', '--filesOnly', ...projects.map(name => `--project=${name}`)]
-  const env = { ...process.env, WHICHRULE_TEST_CASES: '' }
-  return execFileSync(process.execPath, args, { cwd: root, env, encoding: 'utf8' }).match(/test\/\S+\.test\.ts/g) ?? []
+  return execFileSync(process.execPath, args, { cwd: root, encoding: 'utf8' }).match(/test\/\S+\.test\.ts/g) ?? []
 }
 
 test('a path reaches each file exactly once, unless it needs a cluster', ({ skip }) => {
   skip(IS_WINDOWS, POSIX_ADVICE)
-  const expected = listTestFiles().filter(file => !needsCluster(file))
+  const expected = listTestFiles().filter(file => findSuite(file) !== 'cluster')
   expect(listFilesOf(selectTests(['test/']).projects).sort()).toEqual(expected.sort())
 })
 
 test('without a path, only the short suites run', () => {
   for (const args of [[], ['-t', 'cilium']])
-    expect(selectTests(args)).toEqual({ projects: ['quick', 'built', 'editor'], notes: [] })
+    expect(selectTests(args)).toEqual({ projects: ['quick', 'smoke'], notes: [] })
 })
 
 test('a path can be partial, relative or absolute, and can have a line number', () => {
-  for (const path of ['policy/Cilium', `./${LONG_TEST}`, join(root, LONG_TEST), `${LONG_TEST}:12`])
-    expect(selectTests([path, '-t', 'deny'])).toEqual({ projects: expect.arrayContaining(['long']), notes: [] })
+  for (const path of ['rbac/Election', `./${SLOW_TEST}`, join(root, SLOW_TEST), `${SLOW_TEST}:12`])
+    expect(selectTests([path, '-t', 'deny'])).toEqual({ projects: expect.arrayContaining(['slow']), notes: [] })
 })
 
 test('the command for matching cluster tests is printed', () => {
   const notes = [expect.stringContaining('npm run test:cluster -- cluster/rbac')]
   expect(selectTests(['cluster/rbac'])).toEqual({ projects: [], notes })
-  expect(selectTests(['cluster/rbac', LONG_TEST])).toEqual({ projects: expect.arrayContaining(['long']), notes })
+  expect(selectTests(['cluster/rbac', SLOW_TEST])).toEqual({ projects: expect.arrayContaining(['slow']), notes })
 })
 
 test('a path without a file is named', () => {

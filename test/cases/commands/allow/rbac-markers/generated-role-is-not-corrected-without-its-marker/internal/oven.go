@@ -1,5 +1,0 @@
-package internal
-
-// +kubebuilder:rbac:groups="",resources=configmap,verbs=get;list;watch
-
-func Reconcile() {}

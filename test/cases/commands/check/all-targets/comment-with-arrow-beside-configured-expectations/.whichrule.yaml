@@ -1,2 +1,0 @@
-expect:
-  - internet -> shop/* 80 => denied

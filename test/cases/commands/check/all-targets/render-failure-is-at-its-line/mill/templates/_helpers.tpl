@@ -1,3 +1,0 @@
-{{- define "mill.metricsPort" -}}
-{{ .Values.metric.port }}
-{{- end }}

@@ -1,5 +1,0 @@
-policy:
-  enabled: false
-  metrics: false
-metrics:
-  port: 9090

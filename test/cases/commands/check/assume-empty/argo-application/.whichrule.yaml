@@ -1,4 +1,0 @@
-assumeEmpty: [Application ledger]
-expect:
-  - yard/gate -> yard/shed 8080 => allowed
-  - yard/crane -> yard/shed 8080 => denied

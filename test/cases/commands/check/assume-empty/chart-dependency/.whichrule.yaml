@@ -1,1 +1,0 @@
-assumeEmpty: [dependency cache of chart panel]

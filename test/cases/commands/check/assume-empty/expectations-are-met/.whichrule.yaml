@@ -1,5 +1,0 @@
-assumeEmpty: [HelmRelease yard/ledger]
-expect:
-  - yard/gate -> yard/shed 8080 => allowed
-  - yard/crane -> yard/shed 8080 => denied
-  - list secrets -n '*' --as yard/default => denied

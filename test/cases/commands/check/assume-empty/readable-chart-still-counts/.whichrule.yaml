@@ -1,3 +1,0 @@
-assumeEmpty: [HelmRelease office/panel]
-expect:
-  - get secrets -n yard --as office/panel => denied

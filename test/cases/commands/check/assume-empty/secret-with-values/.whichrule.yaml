@@ -1,3 +1,0 @@
-assumeEmpty: [Secret office/panel-values]
-expect:
-  - get secrets -n yard --as office/panel => allowed

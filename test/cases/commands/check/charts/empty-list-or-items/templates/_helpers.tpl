@@ -1,1 +1,0 @@
-{{- define "kiln.reads" }}{{ if .Values.read }}yes{{ end }}{{ end }}

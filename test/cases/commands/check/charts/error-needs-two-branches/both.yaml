@@ -1,1 +1,0 @@
-neighbors: true

@@ -1,2 +1,0 @@
-office: true
-neighbors: false

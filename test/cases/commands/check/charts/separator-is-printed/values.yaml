@@ -1,1 +1,0 @@
-zones: [north]

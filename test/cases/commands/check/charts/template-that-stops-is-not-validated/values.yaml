@@ -1,2 +1,0 @@
-enabled: false
-egress: []

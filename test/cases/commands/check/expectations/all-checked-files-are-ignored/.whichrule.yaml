@@ -1,3 +1,0 @@
-expect:
-  - list pods -n shop --as shop/web => allowed
-ignore: [deploy]

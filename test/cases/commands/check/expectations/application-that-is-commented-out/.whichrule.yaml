@@ -1,2 +1,0 @@
-expect:
-  - press/crusher -> press/barrel 8080 => allowed

@@ -1,3 +1,0 @@
-resources:
-  - pods/sync.yaml
-  # - locks/sync.yaml

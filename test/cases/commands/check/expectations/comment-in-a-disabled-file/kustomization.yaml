@@ -1,1 +1,0 @@
-resources: [account.yaml]

@@ -1,2 +1,0 @@
-expect:
-  - internet -> ferry/ledger 80 => allowed

@@ -1,2 +1,0 @@
-expect:
-  - dairy/churn -> dairy/cellar 5433 => allowed

@@ -1,2 +1,0 @@
-expect:
-  - cider/mill -> cider/cellar 80 => allowed

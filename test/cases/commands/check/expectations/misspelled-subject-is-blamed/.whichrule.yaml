@@ -1,2 +1,0 @@
-expect:
-  - list pods -n cider --as cider/taster => allowed

@@ -1,4 +1,0 @@
-rules: {yaml/syntax: "off"}
-expect:
-  - list pods -n shop --as shop/web => allowed
-ignore: [a

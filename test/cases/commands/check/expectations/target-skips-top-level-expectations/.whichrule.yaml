@@ -1,2 +1,0 @@
-expect:
-  - list pods -n shop --as shop/web => allowed

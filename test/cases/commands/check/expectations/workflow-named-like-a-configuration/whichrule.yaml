@@ -1,3 +1,0 @@
-name: Whichrule
-on: [push]
-jobs: {}

@@ -1,1 +1,0 @@
-{{- define "common.name" -}}viewer{{- end -}}

@@ -1,9 +1,0 @@
-apiVersion: kustomize.toolkit.fluxcd.io/v1
-kind: Kustomization
-metadata: {name: apps, namespace: flux-system}
-spec: {interval: 1h, prune: true, path: ./apps, sourceRef: {kind: GitRepository, name: flux-system}}
----
-apiVersion: kustomize.toolkit.fluxcd.io/v1
-kind: Kustomization
-metadata: {name: policies, namespace: flux-system}
-spec: {interval: 1h, prune: true, path: ./apps/policies, sourceRef: {kind: GitRepository, name: flux-system}}

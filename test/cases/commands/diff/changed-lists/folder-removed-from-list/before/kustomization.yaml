@@ -1,1 +1,0 @@
-resources: [pod.yaml, policies]

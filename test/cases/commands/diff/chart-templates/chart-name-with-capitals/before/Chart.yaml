@@ -1,3 +1,0 @@
-apiVersion: v2
-name: LampLighter
-version: 1.0.0

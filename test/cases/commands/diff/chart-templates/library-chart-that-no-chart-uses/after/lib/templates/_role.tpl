@@ -1,1 +1,0 @@
-{{- define "lib.role" }}cluster-admin{{ end }}

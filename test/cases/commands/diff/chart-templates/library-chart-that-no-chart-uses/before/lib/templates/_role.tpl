@@ -1,1 +1,0 @@
-{{- define "lib.role" }}view{{ end }}

@@ -1,3 +1,0 @@
-{{- define "shop.unused" -}}
-tier: web
-{{- end }}

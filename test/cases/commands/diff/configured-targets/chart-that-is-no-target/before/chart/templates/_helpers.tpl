@@ -1,1 +1,0 @@
-{{- define "role" }}{{ .Files.Get "role.txt" | trim }}{{ end }}

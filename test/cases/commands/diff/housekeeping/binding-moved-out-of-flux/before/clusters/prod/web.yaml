@@ -1,8 +1,0 @@
-apiVersion: kustomize.toolkit.fluxcd.io/v1
-kind: Kustomization
-metadata: {name: web, namespace: flux-system}
-spec:
-  interval: 1h
-  path: ./apps/web/app
-  prune: true
-  sourceRef: {kind: GitRepository, name: flux-system}

@@ -1,2 +1,0 @@
-namespace: shop
-resources: [role.yaml, ../base]

@@ -1,4 +1,0 @@
-apiVersion: example.com/v1
-kind: Stamp
-metadata: {name: stamp}
-text: new

@@ -1,2 +1,0 @@
-resources: [roles.yaml]
-transformers: [stamp.yaml]

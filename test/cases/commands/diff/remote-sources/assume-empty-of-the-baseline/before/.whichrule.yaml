@@ -1,1 +1,0 @@
-assumeEmpty: [HelmRelease yard/ledger]

@@ -1,5 +1,0 @@
-resources:
-  - binding.yaml
-helmGlobals: { chartHome: ../charts }
-helmCharts:
-  - { name: roles, releaseName: roles }

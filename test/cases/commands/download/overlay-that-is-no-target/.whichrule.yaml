@@ -1,2 +1,0 @@
-targets:
-  prod: {kustomize: prod}

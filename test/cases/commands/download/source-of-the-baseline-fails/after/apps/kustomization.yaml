@@ -1,1 +1,0 @@
-resources: [pods.yaml, policy.yaml]

@@ -1,3 +1,0 @@
-apiVersion: v2
-name: port
-version: 1.0.0

@@ -1,2 +1,0 @@
-resources: [../apps]
-patches: [{path: policy.yaml}]

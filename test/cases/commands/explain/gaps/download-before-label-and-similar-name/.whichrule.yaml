@@ -1,2 +1,0 @@
-expect:
-  - yard/sheds -> yard/shed 8080 => allowed

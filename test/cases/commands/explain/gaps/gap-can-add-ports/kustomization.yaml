@@ -1,3 +1,0 @@
-resources:
-  - quay.yaml
-  - https://example.com/policies.yaml

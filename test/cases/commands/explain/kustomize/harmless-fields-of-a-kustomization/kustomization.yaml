@@ -1,6 +1,0 @@
-resources:
-- access.yaml
-- account.yaml
-buildMetadata: [managedByLabel]
-sortOptions: {order: fifo}
-crds: []

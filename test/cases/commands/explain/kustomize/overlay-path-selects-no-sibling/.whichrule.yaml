@@ -1,2 +1,0 @@
-targets:
-  dev: { kustomize: overlays/dev }

@@ -1,3 +1,0 @@
-resources:
-- account.yaml
-commonLabels: {stage: test}

@@ -1,5 +1,0 @@
-resources:
-- access.yaml
-- account.yaml
-openapi:
-  path: schema.json

@@ -1,2 +1,0 @@
-namespace: perry
-resources: [../base]

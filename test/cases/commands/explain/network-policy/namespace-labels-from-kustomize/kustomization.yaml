@@ -1,2 +1,0 @@
-resources: [all.yaml, namespaces.yaml]
-labels: [{pairs: {fleet: north}}]

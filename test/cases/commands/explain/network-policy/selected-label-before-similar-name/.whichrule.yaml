@@ -1,2 +1,0 @@
-expect:
-  - yard/crane -> yard/gate-db 5432 => denied

@@ -1,4 +1,0 @@
-helmCharts:
-- name: tug
-  releaseName: tug
-  includeCRDs: true

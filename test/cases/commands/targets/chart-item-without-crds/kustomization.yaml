@@ -1,3 +1,0 @@
-helmCharts:
-- name: tug
-  releaseName: tug

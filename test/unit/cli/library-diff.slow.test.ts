@@ -1,0 +1,37 @@
+/** The library's `diff` lists what the command line lists, in each case of `diff` that only consists of two sets of texts. */
+import assert from 'node:assert/strict'
+import { test } from 'vitest'
+import { type Diff, openWorkspace, type SourceText } from '../../../server/src/index.ts'
+import { listCases, readCase } from '../../support/cli/case-file.ts'
+import { discardChanges, readTexts, type Texts, unpackCase } from '../../support/cli/case-folder.ts'
+import { folderWith, runIn } from '../../support/cli/in-process.ts'
+
+/** Settings of Git, a configuration, and folders that the command line skips. The library's caller handles all of these. */
+const CHOOSES_FILES = /(?:^|\/)(?:\.git\w+|\.whichrule\.yaml|node_modules\/.*|vendor\/.*)$/
+
+function comparesWholeFolder(id: string): boolean {
+  const { steps, setup, files, changedFiles } = readCase(id)
+  const command = steps[0]?.command ?? ''
+  const hasOnlyOutputOptions = /^whichrule diff(?: --(?:fail-on \S+|format \S+|verbose))*$/.test(command)
+  const paths = [...files.keys(), ...changedFiles.keys()]
+  const choosesFiles = paths.some(path => path.startsWith('../') || CHOOSES_FILES.test(path))
+  return hasOnlyOutputOptions && setup.expanded.length === 0 && !choosesFiles
+}
+
+const toSourceTexts = (texts: Texts): SourceText[] => Array.from(texts, ([uri, text]) => ({ uri, text }))
+
+/** The command line also notes what Git ignores, and its order follows that of the folder. */
+const listEntries = ({ permissions, connections, audit, drivers, notCompared }: Diff): string[] =>
+  [permissions, connections, audit, drivers, notCompared.map(({ reason }) => reason)]
+    .flat()
+    .map(entry => JSON.stringify(entry))
+    .sort()
+
+test.each(listCases().filter(comparesWholeFolder))('%s', async id => {
+  const repository = unpackCase(readCase(id), folderWith({}))
+  const { stdout } = await runIn(repository, ['diff', '--format', 'json'])
+  const after = toSourceTexts(readTexts(repository))
+  discardChanges(repository)
+  const fromLibrary = openWorkspace(after, { repository: '' }).diff(toSourceTexts(readTexts(repository)))
+  assert.deepEqual(listEntries(fromLibrary), listEntries(JSON.parse(stdout)))
+})
