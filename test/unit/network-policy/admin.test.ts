@@ -76,6 +76,11 @@ const CASES: [title: string, documents: string[], answers: Answers][] = [
     { 'lab/web -> shop/db UDP 90': false, 'lab/web -> shop/db UDP 91': true, 'lab/web -> shop/db TCP 80': true },
   ],
   [
+    'a port of SCTP is not a port of TCP',
+    [admin(1, ingress(from('Deny', 'protocols: [{sctp: {destinationPort: {number: 9003}}}]')))],
+    { 'lab/web -> shop/db SCTP 9003': false, 'lab/web -> shop/db TCP 9003': true },
+  ],
+  [
     "a named port has the number and the protocol of the destination's port",
     [admin(1, ingress(from('Deny', 'protocols: [{destinationNamedPort: stats}]')))],
     { 'lab/web -> shop/db UDP 8125': false, 'lab/web -> shop/db TCP 8125': true, 'lab/web -> shop/web UDP 8125': true },
@@ -92,6 +97,11 @@ const CASES: [title: string, documents: string[], answers: Answers][] = [
       ...{ 'lab/web -> shop/db 80': true, 'lab/web -> shop/db UDP 80': false },
       ...{ 'lab/web -> shop/db 2': true, 'lab/web -> shop/db 5432': true },
     },
+  ],
+  [
+    'a portNumber only matches its protocol',
+    [older(ingress(from('Deny', 'ports: [{portNumber: {protocol: UDP, port: 53}}]')))],
+    { 'lab/web -> shop/db UDP 53': false, 'lab/web -> shop/db TCP 53': true },
   ],
   [
     'equal priorities only matter if the results differ',

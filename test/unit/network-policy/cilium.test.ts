@@ -20,6 +20,10 @@ const lookups = (pattern: string, pods = '') =>
   ofShop(`egress: [{${onPorts('{port: "53"}', `rules: {dns: [{matchPattern: "${pattern}"}]}`)}}]`, 'dns', pods)
 const service = (spec: string) =>
   `{apiVersion: v1, kind: Service, metadata: {name: front, namespace: lab, labels: {tier: a}}, spec: {${spec}}}`
+const serviceOfWeb = (metadata: string) =>
+  `{apiVersion: v1, kind: Service, metadata: {${metadata}}, spec: {selector: {app: web}}}`
+const cidrGroup = (metadata: string, cidr: string) =>
+  object('CiliumCIDRGroup', metadata, `spec: {externalCIDRs: [${cidr}]}`)
 
 const NAMESPACE = 'io.kubernetes.pod.namespace'
 const CLOSED = ofShop('ingress: [{}]', 'closed')
@@ -167,13 +171,24 @@ const RULES: Case[] = [
   ...['cidrGroupRef: g', `cidrGroupSelector: {${labels('a: b')}}`].map(
     (item): Case => [
       item,
-      [
-        egress(`toCIDRSet: [{${item}}]`),
-        object('CiliumCIDRGroup', 'name: g, labels: {a: b}', 'spec: {externalCIDRs: [203.0.113.0/24]}'),
-      ],
+      [egress(`toCIDRSet: [{${item}}]`), cidrGroup('name: g, labels: {a: b}', '203.0.113.0/24')],
       { 'shop/web -> 203.0.113.1 80': true, 'shop/web -> 198.51.100.1 80': false },
     ],
   ),
+  [
+    'except also narrows a CiliumCIDRGroup',
+    [egress('toCIDRSet: [{cidrGroupRef: g, except: [203.0.113.0/25]}]'), cidrGroup('name: g', '203.0.113.0/24')],
+    { 'shop/web -> 203.0.113.200 80': true, 'shop/web -> 203.0.113.1 80': false },
+  ],
+  [
+    'cidrGroupSelector leaves out a group with other labels',
+    [
+      egress(`toCIDRSet: [{cidrGroupSelector: {${labels('role: partner')}}}]`),
+      cidrGroup('name: partner, labels: {role: partner}', '203.0.113.0/24'),
+      cidrGroup('name: office, labels: {role: office}', '198.51.100.0/24'),
+    ],
+    { 'shop/web -> 203.0.113.1 80': true, 'shop/web -> 198.51.100.1 80': false },
+  ],
   ...['k8sService: {serviceName: front}', `k8sServiceSelector: {selector: {${labels('tier: a')}}, namespace: lab}`].map(
     (item): Case => [
       item,
@@ -181,6 +196,24 @@ const RULES: Case[] = [
       { 'shop/db -> lab/web 80': true, 'shop/db -> shop/web 80': false },
     ],
   ),
+  [
+    'toServices leaves out a Service with the same name in another namespace',
+    [
+      egress('toServices: [{k8sService: {serviceName: front, namespace: lab}}]'),
+      serviceOfWeb('name: front, namespace: lab'),
+      serviceOfWeb('name: front, namespace: shop'),
+    ],
+    { 'shop/db -> lab/web 80': true, 'shop/db -> shop/web 80': false },
+  ],
+  [
+    'toServices leaves out a Service with other labels',
+    [
+      egress(`toServices: [{k8sServiceSelector: {selector: {${labels('tier: a')}}}}]`),
+      serviceOfWeb('name: front, namespace: lab, labels: {tier: a}'),
+      serviceOfWeb('name: front, namespace: shop, labels: {tier: b}'),
+    ],
+    { 'shop/db -> lab/web 80': true, 'shop/db -> shop/web 80': false },
+  ],
 ]
 
 const ENDS = ['lab/web', '192.168.0.1', '192.168.0.2', '203.0.113.1', 'kube-apiserver']
