@@ -70,7 +70,7 @@ commit(shop, {
 const SHOP: Repository = {
   url: `file://${shop}`,
   commit: commit(shop, { 'overlay/role.yaml': role('configmap') }),
-  requests: ['default/web -> default/db 5432'],
+  requests: { 'default/web -> default/db 5432': 'Allowed' },
   connections: 'right',
 }
 
@@ -113,6 +113,23 @@ test('A crash of the command line fails', () => {
   assert.equal(status, 1)
 })
 
+test('A request with another verdict than the expected one fails, and the report shows its answer', () => {
+  const requests = {
+    'default/web -> default/db 5433': 'Allowed',
+    'default/web -> default/db 5434': 'Denied',
+    'default/web -> default/db 5435': 'Denied by these files',
+    // The remote resource could bind this user.
+    'kubectl exec db -n default --as alice': 'Denied by these files',
+  }
+  const { status, report } = run([{ ...SHOP, requests }])
+  assert.deepEqual(report.match(/^whichrule explain .*/gm), [
+    'whichrule explain "default/web -> default/db 5433" has the verdict "Denied", but list.yaml expects "Allowed":',
+    'whichrule explain "default/web -> default/db 5435" has the verdict "Denied", but list.yaml expects "Denied by these files":',
+  ])
+  assert.match(report, /allows TCP 5432, not TCP 5433/)
+  assert.equal(status, 1)
+})
+
 test('An object that differs from that of kustomize or Helm fails', () => {
   edit('workspace/kustomize/names.ts', 'prefix + name + suffix', 'name + suffix')
   edit('helm/functions/strings.ts', /\blower: .*/, "lower: defineFunction('s', text => text),")
@@ -136,7 +153,7 @@ test('A connection that differs fails, unless it is a known difference', () => {
 test('A repository that cannot be fetched and an invalid request fail, and the other repositories still run', () => {
   const { status, report } = run([
     { ...SHOP, url: `file://${folder}/example/deleted` },
-    { ...SHOP, requests: ['web ->'] },
+    { ...SHOP, requests: { 'web ->': 'Allowed' } },
   ])
   assert.match(report, /### example\/deleted\n.*git fetch .* failed.*### example\/shop\n.*printed no result/s)
   assert.equal(status, 1)

@@ -1,4 +1,7 @@
-/** Runs the built command line in a repository, and compares its output and its CPU time with those of the base. */
+/**
+ * Runs the built command line in a repository. Compares its verdicts with the expected ones, and its output and its CPU
+ * time with those of the base.
+ */
 import { spawnSync } from 'node:child_process'
 import { join } from 'node:path'
 import { structuredPatch } from 'diff'
@@ -13,6 +16,12 @@ export interface CommandResults {
   /** A patch for each command whose output or exit status differs from the base's. */
   readonly changes: readonly string[]
   readonly slowdowns: readonly string[]
+}
+
+interface Command {
+  readonly args: readonly string[]
+  /** The expected verdict. Only `explain` has one. */
+  readonly verdict?: string
 }
 
 interface Run {
@@ -33,21 +42,25 @@ const STACK_FRAME = /^\s+at .+:\d+:\d+\)?$/m
 /** Only a command that takes long prints these lines. */
 const PROGRESS_LINE = /^whichrule: .*\.\.\.\n/gm
 
-const listCommands = ({ requests = [] }: Repository): string[][] => [
-  ['check', '--preset', 'security', '--preset', 'tidy'],
-  ['targets'],
-  ['diff', 'HEAD^', '--fail-on', 'danger', '--verbose'],
-  ...requests.map(request => ['explain', request]),
+/** An answer starts with "✓ Allowed  get pods", or for a kubectl command with "Denied: get pods". */
+const VERDICT = /^(?:[✓✗?] )?(.+?)(?: {2}|: )/
+
+const listCommands = ({ requests = {} }: Repository): Command[] => [
+  { args: ['check', '--preset', 'security', '--preset', 'tidy'] },
+  { args: ['targets'] },
+  { args: ['diff', 'HEAD^', '--fail-on', 'danger', '--verbose'] },
+  ...Object.entries(requests).map(([request, verdict]) => ({ args: ['explain', request], verdict })),
 ]
 
 /** Runs all commands in the folder `cwd`. `base` is the folder of another build of Whichrule. */
 export function runCommands(repository: Repository, cwd: string, base: string | undefined): CommandResults {
   const results = { failures: [] as string[], changes: [] as string[], slowdowns: [] as string[] }
-  for (const args of listCommands(repository)) {
+  for (const { args, verdict } of listCommands(repository)) {
     const title = `whichrule ${args.map(quoteForShell).join(' ')}`
     const run = (project: string) => runWhichrule(project, args, cwd)
     const after = run(root)
-    if (after.failure) results.failures.push(`${title} ${after.failure}`)
+    const failure = after.failure ?? describeWrongVerdict(after.output, verdict)
+    if (failure) results.failures.push(`${title} ${failure}`)
     if (base === undefined) continue
     const before = run(base)
     if (before.output !== after.output) results.changes.push(`$ ${title}\n${formatPatch(before.output, after.output)}`)
@@ -93,6 +106,13 @@ function describeFailure(status: number | null, stdout: string, stderr: string):
   if (status > 2 || STACK_FRAME.test(stderr)) return `crashed:\n${stderr}`
   if (status === 2 && stdout === '') return `printed no result:\n${stderr}`
   return undefined
+}
+
+function describeWrongVerdict(output: string, expected: string | undefined): string | undefined {
+  const verdict = VERDICT.exec(output)?.[1]
+  if (expected === undefined || verdict === expected) return undefined
+  const found = verdict === undefined ? 'no verdict' : `the verdict "${verdict}"`
+  return `has ${found}, but list.yaml expects "${expected}":\n${output}`
 }
 
 function formatPatch(before: string, after: string): string {

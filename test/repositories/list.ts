@@ -6,7 +6,8 @@ import type { Row } from '../cluster/differences.ts'
 export interface Repository {
   readonly url: string
   readonly commit: string
-  readonly requests?: readonly string[]
+  /** The expected verdict of each request, such as "Allowed" or "Denied by these files". */
+  readonly requests?: Readonly<Record<string, string>>
   readonly connections?: string
   readonly knownDifferences?: readonly Row[]
 }
