@@ -11,6 +11,9 @@ import { listFailures } from './expectations.ts'
 import { folderWith, runIn } from './in-process.ts'
 import { type CommandResult, needsShell, runInShell, splitArguments } from './shell.ts'
 
+/** The version, but not the same digits in an IP address. */
+const VERSION_IN_TEXT = new RegExp(`(?<![\\d.])${VERSION.replaceAll('.', '\\.')}(?!\\.?\\d)`, 'g')
+
 export type RunStep = (repository: string, step: Step) => Promise<CommandResult>
 
 interface Recording {
@@ -80,7 +83,7 @@ function formatOutput({ command }: Step, { stdout, stderr }: CommandResult): str
 }
 
 const formatStream = (name: string, text: string): string =>
-  text === '' ? '' : formatSection(name, text.replaceAll(VERSION, '<version>'))
+  text === '' ? '' : formatSection(name, text.replaceAll(VERSION_IN_TEXT, '<version>'))
 
 function formatEdit({ path, before = '', after = '' }: Edit): string {
   const { hunks } = structuredPatch(path, path, before, after, undefined, undefined, { context: 2 })

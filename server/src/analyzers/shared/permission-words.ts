@@ -83,7 +83,13 @@ const formatName = (name: string): string => (name === '' ? 'nothing' : quoteIfN
 function formatGroups(groups: readonly string[]): string {
   if (groups.includes('*')) return 'any group'
   if (groups.length === 0) return 'no group'
-  return formatShortList(groups, group => (group === '' ? 'core' : quoteIfNeeded(group)))
+  return formatShortList(groups, formatGroup)
+}
+
+/** A group that is written as "core" is a mistake, and must not look like the core group. */
+function formatGroup(group: string): string {
+  if (group === '') return 'core'
+  return group === 'core' ? '"core"' : quoteIfNeeded(group)
 }
 
 function groupsInSentence(groups: readonly string[]): string {

@@ -1,3 +1,4 @@
+import { titleOfTarget } from '../../api/answer-notes.ts'
 import type { CheckOptions } from '../../api/problem.ts'
 import { isKustomization } from '../../base/file-names.ts'
 import { type Served, serveBuilt, serveText } from '../../features/as-served.ts'
@@ -96,7 +97,7 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
 /**
  * Kustomization fields that the built-in builder does not apply to the printed objects, because no answer needs them.
  */
-const NOT_BUILT = /^(?:images|replicas|configMapGenerator|secretGenerator):/m
+const NOT_BUILT = /^(?:replicas|configMapGenerator|secretGenerator):/m
 
 /**
  * Builds the charts and overlays with objects of every kind (`isWhole`), not only those that the analysis needs.
@@ -122,7 +123,7 @@ function serveTargets(
       const { fileAt } = openGroup.snapshot.project()
       if ([...files].some(filePath => isKustomization(filePath) && NOT_BUILT.test(fileAt(filePath)?.text() ?? '')))
         terminal.err(
-          `whichrule: "images", "replicas" and generators are not applied in ${openGroup.snapshot.nameOf(path)}.${source === 'entry point' ? '' : ' --external applies them.'}`,
+          `whichrule: "replicas" and generators are not applied in ${titleOfTarget(openGroup.snapshot.nameOf(path))}.${source === 'entry point' ? '' : ' --external applies them.'}`,
         )
       const enabledResources = resources.filter(
         ({ object, optional: disabledPart }) => object.kind !== undefined && disabledPart === undefined,

@@ -8,6 +8,7 @@ import type { CheckOptions, Problem } from '../../api/problem.ts'
 import type { End } from '../../api/request.ts'
 import type { Range } from '../../api/text.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
+import { CONFIG_FILE } from '../../config/config.ts'
 import { type Expectation, listConfiguredExpectations } from '../../config/expectations.ts'
 import { ANY_POD, formatEnd, isPodsEnd } from '../../request/line/connection.ts'
 import { OTHER } from '../../request/model/normalize.ts'
@@ -43,7 +44,8 @@ export function listCommentExpectations(
   document: StreamDocument,
   { snapshot, ...options }: CheckOptions & { snapshot: Snapshot },
 ): ListedExpectation[] {
-  if (!hasExpectations(document.document)) return []
+  // Such a comment in a configuration is never evaluated, and `readConfig` reports it.
+  if (!hasExpectations(document.document) || uri.split('/').at(-1) === CONFIG_FILE) return []
   const scopes = listExpectationComments(uri, document, supportedObjects(uri, document, options), snapshot)
   const comments = scopes.flatMap(({ host, comments }) => comments.map(comment => ({ host, comment })))
   const isAssertion = snapshot.project().isAssertion(resolvePath(uri))

@@ -19,6 +19,8 @@ import type { CheckOptions } from '../../api/problem.ts'
 import type { GrantedRule } from '../../api/request.ts'
 import { memoize } from '../../base/memoize.ts'
 import { mapTask, onceTask, type Task } from '../../base/task.ts'
+import { findNearestWord } from '../../kubernetes/nearest.ts'
+import { isBuiltInGroup, resourcesInGroup } from '../../kubernetes/resources.ts'
 import { findWrittenPlace, type KubernetesObject } from '../../objects/object.ts'
 import { createTextObject } from '../../objects/text-object.ts'
 import { resolvePath } from '../../workspace/files/paths.ts'
@@ -98,7 +100,7 @@ function createDriftFinder(snapshot: Snapshot): (options: CheckOptions) => Task<
         const missing = yield* findMissingInCharts(copy, snapshot, options)
         return describeDrift(
           copy,
-          missing.filter(permission => !isFromFaultyMarker(permission)),
+          missing.filter(permission => !isFromFaultyMarker(permission) && !hasMisspelledResource(permission)),
           snapshot,
         )
       })
@@ -106,6 +108,13 @@ function createDriftFinder(snapshot: Snapshot): (options: CheckOptions) => Task<
     }),
   )
   return ({ kubernetesVersion }) => search(kubernetesVersion)()
+}
+
+/** Whether a permission for one resource has a typo of a built-in one, so that no request needs it. */
+function hasMisspelledResource({ apiGroups: [group] = [], resources: [resource] = [] }: GrantedRule): boolean {
+  if (group === undefined || resource === undefined || !isBuiltInGroup(group)) return false
+  const names = resourcesInGroup(group).map(known => known.resource)
+  return !names.includes(resource) && !resource.includes('/') && findNearestWord(resource, names) !== undefined
 }
 
 /**
