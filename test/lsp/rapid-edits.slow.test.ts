@@ -5,7 +5,7 @@ import type { Problem } from '../../server/src/api/problem.ts'
 import { findLensPlaces } from '../../server/src/features/editor/code-lens.ts'
 import { findDocumentFoldingRanges } from '../../server/src/features/editor/folding.ts'
 import { listDocumentSymbols } from '../../server/src/features/editor/symbols.ts'
-import { check } from '../../server/src/index.ts'
+import { type CheckOptions, check } from '../../server/src/index.ts'
 import { supportedObjects } from '../../server/src/workspace/snapshot/supported-objects.ts'
 import { lineStartsOf } from '../../server/src/yaml/lines.ts'
 import { parseStream } from '../../server/src/yaml/parse/stream.ts'
@@ -92,6 +92,9 @@ async function edited(client: TestClient, seed: number) {
   }
 }
 
+/** The editor enables this preset by default, and `check` does not. */
+const EDITOR_DEFAULTS: CheckOptions = { presets: ['tidy'] }
+
 const SEEDS = Array.from({ length: runsOf(100) }, (_, i) => firstSeed + i)
 const ROUNDS = [1, 2, 3, 4, 5, 6, 7, 8]
 
@@ -104,7 +107,7 @@ for (const pulls of [true, false]) {
       for (const round of ROUNDS) {
         const { text, version } = edit()
         const items = await itemsOf(client, version, pulls)
-        const expected = check([{ uri: URI, text }])
+        const expected = check([{ uri: URI, text }], EDITOR_DEFAULTS)
         assert.deepEqual(
           items.map(said),
           expected.map(suggestion),

@@ -23,6 +23,12 @@ function listEffects({ permissions, connections }: Diff): string[] {
   return [...new Set(effects.map(effect => JSON.stringify(effect)))].sort()
 }
 
+/** A configuration shows that its target is installed, so a what-if may become a real entry. The opposite hides a change. */
+function isKept(effect: string, configured: readonly string[]): boolean {
+  const asRealEntry = JSON.stringify({ ...JSON.parse(effect), isWhatIf: false })
+  return configured.includes(effect) || configured.includes(asRealEntry)
+}
+
 /** Two versions of up to four folders. Each keeps its type of source, and about half of them change. */
 const anyChange = fc
   .array(fc.tuple(anySource, objectsIn('shop'), fc.option(objectsIn('shop'), { freq: 2 })), {
@@ -48,7 +54,7 @@ test('a configuration that names one target removes no permission or connection 
       const discovered = listEffects(diff(after, before))
       for (const definition of listDefinitions(before)) {
         const configured = listEffects(openWorkspace(after, { targets: [definition] }).diff(before))
-        const hidden = discovered.filter(effect => !configured.includes(effect))
+        const hidden = discovered.filter(effect => !isKept(effect, configured))
         assert.deepEqual(hidden, [], JSON.stringify(definition))
       }
     }),
