@@ -1,8 +1,8 @@
-/** Apart from the request, `alsoOpens` has everything that `diff` shows after the edit, however the objects are spread over folders. */
+/** Apart from the request, `alsoOpens` has everything that `diff` shows in the answer's targets, however the objects are spread over folders. */
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { test } from 'vitest'
-import { type AllowEdit, type Diff, diff, openWorkspace, type SourceText } from '../../../server/src/index.ts'
+import { type AllowEdit, type Diff, diff, explain, openWorkspace, type SourceText } from '../../../server/src/index.ts'
 import { runsOf } from '../../support/amount.ts'
 import { edgesOf, singleConnections, singlePermissions } from '../diff/meaning.ts'
 import {
@@ -12,12 +12,14 @@ import {
   clusterBinding,
   clusterRole,
   FURTHER_FILE,
+  identityOf,
   namespaceOf,
   pod,
   policy,
   role,
   SPECS,
   subjectIn,
+  toFolder,
 } from '../workspace/target-selection/random-repositories.ts'
 
 /** Without this, `allow` installs a chart in the namespace of the request, and `diff` in "default". */
@@ -79,10 +81,29 @@ function findUnlisted(shown: Diff, listed: Diff): string[] {
   return listChanges(shown).filter(change => !listedChanges.has(change))
 }
 
+/** Copies the objects of the answer's targets into one folder. The name of a target starts with its folder. */
+function mergeTargets(request: string, files: readonly SourceText[], texts: readonly string[]): SourceText[] {
+  const folderOf = (path: string) => path.split('/')[0]
+  const folders = explain(files, request, OPTIONS)[0]?.targets.map(folderOf) ?? []
+  const identities = files
+    .filter(({ uri }) => folders.includes(folderOf(uri)))
+    .flatMap(({ text }) => text.split('\n---\n').map(identityOf))
+  const objects = texts.filter(text => identities.includes(identityOf(text)))
+  return [...toFolder('files', 'cluster', objects), FURTHER_FILE]
+}
+
+/** `diff` also compares a kustomization alone. A connection that it opens there may already be open in the answer's cluster. */
+function isAlreadyOpen(change: string, cluster: readonly SourceText[]): boolean {
+  const [sign, from, to, protocol, port] = change.split(' ')
+  return sign === '+' && explain(cluster, `${from} -> ${to} ${protocol} ${port}`, OPTIONS)[0]?.word === 'Allowed'
+}
+
 test.each(REQUESTS)('each edit for $request lists what diff shows', ({ request, asked, objects }) => {
-  const anyFiles = fc.tuple(anyLayout, objects).map(([layOut, texts]) => [...layOut(texts), FURTHER_FILE])
+  const anyRepository = fc
+    .tuple(anyLayout, objects)
+    .map(([layOut, texts]) => ({ texts, files: [...layOut(texts), FURTHER_FILE] }))
   fc.assert(
-    fc.property(anyFiles, files => {
+    fc.property(anyRepository, ({ texts, files }) => {
       // Objects that are only printed change no file, so there is no diff to compare them with.
       const edits = [true, false]
         .flatMap(exact => openWorkspace(files).allow(request, { ...OPTIONS, exact }).edits)
@@ -90,7 +111,7 @@ test.each(REQUESTS)('each edit for $request lists what diff shows', ({ request, 
       fc.pre(edits.length > 0)
       for (const edit of edits) {
         const unlisted = findUnlisted(diff(applyEdit(files, edit), files, OPTIONS), edit.alsoOpens).filter(
-          change => change !== asked,
+          change => change !== asked && !isAlreadyOpen(change, mergeTargets(request, files, texts)),
         )
         assert.deepEqual(unlisted, [], `"${edit.title}" does not list: ${unlisted.join(', ')}`)
       }
