@@ -40,10 +40,11 @@ const anyChange = fc
     after: folders.flatMap(([source, objects, newObjects], i) => toFolder(source, `shop${i}`, newObjects ?? objects)),
   }))
 
-/** Lists the charts, kustomizations and Flux clusters that a configuration can name. */
+/** Lists the charts, kustomizations and Flux clusters that a configuration can name. Of two equal overlays, one is enough. */
 const listDefinitions = (files: readonly SourceText[]): TargetDefinition[] =>
   files.flatMap(({ uri }): TargetDefinition[] => {
     const folder = uri.slice(0, uri.lastIndexOf('/'))
+    if (folder.endsWith('/overlays/dev')) return []
     if (uri.endsWith('/Chart.yaml')) return [{ name: 'prod', helm: folder }]
     return /\/(?:kustomization|sync)\.yaml$/.test(uri) ? [{ name: 'prod', kustomize: folder }] : []
   })

@@ -30,6 +30,7 @@ function anyFolder(name: string): fc.Arbitrary<Folder> {
   const ofAnySource = fc.tuple(anySource, objectsIn('shop')).map(([source, texts]): Folder => {
     const files = toFolder(source, name, [...texts, INVALID_POLICY])
     if (source === 'chart' || source === 'chartWithValues') return { files, definition: { helm: name } }
+    if (source === 'overlays') return { files, definition: { kustomize: `${name}/overlays/prod` } }
     return { files, definition: { kustomize: source === 'flux' ? `${name}/cluster` : name } }
   })
   return fc.oneof(ofAnySource, fc.constant({ files: patchedOverlay(name), definition: { kustomize: name } }))

@@ -1,4 +1,4 @@
-/** Random repositories of plain files, kustomizations, charts and Flux entry points. */
+/** Random repositories of plain files, kustomizations, overlays, charts and Flux entry points. */
 import fc from 'fast-check'
 import type { SourceText } from '../../../../server/src/index.ts'
 
@@ -39,9 +39,20 @@ export const binding = (
 export const clusterBinding = (name: string, roleName: string, subject: string) =>
   `${RBAC}\nkind: ClusterRoleBinding\nmetadata: {name: ${name}}\nroleRef: {kind: ClusterRole, name: ${roleName}}\nsubjects: [${subject}]`
 
+/** A HelmRelease whose chart is not downloaded, so it is a gap in its namespace. */
+const remoteRelease = (namespace: string) =>
+  `apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\n${metadata('cache', namespace)}\nspec: {chart: {spec: {chart: cache, version: 1.0.0, sourceRef: {kind: HelmRepository, name: charts}}}}`
+
+/** Removes the namespace of the objects in `text`, but not that of a binding's subject. */
+export const withoutNamespace = (text: string) =>
+  text.replaceAll(/(?<=^metadata: \{name: [\w-]+), namespace: \w+/gm, '')
+
+/** True for one input in `n`. It shrinks to false. */
+const onceIn = (n: number) => fc.noBias(fc.nat(n - 1)).map(value => value === n - 1)
+
 const admitToDb = (rule: string) => `{podSelector: {matchLabels: {app: db}}, ingress: [{${rule}}]}`
 
-const DENY_ALL = '{podSelector: {}}'
+export const DENY_ALL = '{podSelector: {}}'
 export const ADMIT_WEB = admitToDb('from: [{podSelector: {matchLabels: {app: web}}}]')
 export const ADMIT_TEAM = admitToDb('from: [{namespaceSelector: {matchLabels: {team: sales}}}]')
 export const ADMIT_HTTP = admitToDb('ports: [{port: http}]')
@@ -50,10 +61,10 @@ export const SPECS = [DENY_ALL, ADMIT_WEB, ADMIT_TEAM, ADMIT_HTTP, '{podSelector
 export const anyTeam = fc.constantFrom('sales', 'other')
 
 /**
- * Objects for one namespace, with so few names that folders often repeat each other. The names of cluster-wide objects start with
- * the namespace, so the objects for two namespaces are independent.
+ * Objects that name one namespace, with so few names that folders often repeat each other. The names of cluster-wide objects start
+ * with the namespace, so the objects for two namespaces are independent.
  */
-export function objectsIn(namespace: string) {
+export function objectsOnlyIn(namespace: string) {
   const name = fc.constantFrom('a', 'b')
   const clusterName = name.map(suffix => `${namespace}-${suffix}`)
   const verb = fc.constantFrom('get', 'list')
@@ -70,8 +81,24 @@ export function objectsIn(namespace: string) {
     fc.tuple(name, clusterName).map(([name, roleName]) => binding(name, namespace, roleName, 'ClusterRole')),
     fc.tuple(clusterName, clusterName).map(([name, roleName]) => clusterBinding(name, roleName, subjectIn(namespace))),
   )
-  return fc.uniqueArray(anyObject, { minLength: 1, maxLength: 6, selector: identityOf })
+  return fc
+    .tuple(fc.uniqueArray(anyObject, { minLength: 1, maxLength: 6, selector: identityOf }), anyReleases(namespace))
+    .map(groups => groups.flat())
 }
+
+/** A gap makes most answers uncertain, so it must be rare enough to leave definite ones. */
+const anyReleases = (namespace: string) => onceIn(6).map(hasRelease => (hasRelease ? [remoteRelease(namespace)] : []))
+
+/** Removes the namespace from some of up to eight objects, for about half of the inputs. */
+export const anyNamespaceOmission = fc
+  .array(onceIn(5), { minLength: 8, maxLength: 8 })
+  .map(
+    isOmitted => (texts: readonly string[]) => texts.map((text, i) => (isOmitted[i] ? withoutNamespace(text) : text)),
+  )
+
+/** Objects for one namespace. Some do not name it, so a request for any namespace may read them. */
+export const objectsIn = (namespace: string) =>
+  fc.tuple(objectsOnlyIn(namespace), anyNamespaceOmission).map(([texts, omitNamespaces]) => omitNamespaces(texts))
 
 export const identityOf = (text: string) => /kind: (\w+)\nmetadata: \{name: ([\w-]+)/.exec(text)?.slice(1).join()
 
@@ -94,6 +121,16 @@ function chartWithValues(folder: string, text: string): SourceText[] {
   ]
 }
 
+/** A base with two overlays. They differ in an annotation, so they are alternatives with the same verdicts. */
+const baseWithOverlays = (folder: string, text: string): SourceText[] => [
+  { uri: `${folder}/base/all.yaml`, text },
+  { uri: `${folder}/base/kustomization.yaml`, text: 'resources: [all.yaml]' },
+  ...['dev', 'prod'].map(stage => ({
+    uri: `${folder}/overlays/${stage}/kustomization.yaml`,
+    text: `resources: [../../base]\ncommonAnnotations: {stage: ${stage}}`,
+  })),
+]
+
 const SOURCES = {
   files: (folder: string, text: string): SourceText[] => [{ uri: `${folder}/all.yaml`, text }],
   kustomization: (folder: string, text: string): SourceText[] => [
@@ -102,6 +139,7 @@ const SOURCES = {
   ],
   chart: chartOf,
   chartWithValues,
+  overlays: baseWithOverlays,
   flux: (folder: string, text: string): SourceText[] => [
     { uri: `${folder}/apps/all.yaml`, text },
     {
@@ -113,30 +151,35 @@ const SOURCES = {
 
 type Source = keyof typeof SOURCES
 
-const WITHOUT_ENTRY_POINT: readonly Source[] = ['files', 'kustomization', 'chart', 'chartWithValues']
+/** The sources that are one target, and no entry point. */
+const SIMPLE_SOURCES: readonly Source[] = ['files', 'kustomization', 'chart', 'chartWithValues']
 
-export const anySource = fc.constantFrom<Source>(...WITHOUT_ENTRY_POINT, 'flux')
+export const anySource = fc.constantFrom<Source>(...SIMPLE_SOURCES, 'overlays', 'flux')
 
 export const toFolder = (source: Source, folder: string, texts: readonly string[]) =>
   SOURCES[source](folder, texts.join('\n---\n'))
 
-export const repositoryIn = (namespace: string, maxLength: number) =>
+export const repositoryIn = (namespace: string, maxLength: number, objects = objectsIn) =>
   fc
-    .array(fc.tuple(anySource, objectsIn(namespace)), { minLength: 1, maxLength })
+    .array(fc.tuple(anySource, objects(namespace)), { minLength: 1, maxLength })
     .map(folders => folders.flatMap(([source, texts], i) => toFolder(source, `${namespace}${i}`, texts)))
 
-/** Puts each of up to eight objects into one of three folders, so that no two conflict. At most the first folder is an entry point. */
+/**
+ * Puts each of up to eight objects into one of three folders, so that no two conflict. Only the first folder can be an entry point
+ * or have overlays. Some layouts add a HelmRelease in the namespace shop.
+ */
 export const anyLayout = fc
   .tuple(
     anySource,
-    fc.array(fc.constantFrom(...WITHOUT_ENTRY_POINT), { minLength: 2, maxLength: 2 }),
-    fc.array(fc.nat(2), { minLength: 8, maxLength: 8 }),
+    fc.array(fc.constantFrom(...SIMPLE_SOURCES), { minLength: 2, maxLength: 2 }),
+    fc.array(fc.nat(2), { minLength: 9, maxLength: 9 }),
+    anyReleases('shop'),
   )
   .map(
-    ([first, others, places]) =>
+    ([first, others, places, releases]) =>
       (texts: readonly string[]) =>
         [first, ...others].flatMap((source, folder) => {
-          const inFolder = texts.filter((_, i) => places[i] === folder)
+          const inFolder = [...releases, ...texts].filter((_, i) => places[i] === folder)
           return inFolder.length > 0 ? toFolder(source, `part${folder}`, inFolder) : []
         }),
   )
