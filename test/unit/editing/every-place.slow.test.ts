@@ -25,7 +25,8 @@ const positionAt = (text: string, offset: number) => {
 function isUnknownKey(text: string, offset: number): boolean {
   const { line, character } = positionAt(text, offset)
   return check([{ uri: URI, text }]).some(
-    ({ rule, range: { start } }) => rule === 'apiserver/unknown-field' && start.line === line && start.character === character,
+    ({ rule, range: { start } }) =>
+      rule === 'apiserver/unknown-field' && start.line === line && start.character === character,
   )
 }
 
