@@ -159,16 +159,15 @@ describe('every cell of the matrix says what explain says', () => {
     ))
 
   it('if the policies are the only objects', () => {
-    let selectors = 0
     fc.assert(
       fc.property(policies, items => {
         const texts = [{ uri: 'a.yaml', text: JSON.stringify({ apiVersion: 'v1', kind: 'List', items }) }]
-        selectors += reach(texts).inScope
         assertAgrees(texts)
+        // Only an input with a selector counts, because the matrix has no cell otherwise.
+        fc.pre(reach(texts).inScope > 0)
       }),
       { numRuns: runsOf(30) },
     )
-    assert(selectors > 0)
   })
 
   it('if Cilium selects by the service account, which is unknown for pods that only a selector describes', () => {
