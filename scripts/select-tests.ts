@@ -1,7 +1,6 @@
 /** Selects the tests for `npm test -- PATH`: each file with that path runs once, whichever suite it belongs to. */
 import { readdirSync } from 'node:fs'
 import { join, relative, resolve } from 'node:path'
-import { parseCLI } from 'vitest/node'
 import { root } from './paths.ts'
 
 /** The name of a Vitest project. */
@@ -16,9 +15,8 @@ export interface TestSelection {
   readonly notes: readonly string[]
 }
 
-/** Takes the arguments after `npm test --`, which can also contain Vitest's options. */
-export function selectTests(args: readonly string[]): TestSelection {
-  const paths = parseCLI(['vitest', 'run', ...args]).filter
+/** Takes the paths after `npm test --`. */
+export function selectTests(paths: readonly string[]): TestSelection {
   if (paths.length === 0) return { projects: DEFAULT_SUITES, notes: [] }
   const files = listTestFiles()
   const findFiles = (path: string): string[] => files.filter(file => matchesPath(file, path))

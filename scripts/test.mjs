@@ -23,8 +23,10 @@ run(process.execPath, ['node_modules/vitest/vitest.mjs', ...args])
 async function selectProjects(userArgs) {
   // A static import would fail before the packages are installed.
   const { tsImport } = await import('tsx/esm/api')
+  // Loading Vitest through tsx would take seconds.
+  const { parseCLI } = await import('vitest/node')
   const { selectTests } = await tsImport('./select-tests.ts', import.meta.url)
-  const { projects, notes } = selectTests(userArgs)
+  const { projects, notes } = selectTests(parseCLI(['vitest', 'run', ...userArgs]).filter)
   for (const note of notes) console.log(note)
   if (projects.length === 0) process.exit(1)
   return projects.map(name => `--project=${name}`)

@@ -17,7 +17,7 @@ function exitWith(message: string): never {
   process.exit(2)
 }
 
-const name = process.argv[2] ?? exitWith('Name a case, for example: npm run unpack -- allowed-where-absent')
+const name = process.argv[2] ?? exitWith('Name a case, for example: npm run unpack -- node-port')
 const [id, ...otherIds] = findCases(name)
 if (id === undefined) exitWith(`No case in test/cases/commands is named "${name}".`)
 if (otherIds.length > 0) exitWith(`Several cases are named "${name}":\n${[id, ...otherIds].join('\n')}`)

@@ -7,7 +7,7 @@ import { root } from '../../scripts/paths.ts'
 const MAX_LINES = 53
 
 test('npm start shows a problem of each kind, an answer and an edit on one screen', () => {
-  const args = ['--input-type=module', '--eval', "import { showTour } from '../cli/scripts/tour.mjs'; showTour()"]
+  const args = ['--input-type=module', '--eval', "import { showTour } from './scripts/tour.mjs'; showTour()"]
   const output = execFileSync(process.execPath, args, { cwd: root, encoding: 'utf8', env: {} })
   const lines = output.trimEnd().split('\n')
   assert.ok(lines.length <= MAX_LINES, output)

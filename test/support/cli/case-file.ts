@@ -30,6 +30,7 @@ export interface Step {
   command: string
   stdin: string
   expectations: Expectations
+  recordedStdout: string
   /** The lines that a person wrote, as they are written. */
   handWrittenText: string
 }
@@ -82,7 +83,7 @@ export function parseCase(text: string): Case {
       knownFailure: readSetup('known failure:')[0],
     },
     steps: sections.flatMap((section, index) =>
-      section.kind === 'then' ? parseStep(section, sections[index + 1]) : [],
+      section.kind === 'then' ? parseStep(section, sections.slice(index + 1)) : [],
     ),
     files: listContents([...readSetup('base').flatMap(readBase), ...sections], 'file'),
     changedFiles: listContents(sections, 'changed'),
@@ -95,18 +96,20 @@ const readBase = (name: string): Section[] => splitSections(readFileSync(join(CA
 const listContents = (sections: Section[], kind: string): Contents =>
   new Map(sections.filter(section => section.kind === kind).map(({ path, content }) => [path, content]))
 
-function parseStep({ text }: Section, nextSection: Section | undefined): Step {
+function parseStep({ text }: Section, laterSections: Section[]): Step {
   const start = text.search(/^\$ /m)
   assert(start >= 0, `A line that starts with "$ " is missing in:\n${text}`)
   const [command = '', ...expectationLines] = text
     .slice(start + '$ '.length)
     .trimEnd()
     .split('\n')
-  const stdin = nextSection?.kind === 'stdin' ? nextSection : undefined
+  const stdin = laterSections[0]?.kind === 'stdin' ? laterSections[0] : undefined
+  const output = laterSections[stdin ? 1 : 0]
   return {
     command,
     stdin: stdin?.content.toString() ?? '',
     expectations: parseExpectations(expectationLines),
+    recordedStdout: output?.kind === 'stdout' ? output.content.toString() : '',
     handWrittenText: text + (stdin?.text ?? ''),
   }
 }

@@ -94,17 +94,18 @@ const checkForbidden = (subject: string, text: string, patterns: RegExp[]): stri
 
 function checkVerdict(stdout: string, expected: string | undefined): string[] {
   if (expected === undefined) return []
-  const verdicts = [...new Set(listVerdicts(stdout))].join(' and ')
+  const verdicts = listVerdicts(stdout).join(' and ')
   return verdicts === expected ? [] : [`the verdict is ${verdicts || 'missing'}, not ${expected}`]
 }
 
-/** Reads the verdicts of `explain` from the headlines of its text, or from `outcome.allowed` in its JSON. */
-function listVerdicts(stdout: string): string[] {
+/** Reads the distinct verdicts of `explain` from the headlines of its text, or from `outcome.allowed` in its JSON. */
+export function listVerdicts(stdout: string): string[] {
   const answers = parseAnswers(stdout) ?? stdout.split('\n').flatMap(line => parseAnswers(line) ?? [])
   const outcomes = answers
     .flatMap(({ explanations = [] }) => explanations)
     .flatMap(({ outcome }) => outcome?.allowed ?? [])
-  return [...outcomes, ...(stdout.match(HEADLINE) ?? [])].flatMap(word => VERDICTS[String(word)] ?? [])
+  const words = [...outcomes, ...(stdout.match(HEADLINE) ?? [])]
+  return [...new Set(words.flatMap(word => VERDICTS[String(word)] ?? []))]
 }
 
 function parseAnswers(text: string): Answer[] | undefined {

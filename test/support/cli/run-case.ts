@@ -5,7 +5,7 @@ import { structuredPatch } from 'diff'
 import { expect } from 'vitest'
 import { VERSION } from '../../../server/src/cli/arguments/version.ts'
 import type { runCli } from '../../../server/src/cli/run.ts'
-import { type Case, formatCase, formatSection, getCasePath, parseCase, type Step } from './case-file.ts'
+import { type Case, formatCase, formatSection, getCasePath, parseCase, readCase, type Step } from './case-file.ts'
 import { type Edit, findEdits, readTexts, unpackCase } from './case-folder.ts'
 import { listFailures } from './expectations.ts'
 import { folderWith, runIn } from './in-process.ts'
@@ -33,7 +33,9 @@ export function runStep(repository: string, step: Step, run?: typeof runCli): Pr
 
 /** Fails if an expectation is not met, or if the output is not the recorded one. With UPDATE=1, it records the output. */
 export async function runCase(id: string): Promise<void> {
-  if (process.env.UPDATE === '1') return updateCase(getCasePath(id), runStep)
+  // The expectations of a known failure protect nothing, so its recording is only changed by hand.
+  if (process.env.UPDATE === '1' && readCase(id).setup.knownFailure === undefined)
+    return updateCase(getCasePath(id), runStep)
   return compareCase(id, runStep)
 }
 

@@ -20,13 +20,12 @@ test('a path reaches each file exactly once, unless it needs a cluster', ({ skip
 })
 
 test('without a path, only the short suites run', () => {
-  for (const args of [[], ['-t', 'cilium']])
-    expect(selectTests(args)).toEqual({ projects: ['quick', 'smoke'], notes: [] })
+  expect(selectTests([])).toEqual({ projects: ['quick', 'smoke'], notes: [] })
 })
 
 test('a path can be partial, relative or absolute, and can have a line number', () => {
   for (const path of ['rbac/Election', `./${SLOW_TEST}`, join(root, SLOW_TEST), `${SLOW_TEST}:12`])
-    expect(selectTests([path, '-t', 'deny'])).toEqual({ projects: expect.arrayContaining(['slow']), notes: [] })
+    expect(selectTests([path])).toEqual({ projects: expect.arrayContaining(['slow']), notes: [] })
 })
 
 test('the command for matching cluster tests is printed', () => {

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { formatSection, isSlowCase, listCases, parseCase, readCase } from '../../support/cli/case-file.ts'
-import { listFailures } from '../../support/cli/expectations.ts'
+import { listFailures, listVerdicts } from '../../support/cli/expectations.ts'
 import { folderWith } from '../../support/cli/in-process.ts'
 import { hasShellCommand, updateCase } from '../../support/cli/run-case.ts'
 import { splitArguments } from '../../support/cli/shell.ts'
@@ -43,9 +43,8 @@ describe('an update', () => {
     expect(await update(CASE, stdout, status)).toEqual({ text: CASE, error: expect.stringContaining(message) })
   })
 
-  test('records a known failure, until it is fixed', async () => {
+  test('fails once a known failure is fixed', async () => {
     const text = CASE.replace('\n\n', '\n\n> known failure: It is allowed.\n\n')
-    expect(await update(text, '✓ Allowed\n')).toEqual({ text: text.replace('✗ Denied', '✓ Allowed'), error: undefined })
     expect(await update(text, '✗ Denied\n')).toEqual({ text, error: expect.stringContaining('Remove the line') })
   })
 })
@@ -81,6 +80,15 @@ describe('each case', () => {
     const acceptsSilence = (id: string): boolean =>
       readCase(id).steps.every(({ expectations }) => listFailures(expectations, silence, []).length === 0)
     expect(listCases().filter(acceptsSilence)).toEqual([])
+  })
+
+  test('expects the verdict of each answer that has one', () => {
+    const lacksVerdict = (id: string): boolean =>
+      readCase(id).steps.some(
+        ({ command, expectations, recordedStdout }) =>
+          command.startsWith('whichrule explain') && !expectations.verdict && listVerdicts(recordedStdout).length === 1,
+      )
+    expect(listCases().filter(id => !readCase(id).setup.knownFailure && lacksVerdict(id))).toEqual([])
   })
 
   test('that needs a shell is named NAME.slow.case', () => {
