@@ -41,6 +41,11 @@ export interface ApiRequest {
   fallbackVerb?: string
   /** The subresource that the kubelet also accepts if `subresource` is denied, such as "proxy" for "pods". */
   fallbackSubresource?: string
+  /**
+   * Set if a kubectl command without a user runs a network client, as in "kubectl exec web -- curl http://db". It is the
+   * request for that connection. Only audit policies answer the command.
+   */
+  testedConnection?: string
   /** The kubectl command also works if this request is denied. */
   isOptional?: boolean
   /** The state of the cluster in which the kubectl command needs this request, such as "the object exists". */
@@ -117,6 +122,8 @@ export interface Connection {
 
 /** A connection to evaluate, with information about the text that it was parsed from. */
 export interface ConnectionRequest extends Connection {
+  /** In place of `port`: the name of a port of the destination's Service or containers. It also gives the protocol. */
+  portName?: string
   /**
    * True if the connection was parsed from a flow log or an error. Such text can be forged, so `allow` restricts its
    * edits.
@@ -147,7 +154,16 @@ export type Entity = 'host' | 'remote-node' | 'ingress'
 /** One end of a connection: an address, a host outside the cluster, or pods. */
 export type End =
   /** `ip` can also be "internet": all DNS names, half of IPv4, or a range as large as global IPv6. */
-  { ip: string; entity?: Entity } | { host: string } | PodsEnd
+  { ip: string; entity?: Entity } | HostEnd | PodsEnd
+
+/** A host outside the cluster. */
+export interface HostEnd {
+  host: string
+  /** True if the name has to be written with a final dot, because it could otherwise mean a Service. */
+  isAbsolute?: boolean
+  /** The name that the client looks up, if that is the name of an ExternalName Service for this host. */
+  alias?: string
+}
 
 /**
  * The pods at one end of a connection. A name without a namespace resolves to a workload or Service in the files, and falls
@@ -168,6 +184,7 @@ export type PodsEnd = {
       podLabels?: Record<string, string>
       namespaceLabels?: Record<string, string>
     }
+  /** A selector: each workload that has these labels, or else a pod that has no others. */
   | { podLabels: Record<string, string>; namespaceLabels?: Record<string, string> }
   /** Without a namespace, it is in that of the source, as in DNS. With `hasUnknownNamespace`, it can be in any. */
   | { service: string; hasUnknownNamespace?: boolean }

@@ -54,11 +54,9 @@ export const isPodNameOf = (podName: string, { kind, name }: Pick<Workload, 'kin
 
 const suffixOf = (kind: string): RegExp => (Object.hasOwn(SUFFIXES, kind) && SUFFIXES[kind]) || THROUGH_REVISION
 
-/** Finds a workload whose pods have these labels, to look up its ports. An exact match is preferred. */
-export function findWorkloadByLabels(workloads: readonly Workload[], labels: Labels): Workload | undefined {
-  const matchingWorkloads = workloads.filter(workload => hasLabels(workload.labels, labels))
-  return matchingWorkloads.find(workload => workload.labels.size === labels.size) ?? matchingWorkloads[0]
-}
+/** Lists the workloads that a selector finds, as `kubectl -l` does. */
+export const listWorkloadsWithLabels = (workloads: readonly Workload[], labels: Labels): Workload[] =>
+  workloads.filter(workload => hasLabels(workload.labels, labels))
 
 function hasLabels(labels: Labels, requiredLabels: Labels): boolean {
   for (const [key, value] of requiredLabels) if (labels.get(key) !== value) return false

@@ -1,3 +1,4 @@
+import type { PodsEnd } from '../api/request.ts'
 import { parseIp } from '../kubernetes/ip.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import { readObjectMeta } from '../objects/object-meta.ts'
@@ -35,6 +36,8 @@ export function readCoreService(object: KubernetesObject): Service | undefined {
     namespace: metadata.namespace || 'default',
     metadata,
     type,
+    externalName: type === 'ExternalName' ? (spec?.text('externalName') ?? '').replace(/\.$/, '') : '',
+    isHeadless: addresses.includes('None'),
     mayReplaceSource: ['NodePort', 'LoadBalancer'].includes(type) && spec?.text('externalTrafficPolicy') !== 'Local',
     selector: spec?.textMap('selector') ?? new Map(),
     ports,
@@ -42,4 +45,14 @@ export function readCoreService(object: KubernetesObject): Service | undefined {
     addresses: [...addresses, ...external].flatMap(text => parseIp(text) ?? []),
     incomplete: metadata.incomplete || [reader, spec, ...entries].some(reader => reader?.incomplete()),
   }
+}
+
+/**
+ * Returns the Service or the replica that an `externalName` leads to, or undefined for a host. No search domain completes it, so
+ * it is only in the cluster if "svc" is its third or fourth part.
+ */
+export function parseExternalName(externalName: string): PodsEnd | undefined {
+  const [first = '', second = '', third = '', fourth] = externalName.split('.')
+  if (third === 'svc') return { namespace: second, service: first }
+  return fourth === 'svc' ? { namespace: third, podName: first } : undefined
 }

@@ -55,6 +55,10 @@ export interface Service {
   metadata: ObjectMeta
   /** "LoadBalancer", "NodePort" …; "" if unset. */
   type: string
+  /** For the type ExternalName: the DNS name that the Service is an alias for, without a final dot. Otherwise "". */
+  externalName: string
+  /** It has no cluster IP, so its clients connect to the pods directly, and no port is translated. */
+  isHeadless: boolean
   /** Whether traffic from outside the cluster can arrive with a node's address as its source. */
   mayReplaceSource: boolean
   /** If it is empty, the Service does not select pods. */

@@ -1,4 +1,6 @@
 import type { ApiRequest, ParsedRequest } from '../api/request.ts'
+import type { Task } from '../base/task.ts'
+import { runSync } from '../base/task.ts'
 import { impliedGroups } from '../kubernetes/identities.ts'
 import { type Minor, NEWEST, parseVersionRange } from '../kubernetes/version.ts'
 import { isRequestDocument, parseRequestDocuments } from './document/parse.ts'
@@ -14,37 +16,56 @@ import { isHttpLine, parseHttpLine } from './line/http-line.ts'
 import { parseMountLine } from './line/mount.ts'
 import { expandSubresourceCommand } from './line/subresource-commands.ts'
 import { parseVerbLine } from './line/verb-line.ts'
-import { ANY_NAMESPACE } from './model/normalize.ts'
+import { ANY_NAMESPACE, toChosenNamespace } from './model/normalize.ts'
+import type { Rejected } from './model/problem.ts'
 import { FORMS, requestProblem } from './model/problem.ts'
 import type { RequestFiles } from './model/request-files.ts'
 import { createUser, isDefaultUser } from './model/user.ts'
 import { splitShellWords, type Word } from './model/words.ts'
-import { resolveRequests } from './resolve-request.ts'
+import type { ParsedText, WrittenRequests } from './model/written.ts'
+import { resolveRequests } from './resolve/resolve-requests.ts'
 
 /**
  * Parses a request in any supported form: an HTTP line, a verb and resource, a kubectl command, a pasted error, a
  * Hubble flow, a connection, a mount, or a YAML or JSON document.
- * `givenFiles` resolves -f arguments, custom resources and pods. `namespace` applies if the text names none, and defaults to
+ * `files` resolves -f arguments, custom resources and pods. `namespace` applies if the text names none, and defaults to
  * the kubectl context's namespace. `kubernetesVersion` is also used as kubectl's version, and defaults to the newest.
  */
-export function parseRequest(
+export const parseRequest = (
   text: string,
-  givenFiles?: RequestFiles,
+  files?: RequestFiles,
   namespace?: string,
-  kubernetesVersion = '',
-): ParsedRequest {
-  const files = givenFiles && withNamespace(givenFiles, namespace)
+  kubernetesVersion?: string,
+): ParsedRequest => runSync(readRequestText(text, files, { namespace, kubernetesVersion }))
+
+interface ParseOptions {
+  namespace?: string | undefined
+  kubernetesVersion?: string | undefined
+}
+
+/** Like `parseRequest`, as a task. The lookups for a connection can take seconds, so the language server must use this. */
+export const readRequestText = (
+  text: string,
+  files: RequestFiles | undefined,
+  options: ParseOptions,
+): Task<ParsedRequest> => resolveRequests(parseText(text, files, options), files, options.namespace)
+
+/** Reads the text of a request. The ends of a connection stay as they are written. */
+function parseText(
+  text: string,
+  files: RequestFiles | undefined,
+  { namespace, kubernetesVersion = '' }: ParseOptions,
+): ParsedText {
   const documentResult = isRequestDocument(text) ? parseRequestDocuments(text) : undefined
-  if (documentResult && 'requests' in documentResult) return resolveRequests(documentResult, files)
+  if (documentResult && 'requests' in documentResult) return documentResult
   const lines = withoutBorders(text)
   const requests = parseForbiddenErrors(lines)
   if (requests.length > 0) return { requests: namespace === ANY_NAMESPACE ? requests.map(widenUnknownScope) : requests }
-  // "default" is only kubectl's default, and says nothing about the client that got the error.
-  const explicitNamespace = namespace === 'default' || namespace === ANY_NAMESPACE ? undefined : namespace
+  const explicitNamespace = toChosenNamespace(namespace)
   const escalationRequests = parseEscalationErrors(lines.join(' '), explicitNamespace ?? '')
   if (escalationRequests.length > 0) return { requests: escalationRequests }
   const pastedResult =
-    parseFlows(readHubbleFlows(text), files) ??
+    parseFlows(readHubbleFlows(text)) ??
     explainObjectError(lines.join(''), files, kubernetesVersion || undefined) ??
     readPodError(lines.join(''), files, explicitNamespace) ??
     describeUnusableError(text)
@@ -53,15 +74,9 @@ export function parseRequest(
   if (documentResult) return documentResult
   const defaultNamespace = namespace ?? files?.namespace ?? 'default'
   const lineResult = parseLine(text, files, defaultNamespace, parseVersionRange(kubernetesVersion)?.to ?? NEWEST)
-  if (!('problem' in lineResult)) return resolveRequests(lineResult, files)
+  if (!('problem' in lineResult)) return lineResult
   return findMultilineProblem(text, lineResult.problem.offset) ?? lineResult
 }
-
-/** The files are applied to the namespace of --namespace, so they have it. */
-const withNamespace = (files: RequestFiles, namespace: string | undefined): RequestFiles => ({
-  ...files,
-  hasNamespace: name => name === namespace || files.hasNamespace?.(name) === true,
-})
 
 /** In a who-has-access query, an error without its scope asks about every namespace. */
 const widenUnknownScope = (request: ApiRequest): ApiRequest =>
@@ -90,14 +105,14 @@ const withoutBorders = (text: string): string[] =>
     .filter(line => line !== '')
 
 /** Returns the main request of a parse result, or undefined if that is not an API request. */
-export function mainRequest(parsed: ParsedRequest): ApiRequest | undefined {
+export function mainRequest(parsed: ParsedText): ApiRequest | undefined {
   const request = 'requests' in parsed ? parsed.requests[parsed.main ?? 0] : undefined
   return request && 'verb' in request ? request : undefined
 }
 
 /** Checks whether a text leaves the namespace of its main request to the default, in whichever form it is written. */
 export const usesDefaultNamespace = (text: string, files: RequestFiles): boolean =>
-  mainRequest(parseRequest(text, files, INVALID_NAMESPACE))?.namespace === INVALID_NAMESPACE
+  mainRequest(parseText(text, files, { namespace: INVALID_NAMESPACE }))?.namespace === INVALID_NAMESPACE
 
 const INVALID_NAMESPACE = '-'
 
@@ -112,7 +127,12 @@ function findMultilineProblem(text: string, errorOffset: number): ParsedRequest 
   return requestProblem(end + next, 'A request must be on one line. Enter each request separately.')
 }
 
-function parseLine(text: string, files: RequestFiles | undefined, namespace: string, version: Minor): ParsedRequest {
+function parseLine(
+  text: string,
+  files: RequestFiles | undefined,
+  namespace: string,
+  version: Minor,
+): WrittenRequests | Rejected {
   if (isHttpLine(text)) return resolveShortAccountName(text, parseHttpLine(text), files, namespace)
   const words = splitShellWords(text)
   return 'problem' in words
@@ -129,14 +149,14 @@ function parseWords(
   files: RequestFiles | undefined,
   namespace: string,
   version: Minor,
-): ParsedRequest {
+): WrittenRequests | Rejected {
   const [first] = words
   if (!first) return requestProblem(0, FORMS)
   const kubectlNamespace = namespace === ANY_NAMESPACE ? (files?.namespace ?? namespace) : namespace
   if (first.text === 'kubectl') return parseKubectlLine(line, words.slice(1), files, kubectlNamespace, version)
   if (/^\s*who can /i.test(line)) return requestProblem(first.offset, WHO_CAN)
   const connectionWords = splitConnectionWords(words)
-  if (isConnectionLine(connectionWords)) return parseConnectionLine(connectionWords, files)
+  if (isConnectionLine(connectionWords)) return parseConnectionLine(connectionWords)
   if (first.text === 'mount') return parseMountLine(line, words, files, namespace)
   const verbLine = parseVerbLine(line, expandSubresourceCommand(words), namespace, files?.resource)
   return resolveShortAccountName(line, verbLine, files, namespace)

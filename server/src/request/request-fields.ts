@@ -1,10 +1,10 @@
 /** Splits a request into the fields of the editor's form, and joins them to a request line again. */
 
-import type { ApiRequest, Connection, End, Mount, Request } from '../api/request.ts'
+import type { ApiRequest, ConnectionRequest, End, Mount, Request } from '../api/request.ts'
 import { impliedGroups, parseServiceAccountUser } from '../kubernetes/identities.ts'
 import { isDns1123Label } from '../kubernetes/names.ts'
 import { urlVerbs } from '../kubernetes/well-known.ts'
-import { findGivenNamespaceLabels, formatEnd } from './line/connection.ts'
+import { findGivenNamespaceLabels, formatEnd, formatPortWords } from './line/connection.ts'
 import { formatResource } from './line/format-request.ts'
 import { LINE_VERBS } from './line/verb-line.ts'
 import { ANY_NAMESPACE, normalizeRequest } from './model/normalize.ts'
@@ -42,12 +42,13 @@ export function readRequestFields(request: Request, line: string): RequestFields
   return request.body || request.oldLabels || request.hasUnknownNamespace ? undefined : readApiFields(request, line)
 }
 
-function readConnectionFields({ from, to, protocol, port }: Connection): ConnectionFields {
-  const portWords = [protocol ?? (port && 'TCP'), port].filter(Boolean)
-  return { from: formatFieldEnd(from), to: formatFieldEnd(to), port: portWords.join(' ') }
-}
+const readConnectionFields = (connection: ConnectionRequest): ConnectionFields => ({
+  from: formatFieldEnd(connection.from),
+  to: formatFieldEnd(connection.to),
+  port: formatPortWords(connection),
+})
 
-/** A flow has both a pod's name and its labels. A line can only have one, and the labels decide. */
+/** A flow has both a pod's name and its labels. A line can only have one, and the labels decide; see `withTypedEnds`. */
 const formatFieldEnd = (end: End): string =>
   formatEnd(
     'podLabels' in end && end.podLabels

@@ -3,7 +3,7 @@ import { test } from 'vitest'
 import { runSync } from '../../../server/src/base/task.ts'
 import { proposeExpectation, toExpectation } from '../../../server/src/features/query/comments/to-expectation.ts'
 import { parseStream } from '../../../server/src/yaml/parse/stream.ts'
-import { workload } from '../../support/allow-manifests.ts'
+import { manifest, workload } from '../../support/allow-manifests.ts'
 import { ask, ingressPolicy, podGrant, remoteRelease, toSources } from '../../support/small-projects.ts'
 import { snapshotOfTexts } from '../../support/snapshot.ts'
 
@@ -31,4 +31,31 @@ test('a command with several requests is not reduced to its first one', () => {
   const request = 'kubectl get pods,secrets -n shop'
   const proposal = runSync(proposeExpectation(request, ask(files, request), snapshotOfTexts(toSources(files)), {}))
   assert.match(proposal && 'error' in proposal ? proposal.error : '', /the answer to "list secrets/)
+})
+
+test('a flow keeps its meaning if a workload has its labels and more', () => {
+  const files = {
+    'all.yaml':
+      workload('shop/web').replaceAll('app: web', 'app: web, tier: front') +
+      workload('shop/db') +
+      manifest(
+        'networking.k8s.io/v1',
+        'NetworkPolicy',
+        'shop/db',
+        'spec: { podSelector: {}, ingress: [{ from: [{ podSelector: { matchLabels: { tier: front } } }] }] }',
+      ),
+  }
+  const endOf = (app: string) => ({ namespace: 'shop', pod_name: `${app}-debug`, labels: [`k8s:app=${app}`] })
+  const flow = JSON.stringify({
+    flow: {
+      verdict: 'DROPPED',
+      IP: { source: '10.0.0.1', destination: '10.0.0.2' },
+      l4: { TCP: { source_port: 40000, destination_port: 8080 } },
+      source: endOf('web'),
+      destination: endOf('db'),
+    },
+  })
+  const proposal = runSync(proposeExpectation(flow, ask(files, flow), snapshotOfTexts(toSources(files)), {}))
+  assert.deepEqual(proposal, { expectation: 'shop/(app=web,other=other) -> shop/(app=db) TCP 8080 => denied' })
+  assert.equal(ask(files, 'shop/(app=web) -> shop/(app=db) 8080').word, 'Allowed')
 })

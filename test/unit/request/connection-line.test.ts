@@ -62,7 +62,7 @@ const odd: [line: string, start: string][] = [
   ['shop/web -> db/postgres TCP http', '28: "http" is not a port number. Use 1 to 65535.'],
   ['shop/web -> db/postgres TCP 80 x', '31: Unexpected "x" after the port.'],
   ['shop/web -> db/postgres TCP 80 UDP', '31: Unexpected "UDP" after the port.'],
-  ['shop/web -> db/postgres:http', '12: "postgres:http" is not a valid pod name.'],
+  ['shop/web -> example.com:http', '24: No file shows a named port of example.com.'],
   ['shop/web -> db/postgres:70000/tcp', '24: "70000" is not a port number. Use 1 to 65535.'],
   ['10.0.0.7:4000 -> db/postgres 80', '0: "10.0.0.7:4000" is not an IP address.'],
   ['10.0.0.700 -> db/x 80', '0: "10.0.0.700" is not an IP address.'],

@@ -115,7 +115,6 @@ test('--as is impersonation: the audit policy sees the sender, authorization the
 /** What the line asks about, not the review that kubectl sends. */
 const questions: [line: string, request: string][] = [
   ['update ingresses --subresource=status -n shop', 'update ingresses.networking.k8s.io/status in shop'],
-  ['get pods/log', 'get pods log in default'],
   ['get pod/web-0', 'get pods web-0 in default'],
   ['get pods --subresource=log -q', 'get pods/log in default'],
   ['create deploy -A --as alice --as-group dev', 'create deployments.apps by alice (dev)'],

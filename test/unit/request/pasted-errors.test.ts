@@ -77,7 +77,10 @@ const CASES: [string, string | RegExp][] = [
   ['delete pods \\   -n shop --as alice', 'delete pods in shop · alice'],
   ['delete pods \\\n  --odd', /--odd/],
   ['update deployments/finalizers -n shop --as alice', 'update deployments.apps/finalizers in shop · alice'],
-  ['kubectl auth can-i update kilns.example.com/finalizers --as alice', /^update kilns.example.com finalizers /],
+  [
+    'kubectl auth can-i update kilns.example.com/finalizers --as alice',
+    /Write "kilns.example.com --subresource=finalizers"/,
+  ],
   ['list lamps.v1.example.com -n shop --as alice', 'list lamps.example.com in shop · alice'],
   ['web -> https://example.com/a?b', 'web → example.com TCP 443'],
   ['web -> postgres://user@[2001:db8::7]:5432/db', 'web → 2001:db8::7 TCP 5432'],

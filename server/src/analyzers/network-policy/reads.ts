@@ -5,7 +5,7 @@
  */
 
 import type { ConnectionOutcome } from '../../api/explanation.ts'
-import type { Connection } from '../../api/request.ts'
+import type { Connection, End } from '../../api/request.ts'
 import { canScopeHold, type Gap } from '../../cluster/gap.ts'
 import { CLUSTER_WIDE_KINDS, NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import { isWorkload } from '../../cluster/pod-places.ts'
@@ -46,6 +46,8 @@ function findConnectionGaps(
 ): Gap[] {
   const sides = [['egress', from] as const, ['ingress', to] as const].flatMap(([direction, end]) => {
     if (!isPodsEnd(end) || outcome?.hosts?.includes(toPodsParticipant(end).name ?? '')) return []
+    // The destination can also be a Service that leads to a host.
+    if (direction === 'ingress' && outcome?.hosts?.some(host => host !== nameOfEnd(from))) return []
     const namespaces = namespacesOf(toPodsParticipant(end))
     return describeSide(
       direction,
@@ -62,6 +64,11 @@ function findConnectionGaps(
   if (deniedSides.some(({ policyGaps }) => policyGaps.length === 0)) return overridingGaps
   const changeableSides = deniedSides.length > 0 ? deniedSides : sides.filter(({ canChange }) => canChange)
   return [...changeableSides.flatMap(({ policyGaps }) => policyGaps), ...overridingGaps]
+}
+
+function nameOfEnd(end: End): string | undefined {
+  if (isPodsEnd(end)) return toPodsParticipant(end).name
+  return 'host' in end ? end.host : end.ip
 }
 
 /** How gaps can affect the egress or the ingress of a connection. */

@@ -42,7 +42,7 @@ export const explainCommand: Command<typeof OPTIONS> = {
   ],
   usage: ['VERB RESOURCE [NAME] [OPTIONS] [-f PATH]…', '"REQUEST" [OPTIONS] [PATH…]'],
   notes: [
-    'A REQUEST can also be a kubectl command, an HTTP request line, a connection such as "web -> db 5432", "mount POD volume NAME", an error message or an audit event. For all forms, see "Requests" in Whichrule\'s docs (docs/requests.md in this package).',
+    'A REQUEST can also be a kubectl command, an HTTP request line, a connection such as "web -> db 5432", "mount POD volume NAME", "mount DRIVER" for a sample pod, an error message or an audit event. For all forms, see "Requests" in Whichrule\'s docs (docs/requests.md in this package).',
     PATHS_HELP,
   ],
   options: OPTIONS,

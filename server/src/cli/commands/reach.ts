@@ -5,6 +5,7 @@ import { joinShortList } from '../../analyzers/shared/quoting.ts'
 import type { Reach } from '../../api/reach.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { formatCommandLine } from '../../base/shell.ts'
+import { runSync } from '../../base/task.ts'
 import { listConnections, listWorkloads } from '../../features/query/reach.ts'
 import { readScopeEnd } from '../../features/query/reach-scope.ts'
 import { isDns1123Label } from '../../kubernetes/names.ts'
@@ -81,7 +82,7 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
   }
   const { groups } = await readFilesToCheck(pathsOrDefault(positionals, values), terminal, values, options, {
     analyzers: ['network-policy'],
-    namespaces: workload === undefined ? [] : [readScopeEnd(workload).namespace ?? []].flat(),
+    namespaces: workload === undefined ? [] : [runSync(readScopeEnd(workload)).namespace ?? []].flat(),
   })
   const mergedGroup = narrowGroupToQuery(openGroupsAsCluster(groups, options, values.target))
   const { snapshot, options: settings } = mergedGroup
@@ -120,7 +121,7 @@ function rejectWorkloadsAsPaths(words: readonly string[], cwd: string): void {
 /** Throws for an unknown --workload and suggests the nearest name, because a typo is likely. */
 function rejectUnknown(workloads: ReturnType<typeof listWorkloads>, workload: string, source: string): void {
   if (workloads.length === 0) return
-  const { namespace, name = ANY_POD } = toPodsParticipant(readScopeEnd(workload))
+  const { namespace, name = ANY_POD } = toPodsParticipant(runSync(readScopeEnd(workload)))
   const closestWorkload =
     name === ANY_POD
       ? findNearestBy(namespace ?? '', workloads, candidate => candidate.namespace)

@@ -1,6 +1,7 @@
 /** Reads `--requests`: a list of requests, the log of a pod, an audit log, or Hubble's flows. */
 
 import type { ApiRequest, Request } from '../../api/request.ts'
+import { runSync } from '../../base/task.ts'
 import { formatQuantity, listFirstNames } from '../../base/wording.ts'
 import type { LogScope } from '../../features/query/log-scope.ts'
 import {
@@ -19,8 +20,9 @@ import { connectionOfFlow, type Flow, labeledFlowKey } from '../../request/flow/
 import { readJsonFlow } from '../../request/flow/json.ts'
 import { parseJsonLine, readHubbleFlows } from '../../request/flow/parse.ts'
 import type { JsonObject } from '../../request/model/value.ts'
+import type { WrittenConnection } from '../../request/model/written.ts'
 import { isErrorText, parseRequest } from '../../request/parse-request.ts'
-import { resolveRequests } from '../../request/resolve-request.ts'
+import { resolveRequests } from '../../request/resolve/resolve-requests.ts'
 import { CommandError } from '../arguments/command.ts'
 import { type NumberedLine, readLineBatches } from '../input/lines.ts'
 import type { Terminal } from '../terminal/terminal.ts'
@@ -145,12 +147,21 @@ export class RequestLog {
   }
 
   private addFlow(flow: Flow, line: NumberedLine): void {
-    const connection = connectionOfFlow(flow, this.context.files)
+    const connection = connectionOfFlow(flow)
     if ('problem' in connection) this.skip(line, connection.problem.message)
-    else if (connection.wasAllowed || connection.wasDenied) {
+    else if (connection.wasAllowed || connection.wasDenied) this.countFlow(connection, line)
+    else this.skip(line, 'The flow shows no policy verdict, or no direction.')
+  }
+
+  private countFlow(connection: WrittenConnection, line: NumberedLine): void {
+    const key = labeledFlowKey(connection)
+    const parsed =
+      this.entriesByKey.get(key) ?? runSync(resolveRequests({ requests: [connection] }, this.context.files))
+    if ('problem' in parsed) this.skip(line, parsed.problem.message)
+    else {
       this.eventCount++
-      this.count(labeledFlowKey(connection), connection.wasAllowed ? 'worked' : 'refused', { requests: [connection] })
-    } else this.skip(line, 'The flow shows no policy verdict, or no direction.')
+      this.count(key, connection.wasAllowed ? 'worked' : 'refused', parsed)
+    }
   }
 
   private addText(line: NumberedLine, json: JsonObject | undefined): void {
@@ -158,7 +169,7 @@ export class RequestLog {
     const document = json && readDocumentRequests(json)
     const results =
       document && 'requests' in document
-        ? document.requests.map(request => resolveRequests({ requests: [request] }, files))
+        ? document.requests.map(request => runSync(resolveRequests({ requests: [request] }, files)))
         : [parseRequest(line.text, files, namespace, kubernetesVersion)]
     const isError = isErrorText(line.text)
     if (isError) this.isRecorded = true

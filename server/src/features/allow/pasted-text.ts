@@ -5,6 +5,7 @@
 
 import type { PermissionChange } from '../../api/diff.ts'
 import type { Request } from '../../api/request.ts'
+import { describeTestedConnection } from '../../request/kubectl/connection-test.ts'
 import { isScopeCutOff } from '../../request/model/normalize.ts'
 import { listParticipants } from '../../workspace/target-selection/participants.ts'
 
@@ -28,6 +29,8 @@ const isPasted = (request: Request): boolean => 'isPasted' in request && request
  */
 export function explainRefusal(request: Request, origin: RequestOrigin): string | undefined {
   if ('volume' in request) return NO_MOUNT_EDITS
+  if ('verb' in request && request.testedConnection !== undefined)
+    return describeTestedConnection(request.testedConnection)
   if (stringsIn(request).some(text => TEMPLATE_CODE.test(text))) return 'One of its names would be template code'
   if (origin === 'typed' || !('verb' in request)) return undefined
   if (isScopeCutOff(request))

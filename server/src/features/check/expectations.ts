@@ -98,7 +98,9 @@ function shortenRequest(text: string): string {
   const [request, ...others] = 'requests' in parsed ? parsed.requests : []
   if (!request || others.length > 0 || 'volume' in request) return text
   if ('from' in request)
-    return [shortenEnd(request.from), '→', shortenEnd(request.to), request.port].filter(Boolean).join(' ')
+    return [shortenEnd(request.from), '→', shortenEnd(request.to), request.port ?? request.portName]
+      .filter(Boolean)
+      .join(' ')
   const [subject] = listParticipants(request).filter(({ name }) => name !== undefined && name !== DEFAULT_USER)
   const resource = [request.resource ?? request.path, request.subresource].filter(Boolean).join('/')
   return [subject?.name?.split('/').at(-1), request.verb, resource].filter(Boolean).join(' ')

@@ -11,7 +11,7 @@ import {
   type StepDraft,
   withNotes,
 } from '../../analyzers/contract/explanation.ts'
-import { analyzers } from '../../analyzers/index.ts'
+import { analyzerById, analyzers } from '../../analyzers/index.ts'
 import { emptyProvenance, titleOfTarget } from '../../api/answer-notes.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
@@ -23,6 +23,7 @@ import { completedTask, mapTask, type Task } from '../../base/task.ts'
 import { resolveVersionRange } from '../../kubernetes/version.ts'
 import { FILES_NAMESPACE } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
+import { describeTestedConnection } from '../../request/kubectl/connection-test.ts'
 import { isLoopbackConnection } from '../../request/line/connection.ts'
 import { type Answer, askSnapshot } from '../../workspace/answers/ask.ts'
 import type { SnapshotQuery } from '../../workspace/answers/context.ts'
@@ -76,6 +77,7 @@ export type DeployedAnswer = ExplanationDraft & {
 /** The analyzers that answer a request. The last one decides whether it succeeds. */
 export function findAnsweringAnalyzers(request: Request): AnalyzerId[] {
   if ('volume' in request) return ['csi-driver']
+  if ('verb' in request && request.testedConnection !== undefined) return ['audit-policy']
   return 'verb' in request ? ['audit-policy', 'rbac'] : ['network-policy']
 }
 
@@ -278,14 +280,16 @@ function* askAuditPolicies(request: Request, analyzer: Analyzer, snapshot: Snaps
   yield
   yield* preloadWritten(snapshot)
   const cluster = auditPolicies ? clusterWith(auditPolicies)(snapshot) : snapshot.memo(writtenPolicies)(analyzer)
-  const sentAs = 'verb' in request ? request.sentAs : undefined
+  const { sentAs, testedConnection } = 'verb' in request ? request : {}
+  const connectionNotes = testedConnection === undefined ? [] : [describeTestedConnection(testedConnection)]
   return (yield* askCluster(sentAs ?? request, analyzer, cluster, options)).map((answer): DeployedAnswer => {
     const getDestinationSteps = once(() =>
       analyzers.flatMap(otherAnalyzer => traceAuditDestinations(otherAnalyzer, answer, snapshot, options)),
     )
     return {
       ...answer,
-      reason: () => withNotes(answer.reason(), ...getDestinationSteps().flatMap(({ cause }) => cause ?? [])),
+      reason: () =>
+        withNotes(answer.reason(), ...connectionNotes, ...getDestinationSteps().flatMap(({ cause }) => cause ?? [])),
       trace: () => [...answer.trace(), ...getDestinationSteps()],
       about: () => completedTask(emptyProvenance()),
     }
@@ -320,6 +324,8 @@ const hasPolicies = ({ files, reader }: Snapshot) =>
       .filter(file => mayHavePolicy(file.text(), analyzer))
       .some(file => file.objects().some(object => reader.policyOf(object)?.analyzer === analyzer)),
   )
+
+export const hasAuditPolicy = (snapshot: Snapshot): boolean => snapshot.memo(hasPolicies)(analyzerById('audit-policy'))
 
 const writtenPolicies = (snapshot: Snapshot) =>
   memoize((analyzer: Analyzer) => {

@@ -16,7 +16,7 @@ import { isMount } from '../../request/line/mount.ts'
 import { requestProblem } from '../../request/model/problem.ts'
 import { isRequestMapping } from '../../request/model/value.ts'
 import { parseRequest } from '../../request/parse-request.ts'
-import { resolveRequests } from '../../request/resolve-request.ts'
+import { resolveRequests } from '../../request/resolve/resolve-requests.ts'
 import { snapshotForQuery } from '../../workspace/snapshot/query-snapshot.ts'
 import { renewBudget, type Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { formatPlace, type Place } from '../../yaml/path.ts'
@@ -64,7 +64,7 @@ export function toShownExplanation(answer: DeployedAnswer) {
 export function readRequestInput(input: Request | string, snapshot: Snapshot, options: ExplainOptions): ParsedRequest {
   const files = getRequestFiles(snapshot, options)
   if (typeof input === 'string') return parseRequest(input, files, options.namespace, options.kubernetesVersion)
-  if (isRequest(input)) return resolveRequests({ requests: [input] }, files)
+  if (isRequest(input)) return runSync(resolveRequests({ requests: [input] }, files))
   return requestProblem(
     0,
     'This is not a request. Pass a text, or an object with "verb", with "from" and "to", or with "volume".',

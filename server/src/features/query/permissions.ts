@@ -19,14 +19,14 @@ import { askSnapshot } from '../../workspace/answers/ask.ts'
 import type { SnapshotQuery } from '../../workspace/answers/context.ts'
 import { describeRowCondition, type Row } from '../../workspace/answers/rows.ts'
 import { policyObjects } from '../../workspace/snapshot/cluster.ts'
-import { snapshotForQuery } from '../../workspace/snapshot/query-snapshot.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
-import { findMeantUser, withAccountOf } from '../../workspace/target-selection/account-names.ts'
+import { withAccountOf } from '../../workspace/target-selection/account-names.ts'
 import { listParticipants } from '../../workspace/target-selection/participants.ts'
 import type { Target } from '../../workspace/targets/target.ts'
 import { formatPlace, type Place } from '../../yaml/path.ts'
 import { listDependsOn } from './conditional-answers.ts'
 import { readRequestInput } from './explain.ts'
+import { getRequestFiles } from './request-files.ts'
 import { NOT_IN_FILES } from './unfounded-answers.ts'
 
 type Settings = ExplainOptions & { locate?: Locate }
@@ -37,7 +37,7 @@ export function* listPermissions(who: Who, snapshot: Snapshot, settings: Setting
     user,
     doubt: ambiguityNote,
     ...accountDetails
-  } = findMeantUser(who.user, snapshotForQuery(snapshot, settings), settings.namespace)
+  } = getRequestFiles(snapshot, settings).user(who.user, settings.namespace)
   const groups = groupsOfUser(user, who.groups)
   if (ambiguityNote)
     return {

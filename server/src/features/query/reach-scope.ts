@@ -3,16 +3,17 @@
 import type { ReachScope } from '../../analyzers/contract/reach.ts'
 import { toPodsParticipant } from '../../analyzers/contract/reads.ts'
 import type { PodsEnd } from '../../api/request.ts'
+import type { Task } from '../../base/task.ts'
 import type { ManifestIndex } from '../../cluster/cluster.ts'
 import { findWorkloadOfPod } from '../../cluster/find-workload.ts'
 import { selectsWorkload, type Workload } from '../../cluster/workload.ts'
-import { ANY_POD, isAnyPod, isPodsEnd, parseConnectionEnd } from '../../request/line/connection.ts'
-import type { RequestFiles } from '../../request/model/request-files.ts'
+import { ANY_POD, isAnyPod, isPodsEnd } from '../../request/line/connection.ts'
+import { NO_FILES, readEnd } from '../../request/resolve/ends.ts'
 
 /** Returns the pods that a text such as "shop/web" or "deploy/web" names. Any other text is a name that no workload has. */
-export function readScopeEnd(text: string, files?: RequestFiles): PodsEnd {
-  const end = parseConnectionEnd({ text, offset: 0, quoted: false }, files)
-  return 'problem' in end || !isPodsEnd(end) ? { podName: text } : end
+export function* readScopeEnd(text: string, lookups = NO_FILES): Task<PodsEnd> {
+  const end = yield* readEnd(text, lookups)
+  return end && isPodsEnd(end) ? end : { podName: text }
 }
 
 /**

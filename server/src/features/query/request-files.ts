@@ -1,20 +1,10 @@
-import { resolveServerSettings } from '../../analyzers/contract/context.ts'
-import { type Participant, toPodsParticipant } from '../../analyzers/contract/reads.ts'
-import { analyzerById, analyzers } from '../../analyzers/index.ts'
-import { objectsOfDocument } from '../../analyzers/objects.ts'
+import { analyzers } from '../../analyzers/index.ts'
 import { locateErrorCauses } from '../../analyzers/shared/error-causes.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
-import type { Connection, End } from '../../api/request.ts'
 import { memoize, once } from '../../base/memoize.ts'
 import { runSync } from '../../base/task.ts'
-import { isPodNameOf } from '../../cluster/find-workload.ts'
-import { listVolumeNames } from '../../cluster/pod-claims.ts'
 import { readAccessObject } from '../../cluster/read-access.ts'
-import { readPodTexts } from '../../cluster/read-containers.ts'
 import type { Definition } from '../../cluster/read-definition.ts'
-import type { Namespace } from '../../cluster/workload.ts'
-import { selectsWorkload } from '../../cluster/workload.ts'
-import { formatIp } from '../../kubernetes/ip.ts'
 import { findResourceInGroup, isBuiltInGroup } from '../../kubernetes/resources.ts'
 import { resolveVersionRange } from '../../kubernetes/version.ts'
 import { FILES_NAMESPACE } from '../../objects/applied-to.ts'
@@ -22,36 +12,17 @@ import type { KubernetesObject } from '../../objects/object.ts'
 import { readObjectMeta } from '../../objects/object-meta.ts'
 import { createReader } from '../../objects/struct-reader.ts'
 import { SIGNING_REQUEST } from '../../request/kubectl/body.ts'
-import { isPodsEnd } from '../../request/line/connection.ts'
-import type {
-  FileNetwork,
-  FileObject,
-  FilePod,
-  FileService,
-  NameMatch,
-  RequestFiles,
-} from '../../request/model/request-files.ts'
+import type { FileObject, RequestFiles } from '../../request/model/request-files.ts'
 import { type FindResource, guessResourcePlural } from '../../request/model/resource-words.ts'
-import { isChart, toReleaseOptions } from '../../workspace/charts/chart-target.ts'
-import { findLiveClusterInfo, type SourceFile } from '../../workspace/files/source-file.ts'
-import { type Cluster, getClusterPart } from '../../workspace/snapshot/cluster.ts'
+import { findLiveClusterInfo } from '../../workspace/files/source-file.ts'
+import type { Cluster } from '../../workspace/snapshot/cluster.ts'
 import { type QueryScope, snapshotForQuery } from '../../workspace/snapshot/query-snapshot.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { findMeantUser } from '../../workspace/target-selection/account-names.ts'
-import { admittedPolicies } from '../../workspace/target-selection/admitted.ts'
-import { selectTargets } from '../../workspace/target-selection/clusters.ts'
-import { type JoinedTargets, joinTargets } from '../../workspace/target-selection/joined-targets.ts'
-import { listTargetsFor } from '../../workspace/target-selection/list.ts'
 import { openTarget, targetWithNames } from '../../workspace/target-selection/open-target.ts'
-import { findMatches } from '../../workspace/target-selection/participants.ts'
-import { hasAnyParticipant } from '../../workspace/target-selection/query.ts'
-import { mayPrintValue } from '../../workspace/target-selection/rendered-charts.ts'
-import { appliedObjects, isEnabled, isTestData, type Target } from '../../workspace/targets/target.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
-import { answerRequest, askCluster } from './answers.ts'
-import { readAllowedOutcome } from './conditional-answers.ts'
-import { BUILT_IN_NAMESPACES, listKnownNamespaces } from './known-names.ts'
-import { chooseVerdictWord } from './verdict.ts'
+import { hasAuditPolicy } from './answers.ts'
+import { createNameLookups, listFilePods, listObjectsOfFile } from './name-lookups.ts'
 
 /**
  * Returns the lookups that the request parser uses. They are lazy, so files are only read if a request names a file, a
@@ -76,8 +47,7 @@ export function getOpenRequestFiles(snapshot: Snapshot, options: ExplainOptions)
 }
 
 /**
- * Creates the lookups for the request parser: the manifest of "kubectl apply -f", custom resources, pods, Services and
- * service accounts.
+ * Creates the lookups for a request: the manifest of "kubectl apply -f", custom resources, pods, Services and service accounts.
  */
 function readRequestFiles(snapshot: Snapshot): RequestFiles {
   const { files, writtenObjects, written } = snapshot
@@ -85,14 +55,7 @@ function readRequestFiles(snapshot: Snapshot): RequestFiles {
   const clusterIn = memoize((namespace: string | undefined) =>
     runSync(targetWithNames(snapshot, { namespace })).cluster().appliedTo(FILES_NAMESPACE),
   )
-  const findByName = memoize((name: string) =>
-    memoize((namespace: string) =>
-      findNameMatches(snapshot, { type: 'pods', name, namespace: namespace || undefined }),
-    ),
-  )
-  const getNetwork = memoize((namespace: string | undefined) =>
-    memoize((destination: string) => describeNetwork(snapshot, namespace, JSON.parse(destination))),
-  )
+  const names = createNameLookups(snapshot)
   const resource = createResourceFinder(writtenObjects, () => written().manifests.definitions)
   return {
     objectsAt: path => objectsAt(path, [...files.values()], listObjectsOfFile),
@@ -102,14 +65,9 @@ function readRequestFiles(snapshot: Snapshot): RequestFiles {
         .flatMap(file =>
           listObjectsOfFile(file).flatMap(object => (object.kind === kind && toFileObject(object)) || []),
         ),
-    namespacesWith: labels => findNamespacesWith(labels, snapshot.memo(listNamespaces)),
-    pods: memoize(namespace => listPods(clusterIn(namespace))),
-    services: once(() => listServices(clusterIn(undefined))),
-    hasNamespace: memoize(
-      name => snapshot.memo(collectNamespaceNames).has(name) || hasChartWithNamespace(snapshot, name),
-    ),
-    findByName: (name, namespace = '') => findByName(name)(namespace),
-    network: (namespace, destination) => getNetwork(namespace)(JSON.stringify(destination)),
+    pods: memoize(namespace => listFilePods(clusterIn(namespace))),
+    hasAuditPolicy: () => hasAuditPolicy(snapshot),
+    names,
     findCauses(error, kubernetesVersion) {
       const causesIn = ({ policies }: Cluster) =>
         policies.flatMap(policy =>
@@ -122,119 +80,8 @@ function readRequestFiles(snapshot: Snapshot): RequestFiles {
     },
     resource: Object.assign(resource, { version: cluster && resolveVersionRange(cluster.version).to }),
     namespace: cluster?.namespace,
-    user: (name, namespace) => findMeantUser(name, snapshot, namespace),
+    user: (name, namespace) => findMeantUser(name, snapshot, word => runSync(names.hasNamespace(word)), namespace),
   }
-}
-
-/** Lists the Namespaces as they are built, because kustomize can rename and label them. Those of charts are read as written. */
-function listNamespaces({ files, project, targets }: Snapshot): Namespace[] {
-  const templates = [...files.values()].filter(
-    file => project().charts.isOfChart(file.path) && /\bkind: *Namespace\b/.test(file.text()),
-  )
-  const builtObjects = runSync(targets()).built.filter(isEnabled).flatMap(appliedObjects)
-  return [...builtObjects, ...templates.flatMap(listObjectsOfFile)]
-    .flatMap(object => (object.kind === 'Namespace' ? getClusterPart(object).namespaces : []))
-    .filter(({ name }) => !hasPlaceholder(name))
-}
-
-function collectNamespaceNames(snapshot: Snapshot): ReadonlySet<string> {
-  return new Set([
-    ...BUILT_IN_NAMESPACES,
-    ...runSync(snapshot.targets()).built.flatMap(listKnownNamespaces),
-    ...snapshot.memo(listNamespaces).map(({ name }) => name),
-    ...(snapshot.settings.targets ?? []).flatMap(({ namespace }) => namespace ?? []),
-  ])
-}
-
-/** Checks whether a chart names a namespace, as in a namespaceSelector. Only charts with that word are rendered. */
-function hasChartWithNamespace(snapshot: Snapshot, name: string): boolean {
-  const charts = runSync(snapshot.targets()).charts.filter(chart => mayPrintValue(chart, name))
-  return charts.some(chart => listKnownNamespaces(runSync(chart.deploy(toReleaseOptions({})))).includes(name))
-}
-
-/** Lists the targets that a connection with these pods would be compared with. Charts get the releases that the pods suggest. */
-const listTargetsWith = (snapshot: Snapshot, participants: Participant[], namespace?: string): readonly Target[] =>
-  runSync(listTargetsFor(snapshot, { analyzer: 'network-policy', participants }, { namespace })).targets
-
-function findNameMatches(snapshot: Snapshot, pods: Participant): NameMatch[] {
-  return listTargetsWith(snapshot, [pods]).flatMap(target =>
-    findMatches(pods, target).map(({ kind = 'Service', name }) => ({
-      kind,
-      name,
-      isReleaseName: isChart(target) && target.release === name && !name.includes(target.chart.name),
-    })),
-  )
-}
-
-function findNamespacesWith(wanted: Record<string, string>, namespaces: readonly Namespace[]): string[] {
-  const matches = namespaces.filter(({ labels }) =>
-    Object.entries(wanted).every(([key, value]) => labels.get(key) === value),
-  )
-  return [...new Set(matches.map(({ name }) => name))]
-}
-
-const listObjectsOfFile = (file: SourceFile): KubernetesObject[] =>
-  file.documents().flatMap(({ uri, document }) => objectsOfDocument(uri, document))
-
-const writtenNamespace = (namespace: string) => (namespace === FILES_NAMESPACE ? undefined : namespace)
-
-const listPods = ({ manifests }: Cluster): FilePod[] =>
-  manifests.workloads.map(workload => ({
-    namespace: writtenNamespace(workload.namespace),
-    name: workload.name,
-    isNamed: name => name === workload.name || isPodNameOf(name, workload),
-    texts: once(() => readPodTexts(workload).containers.flatMap(({ texts }) => texts.map(({ text }) => text))),
-    volumes: once(() => listVolumeNames(workload, manifests.storage)),
-    services: once(() =>
-      manifests.services.filter(service => selectsWorkload(service, workload)).map(({ name }) => name),
-    ),
-  }))
-
-const listServices = ({ manifests }: Cluster): FileService[] =>
-  manifests.services.map(({ namespace, name, ports, addresses }) => ({
-    namespace: writtenNamespace(namespace),
-    name,
-    ports: ports.filter(({ protocol }) => ['', 'TCP'].includes(protocol)).map(({ port }) => port),
-    addresses: addresses.map(formatIp),
-  }))
-
-/**
- * Returns the workloads and Services that an error about `destination` can be about. The parser uses them to infer the ends
- * that an error such as "dial tcp" does not name.
- */
-function describeNetwork(snapshot: Snapshot, namespace: string | undefined, destination: End): FileNetwork {
-  const participants = isPodsEnd(destination) ? [toPodsParticipant(destination)] : []
-  const targets = listTargetsWith(snapshot, participants, namespace).filter(isEnabled)
-  const deployedTargets = targets.every(isTestData) ? targets : targets.filter(target => !isTestData(target))
-  const allTargets = joinTargets(snapshot, deployedTargets, [])
-  const cluster = allTargets.read().appliedTo(namespace ?? FILES_NAMESPACE)
-  const query = { analyzer: 'network-policy', participants } as const
-  const installations = once(() => runSync(selectTargets(snapshot, query, { namespace })).clusters)
-  return {
-    pods: listPods(cluster).filter(pod => !hasPlaceholder(`${pod.namespace}/${pod.name}`)),
-    services: listServices(cluster),
-    hasGaps: cluster.manifests.gaps.length > 0,
-    screen(connection) {
-      const sources = isPodsEnd(connection.from) ? [toPodsParticipant(connection.from)] : []
-      const withSource = installations().filter(({ targets }) =>
-        targets.some(target => hasAnyParticipant(target, { participants: sources })),
-      )
-      const results = [allTargets, ...withSource].map(joined => evaluateIn(joined, connection, namespace))
-      return results.includes(false) ? false : (results.find(result => result === 'depends') ?? true)
-    },
-    isAllowed(connection) {
-      const [answer] = runSync(answerRequest(connection, snapshot, { namespace }))
-      const headlines = answer ? (answer.table ?? [answer.leaning ?? chooseVerdictWord(answer)]) : []
-      return headlines.every(({ word, likely = word }) => likely === 'Allowed')
-    },
-  }
-}
-
-function evaluateIn(joined: JoinedTargets, connection: Connection, namespace: string | undefined): boolean | 'depends' {
-  const analyzer = analyzerById('network-policy')
-  const { accepted } = admittedPolicies(joined.read(), analyzer, resolveServerSettings({}))
-  const [answer] = runSync(askCluster(connection, analyzer, accepted, { namespace }))
-  return readAllowedOutcome(answer) ?? true
 }
 
 function objectsAt<T extends { uri: string }>(
@@ -266,10 +113,9 @@ function createResourceFinder(
     )
     if (matchingCrd)
       return { apiGroup: matchingCrd.group, resource: matchingCrd.resource, namespaced: matchingCrd.namespaced }
-    if (group !== undefined) return undefined
-    const candidates = listResourcesInRoles().filter(
-      ({ resource }) => resource === lowercaseName || resource === guessResourcePlural(lowercaseName),
-    )
+    const candidates = listResourcesInRoles()
+      .filter(candidate => group === undefined || candidate.group === group)
+      .filter(({ resource }) => resource === lowercaseName || resource === guessResourcePlural(lowercaseName))
     const [first] = candidates
     if (!first || candidates.some(candidate => candidate.group !== first.group)) return undefined
     const { namespaced = true } = findResourceInGroup(first.group, first.resource) ?? {}

@@ -10,9 +10,11 @@ import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { listOr } from '../../base/wording.ts'
 import type { Gap } from '../../cluster/gap.ts'
 import { formatLabelSet } from '../../request/line/connection.ts'
+import { DEFAULT_USER } from '../../request/model/user.ts'
 import type { Answer } from '../../workspace/answers/ask.ts'
 import { formatUnchecked } from '../../workspace/answers/gaps.ts'
 import { describeUnreadToolFiles } from '../../workspace/answers/provenance.ts'
+import type { Condition } from '../../workspace/answers/rows.ts'
 import { isChart } from '../../workspace/charts/chart-target.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { VALUES_ADVICE } from './missing-sources.ts'
@@ -57,7 +59,7 @@ function titlesOf(participants: readonly Participant[]): string[] {
   const titles = participants.flatMap(({ type, namespace, namespaceLabels, name, labels = {} }) => {
     const place = namespaceLabels ? formatLabelSet(namespaceLabels) : namespace
     const title = [place ?? [], name ?? formatLabelSet(labels)].flat().join('/')
-    return type === 'namespace' ? [] : `${TITLES[type]}${title}`
+    return type === 'namespace' || (type === 'user' && name === DEFAULT_USER) ? [] : `${TITLES[type]}${title}`
   })
   return titles.length > 0 ? titles.toReversed() : ['this request']
 }
@@ -101,7 +103,7 @@ export function withEvidence(draft: ExplanationDraft, answer: Answer<unknown>, s
     return { ...draft, reason: () => withNotes(draft.reason(), ...notes), clusterDifference: notes }
   }
   const notes = [
-    ...shown.conditions.filter(({ holdsIf }) => holdsIf).map(formatUnchecked),
+    ...shown.conditions.filter(({ holdsIf }) => holdsIf).flatMap(describeObservedCase),
     ...(hasNoTarget ? [`These files have nothing about ${phrases.about}`, ...describeUnreadToolFiles(snapshot)] : []),
   ]
   const reason = (): Reason => {
@@ -116,6 +118,12 @@ export function withEvidence(draft: ExplanationDraft, answer: Answer<unknown>, s
   const deniedOutcome = { allowed: false, dependsOn: [] }
   if (draft.kind === 'rbac') return { ...draft, reason, outcome: { ...draft.outcome, ...deniedOutcome } }
   return { ...draft, reason, outcome: { ...draft.outcome, ...deniedOutcome } }
+}
+
+/** If the denial only occurs in one of the namespaces that the files may be applied to, that is the one that is shown. */
+function describeObservedCase(condition: Condition): string[] {
+  const { holdsIf, advice } = condition
+  return advice === undefined ? [formatUnchecked(condition)] : [`This is the answer if ${holdsIf}`, advice]
 }
 
 /** Names what the files leave open, and in which the real cluster can differ: a chart's values, and unread sources. */

@@ -1,4 +1,5 @@
 /** Answers whichrule/allow: finds the edits that allow or log a request, and converts them to line-based LSP edits. */
+
 import { diffArrays } from 'diff'
 import { CreateFile, LSPErrorCodes, type TextEdit, type WorkspaceEdit } from 'vscode-languageserver'
 import type { Allowance } from '../../api/allow.ts'
@@ -10,7 +11,7 @@ import { allowRequests } from '../../features/allow/allow.ts'
 import { logRequest } from '../../features/allow/log.ts'
 import { getOpenRequestFiles } from '../../features/query/request-files.ts'
 import { formatEditTitleComment, formatObjectsToApply, formatSideEffectsComment } from '../../output/edit-comments.ts'
-import { parseRequest } from '../../request/parse-request.ts'
+import { readRequestText } from '../../request/parse-request.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import type { PositionEncoding } from '../connection/convert.ts'
 import { splitLinesWithBreaks } from '../connection/edited-text.ts'
@@ -30,7 +31,7 @@ export const handleAllow = async (text: OpenText, params: unknown): Promise<Task
  */
 function* findAllowEdits({ snapshot, options }: QueryContext, text: OpenText, params: unknown): Task<AllowResult> {
   const files = getOpenRequestFiles(snapshot, options)
-  const parsed = parseRequest(readTextParam(params, 'request'), files, options.namespace, options.kubernetesVersion)
+  const parsed = yield* readRequestText(readTextParam(params, 'request'), files, options)
   if ('problem' in parsed) return { edits: [], reason: parsed.problem.message }
   const level = AUDIT_LEVELS.find(auditLevel => auditLevel === readOptionalTextParam(params, 'level'))
   const auditPolicy = {

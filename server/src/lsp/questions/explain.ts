@@ -11,7 +11,9 @@ import { moveAuditToSentRequests } from '../../features/query/command-answers.ts
 import { explainRequest as explainInSnapshot, titleOfAnalyzer } from '../../features/query/explain.ts'
 import { decideCommand, type Overall, summarizeCommand } from '../../features/query/overall.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
+import { refuseConnectionTest } from '../../request/kubectl/connection-test.ts'
 import { formatRequestTitle } from '../../request/line/format-request.ts'
+import { mainRequest } from '../../request/parse-request.ts'
 import { WHO_CAN } from '../../request/request-fields.ts'
 import { readOptionalTextParam, readTextParam } from '../connection/params.ts'
 import { relocateObject } from '../files/located-object.ts'
@@ -35,9 +37,13 @@ export async function handleExplain(text: OpenText, params: unknown): Promise<Ta
 /** Answers the request in `params`, and lists its fields. Returns a problem if the text cannot be parsed. */
 function* answerExplain(context: QueryContext, text: OpenText, params: unknown): Task<ExplainResult> {
   const line = readTextParam(params, 'request')
-  const parsed = parseQuestion(line, context)
+  const parsed = yield* parseQuestion(line, context)
   if ('problem' in parsed) return parsed
-  const form = readForm(parsed, text, params)
+  // Only the audit policies of the open file answer in the editor.
+  const { testedConnection } = mainRequest(parsed) ?? {}
+  if (testedConnection !== undefined && listStandaloneObjects(text.uri, text.stream, params).length === 0)
+    return refuseConnectionTest(testedConnection, 0)
+  const form = yield* readForm(parsed, context, text, params)
   const fields = form && listFormFields(form, context)
   if (!WHO_CAN.test(line)) return { ...(yield* explainRequests(parsed, context, text, params)), fields }
   const holders = yield* answerHolders(context, text, params)

@@ -69,7 +69,7 @@ function* listChoices(context: QueryContext, text: OpenText, params: unknown): T
   const { snapshot, options } = context
   const [line, field] = [readTextParam(params, 'request'), readTextParam(params, 'field')]
   const { objects, deployed } = yield* findOpenPolicies(context, text, params)
-  const form = readForm(parseQuestion(line, context), text, params)
+  const form = yield* readForm(yield* parseQuestion(line, context), context, text, params)
   if (!form || !isFieldId(field)) return []
   const names = deployed ?? (yield* targetWithNames(snapshot, options))
   const formContext = { snapshot, options: { ...options, deployed: names }, open: objects[0] }

@@ -53,7 +53,7 @@ export const handleHolders = async (text: OpenText, params: unknown) =>
  * or is not a request to kube-apiserver.
  */
 export function* answerHolders(context: QueryContext, text: OpenText, params: unknown): Task<HoldersAnswer> {
-  const parsed = parseAccessQuestion(readTextParam(params, 'request'), context)
+  const parsed = yield* parseAccessQuestion(readTextParam(params, 'request'), context)
   if ('problem' in parsed) return parsed
   const request = mainRequest(parsed)
   if (!request) return requestProblem(0, 'This is not a request to the API server.')

@@ -1,6 +1,6 @@
 /** Connection errors of clients that are not written in Go: curl, wget, nc, psql, Node.js and Python. */
 
-import type { DialError } from './open-end.ts'
+import type { DialError } from '../model/written.ts'
 
 const FAILURE =
   /\b(?:connection|connect|operation|download|resolving) timed out|\bconnection refused|\(tcp\) timed out|\bno route to host|\bnetwork is unreachable|\bi\/o timeout|\bcurl: \((?:7|28)\)|\bconnect E(?:TIMEDOUT|CONNREFUSED)\b|\bConnectTimeoutError\b/i

@@ -1,15 +1,13 @@
 /**
- * Handles error messages about a failed connection or mount. Most messages do not name the pod, so the pod is looked up
- * in the files.
+ * Reads error messages about a failed connection or mount.
  */
 
-import type { ParsedRequest } from '../../api/request.ts'
 import { connectionToAddress, isLoopbackHost, parseUrlAddress } from '../line/connection.ts'
 import { EXAMPLES, requestProblem } from '../model/problem.ts'
 import type { RequestFiles } from '../model/request-files.ts'
+import type { DialError, ParsedText } from '../model/written.ts'
 import { isClientFailure, readClientError } from './client-errors.ts'
 import { isMountError, readMountError } from './mount-errors.ts'
-import { connectionsToParsedRequest, type DialError, findFailedConnections } from './open-end.ts'
 
 /** Go's url.Error, and its net.OpError. Quotes can be escaped, or lost in a shell. */
 const URL_ERROR =
@@ -32,23 +30,25 @@ export const isPodError = (text: string): boolean =>
   readClientError(text) !== undefined
 
 /**
- * Converts a connection or mount error into requests, or returns undefined for any other text. `namespace` is the
- * default namespace for workloads.
+ * Reads a connection or mount error, or returns undefined for any other text. The pod of a mount is looked up in `files`, with
+ * `namespace` as the default namespace for workloads.
  */
 export function readPodError(
   text: string,
   files: RequestFiles | undefined,
   namespace: string | undefined,
-): ParsedRequest | undefined {
+): ParsedText | undefined {
   if (isMountError(text)) return readMountError(text, files, namespace)
   const webhook = parseUrlAddress(WEBHOOK.exec(text)?.[1])
-  if (webhook)
-    return connectionsToParsedRequest([connectionToAddress(webhook, { podName: 'kube-apiserver' }, 0, files)])
+  if (webhook) {
+    const connection = connectionToAddress(webhook, { podName: 'kube-apiserver' }, 0)
+    return 'problem' in connection ? connection : { requests: [connection] }
+  }
   const error = readDialError(text) ?? readClientError(text)
   if (!error) return isClientFailure(text) ? requestProblem(0, whyNotByPolicy(text) ?? NAME_BOTH_ENDS) : undefined
   const otherCause = whyNotByPolicy(text)
   if (otherCause !== undefined) return requestProblem(0, otherCause)
-  return findFailedConnections(error, files, namespace)
+  return { dialError: error }
 }
 
 function readDialError(text: string): DialError | undefined {

@@ -1,10 +1,10 @@
 /** The model of a Hubble flow, shared by the text and JSON parsers. */
 
-import type { Connection, ConnectionRequest, End, Entity } from '../../api/request.ts'
-import { formatConnection, parseConnectionEnd, parseProtocolAndPort } from '../line/connection.ts'
+import type { Entity } from '../../api/request.ts'
+import { formatEnd, parseConnectionEnd, parseProtocolAndPort, withDefaultProtocol } from '../line/connection.ts'
 import type { Rejected } from '../model/problem.ts'
-import type { RequestFiles } from '../model/request-files.ts'
 import type { Word } from '../model/words.ts'
+import type { WrittenConnection, WrittenEnd } from '../model/written.ts'
 
 /** One packet, from its sender to its receiver. */
 export interface Flow {
@@ -42,16 +42,16 @@ export const isDeniedFlow = ({ verdict, isReply }: Flow): boolean =>
 const isPassedFlow = ({ verdict }: Flow): boolean => verdict === 'forwarded' || verdict === 'audited'
 
 /** The connection that a packet belongs to. */
-export function connectionOfFlow(flow: Flow, files?: RequestFiles): ConnectionRequest | Rejected {
+export function connectionOfFlow(flow: Flow): WrittenConnection | Rejected {
   const [client, server] = flow.isReply ? [flow.destination, flow.source] : [flow.source, flow.destination]
   const service = parseProtocolAndPort([flow.protocol, server.port].filter(text => text !== '').map(toWord))
   if ('problem' in service) return service
-  const from = endOf(client, files)
+  const from = endOf(client)
   if ('problem' in from) return from
-  const to = endOf(server, files)
+  const to = endOf(server)
   if ('problem' in to) return to
   const outcome = { ...(isDeniedFlow(flow) && { wasDenied: true }), ...(isPassedFlow(flow) && { wasAllowed: true }) }
-  return { from, to, ...service, isPasted: true, usesCilium: true, ...outcome }
+  return { from, to, ...withDefaultProtocol(service), isPasted: true, usesCilium: true, ...outcome }
 }
 
 const toWord = (text: string): Word => ({ text, offset: 0, quoted: false })
@@ -62,19 +62,17 @@ const ENTITIES: readonly Entity[] = ['host', 'remote-node', 'ingress']
  * Converts an endpoint of a Hubble flow to a connection's source or destination. A pod name loses its generated suffix,
  * so that it matches the workload in the files.
  */
-function endOf(
-  { name, identities, podLabels, namespaceLabels }: FlowEnd,
-  files: RequestFiles | undefined,
-): End | Rejected {
+function endOf({ name, identities, podLabels, namespaceLabels }: FlowEnd): WrittenEnd | Rejected {
   if (identities.includes('kube-apiserver')) return { podName: 'kube-apiserver' }
   // Hubble always starts with the namespace, and no file can make a host of the world a Service.
   const qualifiedName = name.replace(/^([^/]+)\/([^/]+)$/, '$1/pod/$2')
-  const end = parseConnectionEnd(toWord(qualifiedName), identities.includes('world') ? undefined : files)
-  if ('problem' in end || 'service' in end || 'host' in end) return end
+  const end = parseConnectionEnd(toWord(qualifiedName))
+  if ('dnsName' in end && identities.includes('world')) return { host: end.dnsName }
   if ('ip' in end) {
     const entity = ENTITIES.find(candidate => identities.includes(candidate))
     return { ...end, ...(entity && { entity }) }
   }
+  if (!('podName' in end || 'workload' in end)) return end
   const podName = 'podName' in end && { podName: end.podName.replace(REVISION_SUFFIX, '') }
   return { ...end, ...podName, ...(podLabels && { podLabels }), ...(namespaceLabels && { namespaceLabels }) }
 }
@@ -92,10 +90,16 @@ const REVISION_SUFFIX = new RegExp(`-(?:${GENERATED}{8,10}|\\d{8,11})-${GENERATE
 const RANDOM_SUFFIXES = new RegExp(`-${GENERATED}{5}(?= )`, 'g')
 
 /** Returns a deduplication key that is equal for all flows between two workloads on one port. */
-export const flowKey = (connection: Connection): string => formatConnection(connection).replace(RANDOM_SUFFIXES, '-*')
+export const flowKey = ({ from, to, protocol, port }: WrittenConnection): string =>
+  `${nameOf(from)} ${nameOf(to)} ${protocol} ${port}`.replace(RANDOM_SUFFIXES, '-*')
+
+function nameOf(end: WrittenEnd): string {
+  const isNamed = 'podName' in end || 'workload' in end || 'ip' in end
+  return isNamed ? formatEnd(end) : JSON.stringify(end)
+}
 
 /** Like `flowKey`, but also distinguishes the flows' verdicts, and the labels that policies select. */
-export function labeledFlowKey(connection: ConnectionRequest): string {
+export function labeledFlowKey(connection: WrittenConnection): string {
   const { from, to, wasAllowed, wasDenied } = connection
   const labels = [from, to].map(end => [
     'podLabels' in end && end.podLabels,

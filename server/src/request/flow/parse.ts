@@ -1,7 +1,6 @@
-import type { ConnectionRequest, ParsedRequest } from '../../api/request.ts'
 import { groupBy } from '../../base/group-by.ts'
-import type { RequestFiles } from '../model/request-files.ts'
 import { isRequestMapping, type JsonObject } from '../model/value.ts'
+import type { ParsedText, WrittenConnection } from '../model/written.ts'
 import { connectionOfFlow, type Flow, flowKey, isDeniedFlow } from './flow.ts'
 import { readJsonFlow } from './json.ts'
 import { readTextFlows } from './text.ts'
@@ -28,11 +27,9 @@ export function parseJsonLine(text: string): JsonObject | undefined {
  * Converts Hubble flows to deduplicated connections. If a policy denied any flow, only denied flows are returned.
  * An empty list gives undefined, so that the caller can try other formats.
  */
-export function parseFlows(flows: readonly Flow[], files?: RequestFiles): ParsedRequest | undefined {
-  const results = (flows.some(isDeniedFlow) ? flows.filter(isDeniedFlow) : flows).map(flow =>
-    connectionOfFlow(flow, files),
-  )
-  const connections = results.filter((result): result is ConnectionRequest => !('problem' in result))
+export function parseFlows(flows: readonly Flow[]): ParsedText | undefined {
+  const results = (flows.some(isDeniedFlow) ? flows.filter(isDeniedFlow) : flows).map(connectionOfFlow)
+  const connections = results.filter((result): result is WrittenConnection => !('problem' in result))
   if (connections.length === 0) return results.find(result => 'problem' in result)
   return { requests: [...groupBy(connections, flowKey).values()].flatMap(repeats => repeats.slice(0, 1)) }
 }

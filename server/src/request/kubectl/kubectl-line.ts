@@ -9,11 +9,12 @@ import { parseCanI } from '../line/verb-line.ts'
 import { type Arguments, countLeadingFlags, flagValue, isBooleanFlagOn, parseFlags } from '../model/flags.ts'
 import { EXAMPLES, type Rejected, requestProblem } from '../model/problem.ts'
 import type { RequestFiles } from '../model/request-files.ts'
-import { describeUngroupedResource } from '../model/resource-words.ts'
+import { describeUnknownResource } from '../model/resource-words.ts'
 import { createUser, defaultUser } from '../model/user.ts'
 import type { Word } from '../model/words.ts'
 import { withRequestBody } from './body.ts'
 import { ALIASES, COMMANDS, type KubectlCommand, SILENT, type StepsByType } from './commands.ts'
+import { findTestedConnection, refuseConnectionTest } from './connection-test.ts'
 import { flagsOfKubectlCommand, GLOBAL_FLAGS } from './flags.ts'
 import { type LineObject, parseKubectlObjects } from './objects.ts'
 import { type CommandLine, requestsAfterNotFound, requestsOfSteps, type SentRequest, WRITES } from './steps.ts'
@@ -49,27 +50,17 @@ export function parseKubectlLine(
     ? ''
     : (flagValue(args, '--namespace') ?? defaultNamespace)
   const commandLine = { user: sender, namespace, args, version }
-  if (name === 'auth can-i' && !isBooleanFlagOn(args, '--list')) {
-    const canIResult = parseCanI(line, args, endOffset, sender, defaultNamespace, files?.resource)
-    const [review] = requestsOfSteps(ACCESS_REVIEW, undefined, commandLine)
-    if ('problem' in canIResult || !review) return canIResult
-    const sentAs = impersonating(review.request, commandLine)
-    const groups = sentAs.actingAs?.groups
-    return {
-      ...canIResult,
-      requests: canIResult.requests.map(request => ({
-        ...request,
-        ...('groups' in request && groups && { groups }),
-        sentAs,
-      })),
-    }
-  }
+  if (name === 'auth can-i' && !isBooleanFlagOn(args, '--list'))
+    return asAccessReviews(parseCanI(line, args, endOffset, sender, defaultNamespace, files?.resource), commandLine)
+  const testedConnection = user === undefined && !args.flags.has('--as') ? findTestedConnection(name, args) : undefined
+  if (testedConnection !== undefined && files?.hasAuditPolicy?.() === false)
+    return refuseConnectionTest(testedConnection, args.rest[0]?.offset ?? 0)
   const commandRequests =
     rawRequest(name, commandLine, endOffset) ?? listCommandRequests(name, commandLine, endOffset, files)
   if ('problem' in commandRequests) return commandRequests
   const sentRequests = commandRequests.map(sentRequest => ({
     ...sentRequest,
-    request: impersonating(sentRequest.request, commandLine),
+    request: { ...impersonating(sentRequest.request, commandLine), ...(testedConnection && { testedConnection }) },
   }))
   // Requests that kubectl only sends after a 404 are returned separately.
   const afterNotFound = withoutRepetition(sentRequests.filter(sentRequest => sentRequest.isAfterNotFound)).requests
@@ -77,6 +68,20 @@ export function parseKubectlLine(
     ...withoutRepetition(sentRequests.filter(sentRequest => !sentRequest.isAfterNotFound)),
     ...(afterNotFound.length > 0 && { afterNotFound }),
   }
+}
+
+/** Adds the access review that "kubectl auth can-i" sends to each request that it asks about. */
+function asAccessReviews(parsed: ParsedRequest, commandLine: CommandLine): ParsedRequest {
+  const [review] = requestsOfSteps(ACCESS_REVIEW, undefined, commandLine)
+  if ('problem' in parsed || !review) return parsed
+  const sentAs = impersonating(review.request, commandLine)
+  const groups = sentAs.actingAs?.groups
+  const requests = parsed.requests.map(request => ({
+    ...request,
+    ...('groups' in request && groups && { groups }),
+    sentAs,
+  }))
+  return { ...parsed, requests }
 }
 
 const ACCESS_REVIEW = 'create selfsubjectaccessreviews.authorization.k8s.io'
@@ -143,7 +148,7 @@ function listCommandRequests(
   const unknownResource = objects.find(object => object?.isUnknown)?.resource
   if (unknownResource !== undefined) {
     const errorOffset = line.args.positional.find(({ text }) => text.includes(unknownResource))?.offset ?? endOffset
-    return requestProblem(errorOffset, describeUngroupedResource(unknownResource))
+    return requestProblem(errorOffset, describeUnknownResource(unknownResource))
   }
   if (objects.some(object => object?.many) && !canSelect(command, line.args)) {
     return requestProblem(endOffset, `kubectl ${name} needs a name: TYPE/NAME.`)

@@ -1,20 +1,13 @@
-import type { Connection, End, PodsEnd } from '../../api/request.ts'
+import type { Connection, ConnectionRequest, End, PodsEnd } from '../../api/request.ts'
 import { isLoopbackIp, parseIp } from '../../kubernetes/ip.ts'
-import {
-  isDns1123Label,
-  isDns1123Subdomain,
-  isLabelKey,
-  isLabelValue,
-  NAMESPACE_NAME_LABEL,
-} from '../../kubernetes/names.ts'
-import { OTHER } from '../model/normalize.ts'
+import { isDns1123Label, isDns1123Subdomain, isLabelKey, isLabelValue } from '../../kubernetes/names.ts'
 import { EXAMPLES, type Rejected, requestProblem } from '../model/problem.ts'
-import type { RequestFiles } from '../model/request-files.ts'
 import { resolveResourceName } from '../model/resource-words.ts'
 import { type FieldType, isRequestMapping, isText, isTextMap } from '../model/value.ts'
 import type { Word } from '../model/words.ts'
-import { resolveDnsName } from './dns-names.ts'
-import { findWellKnownEnd } from './well-known-ends.ts'
+import type { Address, WrittenConnection, WrittenEnd } from '../model/written.ts'
+import { formatHost, parseDnsName } from './dns-names.ts'
+import { WELL_KNOWN_ENDS } from './well-known-ends.ts'
 
 const PROTOCOLS: Readonly<Record<string, Connection['protocol']>> = { TCP: 'TCP', UDP: 'UDP', SCTP: 'SCTP' }
 const LOCALHOST = 'localhost'
@@ -38,37 +31,47 @@ export const isConnectionLine = (words: readonly Word[]): boolean =>
  * NAMESPACE/POD, NAMESPACE/KIND/NAME for a workload's pods, SERVICE.NAMESPACE.svc, or NAMESPACE/(key=value,…) for pods
  * with these labels. The parentheses are optional, and so is the namespace of a pod or of labels. Labels in parentheses
  * can also replace NAMESPACE. The destination and its port can also be a URL.
- * A well-known name such as "dns" is resolved, unless `files` define it.
+ * A port can also be a name.
  */
-export function parseConnectionLine(
-  words: readonly Word[],
-  files?: RequestFiles,
-): { requests: [Connection] } | Rejected {
+export function parseConnectionLine(words: readonly Word[]): { requests: [WrittenConnection] } | Rejected {
   const [from, arrow, to, ...portWords] = words
   if (!from || !arrow || !ARROWS.has(arrow.text) || !to) {
     return requestProblem(arrow?.offset ?? from?.offset ?? 0, `Enter a connection such as ${EXAMPLES.connection}.`)
   }
-  const writtenSource = parseConnectionEnd(from, files)
-  if ('problem' in writtenSource) return writtenSource
-  const source = findWellKnownEnd(writtenSource, files)?.end ?? writtenSource
+  const source = parseEndOfLine(from)
+  if ('problem' in source) return source
   const address = portWords.length === 0 ? parseUrlAddress(to.text) : undefined
-  const urlConnection = address && connectionToAddress(address, source, to.offset, files)
-  if (urlConnection) return 'problem' in urlConnection ? urlConnection : { requests: [urlConnection] }
-  const destination = parseConnectionEnd(to, files)
-  if ('problem' in destination) return destination
-  const { end = destination, listensOn } = findWellKnownEnd(destination, files) ?? {}
-  const protocolAndPort = parseProtocolAndPort(
-    portWords.filter(({ text }) => !PORT_PREFIXES.has(text)),
-    listensOn,
-  )
-  if ('problem' in protocolAndPort) return protocolAndPort
-  return { requests: [{ from: source, to: end, ...protocolAndPort }] }
+  const connection = address
+    ? connectionToAddress(address, source, to.offset)
+    : connectionToEnd(
+        source,
+        to,
+        portWords.filter(({ text }) => !PORT_PREFIXES.has(text)),
+      )
+  return 'problem' in connection ? connection : { requests: [connection] }
 }
 
-export interface Address {
-  host: string
-  port?: number | undefined
+const parseEndOfLine = (word: Word): WrittenEnd | Rejected =>
+  WELL_KNOWN_ENDS.get(word.text)?.end ? { wellKnownName: word.text } : parseConnectionEnd(word)
+
+function connectionToEnd(
+  from: WrittenEnd,
+  destination: Word,
+  portWords: readonly Word[],
+): WrittenConnection | Rejected {
+  const to = parseEndOfLine(destination)
+  if ('problem' in to) return to
+  const [portWord, ...furtherWords] = portWords
+  if (portWord && furtherWords.length === 0 && isPortName(portWord.text))
+    return { from, to, portName: portWord.text, portOffset: portWord.offset }
+  const port = parseProtocolAndPort(portWords)
+  if ('problem' in port) return port
+  // A well-known end has defaults of its own.
+  return { from, to, ...('wellKnownName' in to ? port : withDefaultProtocol(port)) }
 }
+
+const isPortName = (text: string): boolean =>
+  /^[a-z][a-z0-9-]*$/.test(text) && !PROTOCOLS[text.toUpperCase()] && !ICMP.test(text)
 
 /**
  * Extracts a URL's host and port, with the default ports for http and https. Returns undefined if the text is not a
@@ -78,7 +81,7 @@ export function parseUrlAddress(url = ''): Address | undefined {
   const [, scheme, host, port] = /^([a-z][\w+.-]*):\/\/(?:[^/@]*@)?(\[[^\]]*\]|[\w.-]+)(?::(\d+))?/i.exec(url) ?? []
   if (host === undefined) return undefined
   const defaultPort = DEFAULT_PORTS.get(scheme)
-  return { host: host.toLowerCase().replace(/\.$/, ''), port: port === undefined ? defaultPort : Number(port) }
+  return { host: host.toLowerCase(), port: port === undefined ? defaultPort : Number(port) }
 }
 
 const DEFAULT_PORTS: ReadonlyMap<string | undefined, number> = new Map([
@@ -86,22 +89,17 @@ const DEFAULT_PORTS: ReadonlyMap<string | undefined, number> = new Map([
   ['http', 80],
 ])
 
-/**
- * Builds a TCP connection to a host and port. As in cluster DNS, a host without a dot resolves to a Service in the
- * source's namespace.
- */
+/** Builds a TCP connection to a host and port. */
 export function connectionToAddress(
   { host, port }: Address,
-  from: End,
+  from: WrittenEnd,
   offset: number,
-  files: RequestFiles | undefined,
-): Connection | Rejected {
-  const isService = isPodsEnd(from) && isDns1123Label(host) && host !== LOCALHOST
-  const home = 'namespace' in from && from.namespace !== undefined && { namespace: from.namespace }
-  const to = isService ? { ...home, service: host } : parseConnectionEnd({ text: host, offset, quoted: false }, files)
+): WrittenConnection | Rejected {
+  const isBareHost = isDns1123Label(host) && host !== LOCALHOST
+  const to = isBareHost ? { bareHost: host } : parseConnectionEnd({ text: host, offset, quoted: false })
   if ('problem' in to) return to
   const service = parseProtocolAndPort([{ text: `${port ?? 'TCP'}`, offset, quoted: false }])
-  return 'problem' in service ? service : { from, to, ...service }
+  return 'problem' in service ? service : { from, to, ...withDefaultProtocol(service) }
 }
 
 const ICMP = /^ICMP(?:v[46])?$/i
@@ -111,22 +109,16 @@ const ICMP_IS_UNDEFINED =
 
 type ProtocolAndPort = Pick<Connection, 'protocol' | 'port'>
 
-/**
- * Parses "UDP 53", "53 UDP", "443" (which means TCP), a protocol alone, or no words. `defaults` are those of the
- * destination, and do not apply to another port.
- */
-export function parseProtocolAndPort(
-  words: readonly Word[],
-  defaults: ProtocolAndPort = {},
-): ProtocolAndPort | Rejected {
+/** Parses "UDP 53", "53 UDP", "443", a protocol alone, or no words. */
+export function parseProtocolAndPort(words: readonly Word[]): ProtocolAndPort | Rejected {
   const [first, second] = words
-  if (!first) return defaults
+  if (!first) return {}
   if (ICMP.test(first.text)) return requestProblem(first.offset, ICMP_IS_UNDEFINED)
   const leadingProtocol = PROTOCOLS[first.text.toUpperCase()]
   const explicitProtocol = leadingProtocol ?? PROTOCOLS[second?.text.toUpperCase() ?? '']
   const portWord = leadingProtocol ? second : first
   const extraWord = words[explicitProtocol ? 2 : 1]
-  if (!portWord) return { ...defaults, protocol: leadingProtocol }
+  if (!portWord) return { protocol: leadingProtocol }
   if (extraWord)
     return requestProblem(
       extraWord.offset,
@@ -135,16 +127,21 @@ export function parseProtocolAndPort(
   const port = /^\d{1,5}$/.test(portWord.text) ? Number(portWord.text) : 0
   if (port < 1 || port > 65535)
     return requestProblem(portWord.offset, `"${portWord.text}" is not a port number. Use 1 to 65535.`)
-  const defaultProtocol = port === defaults.port ? defaults.protocol : 'TCP'
-  return { protocol: explicitProtocol ?? defaultProtocol, port }
+  return { protocol: explicitProtocol, port }
 }
 
-/**
- * Parses a source or destination, such as "10.0.0.7", "shop/(app=web)", "db.shop.svc", "shop/web-0" or
- * "deployment/web". This is the only place that decides whether a name means a host, a Service or pods. `files` decide for
- * a name that has several readings.
- */
-export function parseConnectionEnd(word: Word, files?: RequestFiles): End | Rejected {
+/** Completes a port with TCP. `defaults` are those of the destination, and do not apply to another port. */
+export function withDefaultProtocol(
+  { protocol, port }: ProtocolAndPort,
+  defaults: ProtocolAndPort = {},
+): ProtocolAndPort {
+  if (port === undefined) return { ...defaults, ...(protocol && { protocol }) }
+  const defaultProtocol = port === defaults.port ? defaults.protocol : 'TCP'
+  return { protocol: protocol ?? defaultProtocol, port }
+}
+
+/** Parses a source or destination, such as "10.0.0.7", "shop/(app=web)", "db.shop.svc", "shop/web-0" or "deployment/web". */
+export function parseConnectionEnd(word: Word): WrittenEnd | Rejected {
   const { text, offset } = word
   if (text === LOCALHOST) return { ip: '127.0.0.1' }
   if (looksLikeAddress(text)) {
@@ -153,19 +150,18 @@ export function parseConnectionEnd(word: Word, files?: RequestFiles): End | Reje
       ? { ip }
       : requestProblem(offset, `"${text}" is not an IP address. Examples: 10.0.0.7, 2001:db8::7.`)
   }
-  if (NAMESPACE_LABELS.test(text)) return readEndInLabeledNamespace(word, files)
+  if (NAMESPACE_LABELS.test(text)) return readEndInLabeledNamespace(word)
   if (/[(=]/.test(text)) return readLabels(text, offset)
   const name = text.includes('.') ? text.toLowerCase().replace(/\.$/, '') : text
-  if (!isDns1123Subdomain(name)) return readQualifiedName(word, files)
-  return name.includes('.') ? resolveDnsName(name, offset, files) : { podName: name }
+  if (!isDns1123Subdomain(name)) return readQualifiedName(word)
+  return name.includes('.') ? parseDnsName(name, text.endsWith('.'), offset) : { podName: name }
 }
 
-/** Reads NAMESPACE/POD, NAMESPACE/KIND/NAME or KIND/NAME. A namespace in the files takes precedence over a kind of its name. */
-function readQualifiedName({ text, offset }: Word, files: RequestFiles | undefined): End | Rejected {
+/** Reads NAMESPACE/POD, NAMESPACE/KIND/NAME or KIND/NAME. */
+function readQualifiedName({ text, offset }: Word): WrittenEnd | Rejected {
   const [first = '', second = '', third, ...extraSegments] = text.split('/')
-  const startsWithKind =
-    third === undefined && isDns1123Subdomain(second) && hasPods(first) && !files?.hasNamespace?.(first)
-  if (startsWithKind) return endOfKind(kindOf(first), second)
+  const mayStartWithKind = third === undefined && isDns1123Subdomain(second) && hasPods(first)
+  if (mayStartWithKind) return { kindOrNamespace: first, kind: kindOf(first), name: second }
   if (!isDns1123Label(first) || second === '' || third === '' || extraSegments.length > 0) {
     return requestProblem(
       offset,
@@ -178,7 +174,7 @@ function readQualifiedName({ text, offset }: Word, files: RequestFiles | undefin
     : requestProblem(offset, `"${second}" is not a valid pod name.`)
 }
 
-function endOfKind(kind: string, name: string, place?: { namespace: string }): PodsEnd {
+export function endOfKind(kind: string, name: string, place?: { namespace: string }): PodsEnd {
   if (kind === 'Service') return { ...(place ?? { hasUnknownNamespace: true }), service: name }
   return kind === 'Pod' ? { ...place, podName: name } : { ...place, workload: { kind, name } }
 }
@@ -196,11 +192,8 @@ const hasPods = (word: string): boolean => /^[A-Z][a-z]/.test(word) || KINDS_WIT
 /** The start of (team=web)/(app=api) and (team=web)/* */
 const NAMESPACE_LABELS = /^(\([^()]*\))\/(.*)$/
 
-/**
- * Reads an end whose namespace is given by its labels. If a Namespace in the files has these labels, the end is in it,
- * so that its policies apply too. Otherwise the end is in a namespace that no file has.
- */
-function readEndInLabeledNamespace({ text, offset }: Word, files: RequestFiles | undefined): End | Rejected {
+/** Reads an end whose namespace is given by its labels. */
+function readEndInLabeledNamespace({ text, offset }: Word): WrittenEnd | Rejected {
   const [, namespaceText = '', podText = ''] = NAMESPACE_LABELS.exec(text) ?? []
   const podOffset = offset + namespaceText.length + 1
   const ofNamespace = readLabels(namespaceText, offset)
@@ -212,19 +205,7 @@ function readEndInLabeledNamespace({ text, offset }: Word, files: RequestFiles |
     )
   const pods = podText === ANY_POD ? { podName: ANY_POD } : readLabels(podText, podOffset)
   if ('problem' in pods) return pods
-  const namespaceLabels = ofNamespace.podLabels
-  const [namespace, ...others] = files?.namespacesWith?.(namespaceLabels) ?? []
-  if (others.length > 0)
-    return requestProblem(
-      offset,
-      `Several namespaces have these labels, such as ${namespace} and ${others[0]}. Name one of them.`,
-    )
-  if (namespace !== undefined) return { ...pods, namespace }
-  const name = namespaceLabels[NAMESPACE_NAME_LABEL]
-  if (name !== undefined) return { ...pods, namespace: name, namespaceLabels }
-  // The policies of a real namespace "other" must not apply.
-  const unusedName = files?.hasNamespace?.(OTHER) ? `${OTHER}-unnamed` : OTHER
-  return { ...pods, namespace: unusedName, hasUnnamedNamespace: true, namespaceLabels }
+  return { labelsOfNamespace: ofNamespace.podLabels, pods, offset }
 }
 
 const LABELS_IN_PARENTHESES = /^(?:([^/]+)\/)?\((.*)\)$/
@@ -251,7 +232,7 @@ const looksLikeAddress = (text: string): boolean =>
  * ("8080/TCP").
  */
 const ARROW = /->|→/
-const PORT_OF_END = /^(?:[^:[]|\[[^\]]*\])+:(?=\d{1,5}(?:\/|$))/
+const PORT_OF_END = /^(?:[^:[]|\[[^\]]*\])+:(?=\d{1,5}(?:\/|$)|[a-z][a-z0-9-]*$)/
 const PORT_AND_PROTOCOL = /^(?:\d{1,5}(?=\/(?:tcp|udp|sctp)$)|(?:tcp|udp|sctp)(?=[/:]\d{1,5}$))/i
 
 /** Splits compact notation into separate words: "web->db:5432/TCP" becomes "web", "->", "db", "5432", "TCP". */
@@ -293,16 +274,20 @@ const piece = ({ text, offset, quoted }: Word, start: number, end?: number): Wor
 })
 
 /** "shop/web → db/postgres TCP 5432", "10.0.0.7 → shop/(app=web) TCP 80"; can be parsed as a request again. */
-export function formatConnection({ from, to, protocol, port }: Connection): string {
+export function formatConnection({ from, to, protocol, port, portName }: ConnectionRequest): string {
   // A Service without a namespace is written as a URL, because a bare name could be parsed as a workload.
   if ('service' in to && to.namespace === undefined && !to.hasUnknownNamespace && (protocol ?? 'TCP') === 'TCP')
     return `${formatEnd(from)} → tcp://${[to.service, port].filter(Boolean).join(':')}`
-  return [formatEnd(from), '→', formatEnd(to), protocol ?? (port && 'TCP'), port].filter(Boolean).join(' ')
+  return [formatEnd(from), '→', formatEnd(to), formatPortWords({ protocol, port, portName })].filter(Boolean).join(' ')
 }
+
+/** "TCP 5432", "UDP", "metrics", or "" for any port. */
+export const formatPortWords = ({ protocol, port, portName }: Omit<ConnectionRequest, 'from' | 'to'>): string =>
+  portName ?? [protocol ?? (port && 'TCP'), port].filter(Boolean).join(' ')
 
 export function formatEnd(end: End): string {
   if ('ip' in end) return end.ip
-  if ('host' in end) return end.host
+  if ('host' in end) return formatHost(end)
   if (end.possibleHost !== undefined) return end.possibleHost
   if ('service' in end && end.namespace === undefined && end.hasUnknownNamespace) return `svc/${end.service}`
   if ('service' in end) return end.namespace === undefined ? end.service : `${end.service}.${end.namespace}.svc`
@@ -352,6 +337,7 @@ export const CONNECTION_FIELDS: ReadonlyMap<string, FieldType> = new Map([
   ['from', END],
   ['to', END],
   ['protocol', { what: 'TCP, UDP or SCTP', holds: value => value === 'TCP' || value === 'UDP' || value === 'SCTP' }],
+  ['portName', { what: 'a string', holds: isText }],
   ['port', { what: 'a number from 1 to 65535', holds: isPort }],
 ])
 

@@ -2,7 +2,7 @@ import type { Mount } from '../../api/request.ts'
 import { isDns1123Label, isDns1123Subdomain } from '../../kubernetes/names.ts'
 import { findNearestWord } from '../../kubernetes/nearest.ts'
 import { KNOWN_VERSIONS, parseVersionRange } from '../../kubernetes/version.ts'
-import { ANY_NAMESPACE } from '../model/normalize.ts'
+import { toChosenNamespace } from '../model/normalize.ts'
 import { EXAMPLES, type Rejected, requestProblem } from '../model/problem.ts'
 import type { RequestFiles } from '../model/request-files.ts'
 import { type FieldType, isRequestMapping, isText } from '../model/value.ts'
@@ -27,7 +27,10 @@ export function parseMountLine(
   const name = pod.text.slice(slash + 1)
   const namespaces = slash < 0 ? findPodNamespaces(name, files, defaultNamespace) : [pod.text.slice(0, slash)]
   if (namespaces.length === 0 || !isDns1123Subdomain(name) || (slash >= 0 && !namespaces.every(isDns1123Label))) {
-    return requestProblem(pod.offset, `"${pod.text}" is not a pod. Use NAMESPACE/POD, as in ${EXAMPLES.mount}.`)
+    return requestProblem(
+      pod.offset,
+      `"${pod.text}" is not a pod. Use NAMESPACE/POD, as in ${EXAMPLES.mount}, or "mount DRIVER" for a sample pod.`,
+    )
   }
   if (!keyword) return requestProblem(line.length, `The volume is missing. Example: ${EXAMPLES.mount}.`)
   if (keyword.text !== 'volume') {
@@ -47,7 +50,7 @@ export function parseMountLine(
 
 /** Lists the namespaces in which the files have a pod of this name. A namespace that the user chose wins. */
 function findPodNamespaces(name: string, files: RequestFiles | undefined, defaultNamespace: string): string[] {
-  const chosen = defaultNamespace === 'default' || defaultNamespace === ANY_NAMESPACE ? undefined : defaultNamespace
+  const chosen = toChosenNamespace(defaultNamespace)
   const pods = files?.pods?.(chosen).filter(pod => pod.isNamed(name)) ?? []
   const namespaces = [...new Set(pods.map(pod => pod.namespace ?? chosen ?? 'default'))]
   return chosen !== undefined && namespaces.includes(chosen) ? [chosen] : namespaces

@@ -8,7 +8,7 @@ import { ANY_NAMESPACE, toAccessReviewRequest } from '../model/normalize.ts'
 import { CHECK_ADVICE, EXAMPLES, FORMS, type Rejected, requestProblem } from '../model/problem.ts'
 import {
   correctGroupFirstResource,
-  describeUngroupedResource,
+  describeUnknownResource,
   type FindResource,
   isVirtualResource,
   type ResolvedResource,
@@ -78,21 +78,19 @@ export function parseCanI(
   }
   if (!LINE_VERBS.has(verb.text)) return unknownVerb(line, verb, resource)
   const namespace = flagValue(args, '--namespace') ?? defaultNamespace
-  const positional = withoutSubresource(resource, objects, find)
-  const parsed = requestFor(verb.text, { ...args, positional }, user, namespace, find)
+  const ambiguity = args.flags.has('--subresource') ? undefined : describeSubresourceAsName(resource.text, find)
+  if (ambiguity !== undefined) return requestProblem(resource.offset, ambiguity)
+  const parsed = requestFor(verb.text, { ...args, positional: objects }, user, namespace, find)
   if ('problem' in parsed) return parsed
   const requests = parsed.requests.map(request => ('verb' in request ? toAccessReviewRequest(request) : request))
-  return { ...parsed, requests, ...(positional.length > objects.length && { mayBeSubresource: true }) }
+  return { ...parsed, requests }
 }
 
-/**
- * Splits "pods/log" into a type and a name. kubectl auth can-i reads it as a pod named log, and needs --subresource for
- * subresources (pkg/cmd/auth/cani.go).
- */
-function withoutSubresource(resource: Word, objects: Word[], find: FindResource | undefined): Word[] {
-  const [type = '', name = ''] = resource.text.split('/')
-  if (!isKnownSubresource(resolveResourceName(type, find), name, find)) return objects
-  return [{ ...resource, text: type }, { ...resource, text: name }, ...objects.slice(1)]
+/** kubectl auth can-i reads "pods/log" as a pod named log (pkg/cmd/auth/cani.go), but people mean the subresource. */
+function describeSubresourceAsName(text: string, find: FindResource | undefined): string | undefined {
+  const [type = '', name = ''] = text.split('/')
+  if (!isKnownSubresource(resolveResourceName(type, find), name, find)) return undefined
+  return `For kubectl, ${text} is an object named ${name}. Write "${type} --subresource=${name}" for the subresource, or "${type} ${name}" for that object.`
 }
 
 const CAN_I = 'kubectl auth can-i get pods'
@@ -202,7 +200,7 @@ function readRequestedObject(args: Arguments, find: FindResource | undefined): R
   const suggestion = parentResource.known ? undefined : correctGroupFirstResource(beforeSlash, afterSlash)
   if (first && suggestion)
     return requestProblem(first.offset, `"${text}" is not a resource. Did you mean "${suggestion}"?`)
-  if (first && parentResource.isUnknown) return requestProblem(first.offset, describeUngroupedResource(beforeSlash))
+  if (first && parentResource.isUnknown) return requestProblem(first.offset, describeUnknownResource(beforeSlash))
   const subresourceFlag = flagValue(args, '--subresource')
   const isSubresource =
     subresourceFlag === undefined && (second !== undefined || isKnownSubresource(parentResource, afterSlash, find))

@@ -1,7 +1,6 @@
 /** The names that a connection request can use although no file defines them, such as "internet" and "dns". */
 
 import type { Connection, End } from '../../api/request.ts'
-import type { RequestFiles } from '../model/request-files.ts'
 
 /** In place of an IP address: most public addresses or names. */
 export const INTERNET = 'internet'
@@ -50,14 +49,4 @@ export function isWellKnownName({
 }): boolean {
   const wellKnown = WELL_KNOWN_ENDS.get(name)
   return wellKnown !== undefined && (namespace === undefined || namespace === wellKnown.namespace)
-}
-
-/** Looks up a name without a namespace. A workload or Service of that name in the files takes precedence. */
-export function findWellKnownEnd(end: End, files: RequestFiles | undefined): WellKnownEnd | undefined {
-  if (!('podName' in end) || end.namespace !== undefined) return undefined
-  const wellKnown = WELL_KNOWN_ENDS.get(end.podName)
-  if (!wellKnown?.end) return undefined
-  const objects = [...(files?.pods?.(undefined) ?? []), ...(files?.services?.() ?? [])]
-  const isComponent = ({ namespace }: (typeof objects)[number]) => !!namespace && namespace === wellKnown.namespace
-  return objects.some(object => object.name === end.podName && !isComponent(object)) ? undefined : wellKnown
 }

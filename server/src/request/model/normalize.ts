@@ -5,8 +5,15 @@ import { createUser, DEFAULT_USER } from './user.ts'
 /** Means "in at least one namespace". In contrast, "" means a single request across all namespaces. */
 export const ANY_NAMESPACE = '*'
 
+/** Returns the namespace that the user chose. "default" is only kubectl's default, and says nothing about a client or a pod. */
+export const toChosenNamespace = (namespace: string | undefined): string | undefined =>
+  namespace === 'default' || namespace === ANY_NAMESPACE ? undefined : namespace
+
 /** A name that is unknown on purpose, in any place: "--as other", "-n other", "shop/(app=other)". */
 export const OTHER = 'other'
+
+/** Labels in a request are a selector. With this label, which no workload has, they mean a pod that has no others. */
+export const EXACT_LABEL = { [OTHER]: OTHER }
 
 /**
  * A complete request: the API server's authorizer attributes when it evaluates the audit policy. Strings that do not apply

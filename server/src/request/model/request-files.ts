@@ -1,4 +1,5 @@
-import type { Connection, End, ErrorCause, RequestBody } from '../../api/request.ts'
+import type { Connection, End, ErrorCause, PodsEnd, RequestBody } from '../../api/request.ts'
+import type { Task } from '../../base/task.ts'
 import type { FindResource } from './resource-words.ts'
 import type { MeantUser } from './user.ts'
 
@@ -8,17 +9,10 @@ export interface RequestFiles {
   objectsAt(path: string): readonly FileObject[] | undefined
   /** The objects of a kind in all files. */
   objectsOfKind?(kind: string): readonly FileObject[]
-  /** The names of the Namespaces in all files that have these labels. */
-  namespacesWith?(labels: Record<string, string>): readonly string[]
-  /** Whether the files define this namespace, have an object in it, or select it by name. */
-  hasNamespace?(name: string): boolean
-  /** The Services and workloads that a request would find under this name, in any namespace if none is given. */
-  findByName?(name: string, namespace?: string): readonly NameMatch[]
-  /** The workloads, for errors that do not name their pod. */
+  /** The workloads, for mounts that do not name their pod's namespace. */
   pods?(namespace: string | undefined): readonly FilePod[]
-  services?(): readonly FileService[]
-  /** Returns what is needed to infer the ends of a connection error that names `destination`. */
-  network?(namespace: string | undefined, destination: End): FileNetwork
+  hasAuditPolicy?(): boolean
+  names?: NameLookups
   /** Finds the places in the files that an error about a rejected object is about. */
   findCauses?(error: ObjectError, kubernetesVersion: string | undefined): readonly ErrorCause[]
   resource: FindResource
@@ -26,6 +20,20 @@ export interface RequestFiles {
   namespace?: string | undefined
   /** Resolves a service account's short name. `namespace` is the request's namespace. */
   user(name: string, namespace: string | undefined): MeantUser
+}
+
+/** The lookups that resolve the ends of a connection after parsing. They are tasks, because they can render every chart. */
+export interface NameLookups {
+  /** Whether the files define this namespace, have an object in it, or select it by name. */
+  hasNamespace(name: string): Task<boolean>
+  /** The names of the Namespaces in all files that have these labels. */
+  findNamespacesWith(labels: Record<string, string>): Task<readonly string[]>
+  /** The Services and workloads that a request would find for these pods, in any namespace if they have none. */
+  findPods(pods: PodsEnd): Task<readonly PodsMatch[]>
+  /** The workloads and Services of the likeliest targets. */
+  listObjects(): Task<Pick<FileNetwork, 'pods' | 'services'>>
+  /** Returns what is needed to infer the ends of a connection error that names `destination`. */
+  describeNetwork(namespace: string | undefined, destination: End): Task<FileNetwork>
 }
 
 /** An object in a file that a kubectl command names with -f. */
@@ -39,12 +47,16 @@ export interface FileObject {
   body?: RequestBody | undefined
 }
 
-export interface NameMatch {
+export interface PodsMatch {
   kind: string
   /** Differs from the requested name if that is the name of a pod: "db" for "db-0". */
   name: string
   /** True if the name is only that of an assumed release. A chart that prints a bare release name has every name. */
   isReleaseName: boolean
+  /** Absent for a Service. */
+  labels: ReadonlyMap<string, string> | undefined
+  /** The names of its own ports, and of those of its Services or its pods. */
+  listPortNames(): string[]
 }
 
 export interface FilePod {
@@ -79,9 +91,9 @@ export interface FileNetwork {
   /** Whether some sources, such as remote charts, could not be read and may contain more workloads. */
   hasGaps: boolean
   /** Quickly evaluates a connection in the installations of the destination, and in all files together. The worst result counts. */
-  screen(connection: Connection): boolean | 'depends'
+  screen(connection: Connection): Task<boolean | 'depends'>
   /** Whether the typed request is allowed, or only an unread source could deny it. This selects targets, which is slow. */
-  isAllowed(connection: Connection): boolean
+  isAllowed(connection: Connection): Task<boolean>
 }
 
 /** What such an error tells about the object. */

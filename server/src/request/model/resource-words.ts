@@ -1,6 +1,7 @@
 import {
   type ApiResource,
   findResourceInGroup,
+  isBuiltInGroup,
   isServedAt,
   resourcesInGroup,
   suggestResources,
@@ -16,7 +17,7 @@ export interface ResolvedResource {
   namespaced: boolean
   /** Its entry in the resource table, if any. */
   known: ApiResource | undefined
-  /** The word has no group, and no resource with this name is known. */
+  /** No resource with this name is known, and the word has no group, or looks like a short name. */
   isUnknown?: boolean
 }
 
@@ -51,7 +52,7 @@ export function resolveResourceName(word: string, findInFiles?: FindResource): R
     ? { apiGroup: virtualGroup, resource: name, namespaced: false, known: undefined }
     : {
         ...namedTarget(knownResource, group, name),
-        ...(!knownResource && dotIndex < 0 && name !== '*' && { isUnknown: true }),
+        ...(!knownResource && name !== '*' && (dotIndex < 0 || isCustomShortName(name, group)) && { isUnknown: true }),
       }
 }
 
@@ -66,9 +67,14 @@ function readGroup(resource: string, suffix: string, find: FindResource | undefi
   return [withoutVersion, suffix].find(hasResource) ?? withoutVersion
 }
 
-/** How to name a resource that is unknown without its group. */
-export const describeUngroupedResource = (word: string): string =>
-  `The API group of "${word}" is unknown. Add it, for example ${word}.example.com.`
+/** Says how to name a resource that is not known. Only the cluster knows the short names of its custom resources. */
+export const describeUnknownResource = (word: string): string =>
+  word.endsWith('s')
+    ? `The API group of "${word}" is unknown. Add it, for example ${word}.example.com.`
+    : `The resource "${word}" is unknown. Write its plural name with its API group, for example widgets.example.com.`
+
+/** Whether a word that is no known resource of its group looks like a short name, such as "hr". */
+const isCustomShortName = (word: string, group: string): boolean => !isBuiltInGroup(group) && /^[a-z]{1,3}$/.test(word)
 
 /** Cluster-scoped resources that only roles name, such as users, signers and userextras/KEY. */
 export const isVirtualResource = (group: string, name: string): boolean =>

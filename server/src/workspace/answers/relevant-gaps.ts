@@ -10,6 +10,7 @@ import { ANY_NAMESPACE } from '../../request/model/normalize.ts'
 import { listDeclaredParticipants } from '../snapshot/declared-participants.ts'
 import { READS } from '../target-selection/contents.ts'
 import { findMatches, targetsContaining } from '../target-selection/participants.ts'
+import { listAliasDestinations } from '../target-selection/policies.ts'
 import { readObjectName } from '../targets/resource.ts'
 import type { Target } from '../targets/target.ts'
 
@@ -39,7 +40,10 @@ export function findRelevantGaps(
   )
   const question: GapQuestion = {
     ...query,
-    namespacesOf: participant => listPossibleNamespaces(participant, targets),
+    namespacesOf: participant =>
+      [participant, ...listAliasDestinations([participant], targets)].flatMap(each =>
+        listPossibleNamespaces(each, targets),
+      ),
     listPodNamespaces: () =>
       targets
         .flatMap(listDeclaredParticipants)

@@ -10,6 +10,7 @@ import { isChart } from '../charts/chart-target.ts'
 import { resolvePath } from '../files/paths.ts'
 import type { Cluster } from '../snapshot/cluster.ts'
 import type { Snapshot } from '../snapshot/snapshot.ts'
+import type { TargetSelection } from '../target-selection/clusters.ts'
 import type { JoinedTargets } from '../target-selection/joined-targets.ts'
 import type { Target } from '../targets/target.ts'
 
@@ -19,6 +20,8 @@ export interface Condition {
   reason: string
   /** The case in which the answer is correct: "overlays/prod is applied". Absent for a gap. */
   holdsIf?: string
+  /** What to change so that the files determine the fact. */
+  advice?: string
   /** Explains why the fact is unknown, if that is not clear from `holdsIf` or `reason`. */
   note?: string
   /** True if the files that were read still give a verdict, which a gap may change. */
@@ -38,6 +41,8 @@ export interface ClusterQuery<T> {
   /** If true, the result with the highest weight is shown, instead of the first row's. */
   showsLargest?: boolean
   decidingObjects(value: T): readonly KubernetesObject[]
+  /** Checks whether a result agrees with an observed request, such as a pasted 403. Such a result is shown, if there is one. */
+  isObserved?: ((value: T) => boolean) | undefined
 }
 
 export interface Row<T> {
@@ -71,8 +76,8 @@ export function describeRowCondition({ name }: Row<unknown>): Condition {
   return { reason: `whether ${title} is applied`, holdsIf: `${title} is applied` }
 }
 
-/** Names each cluster after its targets: "overlays/prod with policies". Two releases of a chart are told apart. */
-export function nameClusters(clusters: readonly JoinedTargets[], { nameOf }: Snapshot): string[] {
+/** Names each cluster after the targets that add to it: "overlays/prod with policies". Two releases of a chart are told apart. */
+export function nameClusters({ clusters, listContributors }: TargetSelection, { nameOf }: Snapshot): string[] {
   const releases = [...new Set(clusters.flatMap(({ targets }) => targets.filter(isChart)))]
   const hasOtherRelease = (target: Target) =>
     releases.some(release => release !== target && release.path === target.path)
@@ -80,8 +85,9 @@ export function nameClusters(clusters: readonly JoinedTargets[], { nameOf }: Sna
     isChart(target) && hasOtherRelease(target)
       ? `${nameOf(target.path)} (release ${target.release})`
       : nameOf(target.path)
-  const nameCluster = ({ targets }: JoinedTargets, limit: ListLimit) => {
-    const [first = '', ...others] = targets.map(nameTarget)
+  const nameCluster = (cluster: JoinedTargets, limit: ListLimit) => {
+    const contributors = cluster.targets.length > 1 ? listContributors(cluster) : []
+    const [first = '', ...others] = (contributors.length > 0 ? contributors : cluster.targets).map(nameTarget)
     if (others.length === 0) return first
     return `${titleOfTarget(first)} with ${listAnd(shortenList(others.map(titleOfTarget), limit))}`
   }
@@ -115,10 +121,12 @@ export function* askInNamespaces<T>(
   }
   // The reason is only useful in a namespace in which a policy decides.
   const isDecidedByPolicy = (index: number) => query.decidingObjects(values[index] as T).length > 0
-  const shownIndex = [differingIndex, ...values.keys()].find(isDecidedByPolicy) ?? differingIndex
+  const observedIndex = [...values.keys()].find(index => query.isObserved?.(values[index] as T))
+  const shownIndex = observedIndex ?? [differingIndex, ...values.keys()].find(isDecidedByPolicy) ?? differingIndex
   const condition = {
     reason: FILES_NAMESPACE_REASON,
     holdsIf: `these files are applied to ${namespaces[shownIndex]}`,
+    advice: 'Set metadata.namespace in the objects that have none',
   }
   return { value: values[shownIndex] as T, conditions: [condition], values }
 }

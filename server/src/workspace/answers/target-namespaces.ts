@@ -2,13 +2,21 @@
 
 import type { Participant } from '../../analyzers/contract/reads.ts'
 import type { Request } from '../../api/request.ts'
+import { groupBy } from '../../base/group-by.ts'
+import { isWorkload } from '../../cluster/pod-places.ts'
 import { dependsOnTargetNamespace, FILES_NAMESPACE } from '../../objects/applied-to.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
 import { ANY_NAMESPACE, OTHER } from '../../request/model/normalize.ts'
+import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { isChart } from '../charts/chart-target.ts'
+import { resolvePath } from '../files/paths.ts'
 import type { Cluster } from '../snapshot/cluster.ts'
 import type { JoinedTargets } from '../target-selection/joined-targets.ts'
 import { findMatches, listParticipants } from '../target-selection/participants.ts'
+import { listNetworkPolicies } from '../target-selection/policies.ts'
 import { readObjectName } from '../targets/resource.ts'
+import type { Target } from '../targets/target.ts'
+import { appliedObjects } from '../targets/target.ts'
 
 /**
  * Lists the namespaces that objects without `metadata.namespace` may be applied to, most likely first. For example, a
@@ -72,4 +80,25 @@ export function listRequestNamespaces(request: Request): string[] {
   return [isOwnNamed ? request.namespace : undefined, ...participants.map(({ namespace }) => namespace)].flatMap(
     name => (name && name !== ANY_NAMESPACE ? name : []),
   )
+}
+
+/** Lists the network policies that get their namespace when they are applied. A chart's get that of its release. */
+export const listPoliciesWithoutNamespace = (targets: readonly Target[]): KubernetesObject[] =>
+  targets
+    .filter(target => !isChart(target))
+    .flatMap(listNetworkPolicies)
+    .filter(dependsOnTargetNamespace)
+
+/** Returns the namespace that all workloads name which share a folder with a network policy that has none. */
+export function findNamespaceOfNeighbors(targets: readonly Target[]): string | undefined {
+  const folderOf = ({ uri }: KubernetesObject) => resolvePath(uri, '..')
+  const folders = [...new Set(listPoliciesWithoutNamespace(targets).map(folderOf))]
+  if (folders.length === 0) return undefined
+  const workloadsByFolder = groupBy(targets.flatMap(appliedObjects).filter(isWorkload), folderOf)
+  // A folder without workloads shows no namespace.
+  const namespaces = folders.flatMap(
+    folder => workloadsByFolder.get(folder)?.map(workload => readObjectName(workload).namespace) ?? '',
+  )
+  const [namespace, ...others] = new Set(namespaces)
+  return namespace && others.length === 0 && !hasPlaceholder(namespace) ? namespace : undefined
 }

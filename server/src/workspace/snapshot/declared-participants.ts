@@ -29,6 +29,9 @@ export interface DeclaredParticipant {
   labels?: Labels
   /** For a Service. */
   selector?: Labels
+  externalName?: string | undefined
+  /** For both. */
+  ports?: readonly { name: string }[] | undefined
 }
 
 export const isBindingObject = ({ kind }: KubernetesObject): boolean =>
@@ -46,13 +49,16 @@ export function readDeclaredParticipants(object: KubernetesObject): DeclaredPart
       .structs('subjects')
       .map(subject => ({ ...readBindingSubject(subject, namespace), isBound: true }))
   if (object.kind === 'ServiceAccount') return [{ type: 'account', namespace, name }]
-  if (object.kind === 'Service')
-    return [{ type: 'pods', namespace, name, selector: readSpec(object).textMap('selector') }]
+  if (object.kind === 'Service') {
+    const { externalName, ports } = getClusterPart(object).services[0] ?? {}
+    return [{ type: 'pods', namespace, name, selector: readSpec(object).textMap('selector'), externalName, ports }]
+  }
   const operatorAccounts = accountsOfOperator(object).map(
     (account): DeclaredParticipant => ({ type: 'account', namespace: '', name: account }),
   )
   const workloadParticipants = getClusterPart(object).workloads.flatMap((workload): DeclaredParticipant[] => {
-    const pods: DeclaredParticipant = { type: 'pods', kind: workload.kind, labels: workload.labels, namespace, name }
+    const { kind, labels, ports } = workload
+    const pods: DeclaredParticipant = { type: 'pods', kind, labels, ports, namespace, name }
     const account = readPodTexts(workload).serviceAccountName
     // Every namespace has a "default" account, so that name identifies no account unless the namespace is known.
     return account === 'default' && namespace === '' ? [pods] : [pods, { type: 'account', namespace, name: account }]

@@ -19,15 +19,26 @@ import { findInstalledBases } from './missing-names.ts'
 import { findMatches, listParticipants } from './participants.ts'
 import { guessReleases } from './releases.ts'
 
+/** As for kubectl, "sa/web" is the account web. */
+const ACCOUNT_KIND_WORDS = ['sa', 'serviceaccount', 'serviceaccounts']
+
 /**
  * Resolves the argument of --as to a full user name: "shop/web" or "web" becomes "system:serviceaccount:shop:web",
  * unless a binding or an audit policy has a user with exactly this name. An account that the files put into
  * `queryNamespace` is the one meant. Otherwise each row resolves the name, and `doubt` asks the user to choose if one
  * target has several such accounts. "anonymous" is system:anonymous, unless the files have such a user or account.
  */
-export function findMeantUser(user: string, snapshot: Snapshot, queryNamespace = 'default'): MeantUser {
+export function findMeantUser(
+  user: string,
+  snapshot: Snapshot,
+  hasNamespace: (name: string) => boolean,
+  queryNamespace = 'default',
+): MeantUser {
   const parts = user.split('/')
-  const [name = '', namespace] = [parts.at(-1), parts.at(-2)]
+  const name = parts.at(-1) ?? ''
+  const prefix = parts.at(-2)
+  const namespace =
+    prefix !== undefined && ACCOUNT_KIND_WORDS.includes(prefix) && !hasNamespace(prefix) ? undefined : prefix
   const canBeAccount = parts.length < 3 && isDns1123Subdomain(name) && isDns1123Label(namespace ?? 'default')
   const hasUser = (file: SourceFile) =>
     file.text().includes(user) &&
@@ -45,6 +56,7 @@ export function findMeantUser(user: string, snapshot: Snapshot, queryNamespace =
     return { user, doubt }
   }
   const [first, ...others] = new Set(candidatesByTarget.flat())
+  if (first === undefined && prefix !== undefined) return { user: userOfAccount(queryNamespace, name) }
   if (first === undefined) return { user: user === 'anonymous' ? ANONYMOUS : user }
   return { user: userOfAccount(first, name), ...(others.length > 0 && { hasUnknownAccountNamespace: true }) }
 }

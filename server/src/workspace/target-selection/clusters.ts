@@ -14,6 +14,7 @@
 
 import { isNamedParticipant, type Participant } from '../../analyzers/contract/reads.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
+import { memoizeByObject } from '../../base/memoize.ts'
 import type { Task } from '../../base/task.ts'
 import { type ChartTarget, isChart } from '../charts/chart-target.ts'
 import type { Snapshot } from '../snapshot/snapshot.ts'
@@ -23,10 +24,13 @@ import { chooseTargets, findOperatorBundles } from './choose.ts'
 import { type JoinedTargets, joinTargets } from './joined-targets.ts'
 import { type ListedTargets, listTargetsFor } from './list.ts'
 import { createOrder } from './order.ts'
+import { findMatches } from './participants.ts'
+import { listAliasDestinations } from './policies.ts'
 import {
   hasAnyParticipant,
   hasInWrittenNamespace,
   hasParticipant,
+  hasRenamedParticipant,
   isAccountOrPods,
   isOnlySelected,
   mayHaveParticipant,
@@ -52,6 +56,8 @@ export interface TargetSelection extends Pick<ListedTargets, 'unsearched'> {
   isComplete: boolean
   /** The targets that the user has selected. */
   selected: readonly Target[]
+  /** Lists the targets of a cluster that have a named account or pod, an object that applies to them, or a gap. */
+  listContributors(cluster: JoinedTargets): readonly Target[]
   /** The enabled Flux and Argo CD entry points in the files. */
   entryPoints: readonly Target[]
   /** All releases that were rendered for the query, also those that are in no cluster. */
@@ -60,8 +66,9 @@ export interface TargetSelection extends Pick<ListedTargets, 'unsearched'> {
 
 /** Finds the clusters for a query. Each `yield` lets the language server handle other work. */
 export function* selectTargets(snapshot: Snapshot, asked: Query, options: ExplainOptions): Task<TargetSelection> {
-  const allListed = yield* listTargetsFor(snapshot, asked, options)
-  const query = withAddressesResolved(asked, allListed.targets)
+  const { allListed, aliasDestinations } = yield* listWithAliasDestinations(snapshot, asked, options)
+  const named = withAddressesResolved(asked, allListed.targets)
+  const query = { ...named, participants: [...named.participants, ...aliasDestinations] }
   const testData = findNeedlessTestData(allListed, query)
   const listed = { ...allListed, targets: without(allListed.targets, testData) }
   const { selected } = listed
@@ -73,7 +80,7 @@ export function* selectTargets(snapshot: Snapshot, asked: Query, options: Explai
   // A configured target is complete. If another one joined it, its answers would differ from those of "--target".
   const isConfigured =
     selected.length > 0 && snapshot.settings.targets?.some(({ name }) => name !== undefined && name === options.target)
-  const others = chosen.length === 0 || isConfigured ? [] : without(enabled, chosen)
+  const others = chosen.length === 0 || isConfigured ? [] : withoutStandIns(without(enabled, chosen), selected, query)
   const isRead = createReadTest([...chosen, ...others], query)
   const relevant = others.filter(createRelevanceTest(query, isRead))
   const bundles = selected.length > 0 ? [] : findOperatorBundles(chosen, query)
@@ -86,7 +93,7 @@ export function* selectTargets(snapshot: Snapshot, asked: Query, options: Explai
     query,
     createDefinitionLister(isRead, query.participants),
   )
-  const complete = keepMostComplete(groups, chosen, query)
+  const complete = keepWithAliasDestinations(keepMostComplete(groups, chosen, named), named)
   const rows = order.sort(selected.length > 0 ? keepSelectedRows(complete, isPicked) : complete)
 
   const clusters = (rows.length > 0 ? rows : [enabled]).map(group => joinGroup(snapshot, group))
@@ -102,10 +109,34 @@ export function* selectTargets(snapshot: Snapshot, asked: Query, options: Explai
     isEmpty: rows.length === 0,
     isComplete,
     selected,
+    listContributors: memoizeByObject(({ targets }: JoinedTargets) => listContributors(targets, query)),
     entryPoints: enabled.filter(isEntryPoint),
     releases: listed.targets.filter(isChart),
     unsearched: listed.unsearched,
   }
+}
+
+/** Lists the targets for a query. If it names an ExternalName Service, the charts are also searched for what that leads to. */
+function* listWithAliasDestinations(snapshot: Snapshot, query: Query, options: ExplainOptions) {
+  const listed = yield* listTargetsFor(snapshot, query, options)
+  const aliasDestinations = listAliasDestinations(query.participants, listed.targets)
+  if (aliasDestinations.length === 0) return { allListed: listed, aliasDestinations }
+  const participants = [...query.participants, ...aliasDestinations]
+  return { allListed: yield* listTargetsFor(snapshot, { ...query, participants }, options), aliasDestinations }
+}
+
+/** Rule 1: removes the targets that would supply an account or pod which a selected target has under a prefix or suffix. */
+function withoutStandIns(others: readonly Target[], selected: readonly Target[], { participants }: Query): Target[] {
+  const renamed = participants.filter(participant =>
+    selected.some(target => hasRenamedParticipant(target, participant)),
+  )
+  return others.filter(target => !renamed.some(participant => findMatches(participant, target).length > 0))
+}
+
+function listContributors(targets: readonly Target[], query: Query): readonly Target[] {
+  if (!query.request) return targets
+  const isRelevant = createRelevanceTest(query, createReadTest(targets, query))
+  return targets.filter(target => target.gaps.length > 0 || isRelevant(target))
 }
 
 /**
@@ -136,6 +167,15 @@ function keepMostComplete(groups: readonly TargetGroup[], chosen: readonly Targe
   const counts = groups.map(countNamed)
   const most = Math.max(...counts)
   return groups.filter((_, i) => counts[i] === most)
+}
+
+/** Rule 4: drops a group that lacks the destination of its ExternalName Service, if a larger group has it. */
+function keepWithAliasDestinations(groups: readonly TargetGroup[], { participants }: Query): TargetGroup[] {
+  const lacksDestination = (group: TargetGroup) =>
+    listAliasDestinations(participants, group).some(pods => !group.some(target => hasParticipant(target, pods)))
+  const hasLargerGroup = (group: TargetGroup) =>
+    groups.some(larger => group.every(target => larger.includes(target)) && !lacksDestination(larger))
+  return groups.filter(group => !lacksDestination(group) || !hasLargerGroup(group))
 }
 
 /** Builds the cluster for a group, with the optional parts that were enabled for the query. */

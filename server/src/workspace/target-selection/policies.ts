@@ -1,9 +1,11 @@
 /** Determines which of a target's network policies can select an end of a connection. */
 
 import type { Participant } from '../../analyzers/contract/reads.ts'
+import { toPodsParticipant } from '../../analyzers/contract/reads.ts'
 import { canSelectLabels, requiresLabel } from '../../analyzers/network-policy/reads.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
+import { parseExternalName } from '../../cluster/read-service.ts'
 import { isNamespaced } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { Labels } from '../../objects/selectors.ts'
@@ -38,25 +40,38 @@ export function describeEnd(participant: Participant, targets: readonly Target[]
     : matches.flatMap(service => podsOfService(service, targets))
   return {
     namespaces: namespaces.length > 0 ? namespaces : [ANYWHERE],
-    labels: participant.labels
-      ? [new Map(Object.entries(participant.labels))]
-      : workloads.flatMap(({ labels }) => (labels ? [labels] : [])),
+    labels: [
+      // An installation that has no such workload gets a pod with just the labels of the request.
+      ...(participant.labels ? [new Map(Object.entries(participant.labels))] : []),
+      ...workloads.flatMap(({ labels }) => (labels ? [labels] : [])),
+    ],
     targets: containingTargets,
   }
 }
 
-export function podsOfService(
-  { selector, namespace }: DeclaredParticipant,
-  targets: readonly Target[],
-): DeclaredParticipant[] {
-  if (!selector || selector.size === 0) return []
-  return targets
-    .flatMap(listDeclaredParticipants)
-    .filter(
-      pods =>
-        canBeSameNamespace(pods.namespace, namespace) &&
-        [...selector].every(([key, value]) => pods.labels?.get(key) === value),
-    )
+export function podsOfService(service: DeclaredParticipant, targets: readonly Target[]): DeclaredParticipant[] {
+  if (!service.selector?.size) return []
+  return targets.flatMap(listDeclaredParticipants).filter(pods => selectsPods(service, pods))
+}
+
+export const selectsPods = ({ selector, namespace }: DeclaredParticipant, pods: DeclaredParticipant): boolean =>
+  !!selector?.size &&
+  canBeSameNamespace(pods.namespace, namespace) &&
+  [...selector].every(([key, value]) => pods.labels?.get(key) === value)
+
+/** Lists the Services and pods in the cluster that the ExternalName Services among the participants lead to, also through others. */
+export function listAliasDestinations(participants: readonly Participant[], targets: readonly Target[]): Participant[] {
+  const destinations = new Map<string, Participant>()
+  const pending = participants.filter(({ type, name }) => type === 'pods' && name !== undefined)
+  for (const participant of pending) {
+    for (const { externalName = '' } of targets.flatMap(target => findMatches(participant, target))) {
+      const end = destinations.has(externalName) ? undefined : parseExternalName(externalName)
+      if (!end) continue
+      destinations.set(externalName, toPodsParticipant(end))
+      pending.push(toPodsParticipant(end))
+    }
+  }
+  return [...destinations.values()]
 }
 
 export const listNetworkPolicies = memoizeByObject((target: Target): KubernetesObject[] =>

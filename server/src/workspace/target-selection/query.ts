@@ -12,6 +12,7 @@ import type { KubernetesObject } from '../../objects/object.ts'
 import { OTHER } from '../../request/model/normalize.ts'
 import { type ChartTarget, isChart } from '../charts/chart-target.ts'
 import { getClusterPart } from '../snapshot/cluster.ts'
+import { readDeclaredParticipants } from '../snapshot/declared-participants.ts'
 import { readObjectName } from '../targets/resource.ts'
 import { appliedObjects, type Target } from '../targets/target.ts'
 import { ANYWHERE, findDeployedNamespace, isAssumedNamespace } from './contents.ts'
@@ -55,6 +56,19 @@ export const hasAnyParticipant = (target: Target, { participants }: Query): bool
 export const hasParticipant = (target: Target, participant: Participant): boolean =>
   findMatches(participant, target).length > 0 || (isChart(target) && isSelectedByLabels(participant, target))
 
+/** Whether a target only has an account or workload under another name: with kustomize's prefix or suffix, or a release's name. */
+export function hasRenamedParticipant(target: Target, participant: Participant): boolean {
+  const { type, name } = participant
+  if (name === undefined || !isAccountOrPods(participant) || hasParticipant(target, participant)) return false
+  if (isChart(target)) return hasParticipant(target, { ...participant, name: `${target.release}-${name}` })
+  return target.resources.some(
+    ({ names, object }) =>
+      names[0]?.name === name &&
+      hasParticipant(target, { ...participant, name: readObjectName(object).name }) &&
+      object.memo(readDeclaredParticipants).some(declared => declared.type === type && !declared.isBound),
+  )
+}
+
 /** Whether none of the targets defines these pods, and the policy of a chart selects them. */
 export const isOnlySelected = (participant: Participant, targets: readonly Target[]): boolean =>
   targets.some(target => hasParticipant(target, participant)) &&
@@ -81,11 +95,16 @@ export const hasInWrittenNamespace = (target: Target, participant: Participant):
 
 /**
  * Checks whether one of a chart's policies selects the participant's labels. The pods then count as part of the chart,
- * which covers pods that a controller creates and no template defines.
+ * which covers pods that a controller creates and no template defines. A name has the labels of its workload in `built`.
  */
-export function isSelectedByLabels(participant: Participant, chart: ChartTarget): boolean {
-  if (participant.type !== 'pods' || participant.labels === undefined) return false
-  const end = describeEnd(participant, [])
+export function isSelectedByLabels(
+  participant: Participant,
+  chart: ChartTarget,
+  built: readonly Target[] = [],
+): boolean {
+  if (participant.type !== 'pods') return false
+  const end = describeEnd(participant, built)
+  if (end.labels.length === 0) return false
   return listNetworkPolicies(chart).some(
     policy => findDeployedNamespace(policy, chart) === ANYWHERE && canSelectEnd(policy, end, chart),
   )

@@ -17,8 +17,9 @@ import { isWellKnownName } from '../../request/line/well-known-ends.ts'
 import type { ChartTarget, InstallableChart, ReleaseOptions } from '../charts/chart-target.ts'
 import { listDeclaredParticipants } from '../snapshot/declared-participants.ts'
 import { readObjectName } from '../targets/resource.ts'
+import type { Target } from '../targets/target.ts'
 import { listPolicyKinds } from './contents.ts'
-import { findMatchesInAnyNamespace, listPossibleNames } from './participants.ts'
+import { findMatches, findMatchesInAnyNamespace, listPossibleNames } from './participants.ts'
 import { listNetworkPolicies } from './policies.ts'
 import { hasParticipant, isAccountOrPods, isSelectedByLabels } from './query.ts'
 
@@ -59,6 +60,8 @@ export function* guessReleases(
   const { participants, missing } = guess
   if (chart.definition.release !== undefined || missing.length === 0) return []
   const byDefault = yield* deployForParticipants(chart, participants, releaseOptions)
+  // If labels select a workload of the chart, the other end of the connection is not part of it.
+  if (participants.some(pods => pods.name === undefined && findMatches(pods, byDefault).length > 0)) return []
   const probe = yield* chart.deploy({ ...releaseOptions, release: PROBE, namespace: undefined })
   const releases = yield* mapTask(listReleaseNames(guess, probe, byDefault), release =>
     deployForParticipants(chart, participants, { ...releaseOptions, release }),
@@ -169,31 +172,33 @@ function readReleaseName(text: string, probed: string): string[] {
 
 /**
  * Renders a chart in the namespace that the query implies: the namespace of a service account or pod in the chart, or
- * of a human user's request. A chart without any participant goes into the query's first namespace, because a missing
- * dependency may provide a participant there.
+ * of a human user's request, or else of a workload in `built` that its policy selects. A chart without any participant goes
+ * into the query's first namespace, because a missing dependency may provide a participant there.
  */
 export function* deployForParticipants(
   chart: InstallableChart,
   allParticipants: readonly Participant[],
   releaseOptions: ReleaseOptions,
+  built: readonly Target[] = [],
 ): Task<ChartTarget> {
-  if (releaseOptions.namespace !== undefined) return yield* chart.deploy(releaseOptions)
   const participants = allParticipants.filter(({ hasUnnamedNamespace }) => !hasUnnamedNamespace)
   const isPerson = participants.some(({ type }) => type === 'user')
-  const namespace = participants.find(
-    participant => participant.namespace && (isAccountOrPods(participant) || isPerson),
-  )?.namespace
+  const namespace =
+    releaseOptions.namespace ??
+    participants.find(participant => participant.namespace && (isAccountOrPods(participant) || isPerson))?.namespace
   const release = yield* chart.deploy({ ...releaseOptions, namespace })
-  const chartParticipants = participants
+  const ownParticipants = participants
     .filter(isAccountOrPods)
     .filter(
       participant =>
         findMatchesInAnyNamespace(participant, release).length > 0 || isSelectedByLabels(participant, release),
     )
+  const chartParticipants =
+    ownParticipants.length > 0 ? ownParticipants : participants.filter(pods => isSelectedByLabels(pods, release, built))
   if (chartParticipants.length > 0)
     return yield* chart.deploy({
       ...releaseOptions,
-      namespace: chartParticipants.find(participant => participant.namespace)?.namespace,
+      namespace: releaseOptions.namespace ?? chartParticipants.find(participant => participant.namespace)?.namespace,
     })
   if (namespace === undefined || !hasNetworkPolicyIn(namespace, release)) return release
   // A chart that prints a policy for each tenant is not installed into a tenant's namespace.
@@ -214,6 +219,9 @@ export function inOtherNamespace(
   participants: readonly Participant[],
   releaseOptions: ReleaseOptions,
 ): ReleaseOptions {
-  const isDefaultNamed = participants.some(({ namespace }) => namespace === 'default')
-  return { ...releaseOptions, namespace: releaseOptions.namespace ?? (isDefaultNamed ? chart.name : 'default') }
+  const { namespace } = releaseOptions
+  // Only a connection ignores a chart's policies in the release's namespace, so only there the user's namespace hides them.
+  if (namespace !== undefined && !participants.some(({ type }) => type === 'pods')) return releaseOptions
+  const isDefaultNamed = [releaseOptions, ...participants].some(named => named.namespace === 'default')
+  return { ...releaseOptions, namespace: isDefaultNamed ? chart.name : 'default' }
 }

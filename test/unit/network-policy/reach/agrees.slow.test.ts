@@ -21,7 +21,7 @@ import { reachabilitySets, scenarioSets } from './sets.ts'
 
 const PROTOCOLS = ['TCP', 'UDP', 'SCTP'] as const
 
-/** Known failure: `explain` applies such a policy to the namespace of the request, and `reach` applies it to no workload. */
+/** `explain` applies such a policy to the namespace of the request. If its folder shows none, `reach` only has a note about it. */
 const isDecidedByPolicyWithoutNamespace = ({ policies }: Reach, { byPolicies }: ConnectionOutcome): boolean =>
   policies.some(
     ({ kind, title }) =>
@@ -29,6 +29,9 @@ const isDecidedByPolicyWithoutNamespace = ({ policies }: Reach, { byPolicies }: 
   )
 
 /** Asserts that `explain` agrees with the reachability matrix on every connection that the matrix distinguishes. */
+const saysItIsIncomplete = ({ notes }: Reach): boolean =>
+  notes.some(note => note.includes('may apply to more pods than this list shows'))
+
 function assertAgrees(texts: SourceText[]): void {
   const found = reach(texts)
   const explain = openWorkspace(texts).explain
@@ -40,7 +43,7 @@ function assertAgrees(texts: SourceText[]): void {
         const asked = { ...ends, protocol, port }
         const [answer] = explain(asked)
         assert(answer?.kind === 'network-policy')
-        if (isDecidedByPolicyWithoutNamespace(found, answer.outcome)) continue
+        if (isDecidedByPolicyWithoutNamespace(found, answer.outcome) && saysItIsIncomplete(found)) continue
         const { allowed, byPolicies } = answer.outcome
         const about = `${JSON.stringify(ends)} ${protocol} ${port}`
         assert.equal(allows(verdict, asked), allowed, about)
@@ -138,8 +141,7 @@ describe('every cell of the matrix says what explain says', () => {
   for (const set of [...sampleOf(scenarioSets(), 10), ...sampleOf(reachabilitySets(), 10)])
     it(set.id, () => assertAgrees(set.texts))
 
-  // Known failure: `explain` applies the policy to the namespace market, and `reach` does not.
-  it.fails('if a policy has no namespace, and the workloads next to it have one', () => {
+  it('if a policy has no namespace, and the workloads next to it have one', () => {
     const texts = [{ uri: 'a.yaml', text: workload('market/web') + workload('market/ledger') + denyAll('closed') }]
     const endNamed = (name: string): End => ({ namespace: 'market', workload: { kind: 'Deployment', name } })
     const asked = { from: endNamed('web'), to: endNamed('ledger'), protocol: 'TCP', port: 8080 } as const

@@ -33,7 +33,10 @@ const movedToDemo = (base: string) => ({
 
 describe('a short name', () => {
   test.each(['org/shop/web', 'example.com/web'])('%s is a user, because it cannot be an account', user => {
-    assert.deepEqual(findMeantUser(user, snapshotOfTexts(toSources(overlay('app', WEB_APP)))), { user })
+    assert.deepEqual(
+      findMeantUser(user, snapshotOfTexts(toSources(overlay('app', WEB_APP))), () => false),
+      { user },
+    )
   })
 
   test('is in "default" if neither the row nor the request has a namespace', () => {

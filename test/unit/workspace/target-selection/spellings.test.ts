@@ -1,7 +1,7 @@
 /** Asks one question in several spellings, on random repositories with all types of sources. */
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
-import { it, test } from 'vitest'
+import { test } from 'vitest'
 import { openWorkspace, type SourceText } from '../../../../server/src/index.ts'
 import { runsOf } from '../../../support/amount.ts'
 import {
@@ -82,27 +82,16 @@ function assertTimeoutAgrees(files: readonly SourceText[], host: string): void {
   else assert.equal(verdictOf(workspace, error), verdictOf(workspace, typed))
 }
 
-/** Known failure: a pasted timeout gets no verdict if a chart without the workloads has such a policy, and it has no namespace. */
-const hasChartWithNamespaceSelector = (files: readonly SourceText[]): boolean =>
-  files.some(
-    ({ uri, text }) =>
-      uri.includes('/templates/') &&
-      !text.includes('kind: StatefulSet') &&
-      /\{name: p\d\}\nspec: .*namespaceSelector/.test(text),
-  )
-
 test('a pasted timeout gets the verdict of the typed request, unless that is allowed', () => {
   fc.assert(
     fc.property(anyRepository, fc.constantFrom('db.shop', 'db.shop.svc'), (files, host) => {
-      fc.pre(!hasChartWithNamespaceSelector(files))
       assertTimeoutAgrees(files, host)
     }),
     { numRuns: runsOf(200) },
   )
 })
 
-// Known failure: the typed request is denied, but the pasted timeout gets "The error does not name its source".
-it.fails('a pasted timeout gets a verdict if the policy is in a chart, and no object has a namespace', () => {
+test('a pasted timeout gets a verdict if the policy is in a chart, and no object has a namespace', () => {
   const workloads = toFolder('files', 'apps', [withoutNamespace(WORKLOADS)])
   const policies = toFolder('chart', 'policies', [withoutNamespace(policy('p0', 'shop', ADMIT_TEAM))])
   assertTimeoutAgrees([...workloads, ...policies, FURTHER_FILE], 'db.shop')

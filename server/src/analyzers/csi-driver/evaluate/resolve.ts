@@ -6,6 +6,7 @@ import { readPodStorage } from '../../../cluster/read-pod-storage.ts'
 import type { Workload } from '../../../cluster/workload.ts'
 import { findNearestWord } from '../../../kubernetes/nearest.ts'
 import { createReader } from '../../../objects/struct-reader.ts'
+import { isDriverName } from '../../../request/line/mount.ts'
 import { atEntry, atKey } from '../../../yaml/path.ts'
 import type { ExplainContext } from '../../contract/context.ts'
 import { formatShortList, quoteIfNeeded } from '../../shared/quoting.ts'
@@ -57,11 +58,17 @@ function formatMissingPod(namespace: string, name: string, cluster: ManifestInde
   const similarPod = findNearestWord(requestedPod, names) ?? (sameNameWorkload && podTitle(sameNameWorkload))
   if (similarPod !== undefined)
     return `There is no pod ${quoteIfNeeded(requestedPod)} in ${source}. Did you mean ${quoteIfNeeded(similarPod)}?`
-  const podsWithVolumes = cluster.workloads
-    .filter(workload => readPodStorage(workload).volumes.length > 0)
-    .map(podTitle)
-  const hint = podsWithVolumes.length > 0 ? ` Pods with volumes: ${formatShortList(podsWithVolumes)}.` : ''
-  return `There is no pod ${quoteIfNeeded(requestedPod)} in ${source}.${hint}`
+  return [`There is no pod ${quoteIfNeeded(requestedPod)} in ${source}.`, ...suggestMounts(cluster)].join(' ')
+}
+
+/** Names the pods that may have a CSI volume. A driver's own repository has none, so a sample pod is offered too. */
+function suggestMounts({ workloads, drivers }: ManifestIndex): string[] {
+  const pods = workloads.filter(workload => readPodStorage(workload).volumes.some(({ source }) => source !== 'other'))
+  const [driver] = drivers.filter(({ name }) => isDriverName(name))
+  return [
+    ...(pods.length > 0 ? [`Pods with volumes: ${formatShortList(pods.map(podTitle))}.`] : []),
+    ...(driver ? [`For a sample pod, ask "mount ${driver.name}".`] : []),
+  ]
 }
 
 const podTitle = ({ namespace, name }: Workload): string => `${namespace}/${name}`

@@ -5,12 +5,14 @@
 
 import type { Request } from '../../../api/request.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
+import { listPossibleHosts } from '../../../request/line/dns-names.ts'
 import type { Denial, DeniedSide } from '../../contract/candidate-edit.ts'
 import type { ExplainContext } from '../../contract/context.ts'
 import { type PortDecision, type Verdict, verdictAtPort } from '../evaluate/decision.ts'
 import { createEvaluatorForObjects, readNetworkPolicyObject } from '../evaluate/policy-of.ts'
 import { indexPolicyPlaces } from '../evaluate/policy-places.ts'
 import { withInternetExample } from '../explain/internet.ts'
+import { askWhichReading } from '../explain/readings.ts'
 import { findUnknownEnds } from '../explain/unknown-ends.ts'
 import { askForAllLabels, askForDecidingLabels } from './ask-with-labels.ts'
 import {
@@ -42,7 +44,7 @@ export function findConnectionDenial(
     const denial = findDenial(connection, { evaluator, cluster })
     if (denial)
       return {
-        key: JSON.stringify(connection.request),
+        key: JSON.stringify([connection.request, needed.from.title, needed.to.title]),
         requests: [connection.request],
         sides: findDenyingSides(connection, evaluator).map(toDeniedSide),
         ...denial,
@@ -67,6 +69,9 @@ function findDenial(
 ): Pick<Denial, 'candidateEdits' | 'reason'> | undefined {
   const { evaluator } = context
   const denyingSides = findDenyingSides(connection, evaluator)
+  const [possibleHost] = listPossibleHosts(connection.request)
+  if (possibleHost !== undefined && denyingSides.length > 0)
+    return { candidateEdits: [], reason: `${possibleHost} has two meanings. ${askWhichReading(possibleHost)}` }
   const refusal =
     describeDenyingRule(denyingSides, ['Admin', 'NetworkPolicy']) ??
     askForDecidingLabels(connection, evaluator, context.cluster)

@@ -1,7 +1,8 @@
 /**
  * Resolves the requests given to `whichrule allow` to the sources, destinations and ports that the policies must allow.
  */
-import type { Connection, Request } from '../../../api/request.ts'
+
+import type { Connection, ConnectionRequest, Request } from '../../../api/request.ts'
 import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { isDnsWorkload } from '../analysis/dns.ts'
 import { apiServerPorts, dialsApiService, isApiServer } from '../evaluate/api-server.ts'
@@ -14,6 +15,7 @@ import {
 import type { PolicyPlaces } from '../evaluate/policy-places.ts'
 import type { NeededPort, Protocol } from '../evaluate/port-set.ts'
 import { resolveDestination, resolveEndpoints } from '../explain/resolve-ends.ts'
+import { listSelectedConnections } from '../explain/selected-ends.ts'
 import { suggestConnections } from '../explain/suggested-ends.ts'
 import { hasAllLabels, isWholeWorkload, lacksLabels, stableLabels } from './selectors.ts'
 
@@ -49,42 +51,47 @@ export const listNeededConnections = (
 ): NeededConnection[] =>
   requests.flatMap(request => {
     if (!('from' in request)) return []
-    const connection = suggestConnections(request, cluster, places)[0]?.connection ?? request
-    const { protocol = 'TCP', port = 0 } = connection
-    const { from, to } = resolveEndpoints({ ...connection, protocol, port }, cluster)
-    const portsOfPods = dialedPorts(connection, to, cluster).map(dialedPort => {
-      const connectionAtPod = resolveEndpoints({ ...connection, ...dialedPort }, cluster).connection
-      return { protocol: connectionAtPod.protocol, port: connectionAtPod.port }
-    })
-    const ports = [...new Map(portsOfPods.map(podPort => [formatNeededPort(podPort), podPort])).values()]
-    return {
-      request,
-      from,
-      to,
-      ports,
-      isForAnyPort: port === 0,
-      isByName: namesServiceOrHost(connection, cluster),
-    }
+    const placed = suggestConnections(request, cluster, places)[0]?.connection ?? request
+    return listSelectedConnections(placed, cluster).map(({ connection }) =>
+      toNeededConnection(request, connection, cluster),
+    )
   })
+
+function toNeededConnection(
+  request: Connection,
+  connection: ConnectionRequest,
+  cluster: ManifestIndex,
+): NeededConnection {
+  const { protocol = 'TCP', port = 0 } = connection
+  const { from, to } = resolveEndpoints({ ...connection, protocol, port }, cluster)
+  const portsOfPods = dialedPorts(connection, to, cluster).map(dialedPort => {
+    const connectionAtPod = resolveEndpoints({ ...connection, ...dialedPort }, cluster).connection
+    return { protocol: connectionAtPod.protocol, port: connectionAtPod.port }
+  })
+  const ports = [...new Map(portsOfPods.map(podPort => [formatNeededPort(podPort), podPort])).values()]
+  return { request, from, to, ports, isForAnyPort: port === 0, isByName: namesServiceOrHost(connection, cluster) }
+}
 
 function namesServiceOrHost(connection: Connection, cluster: ManifestIndex): boolean {
   if ('ip' in connection.to) return false
   const { end, isService = false } = resolveDestination(connection, cluster)
-  return end.type === 'pod' ? isService : end.hostName !== undefined
+  return isService || (end.type === 'address' && end.hostName !== undefined)
 }
 
 /**
  * Returns the ports that the client connects to. A request without a port means all ports that the destination
  * declares.
  */
-function dialedPorts(connection: Connection, to: Endpoint, cluster: ManifestIndex): NeededPort[] {
+function dialedPorts(connection: ConnectionRequest, to: Endpoint, cluster: ManifestIndex): NeededPort[] {
   const { protocol, port = 0 } = connection
+  if (connection.portName !== undefined) return []
   if (port === 53 && to.type === 'pod' && isDnsWorkload(to)) return DNS_PORTS
   const requestedPort = { protocol: protocol ?? 'TCP', port }
   if (dialsApiService(to, requestedPort)) return apiServerPorts(cluster)
   if (port > 0) return [requestedPort]
   const { service } = resolveDestination(connection, cluster)
-  const declaredPorts = service?.ports ?? (to.type === 'pod' ? to.ports : [])
+  const podPorts = to.type === 'pod' ? to.ports : undefined
+  const declaredPorts = (service?.isHeadless && podPorts) || (service?.ports ?? podPorts ?? [])
   return declaredPorts
     .filter(declaredPort => protocol === undefined || declaredPort.protocol === protocol)
     .map(declaredPort => ({ protocol: declaredPort.protocol as Protocol, port: declaredPort.port }))

@@ -7,11 +7,14 @@ import { distinctBy } from '../../../base/distinct-by.ts'
 import { runSync } from '../../../base/task.ts'
 import { EMPTY_CLUSTER, type ManifestIndex } from '../../../cluster/cluster.ts'
 import { destinationOf, type Gap, mayAddObjects } from '../../../cluster/gap.ts'
+import { parseIp } from '../../../kubernetes/ip.ts'
 import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import type { Labels } from '../../../objects/selectors.ts'
-import { ANY_POD, formatEnd, parseConnectionEnd } from '../../../request/line/connection.ts'
+import { ANY_POD, formatEnd } from '../../../request/line/connection.ts'
+import { formatHost } from '../../../request/line/dns-names.ts'
 import { NODE, WELL_KNOWN_ENDS } from '../../../request/line/well-known-ends.ts'
+import { readEndWithoutFiles } from '../../../request/resolve/ends.ts'
 import { displayText, hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { CheckContext } from '../../contract/context.ts'
 import type { RequestValue } from '../../contract/editing.ts'
@@ -24,6 +27,7 @@ import { type IndexedPolicy, indexPolicies, namespacesWithPolicies, policiesByNa
 import { readNetworkPolicyObject } from '../evaluate/policy-of.ts'
 import { matchPolicySelector, sideOfDirection } from '../evaluate/selection.ts'
 import { resolveDestination } from '../explain/resolve-ends.ts'
+import { toExactLabels } from '../explain/selected-ends.ts'
 import { type NetworkPolicyRule, networkRuleLabel, type Peer } from '../model/model.ts'
 import { type KnownAddress, type KnownEnds, listIndexedPolicies, listKnownEnds } from '../reach/known-ends.ts'
 import { matchesSelector, type Placeholder, type SelectorInUse } from '../reach/placeholders.ts'
@@ -58,10 +62,8 @@ export function listRequestEnds(policies: readonly IndexedPolicy[], cluster: Man
   return distinctBy(ends, ({ text }) => text).filter(({ type, text }) => type !== 'release' || !labels.has(text))
 }
 
-export function parseRequestEnd(text: string): End | undefined {
-  const end = parseConnectionEnd({ text, offset: 0, quoted: false })
-  return 'problem' in end || hasPlaceholder(text) ? undefined : end
-}
+export const parseRequestEnd = (text: string): End | undefined =>
+  hasPlaceholder(text) ? undefined : readEndWithoutFiles(text)
 
 export const resolveRequestEnd = (end: End, cluster: ManifestIndex): Endpoint =>
   resolveDestination({ from: end, to: end }, cluster).end
@@ -84,7 +86,7 @@ function toPodsEnd(
   const place = namespace === FILES_NAMESPACE ? {} : { namespace }
   if (labels.size > 0) {
     const label = formatByNameLabel(namespace, labels)
-    const text = formatEnd({ ...place, podLabels: Object.fromEntries(labels) })
+    const text = formatEnd({ ...place, podLabels: toExactLabels(labels, cluster.workloadsIn(namespace)) })
     return createEnd({ ...origin, text, ...(label && { label, name: [...labels.values()][0] }) }, cluster)
   }
   const text = formatEnd({ ...place, podName: ANY_POD })
@@ -123,7 +125,8 @@ function toReleaseEnd(gap: Gap, cluster: ManifestIndex): RequestEnd[] {
 function toAddressEnd({ address, range, indexed, rule }: KnownAddress, cluster: ManifestIndex): RequestEnd[] {
   const ruleName = formatRuleName(rule, indexed)
   const detail = address === range ? ruleName : `in ${displayText(range)}, ${ruleName}`
-  return createEnd({ type: 'named', text: address, detail }, cluster)
+  const text = parseIp(address) ? address : formatHost({ host: address })
+  return createEnd({ type: 'named', text, detail }, cluster)
 }
 
 /** Lists the ends that every cluster has. A workload or Service hides an end of the same name that has no namespace. */

@@ -48,7 +48,7 @@ export interface PodEndpoint extends Labeled, EndpointBase {
    * Set if the request names a Service port whose targetPort cannot be resolved to a number: the targetPort's name, or
    * "" if that is also unknown.
    */
-  targetPort?: string
+  targetPort?: string | undefined
   podIPs: readonly IpAddress[]
   /** The Service's address, if the request names the pods by that address. */
   serviceIPs: readonly IpAddress[]

@@ -3,6 +3,7 @@
  * kube-apiserver.
  */
 
+import { formatHost } from '../../../request/line/dns-names.ts'
 import { displayText } from '../../../yaml/placeholder.ts'
 import type { NetworkPolicyRule, Peer } from '../model/model.ts'
 import { API_SERVER, API_SERVER_ENTITY } from './api-server.ts'
@@ -47,5 +48,5 @@ const hostFor = (written: string, pattern: string) => ({
   unknown: true,
   hostName: pattern.replace('**.', '*.*.'),
   // A request reads a name without a dot as a pod.
-  ...(written.includes('.') && { requestName: displayText(written) }),
+  ...(written.includes('.') && { requestName: formatHost({ host: displayText(written) }) }),
 })

@@ -42,12 +42,17 @@ export function evaluateAnyPort(
   cluster: ManifestIndex,
   adjustPod?: AdjustPod,
 ): EvaluatedConnection {
-  const { end, service } = resolveDestination(request, cluster)
+  const { end, isService, service } = resolveDestination(request, cluster)
   const protocolPorts = EVERY_PORT.filter(({ protocol }) => protocol === (request.protocol ?? protocol))
-  const servicePorts = service?.ports
+  // The clients of a headless Service dial the ports of its pods.
+  const servicePorts = service?.isHeadless && end.type === 'pod' ? undefined : service?.ports
   const declaredPorts = intersectPorts(protocolPorts, toSet(servicePorts ?? (end.type === 'pod' ? end.ports : [])))
-  const resolveAt = (protocol: Required<Connection>['protocol'], port: number) =>
-    resolveEndpoints({ ...request, protocol, port }, cluster, adjustPod)
+  // The ports of a Service that no file has are unknown, so the answer is about those of its pods.
+  const resolveAt = (protocol: Required<Connection>['protocol'], port: number) => {
+    const resolved = resolveEndpoints({ ...request, protocol, port }, cluster, adjustPod)
+    const { to } = resolved
+    return isService && !service && to.type === 'pod' ? { ...resolved, to: { ...to, targetPort: undefined } } : resolved
+  }
   const evaluateAt = ({ protocol, first }: PortRange<unknown>) =>
     evaluateResolvedConnection(resolveAt(protocol, first), evaluator, cluster)
   // A Service only forwards its own ports, each to another port of the pods.

@@ -5,7 +5,8 @@ import { completedTask, flatMapTask, type Task } from '../../../base/task.ts'
 import { listAnd } from '../../../base/wording.ts'
 import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
-import { formatEnd, isAnyPod } from '../../../request/line/connection.ts'
+import { isAnyPod } from '../../../request/line/connection.ts'
+import { listPossibleHosts } from '../../../request/line/dns-names.ts'
 import type { ExplainContext } from '../../contract/context.ts'
 import { type ExplanationDraft, type StepDraft, withNotes } from '../../contract/explanation.ts'
 import { listNameMistakeReasons } from '../../shared/unknown-names.ts'
@@ -18,6 +19,8 @@ import { withLikelyLabels } from './likely-labels.ts'
 import { describeOppositeVerdicts, type Reevaluate } from './opposite-assumptions.ts'
 import { describeReplacedSource, isOnlyDnsBlocked, otherCausesOfFailure } from './other-causes.ts'
 import { type EvaluatedConnection, evaluateConnection } from './outcome.ts'
+import type { ComparedReadings, Evaluate } from './readings.ts'
+import { askWhichReading, compareWorkloads, formatAllowed, readAllowed, serializeResult } from './readings.ts'
 import type { AdjustPod } from './resolve-ends.ts'
 import { type SuggestedConnection, suggestConnections } from './suggested-ends.ts'
 import { buildSideStep } from './trace/side-step.ts'
@@ -56,18 +59,17 @@ function createExplainer(
   }
   return function* (request) {
     const answers: AnswerForNamespace[] = []
-    for (const { connection, condition, assumptions } of suggestConnections(request, cluster, places())) {
+    for (const suggestion of suggestConnections(request, cluster, places())) {
       // Reading thousands of policies takes longer than evaluating them.
-      for (const end of [connection.from, connection.to]) {
+      for (const end of [suggestion.connection.from, suggestion.connection.to]) {
         if (!('namespace' in end) || end.namespace === undefined || readNamespaces.has(end.namespace)) continue
         yield* flatMapTask(objectsIn(end.namespace), object => [readOnce(object)])
         readNamespaces.add(end.namespace)
       }
-      answers.push({ connection, evaluated: evaluate(connection), condition, assumptions })
-      yield
+      answers.push({ ...(yield* compareWorkloads(request, suggestion.connection, evaluate, cluster)), suggestion })
     }
     const likeliestAnswer = chooseAnswer(answers)
-    const chosenAnswer = likeliestAnswer && compareWithHosts(likeliestAnswer, evaluate)
+    const chosenAnswer = likeliestAnswer && (yield* compareWithHosts(likeliestAnswer, evaluate, cluster))
     const object = chosenAnswer && (findDecidingObject(chosenAnswer.evaluated) ?? objects[0] ?? findAnyObject(cluster))
     if (!object) return []
     const draft = explanationOf(request, chosenAnswer, { evaluate, object, cluster, places: places() })
@@ -76,63 +78,70 @@ function createExplainer(
       ...otherCausesOfFailure(chosenAnswer.evaluated, isDnsBlocked()),
       // A recorded flow already has the address that the pod saw.
       ...(request.wasAllowed || request.wasDenied ? [] : describeReplacedSource(chosenAnswer.evaluated)),
-      ...chosenAnswer.assumptions,
+      ...chosenAnswer.suggestion.assumptions,
       ...chosenAnswer.notes,
     ]
     return [{ ...draft, isDnsBlocked, reason: () => withNotes(draft.reason(), ...notes()) }]
   }
 }
 
-/** The answer if the ends are in the namespaces that `condition` names. */
-interface AnswerForNamespace extends SuggestedConnection {
-  evaluated: EvaluatedConnection
+/** The answer if the ends are in the namespaces of `suggestion`. */
+interface AnswerForNamespace extends ComparedReadings {
+  suggestion: SuggestedConnection
 }
 
-type ChosenAnswer = AnswerForNamespace & { notes: string[] }
+const NAMESPACE_DOUBT = 'the namespace that the request means'
 
 /**
  * Picks the answer to show if the ends can be in several namespaces. The last answer is the least informative (a
- * namespace without policies), so an answer that differs from it wins. `condition` is "" if all answers agree.
+ * namespace without policies), so an answer that differs from it wins.
  */
-function chooseAnswer(answers: readonly AnswerForNamespace[]): ChosenAnswer | undefined {
+function chooseAnswer(answers: readonly AnswerForNamespace[]): AnswerForNamespace | undefined {
   const fallbackAnswer = answers.at(-1)
   if (!fallbackAnswer) return undefined
-  const differingAnswer = answers.find(({ evaluated }) => resultOf(evaluated) !== resultOf(fallbackAnswer.evaluated))
-  if (differingAnswer) return { ...differingAnswer, notes: [] }
+  const differingAnswer = answers.find(answer => serializeResult(answer) !== serializeResult(fallbackAnswer))
+  if (differingAnswer) {
+    const { suggestion, doubts } = differingAnswer
+    return { ...differingAnswer, doubts: [{ on: NAMESPACE_DOUBT, holdsIf: suggestion.condition }, ...doubts] }
+  }
   const isDecidedByPolicies = ({ evaluated }: AnswerForNamespace) => evaluated.outcome.byPolicies.length > 0
   const answerWithPolicies = isDecidedByPolicies(fallbackAnswer) ? undefined : answers.find(isDecidedByPolicies)
-  if (!answerWithPolicies) return { ...fallbackAnswer, condition: '', notes: [] }
-  return {
-    ...answerWithPolicies,
-    condition: '',
-    notes: [`This is the reason if ${answerWithPolicies.condition}; elsewhere, the answer is the same`],
-  }
+  if (!answerWithPolicies) return fallbackAnswer
+  const note = `This is the reason if ${answerWithPolicies.suggestion.condition}; elsewhere, the answer is the same`
+  return { ...answerWithPolicies, notes: [...answerWithPolicies.notes, note] }
 }
 
-/** A name such as "go.dev" can also be a host. If that reading has another verdict, the answer gets a condition. */
-function compareWithHosts(answer: ChosenAnswer, evaluate: ExplanationContext['evaluate']): ChosenAnswer {
-  const { connection, evaluated, condition, notes } = answer
+/** A name such as "collector.telemetry" can also be a host. A verdict needs both readings to agree. */
+function* compareWithHosts(
+  answer: AnswerForNamespace,
+  evaluate: Evaluate,
+  cluster: ManifestIndex,
+): Task<AnswerForNamespace> {
+  const { suggestion, doubts, notes } = answer
+  const { from, to } = suggestion.connection
+  const hosts = listPossibleHosts(suggestion.connection)
+  if (hosts.length === 0) return answer
   const asHost = (end: End): End => ('possibleHost' in end && end.possibleHost ? { host: end.possibleHost } : end)
-  const ambiguousEnds = [connection.from, connection.to].filter(end => asHost(end) !== end)
-  if (ambiguousEnds.length === 0) return answer
-  const names = listAnd(ambiguousEnds.map(formatEnd))
-  const { allowed } = evaluate({ ...connection, from: asHost(connection.from), to: asHost(connection.to) }).outcome
-  if (allowed === evaluated.outcome.allowed)
+  const withHosts = { ...suggestion.connection, from: asHost(from), to: asHost(to) }
+  const allowed = readAllowed(yield* compareWorkloads(withHosts, withHosts, evaluate, cluster))
+  const names = listAnd(hosts)
+  if (allowed === readAllowed(answer))
     return { ...answer, notes: [...notes, `The answer is the same if ${names} is a host outside the cluster`] }
-  const hostVerdict = { true: 'is allowed', false: 'is denied', depends: 'may be allowed' }[`${allowed}` as const]
   return {
     ...answer,
-    condition: listAnd([condition, `${names} is in the cluster`].filter(Boolean)),
-    notes: [...notes, `It ${hostVerdict} if ${names} is a host outside the cluster`],
+    doubts: [...doubts, { on: `what ${names} means`, holdsIf: `${names} is in the cluster` }],
+    notes: [
+      ...notes,
+      `It ${formatAllowed(allowed)} if ${names} is a host outside the cluster`,
+      ...hosts.map(askWhichReading),
+    ],
   }
 }
 
 const isConnection = (request: Request): request is ConnectionRequest => 'from' in request && 'to' in request
 
-const resultOf = ({ outcome }: EvaluatedConnection): string => JSON.stringify([outcome.allowed, outcome.ports])
-
 interface ExplanationContext {
-  evaluate(connection: Connection, adjustPod?: AdjustPod): EvaluatedConnection
+  evaluate: Evaluate
   /** The object that the answer is attributed to. */
   object: KubernetesObject
   cluster: ManifestIndex
@@ -140,23 +149,16 @@ interface ExplanationContext {
 }
 
 /**
- * Builds the explanation for the chosen answer. The verdict becomes "depends" if a name looks mistaken or the namespace
- * matters.
+ * Builds the explanation for the chosen answer. The verdict becomes "depends" if a name looks mistaken, or if the readings of
+ * the request disagree.
  */
 function explanationOf(request: Connection, answer: AnswerForNamespace, context: ExplanationContext): ExplanationDraft {
-  const { evaluated, connection, condition } = answer
+  const { evaluated, connection, doubts } = answer
   const { evaluate, object, cluster } = context
-  const unknownEnds = findUnknownEnds(
-    withResolvedNamespaceEnds(request, connection),
-    evaluated.resolvedConnection,
-    cluster,
-  )
+  const unknownEnds = findUnknownEnds(withResolvedEnds(request, answer), evaluated.resolvedConnection, cluster)
   // If another name may be meant, a tick would be for pods that the user did not ask about.
   const hasDoubtfulTick = evaluated.outcome.allowed === true && unknownEnds.some(({ suggestion }) => suggestion)
-  const uncertainties = [
-    ...listNameMistakeReasons(unknownEnds, hasDoubtfulTick),
-    ...(condition ? ['the namespace that the request means'] : []),
-  ]
+  const uncertainties = [...listNameMistakeReasons(unknownEnds, hasDoubtfulTick), ...doubts.map(({ on }) => on)]
   const outcome: ConnectionOutcome =
     uncertainties.length > 0
       ? { ...evaluated.outcome, allowed: 'depends', dependsOn: [...uncertainties, ...evaluated.outcome.dependsOn] }
@@ -167,7 +169,7 @@ function explanationOf(request: Connection, answer: AnswerForNamespace, context:
     object,
     reason() {
       const doLabelsMatter = [evaluated.egress, evaluated.ingress].some(({ verdict }) => verdict === 'depends')
-      const decides = doLabelsMatter || condition !== '' || hasDoubtfulTick
+      const decides = doLabelsMatter || doubts.some(({ on }) => on === NAMESPACE_DOUBT) || hasDoubtfulTick
       // If any labels are allowed, none are worth suggesting. The note on an unread release already has its name.
       const unknown = unknownEnds
         .map(end =>
@@ -188,10 +190,10 @@ function explanationOf(request: Connection, answer: AnswerForNamespace, context:
 
 /**
  * Chooses the evaluation that the reason and the trace explain. A pod that is in no file gets example labels, so that
- * the answer can be "allowed if it has app=web". An empty `condition` means that the namespace does not matter.
+ * the answer can be "allowed if it has app=web".
  */
 function chooseShownCase(
-  { connection, evaluated, condition }: AnswerForNamespace,
+  { connection, evaluated, doubts }: AnswerForNamespace,
   { evaluate }: ExplanationContext,
 ): ShownCase {
   const { allowed } = evaluated.outcome
@@ -201,8 +203,8 @@ function chooseShownCase(
     return { evaluated: example, conditions: labeledExample.formatConditions(example.outcome.allowed !== true) }
   }
   // Any labels are allowed, so the example labels are not a condition. They only let the trace point at the rule.
-  if (labeledExample && condition === '') return { evaluated: evaluate(labeledExample.connection), conditions: [] }
-  return { evaluated, conditions: condition ? [condition] : [] }
+  if (labeledExample && doubts.length === 0) return { evaluated: evaluate(labeledExample.connection), conditions: [] }
+  return { evaluated, conditions: doubts.length > 0 ? [listAnd(doubts.map(({ holdsIf }) => holdsIf))] : [] }
 }
 
 function traceConnection(evaluated: EvaluatedConnection, { object, cluster }: ExplanationContext): StepDraft[] {
@@ -215,9 +217,11 @@ function traceConnection(evaluated: EvaluatedConnection, { object, cluster }: Ex
   })
 }
 
-/** An end that names a namespace is not a missing workload, so it takes the form that it was resolved to. */
-function withResolvedNamespaceEnds(request: Connection, placed: Connection): Connection {
-  const endAt = (side: 'from' | 'to') => (isAnyPod(placed[side]) ? placed[side] : request[side])
+/** An end that names a namespace is not a missing workload, and neither is an alias. So they take the form that they were resolved to. */
+function withResolvedEnds(request: Connection, { connection, suggestion }: AnswerForNamespace): Connection {
+  const isReplaced = (side: 'from' | 'to') =>
+    isAnyPod(connection[side]) || connection[side] !== suggestion.connection[side]
+  const endAt = (side: 'from' | 'to') => (isReplaced(side) ? connection[side] : request[side])
   return { ...request, from: endAt('from'), to: endAt('to') }
 }
 

@@ -1,6 +1,6 @@
 import type { Connection, End, Entity } from '../../../api/request.ts'
 import type { ManifestIndex } from '../../../cluster/cluster.ts'
-import { findNamedWorkload, findWorkloadByLabels, findWorkloadOfPod } from '../../../cluster/find-workload.ts'
+import { findNamedWorkload, findWorkloadOfPod, listWorkloadsWithLabels } from '../../../cluster/find-workload.ts'
 import { findNumberedLabels, labelsOfRunningPods, POD_NAME } from '../../../cluster/pod-labels.ts'
 import { withNameLabel } from '../../../cluster/read-namespace.ts'
 import type { ContainerPort, Service, Workload } from '../../../cluster/workload.ts'
@@ -10,6 +10,7 @@ import { canDifferFromText } from '../../../objects/object.ts'
 import { type Labels, selectsLabels } from '../../../objects/selectors.ts'
 import { ANY_POD, formatEnd, isPodsEnd } from '../../../request/line/connection.ts'
 import { INTERNET, KUBELET, NODE } from '../../../request/line/well-known-ends.ts'
+import { OTHER } from '../../../request/model/normalize.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { isTunneled, TUNNEL } from '../evaluate/ambient-mesh.ts'
 import {
@@ -49,12 +50,23 @@ export function resolveEndpoints(
   const to = adjust(resolveDestination(connection, cluster))
   if (protocol === TUNNEL.protocol && isTunneled(from.end, to.end))
     return { connection: { ...connection, ...TUNNEL }, from: from.end, to: to.end }
-  if (to.end.type === 'address' || !to.isService) return { connection, from: from.end, to: to.end }
-  const targetPort = to.service ? resolveTargetPort(to.service, to.end, { protocol, port }) : ''
+  if (!to.isService || to.service?.isHeadless) return { connection, from: from.end, to: to.end }
+  if (to.end.type === 'address') {
+    const { targetPort } = to.service?.ports.find(entry => entry.port === port && entry.protocol === protocol) ?? {}
+    const portAtAddress = typeof targetPort === 'number' ? targetPort : port
+    return { connection: { ...connection, port: portAtAddress }, from: from.end, to: to.end }
+  }
+  const targetPort = to.service ? resolveTargetPort(to.service, to.end, { protocol, port }) : assumeTargetPort(port)
   // A string is a port name that could not be resolved, or "" if the targetPort is unknown.
   if (typeof targetPort === 'string') return { connection, from: from.end, to: { ...to.end, targetPort } }
   return { connection: { ...connection, port: targetPort }, from: from.end, to: to.end }
 }
+
+/**
+ * Returns the targetPort of a Service that no file has, or "" if it is unknown. Nearly all Services keep the number, but most
+ * translate 80 and 443.
+ */
+export const assumeTargetPort = (port: number): number | '' => (port === 80 || port === 443 ? '' : port)
 
 /** `isService` is set if the request names a Service, and `service` only if that Service is in the files. */
 interface ResolvedEnd {
@@ -81,8 +93,9 @@ function resolveEnd(end: End, cluster: ManifestIndex, port: number | undefined):
   if ('ip' in end && end.ip === INTERNET) return { end: THE_INTERNET }
   if ('ip' in end && end.entity) return { end: entityEndpoint(end.ip, end.entity) }
   if ('ip' in end) return addressEndpoint(end.ip, cluster, port)
+  // Rules for DNS names match the name that the client looks up, and not the target of its CNAME (cilium/cilium#30588).
   if ('host' in end)
-    return { end: { type: 'address', title: end.host, ip: undefined, unknown: true, hostName: end.host } }
+    return { end: { type: 'address', title: end.host, ip: undefined, unknown: true, hostName: end.alias ?? end.host } }
   if ('service' in end) return serviceEndpoint(end.namespace ?? cluster.namespace, end.service, cluster)
   if (isNodeEnd(end))
     return {
@@ -103,7 +116,9 @@ function resolveEnd(end: End, cluster: ManifestIndex, port: number | undefined):
   if ('podName' in end)
     return withNamespaceLabels(namedEnd(namespace, end.podName, requestLabels, cluster), observedLabels)
   const labels = requestLabels ?? new Map<string, string>()
-  const workload = findWorkloadByLabels(cluster.workloadsIn(namespace), labels)
+  // Labels that select workloads were already replaced by them. A workload with further labels still shows the ports.
+  const ownLabels = new Map([...labels].filter(([key]) => key !== OTHER))
+  const [workload] = listWorkloadsWithLabels(cluster.workloadsIn(namespace), ownLabels)
   const shortTitle = workload ? undefined : formatByNameLabel(namespace, labels)
   const title = shortTitle ?? formatNamespacedName(namespace, labels.size > 0 ? `(${formatLabels(labels)})` : ANY_POD)
   const pod = resolvePodEndpoint({ title, namespace, workload, requestLabels: labels }, cluster)
@@ -161,9 +176,9 @@ function serviceEndpoint(namespace: string, name: string, cluster: ManifestIndex
   if (!service && isClusterDnsName(namespace, name))
     return { end: { ...DNS_POD, title, isNamespaceAssumed: isAssumedNamespace(namespace, cluster) } }
   if (isApiService(namespace, name) && !service?.selector.size) return { end: { ...API_SERVER, title } }
-  if (service?.selector.size === 0 && !service.incomplete)
-    return { end: { type: 'address', title, ip: undefined, unknown: true } }
   const isService = true
+  if (service?.externalName || (service?.selector.size === 0 && !service.incomplete))
+    return { end: { type: 'address', title, ip: undefined, unknown: true }, isService, service }
   if (!service)
     return {
       end: resolvePodEndpoint({ title, name, namespace, workload: undefined, requestLabels: undefined }, cluster),
@@ -330,7 +345,7 @@ const isSamePort = (a: ContainerPort, b: ContainerPort): boolean =>
 export function resolveTargetPort(
   { ports, incomplete }: Service,
   pods: PodEndpoint,
-  { protocol, port }: Pick<Required<Connection>, 'protocol' | 'port'>,
+  { protocol, port }: Pick<ContainerPort, 'protocol' | 'port'>,
 ): number | string {
   const entry = ports.find(servicePort => servicePort.port === port && servicePort.protocol === protocol)
   if (!entry) return incomplete ? '' : port

@@ -1,27 +1,27 @@
-import type { Connection, End } from '../../../api/request.ts'
+import type { Connection, ConnectionRequest, End, HostEnd } from '../../../api/request.ts'
 import { distinctBy } from '../../../base/distinct-by.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import { listAnd } from '../../../base/wording.ts'
 import type { ManifestIndex } from '../../../cluster/cluster.ts'
-import { findWorkloadOfPod } from '../../../cluster/find-workload.ts'
+import { findWorkloadOfPod, listWorkloadsWithLabels } from '../../../cluster/find-workload.ts'
 import { destinationOf, isGapNamed, mayBeInGap } from '../../../cluster/gap.ts'
 import { WORKLOAD_KINDS } from '../../../cluster/pod-places.ts'
 import type { Workload } from '../../../cluster/workload.ts'
 import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
 import { ANY_POD, formatEnd, isPodsEnd } from '../../../request/line/connection.ts'
+import { NEVER_NAMESPACES, readPossibleNamespace } from '../../../request/line/dns-names.ts'
 import { WELL_KNOWN_ENDS } from '../../../request/line/well-known-ends.ts'
 import { formatNamespaceName } from '../../shared/quoting.ts'
-import { API_SERVICE_PORT, isApiServer } from '../evaluate/api-server.ts'
 import type { PolicyPlaces } from '../evaluate/policy-places.ts'
-import { formatLabels, isNodeEnd, resolveDestination } from './resolve-ends.ts'
-import { resolveServicePort } from './service-port.ts'
+import { formatLabels, isNodeEnd } from './resolve-ends.ts'
+import { readSelector } from './selected-ends.ts'
 
 /** A connection that a request can mean. */
 export interface SuggestedConnection {
-  connection: Connection
+  connection: ConnectionRequest
   /** "db is in shop"; "" if it is certain. */
   condition: string
-  /** How an end or a Service's port was read: "(role=db) is assumed to be in shop". */
+  /** How an end was read: "(role=db) is assumed to be in shop". */
   assumptions: string[]
 }
 
@@ -41,24 +41,9 @@ export function suggestConnections(
   const placements = [undefined, ...ambiguousNamespaces].map(preferredNamespace =>
     ends.map((end, i) => placeEnd(end, namespacesByEnd[i] ?? [], preferredNamespace)),
   )
-  return distinctBy(placements, placedEnds => JSON.stringify(placedEnds))
-    .map(placedEnds => buildSuggestion(connection, placedEnds, namespacesByEnd, cluster))
-    .map(suggestion => withPodPort(withApiServicePort(suggestion, cluster), cluster))
-}
-
-/** Clients only reach kube-apiserver through one port of its Service, so a request without a port is about that one. */
-function withApiServicePort(suggestion: SuggestedConnection, cluster: ManifestIndex): SuggestedConnection {
-  const { connection } = suggestion
-  const { protocol = 'TCP', port } = connection
-  if (port !== undefined || protocol !== 'TCP' || !isApiServer(resolveDestination(connection, cluster).end))
-    return suggestion
-  return { ...suggestion, connection: { ...connection, ...API_SERVICE_PORT } }
-}
-
-function withPodPort(suggestion: SuggestedConnection, cluster: ManifestIndex): SuggestedConnection {
-  const resolved = resolveServicePort(suggestion.connection, cluster)
-  if (!resolved) return suggestion
-  return { ...suggestion, connection: resolved.connection, assumptions: [...suggestion.assumptions, resolved.note] }
+  return distinctBy(placements, placedEnds => JSON.stringify(placedEnds)).map(placedEnds =>
+    buildSuggestion(connection, placedEnds, namespacesByEnd, cluster),
+  )
 }
 
 /** The candidate namespaces of the source and of the destination. */
@@ -80,9 +65,10 @@ function listCandidateNamespaces(
   const knownNamespacesByEnd = ends.map(
     end =>
       findNamespacesBySource(end, source, cluster) ??
+      findCopyNextToSource(end, source, cluster) ??
       findKnownNamespaces(end, cluster) ??
       findNamespacesOfReleases(end, cluster, places) ??
-      (hasOnlyExplicitNamespaces ? findNamespacesByLabels(end, cluster, places) : undefined),
+      (hasOnlyExplicitNamespaces ? findNamespacesByLabels(end, places) : undefined),
   )
   if (!hasOnlyExplicitNamespaces) return knownNamespacesByEnd.map(namespaces => namespaces ?? [cluster.namespace])
   const known = knownNamespacesByEnd.flatMap(namespaces => namespaces ?? [])
@@ -143,17 +129,30 @@ function buildSuggestion(
 }
 
 function describeReading(written: End, placed: End, cluster: ManifestIndex): string | undefined {
-  if ('host' in written) return `${written.host} is read as a host outside the cluster`
+  if ('host' in written) return describeHost(written)
   if (!isPodsEnd(written) || !isPodsEnd(placed) || written.namespace !== undefined) return undefined
   const { namespace = FILES_NAMESPACE } = placed
   if (namespace === FILES_NAMESPACE) return undefined
   const name = nameOf(written)
-  if (name === undefined) return `${formatLabelsPhrase(written)} is assumed to be in namespace ${namespace}`
+  if (name === undefined)
+    return findKnownNamespaces(written, cluster)
+      ? undefined
+      : `${formatLabelsPhrase(written)} is assumed to be in namespace ${namespace}`
   if (name === namespace && nameOf(placed) !== name)
     return `${name} is a namespace, and is read as ${namespace}/${nameOf(placed)}`
+  if (isAmbiguous(findKnownNamespaces(written, cluster)))
+    return `Several namespaces have ${name}, and it is read as ${namespace}/${name}, in the source's namespace`
   const isRelease =
     !findKnownNamespaces(written, cluster) && cluster.gaps.some(gap => isGapNamed(gap, { name, namespace }))
   return isRelease ? `${name} is assumed to be in namespace ${namespace}, where its chart is installed` : undefined
+}
+
+/** A name such as "api.qa" is only a host because no file has that namespace, so the sentence says how to ask for the Service. */
+function describeHost({ host, isAbsolute }: HostEnd): string {
+  const sentence = `${host} is read as a host outside the cluster`
+  const namespace = readPossibleNamespace(host)
+  if (isAbsolute || namespace === undefined || NEVER_NAMESPACES.includes(namespace)) return sentence
+  return `${sentence}. For a name in namespace ${namespace}, write ${host}.svc`
 }
 
 const isAmbiguous = (homes: readonly string[] = []): boolean => homes.length > 1
@@ -186,13 +185,10 @@ function asNamespace(end: End, cluster: ManifestIndex, places: PolicyPlaces): En
   return { namespace, podName: isOnlyWorkload ? workload.name : ANY_POD }
 }
 
-/** The namespaces of the workloads with an end's labels, or else of the policies that ask for them; undefined if there are none. */
-function findNamespacesByLabels(end: End, cluster: ManifestIndex, places: PolicyPlaces): readonly string[] | undefined {
+/** The namespaces of the policies that ask for an end's labels; undefined if there are none. */
+function findNamespacesByLabels(end: End, places: PolicyPlaces): readonly string[] | undefined {
   if (!('podLabels' in end) || !end.podLabels) return undefined
-  const pairs = Object.entries(end.podLabels)
-  const workloads = cluster.workloads.filter(({ labels }) => pairs.every(([key, value]) => labels.get(key) === value))
-  if (workloads.length > 0) return [...new Set(workloads.map(({ namespace }) => namespace))]
-  const namespaces = places.findNamespacesSelecting(new Map(pairs))
+  const namespaces = places.findNamespacesSelecting(new Map(Object.entries(end.podLabels)))
   return namespaces.length > 0 ? namespaces : undefined
 }
 
@@ -211,10 +207,21 @@ function findNamespacesBySource(end: End, source: End, cluster: ManifestIndex): 
   return sourceHomes?.length ? sourceHomes : undefined
 }
 
-/** The namespaces that an end can be in; none for addresses, undefined if no file has the name. */
+/** Of several namespaces that have a name, the one that the request gives to the source is meant, as in DNS. */
+function findCopyNextToSource(end: End, source: End, cluster: ManifestIndex): readonly string[] | undefined {
+  if (nameOf(end) === undefined || !isPodsEnd(source) || source.namespace === undefined) return undefined
+  return findKnownNamespaces(end, cluster)?.includes(source.namespace) ? [source.namespace] : undefined
+}
+
+/** The namespaces that an end can be in; none for addresses, undefined if no file has its name or labels. */
 function findKnownNamespaces(end: End, cluster: ManifestIndex): readonly string[] | undefined {
   if (!isPodsEnd(end)) return []
   if (end.namespace !== undefined) return [end.namespace]
+  const selector = readSelector(end)
+  if (selector) {
+    const namespaces = new Set(listWorkloadsWithLabels(cluster.workloads, selector).map(({ namespace }) => namespace))
+    return namespaces.size > 0 ? [...namespaces] : undefined
+  }
   const name = nameOf(end)
   const objectLists = 'service' in end ? [cluster.services, cluster.workloads] : [cluster.workloads, cluster.services]
   const lists = objectLists.map(objects => objects.filter(object => object.name === name))
@@ -227,7 +234,7 @@ function findKnownNamespaces(end: End, cluster: ManifestIndex): readonly string[
 /** The namespaces of a component such as kube-apiserver, which a request can name although no file has it. */
 function findComponentNamespaces(name: string | undefined): readonly string[] | undefined {
   const wellKnown = WELL_KNOWN_ENDS.get(name)
-  // The parser has already replaced the short names, unless the files define them.
+  // The short names were already replaced, unless the files define them.
   return wellKnown && !wellKnown.end ? [wellKnown.namespace ?? []].flat() : undefined
 }
 

@@ -4,6 +4,7 @@ import { atEntry } from '../../../yaml/path.ts'
 import { displayText } from '../../../yaml/placeholder.ts'
 import type { EndpointDraft, ReachScope } from '../../contract/reach.ts'
 import type { PodEndpoint } from '../evaluate/endpoint.ts'
+import { toExactLabels } from '../explain/selected-ends.ts'
 import type { KnownEnds } from './known-ends.ts'
 import type { UnseenSelectedPod } from './unseen-selected-pods.ts'
 
@@ -27,7 +28,10 @@ export function listReachMembers({ workloads, selectedPods }: KnownEnds, scope: 
     })),
     ...selectedPods.map(selected => ({
       pod: selected.pod,
-      end: selectedPodEnd(selected),
+      end: selectedPodEnd(
+        selected,
+        workloads.map(({ workload }) => workload),
+      ),
       isInScope: scope.isIn({ kind: '', namespace: selected.pod.namespace, name: '' }),
     })),
   ]
@@ -49,13 +53,19 @@ const workloadEnd = (
 })
 
 /** Describes pods that a policy selects but that no file defines. They have labels, but no kind or name. */
-const selectedPodEnd = ({ pod, indexed: { object, policy } }: UnseenSelectedPod): ReachMember['end'] => ({
+const selectedPodEnd = (
+  { pod, indexed: { object, policy } }: UnseenSelectedPod,
+  workloads: readonly Workload[],
+): ReachMember['end'] => ({
   type: 'workload',
   title: pod.title,
   kind: '',
   namespace: displayNamespace(pod.namespace),
   name: '',
-  podLabels: Object.fromEntries(pod.labels),
+  podLabels: toExactLabels(
+    pod.labels,
+    workloads.filter(({ namespace }) => namespace === pod.namespace),
+  ),
   hostNetwork: false,
   object,
   at: atEntry(policy.podSelector.path),

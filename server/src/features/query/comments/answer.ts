@@ -4,7 +4,7 @@ import type { Request, RequestProblem } from '../../../api/request.ts'
 import { mapTask, onceTask, type Task } from '../../../base/task.ts'
 import type { SourceDocument } from '../../../objects/source-documents.ts'
 import { ANY_NAMESPACE } from '../../../request/model/normalize.ts'
-import { parseRequest, usesDefaultNamespace } from '../../../request/parse-request.ts'
+import { readRequestText, usesDefaultNamespace } from '../../../request/parse-request.ts'
 import type { FeatureOptions } from '../../../workspace/feature-options.ts'
 import { resolvePath } from '../../../workspace/files/paths.ts'
 import { fileOfStream } from '../../../workspace/files/source-file.ts'
@@ -59,9 +59,9 @@ export function createCommentAnswerer(
 export const createAnswerer = (wholeSnapshot: Snapshot, options: AnswerOptions): Answerer =>
   function* (text, row) {
     const snapshot = snapshotForQuery(wholeSnapshot, options)
-    const { namespace, kubernetesVersion } = options
+    const { namespace } = options
     const files = getOpenRequestFiles(snapshot, options)
-    const parsed = parseRequest(text, files, namespace, kubernetesVersion)
+    const parsed = yield* readRequestText(text, files, options)
     if ('problem' in parsed) return parsed
     const request = parsed.requests[parsed.main ?? 0] as Request
     const getNameScope = onceTask(() => findNameScope(request, snapshot, options))

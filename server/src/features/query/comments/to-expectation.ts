@@ -6,8 +6,9 @@ import { runSync, type Task } from '../../../base/task.ts'
 import { isAnyPod } from '../../../request/line/connection.ts'
 import { OTHER } from '../../../request/model/normalize.ts'
 import { DEFAULT_USER } from '../../../request/model/user.ts'
-import { parseRequest } from '../../../request/parse-request.ts'
+import { readRequestText } from '../../../request/parse-request.ts'
 import { readRequestFields, writeRequestFields } from '../../../request/request-fields.ts'
+import { withTypedEnds } from '../../../request/resolve/ends.ts'
 import type { FeatureOptions } from '../../../workspace/feature-options.ts'
 import type { Snapshot } from '../../../workspace/snapshot/snapshot.ts'
 import { supportedObjects } from '../../../workspace/snapshot/supported-objects.ts'
@@ -38,7 +39,7 @@ export function toExpectation(
     const answer = runSync(ask(request.text))
     const words = 'problem' in answer ? [] : new Set(summarizeAnswers(answer).map(({ word }) => word))
     return [...words].flatMap(word => {
-      const text = writeExpectedRequest(request.text, word, options)
+      const text = runSync(writeExpectedRequest(request.text, word, options))
       const edits = toHostFileEdits(host, [
         { span: keyword, newText: 'expect' },
         { span: request, newText: `${text} => ${word}` },
@@ -61,22 +62,20 @@ export function* proposeExpectation(
 ): Task<{ expectation: string } | { error: string } | undefined> {
   if (shown.word === 'Depends') return undefined
   const word = toExpectedWord(shown)
-  const line = writeExpectedRequest(text, word, { ...options, snapshot })
+  const line = yield* writeExpectedRequest(text, word, { ...options, snapshot })
   const error = yield* findError(line, word, createAnswerer(snapshot, options))
   return error === undefined ? { expectation: `${line} => ${word}` } : { error }
 }
 
 /** Rewrites a pasted text as one line, and writes `other` for any user or pod. Other lines stay as they were typed. */
-function writeExpectedRequest(
-  text: string,
-  word: string,
-  { snapshot, namespace, kubernetesVersion }: FeatureOptions,
-): string {
-  const parsed = parseRequest(text, snapshot && getRequestFiles(snapshot), namespace, kubernetesVersion)
+function* writeExpectedRequest(text: string, word: string, options: FeatureOptions): Task<string> {
+  const files = options.snapshot && getRequestFiles(options.snapshot)
+  const parsed = yield* readRequestText(text, files, options)
   const [request, ...others] = 'requests' in parsed ? parsed.requests : []
   const line = text.replaceAll(/\s+/g, ' ').replace('→', '->').trim()
   if (!request || others.length > 0 || ('verb' in request && (request.actingAs || request.sentAs))) return line
-  const expectedRequest = word === 'allowed' || word === 'denied' ? withOther(request) : request
+  const typedRequest = yield* withTypedEnds(request, files?.names)
+  const expectedRequest = word === 'allowed' || word === 'denied' ? withOther(typedRequest) : typedRequest
   const [fields, writtenFields] = [expectedRequest, request].map(each => readRequestFields(each, text))
   const isUnchanged = !('isPasted' in request) && JSON.stringify(fields) === JSON.stringify(writtenFields)
   return fields && !isUnchanged ? writeRequestFields(fields) : line

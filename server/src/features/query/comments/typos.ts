@@ -9,6 +9,7 @@ import { withPeriod } from '../../../api/answer-notes.ts'
 import type { Task } from '../../../base/task.ts'
 import { canBeDownloaded } from '../../../cluster/gap.ts'
 import { formatLabelSet } from '../../../request/line/connection.ts'
+import { listPossibleHosts } from '../../../request/line/dns-names.ts'
 import { OTHER } from '../../../request/model/normalize.ts'
 import { isDefaultUser } from '../../../request/model/user.ts'
 import { listParticipants } from '../../../workspace/target-selection/participants.ts'
@@ -33,6 +34,10 @@ export function* findUnknownName(answer: AnsweredRequests): Task<UnknownName | u
     return findUnknownSubject(request, scope) ?? findUnknownResource(request, mayBeSubresource, scope)
   return listParticipants(request)
     .flatMap(pods => findUnknownPods(pods, scope, findSuggestedLabels(pods, answer)) ?? [])
+    .map(unknownName => ({
+      ...unknownName,
+      possibleHost: 'from' in request ? listPossibleHosts(request)[0] : undefined,
+    }))
     .at(-1)
 }
 
@@ -54,13 +59,17 @@ function findSuggestedLabels({ name = '' }: Participant, { answers }: AnsweredRe
   return labels && [namespace ?? [], formatLabelSet(labels)].flat().join('/')
 }
 
-function formatUnknownName({ title, suggestion, deliberateForm, gapCondition }: UnknownName, scope: NameScope): string {
+function formatUnknownName(
+  { title, suggestion, deliberateForm, gapCondition, possibleHost }: UnknownName,
+  scope: NameScope,
+): string {
   const question = suggestion === undefined ? [] : [`Did you mean ${suggestion}?`]
   const sentences = gapCondition
     ? [`The ${title} may come from ${gapCondition.reason}`, scope.adviseOn(gapCondition.gaps ?? []), ...question]
     : [
         `This tests nothing, because no file has the ${title}`,
         ...question,
+        ...(possibleHost ? [`If ${possibleHost} is a host outside the cluster, add a final dot`] : []),
         ...(deliberateForm ? [`If it is unknown on purpose, write "${deliberateForm}"`] : []),
       ]
   return sentences.map(withPeriod).join(' ')

@@ -43,6 +43,8 @@ export interface UnknownName {
   suggestion?: string | undefined
   /** How to write the request if the name is unknown on purpose: "--as other". */
   deliberateForm?: string | undefined
+  /** A name of the request that can also be a host. */
+  possibleHost?: string | undefined
   /** Set if it may be in something that was not read. */
   gapCondition?: Condition | undefined
 }

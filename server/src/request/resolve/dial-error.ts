@@ -4,26 +4,22 @@
  */
 
 import type { Connection, End, ParsedRequest } from '../../api/request.ts'
-import { memoize } from '../../base/memoize.ts'
+import type { Task } from '../../base/task.ts'
+import { completedTask, mapTask } from '../../base/task.ts'
 import { listFirstNames } from '../../base/wording.ts'
-import { type Address, connectionToAddress, isLoopbackHost, parseConnectionEnd } from '../line/connection.ts'
+import { connectionToAddress, isLoopbackHost, parseConnectionEnd } from '../line/connection.ts'
 import { CLUSTER_DNS } from '../line/well-known-ends.ts'
 import { type Rejected, requestProblem } from '../model/problem.ts'
-import type { FileNetwork, FilePod, FileService, RequestFiles } from '../model/request-files.ts'
-
-export interface DialError {
-  address: Address
-  url: string | undefined
-  /** DNS resolution failed, so the connection to check goes to the cluster DNS. */
-  isLookup: boolean
-}
+import type { FileNetwork, FilePod, FileService, NameLookups } from '../model/request-files.ts'
+import type { DialError } from '../model/written.ts'
+import { resolveConnection, resolveWrittenEnd } from './ends.ts'
 
 interface Destination {
   /** As it is typed after the arrow: "shop/cache 6379". */
   title: string
   /** The host name that clients use for the destination. */
   host: string
-  connectFrom(source: End): Connection | Rejected
+  connectFrom(source: End): Task<Connection | Rejected>
 }
 
 /** The sources that the policies do not certainly let through to a destination. */
@@ -33,25 +29,24 @@ interface Suspects {
   mayBeCutOff: readonly FilePod[]
 }
 
-const NO_NETWORK: FileNetwork = { pods: [], services: [], hasGaps: false, screen: () => true, isAllowed: () => true }
-
 /**
  * Infers the connections behind a dial error. Pods whose configuration mentions the host are assumed to be the sources.
  * Otherwise it searches for denied connections to the possible destinations, and asks the user unless there is exactly
  * one. `namespace` is the default namespace for workloads.
  */
-export function findFailedConnections(
+export function* findFailedConnections(
   error: DialError,
-  files: RequestFiles | undefined,
+  lookups: NameLookups,
   namespace: string | undefined,
-): ParsedRequest {
+): Task<ParsedRequest> {
   const { address } = error
-  const namedEnd = parseConnectionEnd({ text: address.host, offset: 0, quoted: false }, files)
+  const writtenEnd = parseConnectionEnd({ text: address.host, offset: 0, quoted: false })
+  const namedEnd = 'problem' in writtenEnd ? writtenEnd : yield* resolveWrittenEnd(writtenEnd, lookups)
   if ('problem' in namedEnd && !error.isLookup) return namedEnd
-  const network = files?.network?.(namespace, 'problem' in namedEnd ? CLUSTER_DNS.end : namedEnd) ?? NO_NETWORK
-  const written = writtenDestination(error, files)
+  const network = yield* lookups.describeNetwork(namespace, 'problem' in namedEnd ? CLUSTER_DNS.end : namedEnd)
+  const written = writtenDestination(error, lookups)
   const callers = isForApiServer(error) ? [] : network.pods.filter(pod => callsHost(pod, address.host))
-  if (callers.length > 0) return connectionsToParsedRequest(callers.map(pod => written.connectFrom(endOf(pod))))
+  if (callers.length > 0) return toParsedRequest(yield* mapTask(callers, pod => written.connectFrom(endOf(pod))))
   if (!error.isLookup && isLoopbackHost(address.host)) {
     const advice = `Check that a container of the pod listens on port ${address.port}, or configure the address of a Service`
     return requestProblem(
@@ -60,26 +55,29 @@ export function findFailedConnections(
     )
   }
   const destinations = guessDestinations(error, network.services) ?? [written]
-  const suspects = destinations.map(destination => findSuspects(destination, network))
-  return inferOnlyConnection(suspects, network) ?? requestProblem(0, formatSourceQuestion(suspects, network))
+  const suspects = yield* mapTask(destinations, destination => findSuspects(destination, network))
+  return (yield* inferOnlyConnection(suspects, network)) ?? requestProblem(0, formatSourceQuestion(suspects, network))
 }
 
 /** Returns the only connection that is denied, or else the only one that may be. */
-function inferOnlyConnection(suspects: readonly Suspects[], { isAllowed }: FileNetwork): ParsedRequest | undefined {
+function* inferOnlyConnection(
+  suspects: readonly Suspects[],
+  { isAllowed }: FileNetwork,
+): Task<ParsedRequest | undefined> {
   const isAnyCutOff = suspects.some(({ cutOff }) => cutOff.length > 0)
   const [match, ...otherMatches] = suspects.flatMap(({ destination, cutOff, mayBeCutOff }) =>
     (isAnyCutOff ? cutOff : mayBeCutOff).map(pod => ({ destination, pod })),
   )
   if (!match || otherMatches.length > 0) return undefined
-  const connection = match.destination.connectFrom(endOf(match.pod))
+  const connection = yield* match.destination.connectFrom(endOf(match.pod))
   if ('problem' in connection) return connection
-  // A tick for a guessed source would be an all-clear for the error.
-  if (isAllowed(connection)) return undefined
+  // The source is only a guess, so "Allowed" would wrongly suggest that no policy caused the error.
+  if (yield* isAllowed(connection)) return undefined
   const assumption = `the error is about ${titleOfPod(match.pod)} -> ${match.destination.title}, the only such connection that ${isAnyCutOff ? 'is' : 'may be'} denied`
   return { requests: [{ ...connection, assumption, isPasted: true }] }
 }
 
-export const connectionsToParsedRequest = (connections: readonly (Connection | Rejected)[]): ParsedRequest =>
+const toParsedRequest = (connections: readonly (Connection | Rejected)[]): ParsedRequest =>
   connections.find(connection => 'problem' in connection) ?? {
     requests: connections.flatMap(connection => ('problem' in connection ? [] : connection)),
   }
@@ -108,12 +106,24 @@ const isForApiServer = ({ address, url = '' }: DialError): boolean =>
   API_PATH.test(url) &&
   [443, 6443].includes(address.port ?? 0)
 
-function writtenDestination({ address, isLookup }: DialError, files: RequestFiles | undefined): Destination {
+function writtenDestination({ address, isLookup }: DialError, lookups: NameLookups): Destination {
   const { host, port } = address
-  if (!isLookup)
-    return { title: `${host} ${port}`, host, connectFrom: source => connectionToAddress(address, source, 0, files) }
-  const { end: to, listensOn } = CLUSTER_DNS
-  return { title: 'kube-system/kube-dns UDP 53', host, connectFrom: from => ({ from, to, ...listensOn }) }
+  if (isLookup) {
+    const { end: to, listensOn } = CLUSTER_DNS
+    return {
+      title: 'kube-system/kube-dns UDP 53',
+      host,
+      connectFrom: from => completedTask({ from, to, ...listensOn }),
+    }
+  }
+  return {
+    title: `${host} ${port}`,
+    host,
+    connectFrom(source) {
+      const connection = connectionToAddress(address, source, 0)
+      return 'problem' in connection ? completedTask(connection) : resolveConnection(connection, lookups)
+    },
+  }
 }
 
 /**
@@ -125,7 +135,7 @@ function guessDestinations(error: DialError, services: readonly FileService[]): 
   const destinationAt = (title: string, name: string, to: End): Destination => ({
     title: `${title} ${port}`,
     host: name,
-    connectFrom: from => ({ from, to, protocol: 'TCP', port }),
+    connectFrom: from => completedTask({ from, to, protocol: 'TCP', port }),
   })
   const apiServer = destinationAt('kube-apiserver', 'kubernetes.default', { podName: 'kube-apiserver' })
   if (isForApiServer(error)) return [apiServer]
@@ -143,17 +153,19 @@ function guessDestinations(error: DialError, services: readonly FileService[]): 
 }
 
 /** Screens the connection of each pod to the destination. Denied pods whose configuration mentions its host name suffice. */
-function findSuspects(destination: Destination, { pods, screen }: FileNetwork): Suspects {
-  const isAllowed = memoize((pod: FilePod) => {
-    const connection = destination.connectFrom(endOf(pod))
-    return 'problem' in connection || isOwnService(pod, connection.to) || screen(connection)
-  })
-  const deniedCallers = pods.filter(pod => callsHost(pod, destination.host) && isAllowed(pod) === false)
-  const sources = deniedCallers.length > 0 ? deniedCallers : pods
+function* findSuspects(destination: Destination, { pods, screen }: FileNetwork): Task<Suspects> {
+  function* screenPod(pod: FilePod) {
+    const connection = yield* destination.connectFrom(endOf(pod))
+    const isAllowed = 'problem' in connection || isOwnService(pod, connection.to) || (yield* screen(connection))
+    return { pod, isAllowed }
+  }
+  const callers = pods.filter(pod => callsHost(pod, destination.host))
+  const deniedCallers = (yield* mapTask(callers, screenPod)).filter(({ isAllowed }) => isAllowed === false)
+  const sources = deniedCallers.length > 0 ? deniedCallers : yield* mapTask(pods, screenPod)
   return {
     destination,
-    cutOff: sources.filter(pod => isAllowed(pod) === false),
-    mayBeCutOff: sources.filter(pod => isAllowed(pod) === 'depends'),
+    cutOff: sources.filter(({ isAllowed }) => isAllowed === false).map(({ pod }) => pod),
+    mayBeCutOff: sources.filter(({ isAllowed }) => isAllowed === 'depends').map(({ pod }) => pod),
   }
 }
 
@@ -187,7 +199,7 @@ function formatSourceQuestion(suspects: readonly Suspects[], { hasGaps }: FileNe
  * so it counts only in a URL or with a port, and resolves in the pod's namespace.
  */
 function callsHost({ namespace, texts }: FilePod, host: string): boolean {
-  const withoutDomain = (name: string) => name.replace(/\.svc(?:\..*)?$/, '')
+  const withoutDomain = (name: string) => name.replace(/\.svc(?:\..*)?$|\.$/, '')
   const wanted = withoutDomain(host)
   const hosts = texts().flatMap(text => text.match(/(?<=\/\/|@)[\w.-]+|(?<![\w.-])[\w-]+(?:\.[\w.-]+|(?=:\d))/g) ?? [])
   const home = namespace ?? wanted.split('.')[1]

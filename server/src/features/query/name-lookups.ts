@@ -1,0 +1,253 @@
+/** Looks up the names of a connection in a snapshot. Each result is kept, and a canceled lookup is resumed by the next one. */
+
+import { resolveServerSettings } from '../../analyzers/contract/context.ts'
+import type { Participant } from '../../analyzers/contract/reads.ts'
+import { toPodsParticipant } from '../../analyzers/contract/reads.ts'
+import { analyzerById } from '../../analyzers/index.ts'
+import { objectsOfDocument } from '../../analyzers/objects.ts'
+import type { Connection, End, PodsEnd } from '../../api/request.ts'
+import { once } from '../../base/memoize.ts'
+import type { Task } from '../../base/task.ts'
+import { flatMapTask, mapTask, onceTask } from '../../base/task.ts'
+import { isPodNameOf } from '../../cluster/find-workload.ts'
+import { listVolumeNames } from '../../cluster/pod-claims.ts'
+import { readPodTexts } from '../../cluster/read-containers.ts'
+import type { Namespace } from '../../cluster/workload.ts'
+import { selectsWorkload } from '../../cluster/workload.ts'
+import { formatIp } from '../../kubernetes/ip.ts'
+import { FILES_NAMESPACE } from '../../objects/applied-to.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import { isPodsEnd } from '../../request/line/connection.ts'
+import type { FileNetwork, FilePod, FileService, NameLookups, PodsMatch } from '../../request/model/request-files.ts'
+import { isChart, toReleaseOptions } from '../../workspace/charts/chart-target.ts'
+import type { SourceFile } from '../../workspace/files/source-file.ts'
+import type { Cluster } from '../../workspace/snapshot/cluster.ts'
+import { getClusterPart } from '../../workspace/snapshot/cluster.ts'
+import type { DeclaredParticipant } from '../../workspace/snapshot/declared-participants.ts'
+import { listDeclaredParticipants, preloadObjects } from '../../workspace/snapshot/declared-participants.ts'
+import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
+import { admittedPolicies, validatePolicies } from '../../workspace/target-selection/admitted.ts'
+import { selectTargets } from '../../workspace/target-selection/clusters.ts'
+import { listPolicyKinds } from '../../workspace/target-selection/contents.ts'
+import type { JoinedTargets } from '../../workspace/target-selection/joined-targets.ts'
+import { joinTargets } from '../../workspace/target-selection/joined-targets.ts'
+import { listTargetsFor } from '../../workspace/target-selection/list.ts'
+import { targetWithNames } from '../../workspace/target-selection/open-target.ts'
+import { findMatches } from '../../workspace/target-selection/participants.ts'
+import { listNetworkPolicies, podsOfService, selectsPods } from '../../workspace/target-selection/policies.ts'
+import { hasAnyParticipant, isSelectedByLabels } from '../../workspace/target-selection/query.ts'
+import { findRelated } from '../../workspace/target-selection/related.ts'
+import { mayPrintValue } from '../../workspace/target-selection/rendered-charts.ts'
+import type { Target } from '../../workspace/targets/target.ts'
+import { appliedObjects, isEnabled, isTestData } from '../../workspace/targets/target.ts'
+import { hasPlaceholder } from '../../yaml/placeholder.ts'
+import { answerRequest, askCluster } from './answers.ts'
+import { readAllowedOutcome } from './conditional-answers.ts'
+import { BUILT_IN_NAMESPACES, listKnownNamespaces } from './known-names.ts'
+import { chooseVerdictWord } from './verdict.ts'
+
+export function createNameLookups(snapshot: Snapshot): NameLookups {
+  const getNamespaces = onceTask(() => listNamespaces(snapshot))
+  const getNamespaceNames = onceTask(function* () {
+    return yield* collectNamespaceNames(snapshot, yield* getNamespaces())
+  })
+  return {
+    hasNamespace: memoizeTask(function* (name: string) {
+      return (yield* getNamespaceNames()).has(name) || (yield* hasChartWithNamespace(snapshot, name))
+    }),
+    *findNamespacesWith(labels) {
+      return findNamespacesWith(labels, yield* getNamespaces())
+    },
+    findPods: memoizeTask((pods: PodsEnd) => findPods(snapshot, toPodsParticipant(pods))),
+    listObjects: onceTask(function* () {
+      const cluster = (yield* targetWithNames(snapshot, {})).cluster().appliedTo(FILES_NAMESPACE)
+      return { pods: listFilePods(cluster), services: listServices(cluster) }
+    }),
+    describeNetwork: memoizeTask((namespace: string | undefined, destination: End) =>
+      describeNetwork(snapshot, namespace, destination),
+    ),
+  }
+}
+
+/** Runs a task once for each list of arguments. They are compared by value. */
+function memoizeTask<Args extends unknown[], T>(start: (...args: Args) => Task<T>): (...args: Args) => Task<T> {
+  const tasks = new Map<string, () => Task<T>>()
+  return (...args) => {
+    const key = JSON.stringify(args)
+    const task = tasks.get(key) ?? onceTask(() => start(...args))
+    tasks.set(key, task)
+    return task()
+  }
+}
+
+/** Lists the Namespaces as they are built, because kustomize can rename and label them. Those of charts are read as written. */
+function* listNamespaces({ files, project, targets }: Snapshot): Task<Namespace[]> {
+  const builtObjects = (yield* targets()).built.filter(isEnabled).flatMap(appliedObjects)
+  const templates = [...files.values()].filter(
+    file => project().charts.isOfChart(file.path) && /\bkind: *Namespace\b/.test(file.text()),
+  )
+  return [...builtObjects, ...(yield* flatMapTask(templates, listObjectsOfFile))]
+    .flatMap(object => (object.kind === 'Namespace' ? getClusterPart(object).namespaces : []))
+    .filter(({ name }) => !hasPlaceholder(name))
+}
+
+function* collectNamespaceNames(snapshot: Snapshot, namespaces: readonly Namespace[]): Task<ReadonlySet<string>> {
+  const { built } = yield* snapshot.targets()
+  yield* preloadObjects(built)
+  return new Set([
+    ...BUILT_IN_NAMESPACES,
+    ...(yield* flatMapTask(built, listKnownNamespaces)),
+    ...namespaces.map(({ name }) => name),
+    ...(snapshot.settings.targets ?? []).flatMap(({ namespace }) => namespace ?? []),
+  ])
+}
+
+/** Checks whether a chart names a namespace, as in a namespaceSelector. Only charts with that word are rendered. */
+function* hasChartWithNamespace(snapshot: Snapshot, name: string): Task<boolean> {
+  for (const chart of (yield* snapshot.targets()).charts) {
+    yield
+    if (!mayPrintValue(chart, name)) continue
+    if (listKnownNamespaces(yield* chart.deploy(toReleaseOptions({}))).includes(name)) return true
+  }
+  return false
+}
+
+/** Lists the targets that a connection with these pods would be compared with. Charts get the releases that the pods suggest. */
+function* listTargetsWith(
+  snapshot: Snapshot,
+  participants: Participant[],
+  namespace?: string,
+): Task<readonly Target[]> {
+  return (yield* listTargetsFor(snapshot, { analyzer: 'network-policy', participants }, { namespace })).targets
+}
+
+function* findPods(snapshot: Snapshot, pods: Participant): Task<PodsMatch[]> {
+  const targets = yield* listTargetsWith(snapshot, [pods])
+  return yield* flatMapTask(targets, target =>
+    findMatches(pods, target).map(match => ({
+      kind: match.kind ?? 'Service',
+      name: match.name,
+      isReleaseName: isChart(target) && target.release === match.name && !match.name.includes(target.chart.name),
+      labels: match.labels,
+      listPortNames: () => listPortNames(match, targets),
+    })),
+  )
+}
+
+/** Lists the names of the ports of a workload and its Services, or of a Service and its pods. */
+function listPortNames(match: DeclaredParticipant, targets: readonly Target[]): string[] {
+  const services = targets.flatMap(listDeclaredParticipants).filter(service => selectsPods(service, match))
+  return [match, ...services, ...podsOfService(match, targets)].flatMap(({ ports = [] }) =>
+    ports.map(({ name }) => name),
+  )
+}
+
+function findNamespacesWith(wanted: Record<string, string>, namespaces: readonly Namespace[]): string[] {
+  const matches = namespaces.filter(({ labels }) =>
+    Object.entries(wanted).every(([key, value]) => labels.get(key) === value),
+  )
+  return [...new Set(matches.map(({ name }) => name))]
+}
+
+export const listObjectsOfFile = (file: SourceFile): KubernetesObject[] =>
+  file.documents().flatMap(({ uri, document }) => objectsOfDocument(uri, document))
+
+const writtenNamespace = (namespace: string) => (namespace === FILES_NAMESPACE ? undefined : namespace)
+
+export const listFilePods = ({ manifests }: Cluster): FilePod[] =>
+  manifests.workloads.map(workload => ({
+    namespace: writtenNamespace(workload.namespace),
+    name: workload.name,
+    isNamed: name => name === workload.name || isPodNameOf(name, workload),
+    texts: once(() => readPodTexts(workload).containers.flatMap(({ texts }) => texts.map(({ text }) => text))),
+    volumes: once(() => listVolumeNames(workload, manifests.storage)),
+    services: once(() =>
+      manifests.services.filter(service => selectsWorkload(service, workload)).map(({ name }) => name),
+    ),
+  }))
+
+const listServices = ({ manifests }: Cluster): FileService[] =>
+  manifests.services.map(({ namespace, name, ports, addresses }) => ({
+    namespace: writtenNamespace(namespace),
+    name,
+    ports: ports.filter(({ protocol }) => ['', 'TCP'].includes(protocol)).map(({ port }) => port),
+    addresses: addresses.map(formatIp),
+  }))
+
+/** Returns the workloads and Services that an error about `destination` can be about, to infer the ends that it does not name. */
+function* describeNetwork(snapshot: Snapshot, namespace: string | undefined, destination: End): Task<FileNetwork> {
+  const participants = isPodsEnd(destination) ? [toPodsParticipant(destination)] : []
+  const targets = (yield* listTargetsWith(snapshot, participants, namespace)).filter(isEnabled)
+  const deployedTargets = targets.every(isTestData) ? targets : targets.filter(target => !isTestData(target))
+  yield* preloadObjects(deployedTargets)
+  const policyCharts = yield* findPolicyCharts(snapshot, deployedTargets, participants, namespace)
+  const allTargets = joinTargets(snapshot, [...deployedTargets, ...policyCharts], [])
+  const cluster = allTargets.read().appliedTo(namespace ?? FILES_NAMESPACE)
+  const select = onceTask(() => selectTargets(snapshot, { analyzer: 'network-policy', participants }, { namespace }))
+  return {
+    pods: listFilePods(cluster).filter(pod => !hasPlaceholder(`${pod.namespace}/${pod.name}`)),
+    services: listServices(cluster),
+    hasGaps: cluster.manifests.gaps.length > 0,
+    *screen(connection) {
+      const sources = isPodsEnd(connection.from) ? [toPodsParticipant(connection.from)] : []
+      const withSource = (yield* select()).clusters.filter(({ targets }) =>
+        targets.some(target => hasAnyParticipant(target, { participants: sources })),
+      )
+      const results = yield* mapTask([allTargets, ...withSource], joined => evaluateIn(joined, connection, namespace))
+      return results.includes(false) ? false : (results.find(result => result === 'depends') ?? true)
+    },
+    *isAllowed(connection) {
+      const [answer] = yield* answerRequest(connection, snapshot, { namespace })
+      const headlines = answer ? (answer.table ?? [answer.leaning ?? chooseVerdictWord(answer)]) : []
+      return headlines.every(({ word, likely = word }) => likely === 'Allowed')
+    },
+  }
+}
+
+/** Finds the further charts whose policies select a workload of `targets`. As for a typed request, each goes into its namespace. */
+function* findPolicyCharts(
+  snapshot: Snapshot,
+  targets: readonly Target[],
+  participants: readonly Participant[],
+  namespace: string | undefined,
+): Task<Target[]> {
+  const charts = (yield* snapshot.targets()).charts.filter(chart => !targets.some(({ path }) => path === chart.path))
+  const workloads = targets
+    .flatMap(listDeclaredParticipants)
+    .flatMap(({ type, namespace, labels }): Participant[] =>
+      labels ? [{ type, namespace, labels: Object.fromEntries(labels) }] : [],
+    )
+  const findSelected = (release: Target) =>
+    isChart(release) && listNetworkPolicies(release).length > 0
+      ? workloads.find(pods => isSelectedByLabels(pods, release))
+      : undefined
+  const releaseOptions = toReleaseOptions({ namespace })
+  const { releases } = yield* findRelated({
+    charts,
+    built: [],
+    kinds: listPolicyKinds('network-policy'),
+    participants,
+    releaseOptions,
+    createTest: () => ({ isRelated: release => findSelected(release) !== undefined }),
+  })
+  return yield* mapTask(releases, function* (release) {
+    const chart = charts.find(({ path }) => path === release.path)
+    const ofWorkload = findSelected(release)?.namespace
+    return chart && ofWorkload
+      ? yield* chart.deploy({ ...releaseOptions, namespace: namespace ?? ofWorkload })
+      : release
+  })
+}
+
+function* evaluateIn(
+  joined: JoinedTargets,
+  connection: Connection,
+  namespace: string | undefined,
+): Task<boolean | 'depends'> {
+  const analyzer = analyzerById('network-policy')
+  const server = resolveServerSettings({})
+  yield* validatePolicies(joined.read(), analyzer, server)
+  const { accepted } = admittedPolicies(joined.read(), analyzer, server)
+  const [answer] = yield* askCluster(connection, analyzer, accepted, { namespace })
+  return readAllowedOutcome(answer) ?? true
+}
