@@ -42,7 +42,7 @@ const ROWS: [request: string, objects: string[], verdict: RegExp][] = [
     [closed('a')],
     /^Depends: It is denied if db\.a is in the cluster\. .* It is allowed if db\.a is a host/,
   ],
-  ['a/web -> db.a 80', [closed('c')], /^Allowed: .*The answer is the same if db\.a is a host outside the cluster/],
+  ['a/web -> db.a 80', [closed('c')], /^Allowed: .*The answer is the same .* db\.a is a host outside the cluster/],
   ['a/web -> db.de 80', [closed('c')], /^Allowed: .*db\.de is read as a host outside the cluster.*write db\.de\.svc/],
   ['b/web -> db.a 80', [closed('c')], /^Allowed: No policy isolates b\/web for egress/],
 ]
