@@ -6,7 +6,7 @@
   # Warnings do not fail the hook, and pre-commit would hide them.
   verbose: true
   # Manifests, their templates, and the definitions of Helm.
-  files: '\.(tpl|(ya?ml|json)(\.(j2|tmpl|gotmpl|template))?)$'
+  files: '\.(tpl|j2|(ya?ml|json)(\.(tmpl|gotmpl|template))?)$'
   # A change of one file can cause a problem in another.
   pass_filenames: false
   args: [.]

@@ -85,7 +85,8 @@ runs:
         FAIL_ON: ${{ inputs.fail-on }}
       run: |
         set -o noglob
-        "$RUNNER_TEMP/whichrule/node_modules/.bin/whichrule" check --fail-on "$FAIL_ON" $ARGS --format github
+        [[ $ARGS = *--fail-on* ]] || ARGS="--fail-on $FAIL_ON $ARGS"
+        "$RUNNER_TEMP/whichrule/node_modules/.bin/whichrule" check $ARGS --format github
     # It also runs after problems were found. Without --fail-on, a change is not a failure.
     - if: ${{ !cancelled() && inputs.diff != '' }}
       shell: bash
@@ -151,7 +152,8 @@ runs:
         done
         report="$RUNNER_TEMP/whichrule/check.sarif"
         status=0
-        "$RUNNER_TEMP/whichrule/node_modules/.bin/whichrule" check --fail-on "$FAIL_ON" $ARGS --format sarif > "$report" || status=$?
+        [[ $ARGS = *--fail-on* ]] || ARGS="--fail-on $FAIL_ON $ARGS"
+        "$RUNNER_TEMP/whichrule/node_modules/.bin/whichrule" check $ARGS --format sarif > "$report" || status=$?
         # The file itself can be a link, so it is removed instead of overwritten.
         rm -f -- "$SARIF"
         mkdir -p -- "$(dirname -- "$SARIF")"

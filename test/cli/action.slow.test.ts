@@ -44,6 +44,10 @@ test('The action passes fail-on to check', () => {
   assert.match(log, /^::error file=policy.yaml/)
 })
 
+test('A --fail-on in args replaces the default of fail-on', () => {
+  assert.deepEqual(prepareRunner().run(COMMAND_STEPS, { args: '--fail-on never .' }).statuses, [0])
+})
+
 test('The action writes the diff to the job summary, and only fails for an error or with --fail-on', () => {
   const runner = prepareRunner()
   const policy = (level: string) => `apiVersion: audit.k8s.io/v1\nkind: Policy\nrules: [{ level: ${level} }]\n`

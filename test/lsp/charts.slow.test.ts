@@ -221,3 +221,15 @@ test('The sample request of a role names its account with the prefix that kustom
   const sample = await ask<Sample>('whichrule/sample', 'operator/role.yaml', { position: { line: 0, character: 0 } })
   assert.match(sample.request ?? '', /ops.oven-manager/)
 })
+
+test('a line at which Helm fails is a warning in any template, and follows unsaved edits of the values', async () => {
+  const template = 'shop/templates/settings.yaml'
+  const { edit, problems } = await openChart({
+    [template]: manifest('v1', 'ConfigMap', 'settings', 'data:\n  color: {{ .Values.theme.color }}'),
+  })
+  assert.match(JSON.stringify(await problems(template)), /helm\/render-fails/)
+  edit(VALUES, 'networkPolicy:', 'theme: { color: red }\nnetworkPolicy:')
+  assert.deepEqual(await problems(template), [])
+  edit(HELPERS, 'define', 'defnie')
+  assert.match(JSON.stringify(await problems(HELPERS)), /helm\/render-fails/)
+})

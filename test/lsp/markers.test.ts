@@ -95,7 +95,7 @@ test('the problems follow the saved Go file and the generated role', async () =>
   client.open(textOf(ROLE), ROLE)
   await seeProblems(client, ['20 rbac/generated-role-outdated'])
   client.change(2, [{ text: textOf(ROLE).replace('  - create\n', '') }], ROLE)
-  await seeProblems(client, ['11 rbac/generated-role-outdated', '20 rbac/generated-role-outdated'])
+  await seeProblems(client, ['11 rbac/generated-role-outdated'])
   await save(GO, undefined)
   await seeProblems(client, [])
 })

@@ -6,7 +6,9 @@ import { hasKindInAnyCase, hasUnknownVersion } from '../cluster/network-policy-k
 import { findNearestWord } from '../kubernetes/nearest.ts'
 import { isBuiltInGroup, isExtraGroup } from '../kubernetes/resources.ts'
 import type { KubernetesObject } from '../objects/object.ts'
+import { createReader } from '../objects/struct-reader.ts'
 import { fieldOf } from '../yaml/fields.ts'
+import type { MappingNode } from '../yaml/tree.ts'
 import type { Analyzer, CustomKinds } from './contract/analyzer.ts'
 import type { CheckContext } from './contract/context.ts'
 import { HOST_PLACES } from './hosts.ts'
@@ -94,7 +96,10 @@ function isHandledBy(object: KubernetesObject, analyzer: Analyzer, settings: Det
   const group = groupOf(apiVersion)
   if (analyzer.detection.furtherGroup?.(settings) === group) return object.kind !== undefined
   if (group === analyzer.group || apiVersion === analyzer.group) {
-    return hasSupportedKind || isMisspelt(object.kind, analyzer.kinds) || analyzer.detection.looksLike(root)
+    if (hasSupportedKind || analyzer.detection.looksLike(root)) return true
+    return object.kind === undefined
+      ? mayBeUnfinished(root)
+      : findNearestWord(object.kind, analyzer.kinds) !== undefined
   }
   return (
     hasSupportedKind &&
@@ -141,9 +146,18 @@ const isUnserved = (apiVersion: string, group: string, { storage, group: right }
   storage !== undefined &&
   (group === '' ? apiVersion === 'v1' : isBuiltInGroup(group) || findNearestWord(group, [right]) !== undefined)
 
-/** "policy" for Policy, or no kind. */
-const isMisspelt = (written: string | undefined, kinds: readonly string[]): boolean =>
-  written === undefined || findNearestWord(written, kinds) !== undefined
+/**
+ * Whether a document without a kind can be a manifest that is being written. A Swagger file also has an apiVersion, but it
+ * has further keys, and none of them is a field of a manifest.
+ */
+function mayBeUnfinished(root: MappingNode): boolean {
+  const keys = createReader(root, [])
+    .keys()
+    .filter(key => key !== 'apiVersion')
+  return keys.length < 2 || keys.some(key => findNearestWord(key, MANIFEST_FIELDS) !== undefined)
+}
+
+const MANIFEST_FIELDS = ['kind', 'metadata', 'spec', 'rules', 'roleRef', 'subjects', 'aggregationRule']
 
 /** A built-in group, or almost the right one. Otherwise it is a third-party kind with the same name. */
 const isWrongGroup = (group: string, right: string): boolean =>

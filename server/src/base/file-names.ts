@@ -30,8 +30,9 @@ export const isInGoVendorFolder = (uri: string, indexUris: readonly string[]): b
 
 const TEMPLATE_EXTENSIONS = ['j2', 'tmpl', 'gotmpl', 'template']
 
+/** Ansible's templates often have no other extension than ".j2". One that has, such as setup.sh.j2, says what it is. */
 const MANIFEST = new RegExp(
-  String.raw`(?:^|[/\\])Kustomization$|\.tpl$|\.(?:ya?ml|json)(?:\.(?:${TEMPLATE_EXTENSIONS.join('|')}))?$`,
+  String.raw`(?:^|[/\\])(?:Kustomization|[^/\\.]+\.j2)$|\.tpl$|\.(?:ya?ml|json)(?:\.(?:${TEMPLATE_EXTENSIONS.join('|')}))?$`,
   'i',
 )
 
@@ -51,8 +52,8 @@ const MANIFEST_PATTERNS = ['*.yaml', '*.yml', '*.json'].flatMap(pattern => [
   ...TEMPLATE_EXTENSIONS.map(extension => `${pattern}.${extension}`),
 ])
 
-/** The same files as `isManifestFileName`, for an editor's search and its file watcher. */
-export const MANIFESTS_GLOB = `**/{${MANIFEST_PATTERNS.join(',')},*.tpl,*.env,.sourceignore,Kustomization}`
+/** The files of `isManifestFileName`, and some more that end in ".j2", for an editor's search and its file watcher. */
+export const MANIFESTS_GLOB = `**/{${MANIFEST_PATTERNS.join(',')},*.j2,*.tpl,*.env,.sourceignore,Kustomization}`
 
 /** Tools that can define objects, and whose files are not read. */
 const OTHER_TOOLS: readonly (readonly [name: string, file: RegExp])[] = [

@@ -39,10 +39,16 @@ export type GapCause =
   /** A file exists, and was skipped. */
   | { type: 'unread' }
   /**
-   * The real tool fails too. For a chart, `template` is the text of the template. With `needsValues`, Helm stops at
-   * `required` or `fail`, and the target still has the template's objects.
+   * A build fails. For a chart, `template` is the text of the template. With `needsValues`, Helm stops at `required` or `fail`,
+   * and the target still has the template's objects. With `isUnsupported`, the template needs what only Whichrule lacks.
    */
-  | { type: 'failure'; template?: string | undefined; needsValues?: boolean; mistake?: TemplateMistake | undefined }
+  | {
+      type: 'failure'
+      template?: string | undefined
+      needsValues?: boolean
+      isUnsupported?: boolean
+      mistake?: TemplateMistake | undefined
+    }
   /** kustomize rejects a build whose objects were all read. Its scope is empty, so it only becomes a note. */
   | { type: 'rejected'; folder: string; mistake: string }
   /** Some Helm values are unknown. The objects rendered without them have `title` as their `changedBy`. */
@@ -60,8 +66,10 @@ export type GapCause =
   | { type: 'limit' }
   | ({ type: 'unlisted' } & UnlistedKind)
 
-/** A failure that no user of a chart is meant to see: a nil pointer, an undefined helper, or invalid YAML. */
+/** A failure that no user of a chart is meant to see, unlike the message of `required`. */
 export interface TemplateMistake {
+  /** A syntax error fails with any values. An undefined name is a helper that does not exist, or a nil pointer. */
+  type: 'syntax' | 'undefined name' | 'invalid output' | 'other'
   /** 'no template "shop.name" is defined' */
   description: string
   source: WrittenSpan
@@ -215,6 +223,28 @@ export const listUnknownValues = (gaps: readonly Gap[]): string[] =>
 
 /** Checks whether a gap comes from a failed build or an exceeded limit, as opposed to an unavailable source. */
 export const isBuildError = ({ cause }: Gap): boolean => ['failure', 'rejected', 'limit'].includes(cause.type)
+
+/**
+ * Checks whether Helm, kustomize or the controller certainly fails too. `gaps` are those of the target: a template may only fail
+ * here because a dependency, a value or a setting of its release was not read.
+ */
+export function failsInRealTool(gap: Gap, gaps: readonly Gap[]): boolean {
+  const { cause } = gap
+  if (cause.type !== 'failure') return cause.type === 'rejected' || cause.type === 'missing'
+  if (cause.isUnsupported) return false
+  const dependsOnValues = cause.mistake ? cause.mistake.type !== 'syntax' : cause.template !== undefined
+  return !dependsOnValues || !listGapsOfRelease(gap, gaps).some(isUnreadInput)
+}
+
+/** Lists the gaps that come from the same HelmRelease or Application. Those of a chart that is a target by itself all do. */
+export const listGapsOfRelease = ({ object }: Gap, gaps: readonly Gap[]): Gap[] =>
+  gaps.filter(gap => gap.object?.outer === object?.outer)
+
+const isUnreadInput = ({ cause }: Gap): boolean =>
+  cause.type === 'unsupported' ? cause.change !== undefined : ['dependency', 'values', 'unread'].includes(cause.type)
+
+export const mistakeOf = ({ cause }: Gap): TemplateMistake | undefined =>
+  cause.type === 'failure' ? cause.mistake : undefined
 
 export const needsValues = ({ cause }: Gap): boolean => cause.type === 'failure' && cause.needsValues === true
 

@@ -1,5 +1,6 @@
 import type { IpAddress } from '../kubernetes/ip.ts'
 import type { KubernetesObject } from '../objects/object.ts'
+import { canDifferInStructure } from '../objects/object.ts'
 import type { ObjectMeta } from '../objects/object-meta.ts'
 import type { LabelSelector, Labels } from '../objects/selectors.ts'
 import type { Path } from '../yaml/path.ts'
@@ -115,3 +116,7 @@ export const selectsWorkload = ({ namespace, selector }: Service, workload: Work
   namespace === workload.namespace &&
   selector.size > 0 &&
   [...selector].every(([key, value]) => workload.labels.get(key) === value)
+
+/** Whether the files show all that policies see of a workload: its namespace, labels and ports, and that it is in the pod network. */
+export const isKnownToPolicies = ({ object, incomplete, hostNetwork, mayUseHostNetwork }: Workload): boolean =>
+  !incomplete && !hostNetwork && !mayUseHostNetwork && !canDifferInStructure(object)

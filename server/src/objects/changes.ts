@@ -3,9 +3,11 @@
 import { memoize, memoizeByObject, once } from '../base/memoize.ts'
 import { nodeAt } from '../yaml/locate.ts'
 import { atEntry, atValue, type Path, type Place } from '../yaml/path.ts'
+import { hasPlaceholder } from '../yaml/placeholder.ts'
 import { nodeToValue } from '../yaml/value.ts'
 import { formatNamespacedName } from './applied-to.ts'
 import type { KubernetesObject } from './object.ts'
+import { readWrittenText } from './object.ts'
 import { createReader } from './struct-reader.ts'
 
 export interface Versions<T> {
@@ -60,6 +62,12 @@ export function formatKindAndName({ kind = 'Object', root }: KubernetesObject): 
   return `${kind} ${namespace ? formatNamespacedName(namespace, name) : name}`.trimEnd()
 }
 
+/** Two names that are different variables are the same placeholder, so their text counts too. */
+function identifyByName(object: KubernetesObject): string {
+  const title = formatKindAndName(object)
+  return hasPlaceholder(title) ? `${title} ${readWrittenText(object, ['metadata', 'name'])}` : title
+}
+
 /**
  * Creates lookups that trace a change in behavior to the edited field. Objects with the same `identityOf` are paired
  * between the versions. A suspect is a place that may be responsible, such as a Role's rule. Its cause is the part that
@@ -67,7 +75,7 @@ export function formatKindAndName({ kind = 'Object', root }: KubernetesObject): 
  */
 export function createObjectChanges(
   objects: Versions<readonly KubernetesObject[]>,
-  identityOf: (object: KubernetesObject) => string = formatKindAndName,
+  identityOf: (object: KubernetesObject) => string = identifyByName,
 ): ObjectChanges {
   const byIdentity = mapVersions(version =>
     once(() => new Map(objects[version].map(object => [object.memo(identityOf), object]))),

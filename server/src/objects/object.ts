@@ -4,9 +4,12 @@ import type { Minor } from '../kubernetes/version.ts'
 import type { Change } from '../yaml/change.ts'
 import type { YamlDocument } from '../yaml/document.ts'
 import type { Embedding } from '../yaml/embedded/embedded.ts'
-import { spanOfPlace } from '../yaml/locate.ts'
+import { deref } from '../yaml/fields.ts'
+import { nodeAt, spanOfPlace } from '../yaml/locate.ts'
 import type { Path, Place } from '../yaml/path.ts'
-import type { MappingNode, Span } from '../yaml/tree.ts'
+import { canBecomeText } from '../yaml/placeholder.ts'
+import type { MappingNode, Node, Span } from '../yaml/tree.ts'
+import { childrenOf, isCollection } from '../yaml/tree.ts'
 import { listScalarTexts } from '../yaml/walk.ts'
 
 /** One object in a file: a document, an item of a List, or a policy inside another object. */
@@ -125,6 +128,23 @@ export function createKubernetesObject(given: Omit<KubernetesObject, 'memo'>): K
 export const canDifferFromText = ({ document, root }: Pick<KubernetesObject, 'document' | 'root'>): boolean =>
   document.template || document.problems.length > 0 || root.open
 
+/**
+ * Like `canDifferFromText`, but a placeholder inside a scalar does not count, such as ${HOME} in a command. The caller must
+ * check the scalars that it reads.
+ */
+export const canDifferInStructure = (object: KubernetesObject): boolean =>
+  canDifferFromText(object) && (object.document.problems.length > 0 || object.memo(hasOpenCollection))
+
+function hasOpenCollection({ root }: KubernetesObject): boolean {
+  const nodes: Node[] = [root]
+  for (const node of nodes) {
+    if (!isCollection(node)) continue
+    if (node.open) return true
+    for (const { value } of childrenOf(node)) nodes.push(value)
+  }
+  return false
+}
+
 /** Whether something changes the object in an unknown way before the cluster gets it. */
 export const hasUnknownChanges = ({ changedBy }: KubernetesObject): boolean => changedBy !== undefined
 
@@ -183,4 +203,13 @@ export function isBareKey(object: KubernetesObject, key: Span): boolean {
   const source = object.rendered?.sourceOf(key) ?? { object, span: key }
   const textAfterKey = source.object.document.text.slice(source.span.end)
   return isWrittenLiterally(object, key) && !/^:(?:\s|#.*\r?\n)*\{\{(?!-?\s*end\b)/.test(textAfterKey)
+}
+
+/** Returns a scalar with its variables as they are written: "${APP}-reader". `path` starts at the object. */
+export function readWrittenText({ root, document }: KubernetesObject, path: Path): string {
+  const node = deref(nodeAt(root, path))
+  if (node?.type !== 'scalar') return ''
+  const written = document.text.slice(node.start, node.end).replace(/^["']|["']$/g, '')
+  // A patch or a prefix can have replaced the scalar, so that the document has something else at its offsets.
+  return canBecomeText(node.text, written) ? written : node.text
 }

@@ -26,7 +26,7 @@ export const markerRules: readonly RulePage[] = [
       finds: 'A generated role that no longer matches its kubebuilder markers.',
       why: [
         "controller-gen generates an operator's role from the +kubebuilder:rbac markers in its Go files. If a marker has a permission that the role lacks, the operator gets a 403 error until you regenerate and apply the role. If the role has a permission that no marker has, the next run of controller-gen removes that permission.",
-        "Whichrule assumes that a role is generated if its permissions are largely the same as the markers' permissions.",
+        "Whichrule assumes that a role is generated if its permissions are largely the same as the markers' permissions. The permissions that a role lacks are reported once, at the first marker that has one of them.",
       ].join('\n\n'),
       exceptions: [
         "The marker is in a Go package that controller-gen probably does not read for this role. Whichrule assumes this if the role does not seem to be generated from any file of the package. For example, the role has less than half of the permissions that each file's markers ask for.",

@@ -52,10 +52,11 @@ describe('if only version 1.0.0 of a chart is downloaded, its permissions', () =
   test('are gained if it is added while another release is upgraded', () =>
     assert.deepEqual(listChanges(release('blog', '2.0.0'), release('blog', '3.0.0') + downloaded), ['gained']))
 
-  test('are lost if it is removed while a resource goes missing', () => {
+  test('are lost if it is removed while a plugin is added', () => {
     const after = {
       ...fluxCluster('prod', account('shop/web')),
-      'apps/prod/kustomization.yaml': 'resources: [all.yaml, gone.yaml]',
+      'apps/prod/kustomization.yaml': 'resources: [all.yaml]\ngenerators: [plugin.yaml]',
+      'apps/prod/plugin.yaml': 'apiVersion: example.com/v1\nkind: Mill\nmetadata: { name: mill }\n',
     }
     const { permissions } = openWorkspace(toSources(after), { findDownload }).diff(cluster(downloaded))
     assert.deepEqual(

@@ -38,4 +38,6 @@ export interface Finding {
   /** The denied requests that cause it, one for each missing verb. Its quick fix allows them. */
   missingRequests?: readonly ApiRequest[]
   needsDownload?: boolean | undefined
+  /** For a rule that reports only the worst finding of an object: it is only shown if comments accept those before it. */
+  isFallback?: boolean
 }

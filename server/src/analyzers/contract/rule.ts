@@ -55,6 +55,7 @@ export interface ReportExtra {
   /** See `Finding`. */
   object?: KubernetesObject
   related?: RelatedPath[]
+  isFallback?: boolean
   fixes?: FixPlan[]
   /** The error or warning from the API server for the same problem. */
   apiServer?: ApiServerVerdict

@@ -95,7 +95,9 @@ export const createSuggestion = (message: string, line: string): CommandError =>
  * has no likely fix.
  */
 export function findMistake(tokens: readonly Token[], { name, options }: Command) {
-  const mistakes = tokens.map(token => (token.kind === 'option' ? checkOption(token, name, options) : undefined))
+  const mistakes = tokens.map(token =>
+    token.kind === 'option' ? (checkOption(token, name, options) ?? findSecondValue(token, tokens)) : undefined,
+  )
   const uncorrectable = mistakes.find(mistake => mistake && !mistake.meant)
   if (uncorrectable) return { message: uncorrectable.message }
   const first = mistakes.find(mistake => mistake !== undefined)
@@ -108,6 +110,16 @@ export function findMistake(tokens: readonly Token[], { name, options }: Command
 /**
  * Validates one command-line option. Returns an error message, with the corrected words (`meant`) if it can guess them.
  */
+/** An option that takes one value would otherwise drop the first one in silence. */
+function findSecondValue({ spelling, value, declared }: OptionToken, tokens: readonly Token[]): Mistake | undefined {
+  if (!declared || declared.option.multiple) return undefined
+  const first = tokens.find(token => token.kind === 'option' && token.declared?.name === declared.name)
+  if (first?.value === undefined || first.value === value) return undefined
+  return {
+    message: `${spelling} takes one value, but got ${hideUrlCredentials(first.value)} and ${hideUrlCredentials(value ?? '')}. Run the command once for each.`,
+  }
+}
+
 function checkOption(token: OptionToken, command: string, options: Options): Mistake | undefined {
   const { spelling, value, declared: declaration, isInline } = token
   if (!declaration) return guessOption(token, command, options)

@@ -28,6 +28,8 @@ export interface Baseline
       'findChangedSubmodules' | 'findChangeExtent' | 'listEditedFiles' | 'findUnseenChanges' | 'listLeftOutFiles'
     > {
   isFromDisk(path: string): boolean
+  /** Returns where a baseline folder has a file. For a revision, that is the path itself. */
+  locate(path: string): string
   /** Whether both versions of a path are one place on the disk, so that it cannot have changed. */
   isSamePlace(path: string): boolean
   /**
@@ -71,6 +73,7 @@ export function openBaseline(option: string, input: string | undefined, terminal
     err() {},
     fail: recordFailure,
     isFromDisk: path => revision?.placeOnDisk(path) !== undefined,
+    locate: path => (revision ? path : resolve(cwd, relative(realPathOf(DISK, cwd), tree.placeOnDisk(path) ?? path))),
     isSamePlace(path) {
       const diskPath = tree.placeOnDisk(path)
       return diskPath !== undefined && diskPath === realPathOf(terminal.tree, path)

@@ -2,7 +2,7 @@
 
 import { resolve } from 'node:path'
 import { formatShortList, unquoted } from '../../analyzers/shared/quoting.ts'
-import type { Diff } from '../../api/diff.ts'
+import type { Diff, DiffEntry, DiffLocation } from '../../api/diff.ts'
 import type { CheckOptions } from '../../api/problem.ts'
 import type { TargetDefinition } from '../../api/target.ts'
 import { isManifestFileName } from '../../base/file-names.ts'
@@ -61,7 +61,30 @@ export async function diffAgainstBaseline(comparison: Comparison, uncachedTermin
   const unreadChanges = [...configuration.findChanges(after.paths), ...findUnreadChanges(versions)]
   const diff = compare({ before: before.groups, after: after.groups }, comparison, terminal, unreadChanges)
   baseline.requireComplete()
-  return { ...diff, notes: [...diff.notes, ...notes] }
+  return { ...locateRemovedObjects(diff, baseline), notes: [...diff.notes, ...notes] }
+}
+
+/** A baseline folder is read under the paths of the current files, but a removed object only exists in that folder. */
+function locateRemovedObjects(diff: Diff, { cwd, locate }: Baseline): Diff {
+  const move = (location: DiffLocation): DiffLocation => {
+    const path = resolve(cwd, location.uri)
+    return location.isRemoved && locate(path) !== path
+      ? { ...location, uri: relativeUriOfPath(locate(path), cwd) }
+      : location
+  }
+  const moveEntry = <Entry extends DiffEntry>(entry: Entry): Entry => ({
+    ...entry,
+    location: move(entry.location),
+    ...(entry.relatedLocations && { relatedLocations: entry.relatedLocations.map(move) }),
+  })
+  return {
+    ...diff,
+    permissions: diff.permissions.map(moveEntry),
+    connections: diff.connections.map(moveEntry),
+    audit: diff.audit.map(moveEntry),
+    drivers: diff.drivers.map(moveEntry),
+    notCompared: diff.notCompared.map(item => (item.location ? { ...item, location: move(item.location) } : item)),
+  }
 }
 
 /**

@@ -4,7 +4,9 @@ import type { Range } from '../../api/text.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { memoize } from '../../base/memoize.ts'
 import { toPrintableLine } from '../../base/printable.ts'
+import { createReader } from '../../objects/struct-reader.ts'
 import { SEVERITIES } from '../../rules/severity.ts'
+import { parseStream } from '../../yaml/parse/stream.ts'
 import {
   type CheckReport,
   describeSkippedExpectations,
@@ -52,6 +54,7 @@ export function formatProblemBlocks(
   nameObject?: NameObject,
 ): string {
   const linesOf = memoize((uri: string) => splitLines(texts.get(uri) ?? ''))
+  const isInSecret = createSecretTest(texts)
   const groups = groupBy(problems, ({ severity, rule, message }) => `${severity} ${rule} ${message}`)
   const repeatsByFirst = new Map(Array.from(groups.values(), group => [group[0], group.length - 1]))
   return problems
@@ -59,9 +62,26 @@ export function formatProblemBlocks(
       const repeats = repeatsByFirst.get(problem)
       const isPrintedOnce = problem.severity === 'information'
       if (repeats === undefined) return isPrintedOnce ? [] : repeat(problem, paint, nameObject)
-      return block(problem, linesOf(problem.uri), isPrintedOnce ? repeats : 0, paint, nameObject)
+      return block(
+        problem,
+        isInSecret(problem) ? undefined : linesOf(problem.uri),
+        isPrintedOnce ? repeats : 0,
+        paint,
+        nameObject,
+      )
     })
     .join('\n')
+}
+
+/**
+ * Creates a test for problems in a Secret, whose Helm values must not reach a log. An audit policy in a Secret is quoted like
+ * any other.
+ */
+function createSecretTest(texts: ReadonlyMap<string, string>): (problem: Problem) => boolean {
+  const listKinds = memoize((uri: string) =>
+    parseStream(texts.get(uri) ?? '').documents.map(({ document }) => createReader(document.root, []).text('kind')),
+  )
+  return ({ uri, document, kind }) => kind !== 'audit-policy' && listKinds(uri)[document] === 'Secret'
 }
 
 const repeat = (problem: Problem, paint: Paint, nameObject?: NameObject): string =>
@@ -78,7 +98,7 @@ function headline({ severity, message, rule, range, uri }: Problem, paint: Paint
 
 function block(
   problem: Problem,
-  lines: readonly string[],
+  lines: readonly string[] | undefined,
   omittedPlaces: number,
   paint: Paint,
   nameObject?: NameObject,
@@ -87,7 +107,7 @@ function block(
   const fix = fixes.find(({ preferred }) => preferred) ?? fixes[0]
   const number = nameObject?.(problem.uri) ? '' : String(range.start.line + 1)
   const margin = ' '.repeat(number.length)
-  const { line, carets } = extractExcerpt(lines, range)
+  const excerpt = lines && extractExcerpt(lines, range)
   const bar = paint.dim('|')
   const footnotes = [
     ...notes(problem, nameObject),
@@ -96,8 +116,12 @@ function block(
   ]
   return [
     headline(problem, paint, nameObject),
-    `  ${paint.dim(number)} ${bar} ${line}`,
-    `  ${margin} ${bar} ${paint.severity(severity, carets)}`,
+    ...(excerpt
+      ? [
+          `  ${paint.dim(number)} ${bar} ${excerpt.line}`,
+          `  ${margin} ${bar} ${paint.severity(severity, excerpt.carets)}`,
+        ]
+      : []),
     ...footnotes.map(note => `  ${margin} ${paint.dim('=')} ${note}`),
     '',
   ].join('\n')

@@ -7,7 +7,14 @@ import { once } from '../../base/memoize.ts'
 import { BUILDING } from '../../base/progress.ts'
 import { quoteForShell } from '../../base/shell.ts'
 import { formatQuantity } from '../../base/wording.ts'
-import { canBeDownloaded, failedTemplateOf, type Gap, isBuildError } from '../../cluster/gap.ts'
+import {
+  canBeDownloaded,
+  failedTemplateOf,
+  failsInRealTool,
+  type Gap,
+  isBuildError,
+  listGapsOfRelease,
+} from '../../cluster/gap.ts'
 import { createAppliedTest } from '../../features/query/missing-sources.ts'
 import { listAllGaps, loadAllTargets } from '../../features/query/targets.ts'
 import { isInsideFolder } from '../../workspace/files/paths.ts'
@@ -39,7 +46,7 @@ export function reportGaps(groups: readonly OpenGroup[], terminal: Terminal): st
   const allGaps = targets.flatMap(owner => gapsToReport(owner.target, owner.opened).map(gap => ({ ...owner, gap })))
   // Kinds that could not be listed in a live cluster share one sentence.
   const unlistedKinds = listUnlistedKinds(allGaps.map(({ gap }) => gap))
-  const gaps = allGaps.filter(({ gap }) => gap.cause.type !== 'unlisted')
+  const gaps = allGaps.filter(({ gap, target }) => gap.cause.type !== 'unlisted' && !mayNeedDependency(gap, target))
   const named = gaps.find(({ gap }) => isBuildError(gap)) ?? gaps.find(({ gap }) => !gap.object)
   const count = new Set(gaps.map(({ gap }) => gap.reason)).size - (named ? 1 : 0)
   const sources = formatQuantity(count, named ? 'more source' : 'source')
@@ -52,9 +59,15 @@ export function reportGaps(groups: readonly OpenGroup[], terminal: Terminal): st
   ].filter(Boolean)
   if (sentences.length > 0) terminal.err(`whichrule: ${sentences.join(' ')}`)
   return [
-    ...new Set(gaps.filter(({ gap }) => isBuildError(gap)).map(({ opened, target }) => nameTarget(target, opened))),
+    ...new Set(allGaps.filter(({ gap }) => isBuildError(gap)).map(({ opened, target }) => nameTarget(target, opened))),
   ]
 }
+
+/** Whether a template may only fail because its chart lacks a dependency. The warning then names only the dependency. */
+const mayNeedDependency = (gap: Gap, { gaps }: Target): boolean =>
+  failedTemplateOf(gap) !== undefined &&
+  !failsInRealTool(gap, gaps) &&
+  listGapsOfRelease(gap, gaps).some(({ cause }) => cause.type === 'dependency')
 
 const nameTarget = ({ source, path }: Target, { snapshot }: OpenGroup): string =>
   `${source === 'chart' ? 'chart ' : ''}${snapshot.nameOf(path)}`
@@ -84,6 +97,7 @@ function describe(gap: Gap, { source, path }: Target, { snapshot, group }: OpenG
   const name = snapshot.nameOf(path)
   const folder = quoteForShell(name)
   const warning = `${name} is incomplete without ${gap.reason}.`
+  if (gap.cause.type === 'missing') return `${name} is incomplete without ${gap.reason}, which is not in these files.`
   if (source === 'chart' && gap.cause.type === 'dependency') {
     const isChartOnlyInput =
       !group.definitions && snapshot.project().files.every(file => isInsideFolder(file.path, path))
@@ -93,6 +107,5 @@ function describe(gap: Gap, { source, path }: Target, { snapshot, group }: OpenG
   }
   if (canBeDownloaded(gap)) return warning
   if (isBuildError(gap) || source !== 'kustomization' || !snapshot.project().kustomizationAt(path)) return warning
-  if (gap.cause.type === 'missing') return warning
   return `${warning} To let kubectl build it, use --kustomize ${folder} --external.`
 }

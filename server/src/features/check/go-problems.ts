@@ -27,6 +27,7 @@ import {
 import { formatMarkerItem } from '../../analyzers/rbac/analysis/markers/write.ts'
 import type { CheckOptions, Problem } from '../../api/problem.ts'
 import type { GrantedRule } from '../../api/request.ts'
+import { distinctBy } from '../../base/distinct-by.ts'
 import { isGoFile } from '../../base/file-names.ts'
 import type { Definition } from '../../cluster/read-definition.ts'
 import { ruleDocsPath } from '../../rules/rule-page.ts'
@@ -88,7 +89,7 @@ function findMarkerProblems(snapshot: Snapshot, options: CheckOptions, runRule: 
  * Checks whether a comment disables a problem in a Go file. The directives are the same as in YAML, with "//" instead
  * of "#". Several "disable-next-line" comments can be stacked above one line.
  */
-function isDisabled({ uri, rule, range }: Problem, { files }: Snapshot): boolean {
+function isDisabled({ uri, rule, range }: Pick<Problem, 'uri' | 'rule' | 'range'>, { files }: Snapshot): boolean {
   const comments = (files.get(uri)?.text().split('\n') ?? []).map(parseDirective)
   const commentsAbove = comments.slice(0, range.start.line)
   const stackStart = commentsAbove.findLastIndex(({ directive }) => directive !== 'whichrule-disable-next-line') + 1
@@ -185,26 +186,24 @@ function asFixOfMarker({ fixes = [] }: Finding, marker: Marker): MarkerMistake['
   return plan && { title: plan.title, edits: plan.changes.flatMap(toEdit) }
 }
 
-/**
- * Reports the markers whose permissions the generated role lacks. Each permission is only reported at its first marker.
- */
+/** Reports the permissions that the generated role lacks. One command adds them all, so only the first marker gets the warning. */
 function findOutdated(
   { role, markers }: GeneratedRole,
   isCorrect: (located: LocatedMarker) => boolean,
-  { nameOf }: Snapshot,
+  snapshot: Snapshot,
 ): Problem[] {
+  const rule = 'rbac/generated-role-outdated'
   const isInRole = createGrantTest(role.model.rules)
-  const reported: GrantedRule[] = []
-  return markers.filter(isCorrect).flatMap(located => {
-    const isReported = createGrantTest(reported)
-    const missing = splitGrantedRule(located.marker.rule).filter(
-      permission => !isInRole(permission) && !isReported(permission),
-    )
-    if (missing.length === 0) return []
-    reported.push(...missing)
-    const message = `The generated ${role.title} in ${nameOf(resolvePath(role.object.uri))} lacks ${summarizePermissions(missing)}. ${RUN_GENERATOR}.`
-    return toProblem('rbac/generated-role-outdated', located, { span: located.marker, severity: 'warning', message })
-  })
+  const listMissing = ({ marker }: LocatedMarker) =>
+    splitGrantedRule(marker.rule).filter(permission => !isInRole(permission))
+  const outdatedMarkers = markers
+    .filter(located => isCorrect(located) && listMissing(located).length > 0)
+    .filter(({ file, marker }) => !isDisabled({ uri: file.uri, rule, range: rangeInFile(file, marker) }, snapshot))
+  const [first] = outdatedMarkers
+  if (!first) return []
+  const missing = distinctBy(outdatedMarkers.flatMap(listMissing), permission => JSON.stringify(permission))
+  const message = `The generated ${role.title} in ${snapshot.nameOf(resolvePath(role.object.uri))} lacks ${summarizePermissions(missing)}. ${RUN_GENERATOR}.`
+  return [toProblem(rule, first, { span: first.marker, severity: 'warning', message })]
 }
 
 function toProblem(rule: string, { file }: LocatedMarker, { span, severity, message, fix }: MarkerMistake): Problem {

@@ -70,15 +70,13 @@ export function* findingsFromMarkers(
 function findUnmarkedRules(role: IndexedRole, snapshot: Snapshot): RoleFinding[] {
   const markers = snapshot.memo(listMarkers).filter(({ marker }) => isEffectiveMarker(marker))
   const isMarked = createGrantTest(rulesOfMarkers(markers))
-  return role.model.rules.flatMap(rule => {
+  const findings = role.model.rules.flatMap((rule): Finding[] => {
     const unmarked = splitGrantedRule(rule).filter(permission => !isMarked(permission))
     if (unmarked.length === 0) return []
     const message = `No marker gives ${summarizePermissions(unmarked)}, so controller-gen removes it at its next run. To keep it, add a marker.`
-    return {
-      object: role.object,
-      finding: { rule: 'rbac/generated-role-outdated', severity: 'warning', message, at: atEntry(rule.path) },
-    }
+    return [{ rule: 'rbac/generated-role-outdated', severity: 'warning', message, at: atEntry(rule.path) }]
   })
+  return findings.map((finding, i) => ({ object: role.object, finding: { ...finding, isFallback: i > 0 } }))
 }
 
 interface Drift {

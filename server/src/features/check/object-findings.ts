@@ -119,9 +119,10 @@ export function checkWorkload(
   )
 }
 
+/** Both copies of an object that is defined twice stay, so that a rule can tell that it is in doubt. */
 function admittedIn(cluster: Cluster, analyzer: Analyzer, options: CheckOptions): DeployedObjects {
-  const { accepted, leftOut } = admittedPolicies(cluster, analyzer, resolveServerSettings(options))
-  return (leftOut.size === 0 ? cluster : accepted).deployed(analyzer)
+  const { accepted, rejected } = admittedPolicies(cluster, analyzer, resolveServerSettings(options))
+  return (rejected.length === 0 ? cluster : accepted).deployed(analyzer)
 }
 
 /**

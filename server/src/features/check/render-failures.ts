@@ -1,48 +1,164 @@
-/** Reports the lines at which Helm fails once a user sets a switch of a policy template. */
+/** Reports the lines at which Helm fails: with the values that a chart is installed with, or once a user sets a switch. */
 
 import type { Finding } from '../../analyzers/contract/finding.ts'
 import type { CheckOptions } from '../../api/problem.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
+import { memoizeByObject } from '../../base/memoize.ts'
+import { createReuse } from '../../base/reuse.ts'
 import type { Task } from '../../base/task.ts'
-import { type Gap, needsValues } from '../../cluster/gap.ts'
+import { mapTask } from '../../base/task.ts'
+import type { Gap, TemplateMistake } from '../../cluster/gap.ts'
+import { failedTemplateOf, failsInRealTool, listGapsOfRelease, mistakeOf, needsValues } from '../../cluster/gap.ts'
+import { formatKindAndName } from '../../objects/changes.ts'
 import type { SourceDocument } from '../../objects/source-documents.ts'
 import { renderChartsOfFile } from '../../workspace/built-objects.ts'
+import type { ChartTarget, InstallableChart, ReleaseOptions } from '../../workspace/charts/chart-target.ts'
+import {
+  findInstallableChart,
+  isFileOfChart,
+  isScaffold,
+  toReleaseOptions,
+} from '../../workspace/charts/chart-target.ts'
 import type { CheckedRelease } from '../../workspace/charts/checked-release.ts'
-import { resolvePath } from '../../workspace/files/paths.ts'
+import { isValuesFileOf } from '../../workspace/charts/values-files.ts'
+import { joinPath, resolvePath } from '../../workspace/files/paths.ts'
+import { findTestFolder } from '../../workspace/project/test-data.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
+import type { Target } from '../../workspace/targets/target.ts'
+import { isEnabled } from '../../workspace/targets/target.ts'
+import type { CheckSettings } from './check-settings.ts'
 import { formatToggles } from './rendered-findings.ts'
 
-/** Returns the failures that are located in one document of a chart's file, each with its fewest switches. */
+/** A mistake, and the sentence that says with which values it shows. */
+interface RenderFailure extends TemplateMistake {
+  condition?: string | undefined
+}
+
+/** Returns the failures that are located in one document of a chart's file, or of a configured values file. */
 export function* findRenderFailures(
   { uri, document: { document } }: SourceDocument,
   snapshot: Snapshot,
-  options: CheckOptions,
+  { onCrossDocumentRead, ...options }: CheckSettings,
 ): Task<Finding[]> {
-  if (!snapshot.project().charts.isOfChart(resolvePath(uri))) return []
-  const failures = (yield* renderChartsOfFile(snapshot, uri, options))
-    .flatMap(listFailures)
-    .filter(({ source }) => source.object.outer === document)
-    .sort((a, b) => a.toggles.length - b.toggles.length)
-  return distinctBy(failures, ({ source }) => source.span.start).map(({ description, source, toggles }) => ({
+  const path = resolvePath(uri)
+  const isValuesFile = snapshot.settings.targets?.some(({ values }) => values?.some(file => resolvePath(file) === path))
+  if (!isValuesFile && !snapshot.project().charts.isOfChart(path)) return []
+  if (findTestFolder(path, snapshot.settings) !== undefined) return []
+  onCrossDocumentRead?.()
+  const failures = [
+    ...(yield* listFailuresOfCharts(path, snapshot, options)),
+    ...(yield* listFailuresOfReleases(path, snapshot, options)),
+    ...listFailuresWithSwitches(yield* renderChartsOfFile(snapshot, uri, options)),
+  ].filter(({ source }) => source.object.outer === document)
+  const subject = path.includes('templates/') ? 'this template' : 'the chart'
+  return distinctBy(failures, ({ source }) => source.span.start).map(({ description, source, condition }) => ({
     rule: 'helm/render-fails',
     severity: 'warning',
-    message: `Helm cannot render this template: ${description}. ${formatToggles(toggles)}`,
+    message: [`Helm cannot render ${subject}: ${description}.`, condition ?? []].flat().join(' '),
     at: { path: [], part: 'value', span: source.span },
   }))
 }
 
-/** A missing dependency may define the helper or the value, and a chart that already fails is reported as not read. */
-function listFailures([usualRelease, ...releases]: readonly CheckedRelease[]) {
-  if (usualRelease?.target.gaps.some(isBroken)) return []
-  return releases
-    .filter(
-      ({ isAlone, target }) => isAlone && !target.gaps.some(gap => needsValues(gap) || gap.cause.type === 'dependency'),
+/** Lists the failures of the charts that are targets by themselves, with their configured values or else their own. */
+function* listFailuresOfCharts(path: string, snapshot: Snapshot, options: CheckOptions): Task<RenderFailure[]> {
+  const { charts: allCharts, includedCharts } = yield* snapshot.targets()
+  const charts = allCharts.filter(
+    chart => isFileOfChart(chart, path) && isSelected(chart.path, snapshot, options) && !isScaffold(chart.chart),
+  )
+  const releaseOptions = toReleaseOptions(options)
+  const failures = yield* mapTask(charts, function* (chart) {
+    const gaps = listCertainFailures(yield* chart.deploy(releaseOptions))
+    const { values = [], set = [] } = chart.definition
+    if (values.length + set.length > 0)
+      return gaps.flatMap(gap => toFailure(gap, describeValues(`target ${snapshot.nameOf(chart.path)}`)))
+    const hasParent = gaps.length > 0 && [...allCharts, ...includedCharts].some(parent => dependsOn(parent, chart))
+    const ownGaps = hasParent ? gaps.filter(isSyntaxError) : gaps
+    return (yield* withoutMissingValues(ownGaps, chart, snapshot, releaseOptions)).flatMap(gap => toFailure(gap))
+  })
+  return failures.flat()
+}
+
+/** A chart gets values from a parent that names its folder, even if the parent renders a packed copy of it. */
+const dependsOn = ({ chart: parent }: InstallableChart, { chart }: InstallableChart): boolean =>
+  parent.loaded.dependencies.some(
+    ({ repository }) =>
+      repository.startsWith('file://') && joinPath(parent.folder, repository.slice('file://'.length)) === chart.folder,
+  )
+
+/** Lists the failures of the charts that a HelmRelease, an Application or a kustomization installs. */
+function* listFailuresOfReleases(path: string, snapshot: Snapshot, options: CheckOptions): Task<RenderFailure[]> {
+  const targets = (yield* snapshot.targets()).built.filter(
+    target => isEnabled(target) && target.files.has(path) && isSelected(target.path, snapshot, options),
+  )
+  return targets.flatMap(target =>
+    listCertainFailures(target).flatMap(gap => {
+      const name = snapshot.nameOf(target.path)
+      return toFailure(gap, describeValues(gap.object?.kind ? `${formatKindAndName(gap.object)} in ${name}` : name))
+    }),
+  )
+}
+
+const isSelected = (targetPath: string, { nameOf }: Snapshot, { target }: CheckOptions): boolean =>
+  typeof target !== 'string' || nameOf(targetPath) === target
+
+const describeValues = (owner: string): string => `This happens with the values of ${owner}.`
+
+function toFailure(gap: Gap, condition?: string): RenderFailure[] {
+  const mistake = mistakeOf(gap)
+  if (!mistake) return []
+  return [mistake.type === 'syntax' ? mistake : { ...mistake, condition }]
+}
+
+/**
+ * Lists the gaps of a target at which Helm certainly fails because of a mistake. A failure can follow from a value that the
+ * chart asks for with `required`, or from a syntax error in a helper, so it does not count next to one of these.
+ */
+const listCertainFailures = memoizeByObject(({ gaps }: Target): Gap[] =>
+  gaps.filter(gap => {
+    if (!mistakeOf(gap) || !failsInRealTool(gap, gaps)) return false
+    return (
+      isSyntaxError(gap) || !listGapsOfRelease(gap, gaps).some(cause => isSyntaxError(cause) || asksForValues(cause))
     )
+  }),
+)
+
+const isSyntaxError = (gap: Gap): boolean => mistakeOf(gap)?.type === 'syntax'
+
+const asksForValues = ({ cause }: Gap): boolean => cause.type === 'failure' && !cause.mistake && !cause.isUnsupported
+
+/** Removes the failures that another values file of the chart, such as values-prod.yaml, avoids without turning the template off. */
+function* withoutMissingValues(
+  gaps: readonly Gap[],
+  { chart }: InstallableChart,
+  snapshot: Snapshot,
+  releaseOptions: ReleaseOptions,
+): Task<readonly Gap[]> {
+  if (gaps.every(isSyntaxError)) return gaps
+  const project = snapshot.project()
+  let remaining = gaps
+  for (const file of snapshot.files.values()) {
+    if (remaining.length === 0 || !isValuesFileOf(chart, file, project)) continue
+    const definition = { name: file.path, helm: chart.folder, values: [file.uri] }
+    const withFile = findInstallableChart(definition, true, project, snapshot.memo(createReuse))
+    const release = withFile && (yield* withFile.deploy(releaseOptions))
+    remaining = remaining.filter(gap => !release || !avoidsFailure(release, gap))
+  }
+  return remaining
+}
+
+const avoidsFailure = ({ gaps, silent }: ChartTarget, failure: Gap): boolean =>
+  !gaps.some(({ id }) => id === failure.id) && !silent.some(template => template.text() === failedTemplateOf(failure))
+
+/** Lists the failures of single templates, with their fewest switches first. A chart that fails anyway is not tried. */
+function listFailuresWithSwitches(releasesByChart: readonly (readonly CheckedRelease[])[]): RenderFailure[] {
+  return releasesByChart
+    .flatMap(([usualRelease, ...releases]) => (usualRelease?.target.gaps.some(isBroken) ? [] : releases))
+    .filter(({ isAlone }) => isAlone)
+    .sort((a, b) => a.toggles.length - b.toggles.length)
     .flatMap(({ target, toggles }) =>
-      target.gaps.flatMap(({ cause }) =>
-        cause.type === 'failure' && cause.mistake ? { ...cause.mistake, toggles } : [],
-      ),
+      listCertainFailures(target).flatMap(gap => toFailure(gap, formatToggles(toggles))),
     )
+    .filter(({ type }) => type !== 'other')
 }
 
 const isBroken = (gap: Gap): boolean =>

@@ -22,7 +22,21 @@ export function applyDisableComments(
       ruleIds,
     },
   )
-  return { kept, notes: notes.map(toFinding) }
+  return { kept: kept.filter(located => isShown(located, kept, findings)), notes: notes.map(toFinding) }
+}
+
+/** A fallback takes the place of the finding that a comment accepts, so that a rule still reports one finding of an object. */
+function isShown(
+  located: LocatedFinding,
+  kept: readonly LocatedFinding[],
+  findings: readonly LocatedFinding[],
+): boolean {
+  if (!located.finding.isFallback) return true
+  const isAlike = ({ finding, object }: LocatedFinding) =>
+    finding.rule === located.finding.rule && object.path.join() === located.object.path.join()
+  const rivals = kept.filter(isAlike)
+  const hasAccepted = findings.filter(isAlike).length > rivals.length
+  return hasAccepted && rivals[0] === located && rivals.every(({ finding }) => finding.isFallback)
 }
 
 const toFinding = ({ span, fix, ...note }: SuppressionNote): Finding => ({

@@ -62,7 +62,8 @@ function* findWhatIfs(
     if (!hasBudget()) return { whatIfs, isCut: true }
     const policies = yield* deployVersions(charts, { ...options, baseSet: set, onlyKinds: POLICY_KINDS })
     if (!(yield* changesPolicy(policies))) continue
-    const variant = { name: listAnd(set.toSorted()), isWhatIf: true }
+    const name = listAnd(set.toSorted())
+    const variant = { name, condition: `another values file sets ${name}`, isWhatIf: true }
     whatIfs.push({ ...comparison, ...(yield* deployVersions(charts, { ...options, baseSet: set })), variant })
   }
   return { whatIfs, isCut }

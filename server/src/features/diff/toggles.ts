@@ -150,7 +150,10 @@ export function withOptionalParts(snapshots: Versions<Snapshot>, base: Compariso
     ({ object }) => isReadByAnswers(object, snapshots.after) && isChanged(object),
   )
   const parts = [...new Set(changed.flatMap(({ optional }) => optional ?? []))]
-  const applied = `${formatShortList(parts.map(snapshots.after.nameOf), unquoted)} applied`
+  const partNames = formatShortList(parts.map(snapshots.after.nameOf), unquoted)
+  const applied = `${partNames} applied`
+  const areDeleted = !base.variant && !resources.after.some(({ optional = '' }) => parts.includes(optional))
+  const condition = areDeleted ? `${partNames} ${parts.length > 1 ? 'were' : 'was'} applied until now` : undefined
   const name = listAnd([...new Set([base.variant?.name ?? applied, applied])])
-  return parts.length > 0 ? [{ ...base, variant: { name, isWhatIf: true }, parts }] : []
+  return parts.length > 0 ? [{ ...base, variant: { name, condition, isWhatIf: true }, parts }] : []
 }

@@ -4,12 +4,15 @@ import type { Task } from '../../base/task.ts'
 import { mapVersions, otherVersion, type Version, type Versions } from '../../objects/changes.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { isEnabled, isEntryPoint, isPlain, type Target } from '../../workspace/targets/target.ts'
+import { findParkedFiles } from './switched-applications.ts'
 
 /**
  * Marks each file in the version in which its kustomization or entry point does not apply it. Otherwise the folder of a
  * deleted Application would become a target of its own, and seem to be installed anew.
  */
-export function* markUnappliedFiles(snapshots: Versions<Snapshot>): Task<Versions<Snapshot>> {
+export function* markUnappliedFiles(written: Versions<Snapshot>): Task<Versions<Snapshot>> {
+  const parkedFiles = yield* findParkedFiles(written)
+  const snapshots = mapVersions(version => withUnapplied(written[version], parkedFiles[version]))
   const builds = { before: yield* listBuilds(snapshots.before), after: yield* listBuilds(snapshots.after) }
   return mapVersions(version => {
     const paths = builds[otherVersion(version)].flatMap(target => {
@@ -17,10 +20,17 @@ export function* markUnappliedFiles(snapshots: Versions<Snapshot>): Task<Version
       // A moved file that Flux or Argo CD no longer reaches is not applied. One that leaves an overlay may be applied by hand.
       return isEntryPoint(target) ? [...lostFiles, ...findMovedFiles(lostFiles, version, snapshots)] : lostFiles
     })
-    const unapplied = new Set(paths.filter(snapshots[version].project().has))
-    return unapplied.size > 0 ? snapshots[version].withUnapplied(unapplied) : snapshots[version]
+    const furtherPaths = paths.filter(
+      path => !parkedFiles[version].includes(path) && written[version].project().has(path),
+    )
+    return furtherPaths.length > 0
+      ? withUnapplied(written[version], [...parkedFiles[version], ...furtherPaths])
+      : snapshots[version]
   })
 }
+
+const withUnapplied = (snapshot: Snapshot, paths: readonly string[]): Snapshot =>
+  paths.length > 0 ? snapshot.withUnapplied(new Set(paths)) : snapshot
 
 function* listBuilds(snapshot: Snapshot): Task<Target[]> {
   const { built } = yield* snapshot.targets()

@@ -15,6 +15,7 @@ import { formatKindAndName, otherVersion, VERSIONS, type Version, type Versions 
 import type { KubernetesObject } from '../../objects/object.ts'
 import { deployerKindOf } from '../../workspace/files/deployers.ts'
 import type { SourceFile } from '../../workspace/files/source-file.ts'
+import { findTestFolder } from '../../workspace/project/test-data.ts'
 import { getClusterPart } from '../../workspace/snapshot/cluster.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { isTestData, type Target } from '../../workspace/targets/target.ts'
@@ -33,6 +34,39 @@ export const describeUnread = ({ uri, reason }: UnreadChange): NotCompared => ({
   target: '',
   reason: `${uri}, which ${reason}`,
   sharedCause: { id: reason, name: uri },
+})
+
+/**
+ * Puts the old text back into each manifest that no longer parses or is no longer read, and lists it as not compared. Its
+ * objects would otherwise seem to be removed.
+ */
+export function restoreUnreadableFiles(
+  snapshots: Versions<Snapshot>,
+  unreadChanges: readonly UnreadChange[],
+): { after: Snapshot; notCompared: NotCompared[] } {
+  const { before, after } = snapshots
+  const brokenFiles = findChangedFiles(snapshots, 'after').filter(
+    file =>
+      before.files.has(file.uri) &&
+      isInvalidManifest(file, snapshots) &&
+      !hasSyntaxError(before.files.get(file.uri)) &&
+      findTestFolder(file.path, after.settings) === undefined,
+  )
+  const hiddenFiles = unreadChanges.filter(({ uri }) => before.files.has(uri) && !after.files.has(uri))
+  const oldFiles = [...brokenFiles, ...hiddenFiles].map(({ uri }) => [uri, before.files.get(uri)] as const)
+  return {
+    after: oldFiles.length > 0 ? after.withFiles(oldFiles) : after,
+    notCompared: [
+      ...brokenFiles.map(({ path }) => describeInvalidFile(after.nameOf(path), true)),
+      ...unreadChanges.map(describeUnread),
+    ],
+  }
+}
+
+const describeInvalidFile = (name: string, isError: boolean): NotCompared => ({
+  target: name,
+  reason: `${name}, which is invalid YAML`,
+  ...(isError && { isError }),
 })
 
 /**
@@ -64,20 +98,21 @@ export function findUncomparedFiles(
     ({ uri, path }) => isJsonnetFile(path) && !snapshots.after.files.has(uri),
   )
   return [
-    ...invalidFiles.map(({ path }) => ({
-      target: nameOf(path),
-      reason: `${nameOf(path)}, which is invalid YAML`,
-      ...(isNewError(path) && { isError: true as const }),
-    })),
+    ...invalidFiles.map(({ path }) => describeInvalidFile(nameOf(path), isNewError(path))),
     ...[...findChangedFiles(snapshots, 'after'), ...deletedJsonnetFiles].flatMap(file => {
       const isListed = unreadChanges.some(({ uri }) => uri === file.uri)
       const reason = isListed ? undefined : findReadingFault(file, snapshots.after)
       return reason === undefined ? [] : describeUnread({ uri: nameOf(file.path), reason })
     }),
-    ...unappliedFiles.map(({ path }) =>
-      describeUnread({ uri: nameOf(path), reason: 'is part of no target that is compared' }),
+    ...unappliedFiles.map(file =>
+      describeUnread({ uri: nameOf(file.path), reason: explainUnapplied(file, snapshots.after) }),
     ),
   ]
+}
+
+function explainUnapplied(file: SourceFile, { project }: Snapshot): string {
+  const isParked = project().isUnapplied(file.path) && file.objects().some(deployerKindOf)
+  return isParked ? 'no application reaches' : 'is part of no target that is compared'
 }
 
 /**

@@ -7,25 +7,12 @@ import { formatShortList, unquoted } from '../../analyzers/shared/quoting.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { formatKindAndName, mapVersions, type ObjectChanges, type Versions } from '../../objects/changes.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { deployerKindOf, isFluxSource } from '../../workspace/files/deployers.ts'
-import { DEPLOYER_FIELDS, LIMITING_FIELDS } from '../../workspace/gitops/known-fields.ts'
+import { hasUnknownGitOpsKind } from '../../workspace/files/deployers.ts'
+import { findKnownFields, listLimitingFields } from '../../workspace/gitops/known-fields.ts'
 import { type KnownFields, listUnknownFields } from '../../workspace/kustomize/known-fields.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import { nodeToValue } from '../../yaml/value.ts'
 import type { ChangedObjectReason } from './changed-sources.ts'
-
-/** These objects build nothing that an unknown field could change, so only a diff looks their fields up. */
-const SOURCE_FIELDS = [
-  ...'url ref chart version sourceRef type provider layerSelector'.split(' '),
-  ...'interval timeout secretRef certSecretRef proxySecretRef'.split(' '),
-]
-const FLUX_INSTANCE_FIELDS = 'sync wait migrateResources storage distribution.version'.split(' ')
-
-function findKnownFields(object: KubernetesObject): KnownFields | undefined {
-  if (isFluxSource(object)) return SOURCE_FIELDS
-  const kind = deployerKindOf(object)
-  return kind === 'FluxInstance' ? FLUX_INSTANCE_FIELDS : DEPLOYER_FIELDS[kind ?? '']
-}
 
 /** Finds a cluster's Flux and Argo CD objects in which an unevaluated field has changed. */
 export function findUnusedDeployerFields(
@@ -36,11 +23,26 @@ export function findUnusedDeployerFields(
     const knownFields = findKnownFields(object)
     if (!knownFields || !changes.isChanged('after', object)) return []
     const counterpart = changes.counterpart('after', object)
+    if (!counterpart && hasUnknownGitOpsKind(object)) return { object, reason: describeUnknownKind(object) }
     const specs = { before: counterpart && specOf(counterpart), after: specOf(object) }
-    const fields = findChangedUnknownFields(specs, counterpart ? knownFields : [...knownFields, ...LIMITING_FIELDS])
+    const fields = findChangedUnknownFields(
+      specs,
+      counterpart ? knownFields : [...knownFields, ...listLimitingFields(object)],
+    )
     return fields.length > 0 ? { object, reason: describeFields(fields, formatKindAndName(object)) } : []
   })
 }
+
+/** Finds the objects of unknown Flux and Argo CD kinds that only the old version has. */
+export const findRemovedUnknownKinds = (
+  oldObjects: readonly KubernetesObject[],
+  changes: ObjectChanges,
+): ChangedObjectReason[] =>
+  oldObjects
+    .filter(object => hasUnknownGitOpsKind(object) && !changes.counterpart('before', object))
+    .map(object => ({ object, reason: describeUnknownKind(object) }))
+
+const describeUnknownKind = (object: KubernetesObject): string => `${formatKindAndName(object)}, which is not evaluated`
 
 const specOf = ({ root }: KubernetesObject): unknown => nodeToValue(nodeAt(root, ['spec']))
 

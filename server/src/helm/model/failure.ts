@@ -1,15 +1,16 @@
 /** The errors that rendering a chart can raise, and the limit on the number of steps that rendering may take. */
+
 import { INPUT_LIMITS } from '../../base/limits.ts'
-import type { Origin, RenderingGap } from './types.ts'
+import type { MistakeType, Origin, RenderingGap } from './types.ts'
 
 export class RenderError extends Error {
   /** The innermost place that is in a file. */
   origin: Origin | undefined
-  /** For an undefined name, the statements that were running, the innermost first. */
+  /** The statements that were running, the innermost first. */
   readonly statements: Origin[] = []
   readonly kind: RenderingGap['cause']
-  /** True if the template uses a name that does not exist, which is its author's mistake. */
-  isUndefinedName = false
+  /** Undefined for `required` and `fail`, with which a chart asks its user for values. */
+  mistake: MistakeType | undefined = 'other'
 
   constructor(message: string, kind: RenderingGap['cause'] = 'failure', origin?: Origin) {
     super(message)
@@ -25,7 +26,7 @@ export function failRendering(message: string): never {
 
 /** Aborts the rendering at a field of a missing value, or at a helper that is not defined. */
 export function failAtUndefinedName(message: string, kind: RenderingGap['cause']): never {
-  throw Object.assign(new RenderError(message, kind), { isUndefinedName: true })
+  throw Object.assign(new RenderError(message, kind), { mistake: 'undefined name' })
 }
 
 export function failAsUnsupported(subject: string): never {

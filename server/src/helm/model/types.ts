@@ -76,6 +76,9 @@ export interface Output {
   originOf(span: Span): Origin
 }
 
+/** A syntax error fails with any values. An undefined name is a helper that does not exist, or a field of a missing value. */
+export type MistakeType = 'syntax' | 'undefined name' | 'other'
+
 /** A part of a chart that could not be rendered. */
 export interface RenderingGap {
   origin: Origin
@@ -87,8 +90,10 @@ export interface RenderingGap {
   template?: ChartFile
   /** Set if Helm stops at `required` or `fail`, and the template was still rendered. `output` is absent if it is empty. */
   continued?: { output: Output | undefined }
-  /** If a value or helper does not exist, the statements that were running, the innermost first. */
-  undefinedNameAt?: readonly Origin[]
+  /** Set if Helm fails because the chart or its values have a mistake. */
+  mistake?: MistakeType | undefined
+  /** The statements that were running, the innermost first. */
+  statements?: readonly Origin[]
   /** The name or alias of a missing dependency. */
   dependency?: string
   /** Where it can be downloaded. */

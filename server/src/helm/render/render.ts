@@ -70,6 +70,8 @@ function outputOf(renderedText: Traced, origin: Origin): Output {
   }
 }
 
+export const HIDDEN_MESSAGE = 'its message may contain a Secret'
+
 const SECRET = /kind["']?: ?["']?Secret\b/
 
 /**
@@ -77,11 +79,11 @@ const SECRET = /kind["']?: ?["']?Secret\b/
  * quote a Secret.
  */
 function gapOf(
-  { message, kind, origin, statements }: RenderError,
+  { message, kind, origin, mistake, statements }: RenderError,
   fallback: Origin,
   hasSecretValues = false,
 ): RenderingGap {
-  const line = (hasSecretValues || SECRET.test(message) ? 'its message may contain a Secret' : message)
+  const line = (hasSecretValues || SECRET.test(message) ? HIDDEN_MESSAGE : message)
     .trim()
     .replace(/\s+/g, ' ')
     .replace(/\ue000+/g, '…')
@@ -89,7 +91,8 @@ function gapOf(
     origin: origin ?? fallback,
     reason: truncate(line, DISPLAY_LIMITS.hintLength),
     cause: kind,
-    undefinedNameAt: statements,
+    mistake: kind === 'failure' ? mistake : undefined,
+    statements,
   }
 }
 
@@ -117,7 +120,8 @@ interface TemplateRun {
 
 /**
  * Runs a template and classifies its errors. A missing dependency is blamed if the template includes an undefined
- * name, or reads that dependency's values, which lack their defaults.
+ * name, or reads that dependency's values, which lack their defaults. A failure after `lookup` may not happen in a cluster,
+ * unless its statement reads the values.
  */
 function runOrExplain(
   template: PlannedTemplate,
@@ -125,14 +129,16 @@ function runOrExplain(
   missingDependencies: ReadonlySet<unknown>,
 ): TemplateRun {
   let readsMissingDependency = false
+  let readsCluster = false
   const onRead = (_: unknown, key: string) => {
     readsMissingDependency ||= missingDependencies.has(key)
   }
-  const classify = ({ message, kind, origin, statements }: RenderError): RenderError => {
-    if (kind === 'unsupported') return new RenderError(message, kind, origin)
+  const classify = ({ message, kind, origin, mistake, statements }: RenderError): RenderError => {
+    const mayFollowFromLookup = readsCluster && mistake !== undefined && !readsValues(origin)
+    if (kind === 'unsupported' || mayFollowFromLookup) return new RenderError(message, 'unsupported', origin)
     const isCausedByDependency = readsMissingDependency || (kind === 'dependency' && missingDependencies.size > 0)
     if (isCausedByDependency) return new RenderError(message, 'dependency', origin)
-    return Object.assign(new RenderError(message, 'failure', origin), { statements })
+    return Object.assign(new RenderError(message, 'failure', origin), { mistake, statements })
   }
   const stops: RenderError[] = []
   const onStop = (error: RenderError) => void stops.push(classify(error))
@@ -140,6 +146,9 @@ function runOrExplain(
     const text = runTemplate(template, definitions, {
       onRead: missingDependencies.size > 0 ? onRead : undefined,
       onStop,
+      onLookup() {
+        readsCluster = true
+      },
     })
     return { text, stops: distinctBy(stops, ({ message }) => message) }
   } catch (thrown) {
@@ -147,6 +156,9 @@ function runOrExplain(
     throw stops[0] ?? classify(toRenderError(thrown))
   }
 }
+
+const readsValues = (statement: Origin | undefined): boolean =>
+  statement?.file.text().slice(statement.start, statement.end).includes('.Values') === true
 
 function crdsOf({ instances }: Plan, { skips }: Release): Output[] {
   return [...new Set(instances.map(({ chart }) => chart))].flatMap(chart =>

@@ -47,6 +47,8 @@ export interface Environment {
   onRead?: ((dict: Dict, key: string, isCondition: boolean) => void) | undefined
   /** If set, `required` and `fail` report their error here, and the template goes on. */
   onStop?: ((error: RenderError) => void) | undefined
+  /** Called for `lookup`, which finds nothing without a cluster. */
+  onLookup?: (() => void) | undefined
   tracer?: Tracer | undefined
   depth: number
   isCondition?: boolean
@@ -82,13 +84,14 @@ interface Frame extends Environment {
 
 /** Runs a Go template with `dot` as "." and "$", and returns its output with a source map. */
 export function executeTemplate({ body, source }: Template, dot: Result, environment: Environment): Traced {
-  const { find, onRead, onStop, tracer, depth, isCondition } = environment
+  const { find, onRead, onStop, onLookup, tracer, depth, isCondition } = environment
   if (depth > INPUT_LIMITS.chart.depth)
     failAsUnsupported(`including more than ${INPUT_LIMITS.chart.depth} levels of templates`)
   const frame: Frame = {
     find,
     onRead,
     onStop,
+    onLookup,
     tracer,
     depth: depth + 1,
     isCondition,
@@ -139,7 +142,7 @@ function runAll(frame: Frame, statements: readonly Statement[], dot: Result): Ju
       const error = toRenderError(thrown)
       const origin = frame.source.locate(statement)
       error.origin ??= origin
-      if (origin && error.isUndefinedName) error.statements.push(origin)
+      if (origin) error.statements.push(origin)
       throw error
     }
   }
@@ -304,6 +307,7 @@ function callFunction(
     )
   if (name === 'required' || name === 'fail')
     return invokeFunction(name, name === 'fail' ? createFail(frame) : createRequired(frame), argValues)
+  if (name === 'lookup') frame.onLookup?.()
   if (frame.onRead) reportKeys(frame, name, argValues.map(toPlainValue))
   return invokeFunction(name, FUNCTIONS.get(name) ?? failAsUnsupported(`the function "${name}"`), argValues)
 }
@@ -320,7 +324,8 @@ const createFail = (frame: Frame) => defineFunction('s', message => stop(frame, 
 
 function stop({ onStop, source, statement }: Frame, message: string): '' {
   if (!onStop) failRendering(message)
-  onStop(new RenderError(message, 'failure', statement && source.locate(statement)))
+  const error = new RenderError(message, 'failure', statement && source.locate(statement))
+  onStop(Object.assign(error, { mistake: undefined }))
   return ''
 }
 

@@ -1,6 +1,8 @@
 /** Parses Go's text/template syntax. Each variable is resolved to an index into its template's array of variables. */
+
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { Span } from '../../yaml/tree.ts'
+import { findMisspelledFunction } from '../functions/typos.ts'
 import { failRendering, toRenderError } from '../model/failure.ts'
 import type { Value } from '../model/value.ts'
 import { type Part, parseTemplateConstant, scanTemplate, type Token } from './scan.ts'
@@ -95,7 +97,14 @@ function parseTerm(parser: Parser): Operand {
   }
   const value = parseTemplateConstant(token)
   if (value !== undefined) return { type: 'constant', value, fields: [] }
-  return /^[:=|),]/.test(token) ? failRendering(`unexpected "${token}"`) : { type: 'function', name: token, fields: [] }
+  return /^[:=|),]/.test(token) ? failRendering(`unexpected "${token}"`) : parseFunctionName(token)
+}
+
+/** Go looks functions up while it parses, so a typo also fails in a line that never runs. */
+function parseFunctionName(name: string): Operand {
+  const meant = findMisspelledFunction(name)
+  if (meant) failRendering(`the function "${name}" is not defined, but "${meant}" is`)
+  return { type: 'function', name, fields: [] }
 }
 
 function parseOperand(parser: Parser): Operand {

@@ -2,10 +2,11 @@
  * Summarizes the what-ifs of a diff: effects that only occur if someone enables an option, such as the Helm value
  * vault.enabled=true.
  */
+
 import { formatPermissions } from '../../analyzers/shared/granted-rule.ts'
 import { formatPortRanges } from '../../analyzers/shared/port-ranges.ts'
 import { formatFileLine } from '../../api/answer-notes.ts'
-import type { ConnectionChange, Diff } from '../../api/diff.ts'
+import type { ConnectionChange, Diff, DiffEntry } from '../../api/diff.ts'
 import { PHRASES_LIMIT, shortenList } from '../../base/wording.ts'
 import { distinct } from './blocks.ts'
 import { filterDiff, listDiffEntries } from './plan.ts'
@@ -17,14 +18,19 @@ export interface WhatIfSummary {
 }
 
 export function summarizeWhatIfs(diff: Diff): WhatIfSummary[] {
-  const names = distinct(listDiffEntries(diff).flatMap(entry => entry.onlyWith ?? []))
-  return names.map(name => {
-    const whatIf = filterDiff(diff, entry => entry.onlyWith === name)
+  const premises = distinct(listDiffEntries(diff).flatMap(entry => formatPremise(entry) ?? []))
+  return premises.map(premise => {
+    const whatIf = filterDiff(diff, entry => formatPremise(entry) === premise)
     const effects = shortenList(listEffects(whatIf), PHRASES_LIMIT).join('; ') || 'nothing opens'
     const location = listDiffEntries(whatIf).find(({ danger }) => danger)?.location
     const place = location ? `. See ${formatFileLine(location.uri, location.range)}` : ''
-    return { text: `With ${name}: ${effects}${place}`, isDangerous: location !== undefined }
+    return { text: `${premise}: ${effects}${place}`, isDangerous: location !== undefined }
   })
+}
+
+function formatPremise({ onlyWith, onlyIf }: DiffEntry): string | undefined {
+  if (onlyWith === undefined) return undefined
+  return onlyIf === undefined ? `With ${onlyWith}` : `If ${onlyIf}`
 }
 
 /** Lists the gains, and the changes of audit logs and mounts. Dangerous effects come first, so that a shortened list keeps them. */

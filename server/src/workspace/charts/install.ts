@@ -19,6 +19,7 @@ import { WORKLOAD_KINDS } from '../../cluster/pod-places.ts'
 import { OVER_BUDGET } from '../../helm/model/repository-budget.ts'
 import type { ChartFile, Origin, Output, Release, Rendering, RenderingGap } from '../../helm/model/types.ts'
 import { type Chart, renderChart } from '../../helm/render/chart.ts'
+import { HIDDEN_MESSAGE } from '../../helm/render/render.ts'
 import { inDefaultNamespace } from '../../objects/applied-to.ts'
 import type { KubernetesObject, Rendered } from '../../objects/object.ts'
 import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
@@ -116,7 +117,7 @@ export function* installRelease(
     printed: groupBy(parsedOutputs, ({ origin }) => origin.file),
     gaps: [
       ...renderingGaps.map(gap => toGap(gap, findKinds(gap), installedChart, fileAt)),
-      ...objects.flatMap(object => findSyntaxGap(object, chart, fileAt) ?? []),
+      ...objects.flatMap(object => findSyntaxGap(object, installedChart, fileAt) ?? []),
       ...listUnreadGaps(chart, release),
     ],
     assumptions: listRenderingAssumptions(rendering, release),
@@ -166,7 +167,7 @@ function parseOutput(
  */
 function findSyntaxGap(
   { uri, document, rendered, kind }: KubernetesObject,
-  chart: Chart,
+  { chart, release }: InstalledChart,
   fileAt: FileAt,
 ): Gap | undefined {
   const [problem] = document.problems
@@ -174,10 +175,12 @@ function findSyntaxGap(
   if (!templateSource) return undefined
   const line = templateSource.object.toRange(templateSource.span).start.line + 1
   const place = `${toPathInChart(fileAt(templateSource.object.uri)?.path ?? templateSource.object.uri, chart)}:${line}`
-  const mistake = { description: `it prints invalid YAML (${problem.message})`, source: templateSource }
+  const message = release.hasSecretValues ? HIDDEN_MESSAGE : problem.message
+  const description = `it prints invalid YAML (${message})`
+  const mistake: TemplateMistake = { type: 'invalid output', description, source: templateSource }
   return {
-    id: `invalid ${chart.name} ${toPathInChart(resolvePath(uri), chart)} ${problem.message}`,
-    reason: `${place} of chart ${chart.name}, which prints invalid YAML (${problem.message})`,
+    id: `invalid ${chart.name} ${toPathInChart(resolvePath(uri), chart)} ${message}`,
+    reason: `${place} of chart ${chart.name}, which prints invalid YAML (${message})`,
     cause: { type: 'failure', template: fileAt(resolvePath(uri))?.text(), mistake },
     scope: { ...IN_TARGET, kinds: [kind ?? ''] },
   }
@@ -263,20 +266,21 @@ function toGap(
     type: 'failure',
     template: template?.text(),
     needsValues: continued !== undefined,
+    isUnsupported: gap.cause === 'unsupported',
     mistake: findMistake(gap, fileAt),
   } as const
   return { id, reason: fullReason, cause, scope: { ...IN_TARGET, kinds } }
 }
 
-/** Locates an undefined name in the template or in a helper of its own chart. A library chart only passes it on. */
+/** Locates a mistake in the template or in a helper of its own chart. A library chart only passes it on. */
 function findMistake(
-  { reason, template, undefinedNameAt = [] }: RenderingGap,
+  { mistake: type, reason, origin, template, statements = [] }: RenderingGap,
   fileAt: FileAt,
 ): TemplateMistake | undefined {
-  const folder = template?.path.slice(0, template.path.lastIndexOf('templates/') + 'templates/'.length)
-  const origin = folder === undefined ? undefined : undefinedNameAt.find(({ file }) => file.path.startsWith(folder))
-  const source = origin && findWrittenSpan(origin, fileAt)
-  return source && { description: reason, source }
+  const folder = template?.path.slice(0, template.path.lastIndexOf('templates/') + 'templates/'.length) ?? ''
+  const place = [...statements, origin].find(({ file }) => file.path.startsWith(folder))
+  const source = place && findWrittenSpan(place, fileAt)
+  return type && source && { type, description: reason, source }
 }
 
 /** Returns the values that a dependency receives: the values under its name, and the global values. */

@@ -33,13 +33,36 @@ export const mayHaveEntryPoint = (text: string): boolean =>
   (text.includes('fluxcd.controlplane.io/v') && text.includes('FluxInstance')) ||
   (text.includes('argoproj.io/v') && /kind["']?: *["']?Application/.test(text))
 
-/** Like `mayHaveEntryPoint`, but also matches HelmReleases, Flux sources, ResourceSets and Kyverno generate rules. */
+/** Like `mayHaveEntryPoint`, but also matches the other kinds of Flux and Argo CD, and Kyverno generate rules. */
 export const mayHaveDeployer = (text: string): boolean =>
-  text.includes('.toolkit.fluxcd.io/v') ||
+  text.includes('.fluxcd.io/v') ||
   text.includes('fluxcd.controlplane.io/v') ||
-  mayHaveEntryPoint(text) ||
+  text.includes('argoproj.io/v') ||
   (text.includes('kyverno.io/v') && text.includes('generate'))
 
 export const isFluxSource = ({ apiVersion, kind }: KubernetesObject): boolean =>
   apiVersion?.startsWith('source.toolkit.fluxcd.io/') === true &&
-  ['GitRepository', 'HelmRepository', 'OCIRepository', 'HelmChart'].includes(kind ?? '')
+  ['GitRepository', 'HelmRepository', 'OCIRepository', 'Bucket', 'HelmChart'].includes(kind ?? '')
+
+export const isResourceSet = ({ apiVersion, kind }: KubernetesObject): boolean =>
+  kind === 'ResourceSet' && apiVersion?.startsWith('fluxcd.controlplane.io/') === true
+
+const GITOPS_GROUP = /^(?:[\w.]+\.fluxcd\.io|fluxcd\.controlplane\.io|argoproj\.io)\//
+
+/** Flux's alerts and image automation install nothing. */
+const HARMLESS_GROUP = /^(?:notification|image)\.toolkit\.fluxcd\.io\//
+
+/** Argo Rollouts, Workflows and Events share the API group of Argo CD. */
+const HARMLESS_KINDS = [
+  ...['Rollout', 'Experiment', 'AnalysisRun', 'AnalysisTemplate', 'ClusterAnalysisTemplate'],
+  ...['Workflow', 'CronWorkflow', 'WorkflowTemplate', 'ClusterWorkflowTemplate', 'WorkflowEventBinding'],
+  ...['EventBus', 'EventSource', 'Sensor'],
+]
+
+/** Whether an object of Flux or Argo CD has no reader and can affect what is installed, as an ArtifactGenerator or AppProject can. */
+export function hasUnknownGitOpsKind(object: KubernetesObject): boolean {
+  const { apiVersion = '', kind = '', outerPath } = object
+  if (outerPath.length > 0 || !GITOPS_GROUP.test(apiVersion)) return false
+  if (HARMLESS_GROUP.test(apiVersion) || HARMLESS_KINDS.includes(kind)) return false
+  return !deployerKindOf(object) && !isFluxSource(object) && !isResourceSet(object)
+}

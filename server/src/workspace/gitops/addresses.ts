@@ -5,7 +5,7 @@ import type { KubernetesObject } from '../../objects/object.ts'
 import { readSpec, type StructReader, structAt } from '../../objects/struct-reader.ts'
 import { deployerKindOf } from '../files/deployers.ts'
 import { readArgoRepository, readGitRepository } from './git-source.ts'
-import { withNestedGenerators } from './repository.ts'
+import { listWrittenSources, withNestedGenerators } from './repository.ts'
 
 export interface SourceAddress {
   /** A URL, or the kind and name of a Flux source. */
@@ -57,7 +57,7 @@ function readAddress(owner: StructReader, urlKey: string, revisionKey: string): 
 }
 
 function listOfApplication(spec: StructReader): SourceAddress[] {
-  return [structAt(spec, 'source'), ...spec.structs('sources')].flatMap(source => {
+  return listWrittenSources(spec).flatMap(source => {
     const isChart = source.given('chart') || source.text('repoURL').startsWith('oci://')
     return readAddress(source, 'repoURL', 'targetRevision').map(written =>
       isChart ? { ...written, revision: '' } : { ...written, remote: readArgoRepository(source) },

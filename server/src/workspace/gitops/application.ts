@@ -44,6 +44,8 @@ export interface Application {
   folder?: string
   /** The repository root that the source's paths are relative to. */
   root?: string | undefined
+  /** The Flux source that has the folder, if the files define it. */
+  source?: KubernetesObject | undefined
   /** The titles of the ConfigMaps, Secrets and Flux sources that the application reads: "Secret shop/values". */
   needs?: readonly string[]
   /** Builds the objects without substituting variables. They can include a ConfigMap or Secret listed in `needs`. */

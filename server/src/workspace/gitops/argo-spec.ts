@@ -43,8 +43,11 @@ export function readDestinationCluster(spec: StructReader): string {
 export const readDestinationNamespace = ({ spec }: ArgoApplication): string =>
   structAt(spec, 'destination').text('namespace')
 
-export const listSources = (spec: StructReader): StructReader[] =>
-  spec.items('sources').length > 0 ? spec.structs('sources') : [structAt(spec, 'source')]
+/** The source hydrator builds its "drySource", and Argo CD then applies the result. */
+export function listSources(spec: StructReader): StructReader[] {
+  if (spec.given('sourceHydrator')) return [structAt(spec, 'sourceHydrator', 'drySource')]
+  return spec.items('sources').length > 0 ? spec.structs('sources') : [structAt(spec, 'source')]
+}
 
 /**
  * Finds the ".argocd-source.yaml" files in a folder, which override fields of the source (mergeSourceParameters in Argo

@@ -19,6 +19,7 @@ import { withApisOfCluster } from './cluster-apis.ts'
 import { type Entry, type Group, groupEntries } from './clusters.ts'
 import { followApplications, listPartResources, type Part, type Tools } from './follow.ts'
 import { findRepository } from './repository.ts'
+import { toRoot } from './roots.ts'
 import { findChartStarts, findStarts, type Start } from './starts.ts'
 
 interface EntryPoints {
@@ -157,7 +158,8 @@ function* toTargets(
     const inputs = parts.flatMap(({ applied, optional, assumptions }) => [applied, optional, assumptions.join()])
     return reuse(`cluster ${name}`, [...inputs, isDisabled, isCluster], (): Target => {
       const target = joinParts(name, parts, namespace)
-      return { ...target, isDisabled, isCluster, embedded: embeddedInFiles(target.files, project) }
+      const roots = entries.map(toRoot)
+      return { ...target, roots, isDisabled, isCluster, embedded: embeddedInFiles(target.files, project) }
     })
   })
 }

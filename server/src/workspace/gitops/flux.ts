@@ -4,6 +4,7 @@ import { parseGitIgnore } from '../../base/git-ignore.ts'
 import { memoize, memoizeByObject } from '../../base/memoize.ts'
 import { flatMapTask, onceTask, type Task } from '../../base/task.ts'
 import type { GapCause, GapInput } from '../../cluster/gap.ts'
+import { IN_ALL_NAMESPACES, scopeOfDestination } from '../../cluster/gap.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { createReader, readSpec, type StructReader, structAt } from '../../objects/struct-reader.ts'
 import { nodeAt } from '../../yaml/locate.ts'
@@ -26,6 +27,7 @@ import {
 import { readSourceReference } from './chart-source.ts'
 import { readGitRepository } from './git-source.ts'
 import type { Repository, Source } from './repository.ts'
+import { canBeLocal } from './repository.ts'
 import { maskNestedVariables, substituteVariables, type Variables } from './substitute.ts'
 
 /** Identifies a remote destination cluster by the name in "kubeConfig". Returns "" for the local cluster. */
@@ -64,12 +66,16 @@ function readKustomizationSpec(
       id: `objects ${formatDeployerTitle(object)} ${detail}`,
       reason: `the objects of ${formatDeployerTitle(object)} (${detail})`,
       cause,
-      scope: scopeOfInstallation(spec.text('targetNamespace'), object),
+      scope: canBeLocal(source)
+        ? scopeOfInstallation(spec.text('targetNamespace'), object)
+        : scopeOfDestination(spec.text('targetNamespace'), IN_ALL_NAMESPACES),
       inputs: listGapInputs(object, spec, source, repository),
     })
   const readIfFolderExists = (artifact: Artifact) =>
     repository.list(joinPath(artifact.root, path)) ? toFolderApplication(object, spec, artifact) : undefined
 
+  if (typeof source !== 'string' && !canBeLocal(source))
+    return toUnreadApplication({ type: 'unsupported' }, `its ${source.text('kind')} is not evaluated`)
   const root = repository.rootOf(object, source, path)
   if (root !== undefined) {
     const gitRepository =
@@ -125,6 +131,7 @@ function toFolderApplication(object: KubernetesObject, spec: StructReader, artif
     ...describeKustomization(object, spec),
     folder: joinPath(root, spec.text('path')),
     root,
+    source: artifact.gitRepository,
     needs,
     prepare,
     apply,

@@ -210,7 +210,7 @@ const isWithinLimits = ({ depth }: PendingApplication, { room }: Tools): boolean
  * used up, the result is a gap.
  */
 function* applyApplication(pending: PendingApplication, context: Context, tools: Tools): Task<Applied> {
-  const { object, title, gap, apply } = pending.application.resolve?.(context) ?? pending.application
+  const { object, title, source, gap, apply } = pending.application.resolve?.(context) ?? pending.application
   const onlyGap = (gap: Gap) =>
     context.reuse('gap', [...identityOfGap(gap), object.outer], () => ({ resources: [], files: [], gaps: [gap] }))
   if (gap) return onlyGap(gap.scope.namespaces.type === 'target' ? placeNear(gap, listNamespaces(pending.parent)) : gap)
@@ -221,16 +221,17 @@ function* applyApplication(pending: PendingApplication, context: Context, tools:
   const applied = yield* apply(context)
   tools.room.applications--
   tools.room.objects -= applied.resources.length
-  return withPlacedGaps(withUnknownSettings(applied, { object, title }, context))
+  return withPlacedGaps(withUnknownSettings(applied, { object, title, source }, context))
 }
 
-/** An unknown field of an application, or an unknown change to it, can affect every object that it applies. */
+/** An unknown field of an application or its source, or an unknown change to the application, can affect every object that it applies. */
 export function withUnknownSettings(
   applied: Applied,
-  { object, title }: Pick<Application, 'object' | 'title'>,
+  { object, title, source }: Pick<Application, 'object' | 'title' | 'source'>,
   context: Context,
 ): Applied {
-  const changedBy = object.changedBy ?? object.memo(describeUnknownDeployerFields)
+  const changedBy =
+    object.changedBy ?? object.memo(describeUnknownDeployerFields) ?? source?.memo(describeUnknownSourceFields)
   if (changedBy === undefined) return applied
   return context.reuse('changed', [applied, changedBy], () => {
     const reason = `the changes that ${formatFolderTitle(changedBy)} makes to ${title}`
@@ -244,6 +245,11 @@ export function withUnknownSettings(
     }
     return { ...applied, resources, gaps: [...applied.gaps, gap] }
   })
+}
+
+function describeUnknownSourceFields(source: KubernetesObject): string | undefined {
+  const fields = describeUnknownDeployerFields(source)
+  return fields && `${fields} of ${formatDeployerTitle(source)}`
 }
 
 const listNamespaces = memoizeByObject(({ resources }: Applied): string[] => [

@@ -5,9 +5,10 @@
  */
 
 import type { KubernetesObject } from '../../objects/object.ts'
+import { readSpec, structAt } from '../../objects/struct-reader.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import { nodeToValue } from '../../yaml/value.ts'
-import { deployerKindOf } from '../files/deployers.ts'
+import { deployerKindOf, hasUnknownGitOpsKind, isFluxSource } from '../files/deployers.ts'
 import {
   below,
   describeSetFields,
@@ -70,7 +71,9 @@ const APPLICATION_FIELDS = [
   ...below('syncPolicy', 'syncOptions managedNamespaceMetadata.labels'),
   ...below('source', ...ARGO_SOURCE_FIELDS),
   ...below('sources', ...ARGO_SOURCE_FIELDS),
+  ...below('sourceHydrator.drySource', ...ARGO_SOURCE_FIELDS),
   // Harmless:
+  ...below('sourceHydrator', 'syncSource hydrateTo'),
   ...fields('info revisionHistoryLimit ignoreDifferences'),
   ...below('syncPolicy', 'automated retry managedNamespaceMetadata.annotations'),
 ]
@@ -92,25 +95,50 @@ const APPLICATION_SET_FIELDS = [
   ...fields('syncPolicy strategy preservedFields ignoreApplicationDifferences applyNestedSelectors'),
 ]
 
-/** The known fields of Flux and Argo CD objects by kind, relative to "spec". */
-export const DEPLOYER_FIELDS: Readonly<Record<string, KnownFields>> = {
+const FLUX_SOURCE_FIELDS = [
+  ...fields('url ref chart version sourceRef type provider layerSelector bucketName endpoint'),
+  // Harmless:
+  ...fields('interval timeout secretRef certSecretRef proxySecretRef region sts'),
+]
+
+const FIELDS_BY_DEPLOYER: Readonly<Record<string, KnownFields>> = {
   Kustomization: FLUX_KUSTOMIZATION_FIELDS,
+  FluxInstance: fields('sync wait migrateResources storage distribution.version'),
   HelmRelease: HELM_RELEASE_FIELDS,
   Application: APPLICATION_FIELDS,
   ApplicationSet: APPLICATION_SET_FIELDS,
 }
 
+/** Returns the known fields of a Flux or Argo CD object, relative to "spec". Returns undefined for other objects. */
+export function findKnownFields(object: KubernetesObject): KnownFields | undefined {
+  if (isFluxSource(object)) return FLUX_SOURCE_FIELDS
+  if (hasUnknownGitOpsKind(object)) return fields('interval timeout description')
+  return FIELDS_BY_DEPLOYER[deployerKindOf(object) ?? '']
+}
+
+const LIMITING_FIELDS = fields('project template.spec.project serviceAccountName suspend verify chart.spec.verify')
+const LIMITING_SOURCE_FIELDS = fields('ignore sparseCheckout recurseSubmodules prefix insecure accessFrom')
+const CONTROLLER_SETTINGS = fields('distribution components cluster sharding commonMetadata')
+
 /**
- * Fields that only restrict what is applied. They are harmless in one version of the files, but a change to them can lift
- * a restriction.
+ * Lists the fields that only restrict what is applied, or configure the controllers. They are harmless in one version of the
+ * files, but a change to them can lift a restriction.
  */
-export const LIMITING_FIELDS = fields(
-  'project template.spec.project serviceAccountName suspend verify chart.spec.verify',
-)
+export function listLimitingFields(object: KubernetesObject): KnownFields {
+  if (isFluxSource(object)) return [...LIMITING_FIELDS, ...LIMITING_SOURCE_FIELDS]
+  if (deployerKindOf(object) !== 'FluxInstance') return LIMITING_FIELDS
+  return [...CONTROLLER_SETTINGS, ...(mayPatchOwnSync(object) ? [] : ['kustomize.patches'])]
+}
+
+/** A FluxInstance patches the controllers, but also the Kustomization and the source that its "sync" creates. */
+function mayPatchOwnSync(instance: KubernetesObject): boolean {
+  const patches = structAt(readSpec(instance), 'kustomize').structs('patches')
+  return patches.some(patch => /^$|Kustomization|Repository|Bucket|\W/.test(structAt(patch, 'target').text('kind')))
+}
 
 /** Like `describeUnknownKustomizationFields`, for an object of Flux or Argo CD. */
 export function describeUnknownDeployerFields(object: KubernetesObject): string | undefined {
-  const known = DEPLOYER_FIELDS[deployerKindOf(object) ?? '']
+  const known = findKnownFields(object)
   const spec = nodeToValue(nodeAt(object.root, ['spec']))
-  return known && describeSetFields(listUnknownFields(spec, [...known, ...LIMITING_FIELDS]))
+  return known && describeSetFields(listUnknownFields(spec, [...known, ...listLimitingFields(object)]))
 }

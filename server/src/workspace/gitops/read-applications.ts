@@ -1,11 +1,9 @@
 import { isUnreadList } from '../../analyzers/objects.ts'
 import { ROLES_AND_BINDINGS } from '../../analyzers/rbac/reads.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
-import { type Gap, type GapScope, IN_ALL_NAMESPACES, IN_TARGET, scopeOfDestination } from '../../cluster/gap.ts'
-import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
+import { type Gap, IN_ALL_NAMESPACES, IN_TARGET, scopeOfDestination } from '../../cluster/gap.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { readSpec, type StructReader, structAt } from '../../objects/struct-reader.ts'
-import { findTemplateKinds } from '../charts/template-kinds.ts'
 import { deployerKindOf } from '../files/deployers.ts'
 import { accountsOfOperator } from '../files/operator-bundles.ts'
 import { resolvePath } from '../files/paths.ts'
@@ -15,16 +13,19 @@ import { type Application, formatDeployerTitle, type Reading, toGapApplication }
 import { readApplicationSet } from './application-set.ts'
 import { readArgoApplication } from './argo.ts'
 import { readWrittenApplication } from './argo-spec.ts'
+import { POLICY_KINDS, readContainedObjects } from './contained-objects.ts'
 import { readFluxInstance, readFluxKustomization } from './flux.ts'
 import { readHelmRelease } from './helm-release.ts'
 import type { Repository } from './repository.ts'
 
 const hasApplications = (object: KubernetesObject): boolean =>
   deployerKindOf(object) !== undefined ||
-  object.apiVersion?.startsWith('kyverno.io/') === true ||
+  isKyvernoPolicy(object) ||
   object.kind === 'ClusterServiceVersion' ||
-  isResourceSet(object) ||
-  isUnreadList(object)
+  isUnreadList(object) ||
+  object.memo(readContainedObjects).length > 0
+
+const isKyvernoPolicy = ({ apiVersion }: KubernetesObject): boolean => apiVersion?.startsWith('kyverno.io/') === true
 
 /**
  * Returns the applications that an object defines, meaning everything that a controller applies because of the object.
@@ -59,9 +60,8 @@ function readApplicationsByKind(object: KubernetesObject, reading: Reading): App
       return readApplicationSet(object, reading)
     default:
       if (isUnreadList(object)) return object.memo(readDeepList)
-      if (isResourceSet(object)) return object.memo(readResourceSet)
       if (object.kind === 'ClusterServiceVersion') return object.memo(readOperatorBundle)
-      return hasApplications(object) ? object.memo(readKyvernoRules) : []
+      return object.memo(isKyvernoPolicy(object) ? readKyvernoRules : readContainedObjects)
   }
 }
 
@@ -118,57 +118,9 @@ function readOperatorBundle(object: KubernetesObject): Application[] {
   return accounts.length === 0 ? [] : [toGapApplication({ object, title, cluster: '' }, gap)]
 }
 
-const POLICY_KINDS = [...NETWORK_POLICY_KINDS, ...ROLES_AND_BINDINGS]
-
-const isResourceSet = ({ apiVersion, kind }: KubernetesObject): boolean =>
-  kind === 'ResourceSet' && apiVersion?.startsWith('fluxcd.controlplane.io/') === true
-
-/** Objects of these kinds make Flux apply objects of any kind. */
-const INSTALLER_KINDS = ['Kustomization', 'HelmRelease', 'ResourceSet']
-
-/**
- * Returns a gap for the roles and policies that a ResourceSet can apply. The Flux Operator renders it with inputs from
- * the cluster, so it is not evaluated.
- */
-function readResourceSet(object: KubernetesObject): Application[] {
-  const spec = readSpec(object)
-  const template = spec.text('resourcesTemplate')
-  const templateKinds = template === '' ? [] : (findTemplateKinds(template) ?? INSTALLER_KINDS)
-  const declaredKinds = [...spec.structs('resources').map(resource => resource.text('kind')), ...templateKinds]
-  const canInstallAnyKind = (kind: string) => INSTALLER_KINDS.includes(kind) || !/^\w+$/.test(kind)
-  const kinds = declaredKinds.some(canInstallAnyKind)
-    ? POLICY_KINDS
-    : POLICY_KINDS.filter(kind => declaredKinds.includes(kind))
-  const title = formatDeployerTitle(object)
-  const gap: Gap = {
-    id: `objects ${title}`,
-    reason: `the objects of ${title} (not evaluated)`,
-    cause: { type: 'unsupported' },
-    scope: { ...(template === '' ? scopeOfResources(spec.structs('resources')) : IN_ALL_NAMESPACES), kinds },
-  }
-  return kinds.length === 0 ? [] : [toGapApplication({ object, title, cluster: '' }, gap)]
-}
-
-/** Returns the gap scope of a ResourceSet: one namespace if all its resources install there, or else all namespaces. */
-function scopeOfResources(resources: readonly StructReader[]): GapScope {
-  const namespaces = resources
-    .filter(resource => [...INSTALLER_KINDS, ...POLICY_KINDS].includes(resource.text('kind')))
-    .map(
-      resource =>
-        structAt(resource, 'spec').text('targetNamespace') || structAt(resource, 'metadata').text('namespace'),
-    )
-  const [namespace = '', ...otherNamespaces] = new Set(namespaces)
-  const canInstallElsewhere = resources.some(resource =>
-    ['Kustomization', 'ResourceSet'].includes(resource.text('kind')),
-  )
-  return otherNamespaces.length > 0 || canInstallElsewhere
-    ? IN_ALL_NAMESPACES
-    : scopeOfDestination(namespace, IN_ALL_NAMESPACES)
-}
-
 /**
  * Reads the "generate" rules of a Kyverno policy. Which objects a rule generates depends on what it matches in the
- * cluster, so each is a gap.
+ * cluster, so each is a gap. A rule has no whole object, and can also clone one, so `readContainedObjects` would miss it.
  */
 function readKyvernoRules(object: KubernetesObject): Application[] {
   const owner = object.kind === 'Policy' ? formatDeployerTitle(object) : `${object.kind} ${readObjectName(object).name}`

@@ -21,6 +21,15 @@ import { readObjectName } from '../targets/resource.ts'
 /** An Argo CD repository URL, or a Flux "sourceRef". */
 export type Source = string | StructReader
 
+/**
+ * Checks whether a source can have the files of this repository as they are. An ExternalArtifact, for example, can rearrange
+ * them. A missing kind counts, because a patch or a variable can set it.
+ */
+export function canBeLocal(source: Source): boolean {
+  const kind = typeof source === 'string' ? '' : source.text('kind')
+  return !/^\w+$/.test(kind) || ['GitRepository', 'OCIRepository', 'Bucket'].includes(kind)
+}
+
 export interface Repository {
   /** The files and folders directly in a folder; undefined if there is no such folder. */
   list(folder: string): readonly string[] | undefined
@@ -53,7 +62,10 @@ function normalizeUrl(url: string): string | undefined {
 function listSourcePaths(object: KubernetesObject): { source: Source; path: string }[] {
   const kind = deployerKindOf(object)
   const spec = kind === 'ApplicationSet' ? structAt(readSpec(object), 'template', 'spec') : readSpec(object)
-  if (kind === 'Kustomization') return [{ source: structAt(spec, 'sourceRef'), path: spec.text('path') }]
+  if (kind === 'Kustomization') {
+    const source = structAt(spec, 'sourceRef')
+    return canBeLocal(source) ? [{ source, path: spec.text('path') }] : []
+  }
   const sync = structAt(spec, 'sync')
   if (kind === 'FluxInstance') return sync.given('path') ? [{ source: sync.text('url'), path: sync.text('path') }] : []
   const generatorPaths = readSpec(object)
@@ -63,14 +75,20 @@ function listSourcePaths(object: KubernetesObject): { source: Source; path: stri
     .flatMap(git =>
       git.structs('directories').map(directory => ({ source: git.text('repoURL'), path: directory.text('path') })),
     )
-  const applicationPaths = (kind ? [structAt(spec, 'source'), ...spec.structs('sources')] : []).flatMap(
-    sourceReference =>
-      sourceReference.given('path')
-        ? { source: sourceReference.text('repoURL'), path: sourceReference.text('path') }
-        : [],
+  const applicationPaths = (kind ? listWrittenSources(spec) : []).flatMap(sourceReference =>
+    sourceReference.given('path')
+      ? { source: sourceReference.text('repoURL'), path: sourceReference.text('path') }
+      : [],
   )
   return [...applicationPaths, ...generatorPaths, ...listValuesFolders(kind ? spec.structs('sources') : [])]
 }
+
+/** Lists every source that an Application spells out, also those that Argo CD ignores. */
+export const listWrittenSources = (spec: StructReader): StructReader[] => [
+  structAt(spec, 'source'),
+  structAt(spec, 'sourceHydrator', 'drySource'),
+  ...spec.structs('sources'),
+]
 
 /**
  * The folders from which an Application reads values files. Argo CD takes "$values/apps/shop.yaml" from the source with

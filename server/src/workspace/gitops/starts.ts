@@ -58,7 +58,10 @@ export function findStarts(tools: Tools, definitions: readonly TargetDefinition[
       return start.files.length > 0 ? { ...start, definition } : []
     })
   const folders = new Set(Array.from(applicationFiles, path => resolvePath(path, '..')))
-  const plainFilesByFolder = groupBy(project.plainFiles, path => path.slice(0, Math.max(path.lastIndexOf('/'), 0)))
+  const plainFilesByFolder = groupBy(
+    project.plainFiles.filter(path => !project.isUnapplied(path)),
+    path => path.slice(0, Math.max(path.lastIndexOf('/'), 0)),
+  )
   const starts = [
     ...project.overlays.flatMap(({ folder, isComponent }) => (isComponent ? [] : startAt(folder, [folder]))),
     ...[...plainFilesByFolder].flatMap(([folder, files]) =>
@@ -70,7 +73,7 @@ export function findStarts(tools: Tools, definitions: readonly TargetDefinition[
     ),
     // The root application is often next to a kustomization, and is applied by hand.
     ...[...applicationFiles].filter(project.isLeftOut).map(path => startAt(path, [path])),
-  ].filter(({ files }) => files.length > 0)
+  ].filter(({ files }) => !files.every(project.isUnapplied))
   // Paths that no application points to come first, and files that a kustomization omits come last.
   const rankOf = ({ path, isLeftOut }: Start) => (isLeftOut ? 2 : Number(repository.isTarget(path)))
   return starts.sort((a, b) => rankOf(a) - rankOf(b) || a.path.length - b.path.length)

@@ -2,7 +2,8 @@ import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { mayBeInGap } from '../../../cluster/gap.ts'
 import { labelsOfRunningPods } from '../../../cluster/pod-labels.ts'
 import type { Workload } from '../../../cluster/workload.ts'
-import { canDifferFromText, isFinalObject, type KubernetesObject } from '../../../objects/object.ts'
+import { isKnownToPolicies } from '../../../cluster/workload.ts'
+import { isFinalObject, type KubernetesObject } from '../../../objects/object.ts'
 import { selectsAll } from '../../../objects/selectors.ts'
 import { PLACEHOLDER } from '../../../yaml/placeholder.ts'
 import type { AreTogether } from '../../contract/context.ts'
@@ -103,8 +104,7 @@ export function policiesIsolatingWorkload(
   direction: Direction,
   clusterContext: EvaluationContext,
 ): IndexedPolicy[] | undefined {
-  const { incomplete, hostNetwork, object } = workload
-  if (incomplete || hostNetwork || canDifferFromText(object)) return undefined
+  if (!isKnownToPolicies(workload)) return undefined
   return findIsolatingPolicies(runningPodOfWorkload(workload, clusterContext), direction, clusterContext)
 }
 

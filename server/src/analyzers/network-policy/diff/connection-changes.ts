@@ -13,7 +13,7 @@ import { createVersionViews } from './allowed-peers.ts'
 import { buildEndClasses, type NetworkVersion } from './ends.ts'
 import { mergeRowsIntoEntries } from './entries.ts'
 import { createGapFinder } from './gaps.ts'
-import { listUncomparedPolicies } from './not-compared.ts'
+import { listNewHooks, listUncomparedPolicies } from './not-compared.ts'
 import { readNetworkPolicySet } from './policy-sets.ts'
 import { findRemovedNamespaces, listKeptEnds } from './removed-namespaces.ts'
 import { findChangedRows } from './rows.ts'
@@ -60,7 +60,7 @@ export function* diffConnections({ changes, except, ...compared }: Compared): Ta
   ]
   return {
     connections,
-    notCompared: listUncomparedPolicies(versions, changes),
+    notCompared: [...listUncomparedPolicies(versions, changes), ...listNewHooks(compared.after.objects, changes)],
     notes: notes(),
     findChangedPolicies: () =>
       findChangedPolicies(

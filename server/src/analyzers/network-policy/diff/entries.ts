@@ -169,6 +169,7 @@ function entryOf(rows: readonly JoinedRow[], namer: PodNamer, context: Context):
   const [first] = rows as [JoinedRow]
   const { change, pods, danger, selectedEnd, isDeselected, isIncidental, isUninstalled } = first
   const dependsOn = [...(isUninstalled ? ['whether these pods are removed with their chart'] : []), ...first.dependsOn]
+  const isFromUnresolvedPeer = danger !== undefined && rows.every(row => row.change.isFromUnresolvedPeer)
   const { outside: externalPeer, isolated: isolatedPods } = first
   const [members, peers] = [rows.flatMap(row => row.selectedEnd.members), pods.flatMap(end => end.members)]
   // A pod always reaches itself.
@@ -192,7 +193,7 @@ function entryOf(rows: readonly JoinedRow[], namer: PodNamer, context: Context):
     ...(isIncidental && { isIncidental }),
     ...(dependsOn.length > 0 && { dependsOn }),
     ...(danger && { danger }),
-    ...(isUninstalled && { isDangerUnknown: true }),
+    ...((isUninstalled || isFromUnresolvedPeer) && { isDangerUnknown: true }),
     ...(brokenCalls.length > 0 && { brokenCalls }),
   }
 }

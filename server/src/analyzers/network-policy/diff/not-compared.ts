@@ -1,20 +1,23 @@
 /** Lists the changed policies whose effect is missing from the diff's list of opened and closed connections. */
-import { type ObjectChanges, VERSIONS, type Versions } from '../../../objects/changes.ts'
+
+import { NETWORK_POLICY_KINDS } from '../../../cluster/network-policy-kinds.ts'
+import { formatKindAndName, type ObjectChanges, VERSIONS, type Versions } from '../../../objects/changes.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
+import { readObjectMeta } from '../../../objects/object-meta.ts'
+import { createReader } from '../../../objects/struct-reader.ts'
 import type { DiffDraft } from '../../contract/diff.ts'
 import type { IndexedPolicy } from '../evaluate/policies.ts'
 import { hasLearnedNames } from '../evaluate/selection.ts'
 import { allPolicyRules } from '../model/parts.ts'
 import type { NetworkVersion } from './ends.ts'
 
+type Omissions = NonNullable<DiffDraft['notCompared']>
+
 /**
  * Lists the policy changes that a diff of connections cannot show: policies of unsupported engines, Cilium policies
  * that have no effect or unknown parts, layer 7 rules, and other clusters.
  */
-export function listUncomparedPolicies(
-  versions: Versions<NetworkVersion>,
-  changes: ObjectChanges,
-): DiffDraft['notCompared'] {
+export function listUncomparedPolicies(versions: Versions<NetworkVersion>, changes: ObjectChanges): Omissions {
   return VERSIONS.flatMap(version => {
     const {
       others: unsupportedPolicies,
@@ -63,4 +66,24 @@ function describeMissingEffect(indexed: IndexedPolicy, lookups: readonly string[
   const rejection = indexed.policy.extension?.rejection
   if (rejection) return `${indexed.title} (Cilium rejects it, because ${rejection})`
   return lookups.length === 0 && hasLearnedNames(indexed) && `toFQDNs of ${indexed.title} (no dns rule in these files)`
+}
+
+/** Lists the policies that become a hook which Helm deletes when it has run. Like any hook, they are evaluated as if they stayed. */
+export function listNewHooks(objects: readonly KubernetesObject[], changes: ObjectChanges): Omissions {
+  return objects
+    .filter(object => NETWORK_POLICY_KINDS.includes(object.kind ?? '') && isDeletedHook(object))
+    .flatMap(object => {
+      const counterpart = changes.counterpart('after', object)
+      if (!counterpart || isDeletedHook(counterpart)) return []
+      const [cause] = changes.causes([{ version: 'after', object, path: [...object.path, 'metadata', 'annotations'] }])
+      return { reason: `${formatKindAndName(object)}, which becomes a hook that Helm deletes`, cause }
+    })
+}
+
+function isDeletedHook({ root }: KubernetesObject): boolean {
+  const { annotations } = readObjectMeta(createReader(root, []))
+  return (
+    annotations.has('helm.sh/hook') &&
+    annotations.get('helm.sh/hook-delete-policy')?.includes('hook-succeeded') === true
+  )
 }

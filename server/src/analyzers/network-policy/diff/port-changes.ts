@@ -34,6 +34,8 @@ export interface PortChange extends Versions<PortRange[]> {
   differences: Difference[]
   suspects: Suspect[]
   dependsOn: string[]
+  /** Only peers that no file resolves, such as an unknown Service in toServices, open the ports. */
+  isFromUnresolvedPeer: boolean
   /**
    * The sides on which an unknown policy could cancel the change, by isolating an unselected pod or by allowing a
    * denied port.
@@ -120,6 +122,10 @@ function compare(decisions: Decisions, portsOf: typeof allowedPortsAsWritten): P
         ),
       ),
     ],
+    isFromUnresolvedPeer: differences.every(
+      ({ open, reasons }) =>
+        open === 'before' || (reasons.after.length > 0 && reasons.after.every(needsUnresolvedPeer)),
+    ),
     openSides: SIDES.filter(
       side =>
         (portsOnlyIn.after.length > 0 && decisions[side].after.why === 'unselected') ||
@@ -127,6 +133,12 @@ function compare(decisions: Decisions, portsOf: typeof allowedPortsAsWritten): P
     ),
   }
 }
+
+/** The model has a conditional entity "all" in place of a peer that it cannot resolve. */
+const needsUnresolvedPeer = ({ rule, matches }: Reason): boolean =>
+  matches !== true &&
+  rule?.peers.some(({ target, when = true }) => target?.type === 'entity' && target.name === 'all' && when !== true) ===
+    true
 
 function differenceIn(open: Version, ports: PortSet<Reason>, shut: SideDecision): Difference {
   const allowing = ports.flatMap(({ reasons }) => reasons)

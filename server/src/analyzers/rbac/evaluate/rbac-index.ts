@@ -3,7 +3,7 @@ import { memoize, once } from '../../../base/memoize.ts'
 import { findFurtherVerb } from '../../../kubernetes/further-verbs.ts'
 import { type Minor, NEWEST } from '../../../kubernetes/version.ts'
 import { formatNamespacedName } from '../../../objects/applied-to.ts'
-import { isSameObject, type KubernetesObject } from '../../../objects/object.ts'
+import { isSameObject, type KubernetesObject, readWrittenText } from '../../../objects/object.ts'
 import { canBecomeText, displayText, hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { type DefaultRole, defaultRolesAt } from '../model/default-roles.ts'
 import { namespaceOfRbacObject, userOfAccountSubject } from '../model/defaults.ts'
@@ -144,9 +144,15 @@ export function indexRbac(
   const rolesByName = new Map(roles.map(role => [role.model.metadata.name, role]))
   const objectsByDocument = once(() => groupBy(locatedObjects(), ({ object }) => object.outer))
   const bindingsByRole = once(() => groupBy(bindings(), ({ model, namespace }) => roleKey(model.roleRef, namespace)))
-  const resolve = (roleRef: RoleName, namespace: string, isAbsenceCertain = hasAllLiveRoles): GrantedRole => {
+  const resolve = (
+    roleRef: RoleName,
+    namespace: string,
+    isAbsenceCertain = hasAllLiveRoles,
+    binding?: KubernetesObject,
+  ): GrantedRole => {
     const key = roleKey(roleRef, namespace)
-    const grantedRole = toGrantedRole(roleRef, rolesByKey.get(key) ?? defaults.get(key), namespace, aggregate)
+    const role = (binding && findByVariable(key, binding, roles)) ?? rolesByKey.get(key) ?? defaults.get(key)
+    const grantedRole = toGrantedRole(roleRef, role, namespace, aggregate)
     if (grantedRole.role) return grantedRole
     return {
       ...grantedRole,
@@ -160,6 +166,7 @@ export function indexRbac(
       model.roleRef,
       namespace,
       hasAllLiveRoles ? !model.incomplete : object.isFromLiveCluster === true && model.roleRef.kind === 'Role',
+      object,
     )
   return {
     get bindings() {
@@ -188,6 +195,17 @@ export function indexRbac(
     boundGroup: name => subjects().boundGroup(name),
     possiblyBound: (user, groups) => subjects().possiblyBound(user, groups),
   }
+}
+
+/** Roles that are named ${A} and ${B} have the same key. This finds the one whose variable a binding has. */
+function findByVariable(
+  key: string,
+  binding: KubernetesObject,
+  roles: readonly IndexedRole[],
+): IndexedRole | undefined {
+  if (!hasPlaceholder(key)) return undefined
+  const name = readWrittenText(binding, ['roleRef', 'name'])
+  return roles.findLast(role => keyOfRole(role) === key && readWrittenText(role.object, ['metadata', 'name']) === name)
 }
 
 const clusterWideFirst = (bindings: readonly IndexedBinding[]): IndexedBinding[] => [

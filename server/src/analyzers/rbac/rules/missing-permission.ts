@@ -69,7 +69,7 @@ const rule = defineRule<RbacContext>()({
       'The sidecar is csi-attacher, and its CSIDriver has attachRequired: false.',
       'The container has a kubeconfig flag, the flag --master or the variable KUBECONFIG, so it may not use its service account.',
       'The ServiceAccount is not deployed together with the workload. For example, the chart does not create it.',
-      'The service account has no binding, or is bound to a role that is not in your files.',
+      'The service account has no binding, or is bound to a role that is not in your files, or that they define twice.',
       'A source that Whichrule has not read, such as a remote chart, may add a binding in the namespace.',
       'The role limits its permissions on Leases with resourceNames. Whichrule does not check whether these names include the Lease that the program uses.',
     ],

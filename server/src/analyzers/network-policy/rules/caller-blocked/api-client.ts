@@ -4,8 +4,9 @@ import { readPodTexts } from '../../../../cluster/read-containers.ts'
 import { findElectionFlag, hasKubeconfig } from '../../../../cluster/read-flags.ts'
 import { readPodSpec } from '../../../../cluster/read-pod-storage.ts'
 import type { Workload } from '../../../../cluster/workload.ts'
+import { isKnownToPolicies } from '../../../../cluster/workload.ts'
 import { isNamespaced } from '../../../../objects/applied-to.ts'
-import { isFinalObject } from '../../../../objects/object.ts'
+import { hasUnknownChanges, isFinalObject } from '../../../../objects/object.ts'
 import { selectsAll } from '../../../../objects/selectors.ts'
 import { atKey, type Place } from '../../../../yaml/path.ts'
 import { defineCheck } from '../../../contract/rule.ts'
@@ -70,7 +71,7 @@ function candidatesOf(context: PolicyContext): readonly Workload[] {
  * Finds the policy to report if a workload cannot reach kube-apiserver: the most specific one that isolates its egress.
  */
 function findBlamedPolicy(workload: Workload, context: PolicyContext): IndexedPolicy | undefined {
-  if (workload.incomplete || workload.hostNetwork || !isFinalObject(workload.object)) return undefined
+  if (!isKnownToPolicies(workload) || hasUnknownChanges(workload.object)) return undefined
   const pod = runningPodOfWorkload(workload, context)
   if (!isCutOffFromApiServer(pod, context) || isDeniedByRule(pod, context)) return undefined
   const policies = context.evaluator

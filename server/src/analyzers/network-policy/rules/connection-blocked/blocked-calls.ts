@@ -1,7 +1,8 @@
 /** Finds the calls (Service addresses in a workload's configuration) that policies deny, and groups them by cause. */
+
 import { groupBy } from '../../../../base/group-by.ts'
 import type { Setting } from '../../../../cluster/read-settings.ts'
-import { isFinalObject } from '../../../../objects/object.ts'
+import { canDifferInStructure, hasUnknownChanges } from '../../../../objects/object.ts'
 import {
   type ConfiguredCall,
   listConfiguredCalls,
@@ -78,7 +79,8 @@ function mayWork(call: ConfiguredCall, context: PolicyContext): boolean {
 /** Returns the call with its denials, if all pods of the Service are denied and no other warning says why. */
 function toBlockedCall(call: ConfiguredCall, context: PolicyContext): BlockedCall | undefined {
   const { setting } = call
-  if (!isFinalObject(setting.object) || mayWork(call, context)) return undefined
+  if (canDifferInStructure(setting.object) || hasUnknownChanges(setting.object) || mayWork(call, context))
+    return undefined
   const connections = listConnectionsOfCall(call, context.cluster).map(connection => ({
     ...connection,
     denials: findDenials(connection, context),

@@ -1,11 +1,13 @@
 /** Asks the evaluator whether a connection between two workloads is certainly denied, and by which policies. */
+
 import { memoize } from '../../../../base/memoize.ts'
 import type { ManifestIndex } from '../../../../cluster/cluster.ts'
 import { mayBeInGap } from '../../../../cluster/gap.ts'
 import { NETWORK_POLICY_KINDS } from '../../../../cluster/network-policy-kinds.ts'
 import { WORKLOAD_KINDS } from '../../../../cluster/pod-places.ts'
 import type { Workload } from '../../../../cluster/workload.ts'
-import { isFinalObject } from '../../../../objects/object.ts'
+import { isKnownToPolicies } from '../../../../cluster/workload.ts'
+import { hasUnknownChanges } from '../../../../objects/object.ts'
 import { selectsAll } from '../../../../objects/selectors.ts'
 import { atKey, type Place } from '../../../../yaml/path.ts'
 import type { WantedConnection } from '../../analysis/configured-calls.ts'
@@ -67,8 +69,10 @@ export function findDenials(connection: WantedConnection, context: PolicyContext
   return sides.flatMap(side => findIsolation(side === 'ingress' ? to : from, side, context) ?? [])
 }
 
-const isFullyKnown = ({ object, incomplete, hostNetwork, namespace }: Workload, { cluster }: PolicyContext): boolean =>
-  !incomplete && !hostNetwork && isFinalObject(object) && !mayBeInGap(cluster, DECIDING_KINDS, namespace)
+const isFullyKnown = (workload: Workload, { cluster }: PolicyContext): boolean =>
+  isKnownToPolicies(workload) &&
+  !hasUnknownChanges(workload.object) &&
+  !mayBeInGap(cluster, DECIDING_KINDS, workload.namespace)
 
 /**
  * Finds the NetworkPolicies that isolate a workload, and which to report. Returns undefined if there are none, or if

@@ -11,7 +11,7 @@ import { isFinalObject } from '../../../../objects/object.ts'
 import { normalizeRequest } from '../../../../request/model/normalize.ts'
 import { authorize } from '../../evaluate/decide.ts'
 import type { GrantedRole, Grantee, RbacIndex } from '../../evaluate/rbac-index.ts'
-import type { IndexedBinding, LocatedObject, ServiceAccount } from '../../model/model.ts'
+import type { IndexedBinding, IndexedRole, LocatedObject, ServiceAccount } from '../../model/model.ts'
 import { RBAC_KINDS } from '../../model/names.ts'
 import { joinGrantedRules } from '../join-rules.ts'
 import { toSingleRule } from '../single-permissions.ts'
@@ -96,9 +96,10 @@ const listBindings = ({ user, groups, index }: Grantee): IndexedBinding[] =>
 /** Whether the account has a binding, and the files show all that its bindings grant. */
 function areRolesKnown(grantee: Grantee): boolean {
   const { user, groups, index } = grantee
+  const isDefinedOnce = (role: IndexedRole) => index.roles.filter(({ title }) => title === role.title).length === 1
   const isKnown = (binding: IndexedBinding): boolean => {
     const { role, complete } = index.roleOf(binding)
-    return complete && isFinalObject(binding.object) && (!role || isFinalObject(role.object))
+    return complete && isFinalObject(binding.object) && (!role || (isFinalObject(role.object) && isDefinedOnce(role)))
   }
   const isBound = index.boundUser(user).length > 0
   return isBound && index.possiblyBound(user, groups).length === 0 && listBindings(grantee).every(isKnown)

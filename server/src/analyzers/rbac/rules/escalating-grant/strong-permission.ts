@@ -43,7 +43,10 @@ export default defineCheck<RbacContext>()({
   },
 })
 
-/** Reports the role's most dangerous escalation, together with the binding or the aggregation label that grants it. */
+/**
+ * Reports the role's most dangerous escalation, together with the binding or the aggregation label that grants it. The others
+ * are fallbacks, in case that a comment accepts that one.
+ */
 function checkRole({ object, context }: RbacContext, model: AnyRole, report: Report): void {
   if (isReportedAtBindings(model)) return
   // The index is lazy: a check that never reads other files is not rerun when they change.
@@ -57,37 +60,47 @@ function checkRole({ object, context }: RbacContext, model: AnyRole, report: Rep
   )
   if (permissions.length === 0) return
   const defaultRoleName = findAggregationTarget(model)
-  const aggregatedPermission = defaultRoleName && permissions.find(permission => exceeds(permission, defaultRoleName))
-  if (aggregatedPermission) {
-    report('aggregated', atResource(aggregatedPermission), {
-      ...describeEscalation(aggregatedPermission),
-      target: defaultRoleName,
-    })
-    return
+  const aggregated = defaultRoleName ? permissions.filter(permission => exceeds(permission, defaultRoleName)) : []
+  for (const [i, permission] of aggregated.entries()) {
+    const data = { ...describeEscalation(permission), target: defaultRoleName ?? '' }
+    report('aggregated', atResource(permission), data, { isFallback: i > 0 })
   }
   const findWorstGrant = createWorstGrantFinder(index())(findGrantingBindings(role, index()))
-  const permissionsWithGrant = permissions.map(permission => ({
-    ...permission,
-    grant: findWorstGrant(permission.escalation),
-  }))
-  const worstPermission =
-    permissionsWithGrant.find(({ grant }) => isDangerousGrant(grant)) ??
-    permissionsWithGrant.find(({ grant }) => grant) ??
-    permissionsWithGrant[0]
-  // 'reported' means that another lint rule already warns about every bound subject.
-  if (!worstPermission || worstPermission.grant === 'reported') return
+  const worstFirst = permissions
+    .filter(permission => !aggregated.includes(permission))
+    .map(permission => ({ ...permission, grant: findWorstGrant(permission.escalation) }))
+    .sort((a, b) => rankGrant(a.grant) - rankGrant(b.grant))
+  for (const [i, { grant, ...permission }] of worstFirst.entries()) {
+    // 'reported' means that another lint rule already warns about every bound subject.
+    if (grant !== 'reported')
+      reportPermission(permission, grant, { namespace, isFallback: aggregated.length + i > 0 }, report)
+  }
+}
+
+function rankGrant(grant: EscalatingGrant | 'reported' | undefined): number {
+  if (isDangerousGrant(grant)) return 0
+  return grant ? 1 : 2
+}
+
+function reportPermission(
+  permission: Escalating,
+  worstGrant: EscalatingGrant | undefined,
+  { namespace, isFallback }: { namespace: string; isFallback: boolean },
+  report: Report,
+): void {
   // If the binding's kind is templated, the model has assumed the weaker kind, so the message omits the binding.
-  const grant =
-    isDangerousGrant(worstPermission.grant) || worstPermission.grant?.binding.object.kind !== PLACEHOLDER
-      ? worstPermission.grant
-      : undefined
+  const grant = isDangerousGrant(worstGrant) || worstGrant?.binding.object.kind !== PLACEHOLDER ? worstGrant : undefined
   const related = grant && [
     { at: atValue([...grant.subject.path, 'name']), message: grant.binding.title, object: grant.binding.object },
   ]
   const anyone = namespace || grant?.binding.namespace ? 'In the namespace, anyone' : 'Anyone'
-  const data = { anyone, ...describeEscalation(worstPermission), ...(grant && describeGrant(grant)) }
+  const data = { anyone, ...describeEscalation(permission), ...(grant && describeGrant(grant)) }
   const severity = isDangerousGrant(grant) ? 'warning' : 'information'
-  report(grant ? 'role' : 'unbound', atResource(worstPermission), data, { severity, ...(related && { related }) })
+  report(grant ? 'role' : 'unbound', atResource(permission), data, {
+    severity,
+    isFallback,
+    ...(related && { related }),
+  })
 }
 
 /**

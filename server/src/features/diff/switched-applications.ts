@@ -1,0 +1,88 @@
+/** Finds the Flux and Argo CD applications that a change turns on or off, for example by moving one to archived/. */
+
+import type { NotCompared } from '../../api/diff.ts'
+import type { Task } from '../../base/task.ts'
+import type { Version, Versions } from '../../objects/changes.ts'
+import { formatKindAndName, mapVersions, otherVersion, VERSIONS } from '../../objects/changes.ts'
+import { deployerKindOf } from '../../workspace/files/deployers.ts'
+import { resolvePath } from '../../workspace/files/paths.ts'
+import type { Project } from '../../workspace/project/project.ts'
+import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
+import { readObjectName } from '../../workspace/targets/resource.ts'
+import type { NestedApplication, Root } from '../../workspace/targets/target.ts'
+import { isEnabled } from '../../workspace/targets/target.ts'
+
+const overlaps = (a: readonly string[], b: readonly string[]): boolean => a.some(name => b.includes(name))
+
+function* listRoots(snapshot: Snapshot): Task<Root[]> {
+  return (yield* snapshot.targets()).built.filter(isEnabled).flatMap(({ roots = [] }) => roots)
+}
+
+/**
+ * Finds, for each version, the files with applications that a root reaches only in the other version. They would otherwise
+ * become roots themselves, and seem to stay installed. A root that is added or removed decides nothing, because the
+ * applications below it may be applied by hand.
+ */
+export function* findParkedFiles(snapshots: Versions<Snapshot>): Task<Versions<string[]>> {
+  const allRoots = { before: yield* listRoots(snapshots.before), after: yield* listRoots(snapshots.after) }
+  const findCounterparts = (root: Root, version: Version) =>
+    allRoots[otherVersion(version)].filter(({ names }) => overlaps(names, root.names))
+  const roots = mapVersions(version => allRoots[version].filter(root => findCounterparts(root, version).length > 0))
+  return mapVersions(version => {
+    const lostFiles = roots[otherVersion(version)].flatMap(root =>
+      listLostFiles(root, findCounterparts(root, otherVersion(version))),
+    )
+    const candidates = followMovedFiles(new Set(lostFiles), version, snapshots)
+    // A root in the parking folder does not keep its applications installed.
+    const isParked = ({ ownFiles, reachedFiles }: Root) =>
+      ownFiles.some(path => candidates.includes(path) && !reachedFiles.has(path))
+    const activeRoots = roots[version].filter(root => !isParked(root))
+    return candidates.filter(path => !activeRoots.some(({ reachedFiles }) => reachedFiles.has(path)))
+  })
+}
+
+const listLostFiles = (root: Root, counterparts: readonly Root[]): string[] =>
+  [...root.reachedFiles].filter(
+    path => !counterparts.some(({ ownFiles, reachedFiles }) => reachedFiles.has(path) || ownFiles.includes(path)),
+  )
+
+/** Lists the files with applications that are at these paths, or are new and have an application of a path that is gone. */
+function followMovedFiles(paths: ReadonlySet<string>, version: Version, snapshots: Versions<Snapshot>): string[] {
+  const [project, otherProject] = [snapshots[version].project(), snapshots[otherVersion(version)].project()]
+  const goneNames = [...paths].filter(path => !project.has(path)).flatMap(path => nameApplications(path, otherProject))
+  const hasMoved = (path: string) => !otherProject.has(path) && overlaps(nameApplications(path, project), goneNames)
+  return project.entryFiles().filter(path => paths.has(path) || hasMoved(path))
+}
+
+const nameApplications = (path: string, { resourcesAt }: Project): string[] =>
+  resourcesAt(path).flatMap(({ object }) =>
+    deployerKindOf(object) ? `${object.kind} ${readObjectName(object).name}` : [],
+  )
+
+/**
+ * Lists the applications with a role, binding or policy that another application applies in only one version. A copy from
+ * one root to another shows no effect if both seem to deploy to one cluster, but it must not be "No change".
+ */
+export function* listSwitchedApplications(snapshots: Versions<Snapshot>): Task<NotCompared[]> {
+  const roots = { before: yield* listRoots(snapshots.before), after: yield* listRoots(snapshots.after) }
+  const applications = mapVersions(version => roots[version].flatMap(root => root.listNestedApplications()))
+  const { reader, nameOf } = snapshots.after
+  const hasPolicy = ({ resources }: NestedApplication) =>
+    resources.some(({ object }) => reader.policyOf(object)?.analyzer.storage)
+  return VERSIONS.flatMap(version =>
+    applications[version]
+      .filter(
+        application => isOnlyInOwnVersion(application, applications[otherVersion(version)]) && hasPolicy(application),
+      )
+      .map(({ object, parentNames: [parent] }) => ({
+        target: nameOf(resolvePath(object.uri)),
+        reason: `${formatKindAndName(object)}, which ${parent} ${version === 'after' ? 'now' : 'no longer'} applies`,
+      })),
+  )
+}
+
+/** Whether the other version has the application's parent, but without this application. */
+function isOnlyInOwnVersion({ names, parentNames }: NestedApplication, others: readonly NestedApplication[]): boolean {
+  const siblings = others.filter(sibling => overlaps(sibling.parentNames, parentNames))
+  return siblings.length > 0 && !siblings.some(sibling => overlaps(sibling.names, names))
+}

@@ -1,0 +1,24 @@
+/** Tells a typo of one of Helm's functions from a function that only Whichrule lacks. */
+
+import { editDistance } from '../../kubernetes/nearest.ts'
+import { FUNCTIONS } from './index.ts'
+
+/** The functions that template/execute.ts defines. */
+const OF_TEMPLATES = 'and or include tpl required fail'
+
+/** The functions of Helm 4.2 that are not implemented. */
+const UNSUPPORTED =
+  'abbrev abbrevboth add1f b32dec b32enc biggest call chunk date_in_zone decryptAES duration durationRound fromToml hello html htmlDateInZone initials js mustChunk mustToToml must_date_modify osExt osIsAbs swapcase toDecimal toToml wrapWith'
+
+const NAMES: ReadonlySet<string> = new Set([...FUNCTIONS.keys(), ...OF_TEMPLATES.split(' '), ...UNSUPPORTED.split(' ')])
+
+/**
+ * Returns the function that a name misspells: "quote" for "qoute". A newer Helm can have more functions, so only a name that
+ * is one edit away counts.
+ */
+export function findMisspelledFunction(name: string): string | undefined {
+  if (NAMES.has(name)) return undefined
+  const hasDistance = (bound: number) => (known: string) =>
+    editDistance(name.toLowerCase(), known.toLowerCase(), bound) !== undefined
+  return [...NAMES].find(hasDistance(0)) ?? [...NAMES].find(hasDistance(1))
+}

@@ -1,0 +1,127 @@
+/**
+ * Finds the roles, bindings and network policies inside a custom resource that has no reader, such as a Crossplane Object,
+ * a Kyverno GeneratingPolicy or a ResourceSet of the Flux Operator. Its controller probably creates them, so each is a gap.
+ */
+
+import { ROLES_AND_BINDINGS } from '../../analyzers/rbac/reads.ts'
+import type { GapScope } from '../../cluster/gap.ts'
+import { IN_ALL_NAMESPACES, scopeOfDestination } from '../../cluster/gap.ts'
+import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import type { StructReader } from '../../objects/struct-reader.ts'
+import { createReader, structAt } from '../../objects/struct-reader.ts'
+import { deref } from '../../yaml/fields.ts'
+import { nodeAt } from '../../yaml/locate.ts'
+import type { Node } from '../../yaml/tree.ts'
+import { childrenOf, isCollection } from '../../yaml/tree.ts'
+import { isResourceSet } from '../files/deployers.ts'
+import type { Application } from './application.ts'
+import { formatDeployerTitle, toGapApplication } from './application.ts'
+
+export const POLICY_KINDS = [...NETWORK_POLICY_KINDS, ...ROLES_AND_BINDINGS]
+
+/** Objects of these kinds make Flux apply objects of any kind. */
+const INSTALLER_KINDS = ['Kustomization', 'HelmRelease', 'ResourceSet']
+
+/** The API groups, with their subgroups, whose objects create nothing: Kubernetes' own, and those of tools that validate or test. */
+const PASSIVE_GROUPS = ['k8s.io', 'gatekeeper.sh', 'kyverno.io', 'kuttl.dev']
+
+/** The kinds in these groups that do create objects. */
+const GENERATING_KINDS = ['GeneratingPolicy', 'NamespacedGeneratingPolicy']
+
+/** Returns an application with a gap for each object that a custom resource contains. */
+export function readContainedObjects(object: KubernetesObject): Application[] {
+  if (!canCreateObjects(object)) return []
+  const installs = isResourceSet(object)
+  const scopes = createReader(object.root, [])
+    .keys()
+    .filter(key => !['metadata', 'status'].includes(key))
+    .flatMap(key => findScopes(nodeAt(object.root, [key]), installs))
+  const title = formatDeployerTitle(object)
+  return scopes.map((scope, i) =>
+    toGapApplication(
+      { object, title: `${title} ${i}`, cluster: '' },
+      {
+        id: `objects ${title}`,
+        reason: `the objects of ${title} (not evaluated)`,
+        // What Flux installs stays in the cluster of its folder.
+        cause: { type: installs ? 'unsupported' : 'generation' },
+        scope,
+      },
+    ),
+  )
+}
+
+function canCreateObjects(object: KubernetesObject): boolean {
+  const { apiVersion = '', kind = '', outerPath, document } = object
+  const [group = ''] = apiVersion.split('/')
+  if (outerPath.length > 0 || document.problems.length > 0 || !group.includes('.')) return false
+  const isPassive = PASSIVE_GROUPS.some(passive => `.${group}`.endsWith(`.${passive}`))
+  return GENERATING_KINDS.includes(kind) || !isPassive
+}
+
+/** Lists what each object below a node can affect. With `installs`, objects that install others count too. */
+function findScopes(top: Node | undefined, installs: boolean): GapScope[] {
+  const scopes: GapScope[] = []
+  // A set visits the target of several aliases once.
+  const nodes = new Set([deref(top)])
+  for (const node of nodes) {
+    if (node?.type === 'scalar') scopes.push(...findScopesInText(node.text, installs))
+    if (!node || !isCollection(node)) continue
+    const scope = node.type === 'mapping' ? readScope(createReader(node, []), installs) : undefined
+    if (scope) scopes.push(scope)
+    else for (const { value } of childrenOf(node)) nodes.add(deref(value))
+  }
+  return scopes
+}
+
+/** Returns the field that tells a whole object of this kind from a reference to one. */
+function nameBodyField(kind: string): string {
+  if (kind.endsWith('RoleBinding')) return 'roleRef'
+  return kind.endsWith('Role') ? 'rules' : 'spec'
+}
+
+/** Returns the scope of a mapping that is a whole object. It has only the accounts or the namespace that the object spells out. */
+function readScope(fields: StructReader, installs: boolean): GapScope | undefined {
+  const kind = fields.text('kind')
+  if (!fields.given('apiVersion') || kind === '') return undefined
+  const namespace = structAt(fields, 'metadata').text('namespace')
+  if (installs && canInstallAnyKind(kind)) {
+    const destination = kind === 'HelmRelease' ? structAt(fields, 'spec').text('targetNamespace') || namespace : ''
+    return { ...scopeOfDestination(destination, IN_ALL_NAMESPACES), kinds: POLICY_KINDS }
+  }
+  if (!POLICY_KINDS.includes(kind) || !fields.given(nameBodyField(kind))) return undefined
+  if (NETWORK_POLICY_KINDS.includes(kind))
+    return { ...scopeOfDestination(kind.includes('Cluster') ? '' : namespace, IN_ALL_NAMESPACES), kinds: [kind] }
+  const accounts = kind.endsWith('Role') ? [] : listAccounts(fields)
+  return { ...IN_ALL_NAMESPACES, kinds: [kind], ...(accounts && { accounts }) }
+}
+
+/** A kind that is no word is a template's input. */
+const canInstallAnyKind = (kind: string): boolean => INSTALLER_KINDS.includes(kind) || !/^\w+$/.test(kind)
+
+/** Lists the service accounts of a binding. Returns undefined if it can also bind someone else. */
+function listAccounts(binding: StructReader): string[] | undefined {
+  const subjects = binding.structs('subjects')
+  const isAccount = (subject: StructReader) =>
+    subject.text('kind') === 'ServiceAccount' && /^[a-z\d][a-z\d.-]*$/.test(subject.text('name'))
+  return subjects.length > 0 && subjects.every(isAccount) ? subjects.map(subject => subject.text('name')) : undefined
+}
+
+/** Matches the kinds in YAML, JSON and CEL: `kind: Role`, `"kind": dyn("Role")`. */
+const KIND_IN_TEXT = /\bkind["']?\s*:\s*(?:dyn\()?["']?(\w*)/g
+
+const KEY_IN_TEXT = /\b(apiVersion|rules|roleRef|spec)["']?\s*:/g
+
+/** Finds the objects in a template or an expression, of which only the kinds can be told. */
+function findScopesInText(text: string, installs: boolean): GapScope[] {
+  if (!text.includes('apiVersion')) return []
+  const keys = new Set(Array.from(text.matchAll(KEY_IN_TEXT), ([, key]) => key))
+  if (!keys.has('apiVersion')) return []
+  const writtenKinds = Array.from(text.matchAll(KIND_IN_TEXT), ([, kind = '']) => kind)
+  const kinds =
+    installs && writtenKinds.some(canInstallAnyKind)
+      ? POLICY_KINDS
+      : POLICY_KINDS.filter(kind => writtenKinds.includes(kind) && keys.has(nameBodyField(kind)))
+  return kinds.length > 0 ? [{ ...IN_ALL_NAMESPACES, kinds }] : []
+}

@@ -1,0 +1,39 @@
+/** Summarizes what each root of an entry point reaches, so that a diff can tell which applications a change turns on or off. */
+
+import { groupBy } from '../../base/group-by.ts'
+import { deployerKindOf } from '../files/deployers.ts'
+import type { NestedApplication, Root } from '../targets/target.ts'
+import { formatDeployerTitle } from './application.ts'
+import type { Entry } from './clusters.ts'
+import type { Part } from './follow.ts'
+
+export function toRoot({ start, parts }: Entry): Root {
+  const enabledParts = parts.filter(({ application, optional }) => application && optional === undefined)
+  const ownTitles = enabledParts.flatMap(({ depth, application }) => (depth === 1 && application?.title) || [])
+  return {
+    names: [start.path, ...ownTitles],
+    ownFiles: start.files,
+    reachedFiles: new Set(enabledParts.flatMap(({ applied }) => applied.files)),
+    listNestedApplications: () => listNestedApplications(enabledParts),
+  }
+}
+
+function listNestedApplications(parts: readonly Part[]): NestedApplication[] {
+  const partsByOwner = groupBy(parts, ({ application }) => application && formatDeployerTitle(application.object))
+  return parts.flatMap(parent =>
+    parent.applied.resources
+      .filter(({ object, optional }) => optional === undefined && deployerKindOf(object))
+      .map(({ object }) => {
+        const title = formatDeployerTitle(object)
+        const ownParts = partsByOwner.get(title) ?? []
+        return {
+          object,
+          names: [title, ...ownParts.flatMap(listNames)],
+          parentNames: listNames(parent),
+          resources: ownParts.flatMap(({ applied }) => applied.resources),
+        }
+      }),
+  )
+}
+
+const listNames = ({ application }: Part): string[] => [application?.title ?? [], application?.folder ?? []].flat()
