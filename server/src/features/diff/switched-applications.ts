@@ -6,16 +6,15 @@ import type { Version, Versions } from '../../objects/changes.ts'
 import { formatKindAndName, mapVersions, otherVersion, VERSIONS } from '../../objects/changes.ts'
 import { deployerKindOf } from '../../workspace/files/deployers.ts'
 import { resolvePath } from '../../workspace/files/paths.ts'
+import type { NestedApplication, Root } from '../../workspace/gitops/roots.ts'
 import type { Project } from '../../workspace/project/project.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { readObjectName } from '../../workspace/targets/resource.ts'
-import type { NestedApplication, Root } from '../../workspace/targets/target.ts'
-import { isEnabled } from '../../workspace/targets/target.ts'
 
 const overlaps = (a: readonly string[], b: readonly string[]): boolean => a.some(name => b.includes(name))
 
 function* listRoots(snapshot: Snapshot): Task<Root[]> {
-  return (yield* snapshot.targets()).built.filter(isEnabled).flatMap(({ roots = [] }) => roots)
+  return (yield* snapshot.targets()).listRoots()
 }
 
 /**

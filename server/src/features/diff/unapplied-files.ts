@@ -20,17 +20,21 @@ export function* markUnappliedFiles(written: Versions<Snapshot>): Task<Versions<
       // A moved file that Flux or Argo CD no longer reaches is not applied. One that leaves an overlay may be applied by hand.
       return isEntryPoint(target) ? [...lostFiles, ...findMovedFiles(lostFiles, version, snapshots)] : lostFiles
     })
-    const furtherPaths = paths.filter(
-      path => !parkedFiles[version].includes(path) && written[version].project().has(path),
-    )
-    return furtherPaths.length > 0
-      ? withUnapplied(written[version], [...parkedFiles[version], ...furtherPaths])
+    const existingPaths = paths.filter(written[version].project().has)
+    return existingPaths.length > 0
+      ? withUnapplied(written[version], parkedFiles[version], existingPaths)
       : snapshots[version]
   })
 }
 
-const withUnapplied = (snapshot: Snapshot, paths: readonly string[]): Snapshot =>
-  paths.length > 0 ? snapshot.withUnapplied(new Set(paths)) : snapshot
+function withUnapplied(
+  snapshot: Snapshot,
+  parkedFiles: readonly string[],
+  otherFiles: readonly string[] = [],
+): Snapshot {
+  const paths = new Set([...parkedFiles, ...otherFiles])
+  return paths.size > 0 ? snapshot.withUnapplied({ paths, parkedPaths: new Set(parkedFiles) }) : snapshot
+}
 
 function* listBuilds(snapshot: Snapshot): Task<Target[]> {
   const { built } = yield* snapshot.targets()

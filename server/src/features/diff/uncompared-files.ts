@@ -110,10 +110,8 @@ export function findUncomparedFiles(
   ]
 }
 
-function explainUnapplied(file: SourceFile, { project }: Snapshot): string {
-  const isParked = project().isUnapplied(file.path) && file.objects().some(deployerKindOf)
-  return isParked ? 'no application reaches' : 'is part of no target that is compared'
-}
+const explainUnapplied = ({ path }: SourceFile, { project }: Snapshot): string =>
+  project().isParked(path) ? 'no application reaches' : 'is part of no target that is compared'
 
 /**
  * Returns a reason if Whichrule may have read a changed file differently than the real tools do. For speed, normal

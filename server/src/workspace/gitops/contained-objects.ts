@@ -9,11 +9,12 @@ import { IN_ALL_NAMESPACES, scopeOfDestination } from '../../cluster/gap.ts'
 import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { StructReader } from '../../objects/struct-reader.ts'
-import { createReader, structAt } from '../../objects/struct-reader.ts'
+import { createReader, readSpec, structAt } from '../../objects/struct-reader.ts'
 import { deref } from '../../yaml/fields.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import type { Node } from '../../yaml/tree.ts'
 import { childrenOf, isCollection } from '../../yaml/tree.ts'
+import { findTemplateKinds } from '../charts/template-kinds.ts'
 import { isResourceSet } from '../files/deployers.ts'
 import type { Application } from './application.ts'
 import { formatDeployerTitle, toGapApplication } from './application.ts'
@@ -37,6 +38,7 @@ export function readContainedObjects(object: KubernetesObject): Application[] {
     .keys()
     .filter(key => !['metadata', 'status'].includes(key))
     .flatMap(key => findScopes(nodeAt(object.root, [key]), installs))
+  if (installs && hasInstallingTemplate(object)) scopes.push({ ...IN_ALL_NAMESPACES, kinds: POLICY_KINDS })
   const title = formatDeployerTitle(object)
   return scopes.map((scope, i) =>
     toGapApplication(
@@ -50,6 +52,13 @@ export function readContainedObjects(object: KubernetesObject): Application[] {
       },
     ),
   )
+}
+
+/** Whether a template of a ResourceSet, or of one of its steps, can print an object that installs others. */
+function hasInstallingTemplate(resourceSet: KubernetesObject): boolean {
+  const spec = readSpec(resourceSet)
+  const templates = [spec, ...spec.structs('steps')].map(owner => owner.text('resourcesTemplate')).filter(Boolean)
+  return templates.some(template => findTemplateKinds(template)?.some(canInstallAnyKind) ?? true)
 }
 
 function canCreateObjects(object: KubernetesObject): boolean {
@@ -66,7 +75,7 @@ function findScopes(top: Node | undefined, installs: boolean): GapScope[] {
   // A set visits the target of several aliases once.
   const nodes = new Set([deref(top)])
   for (const node of nodes) {
-    if (node?.type === 'scalar') scopes.push(...findScopesInText(node.text, installs))
+    if (node?.type === 'scalar') scopes.push(...findScopesInText(node.text))
     if (!node || !isCollection(node)) continue
     const scope = node.type === 'mapping' ? readScope(createReader(node, []), installs) : undefined
     if (scope) scopes.push(scope)
@@ -109,19 +118,15 @@ function listAccounts(binding: StructReader): string[] | undefined {
 }
 
 /** Matches the kinds in YAML, JSON and CEL: `kind: Role`, `"kind": dyn("Role")`. */
-const KIND_IN_TEXT = /\bkind["']?\s*:\s*(?:dyn\()?["']?(\w*)/g
+const KIND_IN_TEXT = /\bkind["']?\s*:\s*(?:dyn\()?["']?(\w+)/g
 
 const KEY_IN_TEXT = /\b(apiVersion|rules|roleRef|spec)["']?\s*:/g
 
 /** Finds the objects in a template or an expression, of which only the kinds can be told. */
-function findScopesInText(text: string, installs: boolean): GapScope[] {
+function findScopesInText(text: string): GapScope[] {
   if (!text.includes('apiVersion')) return []
   const keys = new Set(Array.from(text.matchAll(KEY_IN_TEXT), ([, key]) => key))
-  if (!keys.has('apiVersion')) return []
-  const writtenKinds = Array.from(text.matchAll(KIND_IN_TEXT), ([, kind = '']) => kind)
-  const kinds =
-    installs && writtenKinds.some(canInstallAnyKind)
-      ? POLICY_KINDS
-      : POLICY_KINDS.filter(kind => writtenKinds.includes(kind) && keys.has(nameBodyField(kind)))
-  return kinds.length > 0 ? [{ ...IN_ALL_NAMESPACES, kinds }] : []
+  const writtenKinds = Array.from(text.matchAll(KIND_IN_TEXT), ([, kind]) => kind)
+  const kinds = POLICY_KINDS.filter(kind => writtenKinds.includes(kind) && keys.has(nameBodyField(kind)))
+  return keys.has('apiVersion') && kinds.length > 0 ? [{ ...IN_ALL_NAMESPACES, kinds }] : []
 }

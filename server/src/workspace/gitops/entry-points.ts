@@ -19,12 +19,15 @@ import { withApisOfCluster } from './cluster-apis.ts'
 import { type Entry, type Group, groupEntries } from './clusters.ts'
 import { followApplications, listPartResources, type Part, type Tools } from './follow.ts'
 import { findRepository } from './repository.ts'
+import type { Root } from './roots.ts'
 import { toRoot } from './roots.ts'
 import { findChartStarts, findStarts, type Start } from './starts.ts'
 
 interface EntryPoints {
   /** One target per cluster, followed by disabled targets for unused applications. */
   entryPoints: readonly Target[]
+  /** Lists the roots of the enabled entry points. */
+  listRoots(): Root[]
   tools(): Tools
 }
 
@@ -58,7 +61,8 @@ export function* findEntryPoints(written: Project, settings: EntrySettings, reus
       room: { applications: INPUT_LIMITS.applications, objects: INPUT_LIMITS.builtObjects },
     }),
   )
-  if (written.entryFiles().length + chartStarts.length === 0) return { entryPoints: [], tools: getTools }
+  if (written.entryFiles().length + chartStarts.length === 0)
+    return { entryPoints: [], listRoots: () => [], tools: getTools }
 
   // Parse the files up front, so that the task can yield between them.
   yield* flatMapTask(written.entryFiles(), path => [written.resourcesAt(path)])
@@ -68,7 +72,11 @@ export function* findEntryPoints(written: Project, settings: EntrySettings, reus
   const { groups, unused } = yield* groupEntries(entries.sort((a, b) => (a.path < b.path ? -1 : 1)))
   const names = new Set<string>()
   const deploy = (group: Group) => toTargets(group, { names, project, isDisabled: unused.includes(group) }, reuse)
-  return { entryPoints: (yield* mapTask([...groups, ...unused], deploy)).flat(), tools: getTools }
+  return {
+    entryPoints: (yield* mapTask([...groups, ...unused], deploy)).flat(),
+    listRoots: () => [...new Set(groups.flatMap(group => group.entries))].map(toRoot),
+    tools: getTools,
+  }
 }
 
 /**
@@ -158,8 +166,7 @@ function* toTargets(
     const inputs = parts.flatMap(({ applied, optional, assumptions }) => [applied, optional, assumptions.join()])
     return reuse(`cluster ${name}`, [...inputs, isDisabled, isCluster], (): Target => {
       const target = joinParts(name, parts, namespace)
-      const roots = entries.map(toRoot)
-      return { ...target, roots, isDisabled, isCluster, embedded: embeddedInFiles(target.files, project) }
+      return { ...target, isDisabled, isCluster, embedded: embeddedInFiles(target.files, project) }
     })
   })
 }

@@ -1,11 +1,31 @@
 /** Summarizes what each root of an entry point reaches, so that a diff can tell which applications a change turns on or off. */
 
 import { groupBy } from '../../base/group-by.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
 import { deployerKindOf } from '../files/deployers.ts'
-import type { NestedApplication, Root } from '../targets/target.ts'
+import type { Resource } from '../targets/resource.ts'
 import { formatDeployerTitle } from './application.ts'
 import type { Entry } from './clusters.ts'
 import type { Part } from './follow.ts'
+
+/** A file, folder or chart with applications that nothing else applies, and everything that they deploy. */
+export interface Root {
+  /** Its path, and the titles of its own applications. Two versions have the same root if one of these is the same. */
+  names: readonly string[]
+  /** The files with its own applications. */
+  ownFiles: readonly string[]
+  /** The files that its applications read, at any depth. */
+  reachedFiles: ReadonlySet<string>
+  listNestedApplications(): NestedApplication[]
+}
+
+/** An application that another one applies. The names of each are its title and its folders. */
+export interface NestedApplication {
+  object: KubernetesObject
+  names: readonly string[]
+  parentNames: readonly string[]
+  resources: readonly Resource[]
+}
 
 export function toRoot({ start, parts }: Entry): Root {
   const enabledParts = parts.filter(({ application, optional }) => application && optional === undefined)

@@ -59,7 +59,7 @@ export function findStarts(tools: Tools, definitions: readonly TargetDefinition[
     })
   const folders = new Set(Array.from(applicationFiles, path => resolvePath(path, '..')))
   const plainFilesByFolder = groupBy(
-    project.plainFiles.filter(path => !project.isUnapplied(path)),
+    project.plainFiles.filter(path => !project.isParked(path)),
     path => path.slice(0, Math.max(path.lastIndexOf('/'), 0)),
   )
   const starts = [
@@ -73,7 +73,7 @@ export function findStarts(tools: Tools, definitions: readonly TargetDefinition[
     ),
     // The root application is often next to a kustomization, and is applied by hand.
     ...[...applicationFiles].filter(project.isLeftOut).map(path => startAt(path, [path])),
-  ].filter(({ files }) => !files.every(project.isUnapplied))
+  ].filter(({ files }) => !files.every(project.isParked))
   // Paths that no application points to come first, and files that a kustomization omits come last.
   const rankOf = ({ path, isLeftOut }: Start) => (isLeftOut ? 2 : Number(repository.isTarget(path)))
   return starts.sort((a, b) => rankOf(a) - rankOf(b) || a.path.length - b.path.length)

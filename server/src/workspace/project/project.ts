@@ -58,6 +58,8 @@ export interface Project {
   isPatch(path: string): boolean
   /** In a diff, checks whether only the other version applies the file. It then starts no target. */
   isUnapplied(path: string): boolean
+  /** Like `isUnapplied`, for a file with applications. It starts no entry point either. */
+  isParked(path: string): boolean
   /** Checks whether a Chainsaw test uses the file as an assertion or patch. */
   isAssertion(path: string): boolean
 }
@@ -102,7 +104,7 @@ export const createBuildState = (): BuildState => ({ reuse: createReuse(), renew
 interface ProjectSettings {
   /** The folders of the configured kustomizations. Default: those that no other kustomization includes. */
   configuredOverlays?: readonly string[] | undefined
-  unapplied?: ReadonlySet<string> | undefined
+  unapplied?: UnappliedFiles | undefined
   assumeEmpty?: readonly string[] | undefined
   pathFromConfiguration?: Project['pathFromConfiguration']
 }
@@ -125,7 +127,8 @@ export function readProject(
   const roles = assignFileRoles(sourceFiles, index, charts)
   return {
     ...roles,
-    isUnapplied: path => unapplied?.has(path) === true,
+    isUnapplied: path => unapplied?.paths.has(path) === true,
+    isParked: path => unapplied?.parkedPaths.has(path) === true,
     assumeEmpty,
     pathFromConfiguration,
     charts,
@@ -312,3 +315,10 @@ const listEmbeddedObjects = memoizeByObject((file: SourceFile) => {
   const deployers = new Set(file.objects().flatMap(object => (deployerKindOf(object) ? object.outer : [])))
   return file.objects().filter(({ outer, outerPath }) => outerPath.length > 0 && !deployers.has(outer))
 })
+
+/** The files that only the other version of a diff applies. */
+export interface UnappliedFiles {
+  paths: ReadonlySet<string>
+  /** Those with applications that a root no longer reaches, or does not reach yet. */
+  parkedPaths: ReadonlySet<string>
+}

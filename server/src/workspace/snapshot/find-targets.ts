@@ -17,6 +17,7 @@ import { findTopCharts } from '../charts/find-charts.ts'
 import { folderPath, isInsideFolder, resolvePath } from '../files/paths.ts'
 import { type EntrySettings, findEntryPoints } from '../gitops/entry-points.ts'
 import { withApplications } from '../gitops/installed-charts.ts'
+import type { Root } from '../gitops/roots.ts'
 import { createKustomizeBuilder } from '../kustomize/build.ts'
 import type { Kustomization } from '../project/kustomization.ts'
 import { groupPlainFiles } from '../project/plain-files.ts'
@@ -38,6 +39,8 @@ export interface Targets {
   includedCharts: readonly InstallableChart[]
   /** Those of `built` and `charts` that .whichrule.yaml defines. Empty if no further targets were discovered. */
   configured: readonly TargetFiles[]
+  /** Lists what Flux or Argo CD starts from, in all enabled entry points. */
+  listRoots(): Root[]
   /** Builds a kustomization that another one includes, as if it were applied alone. */
   buildIncluded(kustomization: Kustomization): Task<Target>
   /** Groups the built targets into possible clusters for check and diff. Each target is in at least one group. */
@@ -71,7 +74,11 @@ export function* findTargets(
 ): Task<Targets> {
   const { targets: definitions } = settings
   const kubernetesVersion = formatMinor(resolveVersionRange(settings.kubernetesVersion).to)
-  const { entryPoints, tools } = yield* findEntryPoints(project, { definitions, kubernetesVersion, structure }, reuse)
+  const { entryPoints, listRoots, tools } = yield* findEntryPoints(
+    project,
+    { definitions, kubernetesVersion, structure },
+    reuse,
+  )
   const isDeployedByGitOps = (path: string) => entryPoints.some(({ files }) => files.has(path))
   const startsNoTarget = (path: string) => isDeployedByGitOps(path) || project.isUnapplied(path)
   const isSkippedOverlay = definitions ? isDeployedByGitOps : startsNoTarget
@@ -102,6 +109,7 @@ export function* findTargets(
     charts: charts.filter(chart => !includedCharts.includes(chart)),
     includedCharts,
     configured: [],
+    listRoots,
     *buildIncluded(kustomization) {
       return markGaps(yield* withApplications(yield* buildOverlay(kustomization), tools, reuse))
     },

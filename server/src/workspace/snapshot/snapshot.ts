@@ -12,6 +12,7 @@ import { getDownloads } from '../files/downloads.ts'
 import { isSameFile, type SourceFile } from '../files/source-file.ts'
 import { findKustomizeUses, withKustomizeUse } from '../kustomize/find-uses.ts'
 import type { FindKustomizeUse } from '../kustomize/kustomize-use.ts'
+import type { UnappliedFiles } from '../project/project.ts'
 import { type BuildState, createBuildState, type Project, readProject, searchFiles } from '../project/project.ts'
 import { type Cluster, type ClusterReader, createClusterReader, getClusterPart } from './cluster.ts'
 import { createTargetNamer, findTargets, type TargetSettings, type Targets } from './find-targets.ts'
@@ -29,8 +30,8 @@ export interface Snapshot {
    * discovered targets. Its builds are cached across edits.
    */
   withDefinitions(definitions: readonly TargetDefinition[] | undefined, only?: SnapshotSettings['only']): Snapshot
-  /** Returns a snapshot in which the files at these paths start no target, unless it is configured. */
-  withUnapplied(paths: ReadonlySet<string>): Snapshot
+  /** Returns a snapshot in which these files start no target, unless it is configured. */
+  withUnapplied(unapplied: UnappliedFiles): Snapshot
   /** Returns a snapshot that uses another state of the download cache. All targets are rebuilt. */
   withDownloads(findDownload: FindDownload | undefined): Snapshot
   settings: SnapshotSettings
@@ -78,7 +79,7 @@ export interface SnapshotSettings extends DetectionSettings, TargetSettings {
 interface Lineage extends BuildState {
   settings: SnapshotSettings
   reader: ClusterReader
-  unapplied?: ReadonlySet<string>
+  unapplied?: UnappliedFiles
   /** Returns the separate state for a list of target definitions, serialized as JSON. */
   buildStateFor(definitions: string): BuildState
 }
@@ -141,7 +142,7 @@ function assembleSnapshot(files: ReadonlyMap<string, SourceFile>, revisions: Rev
       const json = serializeDefinitions({ targets: definitions, only })
       return json === serializeDefinitions(settings) ? snapshot : withDefinitionsAsJson(json)
     },
-    withUnapplied: paths => assembleSnapshot(files, { ...revisions, structure: {} }, { ...lineage, unapplied: paths }),
+    withUnapplied: unapplied => assembleSnapshot(files, { ...revisions, structure: {} }, { ...lineage, unapplied }),
     withDownloads: findDownload =>
       findDownload === settings.findDownload
         ? snapshot

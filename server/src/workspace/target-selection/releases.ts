@@ -60,8 +60,11 @@ export function* guessReleases(
   const { participants, missing } = guess
   if (chart.definition.release !== undefined || missing.length === 0) return []
   const byDefault = yield* deployForParticipants(chart, participants, releaseOptions)
-  // If labels select a workload of the chart, the other end of the connection is not part of it.
-  if (participants.some(pods => pods.name === undefined && findMatches(pods, byDefault).length > 0)) return []
+  // If labels select a workload of the chart, the name of the other end does not make that end a part of it.
+  const isSelectedByLabel = participants.some(
+    pods => pods.name === undefined && findMatches(pods, byDefault).length > 0,
+  )
+  if (isSelectedByLabel && missing.every(({ name }) => name !== undefined)) return []
   const probe = yield* chart.deploy({ ...releaseOptions, release: PROBE, namespace: undefined })
   const releases = yield* mapTask(listReleaseNames(guess, probe, byDefault), release =>
     deployForParticipants(chart, participants, { ...releaseOptions, release }),

@@ -28,29 +28,8 @@ export interface Target extends Build {
   isCluster?: boolean
   /** For an entry point, the tools that apply it: "Flux", "Argo CD". */
   tools?: readonly string[]
-  /** For an entry point, the places from which it is bootstrapped. */
-  roots?: readonly Root[]
   /** The optional parts that are enabled, because they contain the open file or the query's service account. */
   openParts?: readonly string[]
-}
-
-/** A file, folder or chart with applications that nothing else applies, and everything that they deploy. */
-export interface Root {
-  /** Its path, and the titles of its own applications. Two versions have the same root if one of these is the same. */
-  names: readonly string[]
-  /** The files with its own applications. */
-  ownFiles: readonly string[]
-  /** The files that its applications read, at any depth. */
-  reachedFiles: ReadonlySet<string>
-  listNestedApplications(): NestedApplication[]
-}
-
-/** An application that another one applies. The names of each are its title and its folders. */
-export interface NestedApplication {
-  object: KubernetesObject
-  names: readonly string[]
-  parentNames: readonly string[]
-  resources: readonly Resource[]
 }
 
 export const isPlain = ({ source }: Target): boolean => source === 'files'
