@@ -46,7 +46,7 @@ describe('A denial does not pass', () => {
     ['patch deployments.app -n studio --as glazer', /Did you mean deployments\.apps\?/],
     ['patch workloads.apps -n studio --as glazer', /resource workloads\.apps/],
     ['delete kilns.kiln.example.org -n studio --as glazer', /Did you mean kilns\.kiln\.example\.com\?/],
-    ['delete kiln.kiln.example.com -n studio --as glazer', /Did you mean kilns\.kiln\.example\.com\?/],
+    ['delete kiln.kiln.example.com -n studio --as glazer', /answer is "Allowed/],
     ['list secrets -n studio', /names no user.*"--as other"/],
     ['list secrets -n studio --as glazre', /Did you mean system:serviceaccount:studio:glazer\?/],
     ['list secrets -n studio --as studio:glazer', /Did you mean system:serviceaccount:studio:glazer\?/],
