@@ -1,31 +1,27 @@
 import { isUnreadList } from '../../analyzers/objects.ts'
 import { ROLES_AND_BINDINGS } from '../../analyzers/rbac/reads.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
-import { type Gap, IN_ALL_NAMESPACES, IN_TARGET, scopeOfDestination } from '../../cluster/gap.ts'
+import { type Gap, IN_ALL_NAMESPACES, IN_TARGET } from '../../cluster/gap.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { readSpec, type StructReader, structAt } from '../../objects/struct-reader.ts'
 import { deployerKindOf } from '../files/deployers.ts'
 import { accountsOfOperator } from '../files/operator-bundles.ts'
 import { resolvePath } from '../files/paths.ts'
 import { fieldInputs } from '../targets/gap-inputs.ts'
+import { listGenerationGaps } from '../targets/generated-objects.ts'
 import { type Build, readObjectName } from '../targets/resource.ts'
 import { type Application, formatDeployerTitle, type Reading, toGapApplication } from './application.ts'
 import { readApplicationSet } from './application-set.ts'
 import { readArgoApplication } from './argo.ts'
 import { readWrittenApplication } from './argo-spec.ts'
-import { POLICY_KINDS, readContainedObjects } from './contained-objects.ts'
 import { readFluxInstance, readFluxKustomization } from './flux.ts'
 import { readHelmRelease } from './helm-release.ts'
 import type { Repository } from './repository.ts'
 
 const hasApplications = (object: KubernetesObject): boolean =>
   deployerKindOf(object) !== undefined ||
-  isKyvernoPolicy(object) ||
   object.kind === 'ClusterServiceVersion' ||
   isUnreadList(object) ||
-  object.memo(readContainedObjects).length > 0
-
-const isKyvernoPolicy = ({ apiVersion }: KubernetesObject): boolean => apiVersion?.startsWith('kyverno.io/') === true
+  object.memo(listGenerationGaps).length > 0
 
 /**
  * Returns the applications that an object defines, meaning everything that a controller applies because of the object.
@@ -61,7 +57,7 @@ function readApplicationsByKind(object: KubernetesObject, reading: Reading): App
     default:
       if (isUnreadList(object)) return object.memo(readDeepList)
       if (object.kind === 'ClusterServiceVersion') return object.memo(readOperatorBundle)
-      return object.memo(isKyvernoPolicy(object) ? readKyvernoRules : readContainedObjects)
+      return object.memo(readGenerator)
   }
 }
 
@@ -118,45 +114,8 @@ function readOperatorBundle(object: KubernetesObject): Application[] {
   return accounts.length === 0 ? [] : [toGapApplication({ object, title, cluster: '' }, gap)]
 }
 
-/**
- * Reads the "generate" rules of a Kyverno policy. Which objects a rule generates depends on what it matches in the
- * cluster, so each is a gap. A rule has no whole object, and can also clone one, so `readContainedObjects` would miss it.
- */
-function readKyvernoRules(object: KubernetesObject): Application[] {
-  const owner = object.kind === 'Policy' ? formatDeployerTitle(object) : `${object.kind} ${readObjectName(object).name}`
-  return readSpec(object)
-    .structs('rules')
-    .flatMap(rule => {
-      const title = `rule ${rule.text('name')} of ${owner}`
-      const generate = structAt(rule, 'generate')
-      return [generate, ...generate.structs('foreach')].flatMap((generation, i) => {
-        const gap = readGenerationGap(generation, object, title)
-        return gap ? toGapApplication({ object, title: `${title} ${i}`, cluster: '' }, gap) : []
-      })
-    })
-}
-
-/**
- * Records the kinds and namespaces of the unknown objects that a Kyverno "generate" rule can create. Returns undefined
- * if it generates no role, binding or policy.
- */
-function readGenerationGap(generation: StructReader, policy: KubernetesObject, title: string): Gap | undefined {
-  const clonedKinds = structAt(generation, 'cloneList')
-    .texts('kinds')
-    .map(kind => kind.replace(/.*\//, ''))
-  const kinds = [generation.text('kind'), ...clonedKinds].filter(kind => POLICY_KINDS.includes(kind))
-  if (kinds.length === 0) return undefined
-  const namespace = policy.kind === 'Policy' ? readObjectName(policy).namespace : generation.text('namespace')
-  const isNamespaced = !kinds.some(kind => kind.startsWith('Cluster'))
-  const types = structAt(generation, 'data', 'spec').texts('policyTypes')
-  return {
-    id: `generated ${title}`,
-    reason: `the objects that ${title} generates`,
-    cause: { type: 'generation' },
-    scope: {
-      ...scopeOfDestination(isNamespaced ? namespace : '', IN_ALL_NAMESPACES),
-      kinds,
-      policyTypes: types.length > 0 ? types : undefined,
-    },
-  }
-}
+/** Returns an application for each gap of an object from which a controller generates roles or policies. */
+const readGenerator = (object: KubernetesObject): Application[] =>
+  object
+    .memo(listGenerationGaps)
+    .map((gap, i) => toGapApplication({ object, title: `${gap.id} ${i}`, cluster: '' }, gap))

@@ -1,12 +1,14 @@
 /**
- * Finds the roles, bindings and network policies inside a custom resource that has no reader, such as a Crossplane Object,
- * a Kyverno GeneratingPolicy or a ResourceSet of the Flux Operator. Its controller probably creates them, so each is a gap.
+ * Finds the roles, bindings and network policies that a controller generates from a custom resource, such as a Crossplane
+ * Object, a Kyverno policy or a ResourceSet of the Flux Operator. They are not evaluated, so each is a gap.
  */
 
 import { ROLES_AND_BINDINGS } from '../../analyzers/rbac/reads.ts'
-import type { GapScope } from '../../cluster/gap.ts'
+import { elideVariables } from '../../base/wording.ts'
+import type { Gap, GapScope } from '../../cluster/gap.ts'
 import { IN_ALL_NAMESPACES, scopeOfDestination } from '../../cluster/gap.ts'
 import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
+import { formatKindAndName } from '../../objects/changes.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { StructReader } from '../../objects/struct-reader.ts'
 import { createReader, readSpec, structAt } from '../../objects/struct-reader.ts'
@@ -14,12 +16,11 @@ import { deref } from '../../yaml/fields.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import type { Node } from '../../yaml/tree.ts'
 import { childrenOf, isCollection } from '../../yaml/tree.ts'
-import { findTemplateKinds } from '../charts/template-kinds.ts'
-import { isResourceSet } from '../files/deployers.ts'
-import type { Application } from './application.ts'
-import { formatDeployerTitle, toGapApplication } from './application.ts'
+import { deployerKindOf, isResourceSet } from '../files/deployers.ts'
+import { readObjectName } from './resource.ts'
+import { nameObjectSource } from './source-name.ts'
 
-export const POLICY_KINDS = [...NETWORK_POLICY_KINDS, ...ROLES_AND_BINDINGS]
+const POLICY_KINDS = [...NETWORK_POLICY_KINDS, ...ROLES_AND_BINDINGS]
 
 /** Objects of these kinds make Flux apply objects of any kind. */
 const INSTALLER_KINDS = ['Kustomization', 'HelmRelease', 'ResourceSet']
@@ -30,8 +31,14 @@ const PASSIVE_GROUPS = ['k8s.io', 'gatekeeper.sh', 'kyverno.io', 'kuttl.dev']
 /** The kinds in these groups that do create objects. */
 const GENERATING_KINDS = ['GeneratingPolicy', 'NamespacedGeneratingPolicy']
 
-/** Returns an application with a gap for each object that a custom resource contains. */
-export function readContainedObjects(object: KubernetesObject): Application[] {
+/** Lists a gap for each role, binding or network policy that an object makes a controller create. Use with `object.memo`. */
+export function listGenerationGaps(object: KubernetesObject): Gap[] {
+  const gaps = object.apiVersion?.startsWith('kyverno.io/') ? readKyvernoRules(object) : readContainedObjects(object)
+  return gaps.map(gap => ({ ...gap, object, reason: elideVariables(gap.reason), name: nameObjectSource(object) }))
+}
+
+/** This needs no reader for the kind: a whole object inside a custom resource is probably created by its controller. */
+function readContainedObjects(object: KubernetesObject): Gap[] {
   if (!canCreateObjects(object)) return []
   const installs = isResourceSet(object)
   const scopes = createReader(object.root, [])
@@ -39,32 +46,31 @@ export function readContainedObjects(object: KubernetesObject): Application[] {
     .filter(key => !['metadata', 'status'].includes(key))
     .flatMap(key => findScopes(nodeAt(object.root, [key]), installs))
   if (installs && hasInstallingTemplate(object)) scopes.push({ ...IN_ALL_NAMESPACES, kinds: POLICY_KINDS })
-  const title = formatDeployerTitle(object)
-  return scopes.map((scope, i) =>
-    toGapApplication(
-      { object, title: `${title} ${i}`, cluster: '' },
-      {
-        id: `objects ${title}`,
-        reason: `the objects of ${title} (not evaluated)`,
-        // What Flux installs stays in the cluster of its folder.
-        cause: { type: installs ? 'unsupported' : 'generation' },
-        scope,
-      },
-    ),
-  )
+  const title = formatKindAndName(object)
+  return scopes.map(scope => ({
+    id: `objects ${title}`,
+    reason: `the objects of ${title} (not evaluated)`,
+    // What Flux installs stays in the cluster of its folder.
+    cause: { type: installs ? 'unsupported' : 'generation' },
+    scope,
+  }))
 }
 
 /** Whether a template of a ResourceSet, or of one of its steps, can print an object that installs others. */
 function hasInstallingTemplate(resourceSet: KubernetesObject): boolean {
   const spec = readSpec(resourceSet)
   const templates = [spec, ...spec.structs('steps')].map(owner => owner.text('resourcesTemplate')).filter(Boolean)
-  return templates.some(template => findTemplateKinds(template)?.some(canInstallAnyKind) ?? true)
+  return templates.some(template => {
+    const kinds = Array.from(template.matchAll(/^kind: *["']?(\w*)/gm), ([, kind = '']) => kind)
+    return kinds.length === 0 || kinds.some(canInstallAnyKind)
+  })
 }
 
 function canCreateObjects(object: KubernetesObject): boolean {
   const { apiVersion = '', kind = '', outerPath, document } = object
   const [group = ''] = apiVersion.split('/')
   if (outerPath.length > 0 || document.problems.length > 0 || !group.includes('.')) return false
+  if (deployerKindOf(object)) return false
   const isPassive = PASSIVE_GROUPS.some(passive => `.${group}`.endsWith(`.${passive}`))
   return GENERATING_KINDS.includes(kind) || !isPassive
 }
@@ -129,4 +135,46 @@ function findScopesInText(text: string): GapScope[] {
   const writtenKinds = Array.from(text.matchAll(KIND_IN_TEXT), ([, kind]) => kind)
   const kinds = POLICY_KINDS.filter(kind => writtenKinds.includes(kind) && keys.has(nameBodyField(kind)))
   return keys.has('apiVersion') && kinds.length > 0 ? [{ ...IN_ALL_NAMESPACES, kinds }] : []
+}
+
+/**
+ * Reads the "generate" rules of a Kyverno policy. Which objects a rule generates depends on what it matches in the
+ * cluster, so each is a gap. A rule has no whole object, and can also clone one, so `readContainedObjects` would miss it.
+ */
+function readKyvernoRules(object: KubernetesObject): Gap[] {
+  const owner = object.kind === 'Policy' ? formatKindAndName(object) : `${object.kind} ${readObjectName(object).name}`
+  return readSpec(object)
+    .structs('rules')
+    .flatMap(rule => {
+      const title = `rule ${rule.text('name')} of ${owner}`
+      const generate = structAt(rule, 'generate')
+      return [generate, ...generate.structs('foreach')].flatMap(
+        generation => readGenerationGap(generation, object, title) ?? [],
+      )
+    })
+}
+
+/**
+ * Records the kinds and namespaces of the unknown objects that a Kyverno "generate" rule can create. Returns undefined
+ * if it generates no role, binding or policy.
+ */
+function readGenerationGap(generation: StructReader, policy: KubernetesObject, title: string): Gap | undefined {
+  const clonedKinds = structAt(generation, 'cloneList')
+    .texts('kinds')
+    .map(kind => kind.replace(/.*\//, ''))
+  const kinds = [generation.text('kind'), ...clonedKinds].filter(kind => POLICY_KINDS.includes(kind))
+  if (kinds.length === 0) return undefined
+  const namespace = policy.kind === 'Policy' ? readObjectName(policy).namespace : generation.text('namespace')
+  const isNamespaced = !kinds.some(kind => kind.startsWith('Cluster'))
+  const types = structAt(generation, 'data', 'spec').texts('policyTypes')
+  return {
+    id: `generated ${title}`,
+    reason: `the objects that ${title} generates`,
+    cause: { type: 'generation' },
+    scope: {
+      ...scopeOfDestination(isNamespaced ? namespace : '', IN_ALL_NAMESPACES),
+      kinds,
+      policyTypes: types.length > 0 ? types : undefined,
+    },
+  }
 }
