@@ -28,10 +28,10 @@ const isDecidedByPolicyWithoutNamespace = ({ policies }: Reach, { byPolicies }: 
       !kind && !title.includes('/') && byPolicies.some(({ policy }) => policy.split('/').at(-1) === title),
   )
 
-/** Asserts that `explain` agrees with the reachability matrix on every connection that the matrix distinguishes. */
 const saysItIsIncomplete = ({ notes }: Reach): boolean =>
   notes.some(note => note.includes('may apply to more pods than this list shows'))
 
+/** Asserts that `explain` agrees with the reachability matrix on every connection that the matrix distinguishes. */
 function assertAgrees(texts: SourceText[]): void {
   const found = reach(texts)
   const explain = openWorkspace(texts).explain
