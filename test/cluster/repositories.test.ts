@@ -161,7 +161,9 @@ test('A repository that cannot be fetched and an invalid request fail, and the o
 
 test('--base prints the output that differs and the runs that are much slower, and does not fail', () => {
   const busyLoop = 'while (process.cpuUsage().user + process.cpuUsage().system < 3e6);'
-  edit('cli/main.ts', /$/, `if (process.argv[2] === 'explain') { console.log('a new line'); ${busyLoop} }\n`)
+  // The line comes last, because the first one has the verdict.
+  const printLine = "process.on('exit', () => console.log('a new line'));"
+  edit('cli/main.ts', /$/, `if (process.argv[2] === 'explain') { ${printLine} ${busyLoop} }\n`)
   const { status, report } = run([SHOP], '--base', 'HEAD')
   const [, slowdowns = '', changes = ''] = report.split(/^## (?:Much slower than|Output that differs from) HEAD$/m)
   assert.match(slowdowns, /^whichrule explain .* takes [\d.]+ s of CPU time instead of/m)
