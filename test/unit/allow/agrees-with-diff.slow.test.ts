@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { test } from 'vitest'
+import type { TraceStep } from '../../../server/src/api/explanation.ts'
 import { type AllowEdit, type Diff, diff, explain, openWorkspace, type SourceText } from '../../../server/src/index.ts'
 import { runsOf } from '../../support/amount.ts'
 import { edgesOf, singleConnections, singlePermissions } from '../diff/meaning.ts'
@@ -81,10 +82,17 @@ function findUnlisted(shown: Diff, listed: Diff): string[] {
   return listChanges(shown).filter(change => !listedChanges.has(change))
 }
 
-/** Copies the objects of the answer's targets into one folder. The name of a target starts with its folder. */
+const listCitedFiles = (steps: readonly TraceStep[] = []): string[] =>
+  steps.flatMap(step => [step.uri, ...listCitedFiles(step.steps)])
+
+/**
+ * Copies the objects of the answer's targets into one folder. The name of a target starts with its folder. An answer only names
+ * the targets that decide, so those of the other policies in its trace are added.
+ */
 function mergeTargets(request: string, files: readonly SourceText[], texts: readonly string[]): SourceText[] {
   const folderOf = (path: string) => path.split('/')[0]
-  const folders = explain(files, request, OPTIONS)[0]?.targets.map(folderOf) ?? []
+  const [answer] = explain(files, request, OPTIONS)
+  const folders = [...(answer?.targets ?? []), ...listCitedFiles(answer?.trace)].map(folderOf)
   const identities = files
     .filter(({ uri }) => folders.includes(folderOf(uri)))
     .flatMap(({ text }) => text.split('\n---\n').map(identityOf))

@@ -74,6 +74,8 @@ function compareWithOutput({ name, sources }: Project): { title: string; isRepor
 
 /** The sources show that these problems of the output have another cause. */
 const EXPLAINED = [
+  // controller-gen would restore the entry, so its marker gets rbac/marker-without-effect.
+  'allow/rbac-markers/generated-role-is-not-corrected-without-its-marker, config/default: rbac/unknown-resource',
   // The user of the chart has to fill in the value.
   'check/charts/empty-value, : rbac/annotation-value',
   // The label that breaks these peers is reported once, in the kustomization.
