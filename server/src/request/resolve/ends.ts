@@ -64,7 +64,7 @@ export function* resolveWrittenEnd(written: WrittenEnd, lookups: NameLookups, so
   return isPodsEnd(written) ? yield* resolvePods(written, lookups) : written
 }
 
-/** Returns what an end means if there are no files, or undefined if the text is not an end. */
+/** Parses a source or destination such as "shop/web" without looking it up in the files. Returns undefined for invalid text. */
 export function readEndWithoutFiles(text: string): End | undefined {
   return runSync(readEnd(text, NO_FILES))
 }
