@@ -68,11 +68,12 @@ export function* listSwitchedApplications(snapshots: Versions<Snapshot>): Task<N
   const { reader, nameOf } = snapshots.after
   const hasPolicy = ({ resources }: NestedApplication) =>
     resources.some(({ object }) => reader.policyOf(object)?.analyzer.storage)
+  const hasParentIn = (version: Version, { parentNames }: NestedApplication) =>
+    roots[version].some(({ applicationNames }) => overlaps(applicationNames, parentNames))
   return VERSIONS.flatMap(version =>
     applications[version]
-      .filter(
-        application => isOnlyInOwnVersion(application, applications[otherVersion(version)]) && hasPolicy(application),
-      )
+      .filter(application => hasParentIn(otherVersion(version), application))
+      .filter(application => !isAmong(application, applications[otherVersion(version)]) && hasPolicy(application))
       .map(({ object, parentNames: [parent] }) => ({
         target: nameOf(resolvePath(object.uri)),
         reason: `${formatKindAndName(object)}, which ${parent} ${version === 'after' ? 'now' : 'no longer'} applies`,
@@ -80,8 +81,6 @@ export function* listSwitchedApplications(snapshots: Versions<Snapshot>): Task<N
   )
 }
 
-/** Whether the other version has the application's parent, but without this application. */
-function isOnlyInOwnVersion({ names, parentNames }: NestedApplication, others: readonly NestedApplication[]): boolean {
-  const siblings = others.filter(sibling => overlaps(sibling.parentNames, parentNames))
-  return siblings.length > 0 && !siblings.some(sibling => overlaps(sibling.names, names))
-}
+/** Whether a list has the same application below the same parent. */
+const isAmong = ({ names, parentNames }: NestedApplication, applications: readonly NestedApplication[]): boolean =>
+  applications.some(candidate => overlaps(candidate.parentNames, parentNames) && overlaps(candidate.names, names))

@@ -16,6 +16,8 @@ export interface Root {
   ownFiles: readonly string[]
   /** The files that its applications read, at any depth. */
   reachedFiles: ReadonlySet<string>
+  /** The titles and folders of its applications, at any depth. */
+  applicationNames: readonly string[]
   listNestedApplications(): NestedApplication[]
 }
 
@@ -34,6 +36,7 @@ export function toRoot({ start, parts }: Entry): Root {
     names: [start.path, ...ownTitles],
     ownFiles: start.files,
     reachedFiles: new Set(enabledParts.flatMap(({ applied }) => applied.files)),
+    applicationNames: enabledParts.flatMap(listNames),
     listNestedApplications: () => listNestedApplications(enabledParts),
   }
 }
