@@ -51,8 +51,14 @@ export async function startServer({ node, vscode }: VsCodeServer, options: Serve
 }
 
 const flags = [
-  ...['--host', '127.0.0.1', '--port', '0', '--accept-server-license-terms'],
-  ...['--disable-telemetry', '--disable-experiments', '--disable-workspace-trust'],
+  '--host',
+  '127.0.0.1',
+  '--port',
+  '0',
+  '--accept-server-license-terms',
+  '--disable-telemetry',
+  '--disable-experiments',
+  '--disable-workspace-trust',
 ]
 
 function writeSettings({ data, settings }: ServerOptions): void {

@@ -40,7 +40,8 @@ export function sendBaselines(context: ExtensionContext, server: Server, walkthr
     const previousCommits = commits
     commits = new Map()
     for (const repository of git?.repositories ?? []) {
-      const [root, id] = [String(repository.rootUri), repository.state.HEAD?.commit]
+      const root = String(repository.rootUri)
+      const id = repository.state.HEAD?.commit
       if (id === undefined) continue
       const previousCommit = previousCommits.get(root)
       const commit = previousCommit?.id === id ? previousCommit : { id, files: new Map(), seen: new Set<string>() }

@@ -16,7 +16,8 @@ export function formHtml(request: string, fields: readonly FormField[] | undefin
 }
 
 function fieldHtml(field: Pick<FormField, 'label' | 'value' | 'isDefault'>, action: PageCommand): string {
-  const [label, value] = [escapeHtml(field.label), escapeHtml(field.value)]
+  const label = escapeHtml(field.label)
+  const value = escapeHtml(field.value)
   return [
     `<button type="button" class="field" aria-haspopup="listbox" aria-label="${label}: ${value}" title="${value}" ${actionHtml(action)}>`,
     `<span class="name">${label}</span>`,

@@ -80,7 +80,9 @@ function settingsOf(
 ): ActionItem[] {
   if (!selection) return []
   const item = (icon: string, label: string, description: string, run: ActionItem['run']): ActionItem => ({
-    ...{ label, description, run },
+    label,
+    description,
+    run,
     iconPath: new ThemeIcon(icon),
   })
   // The name is dropped, because a modified target no longer matches its entry in .whichrule.yaml.

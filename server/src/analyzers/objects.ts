@@ -291,7 +291,11 @@ function ruleListsIn(uri: string, streamDocument: StreamDocument): KubernetesObj
       const { start, end } = rules
       const key = { type: 'scalar', style: 'plain', text: 'rules', value: 'rules', start, end: start } as const
       const root: MappingNode = {
-        ...{ type: 'mapping', flow: false, open: false, start, end },
+        type: 'mapping',
+        flow: false,
+        open: false,
+        start,
+        end,
         entries: [{ key, value: rules, start, end }],
       }
       return [objectOf({ root, path: [], typeMeta: impliedType }, { ...place, document: { ...place.document, root } })]

@@ -38,6 +38,7 @@ export function readCidrGroup(object: KubernetesObject): CidrGroup | undefined {
   const { kind, apiVersion, root, path } = object
   if (kind !== 'CiliumCIDRGroup' || !apiVersion?.startsWith('cilium.io/')) return undefined
   const reader = createReader(root, path)
-  const [{ name, labels }, spec] = [readObjectMeta(reader), reader.struct('spec')]
+  const { name, labels } = readObjectMeta(reader)
+  const spec = reader.struct('spec')
   return { object, name, labels, cidrs: spec?.texts('externalCIDRs') ?? [], incomplete: spec?.incomplete() ?? false }
 }

@@ -22,11 +22,14 @@ export function parseSemanticVersion(text: string): SemanticVersion | undefined 
 
 function comparePrereleases(a: string, b: string): number {
   if (a === b || a === '' || b === '') return Number(a === '') - Number(b === '')
-  const [left, right] = [a.split('.'), b.split('.')]
+  const left = a.split('.')
+  const right = b.split('.')
   const at = left.findIndex((part, i) => part !== right[i])
-  const [x, y] = [left[at], right[at]]
+  const x = left[at]
+  const y = right[at]
   if (x === undefined || y === undefined) return left.length - right.length
-  const [isNumber, isOtherNumber] = [/^\d+$/.test(x), /^\d+$/.test(y)]
+  const isNumber = /^\d+$/.test(x)
+  const isOtherNumber = /^\d+$/.test(y)
   if (isNumber && isOtherNumber) return Number(x) - Number(y)
   return Number(isOtherNumber) - Number(isNumber) || (x < y ? -1 : 1)
 }

@@ -133,7 +133,16 @@ function resourceOf(row: ResourceRow, origin: string): ApiResource {
   const introduced = minor(row.introduced) ?? ALWAYS
   const { group, resource, kind, singular, namespaced, verbs, movedTo, replacedBy, note } = row
   return {
-    ...{ group, resource, kind, singular, namespaced, verbs, movedTo, replacedBy, note, introduced },
+    group,
+    resource,
+    kind,
+    singular,
+    namespaced,
+    verbs,
+    movedTo,
+    replacedBy,
+    note,
+    introduced,
     removed: minor(row.removed),
     shortNames: row.shortNames ?? [],
     versions: row.versions.map(version => ({

@@ -58,7 +58,8 @@ export interface ObjectChanges {
 /** "Role shop/reader" */
 export function formatKindAndName({ kind = 'Object', root }: KubernetesObject): string {
   const metadata = createReader(root, []).struct('metadata')
-  const [namespace, name] = [metadata?.text('namespace'), metadata?.text('name') ?? '']
+  const namespace = metadata?.text('namespace')
+  const name = metadata?.text('name') ?? ''
   return `${kind} ${namespace ? formatNamespacedName(namespace, name) : name}`.trimEnd()
 }
 
@@ -95,7 +96,8 @@ export function createObjectChanges(
   const causeAt = (version: Version, object: KubernetesObject, path: Path) =>
     causeCaches[version](object)(JSON.stringify(path))
   const findCause = ({ version, object, path }: Suspect): Cause | undefined => {
-    const [relativePath, otherObject] = [path.slice(object.path.length), counterpart(version, object)]
+    const relativePath = path.slice(object.path.length)
+    const otherObject = counterpart(version, object)
     if (!otherObject) return causeAt(version, object, relativePath)
     const differingPaths =
       otherObject.root === object.root

@@ -43,7 +43,8 @@ export interface OwnerReference {
  */
 export function readObjectMeta(object: StructReader): ObjectMeta {
   const createMetadataReader = () => object.struct('metadata') ?? createReader(undefined, [...object.path, 'metadata'])
-  const [reader, annotationReader] = [createMetadataReader(), createMetadataReader()]
+  const reader = createMetadataReader()
+  const annotationReader = createMetadataReader()
   const meta = {
     path: reader.path,
     name: reader.text('name'),

@@ -61,7 +61,9 @@ function daysIn(year: number, month: number): number {
 function isTimestamp(text: string): boolean {
   const date = DATE.exec(text)
   if (!date) return false
-  const [year, month, day] = [Number(date[1]), Number(date[2]), Number(date[3])]
+  const year = Number(date[1])
+  const month = Number(date[2])
+  const day = Number(date[3])
   if (month < 1 || month > 12 || day < 1 || day > daysIn(year, month)) return false
   const rest = text.slice(date[0].length)
   if (rest === '') return true

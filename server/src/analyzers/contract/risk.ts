@@ -25,7 +25,8 @@ export function findRisksBeyondCorrection(before: MappingNode, after: MappingNod
   const risks: Risk[] = []
   const pendingPairs: { old: Node; now: Node; path: Path }[] = [{ old: before, now: after, path }]
   for (let pair = pendingPairs.pop(); pair; pair = pendingPairs.pop()) {
-    const [oldNode, newNode] = [deref(pair.old), deref(pair.now)]
+    const oldNode = deref(pair.old)
+    const newNode = deref(pair.now)
     const childPairs = oldNode && newNode && matchingParts(oldNode, newNode, pair.path, pair.path === path)
     if (childPairs) pendingPairs.push(...childPairs)
     else risks.push({ would: 'change more than a word', at: pair.path })

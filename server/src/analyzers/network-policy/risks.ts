@@ -23,7 +23,8 @@ export function findNetworkRisks(before: NetworkPolicy, after: NetworkPolicy): R
   // rules.
   if (!hasSameIdentity || !areModelsEqual(before.podSelector, after.podSelector)) return [riskAt(before.path)]
   return DIRECTIONS.flatMap(direction => {
-    const [oldRules, newRules] = [rulesForDirection(before, direction), rulesForDirection(after, direction)]
+    const oldRules = rulesForDirection(before, direction)
+    const newRules = rulesForDirection(after, direction)
     if (!isolatesDirection(after, direction)) return isolatesDirection(before, direction) ? [riskAt(before.path)] : []
     if (!isolatesDirection(before, direction)) return newRules.length > 0 ? [riskAt(before.path)] : []
     const listPath = [...before.path, 'spec', direction.toLowerCase()]

@@ -20,7 +20,8 @@ import { resolveBucketNames } from './model/sdewan/names.ts'
 
 /** Returns the risks of an edit to an RBAC object: it could grant more, or remove entries from a role. */
 export function findRbacRisks(before: RbacContext, after: RbacContext): Risk[] {
-  const [oldModel, newModel] = [before.model, after.model]
+  const oldModel = before.model
+  const newModel = after.model
   if (areModelsEqual(oldModel, newModel)) return []
   const wasRejectedByServer = [...before.verdicts.values()].some(({ fatal }) => fatal)
   if (wasRejectedByServer) return findRisksBeyondCorrection(before.object.root, after.object.root, oldModel.path)
@@ -56,7 +57,8 @@ const GRANTING: ReadonlySet<string> = new Set([
  * object.
  */
 function metadataRisks(before: RbacContext, after: RbacContext): Risk[] {
-  const [old, now] = [before.model.metadata, after.model.metadata]
+  const old = before.model.metadata
+  const now = after.model.metadata
   const hasNew = (a: ReadonlyMap<string, string>, b: ReadonlyMap<string, string>, keys?: ReadonlySet<string>) =>
     [...b].some(([key, value]) => (keys?.has(key) ?? true) && a.get(key) !== value)
   return [
@@ -122,7 +124,8 @@ function grantsAll(rules: readonly PolicyRule[], rule: PolicyRule): boolean {
 }
 
 function bindingRisks(before: AnyBinding, after: AnyBinding): Risk[] {
-  const [old, now] = [before.roleRef, after.roleRef]
+  const old = before.roleRef
+  const now = after.roleRef
   const isSameRole = old.kind === now.kind && old.name === now.name && apiGroupOfRoleRef(old) === apiGroupOfRoleRef(now)
   const known = new Set(before.subjects.map(subject => subjectKey(subject, before)))
   const gained = after.subjects.filter(subject => !known.has(subjectKey(subject, after)))

@@ -27,8 +27,10 @@ export function compareRuleLists<T extends ItemWithPath>(
   after: readonly T[],
   textOf: (item: T) => string,
 ): ListChange<T> {
-  const [oldTexts, newTexts] = [before.map(textOf), after.map(textOf)]
-  const [lastOldIndexes, lastNewIndexes] = [lastPlaces(oldTexts), lastPlaces(newTexts)]
+  const oldTexts = before.map(textOf)
+  const newTexts = after.map(textOf)
+  const lastOldIndexes = lastPlaces(oldTexts)
+  const lastNewIndexes = lastPlaces(newTexts)
   const appearsLater = (lastIndexes: ReadonlyMap<string, number>, text: string | undefined, at: number) =>
     text !== undefined && (lastIndexes.get(text) ?? -1) > at
   const changed: ListChange<T>['changed'] = []
@@ -36,7 +38,8 @@ export function compareRuleLists<T extends ItemWithPath>(
   let i = 0
   let j = 0
   while (i < before.length || j < after.length) {
-    const [oldRule, newRule] = [before[i], after[j]]
+    const oldRule = before[i]
+    const newRule = after[j]
     if (oldTexts[i] === newTexts[j]) {
       i++
       j++

@@ -110,6 +110,7 @@ function listFishFlags(name: string, option: Option): string[] {
     ),
     ...(takesValue(option) ? valueFlags : []),
     ...(choices ? ['-a', choices.join(' ')] : []),
-    ...['-d', firstSentence(description)],
+    '-d',
+    firstSentence(description),
   ]
 }

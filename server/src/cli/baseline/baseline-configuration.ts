@@ -53,12 +53,11 @@ function changedConfigurations(
   baseline: Terminal,
   terminal: Terminal,
 ): UnreadChange[] {
-  const [findBefore, findAfter] = [
-    createCliConfigFinder(baseline, userPaths),
-    createCliConfigFinder(terminal, userPaths),
-  ]
+  const findBefore = createCliConfigFinder(baseline, userPaths)
+  const findAfter = createCliConfigFinder(terminal, userPaths)
   const uris = paths.flatMap(path => {
-    const [before, after] = [findBefore({ path }), findAfter({ path })]
+    const before = findBefore({ path })
+    const after = findAfter({ path })
     // A folder without a file of its own only inherits the change.
     const fileHere = [after, before].find(file => file && resolve(terminal.cwd, file.uri) === path)
     return fileHere && !isDeepStrictEqual(settingsOf(before), settingsOf(after)) ? fileHere.uri : []

@@ -28,11 +28,9 @@ export function openRepository(folder: string, failure: Failure): Repository {
   const run = (args: string[], input?: string) => runGitOrFail(args, folder, failure, input)
   const catFile = (option: string, ids: readonly string[]) =>
     run(['cat-file', option], ids.map(id => `${id}\n`).join(''))
-  const [blobs, sizes, prefetchQueue] = [
-    new Map<string, Buffer>(),
-    new Map<string, number>(),
-    new Map<string, () => boolean>(),
-  ]
+  const blobs = new Map<string, Buffer>()
+  const sizes = new Map<string, number>()
+  const prefetchQueue = new Map<string, () => boolean>()
   /**
    * Loads a blob together with the queued blobs. Git prints "ID blob SIZE" or "ID missing". With --batch, the content
    * and a line break follow.

@@ -169,7 +169,8 @@ function createSnapshotCheck(versions: ReadVersions): (path: string) => boolean 
     if (inputPaths().has(path)) return true
     // The snapshots only have its name.
     if (isJsonnetFile(path)) return false
-    const [before, after] = [contextFilesByPath().before.get(path), contextFilesByPath().after.get(path)]
+    const before = contextFilesByPath().before.get(path)
+    const after = contextFilesByPath().after.get(path)
     if (isSameFile(before, after)) return false
     return isRenderedByHelm(path, versions) || ![before, after].some(hasHiddenObjects)
   }

@@ -177,10 +177,8 @@ function compare(
 ): Diff {
   const isSame = unreadChanges.length === 0 && isSameGroups(groups.before, groups.after)
   if (isSame && values.target === undefined) return mergeDiffs([])
-  const [oldVersion, newVersion] = [
-    openGroupsAsCluster(groups.before, cliOptions),
-    openGroupsAsCluster(groups.after, cliOptions),
-  ]
+  const oldVersion = openGroupsAsCluster(groups.before, cliOptions)
+  const newVersion = openGroupsAsCluster(groups.after, cliOptions)
   // The snapshots share identical files, except files that are an input in one version and only context (`around`) in
   // the other.
   const oldContextUris = new Set(oldVersion.group.around.map(({ uri }) => uri))

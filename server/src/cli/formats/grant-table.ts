@@ -53,7 +53,8 @@ function formatStackedRow({ heading, details, where }: GrantRow, paint: Paint): 
   const title = heading.join(SEPARATOR)
   const titleLines = title === '' ? [] : wrapLine(title)
   const detailLines = wrapLine(details.join(SEPARATOR), INDENT)
-  const [detailText, place] = [detailLines.join('\n'), toPrintableLine(where)]
+  const detailText = detailLines.join('\n')
+  const place = toPrintableLine(where)
   if (fitsOnLine(detailText + SEPARATOR + place)) return [...titleLines, detailText + SEPARATOR + paint.dim(place)]
   return [...titleLines, ...detailLines, INDENT + INDENT + paint.dim(place)]
 }

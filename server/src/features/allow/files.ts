@@ -127,7 +127,8 @@ function createBaseTest(object: KubernetesObject, overlays: readonly Kustomizati
 const hasObject = ({ resources }: Target, object: KubernetesObject): boolean =>
   resources.some(({ object: applied }) => {
     if (applied.uri !== object.uri || applied.index !== object.index) return false
-    const [a, b] = [readObjectName(applied), readObjectName(object)]
+    const a = readObjectName(applied)
+    const b = readObjectName(object)
     return a.name === b.name && ['', b.namespace].includes(a.namespace)
   })
 

@@ -13,7 +13,8 @@ export function* withQuickFixes(denial: Denial, scope: EditScope): Task<Denial> 
     return scope.findDenialWithout(fixed)?.key !== denial.key
   })
   const fixes = causes.flatMap(mistake => {
-    const [{ object }, fix] = [mistake, chooseFix(mistake)]
+    const { object } = mistake
+    const fix = chooseFix(mistake)
     return fix ? { object, changes: fix.changes, title: `${fix.title} (${formatKindAndName(object)})` } : []
   })
   if (fixes.length === 0) return denial

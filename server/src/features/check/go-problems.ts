@@ -210,7 +210,13 @@ function toProblem(rule: string, { file }: LocatedMarker, { span, severity, mess
   const { uri } = file
   const edits = (fix?.edits ?? []).map(edit => ({ uri, range: rangeInFile(file, edit.span), newText: edit.newText }))
   return {
-    ...{ rule, severity, message, uri, document: 0, kind: 'rbac', path: '' },
+    rule,
+    severity,
+    message,
+    uri,
+    document: 0,
+    kind: 'rbac',
+    path: '',
     range: rangeInFile(file, span),
     docs: ruleDocsPath(rule),
     fixes: fix ? [{ title: fix.title, preferred: true, edits, safe: false, risk: 'grant more' }] : [],

@@ -130,10 +130,8 @@ export function mergeRenderedFindings(
   renderedReports: readonly SourceFinding[],
   isolatedReports: readonly SourceFinding[],
 ): SourceFinding[] {
-  const [renderedByLine, isolatedByLine] = [
-    groupBy(renderedReports, identifyLine),
-    groupBy(isolatedReports, identifyLine),
-  ]
+  const renderedByLine = groupBy(renderedReports, identifyLine)
+  const isolatedByLine = groupBy(isolatedReports, identifyLine)
   const mergedReports = templateReports.flatMap(report => {
     const find = (reportsByLine: typeof renderedByLine) => {
       const matchingReports = reportsByLine.get(identifyLine(report)) ?? []
@@ -142,7 +140,8 @@ export function mergeRenderedFindings(
         matchingReports[0]
       )
     }
-    const [clusterFinding, isolatedFinding] = [find(renderedByLine)?.finding, find(isolatedByLine)?.finding]
+    const clusterFinding = find(renderedByLine)?.finding
+    const isolatedFinding = find(isolatedByLine)?.finding
     const isSameInCluster =
       !isolatedFinding ||
       (clusterFinding?.message === isolatedFinding.message && clusterFinding.severity === isolatedFinding.severity)

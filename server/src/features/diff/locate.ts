@@ -95,7 +95,8 @@ export function createLocator(
     }
   })
   const locateWithRelease = memoize((cause: Cause): DiffLocation => {
-    const [location, releaseCause] = [locationOf(cause), findRelease?.(cause)]
+    const location = locationOf(cause)
+    const releaseCause = findRelease?.(cause)
     const release = releaseCause && locationOf(releaseCause)
     return release && release.uri !== location.uri ? { ...location, release } : location
   })

@@ -47,7 +47,8 @@ const listLostFiles = (root: Root, counterparts: readonly Root[]): string[] =>
 
 /** Lists the files with applications that are at these paths, or are new and have an application of a path that is gone. */
 function followMovedFiles(paths: ReadonlySet<string>, version: Version, snapshots: Versions<Snapshot>): string[] {
-  const [project, otherProject] = [snapshots[version].project(), snapshots[otherVersion(version)].project()]
+  const project = snapshots[version].project()
+  const otherProject = snapshots[otherVersion(version)].project()
   const goneNames = [...paths].filter(path => !project.has(path)).flatMap(path => nameApplications(path, otherProject))
   const hasMoved = (path: string) => !otherProject.has(path) && overlaps(nameApplications(path, project), goneNames)
   return project.entryFiles().filter(path => paths.has(path) || hasMoved(path))

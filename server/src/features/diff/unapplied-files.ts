@@ -55,7 +55,8 @@ function findLostFiles(target: Target, otherBuilds: readonly Target[]): string[]
 
 /** Finds where `version` has those of the other version's files that it lacks, by their unchanged text. */
 function findMovedFiles(paths: readonly string[], version: Version, snapshots: Versions<Snapshot>): string[] {
-  const [project, otherProject] = [snapshots[version].project(), snapshots[otherVersion(version)].project()]
+  const project = snapshots[version].project()
+  const otherProject = snapshots[otherVersion(version)].project()
   const texts = new Set(paths.filter(path => !project.has(path)).map(path => otherProject.fileAt(path)?.text()))
   if (texts.size === 0) return []
   return project.files.filter(file => !otherProject.has(file.path) && texts.has(file.text())).map(({ path }) => path)

@@ -92,7 +92,8 @@ function insertionIndex(sorted: readonly OffsetEdit[], { start }: OffsetEdit): n
 
 function isFree(sorted: readonly OffsetEdit[], edit: OffsetEdit): boolean {
   const place = insertionIndex(sorted, edit)
-  const [before, after] = [sorted[place - 1], sorted[place]]
+  const before = sorted[place - 1]
+  const after = sorted[place]
   return (before === undefined || isEditBefore(before, edit)) && (after === undefined || isEditBefore(edit, after))
 }
 

@@ -58,7 +58,10 @@ export function markerSteps(
   if (index < 0 && step.result === 'no-match') return []
   // The index -1 points to no item, which links the markers of the whole rule.
   return markerLinksAt(object, [...rulePath, 'resources', index], snapshot).map(({ uri, range, place }) => ({
-    ...{ role: 'note', label: 'Marker', result: 'not-reached', path: '' },
+    role: 'note',
+    label: 'Marker',
+    result: 'not-reached',
+    path: '',
     reason: `generated from ${place}`,
     uri,
     range,

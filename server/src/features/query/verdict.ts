@@ -77,7 +77,8 @@ function toSentences(
   isLeaning: boolean,
 ): { sentences: [string, ...string[]]; unread: string | undefined } {
   const { text, notes = [], likely, conditions = [], gaps = [] } = reason
-  const [when, unknown] = [listAnd(conditions), listAnd(gaps)]
+  const when = listAnd(conditions)
+  const unknown = listAnd(gaps)
   const assumptions = when ? [`This assumes that ${when}`] : []
   const caveat = reason.unread ? `Not read: ${reason.unread}` : `${capitalize(unknown)} can also change the answer`
   const caveats = unknown ? [caveat] : []

@@ -240,11 +240,9 @@ function renderWithChanges(
   const layer = { root: parseDocument(JSON.stringify(nestValues(changes))).root as Node, originOf: () => undefined }
   const result = attemptWithinRepository(chart.budget, createRenderBudget(), () => {
     const plan = planRendering(chart.loaded, { ...release, values: [...release.values, layer] })
-    const [pathPrefixByDict, definitions, values] = [
-      collectPathPrefixes(plan.values),
-      collectDefinitions(plan),
-      copyDict(plan.values),
-    ]
+    const pathPrefixByDict = collectPathPrefixes(plan.values)
+    const definitions = collectDefinitions(plan)
+    const values = copyDict(plan.values)
     const readsByList = new Map<string, number>()
     const onRead = (dict: Dict, key: string) => {
       alsoOnRead?.(dict, key)

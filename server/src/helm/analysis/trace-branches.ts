@@ -59,7 +59,8 @@ interface Read {
  */
 export function traceBranches(chart: LoadedChart, release: Release, templates: ReadonlySet<ChartFile>): BranchTrace {
   const plan = planRendering(chart, release)
-  const [pathPrefixByDict, definitions] = [collectPathPrefixes(plan.values), collectDefinitions(plan)]
+  const pathPrefixByDict = collectPathPrefixes(plan.values)
+  const definitions = collectDefinitions(plan)
   const reachedStatements = new Set<Statement>()
   const decisions: Decision[] = []
   const reads: Read[] = []
@@ -88,7 +89,8 @@ export function traceBranches(chart: LoadedChart, release: Release, templates: R
     onConstant: text => void constants.push(text),
     onBranch(control, branch) {
       const { read: firstRead, constant } = startIndexes.get(control) ?? { read: 0, constant: 0 }
-      const [end, conditionConstants] = [reads.length, constants.slice(constant)]
+      const end = reads.length
+      const conditionConstants = constants.slice(constant)
       // A variable, or a field that a helper has stored in the scope, was set from values that were read before.
       const listEarlierReads = () =>
         reads

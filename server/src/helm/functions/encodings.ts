@@ -40,7 +40,8 @@ const checksum = (hash: (bytes: Uint8Array) => Uint8Array, length: number) =>
   defineFunction('s', text => (isUnreadable(text) ? unknown(length) : bytesToHex(hash(utf8ToBytes(text)))))
 
 function adler32(text: string): string {
-  let [a, b] = [1, 0]
+  let a = 1
+  let b = 0
   for (const byte of utf8ToBytes(text)) {
     a = (a + byte) % 65521
     b = (b + a) % 65521

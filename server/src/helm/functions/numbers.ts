@@ -15,7 +15,8 @@ import { defineFunction, type Functions, isUnknownValue, requireKnown } from './
 
 /** int and int64 can be compared with each other, but not with float64. */
 function comparable(a: Value, b: Value): [Value, Value] {
-  const [x, y] = [integerOfValue(a) ?? a, integerOfValue(b) ?? b]
+  const x = integerOfValue(a) ?? a
+  const y = integerOfValue(b) ?? b
   return goKindOf(x) === goKindOf(y)
     ? [x, y]
     : failRendering(`incompatible types for comparison: ${goTypeOf(requireKnown(a))} and ${goTypeOf(requireKnown(b))}`)

@@ -99,7 +99,8 @@ export function* findPatternMatches(pattern: string, text: string): Generator<Ma
     return typeof index === 'number' && index <= compiled.groupCount() ? (matcher.group(index) ?? '') : ''
   }
   for (let previousEnd = -1; matcher.find(); previousEnd = matcher.end()) {
-    const [start, end] = [matcher.start(), matcher.end()]
+    const start = matcher.start()
+    const end = matcher.end()
     spendSteps(4 + countReadAhead(end) * stepsPerCharacter)
     if (end > start || start !== previousEnd) yield { start, end, group: readGroup }
   }

@@ -11,7 +11,8 @@ import { defineFunction, type Functions, requireKnown } from './signature.ts'
  */
 function replaceMatches(pattern: string, text: string, replacement: (match: Match) => string): string {
   if (hasPlaceholder(text)) return PLACEHOLDER.repeat(text.length)
-  let [result, at] = ['', 0]
+  let result = ''
+  let at = 0
   for (const match of findPatternMatches(pattern, text)) {
     const part = replacement(match)
     spendCharacters(part.length)
@@ -41,7 +42,8 @@ function findAll(pattern: string, text: string, count: number): string[] {
 function splitAtMatches(pattern: string, text: string, maxParts: number): string[] {
   if (maxParts === 0) return []
   const parts: string[] = []
-  let [partStart, lastMatchStart] = [0, 0]
+  let partStart = 0
+  let lastMatchStart = 0
   for (const { start, end } of findPatternMatches(pattern, requireKnown(text))) {
     if (parts.length === maxParts - 1) break
     if (end > 0) parts.push(text.slice(partStart, start))

@@ -31,7 +31,8 @@ export function parseFilePattern(pattern: string): FilePattern {
   for (const [token] of pattern.matchAll(TOKEN)) {
     if (chunks.length === 0 || token === '*') chunks.push({ followsStar: token === '*', tests: [] })
     if (token === '*') continue
-    const [chunk, test] = [chunks.at(-1) as Chunk, parseToken(token)]
+    const chunk = chunks.at(-1) as Chunk
+    const test = parseToken(token)
     if (test) chunk.tests?.push(test)
     else chunk.tests = undefined
   }

@@ -122,7 +122,8 @@ function findChartToBorrow(
 ): string | undefined {
   const parentFolder = parents.at(-1) ?? ''
   const matchingCharts = repository.charts().flatMap(file => {
-    const [chart, folder] = [readChartMetadata(file), folderOf(file)]
+    const chart = readChartMetadata(file)
+    const folder = folderOf(file)
     const matchingVersion =
       chart.name === name && hasMatchingVersion(chart, version || '*') && parseSemanticVersion(chart.version)
     if (
@@ -212,7 +213,8 @@ function loadFiles(
   if (++loader.charts > INPUT_LIMITS.chart.subcharts)
     return `the chart has more than ${INPUT_LIMITS.chart.subcharts} subcharts`
   const { files, packed: filesBySubchart } = groupFiles(folder, folderFiles)
-  const [chartFile, requirements] = [files.get('Chart.yaml'), files.get('requirements.yaml')]
+  const chartFile = files.get('Chart.yaml')
+  const requirements = files.get('requirements.yaml')
   if (!chartFile) return `${inFolder(folder, 'Chart.yaml')} is not in these files`
   const chartYamlMetadata = readChartMetadata(chartFile)
   const metadata = requirements

@@ -61,7 +61,8 @@ export const readChartMetadata = memoizeByObject((file: ChartFile): Metadata => 
     .map(fields => {
       const name = readTextValue(fields, 'name')
       const span = fields.get('name')?.place?.value ?? { start: 0, end: 0 }
-      const [version, repository] = [readTextValue(fields, 'version'), readTextValue(fields, 'repository')]
+      const version = readTextValue(fields, 'version')
+      const repository = readTextValue(fields, 'repository')
       return { name, key: readTextValue(fields, 'alias') || name, version, repository, fields, file, span }
     })
   const isLibrary = readTextValue(fields, 'type') === 'library'

@@ -55,7 +55,8 @@ export function toSprigString(value: Value): string {
 export const formatHex = (code: number, digits: number): string => code.toString(16).padStart(digits, '0')
 
 /** Compiled lazily, because regex literals with Unicode classes would add milliseconds to every startup. */
-const [letter, printable] = [unicodeClass('L'), unicodeClass('LMNPS')]
+const letter = unicodeClass('L')
+const printable = unicodeClass('LMNPS')
 
 function unicodeClass(categories: string): () => RegExp {
   return once(() => new RegExp(`[${categories.replace(/./g, '\\p{$&}')}]`, 'u'))

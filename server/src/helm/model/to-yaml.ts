@@ -16,7 +16,8 @@ import { type Dict, type Item, isBytes, isDict, isList, isTruthy, type Value } f
 function compareKeys(a: string, b: string): number {
   let i = 0
   while (i < a.length && a[i] === b[i]) i++
-  const [charA, charB] = [a[i], b[i]]
+  const charA = a[i]
+  const charB = b[i]
   if (charA === undefined || charB === undefined) return a.length - b.length
   const charOrder = charA < charB ? -1 : 1
   if (isLetter(charA) || isLetter(charB)) return Number(isLetter(charA)) - Number(isLetter(charB)) || charOrder

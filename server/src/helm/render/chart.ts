@@ -79,6 +79,7 @@ export const renderChart = (chart: Chart, release: Release): Task<Rendering> =>
 
 /** Positive if the first is newer; 0 if a version is not a semantic one. */
 export function compareChartVersions(a: Chart, b: Chart): number {
-  const [first, second] = [parseSemanticVersion(a.loaded.version), parseSemanticVersion(b.loaded.version)]
+  const first = parseSemanticVersion(a.loaded.version)
+  const second = parseSemanticVersion(b.loaded.version)
   return first && second ? compareSemanticVersions(first, second) : 0
 }

@@ -17,7 +17,8 @@ export function createEditableText(text: string, toUtf16Column: ToUnits) {
   let lines = splitLinesWithBreaks(text)
   let stream: YamlStream | undefined
   /** The numbers of lines at the start and at the end that have not changed since `stream` was parsed. */
-  let [head, tail] = [lines.length, lines.length]
+  let head = lines.length
+  let tail = lines.length
 
   /** Positions beyond the end of a line or of the text mean its end. */
   function splitLineAt({ line, character }: Position) {

@@ -146,7 +146,8 @@ function matchLines(before: readonly Line[], after: readonly Line[]): Map<number
   const matches = new Map<number, number>()
   const shorterLength = Math.min(before.length, after.length)
   const match = (index: number): boolean => {
-    const [oldLine, newLine] = [before.at(index), after.at(index)]
+    const oldLine = before.at(index)
+    const newLine = after.at(index)
     if (matches.size === shorterLength || !oldLine || oldLine.text !== newLine?.text) return false
     matches.set(oldLine.number, newLine.number)
     return true

@@ -18,7 +18,8 @@ import type { OpenText, Session } from '../session/session.ts'
 export function registerExpectationRequests({ answer, answerText }: Requests, session: Session): void {
   answerText(ProposeExpectationRequest, null, handleProposal)
   answer(AddExpectationRequest, params => {
-    const [text, expectation] = [readTextParam(params, 'text'), readTextParam(params, 'expectation')]
+    const text = readTextParam(params, 'text')
+    const expectation = readTextParam(params, 'expectation')
     return addExpectationToConfig(text, expectation, readOptionalTextParam(params, 'target')) ?? null
   })
   answer(CheckExpectationsRequest, async () => {

@@ -67,7 +67,8 @@ export const handleFieldChoices = async (text: OpenText, params: unknown): Promi
 
 function* listChoices(context: QueryContext, text: OpenText, params: unknown): Task<FieldChoice[]> {
   const { snapshot, options } = context
-  const [line, field] = [readTextParam(params, 'request'), readTextParam(params, 'field')]
+  const line = readTextParam(params, 'request')
+  const field = readTextParam(params, 'field')
   const { objects, deployed } = yield* findOpenPolicies(context, text, params)
   const form = yield* readForm(yield* parseQuestion(line, context), context, text, params)
   if (!form || !isFieldId(field)) return []

@@ -20,12 +20,10 @@ export function originOfRequest(request: ApiRequest): Origin {
 
 export const describeLogSource = ({ user, verb, events, bytes, ...requestTarget }: Source): LogSource => ({
   ...(user !== undefined && { user }),
-  ...{
-    verb,
-    requestTarget: requestTarget.resource === '' ? requestTarget.path : formatResource(requestTarget),
-    events,
-    bytes,
-  },
+  verb,
+  requestTarget: requestTarget.resource === '' ? requestTarget.path : formatResource(requestTarget),
+  events,
+  bytes,
 })
 
 export const byBytesDescending = (a: LogVolume, b: LogVolume): number => b.bytes - a.bytes

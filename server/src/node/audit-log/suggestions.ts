@@ -49,7 +49,11 @@ const HEALTH_CHECK = /^\/(?:livez|readyz|healthz)(?:\/[a-z0-9/-]+)?$/
 const READ: ReadonlySet<string> = new Set(['get', 'list', 'watch'])
 /** Resources whose writes are only heartbeats, status reports or permission checks. */
 const ROUTINE_WRITES: ReadonlySet<string> = new Set([
-  ...['leases.coordination.k8s.io', 'events.', 'events.events.k8s.io', 'endpoints.', 'endpointslices.discovery.k8s.io'],
+  'leases.coordination.k8s.io',
+  'events.',
+  'events.events.k8s.io',
+  'endpoints.',
+  'endpointslices.discovery.k8s.io',
   'subjectaccessreviews.authorization.k8s.io',
 ])
 /** Administrators use this account in some distributions. */

@@ -90,7 +90,10 @@ function countsFor(
   const { level, ruleIndex: rule, omitStages } = outcome
   const isStageOmitted = level !== 'None' && omitStages.includes(stage)
   const row = entryOf(totals.rows, `${rule} ${isStageOmitted}`, () => ({
-    ...{ rule, level, ...emptyVolume(), ...(isStageOmitted && { isStageOmitted }) },
+    rule,
+    level,
+    ...emptyVolume(),
+    ...(isStageOmitted && { isStageOmitted }),
     sources: new Map(),
   }))
   const origin = originOfRequest(request)

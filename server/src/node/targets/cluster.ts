@@ -227,10 +227,8 @@ function gapsOf(lists: readonly List[], context: string): LiveClusterInfo['gaps'
   const forbiddenResources = lists.filter(({ objects }) => !objects).map(({ resource }) => resource)
   // The labels of other namespaces are unknown like those of any Namespace that is not in the files.
   const kinds = singleNamespaceLists.flatMap(({ resource: { kind } }) => (kind === 'Namespace' ? [] : kind))
-  const [singular, plural] = [
-    `object outside of namespace ${listedNamespace}`,
-    `objects outside of namespace ${listedNamespace}`,
-  ]
+  const singular = `object outside of namespace ${listedNamespace}`
+  const plural = `objects outside of namespace ${listedNamespace}`
   return [
     ...forbiddenResources.map(resource =>
       createUnlistedGap(

@@ -98,7 +98,8 @@ function tableHeadings(reach: Reach): HeadingCell[] {
 
 /** Whether both have the same results with everything in the scope. */
 function isLike({ matrix }: Reach, scopedActors: readonly DiagramNode[], a: DiagramNode, b: DiagramNode): boolean {
-  const [rowA, rowB] = [matrix[a.representative] ?? [], matrix[b.representative] ?? []]
+  const rowA = matrix[a.representative] ?? []
+  const rowB = matrix[b.representative] ?? []
   return scopedActors.every(
     ({ representative: i }) => rowA[i] === rowB[i] && matrix[i]?.[a.representative] === matrix[i]?.[b.representative],
   )

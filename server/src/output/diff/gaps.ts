@@ -35,7 +35,8 @@ const moreGapsOf = (line: DraftLine | undefined): string =>
 
 /** The first gap of a line; undefined if the line above says the same. */
 function gapToState(lines: readonly DraftLine[], index: number): string | undefined {
-  const [line, above] = [lines[index], lines[index - 1]]
+  const line = lines[index]
+  const above = lines[index - 1]
   const gap = line?.dependsOn?.[0]
   return gap === above?.dependsOn?.[0] && moreGapsOf(line) === moreGapsOf(above) ? undefined : gap
 }

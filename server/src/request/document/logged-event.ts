@@ -57,7 +57,8 @@ export const haveSameSender = (a: JsonObject, b: JsonObject): boolean =>
 
 function isSameUser(a: unknown, b: unknown): boolean {
   if (!isRequestMapping(a) || !isRequestMapping(b)) return a === b
-  const [groups, otherGroups] = [readTextListField(a, 'groups'), readTextListField(b, 'groups')]
+  const groups = readTextListField(a, 'groups')
+  const otherGroups = readTextListField(b, 'groups')
   const hasSameGroups = groups.length === otherGroups.length && groups.every((group, i) => group === otherGroups[i])
   return a.username === b.username && hasSameGroups
 }

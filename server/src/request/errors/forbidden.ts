@@ -105,7 +105,10 @@ export function parseEscalationErrors(escapedText: string, namespace: string): A
     const printedNamespace = text.split(`Name: "${name}", Namespace: "`, 2)[1]?.split('"', 1)[0]
     return {
       ...createUser(user, quotedIn(groups)),
-      ...{ isResourceRequest: true, verb: 'create', apiGroup: 'rbac.authorization.k8s.io', resource },
+      isResourceRequest: true,
+      verb: 'create',
+      apiGroup: 'rbac.authorization.k8s.io',
+      resource,
       namespace: resource.startsWith('cluster') ? '' : (printedNamespace ?? namespace),
       body: { name, rules, isAuthorized: true },
       isPasted: true,

@@ -33,7 +33,8 @@ function readFlow(before: readonly string[], arrow: string, after: readonly stri
   const [leftName, leftIdentity] = before.slice(IDENTITY.test(before.at(-1) ?? '') ? -2 : -1)
   const [rightName, ...rest] = after
   if (leftName === undefined || rightName === undefined) return undefined
-  const [left, right] = [readFlowEnd(leftName, leftIdentity), readFlowEnd(rightName, rest[0])]
+  const left = readFlowEnd(leftName, leftIdentity)
+  const right = readFlowEnd(rightName, rest[0])
   const details = rest.join(' ')
   const verdict = readVerdict(details, arrow !== '<>' || details.includes('TCP Flags: SYN'))
   const hasProtocolOrPort = right.port !== '' || PROTOCOL.test(details)

@@ -91,8 +91,16 @@ const TOO_MANY = `The command is about more than ${INPUT_LIMITS.commandObjects} 
 
 /** The resources in the category "all". */
 const ALL = [
-  ...['pods', 'replicationcontrollers', 'services', 'daemonsets.apps', 'deployments.apps', 'replicasets.apps'],
-  ...['statefulsets.apps', 'horizontalpodautoscalers.autoscaling', 'cronjobs.batch', 'jobs.batch'],
+  'pods',
+  'replicationcontrollers',
+  'services',
+  'daemonsets.apps',
+  'deployments.apps',
+  'replicasets.apps',
+  'statefulsets.apps',
+  'horizontalpodautoscalers.autoscaling',
+  'cronjobs.batch',
+  'jobs.batch',
 ]
 
 function parseQualifiedNames(words: readonly Word[], find: FindResource | undefined): LineObject[] | Rejected {

@@ -101,7 +101,14 @@ function requestOf(
   const name = isSent && verb === 'create' && subresource === '' ? '' : requestTarget.name
   const namespace = namespaceFor(requestTarget, verb, name, stepNamespace)
   return {
-    ...{ ...line.user, isResourceRequest: true, verb, apiGroup, resource, subresource, namespace, name },
+    ...line.user,
+    isResourceRequest: true,
+    verb,
+    apiGroup,
+    resource,
+    subresource,
+    namespace,
+    name,
     ...(modifiers.includes('-A') && verb !== 'list' && { hasUnknownNamespace: true }),
     // Server-side apply has the name in its URL, so the check for "create" sees it.
     ...(verb === 'create' && subresource === '' && name !== '' && { isNameAuthorized: true }),

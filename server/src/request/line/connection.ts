@@ -182,8 +182,16 @@ export function endOfKind(kind: string, name: string, place?: { namespace: strin
 const kindOf = (word: string): string => resolveResourceName(word).known?.kind ?? word
 
 const KINDS_WITH_PODS = [
-  ...['Pod', 'Service', 'Deployment', 'StatefulSet', 'DaemonSet'],
-  ...['ReplicaSet', 'ReplicationController', 'Job', 'CronJob', 'Rollout'],
+  'Pod',
+  'Service',
+  'Deployment',
+  'StatefulSet',
+  'DaemonSet',
+  'ReplicaSet',
+  'ReplicationController',
+  'Job',
+  'CronJob',
+  'Rollout',
 ]
 
 /** Whether a word such as "deploy" names a kind with pods. A capital marks a custom kind, because no namespace has one. */

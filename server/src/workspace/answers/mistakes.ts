@@ -57,7 +57,8 @@ export function* findCauses(
     if (fixed.length > 0 && (yield* changesResult(fixed))) return []
     if (suspects.length === 1) return suspects
     const middle = Math.floor(suspects.length / 2)
-    const [firstHalf, secondHalf] = [suspects.slice(0, middle), suspects.slice(middle)]
+    const firstHalf = suspects.slice(0, middle)
+    const secondHalf = suspects.slice(middle)
     const secondCauses = yield* minimize(secondHalf, [...fixed, ...firstHalf])
     return [...(yield* minimize(firstHalf, [...fixed, ...secondCauses])), ...secondCauses]
   }

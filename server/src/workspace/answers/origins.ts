@@ -15,7 +15,8 @@ const objectsByDocument = memoizeByObject(({ sources }: JoinedTargets) => groupB
 export const findOriginObjects = (objects: readonly KubernetesObject[], cluster: JoinedTargets): KubernetesObject[] =>
   objects.flatMap(object =>
     (objectsByDocument(cluster).get(object.outer) ?? []).filter(clusterObject => {
-      const [evaluatedName, originalName] = [readObjectName(object), readObjectName(clusterObject)]
+      const evaluatedName = readObjectName(object)
+      const originalName = readObjectName(clusterObject)
       return (
         isSameObject(clusterObject, object) &&
         evaluatedName.name === originalName.name &&

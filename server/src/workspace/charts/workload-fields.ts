@@ -15,29 +15,38 @@ const KEYS_ABOVE_POD_FIELDS = /^(?:spec|template|metadata|jobTemplate|containers
  * key.
  */
 const NEVER_READ = new Set([
-  ...['annotations', 'replicas', 'strategy', 'updateStrategy', 'revisionHistoryLimit', 'minReadySeconds', 'schedule'],
-  ...['affinity', 'nodeSelector', 'tolerations', 'topologySpreadConstraints', 'priorityClassName', 'imagePullSecrets'],
-  ...[
-    'image',
-    'imagePullPolicy',
-    'command',
-    'args',
-    'env',
-    'envFrom',
-    'value',
-    'valueFrom',
-    'resources',
-    'volumeMounts',
-  ],
-  ...[
-    'livenessProbe',
-    'readinessProbe',
-    'startupProbe',
-    'lifecycle',
-    'securityContext',
-    'terminationGracePeriodSeconds',
-  ],
-  ...['configMap', 'secret', 'emptyDir'],
+  'annotations',
+  'replicas',
+  'strategy',
+  'updateStrategy',
+  'revisionHistoryLimit',
+  'minReadySeconds',
+  'schedule',
+  'affinity',
+  'nodeSelector',
+  'tolerations',
+  'topologySpreadConstraints',
+  'priorityClassName',
+  'imagePullSecrets',
+  'image',
+  'imagePullPolicy',
+  'command',
+  'args',
+  'env',
+  'envFrom',
+  'value',
+  'valueFrom',
+  'resources',
+  'volumeMounts',
+  'livenessProbe',
+  'readinessProbe',
+  'startupProbe',
+  'lifecycle',
+  'securityContext',
+  'terminationGracePeriodSeconds',
+  'configMap',
+  'secret',
+  'emptyDir',
 ])
 
 /** A line that only has a condition, a loop or an assignment, and so prints nothing. */
@@ -51,7 +60,8 @@ export const isAtReadField = (template: ChartFile, span: Span): boolean =>
 export function listFieldsAt(template: ChartFile, { start, end }: Span): (string | undefined)[] {
   const { lineStarts, fields } = analyzeLines(template)
   const text = template.text().slice(start, end)
-  const [first, last] = [start + text.length - text.trimStart().length, start + text.trimEnd().length - 1]
+  const first = start + text.length - text.trimStart().length
+  const last = start + text.trimEnd().length - 1
   return fields.slice(lineAt(lineStarts, first), lineAt(lineStarts, last) + 1)
 }
 

@@ -54,9 +54,19 @@ const HARMLESS_GROUP = /^(?:notification|image)\.toolkit\.fluxcd\.io\//
 
 /** Argo Rollouts, Workflows and Events share the API group of Argo CD. */
 const HARMLESS_KINDS = [
-  ...['Rollout', 'Experiment', 'AnalysisRun', 'AnalysisTemplate', 'ClusterAnalysisTemplate'],
-  ...['Workflow', 'CronWorkflow', 'WorkflowTemplate', 'ClusterWorkflowTemplate', 'WorkflowEventBinding'],
-  ...['EventBus', 'EventSource', 'Sensor'],
+  'Rollout',
+  'Experiment',
+  'AnalysisRun',
+  'AnalysisTemplate',
+  'ClusterAnalysisTemplate',
+  'Workflow',
+  'CronWorkflow',
+  'WorkflowTemplate',
+  'ClusterWorkflowTemplate',
+  'WorkflowEventBinding',
+  'EventBus',
+  'EventSource',
+  'Sensor',
 ]
 
 /** Whether an object of Flux or Argo CD has no reader and can affect what is installed, as an ArtifactGenerator or AppProject can. */

@@ -75,7 +75,8 @@ export const toFolderPrefix = (folder: string): string => (folder === '' ? '' : 
 
 /** Returns `path` relative to `folder`. Both must be absolute paths or URIs. */
 export function relativePath(folder: string, path: string): string {
-  const [from, to] = [folder.split('/'), path.split('/')]
+  const from = folder.split('/')
+  const to = path.split('/')
   const shared = [...from, undefined].findIndex((step, i) => step === undefined || step !== to[i])
   return [...from.slice(shared).map(() => '..'), ...to.slice(shared)].join('/') || '.'
 }

@@ -192,7 +192,9 @@ function findSourceContent(
  * artifact itself.
  */
 function readRemoteChart(source: StructReader): RemoteChart | undefined {
-  const [url, name, version] = [source.text('repoURL'), source.text('chart'), source.text('targetRevision')]
+  const url = source.text('repoURL')
+  const name = source.text('chart')
+  const version = source.text('targetRevision')
   if (source.given('plugin')) return undefined
   const isArtifact = url.startsWith('oci://') && (name === '' || url.endsWith(`/${name}`))
   if (isArtifact) return parseRemoteArtifact(url, version)

@@ -13,7 +13,8 @@ export type FindSource = (reference: SourceReference) => KubernetesObject | unde
 
 /** Reads a reference to a Flux source. Its key is the source's title: "HelmRepository flux-system/podinfo". */
 export function readSourceReference(reference: StructReader, owner: KubernetesObject): SourceReference {
-  const [kind, name] = [reference.text('kind'), reference.text('name')]
+  const kind = reference.text('kind')
+  const name = reference.text('name')
   const namespace = reference.text('namespace') || readObjectName(owner).namespace
   return { kind, name, key: formatApplicationTitle(kind, { namespace, name }) }
 }

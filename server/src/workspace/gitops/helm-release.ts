@@ -35,7 +35,8 @@ import { findDestinationCluster, formatValuesSourceTitle, readConfigData } from 
 /** Reads a Flux HelmRelease, using the chart in this repository if there is one, and a remote chart otherwise. */
 export function readHelmRelease(object: KubernetesObject, { repository, project }: Reading): Application {
   const template = structAt(readSpec(object), 'chart', 'spec')
-  const [path, source] = [template.text('chart'), structAt(template, 'sourceRef')]
+  const path = template.text('chart')
+  const source = structAt(template, 'sourceRef')
   // Only these source kinds reference the chart by path, so only they can point into this repository.
   const isPath = ['GitRepository', 'Bucket'].includes(source.text('kind'))
   if (!isPath) return readRemoteRelease(object, project)
@@ -132,7 +133,8 @@ function inputsOfRelease(
  * Returns the input that a diff compares for one item of "valuesFrom". Encrypted values are compared as opaque text.
  */
 function inputOfValuesSource(item: StructReader, source: KubernetesObject | undefined): GapInput {
-  const [key, targetPath] = [item.text('valuesKey') || 'values.yaml', item.text('targetPath')]
+  const key = item.text('valuesKey') || 'values.yaml'
+  const targetPath = item.text('targetPath')
   const yaml = source && readValuesText(source, key)
   if (yaml !== undefined && !hasPlaceholder(yaml)) return { name: targetPath, yaml }
   const stored = ['data', 'stringData'].map(field => source && structAt(createReader(source.root, []), field).text(key))
@@ -196,7 +198,8 @@ function toChartApplication(object: KubernetesObject, releaseChart: ReleaseChart
 
 /** By default, Flux creates the files in crds/ when it installs a chart, and skips them when it upgrades it. */
 function skipsCrds(spec: StructReader): boolean {
-  const [install, upgrade] = [structAt(spec, 'install'), structAt(spec, 'upgrade')]
+  const install = structAt(spec, 'install')
+  const upgrade = structAt(spec, 'upgrade')
   const skipsAtInstall = install.text('crds') === 'Skip' || install.bool('skipCRDs') === true
   return skipsAtInstall && ['', 'Skip'].includes(upgrade.text('crds'))
 }
@@ -292,7 +295,8 @@ function readValuesLayer(
   source: KubernetesObject | undefined,
   project: Project,
 ): ValuesLayer | undefined {
-  const [key, targetPath] = [item.text('valuesKey') || 'values.yaml', item.text('targetPath')]
+  const key = item.text('valuesKey') || 'values.yaml'
+  const targetPath = item.text('targetPath')
   const text = source && readValuesText(source, key)
   if (!source || text === undefined || hasPlaceholder(text)) return undefined
   const [, , quoted] = /^(["'])(.*)\1$/s.exec(text) ?? []

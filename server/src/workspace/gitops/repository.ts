@@ -190,7 +190,9 @@ function readRepository(
     ...indexFluxSources(objects),
     list: folder => folders.get(folder) ?? downloads.list(folder),
     rootOf(object, source, writtenPath) {
-      const [sourceId, file, path] = [identifySource(source), findOwnFile(object), literalPathPart(writtenPath)]
+      const sourceId = identifySource(source)
+      const file = findOwnFile(object)
+      const path = literalPathPart(writtenPath)
       const votes = votesFor(sourceId)
       const countVotes = (root: string) => votes?.get(root)?.length ?? 0
       const rootsOfPath = votes && path !== '' ? findRoots(file, path) : []
@@ -243,7 +245,8 @@ function listPathUses(
   findRoots: FindRoots,
 ): PathUse[] {
   return object.memo(listSourcePaths).flatMap(({ source, path: writtenPath }) => {
-    const [file, path] = [findOwnFile(object), literalPathPart(writtenPath)]
+    const file = findOwnFile(object)
+    const path = literalPathPart(writtenPath)
     const use = { sourceId: identifySource(source), file, path }
     if (path !== '') return { ...use, roots: findRoots(file, path) }
     // The empty path exists in any repository, so it is no evidence. The exception is this file, which "flux bootstrap"

@@ -132,7 +132,8 @@ function* buildStartPaths(paths: readonly string[], { project, build }: Tools, r
           ? yield* build(kustomization)
           : { resources: project.resourcesAt(path), gaps: gapsOfUnread(project.fileAt(path)) }
       })
-      const [resources, gaps] = [builds.flatMap(built => built.resources), builds.flatMap(built => built.gaps)]
+      const resources = builds.flatMap(built => built.resources)
+      const gaps = builds.flatMap(built => built.gaps)
       return {
         resources,
         gaps,

@@ -150,10 +150,8 @@ function mergeItemsByKey(
   const items: Item[] = []
   /** Returns the paths of the next item of the result, and records if it had another index before. */
   function placeNextItem(oldIndex: number | undefined): Omit<Paths, 'patch'> {
-    const [merged, old] = [
-      [...paths.merged, items.length],
-      [...paths.old, oldIndex ?? items.length],
-    ]
+    const merged = [...paths.merged, items.length]
+    const old = [...paths.old, oldIndex ?? items.length]
     if (oldIndex !== undefined && oldIndex !== items.length)
       merge.values.push({ path: merged, source: 'old', from: old })
     return { merged, old }

@@ -211,7 +211,8 @@ export function applyPatchWithoutNameHistory(resource: Resource, patch: Patch, f
 function isNamedBy(patch: Node | undefined, { object, names }: Resource): boolean {
   if (patch?.type !== 'mapping' || textOfField(patch, 'kind') !== object.kind) return false
   const metadata = createReader(patch, []).struct('metadata')
-  const [name, namespace] = [metadata?.text('name'), metadata?.text('namespace') || 'default']
+  const name = metadata?.text('name')
+  const namespace = metadata?.text('namespace') || 'default'
   return (
     names.some(knownName => knownName.name === name) &&
     (!isNamespacedForKustomize(object) || names.some(knownName => (knownName.namespace || 'default') === namespace))

@@ -233,6 +233,7 @@ function createNewValue(old: Node | undefined, value: Node, options: StructReade
 function withPart(old: string, part: string, options: StructReader): string {
   const delimiter = options.text('delimiter')
   if (delimiter === '') return part
-  const [parts, index] = [old.split(delimiter), readIndex(options)]
+  const parts = old.split(delimiter)
+  const index = readIndex(options)
   return (index < 0 ? [part, ...parts] : parts.toSpliced(index, 1, part)).join(delimiter)
 }

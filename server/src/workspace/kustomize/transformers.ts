@@ -32,7 +32,8 @@ const AFFIX_TRANSFORMERS = new Map([
  */
 export function applyTransformer(resource: Resource, item: Patch, folder: string): Resource | undefined {
   const transformer = createReader(item.root, [])
-  const [kind, patchTarget] = [transformer.text('kind'), transformer.struct('target')]
+  const kind = transformer.text('kind')
+  const patchTarget = transformer.struct('target')
   if (patchTarget && isPatchTarget(patchTarget, resource) === false) return resource
   const specs = findFieldSpecs(resource, transformer, 'fieldSpecs')
   if (kind === 'ImageTagTransformer' || TRANSFORMERS_WITHOUT_EFFECT.includes(kind)) {

@@ -52,7 +52,8 @@ export const listHelmChartItems = memoizeByObject(({ object }: Kustomization): H
   const inFolder = (path: string) => resolvePath(object.uri, `../${path}`)
   const home = structAt(written, 'helmGlobals').text('chartHome') || 'charts'
   return written.structs('helmCharts').map(item => {
-    const [name, version] = [item.text('name'), item.text('version')]
+    const name = item.text('name')
+    const version = item.text('version')
     const below = version !== '' && item.text('repo') !== '' ? `${name}-${version}/${name}` : name
     const valuesFiles = [item.text('valuesFile'), ...item.texts('additionalValuesFiles')].filter(Boolean)
     const remote = parseRemoteChart(item.text('repo'), name, version)

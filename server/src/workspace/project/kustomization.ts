@@ -191,7 +191,8 @@ export const TRANSFORMER_FIELDS = [
 function readLabels(rawFields: Record<string, unknown>, object: KubernetesObject): AddedLabels[] {
   const keyOf = (field: string) =>
     Object.keys(rawFields).find(key => key.toLowerCase() === field.toLowerCase()) ?? field
-  const [listKey, commonKey] = [keyOf('labels'), keyOf('commonLabels')]
+  const listKey = keyOf('labels')
+  const commonKey = keyOf('commonLabels')
   const labelSets = asList(rawFields[listKey]).map((item, index): AddedLabels => {
     const { pairs, includeSelectors, includeTemplates } = asRecord(item)
     if (includeSelectors !== true)

@@ -67,7 +67,8 @@ export function readDeclaredParticipants(object: KubernetesObject): DeclaredPart
 }
 
 function readBindingSubject(subject: StructReader, namespace: string): DeclaredParticipant {
-  const [kind, name] = [subject.text('kind'), subject.text('name')]
+  const kind = subject.text('kind')
+  const name = subject.text('name')
   if (kind === 'ServiceAccount') return { type: 'account', namespace: subject.text('namespace') || namespace, name }
   if (kind === 'Group') return { type: 'group', namespace: '', name }
   const account = parseServiceAccountUser(name)

@@ -19,10 +19,8 @@ export function snapshotForQuery(given: Snapshot, scope: QueryScope): Snapshot {
   const snapshot = snapshotForTarget(given, scope)
   const { targets: definitions, only } = snapshot.settings
   if (definitions === undefined || only !== undefined) return snapshot
-  const [configured, discovered] = [
-    snapshot.withDefinitions(definitions, 'configured'),
-    snapshot.withDefinitions(undefined),
-  ]
+  const configured = snapshot.withDefinitions(definitions, 'configured')
+  const discovered = snapshot.withDefinitions(undefined)
   return !hasAskedTarget(configured, scope) && hasAskedTarget(discovered, scope) ? discovered : configured
 }
 

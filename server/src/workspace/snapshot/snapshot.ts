@@ -216,7 +216,8 @@ export function withAllFiles(snapshot: Snapshot, files: readonly SourceFile[]): 
 
 /** Warms the caches for the slow part of `written`. Yields regularly to keep the editor responsive. */
 export function* preloadWritten(snapshot: Snapshot): Task<void> {
-  const [phase, total] = ['Parsing files', snapshot.files.size]
+  const phase = 'Parsing files'
+  const total = snapshot.files.size
   let done = 0
   for (const file of snapshot.files.values()) {
     for (const object of snapshot.writtenObjectsIn(file)) {

@@ -116,7 +116,8 @@ function isMisspelled({ name }: Participant, releases: readonly ChartTarget[]): 
   if (name === undefined) return false
   const knownNames = new Set(releases.flatMap(listDeclaredParticipants).map(declared => declared.name))
   return [...knownNames].some(knownName => {
-    const [written, known] = [keepOwnWords(name, knownName), keepOwnWords(knownName, name)]
+    const written = keepOwnWords(name, knownName)
+    const known = keepOwnWords(knownName, name)
     return written !== '' && known !== '' && findNearestWord(written, [known]) !== undefined
   })
 }

@@ -201,7 +201,8 @@ function withParallelFolders<T extends Definer>(definitions: ReadonlyMap<T, Defi
  * list unless exactly one segment differs and it is not the last.
  */
 function findDivergingFolders(first: string, second: string): string[] {
-  const [a, b] = [first.split('/'), second.split('/')]
+  const a = first.split('/')
+  const b = second.split('/')
   const end = a.findIndex((step, i) => step !== b[i]) + 1
   const hasSameLayout = end < a.length && a.slice(end).join() === b.slice(end).join()
   return hasSameLayout ? [a.slice(0, end).join('/'), b.slice(0, end).join('/')] : []

@@ -41,7 +41,8 @@ export const identityOfGap = ({ reason, cause, scope, inputs = [] }: Gap): unkno
 export function findChangedInputKeys(before: readonly GapInput[], after: readonly GapInput[]): string[] {
   // Comparing the text of a values file is much faster than parsing it.
   if (before.length === after.length && before.every((input, i) => isSameText(input, after[i]))) return []
-  const [old, current] = [collectValuesByPath(before), collectValuesByPath(after)]
+  const old = collectValuesByPath(before)
+  const current = collectValuesByPath(after)
   return [...new Set([...current.keys(), ...old.keys()])]
     .filter(key => !isSameValues(old.get(key), current.get(key)))
     .sort()

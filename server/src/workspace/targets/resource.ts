@@ -88,7 +88,8 @@ export function withRoot(resource: Resource, root: MappingNode, patches = resour
     patches,
     ...(isFinalObject(resource.object) && { kind }),
   })
-  const [before, now] = [readObjectName(resource.object), readObjectName(object)]
+  const before = readObjectName(resource.object)
+  const now = readObjectName(object)
   const isRenamed =
     before.name !== now.name || before.namespace !== now.namespace || object.kind !== resource.object.kind
   return { ...resource, object, names: isRenamed ? [...resource.names, readNameAndKind(object)] : resource.names }

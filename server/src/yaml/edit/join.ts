@@ -67,10 +67,8 @@ function joinBlock(
   const firstDestinationEntry = destination.entries[0]
   const firstItemEntry = item.value.type === 'mapping' ? item.value.entries[0] : undefined
   if (!firstDestinationEntry || !firstItemEntry) return undefined
-  const [sourceColumn, destinationColumn] = [
-    columnOfOffset(text, firstItemEntry.start),
-    columnOfOffset(text, firstDestinationEntry.start),
-  ]
+  const sourceColumn = columnOfOffset(text, firstItemEntry.start)
+  const destinationColumn = columnOfOffset(text, firstDestinationEntry.start)
   const pad = ' '.repeat(destinationColumn)
   const leadingComments = text.slice(itemLines.start, lineStart(text, itemLines.head)).replaceAll(/^[ \t]+/gm, pad)
   // There can only be comments between the dash and a first key on its own line.

@@ -6,8 +6,23 @@ export type Quote = 'plain' | 'single' | 'double'
  * lowercase.
  */
 const WORDS: ReadonlySet<string> = new Set([
-  ...['y', 'n', 'yes', 'no', 'on', 'off', 'true', 'false', 'null', '~', '<<', '='],
-  ...['.inf', '+.inf', '-.inf', '.nan', '...'],
+  'y',
+  'n',
+  'yes',
+  'no',
+  'on',
+  'off',
+  'true',
+  'false',
+  'null',
+  '~',
+  '<<',
+  '=',
+  '.inf',
+  '+.inf',
+  '-.inf',
+  '.nan',
+  '...',
 ])
 
 /**

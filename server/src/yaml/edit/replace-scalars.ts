@@ -33,7 +33,8 @@ export function replaceScalars<T extends Node>(root: T, replace: (old: ScalarNod
       return items.some((item, i) => item !== node.items[i]) ? { ...node, items } : node
     }
     const entries = node.entries.map(entry => {
-      const [key, value] = [replaceChild(keyName(entry.key), entry.key), replaceChild(keyName(entry.key), entry.value)]
+      const key = replaceChild(keyName(entry.key), entry.key)
+      const value = replaceChild(keyName(entry.key), entry.value)
       return key === entry.key && value === entry.value ? entry : { ...entry, key, value }
     })
     return entries.some((entry, i) => entry !== node.entries[i]) ? { ...node, entries } : node

@@ -172,7 +172,8 @@ export function editStream(
   const text = lines.slice(firstToReparse?.line, firstToKeep && firstToKeep.line - oldLineCount).join('')
   const hasDefinition = mayHaveDefinition(text) || documents.some(({ document }) => mayHaveDefinition(document.text))
   if (hasDefinition || (!firstToReparse && !firstToKeep)) return parseStream(lines.join(''), oldStream)
-  const [from, to] = [firstToReparse?.index ?? 0, firstToKeep?.index ?? documents.length]
+  const from = firstToReparse?.index ?? 0
+  const to = firstToKeep?.index ?? documents.length
   const previousDocuments = documents.map(({ document }) => document)
   return {
     documents: place(

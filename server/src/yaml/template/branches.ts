@@ -21,7 +21,8 @@ const readCode = (part: string): string =>
  * continues or ends without opening it.
  */
 export function inferInitialBranch(text: string): Branch {
-  let [depth, earlierBlocks] = [0, 0]
+  let depth = 0
+  let earlierBlocks = 0
   for (const { kind } of findTemplateParts(text)) {
     if (kind === 'middle' || kind === 'close') earlierBlocks = Math.max(earlierBlocks, 1 - depth)
     if (kind === 'open') depth++

@@ -16,19 +16,22 @@ export function buildExactAuditRule(request: ApiRequest, level: AuditLevel): Aud
   const listOf = (value: string | undefined) => (value ? [value] : [])
   const isAnyUser = user === DEFAULT_USER
   const entry = {
-    ...{ path: [], group: apiGroup, groupGiven: true, empty: false, resourcesKnown: true },
-    ...{ resources: [joinSubresource(resource, subresource)], resourceNames: listOf(name) },
+    path: [],
+    group: apiGroup,
+    groupGiven: true,
+    empty: false,
+    resourcesKnown: true,
+    resources: [joinSubresource(resource, subresource)],
+    resourceNames: listOf(name),
   }
   return {
-    ...{
-      index: -1,
-      path: [],
-      level,
-      levelKnown: true,
-      incomplete: false,
-      omitStages: [],
-      omitManagedFields: undefined,
-    },
+    index: -1,
+    path: [],
+    level,
+    levelKnown: true,
+    incomplete: false,
+    omitStages: [],
+    omitManagedFields: undefined,
     users: isAnyUser ? [] : listOf(user),
     userGroups: isAnyUser ? groups.filter(group => !impliedGroups(user).includes(group)) : [],
     verbs: [verb],

@@ -91,7 +91,8 @@ export function withTypicalExamples(
 function changedRules([before, after]: Policies): ReadonlySet<AuditRule | undefined> {
   const textsOf = (policy: AuditPolicy) =>
     policy.rules.map(rule => JSON.stringify([policy.omitStages, policy.omitManagedFields, serializeAuditRule(rule)]))
-  const [oldTexts, newTexts] = [textsOf(before), textsOf(after)]
+  const oldTexts = textsOf(before)
+  const newTexts = textsOf(after)
   const unpairedRules = new Set<AuditRule | undefined>([...before.rules, ...after.rules])
   let searchStart = 0
   for (const [oldIndex, text] of oldTexts.entries()) {
@@ -106,8 +107,15 @@ function changedRules([before, after]: Policies): ReadonlySet<AuditRule | undefi
 
 export const serializeAuditRule = (rule: AuditRule): string =>
   JSON.stringify([
-    ...[rule.level, rule.users, rule.userGroups, rule.verbs, rule.namespaces, rule.nonResourceURLs],
-    ...[rule.omitStages, rule.omitManagedFields, rule.incomplete],
+    rule.level,
+    rule.users,
+    rule.userGroups,
+    rule.verbs,
+    rule.namespaces,
+    rule.nonResourceURLs,
+    rule.omitStages,
+    rule.omitManagedFields,
+    rule.incomplete,
     rule.resources.map(({ group, resources, resourceNames }) => [group, resources, resourceNames]),
   ])
 

@@ -24,7 +24,8 @@ import { markAuditDangers, UNLOGGED_DANGER } from './dangers.ts'
 export function diffAuditPolicies({ changes, except, ...compared }: Compared): DiffDraft {
   const objects = mapVersions(version => compared[version].objects[0])
   const version = objects.after ? 'after' : 'before'
-  const [object, minor] = [objects[version], compared[version].context.version]
+  const object = objects[version]
+  const minor = compared[version].context.version
   const isTemplate = VERSIONS.some(side => objects[side]?.document.template)
   const isSameText = objects.before?.document.text === objects.after?.document.text
   if (!object || (isTemplate ? isSameText : !changes.isChanged(version, object))) return {}

@@ -31,7 +31,8 @@ export function lifecycleModesOfDriver(driver: CsiDriver): readonly string[] | u
  * default.
  */
 export function addLifecycleMode(driver: CsiDriver, mode: string): Change {
-  const [key, value] = ['volumeLifecycleModes' as const, ['Persistent', mode]]
+  const key = 'volumeLifecycleModes' as const
+  const value = ['Persistent', mode]
   if (driver.volumeLifecycleModes.length > 0) return { op: 'append', path: driverFieldPath(driver, key), value: mode }
   return driver.given.has(key)
     ? { op: 'set', path: driverFieldPath(driver, key), value }

@@ -58,10 +58,8 @@ function changesOf(
       'kube-apiserver rejects in one version'
   if (skipReason)
     return { notCompared: [{ reason: `${formatKindAndName(object)}, which ${skipReason}`, cause: causesAt()[0] }] }
-  const [newDriver, oldDriver] = [
-    readDriverWithDefaults(object, context),
-    oldObject && readDriverWithDefaults(oldObject, context),
-  ]
+  const newDriver = readDriverWithDefaults(object, context)
+  const oldDriver = oldObject && readDriverWithDefaults(oldObject, context)
   const effects = listDriverEffects(newDriver, context.version)
   if (!oldDriver) return { drivers: [entry('', ['New.', ...effects.map(({ words }) => words)].join(' '))] }
   const changedFields = (Object.keys(specFields) as SpecField[]).filter(

@@ -31,7 +31,8 @@ export const findImmutableFieldAt = (printedPath: string): ImmutableField | unde
 
 export const validateDriverUpdate = (driver: CsiDriver, old: CsiDriver, version: Minor): ErrorOf<'changed'>[] =>
   IMMUTABLE.filter(({ until }) => version < until).flatMap(({ field, path }) => {
-    const [before, after] = [fieldValue(old, field), fieldValue(driver, field)]
+    const before = fieldValue(old, field)
+    const after = fieldValue(driver, field)
     if (before === undefined || after === undefined || before === after) return []
     const at = driver.given.has(field) ? atValue(driverFieldPath(driver, field)) : atEntry(driverSpecPath(driver))
     const message =

@@ -80,7 +80,8 @@ export function readApiServerFlags(words: readonly Pick<Argument, 'text' | 'path
  * because they can belong to the image's entrypoint.
  */
 function isStray(words: readonly Pick<Argument, 'text'>[], i: number): boolean {
-  const [word, before] = [words[i]?.text ?? '', words[i - 1]?.text ?? '']
+  const word = words[i]?.text ?? ''
+  const before = words[i - 1]?.text ?? ''
   if (word === '' || word.startsWith('-') || hasPlaceholder(variablesToPlaceholders(word))) return false
   if (!before.startsWith('-')) return /^\W*audit-[\w-]+=/.test(word)
   // A separate true or false is always stray, because pflag reads boolean values only after "=".

@@ -25,7 +25,8 @@ export default defineRule<ServerContext>()({
         const parsed = parseFlagValue(type, flagValueOrDefault(context, name, version))
         return 'value' in parsed ? Number(parsed.value) : Number.NaN
       }
-      const [name, size] = [`${prefix}batch-max-wait`, `${prefix}batch-max-size`]
+      const name = `${prefix}batch-max-wait`
+      const size = `${prefix}batch-max-size`
       const isBatched =
         isServerFlagSet(context, backend) && flagValueOrDefault(context, `${prefix}mode`, version) === 'batch'
       const wait = flags.given.get(name)

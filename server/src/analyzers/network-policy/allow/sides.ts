@@ -49,7 +49,8 @@ export function findDenyingSide(
   evaluator: Evaluator,
 ): DenyingSide | undefined {
   const endKeys = ENDS[side]
-  const [selectedEnd, peer] = [connection[endKeys.selectedEnd], connection[endKeys.peer]]
+  const selectedEnd = connection[endKeys.selectedEnd]
+  const peer = connection[endKeys.peer]
   if (selectedEnd.type === 'address') return undefined
   const decision = evaluator.side(side, connection.from, connection.to)
   const allowedRanges = allowedPortsAsWritten(decision)

@@ -66,7 +66,8 @@ const coversTarget = ({ target: wide, when = true }: Peer, { target: narrow }: P
 
 /** A peer without a namespaceSelector means the policy's own namespace. */
 function coversNamespaces(wide: Peer, narrow: Peer, namespace: string): boolean {
-  const [outer, inner] = [wide.namespaceSelector, narrow.namespaceSelector]
+  const outer = wide.namespaceSelector
+  const inner = narrow.namespaceSelector
   if (!outer) return !inner
   if (inner) return (selectsAllNamespaces(outer) && !inner.incomplete) || coversSelector(outer, inner)
   // Only the namespace's name is known. "env NotIn [prod]" may or may not select it.

@@ -17,7 +17,8 @@ export function listBrokenCalls(
   cluster: ManifestIndex,
 ): BrokenCall[] {
   if (closed.length === 0) return []
-  const [callsByClient, closedPorts] = [cluster.memo(groupCallsByClient), toPortSet(closed)]
+  const callsByClient = cluster.memo(groupCallsByClient)
+  const closedPorts = toPortSet(closed)
   const serverWorkloads = new Set(servers.map(({ pod }) => pod.workload))
   const calls = clients.flatMap(({ title, pod: { workload } }) =>
     ((workload && callsByClient.get(workload)) ?? [])

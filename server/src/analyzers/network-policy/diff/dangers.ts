@@ -179,7 +179,8 @@ function listAddressPorts(
   return groupOutsideAddresses(policies, direction, context).map(group => {
     const change = changeByGroup.get(groupKey(group))
     // A change is a delta: it has the ports that are allowed only before, and those allowed only after.
-    const [closedPorts, openedPorts] = [toPortSet(change?.before ?? []), toPortSet(change?.after ?? [])]
+    const closedPorts = toPortSet(change?.before ?? [])
+    const openedPorts = toPortSet(change?.after ?? [])
     const oldDecision = decideBothSides(podVersions.before, direction, group.example, context.before.evaluator)[
       direction
     ]

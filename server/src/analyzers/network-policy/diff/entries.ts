@@ -171,11 +171,13 @@ function entryOf(rows: readonly JoinedRow[], namer: PodNamer, context: Context):
   const dependsOn = [...(isUninstalled ? ['whether these pods are removed with their chart'] : []), ...first.dependsOn]
   const isFromUnresolvedPeer = danger !== undefined && rows.every(row => row.change.isFromUnresolvedPeer)
   const { outside: externalPeer, isolated: isolatedPods } = first
-  const [members, peers] = [rows.flatMap(row => row.selectedEnd.members), pods.flatMap(end => end.members)]
+  const members = rows.flatMap(row => row.selectedEnd.members)
+  const peers = pods.flatMap(end => end.members)
   // A pod always reaches itself.
   if (members.length * peers.length === 1 && members[0] === peers[0] && members[0]?.pod.podName !== undefined)
     return undefined
-  const [selectedPodEnd, peerEnd] = [namer.endOf(members), externalPeer ?? namer.endOf(peers)]
+  const selectedPodEnd = namer.endOf(members)
+  const peerEnd = externalPeer ?? namer.endOf(peers)
   const [from, to] = change.side === 'egress' ? [selectedPodEnd, peerEnd] : [peerEnd, selectedPodEnd]
   const [clients, servers] = change.side === 'egress' ? [members, peers] : [peers, members]
   const brokenCalls = listBrokenCalls(clients, servers, change.before, context.after.cluster)

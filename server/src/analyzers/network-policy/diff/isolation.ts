@@ -93,7 +93,8 @@ export function* groupIsolatedPods(rows: readonly IsolatedRow[], views: Views): 
   ])
   const summaries = yield* flatMapTask(rowLists, list => {
     const [{ selectedEnd, change, causeNumber }] = list as [IsolatedRow]
-    const [pod, view] = [selectedEnd.after, views.after()]
+    const pod = selectedEnd.after
+    const view = views.after()
     const allowed = nameAllowedPeers(listPeerLinks(pod, change.side, view), pod, change.side, view)
     return [{ selectedEnd, list, allowed, key: JSON.stringify([change.side, causeNumber, allowed]) }]
   })

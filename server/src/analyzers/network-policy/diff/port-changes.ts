@@ -91,7 +91,8 @@ function compare(decisions: Decisions, portsOf: typeof allowedPortsAsWritten): P
   const portsOnlyIn = mapVersions(version => subtractPorts(allowedPorts[version], allowedPorts[otherVersion(version)]))
   const sideChanges = VERSIONS.toReversed().flatMap(version =>
     SIDES.flatMap(side => {
-      const [allowingDecision, denyingDecision] = [decisions[side][version], decisions[side][otherVersion(version)]]
+      const allowingDecision = decisions[side][version]
+      const denyingDecision = decisions[side][otherVersion(version)]
       // The changed ports that this side denies in the other version. Subtracting the complement is an intersection.
       const ports = subtractPorts(
         portsOf(allowingDecision),

@@ -105,7 +105,8 @@ function* findRowsBetweenPods(
   // pair.
   const decisionsOf = (side: TrafficSide, selectedEnd: EndClass) =>
     mapVersions(version => {
-      const [{ evaluator }, pod] = [comparison[version], selectedEnd[version]]
+      const { evaluator } = comparison[version]
+      const pod = selectedEnd[version]
       return pods[version]
         .slice(0, editedClasses.has(selectedEnd) ? undefined : editedClasses.size)
         .map(peer => (side === 'egress' ? evaluator.side(side, pod, peer) : evaluator.side(side, peer, pod)))

@@ -28,7 +28,8 @@ export function listWorkloadChanges(
   } = podClass
   const workload = member?.pod.workload
   if (!version || !workload) return []
-  const [pod, view] = [podClass[version], views[version]()]
+  const pod = podClass[version]
+  const view = views[version]()
   const links = { egress: listPeerLinks(pod, 'egress', view), ingress: listPeerLinks(pod, 'ingress', view) }
   const isolatedSides = SIDES.filter(side => isolatingPoliciesAsWritten(pod, side, view.evaluator).length > 0)
   const [cause] = changes.causes([{ version, object: workload.object, path: [...workload.metadata.path, 'name'] }])
@@ -42,7 +43,9 @@ export function listWorkloadChanges(
     {
       from: { name: member.title, workloads: [member.title] },
       to: { name: version === 'after' ? 'the peers of a new workload' : 'the peers of a removed workload' },
-      ...{ side: 'egress' as const, before: [], after: [] },
+      side: 'egress' as const,
+      before: [],
+      after: [],
       workload: {
         change: version === 'after' ? 'added' : 'removed',
         reaches: nameAllowedPeers(links.egress, pod, 'egress', view),

@@ -170,7 +170,8 @@ function choosePort(rule: NetworkPolicyRule | undefined, to: Endpoint, cluster: 
 }
 
 function toConnection(example: Example): Connection[] {
-  const [from, to] = [parseRequestEnd(example.from.text), parseRequestEnd(example.to.text)]
+  const from = parseRequestEnd(example.from.text)
+  const to = parseRequestEnd(example.to.text)
   const { protocol, port } = example.port
   return from && to ? [{ from, to, protocol, port }] : []
 }

@@ -116,7 +116,8 @@ const ROLE_WORDS: Partial<Record<SelectorInUse['role'], string>> = { selected: '
 
 /** Names the pods of an unread HelmRelease or Application after it. */
 function toReleaseEnd(gap: Gap, cluster: ManifestIndex): RequestEnd[] {
-  const [namespace, podName] = [destinationOf(gap), gap.applicationName]
+  const namespace = destinationOf(gap)
+  const podName = gap.applicationName
   if (namespace === undefined || podName === undefined || !mayAddObjects(gap)) return []
   const detail = `${gap.object?.kind ?? 'release'}, not read`
   return createEnd({ type: 'release', text: formatEnd({ namespace, podName }), detail }, cluster)

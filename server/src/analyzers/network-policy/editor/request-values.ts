@@ -84,7 +84,8 @@ function listPortValues(
   const cluster = clusterOfContext(context)
   const { openPolicies, policies } = readPolicies(object, context)
   const ends = listRequestEnds(policies, cluster)
-  const [from, to] = [findEndpoint(connection.from, ends, cluster), findEndpoint(connection.to, ends, cluster)]
+  const from = findEndpoint(connection.from, ends, cluster)
+  const to = findEndpoint(connection.to, ends, cluster)
   const listPorts = (indexed: IndexedPolicy) =>
     listRulesForEnds(indexed, from, to).flatMap(rule =>
       listRulePorts(rule, to).map(port => ({ ...port, detail: formatRuleName(rule, indexed) })),

@@ -116,7 +116,8 @@ export function createEvaluator(index: PolicyIndex): Evaluator {
       decide(sidePolicies, selectedEnd, end, sidePolicies.set(prepare(end), destination))
     const decision = decideForPeer(peer)
     if (decision.engine || locationsOfEndpoint(peer).length === 1) return decision
-    const [decisionCache, key] = [decisionsFor(decision.byPolicies), `${side} ${decision.why} ${prepare(peer).number}`]
+    const decisionCache = decisionsFor(decision.byPolicies)
+    const key = `${side} ${decision.why} ${prepare(peer).number}`
     return (
       decisionCache.get(key) ??
       getOrAdd(
@@ -135,7 +136,8 @@ export function createEvaluator(index: PolicyIndex): Evaluator {
     side,
     policies: (side, pod) => sideFor(side, prepare(pod)).policies,
     connection(from, to) {
-      const [egress, ingress] = [side('egress', from, to), side('ingress', from, to)]
+      const egress = side('egress', from, to)
+      const ingress = side('ingress', from, to)
       return { egress, ingress, ...combineSides(egress, ingress) }
     },
   }

@@ -93,7 +93,8 @@ function matchTarget(peerTarget: PeerTarget, end: Endpoint, { lookups }: PeerCon
   if (peerTarget.type === 'entity') return matchEntity(peerTarget.name, end)
   if (peerTarget.type === 'domain') return matchDomain(peerTarget.pattern, end, lookups)
   if (end.type === 'pod' ? !end.hostNetwork : end.hostName !== undefined) return false
-  const [endAddresses, { addresses }] = [addressesOfEndpoint(end), peerTarget]
+  const endAddresses = addressesOfEndpoint(end)
+  const { addresses } = peerTarget
   if (addresses && endAddresses.length > 0) return endAddresses.some(ip => addresses.some(isSameAddress(ip)))
   if (isNodeEndpoint(end) && selectsAll(peerTarget.selector)) return true
   const on = addresses ? `the node of ${end.title}` : 'the Nodes, which are not in these files'

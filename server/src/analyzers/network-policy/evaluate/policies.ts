@@ -109,7 +109,11 @@ export function indexPolicies(
   ])
   const acceptedPolicies = adminAndCiliumPolicies.filter(({ policy }) => policy.extension?.rejection === undefined)
   return {
-    ...{ others: cluster.otherPolicies, inNamespace, adminAndCiliumPolicies, applicableIn, isCilium },
+    others: cluster.otherPolicies,
+    inNamespace,
+    adminAndCiliumPolicies,
+    applicableIn,
+    isCilium,
     lookups: [...new Set(acceptedPolicies.flatMap(dnsLookupsOfPolicy))],
     candidates: pod =>
       mayHaveOtherLabels(pod)

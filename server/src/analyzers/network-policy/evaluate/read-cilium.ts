@@ -64,7 +64,8 @@ export function readCiliumPolicies(object: KubernetesObject, cluster: Context['c
  * disables that.
  */
 function readSpec(spec: StructReader, context: Context, isPartlyUnknown: boolean) {
-  const [endpointSelector, nodeSelector] = [spec.struct('endpointSelector'), spec.struct('nodeSelector')]
+  const endpointSelector = spec.struct('endpointSelector')
+  const nodeSelector = spec.struct('nodeSelector')
   const hasKnownSelector =
     endpointSelector && !context.unknownParts.some(part => isPartInside(part, endpointSelector.path))
   const selector = hasKnownSelector
@@ -85,8 +86,12 @@ function readSpec(spec: StructReader, context: Context, isPartlyUnknown: boolean
     !nodeSelector &&
     (endpointSelector !== undefined || !isPartlyUnknown || dependsOnTemplate(false))
   return {
-    ...{ podSelector: selectorParts.podSelector, podSelectorGiven: true, policyTypes: [] },
-    ...{ ingress: inDirection('Ingress'), egress: inDirection('Egress'), open: mayHaveMoreRules },
+    podSelector: selectorParts.podSelector,
+    podSelectorGiven: true,
+    policyTypes: [],
+    ingress: inDirection('Ingress'),
+    egress: inDirection('Egress'),
+    open: mayHaveMoreRules,
     incomplete: mayHaveMoreRules || selector.incomplete || rules.some(rule => rule.incomplete),
     extension: {
       tier: 'NetworkPolicy' as const,
@@ -129,7 +134,8 @@ function readRules(
     const peers = read(reader, prefix + name, { ...context, isDeny }).map(peer => withUnknownPart(peer, unknownParts))
     return { peers, isNone: isNoneIfEmpty && peers.length === 0 && reader.given(prefix + name) }
   })
-  const [peers, portGroups] = [peerLists.flatMap(peerList => peerList.peers), reader.structs('toPorts')]
+  const peers = peerLists.flatMap(peerList => peerList.peers)
+  const portGroups = reader.structs('toPorts')
   const { ports, unknownPorts } = readPorts(portGroups, unknownParts)
   const lookups = portGroups.flatMap(group => group.struct('rules')?.structs('dns') ?? []).map(readFqdnPattern)
   const noMatchReasons = [
@@ -144,16 +150,14 @@ function readRules(
   const hasNamedRange = ports.some(({ port, endPort }) => typeof port === 'string' && endPort !== undefined)
   const mayHaveMoreItems = [reader, ...portGroups].some(partReader => partReader.incomplete())
   const rule: NetworkPolicyRule = {
-    ...{
-      direction,
-      index,
-      path: reader.path,
-      peers,
-      peersGiven: true,
-      ports,
-      portsGiven: portGroups.length > 0,
-      open: mayHaveMoreItems,
-    },
+    direction,
+    index,
+    path: reader.path,
+    peers,
+    peersGiven: true,
+    ports,
+    portsGiven: portGroups.length > 0,
+    open: mayHaveMoreItems,
     incomplete: mayHaveMoreItems || [...peers, ...ports].some(part => part.incomplete),
     ...(isDeny && { action: 'Deny', label: `deny rule ${index + 1}` }),
     noMatch: unknownPart ? undefined : noMatchReasons.find(failure => failure !== false),
@@ -196,7 +200,10 @@ function readPorts(groups: readonly StructReader[], unknownParts: readonly Unkno
  * labels, whichever rule allowed it.
  */
 const createRequiresRule = (rule: NetworkPolicyRule, prefix: string): NetworkPolicyRule => ({
-  ...{ ...rule, action: 'Deny', noMatch: undefined, ports: [] },
+  ...rule,
+  action: 'Deny',
+  noMatch: undefined,
+  ports: [],
   peers: [createPeer({ index: 0, path: rule.path, namespaceSelector: createEmptySelector(rule.path) })],
   when: holdsOnlyIf(`${prefix}Requires, which Cilium 1.19 removed`, `${prefix}Requires applies and is not met`),
 })
@@ -213,7 +220,8 @@ const createNamedRangeRule = (rule: NetworkPolicyRule): NetworkPolicyRule => ({
 
 /** Port 0 is every port. An endPort that is not above the port is ignored. */
 function readPort(item: StructReader, index: number): PolicyPort {
-  const [portText, lastPort] = [item.text('port'), item.int32('endPort') ?? 0]
+  const portText = item.text('port')
+  const lastPort = item.int32('endPort') ?? 0
   const protocol = item.text('protocol') || 'ANY'
   const number = parseCiliumPort(portText)
   return {

@@ -56,7 +56,8 @@ const isolatedBy = (policy: SelectedPolicy, decided: readonly Match[]): PortSet<
  * pod is isolated, and otherwise passed on.
  */
 function decideInAnyOrder({ policies, matched }: TierInput): TierDecision {
-  const [certainMatches, denyMatches] = [matched.filter(isCertain), matched.filter(hasAction('Deny'))]
+  const certainMatches = matched.filter(isCertain)
+  const denyMatches = matched.filter(hasAction('Deny'))
   const mayAllow = without(unionOfPorts(matched.filter(hasAction('Accept'))), denyMatches.filter(isCertain))
   const isolatingPolicy = policies.find(({ selects, isolates }) => isolates && selects === true)
   if (isolatingPolicy)

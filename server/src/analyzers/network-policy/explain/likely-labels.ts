@@ -62,7 +62,8 @@ export function withLikelyLabels(
 
 function listUnknownPods(connection: Connection, { resolvedConnection }: EvaluatedConnection): UnknownPod[] {
   return (['from', 'to'] as const).flatMap(end => {
-    const [written, pod] = [connection[end], resolvedConnection[end]]
+    const written = connection[end]
+    const pod = resolvedConnection[end]
     // The pods of a Service are unknown too, but they have the labels of its selector.
     const isUnknownPod = pod.type === 'pod' && pod.unknown && pod.labels.size === 0 && pod.targetPort === undefined
     return isUnknownPod && 'podName' in written ? [{ end, name: written.podName, pod }] : []

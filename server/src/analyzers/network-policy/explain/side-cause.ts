@@ -104,7 +104,8 @@ function findConditions(
 ): Omit<Cause, 'why'> {
   const allowsByPolicy = policies.map(({ selects, allows }) => allHold([selects, allows]))
   const deniesByPolicy = policies.map(({ selects, allows, isolates }) => isolates && allows === false && selects)
-  const [allowCondition, denyCondition] = [anyHolds(allowsByPolicy), anyHolds(deniesByPolicy)]
+  const allowCondition = anyHolds(allowsByPolicy)
+  const denyCondition = anyHolds(deniesByPolicy)
   const isIsolated = reasonsAtPort(byPolicies.mayDeny, port).some(reason => truthOfReason(reason) === true)
   const prefersDenial = allowCondition === false || (holdsAsWritten(denyCondition) && !holdsAsWritten(allowCondition))
   if (!isIsolated && hasConditions(denyCondition) && prefersDenial)

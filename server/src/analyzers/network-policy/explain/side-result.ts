@@ -65,16 +65,14 @@ export function explainSideDecision(
     )
   }
   return {
-    ...{
-      side,
-      selectedEnd,
-      otherEnd: peer,
-      port: resolvedRequest.connection,
-      context,
-      policies,
-      others: listNonSelectingPolicies,
-      wouldAllow,
-    },
+    side,
+    selectedEnd,
+    otherEnd: peer,
+    port: resolvedRequest.connection,
+    context,
+    policies,
+    others: listNonSelectingPolicies,
+    wouldAllow,
     verdict: verdictAtPort(decision, resolvedRequest.connection),
     rejected: namespacePolicies.filter(
       indexed =>

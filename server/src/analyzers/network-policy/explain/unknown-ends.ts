@@ -82,7 +82,9 @@ export function withSuggestedEnds(asked: Connection, unknown: readonly UnknownEn
 function unknownEnd(end: End, endpoint: Endpoint, cluster: ManifestIndex): Omit<UnknownEnd, 'side'>[] {
   // An end with labels needs no workload, because policies only match labels.
   if (!isPodsEnd(end) || endpoint.type !== 'pod' || !endpoint.unknown || 'podLabels' in end || isAnyPod(end)) return []
-  const [name, { namespace }, isService] = [writtenNameOf(end), end, 'service' in end]
+  const name = writtenNameOf(end)
+  const { namespace } = end
+  const isService = 'service' in end
   const services = 'workload' in end ? [] : cluster.services
   if (isClusterDnsName(endpoint.namespace, name)) return []
   if (services.some(service => service.namespace === endpoint.namespace && service.name === name)) return []

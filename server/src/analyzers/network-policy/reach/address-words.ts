@@ -27,7 +27,8 @@ interface Cover {
 }
 
 function coverOf(ranges: readonly IpRange[]): Cover | undefined {
-  const [first, last] = [ranges[0], ranges.at(-1)]
+  const first = ranges[0]
+  const last = ranges.at(-1)
   if (!first || !last) return undefined
   const bits = BigInt((first.first ^ last.last) === 0n ? 0 : (first.first ^ last.last).toString(2).length)
   const start = (first.first >> bits) << bits

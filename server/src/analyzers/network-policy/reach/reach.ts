@@ -41,10 +41,8 @@ export function* computeNetworkReach(
   const memberClasses = podClasses.slice(0, members.length)
   const columnCount = members.length + new Set(podClasses).size - new Set(memberClasses).size
   const affordableCount = Math.min(requestedCount, Math.ceil(INPUT_LIMITS.reachPairs / columnCount))
-  const [distinctClasses, scopeClassCount] = [
-    [...new Set(podClasses)],
-    new Set(podClasses.slice(0, affordableCount)).size,
-  ]
+  const distinctClasses = [...new Set(podClasses)]
+  const scopeClassCount = new Set(podClasses.slice(0, affordableCount)).size
   const verdicts = createVerdictTable(scopeClassCount * distinctClasses.length > DISPLAY_LIMITS.pairsWithDenials)
   const sides = createSideTable()
   const pairs = yield* evaluateClassPairs(distinctClasses, scopeClassCount, { evaluator, sides, verdicts })

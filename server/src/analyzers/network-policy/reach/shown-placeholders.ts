@@ -19,7 +19,8 @@ export function* selectShownPlaceholders(
   const verdictsOf = memoize(listVerdicts)
   const shown = new Set<Placeholder>()
   function isNeeded(placeholder: Placeholder): boolean {
-    const [ownVerdicts, catchAllVerdicts] = [verdictsOf(placeholder.pod), verdictsOf(OTHER_POD)]
+    const ownVerdicts = verdictsOf(placeholder.pod)
+    const catchAllVerdicts = verdictsOf(OTHER_POD)
     if (placeholder.isMissing) return ownVerdicts.some((verdict, i) => verdict !== catchAllVerdicts[i])
     const coveringPods = listCoveringPods(placeholder, shown)
     return ownVerdicts.some(

@@ -50,7 +50,8 @@ function isValidIfCanonical(cidr: Cidr, outer: Cidr | undefined): boolean {
 }
 
 function outsideMessage({ except, cidr }: Extract<CidrError, { fault: 'except-outside' }>): string {
-  const [inner, outer] = [formatNetwork(except), formatNetwork(cidr)]
+  const inner = formatNetwork(except)
+  const outer = formatNetwork(cidr)
   if (inner === outer) return `${REJECTS}: the exception excludes all of ${outer}.`
   if (except.mapped && cidr.family === 6)
     return `${REJECTS}: ${except.text} counts as IPv4, so it cannot be inside ${outer}. Remove this exception.`

@@ -45,7 +45,8 @@ export function addBucketToRole({ object }: IndexedRole, write: GuardedWrite): C
   const key = write.names.annotation
   const annotation = readBucketAnnotation(object, key)
   const newAnnotations = buildBucketAnnotation(write)
-  const [metadataPath, value] = [[...object.path, 'metadata'], newAnnotations[key] as string]
+  const metadataPath = [...object.path, 'metadata']
+  const value = newAnnotations[key] as string
   if (annotation?.state === 'absent') return [{ op: 'set', path: annotation.path, value }]
   if (!annotation)
     return mappingAtKey(mappingAtKey(object.root, 'metadata'), 'annotations')

@@ -61,7 +61,9 @@ export function toSingleRule(request: RequestAttributes, isNamed: boolean): Gran
  * resources such as nodes, and a rule with several API groups yields group and resource pairs that do not exist.
  */
 function canMatchRequest(rule: PolicyRule, namespace: string): boolean {
-  const [[group = ''], [resource], [verb = '']] = [rule.apiGroups, rule.resources, rule.verbs]
+  const [group = ''] = rule.apiGroups
+  const [resource] = rule.resources
+  const [verb = ''] = rule.verbs
   // Without a resource, the permission is for a URL, which needs a cluster-wide binding (namespace "").
   if (resource === undefined) return namespace === ''
   const isInWrongGroup =

@@ -221,7 +221,8 @@ function holderIn(version: Version, name: string, { indexes, grants, names }: Co
  */
 function gainsAndLosses(holders: Versions<Holder>, comparison: Comparison, suspects: readonly Suspect[] = []): Entry[] {
   return (['after', 'before'] as const).flatMap(version => {
-    const [holder, otherHolder] = [holders[version], holders[otherVersion(version)]]
+    const holder = holders[version]
+    const otherHolder = holders[otherVersion(version)]
     const parts = [
       ...listGrantedParts(holder, otherHolder.grants, comparison),
       ...findChangedBuckets(holder, otherHolder, comparison.names),

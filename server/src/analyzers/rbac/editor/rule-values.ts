@@ -85,7 +85,8 @@ function resourcesByGroup(
 
 /** Names of objects in the files, if the rule is for their kind, and names in other rules of the role. */
 function resourceNameValues({ rule, role, index, isWhole: isFinishedValue, context }: EditedRule): ValueSuggestion[] {
-  const [groups, resources] = [new Set(rule.apiGroups), new Set(rule.resources)]
+  const groups = new Set(rule.apiGroups)
+  const resources = new Set(rule.resources)
   const isCoveredByRule = ([group, resource]: (typeof NAMED)[number]) => groups.has(group) && resources.has(resource)
   const objectNames = NAMED.filter(isCoveredByRule).flatMap(([, , valuesOf]) => valuesOf(index))
   const namespaces =

@@ -64,7 +64,11 @@ function permissionOf(
   const { verbs, apiGroups, resources, resourceNames, nonResourceURLs } = effectiveRule.rule
   const limits = limitsOf(effectiveRule.rule, binding.namespace)
   return {
-    ...{ verbs, apiGroups, resources, resourceNames, nonResourceURLs },
+    verbs,
+    apiGroups,
+    resources,
+    resourceNames,
+    nonResourceURLs,
     words: [formatRoleRule(effectiveRule.rule), ...limits].join('; '),
     actions,
     ...(limits.length > 0 && { limits }),

@@ -10,7 +10,8 @@ export function mergeConnections(
   labelOf: (connection: PeerConnection) => string,
 ): PeerConnection[][] {
   const groups = [...groupBy(connections, labelOf).values()].flatMap(alike => {
-    const [bySource, byDestination] = [mergeEqualEnds(alike, 'from', 'to'), mergeEqualEnds(alike, 'to', 'from')]
+    const bySource = mergeEqualEnds(alike, 'from', 'to')
+    const byDestination = mergeEqualEnds(alike, 'to', 'from')
     return byDestination.length < bySource.length ? byDestination : bySource
   })
   return groups.sort(([a], [b]) => (a && b ? a.from.id - b.from.id || a.to.id - b.to.id : 0))

@@ -54,7 +54,8 @@ export function buildReachPicture(reach: Reach, limits: PictureLimits = DISPLAY_
   const edges: PictureEdge[] = []
   for (const { from, to, verdict } of diagramEdges) {
     if (edges.length >= limits.edges) break
-    const [source, destination] = [registry.nodeOf(from, 'from'), registry.nodeOf(to, 'to')]
+    const source = registry.nodeOf(from, 'from')
+    const destination = registry.nodeOf(to, 'to')
     if (source !== undefined && destination !== undefined) edges.push({ from: source, to: destination, verdict })
   }
   const nodesInScope = diagramNodes.filter(({ inScope }) => inScope)
@@ -95,9 +96,11 @@ function createNodeRegistry(reach: Reach, maxNodes: number) {
  */
 export function listWorkloadMarks(reach: Reach, node: DiagramNode): string[] {
   if (node.workload?.hostNetwork) return ['hostNetwork: depends on the plugin']
-  const [isEgressIsolated, isIngressIsolated] = [isNodeIsolated(node, 'egress'), isNodeIsolated(node, 'ingress')]
+  const isEgressIsolated = isNodeIsolated(node, 'egress')
+  const isIngressIsolated = isNodeIsolated(node, 'ingress')
   const ownPodsVerdict = verdictWithinNode(reach, node)
-  const [incomingVerdicts, outgoingVerdicts] = [verdictsWith(reach, node, 'from'), verdictsWith(reach, node, 'to')]
+  const incomingVerdicts = verdictsWith(reach, node, 'from')
+  const outgoingVerdicts = verdictsWith(reach, node, 'to')
   const unknownInputs = new Set([
     ...incomingVerdicts.flatMap(({ ingress }) => ingress.dependsOn ?? []),
     ...outgoingVerdicts.flatMap(({ egress }) => egress.dependsOn ?? []),

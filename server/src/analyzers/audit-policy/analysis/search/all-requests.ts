@@ -13,8 +13,17 @@ import type { RequestSpace, SearchState } from './distinct-requests.ts'
  */
 export const createFullRequestSpace = (kind: RequestKind): RequestSpace => ({
   start: {
-    ...{ user: undefined, groups: [], verb: '', resourceRequest: kind === 'resource', path: '' },
-    ...{ apiGroup: '', apiVersion: '', resource: '', subresource: '', namespace: '', name: '' },
+    user: undefined,
+    groups: [],
+    verb: '',
+    resourceRequest: kind === 'resource',
+    path: '',
+    apiGroup: '',
+    apiVersion: '',
+    resource: '',
+    subresource: '',
+    namespace: '',
+    name: '',
   },
   parts:
     kind === 'url'
@@ -28,8 +37,11 @@ export const createFullRequestSpace = (kind: RequestKind): RequestSpace => ({
   },
   keyOf: request =>
     [
-      ...[request.user === undefined, isLongRunning(request), request.resourceRequest && request.verb],
-      ...[AGGREGATED_GROUPS.has(request.apiGroup), request.subresource === ''],
+      request.user === undefined,
+      isLongRunning(request),
+      request.resourceRequest && request.verb,
+      AGGREGATED_GROUPS.has(request.apiGroup),
+      request.subresource === '',
       isNamespaceRequest(request) && `${request.namespace} ${NAMESPACE_SUBRESOURCES.includes(request.subresource)}`,
     ].join(),
 })

@@ -138,7 +138,10 @@ const EXPECTED: readonly ExpectedSubresource[] = [
   { group: '', resource: 'pods', subresource: 'log', verbs: ['get'] },
   { group: '', resource: 'pods', subresource: 'eviction', verbs: ['create'] },
   ...['deployments', 'statefulsets', 'replicasets'].map(resource => ({
-    ...{ group: 'apps', resource, subresource: 'scale', verbs: ['patch', 'update'] },
+    group: 'apps',
+    resource,
+    subresource: 'scale',
+    verbs: ['patch', 'update'],
   })),
 ]
 

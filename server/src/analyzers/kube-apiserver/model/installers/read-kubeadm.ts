@@ -75,7 +75,9 @@ const readVolume = (volume: StructReader): Mount => ({
 })
 
 const toVolume = ({ name, path, type, readOnly }: NewMount) => ({
-  ...{ name, hostPath: path, mountPath: path },
+  name,
+  hostPath: path,
+  mountPath: path,
   ...(readOnly && { readOnly }),
   pathType: type,
 })

@@ -72,7 +72,8 @@ function findSimilarLabel([key, value]: Label, labels: Labels): Label | undefine
 /** "team-a" and "team-b", "db1" and "db2": similar names that differ on purpose. */
 function isVariant(firstName: string, secondName: string): boolean {
   if (firstName.replace(/\d/g, '') === secondName.replace(/\d/g, '')) return true
-  const [a, b] = [firstName.split(/[-_.]/), secondName.split(/[-_.]/)]
+  const a = firstName.split(/[-_.]/)
+  const b = secondName.split(/[-_.]/)
   if (a.length !== b.length || a.length < 2) return false
   return a.every((part, i) => part === b[i] || (part.length <= SHORT && (b[i] ?? '').length <= SHORT))
 }

@@ -92,7 +92,8 @@ function policyStep(
   closestRule: NetworkPolicyRuleResult | undefined,
 ): StepDraft {
   const { indexed, rules, selects, isReached, isolates } = evaluation
-  const [rank, { result, reason }] = [formatPolicyRank(indexed), resultOfPolicy(evaluation)]
+  const rank = formatPolicyRank(indexed)
+  const { result, reason } = resultOfPolicy(evaluation)
   const conditionPrefix = hasConditions(selects) && isReached ? `if ${formatConditions(selects)}, ` : ''
   const deniesByIsolation = side.isDeciding && side.verdict === 'denied' && isolates && !side.ruling
   return {

@@ -69,7 +69,8 @@ export function describeConnectionVerdict(
   cluster: ManifestIndex,
 ): Reason {
   const { resolvedConnection, egress, ingress, ports } = evaluated
-  const [sides, decidingSides] = [[egress, ingress], findDecidingSides(evaluated)]
+  const sides = [egress, ingress]
+  const decidingSides = findDecidingSides(evaluated)
   const [mainSide = egress] = decidingSides
   // The uncertainty comes from outside the rules, such as hostNetwork or another policy engine, so no verdict is
   // likely.

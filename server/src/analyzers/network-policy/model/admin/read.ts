@@ -65,7 +65,8 @@ export function readAdminPolicy({ root, path, kind, document }: KubernetesObject
  * namespaces.
  */
 function readPods(reader: StructReader): Record<'podSelector' | 'namespaceSelector', LabelSelector> | undefined {
-  const [pods, namespaces] = [reader.struct('pods'), reader.struct('namespaces')]
+  const pods = reader.struct('pods')
+  const namespaces = reader.struct('namespaces')
   const selectorField = pods ?? namespaces
   if (!selectorField) return undefined
   const read = (selector: StructReader | undefined) =>
@@ -83,23 +84,22 @@ const ACTIONS: Readonly<Record<string, Action>> = { Accept: 'Accept', Allow: 'Ac
  * counts as a Deny that may match.
  */
 function readRule(reader: StructReader, direction: Direction, index: number, nodes: Nodes): NetworkPolicyRule {
-  const [actionText, name] = [reader.text('action'), reader.text('name')]
+  const actionText = reader.text('action')
+  const name = reader.text('name')
   const action = Object.hasOwn(ACTIONS, actionText) ? ACTIONS[actionText] : undefined
   const peerReaders = reader.structs(direction === 'Ingress' ? 'from' : 'to')
   const peers = peerReaders.flatMap((peer, i) => readPeers(peer, i, action, nodes))
   const ports = [...reader.structs('protocols').map(readProtocol), ...reader.structs('ports').map(readPort)]
   const mayHaveMoreItems = reader.incomplete()
   return {
-    ...{
-      direction,
-      index,
-      path: reader.path,
-      peers,
-      peersGiven: true,
-      ports,
-      portsGiven: ports.length > 0,
-      open: mayHaveMoreItems,
-    },
+    direction,
+    index,
+    path: reader.path,
+    peers,
+    peersGiven: true,
+    ports,
+    portsGiven: ports.length > 0,
+    open: mayHaveMoreItems,
     incomplete: mayHaveMoreItems || [...peers, ...ports].some(part => part.incomplete),
     ...(action ? { action } : { action: 'Deny', when: hasPlaceholder(actionText) && dependsOnTemplate(false) }),
     ...(name !== '' && { label: `rule ${index + 1} ${quoteValue(name)}` }),
@@ -110,7 +110,8 @@ function readRule(reader: StructReader, direction: Direction, index: number, nod
 /** Reads one item of `from` or `to`. Each network and each domain name becomes a separate peer. */
 function readPeers(reader: StructReader, index: number, action: Action | undefined, nodes: Nodes): Peer[] {
   const at = (key: string, i: number) => ({ index, path: [...reader.path, key, i] })
-  const [pods, nodeSelector] = [readPods(reader), reader.struct('nodes')]
+  const pods = readPods(reader)
+  const nodeSelector = reader.struct('nodes')
   const networks = reader.texts('networks').map((cidr, i) => {
     const place = at('networks', i)
     return createPeer({ ...place, ipBlock: { path: place.path, cidr, except: [], incomplete: hasPlaceholder(cidr) } })
@@ -147,7 +148,8 @@ function readProtocol(item: StructReader, index: number): PolicyPort {
   const protocol = item.struct(key)
   const destination = protocol?.struct('destinationPort')
   const range = destination?.struct('range')
-  const [port, endPort] = [range?.int32('start') ?? destination?.int32('number') ?? 0, range?.int32('end')]
+  const port = range?.int32('start') ?? destination?.int32('number') ?? 0
+  const endPort = range?.int32('end')
   const incomplete = [item, protocol, destination, range].some(reader => reader?.incomplete())
   return { index, path: item.path, protocol: key.toUpperCase(), port, endPort, incomplete }
 }
@@ -156,7 +158,8 @@ function readProtocol(item: StructReader, index: number): PolicyPort {
 function readPort(item: StructReader, index: number): PolicyPort {
   const reader = item.struct('portNumber') ?? item.struct('portRange')
   if (!reader) return namedPort(item, 'namedPort', index)
-  const [port, endPort] = [reader.int32('port') ?? reader.int32('start') ?? 0, reader.int32('end')]
+  const port = reader.int32('port') ?? reader.int32('start') ?? 0
+  const endPort = reader.int32('end')
   const protocol = reader.optionalText('protocol')
   return { index, path: reader.path, protocol, port, endPort, incomplete: reader.incomplete() }
 }

@@ -18,9 +18,19 @@ const CLUSTER_KEY = 'io.cilium.k8s.policy.cluster'
 
 /** Cilium drops a pod's own labels with these prefixes (pkg/labelsfilter/filter.go). */
 const DROPPED = [
-  ...['io.kubernetes', 'kubernetes.io', 'k8s.io', 'io.cilium.k8s', 'topology.kubernetes.io', 'annotation'],
-  ...['statefulset.kubernetes.io/pod-name', 'apps.kubernetes.io/pod-index', 'pod-template-hash'],
-  ...['pod-template-generation', 'controller-revision-hash', 'controller-uid', 'batch.kubernetes.io/controller-uid'],
+  'io.kubernetes',
+  'kubernetes.io',
+  'k8s.io',
+  'io.cilium.k8s',
+  'topology.kubernetes.io',
+  'annotation',
+  'statefulset.kubernetes.io/pod-name',
+  'apps.kubernetes.io/pod-index',
+  'pod-template-hash',
+  'pod-template-generation',
+  'controller-revision-hash',
+  'controller-uid',
+  'batch.kubernetes.io/controller-uid',
   'batch.kubernetes.io/job-completion-index',
 ]
 

@@ -106,11 +106,9 @@ function readEndpoints(item: StructReader, place: Place, { isClusterWide }: Rule
  * gives a conditional match.
  */
 function readCidrSet(item: StructReader, place: Place, { cluster }: RuleContext): Peer[] {
-  const [name, groupSelectorField, except] = [
-    item.text('cidrGroupRef'),
-    item.struct('cidrGroupSelector'),
-    item.texts('except'),
-  ]
+  const name = item.text('cidrGroupRef')
+  const groupSelectorField = item.struct('cidrGroupSelector')
+  const except = item.texts('except')
   if (name === '' && !groupSelectorField) return [block(place, item.text('cidr'), except, item.incomplete())]
   const selector = groupSelectorField && readLabelSelector(groupSelectorField)
   const groups = cluster.cidrGroups.filter(cidrGroup =>

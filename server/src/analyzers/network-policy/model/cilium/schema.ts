@@ -68,13 +68,25 @@ export const ICMP_TYPES = {
   ...describeAll(['Echo', 'Redirect', 'RouterSelection', 'Timestamp', 'TimestampReply', 'Photuris'], 'For IPv4.'),
   ...describeAll(
     [
-      ...['PacketTooBig', 'RedirectMessage', 'RouterSolicitation', 'RouterRenumbering'],
-      ...['NeighborSolicitation', 'NeighborAdvertisement', 'MobilePrefixSolicitation', 'MobilePrefixAdvertisement'],
-      ...['MulticastListenerQuery', 'MulticastListenerReport', 'MulticastListenerDone'],
-      ...['ICMPNodeInformationQuery', 'ICMPNodeInformationResponse'],
-      ...['InverseNeighborDiscoverySolicitation', 'InverseNeighborDiscoveryAdvertisement'],
-      ...['HomeAgentAddressDiscoveryRequest', 'HomeAgentAddressDiscoveryReply'],
-      ...['DuplicateAddressRequestCodeSuffix', 'DuplicateAddressConfirmationCodeSuffix'],
+      'PacketTooBig',
+      'RedirectMessage',
+      'RouterSolicitation',
+      'RouterRenumbering',
+      'NeighborSolicitation',
+      'NeighborAdvertisement',
+      'MobilePrefixSolicitation',
+      'MobilePrefixAdvertisement',
+      'MulticastListenerQuery',
+      'MulticastListenerReport',
+      'MulticastListenerDone',
+      'ICMPNodeInformationQuery',
+      'ICMPNodeInformationResponse',
+      'InverseNeighborDiscoverySolicitation',
+      'InverseNeighborDiscoveryAdvertisement',
+      'HomeAgentAddressDiscoveryRequest',
+      'HomeAgentAddressDiscoveryReply',
+      'DuplicateAddressRequestCodeSuffix',
+      'DuplicateAddressConfirmationCodeSuffix',
     ],
     'For IPv6.',
   ),
@@ -219,7 +231,8 @@ const peerFields = (prefix: 'from' | 'to') => ({
 })
 
 function ruleSchema(prefix: 'from' | 'to', action: 'allow' | 'deny'): Schema {
-  const [isEgress, allows] = [prefix === 'to', action === 'allow']
+  const isEgress = prefix === 'to'
+  const allows = action === 'allow'
   const toFQDNs = listSchema(
     'Addresses outside the cluster, by DNS name. A "dns" rule under toPorts must also allow the lookup of that name.',
     dnsName,

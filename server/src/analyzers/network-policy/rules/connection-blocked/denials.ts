@@ -59,7 +59,8 @@ export const toCautiousEndpoint = (workload: Workload, { cluster }: PolicyContex
 /** Lists the ends whose NetworkPolicies certainly deny a connection. */
 export function findDenials(connection: WantedConnection, context: PolicyContext): BlockingSide[] {
   const { from, to, port } = connection
-  const [source, destination] = [toCautiousEndpoint(from, context), toCautiousEndpoint(to, context)]
+  const source = toCautiousEndpoint(from, context)
+  const destination = toCautiousEndpoint(to, context)
   const sides = SIDES_IN_ORDER.filter(
     side => verdictAtPort(context.evaluator.side(side, source, destination), port) === 'denied',
   )

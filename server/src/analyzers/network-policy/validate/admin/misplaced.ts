@@ -82,7 +82,8 @@ function toProtocol(node: Node): Json | undefined {
   const item = createReader(node, [])
   if (item.given('namedPort')) return { destinationNamedPort: item.text('namedPort') }
   const port = item.struct('portNumber') ?? item.struct('portRange') ?? item
-  const [start, end] = [port.integer('port') ?? port.integer('start'), port.integer('end') ?? port.integer('endPort')]
+  const start = port.integer('port') ?? port.integer('start')
+  const end = port.integer('end') ?? port.integer('endPort')
   const protocol = (port.text('protocol') || 'TCP').toLowerCase()
   if (start === undefined || port.incomplete() || !['tcp', 'udp', 'sctp'].includes(protocol)) return undefined
   return {

@@ -162,7 +162,8 @@ function checkSelector(selector: StructReader | undefined): Rejection[] {
 function checkExceptions(item: StructReader): Rejection[] {
   const outer = parseCidr(item.text('cidr'))
   return item.texts('except').flatMap((text, i) => {
-    const [inner, path] = [parseCidr(text), [...item.path, 'except', i]]
+    const inner = parseCidr(text)
+    const path = [...item.path, 'except', i]
     if (!outer || !inner || containsCidr(outer, inner)) return []
     const fixes = createFix('Remove the exception', { op: 'remove', path })
     return { at: atValue(path), reason: 'an except is not inside its cidr', fixes }
@@ -171,7 +172,8 @@ function checkExceptions(item: StructReader): Rejection[] {
 
 function checkPortGroup(group: StructReader, isIngress: boolean, isForNodes: boolean): Rejection[] {
   const [http = [], dns = []] = ['http', 'dns'].map(key => group.struct('rules')?.structs(key))
-  const [hasHttp, hasDns] = [http.length > 0, dns.length > 0]
+  const hasHttp = http.length > 0
+  const hasDns = dns.length > 0
   const hasRules = hasHttp || hasDns
   const ports = group.structs('ports')
   const lacksTls = group.given('serverNames') && !group.given('terminatingTLS')

@@ -111,7 +111,8 @@ function moreRoles(unbound: readonly UnboundRole[]): StepDraft[] {
   const [first, ...more] = unbound.slice(DISPLAY_LIMITS.items)
   if (!first) return []
   const { object, model } = first.role
-  const [label, at] = [formatMore(more.length + 1, 'role'), atValue([...model.metadata.path, 'name'])]
+  const label = formatMore(more.length + 1, 'role')
+  const at = atValue([...model.metadata.path, 'name'])
   return [{ role: 'policy', label, result: 'not-reached', reason: 'not granted by any binding', at, object }]
 }
 
