@@ -142,7 +142,7 @@ test.each([
   "danger === 'read Secrets'",
   'reason !== NAMESPACE_REASON',
   'notes.includes(DOWNLOAD_ADVICE)',
-  'outcome.dependsOn.includes(CAVEATS.rejected)',
+  'outcome.dependsOn.includes(POLICY_FAULTS.rejected)',
   'text.includes(assumption)',
 ])('the search for code that parses wording finds %j', code => {
   assert.deepEqual(findWordingParsers(`// A comment.\n\n${code}`), [3])

@@ -1,5 +1,4 @@
 import { DOWNLOAD_ADVICE } from '../../../server/src/api/answer-notes.ts'
-import type { Explanation } from '../../../server/src/api/explanation.ts'
 import type { AnswerProvenance } from '../../../server/src/api/target.ts'
 import { formatQuantity, listAnd } from '../../../server/src/base/wording.ts'
 import type { DownloadResult, MissingSource } from '../../../server/src/lsp/protocol.ts'
@@ -16,10 +15,6 @@ export function withDownloadButton(
   if (!needsDownload) return { notes, hasButton: false }
   return { notes: canDownload ? notes : [...notes, DOWNLOAD_ADVICE], hasButton: canDownload }
 }
-
-/** Returns an answer's remedy, unless the download button replaces it. */
-export const remedyWithoutButton = ({ remedy }: Pick<Explanation, 'remedy'>, hasButton: boolean): string | undefined =>
-  hasButton && remedy === DOWNLOAD_ADVICE ? undefined : remedy
 
 /** Returns the rows of the list in which the user chooses the sources. All are checked, and those of one host are together. */
 export const toSourceItems = (sources: readonly MissingSource[]) =>

@@ -78,10 +78,11 @@ function formatPreview({ text: summary, holders, answers, deciding }: Answers): 
  * verdicts, because the reason is only about one of them.
  */
 function formatReason(explanation: Explanation): string {
-  const { table, likely, reason, unread } = explanation
+  const { table, likely, reason, sentences } = explanation
   if (table)
     return table.map(({ verdict, targets }) => `${capitalize(verdict)} in ${formatTargetNames(targets)}`).join(' · ')
-  return likely && unread ? `${reason} · ${unread}` : reason
+  const unread = sentences.find(({ topic }) => topic === 'unread')
+  return likely && unread ? `${reason} · ${unread.text}` : reason
 }
 
 /** "get ▸podz -n shop" */

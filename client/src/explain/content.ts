@@ -11,13 +11,13 @@ import {
 import type { Explanation, InstallationTable, TraceStep } from '../../../server/src/api/explanation.ts'
 import { attributeToShown, narrowToShown } from '../../../server/src/api/installations.ts'
 import { type OutlineRow, outlineAnswer, type StepRow } from '../../../server/src/api/outline.ts'
-import { listLocatedReasons, listSentences, type Sentence } from '../../../server/src/api/sentences.ts'
+import { listLocatedReasons, listSentences, type RemedyTest, type Sentence } from '../../../server/src/api/sentences.ts'
 import type { Range } from '../../../server/src/api/text.ts'
 import { isGoFile } from '../../../server/src/base/file-names.ts'
 import { listAnd } from '../../../server/src/base/wording.ts'
 import type { Answers } from '../../../server/src/lsp/protocol.ts'
 import { shortestUniqueFileNames } from '../base/file-names.ts'
-import { remedyWithoutButton, withDownloadButton } from '../download/texts.ts'
+import { withDownloadButton } from '../download/texts.ts'
 import type { Answered, Explained } from './explained.ts'
 
 export type FollowUp = NonNullable<Answers['followUps']>[number]
@@ -112,11 +112,11 @@ const NOT_APPLIED = 'It is not applied to a cluster yet.'
  * Marks a verdict as allowed by the user's edit. Drops the notes that the cluster must differ from the files, because
  * the pasted error predates the edit.
  */
-const creditEdit = (verdict: Verdict, { clusterDifference = [] }: Explanation): Verdict => ({
-  ...verdict,
-  qualifier: 'with your edit',
-  reasonNotes: [NOT_APPLIED, ...verdict.reasonNotes.filter(note => !clusterDifference.map(withPeriod).includes(note))],
-})
+function creditEdit(verdict: Verdict, { sentences }: Explanation): Verdict {
+  const outdated = sentences.flatMap(({ text, topic }) => (topic === 'cluster-differs' ? withPeriod(text) : []))
+  const reasonNotes = [NOT_APPLIED, ...verdict.reasonNotes.filter(note => !outdated.includes(note))]
+  return { ...verdict, qualifier: 'with your edit', reasonNotes }
+}
 
 /**
  * Derives a kubectl command's verdict from its deciding request. It becomes "Depends" if that request is only sent
@@ -124,28 +124,29 @@ const creditEdit = (verdict: Verdict, { clusterDifference = [] }: Explanation): 
  */
 function forCommand(deciding: Explanation, { text, condition }: Pick<Answers, 'text' | 'condition'>): Explanation {
   if (deciding.kind !== 'rbac') return deciding
+  const [first, ...notes] = deciding.sentences
   if (condition) {
-    const reason = `It can fail if ${condition}. ${deciding.reason}`
+    const reason = `It can fail if ${condition}. ${first.text}`
     return {
       ...deciding,
       word: 'Depends',
       likely: undefined,
       reason,
-      unread: deciding.unread === deciding.reason ? reason : deciding.unread,
+      sentences: [{ ...first, text: reason }, ...notes],
     }
   }
   return text !== undefined && deciding.word === 'Allowed'
-    ? { ...deciding, reasonNotes: [text, ...deciding.reasonNotes] }
+    ? { ...deciding, sentences: [first, { text }, ...notes] }
     : deciding
 }
 
 /** Converts an explanation to a section of the answer view: headline, causes, notes and the tree of rules. */
 function toVerdict(explanation: Explanation, subtitle: string, canDownload: boolean): Verdict {
   const { notes, hasButton } = withDownloadButton(explanation.omissions ?? [], explanation, canDownload)
-  const remedy = remedyWithoutButton(explanation, hasButton)
-  const causes = listCauses({ ...explanation, remedy })
+  const isPrinted: RemedyTest = ({ id }) => !(hasButton && id === 'download')
+  const causes = listCauses(explanation, isPrinted)
   const sentences = [
-    ...listSentences({ ...explanation, remedy }).map(({ text }) => text),
+    ...listSentences(explanation, isPrinted).map(({ text }) => text),
     ...describeSetValues(explanation),
     ...explanation.notes,
   ].map(withPeriod)
@@ -158,7 +159,7 @@ function toVerdict(explanation: Explanation, subtitle: string, canDownload: bool
     reasonNotes: sentences.filter(note => !causes.some(({ sentence }) => sentence === note)),
     hasDownloadButton: hasButton,
     provenance: formatProvenanceLine(explanation)[0],
-    details: notes.filter(note => note !== remedy),
+    details: notes.filter(note => !explanation.sentences.some(({ remedy }) => remedy?.text === note)),
     rows: stepRows(explanation),
   }
 }
@@ -184,9 +185,9 @@ const GENERATED = 'This rule is generated from a marker.'
 const isMarkerNote = ({ role, uri }: TraceStep): boolean => role === 'note' && isGoFile(uri)
 
 /** Lists a verdict's causes with their locations. */
-export function listCauses(explanation: Explanation): Cause[] {
+export function listCauses(explanation: Explanation, isPrinted?: RemedyTest): Cause[] {
   const fileNames = shortestUniqueFileNames(urisIn(explanation.trace))
-  return listLocatedReasons(explanation)
+  return listLocatedReasons(explanation, isPrinted)
     .flatMap(withMarkers)
     .map(({ text, step }) => {
       if (!step) return { sentence: text }

@@ -33,7 +33,7 @@ export function scrollToVisibleCause(explanations: readonly Explanation[]): void
 }
 
 const listPlaces = (explanations: readonly Explanation[]) =>
-  explanations.flatMap(listCauses).flatMap(cause => cause.place ?? [])
+  explanations.flatMap(explanation => listCauses(explanation)).flatMap(cause => cause.place ?? [])
 
 const findVisibleEditor = (uri: string): TextEditor | undefined =>
   window.visibleTextEditors.find(({ document }) => document.uri.toString() === uri)

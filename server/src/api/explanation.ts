@@ -70,6 +70,20 @@ export interface Suggestion {
   request: Request
 }
 
+/** How to provide what an answer lacks. `text` is for the command line. An editor can show a button instead. */
+export interface Remedy {
+  id: 'download' | 'build-dependencies' | 'set-values' | 'assume-empty' | 'list-targets'
+  text: string
+}
+
+/** A sentence below a verdict, without a final period. */
+export interface AnswerSentence {
+  text: string
+  /** Set if the sentence says what was not read, or how the cluster can differ from files that allow a pasted denial. */
+  topic?: 'unread' | 'cluster-differs'
+  remedy?: Remedy
+}
+
 interface ExplanationOf<K extends string, O> extends Headline, AnswerProvenance, InstallationTable {
   kind: K
   /**
@@ -85,15 +99,9 @@ interface ExplanationOf<K extends string, O> extends Headline, AnswerProvenance,
    * locations. With `likely`, it explains that verdict.
    */
   reason: string
-  /** The sentence that says which sources were not read. It is `reason`, or one of `reasonNotes`. */
-  unread?: string
-  /** If `word` is "Depends" because of a source that was not read: how to provide it. */
-  remedy?: string
-  /** Further sentences, such as what is assumed about a network plugin. */
-  reasonNotes: string[]
-  /** For a pasted denial that the files allow: the entries of `reasonNotes` that say how the cluster can differ. */
-  clusterDifference?: string[]
-  /** The headline, `table`, `reason` and `reasonNotes` combined in one line. */
+  /** `reason`, and then further sentences, such as what is assumed about a network plugin. */
+  sentences: [AnswerSentence, ...AnswerSentence[]]
+  /** The headline, `table` and `sentences` combined in one line. */
   verdict: string
   /** Set if a name in the request looks like a typo: the similar names from the files, and the corrected request. */
   suggestion?: Suggestion
@@ -132,7 +140,7 @@ export interface TraceStep {
   /** A few words to show at the end of the step's line, if the reason is too long for that. */
   brief?: string
   /**
-   * For the side that denies a connection, the sentence from the explanation's `reason` or `reasonNotes` that explains
+   * For the side that denies a connection, the sentence from the explanation's `sentences` that explains
    * the denial.
    */
   cause?: string
@@ -161,7 +169,7 @@ export type AuditStage = 'RequestReceived' | 'ResponseStarted' | 'ResponseComple
  * A reason why an audit outcome may not apply, although the level of the written rules is known: kube-apiserver rejects
  * the policy ('rejected'), a template adds to it ('added'), or part of it cannot be parsed ('unreadable').
  */
-export type AuditCaveat = 'rejected' | 'added' | 'unreadable'
+export type AuditPolicyFault = 'rejected' | 'added' | 'unreadable'
 
 export interface AuditOutcome {
   level: AuditLevel
@@ -177,8 +185,8 @@ export interface AuditOutcome {
    * first rule that certainly matches. Empty if the answer is definite.
    */
   dependsOn: string[]
-  /** The ids of the entries of `dependsOn` that are caveats. Missing if there are none. */
-  caveats?: AuditCaveat[]
+  /** The ids of the entries of `dependsOn` that are faults of the whole policy. Missing if there are none. */
+  policyFaults?: AuditPolicyFault[]
 }
 
 export interface AuditEvent {

@@ -5,7 +5,7 @@
 
 import { withPeriod } from './answer-notes.ts'
 import { findDecidingSteps } from './deciding-steps.ts'
-import type { Explanation, TraceStep } from './explanation.ts'
+import type { AnswerSentence, Explanation, Remedy, TraceStep } from './explanation.ts'
 import { listVisibleRows, outlineAnswer, type StepRow } from './outline.ts'
 
 export interface Sentence {
@@ -14,24 +14,27 @@ export interface Sentence {
   step?: TraceStep
 }
 
-/** Returns the reason and then the notes, each with its period. The sentence about unread sources ends with the remedy. */
-export function listSentences(explanation: Explanation): [Sentence, ...Sentence[]] {
-  const { reason, reasonNotes, likely, unread = reason, remedy } = explanation
+/** Tells whether to print a remedy after its sentence. */
+export type RemedyTest = (remedy: Remedy) => boolean
+
+/** Returns the reason and then the notes, each with its period and its remedy. */
+export function listSentences(explanation: Explanation, isPrinted: RemedyTest = () => true): [Sentence, ...Sentence[]] {
+  const { sentences, likely } = explanation
   const rows = listVisibleRows(outlineAnswer(explanation))
-  const withStep = (sentence: string): Sentence => {
+  const withStep = ({ text: sentence, remedy }: AnswerSentence): Sentence => {
     const denyingEnd = rows.find(({ step }) => step.cause === sentence)
-    const text = sentence === unread && remedy ? `${withPeriod(sentence)} ${remedy}` : sentence
+    const text = remedy && isPrinted(remedy) ? `${withPeriod(sentence)} ${remedy.text}` : sentence
     return { text: withPeriod(text), ...(denyingEnd && { step: findCauseStep(denyingEnd) }) }
   }
-  const notes = reasonNotes.map(withStep)
+  const notes = sentences.slice(1).map(withStep)
   // If both ends deny a connection, both reasons come before what was not read.
   const denyingEnds = likely ? notes.filter(({ step }) => step) : []
-  return [withStep(reason), ...new Set([...denyingEnds, ...notes])]
+  return [withStep(sentences[0]), ...new Set([...denyingEnds, ...notes])]
 }
 
 /** Returns the reason with the step that it is about, and then the notes on the ends that deny a connection. */
-export function listLocatedReasons(explanation: Explanation): Sentence[] {
-  const [reason, ...notes] = listSentences(explanation)
+export function listLocatedReasons(explanation: Explanation, isPrinted?: RemedyTest): Sentence[] {
+  const [reason, ...notes] = listSentences(explanation, isPrinted)
   const denyingEnds = notes.filter(({ step }) => step)
   const [decidingStep] = denyingEnds.length === 0 ? findDecidingSteps(explanation) : []
   return [{ step: decidingStep, ...reason }, ...denyingEnds]

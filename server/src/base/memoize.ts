@@ -25,6 +25,16 @@ export function memoizeLast<Answer>(compute: (key: string) => Answer, kept = 4):
   }
 }
 
+/**
+ * Like `memoize`, for keys that are equal if their JSON is. `compute` gets a parsed copy, so that a result can only
+ * depend on what is in the key. With `kept`, the cache is that of `memoizeLast`.
+ */
+export function memoizeByJson<Key, Answer>(compute: (key: Key) => Answer, kept?: number): (key: Key) => Answer {
+  const computeFromJson = (json: string) => compute(JSON.parse(json))
+  const cached = kept === undefined ? memoize(computeFromJson) : memoizeLast(computeFromJson, kept)
+  return key => cached(JSON.stringify(key))
+}
+
 /** Like `memoize`, with a WeakMap, so that a result is garbage-collected with its key. */
 export function memoizeByObject<Key extends object, Answer>(compute: (key: Key) => Answer): (key: Key) => Answer {
   const cache = new WeakMap<Key, { answer: Answer }>()

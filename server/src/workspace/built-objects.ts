@@ -6,7 +6,7 @@
 import type { CheckOptions } from '../api/problem.ts'
 import { distinctBy } from '../base/distinct-by.ts'
 import { groupBy } from '../base/group-by.ts'
-import { memoize, memoizeByObject, once } from '../base/memoize.ts'
+import { memoize, memoizeByJson, memoizeByObject, once } from '../base/memoize.ts'
 import type { Reuse } from '../base/reuse.ts'
 import { mapTask, runSync, type Task } from '../base/task.ts'
 import type { Gap } from '../cluster/gap.ts'
@@ -130,49 +130,45 @@ type Enabled = boolean | string
 /** Checks whether a gap's namespaces are known. */
 const hasKnownNamespaces = ({ scope }: Gap): boolean => scope.namespaces.type !== 'target'
 
-/**
- * `isWide` omits gaps with unknown namespaces. Otherwise one remote resource anywhere would suppress all diagnostics
- * about missing objects. With `comparedWith`, the cluster only has the objects that can contradict that one: an object under
- * a condition of an unrendered template, such as Jinja, may never exist together with those of other files.
- */
-type ReadCluster = (
-  targets: readonly Target[],
-  enabled?: Enabled,
-  isWide?: boolean,
-  comparedWith?: KubernetesObject,
-) => Cluster
+interface ClusterOptions {
+  enabled?: Enabled
+  /** Without this, one remote resource anywhere would suppress all diagnostics about missing objects. */
+  omitsGapsWithoutNamespace?: boolean
+  /**
+   * Keeps only the objects that can contradict this one. An object under a condition of an unrendered template, such as
+   * Jinja, may never exist together with those of other files.
+   */
+  comparedWith?: KubernetesObject
+}
+
+type ClusterCache = (targets: readonly Target[], options?: ClusterOptions) => Cluster
 
 /**
  * Creates a cached function that builds the cluster for a list of targets. Equal arguments return the same instance, so
  * rules share their memoized results.
  */
-function createClusterCache(snapshot: Snapshot, builtTargets: readonly Target[], reuse: Reuse): ReadCluster {
+function createClusterCache(snapshot: Snapshot, builtTargets: readonly Target[], reuse: Reuse): ClusterCache {
   const targetIds = new Map(builtTargets.map((target, i) => [target, i]))
   const getOrAssignId = (target: Target) => targetIds.get(target) ?? targetIds.set(target, targetIds.size).size - 1
   const clusters = new Map<string, Cluster>()
   const isConditional = snapshot.memo(createConditionalTest)
-  const readCluster: ReadCluster = (targets, enabledParts = true, omitsGapsWithoutNamespace = false, comparedWith) => {
+  const clusterOf: ClusterCache = (targets, { enabled = true, omitsGapsWithoutNamespace, comparedWith } = {}) => {
     const allGaps = targets.flatMap(target => target.gaps)
     const gaps = omitsGapsWithoutNamespace ? allGaps.filter(hasKnownNamespaces) : allGaps
     const onlyFile = comparedWith && isConditional(comparedWith) ? comparedWith.uri : undefined
-    const key = JSON.stringify([
-      targets.map(getOrAssignId),
-      enabledParts,
-      gaps.length,
-      comparedWith && (onlyFile ?? ''),
-    ])
+    const key = JSON.stringify([targets.map(getOrAssignId), enabled, gaps.length, comparedWith && (onlyFile ?? '')])
     const canContradict = (object: KubernetesObject) => (onlyFile ? object.uri === onlyFile : !isConditional(object))
     const read = () => {
-      const allObjects = listObjects(targets, enabledParts)
+      const allObjects = listObjects(targets, enabled)
       const objects = comparedWith ? allObjects.filter(canContradict) : allObjects
-      if (comparedWith && objects.length === allObjects.length) return readCluster(targets, enabledParts)
+      if (comparedWith && objects.length === allObjects.length) return clusterOf(targets, { enabled })
       return isAsWritten(snapshot, objects, gaps) ? snapshot.written() : snapshot.reader.read(objects, key, reuse, gaps)
     }
     const cluster = clusters.get(key) ?? read()
     clusters.set(key, cluster)
     return cluster
   }
-  return readCluster
+  return clusterOf
 }
 
 function listObjects(targets: readonly Target[], enabled: Enabled): KubernetesObject[] {
@@ -197,7 +193,7 @@ interface TargetClusters {
 function createClusterFinder(snapshot: Snapshot): (target: Target) => TargetClusters {
   const { built: builtTargets, charts, grouped: groupTargets } = runSync(snapshot.targets())
   const { groups, layout } = runSync(groupTargets())
-  const readCluster = createClusterCache(snapshot, builtTargets, layout)
+  const clusterOf = createClusterCache(snapshot, builtTargets, layout)
   const entryPoints = builtTargets.filter(isEntryPoint).filter(isEnabled)
   const findNamedTargets = createNamedTargetFinder(snapshot)
   const groupSets = groups.map(group => new Set(group))
@@ -205,17 +201,17 @@ function createClusterFinder(snapshot: Snapshot): (target: Target) => TargetClus
   const readForObject = (targets: readonly Target[]) => {
     let unconditional: Cluster | undefined
     return (object: KubernetesObject) => {
-      if (isConditional(object)) return readCluster(targets, true, false, object)
-      unconditional ??= readCluster(targets, true, false, object)
+      if (isConditional(object)) return clusterOf(targets, { comparedWith: object })
+      unconditional ??= clusterOf(targets, { comparedWith: object })
       return unconditional
     }
   }
   // Thousands of folders can be in the same groups, so their siblings are only collected once.
-  const findSiblings = memoize((groupIndexes: string) => {
-    const members = new Set((JSON.parse(groupIndexes) as number[]).flatMap(index => groups[index] ?? []))
+  const findSiblings = memoizeByJson((groupIndexes: readonly number[]) => {
+    const members = new Set(groupIndexes.flatMap(index => groups[index] ?? []))
     const siblings = builtTargets.filter(target => members.has(target))
     const plain = siblings.filter(isPlain)
-    return { siblings, shared: once(() => readCluster(siblings)), plain: readForObject(plain) }
+    return { siblings, shared: once(() => clusterOf(siblings)), plain: readForObject(plain) }
   })
   function* listTargetsWithCharts(target: Target, siblings: readonly Target[], releaseOptions: ReleaseOptions) {
     // Any target may be applied to the cluster of any entry point, and so may a chart that no entry point installs.
@@ -226,23 +222,24 @@ function createClusterFinder(snapshot: Snapshot): (target: Target) => TargetClus
   }
   return memoize((target: Target): TargetClusters => {
     const indexes = groupSets.flatMap((group, index) => (group.has(target) ? index : []))
-    const readOwnCluster = once(() => readCluster([target]))
+    const readOwnCluster = once(() => clusterOf([target]))
     const { siblings, shared, plain } =
       indexes.length > 0
-        ? findSiblings(JSON.stringify(indexes))
+        ? findSiblings(indexes)
         : { siblings: [target], shared: readOwnCluster, plain: readForObject([target]) }
     return {
-      targetCluster(object, enabledParts, releaseOptions) {
+      targetCluster(object, enabled, releaseOptions) {
         const named = findNamedTargets(target, releaseOptions)
-        if (!isPlain(target)) return readCluster([target, ...named], enabledParts, false, object)
+        if (!isPlain(target)) return clusterOf([target, ...named], { enabled, comparedWith: object })
         return named.length > 0
-          ? readCluster([...siblings.filter(isPlain), ...named], true, false, object)
+          ? clusterOf([...siblings.filter(isPlain), ...named], { comparedWith: object })
           : plain(object)
       },
       shared,
       *withCharts(releaseOptions) {
-        // The flags enable all disabled files, and omit the unreadable sources whose namespaces are unknown.
-        return readCluster(yield* listTargetsWithCharts(target, siblings, releaseOptions), true, true)
+        return clusterOf(yield* listTargetsWithCharts(target, siblings, releaseOptions), {
+          omitsGapsWithoutNamespace: true,
+        })
       },
     }
   })
@@ -309,11 +306,11 @@ function toBuiltObject(
 ): BuiltObject {
   // A kustomization's disabled files usually belong together, so enable them all (true). With Flux or Argo CD, enable
   // only this object's path.
-  const enabledParts = disabledPath !== undefined && (source !== 'entry point' || disabledPath)
+  const enabled = disabledPath !== undefined && (source !== 'entry point' || disabledPath)
   return {
     object,
     overlay: source === 'files' ? undefined : path,
-    targetCluster: () => clusters.targetCluster(object, enabledParts, releaseOptions),
+    targetCluster: () => clusters.targetCluster(object, enabled, releaseOptions),
     shared: clusters.shared,
     withCharts: () => clusters.withCharts(releaseOptions),
   }

@@ -162,7 +162,7 @@ test.each([
       text: `${start}kind: Role\nrules: [{apiGroups: [apps], resources: [deployments], verbs: [get]}]\n`,
     },
   ]
-  const [cause] = explain(files, `delete pods -n ${namespace} --as jun`).flatMap(listCauses)
+  const [cause] = explain(files, `delete pods -n ${namespace} --as jun`).flatMap(explanation => listCauses(explanation))
   assert.equal(cause?.place?.uri, `file:///${fileName}`)
 })
 

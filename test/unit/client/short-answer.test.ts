@@ -48,7 +48,8 @@ test('the remedy follows what was not read, unless the download button replaces 
   assert.doesNotMatch(render(LEANING), /whichrule download/)
   assert.match(render(LEANING, false), /Not read: [^<]*\. To read [^<]*whichrule download/)
   assert.equal(render(LEANING, false).match(/whichrule download/g)?.length, 1)
-  assert.match(render({ ...LEANING, remedy: 'Pass the values' }), /Not read: [^<]*\. Pass the values\./)
+  const unread = { text: 'Not read: db', remedy: { id: 'build-dependencies', text: 'Build them' } } as const
+  assert.match(render({ ...LEANING, sentences: [LEANING.sentences[0], unread] }), /Not read: db\. Build them\./)
 })
 
 test('the preview in the text box has the same order', () => {

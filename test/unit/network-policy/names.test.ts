@@ -3,6 +3,7 @@ import { describe, it } from 'vitest'
 import { listSentences } from '../../../server/src/api/sentences.ts'
 import { formatConnection } from '../../../server/src/request/line/connection.ts'
 import { parseRequest } from '../../../server/src/request/parse-request.ts'
+import { notesOf } from '../../support/sentences.ts'
 import { answerTo, assertAnswers, networkPolicy, outcomeOf, pod, withPods } from './policy-texts.ts'
 
 const withEgress = (rules: string, ...objects: string[]) =>
@@ -88,12 +89,13 @@ describe('a name that no file has', () => {
   ].join('\n---\n')
 
   it('is the first reason, with the pods that have it as a label value', () => {
-    const { reason, reasonNotes, suggestion } = answerTo(TEXT, 'till -> ledger 5432')
+    const answer = answerTo(TEXT, 'till -> ledger 5432')
+    const { reason, suggestion } = answer
     assert.equal(
       reason,
       'till and ledger are not in these files. Did you mean store/(app=till) and vault/(role=ledger)?',
     )
-    assert.equal(reasonNotes[0], 'It is allowed if store/till has app=till and vault/ledger has role=ledger')
+    assert.equal(notesOf(answer)[0], 'It is allowed if store/till has app=till and vault/ledger has role=ledger')
     assert(suggestion && 'from' in suggestion.request)
     assertAnswers(TEXT, { [formatConnection(suggestion.request)]: true })
   })

@@ -3,6 +3,7 @@ import { describe, it } from 'vitest'
 import { INPUT_LIMITS } from '../../../server/src/base/limits.ts'
 import { explanationFormats } from '../../../server/src/cli/formats/explanation.ts'
 import { explain } from '../../../server/src/index.ts'
+import { notesOf } from '../../support/sentences.ts'
 
 const pod = (namespace: string, name: string) =>
   `apiVersion: v1\nkind: Pod\nmetadata: { name: ${name}, namespace: ${namespace}, labels: { app: ${name} } }\nspec: { containers: [{ name: main }] }`
@@ -23,7 +24,7 @@ function ask(objects: readonly string[], request = REQUEST) {
 }
 
 const listOpposites = (objects: readonly string[], request?: string) =>
-  ask(objects, request).reasonNotes.filter(note => note.startsWith('With '))
+  notesOf(ask(objects, request)).filter(note => note.startsWith('With '))
 
 describe('a plugin that matches pods against ipBlocks', () => {
   const LINE = 'With a plugin that matches pods against ipBlocks: allowed'
@@ -32,8 +33,8 @@ describe('a plugin that matches pods against ipBlocks', () => {
   const TO_EVERY_ADDRESS = egressTo('cidr: 0.0.0.0/0')
 
   it('has one line instead of the assumption, and the verdict stays', () => {
-    const { word, reasonNotes } = ask([TO_EVERY_ADDRESS])
-    assert.deepEqual([word, reasonNotes], ['Denied', [LINE]])
+    const answer = ask([TO_EVERY_ADDRESS])
+    assert.deepEqual([answer.word, notesOf(answer)], ['Denied', [LINE]])
   })
 
   it('has a line of its own on the command line', () => {
@@ -77,10 +78,8 @@ describe('a label on a namespace that no file has', () => {
   const CILIUM_TEAM = '[{ fromEndpoints: [{ matchLabels: { io.cilium.k8s.namespace.labels.team: front } }] }]'
 
   it('has one line, and the verdict stays', () => {
-    const { word, reasonNotes } = ask([
-      ingressFrom('matchLabels: { team: front }', 'podSelector: { matchLabels: { app: web } }'),
-    ])
-    assert.deepEqual([word, reasonNotes], ['Denied', [line('label team=front')]])
+    const answer = ask([ingressFrom('matchLabels: { team: front }', 'podSelector: { matchLabels: { app: web } }')])
+    assert.deepEqual([answer.word, notesOf(answer)], ['Denied', [line('label team=front')]])
   })
 
   it('is only assumed to be missing', () => {
@@ -103,11 +102,8 @@ describe('a label on a namespace that no file has', () => {
       { length: INPUT_LIMITS.alternatives + 2 },
       (_, i) => `{ namespaceSelector: { matchLabels: { team: t${i} } } }`,
     )
-    const { reasonNotes } = ask([
-      policy('db', `ingress: [{ from: [${peers}] }]`),
-      policy('shop', 'policyTypes: [Egress]'),
-    ])
-    assert(reasonNotes.includes('Not tried: 2 more of the labels that a namespace may have'))
+    const answer = ask([policy('db', `ingress: [{ from: [${peers}] }]`), policy('shop', 'policyTypes: [Egress]')])
+    assert(notesOf(answer).includes('Not tried: 2 more of the labels that a namespace may have'))
   })
 
   it('can deny', () => {

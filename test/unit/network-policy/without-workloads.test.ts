@@ -1,8 +1,10 @@
 /** A NetworkPolicy is the only file, so a request can only name its pods by labels, or by names that no file defines. */
+
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import type { TraceStep } from '../../../server/src/api/explanation.ts'
 import { explain } from '../../../server/src/index.ts'
+import { notesOf } from '../../support/sentences.ts'
 
 const POLICY = `apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -36,7 +38,7 @@ test.for([
   ['left -> right 11211', 'It is allowed if shop/left has tier=api and shop/right has tier=cache'],
 ] as const)('%s depends on labels, and explains the likely ones', ([request, reason]) => {
   const answer = ask(request)
-  assert.deepEqual([answer.word, answer.reasonNotes[0]], ['Depends', reason])
+  assert.deepEqual([answer.word, notesOf(answer)[0]], ['Depends', reason])
 })
 
 test.for([
@@ -47,7 +49,7 @@ test.for([
 ] as const)('%s is %s, and states how its ends were read', ([request, word, note]) => {
   const answer = ask(request)
   assert.equal(answer.word, word)
-  assert.ok(answer.reasonNotes.includes(note), answer.verdict)
+  assert.ok(notesOf(answer).includes(note), answer.verdict)
 })
 
 test('the tree states a condition once', () => {

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { openWorkspace, type TraceStep } from '../../../server/src/index.ts'
+import { notesOf } from '../../support/sentences.ts'
 
 const RBAC = 'apiVersion: rbac.authorization.k8s.io/v1'
 
@@ -69,7 +70,7 @@ for (const [request, expected] of Object.entries(REASONS))
   })
 
 test('a subject in the wrong namespace is a note', () =>
-  assert.deepEqual(answerTo('get pods -n shop --as shop/jobs').reasonNotes, [
+  assert.deepEqual(notesOf(answerTo('get pods -n shop --as shop/jobs')), [
     'RoleBinding shop/jobs is for ServiceAccount default/jobs, which only has the same name',
   ]))
 

@@ -1,6 +1,6 @@
 import type { BucketPermission } from '../../api/bucket-permission.ts'
 import type { CheckOptions } from '../../api/problem.ts'
-import { memoize } from '../../base/memoize.ts'
+import { memoizeByJson } from '../../base/memoize.ts'
 import type { Chart } from '../../cluster/chart.ts'
 import type { ManifestIndex } from '../../cluster/cluster.ts'
 import type { Definition } from '../../cluster/read-definition.ts'
@@ -52,9 +52,9 @@ export type ServerContext = Pick<CheckContext, 'version' | 'gates' | 'old'>
  * share it. Updates (`old` is set) are not cached.
  */
 export function validateOnce<T>(validate: (object: KubernetesObject, context: ServerContext) => T) {
-  const resultsOf = (object: KubernetesObject) => memoize((server: string) => validate(object, JSON.parse(server)))
+  const resultsOf = (object: KubernetesObject) => memoizeByJson((server: ServerContext) => validate(object, server))
   return (object: KubernetesObject, { version, gates, old }: ServerContext): T =>
-    old ? validate(object, { version, gates, old }) : object.memo(resultsOf)(JSON.stringify({ version, gates }))
+    old ? validate(object, { version, gates, old }) : object.memo(resultsOf)({ version, gates })
 }
 
 export interface ExplainContext extends CheckContext {

@@ -51,13 +51,15 @@ export interface Reason {
   text: string
   notes?: readonly string[]
   /** If the outcome is open: what happens under `conditions`, such as "is denied". `text` explains it. */
-  likely?: string
+  outcomeIf?: string
   /** The assumptions under which `text` is true: "these files are applied to shop". */
   conditions?: readonly string[]
   /** The unread sources that could change the answer: "the chart of HelmRelease web". */
   gaps?: readonly string[]
   /** The same sources as they follow "Not read:", if all of `gaps` are sources. */
   unread?: string | undefined
+  /** For a pasted denial that the files allow: how the cluster can differ. */
+  differences?: readonly string[]
 }
 
 export const withNotes = (reason: Reason, ...notes: string[]): Reason => ({
@@ -76,11 +78,12 @@ export type ExplanationDraft = {
     reason(): Reason
     outcome: Extract<Explanation, { kind: K }>['outcome']
     trace(): StepDraft[]
-    clusterDifference?: string[]
     /** The verdict of the files that were read, if only a gap can change it. */
     leaning?: Headline | undefined
     deniedIn?: string[]
     /** For an allowed connection: whether the client still cannot resolve the destination's name. */
     isDnsBlocked?(): boolean
+    /** For a connection: the policies that isolate an end, and have no rule that allows it. */
+    isolatingPolicies?: readonly KubernetesObject[]
   } & InstallationTable
 }[AnsweringAnalyzer]

@@ -84,13 +84,13 @@ export function withUnknownNames(
 export function leadWithUnknownNames(reason: Reason, names: readonly UnknownName[], meantRequest: Request): Reason {
   if (names.length === 0 || names.some(({ isMistake }) => isMistake))
     return withUnknownNames(reason, names, meantRequest)
-  const { text, notes = [], likely, conditions = [] } = reason
-  const likelyCase = likely === undefined ? [] : [`It ${likely} if ${listAnd(conditions)}`]
+  const { text, notes = [], outcomeIf, conditions = [] } = reason
+  const likelyCase = outcomeIf === undefined ? [] : [`It ${outcomeIf} if ${listAnd(conditions)}`]
   return {
     text: formatUnknownNames(names),
     suggestion: buildNameSuggestion(names, meantRequest),
     notes: [...likelyCase, text, ...notes],
-    conditions: likely === undefined ? conditions : [],
+    conditions: outcomeIf === undefined ? conditions : [],
   }
 }
 

@@ -105,11 +105,11 @@ function text({ request, explanations }: AnsweredRequest, view: View): string {
   const blocks = explanations.map(explanation => {
     const result = chooseAnswerResult(explanation)
     const shown = narrowToShown(explanation)
-    const { remedy, needsDownload, omissions = [] } = explanation
+    const { sentences, needsDownload, omissions = [] } = explanation
     const details = [
       ...formatProvenanceLine(shown),
       ...(view.isVerbose ? omissions : []),
-      ...(needsDownload && !remedy ? [DOWNLOAD_ADVICE] : []),
+      ...(needsDownload && !sentences.some(({ remedy }) => remedy) ? [DOWNLOAD_ADVICE] : []),
     ]
     return [
       `${paint.bold(paint.result(result, `${SIGNS[result]} ${formatHeadline(explanation)}`))}  ${title}`,

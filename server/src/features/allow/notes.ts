@@ -119,13 +119,11 @@ export function* listAssumptions(
   )
   const provenances = yield* mapTask(answers.flat(), answer => answer.about())
   // These notes explain why an allowed connection can still fail, for example because the source cannot reach DNS.
-  const notes = answers
-    .flat()
-    .flatMap(answer =>
-      answer.kind === 'network-policy' && answer.outcome.allowed === true
-        ? formatVerdict(answer).reasonNotes
-        : (answer.clusterDifference ?? []),
-    )
+  const notes = answers.flat().flatMap(answer => {
+    const isConnected = answer.kind === 'network-policy' && answer.outcome.allowed === true
+    const [, ...sentences] = formatVerdict(answer).sentences
+    return sentences.flatMap(({ text, topic }) => (isConnected || topic === 'cluster-differs' ? text : []))
+  })
   // "No edit is needed" is only about the likeliest installations, so the others are named.
   const rows = answers
     .flat()

@@ -2,7 +2,7 @@
 
 import { type CandidateEdit, type Denial, objectsOfEdit } from '../../analyzers/contract/candidate-edit.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
-import { memoize } from '../../base/memoize.ts'
+import { memoize, memoizeByJson } from '../../base/memoize.ts'
 import { mapTask, onceTask, type Task } from '../../base/task.ts'
 import { listAnd } from '../../base/wording.ts'
 import { type InstalledChart, installedChartOf } from '../../workspace/charts/install.ts'
@@ -87,8 +87,8 @@ function* editsForChart(
     ),
   )
   // Most candidate edits add the same rule, each to another role.
-  const findLists = memoize((items: string) =>
-    memoize((toggle: readonly ValueChange[]) => onceTask(() => findListValues(search, JSON.parse(items), toggle))),
+  const findLists = memoizeByJson((items: readonly Json[]) =>
+    memoize((toggle: readonly ValueChange[]) => onceTask(() => findListValues(search, items, toggle))),
   )
   for (const candidateEdit of candidateEdits) {
     const isNewObject = candidateEdit.edits.some(edit => 'values' in edit)
@@ -96,7 +96,7 @@ function* editsForChart(
       const items = place.isDefault ? exactItems.map(item => withoutReleaseLabels(item, installedChart)) : exactItems
       const isPeerList = candidateEdit.edits.some(edit => 'object' in edit && edit.addedPeers === exactItems)
       if (place.isDefault && namesRelease(items, installedChart)) continue
-      for (const values of yield* findListChanges(findLists(JSON.stringify(items)), isNewObject ? toggles : [])) {
+      for (const values of yield* findListChanges(findLists(items), isNewObject ? toggles : [])) {
         const title = `${candidateEdit.title} with ${listAnd(values.map(formatPath))} in ${valuesFileName}`
         valuesEdits.push({ ...toValuesCandidateEdit({ ...candidateEdit, title }, values, candidateEdit), isPeerList })
       }

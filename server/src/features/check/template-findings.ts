@@ -1,7 +1,7 @@
 import type { Finding } from '../../analyzers/contract/finding.ts'
 import { canBeForeignObject } from '../../analyzers/objects.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
-import { memoize } from '../../base/memoize.ts'
+import { memoize, memoizeByJson } from '../../base/memoize.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { isAtScriptPlaceholder } from '../../objects/script-placeholders.ts'
 import { findTemplateRegions, keepTakenBranches, parseTakenBranches } from '../../objects/template-branches.ts'
@@ -101,13 +101,12 @@ function createVariants(object: KubernetesObject, check: CheckAlone): Variants {
     (variant: KubernetesObject | undefined) =>
       new Set(variant && findingsOf(variant).map(finding => identifyFinding(finding, variant))),
   )
-  const withConditions = memoize((json: string) => {
-    const conditions = new Set<string>(JSON.parse(json))
+  const withConditions = memoizeByJson((takenConditions: readonly string[]) => {
+    const conditions = new Set(takenConditions)
     const keepBranches = object.document.guessedFrom === undefined ? keepTakenBranches : parseTakenBranches
     return keepBranches(object, branch => branch.every(condition => conditions.has(condition)), initialBranch)
   })
-  const withBranches = (takenBranches: readonly Branch[]) =>
-    withConditions(JSON.stringify([...new Set(takenBranches.flat())]))
+  const withBranches = (takenBranches: readonly Branch[]) => withConditions([...new Set(takenBranches.flat())])
   return {
     withBranches,
     findingsOf,

@@ -4,7 +4,7 @@
  */
 
 import type { Analyzer } from '../../analyzers/contract/analyzer.ts'
-import { resolveServerSettings } from '../../analyzers/contract/context.ts'
+import { resolveServerSettings, type ServerSettings } from '../../analyzers/contract/context.ts'
 import {
   type AnalyzerId,
   type ExplanationDraft,
@@ -17,7 +17,7 @@ import type { ExplainOptions } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
 import type { AnswerProvenance } from '../../api/target.ts'
 import { groupBy } from '../../base/group-by.ts'
-import { memoize, memoizeByObject, once } from '../../base/memoize.ts'
+import { memoize, memoizeByJson, memoizeByObject, once } from '../../base/memoize.ts'
 import { prefilter } from '../../base/prefilter.ts'
 import { completedTask, mapTask, type Task } from '../../base/task.ts'
 import { resolveVersionRange } from '../../kubernetes/version.ts'
@@ -44,7 +44,9 @@ import { withAccountOf } from '../../workspace/target-selection/account-names.ts
 import { listParticipants } from '../../workspace/target-selection/participants.ts'
 import type { Target } from '../../workspace/targets/target.ts'
 import {
+  type AccessDraft,
   buildTable,
+  isAccessDraft,
   listRowDrafts,
   listSharedConditions,
   readAllowedOutcome,
@@ -54,9 +56,10 @@ import {
   withoutPolicies,
   withTable,
 } from './conditional-answers.ts'
+import { chooseHeadline } from './headline.ts'
 import { isForAnyUser } from './overall.ts'
-import { withEvidence, withoutVerdict } from './unfounded-answers.ts'
-import { formatAnswer, formatVerdict } from './verdict.ts'
+import { withClusterDifference, withObservedDenial, withoutVerdict } from './unfounded-answers.ts'
+import { chooseVerdictWord, formatAnswer, formatVerdict, toLeaning } from './verdict.ts'
 
 export interface AnswerOptions extends ExplainOptions, Pick<SnapshotQuery<unknown>, 'askingFile'> {
   /** True in an editor that has the command Download Remote Charts. */
@@ -161,18 +164,34 @@ function qualifyDrafts(
   { openFile }: AnswerOptions,
 ): ExplanationDraft[] {
   const { rows, mistakes, hasNoTarget } = answer
-  const { isObserved, isFinal, isSame, participants, verdictWordOf } = question
-  const addMistakes = (drafts: ExplanationDraft[]) => (mistakes ? withMistakes(drafts, mistakes) : drafts)
-  if (isObserved) return addMistakes(drafts).map(draft => withEvidence(draft, answer, snapshot))
-  if (hasNoTarget && !isFinal?.(drafts))
-    return drafts.map(draft => withoutVerdict(draft, participants, answer, snapshot))
-  if (!verdictWordOf) return listMountDrafts(drafts, answer, question)
+  const { isObserved, isSame, participants, verdictWordOf } = question
+  if (!verdictWordOf) return isObserved || hasNoTarget ? drafts : listMountDrafts(drafts, answer, question)
   const table = buildTable(answer, verdictWordOf, openFile)
   const conditions = listSharedConditions(answer, isSame)
+  const isFinal = question.isFinal?.(drafts) === true
+  const facts = { conditions, hasNoTarget, isFinal, wasDenied: isObserved !== undefined }
+  function withHeadline(draft: AccessDraft, hasTable: boolean): AccessDraft {
+    switch (chooseHeadline({ ...facts, kind: draft.kind, allowed: draft.outcome.allowed, hasTable })) {
+      case 'evaluated':
+        return draft
+      case 'leaning':
+        return { ...withConditions(draft, conditions), leaning: toLeaning(chooseVerdictWord(draft)) }
+      case 'conditional':
+        return withConditions(draft, conditions)
+      case 'table':
+        return withTable(withHeadline(draft, false), table)
+      case 'no-target':
+        return withoutVerdict(draft, participants, answer, snapshot)
+      case 'denied-by-error':
+        return withObservedDenial(draft, answer, snapshot)
+      case 'cluster-differs':
+        return withClusterDifference(draft, answer)
+    }
+  }
   const deniedIn = rows.filter(row => isDefinite(row) && verdictWordOf(row.value) === 'denied').map(({ name }) => name)
-  const isDeniedInSome = deniedIn.length > 0 && deniedIn.length < rows.length
-  return addMistakes(drafts.map(draft => withConditions(draft, conditions))).map(draft => ({
-    ...withTable(draft, table),
+  const isDeniedInSome = !isObserved && deniedIn.length > 0 && deniedIn.length < rows.length
+  return (mistakes ? withMistakes(drafts, mistakes) : drafts).filter(isAccessDraft).map(draft => ({
+    ...withHeadline(draft, table !== undefined),
     ...(isDeniedInSome && { deniedIn: [...new Set(deniedIn)] }),
   }))
 }
@@ -250,6 +269,7 @@ function createQuestion(
     weightOf: answers =>
       answers.length === 0 ? 0 : 1 + [isAllowedByDefault, 'depends', !isAllowedByDefault].indexOf(resultOf(answers)),
     denyingObjects: answers => answers.flatMap(answer => listStepObjects(answer.trace(), 'no-match')),
+    isolatingPolicies: ([first]) => (readAllowedOutcome(first) === false && first?.isolatingPolicies) || [],
     connectionOf: ([first]) => (first?.kind === 'network-policy' ? first.outcome : undefined),
     // Unread sources cannot change these answers: RBAC is purely additive, and no policy blocks loopback.
     isFinal: drafts =>
@@ -352,14 +372,15 @@ type Explainer = ReturnType<Analyzer['questions']['explain']>
 function getExplainer(cluster: Cluster, analyzer: Analyzer, options: AnswerOptions): Explainer {
   const { kubernetesVersion } = options
   const { gates, bucketPermission } = resolveServerSettings(options)
-  return cluster.memo(createExplainers)(analyzer)(JSON.stringify({ kubernetesVersion, gates, bucketPermission }))
+  return cluster.memo(createExplainers)(analyzer)({ kubernetesVersion, gates, bucketPermission })
 }
 
-/** Creates a cluster's evaluator cache, keyed by analyzer and serialized settings. */
+type ExplainerSettings = Omit<ServerSettings, 'version'> & Pick<AnswerOptions, 'kubernetesVersion'>
+
+/** Creates a cluster's evaluator cache, keyed by analyzer and settings. */
 const createExplainers = (cluster: Cluster) =>
   memoize((analyzer: Analyzer) =>
-    memoize((settings: string): Explainer => {
-      const { kubernetesVersion, ...context } = JSON.parse(settings)
+    memoizeByJson(({ kubernetesVersion, ...context }: ExplainerSettings): Explainer => {
       // One folder can have policies for different clusters, so each policy is evaluated with its own Kubernetes
       // version.
       const versionOf = (object?: KubernetesObject) => resolveVersionRange(kubernetesVersion, object).to

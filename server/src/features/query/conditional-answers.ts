@@ -9,22 +9,26 @@ import { groupBy } from '../../base/group-by.ts'
 import { isSameObject, type KubernetesObject } from '../../objects/object.ts'
 import type { Answer } from '../../workspace/answers/ask.ts'
 import type { RelevantMistakes } from '../../workspace/answers/mistakes.ts'
-import {
-  type Condition,
-  hasFile,
-  hasVerdict,
-  isDefinite,
-  keepsVerdict,
-  type Row,
-} from '../../workspace/answers/rows.ts'
+import { type Condition, hasFile, hasVerdict, isDefinite, type Row } from '../../workspace/answers/rows.ts'
 import { causesRejection, type Mistake } from '../../workspace/target-selection/admitted.ts'
 import { readObjectName } from '../../workspace/targets/resource.ts'
 import { formatPath } from '../../yaml/path.ts'
 import { displayText } from '../../yaml/placeholder.ts'
 import { chooseVerdictWord, formatAnswer, formatInSentence, toLeaning } from './verdict.ts'
 
+/** The answer for a permission or a connection, which is either allowed or denied. */
+export type AccessDraft = Extract<ExplanationDraft, { kind: 'rbac' | 'network-policy' }>
+
+export const isAccessDraft = (draft: ExplanationDraft): draft is AccessDraft =>
+  draft.kind === 'rbac' || draft.kind === 'network-policy'
+
+export const withOutcome = <D extends ExplanationDraft>(draft: D, fields: Partial<D['outcome']>): D => ({
+  ...draft,
+  outcome: { ...draft.outcome, ...fields },
+})
+
 export const readAllowedOutcome = (answer: ExplanationDraft | undefined): boolean | 'depends' | undefined =>
-  answer?.kind === 'rbac' || answer?.kind === 'network-policy' ? answer.outcome.allowed : undefined
+  answer && isAccessDraft(answer) ? answer.outcome.allowed : undefined
 
 /** Serializes a connection answer's allowed ports, because two such answers are only equal if their ports match. */
 export const serializeAllowedPorts = (answer: ExplanationDraft | undefined): string | undefined =>
@@ -39,30 +43,25 @@ export const listDependsOn = (conditions: readonly Condition[], ofEvaluator: rea
  * Turns an answer into "depends" if conditions can change it, and keeps the original verdict as the likely result. A
  * condition either has a `holdsIf` text ("these files are applied to prod"), or is reported as a gap (missing input).
  */
-export function withConditions(answer: ExplanationDraft, conditions: readonly Condition[]): ExplanationDraft {
-  if (conditions.length === 0 || answer.kind === 'audit-policy') return answer
+export function withConditions<D extends ExplanationDraft>(answer: D, conditions: readonly Condition[]): D {
+  if (conditions.length === 0) return answer
   const dependsOn = listDependsOn(conditions, answer.outcome.dependsOn)
   const headline = chooseVerdictWord(answer)
   const hasWord = headline.word !== 'Depends'
-  const likely = headline.word === 'Can be mounted' ? formatAnswer(answer) : `is ${formatAnswer(answer)}`
+  const outcomeIf = headline.word === 'Can be mounted' ? formatAnswer(answer) : `is ${formatAnswer(answer)}`
   const unknowns = conditions.filter(({ holdsIf }) => holdsIf === undefined)
   const reason = () => {
     const originalReason = answer.reason()
     return {
       ...originalReason,
-      ...(hasWord && { likely }),
+      ...(hasWord && { outcomeIf }),
       conditions: [...conditions.flatMap(({ holdsIf }) => holdsIf ?? []), ...(originalReason.conditions ?? [])],
       gaps: unknowns.map(formatGap),
       unread: unknowns.length === 1 ? unknowns[0]?.unread : undefined,
     }
   }
-  if (answer.kind === 'csi-driver')
-    return { ...answer, reason, outcome: { ...answer.outcome, published: 'depends', dependsOn } }
-  const dependsOutcome = { allowed: 'depends' as const, dependsOn }
-  const leaning = hasWord && keepsVerdict(conditions) ? toLeaning(headline) : undefined
-  return answer.kind === 'rbac'
-    ? { ...answer, leaning, reason, outcome: { ...answer.outcome, ...dependsOutcome } }
-    : { ...answer, leaning, reason, outcome: { ...answer.outcome, ...dependsOutcome } }
+  const verdictField = answer.kind === 'csi-driver' ? 'published' : 'allowed'
+  return { ...answer, reason, outcome: { ...answer.outcome, [verdictField]: 'depends', dependsOn } }
 }
 
 const formatGap = ({ reason, note }: Condition): string => (note ? `${reason}, because ${note}` : reason)
@@ -114,10 +113,9 @@ export function listRowDrafts(
 }
 
 /** Makes an answer depend on the installation. Its reason and trace stay those of the shown row. */
-export function withTable(answer: ExplanationDraft, table: InstallationTable | undefined): ExplanationDraft {
-  if (!table) return answer
-  const { reason, leaning } = answer
-  return { ...withConditions(answer, [{ reason: 'the installation' }]), ...table, reason, leaning }
+export function withTable(answer: AccessDraft, table: InstallationTable | undefined): AccessDraft {
+  const dependsOn = ['the installation', ...answer.outcome.dependsOn]
+  return { ...withOutcome(answer, { allowed: 'depends', dependsOn }), ...table }
 }
 
 /** Formats kind and name, such as "NetworkPolicy db". */

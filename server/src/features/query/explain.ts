@@ -23,7 +23,7 @@ import { formatPlace, type Place } from '../../yaml/path.ts'
 import { markerSteps } from '../markers/links.ts'
 import { type AnswerOptions, answerRequest, type DeployedAnswer } from './answers.ts'
 import { moveAuditToSentRequests } from './command-answers.ts'
-import { findRemedy, TARGETS_ADVICE } from './missing-sources.ts'
+import { findRemedy } from './missing-sources.ts'
 import { getRequestFiles } from './request-files.ts'
 import { formatVerdict } from './verdict.ts'
 
@@ -137,17 +137,18 @@ function toExplanation(answer: DeployedAnswer, provenance: AnswerProvenance, con
     gapCondition,
     leaning: ___,
     isDnsBlocked,
+    isolatingPolicies,
     describeDisabledApplications,
     ...result
   } = answer
   const verdict = formatVerdict(answer, provenance.context)
-  const remedy = verdict.word === 'Depends' && gapCondition?.gaps && (findRemedy(gapCondition.gaps) ?? TARGETS_ADVICE)
+  const unread = verdict.sentences.find(({ topic }) => topic === 'unread') ?? verdict.sentences[0]
+  if (verdict.word === 'Depends' && gapCondition?.gaps) unread.remedy = findRemedy(gapCondition.gaps)
   const steps = trace().map(step => toStep(object, step, locateWithCache, conversion))
   return {
     ...result,
     ...provenance,
     ...verdict,
-    ...(remedy && { remedy }),
     uri: object.uri,
     document: locateWithCache(object).object.index,
     trace: steps,

@@ -1,6 +1,6 @@
 import { DOWNLOAD_ADVICE } from '../../api/answer-notes.ts'
 import type { RemoteSource } from '../../api/download.ts'
-import type { ExplainOptions } from '../../api/explanation.ts'
+import type { ExplainOptions, Remedy } from '../../api/explanation.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import type { Task } from '../../base/task.ts'
@@ -67,13 +67,15 @@ export function createAppliedTest(targets: readonly Target[]): (gap: Gap, target
     isEnabled(target) && (!hasCluster || isEntryPoint(target) || !object || !deployerKindOf(object))
 }
 
-/** Says how to provide what was not read, in a sentence without a period. Returns undefined if the user cannot. */
-export function findRemedy(gaps: readonly Gap[]): string | undefined {
-  if (gaps.some(canBeDownloaded)) return DOWNLOAD_ADVICE
-  if (gaps.some(({ cause }) => cause.type === 'dependency')) return 'Run "helm dependency build"'
-  if (gaps.some(needsValues)) return VALUES_ADVICE
+/** Says how to provide what was not read. */
+export function findRemedy(gaps: readonly Gap[]): Remedy {
+  if (gaps.some(canBeDownloaded)) return { id: 'download', text: DOWNLOAD_ADVICE }
+  if (gaps.some(({ cause }) => cause.type === 'dependency'))
+    return { id: 'build-dependencies', text: 'Run "helm dependency build"' }
+  if (gaps.some(needsValues)) return { id: 'set-values', text: VALUES_ADVICE }
   const names = listGapNames(gaps)
-  return names.length > 0 ? adviseAssumeEmpty(names) : undefined
+  if (names.length > 0) return { id: 'assume-empty', text: adviseAssumeEmpty(names) }
+  return { id: 'list-targets', text: 'For details, run "whichrule targets"' }
 }
 
 function adviseAssumeEmpty(names: readonly string[]): string {
@@ -93,8 +95,6 @@ function formatAssumeEmptyEdit(names: readonly string[]): string {
 export const formatSourceEntry = (name: string): string =>
   /^\w[\w ./-]*$/.test(name) ? name : `'${name.replaceAll("'", "''")}'`
 
-export const TARGETS_ADVICE = 'For details, run "whichrule targets"'
-
 export const VALUES_ADVICE = 'Pass the real values with --values or --set, or define a target in .whichrule.yaml'
 
 /**
@@ -108,8 +108,8 @@ export function adviseOnGaps(gaps: readonly Gap[], targets: readonly Target[], h
   }
   const canKubectlBuild =
     gaps.every(({ cause }) => cause.type === 'unsupported') && targets.some(({ source }) => source === 'kustomization')
-  const fallback = canKubectlBuild
+  const { id, text } = findRemedy(gaps)
+  return id === 'list-targets' && canKubectlBuild
     ? 'To let kubectl build it, move the expectation to a target, and run "whichrule check --target NAME --external"'
-    : TARGETS_ADVICE
-  return findRemedy(gaps) ?? fallback
+    : text
 }

@@ -3,7 +3,7 @@
  * the cluster's real behavior.
  */
 
-import { type ExplanationDraft, type Reason, withNotes } from '../../analyzers/contract/explanation.ts'
+import { type Reason, withNotes } from '../../analyzers/contract/explanation.ts'
 import type { Participant } from '../../analyzers/contract/reads.ts'
 import { formatShortList, unquoted } from '../../analyzers/shared/quoting.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
@@ -17,6 +17,7 @@ import { describeUnreadToolFiles } from '../../workspace/answers/provenance.ts'
 import type { Condition } from '../../workspace/answers/rows.ts'
 import { isChart } from '../../workspace/charts/chart-target.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
+import { type AccessDraft, withOutcome } from './conditional-answers.ts'
 import { VALUES_ADVICE } from './missing-sources.ts'
 
 /** The `dependsOn` entry for an answer without a matching target. */
@@ -27,12 +28,11 @@ export const NOT_IN_FILES = 'objects that are not in these files'
  * original explanation in `draft`, only the "Did you mean" suggestion is kept.
  */
 export function withoutVerdict(
-  draft: ExplanationDraft,
+  draft: AccessDraft,
   participants: readonly Participant[],
   { gaps }: Answer<unknown>,
   snapshot: Snapshot,
-): ExplanationDraft {
-  if (draft.kind !== 'rbac' && draft.kind !== 'network-policy') return draft
+): AccessDraft {
   const reason = (): Reason => {
     const { suggestion } = draft.reason()
     return {
@@ -89,19 +89,17 @@ const EVIDENCE = {
   },
 }
 
-/**
- * Adjusts an answer if the user has pasted proof of a denial, such as a "Forbidden" error. If the files allow the
- * request, a note says that the cluster must differ from them. Otherwise "depends" becomes "denied".
- */
-export function withEvidence(draft: ExplanationDraft, answer: Answer<unknown>, snapshot: Snapshot): ExplanationDraft {
-  if (draft.kind !== 'rbac' && draft.kind !== 'network-policy') return draft
+/** Says that the cluster must differ from the files, which allow a request that a pasted error shows to be denied. */
+export function withClusterDifference(draft: AccessDraft, answer: Answer<unknown>): AccessDraft {
+  const { event } = EVIDENCE[draft.kind]
+  const differences = [`But ${event}, so the cluster must differ from these files`, ...listUnverifiedInputs(answer)]
+  return { ...draft, reason: () => ({ ...draft.reason(), differences }) }
+}
+
+/** Turns "depends" into "denied", because the user has pasted proof of a denial, such as a "Forbidden" error. */
+export function withObservedDenial(draft: AccessDraft, answer: Answer<unknown>, snapshot: Snapshot): AccessDraft {
   const { shown, hasNoTarget } = answer
   const phrases = EVIDENCE[draft.kind]
-  // Without a target, a connection is only allowed because no file has a policy for it.
-  if (draft.outcome.allowed === true && (draft.kind === 'rbac' || !hasNoTarget)) {
-    const notes = [`But ${phrases.event}, so the cluster must differ from these files`, ...listUnverifiedInputs(answer)]
-    return { ...draft, reason: () => withNotes(draft.reason(), ...notes), clusterDifference: notes }
-  }
   const notes = [
     ...shown.conditions.filter(({ holdsIf }) => holdsIf).flatMap(describeObservedCase),
     ...(hasNoTarget ? [`These files have nothing about ${phrases.about}`, ...describeUnreadToolFiles(snapshot)] : []),
@@ -115,9 +113,7 @@ export function withEvidence(draft: ExplanationDraft, answer: Answer<unknown>, s
       suggestion,
     }
   }
-  const deniedOutcome = { allowed: false, dependsOn: [] }
-  if (draft.kind === 'rbac') return { ...draft, reason, outcome: { ...draft.outcome, ...deniedOutcome } }
-  return { ...draft, reason, outcome: { ...draft.outcome, ...deniedOutcome } }
+  return { ...withOutcome(draft, { allowed: false, dependsOn: [] }), reason }
 }
 
 /** If the denial only occurs in one of the namespaces that the files may be applied to, that is the one that is shown. */

@@ -1,8 +1,8 @@
 import type { ExplanationDraft, Reason } from '../../analyzers/contract/explanation.ts'
-import { isAuditLevelUncertain } from '../../analyzers/shared/audit-caveats.ts'
+import { isAuditLevelUncertain } from '../../analyzers/shared/audit-policy-faults.ts'
 import { formatPortRanges } from '../../analyzers/shared/port-ranges.ts'
 import { formatHeadline, formatTargetNames, withPeriod } from '../../api/answer-notes.ts'
-import type { Explanation, Headline, InstallationTable } from '../../api/explanation.ts'
+import type { AnswerSentence, Explanation, Headline, InstallationTable } from '../../api/explanation.ts'
 import { attributeToShown } from '../../api/installations.ts'
 import { capitalize, listAnd } from '../../base/wording.ts'
 
@@ -10,7 +10,7 @@ import { capitalize, listAnd } from '../../base/wording.ts'
 export function chooseVerdictWord({ kind, outcome, table }: ExplanationDraft | Explanation): Headline {
   if (table) return { word: 'Depends', extent: 'on the installation' }
   if (kind === 'audit-policy') {
-    if (outcome.caveats?.includes('rejected')) return { word: 'Does not load' }
+    if (outcome.policyFaults?.includes('rejected')) return { word: 'Does not load' }
     if (isAuditLevelUncertain(outcome)) return { word: 'Depends' }
     const isLogged = outcome.level !== 'None' && outcome.events?.length !== 0
     return isLogged ? { word: 'Logged', extent: `at level ${outcome.level}` } : { word: 'Not logged' }
@@ -47,44 +47,36 @@ export const formatTableRows = ({ table = [] }: InstallationTable): string[] =>
 export function formatVerdict(
   answer: ExplanationDraft,
   context?: string,
-): Headline & Pick<Explanation, 'reason' | 'reasonNotes' | 'unread' | 'verdict' | 'suggestion'> {
+): Headline & Pick<Explanation, 'reason' | 'sentences' | 'verdict' | 'suggestion'> {
   const headline = answer.leaning && !answer.table ? answer.leaning : chooseVerdictWord(answer)
   const { suggestion, ...texts } = answer.reason()
-  const {
-    sentences: [reason, ...notes],
-    unread,
-  } = toSentences(texts, answer.leaning !== undefined)
-  const rows = formatTableRows(answer)
-  const line = [...rows, attributeToShown(reason, answer), ...notes].reduce(
+  const sentences = toSentences(texts, answer.leaning !== undefined)
+  const [{ text: reason }, ...notes] = sentences
+  const line = [...formatTableRows(answer), attributeToShown(reason, answer), ...notes.map(({ text }) => text)].reduce(
     (before, next) => `${withPeriod(before)} ${next}`,
   )
   return {
     ...headline,
     reason,
-    reasonNotes: notes,
-    ...(unread && { unread }),
+    sentences,
     verdict: `${formatHeadline({ ...headline, context })}: ${line}`,
     ...(suggestion && { suggestion }),
   }
 }
 
-/**
- * Converts a reason to sentences, of which `unread` is the one that says what was not read. If the headline is only
- * "Depends", the first sentence says on what.
- */
-function toSentences(
-  reason: Reason,
-  isLeaning: boolean,
-): { sentences: [string, ...string[]]; unread: string | undefined } {
-  const { text, notes = [], likely, conditions = [], gaps = [] } = reason
+/** Converts a reason to sentences. If the headline is only "Depends", the first sentence says on what. */
+function toSentences(reason: Reason, isLeaning: boolean): Explanation['sentences'] {
+  const { text, outcomeIf, conditions = [], gaps = [], differences = [] } = reason
+  const notes = [
+    ...(reason.notes ?? []).map(text => ({ text })),
+    ...differences.map((text): AnswerSentence => ({ text, topic: 'cluster-differs' })),
+  ]
   const when = listAnd(conditions)
   const unknown = listAnd(gaps)
-  const assumptions = when ? [`This assumes that ${when}`] : []
-  const caveat = reason.unread ? `Not read: ${reason.unread}` : `${capitalize(unknown)} can also change the answer`
-  const caveats = unknown ? [caveat] : []
-  if (isLeaning || likely === undefined)
-    return { sentences: [text, ...caveats, ...assumptions, ...notes], unread: caveats[0] }
-  if (when) return { sentences: [`It ${likely} if ${when}`, text, ...caveats, ...notes], unread: caveats[0] }
-  const unread = `It depends on ${unknown}`
-  return { sentences: [unread, text, ...notes], unread }
+  const assumptions = when ? [{ text: `This assumes that ${when}` }] : []
+  const unreadText = reason.unread ? `Not read: ${reason.unread}` : `${capitalize(unknown)} can also change the answer`
+  const unread: AnswerSentence[] = unknown ? [{ text: unreadText, topic: 'unread' }] : []
+  if (isLeaning || outcomeIf === undefined) return [{ text }, ...unread, ...assumptions, ...notes]
+  if (when) return [{ text: `It ${outcomeIf} if ${when}` }, { text }, ...unread, ...notes]
+  return [{ text: `It depends on ${unknown}`, topic: 'unread' }, { text }, ...notes]
 }

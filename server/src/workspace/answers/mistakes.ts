@@ -1,10 +1,9 @@
 /** Finds the mistakes in policies that explain a result, by evaluating the query again as if they were fixed. */
 
 import type { Task } from '../../base/task.ts'
-import type { KubernetesObject } from '../../objects/object.ts'
+import { isSameObject, type KubernetesObject } from '../../objects/object.ts'
 import { causesRejection, type Mistake } from '../target-selection/admitted.ts'
 import { createBindingTest } from '../target-selection/relevance.ts'
-import { readObjectName } from '../targets/resource.ts'
 import type { QueryContext } from './context.ts'
 import type { Row } from './rows.ts'
 
@@ -30,19 +29,13 @@ export function* findRelevantMistakes<T>(context: QueryContext<T>, row: Row<T>):
   const valueIfFixed = yield* evaluateWithout(cause ? [cause, ...furtherCauses] : mistakes)
   if (cause) return { mistakes: [cause, ...furtherCauses], valueIfFixed, isDecisive: true }
   // The mistake that makes a policy invalid can also be why it does not allow the request.
-  const { allowed, byPolicies = [] } = query.connectionOf?.(valueIfFixed) ?? {}
-  const isolating = byPolicies.filter(({ effect }) => allowed === false && effect === 'isolate')
-  const isolates = (object: KubernetesObject) => isolating.some(({ policy }) => isNameOf(policy, object))
+  const isolating = query.isolatingPolicies?.(valueIfFixed) ?? []
+  const isolates = (object: KubernetesObject) => isolating.some(policy => isSameObject(policy, object))
   const bindsUser = query.isFinal?.(valueIfFixed)
     ? () => false
     : createBindingTest({ participants: query.participants })
   const rejection = mistakes.filter(causesRejection).find(({ object }) => isolates(object) || bindsUser(object))
   return rejection && { mistakes: [rejection], valueIfFixed, isDecisive: false }
-}
-
-function isNameOf(policy: string, object: KubernetesObject): boolean {
-  const { name, namespace } = readObjectName(object)
-  return policy === name || policy.endsWith(`${namespace}/${name}`)
 }
 
 /**

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
+import { findUnread } from '../../../support/sentences.ts'
 import { argo, binding, CHART, type Files, flux, helmRelease, join, object, open, pod, policy } from './files.ts'
 
 const NOTES = helmRelease('notes', 'notes', 'notes')
@@ -116,9 +117,9 @@ test('Rows that have or lean to one verdict are one answer, which is only defini
     'apps/dev/all.yaml': denied,
     'apps/prod/all.yaml': join(denied, NOTES),
   }
-  const { word, likely, table, deniedIn, unread } = open(files).explain('delete pods -n notes --as ada')[0] ?? {}
+  const { word, likely, table, deniedIn, sentences } = open(files).explain('delete pods -n notes --as ada')[0] ?? {}
   assert.deepEqual([word, likely, table, deniedIn], ['Depends', 'Denied', undefined, ['dev']])
-  assert.match(unread ?? '', /^Not read: the chart of HelmRelease notes/)
+  assert.match(findUnread(sentences) ?? '', /^Not read: the chart of HelmRelease notes/)
 })
 
 test('A leaning meets no expectation', () => {

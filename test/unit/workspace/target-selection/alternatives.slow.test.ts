@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { it } from 'vitest'
 import { check, type Explanation, explain, permissions, reach, whoMay } from '../../../../server/src/index.ts'
+import { findUnread } from '../../../support/sentences.ts'
 
 const POD = 'apiVersion: v1\nkind: Pod\nmetadata: { name: db, namespace: shop, labels: { app: db } }\n'
 const DENY =
@@ -165,7 +166,8 @@ const CASES: [title: string, files: Record<string, string>, reason: string, note
   ],
 ]
 
-function summarize({ word, reason, unread, table }: Explanation): string {
+function summarize({ word, reason, sentences, table }: Explanation): string {
+  const unread = findUnread(sentences)
   if (table) return table.map(row => `${row.word} in ${row.targets.join(' and ')}`).join('. ')
   return word === 'Allowed' ? word : (unread ?? reason)
 }

@@ -5,7 +5,7 @@ import { atEntry, atValue } from '../../../yaml/path.ts'
 import type { CheckContext } from '../../contract/context.ts'
 import type { Editing, Outline, Template } from '../../contract/editing.ts'
 import type { ExplanationDraft } from '../../contract/explanation.ts'
-import { isAuditLevelUncertain } from '../../shared/audit-caveats.ts'
+import { isAuditLevelUncertain } from '../../shared/audit-policy-faults.ts'
 import { formatShortList, quoteIfNeeded, unquoted } from '../../shared/quoting.ts'
 import { findRuleExample } from '../analysis/search/examples.ts'
 import { collectUsersAndNamespaces } from '../analysis/search/own-names.ts'
@@ -28,7 +28,7 @@ function answer(explanation: ExplanationDraft): string {
   const outcomeText = rule
     ? `${formatLevel(rule.level, outcome.level)} · rule ${rule.index + 1} of ${count}`
     : 'not logged · no rule matches'
-  if (outcome.caveats?.includes('rejected')) return `rejected policy; otherwise ${outcomeText}`
+  if (outcome.policyFaults?.includes('rejected')) return `rejected policy; otherwise ${outcomeText}`
   if (isAuditLevelUncertain(outcome)) return `depends; otherwise ${outcomeText}`
   return policy.incomplete ? `${outcomeText}, as written` : outcomeText
 }

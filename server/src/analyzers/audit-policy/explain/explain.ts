@@ -1,4 +1,4 @@
-import type { AuditCaveat, AuditOutcome } from '../../../api/explanation.ts'
+import type { AuditOutcome, AuditPolicyFault } from '../../../api/explanation.ts'
 import type { ApiRequest } from '../../../api/request.ts'
 import { memoizeByObject } from '../../../base/memoize.ts'
 import { capitalize, formatIndexRanges } from '../../../base/wording.ts'
@@ -9,7 +9,7 @@ import { DEFAULT_USER_NOTE, isDefaultUser } from '../../../request/model/user.ts
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { type ExplanationDraft, type Reason, withNotes } from '../../contract/explanation.ts'
 import { hasConditions } from '../../contract/truth.ts'
-import { CAVEATS } from '../../shared/audit-caveats.ts'
+import { POLICY_FAULTS } from '../../shared/audit-policy-faults.ts'
 import { quoteIfNeeded } from '../../shared/quoting.ts'
 import { evaluateAuditRule, hasTemplatedConditions } from '../evaluate/answer.ts'
 import { auditRuleMatches } from '../evaluate/conditions.ts'
@@ -92,7 +92,7 @@ function dependenciesOf({
   rule,
   template,
   rejection,
-}: PolicyDecision): Pick<AuditOutcome, 'dependsOn' | 'caveats'> {
+}: PolicyDecision): Pick<AuditOutcome, 'dependsOn' | 'policyFaults'> {
   const uncertainIndexes = [...possiblyMatchingRules, ...(rule && hasPlaceholder(rule.level) ? [rule] : [])].map(
     ({ index }) => index,
   )
@@ -100,12 +100,12 @@ function dependenciesOf({
   const noun = uncertainIndexes.length > 1 ? 'rules' : 'rule'
   const ruleDependencies =
     uncertainIndexes.length > 0 ? [`${cause} in ${noun} ${formatIndexRanges(uncertainIndexes)}`] : []
-  const caveats: AuditCaveat[] = []
-  if (uncertainIndexes.length === 0 && policy.incomplete) caveats.push(template ? 'added' : 'unreadable')
-  if (rejection !== undefined) caveats.push('rejected')
+  const policyFaults: AuditPolicyFault[] = []
+  if (uncertainIndexes.length === 0 && policy.incomplete) policyFaults.push(template ? 'added' : 'unreadable')
+  if (rejection !== undefined) policyFaults.push('rejected')
   return {
-    dependsOn: [...ruleDependencies, ...caveats.map(caveat => CAVEATS[caveat])],
-    ...(caveats.length > 0 && { caveats }),
+    dependsOn: [...ruleDependencies, ...policyFaults.map(fault => POLICY_FAULTS[fault])],
+    ...(policyFaults.length > 0 && { policyFaults }),
   }
 }
 

@@ -18,7 +18,7 @@ import { evaluateAnyPort } from './any-port.ts'
 import { withLikelyLabels } from './likely-labels.ts'
 import { describeOppositeVerdicts, type Reevaluate } from './opposite-assumptions.ts'
 import { describeReplacedSource, isOnlyDnsBlocked, otherCausesOfFailure } from './other-causes.ts'
-import { type EvaluatedConnection, evaluateConnection } from './outcome.ts'
+import { type EvaluatedConnection, evaluateConnection, listIsolatingPolicies } from './outcome.ts'
 import type { ComparedReadings, Evaluate } from './readings.ts'
 import { askWhichReading, compareWorkloads, formatAllowed, readAllowed, serializeResult } from './readings.ts'
 import type { AdjustPod } from './resolve-ends.ts'
@@ -183,6 +183,9 @@ function explanationOf(request: Connection, answer: AnswerForNamespace, context:
       return describeConnectionVerdict(getShownCase(), names, oppositeVerdicts, cluster)
     },
     outcome,
+    isolatingPolicies: [evaluated.egress, evaluated.ingress]
+      .flatMap(listIsolatingPolicies)
+      .map(({ indexed }) => indexed.object),
     trace: () =>
       unknownEnds.some(({ isMistake }) => isMistake) ? [] : traceConnection(getShownCase().evaluated, context),
   }

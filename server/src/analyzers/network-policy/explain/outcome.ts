@@ -58,19 +58,26 @@ function byPolicies(result: SideResult): ByPolicy[] {
   return why === 'policies' && !ruling ? [...ruleEntries, ...byAdditivePolicies(result)] : ruleEntries
 }
 
+/** Lists the policies of the NetworkPolicy tier whose isolation denies a side, or may deny it. */
+export function listIsolatingPolicies({ why, ruling, verdict, policies }: SideResult): SideResult['policies'] {
+  if (why !== 'policies' || ruling || verdict === 'allowed') return []
+  return policies.filter(
+    ({ indexed, selects, isolates }) =>
+      indexed.tier === 'NetworkPolicy' && isolates && (verdict === 'depends' || selects === true),
+  )
+}
+
 const EFFECTS = { Accept: 'allow', Deny: 'deny', Pass: 'pass' } as const
 
 /**
  * Lists the deciding policies of the NetworkPolicy tier: every allowing rule if the side allows the connection, and
  * otherwise every isolating policy with its reason.
  */
-function byAdditivePolicies({ side, verdict, policies: allPolicies }: SideResult): ByPolicy[] {
+function byAdditivePolicies(result: SideResult): ByPolicy[] {
+  const { side, verdict, policies: allPolicies } = result
   const policies = allPolicies.filter(({ indexed }) => indexed.tier === 'NetworkPolicy')
   if (verdict !== 'allowed') {
-    const certainResults = policies.filter(
-      ({ selects, isolates }) => isolates && (verdict === 'depends' || selects === true),
-    )
-    return certainResults.map(evaluation => ({
+    return listIsolatingPolicies(result).map(evaluation => ({
       direction: side,
       policy: evaluation.indexed.title,
       effect: 'isolate',

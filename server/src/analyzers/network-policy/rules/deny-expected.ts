@@ -1,4 +1,4 @@
-import { memoize, memoizeByObject } from '../../../base/memoize.ts'
+import { memoizeByJson, memoizeByObject } from '../../../base/memoize.ts'
 import { joinDocuments } from '../../access-lists/examples.ts'
 import { defineRule } from '../../contract/rule.ts'
 import { coversSelector } from '../analysis/covers.ts'
@@ -13,16 +13,15 @@ import { networkPolicyExample } from './example.ts'
  * of policies can have the same selector.
  */
 const allowingAll = memoizeByObject((lookup: PolicyContext['lookup']) =>
-  memoize((key: string) => {
-    const [type, namespace, labels] = JSON.parse(key) as [Direction, string, [string, string][]]
-    return lookup
+  memoizeByJson(([type, namespace, labels]: [Direction, string, [string, string][]]) =>
+    lookup
       .policies(namespace, new Map(labels))
       .filter(({ policy }) =>
         rulesForDirection(policy, type).some(
           ({ peers, ports, incomplete }) => !incomplete && peers.length + ports.length === 0,
         ),
-      )
-  }),
+      ),
+  ),
 )
 
 export default defineRule<PolicyContext>()({
@@ -63,9 +62,7 @@ policyTypes: [Ingress]`),
     if (policy.incomplete || !hasKnownNamespace(context)) return
     for (const type of DIRECTIONS) {
       if (!isolatesDirection(policy, type) || rulesForDirection(policy, type).length > 0) continue
-      const by = allowingAll(lookup)(
-        JSON.stringify([type, namespaceOfPolicy(policy), [...policy.podSelector.matchLabels]]),
-      ).find(
+      const by = allowingAll(lookup)([type, namespaceOfPolicy(policy), [...policy.podSelector.matchLabels]]).find(
         otherPolicy =>
           isOtherPolicy(context, otherPolicy) &&
           isolatesDirection(otherPolicy.policy, type) &&

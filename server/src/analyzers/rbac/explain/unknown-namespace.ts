@@ -38,7 +38,7 @@ export function explainRbacInUnknownNamespace(
     ...namespaceAnswer,
     reason: () => ({
       ...namespaceAnswer.reason(),
-      ...(namespaceAnswer.outcome.allowed === true && { likely: 'is allowed' }),
+      ...(namespaceAnswer.outcome.allowed === true && { outcomeIf: 'is allowed' }),
       conditions: [`the pods are in ${place}`],
     }),
     outcome: { allowed: 'depends', dependsOn: [REASON, ...namespaceAnswer.outcome.dependsOn] },

@@ -34,12 +34,12 @@ export function* describeUnmetExpectation(
   if (!draft) return { message: [`${start} "${capitalize(word)}". No policy applies.`, ...nameNotes].join(' ') }
   const { explanation, placeOf } = toShownExplanation(draft)
   const shown = narrowToShown(explanation)
-  const reasons = listLocatedReasons({ ...shown, remedy: undefined })
+  const reasons = listLocatedReasons(shown, () => false)
   const reason = attributeToShown(reasons.map(({ text }) => text).join(' '), explanation)
   const verdict = `${start} ${formatVerdicts(explanation, word)}`
   const gaps = draft.gapCondition && shown.word === 'Depends' ? (draft.gapCondition.gaps ?? []) : undefined
   const unread = [
-    ...shown.reasonNotes.filter(note => note === shown.unread),
+    ...shown.sentences.slice(1).flatMap(({ text, topic }) => (topic === 'unread' ? text : [])),
     ...(gaps ? [(yield* answer.findNameScope()).adviseOn(gaps)] : []),
   ]
   // If the files give the expected answer, the cause is what was not read.

@@ -107,7 +107,7 @@ export function describeConnectionVerdict(
     ],
     conditions,
     ...(conditions.length > 0 &&
-      !isUndecidable && { likely: ports ? `is ${likelyVerdict} on ${ports.words}` : `is ${likelyVerdict}` }),
+      !isUndecidable && { outcomeIf: ports ? `is ${likelyVerdict} on ${ports.words}` : `is ${likelyVerdict}` }),
   }
   if (decides) return leadWithUnknownNames(reason, unknownEnds, suggestedRequest)
   const labelsSuffix = `; ${unknownEnds.length > 1 ? 'their' : 'its'} labels do not matter`
