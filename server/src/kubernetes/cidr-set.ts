@@ -1,3 +1,4 @@
+import { countLeading } from '../base/search.ts'
 import type { Cidr } from './cidr.ts'
 
 /** A set of networks with logarithmic-time containment and overlap queries. */
@@ -19,15 +20,9 @@ export function createCidrSet(networks: readonly Cidr[]): CidrSet {
   }
   /** The last network that starts at or before the address. */
   const findPrecedingNetwork = ({ family }: Cidr, address: bigint): Cidr | undefined => {
-    let low = 0
-    let high = outermostNetworks.length
-    while (low < high) {
-      const middle = (low + high) >> 1
-      const network = outermostNetworks[middle] as Cidr
-      if (network.family < family || (network.family === family && network.first <= address)) low = middle + 1
-      else high = middle
-    }
-    return outermostNetworks[low - 1]
+    const isBefore = (network: Cidr) =>
+      network.family < family || (network.family === family && network.first <= address)
+    return outermostNetworks[countLeading(outermostNetworks, isBefore) - 1]
   }
   return {
     containsCidr(range) {

@@ -1,4 +1,5 @@
 import type { Position, Range } from '../api/text.ts'
+import { countLeading } from '../base/search.ts'
 import type { StreamDocument } from './document.ts'
 import type { Span } from './tree.ts'
 
@@ -13,14 +14,7 @@ export function lineStartsOf(text: string): number[] {
 
 /** The 0-based line of an offset. */
 export function lineAt(lineStarts: readonly number[], offset: number): number {
-  let low = 0
-  let high = lineStarts.length
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if ((lineStarts[middle] as number) <= offset) low = middle + 1
-    else high = middle
-  }
-  return Math.max(low - 1, 0)
+  return Math.max(countLeading(lineStarts, start => start <= offset) - 1, 0)
 }
 
 function positionOf({ document, line }: StreamDocument, offset: number): Position {

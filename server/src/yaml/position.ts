@@ -1,16 +1,10 @@
 import type { Position, Range } from '../api/text.ts'
+import { countLeading } from '../base/search.ts'
 import type { StreamDocument, YamlStream } from './document.ts'
 
 /** The number of the document that contains the line. */
 function indexAt(documents: readonly StreamDocument[], line: number): number {
-  let low = 0
-  let high = documents.length
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if ((documents[middle] as StreamDocument).line <= line) low = middle + 1
-    else high = middle
-  }
-  return Math.max(low - 1, 0)
+  return Math.max(countLeading(documents, document => document.line <= line) - 1, 0)
 }
 
 /** The document that contains the line; undefined for a stream without documents. */

@@ -1,3 +1,4 @@
+import { countLeading } from '../../base/search.ts'
 import type { Span } from '../tree.ts'
 
 /**
@@ -20,14 +21,7 @@ export interface ScalarText {
 }
 
 function runOf({ runs }: ScalarText, offset: number): number {
-  let low = 0
-  let high = runs.length
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if ((runs[middle] as Run).at <= offset) low = middle + 1
-    else high = middle
-  }
-  return low - 1
+  return countLeading(runs, ({ at }) => at <= offset) - 1
 }
 
 /**
@@ -59,14 +53,8 @@ export function hostSpan(scalar: ScalarText, span: Span): Span {
  * Each run maps a source span (`host`) to a decoded offset (`at`).
  */
 export function offsetInScalar({ runs, text }: ScalarText, sourceOffset: number): number | undefined {
-  let low = 0
-  let high = runs.length
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if ((runs[middle] as Run).host.start <= sourceOffset) low = middle + 1
-    else high = middle
-  }
-  const run = runs[low - 1]
-  if (run === undefined || (sourceOffset > run.host.end && low === runs.length)) return undefined
-  return Math.min(run.at + sourceOffset - run.host.start, runs[low]?.at ?? text.length)
+  const nextIndex = countLeading(runs, ({ host }) => host.start <= sourceOffset)
+  const run = runs[nextIndex - 1]
+  if (run === undefined || (sourceOffset > run.host.end && nextIndex === runs.length)) return undefined
+  return Math.min(run.at + sourceOffset - run.host.start, runs[nextIndex]?.at ?? text.length)
 }
