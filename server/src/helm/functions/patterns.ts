@@ -47,7 +47,8 @@ function splitAtMatches(pattern: string, text: string, maxParts: number): string
   for (const { start, end } of findPatternMatches(pattern, requireKnown(text))) {
     if (parts.length === maxParts - 1) break
     if (end > 0) parts.push(text.slice(partStart, start))
-    ;[partStart, lastMatchStart] = [end, start]
+    partStart = end
+    lastMatchStart = start
   }
   return lastMatchStart < text.length || text === '' ? [...parts, text.slice(partStart)] : parts
 }

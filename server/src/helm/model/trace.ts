@@ -86,10 +86,8 @@ export function deriveTraced(text: string, inputs: readonly Traced[]): Traced {
     const { lines, before: inputLinesByText, after: resultLinesByText } = getLineIndex()
     const line = lines[findLastIndexBefore(lines, span.start)]
     if (!line) return undefined
-    const [inputOccurrences = [], resultOccurrences = []] = [
-      inputLinesByText.get(line.text),
-      resultLinesByText.get(line.text),
-    ]
+    const inputOccurrences = inputLinesByText.get(line.text) ?? []
+    const resultOccurrences = resultLinesByText.get(line.text) ?? []
     const sourceLine =
       inputOccurrences.length === resultOccurrences.length
         ? inputOccurrences[findLastIndexBefore(resultOccurrences, line.start)]

@@ -1,29 +1,14 @@
 /** The quoting style of a YAML string. */
 export type Quote = 'plain' | 'single' | 'double'
 
-/**
- * Words that YAML 1.1 or 1.2 parsers read as a boolean, null, infinity, a merge or a default key; compared in
- * lowercase.
- */
-const WORDS: ReadonlySet<string> = new Set([
-  'y',
-  'n',
-  'yes',
-  'no',
-  'on',
-  'off',
-  'true',
-  'false',
-  'null',
-  '~',
-  '<<',
-  '=',
-  '.inf',
-  '+.inf',
-  '-.inf',
-  '.nan',
-  '...',
-])
+const BOOLEANS = ['y', 'n', 'yes', 'no', 'on', 'off', 'true', 'false']
+const NULLS = ['null', '~']
+const FLOATS = ['.inf', '+.inf', '-.inf', '.nan']
+/** The merge key, the default key and the end of a document. */
+const MARKERS = ['<<', '=', '...']
+
+/** Words that YAML 1.1 or 1.2 parsers do not read as a string; compared in lowercase. */
+const WORDS: ReadonlySet<string> = new Set([...BOOLEANS, ...NULLS, ...FLOATS, ...MARKERS])
 
 /**
  * Numbers in YAML 1.1 and 1.2, including base 60 and dates. go-yaml v2 reads fewer of them, but other parsers may not.

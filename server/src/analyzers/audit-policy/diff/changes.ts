@@ -147,7 +147,8 @@ export function describeOutcomeDetail({ before, after }: OutcomeChange): string 
 
 /** Checks whether both outcomes log the same events. omitManagedFields only matters if an object's body is logged. */
 function isSameRecord({ before: oldOutcome, after: newOutcome, request }: OutcomeChange): boolean {
-  const [oldEvents = [], newEvents = []] = [oldOutcome.events, newOutcome.events]
+  const oldEvents = oldOutcome.events ?? []
+  const newEvents = newOutcome.events ?? []
   if (oldEvents.length === 0 && newEvents.length === 0) return true
   const hasBody =
     request.resourceRequest &&

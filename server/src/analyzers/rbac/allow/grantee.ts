@@ -20,10 +20,10 @@ export type DescribeGrant = (
   namespace: string,
 ) => Pick<CandidateEdit, 'danger' | 'isPermissionInTitle'>
 
-export function subjectOfUser(user: string): PermissionChange['subject'] {
+export function subjectOfUser(user: string): PermissionChange['subject'] & { apiGroup?: string } {
   const account = parseServiceAccountUser(user)
   if (account) return { kind: 'ServiceAccount', name: account.name, namespace: account.namespace }
-  return { ...{ apiGroup: RBAC_GROUP }, kind: 'User', name: user }
+  return { apiGroup: RBAC_GROUP, kind: 'User', name: user }
 }
 
 export const bindsOnlyUser = (user: string, { model }: IndexedBinding): boolean =>

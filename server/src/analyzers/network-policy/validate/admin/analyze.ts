@@ -109,7 +109,8 @@ const CHECKS = new Map<string, (part: Part, text: string) => Finding | false>(
       rejectedPartFinding(part, 'Invalid', 'must be a name such as example.com or *.example.com.'),
     'destinationPort.range': part => {
       const range = createReader(part.node, part.path)
-      const [start = -Infinity, end = Infinity] = [range.integer('start'), range.integer('end')]
+      const start = range.integer('start') ?? -Infinity
+      const end = range.integer('end') ?? Infinity
       const isInvalid = start >= end && !range.incomplete()
       return isInvalid && rejectedPartFinding(part, 'Invalid', 'must start below its end. For one port, use "number".')
     },

@@ -194,7 +194,9 @@ function checkPortGroup(group: StructReader, isIngress: boolean, isForNodes: boo
 }
 
 function checkPort(item: StructReader, hasHttp: boolean, hasDns: boolean): Rejection | undefined {
-  const [text, protocol, endPort = 0] = [item.text('port'), item.text('protocol'), item.int32('endPort')]
+  const text = item.text('port')
+  const protocol = item.text('protocol')
+  const endPort = item.int32('endPort') ?? 0
   if (item.incomplete() || hasPlaceholderInCapitals(text)) return undefined
   const number = parseCiliumPort(text)
   const at = item.given('port') ? atValue([...item.path, 'port']) : atKey([...item.path, 'protocol'])
