@@ -282,6 +282,8 @@ export interface RbacOutcome {
   bucketPermission?: {
     allowed: boolean
     by: string
+    /** The role whose annotation allows the write: "Role shop/writer". */
+    role?: string
     rbac: boolean
     webhook: 'allow' | 'deny' | 'error' | 'not-called' | 'not-reached'
     reason: string

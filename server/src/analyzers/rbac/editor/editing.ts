@@ -28,7 +28,7 @@ function answer(explanation: ExplanationDraft): string {
   const { allowed, by, bucketPermission, dependsOn } = explanation.outcome
   if (allowed === 'depends') return `depends on ${formatShortList(dependsOn, unquoted)}`
   if (bucketPermission?.rbac && bucketPermission.webhook !== 'not-called') {
-    const grantSuffix = bucketPermission.by.includes(' ') ? ` · ${bucketPermission.by}` : ''
+    const grantSuffix = bucketPermission.role ? ` · ${bucketPermission.role}` : ''
     return allowed ? `allowed${grantSuffix}` : 'denied by the webhook'
   }
   if (allowed) return by === undefined ? 'allowed' : `allowed · ${formatGrantingRule({ ...explanation.outcome, by })}`

@@ -109,12 +109,15 @@ export function describeBindingUncertainty({ given, rule, binding }: BindingResu
   return `the rules of ${given.title}, ${given.isDefault ? 'to which operators can add rules for their resources' : formatAbsentRules(given)}`
 }
 
-/** What is unknown about a role. */
-export function formatUnknownRole({ isUnnamed, role, isDefault, sameName, isCut, isUnread }: GrantedRole): string {
+/** What is unknown about a role. Most texts start with `lead`, which joins them to the role's name. */
+export function formatUnknownRole(
+  { isUnnamed, role, isDefault, sameName, isCut, isUnread }: GrantedRole,
+  lead = 'which is ',
+): string {
   if (isCut) return 'which aggregates too many roles and rules to evaluate'
-  if (isUnnamed) return 'which is not named in these files'
-  if (role) return 'which is partly filled in by a template or could not be read'
+  if (isUnnamed) return `${lead}not named in these files`
+  if (role) return `${lead}partly filled in by a template or could not be read`
   if (isDefault) return 'a default role, to which operators can add rules for their resources'
-  if (isUnread) return 'which is not readable in this context'
-  return `which is not in these files${sameName ? ` (${sameName.title} is)` : ''}`
+  if (isUnread) return `${lead}not readable in this context`
+  return `${lead}not in these files${sameName ? ` (${sameName.title} is)` : ''}`
 }

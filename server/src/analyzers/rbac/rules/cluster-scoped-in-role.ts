@@ -84,8 +84,9 @@ const throughRoleBinding = defineCheck<RbacContext>()({
     const isAll = rules.every(isEntirelyClusterScoped)
     const writtenRule = lost.find(({ rule }) => role.model.rules.includes(rule))?.rule
     if (!isAll && (!writtenRule || index.bindingsOf(role).some(({ namespace }) => namespace === ''))) return
-    const what = joinShortList([...new Set(lost.map(({ item }) => item))], 'and')
-    const are = new Set(lost.map(({ item }) => item)).size > 1 || !what.startsWith('/') ? 'are' : 'is'
+    const items = [...new Set(lost.map(({ item }) => item))]
+    const what = joinShortList(items, 'and')
+    const are = items.length === 1 && items[0]?.startsWith('/') ? 'is' : 'are'
     const related = writtenRule ? [{ at: atEntry(writtenRule.path), message: 'The rule.', object: role.object }] : []
     const at = atValue([...model.roleRef.path, 'name'])
     const extra = { related, ...(!isAll && { severity: 'information' as const }) }

@@ -60,13 +60,7 @@ export function createBucketEvaluator(
       )
       // Unknown labels do not matter if the user may write every bucket.
       const wildcardBinding = !labels && bindings.find(evaluation => allowedBucketPatterns(evaluation).includes('*'))
-      if (wildcardBinding)
-        return buildSimpleResult(
-          wildcardBinding.roleTitle,
-          'allow',
-          true,
-          `${wildcardBinding.roleTitle} allows every bucket of ${resource}`,
-        )
+      if (wildcardBinding) return buildWildcardResult(wildcardBinding.roleTitle, resource)
       if (bucket === '') return withBucketChangeNote(unlabelled(names, labels !== undefined), bucket, previousBucket)
       return withBucketChangeNote(evaluateWrite(write, bindings), bucket, previousBucket)
     },
@@ -162,6 +156,11 @@ function buildSimpleResult(
   }
 }
 
+function buildWildcardResult(role: string, resource: string): BucketResult {
+  const result = buildSimpleResult(role, 'allow', true, `${role} allows every bucket of ${resource}`)
+  return { ...result, outcome: { ...result.outcome, role } }
+}
+
 function unlabelled({ label }: BucketNames, isKnown: boolean): BucketResult {
   const reason = isKnown
     ? `the object has no label ${label}, so RBAC alone decides who can write it`
@@ -183,7 +182,7 @@ function evaluateWrite(write: GuardedWrite, evaluations: readonly EvaluatedBindi
     const by = decidingBinding.roleTitle
     const reason = `${by} allows bucket ${bucket} of ${resource}`
     return {
-      outcome: { allowed: true, by, rbac: true, webhook: 'allow', reason },
+      outcome: { allowed: true, by, role: by, rbac: true, webhook: 'allow', reason },
       steps: buildAllowedWriteSteps(bindings, decidingIndex, reason),
       depends: false,
     }

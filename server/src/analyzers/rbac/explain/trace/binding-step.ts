@@ -92,7 +92,7 @@ function describeRoleResult({ given, rule }: BindingResult): Pick<StepDraft, 're
     const reason = given.role ? `rule ${rule.index + 1} allows it` : `allows ${formatRoleRule(rule.rule)}`
     return { result: 'match', reason }
   }
-  if (!given.complete) return { result: 'depends', reason: formatUnknownRole(given).replace(/^which is /, '') }
+  if (!given.complete) return { result: 'depends', reason: formatUnknownRole(given, '') }
   return { result: 'no-match', reason: given.role || given.isDefault ? 'no rule allows it' : 'does not exist' }
 }
 
