@@ -40,7 +40,7 @@ export function createMountExplainer(
     if (!isMountRequest(request)) return []
     const { failedStep } = request
     const answers = yield* explainMount(request)
-    return failedStep ? answers.map(answer => withFailedStep(answer, failedStep, context.cluster)) : answers
+    return failedStep ? answers.map(answer => withFailedStep(answer, failedStep)) : answers
   }
 }
 

@@ -4,9 +4,7 @@
  */
 
 import type { Mount } from '../../../api/request.ts'
-import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import type { ExplanationDraft, Reason, StepDraft } from '../../contract/explanation.ts'
-import { mayAttach } from '../evaluate/cluster/plugins.ts'
 
 type FailedStep = NonNullable<Mount['failedStep']>
 
@@ -21,15 +19,18 @@ const STEPS: Readonly<Record<FailedStep, { label: string; failure: string }>> = 
  * Reduces an answer to the step that failed, and what the files say about that step. An answer that already names a
  * cause is kept.
  */
-export function withFailedStep(answer: ExplanationDraft, step: FailedStep, cluster: ManifestIndex): ExplanationDraft {
+export function withFailedStep(answer: ExplanationDraft, step: FailedStep): ExplanationDraft {
   if (answer.kind !== 'csi-driver' || answer.outcome.published === false) return answer
   const { label, failure } = STEPS[step]
   const { attach } = answer.outcome
   const reason = (): Reason => {
     const { text, notes = [] } = answer.reason()
     if (!attach) return { text: failure, notes: [text, ...notes] }
-    if (step === 'attach') return { text: `${failure}: ${describeAttaching(attach.volumeAttachment, cluster)}` }
-    return { text: `${failure}, and the files show no cause`, notes: step === 'publish' ? [text, ...notes] : [] }
+    if (step === 'attach') return { text: `${failure}: ${describeAttaching(attach.volumeAttachment)}` }
+    return {
+      text: `${failure}, and the volume's settings show no cause`,
+      notes: step === 'publish' ? [text, ...notes] : [],
+    }
   }
   const toFailure = ({ steps, brief, ...failed }: StepDraft): StepDraft => ({
     ...failed,
@@ -43,10 +44,8 @@ export function withFailedStep(answer: ExplanationDraft, step: FailedStep, clust
   return { ...answer, reason, trace, outcome: { ...answer.outcome, published: false, dependsOn: [] } }
 }
 
-function describeAttaching(isAttached: boolean, { workloads }: ManifestIndex): string {
-  if (!isAttached)
-    return "in these files, it needs no attaching. Check that the cluster's CSIDriver exists and has attachRequired: false"
-  return workloads.some(mayAttach)
-    ? "attachRequired is true, and the external-attacher's log has the cause"
-    : 'attachRequired is true, but no workload here runs an external-attacher'
-}
+/** A query does not select the driver's workloads, so it is unknown whether the files have an attacher. */
+const describeAttaching = (isAttached: boolean): string =>
+  isAttached
+    ? 'Kubernetes waits for an external-attacher. Check that the driver runs one, and read its log'
+    : "in these files, it needs no attaching. Check that the cluster's CSIDriver exists and has attachRequired: false"

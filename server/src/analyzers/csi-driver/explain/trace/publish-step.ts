@@ -3,13 +3,7 @@ import { atKey, type Place } from '../../../../yaml/path.ts'
 import type { StepDraft } from '../../../contract/explanation.ts'
 import { quoteIfNeeded as format } from '../../../shared/quoting.ts'
 import type { PublishKey, Tokens } from '../../evaluate/publish-parameters.ts'
-import {
-  formatMountSource,
-  locateDriverField,
-  markDecidingStep,
-  placeOrDriverPlace,
-  type ShownMounted,
-} from './shown-mount.ts'
+import { locateDriverField, markDecidingStep, placeOrDriverPlace, type ShownMounted } from './shown-mount.ts'
 
 /** The call that mounts the volume, with its parameters. */
 export function buildPublishStep(simulation: ShownMounted): StepDraft {
@@ -45,19 +39,19 @@ function mapStep(
   return {
     label,
     result: keys.length > 0 ? 'match' : resultWithoutKeys,
-    reason: formatCount(keys.length, unknownKeySteps.length > 0, formatMountSource(simulation)),
+    reason: formatCount(keys.length, unknownKeySteps.length > 0),
     ...placeOrDriverPlace(simulation, simulation.facts.volume.at),
     ...(steps.length > 0 && { steps }),
   }
 }
 
-function formatCount(count: number, areMore: boolean, source: string): string {
-  if (count === 0) return areMore ? `keys that are not in ${source}` : 'empty'
-  return `${count} ${count === 1 ? 'key' : 'keys'}${areMore ? `, and others that are not in ${source}` : ''}`
+function formatCount(count: number, areMore: boolean): string {
+  if (count === 0) return areMore ? 'unknown keys' : 'empty'
+  return `${count} ${count === 1 ? 'key' : 'keys'}${areMore ? ', and others that are unknown' : ''}`
 }
 
 /**
- * Returns placeholder steps for keys that the files do not show: a provisioned volume's attributes, or a Secret's data.
+ * Returns placeholder steps for unknown keys: a provisioned volume's attributes, or a Secret's data, which is not read.
  */
 function unreadKeys(label: 'volume_context' | 'secrets', shown: ShownMounted): StepDraft[] {
   const { volume } = shown.facts

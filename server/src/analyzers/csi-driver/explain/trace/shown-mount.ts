@@ -22,10 +22,7 @@ export interface ShownMounted extends ShownMount {
   mounted: Mounted
 }
 
-/**
- * Names the source of the mount's objects, for messages. The wording for a live cluster is hedged because its Secrets
- * are never read.
- */
+/** Names the source of the mount's objects, for messages. A live cluster may have been read only in part. */
 export const formatMountSource = ({ object, facts }: ShownMount): string =>
   (facts.volume.at?.object ?? object)?.isFromLiveCluster ? 'what was read of the cluster' : 'these files'
 
