@@ -237,7 +237,7 @@ export interface ConnectionOutcome {
    * kube-apiserver connects from another node ('apiserver-node'). TCP between pods with the label of Istio's ambient mode
    * uses port 15008, and other TCP does not ('ambient-mesh'). A cluster with a policy of Cilium runs Cilium 1.17 or
    * later with its default options ('cilium-defaults'), and is named "default" ('cilium-cluster-name'). A host name
-   * outside the cluster has a public address ('public-address').
+   * outside the cluster has a public address ('public-address'). The DNS pods listen on port 53 ('dns-port').
    */
   assumes: (
     | 'ipBlock-pod-ip'
@@ -247,6 +247,7 @@ export interface ConnectionOutcome {
     | 'apiserver-node'
     | 'ambient-mesh'
     | 'public-address'
+    | 'dns-port'
     | 'cilium-cluster-name'
     | 'cilium-defaults'
   )[]

@@ -10,6 +10,7 @@ import { type Endpoint, formatNamespaceOfPod } from '../evaluate/endpoint.ts'
 import { writeDnsLookupRules } from './cilium-writer.ts'
 import { findSideCorrection } from './corrections.ts'
 import { findListedPeerEdit } from './listed-peers.ts'
+import { adviseOnDnsPort } from './missing-dns.ts'
 import { formatNeededPort, type NeededConnection } from './needed.ts'
 import { lacksLabels } from './selectors.ts'
 import { listSideEdits, type SideEdit } from './side-edits.ts'
@@ -102,6 +103,7 @@ export function listCandidateEditsWithDns(
     ...candidateEdit,
     title: `${candidateEdit.title}. Also allow DNS for ${dnsEgress.selectedEnd.title}`,
     isConnectionInTitle: onlyOpensDns,
+    advice: adviseOnDnsPort(context),
   }))
 }
 
@@ -113,6 +115,7 @@ export function withDnsEdit(candidateEdit: CandidateEdit, dns: DenyingSide, cont
     title: `${candidateEdit.title}. Also allow DNS for ${dns.selectedEnd.title} in ${formatPlaces(dnsEdits)}`,
     edits: [...candidateEdit.edits, ...dnsEdits.map(({ edit }) => edit)],
     isConnectionInTitle: onlyOpensDns,
+    advice: adviseOnDnsPort(context),
   }
 }
 

@@ -6,9 +6,10 @@
 import type { Request } from '../../../api/request.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { listPossibleHosts } from '../../../request/line/dns-names.ts'
-import type { Denial, DeniedSide } from '../../contract/candidate-edit.ts'
+import type { CandidateEdit, Denial, DeniedSide } from '../../contract/candidate-edit.ts'
 import type { ExplainContext } from '../../contract/context.ts'
 import { type PortDecision, type Verdict, verdictAtPort } from '../evaluate/decision.ts'
+import { isAssumedDnsPort } from '../evaluate/dns-pod.ts'
 import { createEvaluatorForObjects, readNetworkPolicyObject } from '../evaluate/policy-of.ts'
 import { indexPolicyPlaces } from '../evaluate/policy-places.ts'
 import { withInternetExample } from '../explain/internet.ts'
@@ -22,7 +23,7 @@ import {
   listCorrectingCandidateEdits,
   withDnsEdit,
 } from './candidate-edits.ts'
-import { editsPolicyWithDns, findMissingDns } from './missing-dns.ts'
+import { adviseOnDnsPort, editsPolicyWithDns, findMissingDns } from './missing-dns.ts'
 import { listNeededConnections, type NeededConnection } from './needed.ts'
 import { describeDenyingRule, whyRuleIsUnwritable } from './refusals.ts'
 import { type DenyingSide, findDenyingSides } from './sides.ts'
@@ -85,14 +86,16 @@ function findDenial(
         ? withDnsEdit(candidateEdit, blockedDnsEgress, context)
         : candidateEdit,
   )
-  if (missingFact !== undefined) return { candidateEdits: corrections, reason: missingFact }
+  const isForDns = connection.ports.some(({ port }) => isAssumedDnsPort(connection.to, port))
+  const withAdvice = (edit: CandidateEdit) => (isForDns ? { ...edit, advice: adviseOnDnsPort(context) } : edit)
+  if (missingFact !== undefined) return { candidateEdits: corrections.map(withAdvice), reason: missingFact }
   return {
     candidateEdits: [
       ...corrections,
       ...(blockedDnsEgress ? listCandidateEditsWithDns(connection, denyingSides, blockedDnsEgress, context) : []),
       ...listConnectionCandidateEdits(connection, denyingSides, context),
       ...listCandidateEditsInLists(connection, denyingSides, context),
-    ],
+    ].map(withAdvice),
     reason: describeDenyingRule(denyingSides, ['Baseline']) ?? askForAllLabels(connection),
   }
 }

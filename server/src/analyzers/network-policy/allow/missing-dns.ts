@@ -3,9 +3,9 @@ import { mayBeInGap } from '../../../cluster/gap.ts'
 import { NETWORK_POLICY_KINDS } from '../../../cluster/network-policy-kinds.ts'
 import type { CandidateEdit } from '../../contract/candidate-edit.ts'
 import { listConfiguredCalls, listServiceWorkloads } from '../analysis/configured-calls.ts'
-import { findDnsDenial, isRuleForDns, mayReachDns, needsNames } from '../analysis/dns.ts'
+import { findDnsDenial, isDnsWorkload, isRuleForDns, mayReachDns, needsNames } from '../analysis/dns.ts'
 import { createContextOfEvaluator, isDecidedElsewhere } from '../analysis/pod-policies.ts'
-import { DNS_POD } from '../evaluate/dns-pod.ts'
+import { DNS_POD, DNS_PORT_ASSUMPTION } from '../evaluate/dns-pod.ts'
 import { writeDnsLookupRules } from './cilium-writer.ts'
 import { DNS_PORTS, type NeededConnection } from './needed.ts'
 import { lacksLabels } from './selectors.ts'
@@ -52,6 +52,10 @@ export const editsPolicyWithDns = (
     .inNamespace(selectedEnd.namespace)
     .filter(({ object }) => edits.some(edit => 'object' in edit && edit.object === object))
     .some(({ policy }) => policy.egress.some(rule => isRuleForDns(rule, 'UDP')))
+
+/** States the port that an edit for DNS assumes, unless the files have the DNS pods. */
+export const adviseOnDnsPort = ({ cluster }: EditContext): string | undefined =>
+  cluster.workloads.some(isDnsWorkload) ? undefined : `${DNS_PORT_ASSUMPTION}.`
 
 /** Checks whether the client's configuration names one of the destination's Services. */
 function isCalledInSettings({ from, to }: NeededConnection, { cluster }: EditContext): boolean {

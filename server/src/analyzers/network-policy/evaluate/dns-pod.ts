@@ -1,7 +1,7 @@
 import { withNameLabel } from '../../../cluster/read-namespace.ts'
 import type { ContainerPort } from '../../../cluster/workload.ts'
 import type { Labels } from '../../../objects/selectors.ts'
-import { createPodEndpoint, type PodEndpoint } from './endpoint.ts'
+import { createPodEndpoint, type Endpoint, type PodEndpoint } from './endpoint.ts'
 
 /** Labels of the cluster DNS pods in kubeadm, k3s, managed clusters and the CoreDNS chart. */
 export const DNS_LABELS: Labels = new Map([
@@ -28,4 +28,14 @@ export const DNS_POD: PodEndpoint = {
   }),
   title: 'cluster DNS',
   requestName: 'kube-system/kube-dns',
+  isDnsPortAssumed: true,
 }
+
+/** The ports that the DNS pods of some distributions listen on, such as 5353 in OpenShift and 8053 in Gardener. */
+export const OTHER_DNS_PORTS = [1053, 5353, 8053]
+
+export const DNS_PORT_ASSUMPTION =
+  'This assumes that the DNS pods listen on port 53; some clusters use another port, such as 5353'
+
+export const isAssumedDnsPort = (end: Endpoint, port: number): boolean =>
+  end.type === 'pod' && end.isDnsPortAssumed === true && port === 53

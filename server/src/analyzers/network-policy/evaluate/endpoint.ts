@@ -39,6 +39,8 @@ export interface PodEndpoint extends Labeled, EndpointBase {
   isNamespaceIncomplete?: boolean
   /** No file has its namespace, which is assumed to have only the label with its name. */
   isNamespaceAssumed?: boolean
+  /** It stands in for the cluster DNS, whose pods are assumed to listen on port 53. */
+  isDnsPortAssumed?: boolean
   /** ipBlocks are compared with its unknown address. By default, they are assumed not to match. */
   mayMatchIpBlocks?: boolean
   ports: readonly ContainerPort[]

@@ -5,6 +5,7 @@ import { holdsOnlyIf } from '../../contract/truth.ts'
 import { createContextOfEvaluator } from '../analysis/pod-policies.ts'
 import { apiServerPorts, dialsApiService } from '../evaluate/api-server.ts'
 import { type PortDecision, type Verdict, verdictAtPort } from '../evaluate/decision.ts'
+import { dnsContainerPorts, isAssumedDnsPort, OTHER_DNS_PORTS } from '../evaluate/dns-pod.ts'
 import type { Evaluator } from '../evaluate/evaluator.ts'
 import { actionOfRule } from '../model/model.ts'
 import { listPluginAssumptions } from './assumptions.ts'
@@ -180,7 +181,10 @@ export function evaluateResolvedConnection(
   const resolvedConnection = withInternetExample(resolvedRequest, evaluator, verdictOf)
   const decision = evaluator.connection(resolvedConnection.from, resolvedConnection.to)
   const context = createContextOfEvaluator(evaluator, cluster)
-  const egress = explainSideDecision('egress', decision.egress, resolvedConnection, context)
+  const egress = {
+    ...explainSideDecision('egress', decision.egress, resolvedConnection, context),
+    restsOnDnsPort: restsOnDnsPort(resolvedConnection, verdictOf(decision), evaluator),
+  }
   const ingress = explainSideDecision('ingress', decision.ingress, resolvedConnection, context)
   return {
     resolvedConnection,
@@ -188,4 +192,13 @@ export function evaluateResolvedConnection(
     ingress,
     outcome: outcomeOf(verdictOf(decision), egress, ingress, cluster),
   }
+}
+
+/** Checks whether the verdict would change if the assumed DNS pods listened on another port. */
+function restsOnDnsPort({ from, to, connection }: ResolvedConnection, verdict: Verdict, evaluator: Evaluator): boolean {
+  if (!isAssumedDnsPort(to, connection.port)) return false
+  return OTHER_DNS_PORTS.some(port => {
+    const dnsPod = { ...to, ports: dnsContainerPorts(port) }
+    return verdictAtPort(evaluator.connection(from, dnsPod), { ...connection, port }) !== verdict
+  })
 }

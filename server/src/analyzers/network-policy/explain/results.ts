@@ -143,4 +143,6 @@ export interface SideResult {
   wouldAllow(policy: IndexedPolicy): boolean
   /** The policies that would select the pod if Cilium did not reject them. */
   rejected: IndexedPolicy[]
+  /** Set for egress if the connection's verdict relies on the assumed port of the DNS pods. */
+  restsOnDnsPort?: boolean
 }

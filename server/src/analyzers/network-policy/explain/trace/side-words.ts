@@ -2,6 +2,7 @@ import { NODE } from '../../../../request/line/well-known-ends.ts'
 import { holdsAsWritten } from '../../../contract/truth.ts'
 import { formatShortList, unquoted } from '../../../shared/quoting.ts'
 import { isTunneled, TUNNEL } from '../../evaluate/ambient-mesh.ts'
+import { DNS_PORT_ASSUMPTION } from '../../evaluate/dns-pod.ts'
 import { addressesOfEndpoint, isLoopback } from '../../evaluate/endpoint.ts'
 import { CLUSTER_WIDE, type IndexedPolicy } from '../../evaluate/policies.ts'
 import { actionOfRule, type NetworkPolicyRule, networkRuleLabel } from '../../model/model.ts'
@@ -118,6 +119,8 @@ export function formatAssumption(
 
     case 'cilium-cluster-name':
       return `Cilium's cluster is assumed to be named "default"`
+    case 'dns-port':
+      return DNS_PORT_ASSUMPTION
     case 'public-address':
       return `the host ${peer.title} is assumed to have a public address`
     case 'ambient-mesh':
