@@ -21,6 +21,7 @@ import { readCoreService } from './read-service.ts'
 import { type ConfigMap, readConfigMap } from './read-settings.ts'
 import { readStorageObject } from './read-storage.ts'
 import { readWorkload } from './read-workload.ts'
+import type { FileSearch } from './search-scope.ts'
 import { buildStorage, type Storage, type StorageObject } from './storage.ts'
 import type { Namespace, Route, Service, Workload } from './workload.ts'
 
@@ -81,6 +82,8 @@ export interface ManifestIndex {
   gaps: readonly Gap[]
   /** It has the objects of a running cluster. */
   isFromLiveCluster: boolean
+  /** Searches all files, of which this cluster can be a part. Only set for an answer. */
+  isInFiles?: FileSearch | undefined
   /** The Namespaces in the files, by name. */
   namespaces: ReadonlyMap<string, Namespace>
   workloadsIn(namespace: string): readonly Workload[]

@@ -39,6 +39,8 @@ export interface CandidateEdit {
    * order. They are left out if the user asks for an exact edit.
    */
   isConventional?: boolean
+  /** It is the fix of `check` for a rejected object or a dropped field, so it puts all of that into effect. */
+  isQuickFix?: boolean
   /**
    * Set if the edit corrects a mistake, such as a typo in a rule that was meant for this request. Corrections are
    * offered first, unless the user asks for an exact edit.

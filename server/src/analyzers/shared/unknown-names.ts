@@ -2,7 +2,9 @@
  * Builds the "not in these files. Did you mean …?" texts for a request that names an unknown workload, Service or
  * service account.
  */
+
 import type { Request } from '../../api/request.ts'
+import { groupBy } from '../../base/group-by.ts'
 import { listAnd } from '../../base/wording.ts'
 import { findSimilarlyNamed } from '../../kubernetes/similar-name.ts'
 import { formatNamespacedName } from '../../objects/applied-to.ts'
@@ -19,8 +21,8 @@ export interface UnknownName {
    * purpose.
    */
   isMistake: boolean
-  /** It was looked for in a running cluster. */
-  isFromLiveCluster?: boolean
+  /** Says where it was searched for: "these files". */
+  formatScope(): string
 }
 
 interface Named {
@@ -59,9 +61,13 @@ export const listNameMistakeReasons = (names: readonly UnknownName[], countsAllS
 
 /** "web is not in these files. Did you mean shop/prod-web?" */
 export function formatUnknownNames(names: readonly UnknownName[], note = ''): string {
-  const absent = `${listAnd(names.map(({ title }) => title))} ${names.length > 1 ? 'are' : 'is'} not in ${names[0]?.isFromLiveCluster ? 'the cluster' : 'these files'}`
+  const absences = Array.from(
+    groupBy(names, ({ formatScope }) => formatScope()),
+    ([scope, group]) =>
+      `${listAnd(group.map(({ title }) => title))} ${group.length > 1 ? 'are' : 'is'} not in ${scope}`,
+  )
   const suggestions = [...new Set(names.flatMap(({ suggestion }) => suggestion ?? []))]
-  return `${absent}${note}${suggestions.length > 0 ? `. Did you mean ${listAnd(suggestions)}?` : ''}`
+  return `${absences.join(', and ')}${note}${suggestions.length > 0 ? `. Did you mean ${listAnd(suggestions)}?` : ''}`
 }
 
 /**

@@ -12,11 +12,12 @@ import { isValuesFileOf } from '../../workspace/charts/values-files.ts'
 import { resolvePath } from '../../workspace/files/paths.ts'
 import type { SourceFile } from '../../workspace/files/source-file.ts'
 import { type Snapshot, withDiscoveredTargets } from '../../workspace/snapshot/snapshot.ts'
-import { causesRejection } from '../../workspace/target-selection/admitted.ts'
+import { causesRejection, type Mistake } from '../../workspace/target-selection/admitted.ts'
 import { listParticipants } from '../../workspace/target-selection/participants.ts'
 import { createBindingTest } from '../../workspace/target-selection/relevance.ts'
 import { adviseOnMarkers } from '../markers/marker-edits.ts'
 import { answerRequest } from '../query/answers.ts'
+import { readAllowedOutcome } from '../query/conditional-answers.ts'
 import { formatTableRows, formatVerdict } from '../query/verdict.ts'
 import { findEditScope } from './question.ts'
 import type { Search, VerifiedEdit } from './verified-edit.ts'
@@ -36,23 +37,38 @@ export function* adviseAfterEdit(edit: VerifiedEdit, otherCopies: readonly strin
 }
 
 /**
- * Returns advice about the errors that an edit leaves in the objects that it changes, and in the requester's bindings.
- * Once a rejected binding is fixed, its role is the better place for the edit.
+ * Returns advice about the errors that an edit leaves in the objects that it changes or that `explain` blames, and in
+ * the requester's bindings. Once a rejected binding is fixed, its role is the better place for the edit.
  */
-function* nameRemainingMistakes(edit: VerifiedEdit, { questions, options }: Search): Task<string[]> {
+function* nameRemainingMistakes(edit: VerifiedEdit, { start, questions, options }: Search): Task<string[]> {
   const objectEdits = edit.candidateEdits.flatMap(({ edits }) => edits)
   const editedTitles = objectEdits.flatMap(change => ('object' in change ? formatKindAndName(change.object) : []))
   const advice = yield* mapTask(questions, function* (question) {
     const bindsUser = createBindingTest({ participants: listParticipants(question.requests[0]) })
-    return (yield* findEditScope(edit, question, options)).listMistakes().flatMap(mistake => {
+    const mistakes = (yield* findEditScope(edit, question, options)).listMistakes()
+    const blamed = mistakes.length > 0 ? yield* listBlamedMistakes(question.requests, start.snapshot, options) : []
+    const blamedTitles = blamed.map(({ object }) => formatKindAndName(object))
+    return mistakes.flatMap(mistake => {
       const title = formatKindAndName(mistake.object)
-      if (editedTitles.includes(title)) return `${title} still has an error. ${mistake.finding.message}`
-      return causesRejection(mistake) && bindsUser(mistake.object)
-        ? `The edit does not use the role of ${title}, which has an error. ${mistake.finding.message}`
-        : []
+      const isEdited = editedTitles.includes(title)
+      if (!isEdited && causesRejection(mistake) && bindsUser(mistake.object))
+        return `The edit does not use the role of ${title}, which has an error. ${mistake.finding.message}`
+      return isEdited || blamedTitles.includes(title) ? `${title} still has an error. ${mistake.finding.message}` : []
     })
   })
   return [...new Set(advice.flat())]
+}
+
+/** Lists the mistakes that `explain` names for the requests. */
+export function* listBlamedMistakes(
+  requests: readonly Request[],
+  snapshot: Snapshot,
+  options: AllowOptions,
+): Task<Mistake[]> {
+  const answers = yield* mapTask(requests, request =>
+    answerRequest(request, snapshot, { ...options, auditPolicies: [] }),
+  )
+  return answers.flat().flatMap(({ mistakes }) => mistakes?.mistakes ?? [])
 }
 
 /** Warns about edited files that have Go's standard "Code generated ... DO NOT EDIT" comment. */
@@ -121,8 +137,11 @@ export function* listAssumptions(
   // These notes explain why an allowed connection can still fail, for example because the source cannot reach DNS.
   const notes = answers.flat().flatMap(answer => {
     const isConnected = answer.kind === 'network-policy' && answer.outcome.allowed === true
-    const [, ...sentences] = formatVerdict(answer).sentences
-    return sentences.flatMap(({ text, topic }) => (isConnected || topic === 'cluster-differs' ? text : []))
+    const isReasonMistake = answer.mistakes !== undefined && readAllowedOutcome(answer) === true
+    const sentences = formatVerdict(answer).sentences.slice(isReasonMistake ? 0 : 1)
+    return sentences.flatMap(({ text, topic }) =>
+      isConnected || isReasonMistake || topic === 'cluster-differs' ? text : [],
+    )
   })
   // "No edit is needed" is only about the likeliest installations, so the others are named.
   const rows = answers

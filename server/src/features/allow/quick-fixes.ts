@@ -21,6 +21,7 @@ export function* withQuickFixes(denial: Denial, scope: EditScope): Task<Denial> 
   const quickFix: CandidateEdit = {
     title: fixes.map(({ title }) => title).join('. '),
     edits: fixes,
+    isQuickFix: true,
     correction: { mayClose: () => false },
   }
   return { ...denial, candidateEdits: [quickFix, ...denial.candidateEdits] }

@@ -26,6 +26,20 @@ const CRITERIA: readonly ((edit: VerifiedEdit) => number)[] = [
 export const compareEdits = (a: VerifiedEdit, b: VerifiedEdit): number =>
   CRITERIA.map(criterion => criterion(a) - criterion(b)).find(difference => difference !== 0) ?? 0
 
+/** Moves the best harmless edit in front of a fix that would, for example, revive a binding to cluster-admin. */
+export function demoteDangerousFix(sortedEdits: VerifiedEdit[], earlier: VerifiedEdit): VerifiedEdit[] {
+  const [best] = sortedEdits
+  if (!best || !isDangerousFix(best, earlier)) return sortedEdits
+  const harmless = sortedEdits.find(edit => countDangers(edit) <= countDangers(earlier))
+  return [...new Set([harmless ?? best, ...sortedEdits])]
+}
+
+export const isDangerousFix = (edit: VerifiedEdit, earlier: VerifiedEdit): boolean =>
+  edit.candidateEdits.at(-1)?.isQuickFix === true && countDangers(edit) > countDangers(earlier)
+
+const countDangers = ({ alsoOpens }: VerifiedEdit): number =>
+  [...alsoOpens.permissions, ...alsoOpens.connections].filter(({ danger }) => danger).length
+
 /**
  * Counts the permissions and connections that an edit opens beyond the requests. The same effect in several overlays
  * counts once, and a dangerous effect counts twice.

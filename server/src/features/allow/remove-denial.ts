@@ -12,7 +12,7 @@ import {
   proposeObjectEdits,
   proposeValuesEdits,
 } from './proposed-edit.ts'
-import { compareEdits, countOpenings, isSweeping, opensMoreThan } from './rank.ts'
+import { compareEdits, countOpenings, demoteDangerousFix, isDangerousFix, isSweeping, opensMoreThan } from './rank.ts'
 import type { ValuesCandidateEdit } from './values.ts'
 import { findUnstatedEffects, type Search, type VerifiedEdit, verifyEdit } from './verified-edit.ts'
 
@@ -34,7 +34,7 @@ export function* removeDenial(context: DenialContext, earlier: VerifiedEdit, sea
   const removal = { context, earlier, search }
   const ofObjects = yield* verifyObjectEdits(removal)
   const ofValues = yield* verifyValuesEdits(removal, ofObjects)
-  const edits = [...ofValues, ...ofObjects.values()].sort(compareEdits)
+  const edits = demoteDangerousFix([...ofValues, ...ofObjects.values()].sort(compareEdits), earlier)
   return edits.filter((edit, index) => edit.preference !== 'new object' || !hasBetterKind(edit, edits.slice(0, index)))
 }
 
@@ -90,6 +90,7 @@ const isExact = (edit: VerifiedEdit, earlier: VerifiedEdit): boolean =>
 
 const isUnbeatable = (edit: VerifiedEdit, earlier: VerifiedEdit): boolean =>
   edit.poorPlacements === earlier.poorPlacements &&
+  !isDangerousFix(edit, earlier) &&
   (edit.preference !== 'no preference' || (isExact(edit, earlier) && edit.baseEditCount === earlier.baseEditCount))
 
 /**

@@ -3,14 +3,16 @@
  * missing egress rule.
  */
 
+import { withPeriod } from '../../api/answer-notes.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import { findTableRow } from '../../api/installations.ts'
 import type { Request } from '../../api/request.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { renewBudget, type Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { answerRequest } from '../query/answers.ts'
-import { readAllowedOutcome } from '../query/conditional-answers.ts'
+import { describeMistake, readAllowedOutcome } from '../query/conditional-answers.ts'
 import { formatVerdict } from '../query/verdict.ts'
+import { listBlamedMistakes } from './notes.ts'
 import { findEditScope, type Question } from './question.ts'
 import { withQuickFixes } from './quick-fixes.ts'
 import { removeDenial } from './remove-denial.ts'
@@ -84,7 +86,11 @@ function* removeAllDenials(search: Search): Task<Progress & { edits: VerifiedEdi
         continue
       }
       const { reason, requests } = denial
-      if (reason !== undefined) for (const request of requests) progress.reasons.set(request, reason)
+      if (reason !== undefined) {
+        const mistakes = yield* listBlamedMistakes(requests, currentEdit.snapshot, options)
+        const text = [...new Set(mistakes.map(mistake => withPeriod(describeMistake(mistake)))), reason].join(' ')
+        for (const request of requests) progress.reasons.set(request, text)
+      }
       question = withoutRequests(question, request => requests.includes(request))
     }
   }

@@ -1,5 +1,6 @@
 import type { Fix } from '../../api/problem.ts'
 import type { Position, TextEdit } from '../../api/text.ts'
+import { countLeading } from '../../base/search.ts'
 import type { StreamDocument } from '../../yaml/document.ts'
 import { lineStartsOf } from '../../yaml/lines.ts'
 
@@ -80,14 +81,7 @@ function createOffsetMapper(sortedEdits: readonly OffsetEdit[]): MapOffset {
 
 /** The position of an edit among others that are sorted by start. */
 function insertionIndex(sorted: readonly OffsetEdit[], { start }: OffsetEdit): number {
-  let low = 0
-  let high = sorted.length
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if ((sorted[middle]?.start ?? 0) < start) low = middle + 1
-    else high = middle
-  }
-  return low
+  return countLeading(sorted, edit => edit.start < start)
 }
 
 function isFree(sorted: readonly OffsetEdit[], edit: OffsetEdit): boolean {

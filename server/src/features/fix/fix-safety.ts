@@ -1,6 +1,7 @@
 import type { CheckOptions, Fix, FixRisk, Problem, ProposedFix } from '../../api/problem.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { once } from '../../base/memoize.ts'
+import { countLeading } from '../../base/search.ts'
 import type { StreamDocument } from '../../yaml/document.ts'
 import { createEditedText, toDocumentEdits } from './apply-fixes.ts'
 import { createDocumentComparison, type LocatedRisk } from './compare-documents.ts'
@@ -141,14 +142,7 @@ const firstLine = ({ edits }: Fix): number => edits[0]?.range.start.line ?? 0
 
 /** Returns the fixes that start in a line range, using binary search. */
 function fixesIn(byLine: readonly Fix[], first: number, last: number): Fix[] {
-  let low = 0
-  let high = byLine.length
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if (firstLine(byLine[middle] as Fix) < first) low = middle + 1
-    else high = middle
-  }
-  let end = low
-  while (end < byLine.length && firstLine(byLine[end] as Fix) <= last) end++
-  return byLine.slice(low, end)
+  const start = countLeading(byLine, fix => firstLine(fix) < first)
+  const end = countLeading(byLine, fix => firstLine(fix) <= last)
+  return byLine.slice(start, end)
 }

@@ -20,6 +20,7 @@ import { groupBy } from '../../base/group-by.ts'
 import { memoize, memoizeByJson, memoizeByObject, once } from '../../base/memoize.ts'
 import { prefilter } from '../../base/prefilter.ts'
 import { completedTask, mapTask, type Task } from '../../base/task.ts'
+import type { FileSearch } from '../../cluster/search-scope.ts'
 import { resolveVersionRange } from '../../kubernetes/version.ts'
 import { FILES_NAMESPACE } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
@@ -27,6 +28,7 @@ import { describeTestedConnection } from '../../request/kubectl/connection-test.
 import { isLoopbackConnection } from '../../request/line/connection.ts'
 import { type Answer, askSnapshot } from '../../workspace/answers/ask.ts'
 import type { SnapshotQuery } from '../../workspace/answers/context.ts'
+import { createFileSearch } from '../../workspace/answers/names-in-files.ts'
 import {
   type Condition,
   describeRowCondition,
@@ -68,6 +70,8 @@ export interface AnswerOptions extends ExplainOptions, Pick<SnapshotQuery<unknow
   asked?: readonly Analyzer[]
   /** The audit policies that answer. Default: all in the snapshot. */
   auditPolicies?: readonly SupportedObject[]
+  /** Default: the evaluated cluster is assumed to have all objects of the files. */
+  isInFiles?: FileSearch
 }
 
 /** An answer. `about` lazily computes its provenance: the targets and assumptions that it is based on. */
@@ -75,7 +79,7 @@ export type DeployedAnswer = ExplanationDraft & {
   about(): Task<AnswerProvenance>
   /** Set if a gap can change the verdict of the shown row. */
   gapCondition?: Condition | undefined
-} & Partial<Pick<Answer<unknown>, 'describeDisabledApplications'>>
+} & Partial<Pick<Answer<unknown>, 'describeDisabledApplications' | 'mistakes'>>
 
 /** The analyzers that answer a request. The last one decides whether it succeeds. */
 export function findAnsweringAnalyzers(request: Request): AnalyzerId[] {
@@ -113,7 +117,7 @@ export function* answerRequest(request: Request, snapshot: Snapshot, options: An
  * evidence that overrides unreadable sources.
  */
 function* askTargets(request: Request, analyzer: Analyzer, snapshot: Snapshot, options: AnswerOptions) {
-  const question = createQuestion(request, analyzer, options)
+  const question = createQuestion(request, analyzer, { ...options, isInFiles: snapshot.memo(createFileSearch) })
   const answer = yield* askSnapshot(snapshot, question, options)
   const rowDrafts = listRowDrafts(answer.shown, answer.rows)
   const shownDrafts =
@@ -136,8 +140,8 @@ function* askTargets(request: Request, analyzer: Analyzer, snapshot: Snapshot, o
   }
   const gapCondition = listSharedConditions(answer, question.isSame).find(({ holdsIf }) => holdsIf === undefined)
   const drafts = qualifyDrafts(shownDrafts, answer, question, snapshot, options)
-  const { describeDisabledApplications } = answer
-  return drafts.map(draft => ({ ...draft, about, gapCondition, describeDisabledApplications }))
+  const { describeDisabledApplications, mistakes } = answer
+  return drafts.map(draft => ({ ...draft, about, gapCondition, describeDisabledApplications, mistakes }))
 }
 
 export const CILIUM_ASSUMPTION = 'Cilium 1.17 or later, with its default options'
@@ -183,7 +187,7 @@ function qualifyDrafts(
       case 'no-target':
         return withoutVerdict(draft, participants, answer, snapshot)
       case 'denied-by-error':
-        return withObservedDenial(draft, answer, snapshot)
+        return withObservedDenial(draft, participants, answer, snapshot)
       case 'cluster-differs':
         return withClusterDifference(draft, answer)
     }
@@ -370,15 +374,21 @@ type Explainer = ReturnType<Analyzer['questions']['explain']>
 
 /** Returns a cluster's evaluator. It is cached on the cluster, so later requests do not decode the objects again. */
 function getExplainer(cluster: Cluster, analyzer: Analyzer, options: AnswerOptions): Explainer {
-  const { kubernetesVersion } = options
+  const { kubernetesVersion, isInFiles = findNothing } = options
   const { gates, bucketPermission } = resolveServerSettings(options)
-  return cluster.memo(createExplainers)(analyzer)({ kubernetesVersion, gates, bucketPermission })
+  return explainersFor(isInFiles)(cluster)(analyzer)({ kubernetesVersion, gates, bucketPermission })
 }
+
+const findNothing: FileSearch = () => false
+
+const explainersFor = memoizeByObject((isInFiles: FileSearch) =>
+  memoizeByObject((cluster: Cluster) => createExplainers(cluster, isInFiles)),
+)
 
 type ExplainerSettings = Omit<ServerSettings, 'version'> & Pick<AnswerOptions, 'kubernetesVersion'>
 
 /** Creates a cluster's evaluator cache, keyed by analyzer and settings. */
-const createExplainers = (cluster: Cluster) =>
+const createExplainers = (cluster: Cluster, isInFiles: FileSearch) =>
   memoize((analyzer: Analyzer) =>
     memoizeByJson(({ kubernetesVersion, ...context }: ExplainerSettings): Explainer => {
       // One folder can have policies for different clusters, so each policy is evaluated with its own Kubernetes
@@ -389,7 +399,7 @@ const createExplainers = (cluster: Cluster) =>
         analyzer.questions.explain(objects, {
           ...context,
           version,
-          cluster: cluster.manifests,
+          cluster: { ...cluster.manifests, isInFiles },
           fallbackPolicy: cluster.fallbackPolicy,
         }),
       )

@@ -135,23 +135,21 @@ export function withMistakes(
   )
   const rejectedObjects = mistakes.filter(causesRejection).map(({ object }) => object)
   return (answers.length > 0 ? answers : valueIfFixed.flatMap(withoutPolicies)).map(answer => {
+    const listValidSteps = () => answer.trace().filter(step => !isAboutAny(step, rejectedObjects))
     // "No binding applies" would be misleading if the user's only binding is rejected.
-    const isReason = () => isDecisive || answer.trace().length === 0
+    const isReason = () => isDecisive || listValidSteps().length === 0
     return {
       ...answer,
       reason: () =>
         isReason()
           ? { ...answer.reason(), text, notes: [...furtherTexts, ...fixedNotes] }
           : withNotes(answer.reason(), text),
-      trace: () => [
-        ...mistakes.map(toMistakeStep),
-        ...answer.trace().filter(step => !isAboutAny(step, rejectedObjects)),
-      ],
+      trace: () => [...mistakes.map(toMistakeStep), ...listValidSteps()],
     }
   })
 }
 
-const describeMistake = ({ object, finding }: Mistake): string =>
+export const describeMistake = ({ object, finding }: Mistake): string =>
   `${titleOf(object)} has an error. ${displayText(finding.message).replace(/\.$/, '')}`
 
 function toMistakeStep(mistake: Mistake): StepDraft {

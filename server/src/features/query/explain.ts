@@ -137,6 +137,7 @@ function toExplanation(answer: DeployedAnswer, provenance: AnswerProvenance, con
     gapCondition,
     leaning: ___,
     isDnsBlocked,
+    mistakes,
     isolatingPolicies,
     describeDisabledApplications,
     ...result

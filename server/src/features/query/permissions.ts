@@ -8,6 +8,7 @@ import type { Holders, HoldersResult, Permissions, Who } from '../../api/permiss
 import type { ApiRequest } from '../../api/request.ts'
 import { memoize, once } from '../../base/memoize.ts'
 import { runSync, type Task } from '../../base/task.ts'
+import type { FileSearch } from '../../cluster/search-scope.ts'
 import { groupsOfUser } from '../../kubernetes/identities.ts'
 import { FILES_NAMESPACE_REASON } from '../../objects/applied-to.ts'
 import { findWrittenPlace, type KubernetesObject, type Locate } from '../../objects/object.ts'
@@ -17,6 +18,7 @@ import { requestProblem } from '../../request/model/problem.ts'
 import { mainRequest } from '../../request/parse-request.ts'
 import { askSnapshot } from '../../workspace/answers/ask.ts'
 import type { SnapshotQuery } from '../../workspace/answers/context.ts'
+import { createFileSearch } from '../../workspace/answers/names-in-files.ts'
 import { describeRowCondition, type Row } from '../../workspace/answers/rows.ts'
 import { policyObjects } from '../../workspace/snapshot/cluster.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
@@ -128,7 +130,7 @@ function* queryMergedList<R extends Entry, Default>(
   ask: AskList<R, Default>,
 ) {
   const { locate = object => object } = settings
-  const question = createListQuestion(participants, ask, settings)
+  const question = createListQuestion(participants, ask, settings, snapshot.memo(createFileSearch))
   const answer = yield* askSnapshot(snapshot, question, settings)
   const { shown } = answer
   const { byDefault, dependsOn, notes = [] } = shown.value
@@ -158,6 +160,7 @@ function createListQuestion<R extends Entry, Default>(
   participants: readonly Participant[],
   askList: AskList<R, Default>,
   settings: Settings,
+  isInFiles: FileSearch,
 ): SnapshotQuery<FingerprintedList<R, Default>> {
   const analyzer = analyzerById('rbac')
   const server = resolveServerSettings(settings)
@@ -167,7 +170,12 @@ function createListQuestion<R extends Entry, Default>(
     namespaces: participants.flatMap(({ namespace }) => namespace || []),
     *ask(cluster, targets) {
       yield
-      const list = askList(analyzer, cluster.memo(policyObjects), { ...server, cluster: cluster.manifests }, targets)
+      const list = askList(
+        analyzer,
+        cluster.memo(policyObjects),
+        { ...server, cluster: { ...cluster.manifests, isInFiles } },
+        targets,
+      )
       return withFingerprints(list ?? { rows: [], byDefault: [], dependsOn: [] }, cluster.manifests.namespace)
     },
     // The same files applied to another namespace produce different row texts, but are not a real alternative.

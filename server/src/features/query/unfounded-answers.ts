@@ -13,6 +13,7 @@ import { formatLabelSet } from '../../request/line/connection.ts'
 import { DEFAULT_USER } from '../../request/model/user.ts'
 import type { Answer } from '../../workspace/answers/ask.ts'
 import { formatUnchecked } from '../../workspace/answers/gaps.ts'
+import { createFileSearch } from '../../workspace/answers/names-in-files.ts'
 import { describeUnreadToolFiles } from '../../workspace/answers/provenance.ts'
 import type { Condition } from '../../workspace/answers/rows.ts'
 import { isChart } from '../../workspace/charts/chart-target.ts'
@@ -36,7 +37,7 @@ export function withoutVerdict(
   const reason = (): Reason => {
     const { suggestion } = draft.reason()
     return {
-      text: `These files have nothing about ${listOr(titlesOf(participants))}`,
+      text: `${nameSearchedObjects(participants, snapshot)} have nothing about ${listOr(titlesOf(participants))}`,
       notes: [...(suggestion ? [`Did you mean ${suggestion.names}?`] : []), ...unreadNotes(gaps, snapshot)],
       suggestion,
     }
@@ -53,6 +54,13 @@ export function withoutVerdict(
     ...sharedFields,
     outcome: { ...dependsOutcome, ...sides, byPolicies: [], defaultAllow: [], assumes: [] },
   }
+}
+
+/** A participant can be in files that no evaluated target installs, such as a disabled template. */
+function nameSearchedObjects(participants: readonly Participant[], snapshot: Snapshot): string {
+  const isInFiles = snapshot.memo(createFileSearch)
+  const isAnyInFiles = participants.some(({ type, name, namespace }) => name && isInFiles({ type, name, namespace }))
+  return isAnyInFiles ? 'The evaluated targets' : 'These files'
 }
 
 function titlesOf(participants: readonly Participant[]): string[] {
@@ -97,12 +105,22 @@ export function withClusterDifference(draft: AccessDraft, answer: Answer<unknown
 }
 
 /** Turns "depends" into "denied", because the user has pasted proof of a denial, such as a "Forbidden" error. */
-export function withObservedDenial(draft: AccessDraft, answer: Answer<unknown>, snapshot: Snapshot): AccessDraft {
+export function withObservedDenial(
+  draft: AccessDraft,
+  participants: readonly Participant[],
+  answer: Answer<unknown>,
+  snapshot: Snapshot,
+): AccessDraft {
   const { shown, hasNoTarget } = answer
   const phrases = EVIDENCE[draft.kind]
   const notes = [
     ...shown.conditions.filter(({ holdsIf }) => holdsIf).flatMap(describeObservedCase),
-    ...(hasNoTarget ? [`These files have nothing about ${phrases.about}`, ...describeUnreadToolFiles(snapshot)] : []),
+    ...(hasNoTarget
+      ? [
+          `${nameSearchedObjects(participants, snapshot)} have nothing about ${phrases.about}`,
+          ...describeUnreadToolFiles(snapshot),
+        ]
+      : []),
   ]
   const reason = (): Reason => {
     if (draft.outcome.allowed === false) return withNotes(draft.reason(), ...notes)

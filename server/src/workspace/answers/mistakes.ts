@@ -11,7 +11,7 @@ export interface RelevantMistakes<T> {
   mistakes: readonly [Mistake, ...Mistake[]]
   /** The result without the mistakes. */
   valueIfFixed: T
-  /** If false, the mistake is in a rejected policy that would isolate a denied pod, or bind the denied user. */
+  /** If false, the mistake is in a rejected policy that would isolate a denied pod, or in a role or binding of the denial. */
   isDecisive: boolean
 }
 
@@ -29,12 +29,13 @@ export function* findRelevantMistakes<T>(context: QueryContext<T>, row: Row<T>):
   const valueIfFixed = yield* evaluateWithout(cause ? [cause, ...furtherCauses] : mistakes)
   if (cause) return { mistakes: [cause, ...furtherCauses], valueIfFixed, isDecisive: true }
   // The mistake that makes a policy invalid can also be why it does not allow the request.
-  const isolating = query.isolatingPolicies?.(valueIfFixed) ?? []
-  const isolates = (object: KubernetesObject) => isolating.some(policy => isSameObject(policy, object))
+  const deniedBy = query.isFinal?.(row.value) ? [] : query.denyingObjects?.(row.value)
+  const denying = [deniedBy, query.isolatingPolicies?.(valueIfFixed)].flatMap(objects => objects ?? [])
+  const denies = (object: KubernetesObject) => denying.some(policy => isSameObject(policy, object))
   const bindsUser = query.isFinal?.(valueIfFixed)
     ? () => false
     : createBindingTest({ participants: query.participants })
-  const rejection = mistakes.filter(causesRejection).find(({ object }) => isolates(object) || bindsUser(object))
+  const rejection = mistakes.filter(causesRejection).find(({ object }) => denies(object) || bindsUser(object))
   return rejection && { mistakes: [rejection], valueIfFixed, isDecisive: false }
 }
 

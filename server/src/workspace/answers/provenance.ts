@@ -5,7 +5,7 @@ import type { AnswerProvenance } from '../../api/target.ts'
 import { findOtherToolByFileName } from '../../base/file-names.ts'
 import type { Task } from '../../base/task.ts'
 import { listAnd } from '../../base/wording.ts'
-import { dependsOnTargetNamespace, FILES_NAMESPACE } from '../../objects/applied-to.ts'
+import { dependsOnTargetNamespace } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { isChart } from '../charts/chart-target.ts'
 import { resolvePath } from '../files/paths.ts'
@@ -22,8 +22,7 @@ import { findOriginObjects, findSourcePaths } from './origins.ts'
 interface ClusterUse {
   cluster: JoinedTargets
   deciding: readonly KubernetesObject[]
-  /** The namespaces that were tried for objects without a namespace. Empty if the user specified the namespace. */
-  namespaces: readonly string[]
+  assumedNamespace: string | undefined
 }
 
 /**
@@ -101,24 +100,22 @@ function listAssumptionsOfObjects(use: ClusterUse, participants: readonly Partic
  * used such an object.
  */
 function listClusterAssumptions(
-  { cluster, deciding: decidingObjects, namespaces }: ClusterUse,
+  { cluster, deciding: decidingObjects, assumedNamespace }: ClusterUse,
   participants: readonly Participant[],
   { nameOf }: Snapshot,
 ): string[] {
-  const [namespace = FILES_NAMESPACE, ...otherNamespaces] = namespaces
   const matches = participants.flatMap(participant =>
     cluster.targets.flatMap(target => findMatches(participant, target)),
   )
   const usesAssumedNamespace =
     matches.some(match => match.namespace === '' && ['account', 'pods'].includes(match.type)) ||
     findOriginObjects(decidingObjects, cluster).some(dependsOnTargetNamespace)
-  const isNamespaceFromQuery = namespace !== FILES_NAMESPACE && otherNamespaces.length === 0 && usesAssumedNamespace
   return [
     ...cluster.parts.map(part => `${nameOf(part)} is applied`),
     ...decidingObjects.flatMap(({ document, uri }) =>
       document.template ? `${nameOf(resolvePath(uri))} as written` : [],
     ),
-    ...(isNamespaceFromQuery ? [`namespace ${namespace}`] : []),
+    ...(assumedNamespace && usesAssumedNamespace ? [`namespace ${assumedNamespace}`] : []),
   ]
 }
 

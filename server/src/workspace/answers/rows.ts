@@ -4,7 +4,7 @@ import { titleOfTarget } from '../../api/answer-notes.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { type ListLimit, listAnd, shortenList } from '../../base/wording.ts'
 import type { Gap } from '../../cluster/gap.ts'
-import { FILES_NAMESPACE_REASON } from '../../objects/applied-to.ts'
+import { FILES_NAMESPACE, FILES_NAMESPACE_REASON } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { isChart } from '../charts/chart-target.ts'
 import { resolvePath } from '../files/paths.ts'
@@ -54,6 +54,8 @@ export interface Row<T> {
   conditions: readonly Condition[]
   /** The value for each namespace that the files may be applied to. */
   values: readonly T[]
+  /** The namespace that `value` assumes for objects without one, unless a condition names it. */
+  assumedNamespace?: string | undefined
 }
 
 export const isSameResult = <T>(a: Row<T>, b: Row<T>, { isSame }: ClusterQuery<T>): boolean =>
@@ -113,14 +115,14 @@ export function* askInNamespaces<T>(
   const values = yield* mapTask(namespaces, namespace => query.ask(cluster.appliedTo(namespace), targets))
   const fallbackValue = values.at(-1) as T
   const differingIndex = values.findIndex(value => value !== fallbackValue && !query.isSame(value, fallbackValue))
+  const isDecidedByPolicy = (index: number) => query.decidingObjects(values[index] as T).length > 0
   if (differingIndex < 0) {
     // The verdicts agree. Prefer a result decided by a policy, because its reason is more useful.
-    const policyDecidedValue =
-      values.length > 1 ? values.find(value => query.decidingObjects(value).length > 0) : undefined
-    return { value: policyDecidedValue ?? (values[0] as T), conditions: [], values }
+    const index = values.length > 1 ? ([...values.keys()].find(isDecidedByPolicy) ?? 0) : 0
+    const assumedNamespace = namespaces[index] === FILES_NAMESPACE ? undefined : namespaces[index]
+    return { value: values[index] as T, conditions: [], values, assumedNamespace }
   }
   // The reason is only useful in a namespace in which a policy decides.
-  const isDecidedByPolicy = (index: number) => query.decidingObjects(values[index] as T).length > 0
   const observedIndex = [...values.keys()].find(index => query.isObserved?.(values[index] as T))
   const shownIndex = observedIndex ?? [differingIndex, ...values.keys()].find(isDecidedByPolicy) ?? differingIndex
   const condition = {

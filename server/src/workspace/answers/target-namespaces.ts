@@ -43,16 +43,20 @@ export function findTargetNamespaces(
   const impliedNamespaces = participants.flatMap(participant => findImpliedNamespace(participant, chosenCluster) ?? [])
   if (impliedNamespaces.length > 0) return [...new Set(impliedNamespaces)]
 
-  // Every cluster has kube-system, so one end there does not imply that these files are applied there.
-  const outsideKubeSystem = queryNamespaces.filter(name => name !== 'kube-system')
+  const outsideKubeSystem = queryNamespaces.filter(isOutsideKubeSystem)
   if (participants.some(({ type, namespace }) => type === 'pods' && namespace === undefined)) {
     // A connection end without a namespace can be in any namespace that has a policy.
-    const namespaces = distinctNames([...outsideKubeSystem, ...listPolicyNamespaces(cluster)])
+    const namespaces = distinctNames([...outsideKubeSystem, ...listPolicyNamespaces(cluster)]).filter(
+      isOutsideKubeSystem,
+    )
     return namespaces.includes('default') ? namespaces : [...namespaces, FILES_NAMESPACE]
   }
   const namespaces = distinctNames(outsideKubeSystem.length > 0 ? outsideKubeSystem : queryNamespaces)
   return namespaces.length > 0 ? namespaces : [FILES_NAMESPACE]
 }
+
+/** Every cluster has kube-system, so an end or a policy there does not imply that the other files are applied there. */
+const isOutsideKubeSystem = (namespace: string): boolean => namespace !== 'kube-system'
 
 /** Returns a participant's namespace if only the query gives it, or for pods, if only the files give it. */
 function findImpliedNamespace(participant: Participant, { targets }: JoinedTargets): string | undefined {
@@ -60,7 +64,7 @@ function findImpliedNamespace(participant: Participant, { targets }: JoinedTarge
   const written = new Set(definitions.map(({ namespace }) => namespace))
   if (participant.namespace) return written.has('') ? participant.namespace : undefined
   const isUnambiguous = participant.type === 'pods' && written.size === 1 && !written.has('')
-  return isUnambiguous ? definitions[0]?.namespace : undefined
+  return isUnambiguous ? [...written].find(isOutsideKubeSystem) : undefined
 }
 
 const listPolicyNamespaces = ({ policies }: Cluster): string[] =>

@@ -12,7 +12,13 @@ import { formatFolderTitle, isInsideFolder, resolvePath } from '../files/paths.t
 import { listInputPaths, type Project } from '../project/project.ts'
 import { identityOfGap } from '../targets/gap-inputs.ts'
 import { type Build, type Resource, readObjectName, withAssumptions, withUnknownChange } from '../targets/resource.ts'
-import { type Application, type Applied, type Context, formatDeployerTitle } from './application.ts'
+import {
+  type Application,
+  type Applied,
+  type Context,
+  formatApplicationTitle,
+  formatDeployerTitle,
+} from './application.ts'
 import { readConfigData } from './flux.ts'
 import { describeUnknownDeployerFields } from './known-fields.ts'
 import { readApplications } from './read-applications.ts'
@@ -197,7 +203,9 @@ export function findGeneratedObject({ generated = [] }: Build, title: string): K
   const [first, ...others] = generated.filter(
     ({ object, names, optional }) =>
       optional === undefined &&
-      names.some(({ name }) => `${formatDeployerTitle(object).replace(/[^ /]*$/, '')}${name}` === title),
+      names.some(
+        ({ name }) => formatApplicationTitle(object.kind ?? '', { ...readObjectName(object), name }) === title,
+      ),
   )
   return others.length === 0 ? first?.object : undefined
 }

@@ -1,3 +1,4 @@
+import type { SearchedName } from '../../../cluster/search-scope.ts'
 import type { Minor } from '../../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import type { Place } from '../../../yaml/path.ts'
@@ -65,6 +66,8 @@ export interface Unresolved {
   problem(words: SourceWords): string
   /** The missing object: "PersistentVolumeClaim shop/data". Absent if the volume is known not to be a CSI volume. */
   missing?: string
+  /** The name under which other files may have it. */
+  searched?: SearchedName
   at?: PlacedAt
 }
 

@@ -34,6 +34,7 @@ export function resolveClaimedVolume(
   if (!spec)
     return {
       problem: words => missingClaim(claimKey, storage, words),
+      searched: { type: 'PersistentVolumeClaim', name, namespace: pod.namespace },
       missing: `PersistentVolumeClaim ${quoteIfNeeded(claimKey)}`,
       at,
     }
@@ -42,6 +43,7 @@ export function resolveClaimedVolume(
   if (!storageClass)
     return {
       problem: words => formatMissingClass(claimKey, spec, storage, words),
+      searched: { type: 'StorageClass', name: spec.className ?? '' },
       missing: `the PersistentVolume or StorageClass of ${quoteIfNeeded(claimKey)}`,
       at: claimAt,
     }

@@ -24,6 +24,7 @@ export function resolveMount(mount: Mount, { cluster, version, gates }: ExplainC
   if (!pod)
     return {
       problem: ({ source }) => formatMissingPod(namespace, name, cluster, source),
+      searched: { type: 'pods', name, namespace },
       missing: `pod ${quoteIfNeeded(`${namespace}/${name}`)}`,
     }
   const storage = readPodStorage(pod.workload)

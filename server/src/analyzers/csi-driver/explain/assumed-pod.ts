@@ -32,7 +32,11 @@ function missingDriver(driver: string, names: readonly string[]): Unresolved {
   const advice =
     suggestion === undefined ? `For a pod, enter "${EXAMPLES.mount}".` : `Did you mean ${quoteIfNeeded(suggestion)}?`
   const missing = `CSIDriver ${quoteIfNeeded(driver)}`
-  return { problem: ({ source }) => `There is no ${missing} in ${source}. ${advice}`, missing }
+  return {
+    problem: ({ source }) => `There is no ${missing} in ${source}. ${advice}`,
+    missing,
+    searched: { type: 'CSIDriver', name: driver },
+  }
 }
 
 export function withAssumedPodNote(answer: ExplanationDraft, { volume, pod }: MountFacts): ExplanationDraft {

@@ -2,11 +2,13 @@
  * Finds out whether a verdict depends on an assumption, by evaluating the connection again with the opposite
  * assumption.
  */
+
 import type { ConnectionOutcome } from '../../../api/explanation.ts'
 import { INPUT_LIMITS } from '../../../base/limits.ts'
 import { listAnd } from '../../../base/wording.ts'
 import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { formatSearchScope } from '../../../cluster/gap.ts'
+import { THIS_INSTALLATION } from '../../../cluster/search-scope.ts'
 import { type LabelSelector, type Labels, selectsLabels } from '../../../objects/selectors.ts'
 import { formatPortRanges } from '../../shared/port-ranges.ts'
 import { quoteIfNeeded } from '../../shared/quoting.ts'
@@ -98,8 +100,10 @@ function describeLabeledNamespace(
     const verdict = findChangedVerdict(pod =>
       pod.namespace === namespace && pod.isNamespaceAssumed ? { ...pod, namespaceLabels: labels } : pod,
     )
-    if (verdict)
-      return `With ${title}: ${verdict} (${quoteIfNeeded(namespace)} is not in ${formatSearchScope(cluster, ['Namespace'])})`
+    if (!verdict) continue
+    const isElsewhere = cluster.isInFiles?.({ type: 'Namespace', name: namespace })
+    const scope = isElsewhere ? THIS_INSTALLATION : formatSearchScope(cluster, ['Namespace'])
+    return `With ${title}: ${verdict} (${quoteIfNeeded(namespace)} is not in ${scope})`
   }
   return undefined
 }

@@ -10,8 +10,9 @@ import type { Workload } from '../../../cluster/workload.ts'
 import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
 import { ANY_POD, formatEnd, isPodsEnd } from '../../../request/line/connection.ts'
 import { NEVER_NAMESPACES, readPossibleNamespace } from '../../../request/line/dns-names.ts'
-import { WELL_KNOWN_ENDS } from '../../../request/line/well-known-ends.ts'
+import { CLUSTER_DNS, WELL_KNOWN_ENDS } from '../../../request/line/well-known-ends.ts'
 import { formatNamespaceName } from '../../shared/quoting.ts'
+import { isClusterDnsName } from '../evaluate/dns-pod.ts'
 import type { PolicyPlaces } from '../evaluate/policy-places.ts'
 import { formatLabels, isNodeEnd } from './resolve-ends.ts'
 import { readSelector } from './selected-ends.ts'
@@ -73,7 +74,11 @@ function listCandidateNamespaces(
   if (!hasOnlyExplicitNamespaces) return knownNamespacesByEnd.map(namespaces => namespaces ?? [cluster.namespace])
   const known = knownNamespacesByEnd.flatMap(namespaces => namespaces ?? [])
   const likelyByEnd = ends.map((end, i) => (knownNamespacesByEnd[i] ? [] : listLikelyNamespaces(end, known, places)))
-  const fallbacks = [...known, ...likelyByEnd.flat(), ...places.namespaces, FILES_NAMESPACE]
+  // Pods of every namespace use the cluster DNS, so it is no hint that the client is in kube-system.
+  const isAboutDns = ends.some(end => isPodsEnd(end) && isClusterDnsName(end.namespace ?? '', nameOf(end) ?? ''))
+  const fallbacks = [...known, ...likelyByEnd.flat(), ...places.namespaces, FILES_NAMESPACE].filter(
+    namespace => !isAboutDns || namespace !== CLUSTER_DNS.namespace,
+  )
   return knownNamespacesByEnd.map(
     (namespaces, i) => namespaces ?? [...new Set([...(likelyByEnd[i] ?? []), ...fallbacks])],
   )

@@ -2,6 +2,7 @@ import type { Connection, End } from '../../../api/request.ts'
 import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { canDownloadName, mayBeInGap } from '../../../cluster/gap.ts'
 import { WORKLOAD_KINDS } from '../../../cluster/pod-places.ts'
+import { formatScopeOfAbsence } from '../../../cluster/search-scope.ts'
 import { FILES_NAMESPACE, formatNamespacedName } from '../../../objects/applied-to.ts'
 import { isAnyPod, isPodsEnd } from '../../../request/line/connection.ts'
 import { canBecomeText } from '../../../yaml/placeholder.ts'
@@ -34,9 +35,7 @@ export function findUnknownEnds(
   const names = (['from', 'to'] as const).flatMap(side =>
     unknownEnd(request[side], endpoints[side], cluster).map(name => ({ ...name, side })),
   )
-  return names
-    .filter(({ title }, i) => i === 0 || title !== names[0]?.title)
-    .map(unknownName => ({ ...unknownName, isFromLiveCluster: cluster.isFromLiveCluster }))
+  return names.filter(({ title }, i) => i === 0 || title !== names[0]?.title)
 }
 
 /**
@@ -92,11 +91,13 @@ function unknownEnd(end: End, endpoint: Endpoint, cluster: ManifestIndex): Omit<
   // A template that is not rendered can write this name.
   if (knownObjects.some(knownObject => knownObject.name !== name && canBecomeText(knownObject.name, name))) return []
   const title = namespace === undefined ? name : `${namespace}/${name}`
+  const formatScope = () => formatScopeOfAbsence(cluster, { type: isService ? 'Service' : 'pods', name, namespace })
   // Without all sources, a similar name does not indicate a typo.
   if (mayBeInGap(cluster, ['Service', ...WORKLOAD_KINDS], namespace))
     return [
       {
         title,
+        formatScope,
         suggestion: undefined,
         meant: undefined,
         isMistake: false,
@@ -107,11 +108,12 @@ function unknownEnd(end: End, endpoint: Endpoint, cluster: ManifestIndex): Omit<
   const unknownName = describeUnknownName(isService ? `Service ${title}` : title, { namespace, name }, knownObjects)
   const workloadOfOtherKind =
     'workload' in end && cluster.workloadsIn(endpoint.namespace).find(workload => workload.name === name)
-  if (!workloadOfOtherKind) return [unknownName]
+  if (!workloadOfOtherKind) return [{ ...unknownName, formatScope }]
   const withKind = (kind: string) => formatNamespacedName(endpoint.namespace, `${kind}/${name}`)
   return [
     {
       title: withKind(end.workload.kind),
+      formatScope: () => formatScopeOfAbsence(cluster, { type: end.workload.kind, name, namespace }),
       suggestion: withKind(workloadOfOtherKind.kind),
       meant: workloadOfOtherKind,
       isMistake: true,

@@ -148,7 +148,10 @@ export function findUnboundRoles(
       const rules = index.rulesOf(role)
       const { answer, rule } = firstAllowing(rules, request)
       const nearest = once(() => (rule ? undefined : nearestRule(rules, request)))
-      return hasConditions(answer) ? [] : [{ role, rules, rule, nearest, isInScope: isInScope(role) }]
+      const hasBindingInFiles = () => index.hasBindingInFiles(role)
+      return hasConditions(answer)
+        ? []
+        : [{ role, hasBindingInFiles, rules, rule, nearest, isInScope: isInScope(role) }]
     })
   const allowingRoles = unboundRoles.filter(result => result.isInScope && result.rule)
   if (allowingRoles.length > 0 || !includesNearMisses) return allowingRoles

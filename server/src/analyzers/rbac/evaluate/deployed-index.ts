@@ -1,5 +1,5 @@
 import type { KubernetesObject } from '../../../objects/object.ts'
-import type { CheckContext } from '../../contract/context.ts'
+import type { CheckContext, ExplainContext, ServerSettings } from '../../contract/context.ts'
 import type { DeployedObjects } from '../../contract/deployed-objects.ts'
 import { isGuardedByAnyWebhook, isGuardedObject } from '../model/sdewan/guarded-object.ts'
 import { indexRbac, type RbacIndex } from './rbac-index.ts'
@@ -28,10 +28,11 @@ export const indexDeployedRbac = ({ objects }: DeployedObjects): RbacIndex =>
 /** Leaves out the objects that a label-permission webhook guards. */
 export const indexUnguardedRbac = (
   objects: readonly KubernetesObject[],
-  { bucketPermission, version, gates }: Pick<CheckContext, 'bucketPermission' | 'version' | 'gates'>,
+  { bucketPermission, version, gates, cluster }: ServerSettings & Partial<Pick<ExplainContext, 'cluster'>>,
 ): RbacIndex =>
   indexRbac(
     objects.filter(object => !isGuardedObject(object, bucketPermission)),
     version,
     gates,
+    cluster?.isInFiles,
   )

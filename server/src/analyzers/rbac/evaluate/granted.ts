@@ -49,8 +49,8 @@ export function resolveGrantedRules(
   return selectors.length > 0 ? { rules: EVERYTHING, gaps: [] } : rulesOf(role)
 }
 
-export const formatAbsentRules = ({ isUnread }: GrantedRole): string =>
-  isUnread ? 'which are not readable in this context' : 'which are not in these files'
+export const formatAbsentRules = ({ isUnread, formatScope }: GrantedRole): string =>
+  isUnread ? 'which are not readable in this context' : `which are not in ${formatScope?.() ?? 'these files'}`
 
 function rulesOf(given: GrantedRole): Granted {
   const { role, isDefault, complete, title, rules } = given

@@ -1,5 +1,6 @@
 import { groupBy } from '../../../base/group-by.ts'
 import { memoize, once } from '../../../base/memoize.ts'
+import { type FileSearch, formatScopeOfAbsence } from '../../../cluster/search-scope.ts'
 import { findFurtherVerb } from '../../../kubernetes/further-verbs.ts'
 import { type Minor, NEWEST } from '../../../kubernetes/version.ts'
 import { formatNamespacedName } from '../../../objects/applied-to.ts'
@@ -45,6 +46,8 @@ export interface GrantedRole {
   sameName?: IndexedRole | undefined
   /** It is in a running cluster whose roles of this kind could not be listed. */
   isUnread?: boolean
+  /** For a missing role: says where it was searched for. */
+  formatScope?(): string
   rules: readonly EffectiveRule[]
   /** false if it may have other rules than these. */
   complete: boolean
@@ -83,6 +86,8 @@ export interface RbacIndex {
   /** The subjects with exactly that name, including service accounts by their user name, in the order of `bindings`. */
   boundUser(name: string): readonly MatchedSubject[]
   boundGroup(name: string): readonly MatchedSubject[]
+  /** Whether any file binds the role, even in another installation or with a rejected binding. */
+  hasBindingInFiles(role: IndexedRole): boolean
   /** The subjects that a template may fill in with the user or one of the groups. */
   possiblyBound(user: string | undefined, groups: readonly string[]): readonly MatchedSubject[]
 }
@@ -111,6 +116,7 @@ export function indexRbac(
   objects: readonly KubernetesObject[],
   version: Minor = NEWEST,
   gates: Readonly<Record<string, boolean>> = {},
+  isInFiles?: FileSearch,
 ): RbacIndex {
   // Only roles are parsed eagerly. A hover needs just its binding's role, and a large repository has thousands of
   // bindings.
@@ -157,6 +163,7 @@ export function indexRbac(
     return {
       ...grantedRole,
       sameName: rolesByName.get(roleRef.name),
+      formatScope: () => formatScopeOfAbsence({ isInFiles }, { type: roleRef.kind, name: roleRef.name, namespace }),
       isUnread: hasLiveObjects && !isAbsenceCertain,
       complete: grantedRole.complete || (isAbsenceCertain && !hasPlaceholder(key)),
     }
@@ -188,6 +195,8 @@ export function indexRbac(
     defaults,
     canExecWithGet: !findFurtherVerb('get', '', 'pods/exec', version, gates),
     bindingsOf: role => bindingsByRole().get(keyOfRole(role)) ?? [],
+    hasBindingInFiles: ({ model, namespace }) =>
+      isInFiles?.({ type: 'roleRef', name: model.metadata.name, namespace }) ?? false,
     roleOf,
     resolve,
     grantedRules: binding => (hasPlaceholder(binding.model.roleRef.name) ? [] : roleOf(binding).rules),

@@ -72,6 +72,7 @@ export interface UnboundRole extends Pick<BindingResult, 'rule' | 'nearest'> {
   rules: readonly EffectiveRule[]
   /** False for a Role in another namespace than the request. */
   isInScope: boolean
+  hasBindingInFiles(): boolean
 }
 
 /** A default role that every cluster grants: "ClusterRole system:discovery", "Group system:authenticated". */
@@ -111,7 +112,7 @@ export function describeBindingUncertainty({ given, rule, binding }: BindingResu
 
 /** What is unknown about a role. Most texts start with `lead`, which joins them to the role's name. */
 export function formatUnknownRole(
-  { isUnnamed, role, isDefault, sameName, isCut, isUnread }: GrantedRole,
+  { isUnnamed, role, isDefault, sameName, isCut, isUnread, formatScope }: GrantedRole,
   lead = 'which is ',
 ): string {
   if (isCut) return 'which aggregates too many roles and rules to evaluate'
@@ -119,5 +120,5 @@ export function formatUnknownRole(
   if (role) return `${lead}partly filled in by a template or could not be read`
   if (isDefault) return 'a default role, to which operators can add rules for their resources'
   if (isUnread) return `${lead}not readable in this context`
-  return `${lead}not in these files${sameName ? ` (${sameName.title} is)` : ''}`
+  return `${lead}not in ${formatScope?.() ?? 'these files'}${sameName ? ` (${sameName.title} is)` : ''}`
 }

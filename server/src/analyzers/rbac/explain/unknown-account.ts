@@ -2,6 +2,7 @@ import type { ApiRequest } from '../../../api/request.ts'
 import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { mayBeInGap } from '../../../cluster/gap.ts'
 import { readPodTexts } from '../../../cluster/read-containers.ts'
+import { formatScopeOfAbsence } from '../../../cluster/search-scope.ts'
 import { impliedGroups, parseServiceAccountUser, userOfAccount } from '../../../kubernetes/identities.ts'
 import { isDns1123Label, isDns1123Subdomain } from '../../../kubernetes/names.ts'
 import { findSimilarlyNamed } from '../../../kubernetes/similar-name.ts'
@@ -26,6 +27,7 @@ export function findUnknownAccount(user: string | undefined, index: RbacIndex, c
     return []
   // A source that could not be read, such as a remote chart, may define the account.
   if (mayBeInGap(cluster, ['ServiceAccount'], requestedAccount.namespace)) return []
+  if (cluster.gaps.some(({ scope }) => scope.accounts?.includes(requestedAccount.name))) return []
   const knownAccounts = accountsIn(index, cluster)
   if (
     knownAccounts.some(
@@ -42,7 +44,7 @@ export function findUnknownAccount(user: string | undefined, index: RbacIndex, c
         requestedAccount,
         knownAccounts,
       ),
-      isFromLiveCluster: cluster.isFromLiveCluster,
+      formatScope: () => formatScopeOfAbsence(cluster, { type: 'account', ...requestedAccount }),
     },
   ]
 }
@@ -54,7 +56,7 @@ export function findUnknownAccount(user: string | undefined, index: RbacIndex, c
 function similarAccount(
   user: string,
   knownAccounts: readonly { namespace: string; name: string }[],
-  { isFromLiveCluster }: ManifestIndex,
+  cluster: ManifestIndex,
 ): UnknownName[] {
   const [name = '', namespace] = user.split('/').reverse()
   const closestAccount = user.includes(':') ? undefined : findSimilarlyNamed({ namespace, name }, knownAccounts)
@@ -63,7 +65,8 @@ function similarAccount(
   const suggestion = hasValidNamespace
     ? userOfAccount(closestAccount.namespace, closestAccount.name)
     : `the service account ${closestAccount.name}`
-  return [{ title: `User ${user}`, suggestion, meant: closestAccount, isMistake: false, isFromLiveCluster }]
+  const formatScope = () => formatScopeOfAbsence(cluster, { type: 'user', name: user })
+  return [{ title: `User ${user}`, suggestion, meant: closestAccount, isMistake: false, formatScope }]
 }
 
 /**

@@ -1,3 +1,4 @@
+import { THIS_INSTALLATION } from '../../../../cluster/search-scope.ts'
 import type { KubernetesObject } from '../../../../objects/object.ts'
 import { createReader } from '../../../../objects/struct-reader.ts'
 import { atEntry, atKey, type Place } from '../../../../yaml/path.ts'
@@ -24,7 +25,7 @@ export interface ShownMounted extends ShownMount {
 
 /** Names the source of the mount's objects, for messages. A live cluster may have been read only in part. */
 export const formatMountSource = ({ object, facts }: ShownMount): string =>
-  (facts.volume.at?.object ?? object)?.isFromLiveCluster ? 'what was read of the cluster' : 'these files'
+  (facts.volume.at?.object ?? object)?.isFromLiveCluster ? 'what was read of the cluster' : THIS_INSTALLATION
 
 /** The place of a spec field, or where it would be. */
 export function locateDriverField({ object }: ShownMount, field: string): { at: Place; object?: KubernetesObject } {

@@ -1,5 +1,6 @@
 import type { ManifestIndex } from '../../../../cluster/cluster.ts'
 import { formatSearchScope } from '../../../../cluster/gap.ts'
+import { THIS_INSTALLATION } from '../../../../cluster/search-scope.ts'
 import { formatMinor } from '../../../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../../../objects/object.ts'
 import { atEntry } from '../../../../yaml/path.ts'
@@ -99,9 +100,12 @@ export function explainUnresolvedMount(
   fallbackObject: KubernetesObject,
   cluster: ManifestIndex,
 ): ExplanationDraft {
-  const { missing: missingObject, at } = failure
-  const source = formatSearchScope(cluster, ['Pod', 'PersistentVolume', 'StorageClass'])
-  const problem = failure.problem(cluster.isFromLiveCluster ? createClusterWords(source) : FILES_WORDS)
+  const { missing: missingObject, searched, at } = failure
+  const isElsewhere = searched !== undefined && cluster.isInFiles?.(searched)
+  const source = isElsewhere
+    ? THIS_INSTALLATION
+    : formatSearchScope(cluster, ['Pod', 'PersistentVolume', 'StorageClass'])
+  const problem = failure.problem(isElsewhere || cluster.isFromLiveCluster ? createClusterWords(source) : FILES_WORDS)
   const object = at?.object ?? fallbackObject
   const place = at?.place ?? atEntry(object.path)
   const result = missingObject === undefined ? 'no-match' : 'depends'

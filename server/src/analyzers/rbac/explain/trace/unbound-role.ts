@@ -10,8 +10,10 @@ import { formatListResult } from './list-words.ts'
 import { buildRoleRuleSteps } from './rule-step.ts'
 
 /** "Role shop/reader has no binding. Once it is bound, rule 1 allows it" */
-export const formatUnboundRole = (unbound: UnboundRole, preview?: PreviewAnnotation): string =>
-  `${unbound.role.title} has no binding. Once it is bound, ${formatOutcome(unbound, preview?.(unbound.role))}`
+export function formatUnboundRole(unbound: UnboundRole, preview?: PreviewAnnotation): string {
+  const absence = unbound.hasBindingInFiles() ? 'is not bound in this installation' : 'has no binding'
+  return `${unbound.role.title} ${absence}. Once it is bound, ${formatOutcome(unbound, preview?.(unbound.role))}`
+}
 
 /** Describes what an unbound role would do once it is bound: "rule 2 allows it only in namespace shop". */
 function formatOutcome(

@@ -1,0 +1,37 @@
+/** Searches all files for an object that one installation lacks, so that an answer does not say that no file has it. */
+
+import { readRoleName } from '../../analyzers/rbac/reads.ts'
+import { memoizeByJson } from '../../base/memoize.ts'
+import { prefilter } from '../../base/prefilter.ts'
+import { runSync } from '../../base/task.ts'
+import type { SearchedName } from '../../cluster/search-scope.ts'
+import { FILES_NAMESPACE } from '../../objects/applied-to.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import { isBindingObject, readDeclaredParticipants } from '../snapshot/declared-participants.ts'
+import type { Snapshot } from '../snapshot/snapshot.ts'
+import { ANYWHERE, canBeSameNamespace } from '../target-selection/contents.ts'
+import { readObjectName } from '../targets/resource.ts'
+
+/** Creates a test for a name in any build or file, also in disabled files, templates and rejected objects. */
+export const createFileSearch = (snapshot: Snapshot) =>
+  memoizeByJson(({ type, name, namespace = ANYWHERE }: SearchedName): boolean => {
+    const place = namespace === FILES_NAMESPACE ? ANYWHERE : namespace
+    const hasName = (object: KubernetesObject) =>
+      object
+        .memo(listNames)
+        .some(
+          declared => declared.type === type && declared.name === name && canBeSameNamespace(declared.namespace, place),
+        )
+    return (
+      runSync(snapshot.targets()).built.some(({ resources }) => resources.some(({ object }) => hasName(object))) ||
+      [...snapshot.files.values()].some(file => mayHaveName(file.text(), name) && file.objects().some(hasName))
+    )
+  })
+
+const mayHaveName = prefilter((text: string, name: string) => text.includes(name))
+
+function listNames(object: KubernetesObject): (SearchedName & { namespace: string })[] {
+  const { name, namespace } = readObjectName(object)
+  const roleRefs = isBindingObject(object) ? [{ type: 'roleRef', name: readRoleName(object), namespace }] : []
+  return [{ type: object.kind ?? '', name, namespace }, ...roleRefs, ...object.memo(readDeclaredParticipants)]
+}
