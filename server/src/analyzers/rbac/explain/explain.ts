@@ -9,7 +9,7 @@ import { isRequestBody } from '../../../request/kubectl/body.ts'
 import { type RequestAttributes, toAuthorizationAttributes } from '../../../request/model/normalize.ts'
 import { DEFAULT_USER_NOTE, isDefaultUser } from '../../../request/model/user.ts'
 import { atEntry } from '../../../yaml/path.ts'
-import type { CheckContext, ExplainContext } from '../../contract/context.ts'
+import type { ExplainContext } from '../../contract/context.ts'
 import { type ExplanationDraft, withNotes } from '../../contract/explanation.ts'
 import { hasConditions } from '../../contract/truth.ts'
 import { listNameMistakeReasons, type UnknownName, withUnknownNames } from '../../shared/unknown-names.ts'
@@ -30,6 +30,7 @@ import type { PreviewAnnotation } from '../evaluate/sdewan/results.ts'
 import { isGuardedObject } from '../model/sdewan/guarded-object.ts'
 import { findObjectsNotYetInEffect } from './before-creation.ts'
 import { checkRequestBody } from './body-checks.ts'
+import { withForgottenAccount } from './forgotten-account.ts'
 import { type BucketEvaluator, createBucketEvaluator } from './sdewan/evaluate.ts'
 import { isWebhookDeciding, withBucketOutcome, withWebhookReason } from './sdewan/outcome.ts'
 import { buildRbacTrace } from './trace/trace.ts'
@@ -149,7 +150,7 @@ function explanationOf(
   index: RbacIndex,
   webhook: BucketEvaluator,
   fallback: KubernetesObject,
-  context: CheckContext,
+  context: ExplainContext,
 ): ExplanationDraft {
   const attributes = toAuthorizationAttributes(request)
   const decision = authorize(attributes, index)
@@ -164,7 +165,8 @@ function explanationOf(
   const dependsOn = decision.allowed ? requiredPermissions.flatMap(requirement => requirement.dependsOn ?? []) : []
   const authorization = { request, attributes, decision, object }
   if (dependsOn.length > 0) return explainConditionalGrant(authorization, dependsOn)
-  return explainWithAdmission(authorization, index, webhook)
+  const answer = explainWithAdmission(authorization, index, webhook)
+  return decision.allowed ? answer : withForgottenAccount(answer, attributes, index, context.cluster)
 }
 
 /** A request with the decision of the RBAC authorizer. */
