@@ -4,6 +4,7 @@
  */
 
 import type { CandidateEdit } from '../../analyzers/contract/candidate-edit.ts'
+import { describeDefaultReach } from '../../analyzers/shared/default-account.ts'
 import { formatPermissions, formatSubjectName } from '../../analyzers/shared/granted-rule.ts'
 import { formatShortList, unquoted } from '../../analyzers/shared/quoting.ts'
 import type { AllowEdit } from '../../api/allow.ts'
@@ -11,11 +12,12 @@ import type { Diff, PermissionChange } from '../../api/diff.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { listAnd } from '../../base/wording.ts'
+import { userOfAccount } from '../../kubernetes/identities.ts'
 import { resolvePath } from '../../workspace/files/paths.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { withDiscoveredTargets } from '../../workspace/snapshot/snapshot.ts'
 import { isEnabled } from '../../workspace/targets/target.ts'
-import { findOtherDenyingTargets } from './question.ts'
+import { findOtherDenyingTargets, questionAfterEdits } from './question.ts'
 import { findUnstatedEffects, type Search, type VerifiedEdit } from './verified-edit.ts'
 
 /**
@@ -28,12 +30,13 @@ export function* describeEdit(verifiedEdit: VerifiedEdit, { start, questions, op
   const sideEffects = [...alsoOpens.permissions, ...alsoOpens.connections]
   const deniedQuestions = questions.filter(({ copy }) => copy)
   const copies = yield* mapTask(printedDocuments.length > 0 ? [] : deniedQuestions, question =>
-    findOtherDenyingTargets(edit.snapshot, question, options),
+    findOtherDenyingTargets(edit.snapshot, questionAfterEdits(question, candidateEdits), options),
   )
   const otherCopies = [...new Set(copies.flat())]
   const toggles = new Set(deniedQuestions.flatMap(({ copy }) => copy?.toggleTitle ?? []))
   const sentences = [
     ...formatAdvice(candidateEdits),
+    ...listGrantees(edit).flatMap(describeDefaultReach),
     ...Array.from(toggles, title => `This applies with ${title}`),
     ...formatListSentence('It changes', yield* changedTargets(edit), 2),
     ...(addsAddressToTemplate(edit, start.snapshot) ? ['The address is then fixed for every user of the chart'] : []),
@@ -52,6 +55,17 @@ export function* describeEdit(verifiedEdit: VerifiedEdit, { start, questions, op
     subjectCount: new Set(edit.senders).size,
     ...(otherCopies.length > 0 && { otherCopies }),
   }
+}
+
+/** Returns the senders and other service accounts that gain a permission. */
+function listGrantees({ senders, candidateEdits, alsoOpens }: VerifiedEdit): string[] {
+  const replacedUsers = candidateEdits.map(({ correction }) => correction?.changedUser?.from)
+  // Once a sender is replaced, the later edits are for its new account.
+  const grantees = senders.filter((sender, i) => !replacedUsers.slice(0, i + 1).includes(sender))
+  const otherAccounts = alsoOpens.permissions
+    .filter(({ change, subject }) => change === 'gained' && subject.kind === 'ServiceAccount')
+    .map(({ subject }) => userOfAccount(subject.namespace ?? '', subject.name))
+  return [...new Set([...grantees, ...otherAccounts])]
 }
 
 /**

@@ -13,7 +13,7 @@ import { answerRequest } from '../query/answers.ts'
 import { describeMistake, readAllowedOutcome } from '../query/conditional-answers.ts'
 import { formatVerdict } from '../query/verdict.ts'
 import { listBlamedMistakes } from './notes.ts'
-import { findEditScope, type Question } from './question.ts'
+import { findEditScope, type Question, requestAfterEdits } from './question.ts'
 import { withQuickFixes } from './quick-fixes.ts'
 import { removeDenial } from './remove-denial.ts'
 import type { Search, VerifiedEdit } from './verified-edit.ts'
@@ -131,7 +131,8 @@ function* findRemainingDenials(
       const isDenied = (yield* findEditScope(edit, singleRequestQuestion, options)).findDenial() !== undefined
       // `explain` does not see printed objects or disabled resources.
       if (edit.printed.length > 0 && !isDenied) continue
-      const verdict = yield* verdictUnlessAllowed(request, edit.snapshot, editedRequests.has(request), options)
+      const sentRequest = requestAfterEdits(request, edit.candidateEdits)
+      const verdict = yield* verdictUnlessAllowed(sentRequest, edit.snapshot, editedRequests.has(request), options)
       if (verdict !== undefined || isDenied) verdictsByRequest.set(request, verdict ?? 'No file can take the edit')
     }
   }

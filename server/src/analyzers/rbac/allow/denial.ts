@@ -22,6 +22,7 @@ import { type IndexedRole, toPolicyRule } from '../model/model.ts'
 import { collectGrants } from '../permissions/grants.ts'
 import { addBucketToRole, buildBucketAnnotation, findMissingBuckets } from './buckets.ts'
 import { listRoleExtensions } from './extend-role.ts'
+import { buildAccountNameCandidateEdits } from './forgotten-account.ts'
 import {
   type DescribeGrant,
   findApplicableRoles,
@@ -82,11 +83,8 @@ export function findPermissionDenial(
   const factory = createGrantEditFactory(grantee, context)
   const advice = adviseToLimitNamespaces(firstNeed.permission, grantee, context)
   const sidecarNeeds = findSidecarNeeds(needs, grantee, context)
-  const corrections = findResourceCorrections(
-    needs.map(({ permission }) => permission),
-    grantee,
-    context,
-  )
+  const permissions = needs.map(({ permission }) => permission)
+  const corrections = findResourceCorrections(permissions, grantee, context)
   const candidateEdits = [
     ...(corrections.length > 0 ? [joinCorrections(corrections, factory)] : []),
     ...buildRoleRefCandidateEdits(firstNeed.permission, grantee, factory.describe),
@@ -97,7 +95,7 @@ export function findPermissionDenial(
   ].map(candidateEdit => ({ advice, ...candidateEdit }))
   return {
     ...denial,
-    candidateEdits,
+    candidateEdits: [...buildAccountNameCandidateEdits(permissions, grantee, context.cluster), ...candidateEdits],
     isPromising: text => needs.some(({ permission }) => mayGrant(text, permission)),
   }
 }

@@ -104,8 +104,9 @@ function editChartSources(
   const key = previousItem ?? findKeyInTemplate(renderedObject, isScalarItem ? path.slice(0, -1) : path, snapshot)
   if (!key || isInRangeLoop(key)) return []
   const { hide, reveal } = createReleaseNameMask([renderedObject], key, snapshot)
+  const pathOfValue = (change: Change) => (change.op === 'insert' ? [...path, change.key] : path)
   const maskedChanges = changes.map(change =>
-    'value' in change ? { ...change, value: hide(change.value, path) } : change,
+    'value' in change ? { ...change, value: hide(change.value, pathOfValue(change)) } : change,
   )
   const { root, text } = renderedObject.document
   const list = nodeAt(root, path)

@@ -66,6 +66,8 @@ function findNeighborExpression(
   neighbor: KubernetesObject,
   snapshot: Snapshot,
 ): string | undefined {
+  // A workload only gets the account that has its own name.
+  if (keys.at(-1) === 'serviceAccountName') return readExpression(neighbor, ['metadata', 'name'], snapshot)
   const isAccount = keys[0] === 'subjects' && neighbor.kind === 'ServiceAccount'
   const path = isAccount ? ['metadata', ...keys.slice(1)] : keys.flatMap(key => (key === 'subjects' ? [key, 0] : key))
   // The keys are joined with commas. This matches a subject's name, and any nested "namespace" field.
