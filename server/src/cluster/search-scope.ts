@@ -1,7 +1,7 @@
 /** An answer evaluates one installation. It only says that the files lack an object if the other files lack it too. */
 
 export interface SearchedName {
-  /** A kind, the type of a participant such as "account", or "roleRef" for a binding of the named role. */
+  /** A kind, the type of a participant such as "account", "custom resource", or "binding of Role" with the role's name. */
   type: string
   name: string
   namespace?: string | undefined
@@ -17,5 +17,8 @@ export function formatScopeOfAbsence(
   name: SearchedName,
 ): string {
   if (isFromLiveCluster) return 'the cluster'
-  return isInFiles?.(name) ? THIS_INSTALLATION : 'these files'
+  if (isInFiles?.(name)) return THIS_INSTALLATION
+  // An operator often names its pods after a custom resource, such as a database cluster.
+  const mayComeFromOperator = name.type === 'pods' && isInFiles?.({ ...name, type: 'custom resource' })
+  return mayComeFromOperator ? 'the workloads of these files' : 'these files'
 }

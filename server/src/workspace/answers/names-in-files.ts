@@ -1,12 +1,12 @@
 /** Searches all files for an object that one installation lacks, so that an answer does not say that no file has it. */
 
-import { readRoleName } from '../../analyzers/rbac/reads.ts'
 import { memoizeByJson } from '../../base/memoize.ts'
 import { prefilter } from '../../base/prefilter.ts'
 import { runSync } from '../../base/task.ts'
 import type { SearchedName } from '../../cluster/search-scope.ts'
 import { FILES_NAMESPACE } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
+import { createReader, structAt } from '../../objects/struct-reader.ts'
 import { isBindingObject, readDeclaredParticipants } from '../snapshot/declared-participants.ts'
 import type { Snapshot } from '../snapshot/snapshot.ts'
 import { ANYWHERE, canBeSameNamespace } from '../target-selection/contents.ts'
@@ -32,6 +32,12 @@ const mayHaveName = prefilter((text: string, name: string) => text.includes(name
 
 function listNames(object: KubernetesObject): (SearchedName & { namespace: string })[] {
   const { name, namespace } = readObjectName(object)
-  const roleRefs = isBindingObject(object) ? [{ type: 'roleRef', name: readRoleName(object), namespace }] : []
-  return [{ type: object.kind ?? '', name, namespace }, ...roleRefs, ...object.memo(readDeclaredParticipants)]
+  const names = [{ type: object.kind ?? '', name, namespace }, ...object.memo(readDeclaredParticipants)]
+  if (!isBindingObject(object))
+    return isCustomResource(object) ? [...names, { type: 'custom resource', name, namespace }] : names
+  const roleRef = structAt(createReader(object.root, object.path), 'roleRef')
+  return [...names, { type: `binding of ${roleRef.text('kind')}`, name: roleRef.text('name'), namespace }]
 }
+
+const isCustomResource = ({ apiVersion = '' }: KubernetesObject): boolean =>
+  apiVersion.includes('.') && !apiVersion.includes('.k8s.io/')

@@ -22,6 +22,7 @@ import { findOriginObjects, findSourcePaths } from './origins.ts'
 interface ClusterUse {
   cluster: JoinedTargets
   deciding: readonly KubernetesObject[]
+  listDenying(): readonly KubernetesObject[]
   assumedNamespace: string | undefined
 }
 
@@ -100,22 +101,22 @@ function listAssumptionsOfObjects(use: ClusterUse, participants: readonly Partic
  * used such an object.
  */
 function listClusterAssumptions(
-  { cluster, deciding: decidingObjects, assumedNamespace }: ClusterUse,
+  { cluster, deciding: decidingObjects, listDenying, assumedNamespace }: ClusterUse,
   participants: readonly Participant[],
   { nameOf }: Snapshot,
 ): string[] {
   const matches = participants.flatMap(participant =>
     cluster.targets.flatMap(target => findMatches(participant, target)),
   )
-  const usesAssumedNamespace =
+  const usesAssumedNamespace = () =>
     matches.some(match => match.namespace === '' && ['account', 'pods'].includes(match.type)) ||
-    findOriginObjects(decidingObjects, cluster).some(dependsOnTargetNamespace)
+    findOriginObjects([...decidingObjects, ...listDenying()], cluster).some(dependsOnTargetNamespace)
   return [
     ...cluster.parts.map(part => `${nameOf(part)} is applied`),
     ...decidingObjects.flatMap(({ document, uri }) =>
       document.template ? `${nameOf(resolvePath(uri))} as written` : [],
     ),
-    ...(assumedNamespace && usesAssumedNamespace ? [`namespace ${assumedNamespace}`] : []),
+    ...(assumedNamespace && usesAssumedNamespace() ? [`namespace ${assumedNamespace}`] : []),
   ]
 }
 

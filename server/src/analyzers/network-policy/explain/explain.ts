@@ -104,8 +104,11 @@ function chooseAnswer(answers: readonly AnswerForNamespace[]): AnswerForNamespac
     const { suggestion, doubts } = differingAnswer
     return { ...differingAnswer, doubts: [{ on: NAMESPACE_DOUBT, holdsIf: suggestion.condition }, ...doubts] }
   }
-  const isDecidedByPolicies = ({ evaluated }: AnswerForNamespace) => evaluated.outcome.byPolicies.length > 0
-  const answerWithPolicies = isDecidedByPolicies(fallbackAnswer) ? undefined : answers.find(isDecidedByPolicies)
+  const fallbackPolicies = JSON.stringify(fallbackAnswer.evaluated.outcome.byPolicies)
+  const answerWithPolicies = answers.find(
+    ({ evaluated: { outcome } }) =>
+      outcome.byPolicies.length > 0 && JSON.stringify(outcome.byPolicies) !== fallbackPolicies,
+  )
   if (!answerWithPolicies) return fallbackAnswer
   const note = `This is the reason if ${answerWithPolicies.suggestion.condition}; elsewhere, the answer is the same`
   return { ...answerWithPolicies, notes: [...answerWithPolicies.notes, note] }

@@ -196,7 +196,7 @@ export function indexRbac(
     canExecWithGet: !findFurtherVerb('get', '', 'pods/exec', version, gates),
     bindingsOf: role => bindingsByRole().get(keyOfRole(role)) ?? [],
     hasBindingInFiles: ({ model, namespace }) =>
-      isInFiles?.({ type: 'roleRef', name: model.metadata.name, namespace }) ?? false,
+      isInFiles?.({ type: `binding of ${model.kind}`, name: model.metadata.name, namespace }) ?? false,
     roleOf,
     resolve,
     grantedRules: binding => (hasPlaceholder(binding.model.roleRef.name) ? [] : roleOf(binding).rules),
