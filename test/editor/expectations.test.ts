@@ -38,6 +38,23 @@ test('Add as Test is disabled, and says why, if the test would fail', async () =
   })
 })
 
+test('Add as Test writes a comment into an audit policy if another one is invalid', async () => {
+  const policy = 'apiVersion: audit.k8s.io/v1\nkind: Policy\nrules: [{level: Metadata}]\n'
+  const folder = folderWith({ 'audit.yaml': policy, 'old.yaml': policy.replace('v1', 'v1beta1') })
+  await inWindow({ folder, file: 'audit.yaml', size }, async code => {
+    await code.explainText(REQUEST)
+    await code.form.whenFocused('Who')
+    await code.answerButton('Add as Test').click()
+    await seeGutter(code, ['passed'])
+    await eventually(async () =>
+      assert.equal(
+        readFileSync(join(code.folder, 'audit.yaml'), 'utf8'),
+        `# expect: ${REQUEST} => Metadata\n${policy}`,
+      ),
+    )
+  })
+})
+
 test('a person adds an answer as a test, breaks it in another file, and follows its link', async () => {
   await inWindow({ folder: folderWith({ 'role.yaml': ROLE }), file: 'role.yaml', size }, async code => {
     await code.explainText(REQUEST)

@@ -79,6 +79,8 @@ const TOURS: readonly Tour[] = [
     sample: { From: 'mail/(app=courier)', To: 'internet', Port: 'TCP 443' },
     answer: /^Allowed.*mail\/courier/s,
     changes: [
+      ['To', 'dns', /^Denied/, { To: 'kube-system/kube-dns', Port: 'UDP 53' }],
+      ['To', 'internet', /^Allowed on TCP 443/, { To: 'internet', Port: 'any' }],
       ['Port', '25', /^Denied/, { Port: 'TCP 25' }],
       ['To', 'example.com', /^Denied/],
       ['From', 'web', /^Allowed/, { From: 'shop/web' }],
@@ -89,8 +91,8 @@ const TOURS: readonly Tour[] = [
     sample: { Pod: 'shop/web', Volume: 'creds', 'API server': '1.37', Kubelet: '1.37' },
     answer: /^Can be mounted.*in secrets/s,
     changes: [
-      ['Kubelet', '1.34', /^Can be mounted.*volume_context/s],
-      ['API server', '1.34', /^Can be mounted.*volume_context/s],
+      ['Kubelet', '1.34', /^Can be mounted with tokens in volume_context/],
+      ['API server', '1.34', /^Can be mounted with tokens in volume_context/],
       ['Pod', 'sample', /^Can be mounted/, { Pod: 'a sample pod', Volume: 'PVC' }],
       ['Volume', 'inline', /^Can be mounted/],
     ],

@@ -2,14 +2,17 @@ import { withoutDownloadCache } from '../../../server/src/api/answer-notes.ts'
 
 /**
  * The shortest unique name of each file: the last part of its path, with as many parent folders as needed. The name of a
- * downloaded file starts at its chart.
+ * downloaded file starts at its chart. The names also differ from those of `otherUris`.
  */
-export function shortestUniqueFileNames(uris: readonly string[]): Map<string, string> {
+export function shortestUniqueFileNames(
+  uris: readonly string[],
+  otherUris: readonly string[] = [],
+): Map<string, string> {
   const distinctUris = [...new Set(uris)]
   const nameOf = (uri: string): string => {
     const downloadedPath = withoutDownloadCache(uri)
     if (downloadedPath !== uri) return decoded(downloadedPath)
-    const paths = distinctUris.filter(otherUri => otherUri !== uri).map(uriSegments)
+    const paths = [...distinctUris, ...otherUris].filter(otherUri => otherUri !== uri).map(uriSegments)
     const segments = uriSegments(uri)
     const isTaken = (length: number) =>
       paths.some(path => lastSegments(path, length) === lastSegments(segments, length))

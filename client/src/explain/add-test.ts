@@ -1,4 +1,4 @@
-/** "Add as Test": appends the current request and its answer to .whichrule.yaml. */
+/** "Add as Test": appends the current request and its answer to .whichrule.yaml, or to the explained audit policy. */
 
 import {
   type CancellationToken,
@@ -6,6 +6,8 @@ import {
   commands,
   type ExtensionContext,
   l10n,
+  Range,
+  WorkspaceEdit,
   workspace,
 } from 'vscode'
 import type {
@@ -57,6 +59,7 @@ export function offerAddingTest(
       const latestProposal = await proposal
       if (!latestProposal) return
       if ('reason' in latestProposal) notify('information', latestProposal.reason)
+      else if (latestProposal.comment) await addComment(server, latestProposal.expectation, latestProposal.comment)
       else await addTest(server, latestProposal)
     }),
   )
@@ -65,8 +68,8 @@ export function offerAddingTest(
 function toProposeParams(explained: Explained): ProposeParams | undefined {
   const explanation = findDecidingExplanation(explained)
   if (!explanation) return undefined
-  const { kind, word, outcome } = explanation
-  return { textDocument: { uri: explained.uri }, request: explained.request, shown: { kind, word, outcome } }
+  const { kind, word, outcome, document } = explanation
+  return { textDocument: { uri: explained.uri }, request: explained.request, document, shown: { kind, word, outcome } }
 }
 
 async function requestProposal(server: Server, params: ProposeParams, token: CancellationToken) {
@@ -83,4 +86,17 @@ async function addTest(server: Server, { configuration, expectation, target }: E
   )
   if (added) await revealRange(String(uri), added.range)
   else notify('error', l10n.t('The test is not added. Fix the errors in .whichrule.yaml first.'))
+}
+
+async function addComment(server: Server, expectation: string, place: { uri: string; line: number }): Promise<void> {
+  const document = await workspace.openTextDocument(server.uriOf(place.uri))
+  const { uri, isDirty } = document
+  const comment = `# expect: ${expectation}`
+  if (place.line > 0 && document.lineAt(place.line - 1).text === comment) return
+  const range = new Range(place.line, 0, place.line, comment.length)
+  const edit = new WorkspaceEdit()
+  edit.insert(uri, range.start, `${comment}\n`)
+  await workspace.applyEdit(edit)
+  if (!isDirty) await document.save()
+  await revealRange(String(uri), range)
 }

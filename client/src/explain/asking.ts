@@ -33,7 +33,7 @@ export async function findObjectToExplain(
   // A sample request needs a cursor position.
   if (!editor && positionArgument === undefined) return { uri }
   const params = { textDocument: { uri }, position: { line, character } }
-  return { uri, ...(await server.ask<Sample | null>('whichrule/sample', params)) }
+  return { uri, untouched: ['port', 'name'], ...(await server.ask<Sample | null>('whichrule/sample', params)) }
 }
 
 const HISTORY = 'whichrule.requests'

@@ -16,12 +16,12 @@ interface FieldItem extends QuickPickItem {
  */
 export const STALE_ROWS_MS = 250
 
-/** Lets the user choose or type a value for a field. Resolves with the changed request, or undefined on Escape. */
+/** Lets the user choose or type a value for a field. Resolves with the choice, or undefined on Escape. */
 export function askForFieldValue(
   server: Server,
   question: ExplainedRequest,
   field: FormField,
-): Promise<string | undefined> {
+): Promise<FieldChoice | undefined> {
   const picker = window.createQuickPick<FieldItem>()
   let choices: readonly FieldChoice[] = []
   let lastKeystrokeTime = 0
@@ -36,14 +36,14 @@ export function askForFieldValue(
     picker.busy = false
     showItems()
   })
-  async function findAcceptedRequest(): Promise<string | undefined> {
+  async function findAcceptedChoice(): Promise<FieldChoice | undefined> {
     const isStale = picker.busy || Date.now() - lastKeystrokeTime < STALE_ROWS_MS
     await loaded
     const typed = picker.value.trim()
     const item = (isStale ? undefined : picker.selectedItems[0]) ?? findDefaultItem(listItems(choices, typed), typed)
-    if (!item || item.choice) return item?.choice?.request
+    if (!item || item.choice) return item?.choice
     const result = await applyTypedValue(server, question, field, typed)
-    if (typeof result === 'string') return result
+    if ('request' in result) return result
     return void showItems(result.problem)
   }
   // VS Code would sort the rows again. Its typings lack this property (microsoft/vscode#73904).
@@ -55,8 +55,8 @@ export function askForFieldValue(
     lastKeystrokeTime = Date.now()
     showItems()
   })
-  return new Promise<string | undefined>(resolve => {
-    picker.onDidAccept(() => findAcceptedRequest().then(request => request !== undefined && resolve(request)))
+  return new Promise<FieldChoice | undefined>(resolve => {
+    picker.onDidAccept(() => findAcceptedChoice().then(choice => choice && resolve(choice)))
     picker.onDidHide(() => resolve(undefined))
     picker.show()
   }).finally(() => picker.dispose())
@@ -84,23 +84,23 @@ function listItems(choices: readonly FieldChoice[], typed: string, problem?: str
 
 async function requestChoices(
   server: Server,
-  { uri, request, document }: ExplainedRequest,
+  { uri, request, document, untouched }: ExplainedRequest,
   { id: field }: FormField,
   value?: string,
 ): Promise<FieldChoice[]> {
-  const params = { textDocument: { uri }, request, document, field, value }
+  const params = { textDocument: { uri }, request, document, field, value, untouched }
   return (await server.ask<FieldChoice[]>('whichrule/fieldChoices', params)) ?? []
 }
 
-/** Returns the request with the typed value, or why that is not a valid request. */
+/** Returns the choice for the typed value, or why that is not a valid request. */
 async function applyTypedValue(
   server: Server,
   question: ExplainedRequest,
   field: FormField,
   typed: string,
-): Promise<string | { problem: string }> {
+): Promise<FieldChoice | { problem: string }> {
   const [choice] = await requestChoices(server, question, field, typed)
   if (!choice) return { problem: l10n.t('The language server has not read this file yet.') }
   const result = await requestExplanation(server, { ...question, request: choice.request })
-  return result && 'problem' in result ? { problem: result.problem.message } : choice.request
+  return result && 'problem' in result ? { problem: result.problem.message } : choice
 }

@@ -38,10 +38,10 @@ export function registerExplainCommands(
     session.onDidChange(setContexts),
     registerCommand('whichrule.followUp', async (followUp: FollowUp) => {
       if (!session.current) return
-      const { uri, kind, document, request } = session.current
+      const { uri, kind, document, request, untouched } = session.current
       if ('target' in followUp)
         await commands.executeCommand('whichrule.selectTarget', { uri, selection: followUp.target })
-      await showAnswer({ uri, kind, document, request: 'request' in followUp ? followUp.request : request })
+      await showAnswer({ uri, kind, document, untouched, request: 'request' in followUp ? followUp.request : request })
     }),
     registerCommand('whichrule.showWhy', async (uri: string, request: string, document?: number, target?: string) => {
       if (target) await commands.executeCommand('whichrule.selectTarget', { uri, selection: { name: target } })
@@ -85,8 +85,8 @@ function registerAskingCommands(
       if (!session.current) return
       const { result, isAllowedByEdit: _, ...question } = session.current
       const field = 'problem' in result ? undefined : result.fields?.find(field => field.id === id)
-      const request = field && (await returnOnEscape(() => askForFieldValue(server, question, field)))
-      if (request !== undefined) await show({ ...question, request }, 'changed field')
+      const choice = field && (await returnOnEscape(() => askForFieldValue(server, question, field)))
+      if (choice) await show({ ...question, request: choice.request, untouched: choice.untouched }, 'changed field')
     }),
   )
 }

@@ -10,12 +10,12 @@ import {
 } from '../../../server/src/api/answer-notes.ts'
 import type { Explanation, InstallationTable, TraceStep } from '../../../server/src/api/explanation.ts'
 import { attributeToShown, narrowToShown } from '../../../server/src/api/installations.ts'
-import { type OutlineRow, outlineAnswer, type StepRow } from '../../../server/src/api/outline.ts'
+import { listTraceUris, type OutlineRow, outlineAnswer, type StepRow } from '../../../server/src/api/outline.ts'
 import { listLocatedReasons, listSentences, type RemedyTest, type Sentence } from '../../../server/src/api/sentences.ts'
 import type { Range } from '../../../server/src/api/text.ts'
 import { isGoFile } from '../../../server/src/base/file-names.ts'
 import { listAnd } from '../../../server/src/base/wording.ts'
-import type { Answers } from '../../../server/src/lsp/protocol.ts'
+import type { Answers, TitledExplanation } from '../../../server/src/lsp/protocol.ts'
 import { shortestUniqueFileNames } from '../base/file-names.ts'
 import { withDownloadButton } from '../download/texts.ts'
 import type { Answered, Explained } from './explained.ts'
@@ -35,6 +35,7 @@ export interface Verdict extends InstallationTable {
   /** Further sentences, and what would change the verdict. */
   reasonNotes: string[]
   hasDownloadButton: boolean
+  hasValuesButton: boolean
   /** The targets and the assumptions in one line. */
   provenance: string | undefined
   /** Folded below `provenance`, because they do not change the verdict. */
@@ -115,7 +116,7 @@ const NOT_APPLIED = 'It is not applied to a cluster yet.'
 function creditEdit(verdict: Verdict, { sentences }: Explanation): Verdict {
   const outdated = sentences.flatMap(({ text, topic }) => (topic === 'cluster-differs' ? withPeriod(text) : []))
   const reasonNotes = [NOT_APPLIED, ...verdict.reasonNotes.filter(note => !outdated.includes(note))]
-  return { ...verdict, qualifier: 'with your edit', reasonNotes }
+  return { ...verdict, qualifier: 'with your edit', reasonNotes, hasValuesButton: false }
 }
 
 /**
@@ -143,7 +144,7 @@ function forCommand(deciding: Explanation, { text, condition }: Pick<Answers, 't
 /** Converts an explanation to a section of the answer view: headline, causes, notes and the tree of rules. */
 function toVerdict(explanation: Explanation, subtitle: string, canDownload: boolean): Verdict {
   const { notes, hasButton } = withDownloadButton(explanation.omissions ?? [], explanation, canDownload)
-  const isPrinted: RemedyTest = ({ id }) => !(hasButton && id === 'download')
+  const isPrinted: RemedyTest = ({ id }) => id !== 'set-values' && !(hasButton && id === 'download')
   const causes = listCauses(explanation, isPrinted)
   const sentences = [
     ...listSentences(explanation, isPrinted).map(({ text }) => text),
@@ -158,6 +159,7 @@ function toVerdict(explanation: Explanation, subtitle: string, canDownload: bool
     causes,
     reasonNotes: sentences.filter(note => !causes.some(({ sentence }) => sentence === note)),
     hasDownloadButton: hasButton,
+    hasValuesButton: explanation.sentences.some(({ remedy }) => remedy?.id === 'set-values'),
     provenance: formatProvenanceLine(explanation)[0],
     details: notes.filter(note => !explanation.sentences.some(({ remedy }) => remedy?.text === note)),
     rows: stepRows(explanation),
@@ -186,7 +188,7 @@ const isMarkerNote = ({ role, uri }: TraceStep): boolean => role === 'note' && i
 
 /** Lists a verdict's causes with their locations. */
 export function listCauses(explanation: Explanation, isPrinted?: RemedyTest): Cause[] {
-  const fileNames = shortestUniqueFileNames(urisIn(explanation.trace))
+  const fileNames = nameFiles(explanation)
   return listLocatedReasons(explanation, isPrinted)
     .flatMap(withMarkers)
     .map(({ text, step }) => {
@@ -211,13 +213,16 @@ function requestRow({ title, explanations: [first] }: Answered, answer: number, 
 }
 
 function stepRows(explanation: Explanation): TreeRow[] {
-  const { uri, trace } = explanation
-  const names = shortestUniqueFileNames([uri, ...urisIn(trace)])
+  const { uri } = explanation
+  const names = nameFiles(explanation)
   return outlineAnswer(explanation).map(row => toTreeRow(row, { names, ...(names.size === 1 && { uri }) }))
 }
 
-const urisIn = (trace: readonly TraceStep[]): string[] =>
-  trace.flatMap(({ uri, steps = [] }) => [uri, ...urisIn(steps)])
+const nameFiles = ({ uri, trace, sameNamedFiles = [] }: Explanation & Pick<TitledExplanation, 'sameNamedFiles'>) =>
+  shortestUniqueFileNames(
+    [uri, ...listTraceUris(trace)],
+    sameNamedFiles.map(file => file.uri),
+  )
 
 interface Around {
   /** The file that the rows above name. */

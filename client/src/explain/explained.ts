@@ -12,6 +12,8 @@ export interface ExplainedRequest {
   document?: number
   /** The installation that the user selected in the answer's table. */
   row?: string
+  /** The fields whose values the user has not chosen, and which therefore follow the others. */
+  untouched?: string[]
 }
 
 /** One request with the explanations of all kinds. A kubectl command can send several requests. */
@@ -76,6 +78,7 @@ export function rewriteAnswerUris(response: Answers, rewriteUri: (uri: string) =
     ...titledExplanation,
     uri: rewriteUri(titledExplanation.uri),
     trace: titledExplanation.trace.map(rewriteStep),
+    sameNamedFiles: titledExplanation.sameNamedFiles?.map(({ uri }) => ({ uri: rewriteUri(uri) })),
   })
   const answers = response.answers.map(({ title, explanations }) => ({
     title,

@@ -1,6 +1,6 @@
 import { RESULT_OF_WORD, SIGNS, verdictOfFiles } from '../../../server/src/api/answer-notes.ts'
 import { findMarkedSteps, isMatchingRuleStep } from '../../../server/src/api/deciding-steps.ts'
-import type { Explanation, TraceStep, VerdictWord } from '../../../server/src/api/explanation.ts'
+import type { Explanation, TraceStep } from '../../../server/src/api/explanation.ts'
 
 /** The decorations of one file. Lines count from 0, and spans include their last line. */
 export interface Marks {
@@ -39,7 +39,7 @@ export function buildMarksByUri(explanations: readonly Explanation[]): Map<strin
     findMarkedSteps(explanation).map(step => ({
       ...step,
       brief: briefOf(step, explanation),
-      tone: toneOf(step, verdictOfFiles(explanation)),
+      tone: toneOf(step, explanation),
     })),
   )
   const uris = new Set(steps.map(({ uri }) => uri))
@@ -54,7 +54,14 @@ function briefOf({ brief, label, reason, result }: TraceStep, { kind }: Explanat
 }
 
 /** Only a request that gets through has green marks. */
-function toneOf({ role, result, near, denies }: TraceStep, word: VerdictWord): Tone {
+function toneOf({ role, result, near, denies }: TraceStep, explanation: Explanation): Tone {
+  if (
+    explanation.word === 'Can be mounted' &&
+    explanation.kind === 'csi-driver' &&
+    explanation.outcome.hasMisplacedTokens
+  )
+    return result === 'match' ? 'other' : 'near'
+  const word = verdictOfFiles(explanation)
   if (denies) return 'denied'
   const verdict = RESULT_OF_WORD[word]
   if (result === 'match' && verdict === 'match') return 'match'

@@ -23,6 +23,7 @@ export const ANSWER_COMMANDS = {
   followUp: 'whichrule.followUp',
   chooseRequest: 'whichrule.chooseRequest',
   chooseInstallation: 'whichrule.chooseInstallation',
+  chooseValues: 'whichrule.chooseValues',
   download: DOWNLOAD.command,
 } as const
 
@@ -52,6 +53,7 @@ export function answerHtml(
     ...(editsHtml ? [] : editButtons(explained)),
     ...content.followUps.map(followUpButton),
     ...(content.verdicts.some(({ hasDownloadButton }) => hasDownloadButton) ? [DOWNLOAD_BUTTON] : []),
+    ...(content.verdicts.some(({ hasValuesButton }) => hasValuesButton) ? [valuesButton(explained)] : []),
     TEST_BUTTON,
   ]
   const actions = `${editsHtml ?? adviceHtml(advice)}<p class="buttons">${buttons.join('')}</p>`
@@ -60,6 +62,9 @@ export function answerHtml(
 }
 
 const DOWNLOAD_BUTTON = buttonHtml(DOWNLOAD.title, { command: DOWNLOAD.command }, 'secondary')
+
+const valuesButton = ({ uri }: Explained): string =>
+  buttonHtml('Select Values...', { command: ANSWER_COMMANDS.chooseValues, parameters: [uri] }, 'secondary')
 
 /** It is hidden until the server has tried the expectation, and comes last so that no other button moves then. */
 const TEST_BUTTON = `<span class="add-test">${buttonHtml('Add as Test', { command: ANSWER_COMMANDS.addAsTest }, 'secondary')}</span>`

@@ -1,10 +1,11 @@
 import { commands, EventEmitter, type ExtensionContext, l10n, ProgressLocation, Uri, window, workspace } from 'vscode'
-import type { SelectedTarget, SelectResult } from '../../../server/src/lsp/protocol.ts'
+import type { CurrentTarget, SelectedTarget, SelectResult } from '../../../server/src/lsp/protocol.ts'
 import { isSentToServer } from '../base/languages.ts'
 import { notify, showProgress } from '../base/notifications.ts'
 import type { Policies } from '../server/policies.ts'
 import type { Server } from '../server/server.ts'
 import { showTargetPicker } from './choose.ts'
+import { chooseValuesFiles, type TargetPickerContext } from './release.ts'
 import { showTargetStatus } from './status.ts'
 
 /** The selected target, and the file in which it was selected. */
@@ -42,10 +43,20 @@ export function registerTargetCommands(context: ExtensionContext, server: Server
     await showTargetPicker({ server, textDocument: { uri }, select: selection => select({ uri, selection }) })
   }
 
+  /** Asks for the values files of a file's chart. If the file is in no chart, the user selects the chart first. */
+  async function chooseValues(uri: string): Promise<void> {
+    const textDocument = { uri }
+    const picker: TargetPickerContext = { server, textDocument, select: selection => select({ uri, selection }) }
+    const current = await server.ask<CurrentTarget | null>('whichrule/currentTarget', { textDocument })
+    const { name, ...chart } = current?.selection ?? {}
+    await (chart.helm === undefined ? showTargetPicker(picker) : chooseValuesFiles(picker, chart, 'always'))
+  }
+
   showTargetStatus(context, server, policies)
   context.subscriptions.push(
     contentEmitter,
     commands.registerCommand('whichrule.chooseTarget', chooseTarget),
+    commands.registerCommand('whichrule.chooseValues', chooseValues),
     commands.registerCommand('whichrule.selectTarget', select),
     server.onDidStart(() => {
       const storedSelection = context.workspaceState.get<Selected>(SELECTED)

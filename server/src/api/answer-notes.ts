@@ -106,6 +106,7 @@ export const RESULT_OF_WORD: Readonly<Record<VerdictWord, TraceStep['result']>> 
 
 /** Chooses an answer's symbol and color. "Not logged" is only neutral if a rule sets the level None on purpose. */
 export function chooseAnswerResult({ kind, word, outcome }: Explanation): TraceStep['result'] {
+  if (kind === 'csi-driver' && outcome.published && outcome.hasMisplacedTokens) return 'depends'
   const hasNoRule = kind === 'audit-policy' && word === 'Not logged' && outcome.ruleIndex === -1
   return hasNoRule ? 'no-match' : RESULT_OF_WORD[word]
 }

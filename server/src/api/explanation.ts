@@ -25,6 +25,8 @@ export interface ExplainOptions {
   openFile?: string | undefined
   /** The installation whose reasons are returned: a name from the `table` of an earlier answer. Default: the first. */
   row?: string | undefined
+  /** Words the notes for an editor: they name no option of the command line, and a chart's messages are in `omissions`. */
+  isForEditor?: boolean
 }
 
 export type VerdictWord =
@@ -313,6 +315,8 @@ export interface MountOutcome extends Partial<PublishedVolume> {
   }
   /** Absent if kube-apiserver rejects the CSIDriver. */
   lifecycleMode?: 'Ephemeral' | 'Persistent'
+  /** Set if the CSIDriver has `serviceAccountTokenInSecrets: true`, but the tokens arrive in volume_context. */
+  hasMisplacedTokens?: true
   /** The kubelet's error, if the driver does not support the mode. */
   error?: string
   /**

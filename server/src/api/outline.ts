@@ -155,3 +155,6 @@ function describeFurtherSteps(steps: readonly TraceStep[]): string[] {
   if (steps.length > 1) return [`${steps.length} more do not decide`]
   return steps.map(({ label, reason }) => `${label}: ${reason}`)
 }
+
+export const listTraceUris = (trace: readonly TraceStep[]): string[] =>
+  trace.flatMap(({ uri, steps = [] }) => [uri, ...listTraceUris(steps)])

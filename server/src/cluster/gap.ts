@@ -39,13 +39,13 @@ export type GapCause =
   /** A file exists, and was skipped. */
   | { type: 'unread' }
   /**
-   * A build fails. For a chart, `template` is the text of the template. With `needsValues`, Helm stops at `required` or `fail`,
+   * A build fails. For a chart, `template` is the text of the template. With `stopMessage`, Helm stops at `required` or `fail`,
    * and the target still has the template's objects. With `isUnsupported`, the template needs what only Whichrule lacks.
    */
   | {
       type: 'failure'
       template?: string | undefined
-      needsValues?: boolean
+      stopMessage?: string | undefined
       isUnsupported?: boolean
       mistake?: TemplateMistake | undefined
     }
@@ -246,7 +246,14 @@ const isUnreadInput = ({ cause }: Gap): boolean =>
 export const mistakeOf = ({ cause }: Gap): TemplateMistake | undefined =>
   cause.type === 'failure' ? cause.mistake : undefined
 
-export const needsValues = ({ cause }: Gap): boolean => cause.type === 'failure' && cause.needsValues === true
+export const stopMessageOf = ({ cause }: Gap): string | undefined =>
+  cause.type === 'failure' ? cause.stopMessage : undefined
+
+export const needsValues = (gap: Gap): boolean => stopMessageOf(gap) !== undefined
+
+/** The assumption under which rendering goes on after `required` or `fail`. */
+export const describeRequiredValues = (stopMessage?: string): string =>
+  `the required values are set${stopMessage === undefined ? '' : ` (${stopMessage})`}`
 
 /** The text of the template that fails. */
 export const failedTemplateOf = ({ cause }: Gap): string | undefined =>

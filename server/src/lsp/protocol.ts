@@ -39,7 +39,8 @@ export interface Answers extends Overall {
 
 export type { FieldChoice, FormField }
 
-export type TitledExplanation = Explanation & { engine: string }
+/** `sameNamedFiles` have the name of a file in the trace. A link needs enough of its path to tell them apart. */
+export type TitledExplanation = Explanation & { engine: string; sameNamedFiles?: { uri: string }[] }
 
 /** A request about one object. `kind` and `document` are for whichrule/explain. A half-written policy has no request. */
 export interface Sample {
@@ -51,9 +52,12 @@ export interface Sample {
 /** Returns a sample request for the policy or workload at a position. */
 export const SampleRequest = new RequestType<InFile<{ position: Position }>, Sample | null, void>('whichrule/sample')
 
-/** Lists the values of one of the `fields` of an answer. With `value`, returns only the choice for that typed text. */
+/**
+ * Lists the values of one of the `fields` of an answer. With `value`, returns only the choice for that typed text. If `untouched`
+ * has "port" or "name", that field follows a change of "to" or "resource".
+ */
 export const FieldChoicesRequest = new RequestType<
-  ExplainParams & { field: FormField['id']; value?: string },
+  ExplainParams & { field: FormField['id']; value?: string; untouched?: string[] },
   FieldChoice[],
   void
 >('whichrule/fieldChoices')
@@ -391,7 +395,11 @@ export const CheckExpectationsRequest = new RequestType<Record<string, never>, E
 )
 
 /** `shown` is from the first explanation of the deciding request in the answer of whichrule/explain. */
-export type ProposeParams = InFile<{ request: string; shown: Pick<Explanation, 'kind' | 'word' | 'outcome'> }>
+export type ProposeParams = InFile<{
+  request: string
+  document?: number
+  shown: Pick<Explanation, 'kind' | 'word' | 'outcome'>
+}>
 
 export interface ExpectationProposal {
   /** The URI of the file's .whichrule.yaml, even if it does not exist yet. */
@@ -400,6 +408,8 @@ export interface ExpectationProposal {
   expectation: string
   /** The configured target that it belongs under. */
   target?: string | undefined
+  /** Set if it only holds for the explained audit policy. It is then a comment in that file, above this 0-based line. */
+  comment?: { uri: string; line: number }
 }
 
 /** The expectation for an answer, the sentence that says why there can be none, or null for "Depends". */

@@ -63,6 +63,7 @@ test('every command in VS Code exists, and all except those of rows in views, of
       'whichrule.showWhy',
       'whichrule.meetExpectation',
       'whichrule.chooseRequest',
+      'whichrule.chooseValues',
       'whichrule.chooseInstallation',
       'whichrule.fixMarker',
     ]),

@@ -97,6 +97,8 @@ export interface RequestValue {
   keywords?: readonly string[]
   /** The other fields that choosing it changes. */
   sets?: FieldChanges
+  /** For a destination with exactly one port: "TCP 6379". */
+  onlyPort?: string | undefined
 }
 
 export type RequestPart = 'User' | 'Group' | 'Namespace'

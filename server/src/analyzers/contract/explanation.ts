@@ -1,4 +1,11 @@
-import type { Explanation, Headline, InstallationTable, StepRole, Suggestion } from '../../api/explanation.ts'
+import type {
+  AnswerSentence,
+  Explanation,
+  Headline,
+  InstallationTable,
+  StepRole,
+  Suggestion,
+} from '../../api/explanation.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { Place } from '../../yaml/path.ts'
 import { hasConditions, type Truth } from './truth.ts'
@@ -59,7 +66,7 @@ export interface Reason {
   /** The same sources as they follow "Not read:", if all of `gaps` are sources. */
   unread?: string | undefined
   /** For a pasted denial that the files allow: how the cluster can differ. */
-  differences?: readonly string[]
+  differences?: readonly AnswerSentence[]
 }
 
 export const withNotes = (reason: Reason, ...notes: string[]): Reason => ({

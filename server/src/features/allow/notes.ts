@@ -139,9 +139,9 @@ export function* listAssumptions(
     const isConnected = answer.kind === 'network-policy' && answer.outcome.allowed === true
     const isReasonMistake = answer.mistakes !== undefined && readAllowedOutcome(answer) === true
     const sentences = formatVerdict(answer).sentences.slice(isReasonMistake ? 0 : 1)
-    return sentences.flatMap(({ text, topic }) =>
-      isConnected || isReasonMistake || topic === 'cluster-differs' ? text : [],
-    )
+    return sentences
+      .filter(({ topic }) => isConnected || isReasonMistake || topic === 'cluster-differs')
+      .flatMap(({ text, remedy }) => (remedy && !options.isForEditor ? [text, remedy.text] : text))
   })
   // "No edit is needed" is only about the likeliest installations, so the others are named.
   const rows = answers

@@ -1,10 +1,13 @@
 /** Maps source positions to the objects that a target builds from them. */
 
 import type { Position } from '../../api/text.ts'
+import { moveToFront } from '../../base/move-to-front.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { SupportedObject } from '../../workspace/snapshot/supported-objects.ts'
 import type { OpenTarget } from '../../workspace/target-selection/open-target.ts'
+import { readObjectName } from '../../workspace/targets/resource.ts'
 import type { StreamDocument, YamlDocument } from '../../yaml/document.ts'
+import { nodeAt } from '../../yaml/locate.ts'
 import { spotAt } from '../../yaml/spot.ts'
 
 /**
@@ -45,3 +48,10 @@ export function findPrintedSpot(target: OpenTarget, document: YamlDocument, offs
   }
   return undefined
 }
+
+/** Of the objects that several overlays build from one document, puts those first that keep its namespace. */
+export const preferWrittenNamespace = (objects: readonly KubernetesObject[]): KubernetesObject[] =>
+  moveToFront(objects, object => {
+    const written = nodeAt(object.outer.root, [...object.path, 'metadata', 'namespace'])
+    return written?.type === 'scalar' && written.text === readObjectName(object).namespace
+  })

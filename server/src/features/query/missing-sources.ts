@@ -72,7 +72,7 @@ export function findRemedy(gaps: readonly Gap[]): Remedy {
   if (gaps.some(canBeDownloaded)) return { id: 'download', text: DOWNLOAD_ADVICE }
   if (gaps.some(({ cause }) => cause.type === 'dependency'))
     return { id: 'build-dependencies', text: 'Run "helm dependency build"' }
-  if (gaps.some(needsValues)) return { id: 'set-values', text: VALUES_ADVICE }
+  if (gaps.some(needsValues)) return SET_VALUES
   const names = listGapNames(gaps)
   if (names.length > 0) return { id: 'assume-empty', text: adviseAssumeEmpty(names) }
   return { id: 'list-targets', text: 'For details, run "whichrule targets"' }
@@ -95,7 +95,10 @@ function formatAssumeEmptyEdit(names: readonly string[]): string {
 export const formatSourceEntry = (name: string): string =>
   /^\w[\w ./-]*$/.test(name) ? name : `'${name.replaceAll("'", "''")}'`
 
-export const VALUES_ADVICE = 'Pass the real values with --values or --set, or define a target in .whichrule.yaml'
+export const SET_VALUES: Remedy = {
+  id: 'set-values',
+  text: 'Pass the real values with --values or --set, or define a target in .whichrule.yaml',
+}
 
 /**
  * Like `findRemedy`, for an expectation about these targets. Without `gaps`, the cause is a change to an object that

@@ -6,9 +6,10 @@
 import { type Reason, withNotes } from '../../analyzers/contract/explanation.ts'
 import type { Participant } from '../../analyzers/contract/reads.ts'
 import { formatShortList, unquoted } from '../../analyzers/shared/quoting.ts'
+import type { AnswerSentence } from '../../api/explanation.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { listOr } from '../../base/wording.ts'
-import type { Gap } from '../../cluster/gap.ts'
+import { type Gap, needsValues } from '../../cluster/gap.ts'
 import { formatLabelSet } from '../../request/line/connection.ts'
 import { DEFAULT_USER } from '../../request/model/user.ts'
 import type { Answer } from '../../workspace/answers/ask.ts'
@@ -19,7 +20,7 @@ import type { Condition } from '../../workspace/answers/rows.ts'
 import { isChart } from '../../workspace/charts/chart-target.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { type AccessDraft, withOutcome } from './conditional-answers.ts'
-import { VALUES_ADVICE } from './missing-sources.ts'
+import { SET_VALUES } from './missing-sources.ts'
 
 /** The `dependsOn` entry for an answer without a matching target. */
 export const NOT_IN_FILES = 'objects that are not in these files'
@@ -100,7 +101,10 @@ const EVIDENCE = {
 /** Says that the cluster must differ from the files, which allow a request that a pasted error shows to be denied. */
 export function withClusterDifference(draft: AccessDraft, answer: Answer<unknown>): AccessDraft {
   const { event } = EVIDENCE[draft.kind]
-  const differences = [`But ${event}, so the cluster must differ from these files`, ...listUnverifiedInputs(answer)]
+  const differences = [
+    { text: `But ${event}, so the cluster must differ from these files` },
+    ...listUnverifiedInputs(answer),
+  ]
   return { ...draft, reason: () => ({ ...draft.reason(), differences }) }
 }
 
@@ -141,8 +145,10 @@ function describeObservedCase(condition: Condition): string[] {
 }
 
 /** Names what the files leave open, and in which the real cluster can differ: a chart's values, and unread sources. */
-function listUnverifiedInputs({ rows, gaps }: Answer<unknown>): string[] {
+function listUnverifiedInputs({ rows, gaps }: Answer<unknown>): AnswerSentence[] {
   const release = rows.flatMap(({ cluster }) => cluster.targets).find(isChart)
-  const valuesNotes = release ? [`This assumes ${release.assumptions[0]}`, VALUES_ADVICE] : []
-  return [...valuesNotes, ...(gaps.length > 0 ? [`Not checked: ${formatShortList(reasonsOf(gaps), unquoted)}`] : [])]
+  const valuesNotes = release ? [{ text: `This assumes ${release.assumptions[0]}`, remedy: SET_VALUES }] : []
+  // The assumptions already have the required values.
+  const unread = reasonsOf(gaps.filter(gap => !needsValues(gap)))
+  return [...valuesNotes, ...(unread.length > 0 ? [{ text: `Not checked: ${formatShortList(unread, unquoted)}` }] : [])]
 }

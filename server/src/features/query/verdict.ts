@@ -17,6 +17,8 @@ export function chooseVerdictWord({ kind, outcome, table }: ExplanationDraft | E
   }
   if (kind === 'csi-driver') {
     if (outcome.published === 'depends') return { word: 'Depends' }
+    if (outcome.published && outcome.hasMisplacedTokens)
+      return { word: 'Can be mounted', extent: 'with tokens in volume_context' }
     return { word: outcome.published ? 'Can be mounted' : 'Not mounted' }
   }
   if (outcome.allowed !== true) return { word: outcome.allowed === false ? 'Denied' : 'Depends' }
@@ -69,7 +71,7 @@ function toSentences(reason: Reason, isLeaning: boolean): Explanation['sentences
   const { text, outcomeIf, conditions = [], gaps = [], differences = [] } = reason
   const notes = [
     ...(reason.notes ?? []).map(text => ({ text })),
-    ...differences.map((text): AnswerSentence => ({ text, topic: 'cluster-differs' })),
+    ...differences.map((sentence): AnswerSentence => ({ ...sentence, topic: 'cluster-differs' })),
   ]
   const when = listAnd(conditions)
   const unknown = listAnd(gaps)

@@ -3,7 +3,7 @@
 import { isGoFile } from '../../base/file-names.ts'
 import type { Task } from '../../base/task.ts'
 import { addExpectationToConfig } from '../../config/add-expectation.ts'
-import { proposeExpectation } from '../../features/query/comments/to-expectation.ts'
+import { proposeComment, proposeExpectation } from '../../features/query/comments/to-expectation.ts'
 import { readObjectParam, readOptionalTextParam, readTextParam } from '../connection/params.ts'
 import {
   AddExpectationRequest,
@@ -14,6 +14,7 @@ import {
 } from '../protocol.ts'
 import type { Requests } from '../session/requests.ts'
 import type { OpenText, Session } from '../session/session.ts'
+import { selectRequestedDocuments } from './requested-objects.ts'
 
 export function registerExpectationRequests({ answer, answerText }: Requests, session: Session): void {
   answerText(ProposeExpectationRequest, null, handleProposal)
@@ -31,7 +32,7 @@ export function registerExpectationRequests({ answer, answerText }: Requests, se
 
 /** Proposes the expectation for an answer, with the settings and files that its configuration is checked with. */
 async function handleProposal(
-  { session: { workspace, selections, scopes, host }, uri }: OpenText,
+  { session: { workspace, selections, scopes, host }, uri, stream }: OpenText,
   params: ProposeParams,
 ): Promise<Task<ProposeResult> | ProposeResult> {
   const request = readTextParam(params, 'request')
@@ -51,7 +52,11 @@ async function handleProposal(
   function* propose(): Task<ProposeResult> {
     const result = yield* proposeExpectation(request, params.shown, snapshot, { ...options, target })
     if (!result) return null
-    return 'error' in result ? { reason: `The test would fail. ${result.error}` } : { configuration, ...result, target }
+    if ('expectation' in result) return { configuration, ...result, target }
+    const [document] = params.shown.kind === 'audit-policy' ? selectRequestedDocuments(stream, params) : []
+    const asComment =
+      document && (yield* proposeComment(request, params.shown, { uri, document }, { ...options, snapshot }))
+    return asComment ? { configuration, ...asComment } : { reason: `The test would fail. ${result.error}` }
   }
   return propose()
 }

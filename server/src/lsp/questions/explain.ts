@@ -1,6 +1,7 @@
 import { analyzers } from '../../analyzers/index.ts'
 import type { Explanation } from '../../api/explanation.ts'
 import { narrowToShown } from '../../api/installations.ts'
+import { listTraceUris } from '../../api/outline.ts'
 import type { ParsedRequest, Request } from '../../api/request.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { once } from '../../base/memoize.ts'
@@ -15,6 +16,7 @@ import { refuseConnectionTest } from '../../request/kubectl/connection-test.ts'
 import { formatRequestTitle } from '../../request/line/format-request.ts'
 import { mainRequest } from '../../request/parse-request.ts'
 import { WHO_CAN } from '../../request/request-fields.ts'
+import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { readOptionalTextParam, readTextParam } from '../connection/params.ts'
 import { relocateObject } from '../files/located-object.ts'
 import type { Answers, ExplainResult, TitledExplanation } from '../protocol.ts'
@@ -76,7 +78,9 @@ function* explainRequests(
   const command = moveAuditToSentRequests(answeredRequests, parsed.main)
   const answers = command.answers.map(({ request, explanations }) => ({
     request,
-    explanations: keepRequestedKinds(request, explanations, getRequestedKinds),
+    explanations: keepRequestedKinds(request, explanations, getRequestedKinds).map(explanation =>
+      withSameNamedFiles(explanation, snapshot),
+    ),
   }))
   const main = answers[command.main]
   const followUps = main
@@ -88,6 +92,14 @@ function* explainRequests(
     answers: answers.map(({ request, explanations }) => ({ title: formatRequestTitle(request), explanations })),
     ...(followUps.length > 0 && { followUps }),
   }
+}
+
+function withSameNamedFiles(explanation: TitledExplanation, { files }: Snapshot): TitledExplanation {
+  const nameOf = (uri: string) => uri.slice(uri.lastIndexOf('/'))
+  const linkedUris = new Set(listTraceUris(explanation.trace))
+  const names = new Set(Array.from(linkedUris, nameOf))
+  const uris = [...files.keys()].filter(uri => names.has(nameOf(uri)) && !linkedUris.has(uri))
+  return uris.length > 0 ? { ...explanation, sameNamedFiles: uris.map(uri => ({ uri })) } : explanation
 }
 
 /**

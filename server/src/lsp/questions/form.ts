@@ -8,6 +8,7 @@ import {
   filterPolicies,
   findDeployedObjectsAt,
   findObjectsFromDocument,
+  preferWrittenNamespace,
 } from '../../features/editor/deployed-objects.ts'
 import {
   chooseTypedValue,
@@ -24,8 +25,9 @@ import { findPolicyAt } from '../../workspace/object-at.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { asDeployed, type SupportedObject } from '../../workspace/snapshot/supported-objects.ts'
 import { type OpenTarget, openTarget, targetWithNames } from '../../workspace/target-selection/open-target.ts'
+import { readObjectName } from '../../workspace/targets/resource.ts'
 import { documentAt } from '../../yaml/position.ts'
-import { readOptionalTextParam, readPositionParam, readTextParam } from '../connection/params.ts'
+import { readObjectParam, readOptionalTextParam, readPositionParam, readTextParam } from '../connection/params.ts'
 import type { Sample } from '../protocol.ts'
 import { awaitQueryContext, type QueryContext } from '../session/query-context.ts'
 import type { OpenText } from '../session/session.ts'
@@ -45,12 +47,16 @@ function* findSample(context: QueryContext, text: OpenText, params: unknown): Ta
   const settings = { ...context.options, findKustomizeUse: context.snapshot.findKustomizeUse }
   const deployed = yield* openTarget(context.snapshot, context.options)
   const isBuilt = deployed.chosen.some(({ source }) => source !== 'files')
-  const built = isBuilt ? findDeployedObjectsAt(deployed, document, position) : []
+  const built = isBuilt ? preferWrittenNamespace(findDeployedObjectsAt(deployed, document, position)) : []
   const written = findPolicyAt(uri, stream, position, settings)
   // For an audit policy inside a ConfigMap, the built object is the ConfigMap.
   const [policy = written] = written && isStandalone(written) ? [] : filterPolicies(deployed, built)
   if (policy?.analyzer.editing.answersRequests) {
-    const [request] = yield* requestExamplesTask([policy], { ...context.options, snapshot: context.snapshot, deployed })
+    const [request] = yield* requestExamplesTask([policy], {
+      ...context.options,
+      snapshot: context.snapshot,
+      deployed: deployed.installationOf(policy.object),
+    })
     return { kind: policy.analyzer.id, document: document.index, request }
   }
   const manifest = findManifestAt(uri, stream, position)
@@ -73,11 +79,21 @@ function* listChoices(context: QueryContext, text: OpenText, params: unknown): T
   const form = yield* readForm(yield* parseQuestion(line, context), context, text, params)
   if (!form || !isFieldId(field)) return []
   const names = deployed ?? (yield* targetWithNames(snapshot, options))
-  const formContext = { snapshot, options: { ...options, deployed: names }, open: objects[0] }
+  const namespace = findOpenNamespace(names, text, params)
+  const formContext = { snapshot, options: { ...options, deployed: names }, open: objects[0], namespace }
+  const { untouched } = readObjectParam(params, 'params')
+  form.untouched = Array.isArray(untouched) ? untouched : []
   const typed = readOptionalTextParam(params, 'value')
   return typed === undefined
     ? listFieldChoices(field, form, formContext)
     : [chooseTypedValue(field, typed, form, formContext)]
+}
+
+/** Returns the namespace of the first requested object that has one, as it is deployed. */
+function findOpenNamespace(deployed: OpenTarget, { stream }: OpenText, params: unknown): string | undefined {
+  const documents = new Set(selectRequestedDocuments(stream, params).map(({ document }) => document))
+  const objects = preferWrittenNamespace(deployed.objects().filter(({ outer }) => documents.has(outer)))
+  return objects.map(object => readObjectName(object).namespace).find(Boolean)
 }
 
 /** Answers whichrule/requestExamples, for users who do not know how to write a request. */
@@ -105,7 +121,7 @@ function* findOpenPolicies(
   const deployed = yield* targetWithNames(snapshot, options)
   if (!canDifferWhenDeployed(uri, snapshot, deployed)) return { objects: written, deployed }
   const builtObjects = documents.flatMap(({ document }) => findObjectsFromDocument(deployed, document))
-  const built = filterPolicies(deployed, builtObjects).filter(
+  const built = filterPolicies(deployed, preferWrittenNamespace(builtObjects)).filter(
     policy => !isStandalone(policy) && isRequestedKind(policy, params),
   )
   return { objects: built.length > 0 ? [...standalone, ...built] : written, deployed }

@@ -1,3 +1,4 @@
+import type { ExplainOptions } from '../../api/explanation.ts'
 import type { CheckOptions } from '../../api/problem.ts'
 import type { Task } from '../../base/task.ts'
 import { isChart, isFileOfChart } from '../../workspace/charts/chart-target.ts'
@@ -13,7 +14,7 @@ import type { OpenText } from './session.ts'
  */
 export interface QueryContext {
   snapshot: Snapshot
-  options: CheckOptions & { openFile?: string }
+  options: CheckOptions & Pick<ExplainOptions, 'openFile' | 'isForEditor'>
 }
 
 /**
@@ -35,7 +36,7 @@ export function currentQueryContext({ session, uri, options }: OpenText, snapsho
   const target = targetOptionForFiles(selection, snapshot)
   return {
     snapshot: snapshotForTarget(snapshot, { target }),
-    options: { ...options, target, openFile: uri },
+    options: { ...options, target, openFile: uri, isForEditor: true },
   }
 }
 

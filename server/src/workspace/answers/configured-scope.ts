@@ -30,15 +30,22 @@ export function* describeConfiguredScope<T>(
     participant => participant.name !== undefined && canBeNamedAfterRelease(participant) && !isProvided(participant),
   )
   const otherTargets = missing.length > 0 ? yield* findOtherTargets(context, missing, options) : []
-  if (otherTargets.length > 0) return { configuredTargets, notes: [formatOtherTargets(otherTargets, missing)] }
-  const listNote = `This list is about ${formatConfiguredTargets(configuredTargets)}. For another target, add --target`
+  if (otherTargets.length > 0) return { configuredTargets, notes: [formatOtherTargets(otherTargets, missing, options)] }
+  const listNote = `This list is about ${formatConfiguredTargets(configuredTargets)}. For another target, ${options.isForEditor ? SELECT_TARGET : 'add --target'}`
   return { configuredTargets, notes: query.request ? [] : [listNote] }
 }
 
-function formatOtherTargets(targets: readonly string[], missing: readonly Participant[]): string {
+const SELECT_TARGET = 'select it in the status bar'
+
+function formatOtherTargets(
+  targets: readonly string[],
+  missing: readonly Participant[],
+  { isForEditor }: ExplainOptions,
+): string {
   const names = missing.map(({ name }) => name).join(' or ')
   const [verb, pronoun] = targets.length > 1 ? ['do', 'one of them'] : ['does', 'it']
-  const advice = `To ask about ${pronoun}, add --target ${quoteForShell(targets[0] ?? '')}`
+  const action = isForEditor ? SELECT_TARGET : `add --target ${quoteForShell(targets[0] ?? '')}`
+  const advice = `To ask about ${pronoun}, ${action}`
   return `No configured target has ${names}, but ${formatShortList(targets, unquoted)} ${verb}. ${advice}`
 }
 

@@ -7,6 +7,7 @@ import { memoize } from '../../base/memoize.ts'
 import { prefilter } from '../../base/prefilter.ts'
 import { flatMapTask, runSync, type Task } from '../../base/task.ts'
 import {
+  describeRequiredValues,
   type Gap,
   type GapInput,
   IN_ALL_NAMESPACES,
@@ -197,7 +198,7 @@ function listRenderingAssumptions(rendering: Rendering, release: Release): strin
     ...new Set(borrowed.map(({ name }) => `chart ${name} from these files`)),
     ...ranges.map(({ name, range, version }) => `version ${version} of chart ${name} for ${range || 'the newest'}`),
     ...addOnApis.map(api => `no API ${api}`),
-    ...(stop ? [`the required values are set (${stop.reason})`] : []),
+    ...(stop ? [describeRequiredValues(stop.reason)] : []),
   ]
 }
 
@@ -265,7 +266,7 @@ function toGap(
   const cause = {
     type: 'failure',
     template: template?.text(),
-    needsValues: continued !== undefined,
+    stopMessage: continued && reason,
     isUnsupported: gap.cause === 'unsupported',
     mistake: findMistake(gap, fileAt),
   } as const

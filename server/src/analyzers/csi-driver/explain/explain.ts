@@ -1,6 +1,7 @@
 import type { Mount, Request } from '../../../api/request.ts'
 import { flatMapTask, type Task } from '../../../base/task.ts'
 import { createKubernetesObject, type KubernetesObject } from '../../../objects/object.ts'
+import { readSpec } from '../../../objects/struct-reader.ts'
 import { parseDocument } from '../../../yaml/parse/parse-document.ts'
 import type { ExplainContext } from '../../contract/context.ts'
 import type { ExplanationDraft } from '../../contract/explanation.ts'
@@ -67,12 +68,15 @@ function explanationOf(facts: MountFacts, object: KubernetesObject | undefined):
   const mountPreview = admission.accepted ? previewMount(admission.stored, facts) : undefined
   const table = buildMountVersionTable(object, facts)
   const simulation = { object, facts, taken: admission, preview: mountPreview, table }
+  const asksForSecrets = object && readSpec(object).bool('serviceAccountTokenInSecrets')
+  const hasMisplacedTokens = asksForSecrets && mountPreview?.mounted?.handover.tokens?.way === 'volume_context'
   return {
     kind: 'csi-driver',
     object: object ?? facts.volume.at?.object ?? missingDriver(),
     reason: () => buildMountReason(simulation),
     outcome: {
       ...toMountOutcome(admission, mountPreview, facts),
+      ...(hasMisplacedTokens && { hasMisplacedTokens }),
       versions: table.map(({ apiserver, kubelet, says }) => ({ apiserver, kubelet, says })),
     },
     trace: () => buildMountTrace(simulation),

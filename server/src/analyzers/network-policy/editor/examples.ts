@@ -1,5 +1,7 @@
 import type { Connection } from '../../../api/request.ts'
 import { DISPLAY_LIMITS } from '../../../base/limits.ts'
+import { memoize } from '../../../base/memoize.ts'
+import { moveToFront } from '../../../base/move-to-front.ts'
 import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { KUBELET } from '../../../request/line/well-known-ends.ts'
 import type { Editing } from '../../contract/editing.ts'
@@ -53,14 +55,7 @@ interface Example extends Candidate {
  */
 export const listExampleConnections: Editing['examples'] = (object, context) => {
   const clusterContext = createPolicyContext(object, readNetworkPolicyObject(object, context), context)
-  const examples = readIndexedPolicies([object], context).flatMap(indexed => {
-    const ends = listRequestEnds([indexed], clusterContext.cluster)
-    const selected = findSelectedEnd(indexed, ends)
-    if (!selected) return []
-    return listDirections(indexed).flatMap(direction =>
-      pickExamples({ indexed, selected, ends }, direction, clusterContext),
-    )
-  })
+  const examples = readIndexedPolicies([object], context).flatMap(indexed => findExamples(indexed, clusterContext))
   return examples.sort((a, b) => rankExample(a) - rankExample(b)).flatMap(toConnection)
 }
 
@@ -68,10 +63,25 @@ const DNS_PORT = 53
 
 const NODE_END: RequestEnd = { type: 'named', text: KUBELET, endpoint: NODES }
 
-function findSelectedEnd(indexed: IndexedPolicy, ends: readonly RequestEnd[]): RequestEnd | undefined {
-  if (indexed.policy.extension?.isForNodes) return NODE_END
+/** Takes the first selected pod for which the policy decides a connection. Other policies can open a pod to everyone. */
+function findExamples(indexed: IndexedPolicy, context: EvaluationContext): Example[] {
+  const ends = listRequestEnds([indexed], context.cluster)
+  const examplesOf = memoize((selected: RequestEnd) =>
+    listDirections(indexed).flatMap(direction => pickExamples({ indexed, selected, ends }, direction, context)),
+  )
+  const selectedEnds = listSelectedEnds(indexed, ends).slice(0, DISPLAY_LIMITS.rows)
+  const selected = selectedEnds.find(end => examplesOf(end).some(isDecidedByPolicy)) ?? selectedEnds[0]
+  return selected ? examplesOf(selected) : []
+}
+
+const isDecidedByPolicy = ({ verdict, intendedVerdict, ownVerdict }: Example): boolean =>
+  verdict === intendedVerdict || ownVerdict === 'denied'
+
+function listSelectedEnds(indexed: IndexedPolicy, ends: readonly RequestEnd[]): RequestEnd[] {
+  if (indexed.policy.extension?.isForNodes) return [NODE_END]
   const selectedEnds = ends.filter(({ endpoint }) => selectsEnd(indexed, endpoint))
-  return selectedEnds.find(isOrdinaryPod) ?? selectedEnds[0] ?? ends.find(({ type }) => type === 'selected')
+  if (selectedEnds.some(isOrdinaryPod)) return selectedEnds.filter(isOrdinaryPod)
+  return selectedEnds.length > 0 ? selectedEnds : ends.filter(({ type }) => type === 'selected')
 }
 
 const isOrdinaryPod = ({ type, endpoint }: RequestEnd): boolean =>
@@ -105,6 +115,7 @@ const PREFERENCES: readonly ((example: Example) => boolean)[] = [
   ({ verdict, intendedVerdict, port }) =>
     verdict === intendedVerdict && verdict === 'allowed' && port.port !== DNS_PORT,
   ({ verdict, intendedVerdict }) => verdict === intendedVerdict,
+  isDecidedByPolicy,
   ({ verdict, ownVerdict }) => verdict !== 'depends' && verdict === ownVerdict,
   ({ verdict }) => verdict !== 'depends',
   () => true,
@@ -148,10 +159,12 @@ const isDns = ({ type, endpoint }: RequestEnd): boolean => type === 'fixed' && e
 
 const isHostName = (end: Endpoint): boolean => end.type === 'address' && typeof end.hostName === 'string'
 
-/** Lists a limited sample of workloads, the internet, and any pod of some namespaces. */
+/** Lists a limited sample of workloads, those next to the selected pod first, the internet, and any pod of some namespaces. */
 function listOtherEnds({ selected, ends }: Subject): RequestEnd[] {
+  const namespaceOf = ({ endpoint }: RequestEnd) => endpoint.type === 'pod' && endpoint.namespace
+  const nearestEnds = moveToFront(ends, end => namespaceOf(end) === namespaceOf(selected) && end.type === 'workload')
   const sample = (wanted: RequestEnd['type'], count: number) =>
-    ends.filter(end => end.type === wanted && end !== selected).slice(0, count)
+    nearestEnds.filter(end => end.type === wanted && end !== selected).slice(0, count)
   return [
     ...sample('workload', DISPLAY_LIMITS.rows),
     ...sample('fixed', 1),

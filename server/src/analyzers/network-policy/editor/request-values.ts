@@ -32,18 +32,25 @@ export const listConnectionValues: Editing['requestValues'] = ({ field, request,
   if (!('from' in request)) return []
   if (field === 'port') return listPortValues(request, object, context)
   const ends = listEndValues(object, context)
-  // Only a destination has a usual port.
-  return field === 'to' ? ends.filter(canBeDestination).map(withPortNote) : ends.map(({ sets, ...end }) => end)
+  if (field === 'from') return ends.map(({ type, endpoint, sets, ...value }) => value)
+  return ends.filter(canBeDestination).map(end => toDestinationValue(end, clusterOfContext(context)))
 }
 
-const withPortNote = (end: RequestValue): RequestValue =>
-  end.sets ? { ...end, detail: `sets the port to ${end.sets.port}` } : end
+function toDestinationValue({ type, endpoint, ...value }: RequestEnd, cluster: ManifestIndex): RequestValue {
+  if (value.sets) return { ...value, detail: `sets the port to ${value.sets.port}` }
+  // Without a port, kube-apiserver means the port of its Service.
+  if (isApiServer(endpoint)) return { ...value, sets: { port: '' } }
+  const [port, ...otherPorts] = new Set(listDestinationPorts(endpoint, cluster).map(formatRequestPort))
+  return otherPorts.length === 0 && port ? { ...value, onlyPort: port } : value
+}
+
+const formatRequestPort = ({ protocol, port }: RequestPort): string => `${protocol} ${port}`
 
 /**
  * Lists the values for the source or destination: the pods that the open policy selects, its peers, the ends that every
  * cluster has, the rest of its namespace, and then all others.
  */
-function listEndValues(object: KubernetesObject | undefined, context: CheckContext): RequestValue[] {
+function listEndValues(object: KubernetesObject | undefined, context: CheckContext): RequestEnd[] {
   const { openPolicies, policies } = readPolicies(object, context)
   const ends = listRequestEnds(policies, clusterOfContext(context))
   const isInNamespace = (end: Endpoint) =>
@@ -55,7 +62,7 @@ function listEndValues(object: KubernetesObject | undefined, context: CheckConte
     ends.filter(({ endpoint }) => isInNamespace(endpoint)),
     ends,
   ]
-  return Array.from(new Set(groups.flat()), ({ type, endpoint, ...value }) => value)
+  return [...new Set(groups.flat())]
 }
 
 /** `policies` starts with those of the open object. */
@@ -97,7 +104,7 @@ function listPortValues(
     ...listDestinationPorts(to, cluster),
     ...policies.flatMap(listPorts),
   ]
-  const portsByText = groupBy(ports, ({ protocol, port }) => `${protocol} ${port}`)
+  const portsByText = groupBy(ports, formatRequestPort)
   return Array.from(portsByText, ([text, equalPorts]) => {
     // Policies only see the pod's port, but people know that of the Service.
     const forwarded = equalPorts.find(

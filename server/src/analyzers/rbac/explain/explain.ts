@@ -239,7 +239,7 @@ function applyBodyChecks(
 
 /** The answer to "kubectl auth can-i --list". */
 const LISTING_NOTE =
-  'This request lists permissions. To list them, use "whichrule permissions --as USER" or "Show User Permissions..."'
+  'This request lists permissions. To list them, use "whichrule permissions" or "Show User Permissions..."'
 
 /** The webhook also sees the impersonated user, not the original one. */
 const identityOf = ({ user, groups }: RequestAttributes): Pick<ApiRequest, 'user'> => ({

@@ -36,6 +36,8 @@ export interface FormContext {
   options: FeatureOptions & ExplainOptions
   /** The object that Explain Match was started on. */
   open?: SupportedObject | undefined
+  /** The namespace of that object, or of the workload that it was started on. */
+  namespace?: string | undefined
 }
 
 /** Lists the values of a field, without duplicates. Those of the open object come first. */

@@ -2,6 +2,7 @@
 
 import type { RequestValue } from '../../../analyzers/contract/editing.ts'
 import type { Request } from '../../../api/request.ts'
+import { groupBy } from '../../../base/group-by.ts'
 import { formatMinor, resolveVersionRange } from '../../../kubernetes/version.ts'
 import { resolveResourceName } from '../../../request/model/resource-words.ts'
 import {
@@ -36,12 +37,16 @@ export interface FieldChoice {
   keywords?: readonly string[] | undefined
   request: string
   isCurrent: boolean
+  /** The fields of `request` whose values the user has not chosen. */
+  untouched: string[]
 }
 
 /** A request, and its fields. */
 export interface Form {
   request: Request
   fields: RequestFields
+  /** The fields that a sample, or the choice in another field, has set. */
+  untouched?: readonly string[]
 }
 
 const END = 'a workload, labels such as app=web, an address or a host name'
@@ -102,17 +107,30 @@ function formatValue(id: FieldId, text: string, { driver }: FieldChanges): strin
 }
 
 /** Lists the values that a field can be set to. */
-export const listFieldChoices = (id: FieldId, form: Form, context: FormContext): FieldChoice[] =>
-  listFieldValues(id, form, context).map(value => toChoice(id, value, form.fields))
+export function listFieldChoices(id: FieldId, form: Form, context: FormContext): FieldChoice[] {
+  const values = listFieldValues(id, form, context)
+  const nameOf = ({ text, name }: RequestValue) => name ?? findName(id, text) ?? text
+  // Among equal names, the one in the open file's namespace comes first, because Enter takes the first.
+  const nearbyValues = groupBy(
+    values.filter(({ text }) => text.startsWith(`${context.namespace}/`)),
+    nameOf,
+  )
+  const sortedValues = new Set(values.flatMap(value => [...(nearbyValues.get(nameOf(value)) ?? []), value]))
+  return Array.from(sortedValues, value => toChoice(id, value, form))
+}
 
 /** Sets a field to a typed text. A text that the list has, such as "exec", also sets the other fields of that value. */
 export function chooseTypedValue(id: FieldId, typed: string, form: Form, context: FormContext): FieldChoice {
   const values = listFieldValues(id, form, context)
   const listed = values.find(({ text, label }) => text === typed || label === typed)
-  return toChoice(id, listed ?? readTypedValue(id, typed, values), form.fields)
+  return toChoice(id, listed ?? readTypedValue(id, typed, values), form)
 }
 
+/** Matches a URL, "books:5432" and "[::1]:80", but no IPv6 address without a port. */
+const END_WITH_PORT = /:\/\/|^(?:[^:]+|\[.*\]):[^:]+$/
+
 function readTypedValue(id: FieldId, text: string, values: readonly RequestValue[]): RequestValue {
+  if (id === 'to' && END_WITH_PORT.test(text)) return { text, sets: { port: '' } }
   if (id === 'from' || id === 'to') return { text: text.replaceAll(/\s+/g, '') }
   if (id === 'pod') return { text, sets: { driver: '' } }
   if (id !== 'bucket' || text.includes('=')) return { text }
@@ -120,11 +138,23 @@ function readTypedValue(id: FieldId, text: string, values: readonly RequestValue
   return { text: `${labelKey}=${text}` }
 }
 
-function toChoice(id: FieldId, value: RequestValue, fields: RequestFields): FieldChoice {
-  const { text, label, name = findName(id, text), detail, keywords, sets } = value
+function toChoice(id: FieldId, value: RequestValue, { fields, untouched = [] }: Form): FieldChoice {
+  const { text, label = text, name = findName(id, text), detail, keywords, sets = {}, onlyPort = '' } = value
   const current: FieldChanges = fields
-  const request = writeRequestFields({ ...fields, [id]: text, ...sets })
-  return { label: label ?? text, name, detail, keywords, request, isCurrent: current[id] === text }
+  const changes: FieldChanges = { [id]: text, ...sets }
+  const followingFields = {
+    ...('to' in changes && untouched.includes('port') && { port: onlyPort }),
+    ...('resource' in changes && untouched.includes('name') && { name: '' }),
+  }
+  return {
+    label,
+    name,
+    detail,
+    keywords,
+    request: writeRequestFields({ ...fields, ...followingFields, ...changes }),
+    isCurrent: current[id] === text,
+    untouched: [...new Set([...untouched, ...Object.keys(sets)])].filter(field => field !== id),
+  }
 }
 
 /** Removes a resource's group, or a workload's or account's namespace. A subresource stays, and so ranks after its resource. */

@@ -3,6 +3,8 @@ import type { CheckOptions } from '../../../api/problem.ts'
 import type { End, Request } from '../../../api/request.ts'
 import type { Position, TextEdit } from '../../../api/text.ts'
 import { runSync, type Task } from '../../../base/task.ts'
+import type { SourceDocument } from '../../../objects/source-documents.ts'
+import { createTextObject } from '../../../objects/text-object.ts'
 import { isAnyPod } from '../../../request/line/connection.ts'
 import { OTHER } from '../../../request/model/normalize.ts'
 import { DEFAULT_USER } from '../../../request/model/user.ts'
@@ -58,13 +60,33 @@ export function* proposeExpectation(
   text: string,
   shown: Pick<Explanation, 'kind' | 'word' | 'outcome'>,
   snapshot: Snapshot,
-  options: CheckOptions & { target?: string | undefined },
+  options: CheckOptions,
+  ask: Answerer = createAnswerer(snapshot, options),
 ): Task<{ expectation: string } | { error: string } | undefined> {
   if (shown.word === 'Depends') return undefined
   const word = toExpectedWord(shown)
   const line = yield* writeExpectedRequest(text, word, { ...options, snapshot })
-  const error = yield* findError(line, word, createAnswerer(snapshot, options))
+  const error = yield* findError(line, word, ask)
   return error === undefined ? { expectation: `${line} => ${word}` } : { error }
+}
+
+/**
+ * Like `proposeExpectation`, for a comment above a document. An expectation in the configuration is about all audit
+ * policies, whereas a comment only tests those of its document.
+ */
+export function* proposeComment(
+  text: string,
+  shown: Pick<Explanation, 'kind' | 'word' | 'outcome'>,
+  { uri, document }: SourceDocument,
+  options: CheckOptions & { snapshot: Snapshot },
+): Task<{ expectation: string; comment: { uri: string; line: number } } | undefined> {
+  const { root } = document.document
+  // JSON has no comments.
+  if (root?.type !== 'mapping' || root.flow) return undefined
+  const ask = createCommentAnswerer(supportedObjects(uri, document), { uri, document }, options)
+  const result = yield* proposeExpectation(text, shown, options.snapshot, options, ask)
+  const { line } = createTextObject(uri, document).toRange(root).start
+  return result && 'expectation' in result ? { ...result, comment: { uri, line } } : undefined
 }
 
 /** Rewrites a pasted text as one line, and writes `other` for any user or pod. Other lines stay as they were typed. */

@@ -1,0 +1,33 @@
+/** A chart's message about a required value can be a paragraph. The editor shows it once, folded below the answer. */
+
+import type { AnswerProvenance } from '../../api/target.ts'
+import { describeRequiredValues, type Gap, needsValues, stopMessageOf } from '../../cluster/gap.ts'
+import type { Condition, Row } from './rows.ts'
+
+const REQUIRED_VALUES = "the chart's required values"
+
+export function withoutChartMessage(condition: Condition): Condition {
+  const { gaps = [] } = condition
+  if (gaps.length === 0 || !gaps.every(needsValues)) return condition
+  return { ...condition, reason: REQUIRED_VALUES, unread: `${REQUIRED_VALUES}, which are not set` }
+}
+
+/** Moves the messages from the assumptions to the omissions. */
+export function foldChartMessages(provenance: AnswerProvenance, rows: readonly Row<unknown>[]): AnswerProvenance {
+  const { assumptions, omissions = [] } = provenance
+  const allStops = rows.flatMap(({ cluster }) => cluster.targets.flatMap(({ gaps }) => gaps)).filter(needsValues)
+  const assumptionOf = (stop: Gap) => describeRequiredValues(stopMessageOf(stop))
+  const stops = [
+    ...allStops.filter(stop => assumptions.includes(assumptionOf(stop))),
+    ...rows.flatMap(({ conditions }) => conditions.flatMap(({ gaps = [] }) => gaps)).filter(needsValues),
+  ]
+  if (stops.length === 0) return provenance
+  const longAssumptions = stops.map(assumptionOf)
+  return {
+    ...provenance,
+    assumptions: [
+      ...new Set(assumptions.map(text => (longAssumptions.includes(text) ? describeRequiredValues() : text))),
+    ],
+    omissions: [...new Set(stops.map(({ reason }) => `Not set: ${reason}`)), ...omissions],
+  }
+}
