@@ -34,11 +34,19 @@ function withSiteLink(page) {
 /** On an extension's page, VS Code only loads pictures by https. It removes the address of a packed file, and data URLs. */
 const withoutLocalLinks = page => page.replace(/^!\[.*\n+/gm, '').replace(/\[([^\]]*)\]\((?!https:)[^)]*\)/g, '$1')
 
+/** Only a release is published to npm. For any other build, the name could install someone else's package. */
+const INSTALL_ADVICE = address
+  ? `To install the \`whichrule\` command, run \`npm install --global ${name}\`.`
+  : `To install the \`whichrule\` command, run \`npm install --global ./${name}-${version}.tgz\`. \`npm run package\` creates that file in a clone.`
+
+/** Adds the advice before a README's first code block. */
+const withInstallAdvice = page => page.replace(/^```/m, `${INSTALL_ADVICE}\n\n$&`)
+
 const FIRST_STEPS = `## Try it
 
 Run **Whichrule: Open Walkthrough** to try each step with an example. For your own files, open their folder.
 
-The extension needs nothing else. For the \`whichrule\` commands below, run \`npm install --global whichrule\`.
+The extension needs nothing else. ${INSTALL_ADVICE}
 
 `
 
@@ -83,7 +91,8 @@ export function packageLibrary(folder = root) {
       cpSync(`${root}server/${path}`, join(copy, path), { recursive: true })
     for (const path of ['docs', 'skills', 'LICENSE', 'NOTICE', 'SECURITY.md'])
       cpSync(root + path, join(copy, path), { recursive: true })
-    writeFileSync(join(copy, 'README.md'), withSiteLink(readFileSync(`${root}server/README.md`, 'utf8')))
+    const page = withInstallAdvice(readFileSync(`${root}server/README.md`, 'utf8'))
+    writeFileSync(join(copy, 'README.md'), withSiteLink(page))
     addRepository(copy)
     writePublicTypes(copy)
     execSync('npm pack --silent', { cwd: copy })

@@ -15,7 +15,7 @@ jobs:
   test:
     runs-on: ubuntu-latest
     # As root on Debian, the tests install their browser and editors.
-    container: node:20-bookworm
+    container: node:24-bookworm
     env:
       WHICHRULE_TEST_EDITOR: required
     steps:

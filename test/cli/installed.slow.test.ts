@@ -48,6 +48,12 @@ test('The installed package has the pages that its help names', () => {
   for (const page of pages) assert.ok(existsSync(join(cwd, 'node_modules/whichrule', page)), page)
 })
 
+test('Outside of a release, the README advises installing the packed file, and not the name', () => {
+  const page = readFileSync(join(openProjectWithPackage().cwd, 'node_modules/whichrule/README.md'), 'utf8')
+  assert.match(page, /npm install --global \.\/whichrule-\S+\.tgz/)
+  assert.doesNotMatch(page, /(npx|npm i|npm install)( -\S+)* whichrule/)
+})
+
 test('The installed package is under 12 MB, without source maps and internal declarations', () => {
   const folder = join(openProjectWithPackage().cwd, 'node_modules')
   const paths = readdirSync(folder, { recursive: true, encoding: 'utf8' })

@@ -71,11 +71,19 @@ test("without the address of a repository, the extension's page has no picture o
   assert.doesNotMatch(readPage(), /\]\((?!https:)/)
 })
 
-test("in a release, the extension's page and its manifest link to the site", () => {
+test('outside of a release, no page advises getting whichrule from npm by name', () => {
+  const pages = Object.entries(unzipSync(readFileSync(vsix))).filter(([path]) => path.endsWith('.md'))
+  for (const [path, bytes] of pages)
+    assert.doesNotMatch(Buffer.from(bytes).toString(), /(npx|npm i|npm install)( -\S+)* whichrule/, path)
+  assert.match(readPage(), /npm install --global \.\/whichrule-\S+\.tgz/)
+})
+
+test("in a release, the extension's page names the npm package, and both page and manifest link to the site", () => {
   const release = join(folder, 'release.vsix')
   const env = { ...process.env, WHICHRULE_REPOSITORY: 'https://github.com/Example/whichrule' }
   execFileSync(process.execPath, ['scripts/package.mjs', release], { cwd: root, env })
   const files = unzipSync(readFileSync(release))
+  assert.match(Buffer.from(files['extension/readme.md'] ?? []).toString(), /`npm install --global whichrule`/)
   for (const name of ['readme.md', 'package.json'])
     assert.match(Buffer.from(files[`extension/${name}`] ?? []).toString(), /https:\/\/example\.github\.io\/whichrule\//)
 })

@@ -54,9 +54,9 @@ test('no two exported functions have the same name', () => {
   assert.deepEqual(repeated, [])
 })
 
-test('the source files that ARCHITECTURE.md and CONTRIBUTING.md name exist', () => {
+test('the source files that the pages for contributors name exist', () => {
   const paths = [...productFiles, ...listFiles('test'), ...listFiles('scripts')].map(path => `/${path}`)
-  const named = ['ARCHITECTURE.md', 'CONTRIBUTING.md'].flatMap(
+  const named = ['ARCHITECTURE.md', 'CONTRIBUTING.md', 'UPSTREAM.md'].flatMap(
     page => read(page).match(/(?<=`)[\w/.-]+\.ts(?=`)/g) ?? [],
   )
   assert.deepEqual(

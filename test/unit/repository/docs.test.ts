@@ -47,6 +47,7 @@ const pages = [
   'SECURITY.md',
   'CONTRIBUTING.md',
   'RELEASING.md',
+  'UPSTREAM.md',
   'ARCHITECTURE.md',
   ...readdirSync(`${root}docs`, { recursive: true, encoding: 'utf8' }).map(
     name => `docs/${name.replaceAll('\\', '/')}`,

@@ -22,7 +22,7 @@ const TABLES_REVIEWED_FOR: Readonly<Record<string, Minor>> = {
 /** The version that was the newest when the pages and the source code were last searched for that number. */
 const TEXTS_REVIEWED_FOR: Minor = 37
 
-const RECIPE = '"Add a Kubernetes version" in CONTRIBUTING.md'
+const RECIPE = '"Add a Kubernetes version" in UPSTREAM.md'
 
 const read = (path: string): string => readFileSync(`${root}/${path}`, 'utf8')
 
@@ -40,9 +40,9 @@ for (const [table, reviewed] of Object.entries(TABLES_REVIEWED_FOR)) {
     )
   })
 
-  test(`${table} exists, and CONTRIBUTING.md has a row for its source`, () => {
+  test(`${table} exists, and UPSTREAM.md has a row for its source`, () => {
     assert(existsSync(`${root}/server/src/${table}`))
-    assert(read('CONTRIBUTING.md').includes(`| \`${table}\` |`))
+    assert(read('UPSTREAM.md').includes(`| \`${table}\` |`))
   })
 }
 

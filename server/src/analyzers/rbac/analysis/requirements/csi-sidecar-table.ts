@@ -1,6 +1,6 @@
 /**
  * The permissions that the sidecars of github.com/kubernetes-csi need, read from their Go code. Needs that depend on the
- * capabilities of a driver, or on classes and claims, are left out. CONTRIBUTING.md says how to add a release.
+ * capabilities of a driver, or on classes and claims, are left out. UPSTREAM.md says how to add a release.
  */
 
 import type { GrantedRule } from '../../../../api/request.ts'
