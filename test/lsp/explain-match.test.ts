@@ -125,6 +125,34 @@ test('Only an untouched Name is cleared with Resource', async () => {
   assert.equal((await enter({ request, untouched: [] }, 'resource', 'secrets')).request, 'get secrets web-0 -n shop')
 })
 
+test("An untouched Namespace follows Who, if it was the account's own", async () => {
+  const { enter } = await openFile({ 'audit.yaml': auditPolicy('v1') }, 'audit.yaml')
+  const change = async (namespace: string, untouched: string[]) =>
+    (await enter({ request: `list pods -n ${namespace} --as prod/web`, untouched }, 'who', 'dev/web')).request
+  assert.equal(await change('prod', ['namespace']), 'list pods -n dev --as dev/web')
+  assert.equal(await change('data', ['namespace']), 'list pods -n data --as dev/web')
+  assert.equal(await change('prod', []), 'list pods -n prod --as dev/web')
+})
+
+test('A peer with the typed name label ranks before a workload with a longer name', async () => {
+  const peer = '{podSelector: {matchLabels: {app.kubernetes.io/name: cache, tier: data}}}'
+  const text = `${policy('out', `podSelector: {}, egress: [{to: [${peer}]}]`)}---\n${pod('cache-backup')}`
+  const { enter } = await openFile({ 'all.yaml': text }, 'all.yaml')
+  assert.match((await enter({ request: 'shop/api -> dns', untouched: [] }, 'to', 'cache')).label, /name=cache/)
+})
+
+test("If a rule opens none of the pod's ports, the sample has the port behind its Service", async () => {
+  const service =
+    'apiVersion: v1\nkind: Service\nmetadata: {name: api, namespace: shop}\nspec: {selector: {app: api}, ports: [{port: 80, targetPort: 8000}]}\n'
+  const text = [
+    policy('in', 'podSelector: {matchLabels: {app: api}}, ingress: [{ports: [{port: 80}]}]'),
+    PODS,
+    service,
+  ].join('---\n')
+  const { sample } = await openFile({ 'all.yaml': text }, 'all.yaml')
+  assert.match((await sample()) ?? '', /shop\/api TCP 8000$/)
+})
+
 test("The sample of a default deny is a connection that it denies, in the file's namespace", async () => {
   const { sample } = await openFile(OVERLAYS, 'base/policies.yaml')
   assert.match((await sample()) ?? '', /^shop\/\w+ → shop\/(redis|db) TCP/)
@@ -147,7 +175,7 @@ test("A chart's message about a required value is folded, and a button replaces 
   assert.match(details.join(), /list the ranges/)
   assert.equal(html.match(/list the ranges/g)?.length, 1)
   assert.match(html, /Select Values\.\.\./)
-  assert.doesNotMatch(html, /--values|--set/)
+  assert.doesNotMatch(html, /--values|--set|values are set/)
 })
 
 test('The advice on another target names no option', async () => {

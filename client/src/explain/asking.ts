@@ -33,7 +33,11 @@ export async function findObjectToExplain(
   // A sample request needs a cursor position.
   if (!editor && positionArgument === undefined) return { uri }
   const params = { textDocument: { uri }, position: { line, character } }
-  return { uri, untouched: ['port', 'name'], ...(await server.ask<Sample | null>('whichrule/sample', params)) }
+  return {
+    uri,
+    untouched: ['port', 'name', 'namespace'],
+    ...(await server.ask<Sample | null>('whichrule/sample', params)),
+  }
 }
 
 const HISTORY = 'whichrule.requests'

@@ -54,7 +54,7 @@ export const SampleRequest = new RequestType<InFile<{ position: Position }>, Sam
 
 /**
  * Lists the values of one of the `fields` of an answer. With `value`, returns only the choice for that typed text. If `untouched`
- * has "port" or "name", that field follows a change of "to" or "resource".
+ * has "port", "name" or "namespace", that field follows a change of "to", "resource" or "who".
  */
 export const FieldChoicesRequest = new RequestType<
   ExplainParams & { field: FormField['id']; value?: string; untouched?: string[] },

@@ -17,17 +17,17 @@ export function foldChartMessages(provenance: AnswerProvenance, rows: readonly R
   const { assumptions, omissions = [] } = provenance
   const allStops = rows.flatMap(({ cluster }) => cluster.targets.flatMap(({ gaps }) => gaps)).filter(needsValues)
   const assumptionOf = (stop: Gap) => describeRequiredValues(stopMessageOf(stop))
-  const stops = [
-    ...allStops.filter(stop => assumptions.includes(assumptionOf(stop))),
-    ...rows.flatMap(({ conditions }) => conditions.flatMap(({ gaps = [] }) => gaps)).filter(needsValues),
-  ]
+  const decisiveStops = rows
+    .flatMap(({ conditions }) => conditions.flatMap(({ gaps = [] }) => gaps))
+    .filter(needsValues)
+  const stops = [...allStops.filter(stop => assumptions.includes(assumptionOf(stop))), ...decisiveStops]
   if (stops.length === 0) return provenance
   const longAssumptions = stops.map(assumptionOf)
+  // If the values can change the verdict, a sentence of the answer already says so.
+  const shortAssumption = decisiveStops.length > 0 ? [] : describeRequiredValues()
   return {
     ...provenance,
-    assumptions: [
-      ...new Set(assumptions.map(text => (longAssumptions.includes(text) ? describeRequiredValues() : text))),
-    ],
+    assumptions: [...new Set(assumptions.flatMap(text => (longAssumptions.includes(text) ? shortAssumption : text)))],
     omissions: [...new Set(stops.map(({ reason }) => `Not set: ${reason}`)), ...omissions],
   }
 }

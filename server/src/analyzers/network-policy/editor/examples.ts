@@ -16,7 +16,7 @@ import { opensPort } from '../evaluate/ports.ts'
 import { sideOfDirection } from '../evaluate/selection.ts'
 import { isolatesDirection } from '../model/defaults.ts'
 import { actionOfRule, type Direction, type NetworkPolicyRule, rulesForDirection } from '../model/model.ts'
-import { DIRECTIONS } from '../model/parts.ts'
+import { allPolicyRules, DIRECTIONS } from '../model/parts.ts'
 import {
   canBeDestination,
   isPeerEnd,
@@ -70,12 +70,15 @@ function findExamples(indexed: IndexedPolicy, context: EvaluationContext): Examp
     listDirections(indexed).flatMap(direction => pickExamples({ indexed, selected, ends }, direction, context)),
   )
   const selectedEnds = listSelectedEnds(indexed, ends).slice(0, DISPLAY_LIMITS.rows)
-  const selected = selectedEnds.find(end => examplesOf(end).some(isDecidedByPolicy)) ?? selectedEnds[0]
+  const findEnd = (isWanted: (example: Example) => boolean) => selectedEnds.find(end => examplesOf(end).some(isWanted))
+  const ruleEnd = allPolicyRules(indexed.policy).length > 0 ? findEnd(isDecidedByRule) : undefined
+  const selected = ruleEnd ?? findEnd(isDecidedByPolicy) ?? selectedEnds[0]
   return selected ? examplesOf(selected) : []
 }
 
-const isDecidedByPolicy = ({ verdict, intendedVerdict, ownVerdict }: Example): boolean =>
-  verdict === intendedVerdict || ownVerdict === 'denied'
+const isDecidedByRule = ({ verdict, intendedVerdict }: Example): boolean => verdict === intendedVerdict
+
+const isDecidedByPolicy = (example: Example): boolean => isDecidedByRule(example) || example.ownVerdict === 'denied'
 
 function listSelectedEnds(indexed: IndexedPolicy, ends: readonly RequestEnd[]): RequestEnd[] {
   if (indexed.policy.extension?.isForNodes) return [NODE_END]
@@ -114,7 +117,7 @@ function pickExamples(subject: Subject, direction: Direction, { cluster, evaluat
 const PREFERENCES: readonly ((example: Example) => boolean)[] = [
   ({ verdict, intendedVerdict, port }) =>
     verdict === intendedVerdict && verdict === 'allowed' && port.port !== DNS_PORT,
-  ({ verdict, intendedVerdict }) => verdict === intendedVerdict,
+  isDecidedByRule,
   isDecidedByPolicy,
   ({ verdict, ownVerdict }) => verdict !== 'depends' && verdict === ownVerdict,
   ({ verdict }) => verdict !== 'depends',
@@ -148,11 +151,12 @@ function findPeerEnds(rule: NetworkPolicyRule, { indexed, selected, ends }: Subj
   const canBePeer = (end: RequestEnd) =>
     end !== selected && (direction === 'Egress' ? canBeDestination(end) : !isHostName(end.endpoint))
   const candidates = [...ends.filter(canBePeer), ...(hasReplicas ? [selected] : [])]
-  // The cluster's DNS is a poor example for a rule that allows other ports in a whole namespace.
-  if (!ports.some(({ port }) => port === DNS_PORT)) candidates.sort((a, b) => Number(isDns(a)) - Number(isDns(b)))
+  // The cluster's DNS is the best example for a rule with its port, and a poor one for any other rule.
+  const hasDnsPort = ports.some(({ port }) => port === DNS_PORT)
+  const sortedCandidates = moveToFront(candidates, end => isDns(end) === hasDnsPort)
   return peers
     .toSorted((a, b) => Number(!!a.ipBlock) - Number(!!b.ipBlock))
-    .flatMap(peer => candidates.find(end => isPeerEnd(peer, indexed, end.endpoint)) ?? [])
+    .flatMap(peer => sortedCandidates.find(end => isPeerEnd(peer, indexed, end.endpoint)) ?? [])
 }
 
 const isDns = ({ type, endpoint }: RequestEnd): boolean => type === 'fixed' && endpoint.type === 'pod'
@@ -174,12 +178,16 @@ function listOtherEnds({ selected, ends }: Subject): RequestEnd[] {
 
 const HTTP: RequestPort = { protocol: 'TCP', port: 80 }
 
-/** Prefers a port of the destination that the rule opens, then any port of the rule. */
+/**
+ * Prefers a port of the destination that the rule opens. Otherwise an ingress rule gets the port that the pod's Service forwards
+ * to, because a tick for a port that the pod does not serve would hide the mismatch.
+ */
 function choosePort(rule: NetworkPolicyRule | undefined, to: Endpoint, cluster: ManifestIndex): RequestPort {
   const ownPorts = listDestinationPorts(to, cluster)
   if (!rule) return ownPorts[0] ?? HTTP
   const openPort = ownPorts.find(({ protocol, port }) => opensPort(rule, protocol, port, to))
-  return openPort ?? listRulePorts(rule, to)[0] ?? ownPorts[0] ?? HTTP
+  const servedPort = rule.direction === 'Ingress' ? ownPorts.find(({ servicePort }) => servicePort) : undefined
+  return openPort ?? servedPort ?? listRulePorts(rule, to)[0] ?? ownPorts[0] ?? HTTP
 }
 
 function toConnection(example: Example): Connection[] {

@@ -19,8 +19,7 @@ import { displayText, hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { CheckContext } from '../../contract/context.ts'
 import type { RequestValue } from '../../contract/editing.ts'
 import { holdsAsWritten } from '../../contract/truth.ts'
-import type { Endpoint } from '../evaluate/endpoint.ts'
-import { formatByNameLabel } from '../evaluate/endpoint.ts'
+import { APP_NAME_LABEL, type Endpoint, formatByNameLabel } from '../evaluate/endpoint.ts'
 import { OWN_NODE } from '../evaluate/named-ends.ts'
 import { matchPeer } from '../evaluate/peer.ts'
 import { type IndexedPolicy, indexPolicies, namespacesWithPolicies, policiesByNamespace } from '../evaluate/policies.ts'
@@ -87,7 +86,8 @@ function toPodsEnd(
   if (labels.size > 0) {
     const label = formatByNameLabel(namespace, labels)
     const text = formatEnd({ ...place, podLabels: toExactLabels(labels, cluster.workloadsIn(namespace)) })
-    return createEnd({ ...origin, text, ...(label && { label, name: [...labels.values()][0] }) }, cluster)
+    const name = labels.get(APP_NAME_LABEL)
+    return createEnd({ ...origin, text, ...(label && { label }), ...(name && { name }) }, cluster)
   }
   const text = formatEnd({ ...place, podName: ANY_POD })
   return createEnd({ ...origin, text, label: `Any other pod in ${namespace}` }, cluster)

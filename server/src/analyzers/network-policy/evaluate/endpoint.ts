@@ -102,12 +102,14 @@ export const createPodEndpoint = (
   ...podFields,
 })
 
+export const APP_NAME_LABEL = 'app.kubernetes.io/name'
+
 /**
  * Gives pods a short title if they are only known by Kubernetes' recommended name label, as those of a remote chart
  * often are: "media/sonarr". Returns undefined for other labels.
  */
 export function formatByNameLabel(namespace: string, labels: Labels): string | undefined {
-  const name = labels.size === 1 ? labels.get('app.kubernetes.io/name') : undefined
+  const name = labels.size === 1 ? labels.get(APP_NAME_LABEL) : undefined
   return name && displayText(formatNamespacedName(namespace, name))
 }
 

@@ -142,20 +142,30 @@ function toChoice(id: FieldId, value: RequestValue, { fields, untouched = [] }: 
   const { text, label = text, name = findName(id, text), detail, keywords, sets = {}, onlyPort = '' } = value
   const current: FieldChanges = fields
   const changes: FieldChanges = { [id]: text, ...sets }
-  const followingFields = {
-    ...('to' in changes && untouched.includes('port') && { port: onlyPort }),
-    ...('resource' in changes && untouched.includes('name') && { name: '' }),
-  }
+  const followingFields = Object.entries(deriveFields(current, changes, onlyPort)).filter(([field]) =>
+    untouched.includes(field),
+  )
   return {
     label,
     name,
     detail,
     keywords,
-    request: writeRequestFields({ ...fields, ...followingFields, ...changes }),
+    request: writeRequestFields({ ...fields, ...Object.fromEntries(followingFields), ...changes }),
     isCurrent: current[id] === text,
     untouched: [...new Set([...untouched, ...Object.keys(sets)])].filter(field => field !== id),
   }
 }
+
+/** Returns the values that untouched fields get after a change. */
+function deriveFields(current: FieldChanges, changes: FieldChanges, onlyPort: string): FieldChanges {
+  if ('to' in changes) return { port: onlyPort }
+  if ('resource' in changes) return { name: '' }
+  // A request in an account's own namespace stays one, also for the account of another overlay.
+  const namespace = readAccountNamespace(changes.who)
+  return namespace && current.namespace === readAccountNamespace(current.who) ? { namespace } : {}
+}
+
+const readAccountNamespace = (who = ''): string | undefined => /^([a-z\d-]+)\//.exec(who)?.[1]
 
 /** Removes a resource's group, or a workload's or account's namespace. A subresource stays, and so ranks after its resource. */
 function findName(id: FieldId, text: string): string | undefined {
