@@ -65,6 +65,11 @@ async function focusOnWorkload(code: VsCode): Promise<void> {
   assert.deepEqual(await page(code).locator('.edge > title', { hasText: '8005' }).allTextContents(), [
     'mall/basket to mall/basket-cache: TCP 8005, ingress rule 1 of mall/basket-cache',
   ])
+  const fontSize = await page(code)
+    .locator('svg text')
+    .first()
+    .evaluate(text => 'getCTM' in text && text.getCTM().a * 12)
+  assert.equal(Math.round(Number(fontSize)), 13)
   await code.screenshot('reach-picture')
 }
 

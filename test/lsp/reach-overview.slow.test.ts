@@ -26,7 +26,7 @@ async function open(text: string) {
 const listRows = ({ sections }: ReachOverview) => sections.flatMap(({ rows }) => rows)
 
 const findRow = (overview: ReachOverview, text: string) =>
-  listRows(overview).find(row => row.text === text) ?? assert.fail(text)
+  listRows(overview).find(row => `${row.heading} ${row.text}` === text) ?? assert.fail(text)
 
 const writeServers = (count: number, namespace = 'shop') =>
   Array.from({ length: count }, (_, i) =>
@@ -56,7 +56,7 @@ test('A small namespace has a list if many workloads have lines to it', async ()
   )
   const databases = ['a', 'b'].map(name => writeWorkload('db', name, { ingress: [{}] }))
   const overview = await (await open([...callers, ...databases].join(''))).overview({ namespace: 'db' })
-  assert.equal(findRow(overview, 'jobs/j2 → db/a, db/b').ports, 'TCP 3')
+  assert.equal(findRow(overview, 'db/{a, b} from jobs/j2').ports, 'TCP 3')
   assert.equal(overview.denied, 'All other connections of db are denied.')
 })
 
@@ -82,9 +82,9 @@ test('The explanation of each pair has the verdict of its row', async () => {
 test('Addresses and the cluster DNS are explained with a request', async () => {
   const overview = await (await open(writeMall() + PAYMENTS)).overview()
   const texts = [
-    'pay/ledger → cluster DNS, pods with k8s-app=kube-dns in every namespace',
-    'pay/ledger → 198.51.100.0/24',
-    'everyone → mall/storefront',
+    'pay/ledger to cluster DNS, pods with k8s-app=kube-dns in every namespace',
+    'pay/ledger to 198.51.100.0/24',
+    'Open to any source that has no egress policy. everyone → mall/storefront',
   ]
   assert.deepEqual(
     texts.map(text => findRow(overview, text).pairs[0]?.request),
@@ -94,14 +94,20 @@ test('Addresses and the cluster DNS are explained with a request', async () => {
 
 test('A row of pods that no request can name leads to what decides', async () => {
   const text = writeMall() + PAYMENTS
-  const { pairs } = findRow(await (await open(text)).overview(), 'every pod in namespaces with team=ops → pay/ledger')
+  const { pairs } = findRow(
+    await (await open(text)).overview(),
+    'pay/ledger from every pod in namespaces with team=ops',
+  )
   const { start, end } = pairs[0]?.place?.range ?? assert.fail()
   const lines = text.split('\n').slice(start.line, end.line + 1)
   assert.match(lines.join(''), /^[{ ]*"from".*"team": "ops"/)
 })
 
 test('A row with many pairs counts the rest, and has all names for the filter', async () => {
-  const { pairs, morePairs, names } = findRow(await (await open(writeServers(60))).overview(), 'shop/* → any address')
+  const { pairs, morePairs, names } = findRow(
+    await (await open(writeServers(60))).overview(),
+    'all workloads in shop to any address',
+  )
   assert.deepEqual([pairs.length, morePairs, names.length], [50, 10, 61])
 })
 
@@ -120,7 +126,7 @@ test("Pods that only a policy's selector describes have rows that are explained"
   const policy = `---\n{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: db, namespace: silo}, spec: ${spec}}\n`
   const { overview, explain } = await open(writeServers(7) + policy)
   const request =
-    findRow(await overview(), 'shop/w0 → pods with database=grain in silo').pairs[0]?.request ?? assert.fail()
+    findRow(await overview(), 'pods with database=grain in silo from shop/w0').pairs[0]?.request ?? assert.fail()
   const result = await explain(request)
   const outcome = result && 'answers' in result ? result.answers[0]?.explanations[0]?.outcome : undefined
   assert.equal(outcome && 'allowed' in outcome && outcome.allowed, true, request)

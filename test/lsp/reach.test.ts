@@ -50,7 +50,7 @@ test("A workload's connections have the places of their rules, in all open files
   const [allowed] = lists[0]?.isReachedBy ?? []
   assert.deepEqual(
     [allowed?.allowed, allowed?.ports, allowed?.with],
-    ['some', 'TCP 5432', ['shop/web', 'pods with app=web in every namespace']],
+    ['some', 'TCP 5432', 'shop/web, pods with app=web in every namespace'],
   )
   assert.deepEqual(
     allowed?.because.map(({ text, place }) => [text, place?.uri, place?.range.start.line]),

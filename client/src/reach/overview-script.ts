@@ -7,6 +7,7 @@ const filter = document.getElementById('filter')
 const rows = [...document.querySelectorAll('.row')]
 const summaries = [...document.querySelectorAll('section summary')]
 
+const keyOf = summary => (summary.closest('.row-group')?.firstChild.textContent ?? '') + summary.textContent
 const hasWords = (text, words) => words.every(word => text.toLowerCase().includes(word))
 
 // A merged row shows and explains the pairs that match. If only its ports match, that is all of them.
@@ -30,7 +31,7 @@ function applyFilter() {
     row.hidden = !hasWords(row.dataset.names, words)
     filterPairs(row, words)
   }
-  for (const section of document.querySelectorAll('section')) section.hidden = !section.querySelector('.row:not([hidden])')
+  for (const group of document.querySelectorAll('section, .row-group')) group.hidden = !group.querySelector('.row:not([hidden])')
   const count = rows.filter(row => !row.hidden).length
   document.getElementById('matches').textContent = words.length > 0 ? 'Showing ' + count + ' of ' + rows.length + ' rows.' : ''
   // The sentence is only true below the whole list.
@@ -38,7 +39,7 @@ function applyFilter() {
 }
 
 function saveState() {
-  const unfolded = summaries.filter(summary => summary.parentElement.open).map(summary => summary.textContent)
+  const unfolded = summaries.filter(summary => summary.parentElement.open).map(keyOf)
   editor?.setState({ title: document.title, filter: filter.value, unfolded })
 }
 
@@ -46,7 +47,7 @@ function restoreState() {
   const state = editor?.getState()
   if (state?.title !== document.title) return
   filter.value = state.filter
-  for (const summary of summaries) summary.parentElement.open = state.unfolded.includes(summary.textContent)
+  for (const summary of summaries) summary.parentElement.open = state.unfolded.includes(keyOf(summary))
   applyFilter()
 }
 

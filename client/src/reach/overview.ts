@@ -1,3 +1,4 @@
+import { groupBy } from '../../../server/src/base/group-by.ts'
 import type { ReachOverview, ReachOverviewRow, ReachPair } from '../../../server/src/lsp/protocol.ts'
 import { escapeHtml, linkToCommand, REVEAL } from '../page/html.ts'
 
@@ -9,8 +10,8 @@ const FILTER_LABEL = 'Filter by workload, namespace or port'
 /** A filter, a list for each section, and the sentence about what is denied. */
 export function renderOverview({ sections, denied }: ReachOverview, uri: string): string {
   const lists = sections.map(({ title, rows, isFolded }) => {
-    const items = rows.map(row => renderRow(row, uri)).join('\n')
-    const list = `<ul class="rows">${items}</ul>`
+    const groups = groupBy(rows, ({ heading }) => heading)
+    const list = Array.from(groups, ([heading, members]) => renderGroup(heading, members, uri)).join('\n')
     return isFolded
       ? `<section><details><summary>${escapeHtml(title)}</summary>${list}</details></section>`
       : `<section><h2>${escapeHtml(title)}</h2>${list}</section>`
@@ -21,9 +22,14 @@ ${lists.join('\n')}
 <p id="denied">${escapeHtml(denied)}</p>`
 }
 
-/** Renders a row of the connection overview. Its sign only repeats the note, so screen readers skip it. */
+function renderGroup(heading: string, rows: readonly ReachOverviewRow[], uri: string): string {
+  const items = rows.map(row => renderRow(row, uri)).join('\n')
+  return `<div class="row-group"><h3>${escapeHtml(heading)}</h3><ul class="rows">${items}</ul></div>`
+}
+
+/** Renders a row of the connection overview. Its sign only repeats the heading, so screen readers skip it. */
 function renderRow(row: ReachOverviewRow, uri: string): string {
-  const { type, sign, text, ports, note, names, pairs } = row
+  const { type, sign, text, ports, heading, names, pairs } = row
   const signHtml = type === 'allowed' ? '' : `<span class="sign" aria-hidden="true">${escapeHtml(sign)}</span> `
   const label = signHtml + escapeHtml(text)
   const [example] = pairs
@@ -31,9 +37,8 @@ function renderRow(row: ReachOverviewRow, uri: string): string {
     pairs.length > 1 ? renderMergedPairs(label, row, uri) : `<div>${label}</div>`,
     ports === '' ? '' : `<span class="port-list">${escapeHtml(ports)}</span>`,
     example ? renderExplainLink(example, uri) : '',
-    note === undefined ? '' : `<div class="notes">${escapeHtml(note)}</div>`,
   ]
-  return `<li class="row" data-names="${escapeHtml([text, ports, ...names].join(' '))}">${parts.join('')}</li>`
+  return `<li class="row" data-names="${escapeHtml([heading, text, ports, ...names].join(' '))}">${parts.join('')}</li>`
 }
 
 function renderMergedPairs(labelHtml: string, { pairs, morePairs }: ReachOverviewRow, uri: string): string {
@@ -61,10 +66,13 @@ main [hidden] { display: none; }
 #filter:focus { outline: 1px solid var(--vscode-focusBorder); }
 #matches:empty { margin: 0; }
 .rows, .rows ul { list-style: none; margin: 0; padding: 0; }
-.row { display: flex; flex-wrap: wrap; align-items: baseline; justify-content: end; gap: 0.15em 0.8em; padding: 0.35em 0; border-top: 1px solid var(--vscode-contrastBorder, var(--vscode-editorWidget-border, transparent)); }
+.row { display: flex; flex-wrap: wrap; align-items: baseline; justify-content: end; gap: 0.15em 0.8em; padding: 0.2em 0 0.2em 1.06em; }
+.row summary { text-indent: -1.06em; }
+.row-group h3 { margin: 0.2em 0; }
+.row-group:has(.sign) h3 { font-weight: normal; color: var(--vscode-descriptionForeground); }
+.row-group { padding: 0.3em 0; border-top: 1px solid var(--vscode-contrastBorder, var(--vscode-editorWidget-border, transparent)); }
 .row > :first-child { flex: 1 1 11em; min-width: 0; }
-.row > .notes { flex-basis: 100%; }
-.row li { margin: 0.25em 0 0 1.1em; }
+.row li { margin: 0.25em 0 0 1em; }
 .row a { text-decoration: none; }
 .row a:hover { text-decoration: underline; }
 .sign { font-weight: bold; color: var(--vscode-editorWarning-foreground); }

@@ -65,13 +65,13 @@ function rowsHtml(direction: keyof typeof PEER_HEADINGS, rows: readonly ReachRow
 }
 
 const rowOf = ({ ports, with: others, because }: ReachRow) => ({
-  cells: [escapeHtml(ports), others.map(escapeHtml).join(', '), because.map(sentencePartHtml).join('')],
+  cells: [escapeHtml(ports), escapeHtml(others), because.map(sentencePartHtml).join('')],
 })
 
 const STYLE = `
 body .whichrule-reach { --wr-back: var(--vscode-editor-background); --wr-text: var(--vscode-editor-foreground); --wr-dim: var(--vscode-descriptionForeground); --wr-line: var(--vscode-descriptionForeground); --wr-node: var(--vscode-editorWidget-background); --wr-edge: var(--vscode-contrastBorder, var(--vscode-descriptionForeground)); --wr-mark: var(--vscode-textLink-activeForeground); }
 .picture { overflow-x: auto; }
-.picture svg { max-width: 100%; height: auto; }
+.picture svg { max-width: 100%; }
 .focus, .about { margin: 0.8em 0; }
 .focus ul { columns: 12em; list-style: none; margin: 0.4em 0; padding: 0 1em; line-height: 1.6; }
 @media (max-width: 400px) { .picture svg { max-width: none; } }

@@ -174,12 +174,12 @@ export interface ReachOverview {
 export interface ReachOverviewRow {
   type: 'allowed' | 'one-sided' | 'depends' | 'open'
   sign: string
-  /** "shop/web → 12 namespaces" */
+  /** "shop/web → db/postgres", or "from shop/web" if the heading is the destination. */
   text: string
   /** "TCP 5432"; empty if none are certain. */
   ports: string
-  /** Why the row deserves a look. */
-  note?: string
+  /** The destination, the source, or why the row deserves a look. */
+  heading: string
   /** All ends, also those that `text` only counts. */
   names: string[]
   /** The first connections that the row merges, and the number of the others. */
@@ -209,7 +209,7 @@ export interface ReachRow {
   allowed: 'all' | 'some' | 'depends'
   /** "TCP 5432" */
   ports: string
-  with: string[]
+  with: string
   because: ReachPart[]
 }
 

@@ -38,7 +38,7 @@ const RESULT = {
         {
           allowed: 'some' as const,
           ports: 'TCP 5432',
-          with: ['db/<i>', 'x'],
+          with: 'db/<i>, x',
           because: [{ text: 'rule 1', place: { uri: 'u', range } }],
         },
       ],
@@ -46,7 +46,7 @@ const RESULT = {
         {
           allowed: 'depends' as const,
           ports: 'depends',
-          with: ["it's"],
+          with: "it's",
           because: [{ text: 'denied ' }, { text: 'by a&b' }],
         },
       ],

@@ -39,7 +39,7 @@ test.each(configurations)('the guide configures a target that can be asked: %j',
   const check = await runIn(folder, ['check'])
   assert.equal(check.status, 0, check.stdout)
   assert.equal(check.stdout.includes('3 expectations met'), configuration.includes('expect:'))
-  assert.match((await runIn(folder, ['reach', '--target', 'prod'])).stdout, /TCP 5432 +shop\/\S*web → shop\/\S*db/)
+  assert.match((await runIn(folder, ['reach', '--target', 'prod'])).stdout, /shop\/\S*db\n +✓ TCP 5432 +from \S*web/)
 })
 
 // The output in the page is regenerated, so comparing it cannot show that the example still fits the text around it.

@@ -4,6 +4,7 @@ import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import type { Task } from '../../base/task.ts'
 import { listConnections } from '../../features/query/reach.ts'
 import type { EndpointGroup, WorkloadConnections } from '../../output/connections/lists.ts'
+import { formatPeerNames } from '../../output/connections/names.ts'
 import { formatReachTitle, reachNotes, splitPageNotes } from '../../output/connections/picture/notes.ts'
 import { buildReachPicture } from '../../output/connections/picture/picture.ts'
 import { shortenLists } from '../../output/connections/short-lists.ts'
@@ -99,8 +100,10 @@ const toList = (reach: Reach, { members, reaches, isReachedBy }: WorkloadConnect
  * not list is denied.
  */
 const toRows = (reach: Reach, groups: readonly EndpointGroup[]): ReachRow[] =>
-  groups.flatMap(({ titles, allowed, ports, parts }) =>
-    allowed === 'none' ? [] : { allowed, ports, with: titles, because: parts.map(part => toPart(reach, part)) },
+  groups.flatMap(({ names, allowed, ports, parts }) =>
+    allowed === 'none'
+      ? []
+      : { allowed, ports, with: formatPeerNames(names), because: parts.map(part => toPart(reach, part)) },
   )
 
 function toPart(reach: Reach, part: ReasonPart): ReachPart {

@@ -1,10 +1,10 @@
 import { formatFileLine, formatTargetLines } from '../../api/answer-notes.ts'
 import type { Reach, ReachVerdict } from '../../api/reach.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
-import { listFirstTexts } from '../../base/wording.ts'
 import { createColumn } from '../columns.ts'
 import { createConnectionLists, type EndpointGroup, type WorkloadConnections } from './lists.ts'
 import { formatReachMarkdown } from './markdown.ts'
+import { formatPeerNames } from './names.ts'
 import { buildOverview } from './overview/overview.ts'
 import { formatOverview } from './overview/text.ts'
 import { reachListNotes } from './picture/notes.ts'
@@ -60,8 +60,8 @@ function formatConnectionLists(
   nameObject?: NameObject,
 ): string {
   const padPorts = createColumn([...reaches, ...isReachedBy].map(({ ports }) => ports))
-  const row = ({ allowed, ports, titles, reason }: EndpointGroup) =>
-    `    ${SIGN[allowed]} ${padPorts(ports)}  ${formatTitles(titles)}  (${reason})`
+  const row = ({ allowed, ports, names, reason }: EndpointGroup) =>
+    `    ${SIGN[allowed]} ${padPorts(ports)}  ${formatPeerNames(names, PEERS_LIMIT)}  (${reason})`
   const section = (title: string, lists: readonly EndpointGroup[]) => [`  ${title}`, ...mergeDeniedRows(lists).map(row)]
   const head = members.map(({ title, uri, range }) => `${title}  ${nameObject?.(uri) ?? formatFileLine(uri, range)}`)
   return [...head, ...section('reaches', reaches), ...section('is reached by', isReachedBy), ''].join('\n')
@@ -69,8 +69,7 @@ function formatConnectionLists(
 
 const SIGN: Readonly<Record<ReachVerdict['allowed'], string>> = { all: '✓', some: '✓', none: '✗', depends: '?' }
 
-const formatTitles = (titles: readonly string[]): string =>
-  listFirstTexts(titles, { most: DISPLAY_LIMITS.items, kept: DISPLAY_LIMITS.items - 1 })
+const PEERS_LIMIT = { most: DISPLAY_LIMITS.items, kept: DISPLAY_LIMITS.items - 1 }
 
 /** A Mermaid flowchart of allowed connections, with ports and rules on the arrows. */
 function formatMermaid(reach: Reach): string {

@@ -1,10 +1,11 @@
 import type { Reach, ReachVerdict, ReachWorkload } from '../../api/reach.ts'
 import { memoize } from '../../base/memoize.ts'
+import { nameWorkloads, type PeerName } from './names.ts'
 import { formatAllowedPorts, type ReasonPart, verdictReasonParts } from './words.ts'
 
 /** One row of a connection list: the peers that have the same ports for the same reason. */
 export interface EndpointGroup {
-  titles: string[]
+  names: PeerName[]
   allowed: ReachVerdict['allowed']
   /** "TCP 5432", "every port". */
   ports: string
@@ -13,7 +14,7 @@ export interface EndpointGroup {
   parts: ReasonPart[]
 }
 
-type VerdictWords = Omit<EndpointGroup, 'titles'>
+type VerdictWords = Omit<EndpointGroup, 'names'>
 
 /** One workload, or several that all policies treat alike, with their connections in both directions. */
 export interface WorkloadConnections {
@@ -27,7 +28,6 @@ export function createConnectionLists(reach: Reach): {
   groups: number[][]
   listsFor(group: number[]): WorkloadConnections
 } {
-  const namespaceSizes = sizesOf(reach)
   const getVerdictFormatter = memoize((direction: 'from' | 'to') =>
     memoize((verdictIndex: number) => endpointGroup(reach, verdictIndex, direction)),
   )
@@ -35,8 +35,8 @@ export function createConnectionLists(reach: Reach): {
     groups: groupsInScope(reach),
     listsFor: workloadIndexes => ({
       members: workloadIndexes.flatMap(i => reachWorkloadAt(reach, i) ?? []),
-      reaches: buildRows(reach, workloadIndexes, 'to', namespaceSizes, getVerdictFormatter('to')),
-      isReachedBy: buildRows(reach, workloadIndexes, 'from', namespaceSizes, getVerdictFormatter('from')),
+      reaches: buildRows(reach, workloadIndexes, 'to', getVerdictFormatter('to')),
+      isReachedBy: buildRows(reach, workloadIndexes, 'from', getVerdictFormatter('from')),
     }),
   }
 }
@@ -68,15 +68,14 @@ function buildRows(
   reach: Reach,
   workloadIndexes: readonly number[],
   direction: 'from' | 'to',
-  namespaceSizes: Sizes,
   describeVerdict: (verdict: number) => VerdictWords,
 ): EndpointGroup[] {
   const [firstMember = 0] = workloadIndexes
-  const rowsByKey = new Map<string, { words: VerdictWords; titles: string[]; ends: number[] }>()
+  const rowsByKey = new Map<string, { words: VerdictWords; names: PeerName[]; ends: number[] }>()
   const rowForVerdict = memoize((verdictIndex: number) => {
     const words = describeVerdict(verdictIndex)
     const key = `${words.ports}\n${words.reason}`
-    const row = rowsByKey.get(key) ?? { words, ends: [], titles: [] }
+    const row = rowsByKey.get(key) ?? { words, ends: [], names: [] }
     rowsByKey.set(key, row)
     return row
   })
@@ -86,13 +85,13 @@ function buildRows(
       rowForVerdict(verdict).ends.push(peerIndex)
   }
   for (const { title, verdict } of reachWorkloadAt(reach, firstMember)?.outside[direction] ?? [])
-    rowForVerdict(verdict).titles.push(title)
-  return Array.from(rowsByKey.values(), ({ ends, titles, words: { allowed, ports, reason, parts } }) => ({
+    rowForVerdict(verdict).names.push({ text: title })
+  return Array.from(rowsByKey.values(), ({ ends, names, words: { allowed, ports, reason, parts } }) => ({
     allowed,
     ports,
     reason,
     parts,
-    titles: [...titlesOf(reach, ends, workloadIndexes, namespaceSizes), ...titles],
+    names: [...nameEnds(reach, ends, workloadIndexes), ...names],
   })).sort((a, b) => ORDER.indexOf(a.allowed) - ORDER.indexOf(b.allowed))
 }
 
@@ -106,45 +105,14 @@ function endpointGroup(reach: Reach, number: number, direction: 'from' | 'to'): 
 
 const ORDER: readonly ReachVerdict['allowed'][] = ['all', 'some', 'depends', 'none']
 
-/**
- * Returns display names for the peers of a group of workloads. Both are given as indexes into `reach.ends`. A complete
- * namespace with more than two workloads collapses to "everything in db".
- */
-function titlesOf(
-  reach: Reach,
-  peerIndexes: Iterable<number>,
-  workloadIndexes: readonly number[],
-  namespaceSizes: Sizes,
-): string[] {
-  const [firstMember = 0, ...otherMembers] = workloadIndexes
-  const titlesByNamespace = new Map<string, string[]>()
-  const otherPodTitles: string[] = []
-  for (const i of peerIndexes) {
-    const end = reach.ends[i]
-    if (end?.type === 'others') otherPodTitles.push(end.title)
-    if (end?.type !== 'workload') continue
-    const titles = titlesByNamespace.get(end.namespace) ?? []
-    if (titles.length === 0) titlesByNamespace.set(end.namespace, titles)
-    titles.push(i === firstMember && otherMembers.length === 0 ? 'its own pods' : end.title)
-  }
-  // A single pod is never its own peer, so its namespace is complete without it.
-  const singlePodNamespace = canHaveSeveralPods(reach, firstMember)
-    ? undefined
-    : reachWorkloadAt(reach, firstMember)?.namespace
-  const workloadTitles = Array.from(titlesByNamespace, ([namespace, titles]) => {
-    const workloadCount = (namespaceSizes.get(namespace) ?? 0) - (namespace === singlePodNamespace ? 1 : 0)
-    return titles.length === workloadCount && workloadCount > 2 && namespace !== ''
-      ? [`everything in ${namespace}`]
-      : titles
-  })
-  return [...workloadTitles.flat(), ...otherPodTitles]
-}
-
-/** How many workloads each namespace has. */
-type Sizes = ReadonlyMap<string, number>
-
-function sizesOf({ ends }: Reach): Sizes {
-  const sizes = new Map<string, number>()
-  for (const end of ends) if (end.type === 'workload') sizes.set(end.namespace, (sizes.get(end.namespace) ?? 0) + 1)
-  return sizes
+/** Names the peers of a group of workloads. Both are given as indexes into `reach.ends`. */
+function nameEnds(reach: Reach, peerIndexes: readonly number[], workloadIndexes: readonly number[]): PeerName[] {
+  const [firstMember = 0] = workloadIndexes
+  const isSelfKnown = workloadIndexes.length === 1 || !canHaveSeveralPods(reach, firstMember)
+  const peers = peerIndexes.flatMap(i => reach.ends[i] ?? [])
+  const workloads = peers.filter(end => end.type === 'workload')
+  return [
+    ...nameWorkloads(reach, workloads, isSelfKnown ? reachWorkloadAt(reach, firstMember) : undefined),
+    ...peers.filter(({ type }) => type === 'others').map(({ title }) => ({ text: title })),
+  ]
 }

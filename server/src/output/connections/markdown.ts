@@ -2,6 +2,7 @@ import type { Reach, ReachVerdict } from '../../api/reach.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { escapeMarkdown } from '../../base/markdown.ts'
 import type { EndpointGroup, WorkloadConnections } from './lists.ts'
+import { formatPeerNames } from './names.ts'
 import { buildDiagramNodes, type DiagramNode, verdictBetweenNodes, verdictWithinNode } from './picture/actors.ts'
 import { formatReachTitle, reachListNotes } from './picture/notes.ts'
 import { type ShortLists, shortenLists } from './short-lists.ts'
@@ -52,7 +53,7 @@ function listTables({ members, reaches, isReachedBy }: WorkloadConnections): str
 const listTable = (title: string, lists: readonly EndpointGroup[]): string =>
   table(
     [title, 'Ports', 'Reason'],
-    lists.map(({ titles, ports, reason }) => [titles.join(', '), ports, reason].map(escapeMarkdown)),
+    lists.map(({ names, ports, reason }) => [formatPeerNames(names), ports, reason].map(escapeMarkdown)),
   )
 
 function table(head: readonly string[], rows: readonly string[][]): string {

@@ -1,6 +1,5 @@
 import type { Reach } from '../../api/reach.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
-import { shortenList } from '../../base/wording.ts'
 import { createConnectionLists, type EndpointGroup, type WorkloadConnections } from './lists.ts'
 
 /** Lists that are short enough to read, and notes about what is left out. */
@@ -25,13 +24,9 @@ export function shortenLists(reach: Reach): ShortLists {
 }
 
 const shortened = (rows: readonly EndpointGroup[]): EndpointGroup[] =>
-  (rows.length <= DISPLAY_LIMITS.rows
-    ? rows
+  rows.length <= DISPLAY_LIMITS.rows
+    ? [...rows]
     : [...rows.filter(hasConnections).slice(0, DISPLAY_LIMITS.rows), ...denied(rows)]
-  ).map(row => ({
-    ...row,
-    titles: fewTitles(row.titles),
-  }))
 
 /** Long lists keep all allowed rows, and have one for what is denied. */
 export const mergeDeniedRows = (rows: readonly EndpointGroup[]): readonly EndpointGroup[] =>
@@ -47,9 +42,5 @@ function denied(rows: readonly EndpointGroup[]): EndpointGroup[] {
   const [first, ...others] = rows.filter(row => !hasConnections(row))
   if (!first || others.length === 0) return first ? [first] : []
   const reason = `denied by ${others.length + 1} different policies or groups of policies`
-  return [{ ...first, titles: [first, ...others].flatMap(({ titles }) => titles), reason, parts: [{ text: reason }] }]
-}
-
-function fewTitles(titles: string[]): string[] {
-  return [...shortenList(titles, { most: DISPLAY_LIMITS.rows, kept: DISPLAY_LIMITS.rows - 1 })]
+  return [{ ...first, names: [first, ...others].flatMap(({ names }) => names), reason, parts: [{ text: reason }] }]
 }

@@ -106,13 +106,8 @@ function ruleReasonParts(
     ...new Set([egress, ingress].flatMap(side => (side.allowed === 'some' ? side.policies : []))),
   ])
   if (denyingPolicyNames.length > 0) return [{ text: 'the others are denied by ' }, ...denyingPolicyNames]
-  return [
-    {
-      text: [egress, ingress].some(({ why }) => why === 'policies' || why === 'node-local')
-        ? 'no rule denies it'
-        : 'not restricted',
-    },
-  ]
+  if (egress.why === 'node-local' || ingress.why === 'node-local') return [{ text: 'no rule is needed' }]
+  return [{ text: [egress, ingress].some(({ why }) => why === 'policies') ? 'no rule denies it' : 'not restricted' }]
 }
 
 /**

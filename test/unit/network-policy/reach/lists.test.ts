@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { reach } from '../../../../server/src/index.ts'
 import { createConnectionLists } from '../../../../server/src/output/connections/lists.ts'
+import { formatPeerNames } from '../../../../server/src/output/connections/names.ts'
 
 const pod = (namespace: string, name: string) =>
   `apiVersion: v1\nkind: Pod\nmetadata: {name: ${name}, namespace: ${namespace}, labels: {app: ${name}}}\n`
@@ -23,7 +24,7 @@ const rows: [when: string, texts: string[], titles: string[][]][] = [
     'a pod is let in by the others of its namespace: it is none of them',
     [from(OWN), pod('s', 'a'), pod('s', 'b'), pod('s', 'c'), pod('s', 'd'), pod('t', 'e')],
     [
-      ['everything in s', 'other pods in s'],
+      ['all workloads in s', 'other pods in s'],
       ['t/e', 'pods of other namespaces', 'any address'],
     ],
   ],
@@ -31,7 +32,7 @@ const rows: [when: string, texts: string[], titles: string[][]][] = [
     'the pods of a Deployment are let in by their like, too',
     [from(OWN), deployment('s', 'a'), deployment('s', 'b'), deployment('s', 'c'), pod('t', 'e')],
     [
-      ['everything in s', 'other pods in s'],
+      ['all workloads in s', 'other pods in s'],
       ['t/e', 'pods of other namespaces', 'any address'],
     ],
   ],
@@ -49,9 +50,20 @@ const rows: [when: string, texts: string[], titles: string[][]][] = [
     ],
   ],
   [
+    'nearly all of a namespace are named by the exception',
+    [
+      from(`{podSelector: {matchExpressions: [{key: app, operator: NotIn, values: [b]}]}}`),
+      ...['a', 'b', 'c', 'd', 'e'].map(name => deployment('s', name)),
+    ],
+    [
+      ['all workloads in s (except b)', 'other pods with app other than b in s'],
+      ['s/b', 'pods of other namespaces', 'any address'],
+    ],
+  ],
+  [
     'two are a namespace, and are named',
     [from('{namespaceSelector: {}}'), pod('s', 'a'), pod('t', 'b'), pod('t', 'c')],
-    [['t/b', 't/c', 'pods of other namespaces'], ['any address']],
+    [['t/{b, c}', 'pods of other namespaces'], ['any address']],
   ],
 ]
 for (const [when, texts, titles] of rows) {
@@ -62,8 +74,8 @@ for (const [when, texts, titles] of rows) {
     )
     const { groups, listsFor } = createConnectionLists(found)
     assert.deepEqual(
-      groups.map(group => listsFor(group).isReachedBy.map(list => list.titles)),
-      [titles],
+      groups.map(group => listsFor(group).isReachedBy.map(list => formatPeerNames(list.names))),
+      [titles.map(row => row.join(', '))],
     )
   })
 }

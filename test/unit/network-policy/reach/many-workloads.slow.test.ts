@@ -34,7 +34,7 @@ it('Denied pairs neither leave workloads out nor make the answer large', () => {
   assert.deepEqual([all.inScope, all.leftOut], [COUNT, 0])
   assert.ok(all.verdicts.length < 10 * COUNT)
   const printed = formatReach(all, 'text')
-  assert.match(printed, /✓ TCP 80 +shop\/p5 → shop\/p6\n/)
+  assert.match(printed, /shop\/p6\n +✓ TCP 80 +from p5\n/)
   assert.match(printed, /Everything else is denied/)
   assert.match(printed, /Choose a workload to see which policies deny/)
 })

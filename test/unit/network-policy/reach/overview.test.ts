@@ -17,7 +17,7 @@ const writeServer = (namespace: string, name: string, ...ingress: object[]) =>
 function listRows(section: string, ...texts: string[]): string[] {
   const { sections } = buildOverview(reach([{ uri: 'all.yaml', text: texts.join('') }]))
   const rows = sections.find(({ title }) => title.startsWith(section))?.rows ?? []
-  return rows.map(({ text, ports, note }) => [text, ports, note].filter(Boolean).join(' | '))
+  return rows.map(({ text, ports, heading }) => [text, ports, heading].filter(Boolean).join(' | '))
 }
 
 test('A rule that the other end does not match comes first', () => {
@@ -44,15 +44,23 @@ test('A rule for a namespace needs no look if it opens one of its workloads', ()
   const client = writeClient('home', 'page', { to: [inNamespace('media')] })
   const servers = [writeServer('media', 'api', { from: [inNamespace('home')] }), writeServer('media', 'db')]
   assert.deepEqual(listRows('Look', client, ...servers), [])
-  assert.deepEqual(listRows('Between', client, ...servers), ['home/page → media/api | every port'])
+  assert.deepEqual(listRows('Incoming', client, ...servers), [
+    'from home/page | every port | media/api',
+    'from other pods in home | every port | media/api',
+  ])
 })
 
 test('Equal rows merge, and other ports keep their row', () => {
   const fromGateway = (port: number) => ({ from: [inNamespace('edge')], ports: [{ port }] })
   const servers = ['a', 'b', 'c', 'd', 'e'].map(namespace => writeServer(namespace, 'web', fromGateway(80)))
   assert.deepEqual(
-    listRows('Between', writeClient('edge', 'gateway', {}), ...servers, writeServer('f', 'web', fromGateway(81))),
-    ['edge/gateway → 5 namespaces | TCP 80', 'edge/gateway → f/web | TCP 81'],
+    listRows('Incoming', writeClient('edge', 'gateway', {}), ...servers, writeServer('f', 'web', fromGateway(81))),
+    [
+      'from edge/gateway | TCP 80 | all workloads in a, b, c and 2 more namespaces',
+      'from other pods in edge | TCP 80 | all workloads in a, b, c and 2 more namespaces',
+      'from edge/gateway | TCP 81 | f/web',
+      'from other pods in edge | TCP 81 | f/web',
+    ],
   )
 })
 
@@ -65,13 +73,21 @@ test('What is open to everyone is one row, and only sources with an egress polic
   assert.deepEqual(listRows('Look', ...texts), [
     'everyone → shop/web | TCP 80 | Open to any source that has no egress policy.',
   ])
-  assert.deepEqual(listRows('Between', ...texts), ['jobs/limited → shop/web | TCP 80'])
+  assert.deepEqual(listRows('Incoming', ...texts), [
+    'from everyone without an egress policy | TCP 80 | shop/web',
+    'from jobs/limited | TCP 80 | shop/web',
+  ])
 })
 
-test('Namespaces whose workloads all reach each other share a row', () => {
+test('A namespace is named once for a destination and its sources', () => {
   const spec = { ingress: [{ from: [{ podSelector: {} }] }] }
   const texts = ['a', 'b'].flatMap(namespace => ['web', 'db'].map(name => writeWorkload(namespace, name, spec)))
-  assert.deepEqual(listRows('Inside', ...texts), ['in each of a, b: all workloads reach each other | every port'])
+  assert.deepEqual(listRows('Incoming', ...texts), [
+    'from db, web | every port | a/{db, web}',
+    'from other pods in a | every port | a/{db, web}',
+    'from db, web | every port | b/{db, web}',
+    'from other pods in b | every port | b/{db, web}',
+  ])
 })
 
 test('The rows have exactly the allowed pairs, apart from those of a workload that is open to everyone', () => {

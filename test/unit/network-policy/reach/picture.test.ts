@@ -91,7 +91,7 @@ const DRAWINGS: Drawing[] = [
     ],
     options: { workload: 's/*' },
     lines: [
-      'everything in m -> s/a: TCP 80',
+      'all workloads in m -> s/a: TCP 80',
       'other pods in m -> s/a: TCP 80',
       's/a -> m/u: TCP 1',
       's/a -> m/v: TCP 1',

@@ -120,7 +120,7 @@ function numberDecision(tables: Tables, decision: SideDecision, isolatingPolicyI
   const canDeny = decision.byPolicies.policies.some(({ indexed }) => indexed.policy.extension)
   const denials = isUndecidable || !canDeny ? [] : listDenialReasons(decision, allowedPorts)
   const policies = numberRestrictingPolicies(tables, denials, isolatingPolicyIndexes)
-  const ports = numberAllowingRules(tables, allowedPorts)
+  const ports = numberAllowingRules(tables, needsNoRule(decision) ? withoutReasons(allowedPorts) : allowedPorts)
   const dependsOn = describeSideDependency(decision)
   const result: ReachSide = { allowed: isUndecidable ? 'depends' : classifyPortCoverage(ports), why, policies }
   const briefResult: ReachSide = { allowed: dependsOn ? 'depends' : result.allowed, why, policies: [] }
@@ -132,6 +132,12 @@ function numberDecision(tables: Tables, decision: SideDecision, isolatingPolicyI
     unnamed: briefSide,
   })
 }
+
+/** A rule for the pod's node changes nothing, unless it can take precedence over an admin policy's Deny rule. */
+const needsNoRule = ({ why, byPolicies }: SideDecision): boolean =>
+  why === 'node-local' && byPolicies.policies.every(({ indexed }) => indexed.api !== 'admin')
+
+const withoutReasons = (ports: PortSet<Reason>): PortSet<Reason> => ports.map(range => ({ ...range, reasons: [] }))
 
 /** Returns the indexes of the policies that deny ports, either with a deny rule or by isolating the pod. */
 function numberRestrictingPolicies(tables: Tables, denials: readonly Reason[], isolating: number[]): number[] {

@@ -22,8 +22,6 @@ export interface PeerConnection {
 }
 
 export interface PeerGraph {
-  /** The workloads, inside and outside of the scope. */
-  workloads: Peer[]
   /** The peer "pods of other namespaces". It is the baseline for pods that no rule specifically selects. */
   otherPods: Peer | undefined
   /** All pairs with an end in the scope, also the denied ones. */
@@ -46,7 +44,6 @@ export function buildPeerGraph(reach: Reach): PeerGraph {
   const addressConnections = nodes.flatMap(({ node, peer }) => connectAddresses(reach, node, peer, findAddressPeer))
   const peers = nodes.map(({ peer }) => peer)
   return {
-    workloads: peers.filter(({ type }) => type === 'workloads'),
     otherPods: peers.findLast(({ type }) => type === 'pods'),
     connections: [...podConnections, ...addressConnections],
   }

@@ -1,5 +1,5 @@
 import { groupBy } from '../../../base/group-by.ts'
-import { type PeerConnection, sortPeers } from './connections.ts'
+import type { PeerConnection } from './connections.ts'
 
 /**
  * Splits connections into few groups, in each of which every source connects to every destination. Only connections with
@@ -10,26 +10,28 @@ export function mergeConnections(
   labelOf: (connection: PeerConnection) => string,
 ): PeerConnection[][] {
   const groups = [...groupBy(connections, labelOf).values()].flatMap(alike => {
-    const bySource = mergeEqualEnds(alike, 'from', 'to')
-    const byDestination = mergeEqualEnds(alike, 'to', 'from')
+    const bySource = mergeEqualEnds(alike, 'from')
+    const byDestination = mergeEqualEnds(alike, 'to')
     return byDestination.length < bySource.length ? byDestination : bySource
   })
   return groups.sort(([a], [b]) => (a && b ? a.from.id - b.from.id || a.to.id - b.to.id : 0))
 }
 
 /**
- * Groups connections whose peers at `end` have the same set of peers at `otherEnd`. For `end` = 'from', web → db and
+ * Groups connections whose peers at `end` have the same set of peers and labels. For `end` = 'from', web → db and
  * api → db form one group if neither source has another destination.
  */
-function mergeEqualEnds(
+export function mergeEqualEnds(
   connections: readonly PeerConnection[],
   end: 'from' | 'to',
-  otherEnd: 'from' | 'to',
+  labelOf: (connection: PeerConnection) => string = () => '',
 ): PeerConnection[][] {
+  const otherEnd = end === 'from' ? 'to' : 'from'
   const listsByPeer = groupBy(connections, connection => connection[end]).values()
   const listsByOtherEnds = groupBy(listsByPeer, list =>
-    sortPeers(list.map(connection => connection[otherEnd]))
-      .map(({ id }) => id)
+    list
+      .map(connection => `${connection[otherEnd].id} ${labelOf(connection)}`)
+      .sort()
       .join(),
   )
   return Array.from(listsByOtherEnds.values(), lists => lists.flat())

@@ -1,33 +1,27 @@
-import { groupBy } from '../../../base/group-by.ts'
-import { formatQuantity, listFirstTexts, PHRASES_LIMIT } from '../../../base/wording.ts'
+import type { Reach } from '../../../api/reach.ts'
+import { listFirstTexts, PHRASES_LIMIT } from '../../../base/wording.ts'
+import { formatPeerNames, formatWholeNamespace, groupWorkloadsByNamespace, nameWorkloads } from '../names.ts'
 import type { Peer } from './connections.ts'
 
-/** Names peers in a few words. */
-export type NamePeers = (peers: readonly Peer[]) => string
+/** Names peers in a few words. Their namespace is omitted if they share it with all peers in their heading. */
+export type NamePeers = (peers: readonly Peer[], headingPeers?: readonly Peer[]) => string
 
-/**
- * Returns a function that names a list of peers briefly, by collapsing whole namespaces: "shop/web, db/*", "12
- * namespaces", or "shop/web, shop/cart, db/* and 5 more".
- */
-export function createPeerNamer(workloads: readonly Peer[]): NamePeers {
-  const peersByNamespace = groupBy(workloads, ({ namespace }) => namespace)
-  return peers => {
-    const groups = Array.from(
-      groupBy(peers, ({ namespace }) => namespace),
-      ([namespace, members]) => ({
-        namespace,
-        titles: listPeerTitles(members),
-        isWhole: Boolean(namespace) && members.length === peersByNamespace.get(namespace)?.length,
-      }),
-    )
-    if (groups.length > PHRASES_LIMIT.most && groups.every(({ isWhole }) => isWhole))
-      return formatQuantity(groups.length, 'namespace')
-    const names = groups.flatMap(({ namespace, titles, isWhole }) =>
-      isWhole && titles.length > 2 ? `${namespace}/*` : titles,
-    )
-    return listFirstTexts(names, PHRASES_LIMIT)
+export function createPeerNamer(reach: Reach): NamePeers {
+  return (peers, headingPeers) => {
+    const workloads = peers.flatMap(({ members }) => members).filter(member => 'uri' in member)
+    const otherNames = listPeerTitles(peers.filter(({ type }) => type !== 'workloads')).map(text => ({ text }))
+    const namespaces = [...new Set(peers.map(({ namespace }) => namespace ?? ''))]
+    if (namespaces.length > PHRASES_LIMIT.most && areWholeNamespaces(reach, namespaces, workloads.length))
+      return formatWholeNamespace(listFirstTexts(namespaces, { ...PHRASES_LIMIT, noun: 'namespace' }))
+    const names = [...nameWorkloads(reach, workloads), ...otherNames]
+    const isLocal = namespaces.length === 1 && headingPeers?.every(({ namespace }) => namespace === namespaces[0])
+    return formatPeerNames(isLocal ? names.map(({ text }) => ({ text })) : names, PHRASES_LIMIT)
   }
 }
+
+const areWholeNamespaces = (reach: Reach, namespaces: readonly string[], workloadCount: number): boolean =>
+  !namespaces.includes('') &&
+  namespaces.flatMap(namespace => groupWorkloadsByNamespace(reach).get(namespace) ?? []).length === workloadCount
 
 export const listPeerTitles = (peers: readonly Peer[]): string[] => [
   ...new Set(peers.flatMap(({ members }) => members.map(({ title }) => title))),

@@ -2,19 +2,18 @@
 import type { Reach, ReachVerdict } from '../../../api/reach.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import { memoizeByObject } from '../../../base/memoize.ts'
-import { formatQuantity, listFirstTexts, PHRASES_LIMIT } from '../../../base/wording.ts'
+import { formatQuantity } from '../../../base/wording.ts'
 import { formatAllowedPorts, listVerdictDependencies } from '../words.ts'
 import { findOneSided, findOpenDestinations, isLeftToPlugin, type OpenDestination } from './attention.ts'
 import {
   buildPeerGraph,
   isAllowedConnection,
-  isBetweenWorkloads,
   type Peer,
   type PeerConnection,
   type PeerGraph,
   sortPeers,
 } from './connections.ts'
-import { mergeConnections } from './merge.ts'
+import { mergeConnections, mergeEqualEnds } from './merge.ts'
 import { createPeerNamer, type NamePeers } from './names.ts'
 
 export interface Overview {
@@ -28,12 +27,12 @@ export interface Overview {
 
 export interface OverviewRow {
   type: 'allowed' | 'one-sided' | 'depends' | 'open'
-  /** "shop/web → db/postgres" */
+  /** "shop/web → db/postgres", or "from shop/web" if the heading is the destination. */
   text: string
   /** "TCP 5432"; empty if none are certain. */
   ports: string
-  /** Why the row deserves a look. Rows with the same note are next to each other. */
-  note?: string
+  /** The destination, the source, or why the row deserves a look. Rows with the same heading are next to each other. */
+  heading: string
   /** The connections that the row summarizes; never empty. */
   connections: PeerConnection[]
 }
@@ -48,17 +47,14 @@ export const OVERVIEW_SIGNS: Readonly<Record<OverviewRow['type'], string>> = {
 /** Summarizes the connections of many workloads in titled sections, with the rows that need attention first. */
 export function buildOverview(reach: Reach): Overview {
   const graph = buildPeerGraph(reach)
-  const namePeers = createPeerNamer(graph.workloads)
+  const namePeers = createPeerNamer(reach)
   const openDestinations = findOpenDestinations(graph)
   // A destination that is open to everyone gets one row, which replaces the rows of its individual sources.
   const impliedConnections = new Set(openDestinations.flatMap(destination => destination.implied))
   const isListed = (connection: PeerConnection) =>
     (isAllowedConnection(connection) || connection.verdict.certain !== undefined) && !impliedConnections.has(connection)
   const listedConnections = graph.connections.filter(isListed)
-  const crossNamespaceConnections = listedConnections.filter(
-    connection => isBetweenWorkloads(connection) && !isInsideNamespace(connection),
-  )
-  const incomingConnections = listedConnections.filter(({ from }) => from.type !== 'workloads')
+  const incomingConnections = listedConnections.filter(({ to }) => to.type === 'workloads')
   const outgoingConnections = listedConnections.filter(({ to }) => to.type !== 'workloads')
   const oneSidedConnections = [...new Set([...findOneSided(graph, 'egress'), ...findOneSided(graph, 'ingress')])]
   const attentionRows = [
@@ -70,10 +66,8 @@ export function buildOverview(reach: Reach): Overview {
   ]
   const sections = [
     { title: 'Look at these', rows: attentionRows },
-    { title: 'Between namespaces', rows: listAllowedRows(crossNamespaceConnections, namePeers) },
-    { title: 'Inside a namespace', rows: listInsideRows(graph, isListed, namePeers) },
-    { title: 'Incoming from other pods and addresses', rows: listOutsideRows(incomingConnections, namePeers) },
-    { title: 'Outgoing to other pods and addresses', rows: listOutsideRows(outgoingConnections, namePeers) },
+    { title: 'Incoming', rows: listIncomingRows(incomingConnections, openDestinations, namePeers) },
+    { title: 'Outgoing to other pods and addresses', rows: listOutgoingRows(outgoingConnections, namePeers) },
   ]
   return {
     sections: sections.filter(({ rows }) => rows.length > 0),
@@ -91,7 +85,7 @@ function summarizeUncertain(
     (row): OverviewRow => ({
       ...row,
       type: 'depends',
-      note: `${row.note} Further labels of these pods can change that.`,
+      heading: `${row.heading} Further labels of these pods can change that.`,
     }),
   )
   const rows = [...guessedRows, ...listUndecidedRows(graph, namePeers), ...listHostNetworkRows(graph, namePeers)]
@@ -109,9 +103,6 @@ function describeDenied({ leftOut, scope }: Reach, { connections }: PeerGraph): 
   return scope === '' ? 'Everything else is denied.' : `All other connections of ${scope} are denied.`
 }
 
-const isInsideNamespace = (connection: PeerConnection): boolean =>
-  isBetweenWorkloads(connection) && connection.from.namespace === connection.to.namespace
-
 const formatCertainPorts = memoizeByObject((verdict: ReachVerdict) =>
   verdict.allowed === 'depends' && !verdict.certain ? '' : formatAllowedPorts(verdict),
 )
@@ -123,74 +114,66 @@ const listSources = (connections: readonly PeerConnection[]): Peer[] => sortPeer
 
 const listDestinations = (connections: readonly PeerConnection[]): Peer[] => sortPeers(connections.map(({ to }) => to))
 
+const isToItself = ({ from, to }: PeerConnection): boolean => from === to && from.members.length === 1
+
 function describeEnds(connections: readonly PeerConnection[], namePeers: NamePeers): string {
-  const sources = namePeers(listSources(connections))
-  const isToItself = connections.every(({ from, to }) => from === to && from.members.length === 1)
-  const destinations = isToItself ? 'its own pods' : namePeers(listDestinations(connections))
-  return `${sources} → ${destinations}`
-}
-
-function listAllowedRows(allowed: readonly PeerConnection[], namePeers: NamePeers): OverviewRow[] {
-  return mergeConnections(allowed, portsOf).map(connections => ({
-    type: 'allowed',
-    text: describeEnds(connections, namePeers),
-    ports: portsOf(connections[0]),
-    connections,
-  }))
+  const destinations = connections.every(isToItself) ? 'its own pods' : namePeers(listDestinations(connections))
+  return `${namePeers(listSources(connections))} → ${destinations}`
 }
 
 /**
- * Builds the rows for unknown pods, then for addresses. They get separate rows, so that a truncated list of names
- * cannot hide either kind.
+ * Lists the sources under each destination. Destinations with the same sources and ports share a heading. Ports that
+ * are open to everyone are repeated here, because a destination's list would otherwise look complete without them.
  */
-function listOutsideRows(outside: readonly PeerConnection[], namePeers: NamePeers): OverviewRow[] {
-  const groups = groupBy(outside, ({ from, to }) => `${from.type} ${to.type}`)
-  return [...groups.values()].flatMap(connections => listAllowedRows(connections, namePeers))
-}
-
-/**
- * Builds the rows for connections within a namespace. Namespaces whose workloads all reach each other on the same ports
- * share one row.
- */
-function listInsideRows(
-  { connections }: PeerGraph,
-  isListed: (connection: PeerConnection) => boolean,
+function listIncomingRows(
+  incoming: readonly PeerConnection[],
+  openDestinations: readonly OpenDestination[],
   namePeers: NamePeers,
 ): OverviewRow[] {
-  const pairsByNamespace = groupBy(connections.filter(isInsideNamespace), ({ from }) => from.namespace)
-  const namespaces = [...pairsByNamespace.values()].filter(pairs => pairs.some(isListed))
-  const flatByPorts = groupBy(namespaces.filter(isFlatNamespace), pairs => portsOf(pairs[0]))
-  return [
-    ...Array.from(flatByPorts, ([ports, flatNamespaces]) => toFlatRow(flatNamespaces, ports)),
-    ...namespaces
-      .filter(pairs => !isFlatNamespace(pairs))
-      .flatMap(pairs => listAllowedRows(pairs.filter(isListed), namePeers)),
-  ]
+  const listedDestinations = new Set(incoming.map(({ to }) => to))
+  const audiences = new Map(openDestinations.map(({ example, audience }) => [example, audience]))
+  const openConnections = [...audiences.keys()].filter(({ to }) => listedDestinations.has(to))
+  const sorted = [...openConnections, ...incoming].sort((a, b) => a.to.id - b.to.id)
+  const labelOf = (connection: PeerConnection) => `${audiences.get(connection)} ${rowLabelOf(connection)}`
+  return mergeEqualEnds(sorted, 'to', labelOf).flatMap(group => {
+    const destinations = listDestinations(group)
+    const heading = namePeers(destinations)
+    return Array.from(groupBy(group, labelOf).values(), connections => {
+      const audience = connections[0] && audiences.get(connections[0])
+      if (audience) return toAllowedRow(heading, `from ${audience} without an egress policy`, connections)
+      const sources = connections.every(isToItself) ? 'its own pods' : namePeers(listSources(connections), destinations)
+      return toAllowedRow(heading, `from ${sources}`, connections)
+    })
+  })
 }
 
-const isFlatNamespace = (pairs: readonly PeerConnection[]): boolean =>
-  pairs.every(
-    pair =>
-      Boolean(pair.from.namespace) &&
-      pair.from.inScope &&
-      isAllowedConnection(pair) &&
-      portsOf(pair) === portsOf(pairs[0]),
-  )
+/** Lists the destinations under each source. Sources with the same destinations and ports share a heading. */
+function listOutgoingRows(outgoing: readonly PeerConnection[], namePeers: NamePeers): OverviewRow[] {
+  const sorted = [...outgoing].sort((a, b) => a.from.id - b.from.id)
+  return mergeEqualEnds(sorted, 'from', rowLabelOf).flatMap(group => {
+    const heading = namePeers(listSources(group))
+    return Array.from(groupBy(group, rowLabelOf).values(), connections =>
+      toAllowedRow(heading, `to ${namePeers(listDestinations(connections))}`, connections),
+    )
+  })
+}
 
-function toFlatRow(namespaces: readonly PeerConnection[][], ports: string): OverviewRow {
-  const names = namespaces.map(pairs => pairs[0]?.from.namespace ?? '')
-  const place = `${names.length > 1 ? 'in each of ' : ''}${listFirstTexts(names, PHRASES_LIMIT)}`
-  return { type: 'allowed', text: `${place}: all workloads reach each other`, ports, connections: namespaces.flat() }
+/** Workloads, unknown pods and addresses get separate rows, so that a truncated list of names cannot hide a type. */
+const rowLabelOf = (connection: PeerConnection): string =>
+  `${connection.from.type} ${connection.to.type} ${portsOf(connection)}`
+
+function toAllowedRow(heading: string, text: string, connections: PeerConnection[]): OverviewRow {
+  return { type: 'allowed', heading, text, ports: portsOf(connections[0]), connections }
 }
 
 /** Builds the rows for connections that one end's policy allows, but the other end's policy denies. */
 function listOneSidedRows(oneSidedConnections: readonly PeerConnection[], namePeers: NamePeers): OverviewRow[] {
-  return [...groupBy(oneSidedConnections, describeOneSided)].flatMap(([note, connectionsWithNote]) =>
-    mergeConnections(connectionsWithNote, () => note).map(connections => ({
+  return [...groupBy(oneSidedConnections, describeOneSided)].flatMap(([heading, group]) =>
+    mergeConnections(group, () => heading).map(connections => ({
       type: 'one-sided',
       text: describeEnds(connections, namePeers),
       ports: '',
-      note,
+      heading,
       connections,
     })),
   )
@@ -210,12 +193,12 @@ function listUndecidedRows(graph: PeerGraph, namePeers: NamePeers): OverviewRow[
   const undecidedConnections = graph.connections.filter(
     connection => connection.verdict.allowed === 'depends' && !isLeftToPlugin(connection),
   )
-  return [...groupBy(undecidedConnections, describeDependencies)].flatMap(([note, connectionsWithNote]) =>
-    mergeConnections(connectionsWithNote, portsOf).map(connections => ({
+  return [...groupBy(undecidedConnections, describeDependencies)].flatMap(([heading, group]) =>
+    mergeConnections(group, portsOf).map(connections => ({
       type: 'depends',
       text: describeEnds(connections, namePeers),
       ports: portsOf(connections[0]),
-      note,
+      heading,
       connections,
     })),
   )
@@ -229,7 +212,7 @@ function listHostNetworkRows(graph: PeerGraph, namePeers: NamePeers): OverviewRo
   if (connections.length === 0) return []
   const peers = sortPeers(connections.flatMap(({ from, to }) => [from, to])).filter(usesHostNetwork)
   const text = `from and to ${namePeers(peers) || 'the nodes'}`
-  return [{ type: 'depends', text, ports: '', note: 'With hostNetwork, the network plugin decides.', connections }]
+  return [{ type: 'depends', text, ports: '', heading: 'With hostNetwork, the network plugin decides.', connections }]
 }
 
 const usesHostNetwork = ({ members }: Peer): boolean =>
@@ -244,7 +227,7 @@ function listOpenRows(destinations: readonly OpenDestination[], namePeers: NameP
       type: 'open',
       text: `${similarDestinations[0]?.audience} → ${namePeers(listDestinations(connections))}`,
       ports: portsOf(connections[0]),
-      note: 'Open to any source that has no egress policy.',
+      heading: 'Open to any source that has no egress policy.',
       connections,
     }
   })

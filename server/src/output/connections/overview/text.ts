@@ -11,12 +11,11 @@ export const formatOverview = ({ sections, uncertain, denied }: Overview): strin
   `${denied} For all names and the rules, use --workload NAME.\n`,
 ]
 
-/** Formats rows, with a shared note printed once as their heading. */
+/** Formats rows, with each heading printed once. */
 function formatRows(rows: readonly OverviewRow[]): string[] {
   const padPorts = createColumn(rows.map(({ ports }) => ports).filter(({ length }) => length <= PORTS_WIDTH))
-  return rows.flatMap(({ type, ports, text, note }, i) => {
+  return rows.flatMap(({ type, ports, text, heading }, i) => {
     const line = `${OVERVIEW_SIGNS[type]} ${ports === '' ? '' : `${padPorts(ports)}  `}${text}`
-    if (note === undefined) return `  ${line}`
-    return note === rows[i - 1]?.note ? `    ${line}` : [`  ${note}`, `    ${line}`]
+    return heading === rows[i - 1]?.heading ? `    ${line}` : [`  ${heading}`, `    ${line}`]
   })
 }

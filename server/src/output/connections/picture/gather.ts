@@ -1,5 +1,6 @@
 import type { ReachVerdict } from '../../../api/reach.ts'
 import { groupBy } from '../../../base/group-by.ts'
+import { formatWholeNamespace } from '../names.ts'
 import { listVerdictDependencies } from '../words.ts'
 import { type DiagramNode, isConnectionDrawn, isNodeIsolated, type NodeContent } from './actors.ts'
 
@@ -24,7 +25,7 @@ export interface Naming {
 
 /**
  * Merges a workload's peers to reduce the number of edges. If the same ports are allowed for all peers, all pods or a
- * whole namespace, one summary node such as "everything in shop" replaces them.
+ * whole namespace, one summary node such as "all workloads in shop" replaces them.
  */
 export function mergeConnectedNodes(connectedNodes: readonly ConnectedNode[], naming: Naming): ConnectedNode[] {
   // An undecided peer without allowed ports is ignored. A denied peer stays, and prevents merging its group.
@@ -93,7 +94,7 @@ function listNamespaceGroups(pods: readonly ConnectedNode[]): NodeGroup[] {
   return Array.from(podsByNamespace, ([namespace, members]) => ({
     members,
     minSize: 3,
-    group: { type: 'pods', title: `everything in ${namespace}`, ends: [] },
+    group: { type: 'pods', title: formatWholeNamespace(namespace ?? ''), ends: [] },
   }))
 }
 

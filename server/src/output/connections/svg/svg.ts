@@ -19,6 +19,7 @@ interface SvgOptions {
   endLink?(end: number): string | undefined
 }
 
+const FONT_SIZE = 12
 const MARGIN = 6
 /** Lines of text are wrapped at these widths. */
 const BOX_TEXT = 162
@@ -28,7 +29,7 @@ const MIN_WIDTH = 320
 export function renderReachSvg(reach: Reach, options: SvgOptions = {}): string {
   const picture = { ...buildBands(reach), title: formatReachTitle(reach) }
   const bands = picture.bands.map(band => addBandLabels(reach, band))
-  const drawing = drawBands(reach, bands, options)
+  const drawing = (options.pageNotes ? drawStacked : drawBands)(reach, bands, options)
   const width = Math.max(drawing.width, MIN_WIDTH)
   // `pageNotes` is set if the SVG is embedded in a page, which shows the title and these notes itself.
   const title = options.pageNotes ? [] : wrapText(picture.title, MIN_WIDTH - 2 * LINE)
@@ -51,12 +52,13 @@ const TITLE = 'whichrule-reach-title'
 const DESCRIPTION = 'whichrule-reach-desc'
 
 /** With links, screen readers must not treat it as a single image. */
-const root = (width: number, height: number, { ruleLink, endLink }: SvgOptions) => ({
+const root = (width: number, height: number, { ruleLink, endLink, pageNotes }: SvgOptions) => ({
   xmlns: 'http://www.w3.org/2000/svg',
   class: 'whichrule-reach',
   viewBox: `0 0 ${roundToTenth(width)} ${roundToTenth(height)}`,
-  width: roundToTenth(width),
-  height: roundToTenth(height),
+  // In a page, the picture scales with the page's font.
+  width: pageNotes ? `${roundToTenth(width / FONT_SIZE)}em` : roundToTenth(width),
+  height: pageNotes ? undefined : roundToTenth(height),
   role: ruleLink || endLink ? 'group' : 'img',
   'aria-labelledby': `${TITLE} ${DESCRIPTION}`,
 })
@@ -90,12 +92,26 @@ function addBandLabels(reach: Reach, band: Band): WordedBand {
   }
 }
 
+type Drawing = Size & { parts: string[] }
+
+/** Draws the outgoing connections below the incoming ones, so that the picture fits next to an editor at full size. */
+function drawStacked(reach: Reach, bands: readonly WordedBand[], options: SvgOptions): Drawing {
+  const incomingBands = bands
+    .filter(({ callers, destinations }) => callers.length > 0 || destinations.length === 0)
+    .map(band => ({ ...band, destinations: [] }))
+  const outgoingBands = bands.filter(band => band.destinations.length > 0).map(band => ({ ...band, callers: [] }))
+  const incoming = drawBands(reach, incomingBands, options)
+  const outgoing = drawBands(reach, outgoingBands, options)
+  const top = incoming.height + LINE
+  return {
+    width: Math.max(incoming.width, outgoing.width),
+    height: top + outgoing.height,
+    parts: [...incoming.parts, xmlElement('g', { transform: `translate(0,${top})` }, outgoing.parts.join('\n'))],
+  }
+}
+
 /** Draws each workload with its peers and arrows as SVG elements. An arrow links to the first rule that allows it. */
-function drawBands(
-  reach: Reach,
-  bands: readonly WordedBand[],
-  { ruleLink, endLink }: SvgOptions,
-): Size & { parts: string[] } {
+function drawBands(reach: Reach, bands: readonly WordedBand[], { ruleLink, endLink }: SvgOptions): Drawing {
   const layout = layOutBands<Row, WordedBand>(bands)
   const linkOf = ({ ends: [endIndex] }: NodeContent) => (endIndex === undefined ? undefined : endLink?.(endIndex))
   const parts = layout.bands.flatMap(({ band: { workload, marks, name: nameLines, lines }, box, rows }) => [
@@ -128,10 +144,10 @@ function describeBands(bands: readonly WordedBand[]): string {
 
 /** Custom properties, so that the surrounding page can set the colors of its theme. */
 const STYLE = `
-.whichrule-reach { --wr-back: #ffffff; --wr-text: #1f2328; --wr-dim: #59636e; --wr-line: #6e7781; --wr-node: #f6f8fa; --wr-edge: #d1d9e0; --wr-mark: #0969da; font: 12px system-ui, sans-serif; }
+.whichrule-reach { --wr-back: #ffffff; --wr-text: #1f2328; --wr-dim: #59636e; --wr-line: #6e7781; --wr-node: #f6f8fa; --wr-edge: #d1d9e0; --wr-mark: #0969da; }
 @media (prefers-color-scheme: dark) { .whichrule-reach { --wr-back: #0d1117; --wr-text: #f0f6fc; --wr-dim: #9198a1; --wr-line: #848d97; --wr-node: #161b22; --wr-edge: #3d444d; --wr-mark: #4493f8; } }
 .whichrule-reach .back { fill: var(--wr-back); }
-.whichrule-reach text { fill: var(--wr-text); }
+.whichrule-reach text { fill: var(--wr-text); font: ${FONT_SIZE}px system-ui, sans-serif; }
 .whichrule-reach .dim { fill: var(--wr-dim); }
 .whichrule-reach .title { font-weight: 600; }
 .whichrule-reach .box { fill: var(--wr-node); stroke: var(--wr-edge); }
