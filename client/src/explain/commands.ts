@@ -67,11 +67,16 @@ function registerAskingCommands(
 ): void {
   const ask = createRequestPrompt(context, server, show)
   offerExplainingText(context, server, { show, ask })
+  async function askSample(uriArgument: unknown, position: Position | undefined) {
+    const about = await findObjectToExplain(server, uriArgument, position)
+    if (about?.request !== undefined) await session.ask({ ...about, request: about.request })
+    return about
+  }
   const { registerCommand } = commands
   context.subscriptions.push(
     registerCommand('whichrule.explain', async (uriArgument?: unknown, position?: Position) => {
-      const about = await view.showWhile(findObjectToExplain(server, uriArgument, position))
-      if (about) await (about.request === undefined ? ask(about, '') : show({ ...about, request: about.request }))
+      const about = await view.showWhile(askSample(uriArgument, position))
+      if (about) await (about.request === undefined ? ask(about, '') : presentAnswer(view, session, 'new question'))
     }),
     registerCommand('whichrule.explainText', async (uriArgument?: unknown, text?: unknown) => {
       const about = await findObjectToExplain(server, uriArgument)
@@ -102,7 +107,9 @@ async function returnOnEscape<T>(pick: () => Promise<T>): Promise<T> {
   return await pick().finally(() => setEditing(false))
 }
 
-type ShowAnswer = (question: ExplainedRequest, trigger?: 'new question' | 'changed field') => Promise<void>
+type Trigger = 'new question' | 'changed field'
+
+type ShowAnswer = (question: ExplainedRequest, trigger?: Trigger) => Promise<void>
 
 /**
  * Explains a request in the view and in the editor. After a changed field, the focus and the open file stay, because the
@@ -110,12 +117,16 @@ type ShowAnswer = (question: ExplainedRequest, trigger?: 'new question' | 'chang
  */
 function createShowing(view: ExplainView, session: ExplainSession): ShowAnswer {
   return async (question, trigger = 'new question') => {
-    const isNew = trigger === 'new question'
     await view.showWhile(session.ask(question))
-    await view.show(isNew ? 'first field' : 'unchanged')
-    const reveal = isNew ? revealDecidingRule : scrollToVisibleCause
-    if (session.current) await reveal(visibleExplanations(session.current))
+    await presentAnswer(view, session, trigger)
   }
+}
+
+async function presentAnswer(view: ExplainView, session: ExplainSession, trigger: Trigger): Promise<void> {
+  const isNew = trigger === 'new question'
+  await view.show(isNew ? 'first field' : 'unchanged')
+  const reveal = isNew ? revealDecidingRule : scrollToVisibleCause
+  if (session.current) await reveal(visibleExplanations(session.current))
 }
 
 function setContexts(explained: Explained | undefined): void {

@@ -70,12 +70,14 @@ export function createExplainView(
     const startWaiting = () => {
       isWaiting = true
       waitCount++
+      // VS Code draws this bar itself, so it is visible while the page is still loading.
+      void window.withProgress({ location: { viewId: ANSWER_VIEW_ID } }, () => Promise.allSettled([work]))
       update()
     }
     // An answer stays for a moment, so that a quick change of a field does not flicker.
     const timer = setTimeout(startWaiting, session.current ? PROGRESS_DELAY_MS : 0)
     try {
-      if (!view?.visible) await commands.executeCommand(`${ANSWER_VIEW_ID}.focus`, { preserveFocus: true })
+      if (!view?.visible) await openView()
       return await work
     } finally {
       clearTimeout(timer)
@@ -102,7 +104,12 @@ export function createExplainView(
       showTestButton(testButton)
     })
     newView.webview.options = OPTIONS
-    newView.webview.html = renderPageHtml({ title: 'Answer', nonce: newNonce(), body: '', script: ANSWER_SCRIPT })
+    newView.webview.html = renderPageHtml({
+      title: 'Answer',
+      nonce: newNonce(),
+      body: waitCount > 0 ? render() : '',
+      script: ANSWER_SCRIPT,
+    })
   }
 
   context.subscriptions.push(
@@ -127,4 +134,11 @@ export function createExplainView(
       await commands.executeCommand(`${ANSWER_VIEW_ID}.focus`)
     },
   }
+}
+
+/** VS Code ignores the focus command for a hidden view, and this one is hidden until the server is needed. */
+async function openView(): Promise<void> {
+  // Commands run in order, and waiting for this one would add a round trip to a busy window.
+  void commands.executeCommand('setContext', 'whichrule.active', true)
+  await commands.executeCommand(`${ANSWER_VIEW_ID}.focus`, { preserveFocus: true })
 }
