@@ -332,6 +332,17 @@ describe('an answer about a connection', () => {
     assert.equal(trace[0]?.result, 'depends')
   })
 
+  it('does not depend on the plugin if no policy selects the pod with hostNetwork', () => {
+    const agent = POSTGRES.replace('spec:', 'spec:\n  hostNetwork: true')
+    const forOtherPods = `
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: {name: cache, namespace: db}
+spec: {podSelector: {matchLabels: {app: cache}}}
+`
+    assert.equal(ask(TO_POSTGRES, forOtherPods, `${WEB}---${agent}`).outcome.allowed, true)
+  })
+
   it('takes the address of a pod for the pod', () => {
     const pod = `${WEB.replace('apps/v1', 'v1').replace('kind: Deployment', 'kind: Pod').replace('metadata: { name: web, namespace: shop }', 'metadata: { name: web, namespace: shop, labels: { app: web } }')}status: { podIP: 10.244.0.7 }\n`
     const rules = '[{ from: [{ namespaceSelector: {}, podSelector: { matchLabels: { app: web } } }] }]'

@@ -166,10 +166,7 @@ function createSides(index: PolicyIndex): (side: TrafficSide, end: Endpoint) => 
       set: createPolicySet(policies, policies.map(matcherOf)),
     })
     const key = policies.length === 0 ? '' : `${side} ${namespace} ${policies.map(policyKey)}`
-    // Pods with hostNetwork share an address, so a plugin may apply the policy for one of them to another.
-    const applicablePolicies =
-      end.type === 'pod' && end.hostNetwork ? index.inNamespace(namespace) : policies.map(selected => selected.indexed)
-    const isPluginDependent = applicablePolicies.some(({ api }) => api === 'kubernetes')
+    const isPluginDependent = policies.some(({ indexed }) => indexed.api === 'kubernetes')
     const cachedSet = sets.get(key) ?? getOrAdd(sets, key, createSet())
     return {
       side,
