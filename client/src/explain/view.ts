@@ -1,5 +1,6 @@
 import { commands, type ExtensionContext, type WebviewView, window } from 'vscode'
 import { PROGRESS_DELAY_MS } from '../../../server/src/base/progress.ts'
+import { showProgress } from '../base/notifications.ts'
 import { runListedCommand } from '../page/buttons.ts'
 import { REVEAL, renderPageHtml } from '../page/html.ts'
 import { newNonce } from '../page/panel.ts'
@@ -71,7 +72,7 @@ export function createExplainView(
       isWaiting = true
       waitCount++
       // VS Code draws this bar itself, so it is visible while the page is still loading.
-      void window.withProgress({ location: { viewId: ANSWER_VIEW_ID } }, () => Promise.allSettled([work]))
+      void showProgress({ viewId: ANSWER_VIEW_ID }, '', () => Promise.allSettled([work]))
       update()
     }
     // An answer stays for a moment, so that a quick change of a field does not flicker.

@@ -134,11 +134,11 @@ const verdicts: [line: string, verdict: string][] = [
   ],
   [
     'mount shop/web-5d9f7c-abcde volume data kubelet 1.34',
-    'Can be mounted: The tokens are in volume_context, because kubelet 1.34 ignores serviceAccountTokenInSecrets. They expire after 3600 seconds and are not renewed (no requiresRepublish). The driver gets pod info. The kubelet does not apply fsGroup 2000; it would with fsGroupPolicy: File in the CSIDriver',
+    'Can be mounted with tokens in volume_context: The tokens are in volume_context, because kubelet 1.34 ignores serviceAccountTokenInSecrets. They expire after 3600 seconds and are not renewed (no requiresRepublish). The driver gets pod info. The kubelet does not apply fsGroup 2000; it would with fsGroupPolicy: File in the CSIDriver',
   ],
   [
     'mount shop/web volume creds apiserver 1.34',
-    'Can be mounted: The tokens are in volume_context, because kube-apiserver 1.34 drops serviceAccountTokenInSecrets. They expire after 3600 seconds and are not renewed (no requiresRepublish). The driver gets pod info. The kubelet does not apply fsGroup 2000',
+    'Can be mounted with tokens in volume_context: The tokens are in volume_context, because kube-apiserver 1.34 drops serviceAccountTokenInSecrets. They expire after 3600 seconds and are not renewed (no requiresRepublish). The driver gets pod info. The kubelet does not apply fsGroup 2000',
   ],
   ['mount shop/web volume scratch', walksFiles(2000)],
   ['mount shop/db-0 volume files', walksFiles(3000)],

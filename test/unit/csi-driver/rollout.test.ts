@@ -65,7 +65,7 @@ describe('the rollout of tokens in secrets', () => {
     assert.match(way('mount shop/web volume creds') ?? '', /^Can be mounted: vault\S+ gets tokens for vault in secrets/)
     assert.match(
       way('mount shop/web volume creds kubelet 1.34') ?? '',
-      /^Can be mounted: .* in volume_context, because kubelet 1.34 ignores/,
+      /^Can be mounted with tokens in volume_context: .* because kubelet 1.34 ignores/,
     )
   })
 })
@@ -93,7 +93,8 @@ describe('the other examples of CSIDrivers', () => {
     .filter(text => !text.startsWith('#') && text !== '')) {
     it(`"${line}" is answered`, () => {
       const texts = [read('step-5-switch.yaml'), read('pods.yaml')]
-      assert.match(explain(texts, line)[0]?.verdict ?? '', /^Can be mounted: /)
+      const headline = line.endsWith('1.34') ? /^Can be mounted with tokens in volume_context: / : /^Can be mounted: /
+      assert.match(explain(texts, line)[0]?.verdict ?? '', headline)
     })
   }
 })

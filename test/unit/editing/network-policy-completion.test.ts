@@ -154,7 +154,7 @@ const offers: Case[] = [
   {
     it: 'connections behind a comment that asks',
     text: `# explain: |\n${policy('podSelector: {matchLabels: {app: db}}\npolicyTypes: [Ingress]')}`,
-    labels: ['ops/agent → shop/db TCP 5432'],
+    labels: ['shop/web → shop/db TCP 5432'],
   },
   {
     it: 'labels of no namespace that a template names',

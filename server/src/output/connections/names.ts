@@ -1,9 +1,11 @@
 /** Short names for lists of peers, which the overview and the lists of one workload share. */
+
 import type { Reach, ReachWorkload } from '../../api/reach.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { appendMore, cutList, type ListLimit } from '../../base/wording.ts'
+import { FILES_NAMESPACE, formatNamespacedName } from '../../objects/applied-to.ts'
 
 export interface PeerName {
   text: string
@@ -38,8 +40,11 @@ export function nameWorkloads(reach: Reach, workloads: readonly ReachWorkload[],
   })
 }
 
-const toPeerName = ({ title, namespace, podLabels }: ReachWorkload): PeerName =>
-  namespace === '' || podLabels ? { text: title } : { text: title.slice(namespace.length + 1), namespace }
+function toPeerName({ title, namespace, name, podLabels }: ReachWorkload): PeerName {
+  // The title has more than these two if several kinds share the name.
+  const isPlain = namespace !== '' && !podLabels && title === formatNamespacedName(namespace, name)
+  return isPlain ? { text: formatNamespacedName(FILES_NAMESPACE, name), namespace } : { text: title }
+}
 
 const PAGE_LIMIT: ListLimit = { most: DISPLAY_LIMITS.rows, kept: DISPLAY_LIMITS.rows - 1 }
 
