@@ -4,7 +4,6 @@
  */
 
 import type { Analyzer } from '../../analyzers/contract/analyzer.ts'
-import { resolveServerSettings, type ServerSettings } from '../../analyzers/contract/context.ts'
 import {
   type AnalyzerId,
   type ExplanationDraft,
@@ -13,15 +12,12 @@ import {
 } from '../../analyzers/contract/explanation.ts'
 import { analyzerById, analyzers } from '../../analyzers/index.ts'
 import { emptyProvenance, titleOfTarget } from '../../api/answer-notes.ts'
-import type { ExplainOptions } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
 import type { AnswerProvenance } from '../../api/target.ts'
 import { groupBy } from '../../base/group-by.ts'
-import { memoize, memoizeByJson, memoizeByObject, once } from '../../base/memoize.ts'
+import { memoize, memoizeByObject, once } from '../../base/memoize.ts'
 import { prefilter } from '../../base/prefilter.ts'
 import { completedTask, mapTask, type Task } from '../../base/task.ts'
-import type { FileSearch } from '../../cluster/search-scope.ts'
-import { resolveVersionRange } from '../../kubernetes/version.ts'
 import { FILES_NAMESPACE } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { describeTestedConnection } from '../../request/kubectl/connection-test.ts'
@@ -39,7 +35,7 @@ import {
 import { hasObjectWithoutNamespace, listRequestNamespaces } from '../../workspace/answers/target-namespaces.ts'
 import { findLiveClusterInfo } from '../../workspace/files/source-file.ts'
 import { withServerVersion } from '../../workspace/snapshot/audit-setup.ts'
-import { type Cluster, createCluster, policyObjects } from '../../workspace/snapshot/cluster.ts'
+import { type Cluster, createCluster } from '../../workspace/snapshot/cluster.ts'
 import { preloadWritten, type Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import type { SupportedObject } from '../../workspace/snapshot/supported-objects.ts'
 import { withAccountOf } from '../../workspace/target-selection/account-names.ts'
@@ -58,20 +54,19 @@ import {
   withoutPolicies,
   withTable,
 } from './conditional-answers.ts'
+import { type ExplainerOptions, getExplainer } from './explainers.ts'
 import { chooseHeadline } from './headline.ts'
 import { isForAnyUser } from './overall.ts'
 import { withClusterDifference, withObservedDenial, withoutVerdict } from './unfounded-answers.ts'
 import { chooseVerdictWord, formatAnswer, formatVerdict, toLeaning } from './verdict.ts'
 
-export interface AnswerOptions extends ExplainOptions, Pick<SnapshotQuery<unknown>, 'askingFile'> {
+export interface AnswerOptions extends ExplainerOptions, Pick<SnapshotQuery<unknown>, 'askingFile'> {
   /** True in an editor that has the command Download Remote Charts. */
   hasDownloadCommand?: boolean
   /** The analyzers that answer. Default: all. */
   asked?: readonly Analyzer[]
   /** The audit policies that answer. Default: all in the snapshot. */
   auditPolicies?: readonly SupportedObject[]
-  /** Default: the evaluated cluster is assumed to have all objects of the files. */
-  isInFiles?: FileSearch
 }
 
 /** An answer. `about` lazily computes its provenance: the targets and assumptions that it is based on. */
@@ -369,42 +364,3 @@ export function askCluster(request: Request, analyzer: Analyzer, cluster: Cluste
   const [likely = FILES_NAMESPACE] = hasObjectWithoutNamespace(cluster) ? listRequestNamespaces(request) : []
   return getExplainer(cluster.appliedTo(options.namespace ?? likely), analyzer, options)(request)
 }
-
-type Explainer = ReturnType<Analyzer['questions']['explain']>
-
-/** Returns a cluster's evaluator. It is cached on the cluster, so later requests do not decode the objects again. */
-function getExplainer(cluster: Cluster, analyzer: Analyzer, options: AnswerOptions): Explainer {
-  const { kubernetesVersion, isInFiles = findNothing } = options
-  const { gates, bucketPermission } = resolveServerSettings(options)
-  return explainersFor(isInFiles)(cluster)(analyzer)({ kubernetesVersion, gates, bucketPermission })
-}
-
-const findNothing: FileSearch = () => false
-
-const explainersFor = memoizeByObject((isInFiles: FileSearch) =>
-  memoizeByObject((cluster: Cluster) => createExplainers(cluster, isInFiles)),
-)
-
-type ExplainerSettings = Omit<ServerSettings, 'version'> & Pick<AnswerOptions, 'kubernetesVersion'>
-
-/** Creates a cluster's evaluator cache, keyed by analyzer and settings. */
-const createExplainers = (cluster: Cluster, isInFiles: FileSearch) =>
-  memoize((analyzer: Analyzer) =>
-    memoizeByJson(({ kubernetesVersion, ...context }: ExplainerSettings): Explainer => {
-      // One folder can have policies for different clusters, so each policy is evaluated with its own Kubernetes
-      // version.
-      const versionOf = (object?: KubernetesObject) => resolveVersionRange(kubernetesVersion, object).to
-      const groups = groupBy(policyObjects(cluster), versionOf)
-      const explainers = Array.from(groups.size > 0 ? groups : [[versionOf(), []] as const], ([version, objects]) =>
-        analyzer.questions.explain(objects, {
-          ...context,
-          version,
-          cluster: { ...cluster.manifests, isInFiles },
-          fallbackPolicy: cluster.fallbackPolicy,
-        }),
-      )
-      return function* (request) {
-        return (yield* mapTask(explainers, explain => explain(request))).flat()
-      }
-    }),
-  )

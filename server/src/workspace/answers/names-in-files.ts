@@ -1,32 +1,39 @@
 /** Searches all files for an object that one installation lacks, so that an answer does not say that no file has it. */
 
-import { memoizeByJson } from '../../base/memoize.ts'
+import { groupBy } from '../../base/group-by.ts'
+import { memoize, memoizeByJson, once } from '../../base/memoize.ts'
 import { prefilter } from '../../base/prefilter.ts'
 import { runSync } from '../../base/task.ts'
-import type { SearchedName } from '../../cluster/search-scope.ts'
+import type { FileSearch, SearchedName } from '../../cluster/search-scope.ts'
 import { FILES_NAMESPACE } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { createReader, structAt } from '../../objects/struct-reader.ts'
+import type { SourceFile } from '../files/source-file.ts'
 import { isBindingObject, readDeclaredParticipants } from '../snapshot/declared-participants.ts'
 import type { Snapshot } from '../snapshot/snapshot.ts'
 import { ANYWHERE, canBeSameNamespace } from '../target-selection/contents.ts'
 import { readObjectName } from '../targets/resource.ts'
 
 /** Creates a test for a name in any build or file, also in disabled files, templates and rejected objects. */
-export const createFileSearch = (snapshot: Snapshot) =>
-  memoizeByJson(({ type, name, namespace = ANYWHERE }: SearchedName): boolean => {
+export function createFileSearch(snapshot: Snapshot): FileSearch {
+  const indexBuilds = once(() =>
+    indexNames(runSync(snapshot.targets()).built.flatMap(({ resources }) => resources.map(({ object }) => object))),
+  )
+  const indexFile = memoize((file: SourceFile) => indexNames(file.objects()))
+  return memoizeByJson(({ type, name, namespace = ANYWHERE }: SearchedName) => {
     const place = namespace === FILES_NAMESPACE ? ANYWHERE : namespace
-    const hasName = (object: KubernetesObject) =>
-      object
-        .memo(listNames)
-        .some(
-          declared => declared.type === type && declared.name === name && canBeSameNamespace(declared.namespace, place),
-        )
-    return (
-      runSync(snapshot.targets()).built.some(({ resources }) => resources.some(({ object }) => hasName(object))) ||
-      [...snapshot.files.values()].some(file => mayHaveName(file.text(), name) && file.objects().some(hasName))
-    )
+    const hasName = (index: ReturnType<typeof indexNames>) =>
+      index.get(name)?.some(declared => declared.type === type && canBeSameNamespace(declared.namespace, place))
+    const isInFile = (file: SourceFile) => mayHaveName(file.text(), name) && hasName(indexFile(file))
+    return hasName(indexBuilds()) || [...snapshot.files.values()].some(isInFile)
   })
+}
+
+const indexNames = (objects: readonly KubernetesObject[]) =>
+  groupBy(
+    objects.flatMap(object => object.memo(listNames)),
+    ({ name }) => name,
+  )
 
 const mayHaveName = prefilter((text: string, name: string) => text.includes(name))
 

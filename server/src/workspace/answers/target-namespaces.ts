@@ -6,6 +6,7 @@ import { groupBy } from '../../base/group-by.ts'
 import { isWorkload } from '../../cluster/pod-places.ts'
 import { dependsOnTargetNamespace, FILES_NAMESPACE } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
+import { CLUSTER_DNS } from '../../request/line/well-known-ends.ts'
 import { ANY_NAMESPACE, OTHER } from '../../request/model/normalize.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { isChart } from '../charts/chart-target.ts'
@@ -40,23 +41,36 @@ export function findTargetNamespaces(
     return [canBeElsewhere ? FILES_NAMESPACE : namespace]
   }
 
-  const impliedNamespaces = participants.flatMap(participant => findImpliedNamespace(participant, chosenCluster) ?? [])
+  // Pods of every namespace use the cluster DNS, so it does not show where its client is.
+  const ownParticipants = participants.filter(participant => !isClusterDns(participant, chosenCluster))
+  const impliedNamespaces = ownParticipants.flatMap(
+    participant => findImpliedNamespace(participant, chosenCluster) ?? [],
+  )
   if (impliedNamespaces.length > 0) return [...new Set(impliedNamespaces)]
 
-  const outsideKubeSystem = queryNamespaces.filter(isOutsideKubeSystem)
+  // Every cluster has kube-system, so one end there does not imply that these files are applied there.
+  const outsideKubeSystem = queryNamespaces.filter(name => name !== 'kube-system')
   if (participants.some(({ type, namespace }) => type === 'pods' && namespace === undefined)) {
     // A connection end without a namespace can be in any namespace that has a policy.
-    const namespaces = distinctNames([...outsideKubeSystem, ...listPolicyNamespaces(cluster)]).filter(
-      isOutsideKubeSystem,
-    )
+    const isAboutDns = ownParticipants.length < participants.length
+    const policyNamespaces = listPolicyNamespaces(cluster).filter(name => !isAboutDns || name !== CLUSTER_DNS.namespace)
+    const namespaces = distinctNames([...outsideKubeSystem, ...policyNamespaces])
     return namespaces.includes('default') ? namespaces : [...namespaces, FILES_NAMESPACE]
   }
   const namespaces = distinctNames(outsideKubeSystem.length > 0 ? outsideKubeSystem : queryNamespaces)
   return namespaces.length > 0 ? namespaces : [FILES_NAMESPACE]
 }
 
-/** Every cluster has kube-system, so an end or a policy there does not imply that the other files are applied there. */
-const isOutsideKubeSystem = (namespace: string): boolean => namespace !== 'kube-system'
+/** Checks whether a participant is the cluster DNS, and is in kube-system wherever the files are applied. */
+function isClusterDns(participant: Participant, { targets }: JoinedTargets): boolean {
+  const { namespace, podName } = CLUSTER_DNS.end
+  const definitions = targets.flatMap(target => findMatches(participant, target))
+  if (definitions.length === 0) return participant.namespace === namespace && participant.name === podName
+  return definitions.every(
+    pods =>
+      pods.namespace === namespace && [pods.name, (pods.labels ?? pods.selector)?.get('k8s-app')].includes(podName),
+  )
+}
 
 /** Returns a participant's namespace if only the query gives it, or for pods, if only the files give it. */
 function findImpliedNamespace(participant: Participant, { targets }: JoinedTargets): string | undefined {
@@ -64,7 +78,7 @@ function findImpliedNamespace(participant: Participant, { targets }: JoinedTarge
   const written = new Set(definitions.map(({ namespace }) => namespace))
   if (participant.namespace) return written.has('') ? participant.namespace : undefined
   const isUnambiguous = participant.type === 'pods' && written.size === 1 && !written.has('')
-  return isUnambiguous ? [...written].find(isOutsideKubeSystem) : undefined
+  return isUnambiguous ? definitions[0]?.namespace : undefined
 }
 
 const listPolicyNamespaces = ({ policies }: Cluster): string[] =>
