@@ -140,6 +140,10 @@ function assertNamesTurningFolder(answer: Explanation | undefined, from: string)
 const isTableWithoutTurningFolder = (answer: Explanation | undefined): boolean =>
   answer?.table?.every(({ targets }) => !targets.join().includes('turning')) ?? false
 
+/** If many folders change the verdict, the note names the first ones and only counts the others. */
+const hasShortenedNote = (answer: Explanation | undefined): boolean =>
+  answer?.notes.some(note => /^With .* and \d+ more too: /.test(note)) ?? false
+
 test.each(TURNING)(
   'if a folder would change the verdict of $request, the answer has that verdict or names the folder',
   ({ request, from, variants }) => {
@@ -149,7 +153,7 @@ test.each(TURNING)(
     fc.assert(
       fc.property(anyApplication, repositoryIn('shop', 2), anyTurningFolder, (...parts) => {
         const answer = answerOf(parts.flat(), request)
-        fc.pre(!isTableWithoutTurningFolder(answer))
+        fc.pre(!isTableWithoutTurningFolder(answer) && !hasShortenedNote(answer))
         fc.pre(rowsOf(answer).some(row => leaningOf(row) === from))
         assertNamesTurningFolder(answer, from)
       }),
