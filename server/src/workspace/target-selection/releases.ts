@@ -198,7 +198,9 @@ export function* deployForParticipants(
         findMatchesInAnyNamespace(participant, release).length > 0 || isSelectedByLabels(participant, release),
     )
   const chartParticipants =
-    ownParticipants.length > 0 ? ownParticipants : participants.filter(pods => isSelectedByLabels(pods, release, built))
+    ownParticipants.length > 0
+      ? ownParticipants
+      : participants.filter(pods => pods.namespace && isSelectedByLabels(pods, release, built))
   if (chartParticipants.length > 0)
     return yield* chart.deploy({
       ...releaseOptions,

@@ -5,9 +5,11 @@ import { test } from 'vitest'
 import { openWorkspace, type SourceText } from '../../../../server/src/index.ts'
 import { runsOf } from '../../../support/amount.ts'
 import {
+  ADMIT_HTTP,
   ADMIT_TEAM,
   anyLayout,
   anyTeam,
+  DENY_ALL,
   FURTHER_FILE,
   namespaceOf,
   policy,
@@ -69,6 +71,12 @@ test('all spellings of a connection get one verdict', () => {
     }),
     { numRuns: runsOf(200) },
   )
+})
+
+test("a chart's policy applies to a destination whose namespace neither the request nor the files name", () => {
+  const workloads = toFolder('files', 'apps', [WORKLOADS, policy('p0', 'shop', DENY_ALL)].map(withoutNamespace))
+  const policies = toFolder('chart', 'policies', [withoutNamespace(policy('p1', 'shop', ADMIT_HTTP))])
+  assert.equal(verdictOf(openWorkspace([...workloads, ...policies, FURTHER_FILE]), 'shop/web -> db 80'), 'Allowed')
 })
 
 function assertTimeoutAgrees(files: readonly SourceText[], host: string): void {
