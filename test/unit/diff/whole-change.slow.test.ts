@@ -6,9 +6,12 @@ import { type Diff, diff, openWorkspace, type SourceText, type TargetDefinition 
 import { runsOf } from '../../support/amount.ts'
 import {
   anySource,
+  binding,
+  clusterRole,
   FURTHER_FILE,
   objectsIn,
   repositoryIn,
+  role,
   toFolder,
 } from '../workspace/target-selection/random-repositories.ts'
 
@@ -61,6 +64,17 @@ test('a configuration that names one target removes no permission or connection 
     }),
     { numRuns: runsOf(200) },
   )
+})
+
+test('a configured base does not hide a permission that plain files lose together with a chart', () => {
+  const unchanged = [
+    ...toFolder('chart', 'roles', [role('a', 'shop', 'get'), clusterRole('reader', 'get')]),
+    ...toFolder('overlays', 'app', [clusterRole('reader', 'get'), binding('a', 'shop', 'b')]),
+  ]
+  const before = [...unchanged, ...toFolder('files', 'plain', [binding('a', 'shop', 'a')])]
+  const after = [...unchanged, ...toFolder('files', 'plain', [role('b', 'shop', 'get')])]
+  const { permissions } = openWorkspace(after, { targets: [{ name: 'prod', kustomize: 'app/base' }] }).diff(before)
+  assert.ok(permissions.some(({ change, dependsOn }) => change === 'lost' && !dependsOn))
 })
 
 test('removing a file from a list has the same effects as deleting the file too, and so has adding it', () => {

@@ -39,6 +39,8 @@ export interface Targets {
   includedCharts: readonly InstallableChart[]
   /** Those of `built` and `charts` that .whichrule.yaml defines. Empty if no further targets were discovered. */
   configured: readonly TargetFiles[]
+  /** The configured builds that replace no discovered target, such as a base. */
+  onlyConfigured?: readonly Target[]
   /** Lists what Flux or Argo CD starts from, in all enabled entry points. */
   listRoots(): Root[]
   /** Builds a kustomization that another one includes, as if it were applied alone. */

@@ -47,6 +47,7 @@ export function mergeTargets({ built: builtWithPlain, charts }: Targets, discove
     built: [...built, ...included],
     charts: [...new Set([...discovered.charts.flatMap(chart => replace(chart, charts)), ...charts])],
     configured,
+    onlyConfigured: included,
     grouped: onceTask(group),
   }
 }
