@@ -42,6 +42,7 @@ import {
   SPECS,
   subjectIn,
   toFolder,
+  withoutNamespace,
 } from './random-repositories.ts'
 
 const CONNECTION = 'shop/web -> shop/db 80'
@@ -107,6 +108,15 @@ test.each([CONNECTION, API_REQUEST])('files that %s does not concern never chang
     }),
     exercisedRuns(150),
   )
+})
+
+test('a RoleBinding without a namespace does not add a row for a Role in an unrelated namespace', () => {
+  const files = [
+    ...toFolder('files', 'accounts', [account('web', 'shop')]),
+    ...toFolder('files', 'bindings', [withoutNamespace(binding('a', 'shop', 'a'))]),
+    ...toFolder('chart', 'blog', [binding('a', 'blog', 'a'), role('a', 'blog', 'get')]),
+  ]
+  assert.deepEqual(listVerdictsOfRows(answerOf(files, API_REQUEST), false), ['Depends'])
 })
 
 const DENY_EGRESS = policy('z', 'shop', '{podSelector: {}, policyTypes: [Egress]}')
