@@ -215,11 +215,11 @@ describe('a program', () => {
     assert.match(others.join(), /to ClusterRole web \(for all namespaces\)/)
   })
 
-  it('is told that its binding is rejected', () => {
+  it('is told that its role and its binding are rejected', () => {
     const files = { 'a.yaml': ACCOUNT + granted('shop/web', PODS, WEB).replaceAll('/v1', '/v1beta1') }
     assert.match(
       allow(files, 'get pods -n shop --as shop/web').advice.join(),
-      /^The edit does not use the role of RoleBinding shop\/web, which has an error.*v1beta1/,
+      /^Role shop\/web still has an error.*,The edit does not use the role of RoleBinding shop\/web, which has an error.*v1beta1/,
     )
   })
 

@@ -35,8 +35,11 @@ export function* findRelevantMistakes<T>(context: QueryContext<T>, row: Row<T>):
   const bindsUser = query.isFinal?.(valueIfFixed)
     ? () => false
     : createBindingTest({ participants: query.participants })
-  const rejection = mistakes.filter(causesRejection).find(({ object }) => denies(object) || bindsUser(object))
-  return rejection && { mistakes: [rejection], valueIfFixed, isDecisive: false }
+  const rejections = mistakes.filter(causesRejection)
+  const [first, ...others] = new Set(
+    [bindsUser, denies].flatMap(test => rejections.find(({ object }) => test(object)) ?? []),
+  )
+  return first && { mistakes: [first, ...others], valueIfFixed, isDecisive: false }
 }
 
 /**

@@ -32,13 +32,15 @@ const REQUESTS = ['system', 'prod'].flatMap(namespace =>
 
 const workspaceOf = memoizeByObject((texts: SourceText[]) => openWorkspace(texts))
 
-/** kustomize sorts labels, so their order can differ. */
+/** kustomize sorts labels, so their order can differ. An object that the build drops is still in the sources, but not in the output. */
 const answers = (texts: SourceText[], request: string, target?: string) =>
   workspaceOf(texts)
     .explain(request, { target })
     .map(({ outcome, verdict }) => [
       'allowed' in outcome && outcome.allowed,
-      verdict.replace(/[\w./-]+=[\w.-]+(?:, ?[\w./-]+=[\w.-]+)+/g, labels => labels.split(/, ?/).sort().join()),
+      verdict
+        .replace('which is not in this installation', 'which is not in these files')
+        .replace(/[\w./-]+=[\w.-]+(?:, ?[\w./-]+=[\w.-]+)+/g, labels => labels.split(/, ?/).sort().join()),
     ])
 
 const allowedIn = (texts: SourceText[], request: string) => answers(texts, request)[0]?.[0]
