@@ -32,14 +32,14 @@ const REQUESTS = ['system', 'prod'].flatMap(namespace =>
 
 const workspaceOf = memoizeByObject((texts: SourceText[]) => openWorkspace(texts))
 
-/** kustomize sorts labels, so their order can differ. An object that the build drops is still in the sources, but not in the output. */
+/** kustomize sorts labels, so their order can differ. An object that the build drops or renames is still in the sources, but not in the output. */
 const answers = (texts: SourceText[], request: string, target?: string) =>
   workspaceOf(texts)
     .explain(request, { target })
     .map(({ outcome, verdict }) => [
       'allowed' in outcome && outcome.allowed,
       verdict
-        .replace('which is not in this installation', 'which is not in these files')
+        .replaceAll('not in this installation', 'not in these files')
         .replace(/[\w./-]+=[\w.-]+(?:, ?[\w./-]+=[\w.-]+)+/g, labels => labels.split(/, ?/).sort().join()),
     ])
 
