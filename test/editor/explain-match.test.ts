@@ -67,7 +67,7 @@ async function readAnswer(code: VsCode): Promise<void> {
   await eventually(async () =>
     assert.deepEqual(await rows(code), [
       'Logged at level Metadata | get secrets db in shop · alice',
-      'Rule 3 is the first match. | policy.yaml:15',
+      'Rule 3 is the first match. | workspace/policy.yaml:15',
       'rule 3 | Metadata',
       '  resources | secrets (core)',
       '  writes | ResponseComplete; no bodies',
