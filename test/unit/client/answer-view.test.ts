@@ -5,6 +5,9 @@ const vscode = vi.hoisted(() => ({
   commands: { executeCommand: vi.fn() },
   window: { registerWebviewViewProvider: vi.fn(), withProgress: vi.fn() },
 }))
+// Test files share their modules, and another file loads notifications.ts with its own mock of vscode.
+vi.hoisted(() => vi.resetModules())
+
 vi.mock('vscode', () => vscode)
 
 test('a click before the server runs opens the view, whose first page says what the server is doing', async () => {

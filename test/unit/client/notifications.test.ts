@@ -5,6 +5,9 @@ import { askForText, notify, showProgress } from '../../../client/src/base/notif
 
 const shownTexts = vi.hoisted((): unknown[] => [])
 
+// Test files share their modules, and another file loads notifications.ts with its own mock of vscode.
+vi.hoisted(() => vi.resetModules())
+
 vi.mock('vscode', () => {
   const show = (text: unknown) => void shownTexts.push(text)
   const window = {
