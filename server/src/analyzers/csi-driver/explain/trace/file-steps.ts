@@ -63,7 +63,7 @@ export function buildTokenSteps(simulation: ShownMounted): StepDraft[] {
     {
       label: 'tokens',
       result: ignoredBy ? 'no-match' : 'match',
-      reason: formatWay(tokens.why, kubelet),
+      reason: formatWay(tokens.why === 'unset' && ignoredBy ? 'dropped' : tokens.why, kubelet),
       ...locateDriverField(simulation, field),
       ...markDecidingStep(ignoredBy ? `ignored by ${ignoredBy}` : `tokens in ${tokens.way}`),
       steps: [...tokens.tokens].map(([audience, seconds]) => ({
@@ -83,12 +83,14 @@ function findIgnoringComponent({ taken, facts: { versions } }: ShownMounted, why
   return why === 'old-kubelet' ? `kubelet ${formatMinor(versions.kubelet)}` : undefined
 }
 
-function formatWay(why: TokenTransport, kubelet: string): string {
+function formatWay(why: TokenTransport | 'dropped', kubelet: string): string {
   switch (why) {
     case 'in-secrets':
       return 'only in secrets: serviceAccountTokenInSecrets is true'
     case 'unset':
       return 'in volume_context: serviceAccountTokenInSecrets is unset'
+    case 'dropped':
+      return 'in volume_context: serviceAccountTokenInSecrets is dropped'
     case 'off':
       return 'in volume_context: serviceAccountTokenInSecrets is false'
     case 'old-kubelet':
