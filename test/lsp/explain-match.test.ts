@@ -26,8 +26,8 @@ async function openFile(files: Record<string, string>, path: string) {
   return {
     connection,
     textDocument,
-    sample: async () =>
-      (await connection.sendRequest(SampleRequest, { textDocument, position: { line: 0, character: 0 } }))?.request,
+    sample: async (line = 0) =>
+      (await connection.sendRequest(SampleRequest, { textDocument, position: { line, character: 0 } }))?.request,
     /** Types a text into a field, and presses Enter. */
     async enter(form: { request: string; untouched: string[] }, field: FormField['id'], value: string) {
       const params = { textDocument, document: 0, ...form, field }
@@ -161,6 +161,31 @@ test("The sample of a default deny is a connection that it denies, in the file's
 test("From a workload, Enter takes the copy in the file's namespace", async () => {
   const { enter } = await openFile(OVERLAYS, 'base/pods.yaml')
   assert.equal((await enter({ request: 'shop/api -> dns', untouched: ['port'] }, 'to', 'redis')).label, 'shop/redis')
+})
+
+const PATCHED = {
+  ...OVERLAYS,
+  'staging/kustomization.yaml':
+    'namespace: staging\nnamePrefix: s-\nresources: [../base]\npatches: [{path: patch.yaml}]\n',
+  'staging/patch.yaml': `${pod('redis', 9121)}---\n${policy('api', 'ingress: [{ports: [{port: 8000}]}]')}`,
+}
+
+test('In a patch, the sample is about the object that its overlay builds', async () => {
+  const { sample } = await openFile(PATCHED, 'staging/patch.yaml')
+  assert.equal(await sample(0), 'staging/s-redis -> dns')
+  assert.equal(await sample(3), 'internet -> staging/s-redis TCP 9121')
+  assert.match((await sample(5)) ?? '', /→ staging\/s-api TCP 8000$/)
+})
+
+test("In a patch, Enter takes the copy in the overlay's namespace", async () => {
+  const { enter } = await openFile(
+    { ...PATCHED, 'other/pod.yaml': pod('s-db').replace('shop', 'mail') },
+    'staging/patch.yaml',
+  )
+  assert.equal(
+    (await enter({ request: 'staging/s-api -> dns', untouched: ['port'] }, 'to', 's-db')).label,
+    'staging/s-db',
+  )
 })
 
 test("A chart's message about a required value is folded, and a button replaces the options", async () => {

@@ -8,6 +8,7 @@ import {
   filterPolicies,
   findDeployedObjectsAt,
   findObjectsFromDocument,
+  findPatchedObjects,
   preferWrittenNamespace,
 } from '../../features/editor/deployed-objects.ts'
 import {
@@ -61,9 +62,10 @@ function* findSample(context: QueryContext, text: OpenText, params: unknown): Ta
   }
   const manifest = findManifestAt(uri, stream, position)
   // The ranges of a built object are relative to the first line of its document.
-  const request = built[0]
-    ? findWorkloadSample(built[0], { ...position, line: position.line - document.line })
-    : manifest && findWorkloadSample(asDeployed(manifest, settings), position)
+  const request =
+    built[0]?.outer === document.document
+      ? findWorkloadSample(built[0], { ...position, line: position.line - document.line })
+      : manifest && findWorkloadSample(built[0] ?? asDeployed(manifest, settings), position, manifest)
   return request === undefined ? null : { document: document.index, request }
 }
 
@@ -93,7 +95,9 @@ function* listChoices(context: QueryContext, text: OpenText, params: unknown): T
 function findOpenNamespace(deployed: OpenTarget, { stream }: OpenText, params: unknown): string | undefined {
   const documents = new Set(selectRequestedDocuments(stream, params).map(({ document }) => document))
   const objects = preferWrittenNamespace(deployed.objects().filter(({ outer }) => documents.has(outer)))
-  return objects.map(object => readObjectName(object).namespace).find(Boolean)
+  return [...objects, ...findPatchedObjects(deployed, documents)]
+    .map(object => readObjectName(object).namespace)
+    .find(Boolean)
 }
 
 /** Answers whichrule/requestExamples, for users who do not know how to write a request. */

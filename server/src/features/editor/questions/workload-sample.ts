@@ -10,22 +10,25 @@ import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 
 /**
  * Returns a sample request about a workload: the mount of the volume at the position, a connection to the port there,
- * or else its DNS lookups. The position is relative to the object's ranges. Undefined for other kinds of object.
+ * or else its DNS lookups. The position is relative to the ranges of `source`, which is the object as written, or its patch.
+ * Undefined for other kinds of object.
  */
-export function findWorkloadSample(object: KubernetesObject, position: Position): string | undefined {
+export function findWorkloadSample(object: KubernetesObject, position: Position, source = object): string | undefined {
   const workload = readWorkload(applyToNamespace(object, FILES_NAMESPACE))
-  const sample = workload?.name ? formatSample(workload, position) : undefined
-  return sample === undefined || hasPlaceholder(sample) ? undefined : sample
+  if (!workload?.name) return undefined
+  const name = formatNamespacedName(workload.namespace, workload.name)
+  const written = readWorkload(source)
+  const sample = (written && findSampleOnLine(name, written, position)) ?? `${name} -> dns`
+  return hasPlaceholder(sample) ? undefined : sample
 }
 
-function formatSample(workload: Workload, { line }: Position): string {
+function findSampleOnLine(name: string, workload: Workload, { line }: Position): string | undefined {
   const isOnLine = ({ path }: { path: Path }): boolean => {
     const { start, end } = rangeOfPlace(workload.object, atEntry(path))
     return start.line <= line && line <= end.line
   }
-  const name = formatNamespacedName(workload.namespace, workload.name)
   const volume = readPodStorage(workload).volumes.find(volume => volume.source !== 'other' && isOnLine(volume))
   if (volume) return `mount ${name} volume ${volume.name}`
   const port = workload.ports.find(port => port.port > 0 && isOnLine(port))
-  return port ? `internet -> ${name} ${port.protocol} ${port.port}` : `${name} -> dns`
+  return port && `internet -> ${name} ${port.protocol} ${port.port}`
 }
