@@ -164,6 +164,11 @@ test('an address whose host could be a password is not contacted', () => {
   }
 })
 
+test('an SSH address whose port could be a password is not contacted', () => {
+  assert.throws(() => toSafeUrl('ssh://first.last:4711/x@git.example.com/a'), /ambiguous/)
+  assert.equal(toSafeUrl('ssh://git@git.example.com:2222/a?ref=v1'), 'https://git.example.com/a?ref=v1')
+})
+
 test('no part of any password is printed, and only a printed host is contacted', () => {
   const pieces = [...' \n/\\:@?#&="\',)[].%', '://', '?a=', '@sha256:', '4711', 'SECRET', 'SECRET.SECRET']
   const passwords = fc.array(fc.constantFrom(...pieces), { maxLength: 8 }).map(parts => parts.join(''))

@@ -21,8 +21,12 @@ function validateUrl(url: string, schemes: readonly string[]): void {
   if (!schemes.includes(scheme)) throw new Error(`Only addresses with ${listOr(schemes)} are downloaded.`)
   const isValid = AUTHORITY.test(authority) && PATH_AND_PARAMETERS.test(rest) && !PARENT_FOLDER.test(rest)
   if (!isValid) throw new Error('The address is not a valid URL.')
-  // Otherwise the contacted host could be in the part of the address that is never printed.
-  if (hasAmbiguousLogin(url))
+  validateLogin(url)
+}
+
+/** Makes sure that the contacted host is not in the part of the address that is never printed. */
+function validateLogin(address: string): void {
+  if (hasAmbiguousLogin(address))
     throw new Error('The host of the address is ambiguous. Write "@" in a path as %40, and "/" in a password as %2F.')
 }
 
@@ -49,6 +53,8 @@ export function validateRevision(revision: string): void {
 export function toSafeUrl(address: string): string {
   const url = rewriteToHttps(address)
   validateUrl(url, ['https://', 'http://'])
+  // The URL lacks the port of an SSH address, which may have been the start of a password.
+  validateLogin(address)
   const parameters = new URLSearchParams(url.slice(url.indexOf('?') + 1))
   const revisions = [...parameters.getAll('ref'), ...parameters.getAll('version')]
   if (!revisions.every(revision => /^(?:\w[\w./@+ -]*)?$/.test(revision))) throw new Error('The ref is not valid.')
