@@ -194,6 +194,11 @@ test('an edited stream is the one that the edited text makes', () => {
   fc.assert(property, { numRuns: runsOf(3000) })
 })
 
+test('a line with a JSON object is read in the same way after the lines below it are deleted', () => {
+  const line = '\t{"a": 1} # {{ if b }}\n'
+  assert.deepEqual(parseStream(line, parseStream(`${line}c`)), parseStream(line))
+})
+
 test('an edit that opens or closes a definition also splits the distant documents again', () => {
   const lines = ['{{ define "a" }}', 'a: 1', '---', 'a: 2', '---', 'a: 3', '---', 'a: 4', '{{ end }}', 'b: 1'].map(
     line => `${line}\n`,

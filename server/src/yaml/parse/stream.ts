@@ -111,7 +111,7 @@ function readDocuments(text: string, before: readonly StreamDocument[]): YamlDoc
  */
 function parseJsonLines(text: string): YamlDocument {
   if (isJsonObject(text)) return parseDocument(text, { format: 'json' })
-  const { unread, ...document } = parseDocument(text)
+  const { unread, ...document } = parseDocument(text, { templates: true })
   if (!unread) return document
   return {
     ...document,
