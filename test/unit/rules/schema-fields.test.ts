@@ -51,6 +51,9 @@ const REQUIRED: Readonly<Record<string, Json>> = {
   ServiceAccount: {},
 }
 
+/** The other schemas are named after their kind. */
+const KINDS_BY_SCHEMA: Readonly<Record<string, string>> = { CiliumPolicy: 'CiliumNetworkPolicy' }
+
 const CLUSTER_SCOPED = ['CSIDriver', 'ClusterRole', 'ClusterRoleBinding', ...ADMIN_KINDS.kinds]
 
 const isObject = (value: unknown): value is Json => typeof value === 'object' && value !== null
@@ -68,7 +71,7 @@ for (const [kind, schemas] of Object.entries(schemasByKind)) {
     if (name === 'GuardedObject' || [...fieldsOf(schema)].length === 0) continue
     const header = {
       apiVersion: /^\S+/.exec(schema.properties?.apiVersion?.description ?? '')?.[0]?.replace(/\.$/, ''),
-      kind: name,
+      kind: KINDS_BY_SCHEMA[name] ?? name,
     }
     const problemsOf = (path: Path, value: unknown, version: Minor) =>
       check([{ uri: 'file:///a.yaml', text: JSON.stringify({ ...header, ...(objectWith(path, value) as Json) }) }], {

@@ -12,7 +12,7 @@ import { isDns1123Subdomain } from '../../../../kubernetes/names.ts'
 import { findNearestWord } from '../../../../kubernetes/nearest.ts'
 import type { KubernetesObject } from '../../../../objects/object.ts'
 import { readObjectMeta } from '../../../../objects/object-meta.ts'
-import { type Schema, schemaAt } from '../../../../objects/schema-terms.ts'
+import { type Schema, schemaAt, schemaInVersion } from '../../../../objects/schema-terms.ts'
 import { createReader, isUnsetNode } from '../../../../objects/struct-reader.ts'
 import { validateObjectMeta } from '../../../../objects/validate-object-meta.ts'
 import { validateLabels } from '../../../../objects/validate-selector.ts'
@@ -50,18 +50,16 @@ export function analyzeCiliumPolicy(object: KubernetesObject, { version }: Check
   return [
     ...typeHeaderFindings(object, { apiVersion, kinds: CILIUM_KINDS.kinds, former: {} }),
     ...metadataErrors.map(error => objectMetaFinding(error, object.kind ?? '')),
-    ...object.memo(validateAgainstSchema),
+    ...validateAgainstSchema(object, schemaInVersion(ciliumSchema, version)),
   ]
 }
 
 /** Validates a policy against the CRD. What may belong to another version of Cilium is only a warning. */
-export function validateAgainstSchema(object: KubernetesObject): Finding[] {
-  const problems = findStructureProblems(object.root, CiliumPolicy, ciliumSchema)
-  const structure = problems.flatMap(problem =>
-    structureFindings(object, problem, ciliumSchema, findMisplacedCiliumKey),
-  )
+export function validateAgainstSchema(object: KubernetesObject, schema = ciliumSchema): Finding[] {
+  const problems = findStructureProblems(object.root, CiliumPolicy, schema)
+  const structure = problems.flatMap(problem => structureFindings(object, problem, schema, findMisplacedCiliumKey))
   const isReadable = object.document.problems.length === 0
-  const constraints = isReadable ? constraintFindings(object, ciliumSchema, { check, synonyms: SYNONYMS }) : []
+  const constraints = isReadable ? constraintFindings(object, schema, { check, synonyms: SYNONYMS }) : []
   // An unknown field can be what its parent seems to lack.
   const parents = new Set(problems.map(({ path }) => formatPath([...object.path, ...path.slice(0, -1)])))
   const remaining = constraints
