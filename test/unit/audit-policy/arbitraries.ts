@@ -101,6 +101,8 @@ export const anyRequest: fc.Arbitrary<RequestAttributes> = fc
 /** The same request as callers of the library write it. */
 export const apiRequestOf = ({ resourceRequest, user, groups, ...rest }: RequestAttributes) => ({
   ...rest,
+  // Without a URL, the name of a create or deletecollection request would be dropped.
+  ...(resourceRequest && { path: `/${rest.resource}/${rest.name}` }),
   user: user ?? null,
   groups: [...groups],
   isResourceRequest: resourceRequest,

@@ -7,7 +7,7 @@ import { anyRequest, apiRequestOf, fallbackPolicy, RUNS } from './arbitraries.ts
 import { policyOf } from './policy-of.ts'
 
 for (const version of [35, 36]) {
-  test(`in 1.${version} an index of many rules gives the answer of asking all of them in turn`, () => {
+  test(`in 1.${version} the first matching rule decides a request of the library`, () => {
     const property = fc.property(
       fallbackPolicy({ minLength: 5, maxLength: 160 }),
       fc.array(anyRequest, { minLength: 30, maxLength: 30 }),
