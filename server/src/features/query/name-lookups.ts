@@ -193,7 +193,14 @@ function* describeNetwork(snapshot: Snapshot, namespace: string | undefined, des
       const withSource = (yield* select()).clusters.filter(({ targets }) =>
         targets.some(target => hasAnyParticipant(target, { participants: sources })),
       )
-      const results = yield* mapTask([allTargets, ...withSource], joined => evaluateIn(joined, connection, namespace))
+      // Without a request, no chart is selected for its policies.
+      const withPolicies =
+        policyCharts.length > 0
+          ? withSource.map(({ targets, parts }) => joinTargets(snapshot, [...targets, ...policyCharts], parts))
+          : []
+      const results = yield* mapTask([allTargets, ...withSource, ...withPolicies], joined =>
+        evaluateIn(joined, connection, namespace),
+      )
       return results.includes(false) ? false : (results.find(result => result === 'depends') ?? true)
     },
     *isAllowed(connection) {

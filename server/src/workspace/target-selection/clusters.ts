@@ -38,7 +38,7 @@ import {
   withAddressesResolved,
 } from './query.ts'
 import { createDefinitionLister, groupForQuery } from './query-groups.ts'
-import { createReadTest, createRelevanceTest, hasFailedFor } from './relevance.ts'
+import { createReadTest, createRelevanceTest, hasFailedFor, mayIsolateEnd } from './relevance.ts'
 import { findApplicableTestData, findNeedlessTestData } from './test-data.ts'
 
 export interface TargetSelection extends Pick<ListedTargets, 'unsearched'> {
@@ -99,10 +99,11 @@ export function* selectTargets(snapshot: Snapshot, asked: Query, options: Explai
   const clusters = (rows.length > 0 ? rows : [enabled]).map(group => joinGroup(snapshot, group))
   const included = rows.flat()
   const applicableTestData = selected.length > 0 ? [] : findApplicableTestData(testData, chosen, query)
+  const policyCharts = without(others, relevant).filter(target => mayIsolateEnd(query, target))
   return {
     clusters,
     likeliest: clusters.filter(({ targets }) => order.isAsLikely(targets, rows[0] ?? targets)),
-    notIncluded: without([...chosen, ...relevant, ...applicableTestData], included).filter(
+    notIncluded: without([...chosen, ...relevant, ...policyCharts, ...applicableTestData], included).filter(
       target => selected.length === 0 || !hasAnyParticipant(target, query),
     ),
     failed: selected.length > 0 ? [] : without(enabled, included).filter(target => hasFailedFor(query, target)),
@@ -157,9 +158,15 @@ function keepMostComplete(groups: readonly TargetGroup[], chosen: readonly Targe
     .filter(isNamedParticipant)
     .filter(participant => isAccountOrPods(participant) && !isOnlySelected(participant, chosen))
   const isAnyWritten = named.some(participant => chosen.some(target => hasInWrittenNamespace(target, participant)))
+  // If no file gives a namespace, that of one end is assumed for both.
+  const assumedNamespace = isAnyWritten
+    ? undefined
+    : named.find(participant => participant.namespace && chosen.some(target => hasParticipant(target, participant)))
+        ?.namespace
   const countNamed = (group: TargetGroup): number => {
     const isKnown = (participant: Participant) => group.some(target => hasParticipant(target, participant))
-    const isInGap = (participant: Participant) => group.some(target => mayHaveParticipant(target, participant))
+    const isInGap = ({ type, namespace = assumedNamespace }: Participant) =>
+      group.some(target => mayHaveParticipant(target, { type, namespace }))
     // A remote chart may have anything, so it does not compete with files that spell out a participant.
     if (isAnyWritten && !named.some(isKnown)) return 0
     return named.filter(participant => isKnown(participant) || isInGap(participant)).length

@@ -5,11 +5,13 @@ import { toPodsParticipant } from '../../analyzers/contract/reads.ts'
 import { canSelectLabels, requiresLabel } from '../../analyzers/network-policy/reads.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
+import { WORKLOAD_KINDS } from '../../cluster/pod-places.ts'
 import { parseExternalName } from '../../cluster/read-service.ts'
 import { isNamespaced } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { Labels } from '../../objects/selectors.ts'
 import { isChart } from '../charts/chart-target.ts'
+import { canPrintKind } from '../charts/template-kinds.ts'
 import { getClusterPart } from '../snapshot/cluster.ts'
 import { type DeclaredParticipant, listDeclaredParticipants } from '../snapshot/declared-participants.ts'
 import { appliedObjects, type Target } from '../targets/target.ts'
@@ -98,3 +100,15 @@ export function canSelectEnd(policy: KubernetesObject, end: EndPods, target: Tar
     return requiresLabel(policy) && end.labels.some(isMet)
   return end.labels.length === 0 || end.labels.some(isMet)
 }
+
+/**
+ * Whether a chart has no workloads, and a policy such as a default deny for whatever namespace it is installed in. That policy
+ * can only be meant for the pods of other targets, but no file says for which.
+ */
+export const isNamespacePolicyChart = (target: Target): boolean =>
+  isChart(target) &&
+  target.chart.dependencies.length === 0 &&
+  listNetworkPolicies(target).some(
+    policy => findDeployedNamespace(policy, target) === ANYWHERE && !requiresLabel(policy),
+  ) &&
+  !target.chart.files.some(file => canPrintKind(file, WORKLOAD_KINDS))

@@ -34,9 +34,10 @@ const PROBE = 'zq0x'
  * groups and well-known ends such as kube-apiserver.
  */
 export const canBeNamedAfterRelease = (participant: Participant): boolean =>
-  isNamedParticipant(participant) &&
-  isAccountOrPods(participant) &&
-  !(participant.type === 'pods' && isWellKnownName(participant))
+  isNamedParticipant(participant) && isAccountOrPods(participant) && !isWellKnownEnd(participant)
+
+const isWellKnownEnd = (participant: Participant): boolean =>
+  participant.type === 'pods' && isWellKnownName(participant)
 
 export interface ReleaseGuess {
   participants: readonly Participant[]
@@ -187,9 +188,9 @@ export function* deployForParticipants(
 ): Task<ChartTarget> {
   const participants = allParticipants.filter(({ hasUnnamedNamespace }) => !hasUnnamedNamespace)
   const isPerson = participants.some(({ type }) => type === 'user')
-  const namespace =
-    releaseOptions.namespace ??
-    participants.find(participant => participant.namespace && (isAccountOrPods(participant) || isPerson))?.namespace
+  const givesNamespace = (participant: Participant) =>
+    participant.namespace && (isAccountOrPods(participant) || isPerson) && !isWellKnownEnd(participant)
+  const namespace = releaseOptions.namespace ?? participants.find(givesNamespace)?.namespace
   const release = yield* chart.deploy({ ...releaseOptions, namespace })
   const ownParticipants = participants
     .filter(isAccountOrPods)

@@ -315,9 +315,16 @@ function assertCellAgrees(
 ): void {
   const [from, to] = ['web', 'db'].map(name => ends.findIndex(end => 'name' in end && end.name === name))
   const cell = verdicts[matrix[from ?? -1]?.[to ?? -1] ?? -1]
-  const row = largestRowOf(answerOf(files, CONNECTION, options))
+  const answer = answerOf(files, CONNECTION, options)
+  const row = largestRowOf(answer)
   assert.ok(cell && row, JSON.stringify(files))
-  assert.equal(cell.ports.length > 0 ? 'Allowed' : 'Denied', leaningOf(row), JSON.stringify(files))
+  // The list has all targets. If one of them is in no row of the answer, a note has the verdict with it.
+  const isDeniedWithMore = answer?.notes.some(note => /^With .* too: denied/.test(note))
+  assert.equal(
+    cell.ports.length > 0 ? 'Allowed' : 'Denied',
+    isDeniedWithMore ? 'Denied' : leaningOf(row),
+    JSON.stringify(files),
+  )
 }
 
 test('reach and explain agree about a default deny policy in a chart, if the namespace is an option', () => {

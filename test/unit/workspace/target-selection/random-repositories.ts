@@ -40,7 +40,7 @@ export const clusterBinding = (name: string, roleName: string, subject: string) 
   `${RBAC}\nkind: ClusterRoleBinding\nmetadata: {name: ${name}}\nroleRef: {kind: ClusterRole, name: ${roleName}}\nsubjects: [${subject}]`
 
 /** A HelmRelease whose chart is not downloaded, so it is a gap in its namespace. */
-const remoteRelease = (namespace: string) =>
+export const remoteRelease = (namespace: string) =>
   `apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\n${metadata('cache', namespace)}\nspec: {chart: {spec: {chart: cache, version: 1.0.0, sourceRef: {kind: HelmRepository, name: charts}}}}`
 
 /** Removes the namespace of the objects in `text`, but not that of a binding's subject. */

@@ -7,12 +7,14 @@ import { runsOf } from '../../../support/amount.ts'
 import {
   ADMIT_HTTP,
   ADMIT_TEAM,
+  ADMIT_WEB,
   anyLayout,
   anyTeam,
   DENY_ALL,
   FURTHER_FILE,
   namespaceOf,
   policy,
+  remoteRelease,
   SPECS,
   toFolder,
   withoutNamespace,
@@ -79,6 +81,13 @@ test("a chart's policy applies to a destination whose namespace neither the requ
   assert.equal(verdictOf(openWorkspace([...workloads, ...policies, FURTHER_FILE]), 'shop/web -> db 80'), 'Allowed')
 })
 
+test('a remote chart may have an end whose namespace only the other end gives', () => {
+  const cluster = toFolder('flux', 'platform', [remoteRelease('shop')])
+  const workspace = openWorkspace([...cluster, ...toFolder('files', 'apps', [withoutNamespace(WORKLOADS)])])
+  for (const request of ['shop/web -> shop/db 80', 'web -> shop/db 80', 'shop/web -> db 80'])
+    assert.equal(verdictOf(workspace, request), 'Depends', request)
+})
+
 function assertTimeoutAgrees(files: readonly SourceText[], host: string): void {
   const workspace = openWorkspace(files)
   const error = `curl: (28) Failed to connect to ${host} port 80 after 3001 ms: Connection timed out`
@@ -86,7 +95,10 @@ function assertTimeoutAgrees(files: readonly SourceText[], host: string): void {
   const [answer] = workspace.explain(typed)
   // With a HelmRelease that is not downloaded, the answer only leans to the verdict.
   const isAllowed = !answer?.table && (answer?.likely ?? answer?.word) === 'Allowed'
-  if (isAllowed) assert.match(workspace.explain(error).problem?.message ?? '', /does not name its source/)
+  const { problem } = workspace.explain(error)
+  // A row in which a remote chart may have the pods shows no source that is cut off.
+  const canBeRefused = answer?.table?.every(({ word, likely = word }) => likely !== 'Denied')
+  if (isAllowed || (canBeRefused && problem)) assert.match(problem?.message ?? '', /does not name its source/)
   else assert.equal(verdictOf(workspace, error), verdictOf(workspace, typed))
 }
 
@@ -103,4 +115,11 @@ test('a pasted timeout gets a verdict if the policy is in a chart, and no object
   const workloads = toFolder('files', 'apps', [withoutNamespace(WORKLOADS)])
   const policies = toFolder('chart', 'policies', [withoutNamespace(policy('p0', 'shop', ADMIT_TEAM))])
   assertTimeoutAgrees([...workloads, ...policies, FURTHER_FILE], 'db.shop')
+})
+
+test("a pasted timeout gets the verdict of a chart's policy, although another installation would allow the connection", () => {
+  const cluster = toFolder('flux', 'platform', [withoutNamespace(policy('p0', 'shop', ADMIT_WEB))])
+  const workloads = toFolder('files', 'apps', [withoutNamespace(WORKLOADS)])
+  const policies = toFolder('chart', 'policies', [withoutNamespace(policy('p1', 'shop', ADMIT_TEAM))])
+  assertTimeoutAgrees([...cluster, ...workloads, ...policies], 'db.shop')
 })
