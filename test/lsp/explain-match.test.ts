@@ -125,6 +125,28 @@ test('Only an untouched Name is cleared with Resource', async () => {
   assert.equal((await enter({ request, untouched: [] }, 'resource', 'secrets')).request, 'get secrets web-0 -n shop')
 })
 
+test('An untouched Name is cleared with a verb for all objects', async () => {
+  const { enter } = await openFile({ 'audit.yaml': auditPolicy('v1') }, 'audit.yaml')
+  const change = async (verb: string, untouched: string[]) =>
+    (await enter({ request: 'get pods web-0 -n shop', untouched }, 'verb', verb)).request
+  assert.equal(await change('list', ['name']), 'list pods -n shop')
+  assert.equal(await change('delete', ['name']), 'delete pods web-0 -n shop')
+  assert.equal(await change('list', []), 'list pods web-0 -n shop')
+})
+
+test("Enter takes the copy in the request's overlay, although another overlay has a shorter prefix", async () => {
+  const files = {
+    ...OVERLAYS,
+    'dev/kustomization.yaml': 'namePrefix: dev-\nresources: [../base]\n',
+    'production/kustomization.yaml': 'namePrefix: prod-\nresources: [../base]\n',
+  }
+  const { enter } = await openFile(files, 'base/policies.yaml')
+  const choose = async (request: string) => (await enter({ request, untouched: [] }, 'to', 'redis')).label
+  assert.equal(await choose('shop/prod-api -> shop/dev-db'), 'shop/prod-redis')
+  assert.equal(await choose('internet -> shop/prod-db'), 'shop/prod-redis')
+  assert.equal(await choose('shop/dev-api -> dns'), 'shop/dev-redis')
+})
+
 test("An untouched Namespace follows Who, if it was the account's own", async () => {
   const { enter } = await openFile({ 'audit.yaml': auditPolicy('v1') }, 'audit.yaml')
   const change = async (namespace: string, untouched: string[]) =>

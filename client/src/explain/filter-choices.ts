@@ -1,6 +1,6 @@
 import type { FieldChoice } from '../../../server/src/lsp/protocol.ts'
 
-type Choice = Pick<FieldChoice, 'label' | 'name' | 'detail' | 'keywords'>
+type Choice = Pick<FieldChoice, 'label' | 'name' | 'detail' | 'keywords' | 'isInOtherInstallation'>
 
 /**
  * Returns the choices that contain the typed text, in the order in which they are shown. Their names decide first: an equal
@@ -13,7 +13,7 @@ export function filterChoices<T extends Choice>(choices: readonly T[], typed: st
   // A number is never the start of a longer one, so that Enter does not turn port 80 into 8080.
   const canBeIncomplete = !/(?:^|[\s.:])\d+$/.test(text)
   const findByName = (test: (name: string) => boolean) =>
-    choices.filter(choice => test(nameOf(choice))).sort((a, b) => nameOf(a).length - nameOf(b).length)
+    choices.filter(choice => test(nameOf(choice))).sort(compareMatches)
   const matches = [
     choices.filter(({ label }) => label.toLowerCase() === text),
     findByName(name => name === text),
@@ -27,6 +27,11 @@ export function filterChoices<T extends Choice>(choices: readonly T[], typed: st
   ]
   return [...new Set(matches.flat())]
 }
+
+/** A choice in the request's installation comes before the copy in another overlay, whose prefix can be shorter. */
+const compareMatches = (a: Choice, b: Choice): number =>
+  Number(a.isInOtherInstallation ?? false) - Number(b.isInOtherInstallation ?? false) ||
+  nameOf(a).length - nameOf(b).length
 
 const nameOf = ({ name = '' }: Choice): string => name.toLowerCase()
 

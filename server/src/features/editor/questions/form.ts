@@ -13,6 +13,10 @@ import {
   type RequestFields,
   writeRequestFields,
 } from '../../../request/request-fields.ts'
+import { listDeclaredParticipants } from '../../../workspace/snapshot/declared-participants.ts'
+import { listParticipants } from '../../../workspace/target-selection/participants.ts'
+import { hasParticipant, isAccountOrPods } from '../../../workspace/target-selection/query.ts'
+import type { Target } from '../../../workspace/targets/target.ts'
 import { getOpenRequestFiles } from '../../query/request-files.ts'
 import { type FormContext, listFieldValues } from './field-values.ts'
 
@@ -37,6 +41,8 @@ export interface FieldChoice {
   keywords?: readonly string[] | undefined
   request: string
   isCurrent: boolean
+  /** Only another overlay than that of the current request has this workload or account, so it ranks after similar names. */
+  isInOtherInstallation?: boolean
   /** The fields of `request` whose values the user has not chosen. */
   untouched: string[]
 }
@@ -116,7 +122,27 @@ export function listFieldChoices(id: FieldId, form: Form, context: FormContext):
     nameOf,
   )
   const sortedValues = new Set(values.flatMap(value => [...(nearbyValues.get(nameOf(value)) ?? []), value]))
-  return Array.from(sortedValues, value => toChoice(id, value, form))
+  const otherNames = listNamesOfOtherInstallations(form.request, context.options.deployed?.chosen ?? [])
+  return Array.from(sortedValues, value => ({
+    ...toChoice(id, value, form),
+    ...(otherNames.has(value.text) && { isInOtherInstallation: true }),
+  }))
+}
+
+/**
+ * Lists the workloads and accounts that are only in targets without the request's sender, or else without its destination. For
+ * a request by shop/dev-web, that includes shop/qa-db.
+ */
+function listNamesOfOtherInstallations(request: Request, targets: readonly Target[]): Set<string> {
+  const ownTargets =
+    listParticipants(request)
+      .filter(isAccountOrPods)
+      .map(participant => targets.filter(target => hasParticipant(target, participant)))
+      .findLast(({ length }) => length > 0) ?? targets
+  const listNames = (target: Target) =>
+    listDeclaredParticipants(target).map(({ namespace, name }) => (namespace ? `${namespace}/${name}` : name))
+  const ownNames = new Set(ownTargets.flatMap(listNames))
+  return new Set(targets.flatMap(listNames).filter(name => !ownNames.has(name)))
 }
 
 /** Sets a field to a typed text. A text that the list has, such as "exec", also sets the other fields of that value. */
@@ -156,10 +182,13 @@ function toChoice(id: FieldId, value: RequestValue, { fields, untouched = [] }: 
   }
 }
 
+/** People ask about these verbs for all objects of a resource. */
+const COLLECTION_VERBS: readonly string[] = ['list', 'watch', 'deletecollection']
+
 /** Returns the values that untouched fields get after a change. */
 function deriveFields(current: FieldChanges, changes: FieldChanges, onlyPort: string): FieldChanges {
   if ('to' in changes) return { port: onlyPort }
-  if ('resource' in changes) return { name: '' }
+  if ('resource' in changes || COLLECTION_VERBS.includes(changes.verb ?? '')) return { name: '' }
   // A request in an account's own namespace stays one, also for the account of another overlay.
   const namespace = readAccountNamespace(changes.who)
   return namespace && current.namespace === readAccountNamespace(current.who) ? { namespace } : {}
