@@ -174,3 +174,26 @@ describe('the pods that no file shows', () => {
     )
   })
 })
+
+it('lists the pods of a cluster-wide selector in the only namespace in which they are reached', () => {
+  const policy = {
+    apiVersion: 'networking.k8s.io/v1',
+    kind: 'NetworkPolicy',
+    metadata: { name: 'inside', namespace: 'a' },
+    spec: { podSelector: {}, egress: [{ to: [{ podSelector: {} }] }] },
+  }
+  const adminPolicy = {
+    apiVersion: 'policy.networking.k8s.io/v1alpha2',
+    kind: 'ClusterNetworkPolicy',
+    metadata: { name: 'web' },
+    spec: {
+      tier: 'Admin',
+      priority: 0,
+      subject: { pods: { namespaceSelector: {}, podSelector: { matchLabels: { app: 'web' } } } },
+      ingress: [{ action: 'Accept', from: [{ namespaces: {} }] }],
+    },
+  }
+  const items = [deployment('db'), policy, adminPolicy]
+  assert.ok(reach(toTexts(items)).ends.some(({ title }) => title === 'pods with app=web in a'))
+  assertCovers(items)
+})

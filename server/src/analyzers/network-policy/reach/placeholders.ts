@@ -26,8 +26,11 @@ export interface Placeholder {
 }
 
 export interface SelectorInUse extends PeerContext {
-  /** 'excluded' pods fail a negative condition of a selector. 'namespace' means all pods of a namespace. */
-  role: 'peer' | 'selected' | 'excluded' | 'namespace'
+  /**
+   * 'excluded' pods fail a negative condition of a selector. 'namespace' means all pods of a namespace. 'narrowed' is a selector
+   * for many namespaces, in one of them.
+   */
+  role: 'peer' | 'selected' | 'excluded' | 'namespace' | 'narrowed'
   peer: Peer
   indexed?: IndexedPolicy
   rule?: NetworkPolicyRule
@@ -78,7 +81,21 @@ function listSelectors(policies: readonly IndexedPolicy[], cluster: ManifestInde
   ])
   namespaces.delete(CLUSTER_WIDE)
   const peer = createPeer({ index: 0, path: [], podSelector: createEmptySelector([]) })
-  return [...policySelectors, ...Array.from(namespaces, namespace => ({ role: 'namespace' as const, peer, namespace }))]
+  const namespaceSelectors = Array.from(namespaces, namespace => ({ role: 'namespace' as const, peer, namespace }))
+  // Only a cluster-wide policy can deny a pod in an unknown namespace what the same pod can do in a known one.
+  const hasClusterWidePolicy = policies.some(({ namespace }) => namespace === CLUSTER_WIDE)
+  const narrowedSelectors = hasClusterWidePolicy ? narrowSelectors(policySelectors, [...namespaces]) : []
+  return [...policySelectors, ...namespaceSelectors, ...narrowedSelectors]
+}
+
+/** Repeats each selector such as "app=web in every namespace" for each of the namespaces. */
+function narrowSelectors(selectors: readonly SelectorInUse[], namespaces: readonly string[]): SelectorInUse[] {
+  return selectors.flatMap(selector => {
+    const pod = createPodForPeer(selector.peer, selector.namespace)
+    if (pod?.namespace !== '' || pod.labels.size === 0) return []
+    const peer = createPeer({ index: 0, path: [], podSelector: selector.peer.podSelector })
+    return namespaces.map(namespace => ({ role: 'narrowed' as const, peer, namespace }))
+  })
 }
 
 function listPeerSelectors(indexed: IndexedPolicy): SelectorInUse[] {
