@@ -67,8 +67,10 @@ function assertFollows(texts: SourceText[]): void {
     const [answer] = explain(asked)
     return answer?.kind === 'network-policy' ? answer.outcome : assert.fail()
   }
+  // A policy for a service account only may apply to pods that no file shows.
+  const selectsAccount = texts.some(({ text }) => text.includes('io.cilium.k8s.policy.serviceaccount'))
   const pods = found.ends.flatMap(one =>
-    one.type === 'workload' && !one.hostNetwork ? JSON.stringify(endOf(one)) : [],
+    one.type === 'workload' && !one.hostNetwork && !(one.podLabels && selectsAccount) ? JSON.stringify(endOf(one)) : [],
   )
   const withNames = found.ends.flatMap(one =>
     one.type === 'workload' && one.outside.to.some(({ title }) => /^nodes$|example.com$/.test(title))
