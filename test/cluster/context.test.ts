@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { afterAll, beforeAll, test } from 'vitest'
 import type { Reach } from '../../server/src/index.ts'
-import { CLI } from '../support/cli/shell.ts'
+import { CLI, removeProgress } from '../support/cli/shell.ts'
 import { auditFlags, readAuditEvents } from './control-plane/audit-log.ts'
 import { type Cluster, startCluster } from './control-plane/cluster.ts'
 
@@ -115,8 +115,13 @@ beforeAll(async () => {
 
 afterAll(() => cluster?.stop())
 
-const run = (...args: string[]) =>
-  spawnSync(process.execPath, [CLI, ...args], { env: { ...process.env, ...cluster.env }, encoding: 'utf8' })
+function run(...args: string[]) {
+  const result = spawnSync(process.execPath, [CLI, ...args], {
+    env: { ...process.env, ...cluster.env },
+    encoding: 'utf8',
+  })
+  return { ...result, stderr: removeProgress(result.stderr) }
+}
 
 test('Answers are about all pages of the lists in the cluster', () => {
   const web = ['explain', '--context', 'alice', '--request', 'shop/web -> shop/db 80']
