@@ -86,6 +86,8 @@ export const INPUT_LIMITS = {
   auditLog: { lineBytes: 64_000_000, differentEvents: 100_000 },
   /** The pairs of ends in a list of connections. More do not fit into memory, or into the longest JavaScript string. */
   reachPairs: 2_000_000,
+  /** The pairs of a namespace and a pod selector for many namespaces. With 1,000, a list of 200 workloads takes over twice as long. */
+  narrowedSelectors: 500,
   /**
    * The pairs of an address range and a rule that matches it, for one pod in a list of connections. Each pair takes about
    * 1 KB, so 1,500 rules with overlapping ranges would take over 2 GB.

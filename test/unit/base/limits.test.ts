@@ -101,6 +101,7 @@ type TestedElsewhere =
   | 'auditComparisons'
   | 'auditLog'
   | 'reachPairs'
+  | 'narrowedSelectors'
   | 'manifestsLength'
   | 'changedFileLength'
 

@@ -17,6 +17,7 @@ export interface ReachDraft extends Omit<Reach, 'ends' | 'policies' | 'rules' | 
   ends: EndpointDraft[]
   policies: (Unplaced<ReachPolicy> & InObject)[]
   rules: (Unplaced<ReachRule> & { at: Place })[]
+  notes: string[]
 }
 
 export type EndpointDraft = (Unplaced<ReachWorkload> & InObject) | OtherPods

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { describe, it } from 'vitest'
+import { INPUT_LIMITS } from '../../../../server/src/base/limits.ts'
 import type { End, Reach, ReachEnd, ReachWorkload } from '../../../../server/src/index.ts'
 import { openWorkspace, reach } from '../../../../server/src/index.ts'
 import { runsOf } from '../../../support/amount.ts'
@@ -175,7 +176,7 @@ describe('the pods that no file shows', () => {
   })
 })
 
-it('lists the pods of a cluster-wide selector in the only namespace in which they are reached', () => {
+it('lists the pods of a cluster-wide selector in the only namespace in which they are reached, or names its limit', () => {
   const policy = {
     apiVersion: 'networking.k8s.io/v1',
     kind: 'NetworkPolicy',
@@ -196,4 +197,11 @@ it('lists the pods of a cluster-wide selector in the only namespace in which the
   const items = [deployment('db'), policy, adminPolicy]
   assert.ok(reach(toTexts(items)).ends.some(({ title }) => title === 'pods with app=web in a'))
   assertCovers(items)
+  assert.deepEqual(reach(toTexts(items)).notes, [])
+  const namespaces = Array.from({ length: INPUT_LIMITS.narrowedSelectors }, (_, i) => ({
+    apiVersion: 'v1',
+    kind: 'Namespace',
+    metadata: { name: `team-${i}` },
+  }))
+  assert.match(reach(toTexts([...items, ...namespaces])).notes.join(), /^Too many selectors/)
 })

@@ -17,6 +17,8 @@ export interface KnownEnds {
   workloads: { workload: Workload; pod: PodEndpoint; title: string }[]
   selectedPods: UnseenSelectedPod[]
   placeholders: Placeholder[]
+  /** False if a limit left out some placeholders. */
+  isComplete: boolean
   addresses: KnownAddress[]
 }
 
@@ -40,7 +42,7 @@ export function* listKnownEnds(policies: readonly IndexedPolicy[], cluster: Mani
   return {
     workloads: pods.flatMap((pod, i) => (pod.workload ? { workload: pod.workload, pod, title: titles[i] ?? '' } : [])),
     selectedPods,
-    placeholders: yield* listPlaceholders(policies, pods, selectedPods, cluster),
+    ...(yield* listPlaceholders(policies, pods, selectedPods, cluster)),
     addresses: policies.flatMap(listAddresses),
   }
 }

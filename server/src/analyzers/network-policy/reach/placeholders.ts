@@ -1,4 +1,6 @@
+import { distinctBy } from '../../../base/distinct-by.ts'
 import { groupBy } from '../../../base/group-by.ts'
+import { INPUT_LIMITS } from '../../../base/limits.ts'
 import type { Task } from '../../../base/task.ts'
 import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { type LabelSelector, selectsAll } from '../../../objects/selectors.ts'
@@ -38,20 +40,23 @@ export interface SelectorInUse extends PeerContext {
 
 /**
  * Creates a placeholder for the cluster's DNS if no file has it, for each selector of the policies, for each namespace,
- * and last for the pods of all other namespaces. The selectors of `selectedPods` are skipped.
+ * and last for the pods of all other namespaces. The selectors of `selectedPods` are skipped. `isComplete` is false if there
+ * were too many selectors to narrow.
  */
 export function* listPlaceholders(
   policies: readonly IndexedPolicy[],
   workloadPods: readonly PodEndpoint[],
   selectedPods: readonly UnseenSelectedPod[],
   cluster: ManifestIndex,
-): Task<Placeholder[]> {
+): Task<{ placeholders: Placeholder[]; isComplete: boolean }> {
   const assumedDnsPods = cluster.workloads.some(isDnsWorkload) ? [] : [DNS_POD]
   const knownPods = [...workloadPods, ...assumedDnsPods, OTHER_POD]
   const podsByNamespace = groupBy(knownPods, ({ namespace }) => namespace)
   const seenKeys = new Set(selectedPods.map(({ pod }) => pod.key))
   const placeholders: Placeholder[] = []
-  for (const selector of listSelectors(policies, cluster)) {
+  const selectors = listSelectors(policies, cluster)
+  const narrowedSelectors = narrowSelectors(selectors)
+  for (const selector of [...selectors, ...(narrowedSelectors ?? [])]) {
     yield
     const pod = createPodForPeer(selector.peer, selector.namespace)
     // The conditions of a selector can contradict each other.
@@ -61,7 +66,10 @@ export function* listPlaceholders(
     const matchingPods = candidates.filter(candidate => matchesSelector(selector, candidate))
     placeholders.push(createPlaceholder(withNamespaceLabels(pod, cluster), selector, matchingPods))
   }
-  return [...assumedDnsPods.map(assumePod), ...placeholders, assumePod(OTHER_POD)]
+  return {
+    placeholders: [...assumedDnsPods.map(assumePod), ...placeholders, assumePod(OTHER_POD)],
+    isComplete: narrowedSelectors !== undefined,
+  }
 }
 
 const assumePod = (pod: PodEndpoint): Placeholder => ({ pod, knownPods: [], isMissing: true })
@@ -81,19 +89,22 @@ function listSelectors(policies: readonly IndexedPolicy[], cluster: ManifestInde
   ])
   namespaces.delete(CLUSTER_WIDE)
   const peer = createPeer({ index: 0, path: [], podSelector: createEmptySelector([]) })
-  const namespaceSelectors = Array.from(namespaces, namespace => ({ role: 'namespace' as const, peer, namespace }))
-  // Only a cluster-wide policy can deny a pod in an unknown namespace what the same pod can do in a known one.
-  const hasClusterWidePolicy = policies.some(({ namespace }) => namespace === CLUSTER_WIDE)
-  const narrowedSelectors = hasClusterWidePolicy ? narrowSelectors(policySelectors, [...namespaces]) : []
-  return [...policySelectors, ...namespaceSelectors, ...narrowedSelectors]
+  return [...policySelectors, ...Array.from(namespaces, namespace => ({ role: 'namespace' as const, peer, namespace }))]
 }
 
-/** Repeats each selector such as "app=web in every namespace" for each of the namespaces. */
-function narrowSelectors(selectors: readonly SelectorInUse[], namespaces: readonly string[]): SelectorInUse[] {
-  return selectors.flatMap(selector => {
-    const pod = createPodForPeer(selector.peer, selector.namespace)
-    if (pod?.namespace !== '' || pod.labels.size === 0) return []
-    const peer = createPeer({ index: 0, path: [], podSelector: selector.peer.podSelector })
+/** Repeats each selector such as "app=web in every namespace" for each known namespace. Undefined if that gives too many. */
+function narrowSelectors(selectors: readonly SelectorInUse[]): SelectorInUse[] | undefined {
+  // Only a cluster-wide policy can deny a pod in an unknown namespace what the same pod can do in a known one.
+  if (!selectors.some(({ namespace }) => namespace === CLUSTER_WIDE)) return []
+  const namespaces = selectors.filter(({ role }) => role === 'namespace').map(({ namespace }) => namespace)
+  const wideSelectors = selectors.flatMap(({ peer, namespace }) => {
+    const pod = createPodForPeer(peer, namespace)
+    return pod?.namespace === '' && pod.labels.size > 0 ? { key: pod.key, podSelector: peer.podSelector } : []
+  })
+  const distinctSelectors = distinctBy(wideSelectors, ({ key }) => key)
+  if (distinctSelectors.length * namespaces.length > INPUT_LIMITS.narrowedSelectors) return undefined
+  return distinctSelectors.flatMap(({ podSelector }) => {
+    const peer = createPeer({ index: 0, path: [], podSelector })
     return namespaces.map(namespace => ({ role: 'narrowed' as const, peer, namespace }))
   })
 }

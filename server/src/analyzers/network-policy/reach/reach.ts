@@ -16,6 +16,9 @@ import { selectShownPlaceholders } from './shown-placeholders.ts'
 import { createSideTable } from './sides.ts'
 import { createVerdictTable } from './verdicts.ts'
 
+const INCOMPLETE_NOTE =
+  'Too many selectors to try in each namespace, so pods that no file shows may have more connections than this list shows'
+
 interface ScopedMembers {
   members: readonly ReachMember[]
   inScope: number
@@ -70,6 +73,7 @@ export function* computeNetworkReach(
       ...(sides.hasBlocks() && members.some(({ pod }) => pod.podIPs.length === 0) ? ['ipBlock-pod-ip' as const] : []),
       ...(sides.policies.length > 0 && members.some(({ pod }) => isInAmbientMesh(pod)) ? ['no-mesh' as const] : []),
     ],
+    notes: knownEnds.isComplete ? [] : [INCOMPLETE_NOTE],
     leftOut: requestedCount - inScopeCount,
   }
 }
