@@ -11,21 +11,37 @@ import { FIXED_AMOUNT, THOROUGH_AMOUNT } from './test/setup/amounts.ts'
 import { COMPILED_FILE, useCompiledEngine } from './test/setup/compiled-engine.ts'
 import { UNSUPPORTED_TESTS } from './test/setup/posix-tests.ts'
 
-/** The editor tests that also run in the oldest supported VS Code. */
-const FOR_OLDEST_VSCODE = 'test/editor/{explain-match,expectations,problems,in-host,last-commit,web-host}.test.ts'
+/** The projects that run files of other suites again, under other conditions. */
+type Repetition = 'nightly-random' | 'nightly-oldest-vscode'
 
-const BUILD = 'test/setup/build.ts'
+type ProjectOptions = NonNullable<TestProjectInlineConfiguration['test']>
+
+/** The editor tests that also run in the oldest supported VS Code. */
+const FOR_OLDEST_VSCODE =
+  'test/editor/{explain-match,expectations.nightly,problems,in-host,last-commit.nightly,web-host}.test.ts'
 
 const SLOW_FILES = 'test/**/*.slow.test.ts'
+const NIGHTLY_FILES = 'test/**/*.nightly.test.ts'
 
-/** Lists the quick tests that have random inputs, or inputs at the limits. `test:slow` runs them again, with more of both. */
+const WITH_PROGRAMS: ProjectOptions = { globalSetup: 'test/setup/build.ts' }
+const WITH_VSCODE: ProjectOptions = { globalSetup: ['test/setup/build.ts', 'test/setup/vscode.ts'] }
+
+const THOROUGH: ProjectOptions = {
+  ...WITH_PROGRAMS,
+  // Large inputs leave much in memory, so each file has its own process.
+  isolate: true,
+  testTimeout: 1_200_000,
+  provide: THOROUGH_AMOUNT,
+}
+
+/** Lists the tests of `.ci/run` that have random inputs, or inputs at the limits. They run again, with more of both. */
 const listRandomTests = (): string[] =>
   listTestFiles()
-    .filter(path => findSuite(path) === 'quick')
+    .filter(path => ['quick', 'slow', 'cluster'].includes(findSuite(path)))
     .filter(path => /\/amount\.ts'|'fast-check'/.test(readFileSync(join(root, path), 'utf8')))
 
 /** The files of a project share their processes, so that each process loads the engine only once. */
-const project = (name: Suite, options: TestProjectInlineConfiguration['test']): TestProjectInlineConfiguration => ({
+const project = (name: Suite | Repetition, options: ProjectOptions): TestProjectInlineConfiguration => ({
   plugins: [useCompiledEngine()],
   test: {
     server: { deps: { external: [COMPILED_FILE] } },
@@ -36,16 +52,16 @@ const project = (name: Suite, options: TestProjectInlineConfiguration['test']): 
     unstubEnvs: true,
     testTimeout: 600_000,
     hookTimeout: 600_000,
-    setupFiles: ['test/setup/seed.ts'],
+    setupFiles: ['test/setup/seed.ts', 'test/setup/restore-environment.ts'],
     // Commands that run in the process must not see the developer's settings of Git. Git for Windows also knows /dev/null.
     env: { GIT_CONFIG_GLOBAL: '/dev/null', GIT_CONFIG_NOSYSTEM: '1' },
     ...options,
-    exclude: [...UNSUPPORTED_TESTS, ...(options?.exclude ?? [])],
-    provide: { ...FIXED_AMOUNT, vscodeVersion: newestVersion, ...options?.provide },
+    exclude: [...UNSUPPORTED_TESTS, ...(options.exclude ?? [])],
+    provide: { ...FIXED_AMOUNT, vscodeVersion: newestVersion, ...options.provide },
   },
 })
 
-export default defineConfig(({ mode }) => ({
+export default defineConfig({
   test: {
     globalSetup: ['test/setup/engine.ts', 'test/setup/cache.ts'],
     maxWorkers: availableParallelism(),
@@ -60,22 +76,28 @@ export default defineConfig(({ mode }) => ({
       reportOnFailure: true,
     },
     projects: [
-      project('quick', { include: ['test/**/*.test.ts'], exclude: [SLOW_FILES, 'test/{smoke,editor,cluster}/**'] }),
-      project('smoke', { include: ['test/smoke/*.test.ts'], exclude: [SLOW_FILES], globalSetup: BUILD }),
-      project('slow', {
-        include: [SLOW_FILES, ...(mode === 'thorough' ? listRandomTests() : [])],
-        globalSetup: BUILD,
-        // Large inputs leave much in memory, so each file has its own process.
-        isolate: true,
-        testTimeout: 1_200_000,
-        provide: THOROUGH_AMOUNT,
+      project('quick', {
+        include: ['test/**/*.test.ts'],
+        exclude: [SLOW_FILES, NIGHTLY_FILES, 'test/{smoke,editor,cluster}/**'],
       }),
-      project('editor', {
-        include: [mode === 'oldest' ? FOR_OLDEST_VSCODE : 'test/editor/*.test.ts'],
-        globalSetup: [BUILD, 'test/setup/vscode.ts'],
-        provide: { vscodeVersion: mode === 'oldest' ? oldestVersion : newestVersion },
+      project('smoke', { ...WITH_PROGRAMS, include: ['test/smoke/*.test.ts'], exclude: [SLOW_FILES, NIGHTLY_FILES] }),
+      project('slow', { ...WITH_PROGRAMS, include: [SLOW_FILES] }),
+      project('editor', { ...WITH_VSCODE, include: ['test/editor/*.test.ts'], exclude: [NIGHTLY_FILES] }),
+      project('cluster', { ...WITH_PROGRAMS, include: ['test/cluster/**/*.test.ts'], exclude: [NIGHTLY_FILES] }),
+      project('nightly', { ...THOROUGH, include: [NIGHTLY_FILES], exclude: ['test/editor/**'] }),
+      project('nightly-random', { ...THOROUGH, include: listRandomTests() }),
+      // A tour waits for the editor, so it must not share the machine with large inputs.
+      project('nightly-editor', {
+        ...WITH_VSCODE,
+        include: ['test/editor/*.nightly.test.ts'],
+        sequence: { groupOrder: 1 },
       }),
-      project('cluster', { include: ['test/cluster/**/*.test.ts'], globalSetup: BUILD }),
+      project('nightly-oldest-vscode', {
+        ...WITH_VSCODE,
+        include: [FOR_OLDEST_VSCODE],
+        sequence: { groupOrder: 2 },
+        provide: { vscodeVersion: oldestVersion },
+      }),
     ],
   },
-}))
+})

@@ -3,8 +3,8 @@ import { readdirSync } from 'node:fs'
 import { join, relative, resolve } from 'node:path'
 import { root } from './paths.ts'
 
-/** The name of a Vitest project. */
-export type Suite = 'quick' | 'smoke' | 'slow' | 'editor' | 'cluster'
+/** The name of a Vitest project. Each test file is in exactly one of these. */
+export type Suite = 'quick' | 'smoke' | 'slow' | 'editor' | 'cluster' | 'nightly' | 'nightly-editor'
 
 const DEFAULT_SUITES: readonly Suite[] = ['quick', 'smoke']
 
@@ -35,6 +35,7 @@ export const listTestFiles = (): string[] =>
 
 /** Returns the suite of a test file, such as "slow" for test/lsp/form.slow.test.ts. */
 export function findSuite(file: string): Suite {
+  if (file.endsWith('.nightly.test.ts')) return file.startsWith('test/editor/') ? 'nightly-editor' : 'nightly'
   if (file.endsWith('.slow.test.ts')) return 'slow'
   return (['smoke', 'editor', 'cluster'] as const).find(folder => file.startsWith(`test/${folder}/`)) ?? 'quick'
 }

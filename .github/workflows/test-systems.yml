@@ -31,9 +31,6 @@ jobs:
           WHICHRULE_TEST_EDITOR: required
       # The other slow tests need Linux.
       - run: npm run test:slow -- test/unit/ test/lsp/ test/fuzz/found
-        env:
-          WHICHRULE_TEST_SEED: 1
-          WHICHRULE_TEST_PERCENT: 10
       - run: npm run package
       - run: npm install --global ./whichrule-*.tgz
       - run: bash test/cli/smoke.sh

@@ -1,4 +1,4 @@
-/** The steps of action.yml, also on a hostile pull request. installed.slow.test.ts runs the step that installs the package. */
+/** The steps of action.yml, also on a hostile pull request. installed.nightly.test.ts runs the step that installs the package. */
 import assert from 'node:assert/strict'
 import { existsSync, lstatSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { test, vi } from 'vitest'

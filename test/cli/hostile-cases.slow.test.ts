@@ -2,16 +2,15 @@
 import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
 import { test } from 'vitest'
-import { listCases, type Step } from '../support/cli/case-file.ts'
-import { compareCase } from '../support/cli/run-case.ts'
+import { isHostileCase, listCases, type Step } from '../support/cli/case-file.ts'
+import { runCase } from '../support/cli/run-case.ts'
 import { CLI, type CommandResult, ENVIRONMENT, removeProgress, splitArguments } from '../support/cli/shell.ts'
 
 const TIME_LIMIT_SECONDS = 60
 const HEAP_MEGABYTES = 512
 const STACK_FRAME = /^\s+at .*:\d+:\d+\)?$/m
 
-for (const id of listCases().filter(name => name.includes('/hostile-input/')))
-  test(id, () => compareCase(id, runWithLimits))
+for (const id of listCases().filter(isHostileCase)) test(id, () => runCase(id, runWithLimits))
 
 async function runWithLimits(cwd: string, { command }: Step): Promise<CommandResult> {
   const args = splitArguments(command)

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { afterAll, beforeAll } from 'vitest'
 import { type AuditOutcome, coverage, explain } from '../../server/src/index.ts'
+import { seed } from '../support/amount.ts'
 import { randomFrom } from '../support/random.ts'
 import { findEventDifferences } from './audit/event-differences.ts'
 import {
@@ -20,7 +21,6 @@ import { SAMPLE_REQUESTS, type SampleRequest } from './audit/requests.ts'
 import { compare } from './comparison.ts'
 import { kubernetesVersion } from './control-plane/programs.ts'
 import type { Difference } from './differences.ts'
-import { seed } from './settings.ts'
 
 const random = randomFrom(seed)
 const [ALICE, PROXY, , ACCOUNT] = SENDERS

@@ -5,6 +5,7 @@
 import assert from 'node:assert/strict'
 import { stringify } from 'yaml'
 import { check, loadAuditPolicy, type SourceText } from '../../server/src/index.ts'
+import { seed } from '../support/amount.ts'
 import { randomFrom } from '../support/random.ts'
 import { type Container, findStartError } from './audit/server-start.ts'
 import {
@@ -17,7 +18,6 @@ import {
 import { type Comparison, compare } from './comparison.ts'
 import { kubernetesVersion } from './control-plane/programs.ts'
 import type { Difference } from './differences.ts'
-import { seed } from './settings.ts'
 
 /** The error that Whichrule expects, or undefined if it expects the server to start. */
 type Predict = (container: Container) => string | undefined

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
+import { seed } from '../support/amount.ts'
 import { kubernetesVersion, minor } from './control-plane/programs.ts'
 import { type Difference, findSurprises, knownDifferences } from './differences.ts'
-import { seed } from './settings.ts'
 
 export interface Comparison {
   /** How many cases were compared. */

@@ -12,13 +12,13 @@ import { runSync } from '../../server/src/base/task.ts'
 import { fileOfText, wholeFile } from '../../server/src/workspace/files/source-file.ts'
 import { createKustomizeBuilder } from '../../server/src/workspace/kustomize/build.ts'
 import { createSnapshot } from '../../server/src/workspace/snapshot/snapshot.ts'
+import { seed } from '../support/amount.ts'
 import { randomFrom } from '../support/random.ts'
 import { findProgram, kubernetesVersion } from './control-plane/programs.ts'
 import { formatDifference } from './differences.ts'
 import { type BuiltObject, compareObjects, listBuiltObjects } from './kustomize/compare.ts'
 import { type Layout, randomLayout, TOP } from './kustomize/layouts.ts'
 import type { Fields } from './kustomize/objects.ts'
-import { seed } from './settings.ts'
 
 const KUSTOMIZE = await findProgram('kustomize')
 const LAYOUTS = 60

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { afterAll, beforeAll } from 'vitest'
 import { asServed, check } from '../../server/src/index.ts'
+import { seed } from '../support/amount.ts'
 import { randomFrom } from '../support/random.ts'
 import { compare } from './comparison.ts'
 import { type Cluster, startCluster } from './control-plane/cluster.ts'
@@ -11,7 +12,6 @@ import { type ApplyResult, applyDryRun } from './objects/apply.ts'
 import { type Case, generateCases, listWrittenChanges, listWrittenFiles, storedObjects } from './objects/cases.ts'
 import { findMisquoted, hasSameFields } from './objects/rejection.ts'
 import { compareStored } from './objects/stored.ts'
-import { seed } from './settings.ts'
 
 let cluster: Cluster
 

@@ -5,6 +5,7 @@ import { afterEach, beforeEach, onTestFinished, test } from 'vitest'
 import { parse, parseAllDocuments } from 'yaml'
 import { allow, explain } from '../../server/src/index.ts'
 import { ESCALATIONS } from '../cases/escalations.ts'
+import { seed } from '../support/amount.ts'
 import { type Random, randomFrom } from '../support/random.ts'
 import { type Comparison, compare } from './comparison.ts'
 import { type Cluster, startCluster } from './control-plane/cluster.ts'
@@ -24,7 +25,6 @@ import {
   type Scenario,
 } from './rbac/scenario.ts'
 import { VERB_PAIRS } from './rbac/verb-pairs.ts'
-import { seed } from './settings.ts'
 
 const written: Record<'plain' | 'aggregated', Scenario[]> = parse(
   readFileSync(new URL('rbac/scenarios.yaml', import.meta.url), 'utf8'),

@@ -1,4 +1,4 @@
-/** The environment variables that configure `npm run test:cluster`. */
+/** The version of Kubernetes that `npm run test:cluster` compares with. */
 import { formatMinor, type Minor, minorOfVersion } from '../../server/src/kubernetes/version.ts'
 
 /** The releases of Kubernetes that conda-forge has, from the oldest that Whichrule supports. */
@@ -19,16 +19,12 @@ export function releaseToInstall(program: string, minor: Minor): string {
   )
 }
 
-function readSetting(name: string, form: RegExp, example: string): string | undefined {
-  const value = process.env[name]
-  if (!value) return undefined
-  if (!form.test(value)) throw new Error(`${name} is "${value}". Use a value such as ${example}.`)
-  return value
+function readChosenMinor(): Minor | undefined {
+  const version = process.env.WHICHRULE_TEST_KUBERNETES
+  if (!version) return undefined
+  if (!/^v?1\.\d+(\.\d+)?$/.test(version))
+    throw new Error(`WHICHRULE_TEST_KUBERNETES is "${version}". Use a value such as 1.30.`)
+  return minorOfRelease(version)
 }
 
-const version = readSetting('WHICHRULE_TEST_KUBERNETES', /^v?1\.\d+(\.\d+)?$/, '1.30')
-
-export const chosenMinor: Minor | undefined = version === undefined ? undefined : minorOfRelease(version)
-
-/** The seed of all random inputs. */
-export const seed = Number(readSetting('WHICHRULE_TEST_SEED', /^\d{1,9}$/, '7') ?? 1)
+export const chosenMinor: Minor | undefined = readChosenMinor()

@@ -11,13 +11,17 @@ export interface Amount {
   percentOfRuns: number
 }
 
-/** For `npm test`, which gives the same result each time. */
-export const FIXED_AMOUNT: Amount = { isThorough: false, seed: 1, percentOfRuns: 10 }
+const chosenSeed = readNumber('WHICHRULE_TEST_SEED')
+const chosenPercent = readNumber('WHICHRULE_TEST_PERCENT')
 
+/** For the suites of `.ci/run`, which give the same result each time. */
+export const FIXED_AMOUNT: Amount = { isThorough: false, seed: chosenSeed ?? 1, percentOfRuns: chosenPercent ?? 10 }
+
+/** For `npm run test:nightly`. */
 export const THOROUGH_AMOUNT: Amount = {
   isThorough: true,
-  seed: readNumber('WHICHRULE_TEST_SEED') ?? randomInt(1_000_000_000),
-  percentOfRuns: readNumber('WHICHRULE_TEST_PERCENT') ?? 100,
+  seed: chosenSeed ?? randomInt(1, 1_000_000_000),
+  percentOfRuns: chosenPercent ?? 100,
 }
 
 function readNumber(name: string): number | undefined {

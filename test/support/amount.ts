@@ -1,6 +1,6 @@
 /**
- * The number of random runs and their seed. A quick test that imports this module or fast-check runs in `npm test`, with few runs and a
- * fixed seed, and again in `npm run test:slow`.
+ * The number of random runs and their seed. A test that imports this module or fast-check runs in its own suite, with few runs and a
+ * fixed seed, and again in `npm run test:nightly`.
  */
 import { inject } from 'vitest'
 import type { Amount } from '../setup/amounts.ts'
@@ -16,7 +16,7 @@ export const isThorough = inject('isThorough')
 /** The seed of all random inputs. fast-check gets it in setup/seed.ts. */
 export const seed = inject('seed')
 
-/** The number of random runs, of which `npm test` does a tenth. */
+/** The number of random runs, of which `.ci/run` does a tenth. */
 export const runsOf = (fullAmount: number): number => Math.ceil((fullAmount * inject('percentOfRuns')) / 100)
 
 /**

@@ -59,6 +59,9 @@ export const listCases = (): string[] =>
 
 export const isSlowCase = (id: string): boolean => id.endsWith('.slow')
 
+/** Such a case runs in its own process, with limits on time and memory. */
+export const isHostileCase = (id: string): boolean => id.includes('/hostile-input/')
+
 export const getCasePath = (id: string): string => join(CASES, `${id}.case`)
 
 export const readCase = (id: string): Case => parseCase(readFileSync(getCasePath(id), 'utf8'))

@@ -32,11 +32,11 @@ export function runStep(repository: string, step: Step, run?: typeof runCli): Pr
 }
 
 /** Fails if an expectation is not met, or if the output is not the recorded one. With UPDATE=1, it records the output. */
-export async function runCase(id: string): Promise<void> {
+export async function runCase(id: string, run: RunStep = runStep): Promise<void> {
   // The expectations of a known failure protect nothing, so its recording is only changed by hand.
   if (process.env.UPDATE === '1' && readCase(id).setup.knownFailure === undefined)
-    return updateCase(getCasePath(id), runStep)
-  return compareCase(id, runStep)
+    return updateCase(getCasePath(id), run)
+  return compareCase(id, run)
 }
 
 export async function compareCase(id: string, run: RunStep): Promise<void> {

@@ -1,7 +1,8 @@
-/** The library's `diff` lists what the command line lists, in each case of `diff` that only consists of two sets of texts. */
+/** The library's `diff` lists what the command line lists, in a sample of the cases of `diff` that only consist of two sets of texts. */
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { type Diff, openWorkspace, type SourceText } from '../../../server/src/index.ts'
+import { sampleOf } from '../../support/amount.ts'
 import { listCases, readCase } from '../../support/cli/case-file.ts'
 import { discardChanges, readTexts, type Texts, unpackCase } from '../../support/cli/case-folder.ts'
 import { folderWith, runIn } from '../../support/cli/in-process.ts'
@@ -27,7 +28,7 @@ const listEntries = ({ permissions, connections, audit, drivers, notCompared }: 
     .map(entry => JSON.stringify(entry))
     .sort()
 
-test.each(listCases().filter(comparesWholeFolder))('%s', async id => {
+test.each(sampleOf(listCases().filter(comparesWholeFolder), 100))('%s', async id => {
   const repository = unpackCase(readCase(id), folderWith({}))
   const { stdout } = await runIn(repository, ['diff', '--format', 'json'])
   const after = toSourceTexts(readTexts(repository))

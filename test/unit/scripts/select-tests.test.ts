@@ -1,4 +1,5 @@
 import { execFileSync } from 'node:child_process'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { root } from '../../../scripts/paths.ts'
@@ -17,6 +18,20 @@ test('a path reaches each file exactly once, unless it needs a cluster', ({ skip
   skip(IS_WINDOWS, POSIX_ADVICE)
   const expected = listTestFiles().filter(file => findSuite(file) !== 'cluster')
   expect(listFilesOf(selectTests(['test/']).projects).sort()).toEqual(expected.sort())
+})
+
+/** Lists the files that an npm script runs. */
+function listFilesOfScript(name: string): string[] {
+  const command: string = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')).scripts[name]
+  const project = /--project "?([^"]+)/.exec(command)?.[1]
+  return listFilesOf(project === undefined ? selectTests([]).projects : [project])
+}
+
+test('.ci/run and test:nightly together run all files', ({ skip }) => {
+  skip(IS_WINDOWS, POSIX_ADVICE)
+  const scripts = /^for script in (.*); do$/m.exec(readFileSync(join(root, '.ci/run'), 'utf8'))?.[1]?.split(' ') ?? []
+  const files = new Set([...scripts, 'test:nightly'].flatMap(listFilesOfScript))
+  expect([...files].sort()).toEqual(listTestFiles().sort())
 })
 
 test('without a path, only the short suites run', () => {

@@ -1,10 +1,10 @@
-/** Runs `npm run test:repositories` on a local repository, in a copy of this project into which the tests put bugs. */
+/** Runs the script of `npm run test:repositories` on a local repository, in a built copy of this project into which the tests put bugs. */
 import assert from 'node:assert/strict'
 import { execFileSync, spawnSync } from 'node:child_process'
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { delimiter, dirname, join } from 'node:path'
-import { afterAll, afterEach, test } from 'vitest'
+import { afterAll, test } from 'vitest'
 import { root } from '../../scripts/paths.ts'
 import type { Repository } from '../repositories/list.ts'
 import { ENVIRONMENT } from '../support/cli/shell.ts'
@@ -74,6 +74,7 @@ const SHOP: Repository = {
   connections: 'right',
 }
 
+const BUNDLE = 'server/dist/cli.cjs'
 const SOURCES = ['.gitignore', 'esbuild.mjs', 'package.json', 'package-lock.json', 'tsconfig.json']
 for (const path of [...SOURCES, 'client', 'scripts', 'server', 'test'])
   cpSync(join(root, path), join(project, path), {
@@ -82,9 +83,8 @@ for (const path of [...SOURCES, 'client', 'scripts', 'server', 'test'])
   })
 symlinkSync(join(root, 'node_modules'), join(project, 'node_modules'))
 commit(project, {})
-afterEach(() => void git(project, 'checkout', '--quiet', '.'))
 
-/** Changes the copy of a file in server/src. */
+/** Changes the copy of a file in server/src, which the checks in the script's own process use. */
 function edit(path: string, from: string | RegExp, to: string): void {
   const file = join(project, 'server/src', path)
   const text = readFileSync(file, 'utf8')
@@ -92,82 +92,63 @@ function edit(path: string, from: string | RegExp, to: string): void {
   writeFileSync(file, text.replace(from, to))
 }
 
+/** Makes the built command line run `code` before a command, so that the copy does not have to be built again. */
+function runBefore(command: string, code: string): void {
+  const bundle = readFileSync(join(root, BUNDLE), 'utf8')
+  writeFileSync(join(project, BUNDLE), `if (process.argv[2] === '${command}') { ${code} }\n${bundle}`)
+}
+
 function run(list: readonly Repository[], ...args: string[]) {
   writeFileSync(join(project, 'test/repositories/list.yaml'), JSON.stringify(list))
-  const command = ['run', '--silent', 'test:repositories', '--', ...args]
-  const { status, stdout, stderr } = spawnSync('npm', command, { cwd: project, env, encoding: 'utf8' })
+  const command = ['--import', 'tsx', 'test/repositories/run.ts', ...args]
+  const { status, stdout, stderr } = spawnSync(process.execPath, command, { cwd: project, env, encoding: 'utf8' })
   assert.match(stdout, /^# Real repositories/, stderr)
   return { status, report: stdout }
 }
 
-test('A repository passes, and the report counts what was compared', () => {
-  const { status, report } = run([SHOP])
+test('A repository passes, also with other output and a much slower run than those of --base', () => {
+  const busyLoop = 'while (process.cpuUsage().user + process.cpuUsage().system < 3e6);'
+  // The line comes last, because the first one has the verdict.
+  runBefore('explain', `process.on('exit', () => console.log('a new line')); ${busyLoop}`)
+  const { status, report } = run([SHOP], '--base', 'HEAD')
   assert.ok(report.includes('| example/shop | 2 | 2 | 2 | 1 | 10 | 0 |'), report)
+  const [, slowdowns = '', changes = ''] = report.split(/^## (?:Much slower than|Output that differs from) HEAD$/m)
+  assert.match(slowdowns, /^whichrule explain .* takes [\d.]+ s of CPU time instead of/m)
+  assert.match(changes, /^\+a new line$/m)
+  assert.deepEqual(changes.match(/^\$ whichrule \w+/gm), ['$ whichrule explain'])
   assert.equal(status, 0)
 })
 
-test('A crash of the command line fails', () => {
-  edit('cli/main.ts', /$/, "if (process.argv[2] === 'diff') throw new Error('a bug')\n")
-  const { status, report } = run([SHOP])
-  assert.match(report, /whichrule diff .* crashed:\n.*Error: a bug/s)
-  assert.equal(status, 1)
-})
-
-test('A request with another verdict than the expected one fails, and the report shows its answer', () => {
+test('Each kind of fault is reported, and the other checks and repositories still run', () => {
+  runBefore('diff', "throw new Error('a bug')")
+  edit('workspace/kustomize/names.ts', 'prefix + name + suffix', 'name + suffix')
+  edit('helm/functions/strings.ts', /\blower: .*/, "lower: defineFunction('s', text => text),")
   const requests = {
     'default/web -> default/db 5433': 'Allowed',
     'default/web -> default/db 5434': 'Denied',
     'default/web -> default/db 5435': 'Denied by these files',
     // The remote resource could bind this user.
     'kubectl exec db -n default --as alice': 'Denied by these files',
+    'web ->': 'Allowed',
   }
-  const { status, report } = run([{ ...SHOP, requests }])
-  assert.deepEqual(report.match(/^whichrule explain .*/gm), [
+  const known = { cases: ['db: reach ...'], whichrule: '...', real: '...', reason: 'The table is wrong.' }
+  const { status, report } = run([
+    { ...SHOP, url: `file://${folder}/example/deleted` },
+    { ...SHOP, requests, connections: 'wrong', knownDifferences: [known] },
+  ])
+  assert.match(report, /### example\/deleted\n.*git fetch .* failed.*### example\/shop\n.*printed no result/s)
+  assert.match(report, /whichrule diff .* crashed:\n.*Error: a bug/s)
+  assert.deepEqual(report.match(/^whichrule explain .* has the verdict .*/gm), [
     'whichrule explain "default/web -> default/db 5433" has the verdict "Denied", but list.yaml expects "Allowed":',
     'whichrule explain "default/web -> default/db 5435" has the verdict "Denied", but list.yaml expects "Denied by these files":',
   ])
   assert.match(report, /allows TCP 5432, not TCP 5433/)
-  assert.equal(status, 1)
-})
-
-test('An object that differs from that of kustomize or Helm fails', () => {
-  edit('workspace/kustomize/names.ts', 'prefix + name + suffix', 'name + suffix')
-  edit('helm/functions/strings.ts', /\blower: .*/, "lower: defineFunction('s', text => text),")
-  const { status, report } = run([SHOP])
   assert.match(
     report,
     /kustomization overlay: Role prod-reader .metadata.name\n +whichrule: "reader"\n +real: "prod-reader"/,
   )
   assert.match(report, /chart chart: ServiceAccount web .metadata.name\n +whichrule: "WEB"\n +real: "web"/)
-  assert.equal(status, 1)
-})
-
-test('A connection that differs fails, unless it is a known difference', () => {
-  const known = { cases: ['db: reach ...'], whichrule: '...', real: '...', reason: 'The table is wrong.' }
-  const { status, report } = run([{ ...SHOP, connections: 'wrong', knownDifferences: [known] }])
   assert.match(report, /db: explain default\/web\[Pod\] -> default\/db\[Pod\] TCP 5432\n +whichrule: allowed: true/)
   assert.doesNotMatch(report, /db: reach/)
   assert.equal(status, 1)
-})
-
-test('A repository that cannot be fetched and an invalid request fail, and the other repositories still run', () => {
-  const { status, report } = run([
-    { ...SHOP, url: `file://${folder}/example/deleted` },
-    { ...SHOP, requests: { 'web ->': 'Allowed' } },
-  ])
-  assert.match(report, /### example\/deleted\n.*git fetch .* failed.*### example\/shop\n.*printed no result/s)
-  assert.equal(status, 1)
-})
-
-test('--base prints the output that differs and the runs that are much slower, and does not fail', () => {
-  const busyLoop = 'while (process.cpuUsage().user + process.cpuUsage().system < 3e6);'
-  // The line comes last, because the first one has the verdict.
-  const printLine = "process.on('exit', () => console.log('a new line'));"
-  edit('cli/main.ts', /$/, `if (process.argv[2] === 'explain') { ${printLine} ${busyLoop} }\n`)
-  const { status, report } = run([SHOP], '--base', 'HEAD')
-  const [, slowdowns = '', changes = ''] = report.split(/^## (?:Much slower than|Output that differs from) HEAD$/m)
-  assert.match(slowdowns, /^whichrule explain .* takes [\d.]+ s of CPU time instead of/m)
-  assert.match(changes, /^\+a new line$/m)
-  assert.deepEqual(changes.match(/^\$ whichrule \w+/gm), ['$ whichrule explain'])
-  assert.equal(status, 0)
 })
