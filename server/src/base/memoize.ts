@@ -47,12 +47,12 @@ export function memoizeByObject<Key extends object, Answer>(compute: (key: Key) 
   }
 }
 
-/** The result of `make`, computed on first use. */
+/** The result of `make`, computed on first use. `make` is then released, with all that it refers to. */
 export function once<T>(make: () => T): () => T {
-  let made: { value: T } | undefined
+  let state: { make(): T } | { value: T } = { make }
   return () => {
-    made ??= { value: make() }
-    return made.value
+    if ('make' in state) state = { value: state.make() }
+    return state.value
   }
 }
 

@@ -52,19 +52,23 @@ export function* mapPhase<T, U>(phase: string, items: readonly T[], work: (item:
   return results
 }
 
-/** Memoizes a task for all callers. If a caller is canceled, the next caller resumes the work. */
+/**
+ * Memoizes a task for all callers. If a caller is canceled, the next caller resumes the work. As in `once`, only the
+ * result is kept.
+ */
 export function onceTask<T>(start: () => Task<T>): () => Task<T> {
-  let suspendedTask: Task<T> | undefined
-  let lastStep: ReturnType<Task<T>['next']> | undefined
+  let state: { start(): Task<T>; suspendedTask?: Task<T> | undefined } | { value: T } = { start }
   return function* () {
-    while (!lastStep?.done) {
+    while ('start' in state) {
+      const work = state
       // After an exception, the next caller starts again.
-      const runningTask = suspendedTask ?? start()
-      suspendedTask = undefined
-      lastStep = runningTask.next()
-      suspendedTask = runningTask
-      yield lastStep.done ? undefined : lastStep.value
+      const runningTask = work.suspendedTask ?? work.start()
+      work.suspendedTask = undefined
+      const step = runningTask.next()
+      if (step.done) state = { value: step.value }
+      else work.suspendedTask = runningTask
+      yield step.done ? undefined : step.value
     }
-    return lastStep.value
+    return state.value
   }
 }

@@ -4,7 +4,7 @@
  */
 
 import { toPodsParticipant } from '../../analyzers/contract/reads.ts'
-import type { CheckOptions, Problem } from '../../api/problem.ts'
+import type { CheckOptions } from '../../api/problem.ts'
 import type { End } from '../../api/request.ts'
 import type { Range } from '../../api/text.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
@@ -22,6 +22,7 @@ import type { StreamDocument } from '../../yaml/document.ts'
 import { rangeOfSpan } from '../../yaml/lines.ts'
 import { listExpectationComments } from '../query/comments/expectations.ts'
 import { hasExpectations } from '../query/comments/read.ts'
+import type { ProblemWithoutFixes } from './problems.ts'
 
 export interface ListedExpectation {
   uri: string
@@ -115,12 +116,13 @@ function shortenEnd(end: End): string {
 }
 
 /** Finds the problem of a broken or invalid expectation. A flow sequence can have several expectations on one line. */
-export function findExpectationProblem(
+export function findExpectationProblem<P extends ProblemWithoutFixes>(
   { uri, range, target }: ListedExpectation,
-  problems: readonly Problem[],
-): Problem | undefined {
-  const isOnItsLines = ({ range: { start } }: Problem) => range.start.line <= start.line && start.line <= range.end.line
-  const isInItsColumns = ({ kind, range: { start } }: Problem) =>
+  problems: readonly P[],
+): P | undefined {
+  const isOnItsLines = ({ range: { start } }: ProblemWithoutFixes) =>
+    range.start.line <= start.line && start.line <= range.end.line
+  const isInItsColumns = ({ kind, range: { start } }: ProblemWithoutFixes) =>
     kind === 'comment' ||
     range.start.line < range.end.line ||
     (range.start.character <= start.character && start.character <= range.end.character)

@@ -24,6 +24,8 @@ export interface LocatedFinding {
   versions: string | undefined
 }
 
+export type ProblemWithoutFixes = Omit<Problem, 'fixes'>
+
 /** Selects the fixes to offer. */
 export type ChooseFixes = (fixes: readonly ProposedFix[]) => readonly ProposedFix[]
 
@@ -38,7 +40,7 @@ export function toProblem(
 ): Problem {
   const { rule, severity, message, at, apiServer, related, tags, request, missingRequests, fixes: plans = [] } = finding
   const path = formatPlace(object.outerPath, at)
-  const problem: Omit<Problem, 'fixes'> = {
+  const problem: ProblemWithoutFixes = {
     rule,
     severity,
     message: toDisplayedMessage(message),
@@ -118,7 +120,16 @@ const LAZY_FIXES: PropertyDescriptor & ThisType<Unfixed> = {
 }
 
 /** Adds the fixes to a problem, computed on first use, because most problems are only shown. */
-function addLazyFixes(problem: Omit<Problem, 'fixes'>, computeFixes: () => Fix[]): Problem {
+function addLazyFixes(problem: ProblemWithoutFixes, computeFixes: () => Fix[]): Problem {
   Object.defineProperty(problem, COMPUTE_FIXES, { value: computeFixes })
   return Object.defineProperty(problem, 'fixes', LAZY_FIXES) as Problem
+}
+
+/**
+ * Copies a problem for a cache, without computing its fixes. A fix that is computed later needs the snapshot of the check,
+ * and would keep it alive.
+ */
+export function withoutFixes(problem: Problem): ProblemWithoutFixes {
+  const keys = Object.keys(problem).filter(key => key !== 'fixes') as (keyof ProblemWithoutFixes)[]
+  return Object.fromEntries(keys.map(key => [key, problem[key]])) as ProblemWithoutFixes
 }

@@ -1,5 +1,5 @@
-import type { Problem } from '../../api/problem.ts'
 import type { Task } from '../../base/task.ts'
+import type { ProblemWithoutFixes } from './problems.ts'
 
 /** The lines of a text from `from` up to but not including `to`. */
 interface Lines {
@@ -8,7 +8,7 @@ interface Lines {
 }
 
 /** Finds the problems of a text alone, without other files. */
-type CheckText = (text: string) => Task<Problem[]>
+type CheckText = (text: string) => Task<ProblemWithoutFixes[]>
 
 /** A value of `openColumn` that means that the text cannot continue at any column. */
 const CLOSED = Number.POSITIVE_INFINITY
@@ -18,12 +18,12 @@ const CLOSED = Number.POSITIVE_INFINITY
  * rule) is kept if it also occurs without that line. A problem elsewhere is kept if it also occurs without the whole
  * item. `problems` are the current text's problems, checked with the other files.
  */
-export function* findFinishedProblems(
+export function* findFinishedProblems<P extends ProblemWithoutFixes>(
   text: string,
   line: number,
-  problems: Problem[],
+  problems: P[],
   check: CheckText,
-): Task<Problem[]> {
+): Task<P[]> {
   // While the line does not parse, the rest of the document cannot be judged.
   if (problems.length === 0 || problems.some(isSyntaxError)) return []
   const lines = text.split(/\r\n|\r|\n/)
@@ -34,7 +34,7 @@ export function* findFinishedProblems(
   const continuationColumn = nextLine === undefined ? 0 : CLOSED
   const continuationColumnInItem = nextLine === undefined ? 0 : indentOf(nextLine) + 1
 
-  const isIn = ({ range: { start } }: Problem, block: Lines) => isLineIn(start.line, block)
+  const isIn = ({ range: { start } }: ProblemWithoutFixes, block: Lines) => isLineIn(start.line, block)
   const problemsInItem = problems.filter(problem => isIn(problem, item) && !isIn(problem, entry))
   const problemsElsewhere = problems.filter(problem => !isIn(problem, item))
   const keptProblems = new Set([
@@ -79,10 +79,10 @@ function removeBlock(lines: readonly string[], block: Lines, openColumn: number)
 
 /** Keeps the problems that also occur in the shortened text. */
 function* keepPersistentProblems(
-  problems: readonly Problem[],
+  problems: readonly ProblemWithoutFixes[],
   shorten: () => ShortenedText,
   check: CheckText,
-): Task<Problem[]> {
+): Task<ProblemWithoutFixes[]> {
   if (problems.length === 0) return []
   const { text, block, addedCount } = shorten()
   const lasting = new Set((yield* check(text)).map(problem => identifyProblem(problem, block.to, addedCount)))
@@ -93,10 +93,10 @@ const findNextLine = (lines: readonly string[], { to }: Lines): string | undefin
   lines.slice(to).find(line => !isLineWithoutContent(line))
 
 const isLineIn = (line: number, { from, to }: Lines): boolean => from <= line && line < to
-const isSyntaxError = ({ rule }: Problem): boolean => rule === 'yaml/syntax'
+const isSyntaxError = ({ rule }: ProblemWithoutFixes): boolean => rule === 'yaml/syntax'
 
 /** Returns a key made of a problem's rule and position, compensating for `more` lines inserted before line `to`. */
-const identifyProblem = ({ rule, range: { start } }: Problem, to = 0, more = 0): string =>
+const identifyProblem = ({ rule, range: { start } }: ProblemWithoutFixes, to = 0, more = 0): string =>
   `${rule} ${start.line >= to + more ? start.line - more : start.line}:${start.character}`
 
 const isLineWithoutContent = (line: string): boolean => /^\s*(#|$)/.test(line)

@@ -12,6 +12,7 @@ import { createDisabledTest } from '../../workspace/snapshot/disabled-files.ts'
 import { createOlderCopyTest } from '../../workspace/snapshot/older-copies.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { isTestData } from '../../workspace/targets/target.ts'
+import type { ProblemWithoutFixes } from './problems.ts'
 
 export interface LoweredSeverity {
   severity: 'warning' | 'information'
@@ -24,7 +25,7 @@ export interface LoweredSeverity {
  * severity.
  */
 export function findLoweredSeverity(
-  { rule, severity, kind, uri }: Problem,
+  { rule, severity, kind, uri }: ProblemWithoutFixes,
   snapshot: Snapshot,
 ): LoweredSeverity | undefined {
   if (kind === 'config' || hasFixedSeverity(rule) || (severity !== 'error' && severity !== 'warning')) return undefined

@@ -6,6 +6,7 @@ import { listConfiguredExpectations } from '../../config/expectations.ts'
 import { findExtraDocumentProblems, listAssumeEmptyItems, readConfig } from '../../config/read-config.ts'
 import { checkAssumedSources } from '../../features/check/assumed-sources.ts'
 import { checkConfiguredExpectations, checkDocumentTask } from '../../features/check/diagnostics.ts'
+import { type ProblemWithoutFixes, withoutFixes } from '../../features/check/problems.ts'
 import { findFinishedProblems } from '../../features/check/unfinished.ts'
 import { hasExpectations } from '../../features/query/comments/read.ts'
 import { formatMinor, type Minor } from '../../kubernetes/version.ts'
@@ -30,7 +31,7 @@ import { type DiagnosticWriter, toDiagnostic } from './to-diagnostic.ts'
 
 /** The cached check result of one YAML document. Line numbers are relative to the document's start. */
 export interface Checked {
-  problems: Problem[]
+  problems: ProblemWithoutFixes[]
   /** The same object as long as the problems are the same. */
   diagnostics: Diagnostic[]
   /** The other documents that the problems refer to. These can move or be deleted. */
@@ -76,7 +77,30 @@ function* checkDocument(
   const newDiagnostics = problems.map(problem => toDiagnostic(problem, toClient, writer))
   const isUnchanged = previousResult && isSameDiagnostics(previousResult.diagnostics, newDiagnostics)
   const diagnostics = isUnchanged ? previousResult.diagnostics : newDiagnostics
-  return { problems, diagnostics, relatedDocuments: documentsOfProblems(problems), revision }
+  const relatedDocuments = documentsOfProblems(problems)
+  const checked = { problems: problems.map(withoutFixes), diagnostics, relatedDocuments, revision }
+  fileContext.snapshot.memo(createFixableProblems).set(checked, problems)
+  return checked
+}
+
+/** The problems of each result with their fixes. The snapshot owns them, because a result outlives its snapshot. */
+const createFixableProblems = () => new WeakMap<Checked, Problem[]>()
+
+/**
+ * Returns the problems of a valid result with their fixes, in the same order. If the result is from an earlier snapshot,
+ * the document is checked again.
+ */
+export function* findFixableProblems(
+  uri: string,
+  streamDocument: StreamDocument,
+  fileContext: FileContext,
+  checked: Checked,
+): Task<Problem[]> {
+  const cache = fileContext.snapshot.memo(createFixableProblems)
+  const problems =
+    cache.get(checked) ?? (yield* findProblems(uri, { ...streamDocument, offset: 0, line: 0 }, fileContext))
+  cache.set(checked, problems)
+  return problems
 }
 
 /**
@@ -100,8 +124,8 @@ export function* withoutUnfinishedProblems(
   streamDocument: StreamDocument,
   { options, old: findBaselineObject, snapshot }: FileContext,
   typedLine: number,
-  problems: Problem[],
-): Task<Problem[]> {
+  problems: ProblemWithoutFixes[],
+): Task<ProblemWithoutFixes[]> {
   const { text, format } = streamDocument.document
   if (format === 'json' || isConfigurationUri(uri)) return problems
   // Variants of the text are checked without the related files. These include the current text, whose object would look
@@ -171,12 +195,12 @@ export function createFileContext(
   // If the user has selected values for this file's chart, the chart is rendered with them.
   const snapshot = snapshotWithTarget(selections.selectionFor(uri)?.selection, workspaceSnapshot, uri)
   const { grouped: groupTargetsIntoClusters } = runSync(snapshot.targets())
-  const { layout: groupingCacheKey } = runSync(groupTargetsIntoClusters())
+  const { layout } = runSync(groupTargetsIntoClusters())
   return {
     options: optionsWithApiServerVersion(uri, snapshot, options),
     snapshot,
     isIncomplete: !areAllFilesRead,
-    layout: groupingCacheKey,
+    layout: toCacheKey(layout),
     old: baselines.find(uri, options),
     revision: areAllFilesRead ? snapshot.revisions.latest : REVISION_WHILE_READING,
     locate(uri, yamlDocument) {
@@ -190,6 +214,9 @@ export function createFileContext(
     },
   }
 }
+
+/** Returns a key with the same identity as a value. A cached result must not keep the clusters of an old layout. */
+const toCacheKey = memoizeByObject((_: object) => Symbol())
 
 /**
  * Like `createFileContext`, for a request that cannot wait until charts and overlays are built again. It uses the last

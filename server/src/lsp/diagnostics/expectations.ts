@@ -4,7 +4,6 @@
  */
 
 import type { Diagnostic } from 'vscode-languageserver'
-import type { Problem } from '../../api/problem.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { flatMapTask, type Task } from '../../base/task.ts'
 import { hasMisspelledConfigName } from '../../config/read-config.ts'
@@ -14,6 +13,7 @@ import {
   listCommentExpectations,
   listExpectationsOfConfig,
 } from '../../features/check/expectations.ts'
+import type { ProblemWithoutFixes } from '../../features/check/problems.ts'
 import { hasExpectations } from '../../features/query/comments/read.ts'
 import type { SourceFile } from '../../workspace/files/source-file.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
@@ -48,7 +48,7 @@ const isMeantAsConfiguration = (uri: string): boolean => isConfigurationUri(uri)
 interface CheckedDocument {
   uri: string
   streamDocument: StreamDocument
-  problems: readonly Problem[]
+  problems: readonly ProblemWithoutFixes[]
   diagnostics: readonly Diagnostic[]
 }
 

@@ -39,6 +39,11 @@ export interface CacheKey {
 const isSameKey = (a: CacheKey | undefined, b: CacheKey): boolean =>
   a?.options === b.options && a.old === b.old && a.layout === b.layout
 
+/** A result can keep this function. Made inside the cache, it would also keep the previous result and its snapshot. */
+function createRangeConverter(converter: Converter, stream: YamlStream): (range: Range) => Range {
+  return range => converter.toClient(stream, range)
+}
+
 /**
  * Creates a cache with one result of `compute` for each YAML document. A result is reused while the `CacheKey` is the
  * same and `isValid` accepts it.
@@ -50,7 +55,8 @@ export function cachePerDocument<T, Context extends CacheKey>(
   isValid: (value: T, fileContext: Context, document: YamlDocument) => boolean = () => true,
 ): DocumentCache<T, Context> {
   const results = new WeakMap<YamlDocument, CacheKey & { value: T }>()
-  const runningWork = new WeakMap<YamlDocument, { fileContext: Context; steps: () => Task<T> }>()
+  // The reference is weak, because canceled work that no caller resumes would keep its snapshot.
+  const runningWork = new WeakMap<YamlDocument, WeakRef<{ fileContext: Context; steps: () => Task<T> }>>()
 
   function getIfValid(document: YamlDocument, fileContext: Context): T | undefined {
     const result = results.get(document)
@@ -59,15 +65,15 @@ export function cachePerDocument<T, Context extends CacheKey>(
   }
 
   function joinOrStartWork(uri: string, { document, index }: StreamDocument, fileContext: Context) {
-    const existingWork = runningWork.get(document)
+    const existingWork = runningWork.get(document)?.deref()
     if (existingWork && isSameKey(existingWork.fileContext, fileContext)) return existingWork
     const previousResult = results.get(document)?.value
     const streamDocument = { document, index, offset: 0, line: 0 }
     const stream = { documents: [streamDocument] }
-    const toClient = (range: Range) => converter.toClient(stream, range)
+    const toClient = createRangeConverter(converter, stream)
     const steps = onceTask(() => compute({ uri, streamDocument, stream, fileContext, previousResult, toClient }))
     const work = { fileContext, steps }
-    runningWork.set(document, work)
+    runningWork.set(document, new WeakRef(work))
     return work
   }
 
@@ -80,7 +86,7 @@ export function cachePerDocument<T, Context extends CacheKey>(
       // A caller finishes its work even if a caller with another context starts. Otherwise they would restart each
       // other forever. Only the work that started last is cached.
       const value = yield* work.steps()
-      if (runningWork.get(document) === work) {
+      if (runningWork.get(document)?.deref() === work) {
         runningWork.delete(document)
         const { options, old, layout } = work.fileContext
         results.set(document, { options, old, layout, value })

@@ -1,6 +1,6 @@
 import type { Diagnostic, DiagnosticRelatedInformation } from 'vscode-languageserver'
-import type { Problem } from '../../api/problem.ts'
 import type { Range } from '../../api/text.ts'
+import type { ProblemWithoutFixes } from '../../features/check/problems.ts'
 import { findRelatedDocument, type Related } from '../../features/check/related.ts'
 import type { YamlDocument } from '../../yaml/document.ts'
 import { moveRange } from '../connection/convert.ts'
@@ -19,7 +19,7 @@ interface RangeConverter {
  */
 export function moveDiagnostic(
   diagnostic: Diagnostic,
-  { related = [] }: Problem,
+  { related = [] }: ProblemWithoutFixes,
   lines: number,
   locate: Locate,
 ): Diagnostic {
@@ -33,7 +33,7 @@ export function moveDiagnostic(
 
 /** Converts all diagnostics of a checked document that starts `lines` further down in its file. */
 export const moveDiagnostics = (
-  { problems, diagnostics }: { problems: readonly Problem[]; diagnostics: readonly Diagnostic[] },
+  { problems, diagnostics }: { problems: readonly ProblemWithoutFixes[]; diagnostics: readonly Diagnostic[] },
   lines: number,
   locate: Locate,
 ): Diagnostic[] =>
@@ -60,7 +60,9 @@ function moveRelatedInformation(
 }
 
 /** The other documents that problems refer to. Some of their places move when these documents do. */
-export const documentsOfProblems = (problems: readonly Problem[]): { uri: string; document: YamlDocument }[] =>
+export const documentsOfProblems = (
+  problems: readonly ProblemWithoutFixes[],
+): { uri: string; document: YamlDocument }[] =>
   problems.flatMap(({ related = [] }) =>
     related.flatMap(place => {
       const document = findRelatedDocument(place)

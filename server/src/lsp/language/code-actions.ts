@@ -15,7 +15,7 @@ import { fixDocument } from '../../features/fix/fix-document.ts'
 import { FIX_ALL } from '../connection/capabilities.ts'
 import { moveRange, streamLineText } from '../connection/convert.ts'
 import { isNonNegativeInteger, isObject, readRangeParam, readRangeValue } from '../connection/params.ts'
-import { checkSingleDocument } from '../diagnostics/checker.ts'
+import { checkSingleDocument, findFixableProblems } from '../diagnostics/checker.ts'
 import { findBestAllowEdit, findPermissionEdit } from '../questions/allow.ts'
 import type { OpenText } from '../session/session.ts'
 import { findProblemsInRange, type LocatedProblem } from './problems-at.ts'
@@ -283,9 +283,10 @@ function toWorkspaceEdit({ session, document, uri, stream }: OpenText, edits: re
 function* collectSafeEdits({ session, uri, stream, fileContext }: OpenText): Task<TextEdit[]> {
   const fileEdits: TextEdit[] = []
   for (const streamDocument of stream.documents) {
-    const { problems } = yield* session.checker.getTask(uri, streamDocument, fileContext)
+    const checked = yield* session.checker.getTask(uri, streamDocument, fileContext)
     yield
-    if (problems.length === 0) continue
+    if (checked.problems.length === 0) continue
+    const problems = yield* findFixableProblems(uri, streamDocument, fileContext, checked)
     // A fixed text is checked without the related files. These include the current text, whose object would look like a
     // duplicate of the fixed one.
     const edits = yield* fixDocument(streamDocument.document, text =>

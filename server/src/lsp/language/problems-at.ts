@@ -5,6 +5,7 @@ import type { Task } from '../../base/task.ts'
 import type { StreamDocument } from '../../yaml/document.ts'
 import { documentAtLine, moveRange } from '../connection/convert.ts'
 import { isPositionBefore } from '../connection/edited-text.ts'
+import { findFixableProblems } from '../diagnostics/checker.ts'
 import { moveDiagnostic } from '../diagnostics/place-diagnostic.ts'
 import type { OpenText } from '../session/session.ts'
 
@@ -25,10 +26,15 @@ export function* findProblemsInRange(
   const lastIndex = documentAtLine(stream, range.end.line)?.index ?? -1
   const overlappingProblems: LocatedProblem[] = []
   for (const streamDocument of stream.documents.slice(firstIndex, lastIndex + 1)) {
-    const { problems, diagnostics } = yield* session.checker.getTask(uri, streamDocument, fileContext)
+    const checked = yield* session.checker.getTask(uri, streamDocument, fileContext)
+    const isInRange = (problem: Pick<Problem, 'range'>) =>
+      overlapsOrTouches(moveRange(problem.range, streamDocument.line), range)
+    const problems = checked.problems.some(isInRange)
+      ? yield* findFixableProblems(uri, streamDocument, fileContext, checked)
+      : []
     for (const [i, problem] of problems.entries()) {
-      const diagnostic = diagnostics[i]
-      if (diagnostic && overlapsOrTouches(moveRange(problem.range, streamDocument.line), range))
+      const diagnostic = checked.diagnostics[i]
+      if (diagnostic && isInRange(problem))
         overlappingProblems.push({
           streamDocument,
           problem,

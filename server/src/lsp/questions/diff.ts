@@ -12,7 +12,7 @@ import type { Locate } from '../../objects/object.ts'
 import { buildDiffSections, formatDiffTotals, listDiffNotes } from '../../output/diff/plan.ts'
 import { ruleIds } from '../../rules/index.ts'
 import { isSameFile, type SourceFile } from '../../workspace/files/source-file.ts'
-import { type Snapshot, withAllFiles } from '../../workspace/snapshot/snapshot.ts'
+import { type Snapshot, type SnapshotSettings, withAllFiles } from '../../workspace/snapshot/snapshot.ts'
 import { runCancellable } from '../connection/turn.ts'
 import { readTargetDefinitions } from '../files/file-groups.ts'
 import { relocateObject } from '../files/located-object.ts'
@@ -71,8 +71,6 @@ const concatenateDiffs = (diffs: readonly Diff[]): Diff => ({
   notes: diffs.flatMap(diff => diff.notes),
 })
 
-const createDiffCache = () => ({ reuse: createReuse(), baselineSnapshots: new Map<string, Snapshot>() })
-
 /**
  * Returns the cached diff task of a group of related files. The diff page and all lenses share it until an input
  * changes.
@@ -82,7 +80,7 @@ export async function diffOfFileGroup(session: Session, group: string): Promise<
   const { options } = await scopes.settingsFor(group)
   const after = await workspace.whenRead(group)
   const { selection } = selections.selectionFor(group) ?? {}
-  return session.memo(createDiffCache).reuse(group, [after, baselines.contents(), options, selection], () =>
+  return after.memo(createReuse)('diff', [baselines.contents(), options, selection], () =>
     onceTask(function* () {
       const snapshots = { before: withOwnTargetPaths(getBaselineSnapshot(session, group, after), group), after }
       const target = targetOptionForFiles(selection, after)
@@ -107,20 +105,22 @@ function withOwnTargetPaths(baseline: Snapshot, configurationUri: string): Snaps
 
 const ONLY_SELECTED = 'Only the selected target is compared.'
 
+/** The snapshots of one group share their settings, so its baseline is dropped when the group is. */
+const createBaselineSnapshots = () => new WeakMap<SnapshotSettings, Snapshot>()
+
 /**
  * Returns the group's files as they are in the baseline. The snapshot is reused between edits, so that it is not
  * built again at each pause in typing.
  */
 function getBaselineSnapshot(session: Session, group: string, currentSnapshot: Snapshot): Snapshot {
   const files = listBaselineFiles(session, group, currentSnapshot)
-  const { baselineSnapshots } = session.memo(createDiffCache)
-  const cachedSnapshot = baselineSnapshots.get(group)
+  const baselineSnapshots = session.memo(createBaselineSnapshots)
+  const cachedSnapshot = baselineSnapshots.get(currentSnapshot.settings)
   const isCacheValid =
-    cachedSnapshot?.settings === currentSnapshot.settings &&
-    cachedSnapshot.files.size === files.length &&
+    cachedSnapshot?.files.size === files.length &&
     files.every(file => isSameFile(file, cachedSnapshot.files.get(file.uri)))
   const snapshot = isCacheValid ? cachedSnapshot : withAllFiles(currentSnapshot, files)
-  baselineSnapshots.set(group, snapshot)
+  baselineSnapshots.set(currentSnapshot.settings, snapshot)
   return snapshot
 }
 

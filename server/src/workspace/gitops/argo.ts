@@ -59,15 +59,12 @@ import { substituteVariables } from './substitute.ts'
  */
 export function readArgoApplication(
   application: ArgoApplication,
-  { repository, project }: Pick<Reading, 'repository' | 'project'>,
+  reading: Pick<Reading, 'repository' | 'project'>,
 ): Application[] {
   const { object, name, spec } = application
   const title = formatApplicationTitle('Application', { namespace: readObjectName(object).namespace, name })
   const commonFields = { object, title, cluster: readDestinationCluster(spec) }
-  // A source with only "ref" provides values files, but no objects.
-  const sources = listSources(spec)
-    .filter(source => !source.given('ref') || source.given('path') || source.given('chart'))
-    .map(source => ({ source, content: findSourceContent(source, application, { repository, project }) }))
+  const sources = findSourceContents(application, reading)
   const gaps = sources.flatMap(({ source, content }, i) =>
     isGap(content) ? toSourceGap({ ...commonFields, title: `${title} ${i}` }, content, source, application) : [],
   )
@@ -77,9 +74,15 @@ export function readArgoApplication(
   const apply = (context: Context) => applySources(knownSources, application, context)
   const localSource = knownSources.find(({ isDownloaded }) => !isDownloaded)
   if (!localSource) return [{ ...commonFields, isDownloaded: true, apply }, ...gaps]
-  const root = repository.rootOf(object, localSource.source.text('repoURL'), localSource.source.text('path'))
+  const root = reading.repository.rootOf(object, localSource.source.text('repoURL'), localSource.source.text('path'))
   return [{ ...commonFields, folder: localSource.folder, root, apply }, ...gaps]
 }
+
+/** Pairs each source that has objects with its content. A source with only "ref" provides values files. */
+const findSourceContents = (application: ArgoApplication, reading: Pick<Reading, 'repository' | 'project'>) =>
+  listSources(application.spec)
+    .filter(source => !source.given('ref') || source.given('path') || source.given('chart'))
+    .map(source => ({ source, content: findSourceContent(source, application, reading) }))
 
 /**
  * Creates the gap application for a source that cannot be built. The gap's inputs, which a diff compares, are added in
@@ -120,13 +123,14 @@ function* applySources(sources: readonly KnownSource[], application: ArgoApplica
       : buildSource(source, folder, application, sourceContext)
   })
   const namespace = readDestinationNamespace(application)
-  const placeInDestination = context.reuse('namespace', [namespace], () =>
-    memoizeByObject((resource: Resource) => toDestination(resource, namespace)),
-  )
+  const placeInDestination = context.reuse('namespace', [namespace], () => createPlacer(namespace))
   return context.reuse('sources', [placeInDestination, ...sourceBuilds, ...application.inputs], () =>
     mergeSources([buildManagedNamespace(application), ...sourceBuilds], placeInDestination, namespace),
   )
 }
+
+/** Caches `toDestination` for one namespace. The cache outlives the build's context, so it is created without it. */
+const createPlacer = (namespace: string) => memoizeByObject((resource: Resource) => toDestination(resource, namespace))
 
 /** Masks the unresolved variables of an object, and gives it the destination's namespace if it has none. */
 function toDestination(resource: Resource, namespace: string): Resource {

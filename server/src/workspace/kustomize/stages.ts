@@ -69,29 +69,50 @@ export function readKustomizationChanges(
   project: Project,
   transformers: BuiltTransformers,
 ): Changes {
-  let unreadPatch: string | undefined
-  const stepsOf = (appliersByField: Record<string, typeof applyPatch>) =>
-    Object.entries(appliersByField).flatMap(([key, apply]) =>
-      Array.from(listPatches(kustomization, key, project, key === 'transformers' ? transformers : undefined), patch => {
-        if (!patch.item.given('target')) unreadPatch ??= patch.unreadPath
-        return (resource: Resource) => apply(resource, patch, kustomization.folder)
-      }),
-    )
+  const listPatchSteps = (appliersByField: Record<string, typeof applyPatch>): PatchStep[] =>
+    Object.entries(appliersByField).flatMap(([key, apply]) => {
+      const patches = listPatches(kustomization, key, project, key === 'transformers' ? transformers : undefined)
+      return Array.from(patches, patch => ({ patch, apply }))
+    })
+  const patchSteps = {
+    beforeNames: listPatchSteps(BEFORE_NAMES),
+    afterNames: listPatchSteps(AFTER_NAMES),
+    afterReplacements: listPatchSteps(AFTER_REPLACEMENTS),
+  }
+  const patches = Object.values(patchSteps).flatMap(steps => steps.map(({ patch }) => patch))
+  return {
+    ...createStages(kustomization, patchSteps),
+    replacements: [...listPatches(kustomization, 'replacements', project)],
+    mergePatches: ['patchesStrategicMerge', 'patches'].flatMap(key => [...listPatches(kustomization, key, project)]),
+    unreadPatch: patches.find(({ item, unreadPath }) => !item.given('target') && unreadPath !== undefined)?.unreadPath,
+  }
+}
+
+interface PatchStep {
+  patch: Patch
+  apply: typeof applyPatch
+}
+
+/** Stages are cached across edits. They are created without the project, so that their steps do not keep it alive. */
+function createStages(
+  kustomization: Kustomization,
+  patchSteps: Record<'beforeNames' | 'afterNames' | 'afterReplacements', readonly PatchStep[]>,
+): Pick<Changes, 'first' | 'last'> {
+  const toStep =
+    ({ patch, apply }: PatchStep) =>
+    (resource: Resource) =>
+      apply(resource, patch, kustomization.folder)
   const images = listImageChanges(kustomization)
   const stepsBeforeReplacements = [
-    ...stepsOf(BEFORE_NAMES),
+    ...patchSteps.beforeNames.map(toStep),
     (resource: Resource) => renameResource(resource, kustomization),
-    ...stepsOf(AFTER_NAMES),
+    ...patchSteps.afterNames.map(toStep),
     (resource: Resource) => withReplicaCount(resource, kustomization),
     (resource: Resource) => withChangedImages(resource, images),
   ]
-  const stepsAfterReplacements = stepsOf(AFTER_REPLACEMENTS)
   return {
     first: { steps: stepsBeforeReplacements, results: new WeakMap() },
-    replacements: [...listPatches(kustomization, 'replacements', project)],
-    last: { steps: stepsAfterReplacements, results: new WeakMap() },
-    mergePatches: ['patchesStrategicMerge', 'patches'].flatMap(key => [...listPatches(kustomization, key, project)]),
-    unreadPatch,
+    last: { steps: patchSteps.afterReplacements.map(toStep), results: new WeakMap() },
   }
 }
 

@@ -114,6 +114,9 @@ function assembleSnapshot(files: ReadonlyMap<string, SourceFile>, revisions: Rev
     const state = lineage.buildStateFor(json)
     return assembleSnapshot(files, revisions, { ...lineage, settings: { ...settings, targets, only }, ...state })
   })
+  const namer = once(() =>
+    createTargetNamer(settings.root ? [`${settings.root}/`] : Array.from(files.values(), ({ path }) => path)),
+  )
   const mergesTargets = settings.targets !== undefined && settings.only === undefined
   const project = once((): Project => {
     if (mergesTargets) return snapshot.withDefinitions(undefined).project()
@@ -121,7 +124,8 @@ function assembleSnapshot(files: ReadonlyMap<string, SourceFile>, revisions: Rev
       configuredOverlays: settings.targets?.flatMap(({ kustomize }) => kustomize ?? []),
       unapplied,
       assumeEmpty: settings.assumeEmpty,
-      pathFromConfiguration: settings.pathFromConfiguration ?? snapshot.nameOf,
+      // Cached builds keep the project. `snapshot.nameOf` would keep this snapshot with it.
+      pathFromConfiguration: settings.pathFromConfiguration ?? namer(),
     })
   })
   const targets = onceTask(function* (): Task<Targets> {
@@ -132,9 +136,6 @@ function assembleSnapshot(files: ReadonlyMap<string, SourceFile>, revisions: Rev
     yield* searchFiles(files.values())
     return yield* findTargets(project(), settings, revisions.structure, reuse)
   })
-  const namer = once(() =>
-    createTargetNamer(settings.root ? [`${settings.root}/`] : Array.from(files.values(), ({ path }) => path)),
-  )
   const snapshot: Snapshot = {
     files,
     withFiles: changed => withFiles(snapshot, changed, lineage),
