@@ -1,8 +1,10 @@
 import assert from 'node:assert/strict'
-import { readFileSync, writeFileSync } from 'node:fs'
+import { readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { test } from 'vitest'
+import { binding, role } from '../lsp/history/manifests.ts'
+import { folderWith } from '../support/cli/in-process.ts'
 import { inWindow } from './in-window.ts'
 import { eventually, repeatGesture, type VsCode } from './vscode/index.ts'
 
@@ -33,6 +35,30 @@ test('a quick fix for an older version of the file says that it was not applied'
     })
     await code.page.keyboard.press('Enter')
     await eventually(async () => assert.match((await code.notifications()).join(), /a file has changed/))
+  })
+})
+
+test('a folder with a subfolder is moved in, and a file in it changes later', async () => {
+  const REQUEST = 'get secrets -n shop --as ada'
+  const arriving = folderWith({ 'app/base/binding.yaml': binding('ada') })
+  await inWindow({ folder: folderWith({ 'role.yaml': role('reader', 'secrets') }), file: 'role.yaml' }, async code => {
+    const seeVerdict = async (verdict: RegExp) =>
+      assert.match((await code.answerPage.locator('section').first().textContent()) ?? '', verdict)
+    await code.explainText(REQUEST)
+    await eventually(() => seeVerdict(/Denied/))
+    await repeatGesture('write a file', async () => {
+      // The file watcher starts late, so the file is written until the editor has reloaded it.
+      writeFileSync(join(code.folder, 'role.yaml'), `${role('reader', 'secrets')}# Watched.\n`)
+      assert.ok((await code.lines()).some(({ text }) => text === '# Watched.'))
+    })
+
+    renameSync(join(arriving, 'app'), join(code.folder, 'app'))
+    await eventually(() => seeVerdict(/Allowed/))
+
+    // On Linux, the watcher reports nothing in the subfolder of a folder that was moved in.
+    writeFileSync(join(code.folder, 'app/base/binding.yaml'), binding('bob'))
+    await code.explainText(REQUEST)
+    await eventually(() => seeVerdict(/Denied/))
   })
 })
 

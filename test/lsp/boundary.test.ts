@@ -5,9 +5,10 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { test } from 'vitest'
 import { createNodeEnvironment } from '../../server/src/lsp/node/node-host.ts'
-import { CurrentTargetRequest } from '../../server/src/lsp/protocol.ts'
+import { CheckWorkspaceRequest, CurrentTargetRequest } from '../../server/src/lsp/protocol.ts'
 import { type Files, folderWith } from '../support/cli/in-process.ts'
 import { startClient } from '../support/lsp/client.ts'
+import { createRecordingHost } from './recording-host.ts'
 
 const TEMPLATE = `apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
@@ -52,6 +53,26 @@ test('the server reads no path that leaves the repository', async () => {
     assert.doesNotMatch(answer, /canary/)
     assert.match(answer, /which was not read \(it is (?:a link to a place )?outside the repository\)/)
   }
+})
+
+test('no configuration in a subfolder or next to an open file, and no event, makes the server read outside', async () => {
+  const folder = folderWith({
+    'home/hosts.yml': 'token: canary\n',
+    'home/downloads/.whichrule.yaml': naming('secret.yaml'),
+    'home/downloads/secret.yaml': 'token: canary\n',
+    'repo/.git/HEAD': '',
+    'repo/sub/.whichrule.yaml': naming('../../home/hosts.yml'),
+  })
+  const top = pathToFileURL(folder).href
+  const { host, readUris } = createRecordingHost()
+  const client = await startClient({ host, workspaceFolders: [`${top}/repo`] })
+  const opened = `${top}/home/downloads/binding.yaml`
+  client.open(TEMPLATE, opened)
+  await client.connection.sendRequest(CheckWorkspaceRequest, {})
+  const changes = [`${top}/repo/../home/hosts.yml`, `${top}/home/hosts.yml`].map(uri => ({ uri, type: 1 }))
+  await client.connection.sendNotification('workspace/didChangeWatchedFiles', { changes })
+  await client.connection.sendRequest(CheckWorkspaceRequest, {})
+  assert.deepEqual(new Set(readUris), new Set([opened, `${top}/repo/sub/.whichrule.yaml`]))
 })
 
 test('the server reads no configuration that is a link out of the repository', async () => {

@@ -4,16 +4,10 @@ import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { onTestFinished } from 'vitest'
 import type { CodeLens, Hover, Location, MarkupContent } from 'vscode-languageserver'
-import { nodeFiles } from '../../server/src/lsp/node/node-files.ts'
 import { createNodeEnvironment } from '../../server/src/lsp/node/node-host.ts'
-import {
-  type CurrentTarget,
-  type ExplainResult,
-  FileRequest,
-  FilesRequest,
-  type SelectedTarget,
-} from '../../server/src/lsp/protocol.ts'
+import type { CurrentTarget, ExplainResult, SelectedTarget } from '../../server/src/lsp/protocol.ts'
 import { startClient } from '../support/lsp/client.ts'
+import { provideFiles } from './provide-files.ts'
 
 export const POLICY = 'shop/templates/policy.yaml'
 export const RBAC = 'shop/templates/rbac.yaml'
@@ -38,17 +32,7 @@ export async function openChart(files: Record<string, string | Uint8Array> = {},
       workspaceFolders: [root],
       initializationOptions: { codeLens: true, commands: true, files: where === 'browser' },
     },
-    connection => {
-      connection.onRequest(FilesRequest, async () => ({ uris: [...(await nodeFiles.list([root]))] }))
-      connection.onRequest(FileRequest, async ({ uri }) => {
-        const found = await nodeFiles.read(uri)
-        return typeof found === 'object'
-          ? { base64: Buffer.from(found).toString('base64') }
-          : found === undefined
-            ? null
-            : { text: found }
-      })
-    },
+    connection => provideFiles(connection, () => [root]),
   )
   const uriOf = (path: string) => `${root}/${path}`
   const texts = new Map<string, string>()

@@ -4,8 +4,6 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { afterAll, test } from 'vitest'
-import { WatchKind } from 'vscode-languageserver'
-import { MANIFESTS_GLOB } from '../../server/src/base/file-names.ts'
 import { createNodeEnvironment } from '../../server/src/lsp/node/node-host.ts'
 import { combineSettings, readEditorSettings } from '../../server/src/lsp/settings/settings.ts'
 import { PLAIN, startClient, type TestClient, URI, VSCODE } from '../support/lsp/client.ts'
@@ -78,6 +76,7 @@ test('Changed settings apply at once, and the client is asked to refresh', async
   const client = await startClient({ configuration: () => ({ rules: { [RULE]: severity } }) })
   client.open(POLICY)
   assert.equal(await severityIn(client), 1)
+  client.asked.length = 0
   severity = 'warning'
   await client.connection.sendNotification('workspace/didChangeConfiguration', { settings: null })
   assert.equal(await severityIn(client), 2)
@@ -96,16 +95,7 @@ test('A client that provides settings is asked for notifications of changes', as
     client.registered.map(({ method, registerOptions }) => [method, registerOptions]),
     [
       ['workspace/didChangeConfiguration', { section: 'whichrule' }],
-      [
-        'workspace/didChangeWatchedFiles',
-        {
-          watchers: [
-            { globPattern: MANIFESTS_GLOB },
-            { globPattern: '**/{*.go,go.mod}' },
-            { globPattern: '**/*', kind: WatchKind.Delete },
-          ],
-        },
-      ],
+      ['workspace/didChangeWatchedFiles', { watchers: [{ globPattern: '**/*' }] }],
     ],
   )
 })

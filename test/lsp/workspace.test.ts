@@ -5,12 +5,10 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { afterAll, test } from 'vitest'
 import type { Diagnostic } from 'vscode-languageserver'
-import { WatchKind } from 'vscode-languageserver'
-import { MANIFESTS_GLOB } from '../../server/src/base/file-names.ts'
 import type { FileSource } from '../../server/src/lsp/files/file-source.ts'
 import { createNodeEnvironment } from '../../server/src/lsp/node/node-host.ts'
 import { ExplainRequest, FileRequest, FilesRequest } from '../../server/src/lsp/protocol.ts'
-import { PLAIN, type Setup, startClient, type TestClient, VSCODE } from '../support/lsp/client.ts'
+import { PLAIN, type Setup, startClient, type TestClient } from '../support/lsp/client.ts'
 
 const ROOT = 'file:///work'
 const POLICY = `${ROOT}/policies/web.yaml`
@@ -299,20 +297,6 @@ test('A client provides files to a server without file access', async () => {
   client.open(policy('web', 80), uri)
   await ask(client, REQUEST, uri)
   assert.deepEqual(await codes(client, uri), ['netpol/selects-no-pods'])
-})
-
-test('Manifests and configurations are watched', async () => {
-  const client = await startClient({ capabilities: VSCODE })
-  client.open(policy('web', 80), POLICY)
-  await client.pull(undefined, POLICY)
-  const watch = client.registered.find(({ method }) => method === 'workspace/didChangeWatchedFiles')
-  assert.deepEqual(watch?.registerOptions, {
-    watchers: [
-      { globPattern: MANIFESTS_GLOB },
-      { globPattern: '**/{*.go,go.mod}' },
-      { globPattern: '**/*', kind: WatchKind.Delete },
-    ],
-  })
 })
 
 test('Patches are not whole objects, from the moment that a kustomization names them', async () => {

@@ -127,12 +127,22 @@ export function createServerHandle(
     return await answer.catch(() => undefined)
   }
 
+  const tell: Server['tell'] = async (method, params) => {
+    const client = (await server)?.client
+    if (client?.isRunning()) await client.sendNotification(method, params).catch(() => undefined)
+  }
+
+  // The file watcher can miss what the user did in another window. Any event makes the server look at the disk.
+  const focusListener = window.onDidChangeWindowState(({ focused }) => {
+    if (focused) void tell('workspace/didChangeWatchedFiles', { changes: [] })
+  })
   // Granting trust enables downloads, so the answers are rendered again with that button.
   const trustListener = workspace.onDidGrantWorkspaceTrust(() => answersEmitter.fire())
   context.subscriptions.push(
     startEmitter,
     answersEmitter,
     expectationsEmitter,
+    focusListener,
     trustListener,
     { dispose: stopServer },
     { dispose: () => output?.dispose() },
@@ -156,10 +166,7 @@ export function createServerHandle(
     },
     canDownload: () => launcher.runsPrograms && workspace.isTrusted,
     uriOf,
-    tell: async (method, params) => {
-      const client = (await server)?.client
-      if (client?.isRunning()) await client.sendNotification(method, params).catch(() => undefined)
-    },
+    tell,
     onDidStart: startEmitter.event,
     onDidChangeAnswers: answersEmitter.event,
     onDidChangeExpectations: expectationsEmitter.event,

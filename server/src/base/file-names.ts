@@ -52,7 +52,7 @@ const MANIFEST_PATTERNS = ['*.yaml', '*.yml', '*.json'].flatMap(pattern => [
   ...TEMPLATE_EXTENSIONS.map(extension => `${pattern}.${extension}`),
 ])
 
-/** The files of `isManifestFileName`, and some more that end in ".j2", for an editor's search and its file watcher. */
+/** The files of `isManifestFileName`, and some more that end in ".j2", for an editor's search. */
 export const MANIFESTS_GLOB = `**/{${MANIFEST_PATTERNS.join(',')},*.j2,*.tpl,*.env,.sourceignore,Kustomization}`
 
 /** Tools that can define objects, and whose files are not read. */

@@ -9,18 +9,14 @@ import {
   DidCloseTextDocumentNotification,
   DidOpenTextDocumentNotification,
   DidSaveTextDocumentNotification,
-  FileChangeType,
-  type FileSystemWatcher,
   InitializedNotification,
   InlayHintRefreshRequest,
   type Registration,
   RegistrationRequest,
-  WatchKind,
 } from 'vscode-languageserver'
-import { GO_FILES_GLOB, isGoFile, MANIFESTS_GLOB } from '../base/file-names.ts'
-import { once } from '../base/memoize.ts'
+import { isGoFile } from '../base/file-names.ts'
 import { isNonNegativeInteger, isObject, type Params, readItemUris } from './connection/params.ts'
-import { isConfigurationUri } from './files/shared-uris.ts'
+import { throttle } from './connection/turn.ts'
 import { createDiagnosticsPublisher, type Publisher } from './language/diagnostics.ts'
 import { AnswersChangedNotification, BaselineNotification } from './protocol.ts'
 import { createMarkerPublisher } from './questions/markers.ts'
@@ -35,17 +31,20 @@ interface Updates {
   refreshAll(): void
 }
 
+/** A tool that writes thousands of files can cause as many events. They share one comparison with the disk in this time. */
+const EVENT_INTERVAL_MS = 1_000
+
 /** Handles the client's notifications about its files, its settings and the files related to them. */
 export function handleNotifications(connection: Connection, session: Session): Pick<Updates, 'refreshAll'> {
   const updates = createUpdates(connection, session)
   connection.onNotification(InitializedNotification.type, () => {
     registerForChanges(connection, session)
-    session.workspace.restart(session.folders)
+    session.workspace.setFolders(session.folders)
     session.workspaceProblems.update()
   })
   handleOpenFileChanges(connection, session, updates)
   handleWorkspaceChanges(connection, session, updates)
-  handleBackgroundResults(connection, session, updates)
+  handleBackgroundResults(session, updates)
   return updates
 }
 
@@ -77,6 +76,7 @@ function handleOpenFileChanges(connection: Connection, session: Session, updates
     if (typeof uri !== 'string' || typeof text !== 'string' || isGoFile(uri)) return
     documents.open(uri, readVersion(version), text)
     scopes.forget(uri)
+    workspace.syncOpenFiles()
     workspaceProblems.opened(uri)
     publisher?.changed(uri)
     checkGoFiles()
@@ -91,7 +91,9 @@ function handleOpenFileChanges(connection: Connection, session: Session, updates
     const { uri } = readTextDocument(params)
     if (typeof uri !== 'string') return
     documents.typing.finish()
-    if (isConfigurationUri(uri)) reloadConfigurations(session, updates)
+    documents.get(uri)?.markSaved()
+    workspace.report([uri])
+    void workspace.refresh()
   })
   connection.onNotification(DidCloseTextDocumentNotification.type, params => {
     const { uri } = readTextDocument(params)
@@ -102,7 +104,7 @@ function handleOpenFileChanges(connection: Connection, session: Session, updates
     reports.forget(uri)
     publisher?.closed(uri)
     // Unsaved text is gone, which can also affect the problems of other files.
-    void workspace.changed([uri])
+    workspace.syncOpenFiles()
   })
 }
 
@@ -146,7 +148,7 @@ function createEditHandler(connection: Connection, session: Session, updates: Up
 
 /** Registers the handlers for changes of the baseline, the settings, the saved files and the workspace folders. */
 function handleWorkspaceChanges(connection: Connection, session: Session, updates: Updates): void {
-  const { scopes, workspace, baselines, workspaceProblems } = session
+  const { scopes, workspace, baselines } = session
   connection.onNotification(BaselineNotification, params => {
     if (!isObject(params) || !isObject(params.files)) return
     baselines.set(params.files)
@@ -157,62 +159,27 @@ function handleWorkspaceChanges(connection: Connection, session: Session, update
     scopes.push(isObject(settings) ? settings[SECTION] : undefined)
     updates.refreshAll()
   })
+  const refreshFiles = throttle(() => void workspace.refresh(), EVENT_INTERVAL_MS)
+  // The extension also sends this without changes, when its window gets the focus.
   connection.onNotification(DidChangeWatchedFilesNotification.type, params => {
-    const changedUris = readChangedUris(params)
-    if (changedUris.some(isConfigurationUri)) reloadConfigurations(session, updates)
-    else void workspace.changed(changedUris)
-    // For a folder that is deleted or renamed, there is no event about its files.
-    if (readDeletedUris(params).some(workspace.hasFilesIn)) void workspace.listAgain()
+    workspace.report(readItemUris(isObject(params) ? params.changes : undefined))
+    refreshFiles()
   })
   connection.onNotification(DidChangeWorkspaceFoldersNotification.type, params => {
     const { added, removed } = readFolderChanges(params)
-    workspace.restart([...workspace.folders().filter(folder => !removed.includes(folder)), ...added])
-    workspaceProblems.update()
+    workspace.setFolders([...workspace.folders().filter(folder => !removed.includes(folder)), ...added])
   })
-}
-
-/**
- * Discards the cached configurations and settings. A configuration decides which files are ignored and which are
- * related, so all files are read again.
- */
-function reloadConfigurations({ host, workspace, scopes }: Session, { refreshAll }: Updates): void {
-  host.forgetConfigurations()
-  workspace.restart()
-  scopes.forget()
-  refreshAll()
 }
 
 /** Tells the client about results that became known after its requests were answered. */
-function handleBackgroundResults(connection: Connection, session: Session, updates: Updates): void {
-  const { client, scopes, workspace, downloadCache } = session
+function handleBackgroundResults({ scopes, workspace, downloadCache }: Session, updates: Updates): void {
   workspace.onRead(updates.refreshAll)
   downloadCache.onChanged(updates.refreshAll)
-  // Templates and kustomizations can read files of any name. All files are only watched once that is needed, because
-  // most of the events are irrelevant.
-  const watchAllFiles = once(
-    () => client.registers.watchedFiles && watchFiles(connection, 'charts', [{ globPattern: '**/*' }]),
-  )
-  workspace.onKustomizeFiles(watchAllFiles)
-  workspace.onListed(({ charts, configurationFor }) => {
-    if (charts.chartUris.size > 0) watchAllFiles()
-    // Configurations that come from the client are only known after the listing.
-    if (configurationFor) scopes.forget()
+  workspace.onListed(() => {
+    // The settings include those of the configurations.
+    scopes.forget()
     updates.checkGoFiles()
   })
-}
-
-/** The server watches manifests, the configuration, Go files for their kubebuilder markers, and deleted folders. */
-const WATCHED_FILES: FileSystemWatcher[] = [
-  { globPattern: MANIFESTS_GLOB },
-  { globPattern: GO_FILES_GLOB },
-  { globPattern: '**/*', kind: WatchKind.Delete },
-]
-
-const readChangedUris = (params: unknown): string[] => readItemUris(isObject(params) ? params.changes : undefined)
-
-function readDeletedUris(params: unknown): string[] {
-  const changes = isObject(params) && Array.isArray(params.changes) ? params.changes : []
-  return readItemUris(changes.filter(change => isObject(change) && change.type === FileChangeType.Deleted))
 }
 
 function readFolderChanges(params: unknown): { added: string[]; removed: string[] } {
@@ -234,15 +201,15 @@ function registerForChanges(connection: Connection, { client: { registers } }: S
   const { method } = DidChangeConfigurationNotification
   if (registers.configuration)
     sendRegistration(connection, { id: 'configuration', method, registerOptions: { section: SECTION } })
-  if (registers.watchedFiles) watchFiles(connection, 'files', WATCHED_FILES)
+  if (registers.watchedFiles) sendRegistration(connection, WATCH_ALL_FILES)
 }
 
-const watchFiles = (connection: Connection, id: string, watchers: FileSystemWatcher[]): void =>
-  sendRegistration(connection, {
-    id,
-    method: DidChangeWatchedFilesNotification.method,
-    registerOptions: { watchers },
-  })
+/** Templates and kustomizations can read files of any name, and a watcher may only report the folder of a new file. */
+const WATCH_ALL_FILES: Registration = {
+  id: 'files',
+  method: DidChangeWatchedFilesNotification.method,
+  registerOptions: { watchers: [{ globPattern: '**/*' }] },
+}
 
 const sendRegistration = (connection: Connection, registration: Registration): void =>
   ignoreRejection(connection.sendRequest(RegistrationRequest.type, { registrations: [registration] }))

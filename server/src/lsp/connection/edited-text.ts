@@ -30,6 +30,7 @@ export function createEditableText(text: string, toUtf16Column: ToUnits) {
   }
 
   return {
+    text: (): string => lines.join(''),
     /** Parses on demand, not after every edit. */
     stream(reusableStream?: YamlStream): YamlStream {
       if (!stream) stream = parseStream(lines.join(''), reusableStream)

@@ -60,3 +60,23 @@ export async function runCancellable<T>(
     sliceStart = performance.now()
   }
 }
+
+/**
+ * Returns a function that runs `work` at most once in each interval. The first call runs it at once, and the calls
+ * during an interval run it at its end.
+ */
+export function throttle(work: () => void, intervalMs: number): () => void {
+  let isWaiting = false
+  let isDue = false
+  function run(): void {
+    isDue = isWaiting
+    if (isWaiting) return
+    isWaiting = true
+    setTimeout(() => {
+      isWaiting = false
+      if (isDue) run()
+    }, intervalMs)
+    work()
+  }
+  return run
+}

@@ -102,7 +102,7 @@ export function createDiagnosticReports(client: Client, sources: Sources): Repor
 
   return {
     async make(document, { options, isDisabled }, isStale) {
-      if (isDisabled) return toReport(document, [])
+      if (isDisabled || documents.get(document.uri)?.isDeleted()) return toReport(document, [])
       while (!isStale()) {
         const report = await check(document, options, isStale)
         if (report) return report

@@ -1,8 +1,10 @@
+import type { SourceText } from '../../api/text.ts'
 import { CONFIG_FILE, type Config } from '../../config/config.ts'
 import { compileIgnoreList } from '../../config/ignore.ts'
 import { readConfig } from '../../config/read-config.ts'
 import { ruleIds } from '../../rules/index.ts'
 import { resolvePath } from '../../workspace/files/paths.ts'
+import { isConfigurationUri } from './shared-uris.ts'
 
 export interface ConfigurationFile {
   /** Percent-encoded like the client's URIs. */
@@ -16,16 +18,23 @@ export interface ConfigurationFile {
 
 export type FindConfiguration = (uri: string) => ConfigurationFile | undefined
 
-/** Reads the configurations among listed files, for folders that only the client can read. The nearest one applies to a file. */
-export async function readConfigurations(
-  folders: readonly string[],
+/** Reads the configurations among listed files, for folders that only the client can read. */
+export async function readConfigurationTexts(
   uris: readonly string[],
   read: (uri: string) => Promise<unknown>,
-): Promise<FindConfiguration> {
-  const configurations: (ConfigurationFile & { folder: string })[] = []
-  for (const uri of uris.filter(listedUri => listedUri.endsWith(`/${CONFIG_FILE}`))) {
+): Promise<SourceText[]> {
+  const texts: SourceText[] = []
+  for (const uri of uris.filter(isConfigurationUri)) {
     const text = await read(uri).catch(() => undefined)
-    if (typeof text !== 'string') continue
+    if (typeof text === 'string') texts.push({ uri, text })
+  }
+  return texts
+}
+
+/** Creates the lookup for the nearest of these configurations above a file. */
+export function createConfigurationFinder(folders: readonly string[], texts: readonly SourceText[]): FindConfiguration {
+  const configurations: (ConfigurationFile & { folder: string })[] = []
+  for (const { uri, text } of texts) {
     const { config } = readConfig({ uri, text }, ruleIds)
     const folder = uri.slice(0, -CONFIG_FILE.length)
     const isIgnored = compileIgnoreList(config.ignore ?? [])

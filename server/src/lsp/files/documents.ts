@@ -2,6 +2,7 @@ import type { YamlStream } from '../../yaml/document.ts'
 import { type Converter, documentAtLine } from '../connection/convert.ts'
 import { createEditableText, type TextChange } from '../connection/edited-text.ts'
 import { isObject, readRangeValue } from '../connection/params.ts'
+import { type SavedState, trackSavedState } from './saved-state.ts'
 import { createTyping, type Typing } from './typing.ts'
 
 /** A file that is open in the editor. */
@@ -15,10 +16,13 @@ export interface OpenDocument {
   stream(saved?: YamlStream): YamlStream
 }
 
+/** An open file, with its relation to the file on disk. */
+export interface TrackedDocument extends OpenDocument, SavedState {}
+
 export interface OpenDocuments {
   typing: Typing
-  get(uri: string): OpenDocument | undefined
-  all(): OpenDocument[]
+  get(uri: string): TrackedDocument | undefined
+  all(): TrackedDocument[]
   /** Opening a file that is already open replaces it. */
   open(uri: string, version: number, text: string): void
   /**
@@ -33,7 +37,7 @@ export interface OpenDocuments {
   close(uri: string): void
 }
 
-interface EditableDocument extends OpenDocument {
+interface EditableDocument extends TrackedDocument {
   edit(change: TextChange): void
 }
 
@@ -62,7 +66,14 @@ export function createOpenDocuments({ units: toUtf16Column }: Pick<Converter, 'u
     get: uri => open.get(uri),
     all: () => [...open.values()],
     open(uri, version, text) {
-      const document = { uri, version, revision: ++lastRevision, ...createEditableText(text, toUtf16Column) }
+      const editableText = createEditableText(text, toUtf16Column)
+      const document = {
+        uri,
+        version,
+        revision: ++lastRevision,
+        ...editableText,
+        ...trackSavedState(editableText.text),
+      }
       open.set(uri, document)
       // VS Code starts the server while the first line of a new file is being typed.
       if (version > 1 && !/[\r\n]/.test(text)) pressKey(document, 0)

@@ -18,8 +18,11 @@ export interface Environment {
   files?: FileSource
   /** Sets the URIs of the open folders. Without Git, they are the boundary: no path outside of them is read. */
   setFolders?(folders: readonly string[]): void
-  /** Discards the cached configuration files, because they may have changed. */
-  forgetConfigurations(): void
+  /**
+   * Discards the cached configurations if one that was looked up has been changed, created or deleted since. Returns
+   * whether it did.
+   */
+  forgetChangedConfigurations(): boolean
   /** Runs kubectl; absent in a browser. */
   clusters?: Clusters
   /** The cache of remote charts; absent in a browser. */
@@ -65,5 +68,5 @@ export interface ClusterObjects extends Pick<SourceFile, 'cluster'> {
 /** An environment without files: everything comes from the client. */
 export const browserEnvironment: Environment = {
   configurationFor: () => undefined,
-  forgetConfigurations: () => {},
+  forgetChangedConfigurations: () => false,
 }

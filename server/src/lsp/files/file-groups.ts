@@ -18,10 +18,9 @@ import { uriNextTo } from './file-kinds.ts'
  */
 export interface FileGroup {
   /** The URIs of the values files that definitions name. They belong to the group wherever they are. */
-  values: Set<string>
-  fileAt(uri: string): SourceFile | undefined
-  uris(): string[]
-  put(uri: string, file: SourceFile | undefined): void
+  values: ReadonlySet<string>
+  /** Replaces a file, or removes it. Returns whether the group has changed. */
+  put(uri: string, file: SourceFile | undefined): boolean
   /** Applies the collected changes of the files that `isIncluded` accepts. The other changes stay pending. */
   snapshot(
     current: Pick<SnapshotSettings, 'kubernetesVersion' | 'findDownload'>,
@@ -63,10 +62,10 @@ export function createFileGroup(
   }
   return {
     values: new Set(valuesFiles.filter(uri => !outsideValuesFiles.has(uri))),
-    fileAt,
-    uris: () => [...new Set([...snapshot.files.keys(), ...pendingChanges.keys()])].filter(fileAt),
     put(uri, file) {
-      if (file !== fileAt(uri) && !outsideValuesFiles.has(uri)) pendingChanges.set(uri, file)
+      const isChange = file !== fileAt(uri) && !outsideValuesFiles.has(uri)
+      if (isChange) pendingChanges.set(uri, file)
+      return isChange
     },
     snapshot({ kubernetesVersion, findDownload }, isIncluded) {
       if (kubernetesVersion !== snapshot.settings.kubernetesVersion)

@@ -6,7 +6,7 @@ import { formatCount } from '../../base/wording.ts'
 import { createManifestSizeLimiter, mayBeManifest } from '../../workspace/files/manifests.ts'
 import { type SourceFile, savedFile, unreadFile } from '../../workspace/files/source-file.ts'
 import { type FileContent, FileRequest, FilesRequest } from '../protocol.ts'
-import { type FindConfiguration, readConfigurations } from './configurations.ts'
+import { createConfigurationFinder, type FindConfiguration, readConfigurationTexts } from './configurations.ts'
 import { type ChartFolders, findChartFolders } from './file-kinds.ts'
 
 /** The text of a file, or the bytes of a chart archive. It is undefined if there is no such file. */
@@ -21,7 +21,15 @@ export interface FileSource {
   list(folders: readonly string[]): Promise<readonly string[]>
   /** Rejects if a file cannot be read, or is too large. */
   read(uri: string): Promise<Content>
+  /**
+   * Returns a text that changes whenever the file does, also if it is created or deleted. It is absent if the files come
+   * from the client, where asking for each file would take too long.
+   */
+  stamp?(uri: string): string
 }
+
+/** The source of a server that only knows the open files. */
+export const NO_FILES: FileSource = { list: async () => [], read: async () => undefined }
 
 /** The files of a client that provides them: in a browser, or if the workspace is not in a local file system. */
 export const createClientFileSource = (connection: Connection): FileSource => ({
@@ -37,19 +45,33 @@ export function decodeFileContent(sent: FileContent): Content {
   return 'base64' in sent ? Uint8Array.from(atob(sent.base64), char => char.charCodeAt(0)) : sent.text
 }
 
-/** One listing of the workspace folders, with a reader that enforces the size limits. */
+/** A `FileSource` with limits on the number and size of its files. */
+export interface Disk extends Pick<FileSource, 'read' | 'stamp'> {
+  list(folders: readonly string[]): Promise<ListedFiles>
+  createReader(charts: ChartFolders): LimitedReader
+}
+
+/** One listing of the workspace folders. */
 export interface ListedFiles {
-  uris: readonly string[]
+  uris: ReadonlySet<string>
   /** Go files are not among `uris`. They do not count for the limit, because only the few with markers are kept. */
   goUris: ReadonlySet<string>
-  /** The modules.txt of each Go vendor folder. Changes to the files in these folders are skipped. */
+  /** The modules.txt of each Go vendor folder. The files in these folders are skipped. */
   vendorIndexUris: readonly string[]
   /** The folders have more files than the limit. */
   isCut?: boolean
   charts: ChartFolders
   /** Absent if the server reads configurations from its own file system. */
   configurationFor?: FindConfiguration | undefined
+  /** Describes the files that decide how all others are read, such as each Chart.yaml. It is absent before the first listing. */
+  layout?: string
+}
+
+/** Reads files within the limits on their total size. */
+export interface LimitedReader {
   read(uri: string, use?: FileUse): Promise<SourceFile | undefined>
+  /** Stops counting a file that is no longer kept. */
+  release(uri: string): void
 }
 
 /** How a file is referenced. A referenced file's content is kept regardless of its extension. */
@@ -60,33 +82,37 @@ export interface FileUse {
   isForKustomize?: boolean
 }
 
-export type ListFiles = (folders: readonly string[]) => Promise<ListedFiles>
-
 /**
  * Lists and reads files within the limits on their number and size. The log names each file that is skipped. If the client
  * supplies the files, as in a browser, each .whichrule.yaml is read through it as well.
  */
-export function createLimitedFileLister(
-  source: FileSource,
-  connection: Connection,
-  areFilesFromClient: boolean,
-): ListFiles {
+export function createDisk(source: FileSource, connection: Connection, areFilesFromClient: boolean): Disk {
   const notices = createNotices(connection)
-  return async folders => {
+
+  async function list(folders: readonly string[]): Promise<ListedFiles> {
     const listedUris = await source.list(folders)
     const listedCharts = findChartFolders(listedUris)
     // Go files are only read for their kubebuilder RBAC markers, so they do not count as manifests.
     const goUris = new Set(listedUris.filter(uri => isOnlyForMarkers(uri, listedCharts)))
     const vendorIndexUris = listedUris.filter(isGoVendorIndex)
     const countedUris = listedUris.filter(uri => !goUris.has(uri) && !isGoVendorIndex(uri))
-    const hasTooManyFiles = countedUris.length > INPUT_LIMITS.workspaceFiles
-    if (hasTooManyFiles) notices.warnOnce(TOO_MANY)
+    const isCut = countedUris.length > INPUT_LIMITS.workspaceFiles
+    if (isCut) notices.warnOnce(TOO_MANY)
     const uris = countedUris.slice(0, INPUT_LIMITS.workspaceFiles)
     const charts = findChartFolders(uris)
-    const read = createLimitedReader(source, charts, notices)
-    const configurationFor = areFilesFromClient ? await readConfigurations(folders, uris, source.read) : undefined
-    return { uris, goUris, vendorIndexUris, isCut: hasTooManyFiles, charts, read, configurationFor }
+    const configurations = areFilesFromClient ? await readConfigurationTexts(uris.toSorted(), source.read) : undefined
+    return {
+      uris: new Set(uris),
+      goUris,
+      vendorIndexUris,
+      isCut,
+      charts,
+      configurationFor: configurations && createConfigurationFinder(folders, configurations),
+      layout: JSON.stringify([[...charts.chartUris, ...vendorIndexUris].sort(), configurations]),
+    }
   }
+
+  return { ...source, list, createReader: charts => createLimitedReader(source, charts, notices) }
 }
 
 interface Notices {
@@ -108,14 +134,20 @@ const createNotices = (connection: Connection): Notices => ({
 })
 
 /**
- * Returns a function that reads a saved file. A file that cannot be read, or exceeds a limit on the total size, is
+ * Creates a reader for saved files. A file that cannot be read, or exceeds a limit on the total size, is
  * returned without content. Manifests and data have separate limits, because a parsed manifest takes much more memory
  * than a text.
  */
-function createLimitedReader(source: FileSource, charts: ChartFolders, notices: Notices): ListedFiles['read'] {
+function createLimitedReader(source: FileSource, charts: ChartFolders, notices: Notices): LimitedReader {
   const hasRoomForManifest = createManifestSizeLimiter()
   const hasRoomForData = createDataBudget()
-  return async (uri, use = {}) => {
+
+  function release(uri: string): void {
+    hasRoomForManifest(uri, '')
+    hasRoomForData(uri, 0)
+  }
+
+  async function read(uri: string, use: FileUse = {}): Promise<SourceFile | undefined> {
     const content = await source.read(uri).catch(error => (error instanceof Error ? error : new Error(`${error}`)))
     if (content instanceof Error) return notices.skipFile(uri, content.message)
     if (content === undefined) return undefined
@@ -130,6 +162,8 @@ function createLimitedReader(source: FileSource, charts: ChartFolders, notices: 
     }
     return file
   }
+
+  return { read, release }
 }
 
 /**

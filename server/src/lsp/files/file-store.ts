@@ -1,10 +1,9 @@
 /**
- * Stores the workspace's saved and open files, sorted into groups of related files. The store is replaced when a
- * configuration changes.
+ * Stores the workspace's saved and open files, sorted into groups of related files. The store is replaced when the
+ * folders, the charts or a configuration change.
  */
 
 import {
-  findOtherToolByFileName,
   isGoFile,
   isGoSource,
   isInGoVendorFolder,
@@ -13,59 +12,79 @@ import {
   isSkippedFolder,
   mayMatterInGo,
 } from '../../base/file-names.ts'
+import type { Task } from '../../base/task.ts'
 import { CONFIG_FILE } from '../../config/config.ts'
 import { folderPath } from '../../workspace/files/paths.ts'
-import { editedFile, type SourceFile } from '../../workspace/files/source-file.ts'
+import { editedFile, isSameFile, type SourceFile } from '../../workspace/files/source-file.ts'
 import type { TestDataSettings } from '../../workspace/project/test-data.ts'
 import { RENDERED_SCHEME } from '../protocol.ts'
 import type { FindConfiguration } from './configurations.ts'
-import type { OpenDocuments } from './documents.ts'
+import type { OpenDocuments, TrackedDocument } from './documents.ts'
+import type { DownloadCache } from './download-cache.ts'
 import type { Environment } from './environment.ts'
 import { createFileGroup, type FileGroup } from './file-groups.ts'
 import { findChartFolders, mayHaveRole } from './file-kinds.ts'
-import { type Content, type FileUse, isOnlyForMarkers, type ListedFiles, toSourceFile } from './file-source.ts'
-import { createKustomizeFiles } from './kustomize-files.ts'
-import { isWalkthroughUri, PREVIEW_SCHEME, WALKTHROUGH_SCHEME } from './shared-uris.ts'
+import {
+  type Content,
+  type Disk,
+  type FileUse,
+  isOnlyForMarkers,
+  type LimitedReader,
+  type ListedFiles,
+  toSourceFile,
+} from './file-source.ts'
+import { createKustomizeFiles, type KustomizeFiles } from './kustomize-files.ts'
+import { configurationUriIn, isWalkthroughUri, PREVIEW_SCHEME, WALKTHROUGH_SCHEME } from './shared-uris.ts'
 
+/**
+ * The store has the open files, and the saved files that are listed, or that a kustomization or a target names. Whatever
+ * may change one of them marks it as outdated, and `read` then brings it up to date.
+ */
 export interface FileStore {
   folders: readonly string[]
-  files(): ListedFiles
-  setFiles(files: ListedFiles): void
+  listing(): ListedFiles
+  /**
+   * Takes a later listing with the same layout, and marks the files that are new, gone or changed. Without stamps, a
+   * file has changed if `isReported` accepts it.
+   */
+  compare(listing: ListedFiles, isReported: (uri: string) => boolean): Task<void>
+  /** Marks a file whatever its stamp says, because two writes in quick succession can leave the same stamp. */
+  markOutdated(uri: string): void
+  /** Returns the marked files, and clears the marks. Reading them can mark further files. */
+  takeOutdated(): string[]
+  hasOutdated(): boolean
+  read(uri: string): Promise<void>
+  /** Returns whether anything but an edit has changed the user's files since the last call. */
+  takeHasChanged(): boolean
+  /** Puts the current text of the open files into their groups, and marks the files that were opened or closed. */
+  sync(): void
+  /** Replaces the values files that the user has selected for the group of a file. They can be anywhere. */
+  selectValues(selection: SelectedValues): void
   configurationFor: FindConfiguration
   /** A group is named by the URI that its configuration has, or would have. */
   groupNameOf(uri: string): string
   groupOf(uri: string): FileGroup
   /** Lists the groups of the user's current files, without downloads, previews and the walkthrough. */
   groupNames(): string[]
-  /** The files that the groups have now. */
-  uris(): string[]
+  /** Drops the groups outside of the folders that no longer have an open file, such as that of a closed preview. */
+  dropUnusedGroups(): void
+  /** Whether the search of the folders reaches this file or folder. */
+  isInFolders(uri: string): boolean
   /** Whether a check of the workspace includes this file: a manifest or a template in one of the folders. */
   isChecked(uri: string): boolean
-  /** The values files that definitions name. */
-  valuesFiles(): string[]
-  /**
-   * Returns the Go files that still have to be read, each only once. Markers only matter for roles, so there are none
-   * before a role was read.
-   */
-  takeUnreadGoFiles(): string[]
-  /**
-   * Returns the files without a manifest extension that kustomizations started or stopped referencing since the last
-   * call.
-   */
-  takeChangedKustomizeFiles(): string[]
   /** The Go files that were read and have markers. */
   markerFiles(): string[]
-  /**
-   * Puts the current text of the open files into their groups. Returns the files that were closed since the last call.
-   */
-  sync(): string[]
-  /** Reads the saved file if it can affect any result. Returns whether it has changed. */
-  read(uri: string): Promise<boolean>
   /**
    * Converts other versions of files, such as the last commit's, to source files for each group that would contain
    * them.
    */
   versionsOf(contents: ReadonlyMap<string, Content>): FileVersion[]
+}
+
+export interface SelectedValues {
+  /** The file in which the selection was made. */
+  uri: string
+  values: readonly string[]
 }
 
 export interface FileVersion {
@@ -74,12 +93,18 @@ export interface FileVersion {
   file: SourceFile | undefined
 }
 
+export interface StoreSources {
+  readonly host: Environment
+  readonly disk: Disk
+  readonly documents: OpenDocuments
+  readonly downloadCache: DownloadCache
+}
+
 const NOT_LISTED: ListedFiles = {
-  uris: [],
+  uris: new Set(),
   goUris: new Set(),
   vendorIndexUris: [],
   charts: findChartFolders([]),
-  read: async () => undefined,
 }
 
 /**
@@ -98,69 +123,96 @@ function isReachedBySearch(relativePath: string): boolean {
   return !folderNames.some(name => name === '..' || isSkippedFolder(name))
 }
 
-interface StoreState {
+interface StoreState extends StoreSources {
   readonly folders: readonly string[]
   /** The folders, each with a final slash. */
   readonly folderPrefixes: readonly string[]
-  readonly host: Pick<Environment, 'configurationFor' | 'findRepository'>
-  readonly documents: OpenDocuments
-  readonly isDownloaded: (uri: string) => boolean
+  readonly limitedReader: LimitedReader
+  readonly files: Map<string, SourceFile>
   readonly groups: Map<string, FileGroup>
+  /** The stamp of each file that was read or looked for, from just before that. */
+  readonly stamps: Map<string, string | undefined>
+  readonly outdatedUris: Set<string>
   /** The revision of each open file that its group has. */
-  readonly syncedRevisions: Map<string, number>
-  readonly unreadGoFiles: Set<string>
-  readonly markerFiles: Set<string>
-  readonly kustomizeFiles: ReturnType<typeof createKustomizeFiles>
-  files: ListedFiles
-  hasRoles: boolean
+  readonly syncedRevisions: Map<string, number | 'deleted'>
+  /** The saved files with a role. Markers only matter for roles, so no Go file is read without one. */
+  readonly roleUris: Set<string>
+  readonly markerUris: Set<string>
+  readonly kustomizeFiles: KustomizeFiles
+  listing: ListedFiles
+  selectedValues?: SelectedValues
+  hasChanged: boolean
 }
 
 /**
- * Creates an empty store that sorts the files of these folders into groups of related files. `read` adds a saved file,
- * and `sync` adds the open ones.
+ * Creates a store that sorts the files of these folders into groups of related files. All listed files start as outdated.
+ * Without a listing, it only has the open files.
  */
 export function createFileStore(
+  { host, disk, documents, downloadCache }: StoreSources,
   folders: readonly string[],
-  host: StoreState['host'],
-  documents: OpenDocuments,
-  isDownloaded: (uri: string) => boolean,
+  listing = NOT_LISTED,
 ): FileStore {
   const state: StoreState = {
+    host,
+    disk,
+    documents,
+    downloadCache,
     folders,
     folderPrefixes: folders.map(folder => folder.replace(/\/?$/, '/')),
-    host,
-    documents,
-    isDownloaded,
+    limitedReader: disk.createReader(listing.charts),
+    files: new Map(),
     groups: new Map(),
+    stamps: new Map(),
+    outdatedUris: new Set(listing.uris),
     syncedRevisions: new Map(),
-    unreadGoFiles: new Set(),
-    markerFiles: new Set(),
+    roleUris: new Set(),
+    markerUris: new Set(),
     kustomizeFiles: createKustomizeFiles(uri => isInFolders(state, uri)),
-    files: NOT_LISTED,
-    hasRoles: false,
+    listing,
+    hasChanged: false,
   }
   return {
     folders,
+    listing: () => state.listing,
+    compare: (laterListing, isReported) => compare(state, laterListing, isReported),
+    markOutdated(uri) {
+      if (state.stamps.has(uri)) state.outdatedUris.add(uri)
+    },
+    takeOutdated() {
+      const uris = [...listOutdated(state)]
+      state.outdatedUris.clear()
+      return uris
+    },
+    hasOutdated: () => listOutdated(state).size > 0,
+    read: uri => read(state, uri),
+    takeHasChanged() {
+      const { hasChanged } = state
+      state.hasChanged = false
+      return hasChanged
+    },
+    sync: () => sync(state),
+    selectValues(selection) {
+      markAllOutdated(state, [...(state.selectedValues?.values ?? []), ...selection.values])
+      state.selectedValues = selection
+    },
     configurationFor: uri => configurationFor(state, uri),
     groupNameOf: uri => groupNameOf(state, uri),
     groupOf: uri => groupOf(state, uri),
-    sync: () => sync(state),
-    takeUnreadGoFiles: () => takeUnreadGoFiles(state),
-    takeChangedKustomizeFiles: state.kustomizeFiles.takeChanges,
-    versionsOf: contents => versionsOf(state, contents),
-    read: uri => (isOnlyForMarkers(uri, state.files.charts) ? readGoFile(state, uri) : readManifest(state, uri)),
-    markerFiles: () => [...state.markerFiles],
-    files: () => state.files,
-    setFiles: listing => setFiles(state, listing),
-    groupNames: () => [...state.groups.keys()].filter(name => !hasOwnGroup(state, name) && !isWalkthroughUri(name)),
-    uris: () => [...state.groups.values()].flatMap(group => group.uris()),
+    groupNames: () =>
+      [...state.groups.keys()].filter(name => !hasOwnGroup(state, name) && !isWalkthroughUri(name)).sort(),
+    dropUnusedGroups: () => dropUnusedGroups(state),
+    isInFolders: uri => folders.includes(uri) || isInFolders(state, uri),
     isChecked: uri => isInFolders(state, uri) && (isManifest(state, uri) || isTemplate(state, uri)),
-    valuesFiles: () => [...state.groups.values()].flatMap(({ values }) => [...values]),
+    markerFiles: () => [...state.markerUris],
+    versionsOf: contents => versionsOf(state, contents),
   }
 }
 
 const configurationFor = (state: StoreState, uri: string) =>
-  state.isDownloaded(uri) ? undefined : (state.host.configurationFor(uri) ?? state.files.configurationFor?.(uri))
+  state.downloadCache.contains(uri)
+    ? undefined
+    : (state.host.configurationFor(uri) ?? state.listing.configurationFor?.(uri))
 
 const isIgnored = (state: StoreState, uri: string): boolean => configurationFor(state, uri)?.ignores(uri) === true
 
@@ -169,15 +221,17 @@ const isIgnored = (state: StoreState, uri: string): boolean => configurationFor(
  * that are not checked.
  */
 const isNeeded = (state: StoreState, uri: string): boolean =>
-  !isIgnored(state, uri) || !isIgnored(state, state.files.charts.chartFileOf(uri) ?? uri)
+  !isIgnored(state, uri) || !isIgnored(state, state.listing.charts.chartFileOf(uri) ?? uri)
 
 /**
  * Whether a file is kept in `groupOf(uri)`. A downloaded file can be open, and the cache can be inside a folder.
  * Still, such a file only counts through the targets that name it.
  */
-const belongsInGroup = (state: StoreState, uri: string): boolean => !state.isDownloaded(uri) && isNeeded(state, uri)
+const belongsInGroup = (state: StoreState, uri: string): boolean =>
+  !state.downloadCache.contains(uri) && isNeeded(state, uri)
 
-const hasOwnGroup = (state: StoreState, uri: string): boolean => showsOtherState(uri) || state.isDownloaded(uri)
+const hasOwnGroup = (state: StoreState, uri: string): boolean =>
+  showsOtherState(uri) || state.downloadCache.contains(uri)
 
 function groupNameOf(state: StoreState, uri: string): string {
   if (hasOwnGroup(state, uri)) return uri
@@ -198,115 +252,189 @@ function findTestDataSettings(state: StoreState, groupName: string): TestDataSet
 
 function groupOf(state: StoreState, uri: string): FileGroup {
   const name = groupNameOf(state, uri)
-  const group =
-    state.groups.get(name) ?? createFileGroup(name, configurationFor(state, uri), findTestDataSettings(state, name))
+  const knownGroup = state.groups.get(name)
+  if (knownGroup) return knownGroup
+  const group = createFileGroup(name, configurationFor(state, uri), findTestDataSettings(state, name))
   state.groups.set(name, group)
+  markAllOutdated(state, group.values)
   return group
 }
 
-const groupsWithValuesFile = (state: StoreState, uri: string): FileGroup[] =>
-  [...state.groups.values()].filter(({ values }) => values.has(uri))
+function dropUnusedGroups(state: StoreState): void {
+  const usedUris = [...state.folders.map(configurationUriIn), ...state.documents.all().map(({ uri }) => uri)]
+  const usedNames = new Set(usedUris.map(uri => groupNameOf(state, uri)))
+  for (const [name, { values }] of state.groups) {
+    if (usedNames.has(name) || isInFolders(state, name)) continue
+    state.groups.delete(name)
+    markAllOutdated(state, values)
+  }
+}
 
-const fileAt = (state: StoreState, uri: string) =>
-  (groupsWithValuesFile(state, uri)[0] ?? groupOf(state, uri)).fileAt(uri)
+/** Lists the names of the groups that use a file as Helm values. */
+function listGroupsWithValuesFile(state: StoreState, uri: string): string[] {
+  const { groups, selectedValues } = state
+  const names = [...groups].flatMap(([name, { values }]) => (values.has(uri) ? name : []))
+  return selectedValues?.values.includes(uri) ? [...names, groupNameOf(state, selectedValues.uri)] : names
+}
+
+/** Whether a file belongs in `groupOf(uri)` for its own sake. A file that is only named as values does not. */
+function isInHomeGroup(state: StoreState, uri: string): boolean {
+  const isFound =
+    isListed(state.listing, uri) || state.kustomizeFiles.has(uri) || state.documents.get(uri) !== undefined
+  return isFound && belongsInGroup(state, uri)
+}
+
+const isListed = ({ uris, goUris }: ListedFiles, uri: string): boolean => uris.has(uri) || goUris.has(uri)
 
 const withoutObjectsIfIgnored = (state: StoreState, file: SourceFile) =>
   isIgnored(state, file.uri) ? { ...file, objects: () => [] } : file
 
 /**
- * Stores a file in `groupOf(uri)` and in each group that uses it as Helm values. Without `file`, it removes the file
- * from them.
+ * Stores a file in `groupOf(uri)` and in each group that uses it as Helm values, and removes it from all others. Returns
+ * whether a group has changed.
  */
-function putInGroups(state: StoreState, uri: string, file: SourceFile | undefined): void {
-  const storedFile = file && withoutObjectsIfIgnored(state, file)
-  groupOf(state, uri).put(uri, belongsInGroup(state, uri) ? storedFile : undefined)
-  for (const group of groupsWithValuesFile(state, uri)) group.put(uri, storedFile)
-  if (isKustomization(uri) && !hasOwnGroup(state, uri))
-    state.kustomizeFiles.putKustomization(uri, groupOf(state, uri).fileAt(uri))
-  if (file && isGoFile(uri) && mayMatterInGo(file.text())) state.markerFiles.add(uri)
-  else state.markerFiles.delete(uri)
+function putInGroups(state: StoreState, uri: string, file: SourceFile | undefined): boolean {
+  const homeFile = isInHomeGroup(state, uri) ? file : undefined
+  const homeGroup = homeFile && groupOf(state, uri)
+  const valuesGroups = listGroupsWithValuesFile(state, uri).map(name => groupOf(state, name))
+  let isChanged = false
+  for (const group of state.groups.values()) {
+    const isMember = group === homeGroup || valuesGroups.includes(group)
+    isChanged = group.put(uri, isMember ? file : undefined) || isChanged
+  }
+  if (file) state.files.set(uri, file)
+  else state.files.delete(uri)
+  if (isKustomization(uri) && !hasOwnGroup(state, uri)) state.kustomizeFiles.putKustomization(uri, homeFile)
+  if (file && isGoFile(uri) && mayMatterInGo(file.text())) state.markerUris.add(uri)
+  else state.markerUris.delete(uri)
+  return isChanged && !hasOwnGroup(state, uri)
 }
 
-function sync(state: StoreState): string[] {
-  for (const document of state.documents.all()) {
-    const { uri, revision } = document
-    if (state.syncedRevisions.get(uri) === revision) continue
-    state.syncedRevisions.set(uri, revision)
-    putInGroups(state, uri, editedFile(uri, document.stream(fileAt(state, uri)?.stream())))
+function markAllOutdated(state: StoreState, uris: Iterable<string>): void {
+  for (const uri of uris) state.outdatedUris.add(uri)
+}
+
+function listOutdated(state: StoreState): ReadonlySet<string> {
+  markAllOutdated(state, state.kustomizeFiles.takeChanges())
+  return state.outdatedUris
+}
+
+function* compare(state: StoreState, listing: ListedFiles, isReported: (uri: string) => boolean): Task<void> {
+  const earlierListing = state.listing
+  state.listing = listing
+  for (const { uris, goUris } of [earlierListing, listing])
+    for (const uri of [...uris, ...goUris])
+      if (isListed(listing, uri) !== isListed(earlierListing, uri)) state.outdatedUris.add(uri)
+  for (const [uri, stamp] of state.stamps) {
+    const isChanged = state.disk.stamp ? state.disk.stamp(uri) !== stamp : isReported(uri)
+    if (isChanged) state.outdatedUris.add(uri)
+    yield
   }
-  const closedUris = [...state.syncedRevisions.keys()].filter(uri => !state.documents.get(uri))
-  for (const uri of closedUris) state.syncedRevisions.delete(uri)
-  return closedUris
+}
+
+function sync(state: StoreState): void {
+  for (const document of state.documents.all()) syncOpenFile(state, document)
+  for (const uri of state.syncedRevisions.keys()) {
+    if (state.documents.get(uri)) continue
+    state.syncedRevisions.delete(uri)
+    state.outdatedUris.add(uri)
+  }
+}
+
+function syncOpenFile(state: StoreState, document: TrackedDocument): void {
+  const { uri } = document
+  const revision = document.isDeleted() ? 'deleted' : document.revision
+  const syncedRevision = state.syncedRevisions.get(uri)
+  if (revision === syncedRevision) return
+  state.syncedRevisions.set(uri, revision)
+  const previousFile = state.files.get(uri)
+  if (syncedRevision === undefined) {
+    // The file can be deleted before it is read again.
+    if (previousFile && isListed(state.listing, uri)) document.setDiskText(previousFile.text())
+    state.outdatedUris.add(uri)
+  }
+  const file =
+    revision === 'deleted'
+      ? undefined
+      : withoutObjectsIfIgnored(state, editedFile(uri, document.stream(previousFile?.stream())))
+  const isChanged = putInGroups(state, uri, file)
+  const isEdit = typeof syncedRevision === 'number' && revision !== 'deleted'
+  state.hasChanged ||= isChanged && !isEdit && !isSameFile(previousFile, file)
+}
+
+/** Brings a file up to date with the disk. A file that a fresh server would not read is removed instead. */
+async function read(state: StoreState, uri: string): Promise<void> {
+  const document = state.documents.get(uri)
+  const isWanted = document !== undefined || isSavedFileWanted(state, uri)
+  if (isWanted) state.stamps.set(uri, state.disk.stamp?.(uri))
+  else state.stamps.delete(uri)
+  state.limitedReader.release(uri)
+  if (document) return readOpenFile(state, document)
+  const file = isWanted ? await readSavedFile(state, uri) : undefined
+  // It may have been opened meanwhile, and the editor's text wins over the saved one.
+  if (state.documents.get(uri)) return
+  noteRoles(state, uri, file?.text())
+  const previousFile = state.files.get(uri)
+  const storedFile = isReadAlike(previousFile, file) ? previousFile : file
+  state.hasChanged = putInGroups(state, uri, storedFile) || state.hasChanged
+  // The objects are parsed now, between pauses. Parsing those of all files at once would block the first request.
+  if (!storedFile?.isForHelm) storedFile?.objects()
+}
+
+function isSavedFileWanted(state: StoreState, uri: string): boolean {
+  if (!isOnlyForMarkers(uri, state.listing.charts))
+    return isInHomeGroup(state, uri) || listGroupsWithValuesFile(state, uri).length > 0
+  return state.roleUris.size > 0 && pathsInFolders(state, uri).some(isGoSource) && isInHomeGroup(state, uri)
+}
+
+/** Reads a manifest, a values file or a file of a chart. A Go file is only returned if it may matter. */
+async function readSavedFile(state: StoreState, uri: string): Promise<SourceFile | undefined> {
+  const file = await state.limitedReader.read(uri, useOf(state, uri))
+  if (file && isOnlyForMarkers(uri, state.listing.charts) && !mayMatterInGo(file.text())) return undefined
+  return file && withoutObjectsIfIgnored(state, file)
+}
+
+/** Reads the saved version of an open file, to find out whether it was deleted. If that fails, the tab keeps counting. */
+async function readOpenFile(state: StoreState, document: TrackedDocument): Promise<void> {
+  const { uri } = document
+  if (hasOwnGroup(state, uri) || isWalkthroughUri(uri)) return
+  const content = await state.disk.read(uri).catch(() => '')
+  const text = content instanceof Uint8Array ? '' : content
+  document.setDiskText(text)
+  noteRoles(state, uri, isListed(state.listing, uri) && belongsInGroup(state, uri) ? text : undefined)
+  sync(state)
+  // A target may have begun or ceased to use it as values.
+  state.hasChanged = putInGroups(state, uri, state.files.get(uri)) || state.hasChanged
+}
+
+/** Marks the Go files if the first role appears, or the last one disappears. */
+function noteRoles(state: StoreState, uri: string, savedText = ''): void {
+  const hadRoles = state.roleUris.size > 0
+  if (mayHaveRole(savedText)) state.roleUris.add(uri)
+  else state.roleUris.delete(uri)
+  if (hadRoles !== state.roleUris.size > 0) markAllOutdated(state, state.listing.goUris)
 }
 
 /**
- * Reads a saved Go file, keeps it if it may matter, and returns whether the kept text has changed.
- * Before any role was read, it only remembers the URI for later.
+ * Whether a stored file can stay, with all that was built from it. The same text can have other objects, such as after a
+ * template was closed, or when a kustomization begins to name a file.
  */
-async function readGoFile(state: StoreState, uri: string): Promise<boolean> {
-  if (!pathsInFolders(state, uri).some(isGoSource) || !belongsInGroup(state, uri)) return false
-  if (!state.hasRoles) {
-    state.unreadGoFiles.add(uri)
-    return false
-  }
-  const fileOnDisk = await state.files.read(uri)
-  const file = fileOnDisk && mayMatterInGo(fileOnDisk.text()) ? fileOnDisk : undefined
-  if (file?.text() === fileAt(state, uri)?.text()) return false
-  putInGroups(state, uri, file)
-  return true
-}
-
-function takeUnreadGoFiles(state: StoreState): string[] {
-  if (!state.hasRoles) return []
-  const uris = [...state.unreadGoFiles]
-  state.unreadGoFiles.clear()
-  return uris
+function isReadAlike(stored: SourceFile | undefined, file: SourceFile | undefined): boolean {
+  if (!stored || !file || !isSameFile(stored, file)) return false
+  if (stored.isForHelm || file.isForHelm) return stored.isForHelm === file.isForHelm
+  return stored.objects().length === file.objects().length
 }
 
 const isManifest = (state: StoreState, uri: string): boolean => isManifestFileName(uri) || state.kustomizeFiles.has(uri)
 
 const useOf = (state: StoreState, uri: string): FileUse => ({
-  isValues: groupsWithValuesFile(state, uri).length > 0,
+  isValues: listGroupsWithValuesFile(state, uri).length > 0,
   isForKustomize: state.kustomizeFiles.has(uri),
 })
 
-/** Whether a file is worth reading: it is a manifest, is named like another tool's file, is in a chart, or is already stored. */
-const canAffectResults = (state: StoreState, uri: string): boolean =>
-  isManifest(state, uri) ||
-  findOtherToolByFileName(uri) !== undefined ||
-  state.files.charts.chartFileOf(uri) !== undefined ||
-  fileAt(state, uri) !== undefined
-
-/** Reads a saved manifest, values file or file of a chart into its groups, and returns whether it has changed. */
-async function readManifest(state: StoreState, uri: string): Promise<boolean> {
-  const use = useOf(state, uri)
-  const file =
-    use.isValues || (canAffectResults(state, uri) && belongsInGroup(state, uri))
-      ? await state.files.read(uri, use)
-      : undefined
-  const previousFile = fileAt(state, uri)
-  state.hasRoles ||= mayHaveRole(file?.text() ?? '')
-  if (state.documents.get(uri)) {
-    // The editor's text wins over the saved one. If the open file was left out so far, a chart or a target may
-    // need it now, so the next `sync` adds it.
-    if (!previousFile) state.syncedRevisions.delete(uri)
-    return false
-  }
-  const isChanged =
-    previousFile?.text() !== file?.text() ||
-    previousFile?.bytes !== file?.bytes ||
-    previousFile?.unreadReason !== file?.unreadReason ||
-    // A chart's file has the same text as before when a kustomization begins to name it.
-    (use.isForKustomize === true && previousFile?.objects().length !== file?.objects().length)
-  putInGroups(state, uri, isChanged ? file : previousFile)
-  // The objects are parsed now, between pauses. Parsing those of all files at once would block the first request.
-  if (!file?.isForHelm) fileAt(state, uri)?.objects()
-  return isChanged
-}
-
 /** Whether a file is in a Go vendor folder below an open folder. The user can also open a vendored module itself. */
 function isVendoredBelow(state: StoreState, prefix: string, uri: string): boolean {
-  const indexUris = state.files.vendorIndexUris.filter(indexUri => indexUri.startsWith(prefix))
+  const indexUris = state.listing.vendorIndexUris.filter(indexUri => indexUri.startsWith(prefix))
   return isInGoVendorFolder(uri, indexUris)
 }
 
@@ -321,32 +449,22 @@ const isInFolders = (state: StoreState, uri: string): boolean => pathsInFolders(
 
 /** Whether a file is a Helm template. A template of a chart can have any extension. */
 const isTemplate = (state: StoreState, uri: string): boolean =>
-  state.files.charts.isForHelm(uri) && uri.includes('/templates/')
+  state.listing.charts.isForHelm(uri) && uri.includes('/templates/')
 
 function versionsOf(state: StoreState, contents: ReadonlyMap<string, Content>): FileVersion[] {
   // The other version can have a chart that has since been deleted.
-  const charts = findChartFolders([...state.files.charts.chartUris, ...contents.keys()])
+  const charts = findChartFolders([...state.listing.charts.chartUris, ...contents.keys()])
   return [...contents].flatMap(([uri, content]) => {
-    const valuesGroups = [...state.groups].flatMap(([name, { values }]) => (values.has(uri) ? name : []))
-    const isListed =
+    const wouldBeListed =
       isInFolders(state, uri) &&
       belongsInGroup(state, uri) &&
       (isManifest(state, uri) || charts.chartFileOf(uri) !== undefined)
-    const homeGroups = isListed || groupOf(state, uri).fileAt(uri) ? [groupNameOf(state, uri)] : []
+    const isStored = state.files.has(uri) && isInHomeGroup(state, uri)
+    const homeGroups = wouldBeListed || isStored ? [groupNameOf(state, uri)] : []
     const file =
       content === undefined
         ? undefined
         : withoutObjectsIfIgnored(state, toSourceFile(uri, content, charts, useOf(state, uri)).file)
-    return [...homeGroups, ...valuesGroups].map(group => ({ group, uri, file }))
+    return [...homeGroups, ...listGroupsWithValuesFile(state, uri)].map(group => ({ group, uri, file }))
   })
-}
-
-function setFiles(state: StoreState, listing: ListedFiles): void {
-  state.files = listing
-  for (const uri of listing.goUris) state.unreadGoFiles.add(uri)
-  // The client's configurations are only known now, so the open files can belong to other groups.
-  if (listing.configurationFor) {
-    state.groups.clear()
-    state.syncedRevisions.clear()
-  }
 }

@@ -4,12 +4,10 @@ import { preloadWritten, type Snapshot } from '../../workspace/snapshot/snapshot
 import type { Progress } from '../connection/progress.ts'
 import { createPause, runCancellable, waitInWorkQueue } from '../connection/turn.ts'
 import type { FindConfiguration } from './configurations.ts'
-import type { OpenDocuments } from './documents.ts'
-import type { DownloadCache } from './download-cache.ts'
-import type { Environment } from './environment.ts'
 import { isChartYaml } from './file-kinds.ts'
-import type { ListedFiles, ListFiles } from './file-source.ts'
-import { createFileStore, type FileStore } from './file-store.ts'
+import type { ListedFiles } from './file-source.ts'
+import { createFileStore, type FileStore, type SelectedValues, type StoreSources } from './file-store.ts'
+import { isConfigurationUri } from './shared-uris.ts'
 
 /** The contents of the files related to the open ones. For open files, the editor's content is used. */
 export interface Workspace {
@@ -28,21 +26,27 @@ export interface Workspace {
    */
   tryBuild(uri: string): Promise<boolean>
   lastBuilt(uri: string): Snapshot | undefined
-  /** Reads files again that were created, changed or deleted. */
-  changed(uris: readonly string[]): Promise<void>
-  /** Lists the folders again, and reads all files again. What was built from unchanged files is kept. */
-  listAgain(): Promise<void>
-  /** Whether a file in this folder was read. */
-  hasFilesIn(folder: string): boolean
+  /**
+   * Compares the files with the disk, and resolves when all differences were read. Without stamps, as in a browser, it
+   * only looks at the files and folders that were reported.
+   */
+  refresh(): Promise<void>
+  /** Like `refresh`, for a user who asks for certainty. Without stamps, it reads all files again. */
+  refreshAllFiles(): Promise<void>
+  /**
+   * Reads these files again, if the server uses them. The URIs come from events, which can name anything, so only
+   * `refresh` finds new files.
+   */
+  report(uris: readonly string[]): void
+  /** Updates the files after one was opened or closed. */
+  syncOpenFiles(): void
   /** Some files were not listed, because of the limit on their number. */
   hasTooManyFiles(): boolean
   isChecked: FileStore['isChecked']
   /** Calls back after files were read, because earlier results may be wrong. */
   onRead(listener: () => void): void
-  /** Calls back when the charts and the configurations of the folders are known. */
-  onListed(listener: (files: ListedFiles) => void): void
-  /** Calls back when a kustomization names a file that is not named like a manifest. */
-  onKustomizeFiles(listener: () => void): void
+  /** Calls back when the charts and the configurations of the folders are known, and whenever they have changed. */
+  onListed(listener: () => void): void
   configurationFor: FindConfiguration
   /** The URI that the configuration of a file has, or would have. It is the same for related files. */
   groupNameOf(uri: string): string
@@ -50,22 +54,17 @@ export interface Workspace {
   groupsWhenRead(): Promise<string[]>
   /** The saved Go files that have markers. */
   markerFilesWhenRead(): Promise<string[]>
-  /** Reads values for the charts that are related to a file, even from outside the workspace. */
-  addValues(uri: string, values: readonly string[]): Promise<void>
+  /** Reads values for the charts that are related to a file, even from outside the workspace. They replace earlier ones. */
+  selectValues(selection: SelectedValues): Promise<void>
   setVersion(uri: string, kubernetesVersion: string | undefined): void
   versionsOf: FileStore['versionsOf']
-  charts(): ListedFiles['charts']
   folders(): readonly string[]
-  /** Discards all files and reads them again, because the folders or the configurations have changed. */
-  restart(folders?: readonly string[]): void
+  /** Discards all files, and reads those of these folders. */
+  setFolders(folders: readonly string[]): void
 }
 
-export interface WorkspaceSource {
-  host: Environment
-  list: ListFiles | undefined
-  documents: OpenDocuments
-  progress: Progress
-  downloadCache: DownloadCache
+export interface WorkspaceSources extends StoreSources {
+  readonly progress: Progress
 }
 
 /**
@@ -74,48 +73,46 @@ export interface WorkspaceSource {
  */
 const QUICK_BUILD = { files: 100, ms: 1_000 }
 
-/** One pass that lists and reads the folders. A restart begins a new one, and the old one then stops. */
-interface Reading {
+interface WorkspaceState extends WorkspaceSources {
+  /** It is replaced if the folders, the charts or a configuration change, because these decide how all files are read. */
   store: FileStore
+  /** All files of `store` were read once. */
   isRead: boolean
-  /** A request had to be answered before all files were read. */
+  /** The client may show results from before `isRead`. */
   hasAnsweredEarly: boolean
-  listed?: Promise<void>
-  done?: Promise<void>
-}
-
-interface WorkspaceState extends WorkspaceSource {
-  currentReading: Reading
-  /** The Kubernetes version of each group, by the group's name. A restart keeps them. */
-  readonly kubernetesVersions: Map<string, string | undefined>
+  /** The end of the queue in which all reading happens. */
+  lastReading: Promise<void>
+  /** A comparison that is queued, and has not begun. Further callers join it. */
+  nextComparison?: Promise<void> | undefined
+  /** Without stamps: the reported files and folders that need a new listing. */
+  readonly reportedUris: Set<string>
+  selectedValues?: SelectedValues
+  /** The Kubernetes version of each group, by the group's name. They outlive a store. */
+  readonly kubernetesVersions: Map<string, string>
   readonly readListeners: (() => void)[]
-  readonly listListeners: ((files: ListedFiles) => void)[]
-  readonly kustomizeFileListeners: (() => void)[]
+  readonly listListeners: (() => void)[]
 }
-
-const createReading = (source: WorkspaceSource, folders: readonly string[], hasAnsweredEarly = false): Reading => ({
-  store: createFileStore(folders, source.host, source.documents, source.downloadCache.contains),
-  isRead: false,
-  hasAnsweredEarly,
-})
 
 /**
  * Creates the workspace, which reads the folders' files in the background and builds their targets on demand. It
- * has no folders until the first `restart`.
+ * has no folders until `setFolders`.
  */
-export function watchWorkspace(source: WorkspaceSource): Workspace {
+export function watchWorkspace(sources: WorkspaceSources): Workspace {
   const state: WorkspaceState = {
-    ...source,
-    currentReading: createReading(source, []),
+    ...sources,
+    store: createFileStore(sources, []),
+    isRead: false,
+    hasAnsweredEarly: false,
+    lastReading: Promise.resolve(),
+    reportedUris: new Set(),
     kubernetesVersions: new Map(),
     readListeners: [],
     listListeners: [],
-    kustomizeFileListeners: [],
   }
   return {
     current(uri) {
-      state.currentReading.hasAnsweredEarly ||= !state.currentReading.isRead
-      return { snapshot: takeSnapshot(state, uri), isRead: state.currentReading.isRead }
+      state.hasAnsweredEarly ||= !state.isRead
+      return { snapshot: takeSnapshot(state, uri), isRead: state.isRead }
     },
     whenRead: uri => snapshotWhenRead(state, uri),
     async whenBuilt(uri, isStale) {
@@ -124,54 +121,144 @@ export function watchWorkspace(source: WorkspaceSource): Workspace {
       return whenBuilt(state, uri, isStale)
     },
     tryBuild: uri => buildIfQuick(state, uri),
-    lastBuilt: uri => state.currentReading.store.groupOf(uri).lastBuilt,
-    changed: uris => readAgain(state, uris),
-    listAgain: () => listAgain(state),
-    hasFilesIn: folder => state.currentReading.store.uris().some(uri => uri.startsWith(`${folder}/`)),
-    hasTooManyFiles: () => state.currentReading.store.files().isCut === true,
-    isChecked: uri => state.currentReading.store.isChecked(uri),
+    lastBuilt: uri => state.store.groupOf(uri).lastBuilt,
+    refresh: () => (state.disk.stamp || state.reportedUris.size > 0 ? queueComparison(state) : state.lastReading),
+    refreshAllFiles() {
+      for (const folder of state.store.folders) state.reportedUris.add(folder)
+      return queueComparison(state)
+    },
+    report: uris => report(state, uris),
+    syncOpenFiles: () => syncOpenFiles(state),
+    hasTooManyFiles: () => state.store.listing().isCut === true,
+    isChecked: uri => state.store.isChecked(uri),
     onRead: listener => void state.readListeners.push(listener),
     onListed: listener => void state.listListeners.push(listener),
-    onKustomizeFiles: listener => void state.kustomizeFileListeners.push(listener),
-    configurationFor: uri => state.currentReading.store.configurationFor(uri),
-    groupNameOf: uri => state.currentReading.store.groupNameOf(uri),
+    configurationFor: uri => state.store.configurationFor(uri),
+    groupNameOf: uri => state.store.groupNameOf(uri),
     groupsWhenRead: async () => (await storeWhenRead(state)).groupNames(),
     markerFilesWhenRead: async () => (await storeWhenRead(state)).markerFiles(),
-    addValues: (uri, values) => addValues(state, uri, values),
-    setVersion: (uri, version) =>
-      void state.kubernetesVersions.set(state.currentReading.store.groupNameOf(uri), version),
-    versionsOf: contents => state.currentReading.store.versionsOf(contents),
-    charts: () => state.currentReading.store.files().charts,
-    folders: () => state.currentReading.store.folders,
-    restart: (folders = state.currentReading.store.folders) => restart(state, folders),
+    selectValues(selection) {
+      state.selectedValues = selection
+      state.store.selectValues(selection)
+      return enqueue(state, readOutdated)
+    },
+    setVersion(uri, version) {
+      const group = state.store.groupNameOf(uri)
+      if (version === undefined) state.kubernetesVersions.delete(group)
+      else state.kubernetesVersions.set(group, version)
+    },
+    versionsOf: contents => state.store.versionsOf(contents),
+    folders: () => state.store.folders,
+    setFolders(folders) {
+      state.host.setFolders?.(folders)
+      replaceStore(state, folders)
+      void queueComparison(state)
+    },
   }
 }
 
-/**
- * Copies the editor's text into the store, and starts reading files that were closed or that an edited kustomization
- * now references.
- */
-function syncOpenFiles(state: WorkspaceState): void {
-  const reading = state.currentReading
-  const closedUris = reading.store.sync()
-  if (closedUris.length > 0) void readAgain(state, closedUris)
-  const referencedUris = reading.isRead ? takeChangedKustomizeFiles(state, reading) : []
-  if (referencedUris.length > 0) reading.done = reading.done?.then(() => readAgain(state, referencedUris))
+/** Runs `read` after all earlier reading, so that an older version of a file cannot replace a newer one. */
+function enqueue(state: WorkspaceState, read: (state: WorkspaceState) => Promise<void>): Promise<void> {
+  const run = () => read(state)
+  state.lastReading = state.lastReading.then(run, run)
+  return state.lastReading
 }
 
-/** Returns the files that have to be read because kustomizations have changed, and tells the listeners of them. */
-function takeChangedKustomizeFiles(state: WorkspaceState, { store }: Reading): string[] {
-  const uris = store.takeChangedKustomizeFiles()
-  if (uris.length > 0) for (const listener of state.kustomizeFileListeners) listener()
-  return uris
+/** Returns a comparison that begins after this call. One that is under way may have passed the file that has changed. */
+function queueComparison(state: WorkspaceState): Promise<void> {
+  state.nextComparison ??= enqueue(state, () => {
+    state.nextComparison = undefined
+    return state.progress.showSharedWork(READING, compareWithDisk(state))
+  })
+  return state.nextComparison
+}
+
+/**
+ * Lists the folders, and reads the files that differ from the store. This is the only way in which the server finds files,
+ * also at its start. A watcher loses events, or only reports the top folder, so an event is only a reason to call this.
+ */
+async function compareWithDisk(state: WorkspaceState): Promise<void> {
+  const { store } = state
+  const reportedUris = new Set(state.reportedUris)
+  state.reportedUris.clear()
+  const listing = await state.disk.list(store.folders)
+  if (store !== state.store) return
+  const hasNewConfiguration = state.host.forgetChangedConfigurations()
+  if (hasNewConfiguration || listing.layout !== store.listing().layout) {
+    replaceStore(state, store.folders, listing)
+    for (const listener of state.listListeners) listener()
+  } else {
+    const isReported = (uri: string) => listUriAndFolders(uri).some(candidate => reportedUris.has(candidate))
+    await runCancellable(store.compare(listing, isReported), () => store !== state.store)
+  }
+  await readOutdated(state)
+}
+
+const listUriAndFolders = (uri: string): string[] => [
+  uri,
+  ...Array.from(uri.matchAll(/\//g), ({ index }) => uri.slice(0, index)),
+]
+
+function replaceStore(state: WorkspaceState, folders: readonly string[], listing?: ListedFiles): void {
+  state.store = createFileStore(state, folders, listing)
+  if (state.selectedValues) state.store.selectValues(state.selectedValues)
+  state.hasAnsweredEarly ||= state.isRead
+  state.isRead = false
+}
+
+/** Reads the outdated files, and then those that they name. Notifies the listeners if results can be different. */
+async function readOutdated(state: WorkspaceState): Promise<void> {
+  const { store } = state
+  if (store.listing().layout === undefined) return
+  const pause = createPause()
+  store.sync()
+  store.dropUnusedGroups()
+  while (store.hasOutdated()) {
+    const uris = store.takeOutdated()
+    for (const [done, uri] of uris.entries()) {
+      if (!state.isRead) state.progress.report({ phase: READING, done, total: uris.length })
+      await store.read(uri)
+      await pause()
+      if (store !== state.store) return
+    }
+  }
+  const hasChanged = store.takeHasChanged()
+  const mustNotify = state.isRead ? hasChanged : state.hasAnsweredEarly
+  state.isRead = true
+  if (mustNotify) for (const listener of state.readListeners) listener()
+}
+
+function report(state: WorkspaceState, uris: readonly string[]): void {
+  const { store } = state
+  for (const uri of uris) {
+    store.markOutdated(uri)
+    if (!state.disk.stamp && mayChangeListing(store, uri)) state.reportedUris.add(uri)
+  }
+  syncOpenFiles(state)
+}
+
+/** A listing by the client can take seconds. It is not needed for the most frequent event, which is that a manifest was saved. */
+function mayChangeListing(store: FileStore, uri: string): boolean {
+  const { uris, goUris } = store.listing()
+  const isListed = uris.has(uri) || goUris.has(uri)
+  return isListed ? isChartYaml(uri) || isConfigurationUri(uri) : store.isInFolders(uri)
+}
+
+/**
+ * Copies the editor's text into the store, and starts reading the files that this has made outdated, such as those that
+ * an edited kustomization now references.
+ */
+function syncOpenFiles(state: WorkspaceState): void {
+  state.store.sync()
+  if (state.isRead && state.store.hasOutdated()) void enqueue(state, readOutdated)
 }
 
 /** Returns the current snapshot of a file's group, with the editor's text for open files. */
 function takeSnapshot(state: WorkspaceState, uri: string): Snapshot {
   syncOpenFiles(state)
-  const { store } = state.currentReading
+  const { store } = state
   // Each file that is read would start the build again, so saved files only join the snapshot after all were read.
-  const isIncluded = (file: string) => state.currentReading.isRead || state.documents.get(file) !== undefined
+  const isIncluded = (file: string) => state.isRead || state.documents.get(file) !== undefined
   const kubernetesVersion = state.kubernetesVersions.get(store.groupNameOf(uri))
   return store
     .groupOf(uri)
@@ -189,9 +276,9 @@ function* build(state: WorkspaceState, uri: string): Task<true> {
     yield* groupTargetsIntoClusters()
     // After the first build, all objects are parsed here, with pauses. Otherwise the first hover would have to parse
     // them.
-    if (!state.currentReading.store.groupOf(uri).lastBuilt) yield* preloadWritten(snapshot)
+    if (!state.store.groupOf(uri).lastBuilt) yield* preloadWritten(snapshot)
     if (snapshot !== takeSnapshot(state, uri)) continue
-    if (state.currentReading.isRead) state.currentReading.store.groupOf(uri).lastBuilt = snapshot
+    if (state.isRead) state.store.groupOf(uri).lastBuilt = snapshot
     return true
   }
 }
@@ -213,91 +300,25 @@ async function whenBuilt(state: WorkspaceState, uri: string, isStale = () => fal
 }
 
 /**
- * Reads changed files again, and notifies the listeners if a content differs. A new chart restarts the whole reading.
- */
-async function readAgain(state: WorkspaceState, uris: readonly string[]): Promise<void> {
-  const reading = state.currentReading
-  await reading.listed
-  const newCharts = uris.filter(uri => isChartYaml(uri) && !reading.store.files().charts.chartUris.has(uri))
-  if (newCharts.length > 0) {
-    // A chart needs all files in its folder, and the last listing left out those that are not manifests.
-    const files = await state.list?.(reading.store.folders)
-    const hasNewChart = newCharts.some(uri => files?.charts.chartUris.has(uri))
-    if (reading === state.currentReading && hasNewChart) return restart(state, reading.store.folders, true)
-  }
-  const isChanged = await readFiles(state, reading, uris)
-  if (!reading.isRead) return
-  const hasNewResources = await readFiles(state, reading, takeChangedKustomizeFiles(state, reading))
-  // One of the files can have the first role of the workspace, and only then are the Go files read.
-  const hasNewMarkers = await readFiles(state, reading, reading.store.takeUnreadGoFiles())
-  if (reading === state.currentReading && (isChanged || hasNewResources || hasNewMarkers)) notifyRead(state)
-}
-
-async function listAgain(state: WorkspaceState): Promise<void> {
-  const reading = state.currentReading
-  // The reading that is under way has just listed the folders.
-  if (!reading.isRead) return
-  const files = await state.list?.(reading.store.folders)
-  if (files && reading === state.currentReading)
-    await readAgain(state, [...new Set([...reading.store.uris(), ...files.uris, ...files.goUris])])
-}
-
-/** Reads the files into the store, and returns whether one has changed. It stops if another reading begins. */
-async function readFiles(state: WorkspaceState, reading: Reading, uris: readonly string[]): Promise<boolean> {
-  let isChanged = false
-  const pause = createPause()
-  for (const [done, uri] of uris.entries()) {
-    if (reading !== state.currentReading) break
-    if (!reading.isRead) state.progress.report({ phase: READING, done, total: uris.length })
-    isChanged = (await reading.store.read(uri)) || isChanged
-    await pause()
-  }
-  return isChanged
-}
-
-async function readAll(state: WorkspaceState, reading: Reading): Promise<void> {
-  const { store } = reading
-  await reading.listed
-  await readFiles(state, reading, store.files().uris)
-  await readFiles(state, reading, store.valuesFiles())
-  await readFiles(state, reading, takeChangedKustomizeFiles(state, reading))
-  await readFiles(state, reading, store.takeUnreadGoFiles())
-  reading.isRead = true
-  if (reading === state.currentReading && reading.hasAnsweredEarly) notifyRead(state)
-}
-
-/**
- * Returns the store after all files were read. A restart can replace the reading while it is awaited, so this repeats
+ * Returns the store after all files were read. New folders can replace the store while it is awaited, so this repeats
  * until the current one is done.
  */
 async function storeWhenRead(state: WorkspaceState): Promise<FileStore> {
-  for (let reading: Reading | undefined; reading !== state.currentReading; ) {
-    reading = state.currentReading
-    await reading.done
+  for (let store: FileStore | undefined; store !== state.store; ) {
+    store = state.store
+    await state.lastReading
   }
-  return state.currentReading.store
+  return state.store
 }
 
-function restart(state: WorkspaceState, folders: readonly string[], hasAnsweredEarly = false): void {
-  state.host.setFolders?.(folders)
-  const reading = createReading(state, folders, hasAnsweredEarly)
-  state.currentReading = reading
-  reading.listed = state.list?.(folders).then(files => {
-    reading.store.setFiles(files)
-    if (reading === state.currentReading) for (const listener of state.listListeners) listener(files)
-  })
-  reading.done = state.progress.showSharedWork(READING, readAll(state, reading))
-}
-
-/** Waits until all files were read and built, and starts over after a restart. */
+/** Waits until all files were read and built, and starts over if the store is replaced. */
 async function snapshotWhenRead(state: WorkspaceState, uri: string): Promise<Snapshot> {
-  for (let reading: Reading | undefined; reading !== state.currentReading; ) {
-    reading = state.currentReading
-    await reading.done
+  for (let store: FileStore | undefined; store !== state.store; ) {
+    store = await storeWhenRead(state)
     await state.documents.typing.whenPaused()
     // An open kustomization can name further files, which are then awaited as well.
     syncOpenFiles(state)
-    await reading.done
+    await state.lastReading
     await whenBuilt(state, uri)
   }
   return takeSnapshot(state, uri)
@@ -305,27 +326,14 @@ async function snapshotWhenRead(state: WorkspaceState, uri: string): Promise<Sna
 
 /** Returns whether the targets of a file's group are built, without waiting for a long build. */
 async function buildIfQuick(state: WorkspaceState, uri: string): Promise<boolean> {
-  if (!state.currentReading.isRead) {
-    state.currentReading.hasAnsweredEarly = true
+  if (!state.isRead) {
+    state.hasAnsweredEarly = true
     return false
   }
   if (state.documents.typing.isActive()) return false
   // A large workspace is not built here. It only counts as built if nothing has changed since its last build.
-  if (state.currentReading.store.files().uris.length > QUICK_BUILD.files)
-    return takeSnapshot(state, uri) === state.currentReading.store.groupOf(uri).lastBuilt
+  if (state.store.listing().uris.size > QUICK_BUILD.files)
+    return takeSnapshot(state, uri) === state.store.groupOf(uri).lastBuilt
   const deadline = performance.now() + QUICK_BUILD.ms
   return buildUntilKeystroke(state, uri, () => performance.now() > deadline)
-}
-
-/** Adds Helm values files to a file's group, and reads the new ones. */
-async function addValues(state: WorkspaceState, uri: string, values: readonly string[]): Promise<void> {
-  await state.currentReading.listed
-  const groupValues = state.currentReading.store.groupOf(uri).values
-  const newValues = [...new Set(values)].filter(valuesUri => !groupValues.has(valuesUri))
-  for (const valuesUri of newValues) groupValues.add(valuesUri)
-  if (newValues.length > 0) await readAgain(state, newValues)
-}
-
-function notifyRead(state: WorkspaceState): void {
-  for (const listener of state.readListeners) listener()
 }

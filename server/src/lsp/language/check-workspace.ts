@@ -23,8 +23,7 @@ export async function handleCheckWorkspace(
   const progress = session.progress.attach(params?.workDoneToken)
   progress.begin('Checking files')
   try {
-    // The files are listed again, because a file watcher starts late, and a setting can exclude folders from it.
-    await workspace.listAgain()
+    await workspace.refreshAllFiles()
     const groups = await workspace.groupsWhenRead()
     const files = await listFilesToCheck(session, groups, token)
     const uris = files.filter(({ unreadReason }) => unreadReason === undefined).map(({ uri }) => uri)

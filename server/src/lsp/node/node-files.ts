@@ -29,11 +29,25 @@ export const nodeFiles: FileSource = {
   },
   async read(uri) {
     const path = pathOfFileUri(uri)
-    // A watcher also reports folders.
+    // A kustomization can also name a folder.
     if (path === undefined || !existsSync(path) || statSync(path).isDirectory()) return undefined
     const bytes = readRegularFile(path, maxBytesForFile(uri))
     return isArchive(uri) ? bytes : decodeText(bytes).text
   },
+  stamp: uri => readStamp(pathOfFileUri(uri)),
+}
+
+/**
+ * Returns a file's times, size and inode, after following links. As in Git's index, the same values mean the same content.
+ * The stamp of a missing or inaccessible file is empty.
+ */
+export function readStamp(path: string | undefined): string {
+  try {
+    const stats = path && statSync(path, { throwIfNoEntry: false })
+    return stats ? `${stats.ctimeMs} ${stats.mtimeMs} ${stats.size} ${stats.ino}` : ''
+  } catch {
+    return ''
+  }
 }
 
 interface FoundUris {

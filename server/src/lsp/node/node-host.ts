@@ -1,12 +1,13 @@
 import { existsSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { createWorkTreeFinder, isLink } from '../../node/files/boundary.ts'
+import { type CheckPath, createWorkTreeFinder, isLink } from '../../node/files/boundary.ts'
 import { createConfigFinder } from '../../node/files/configuration.ts'
+import { DISK, type FileTree } from '../../node/files/tree.ts'
 import type { Environment } from '../files/environment.ts'
 import { uriNextTo } from '../files/file-kinds.ts'
 import { nodeClusters } from './node-clusters.ts'
-import { createWorkspacePathCheck, nodeFiles, pathOfFileUri, tryRealPath } from './node-files.ts'
+import { createWorkspacePathCheck, nodeFiles, pathOfFileUri, readStamp, tryRealPath } from './node-files.ts'
 
 /**
  * Creates the environment of a server that runs in Node. `script` is the file that started it. `report` gets a sentence
@@ -16,13 +17,14 @@ export function createNodeEnvironment(
   script: string | undefined,
   report: (problem: string) => void = () => {},
 ): Environment {
-  let checkPath = createWorkspacePathCheck([])
-  const createFinder = () => createConfigFinder(process.cwd(), report, (path, origin) => checkPath(path, origin))
-  let findConfigFile = createFinder()
+  let folderPaths: readonly string[] = []
+  let checkPath = createWorkspacePathCheck(folderPaths)
+  let configurations = createConfigurationCache(report, checkPath)
+  const isInOpenBoundary = (path: string) => folderPaths.some(folder => !checkPath(path, folder))
   const docsBase = script === undefined ? undefined : findDocsBase(script)
   const configurationFor: Environment['configurationFor'] = uri => {
     const file = toLocalFile(uri)
-    const configFile = file && findConfigFile(file)
+    const configFile = file && configurations.find(file)
     if (!file || !configFile) return undefined
     return {
       uri: uriNextTo(uri, relative(dirname(file.path), configFile.uri)),
@@ -30,7 +32,10 @@ export function createNodeEnvironment(
       ignores: () => configFile.ignores(file),
       whyOutside(namedUri) {
         const path = toLocalFile(namedUri)?.path
-        return path === undefined ? 'it is not a file' : configFile.checkPath(path)?.message
+        if (path === undefined) return 'it is not a file'
+        // A configuration next to an open file can itself be outside of the open folders.
+        const isOutside = !isInOpenBoundary(path)
+        return configFile.checkPath(path)?.message ?? (isOutside ? 'it is outside the folder' : undefined)
       },
     }
   }
@@ -47,7 +52,7 @@ export function createNodeEnvironment(
       return path === undefined || (!checkPath(path) && (existsSync(path) || !isLink(path)))
     },
     files: {
-      list: nodeFiles.list,
+      ...nodeFiles,
       async read(uri) {
         const file = toLocalFile(uri)
         const outsideError = file && checkPath(file.path)
@@ -56,13 +61,36 @@ export function createNodeEnvironment(
       },
     },
     setFolders(folders) {
-      checkPath = createWorkspacePathCheck(folders.flatMap(uri => toLocalFile(uri)?.path ?? []))
+      folderPaths = folders.flatMap(uri => toLocalFile(uri)?.path ?? [])
+      checkPath = createWorkspacePathCheck(folderPaths)
+      configurations = createConfigurationCache(report, checkPath)
     },
     clusters: nodeClusters,
-    forgetConfigurations() {
-      findConfigFile = createFinder()
+    forgetChangedConfigurations() {
+      const isOutdated = configurations.isOutdated()
+      if (isOutdated) configurations = createConfigurationCache(report, checkPath)
+      return isOutdated
     },
     ...(docsBase !== undefined && { docsBase }),
+  }
+}
+
+/**
+ * Creates a cached lookup of configurations that knows when it is outdated. It takes the stamp of each place where it
+ * looks for one, which includes the folders above the open ones.
+ */
+function createConfigurationCache(report: (problem: string) => void, checkPath: CheckPath) {
+  const stamps = new Map<string, string>()
+  const tree: FileTree = {
+    ...DISK,
+    typeAt(path) {
+      stamps.set(path, readStamp(path))
+      return DISK.typeAt(path)
+    },
+  }
+  return {
+    find: createConfigFinder(process.cwd(), report, checkPath, tree),
+    isOutdated: (): boolean => [...stamps].some(([path, stamp]) => stamp !== readStamp(path)),
   }
 }
 

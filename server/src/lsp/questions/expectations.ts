@@ -24,8 +24,7 @@ export function registerExpectationRequests({ answer, answerText }: Requests, se
     return addExpectationToConfig(text, expectation, readOptionalTextParam(params, 'target')) ?? null
   })
   answer(CheckExpectationsRequest, async () => {
-    // A file watcher can miss changes, and the user asks for certainty.
-    await session.workspace.listAgain()
+    await session.workspace.refreshAllFiles()
     return session.workspaceProblems.checkExpectations()
   })
 }

@@ -40,10 +40,16 @@ export function registerTargetRequests(
 ): void {
   const { workspace, selections } = session
   answerText(CurrentTargetRequest, null, async text => describeCurrentTarget(text, await awaitQueryContext(text)))
-  answerText(TargetsRequest, [], async (text, params) => {
-    const contexts = isObject(params) && params.clusters === true ? await session.host.clusters?.contexts() : undefined
-    return listOffers(text, await workspace.whenRead(text.uri), contexts)
-  })
+  answerText(
+    TargetsRequest,
+    [],
+    async (text, params) => {
+      const contexts =
+        isObject(params) && params.clusters === true ? await session.host.clusters?.contexts() : undefined
+      return listOffers(text, await workspace.whenRead(text.uri), contexts)
+    },
+    'verified files',
+  )
   answer(ValuesFilesRequest, async params => {
     const snapshot = await workspace.whenRead(readUriParam(params))
     const project = snapshot.project()

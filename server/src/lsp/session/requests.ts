@@ -27,9 +27,10 @@ export type HandlerResult<R> = R | Task<R> | Promise<R | Task<R>>
  * How long a request waits for the related files. With `current files`, the default, it waits for a pause in typing,
  * and until their targets are built. With `recent files`, it uses the previous build if a new one has to wait.
  * With `own text`, it never waits. With `finished text`, it also waits until typing is finished, so that the editor
- * keeps the previous answer while a line is half-typed.
+ * keeps the previous answer while a line is half-typed. With `verified files`, which is for the user's questions, it
+ * first compares the files with the disk, so that a lost event cannot cause a wrong answer.
  */
-type RelatedFilesNeed = 'finished text' | 'current files' | 'recent files' | 'own text'
+type RelatedFilesNeed = 'verified files' | 'finished text' | 'current files' | 'recent files' | 'own text'
 
 /** Answers requests while the server is running, unless they were canceled. `P` is not validated yet. */
 export interface Requests {
@@ -74,10 +75,14 @@ export function createRequestRouter(connection: Connection, session: Session, li
       if (lifecycle.state === 'down') throw createResponseError(ErrorCodes.InvalidRequest, 'The server was shut down.')
       const run = () => {
         throwIfCancelled(token)
-        return session.progress.showRequest(type.method, token, workToken => handler(params, workToken))
+        return session.progress.showRequest(type.method, token, async workToken => {
+          if (needs === 'verified files') await session.workspace.refresh()
+          return handler(params, workToken)
+        })
       }
       if (needs === 'finished text') return runAfterTyping(typing, typing.whenFinished, run)
-      return needs === 'current files' && !hasPosition(params) ? runAfterTyping(typing, typing.whenPaused, run) : run()
+      const waitsForPause = (needs === 'current files' || needs === 'verified files') && !hasPosition(params)
+      return waitsForPause ? runAfterTyping(typing, typing.whenPaused, run) : run()
     })
   }
   return {

@@ -16,7 +16,7 @@ import { type Baselines, createBaselines } from '../files/baselines.ts'
 import { createOpenDocuments, type OpenDocument, type OpenDocuments } from '../files/documents.ts'
 import { type DownloadCache, watchDownloadCache } from '../files/download-cache.ts'
 import type { Environment } from '../files/environment.ts'
-import { createClientFileSource, createLimitedFileLister } from '../files/file-source.ts'
+import { createClientFileSource, createDisk, NO_FILES } from '../files/file-source.ts'
 import { type Workspace, watchWorkspace } from '../files/workspace.ts'
 import { createSettingsScopes, type FileSettings, type Scopes } from '../settings/scopes.ts'
 import { createTargetSelections, type Selections } from '../settings/selection.ts'
@@ -94,9 +94,9 @@ export function createServerSession(
   const areFilesFromClient = isObject(initializationOptions) && initializationOptions.files === true
   const files = areFilesFromClient ? createClientFileSource(connection) : host.files
   const progress = createProgressReporter(connection.window, documents.typing.isActive)
-  const listFiles = files && createLimitedFileLister(files, connection, areFilesFromClient)
+  const disk = createDisk(files ?? NO_FILES, connection, areFilesFromClient)
   const downloadCache = watchDownloadCache(host.downloads)
-  const workspace = watchWorkspace({ host, list: listFiles, documents, progress, downloadCache })
+  const workspace = watchWorkspace({ host, disk, documents, progress, downloadCache })
   const selections = createTargetSelections(host, workspace)
   const baselines = createBaselines()
   const hasCommands = isObject(initializationOptions) && initializationOptions.commands === true

@@ -40,10 +40,6 @@ export interface Selections {
  */
 export function createTargetSelections(host: Environment, workspace: Workspace): Selections {
   let activeSelection: (Selected & { uri: string }) | undefined
-  // The workspace forgets the selected values files whenever it is read again.
-  workspace.onListed(
-    () => activeSelection && void workspace.addValues(activeSelection.uri, activeSelection.selection.values ?? []),
-  )
   return {
     selectionFor(uri) {
       const isInSameGroup = activeSelection && workspace.groupNameOf(activeSelection.uri) === workspace.groupNameOf(uri)
@@ -55,9 +51,9 @@ export function createTargetSelections(host: Environment, workspace: Workspace):
         selection?.context === undefined
           ? undefined
           : await readCluster(host, selection.context, selection.namespace, signal)
-      await workspace.addValues(uri, selection?.values ?? [])
       signal.throwIfAborted()
       activeSelection = selection && { uri, selection, cluster }
+      await workspace.selectValues({ uri, values: selection?.values ?? [] })
     },
   }
 }

@@ -1,0 +1,126 @@
+/** The server finds changes on disk without events, and only keeps what a fresh server would read. */
+import assert from 'node:assert/strict'
+import { rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, test, vi } from 'vitest'
+import { IS_WINDOWS, POSIX_ADVICE } from '../setup/posix-tests.ts'
+import { type Files, folderWith } from '../support/cli/in-process.ts'
+import { useStoppedClock } from './editor.ts'
+import { ROLE_FILE, startEditor } from './history/editor.ts'
+import { binding, chart, role } from './history/manifests.ts'
+
+useStoppedClock()
+
+const BINDING = 'repo/binding.yaml'
+
+async function startWith(files: Files) {
+  const top = folderWith({ [ROLE_FILE]: role('reader', 'secrets'), ...files })
+  const editor = await startEditor(top, ['repo'])
+  const listUsers = async () => (await editor.listUsers()).map(({ name }) => name).filter(name => !name.includes(':'))
+  await listUsers()
+  return {
+    top,
+    editor,
+    listUsers,
+    write: (path: string, text: string) => writeFileSync(join(top, path), text),
+    remove: (path: string) => rmSync(join(top, path)),
+  }
+}
+
+test('a question sees a change of the target of a link', async ({ skip }) => {
+  skip(IS_WINDOWS, POSIX_ADVICE)
+  const { top, listUsers, write } = await startWith({ 'repo/binding.txt': binding('ada') })
+  symlinkSync('binding.txt', join(top, BINDING))
+  assert.deepEqual(await listUsers(), ['ada'])
+  write('repo/binding.txt', binding('grace'))
+  assert.deepEqual(await listUsers(), ['grace'])
+})
+
+test('the return of the focus renews the open answer, also for a configuration above the folder', async () => {
+  const { editor, write } = await startWith({ [BINDING]: binding('ada') })
+  const showsAda = () => editor.readScreen().answer?.some(({ name }) => name === 'ada')
+  await vi.waitUntil(() => showsAda() === true, 30_000)
+  write('.whichrule.yaml', 'ignore: [binding.yaml]\n')
+  editor.reportChanges()
+  await vi.waitUntil(() => showsAda() === false, 30_000)
+})
+
+test('a burst of events causes one comparison at once, and one at its end', async () => {
+  const { editor } = await startWith({})
+  const countListings = async () => {
+    await editor.ask('whichrule/currentTarget')
+    return editor.listings.length
+  }
+  await vi.waitUntil(() => editor.readScreen().answer, 30_000)
+  const before = await countListings()
+  for (let index = 0; index < 200; index++) editor.reportChanges(`repo/dist/${index}.js`)
+  assert.equal(await countListings(), before + 1)
+  vi.advanceTimersByTime(10_000)
+  assert.equal(await countListings(), before + 2)
+})
+
+test('values from outside of the folder are only read while they are selected', async () => {
+  const { editor, listUsers, write } = await startWith({ ...chart('repo/shop', 'ada'), 'prod.yaml': 'user: grace\n' })
+  const selection = { helm: editor.uriOf('repo/shop'), values: [editor.uriOf('prod.yaml')] }
+  await editor.ask('whichrule/selectTarget', { selection })
+  assert.deepEqual(await listUsers(), ['grace'])
+  write('prod.yaml', 'user: linus\n')
+  write('repo/.whichrule.yaml', 'presets: [security]\n')
+  assert.deepEqual(await listUsers(), ['linus'])
+  await editor.ask('whichrule/selectTarget', { selection: null })
+  editor.readUris.length = 0
+  write('prod.yaml', 'user: margaret\n')
+  assert.deepEqual(await listUsers(), ['ada'])
+  assert.ok(!editor.readUris.includes(editor.uriOf('prod.yaml')))
+})
+
+describe('the tab of a deleted file', () => {
+  const WITH_MISTAKE = binding('ada').replace('kind: User', 'kind: Usr')
+
+  test('counts only while it has unsaved changes', async () => {
+    const { editor, listUsers, remove } = await startWith({ [BINDING]: binding('ada') })
+    editor.open(BINDING)
+    remove(BINDING)
+    assert.deepEqual(await listUsers(), [])
+    editor.replaceText(BINDING, binding('grace'))
+    assert.deepEqual(await listUsers(), ['grace'])
+    editor.replaceText(BINDING, binding('ada'))
+    assert.deepEqual(await listUsers(), [])
+  })
+
+  test('has no problems', async () => {
+    const { editor, listUsers, remove } = await startWith({ [BINDING]: WITH_MISTAKE })
+    editor.open(BINDING)
+    assert.notDeepEqual(await editor.pullProblems(BINDING), [])
+    remove(BINDING)
+    await listUsers()
+    assert.deepEqual(await editor.pullProblems(BINDING), [])
+  })
+
+  test('does not count if the file was deleted right after it was saved', async () => {
+    const { editor, listUsers, remove } = await startWith({ [BINDING]: binding('ada') })
+    editor.open(BINDING)
+    editor.replaceText(BINDING, binding('grace'))
+    await listUsers()
+    editor.reportSave(BINDING)
+    remove(BINDING)
+    assert.deepEqual(await listUsers(), [])
+  })
+
+  test('does not count if the editor has other line breaks, or has not reloaded the last version', async () => {
+    const { editor, listUsers, write, remove } = await startWith({ [BINDING]: binding('ada').replace('\n', '\r\n') })
+    editor.open(BINDING, binding('ada'))
+    await listUsers()
+    write(BINDING, binding('grace'))
+    assert.deepEqual(await listUsers(), ['ada'])
+    remove(BINDING)
+    assert.deepEqual(await listUsers(), [])
+  })
+
+  test('counts if the editor has restored it with unsaved changes', async () => {
+    const { editor, listUsers, remove } = await startWith({ [BINDING]: binding('ada') })
+    editor.open(BINDING, binding('grace'))
+    remove(BINDING)
+    assert.deepEqual(await listUsers(), ['grace'])
+  })
+})
