@@ -59,6 +59,25 @@ test('a burst of events causes one comparison at once, and one at its end', asyn
   assert.equal(await countListings(), before + 2)
 })
 
+test('an answer that a keystroke renews does not compare the disk, but a new question does', async () => {
+  const { editor, write } = await startWith({ [BINDING]: binding('ada') })
+  const start = { line: 0, character: 0 }
+  async function typeAndAsk(user: string): Promise<string> {
+    editor.client.change(100, [{ range: { start, end: start }, text: '\n' }], editor.uriOf(ROLE_FILE))
+    const answer = editor.ask('whichrule/explain', { request: `get secrets -n shop --as ${user}` })
+    await editor.ask('textDocument/foldingRange')
+    vi.advanceTimersByTime(1_000)
+    return JSON.stringify(await answer)
+  }
+  await vi.waitUntil(() => editor.readScreen().answer, 30_000)
+  assert.match(await typeAndAsk('ada'), /"word":"Allowed"/)
+  const listingCount = editor.listings.length
+  await typeAndAsk('ada')
+  assert.equal(editor.listings.length, listingCount)
+  write(BINDING, binding('grace'))
+  assert.match(await typeAndAsk('grace'), /"word":"Allowed"/)
+})
+
 test('values from outside of the folder are only read while they are selected', async () => {
   const { editor, listUsers, write } = await startWith({ ...chart('repo/shop', 'ada'), 'prod.yaml': 'user: grace\n' })
   const selection = { helm: editor.uriOf('repo/shop'), values: [editor.uriOf('prod.yaml')] }

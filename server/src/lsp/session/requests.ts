@@ -68,15 +68,17 @@ export interface Requests {
 export function createRequestRouter(connection: Connection, session: Session, lifecycle: ConnectionState): Requests {
   const { typing } = session.documents
   const answer: Requests['answer'] = (type, handler, needs = 'current files') => {
+    const isRenewal = createRenewalTest(typing)
     // A request without parameters adds no argument before the token.
     connection.onRequest(type.method, async (...args: unknown[]): Promise<unknown> => {
       const token = args.pop() as CancellationToken
       const params = args[0] as Parameters<typeof handler>[0]
       if (lifecycle.state === 'down') throw createResponseError(ErrorCodes.InvalidRequest, 'The server was shut down.')
+      const comparesDisk = needs === 'verified files' && !isRenewal(params)
       const run = () => {
         throwIfCancelled(token)
         return session.progress.showRequest(type.method, token, async workToken => {
-          if (needs === 'verified files') await session.workspace.refresh()
+          if (comparesDisk) await session.workspace.refresh()
           return handler(params, workToken)
         })
       }
@@ -106,6 +108,20 @@ export function createRequestRouter(connection: Connection, session: Session, li
         },
         needs,
       ),
+  }
+}
+
+/**
+ * Creates a test for whether a question is the previous one of its type, asked again because of a keystroke. An open answer
+ * is renewed at each pause in typing. With 9,000 manifests, a comparison with the disk would make that take half as long again.
+ */
+function createRenewalTest(typing: Typing): (params: unknown) => boolean {
+  let previousJson: string | undefined
+  return params => {
+    const json = JSON.stringify(params)
+    const isRepeated = json === previousJson
+    previousJson = json
+    return isRepeated && !typing.isFinished()
   }
 }
 
