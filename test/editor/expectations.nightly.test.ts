@@ -72,7 +72,7 @@ test('a person adds an answer as a test, breaks it in another file, and follows 
 
     await code.open('role.yaml')
     await code.replace(', list', '')
-    await code.page.locator('.test-error-content-widget, .test-message-inline-content').first().waitFor()
+    await failureInEditor(code).waitFor()
     await code.whenFocused()
     await seeNothingOpened(code)
     await seeBrokenInProblems(code, 1)
@@ -138,6 +138,18 @@ targets:
       await testingIcon(code).waitFor({ state: 'hidden', timeout: 10_000 })
     })
     await seeBrokenInProblems(code, 0)
+  })
+})
+
+test('the failure of a test leaves the editor when its configuration is deleted', async () => {
+  const folder = folderWith({ 'role.yaml': ROLE, [CONFIG]: `expect:\n  - ${REQUEST} => allowed\n` })
+  await inWindow({ folder, file: 'role.yaml', size }, async code => {
+    await testingIcon(code).waitFor()
+    await code.replace(', list', '')
+    await failureInEditor(code).waitFor()
+    rmSync(join(code.folder, CONFIG))
+    await code.explainText(REQUEST)
+    await failureInEditor(code).waitFor({ state: 'hidden' })
   })
 })
 
@@ -209,6 +221,9 @@ const seeVerdict = ({ answerPage }: VsCode, verdict: RegExp): Promise<void> =>
   eventually(async () => assert.match((await answerPage.locator('section').first().textContent()) ?? '', verdict))
 
 const testingIcon = ({ page }: VsCode) => page.locator('.activitybar .codicon-test-view-icon')
+
+const failureInEditor = ({ page }: VsCode) =>
+  page.locator('.test-error-content-widget, .test-message-inline-content').first()
 
 const testRows = ({ page }: VsCode) => page.locator('.test-explorer .monaco-list-row')
 

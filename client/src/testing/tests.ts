@@ -42,12 +42,12 @@ export function showExpectationsAsTests(context: ExtensionContext, server: Serve
     )
     if (outcomes === reportedOutcomes) return
     reportedOutcomes = outcomes
-    // A continuous run opens no peek view, and one that preserves the focus opens no panel.
-    const request = new TestRunRequest(undefined, undefined, undefined, true, true)
-    reportResults(controller.createTestRun(request, undefined, false), server, currentTests)
+    reportResults(controller.createTestRun(createBackgroundRequest(), undefined, false), server, currentTests)
   }
 
   function clear(): void {
+    // VS Code shows the failures of the last run in the editor, also after their tests are gone.
+    controller?.createTestRun(createBackgroundRequest(), undefined, false).end()
     controller?.dispose()
     controller = undefined
     reportedOutcomes = undefined
@@ -55,6 +55,9 @@ export function showExpectationsAsTests(context: ExtensionContext, server: Serve
 
   context.subscriptions.push(server.onDidStart(clear), server.onDidChangeExpectations(show), { dispose: clear })
 }
+
+/** A continuous run opens no peek view, and one that preserves the focus opens no panel. */
+const createBackgroundRequest = () => new TestRunRequest(undefined, undefined, undefined, true, true)
 
 function createController(server: Server): TestController {
   const controller = tests.createTestController('whichrule', 'Whichrule')
