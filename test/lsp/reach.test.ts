@@ -159,7 +159,11 @@ test('A policy without workloads lists the pods that it selects', async () => {
     [['every pod in db', ['pods with app=web in every namespace TCP 5432']]],
   )
   assert.match(svg, /^<svg /)
-  assert.deepEqual(await workloads(client, URI, { line: 2, character: 0 }), { namespaces: [], workloads: [], here: {} })
+  assert.deepEqual(await workloads(client, URI, { line: 2, character: 0 }), {
+    namespaces: ['db'],
+    workloads: [],
+    here: { namespace: 'db' },
+  })
 })
 
 test('Invalid parameters are rejected', async () => {

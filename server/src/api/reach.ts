@@ -45,7 +45,7 @@ export type ReachEnd = ReachWorkload | OtherPods
 
 /**
  * A Pod, or the pods of a workload such as a Deployment. It can also represent pods that are only known from a policy's
- * podSelector, such as operator-created pods. Such an entry has `podLabels`, an empty kind and name, and the selector's
+ * podSelector, such as operator-created pods, or from a peer in the namespace that is the scope. Such an entry has `podLabels`, an empty kind and name, and the selector's
  * location.
  */
 export interface ReachWorkload {

@@ -7,6 +7,8 @@ import type { Place } from '../../yaml/path.ts'
 export interface ReachScope {
   /** The scope as shown to the user. */
   title: string
+  /** Set if the scope is a whole namespace. */
+  namespace?: string
   isIn(workload: { kind: string; namespace: string; name: string }): boolean
   /** The maximum number of pairs of different workloads that may connect. Further workloads in the scope are omitted. */
   mostConnections: number

@@ -25,6 +25,7 @@ export function resolveReachScope(
   end: PodsEnd,
   cluster: ManifestIndex,
 ): Omit<ReachScope, 'mostConnections'> {
+  if (isAnyPod(end) && end.namespace !== undefined) return toNamespaceScope(end.namespace)
   const findIn = (namespace: string) => findWorkloads(end, namespace, cluster)
   const local = findIn(end.namespace ?? cluster.namespace)
   const searchesAll = local.length === 0 && end.namespace === undefined
@@ -32,8 +33,15 @@ export function resolveReachScope(
     ? [...new Set(cluster.workloads.map(({ namespace }) => namespace))].flatMap(findIn)
     : local
   const keys = new Set(workloads.map(keyOf))
-  return { title: isAnyPod(end) ? (end.namespace ?? '') : text, isIn: workload => keys.has(keyOf(workload)) }
+  return { title: isAnyPod(end) ? '' : text, isIn: workload => keys.has(keyOf(workload)) }
 }
+
+/** A namespace has every end in it, also the pods that only a selector describes. */
+const toNamespaceScope = (namespace: string): Omit<ReachScope, 'mostConnections'> => ({
+  title: namespace,
+  namespace,
+  isIn: end => end.namespace === namespace,
+})
 
 const keyOf = ({ kind, namespace, name }: Pick<Workload, 'kind' | 'namespace' | 'name'>): string =>
   `${namespace}/${kind}/${name}`

@@ -7,6 +7,7 @@ import {
 } from '../../features/editor/workload-at-position.ts'
 import { FILES_NAMESPACE } from '../../objects/applied-to.ts'
 import { type OpenTarget, targetWithNames } from '../../workspace/target-selection/open-target.ts'
+import { readObjectName } from '../../workspace/targets/resource.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { documentAt } from '../../yaml/position.ts'
 import { isObject, readPositionParam } from '../connection/params.ts'
@@ -19,15 +20,19 @@ export const handleWorkloads = async (text: OpenText, params: unknown): Promise<
   listWorkloads(await awaitQueryContext(text), text, params)
 
 /**
- * Lists the deployed workloads and their namespaces, as scopes for whichrule/reach. `here` has the workload and
+ * Lists the deployed workloads, and the namespaces with a workload or a network policy, as scopes for whichrule/reach. `here` has the workload and
  * namespace at the cursor, if they are in these lists.
  */
 function* listWorkloads({ snapshot, options }: QueryContext, text: OpenText, params: unknown): Task<WorkloadsResult> {
   const builtTarget = yield* targetWithNames(snapshot, options)
-  const workloads = builtTarget.cluster().manifests.appliedTo(options.namespace ?? FILES_NAMESPACE).workloads
+  const { manifests, policies } = builtTarget.cluster()
+  const { workloads } = manifests.appliedTo(options.namespace ?? FILES_NAMESPACE)
+  const networkPolicies = policies.flatMap(({ analyzer, object }) =>
+    analyzer.id === 'network-policy' ? readObjectName(object) : [],
+  )
   // Only real names are offered. FILES_NAMESPACE is the substitute for a namespace that the files do not name.
-  const namespaces = [...new Set(workloads.map(({ namespace }) => namespace))]
-    .filter(namespace => namespace !== FILES_NAMESPACE && !hasPlaceholder(namespace))
+  const namespaces = [...new Set([...workloads, ...networkPolicies].map(({ namespace }) => namespace))]
+    .filter(namespace => namespace !== '' && namespace !== FILES_NAMESPACE && !hasPlaceholder(namespace))
     .sort()
   const object = findObjectAtCursor(text, builtTarget, params)
   const { namespace, workload } = findWorkloadScopes(object, options.namespace)

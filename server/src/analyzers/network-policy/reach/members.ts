@@ -1,14 +1,16 @@
 import type { Workload } from '../../../cluster/workload.ts'
 import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
-import { atEntry } from '../../../yaml/path.ts'
+import type { KubernetesObject } from '../../../objects/object.ts'
+import { atEntry, type Path } from '../../../yaml/path.ts'
 import { displayText } from '../../../yaml/placeholder.ts'
 import type { EndpointDraft, ReachScope } from '../../contract/reach.ts'
 import type { PodEndpoint } from '../evaluate/endpoint.ts'
 import { toExactLabels } from '../explain/selected-ends.ts'
 import type { KnownEnds } from './known-ends.ts'
-import type { UnseenSelectedPod } from './unseen-selected-pods.ts'
+import type { Placeholder } from './placeholders.ts'
+import { withUnselectedAccount } from './pod-classes.ts'
 
-/** A workload, or pods that only a policy's podSelector describes. */
+/** A workload, or pods that only a policy's selector describes. */
 export interface ReachMember {
   pod: PodEndpoint
   end: Omit<Extract<EndpointDraft, { type: 'workload' }>, 'group' | 'isolated' | 'outside'>
@@ -16,26 +18,39 @@ export interface ReachMember {
 }
 
 /**
- * Lists the members of the reachability matrix: all workloads, and a placeholder pod for each policy selector that
- * matches none. Members in the requested scope, such as one namespace, come first.
+ * Lists the members of the reachability matrix: all workloads, and a pod for each podSelector of a policy that matches
+ * none. In a namespace that is the scope, the pods that only a peer describes are members too. The other placeholders are
+ * returned unchanged. Members in the scope come first.
  */
-export function listReachMembers({ workloads, selectedPods }: KnownEnds, scope: ReachScope): ReachMember[] {
+export function listReachMembers(
+  { workloads, selectedPods, placeholders }: KnownEnds,
+  scope: ReachScope,
+): { members: ReachMember[]; placeholders: Placeholder[] } {
+  const knownWorkloads = workloads.map(({ workload }) => workload)
+  const toMember = (pod: PodEndpoint, object: KubernetesObject, path: Path): ReachMember => ({
+    pod,
+    end: selectedPodEnd(pod, { object, at: atEntry(path) }, knownWorkloads),
+    isInScope: scope.isIn({ kind: '', namespace: pod.namespace, name: '' }),
+  })
+  const toPeerMember = ({ pod, selector }: Placeholder): ReachMember[] =>
+    selector?.indexed
+      ? [{ ...toMember(pod, selector.indexed.object, selector.peer.path), pod: withUnselectedAccount(pod) }]
+      : []
+  const isPeerInScope = ({ pod, isMissing, selector }: Placeholder) =>
+    isMissing && pod.namespace === scope.namespace && selector?.indexed !== undefined
   const members = [
     ...workloads.map(({ pod, workload, title }) => ({
       pod,
       end: workloadEnd(workload, title),
       isInScope: scope.isIn(workload),
     })),
-    ...selectedPods.map(selected => ({
-      pod: selected.pod,
-      end: selectedPodEnd(
-        selected,
-        workloads.map(({ workload }) => workload),
-      ),
-      isInScope: scope.isIn({ kind: '', namespace: selected.pod.namespace, name: '' }),
-    })),
+    ...selectedPods.map(({ pod, indexed }) => toMember(pod, indexed.object, indexed.policy.podSelector.path)),
+    ...placeholders.filter(isPeerInScope).flatMap(toPeerMember),
   ]
-  return members.sort((a, b) => Number(b.isInScope) - Number(a.isInScope))
+  return {
+    members: members.sort((a, b) => Number(b.isInScope) - Number(a.isInScope)),
+    placeholders: placeholders.filter(placeholder => !isPeerInScope(placeholder)),
+  }
 }
 
 const workloadEnd = (
@@ -52,9 +67,10 @@ const workloadEnd = (
   at: atEntry(metadata.path),
 })
 
-/** Describes pods that a policy selects but that no file defines. They have labels, but no kind or name. */
+/** Describes pods that a policy names but that no file defines. They have labels, but no kind or name. */
 const selectedPodEnd = (
-  { pod, indexed: { object, policy } }: UnseenSelectedPod,
+  pod: PodEndpoint,
+  selectorPlace: Pick<ReachMember['end'], 'object' | 'at'>,
   workloads: readonly Workload[],
 ): ReachMember['end'] => ({
   type: 'workload',
@@ -67,8 +83,7 @@ const selectedPodEnd = (
     workloads.filter(({ namespace }) => namespace === pod.namespace),
   ),
   hostNetwork: false,
-  object,
-  at: atEntry(policy.podSelector.path),
+  ...selectorPlace,
 })
 
 const displayNamespace = (namespace: string): string => (namespace === FILES_NAMESPACE ? '' : displayText(namespace))

@@ -36,9 +36,8 @@ export function* computeNetworkReach(
 ): Task<ReachDraft> {
   const { index } = evaluator
   const knownEnds = yield* listKnownEnds(listIndexedPolicies(index, policyNamespaces), cluster)
-  const members = listReachMembers(knownEnds, scope)
+  const { members, placeholders } = listReachMembers(knownEnds, scope)
   const requestedCount = members.filter(({ isInScope }) => isInScope).length
-  const { placeholders } = knownEnds
   const pods = [...members.map(({ pod }) => pod), ...placeholders.map(({ pod }) => withUnselectedAccount(pod))]
   const podClasses = classifyPods(pods, findPodDistinctions(pods, index))
   const memberClasses = podClasses.slice(0, members.length)
