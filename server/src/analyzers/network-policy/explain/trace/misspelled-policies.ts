@@ -1,4 +1,4 @@
-/** Policies that were probably written for a pod, but select no pods because of a typo. */
+/** Policies that were probably written for a pod, but select no pods because of a typo or a missing label. */
 
 import { DISPLAY_LIMITS } from '../../../../base/limits.ts'
 import type { ManifestIndex } from '../../../../cluster/cluster.ts'
@@ -9,7 +9,9 @@ import { findLabelTypo, type Label, type LabelTypo } from '../../analysis/diagno
 import type { PodEndpoint } from '../../evaluate/endpoint.ts'
 import { lookupInCluster } from '../../evaluate/lookup.ts'
 import type { IndexedPolicy } from '../../evaluate/policies.ts'
+import { findRequirementUnmetByPod } from '../peer-result.ts'
 import type { SideResult } from '../results.ts'
+import { formatPodMismatch } from './peer-words.ts'
 
 interface MisspelledPolicy {
   indexed: IndexedPolicy
@@ -43,6 +45,24 @@ export function findMisspelledCause(side: SideResult): MisspelledPolicy | undefi
   const { verdict, ruling, selectedEnd, others, wouldAllow, context } = side
   if (verdict !== 'denied' || ruling || selectedEnd.type !== 'pod') return undefined
   return findMisspelledPolicies(others(), selectedEnd, context.cluster).find(({ indexed }) => wouldAllow(indexed))
+}
+
+/**
+ * Names a policy that would allow a denied connection, but selects no workload, because of one label that the pod lacks.
+ * Usually a kustomization has added that label to the selector, and the pod comes from outside of it.
+ */
+export function describeMissingLabel({ selectedEnd: pod, others, wouldAllow, context }: SideResult): string[] {
+  if (pod.type !== 'pod') return []
+  const { workloads } = context.cluster.memo(lookupInCluster)
+  for (const indexed of others()) {
+    const { podSelector } = indexed.policy
+    if (indexed.namespace !== pod.namespace || podSelector.incomplete) continue
+    const unmet = findRequirementUnmetByPod(pod, podSelector, indexed.api)
+    const lacksOneLabel = unmet?.only && unmet.had === undefined
+    if (lacksOneLabel && workloads(pod.namespace, podSelector).length === 0 && wouldAllow(indexed))
+      return [`${indexed.title} would allow it. It ${formatPodMismatch(unmet)}`]
+  }
+  return []
 }
 
 export const describeMisspelledCause = ({ indexed, typo }: MisspelledPolicy): string =>

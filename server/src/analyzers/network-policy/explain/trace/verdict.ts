@@ -11,7 +11,7 @@ import type { EvaluatedConnection } from '../outcome.ts'
 import type { SideResult } from '../results.ts'
 import type { ResolvedConnection } from '../side-result.ts'
 import { findClosestNetworkRule } from './closest-rule.ts'
-import { describeMisspelledCause, findMisspelledCause } from './misspelled-policies.ts'
+import { describeMissingLabel, describeMisspelledCause, findMisspelledCause } from './misspelled-policies.ts'
 import { formatAdmittedPods, formatPeerMatchPhrase } from './peer-words.ts'
 import { formatRequestedPort } from './port-words.ts'
 import { describePortMismatch } from './rule-step.ts'
@@ -194,18 +194,31 @@ export const describeDenialCause = (side: SideResult, resolvedConnection: Resolv
   side.verdict === 'denied' ? formatDenial(side, resolvedConnection, {})[0] : undefined
 
 /**
- * Explains a denial. The first sentence names the deny rule, a misspelled podSelector, the closest rule or the isolating policies. A second can
- * say why the nearest peer fails, unless `opposites` already does.
+ * Explains a denial. The first sentence names the deny rule, a misspelled podSelector, the closest rule or the isolating
+ * policies. The last can name a policy that misses the pod by one label.
  */
 function formatDenial(
   sideResult: SideResult,
   resolvedRequest: ResolvedConnection,
   opposites: OppositeVerdicts,
 ): string[] {
-  const { side, selectedEnd, otherEnd: peerEndpoint, ruling: denyRule } = sideResult
+  const { side, ruling: denyRule } = sideResult
   if (denyRule) return [`${capitalize(side)} ${formatRuling(denyRule)}`]
   const misspelledPolicy = findMisspelledCause(sideResult)
   if (misspelledPolicy) return [describeMisspelledCause(misspelledPolicy)]
+  return [...formatIsolation(sideResult, resolvedRequest, opposites), ...describeMissingLabel(sideResult)]
+}
+
+/**
+ * Says that no rule of the isolating policies allows a connection, or what the closest rule allows instead. A second sentence
+ * can say why the nearest peer fails, unless `opposites` already does.
+ */
+function formatIsolation(
+  sideResult: SideResult,
+  resolvedRequest: ResolvedConnection,
+  opposites: OppositeVerdicts,
+): string[] {
+  const { side, selectedEnd, otherEnd: peerEndpoint } = sideResult
   const closestRule = findClosestNetworkRule(sideResult)
   const policies = listDenyingPolicies(sideResult)
   if (!closestRule) {
