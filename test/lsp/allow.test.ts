@@ -58,6 +58,19 @@ test('Objects without a place start with comments, and the danger has its own li
   assert.match(objects, /^# .*\n# Dangerous: can .*\n(#.*\n)*# Apply these objects.*\napiVersion: /)
 })
 
+test('The advice after an edit of a chart names a command of the editor', async () => {
+  const { client, uriOf } = await openChart({
+    'app/Chart.yaml': 'apiVersion: v2\nname: app\nversion: 1.0.0\n',
+    'app/values-team.yaml': 'team: a\n',
+    'app/values.yaml': 'team: b\n',
+    'app/templates/rbac.yaml': RBAC,
+  })
+  const uri = uriOf('app/templates/rbac.yaml')
+  client.open(RBAC, uri)
+  const result = await client.connection.sendRequest(AllowRequest, { textDocument: { uri }, request: LIST })
+  assert.match(JSON.stringify(result), /After the edit, Show What Changed also compares them/)
+})
+
 test('Without an edit, there is a reason', async () => {
   const { edits, reason } = await allow(RBAC, LIST.replace('list', 'get'))
   assert.deepEqual([edits, reason], [[], 'Nothing in the files denies the request.'])

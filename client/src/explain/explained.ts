@@ -60,7 +60,8 @@ export function hasBecomeAllowed(before: Explained, after: Explained): boolean {
 }
 
 /** Whether the files deny the request, so that an edit could allow it. */
-export const canAllow = (explained: Explained): boolean => visibleExplanations(explained).some(isDenied)
+export const canAllow = (explained: Explained): boolean =>
+  visibleExplanations(explained).some(explanation => isDenied(explanation) || explanation.isDeniedByKnownRoles)
 
 const isDenied = (headline: Headline): boolean => verdictOfFiles(headline) === 'Denied'
 

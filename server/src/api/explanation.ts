@@ -97,6 +97,11 @@ interface ExplanationOf<K extends string, O> extends Headline, AnswerProvenance,
   /** If `word` is "Depends": the installations that deny the request whatever was not read. */
   deniedIn?: string[]
   /**
+   * If `word` is "Depends": set if a binding in the files names the service account, all rules of its roles are known, and
+   * none allows the request. An edit of these roles is then right, whatever was not read.
+   */
+  isDeniedByKnownRoles?: true
+  /**
    * The main reason for the verdict: one sentence of up to about 100 characters, without a final period or file
    * locations. With `likely`, it explains that verdict.
    */

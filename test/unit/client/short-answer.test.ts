@@ -68,10 +68,23 @@ test.each([
   [{ word: 'Depends', likely: 'Denied' }, true],
   [{ word: 'Depends', likely: 'Allowed' }, false],
   [{ word: 'Depends' }, false],
+  [{ word: 'Depends', isDeniedByKnownRoles: true }, true],
   [{ word: 'Not mounted' }, false],
-] as const)('Allow This is offered for %j: %s', (headline, isOffered) =>
-  assert.equal(render({ ...LEANING, likely: undefined, ...headline }).includes('Allow This'), isOffered),
-)
+] as const)('Allow This is offered for %j: %s', (headline, isOffered) => {
+  const { isDeniedByKnownRoles: _, ...explanation } = LEANING
+  assert.equal(render({ ...explanation, likely: undefined, ...headline }).includes('Allow This'), isOffered)
+})
+
+test.each([
+  ['board', 'is bound to known roles', true],
+  ['helper', 'has a role that a chart defines', false],
+  ['signer', 'probably gets its roles from its chart', false],
+  ['bord', 'is a typo', false],
+])('next to remote charts, Allow This is offered for %s, which %s: %s', (account, _, isOffered) => {
+  const explanation = explainOne(editorFiles('remote-accounts'), `get secrets -n lobby --as lobby/${account}`)
+  assert.deepEqual([explanation.word, explanation.likely], ['Depends', undefined])
+  assert.equal(render(explanation).includes('Allow This'), isOffered)
+})
 
 test('targets and assumptions take one line, and omissions are folded', () => {
   const about = { targets: ['a', 'b', 'c', 'd'], assumptions: ['release blog'], omissions: ['Left out e'] }

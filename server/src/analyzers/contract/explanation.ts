@@ -88,6 +88,7 @@ export type ExplanationDraft = {
     /** The verdict of the files that were read, if only a gap can change it. */
     leaning?: Headline | undefined
     deniedIn?: string[]
+    isDeniedByKnownRoles?: boolean
     /** For an allowed connection: whether the client still cannot resolve the destination's name. */
     isDnsBlocked?(): boolean
     /** For a connection: the policies that isolate an end, and have no rule that allows it. */

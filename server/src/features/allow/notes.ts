@@ -31,7 +31,7 @@ export function* adviseAfterEdit(edit: VerifiedEdit, otherCopies: readonly strin
     ...(yield* nameRemainingMistakes(edit, search)),
     ...warnOfGeneratedFiles(edit),
     ...nameOtherCopies(otherCopies),
-    ...(yield* mentionValuesFiles(edit)),
+    ...(yield* mentionValuesFiles(edit, search)),
     ...(yield* adviseDownload(edit, search)),
   ]
 }
@@ -85,7 +85,7 @@ function nameOtherCopies(otherCopies: readonly string[]): string[] {
 }
 
 /** Points out that an edit of a chart was not compared with its further values files, which can take a minute. */
-function* mentionValuesFiles({ snapshot, texts }: VerifiedEdit): Task<string[]> {
+function* mentionValuesFiles({ snapshot, texts }: VerifiedEdit, { options }: Search): Task<string[]> {
   const editedPaths = [...texts.keys()].map(uri => resolvePath(uri))
   const project = snapshot.project()
   const { charts } = yield* withDiscoveredTargets(snapshot).targets()
@@ -96,8 +96,9 @@ function* mentionValuesFiles({ snapshot, texts }: VerifiedEdit): Task<string[]> 
         !chart.definition.values?.some(uri => resolvePath(uri) === file.path) &&
         isValuesFileOf(chart.chart, file, project),
     )
+  const command = options.isForEditor ? 'Show What Changed' : '"whichrule diff"'
   return [...snapshot.files.values()].some(isFurtherFile)
-    ? ['The chart has further values files. After the edit, "whichrule diff" also compares them.']
+    ? [`The chart has further values files. After the edit, ${command} also compares them.`]
     : []
 }
 

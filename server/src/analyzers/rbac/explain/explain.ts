@@ -213,12 +213,23 @@ function explainWithAdmission(
       return withNotes(withWebhookReason(rbacReason, webhookResult), ...listingNotes, ...bodyNotes, ...userNotes)
     },
     outcome: withBucketOutcome(outcomeOf(decision), webhookResult),
+    isDeniedByKnownRoles: isDeniedByKnownRoles(decision),
     trace() {
       const rbacSteps = buildRbacTrace(decision, attributes, object, preview)
       const webhookSteps = webhookResult?.steps ?? []
       return isWebhookDeciding(webhookResult) ? [...webhookSteps, ...rbacSteps] : [...rbacSteps, ...webhookSteps]
     },
   }
+}
+
+/**
+ * Whether the files bind a service account by name, and none of its roles can allow the request. Without such a binding, an
+ * account from an unread chart usually has the permission already, or its name is misspelled.
+ */
+function isDeniedByKnownRoles(decision: RbacDecision): boolean {
+  const bindings = [...decision.bindings, ...decision.outside]
+  const isBoundByName = bindings.some(({ subject }) => subject?.kind === 'ServiceAccount')
+  return isBoundByName && outcomeOf(decision).allowed === false && bindings.every(({ given }) => given.complete)
 }
 
 /** Checks the body of a request that may be authorized. The result can replace the RBAC answer, or add notes to it. */
