@@ -82,8 +82,10 @@ export async function openChart(files: Record<string, string | Uint8Array> = {},
       const resolve = (lens: CodeLens) => client.connection.sendRequest<CodeLens>('codeLens/resolve', lens)
       return (await Promise.all(lenses.map(resolve))).map(({ command }) => command?.title)
     },
+    /** The diagnostics come first, as in an editor, because a hover does not wait until a chart is rendered. */
     async hover(path: string, part: string) {
       await current(path)
+      await client.pull(undefined, uriOf(path))
       const hover = await ask<Hover | null>('textDocument/hover', path, { position: positionOf(path, part) })
       return (hover?.contents as MarkupContent | undefined)?.value ?? ''
     },

@@ -106,10 +106,7 @@ test('Hovers and hints are about the rendered objects', async () => {
 })
 
 test('A hover is about what the line prints', async () => {
-  const { ask, current, positionOf } = await openChart()
-  await current(POLICY)
-  const hover = async (file: string, part: string) =>
-    JSON.stringify(await ask('textDocument/hover', file, { position: positionOf(file, part) }))
+  const { hover } = await openChart()
   assert.match(await hover(POLICY, 'podSelector:\n    matchLabels'), /shop-db/)
   assert.match(await hover(POLICY, '.Values.db.port'), /5432/)
   assert.match(await hover(VALUES, 'configmaps'), /configmaps/)

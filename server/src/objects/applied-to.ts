@@ -1,5 +1,6 @@
 import { builtInResources, extraResources } from '../kubernetes/resources.ts'
 import { deref, fieldOf } from '../yaml/fields.ts'
+import { nodeAt } from '../yaml/locate.ts'
 import { displayText } from '../yaml/placeholder.ts'
 import type { MappingNode } from '../yaml/tree.ts'
 import { withTextAt } from './changed-tree.ts'
@@ -35,6 +36,12 @@ export function inTargetNamespace(object: KubernetesObject, namespace: string): 
   const field = object.kind === 'Namespace' ? 'name' : 'namespace'
   if (field === 'namespace' ? !isNamespaced(object) : namespace === '') return object
   return createKubernetesObject({ ...object, root: withTextAt(object.root, ['metadata', field], namespace) })
+}
+
+/** The namespace in the object's file, before a kustomization or an option sets one. */
+export function readWrittenNamespace({ outer, path }: KubernetesObject): string | undefined {
+  const written = nodeAt(outer.root, [...path, 'metadata', 'namespace'])
+  return written?.type === 'scalar' ? written.text : undefined
 }
 
 /** Whether the object depends on the namespace that its file is applied to. */

@@ -52,6 +52,16 @@ export interface BuiltObject {
    * are omitted.
    */
   withCharts(): Task<Cluster>
+  /**
+   * Returns the widest cluster as it is installed: without disabled files and Helm's test hooks, unless this object is one
+   * of them. With `skipsCharts`, it has the targets of `shared`.
+   */
+  installed(options: BuildOptions): Task<Cluster>
+}
+
+export interface BuildOptions {
+  /** Renders no chart for this call, so only the releases of an entry point or a kustomization count. */
+  skipsCharts?: boolean | undefined
 }
 
 /**
@@ -61,13 +71,13 @@ export interface BuiltObject {
 export function* findBuiltObjects(
   snapshot: Snapshot,
   source: SourceDocument,
-  options: CheckOptions,
+  options: CheckOptions & BuildOptions,
 ): Task<BuiltObject[]> {
   const { grouped: groupTargets } = yield* snapshot.targets()
   // Grouping is slow and cached. Run it here, where the task can pause, because the finder below needs it synchronously.
   yield* groupTargets()
   const releaseOptions = toReleaseOptions(options)
-  const releases = yield* renderChartsOfFile(snapshot, source.uri, options)
+  const releases = options.skipsCharts ? [] : yield* renderChartsOfFile(snapshot, source.uri, options)
   const objects = snapshot.memo(createBuiltObjectFinder)(source, releases, releaseOptions)
   if (typeof options.target !== 'string') return objects
   return objects.filter(({ overlay }) => overlay === undefined || snapshot.nameOf(overlay) === options.target)
@@ -130,6 +140,8 @@ type Enabled = boolean | string
 /** Checks whether a gap's namespaces are known. */
 const hasKnownNamespaces = ({ scope }: Gap): boolean => scope.namespaces.type !== 'target'
 
+const hasDisabled = ({ resources }: Target): boolean => resources.some(({ optional }) => optional !== undefined)
+
 interface ClusterOptions {
   enabled?: Enabled
   /** Without this, one remote resource anywhere would suppress all diagnostics about missing objects. */
@@ -178,11 +190,12 @@ function listObjects(targets: readonly Target[], enabled: Enabled): KubernetesOb
   return [...resources.map(({ object }) => object), ...targets.flatMap(({ embedded = [] }) => embedded)]
 }
 
-/** The three clusters of a `BuiltObject`, for all objects of one target. */
+/** The clusters of a `BuiltObject`, for all objects of one target. */
 interface TargetClusters {
   targetCluster(object: KubernetesObject, enabled: Enabled, releaseOptions: ReleaseOptions): Cluster
   shared(): Cluster
   withCharts(releaseOptions: ReleaseOptions): Task<Cluster>
+  installed(enabled: Enabled, options: BuildOptions, releaseOptions: ReleaseOptions): Task<Cluster>
 }
 
 /**
@@ -240,6 +253,11 @@ function createClusterFinder(snapshot: Snapshot): (target: Target) => TargetClus
         return clusterOf(yield* listTargetsWithCharts(target, siblings, releaseOptions), {
           omitsGapsWithoutNamespace: true,
         })
+      },
+      *installed(enabled, { skipsCharts }, releaseOptions) {
+        const targets = skipsCharts ? siblings : yield* listTargetsWithCharts(target, siblings, releaseOptions)
+        // Without disabled resources, this is the cluster that the rules have already read.
+        return clusterOf(targets, { enabled: enabled || !targets.some(hasDisabled), omitsGapsWithoutNamespace: true })
       },
     }
   })
@@ -313,6 +331,7 @@ function toBuiltObject(
     targetCluster: () => clusters.targetCluster(object, enabled, releaseOptions),
     shared: clusters.shared,
     withCharts: () => clusters.withCharts(releaseOptions),
+    installed: options => clusters.installed(enabled, options, releaseOptions),
   }
 }
 

@@ -59,7 +59,7 @@ function workspace(driver: string): FeatureOptions {
 describe('the hover of a CSIDriver', () => {
   const hover = (marked: string, options: FeatureOptions = {}): string => {
     const { text, position } = cursorIn(marked)
-    return hoverAt(URI, parseStream(text), position, { ...workspace(text), ...options })?.markdown ?? ''
+    return runSync(hoverAt(URI, parseStream(text), position, { ...workspace(text), ...options }))?.markdown ?? ''
   }
 
   const cases: { it: string; at: [from: string, to: string]; version?: string; says: RegExp[] }[] = [

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
+import { runSync } from '../../../server/src/base/task.ts'
 import { hoverAt } from '../../../server/src/features/editor/hover.ts'
 import type { FeatureOptions } from '../../../server/src/workspace/feature-options.ts'
 import { parseStream } from '../../../server/src/yaml/parse/stream.ts'
@@ -25,7 +26,7 @@ export function testHovers(name: string, cases: readonly HoverCase[]): void {
     for (const { it: title, text: marked, options, on, says = [], never = [] } of cases) {
       it(title, () => {
         const { text, position } = cursorIn(marked)
-        const hover = hoverAt('file:///policy.yaml', parseStream(text), position, options)
+        const hover = runSync(hoverAt('file:///policy.yaml', parseStream(text), position, options))
         assert.equal(hover && textIn(text, hover.range), on)
         for (const part of says) assert.match(hover?.markdown ?? '', typeof part === 'string' ? literal(part) : part)
         for (const part of never)

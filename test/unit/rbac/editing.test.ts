@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
+import { runSync } from '../../../server/src/base/task.ts'
 import { completeAtPosition } from '../../../server/src/features/editor/completion.ts'
 import { hoverAt } from '../../../server/src/features/editor/hover.ts'
 import { listDocumentSymbols } from '../../../server/src/features/editor/symbols.ts'
@@ -41,7 +42,7 @@ function around(text: string): FeatureOptions {
 
 function hovered(marked: string): string {
   const { text, position } = cursorIn(marked)
-  return hoverAt(URI, parseStream(text), position, around(text))?.markdown ?? ''
+  return runSync(hoverAt(URI, parseStream(text), position, around(text)))?.markdown ?? ''
 }
 
 const role = (rule: string): string =>

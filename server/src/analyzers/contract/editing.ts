@@ -21,6 +21,8 @@ export interface Editing {
   values(object: KubernetesObject, cursor: ValueCursor, context: CheckContext): ValueSuggestion[]
   /** Suggested keys for a mapping with any keys, such as labels; `path` ends with the key that is being written. */
   keys(object: KubernetesObject, cursor: ValueCursor, context: CheckContext): KeySuggestion[]
+  /** Whether the kind refers to other objects by labels and ports. These are then suggested as its targets build them. */
+  selectsByLabels: boolean
   /** Editing for a string whose content is another language. */
   inString(object: KubernetesObject, path: Path, context: CheckContext): StringEditing | undefined
   /** Refactorings for a path in the document. */
@@ -109,6 +111,7 @@ export const SCHEMA_ONLY: Editing = {
   outline: () => [],
   values: () => [],
   keys: () => [],
+  selectsByLabels: false,
   inString: () => undefined,
   refactorings: () => [],
   snippets: () => ({}),

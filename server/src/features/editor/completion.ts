@@ -5,6 +5,7 @@ import type { StreamDocument, YamlDocument, YamlStream } from '../../yaml/docume
 import { parseEditedDocument, staysReadable } from '../../yaml/parse/parse-document.ts'
 import { documentAt, offsetAt } from '../../yaml/position.ts'
 import { completeAtCursor, labelWithoutDash } from './completion/at-cursor.ts'
+import { placeForCompletion } from './completion/builds.ts'
 import { commentCompletions } from './completion/comments.ts'
 import type { Completion } from './completion/completion.ts'
 import { completeInConfiguration } from './completion/configuration.ts'
@@ -42,7 +43,10 @@ export function completeInDocument(
   const keepValid = (completions: Completion[]) => keepValidCompletions(place, baselineDocument, completions)
   const completionsByLabel = new Map<string, Completion>()
   for (const cursor of findCursors(uri, place, position)) {
-    for (const completion of keepValid(completeAtCursor(cursor, options))) {
+    const completions = placeForCompletion(cursor, options).flatMap(({ object, cluster }) =>
+      completeAtCursor({ ...cursor, object }, { ...options, cluster }),
+    )
+    for (const completion of keepValid(completions)) {
       // The first interpretation wins, so a key that continues an item is not offered again for a new item.
       const word = labelWithoutDash(completion.label)
       if (!completionsByLabel.has(word)) completionsByLabel.set(word, completion)

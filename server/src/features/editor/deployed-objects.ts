@@ -2,13 +2,12 @@
 
 import type { Position } from '../../api/text.ts'
 import { moveToFront } from '../../base/move-to-front.ts'
+import { readWrittenNamespace } from '../../objects/applied-to.ts'
 import type { KubernetesObject, PatchedValue } from '../../objects/object.ts'
 import type { SupportedObject } from '../../workspace/snapshot/supported-objects.ts'
 import type { OpenTarget } from '../../workspace/target-selection/open-target.ts'
 import { readObjectName } from '../../workspace/targets/resource.ts'
 import type { StreamDocument, YamlDocument } from '../../yaml/document.ts'
-import { nodeAt } from '../../yaml/locate.ts'
-import { spotAt } from '../../yaml/spot.ts'
 
 /**
  * Returns the target's objects that are defined in a document or contain lines from it, for example from a values file
@@ -43,26 +42,6 @@ export function findDeployedObjectsAt(target: OpenTarget, at: StreamDocument, { 
   return fromDocument.filter((_, i) => lines[i] === start)
 }
 
-/**
- * Finds the first key, value or dash in a rendered policy that originates from a source offset. `written` is its source
- * span.
- */
-export function findPrintedSpot(target: OpenTarget, document: YamlDocument, offset: number) {
-  for (const policy of filterPolicies(target, findObjectsFromDocument(target, document))) {
-    const { rendered, document: output } = policy.object
-    for (const { index } of rendered ? output.text.matchAll(/[^\s,]+/g) : []) {
-      const spot = spotAt(output.root, index)
-      const source = spot && rendered?.sourceOf(spot.span)
-      if (spot && source?.object.outer === document && source.span.start <= offset && offset <= source.span.end)
-        return { ...policy, spot, written: source.span }
-    }
-  }
-  return undefined
-}
-
 /** Of the objects that several overlays build from one document, puts those first that keep its namespace. */
 export const preferWrittenNamespace = (objects: readonly KubernetesObject[]): KubernetesObject[] =>
-  moveToFront(objects, object => {
-    const written = nodeAt(object.outer.root, [...object.path, 'metadata', 'namespace'])
-    return written?.type === 'scalar' && written.text === readObjectName(object).namespace
-  })
+  moveToFront(objects, object => readWrittenNamespace(object) === readObjectName(object).namespace)

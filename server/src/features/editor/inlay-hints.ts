@@ -44,7 +44,7 @@ export function* findInlayHints(
  * mapped back to the source lines.
  */
 function objectHints(uri: string, document: StreamDocument, options: FeatureOptions): InlayHintData[] {
-  const { deployed } = options
+  const { deployed, snapshot } = options
   const context = createCheckContext(options)
   const hintsOf = ({ analyzer, object }: SupportedObject, lineOffset: number): InlayHintData[] =>
     analyzer.editing.hints(object, context).flatMap(({ at, label, tooltip }) => {
@@ -59,8 +59,10 @@ function objectHints(uri: string, document: StreamDocument, options: FeatureOpti
     .flatMap(policy => hintsOf(policy, document.line))
   const hasRenderedVersion = ({ object }: SupportedObject) =>
     !object.embedding && builtPolicies.some(policy => policy.object.rendered && policy.object.outer === object.outer)
+  // A field that a patch lacks is not missing, because the patched object can have it.
+  const writtenPolicies = supportedObjects(uri, document, { findKustomizeUse: snapshot?.findKustomizeUse })
   return [
-    ...supportedObjects(uri, document).flatMap(policy => (hasRenderedVersion(policy) ? [] : hintsOf(policy, 0))),
+    ...writtenPolicies.flatMap(policy => (hasRenderedVersion(policy) ? [] : hintsOf(policy, 0))),
     ...new Map(renderedHints.map(hint => [JSON.stringify(hint), hint])).values(),
   ]
 }

@@ -41,7 +41,7 @@ export function currentQueryContext({ session, uri, options }: OpenText, snapsho
 }
 
 /**
- * Renders the Helm release that an open template or values file belongs to, so that hovers, hints and links can use the
+ * Renders the Helm release that an open template or values file belongs to, so that hints and links can use the
  * real object names. Prefers the user's selection. Returns undefined for other files, and while files are still being
  * read.
  */

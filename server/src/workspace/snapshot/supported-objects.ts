@@ -21,7 +21,7 @@ export interface SupportedObject {
 /** The settings that affect how a document's objects are read. */
 export interface ReadSettings extends Pick<CheckOptions, 'as' | 'bucketPermission' | 'namespace'> {
   /** Absent if no other files are known. */
-  findKustomizeUse?: FindKustomizeUse
+  findKustomizeUse?: FindKustomizeUse | undefined
 }
 
 /**

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
+import { runSync } from '../../../../server/src/base/task.ts'
 import { hoverAt } from '../../../../server/src/features/editor/hover.ts'
 import type { YamlStream } from '../../../../server/src/yaml/document.ts'
 import { parseStream } from '../../../../server/src/yaml/parse/stream.ts'
@@ -26,7 +27,7 @@ export function testHovers(title: string, cases: readonly Case[]): void {
         const { text, position } = cursorIn(marked)
         const streams = [text, ...(files ?? [])].map(text => parseStream(text))
         const [stream = parseStream('')] = streams
-        const hover = hoverAt(uriOf(0), stream, position, files && { snapshot: deployedFor(streams) })
+        const hover = runSync(hoverAt(uriOf(0), stream, position, files && { snapshot: deployedFor(streams) }))
         assert.equal(hover && textIn(text, hover.range), on)
         const markdown = hover?.markdown ?? ''
         for (const part of says) assert.ok(markdown.includes(part), `${part}\nis not in\n${markdown}`)

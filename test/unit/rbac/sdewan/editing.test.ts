@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'vitest'
+import { runSync } from '../../../../server/src/base/task.ts'
 import { completeAtPosition } from '../../../../server/src/features/editor/completion.ts'
 import { hoverAt } from '../../../../server/src/features/editor/hover.ts'
 import { listRequestExamples } from '../../../../server/src/features/editor/request-examples.ts'
@@ -39,7 +40,7 @@ function stream(text: string) {
 function hover(annotation: string): string | undefined {
   const { text, position } = cursorIn(role(annotation).replaceAll('|-', '¦-'))
   const own = text.replaceAll('¦-', '|-')
-  return hoverAt('role.yaml', stream(own).stream, position)?.markdown
+  return runSync(hoverAt('role.yaml', stream(own).stream, position))?.markdown
 }
 
 /** Labels, and the text that each would leave. */
@@ -94,7 +95,7 @@ test('the name of the annotation shows all its entries as a table', () => {
       'sdewan-bucket-|type-permission:',
     ),
   )
-  const found = hoverAt('role.yaml', stream(text).stream, position)?.markdown ?? ''
+  const found = runSync(hoverAt('role.yaml', stream(text).stream, position))?.markdown ?? ''
   assert.match(
     found,
     /\| `mwan3\*` \| `mwan3policies`, `mwan3rules` \| `a`, `b` \|\n\| `Cnf` \| no resource \| every label value \|/,
@@ -103,7 +104,7 @@ test('the name of the annotation shows all its entries as a table', () => {
 
 test('the label of a guarded object says what it is for', () => {
   const { text, position } = cursorIn(role(`'{}'`).replace('sdewan-bucket-type: ', 'sdewan-bucket-|type: '))
-  assert.match(hoverAt('role.yaml', stream(text).stream, position)?.markdown ?? '', /the object's bucket/)
+  assert.match(runSync(hoverAt('role.yaml', stream(text).stream, position))?.markdown ?? '', /the object's bucket/)
 })
 
 describe('the completion of a label permission', () => {
@@ -202,7 +203,7 @@ test('the hover of a cloud annotation describes it', () => {
     'apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: web, annotations: {eks.amazonaws.com/to|ken-expiration: "60"}}\n',
   )
   assert.equal(
-    hoverAt('account.yaml', stream(text).stream, position)?.markdown,
+    runSync(hoverAt('account.yaml', stream(text).stream, position))?.markdown,
     "The lifetime of the pods' tokens in seconds. Default: 86400.\n\nIt belongs on a ServiceAccount or a Pod.\n\nHas no effect without `eks.amazonaws.com/role-arn`.",
   )
 })

@@ -49,6 +49,7 @@ const SNIPPETS = Object.fromEntries(SELECTORS.map(selector => [`${selector}.matc
 export const editing: Partial<Editing> = {
   templates: [ADMIN_TEMPLATE],
   snippets: () => SNIPPETS,
+  selectsByLabels: true,
   keys: (object, { path }, { deployed }) =>
     suggestMatchLabelsKeys(selectorPlace(object, path), deployed?.().memo(createClusterContext)),
   values: (object, { path }, { deployed }) =>

@@ -31,6 +31,7 @@ export const editing: Partial<Editing> = {
   refactorings: listNetworkRefactorings,
   values: suggestNetworkPolicyValues,
   keys: suggestNetworkPolicyKeys,
+  selectsByLabels: true,
   outline: outlineNetworkPolicy,
   snippets: () => SNIPPETS,
   templates: TEMPLATES,

@@ -1,3 +1,4 @@
+import { readWrittenNamespace } from '../../../objects/applied-to.ts'
 import type { Path } from '../../../yaml/path.ts'
 import { userGroupSuggestions, userSuggestions } from '../../access-lists/editor/identity-words.ts'
 import type { CheckContext } from '../../contract/context.ts'
@@ -75,7 +76,8 @@ function suggestUsersOrGroups({ kind }: Subject, { index }: EditedBinding): Valu
 
 /**
  * Suggests names for a ServiceAccount subject: the accounts that the files define, the accounts that bindings name, and
- * "default". If the subject already has a namespace, only accounts in that namespace are suggested.
+ * "default". If the subject already has a namespace, only accounts in that namespace are suggested. kustomize
+ * moves a subject with its account, so the namespace in the account's file counts too.
  */
 function suggestServiceAccounts(
   subject: Subject,
@@ -84,7 +86,9 @@ function suggestServiceAccounts(
   const hasNamespace = isFinishedValue(subject.namespace)
   const matchesNamespace = (namespace: string) => !hasNamespace || namespace === subject.namespace
   const definedAccounts = index.serviceAccounts
-    .filter(({ namespace }) => matchesNamespace(namespace))
+    .filter(
+      ({ namespace, object }) => matchesNamespace(namespace) || readWrittenNamespace(object) === subject.namespace,
+    )
     .map(serviceAccount => accountOf(serviceAccount, index, context))
   const boundAccounts = index.bindings.flatMap(otherBinding =>
     otherBinding.model.subjects

@@ -32,9 +32,14 @@ export function subjectHover(
   return user === undefined ? undefined : serviceAccountHover(title, user, index, areOtherFilesKnown)
 }
 
-/** Returns the hover for a service account: its user name and its permissions. */
-export const serviceAccountHover = (title: string, user: string, index: RbacIndex, hasDeployed: boolean): string =>
-  permissionsHover(title, `In requests it is the user ${inlineCode(user)}.`, grantsOfUser(user, index, hasDeployed))
+/**
+ * Returns the hover for a service account: its user name and its permissions. The user name needs the other files, because
+ * a kustomization can rename the account.
+ */
+export function serviceAccountHover(title: string, user: string, index: RbacIndex, hasDeployed: boolean): string {
+  const description = hasDeployed ? `In requests it is the user ${inlineCode(user)}.` : undefined
+  return permissionsHover(title, description, grantsOfUser(user, index, hasDeployed))
+}
 
 const grantsOfUser = (user: string, index: RbacIndex, hasDeployed: boolean): Granted =>
   filterUnknownRoles(collectGrants(user, impliedGroups(user), index), hasDeployed)

@@ -36,6 +36,7 @@ const SNIPPETS = Object.fromEntries(
 export const editing: Partial<Editing> = {
   templates: TEMPLATES,
   snippets: () => SNIPPETS,
+  selectsByLabels: true,
   hover(object, { path }, context) {
     const selector = findPodSelector(object, path)
     return selector && escapeMarkdown(describeSelector(selector, object, clusterContextOf(context)))
@@ -77,8 +78,10 @@ function findPodSelector(object: KubernetesObject, path: Path): PodSelector | un
   const last = path.findIndex((step, i) => step === 'endpointSelector' || /^\w+Endpoints$/.test(String(path[i - 1])))
   if (last < 0) return undefined
   const selectorPath = path.slice(0, last + 1)
-  const written = readLabelSelector(createReader(nodeAt(object.document.root, selectorPath), selectorPath))
-  const { podSelector, namespaceSelector, entity } = splitEndpointSelector(written)
+  const node = nodeAt(object.root, selectorPath.slice(object.path.length))
+  const { podSelector, namespaceSelector, entity } = splitEndpointSelector(
+    readLabelSelector(createReader(node, selectorPath)),
+  )
   if (entity !== undefined) return undefined
   const canSelectNamespaces = isClusterWide(object) || path[last] !== 'endpointSelector'
   const defaultScope = isClusterWide(object) ? createEmptySelector(selectorPath) : readPolicyNamespace(object)
