@@ -8,7 +8,7 @@ import { distinctBy } from '../base/distinct-by.ts'
 import { groupBy } from '../base/group-by.ts'
 import { memoize, memoizeByJson, memoizeByObject, once } from '../base/memoize.ts'
 import type { Reuse } from '../base/reuse.ts'
-import { mapTask, runSync, type Task } from '../base/task.ts'
+import { mapTask, onceTask, runSync, type Task } from '../base/task.ts'
 import type { Gap } from '../cluster/gap.ts'
 import { type KubernetesObject, listSelectorAdditions } from '../objects/object.ts'
 import type { SourceDocument } from '../objects/source-documents.ts'
@@ -195,7 +195,12 @@ interface TargetClusters {
   targetCluster(object: KubernetesObject, enabled: Enabled, releaseOptions: ReleaseOptions): Cluster
   shared(): Cluster
   withCharts(releaseOptions: ReleaseOptions): Task<Cluster>
-  installed(enabled: Enabled, options: BuildOptions, releaseOptions: ReleaseOptions): Task<Cluster>
+  installed(options: InstalledOptions): Task<Cluster>
+}
+
+interface InstalledOptions extends BuildOptions {
+  enabled: Enabled
+  releaseOptions: ReleaseOptions
 }
 
 /**
@@ -240,6 +245,13 @@ function createClusterFinder(snapshot: Snapshot): (target: Target) => TargetClus
       indexes.length > 0
         ? findSiblings(indexes)
         : { siblings: [target], shared: readOwnCluster, plain: readForObject([target]) }
+    function* readInstalled({ enabled, skipsCharts, releaseOptions }: InstalledOptions) {
+      const targets = skipsCharts ? siblings : yield* listTargetsWithCharts(target, siblings, releaseOptions)
+      // Without disabled resources, this is the cluster that the rules have already read.
+      return clusterOf(targets, { enabled: enabled || !targets.some(hasDisabled), omitsGapsWithoutNamespace: true })
+    }
+    // Each hover asks, and a walk over thousands of targets costs more than the rest of it.
+    const findInstalledTask = memoizeByJson((options: InstalledOptions) => onceTask(() => readInstalled(options)))
     return {
       targetCluster(object, enabled, releaseOptions) {
         const named = findNamedTargets(target, releaseOptions)
@@ -254,11 +266,7 @@ function createClusterFinder(snapshot: Snapshot): (target: Target) => TargetClus
           omitsGapsWithoutNamespace: true,
         })
       },
-      *installed(enabled, { skipsCharts }, releaseOptions) {
-        const targets = skipsCharts ? siblings : yield* listTargetsWithCharts(target, siblings, releaseOptions)
-        // Without disabled resources, this is the cluster that the rules have already read.
-        return clusterOf(targets, { enabled: enabled || !targets.some(hasDisabled), omitsGapsWithoutNamespace: true })
-      },
+      installed: options => findInstalledTask(options)(),
     }
   })
 }
@@ -331,7 +339,7 @@ function toBuiltObject(
     targetCluster: () => clusters.targetCluster(object, enabled, releaseOptions),
     shared: clusters.shared,
     withCharts: () => clusters.withCharts(releaseOptions),
-    installed: options => clusters.installed(enabled, options, releaseOptions),
+    installed: ({ skipsCharts }) => clusters.installed({ enabled, skipsCharts, releaseOptions }),
   }
 }
 
