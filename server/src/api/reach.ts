@@ -45,8 +45,8 @@ export type ReachEnd = ReachWorkload | OtherPods
 
 /**
  * A Pod, or the pods of a workload such as a Deployment. It can also represent pods that are only known from a policy's
- * podSelector, such as operator-created pods, or from a peer in the namespace that is the scope. Such an entry has `podLabels`, an empty kind and name, and the selector's
- * location.
+ * podSelector, such as operator-created pods, or from a peer in the namespace that is the scope. Such an entry has
+ * `podLabels`, an empty kind and name, and the selector's location.
  */
 export interface ReachWorkload {
   type: 'workload'

@@ -20,8 +20,8 @@ export const handleWorkloads = async (text: OpenText, params: unknown): Promise<
   listWorkloads(await awaitQueryContext(text), text, params)
 
 /**
- * Lists the deployed workloads, and the namespaces with a workload or a network policy, as scopes for whichrule/reach. `here` has the workload and
- * namespace at the cursor, if they are in these lists.
+ * Lists the deployed workloads, and the namespaces with a workload or a network policy, as scopes for whichrule/reach.
+ * `here` has the workload and namespace at the cursor, if they are in these lists.
  */
 function* listWorkloads({ snapshot, options }: QueryContext, text: OpenText, params: unknown): Task<WorkloadsResult> {
   const builtTarget = yield* targetWithNames(snapshot, options)
