@@ -24,7 +24,6 @@ import { findRbacRisks } from './risks.ts'
 import { annotationsOnWorkload } from './rules/annotation-without-effect.ts'
 import { rules } from './rules/index.ts'
 import { checkRequiredPermissions } from './rules/missing-permission.ts'
-import { checkAccountName } from './rules/missing-service-account-name.ts'
 import { analyzeRbacObject } from './validate/analyze.ts'
 
 const analyzeOnce = validateOnce(analyzeRbacObject)
@@ -63,10 +62,8 @@ export default defineAnalyzer<RbacContext>({
   },
   relations: {
     partitionKey: () => '',
-    checkWorkload: (workload, deployed, version, runRule) => [
-      ...runRule('rbac/missing-permission', () => checkRequiredPermissions(workload, deployed, version)),
-      ...runRule('rbac/missing-service-account-name', () => checkAccountName(workload, deployed)),
-    ],
+    checkWorkload: (workload, deployed, version, runRule) =>
+      runRule('rbac/missing-permission', () => checkRequiredPermissions(workload, deployed, version)),
     hoverWorkload: hoverRequirements,
     checkWorkloadAlone: (workload, version, runRule) =>
       runRule(annotationsOnWorkload.id, () => annotationsOnWorkload.run(workload, version)),

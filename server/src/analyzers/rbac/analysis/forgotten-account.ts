@@ -26,14 +26,14 @@ export interface ForgottenAccount {
 }
 
 /** Whether the workload certainly names no account. An explicit "default" is the author's choice. */
-export function hasNoAccountName(workload: Workload): boolean {
+function hasNoAccountName(workload: Workload): boolean {
   const spec = readPodSpec(workload)
   if (spec.text('serviceAccountName') || spec.text('serviceAccount')) return false
   return !canDifferInStructure(workload.object) && !hasUnknownChanges(workload.object)
 }
 
 /** Returns the bound, unused account that has the workload's name and is in its folder. */
-export function findForgottenAccount(
+function findForgottenAccount(
   workload: Workload,
   index: RbacIndex,
   cluster: ManifestIndex,
@@ -71,9 +71,6 @@ export function listForgottenSenders(
     .flatMap(workload => findForgottenAccount(workload, index, cluster) ?? [])
     .filter(({ user }) => authorize({ ...request, user }, index).allowed)
 }
-
-export const formatForgottenAccount = ({ title }: ForgottenAccount): string =>
-  `${title} has no serviceAccountName, so its pods run as "default"`
 
 export function setAccountNameFix({ workload, account }: ForgottenAccount): FixPlan {
   // The file needs the name without an overlay's prefix or suffix, which kustomize also adds to references.

@@ -2,7 +2,7 @@ import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import type { RequestAttributes } from '../../../request/model/normalize.ts'
 import { atValue } from '../../../yaml/path.ts'
 import type { ExplanationDraft, StepDraft } from '../../contract/explanation.ts'
-import { type ForgottenAccount, formatForgottenAccount, listForgottenSenders } from '../analysis/forgotten-account.ts'
+import { type ForgottenAccount, listForgottenSenders } from '../analysis/forgotten-account.ts'
 import type { RbacIndex } from '../evaluate/rbac-index.ts'
 
 /** Blames a denial of "default" on the workloads whose own accounts can send the request. */
@@ -18,7 +18,10 @@ export function withForgottenAccount(
   if (!first) return answer
   return {
     ...answer,
-    reason: () => ({ text: formatForgottenAccount(first), notes: [`${first.account.title} has this permission`] }),
+    reason: () => ({
+      text: `${first.title} has no serviceAccountName, so its pods run as "default"`,
+      notes: [`${first.account.title} has this permission`],
+    }),
     trace: () => [...senders.map(buildWorkloadStep), ...answer.trace()],
   }
 }

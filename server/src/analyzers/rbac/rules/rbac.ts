@@ -10,7 +10,6 @@ import escalatingGrant from './escalating-grant/rule.ts'
 import grantedToEverybody from './granted-to-everybody.ts'
 import literalWildcard from './literal-wildcard.ts'
 import missingPermission from './missing-permission.ts'
-import missingServiceAccountName from './missing-service-account-name.ts'
 import namespaceWithoutEffect from './namespace-without-effect.ts'
 import noEffect from './no-effect.ts'
 import resourceNamesNameless from './resource-names-nameless.ts'
@@ -33,7 +32,6 @@ export const rbacRules: readonly Rule<RbacContext>[] = [
   grantedToEverybody,
   literalWildcard,
   missingPermission,
-  missingServiceAccountName,
   namespaceWithoutEffect,
   noEffect,
   resourceNamesNameless,
