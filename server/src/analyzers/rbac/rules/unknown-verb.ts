@@ -30,9 +30,8 @@ const resourceVerb = defineCheck<RbacContext>()({
       rule.verbs.forEach((verb, index) => {
         if (isKnownVerb(verb) || hasPlaceholder(verb)) return
         const fault = diagnoseVerbMistake(verb, 'resource', isKnownVerb)
-        // Applications use "view" and "apply" as custom verbs. "connect" also counts as unknown: it is an admission
-        // operation, and no authorizer checks it.
-        const isOwnWord = isCustom(rule) && (verb === 'view' || verb === 'apply')
+        const isOwnWord = isCustom(rule) && isLikelyCustomVerb(verb, fault)
+        // "connect" also counts as unknown: it is an admission operation, and no authorizer checks it.
         const why = fault.why === 'permission' || fault.why === 'object-verb' || isOwnWord ? 'unknown' : fault.why
         const isGranted = why === 'other-word' && isSuggestionGranted(role, rule, fault, verb)
         const severity = isGranted ? 'hint' : severityOf(why, rule)
@@ -47,6 +46,15 @@ const resourceVerb = defineCheck<RbacContext>()({
     }
   },
 })
+
+/**
+ * Checks whether an application may have defined the verb, although it resembles a mistake. Applications use "view" and
+ * "apply", and extend real verbs, as in "updatedns". One or two further letters, as in "updated", are a typo.
+ */
+function isLikelyCustomVerb(verb: string, { why, verbs: [nearestVerb = ''] }: VerbMistake): boolean {
+  if (why !== 'misspelt') return verb === 'view' || verb === 'apply'
+  return verb.startsWith(nearestVerb) && verb.length >= nearestVerb.length + 3
+}
 
 /** Checks whether the role already grants the real verbs behind a word such as "describe" or "exec". */
 function isSuggestionGranted({ rules }: AnyRole, rule: PolicyRule, { verbs, on }: VerbMistake, word: string): boolean {
@@ -110,6 +118,7 @@ export default defineRule<RbacContext>()({
     exceptions: [
       'Kubernetes uses the verb in special permission checks. Examples are bind, escalate, impersonate, use, approve, sign and attest.',
       'The word resembles no real verb, and the role has nonstandard verbs on a custom resource. Such a role is probably for an application that defines its own verbs.',
+      'On a custom resource, the word is a real verb with three or more further letters, such as "updatedns".',
     ],
     fixes: 'The quick fix replaces the word with the verbs that were probably meant, or removes the word.',
     bad: roleExample([roleRuleExample('[""]', '[pods]', '[GET, lsit]'), 'nonResourceURLs: [/metrics]\nverbs: [list]']),
