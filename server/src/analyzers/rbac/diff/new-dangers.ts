@@ -113,7 +113,8 @@ const hasEffect = (rules: readonly PolicyRule[], wanted: Escalation, { namespace
     createNameLimiter(index),
   ).some(
     ({ escalation }) =>
-      effectOfEscalation(escalation) === effectOfEscalation(wanted) && canGrantEscalation(namespace, escalation),
+      [effectOfEscalation(escalation), escalation.furtherEffect].includes(effectOfEscalation(wanted)) &&
+      canGrantEscalation(namespace, escalation),
   )
 
 /**

@@ -35,6 +35,8 @@ export interface Escalation {
   readsObjects?: boolean
   /** An id for rows that have the same effect, but not the same `what`. `diff` counts one effect as one danger. */
   effect?: string
+  /** The `effect` of a weaker row that this row also has. `diff` does not count that row as a new danger next to this one. */
+  furtherEffect?: string
   /**
    * The kind that resourceNames refer to: User, Group, ServiceAccount, Role or ClusterRole. Naming a privileged role or
    * identity does not prevent the escalation.
