@@ -153,7 +153,7 @@ test('A changed audit policy is compared', async () => {
   const policy = 'apiVersion: audit.k8s.io/v1\nkind: Policy\nrules:\n- level: Metadata\n'
   const editor = await openChanged({ 'audit.yaml': policy }, { 'audit.yaml': policy })
   editor.edit('audit.yaml', 'Metadata', 'None')
-  assert.deepEqual(await editor.changeLenses('audit.yaml'), ['1 change of the audit log, 1 dangerous'])
+  assert.deepEqual(await editor.changeLenses('audit.yaml'), ['Less audit logging, 1 dangerous'])
   assert.match((await editor.lines())?.join() ?? '', /^audit.yaml:4 - /)
 })
 

@@ -44,9 +44,14 @@ it.each<[string, Files, Files, RegExp[]]>([
     'a new rule',
     { 'a.yaml': policy(ALL) },
     { 'a.yaml': policy(NO_READS, ALL) },
-    [/^a.yaml:4 Audit log - get .*: Metadata \(rule 1\) before, not logged \(rule 1\) now$/],
+    [/^a.yaml:4 Audit log - requests such as get .*: Metadata \(rule 1\) before, not logged \(rule 1\) now$/],
   ],
-  ['a removed rule', { 'a.yaml': policy(NO_READS, ALL) }, { 'a.yaml': policy(ALL) }, [/^a.yaml:3 Audit log \+ get /]],
+  [
+    'a removed rule',
+    { 'a.yaml': policy(NO_READS, ALL) },
+    { 'a.yaml': policy(ALL) },
+    [/^a.yaml:3 Audit log \+ requests such as get /],
+  ],
   [
     'an omitted stage',
     { 'a.yaml': policy(ALL) },

@@ -9,9 +9,10 @@ export const toRecording = ({ level, ruleIndex }: AuditOutcome): Recording => ({
 export const formatRecordedLevel = ({ level }: Recording): string => (level === 'None' ? 'not logged' : level)
 export const formatDecidingRule = ({ rule }: Recording): string => (rule < 0 ? 'no rule' : `rule ${rule + 1}`)
 
+/** Formats a change of the audit log. Its request is one example of all that the same two rules decide. */
 export function formatAuditChange({ request, before, after, detail }: AuditChange): string {
   const [was, is] = [before, after].map(
     recording => `${formatRecordedLevel(recording)} (${formatDecidingRule(recording)})`,
   )
-  return `${formatRequest(request)}: ${was} before, ${is} now${detail ? `, with ${detail}` : ''}`
+  return `requests such as ${formatRequest(request)}: ${was} before, ${is} now${detail ? `, with ${detail}` : ''}`
 }

@@ -95,6 +95,13 @@ function describeAudit(entry: AuditChange): Described {
   return { entry, title: 'Audit log', lines: [line] }
 }
 
+/** Summarizes audit entries by their direction. A count would mislead, because each entry is an example of many requests. */
+export const AUDIT_EFFECTS = {
+  less: 'less audit logging',
+  more: 'more audit logging',
+  'other stages': 'audit logging at other stages',
+} as const
+
 function auditSignOf({ logs }: AuditChange): '-' | '+' | '~' {
   if (logs === 'less') return '-'
   return logs === 'more' ? '+' : '~'

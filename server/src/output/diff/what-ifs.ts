@@ -9,6 +9,7 @@ import { formatFileLine } from '../../api/answer-notes.ts'
 import type { ConnectionChange, Diff, DiffEntry } from '../../api/diff.ts'
 import { PHRASES_LIMIT, shortenList } from '../../base/wording.ts'
 import { distinct } from './blocks.ts'
+import { AUDIT_EFFECTS } from './lines.ts'
 import { filterDiff, listDiffEntries } from './plan.ts'
 
 /** A what-if in one line: "With vault.enabled=true: get and list on secrets (dangerous). See templates/role.yaml:12". */
@@ -48,12 +49,6 @@ function listEffects({ permissions, connections, audit, drivers }: Diff): string
     ...effects.filter(({ danger }) => !danger).map(({ text }) => text),
   ])
 }
-
-const AUDIT_EFFECTS = {
-  less: 'less audit logging',
-  more: 'more audit logging',
-  'other stages': 'audit logging at other stages',
-} as const
 
 function describeOpening({ from, to, after, workload, isIncidental }: ConnectionChange): string[] {
   if (workload?.change === 'added') return [`the new workload ${from.name}`]
