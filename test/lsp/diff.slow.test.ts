@@ -25,9 +25,9 @@ const FILES = { 'app/roles.yaml': ROLES, 'app/binding.yaml': binding('web') }
 async function openChanged(saved: Record<string, string>, committed?: Record<string, string | null>) {
   const editor = await openChart(saved)
   const { connection } = editor.client
-  const commit = (texts: Record<string, string | null>) => {
+  const commit = (texts: Record<string, string | null>, subfolders: string[] = []) => {
     const files = Object.entries(texts).map(([path, text]) => [editor.uriOf(path), text === null ? null : { text }])
-    return connection.sendNotification(BaselineNotification, { files: Object.fromEntries(files) })
+    return connection.sendNotification(BaselineNotification, { files: Object.fromEntries(files), subfolders })
   }
   if (committed) await commit(committed)
   const diff = () => connection.sendRequest(DiffRequest, {})
@@ -40,7 +40,7 @@ async function openChanged(saved: Record<string, string>, committed?: Record<str
     )
   const changeLenses = async (path: string) => {
     const titles = await editor.lenses(path)
-    return titles.filter(title => /^[+-]\d|change/.test(title ?? ''))
+    return titles.filter(title => /^[+-]\d|change|audit logging/.test(title ?? ''))
   }
   return { ...editor, commit, diff, lines, changeLenses }
 }
@@ -49,6 +49,48 @@ test('Without a baseline there is no diff, and no lens', async () => {
   const editor = await openChanged(FILES)
   assert.equal(await editor.diff(), null)
   assert.deepEqual(await editor.changeLenses('app/roles.yaml'), [])
+})
+
+test('"No change" names the unused files and the open folder, and a report with an entry does not', async () => {
+  const editor = await openChanged({
+    ...FILES,
+    '.whichrule.yaml': 'ignore: [local]',
+    'mixer/fleet.yaml': 'helm: {version: 2.0.0}',
+    'local/compose.yaml': 'services: {}',
+    'infra/binding.yaml.tftpl': binding('cart'),
+    'local/binding.yaml.tftpl': binding('cart'),
+  })
+  const committed = {
+    'mixer/fleet.yaml': 'helm: {version: 1.0.0}',
+    'local/compose.yaml': null,
+    'infra/binding.yaml.tftpl': null,
+    'local/binding.yaml.tftpl': null,
+  }
+  await editor.commit(committed, ['teams/shop'])
+  assert.deepEqual((await editor.diff())?.limits, [
+    'This says nothing about infra/binding.yaml.tftpl, mixer/fleet.yaml.',
+    'Files outside of teams/shop were not searched.',
+  ])
+  await editor.commit({ ...committed, 'app/binding.yaml': null }, ['teams/shop'])
+  assert.deepEqual((await editor.diff())?.limits, [])
+})
+
+test('In a part of a repository, a new application is listed in place of "No change"', async () => {
+  const application = `apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata: {name: shop}
+spec: {source: {repoURL: 'https://git.example.com/acme/fleet.git', path: plain}}
+`
+  const account = 'apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: web, namespace: shop}\n'
+  const editor = await openChanged({
+    'plain/account.yaml': account,
+    'argo/old.yaml': application.replace('name: shop', 'name: old'),
+    'argo/shop.yaml': application,
+  })
+  await editor.commit({ 'argo/shop.yaml': null })
+  assert.match((await editor.diff())?.totals ?? '', /^No change/)
+  await editor.commit({ 'argo/shop.yaml': null }, ['teams/shop'])
+  assert.equal((await editor.diff())?.totals, '1 change not compared')
 })
 
 test('A new file has no lens about changes', async () => {

@@ -1,5 +1,5 @@
 import { type ExtensionContext, Uri, workspace } from 'vscode'
-import { isManifestFileName } from '../../../server/src/base/file-names.ts'
+import { isManifestFileName, isYamlFileName } from '../../../server/src/base/file-names.ts'
 import { findChartFolders, isArchive } from '../../../server/src/lsp/files/file-kinds.ts'
 import type { FileContent } from '../../../server/src/lsp/protocol.ts'
 import { isSentToServer } from '../base/languages.ts'
@@ -53,10 +53,11 @@ export function sendBaselines(context: ExtensionContext, server: Server, walkthr
       .flatMap(commit => [...commit.files])
       .filter(([uri]) => isBaselineEnabled(Uri.parse(uri)))
     files.push(...(await walkthrough.readOriginals()))
-    const state = JSON.stringify([Array.from(commits.values(), ({ id }) => id), files.map(([uri]) => uri)])
+    const subfolders = listSubfolders(git)
+    const state = JSON.stringify([Array.from(commits.values(), ({ id }) => id), files.map(([uri]) => uri), subfolders])
     if (state === sentState) return
     sentState = state
-    await server.tell('whichrule/baseline', { files: Object.fromEntries(files) })
+    await server.tell('whichrule/baseline', { files: Object.fromEntries(files), subfolders })
   })
 
   function connect(): Promise<void> {
@@ -91,6 +92,13 @@ export function sendBaselines(context: ExtensionContext, server: Server, walkthr
 export const isBaselineEnabled = (uri: Uri): boolean =>
   workspace.getConfiguration('whichrule', uri).get('baseline', 'head') === 'head'
 
+/** Lists the compared workspace folders that are only a part of their repository, as paths from its root. */
+const listSubfolders = (git: Git | undefined): string[] =>
+  (workspace.workspaceFolders ?? []).flatMap(({ uri }) => {
+    const root = isBaselineEnabled(uri) ? git?.getRepository(uri)?.rootUri : undefined
+    return (root && uri.path.slice(root.path.length + 1)) || []
+  })
+
 const openFiles = (): Uri[] =>
   workspace.textDocuments
     .filter(document => document.uri.scheme === 'file' && isSentToServer(document))
@@ -118,14 +126,16 @@ async function readCommit(
   }
 }
 
-/** Keeps the files that a build may read: manifests, all files in charts, and files that a kustomization mentions. */
+/** Keeps the files that a diff may read or name: manifests, other YAML, all files in charts, and files that a kustomization mentions. */
 async function filterBuildInputs(uris: readonly string[]): Promise<readonly string[]> {
   if (uris.every(isManifestFileName)) return uris
   const [chartUris, kustomizations] = await Promise.all([findFiles('**/Chart.yaml'), readKustomizations()])
   const { chartFileOf } = findChartFolders([...chartUris.map(String), ...uris])
   // A substring match is enough, because the server drops false positives.
   const mayBeNamed = (uri: string) => kustomizations.includes(Uri.parse(uri).path.replace(/.*\//, ''))
-  return uris.filter(uri => isManifestFileName(uri) || chartFileOf(uri) !== undefined || mayBeNamed(uri))
+  return uris.filter(
+    uri => isManifestFileName(uri) || isYamlFileName(uri) || chartFileOf(uri) !== undefined || mayBeNamed(uri),
+  )
 }
 
 const findFiles = async (glob: string): Promise<Uri[]> =>

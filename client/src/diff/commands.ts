@@ -60,6 +60,7 @@ async function compareWorkspace(
     problems.length === folders.length
       ? {
           totals: l10n.t('Nothing to compare with'),
+          limits: [],
           blocks: [],
           uncertainBlocks: [],
           notes: folders.length > 0 ? [] : [NO_FOLDER],

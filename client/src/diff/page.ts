@@ -9,7 +9,7 @@ import { escapeHtml, notesHtml, renderPageHtml, type SentencePart, sentencePartH
  */
 export function renderDiffPage(
   title: string,
-  { totals, blocks, uncertainBlocks, notes }: DiffResult,
+  { totals, limits, blocks, uncertainBlocks, notes }: DiffResult,
   nonce: string,
   linkTo: (location: DiffLocation) => SentencePart,
 ): string {
@@ -39,6 +39,7 @@ export function renderDiffPage(
     ])
   const body = [
     `<h1>${escapeHtml(totals)}</h1>`,
+    ...limits.map(line => `<p>${escapeHtml(line)}</p>`),
     ...sectionHtml(blocks, 'h2'),
     uncertainBlocks.length > 0 && '<h2>Not certain</h2>',
     ...sectionHtml(uncertainBlocks, 'h3'),

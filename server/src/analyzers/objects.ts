@@ -1,4 +1,5 @@
 import type { Range } from '../api/text.ts'
+import { isChartNotes } from '../base/file-names.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import { prefilter } from '../base/prefilter.ts'
 import { type Minor, NEWEST } from '../kubernetes/version.ts'
@@ -22,6 +23,7 @@ import { AUDIT_API_PREFIX, EMBEDDED_KIND, EMBEDDED_TEXTS, HOST_PLACES, RULE_LIST
  * embedded as mappings, then objects embedded in strings.
  */
 export function objectsOfDocument(uri: string, streamDocument: StreamDocument): KubernetesObject[] {
+  if (isChartNotes(uri)) return []
   const documentObjects = objectsIn({
     uri,
     index: streamDocument.index,

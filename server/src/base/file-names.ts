@@ -47,6 +47,12 @@ export const mayBeDataFile = (name: string): boolean => /\.ya?ml$|\w\.env$|\.sou
  */
 export const isManifestFileName = (name: string): boolean => MANIFEST.test(name) || mayBeDataFile(name)
 
+/** Matches YAML, also with one more ending such as ".yaml.tftpl". */
+export const isYamlFileName = (name: string): boolean => /\.ya?ml(?:\.\w+)?$/i.test(name)
+
+/** Like `isYamlFileName`, for a relative path in which no file or folder is hidden. */
+export const isVisibleYamlFile = (path: string): boolean => isYamlFileName(path) && !/(?:^|\/)\.[^./]/.test(path)
+
 const MANIFEST_PATTERNS = ['*.yaml', '*.yml', '*.json'].flatMap(pattern => [
   pattern,
   ...TEMPLATE_EXTENSIONS.map(extension => `${pattern}.${extension}`),
@@ -114,6 +120,9 @@ export function chartFoldersAround(path: string): string[] {
 }
 
 export const isChartFile = (path: string): boolean => `/${path}`.endsWith(`/${CHART_FILE}`)
+
+/** Helm shows the output of this template to the user, and never applies it (pkg/action/action.go in Helm 3.19). */
+export const isChartNotes = (path: string): boolean => path.endsWith('NOTES.txt')
 
 export const KUSTOMIZATION_FILES = ['kustomization.yaml', 'kustomization.yml', 'Kustomization']
 

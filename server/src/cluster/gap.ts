@@ -110,11 +110,14 @@ export const IN_TARGET: GapScope = { namespaces: { type: 'target' } }
 
 export const IN_ALL_NAMESPACES: GapScope = { namespaces: { type: 'all' } }
 
-/** A tree of YAML or its text, whose keys are compared, or a text that is compared as a whole. */
+/**
+ * The keys of `node` and `yaml` are compared one by one. A `text` is compared as a whole, and so is a `fileText`, apart
+ * from its comments and layout.
+ */
 export type GapInput = {
   name: string /** Only the keys whose path has one of these steps count. */
   only?: readonly string[]
-} & ({ node: Node | undefined } | { yaml: string } | { text: string })
+} & ({ node: Node | undefined } | { yaml: string } | { text: string } | { fileText: string })
 
 /** Describes the objects that a query or rule reads. An omitted field matches everything. */
 export interface ObjectsRead {

@@ -151,7 +151,7 @@ function handleWorkspaceChanges(connection: Connection, session: Session, update
   const { scopes, workspace, baselines } = session
   connection.onNotification(BaselineNotification, params => {
     if (!isObject(params) || !isObject(params.files)) return
-    baselines.set(params.files)
+    baselines.set(params.files, Array.isArray(params.subfolders) ? params.subfolders.map(String) : [])
     updates.refreshAll()
   })
   connection.onNotification(DidChangeConfigurationNotification.type, params => {

@@ -499,13 +499,18 @@ export const FileRequest = new RequestType<{ uri: string }, FileContent, void>('
 
 /**
  * By URI, the previous versions of files, such as in the last commit; null: the file is new. It replaces what was sent before.
- * Other files count as unchanged, so it has each file that is open or differs.
+ * Other files count as unchanged, so it has each file that is open or differs. `subfolders` are the workspace folders that are
+ * only a part of their repository, as paths from its root.
  */
-export const BaselineNotification = new NotificationType<{ files: Record<string, FileContent> }>('whichrule/baseline')
+export const BaselineNotification = new NotificationType<{ files: Record<string, FileContent>; subfolders?: string[] }>(
+  'whichrule/baseline',
+)
 
 /** What the files open and close, compared with the baseline. */
 export interface DiffResult {
   totals: string
+  /** What "No change" does not cover. */
+  limits: string[]
   blocks: Block[]
   /** Possible dangers, objects that show no effect, and changes that were not compared. */
   uncertainBlocks: Block[]

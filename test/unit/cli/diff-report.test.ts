@@ -30,6 +30,8 @@ const diffOf = (parts: Partial<Diff>): Diff => ({
   audit: [],
   drivers: [],
   notCompared: [],
+  unusedFiles: [],
+  searchedFolders: [],
   assumptions: [],
   notes: [],
   ...parts,

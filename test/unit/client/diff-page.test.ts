@@ -15,7 +15,7 @@ it('starts with the change, and links the objects without a visible effect under
   const location = diff.permissions[0]?.location
   const notCompared = [{ target: '', reason: 'Role <a>', ...(location && { location }), showsNoEffect: true as const }]
   const { passing, omissions } = buildDiffSections({ ...diff, notCompared })
-  const result = { totals: '', blocks: passing, uncertainBlocks: omissions, notes: ['A note.'] }
+  const result = { totals: '', limits: [], blocks: passing, uncertainBlocks: omissions, notes: ['A note.'] }
   expect(renderDiffPage('', result, '', place => ({ text: place.uri, place }))).toMatch(
     /User ann.*Not certain<\/h2>\n<p>Changed, but these files show no effect: <a [^>]+>Role &lt;a&gt;<\/a><\/p>.*A note/s,
   )

@@ -3,7 +3,7 @@
 import type { Finding } from '../../analyzers/contract/finding.ts'
 import type { CheckOptions, Problem } from '../../api/problem.ts'
 import type { Position } from '../../api/text.ts'
-import { isGoFile } from '../../base/file-names.ts'
+import { isChartNotes, isGoFile } from '../../base/file-names.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoize } from '../../base/memoize.ts'
@@ -187,7 +187,7 @@ function* collectFindings(
   runner: RuleRunner,
 ): Task<LocatedFinding[]> {
   const topLevelPolicy = policies.find(({ object }) => object.outerPath.length === 0)
-  const syntaxProblems = textFindings(document, settings, topLevelPolicy?.analyzer)
+  const syntaxProblems = isChartNotes(uri) ? [] : textFindings(document, settings, topLevelPolicy?.analyzer)
   const syntaxErrors = topLevelPolicy
     ? locateFindings(topLevelPolicy.object, topLevelPolicy.analyzer.id, syntaxProblems)
     : locateTextFindings(uri, document, 'yaml', syntaxProblems)

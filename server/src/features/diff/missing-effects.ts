@@ -15,7 +15,7 @@ import type { Path } from '../../yaml/path.ts'
 import { type ChangedGap, findHidingGaps } from './changed-gaps.ts'
 import type { Variant } from './comparison.ts'
 import type { createClusterLocator } from './locate.ts'
-import { hasEntries } from './merge.ts'
+import { isEmptyDiff } from './merge.ts'
 import { isInvalidManifest } from './uncompared-files.ts'
 
 /** The result of one comparison, before it has ranges. */
@@ -77,8 +77,9 @@ export function createEffectTracker(snapshots: Versions<Snapshot>): EffectTracke
   }
 
   function listWithoutEffect(diff: Diff): NotCompared[] {
-    const isDiffEmpty = !hasEntries(diff) && diff.notCompared.length === 0
-    const items = edits.filter(edit => !hasEffect(edit) && (isDiffEmpty || !edit.onlyLoses)).map(({ item }) => item)
+    const items = edits
+      .filter(edit => !hasEffect(edit) && (isEmptyDiff(diff) || !edit.onlyLoses))
+      .map(({ source, path, item }) => (hasEffect({ source, path: [] }) ? withRuleName(item, path) : item))
     return distinctBy(
       items.filter(item => !isInInvalidFile(item, snapshots)),
       ({ reason, location }) => `${reason} ${location?.uri}`,
@@ -86,6 +87,12 @@ export function createEffectTracker(snapshots: Versions<Snapshot>): EffectTracke
   }
 
   return { add, listWithoutEffect }
+}
+
+/** Names the rule at `path`, for a policy whose other rules have an effect: "ingress rule 2 of NetworkPolicy shop/db". */
+function withRuleName(item: NotCompared, path: Path): NotCompared {
+  const [list, index] = path.slice(-2)
+  return { ...item, reason: `${list} rule ${Number(index) + 1} of ${item.reason}` }
 }
 
 /** Whether an item is in a file with invalid YAML, which is already listed as not compared. */

@@ -1,6 +1,7 @@
 /** A chart whose folder was renamed is still the same chart, and its files are compared with their earlier versions. */
 
 import { mapVersions, otherVersion, type Version, type Versions } from '../../objects/changes.ts'
+import type { CounterpartOf } from '../../workspace/charts/changed-statements.ts'
 import { isInsideFolder } from '../../workspace/files/paths.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 
@@ -15,4 +16,10 @@ export function findPathInOtherVersion(path: string, version: Version, snapshots
   const counterpart = otherVersion(version)
   const otherFolder = listMoved(counterpart).find(moved => moved !== '' && charts[counterpart].at(moved)?.name === name)
   return otherFolder === undefined ? path : otherFolder + path.slice(folder.length)
+}
+
+/** Returns a function that reads, for a chart's file in `version`, its text in the other version. */
+export function createCounterpartReader(version: Version, snapshots: Versions<Snapshot>): CounterpartOf {
+  const { fileAt } = snapshots[otherVersion(version)].project()
+  return path => fileAt(findPathInOtherVersion(path, version, snapshots))?.text()
 }

@@ -3,13 +3,15 @@
 import type { NotCompared } from '../../api/diff.ts'
 import type { Task } from '../../base/task.ts'
 import type { Version, Versions } from '../../objects/changes.ts'
-import { formatKindAndName, mapVersions, otherVersion, VERSIONS } from '../../objects/changes.ts'
+import { createObjectChanges, formatKindAndName, mapVersions, otherVersion, VERSIONS } from '../../objects/changes.ts'
 import { deployerKindOf } from '../../workspace/files/deployers.ts'
 import { resolvePath } from '../../workspace/files/paths.ts'
 import type { NestedApplication, Root } from '../../workspace/gitops/roots.ts'
 import type { Project } from '../../workspace/project/project.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { readObjectName } from '../../workspace/targets/resource.ts'
+import { findChangedFiles } from './changed-files.ts'
+import type { DiffSettings } from './settings.ts'
 
 const overlaps = (a: readonly string[], b: readonly string[]): boolean => a.some(name => b.includes(name))
 
@@ -59,11 +61,36 @@ const nameApplications = (path: string, { resourcesAt }: Project): string[] =>
     deployerKindOf(object) ? `${object.kind} ${readObjectName(object).name}` : [],
   )
 
+/** Lists the applications that keep a diff without entries from saying "No change". */
+export function* listSwitchedApplications(
+  snapshots: Versions<Snapshot>,
+  { isPartOfRepository }: DiffSettings,
+): Task<NotCompared[]> {
+  const nested = yield* listSwitchedNestedApplications(snapshots)
+  return nested.length === 0 && isPartOfRepository ? listAddedOrRemovedApplications(snapshots) : nested
+}
+
+/** In a part of a repository, an application can seem to be a root, whose folder may be applied by hand without it. */
+function listAddedOrRemovedApplications(snapshots: Versions<Snapshot>): NotCompared[] {
+  const applications = mapVersions(version =>
+    findChangedFiles(snapshots, version).flatMap(file => file.objects().filter(deployerKindOf)),
+  )
+  const changes = createObjectChanges(applications)
+  return VERSIONS.flatMap(version =>
+    applications[version]
+      .filter(object => !changes.counterpart(version, object))
+      .map(object => ({
+        target: snapshots.after.nameOf(resolvePath(object.uri)),
+        reason: `${formatKindAndName(object)}, which is ${version === 'after' ? 'added' : 'removed'}`,
+      })),
+  )
+}
+
 /**
  * Lists the applications with a role, binding or policy that another application applies in only one version. A copy from
  * one root to another shows no effect if both seem to deploy to one cluster, but it must not be "No change".
  */
-export function* listSwitchedApplications(snapshots: Versions<Snapshot>): Task<NotCompared[]> {
+function* listSwitchedNestedApplications(snapshots: Versions<Snapshot>): Task<NotCompared[]> {
   const roots = { before: yield* listRoots(snapshots.before), after: yield* listRoots(snapshots.after) }
   const applications = mapVersions(version => roots[version].flatMap(root => root.listNestedApplications()))
   const { reader, nameOf } = snapshots.after

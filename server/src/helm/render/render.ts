@@ -1,4 +1,5 @@
 import { distinctBy } from '../../base/distinct-by.ts'
+import { isChartNotes } from '../../base/file-names.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import type { Task } from '../../base/task.ts'
 import { truncate } from '../../base/wording.ts'
@@ -240,7 +241,7 @@ export function* renderLoadedChart(
       if (budget.steps < 0) break
     } else {
       const { text, stops } = renderResult
-      const isManifest = !isPartial && !name.endsWith('NOTES.txt') && !isBlankTemplate(parseTemplateFile(file).body)
+      const isManifest = !isPartial && !isChartNotes(name) && !isBlankTemplate(parseTemplateFile(file).body)
       // Charges only for storing the text. The caller that parses it is charged for its nodes.
       if (isManifest && !repositoryBudget.charge('output', text.text.length / 64)) {
         gaps.push({ origin: originOf(chart, file), reason: OVER_BUDGET.output, cause: 'unsupported' })

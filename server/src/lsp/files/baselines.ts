@@ -9,7 +9,9 @@ import { type Content, decodeFileContent } from './file-source.ts'
 /** The versions of files before the current changes, such as in the last commit, if the client sends them. */
 export interface Baselines {
   /** Replaces all earlier versions with those of the notification whichrule/baseline. */
-  set(files: Params): void
+  set(files: Params, subfolders: readonly string[]): void
+  /** The workspace folders that are only a part of their repository, as paths from its root. */
+  subfolders(): readonly string[]
   /** Returns the contents by URI, or undefined before the first `set`. It is the same object until the next `set`. */
   contents(): ReadonlyMap<string, Content> | undefined
   /** Whether a file has an earlier version that lacks this document. A new file has none. */
@@ -28,8 +30,10 @@ export interface Baselines {
 export function createBaselines(): Baselines {
   let contents: Map<string, Content> | undefined
   let parsedFiles = new Map<string, ReturnType<typeof parseLazily>>()
+  let subfolders: readonly string[] = []
   return {
-    set(files) {
+    set(files, sentSubfolders) {
+      subfolders = sentSubfolders
       const sent = Object.entries(files).map(([uri, sentContent]) => [uri, readSentContent(sentContent)] as const)
       const findParsedIfUnchanged = (uri: string, content: Content) =>
         contents?.get(uri) === content ? parsedFiles.get(uri) : undefined
@@ -39,6 +43,7 @@ export function createBaselines(): Baselines {
       contents = new Map(sent)
     },
     contents: () => contents,
+    subfolders: () => subfolders,
     isChanged(uri, document) {
       const isNewFile = typeof contents?.get(uri) !== 'string'
       return !isNewFile && parsedFiles.get(uri)?.documents().has(comparableText(document)) === false

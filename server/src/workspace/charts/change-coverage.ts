@@ -12,7 +12,6 @@ import type { Chart } from '../../helm/render/chart.ts'
 import {
   type CounterpartOf,
   findChangedStatements,
-  findPlacesDecidedByCluster,
   listCoverageGoals,
   listReleaseComparisons,
 } from './changed-statements.ts'
@@ -20,7 +19,7 @@ import {
 export interface ChangeCoverage {
   /** The toggles of each further rendering. No value is made up. */
   renderings: CoveringValues[]
-  /** The changed statements that depend on other values, on the cluster, on the release or on a random value. */
+  /** The changed statements that depend on other values, or on the release's name or namespace. */
   missed: PlacedStatement[]
   /** Set if the search used up its budget, so that `missed` also has statements that were not tried. */
   isCut?: boolean
@@ -35,11 +34,10 @@ export function* coverChanges(chart: Chart, release: Release, counterpartOf: Cou
   if (!changed) return { renderings: [], missed: [] }
   const budget = { steps: INPUT_LIMITS.valueSearchSteps }
   const coverage = yield* coverStatements(chart.loaded, release, listCoverageGoals(changed), chart.budget, budget)
-  const decidedByCluster = yield* findPlacesDecidedByCluster(changed, chart, release, coverage)
   return {
     // A diff names the first values that show an entry, and these should have no unrelated toggle.
     renderings: coverage.renderings.toSorted((a, b) => a.set.length - b.set.length),
-    missed: [...decidedByCluster, ...listReleaseComparisons(changed), ...coverage.unreached],
+    missed: [...listReleaseComparisons(changed), ...coverage.unreached],
     isCut: budget.steps < 0,
   }
 }

@@ -1,5 +1,6 @@
 /** Guesses from a template's text whether a statement can affect a policy, role or workload. */
 
+import { isChartNotes } from '../../base/file-names.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { mayHaveTokenSecret } from '../../cluster/account-use.ts'
 import { WORKLOAD_KINDS } from '../../cluster/pod-places.ts'
@@ -45,13 +46,13 @@ export function canStartDocument(targetStatement: PlacedStatement): boolean {
   const prints = statement.type === 'template' || (statement.type === 'action' && statement.pipeline.slots.length === 0)
   const isAtLineStart = statement.start === 0 || file.text()[statement.start - 1] === '\n'
   const isHarmless = /indent +[1-9]|\b(?:fail|required)\b/.test(getStatementText(targetStatement))
-  return prints && definition === undefined && isAtLineStart && !isHarmless && !file.path.endsWith('NOTES.txt')
+  return prints && definition === undefined && isAtLineStart && !isHarmless && !isChartNotes(file.path)
 }
 
 type Content = 'policy' | 'workload' | 'nothing'
 
 const classifyContent = memoizeByObject(
-  (template: ChartFile): Content => (template.path.endsWith('NOTES.txt') ? 'nothing' : classifyText(template.text())),
+  (template: ChartFile): Content => (isChartNotes(template.path) ? 'nothing' : classifyText(template.text())),
 )
 
 const ACTION = /\{\{.*?(?:\}\}|$)/gs

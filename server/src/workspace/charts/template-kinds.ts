@@ -1,5 +1,6 @@
 /** Infers from a template's text which kinds it can print, so that irrelevant templates need not be rendered. */
 
+import { isChartNotes } from '../../base/file-names.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import { WORKLOAD_KINDS } from '../../cluster/pod-places.ts'
@@ -47,7 +48,7 @@ export const listWrittenKinds = (text: string): string[] =>
 
 /** Checks whether Helm renders a file as manifests, unlike helpers and NOTES.txt. */
 const isTemplate = ({ path }: ChartFile): boolean =>
-  /(?:^|\/)templates\//.test(path) && !/\/(?:_[^/]*|NOTES\.txt)$/.test(path)
+  /(?:^|\/)templates\//.test(path) && !/\/_[^/]*$/.test(path) && !isChartNotes(path)
 
 /** Like `findTemplateKinds`, for any file of a chart. */
 export const findFileKinds = memoizeByObject((file: ChartFile) =>

@@ -19,6 +19,7 @@ import type { Node } from '../../yaml/tree.ts'
 import { joinPath, toFolderPrefix } from '../files/paths.ts'
 import { type Application, formatDeployerTitle, type Reading, toGapApplication } from './application.ts'
 import { readArgoApplication } from './argo.ts'
+import { inputsOfDataFiles, listNamedPaths } from './named-paths.ts'
 import { literalPathPart } from './repository.ts'
 
 interface ApplicationSetContext extends Reading {
@@ -49,7 +50,11 @@ export function readApplicationSet(object: KubernetesObject, reading: Reading): 
 /**
  * Creates a placeholder application for the generator at `index`, which failed, to record that its objects are unknown.
  */
-function toGeneratorGap({ object, budget }: ApplicationSetContext, index: number, error: RenderError): Application {
+function toGeneratorGap(
+  { object, budget, project }: ApplicationSetContext,
+  index: number,
+  error: RenderError,
+): Application {
   const title = formatDeployerTitle(object)
   const cause = budget.steps < 0 ? 'too many to follow' : error.message
   const namespace = structAt(readSpec(object), 'template', 'spec', 'destination').text('namespace')
@@ -58,6 +63,10 @@ function toGeneratorGap({ object, budget }: ApplicationSetContext, index: number
     reason: `the objects of ${title} (${cause})`,
     cause: { type: 'unsupported' },
     scope: scopeOfDestination(namespace, IN_ALL_NAMESPACES),
+    inputs: [
+      { name: '', node: nodeAt(object.root, ['spec']) },
+      ...inputsOfDataFiles(object, object.memo(listNamedPaths), project),
+    ],
   }
   return toGapApplication({ object, title: `${title} ${index}`, cluster: '' }, gap)
 }

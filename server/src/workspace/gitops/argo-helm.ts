@@ -1,7 +1,6 @@
 /** Reads the release name, namespace and values of an Argo CD Application that installs a chart. */
 
 import type { GapInput } from '../../cluster/gap.ts'
-import { matchesGlob } from '../../helm/functions/pattern.ts'
 import type { ValuesLayer } from '../../helm/model/types.ts'
 import { createReader, type StructReader, structAt } from '../../objects/struct-reader.ts'
 import { nodeAt } from '../../yaml/locate.ts'
@@ -19,6 +18,7 @@ import {
   readOverride,
 } from './argo-spec.ts'
 import { readArgoRepository } from './git-source.ts'
+import { inputsOfDataFiles, listMatchingFiles, listPathsOfSource } from './named-paths.ts'
 
 /**
  * Reads the release settings of a Helm source. As in Argo CD, parameters override inline values, which override values
@@ -66,7 +66,7 @@ function substituteBuildEnvironment(text: string, application: ArgoApplication):
   )
 }
 
-/** An item of "valueFiles" that names no file. Only newer versions of Argo CD expand a glob to its `candidates`. */
+/** An item of "valueFiles" that names no file. A glob or a variable in it may stand for any of the `candidates`. */
 interface UnknownValuesFile {
   writtenPath: string
   candidates: readonly SourceFile[]
@@ -99,14 +99,8 @@ function findValuesFile(
   // A URL, a glob or a variable can stand for a file that exists.
   const canBeIgnored = baseFolder !== undefined && !/:\/\/|[*?[$]/.test(path)
   if (canBeIgnored && structAt(source, 'helm').bool('ignoreMissingValueFiles')) return []
-  const isGlob = baseFolder !== undefined && /[*?[]/.test(path)
-  return [{ writtenPath, candidates: isGlob ? listMatchingFiles(joinPath(baseFolder, path), project) : [] }]
-}
-
-function listMatchingFiles(glob: string, { files }: Context['project']): SourceFile[] {
-  const prefix = glob.replace(/[*?[].*/s, '')
-  const pattern = glob.slice(prefix.length).replaceAll('**/', '**')
-  return files.filter(({ path }) => path.startsWith(prefix) && matchesGlob(pattern, path.slice(prefix.length)))
+  const isPattern = baseFolder !== undefined && /[*?[{$]/.test(path)
+  return [{ writtenPath, candidates: isPattern ? listMatchingFiles(baseFolder, path, project) : [] }]
 }
 
 /**
@@ -123,6 +117,9 @@ export function inputsOfSource(source: StructReader, application: ArgoApplicatio
     { name: 'release', text: [name, namespace, ...unknown].join() },
     ...unknownInputs,
     ...inputsOfValues(values),
+    ...(source.given('plugin')
+      ? inputsOfDataFiles(application.object, listPathsOfSource(source), context.project)
+      : []),
   ]
 }
 

@@ -14,7 +14,7 @@ export function withApisOfCluster(parts: readonly Part[]): Task<Part[]> {
   const active = parts.flatMap(({ applied, optional }) => (optional === undefined ? applied : []))
   const apisOfGroup = memoize((group: string) => new Set(active.flatMap(applied => listDefinedApis(applied, group))))
   return mapTask(parts, function* (part) {
-    const asked = (part.applied.releases ?? []).flatMap(({ absentApis }) => absentApis)
+    const asked = (part.applied.apiLookups ?? []).flatMap(({ absentApis }) => absentApis)
     const groups = new Set(asked.filter(api => apisOfGroup(groupOfApi(api)).has(api)).map(groupOfApi))
     if (groups.size === 0 || !part.applyWithApis) return part
     return { ...part, applied: yield* part.applyWithApis([...groups].flatMap(group => [...apisOfGroup(group)])) }
@@ -23,7 +23,7 @@ export function withApisOfCluster(parts: readonly Part[]): Task<Part[]> {
 
 const listDefinedApis = (applied: Applied, group: string): string[] => [
   ...listApisOfResources(applied).filter(api => groupOfApi(api) === group),
-  ...(applied.releases ?? []).flatMap(({ findSkippedApis }) => findSkippedApis(group)),
+  ...(applied.apiLookups ?? []).flatMap(({ findSkippedApis }) => findSkippedApis(group)),
 ]
 
 const listApisOfResources = memoizeByObject(({ resources }: Applied) =>

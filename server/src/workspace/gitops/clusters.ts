@@ -53,7 +53,9 @@ const hasUnknownGenerator = ({ entries }: Group): boolean =>
   entries.some(({ parts }) =>
     parts.some(
       ({ application }) =>
-        application?.gap?.cause.type === 'unsupported' && application.object.kind === 'ApplicationSet',
+        application?.type === 'unread' &&
+        application.gap.cause.type === 'unsupported' &&
+        application.object.kind === 'ApplicationSet',
     ),
   )
 

@@ -13,8 +13,9 @@ import { resolvePath } from '../files/paths.ts'
 import { createKustomizeBuilder } from '../kustomize/build.ts'
 import { embeddedInFiles, type Project, toLiteralProject } from '../project/project.ts'
 import { identifyInCluster } from '../targets/conflicts.ts'
-import { type Resource, withRoot } from '../targets/resource.ts'
+import { listReleases, type Resource, withRoot } from '../targets/resource.ts'
 import type { Target } from '../targets/target.ts'
+import { asReadable } from './application.ts'
 import { withApisOfCluster } from './cluster-apis.ts'
 import { type Entry, type Group, groupEntries } from './clusters.ts'
 import { followApplications, listPartResources, type Part, type Tools } from './follow.ts'
@@ -108,13 +109,13 @@ function toEntry(start: Start, [startPart, ...applicationParts]: readonly Part[]
       optional === undefined && application && ENTRY_KINDS.test(application.object.kind ?? ''),
   )
   if (!startPart || enabledParts.length === 0) return undefined
-  const partsWithFolder = enabledParts.filter(({ application }) => application?.folder !== undefined)
+  const partsWithFolder = enabledParts.filter(({ application }) => asReadable(application)?.folder !== undefined)
   const appliesItself = ({ applied, application, depth }: Part) =>
     depth === 1 &&
     applied.resources.some(
       ({ object, optional }) => optional === undefined && !object.implied && object.outer === application?.object.outer,
     )
-  const selfApplication = partsWithFolder.find(appliesItself)?.application
+  const selfApplication = asReadable(partsWithFolder.find(appliesItself)?.application)
   const partsBesidesSelf = partsWithFolder.filter(
     ({ application }) => application?.object.outer !== selfApplication?.object.outer,
   )
@@ -124,7 +125,7 @@ function toEntry(start: Start, [startPart, ...applicationParts]: readonly Part[]
     path: definition ? (definition.name ?? start.path) : (selfApplication?.folder ?? start.path),
     parts: [startPart, ...applicationParts],
     reached: new Set(applicationParts.flatMap(({ applied }) => applied.files)),
-    root: partsWithFolder[0]?.application?.root ?? start.root,
+    root: asReadable(partsWithFolder[0]?.application)?.root ?? start.root,
     isCluster: definition ? partsWithFolder.length > 0 : selfApplication !== undefined && partsBesidesSelf.length > 0,
     isLeaf: partsBesidesSelf.every(({ depth }) => depth === 1),
     isFlux: enabledParts.every(({ application }) => !application?.object.kind?.startsWith('Application')),
@@ -202,6 +203,7 @@ function joinParts(path: string, clusterParts: readonly Part[], namespace: strin
     ],
     resources: namespace === undefined ? resources : resources.map(withDefaultNamespace),
     gaps: enabledParts.flatMap(({ applied }) => applied.gaps),
+    releases: listReleases(enabledParts.map(({ applied }) => applied)),
     files: new Set(clusterParts.flatMap(({ applied }) => applied.files)),
     assumptions: [...new Set(enabledParts.flatMap(({ applied }) => applied.assumptions ?? []))],
   }

@@ -15,9 +15,12 @@ import { type Build, type Resource, readObjectName, withAssumptions, withUnknown
 import {
   type Application,
   type Applied,
+  asReadable,
   type Context,
   formatApplicationTitle,
   formatDeployerTitle,
+  type ReadableApplication,
+  resolveApplication,
 } from './application.ts'
 import { readConfigData } from './flux.ts'
 import { describeUnknownDeployerFields } from './known-fields.ts'
@@ -89,9 +92,9 @@ export function* followApplications(start: Applied, tools: Tools, reuse: Reuse):
       for (const pendingApplication of newApplications) yield* registerOwnData(search, pendingApplication)
     for (const pendingApplication of newApplications) {
       const context = createContext(search, pendingApplication)
-      const applied = yield* applyApplication(pendingApplication, context, tools)
+      const applied = yield* applyWithinLimits(pendingApplication, context, tools)
       const applyWithApis = (apis: readonly string[]) =>
-        applyApplication(
+        applyWithinLimits(
           pendingApplication,
           { ...context, apis, reuse: context.reuse('with APIs', [], createReuse) },
           tools,
@@ -154,7 +157,8 @@ function takeNextApplications(search: Search): { rank: number; applications: Pen
 }
 
 function rankApplication({ application, cluster, optional, depth }: PendingApplication, search: Search): number {
-  const { object, folder, needs = [], prepare } = application
+  const { object, needs = [] } = application
+  const { folder, prepare } = asReadable(application) ?? {}
   if (optional !== undefined) return ORDER.isDisabled
   if (depth === 1 && folder !== undefined && isBuiltFrom(resolvePath(object.uri), folder, search.tools.project))
     return ORDER.appliesStart
@@ -167,7 +171,7 @@ function rankApplication({ application, cluster, optional, depth }: PendingAppli
  * source of its own variables. Skips objects that contain variables themselves, because their values are not known yet.
  */
 function* registerOwnData(search: Search, pending: PendingApplication): Task<void> {
-  const { prepare } = pending.application
+  const prepare = asReadable(pending.application)?.prepare
   if (!prepare || !isWithinLimits(pending, search.tools)) return
   const hasVariables = (object: KubernetesObject) => [...object.memo(readConfigData).values()].join().includes('${')
   for (const { object, optional } of withGeneratedObjects(yield* prepare(createContext(search, pending))))
@@ -213,29 +217,38 @@ export function findGeneratedObject({ generated = [] }: Build, title: string): K
 const isWithinLimits = ({ depth }: PendingApplication, { room }: Tools): boolean =>
   room.applications > 0 && room.objects > 0 && depth <= INPUT_LIMITS.kustomizationDepth
 
-/**
- * Builds the objects of one application, and counts them against the limits. If it cannot be built, or the limits are
- * used up, the result is a gap.
- */
-function* applyApplication(pending: PendingApplication, context: Context, tools: Tools): Task<Applied> {
-  const { object, title, source, gap, apply } = pending.application.resolve?.(context) ?? pending.application
-  const onlyGap = (gap: Gap) =>
-    context.reuse('gap', [...identityOfGap(gap), object.outer], () => ({ resources: [], files: [], gaps: [gap] }))
-  if (gap) return onlyGap(gap.scope.namespaces.type === 'target' ? placeNear(gap, listNamespaces(pending.parent)) : gap)
-  if (!isWithinLimits(pending, tools)) {
-    const reason = `the objects of ${title} (too many to follow)`
-    return onlyGap({ id: `limit ${title}`, reason, cause: { type: 'limit' }, scope: IN_ALL_NAMESPACES, object })
+/** Applies an application, and counts its objects against the limits. If these are used up, the result is a gap. */
+function* applyWithinLimits(pending: PendingApplication, context: Context, tools: Tools): Task<Applied> {
+  const application = resolveApplication(pending.application, context)
+  if (application.type === 'unread') {
+    const { gap } = application
+    const placedGap = gap.scope.namespaces.type === 'target' ? placeNear(gap, listNamespaces(pending.parent)) : gap
+    return yield* applyApplication({ ...application, gap: placedGap }, context)
   }
-  const applied = yield* apply(context)
+  if (!isWithinLimits(pending, tools)) {
+    const { title, object } = application
+    const reason = `the objects of ${title} (too many to follow)`
+    const gap: Gap = { id: `limit ${title}`, reason, cause: { type: 'limit' }, scope: IN_ALL_NAMESPACES, object }
+    return yield* applyApplication({ ...application, type: 'unread', gap }, context)
+  }
+  const applied = yield* applyApplication(application, context)
   tools.room.applications--
   tools.room.objects -= applied.resources.length
-  return withPlacedGaps(withUnknownSettings(applied, { object, title, source }, context))
+  return withPlacedGaps(applied)
+}
+
+/** Returns the objects of an application, or else its gap. */
+export function* applyApplication(application: Application, context: Context): Task<Applied> {
+  if (application.type === 'readable')
+    return withUnknownSettings(yield* application.apply(context), application, context)
+  const { gap, object } = application
+  return context.reuse('gap', [...identityOfGap(gap), object.outer], () => ({ resources: [], files: [], gaps: [gap] }))
 }
 
 /** An unknown field of an application or its source, or an unknown change to the application, can affect every object that it applies. */
-export function withUnknownSettings(
+function withUnknownSettings(
   applied: Applied,
-  { object, title, source }: Pick<Application, 'object' | 'title' | 'source'>,
+  { object, title, source }: ReadableApplication,
   context: Context,
 ): Applied {
   const changedBy =

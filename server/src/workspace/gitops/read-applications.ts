@@ -9,7 +9,7 @@ import { resolvePath } from '../files/paths.ts'
 import { fieldInputs } from '../targets/gap-inputs.ts'
 import { listGenerationGaps } from '../targets/generated-objects.ts'
 import { type Build, readObjectName } from '../targets/resource.ts'
-import { type Application, formatDeployerTitle, type Reading, toGapApplication } from './application.ts'
+import { type Application, asUnread, formatDeployerTitle, type Reading, toGapApplication } from './application.ts'
 import { readApplicationSet } from './application-set.ts'
 import { readArgoApplication } from './argo.ts'
 import { readWrittenApplication } from './argo-spec.ts'
@@ -37,9 +37,7 @@ export function readApplications(object: KubernetesObject, reading: Reading): Ap
     cause: { type: 'unsupported' },
     scope: IN_TARGET,
   }
-  return applications.map(({ title, cluster, ...application }) =>
-    toGapApplication({ object, title, cluster }, application.gap ?? gap),
-  )
+  return applications.map(application => asUnread(application, gap))
 }
 
 /** Dispatches to the reader for the object's kind. Returns an empty list for kinds that create no other objects. */

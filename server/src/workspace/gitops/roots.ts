@@ -4,7 +4,7 @@ import { groupBy } from '../../base/group-by.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { deployerKindOf } from '../files/deployers.ts'
 import type { Resource } from '../targets/resource.ts'
-import { formatDeployerTitle } from './application.ts'
+import { asReadable, formatDeployerTitle } from './application.ts'
 import type { Entry } from './clusters.ts'
 import type { Part } from './follow.ts'
 
@@ -59,4 +59,5 @@ function listNestedApplications(parts: readonly Part[]): NestedApplication[] {
   )
 }
 
-const listNames = ({ application }: Part): string[] => [application?.title ?? [], application?.folder ?? []].flat()
+const listNames = ({ application }: Part): string[] =>
+  [application?.title ?? [], asReadable(application)?.folder ?? []].flat()

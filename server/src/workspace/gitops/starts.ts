@@ -15,7 +15,7 @@ import { deployerKindOf } from '../files/deployers.ts'
 import { folderPath, isInsideFolder, resolvePath } from '../files/paths.ts'
 import { groupPlainFiles } from '../project/plain-files.ts'
 import { isEntryFile, listInputPaths, type Project } from '../project/project.ts'
-import { type Build, gapsOfUnread } from '../targets/resource.ts'
+import { type Build, gapsOfUnread, listReleases } from '../targets/resource.ts'
 import type { Applied } from './application.ts'
 import { listManifestsBelow, withVariables } from './flux.ts'
 import { type Tools, withPlacedGaps } from './follow.ts'
@@ -96,9 +96,10 @@ export function* findChartStarts(project: Project, kubernetesVersion: string, st
     if (paths.length === 0) continue
     const release = { name: defaultReleaseName(chart), namespace: 'default', kubernetesVersion, values: [] }
     const installOnce = function* (): Task<Applied> {
-      const { resources, gaps, assumptions } = yield* installRelease(chart, release, fileAt)
+      const { resources, gaps, releases, assumptions } = yield* installRelease(chart, release, fileAt)
       const assumed = [describeRelease(chart, [], [], release), ...assumptions]
-      return withPlacedGaps({ resources, gaps, assumptions: assumed, files: chart.files.map(({ path }) => path) })
+      const files = chart.files.map(({ path }) => path)
+      return withPlacedGaps({ resources, gaps, releases, assumptions: assumed, files })
     }
     const applied = yield* reuse(`chart start ${chart.folder}`, [chart], () => onceTask(installOnce))()
     const printed = applied.resources.flatMap(({ object }) => (deployerKindOf(object) ? object : []))
@@ -137,6 +138,7 @@ function* buildStartPaths(paths: readonly string[], { project, build }: Tools, r
       return {
         resources,
         gaps,
+        releases: listReleases(builds),
         generated: builds.flatMap(built => built.generated ?? []),
         files: listInputPaths(inputs),
       }

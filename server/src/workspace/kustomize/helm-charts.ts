@@ -45,12 +45,12 @@ export function inflateCharts(
     const namespace = item.text('namespace') || kustomization.namespace || 'default'
     const inflate = function* (): Task<Build> {
       const release = { name, namespace, kubernetesVersion, values, skipCrds: !item.bool('includeCRDs') }
-      const { resources, gaps, assumptions } = yield* installRelease(chart, release, files.fileAt, {
+      const { resources, gaps, releases, assumptions } = yield* installRelease(chart, release, files.fileAt, {
         keepsNamespaces: true,
         inlineValues: { object, path: [...item.path, 'valuesInline'] },
       })
       const inflated = resources.map(resource => withAssumptions({ ...resource, isInflated: true }, assumptions))
-      return { resources: inflated, gaps }
+      return { resources: inflated, gaps, releases }
     }
     return reuse(`helm ${folder} ${index} ${namespace}`, [chart, object, ...valuesFiles], () => onceTask(inflate))()
   })

@@ -27,7 +27,7 @@ import { markAssumedEmpty } from '../targets/assume-empty.ts'
 import { findSharedKeys, listAllDefinitions } from '../targets/conflicts.ts'
 import { groupAllTargets, type TargetGroup } from '../targets/group.ts'
 import { createGapForSource, gapsOfUnread, type Resource } from '../targets/resource.ts'
-import type { Target } from '../targets/target.ts'
+import { isTestData, type Target } from '../targets/target.ts'
 import { preloadObjects } from './declared-participants.ts'
 
 export interface Targets {
@@ -101,7 +101,9 @@ export function* findTargets(
     ...entryPoints,
     ...(yield* mapTask(nonGitOpsTargets, target => withApplications(target, tools, reuse))),
   ].map(markGaps)
-  const isIncluded = (path: string) => startsNoTarget(path) || overlays.some(({ files }) => files.has(path))
+  const installers = built.filter(target => target.releases?.length && !isTestData(target))
+  const includers = [...overlays, ...installers]
+  const isIncluded = (path: string) => startsNoTarget(path) || includers.some(({ files }) => files.has(path))
   const charts = yield* listCharts(project, definitions, structure, reuse)
   const isInstalled = ({ chart, isNamed }: InstallableChart) =>
     !isNamed && chart.files.every(({ path }) => isIncluded(path))

@@ -7,6 +7,7 @@ import type { KubernetesObject } from '../../objects/object.ts'
 import { deref, fieldsOf } from '../../yaml/fields.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import { parseDocument } from '../../yaml/parse/parse-document.ts'
+import { parseStream } from '../../yaml/parse/stream.ts'
 import type { Path } from '../../yaml/path.ts'
 import { hasSameValue } from '../../yaml/same-content.ts'
 import type { Node } from '../../yaml/tree.ts'
@@ -81,9 +82,15 @@ interface Leaf {
 function leavesOfInput(input: GapInput): Leaf[] {
   if ('text' in input) return [{ path: input.name, value: input.text }]
   if ('node' in input) return listLeaves(input.name, input.node)
+  if ('fileText' in input) return listDocuments(input.fileText).map(value => ({ path: input.name, value }))
   const { root, problems } = parseDocument(input.yaml)
   return problems.length > 0 ? [{ path: input.name || 'values', value: input.yaml }] : listLeaves(input.name, root)
 }
+
+const listDocuments = (text: string): (Node | string)[] =>
+  parseStream(text).documents.flatMap(({ document }) =>
+    document.template || document.problems.length > 0 ? document.text : (document.root ?? []),
+  )
 
 /**
  * Flattens a tree into its scalars and lists, with their paths. Aliases and merge keys are resolved, which is safe

@@ -1,7 +1,8 @@
 import { isManifestFileName } from '../../base/file-names.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { type Gap, type GapCause, IN_ALL_NAMESPACES, IN_TARGET } from '../../cluster/gap.ts'
-import type { ChartFile } from '../../helm/model/types.ts'
+import type { ChartFile, Release } from '../../helm/model/types.ts'
+import type { Chart } from '../../helm/render/chart.ts'
 import { type AddedLabels, createKubernetesObject, isFinalObject, type KubernetesObject } from '../../objects/object.ts'
 import { createReader } from '../../objects/struct-reader.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
@@ -40,6 +41,8 @@ export interface Build {
   /** The objects of generators, without their hashes. They are not among the resources. */
   generated?: readonly Resource[] | undefined
   gaps: readonly Gap[]
+  /** The charts that it renders, also those that print no object. */
+  releases?: readonly ChartRelease[] | undefined
   /** A kustomization with an unread patch or an unknown field, which can change any object. */
   unknownChange?: { folder: string; unreadPatch: string | undefined } | undefined
   /** The names that the kustomizations define in "vars". kustomize may replace text such as $(NAME) with them. */
@@ -47,6 +50,15 @@ export interface Build {
   /** The assumptions that apply to all resources. */
   assumptions?: readonly string[]
 }
+
+export interface ChartRelease {
+  chart: Chart
+  release: Release
+}
+
+export const listReleases = (builds: readonly Build[]): ChartRelease[] => [
+  ...new Set(builds.flatMap(({ releases = [] }) => releases)),
+]
 
 export const createGapForSource = (source: string, cause: GapCause, scope = IN_TARGET): Gap => ({
   id: `source ${source}`,

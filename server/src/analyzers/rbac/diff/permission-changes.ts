@@ -1,6 +1,7 @@
 /** Computes the permissions that each subject gains and loses, and the lines that cause each change. */
 
 import type { PermissionChange } from '../../../api/diff.ts'
+import { distinctBy } from '../../../base/distinct-by.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import { flatMapTask, type Task } from '../../../base/task.ts'
 import {
@@ -280,6 +281,11 @@ function toEntries(
       const [{ grant, causes, danger, couldAlready, keptFor = [], dependsOn, buckets }] = partGroup as [
         (typeof partGroup)[number],
       ]
+      // The parts share their first cause, but each can come from another aggregated role.
+      const furtherCauses = distinctBy(
+        partGroup.flatMap(part => part.causes),
+        ({ object }) => object,
+      ).slice(1)
       return joinGrantedRules(partGroup.map(({ rule }) => rule)).map(rule => ({
         change: version === 'after' ? 'gained' : 'lost',
         subject: subjectOfHolder(grant.holder),
@@ -292,7 +298,7 @@ function toEntries(
         ...(danger?.rank !== undefined && { dangerRank: danger.rank }),
         ...(danger?.isUnknown && { isDangerUnknown: true as const }),
         ...(dependsOn.length > 0 && { dependsOn }),
-        causes,
+        causes: [causes[0], ...furtherCauses],
         owner: grant.bound?.binding.object,
       }))
     })
