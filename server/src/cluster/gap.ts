@@ -40,10 +40,13 @@ export type GapCause =
   | { type: 'unread' }
   /**
    * A build fails. For a chart, `template` is the text of the template. With `stopMessage`, Helm stops at `required` or `fail`,
-   * and the target still has the template's objects. With `isUnsupported`, the template needs what only Whichrule lacks.
+   * and the target still has the template's objects. With `isUnsupported`, the template needs a function or a value that only
+   * Whichrule lacks.
    */
   | {
       type: 'failure'
+      /** The folder of an application, if it does not exist. */
+      path?: string | undefined
       template?: string | undefined
       stopMessage?: string | undefined
       isUnsupported?: boolean

@@ -64,10 +64,10 @@ const nameApplications = (path: string, { resourcesAt }: Project): string[] =>
 /** Lists the applications that keep a diff without entries from saying "No change". */
 export function* listSwitchedApplications(
   snapshots: Versions<Snapshot>,
-  { isPartOfRepository }: DiffSettings,
+  { completeFolders }: DiffSettings,
 ): Task<NotCompared[]> {
   const nested = yield* listSwitchedNestedApplications(snapshots)
-  return nested.length === 0 && isPartOfRepository ? listAddedOrRemovedApplications(snapshots) : nested
+  return nested.length === 0 && completeFolders ? listAddedOrRemovedApplications(snapshots) : nested
 }
 
 /** In a part of a repository, an application can seem to be a root, whose folder may be applied by hand without it. */
