@@ -129,7 +129,10 @@ function listWorkloads({ ends }: Reach, files: readonly SourceText[]): Peer[] {
   const workloads = ends.filter((end): end is ReachWorkload => end.type === 'workload' && !end.podLabels)
   return workloads.map(({ namespace, kind, name, group, hostNetwork }) => {
     const owner = (kind === 'Pod' && owners.get(`${namespace}/${name}`)) || { kind, name }
-    const end = kind === 'Pod' ? { namespace, podName: name } : { namespace, workload: { kind, name } }
+    const end: Peer['end'] =
+      kind === 'Pod'
+        ? { type: 'pod', namespace, podName: name }
+        : { type: 'workload', namespace, workload: { kind, name } }
     return { name: `${namespace}/${owner.name}[${owner.kind ?? kind}]`, end, group, hostNetwork }
   })
 }
@@ -193,7 +196,7 @@ function isNamedBy(peer: Peer, name: string): boolean {
 function listAddresses(lines: readonly Line[]): Peer[] {
   const addresses = [...new Set(['0.0.0.0', '255.255.255.255', ...listNames(lines).flatMap(parseRange)])]
   const step = Math.ceil(addresses.length / MAX_ADDRESSES)
-  return addresses.filter((_, i) => i % step === 0).map(ip => ({ name: ip, end: { ip }, group: ip }))
+  return addresses.filter((_, i) => i % step === 0).map(ip => ({ name: ip, end: { type: 'address', ip }, group: ip }))
 }
 
 /** Lists the lowest port, and the ports on both sides of each end of a range. */

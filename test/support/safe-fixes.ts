@@ -61,8 +61,10 @@ function connectionsIn(texts: readonly string[]): Connection[] {
   const labels = [{}, ...pairs.filter(pair => !Object.keys(pair).some(key => FIELDS.has(key)))].slice(0, MAX_LABELS)
   const ports = [53, 80, 8080, ...[...all.matchAll(/port: *(\d+)/g)].map(([, port]) => Number(port))]
   const namespace = /namespace: *([\w-]+)/.exec(all)?.[1] ?? 'default'
-  const ends = labels.flatMap(podLabels => [namespace, 'kube-system'].map(one => ({ namespace: one, podLabels })))
-  const own = labels.map(podLabels => ({ namespace, podLabels }))
+  const ends = labels.flatMap(podLabels =>
+    [namespace, 'kube-system'].map(one => ({ type: 'selector' as const, namespace: one, podLabels })),
+  )
+  const own = labels.map(podLabels => ({ type: 'selector' as const, namespace, podLabels }))
   return [...new Set(ports)]
     .slice(0, MAX_PORTS)
     .flatMap(port =>

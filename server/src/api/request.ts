@@ -2,6 +2,9 @@ import type { Range } from './text.ts'
 
 export type Request = ApiRequest | ConnectionRequest | Mount
 
+/** A request that a caller of the library builds. */
+export type RequestInput = Request | (Omit<ConnectionRequest, 'from' | 'to'> & { from: EndFields; to: EndFields })
+
 export interface ApiRequest {
   /** The authenticated user, or null if authentication failed. */
   user: string | { name: string; groups?: string[] } | null
@@ -152,12 +155,21 @@ export interface ConnectionRequest extends Connection {
 export type Entity = 'host' | 'remote-node' | 'ingress'
 
 /** One end of a connection: an address, a host outside the cluster, or pods. */
-export type End =
-  /** `ip` can also be "internet": all DNS names, half of IPv4, or a range as large as global IPv6. */
-  { ip: string; entity?: Entity } | HostEnd | PodsEnd
+export type End = AddressEnd | HostEnd | PodsEnd
+
+/** An end as a document or a caller of the library gives it. Its fields imply its `type`. */
+export type EndFields<Given = End> = Given extends End ? Omit<Given, 'type'> : never
+
+export interface AddressEnd {
+  type: 'address'
+  /** It can also be "internet": all DNS names, half of IPv4, or a range as large as global IPv6. */
+  ip: string
+  entity?: Entity
+}
 
 /** A host outside the cluster. */
 export interface HostEnd {
+  type: 'host'
   host: string
   /** True if the name has to be written with a final dot, because it could otherwise mean a Service. */
   isAbsolute?: boolean
@@ -178,16 +190,17 @@ export type PodsEnd = {
   /** Set for a DNS name such as "go.dev", which the files do not tell from this host outside the cluster. */
   possibleHost?: string
 } & (
-  | { podName: string; podLabels?: Record<string, string>; namespaceLabels?: Record<string, string> }
+  | { type: 'pod'; podName: string; podLabels?: Record<string, string>; namespaceLabels?: Record<string, string> }
   | {
+      type: 'workload'
       workload: { kind: string; name: string }
       podLabels?: Record<string, string>
       namespaceLabels?: Record<string, string>
     }
   /** A selector: each workload that has these labels, or else a pod that has no others. */
-  | { podLabels: Record<string, string>; namespaceLabels?: Record<string, string> }
+  | { type: 'selector'; podLabels: Record<string, string>; namespaceLabels?: Record<string, string> }
   /** Without a namespace, it is in that of the source, as in DNS. With `hasUnknownNamespace`, it can be in any. */
-  | { service: string; hasUnknownNamespace?: boolean }
+  | { type: 'service'; service: string; hasUnknownNamespace?: boolean }
 )
 
 /**

@@ -5,7 +5,7 @@ import type { ExplainOptions, Explanations } from './explanation.ts'
 import type { HoldersResult, Permissions, Who } from './permissions.ts'
 import type { CheckOptions, Problem } from './problem.ts'
 import type { Reach, ReachOptions } from './reach.ts'
-import type { ApiRequest, Request } from './request.ts'
+import type { ApiRequest, RequestInput } from './request.ts'
 import type { TargetDefinition, TargetSummary } from './target.ts'
 import type { SourceText } from './text.ts'
 
@@ -75,7 +75,7 @@ export interface Workspace {
    * const answers = workspace.explain('shop/web -> shop/db 5432')
    * answers.problem?.message ?? answers[0]?.verdict
    */
-  explain(request: Request | string, options?: QuestionOptions<ExplainOptions>): Explanations
+  explain(request: RequestInput | string, options?: QuestionOptions<ExplainOptions>): Explanations
 
   /**
    * Finds edits that allow denied requests, best first. Several requests are combined into one edit. The workspace is
@@ -85,7 +85,10 @@ export interface Workspace {
    * const [best] = workspace.allow('list pods -n shop --as alice').edits
    * best?.files // [{ uri: 'role.yaml', text: 'the whole new text' }]
    */
-  allow(requests: Request | string | readonly (Request | string)[], options?: QuestionOptions<AllowOptions>): Allowance
+  allow(
+    requests: RequestInput | string | readonly (RequestInput | string)[],
+    options?: QuestionOptions<AllowOptions>,
+  ): Allowance
 
   /**
    * Lists a user's permissions, each with its source location. If alternative targets differ, their lists are merged,

@@ -53,6 +53,6 @@ export function readCoreService(object: KubernetesObject): Service | undefined {
  */
 export function parseExternalName(externalName: string): PodsEnd | undefined {
   const [first = '', second = '', third = '', fourth] = externalName.split('.')
-  if (third === 'svc') return { namespace: second, service: first }
-  return fourth === 'svc' ? { namespace: third, podName: first } : undefined
+  if (third === 'svc') return { type: 'service', namespace: second, service: first }
+  return fourth === 'svc' ? { type: 'pod', namespace: third, podName: first } : undefined
 }

@@ -4,7 +4,13 @@ import type { ApiRequest, ConnectionRequest, End, Mount, Request } from '../api/
 import { impliedGroups, parseServiceAccountUser } from '../kubernetes/identities.ts'
 import { isDns1123Label } from '../kubernetes/names.ts'
 import { urlVerbs } from '../kubernetes/well-known.ts'
-import { findGivenNamespaceLabels, formatEnd, formatPortWords } from './line/connection.ts'
+import {
+  findGivenNamespaceLabels,
+  formatEnd,
+  formatPortWords,
+  namespaceOfEnd,
+  podLabelsOfEnd,
+} from './line/connection.ts'
 import { formatResource } from './line/format-request.ts'
 import { LINE_VERBS } from './line/verb-line.ts'
 import { ANY_NAMESPACE, normalizeRequest } from './model/normalize.ts'
@@ -49,12 +55,12 @@ const readConnectionFields = (connection: ConnectionRequest): ConnectionFields =
 })
 
 /** A flow has both a pod's name and its labels. A line can only have one, and the labels decide; see `withTypedEnds`. */
-const formatFieldEnd = (end: End): string =>
-  formatEnd(
-    'podLabels' in end && end.podLabels
-      ? { namespace: end.namespace, podLabels: end.podLabels, namespaceLabels: findGivenNamespaceLabels(end) }
-      : end,
-  )
+function formatFieldEnd(end: End): string {
+  const podLabels = podLabelsOfEnd(end)
+  if (!podLabels) return formatEnd(end)
+  const namespaceLabels = findGivenNamespaceLabels(end)
+  return formatEnd({ type: 'selector', namespace: namespaceOfEnd(end), podLabels, namespaceLabels })
+}
 
 function readMountFields({ isPodAssumed, pod, volume, cluster = {}, node }: Mount): MountFields {
   const { apiserver = '', kubelet = '' } = cluster

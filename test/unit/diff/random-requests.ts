@@ -1,4 +1,5 @@
 /** The requests that the random roles and policies can tell apart. */
+import type { End } from '../../../server/src/api/request.ts'
 import { type ApiRequest, openWorkspace, type PermissionChange } from '../../../server/src/index.ts'
 import { NAMED_ENDS } from '../network-policy/reach/random-other-kinds.ts'
 
@@ -119,9 +120,11 @@ export function effective(key: string, value: unknown): unknown {
 }
 
 /** `end` is the title of a workload, an address or a name. */
-export function endOf(end: string, workloads: ReadonlyMap<string, Manifest>) {
+export function endOf(end: string, workloads: ReadonlyMap<string, Manifest>): End {
   const { kind, metadata } = workloads.get(end) ?? {}
-  if (!kind || !metadata) return NAMED_ENDS.get(end) ?? { ip: end }
+  if (!kind || !metadata) return NAMED_ENDS.get(end) ?? { type: 'address', ip: end }
   const { namespace, name } = metadata
-  return kind === 'Pod' ? { namespace, podName: name } : { namespace, workload: { kind, name } }
+  return kind === 'Pod'
+    ? { type: 'pod', namespace, podName: name }
+    : { type: 'workload', namespace, workload: { kind, name } }
 }

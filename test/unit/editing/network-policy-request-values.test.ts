@@ -32,7 +32,7 @@ function open(...texts: string[]) {
   return { object, context: createCheckContext(options, analyzer, object), supported, options }
 }
 
-const request = { from: { podName: 'web' }, to: { podName: 'db' } }
+const request = { from: { type: 'pod', podName: 'web' }, to: { type: 'pod', podName: 'db' } } as const
 
 const DB_POLICY = policy(
   'name: db, namespace: shop',

@@ -256,8 +256,8 @@ describe('the trace of a connection', () => {
   it('is printed as a tree', () => {
     const answer = ask(TO_POSTGRES, ingress('[{ from: [{ namespaceSelector: {} }], ports: [{ port: 5433 }] }]'), PODS)
     const request = {
-      from: { namespace: 'shop', podName: 'web' },
-      to: { namespace: 'db', podName: 'postgres' },
+      from: { type: 'pod', namespace: 'shop', podName: 'web' },
+      to: { type: 'pod', namespace: 'db', podName: 'postgres' },
       protocol: 'TCP',
       port: 5432,
     } as const

@@ -39,7 +39,7 @@ describe('a plugin that matches pods against ipBlocks', () => {
 
   it('has a line of its own on the command line', () => {
     const explanations = [ask([TO_EVERY_ADDRESS])]
-    const request = { from: { podName: 'web' }, to: { podName: 'postgres' } }
+    const request = { from: { type: 'pod', podName: 'web' }, to: { type: 'pod', podName: 'postgres' } } as const
     assert(explanationFormats.text({ request, explanations }, { color: false }).split('\n').includes(`${LINE}.`))
   })
 

@@ -4,33 +4,42 @@ import type { Connection } from '../../../server/src/api/request.ts'
 import { parseRequest } from '../../../server/src/request/parse-request.ts'
 import { brief } from './brief.ts'
 
-const web = { namespace: 'shop', podLabels: { app: 'web' } }
+const web = { type: 'selector', namespace: 'shop', podLabels: { app: 'web' } } as const
 const rows: [line: string, connection: Connection][] = [
   [
     'shop/web -> db/postgres TCP 5432',
     {
-      from: { namespace: 'shop', podName: 'web' },
-      to: { namespace: 'db', podName: 'postgres' },
+      from: { type: 'pod', namespace: 'shop', podName: 'web' },
+      to: { type: 'pod', namespace: 'db', podName: 'postgres' },
       protocol: 'TCP',
       port: 5432,
     },
   ],
-  ['10.0.0.7 -> shop/(app=web) TCP 80', { from: { ip: '10.0.0.7' }, to: web, protocol: 'TCP', port: 80 }],
-  ['shop/(app=web) -> 1.1.1.1 UDP 53', { from: web, to: { ip: '1.1.1.1' }, protocol: 'UDP', port: 53 }],
-  ['shop/(app=web) → 2001:db8::1 udp 53', { from: web, to: { ip: '2001:db8::1' }, protocol: 'UDP', port: 53 }],
-  ['[::1] -> shop/(app=web) 80', { from: { ip: '::1' }, to: web, protocol: 'TCP', port: 80 }],
+  [
+    '10.0.0.7 -> shop/(app=web) TCP 80',
+    { from: { type: 'address', ip: '10.0.0.7' }, to: web, protocol: 'TCP', port: 80 },
+  ],
+  [
+    'shop/(app=web) -> 1.1.1.1 UDP 53',
+    { from: web, to: { type: 'address', ip: '1.1.1.1' }, protocol: 'UDP', port: 53 },
+  ],
+  [
+    'shop/(app=web) → 2001:db8::1 udp 53',
+    { from: web, to: { type: 'address', ip: '2001:db8::1' }, protocol: 'UDP', port: 53 },
+  ],
+  ['[::1] -> shop/(app=web) 80', { from: { type: 'address', ip: '::1' }, to: web, protocol: 'TCP', port: 80 }],
   [
     'shop/deploy/web -> shop/(app.kubernetes.io/name=db,tier=) SCTP 1',
     {
-      from: { namespace: 'shop', workload: { kind: 'Deployment', name: 'web' } },
-      to: { namespace: 'shop', podLabels: { 'app.kubernetes.io/name': 'db', tier: '' } },
+      from: { type: 'workload', namespace: 'shop', workload: { kind: 'Deployment', name: 'web' } },
+      to: { type: 'selector', namespace: 'shop', podLabels: { 'app.kubernetes.io/name': 'db', tier: '' } },
       protocol: 'SCTP',
       port: 1,
     },
   ],
 ]
-const shop = { namespace: 'shop', podName: 'web' }
-const db = { namespace: 'db', podName: 'pg' }
+const shop = { type: 'pod', namespace: 'shop', podName: 'web' } as const
+const db = { type: 'pod', namespace: 'db', podName: 'pg' } as const
 const toDb: Connection = { from: shop, to: db, protocol: 'TCP', port: 5432 }
 for (const line of [
   'shop/web->db/pg 5432',
@@ -46,9 +55,9 @@ for (const line of [
   rows.push([line, toDb])
 }
 rows.push(
-  ['shop/web -> [::1]:53/udp', { from: shop, to: { ip: '::1' }, protocol: 'UDP', port: 53 }],
-  ['shop/web -> 1.1.1.1:53 UDP', { from: shop, to: { ip: '1.1.1.1' }, protocol: 'UDP', port: 53 }],
-  ['shop/web -> ::1:53 80', { from: shop, to: { ip: '::1:53' }, protocol: 'TCP', port: 80 }],
+  ['shop/web -> [::1]:53/udp', { from: shop, to: { type: 'address', ip: '::1' }, protocol: 'UDP', port: 53 }],
+  ['shop/web -> 1.1.1.1:53 UDP', { from: shop, to: { type: 'address', ip: '1.1.1.1' }, protocol: 'UDP', port: 53 }],
+  ['shop/web -> ::1:53 80', { from: shop, to: { type: 'address', ip: '::1:53' }, protocol: 'TCP', port: 80 }],
   ['shop/web -> shop/(app=web):80', { from: shop, to: web, protocol: 'TCP', port: 80 }],
 )
 for (const [line, connection] of rows) {

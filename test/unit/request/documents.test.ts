@@ -35,7 +35,12 @@ const fields: [title: string, text: string, request: object][] = [
   [
     'of a connection',
     'from: {ip: 10.0.0.7}\nto: {namespace: shop, podName: web}\nport: 80',
-    { from: { ip: '10.0.0.7' }, to: { namespace: 'shop', podName: 'web' }, protocol: 'TCP', port: 80 },
+    {
+      from: { type: 'address', ip: '10.0.0.7' },
+      to: { type: 'pod', namespace: 'shop', podName: 'web' },
+      protocol: 'TCP',
+      port: 80,
+    },
   ],
   [
     'of a mount',

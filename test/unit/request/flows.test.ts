@@ -93,8 +93,13 @@ test('JSON has the workload and labels of a pod, and what an address is', () => 
   const labels = ['k8s:app=web', 'k8s:io.kubernetes.pod.namespace=shop', 'k8s:io.cilium.k8s.policy.cluster=default']
   const source = { ...FLOW.source, labels, workloads: [{ kind: 'Deployment', name: 'web' }] }
   const flow = { ...FLOW, source, destination: { labels: ['reserved:remote-node'] } }
-  const from = { namespace: 'shop', workload: { kind: 'Deployment', name: 'web' }, podLabels: { app: 'web' } }
-  const to = { ip: '10.0.2.9', entity: 'remote-node' }
+  const from = {
+    type: 'workload',
+    namespace: 'shop',
+    workload: { kind: 'Deployment', name: 'web' },
+    podLabels: { app: 'web' },
+  }
+  const to = { type: 'address', ip: '10.0.2.9', entity: 'remote-node' }
   assert.deepEqual(parseRequest(JSON.stringify({ flow })), {
     requests: [{ from, to, protocol: 'TCP', port: 5432, isPasted: true, usesCilium: true, wasDenied: true }],
   })

@@ -9,7 +9,7 @@ import { memoizeByObject } from '../../base/memoize.ts'
 import type { Gap } from '../../cluster/gap.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { createReader } from '../../objects/struct-reader.ts'
-import { findGivenNamespaceLabels } from '../../request/line/connection.ts'
+import { findGivenNamespaceLabels, nameOfEnd, podLabelsOfEnd } from '../../request/line/connection.ts'
 
 export interface Reads {
   /** The kinds whose objects can matter to each answer. */
@@ -56,17 +56,11 @@ export interface Participant {
 export const toPodsParticipant = (end: PodsEnd): Participant => ({
   type: 'pods',
   namespace: end.namespace,
-  name: nameAt(end),
-  labels: 'podLabels' in end ? end.podLabels : undefined,
+  name: nameOfEnd(end),
+  labels: podLabelsOfEnd(end),
   namespaceLabels: findGivenNamespaceLabels(end),
   hasUnnamedNamespace: end.hasUnnamedNamespace,
 })
-
-function nameAt(end: PodsEnd): string | undefined {
-  if ('workload' in end) return end.workload.name
-  if ('podName' in end) return end.podName
-  return 'service' in end ? end.service : undefined
-}
 
 /** Whether it is more than a namespace. */
 export const isNamedParticipant = ({ name, labels = {} }: Participant): boolean =>

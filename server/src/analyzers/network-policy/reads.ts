@@ -68,7 +68,7 @@ function findConnectionGaps(
 
 function nameOfEnd(end: End): string | undefined {
   if (isPodsEnd(end)) return toPodsParticipant(end).name
-  return 'host' in end ? end.host : end.ip
+  return end.type === 'host' ? end.host : end.ip
 }
 
 /** How gaps can affect the egress or the ingress of a connection. */

@@ -5,7 +5,7 @@
  */
 
 import type { Allowance, AllowEdit, AllowOptions } from '../../api/allow.ts'
-import type { Request } from '../../api/request.ts'
+import type { Request, RequestInput } from '../../api/request.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import { mapTask, runSync, type Task } from '../../base/task.ts'
 import { formatRequestTitle } from '../../request/line/format-request.ts'
@@ -183,7 +183,7 @@ function* withExactSecond(edits: readonly VerifiedEdit[], search: Search): Task<
 
 /** Parses the inputs and runs `allowRequests` synchronously, for the library API. */
 export function allowInputs(
-  inputs: readonly (Request | string)[],
+  inputs: readonly (RequestInput | string)[],
   snapshot: Snapshot,
   options: AllowOptions,
 ): Allowance {

@@ -3,7 +3,7 @@ import type { ObjectPlace } from '../../analyzers/contract/reference.ts'
 import { analyzers } from '../../analyzers/index.ts'
 import { emptyProvenance } from '../../api/answer-notes.ts'
 import type { ExplainOptions, Explanation, Explanations, TraceStep } from '../../api/explanation.ts'
-import type { ParsedRequest, Request } from '../../api/request.ts'
+import type { ParsedRequest, Request, RequestInput } from '../../api/request.ts'
 import type { AnswerProvenance } from '../../api/target.ts'
 import type { Range } from '../../api/text.ts'
 import { shortenTree, type TreeShape } from '../../base/shorten.ts'
@@ -11,7 +11,7 @@ import { mapTask, runSync, type Task } from '../../base/task.ts'
 import { formatMore } from '../../base/wording.ts'
 import { findWrittenPlace, type KubernetesObject, type Locate } from '../../objects/object.ts'
 import { createRangeFinder } from '../../objects/ranges.ts'
-import { isConnectionEnd } from '../../request/line/connection.ts'
+import { isConnectionEnd, withEndTypes } from '../../request/line/connection.ts'
 import { isMount } from '../../request/line/mount.ts'
 import { requestProblem } from '../../request/model/problem.ts'
 import { isRequestMapping } from '../../request/model/value.ts'
@@ -61,10 +61,14 @@ export function toShownExplanation(answer: DeployedAnswer) {
 }
 
 /** Parses a request string, or validates a request object, since JavaScript callers can pass anything. */
-export function readRequestInput(input: Request | string, snapshot: Snapshot, options: ExplainOptions): ParsedRequest {
+export function readRequestInput(
+  input: RequestInput | string,
+  snapshot: Snapshot,
+  options: ExplainOptions,
+): ParsedRequest {
   const files = getRequestFiles(snapshot, options)
   if (typeof input === 'string') return parseRequest(input, files, options.namespace, options.kubernetesVersion)
-  if (isRequest(input)) return runSync(resolveRequests({ requests: [input] }, files))
+  if (isRequest(input)) return runSync(resolveRequests({ requests: [withEndTypes(input)] }, files))
   return requestProblem(
     0,
     'This is not a request. Pass a text, or an object with "verb", with "from" and "to", or with "volume".',
@@ -75,7 +79,7 @@ export function readRequestInput(input: Request | string, snapshot: Snapshot, op
  * Implements `Workspace.explain`. A string can expand to several requests, and invalid input yields an empty list with
  * `problem`.
  */
-export function explainInput(input: Request | string, snapshot: Snapshot, options: ExplainOptions): Explanations {
+export function explainInput(input: RequestInput | string, snapshot: Snapshot, options: ExplainOptions): Explanations {
   const parsed = readRequestInput(input, snapshot, options)
   if ('problem' in parsed) return Object.assign([], { problem: parsed.problem })
   const answered = parsed.requests.map(request => ({

@@ -13,7 +13,7 @@ import { NO_FILES, readEnd } from '../../request/resolve/ends.ts'
 /** Returns the pods that a text such as "shop/web" or "deploy/web" names. Any other text is a name that no workload has. */
 export function* readScopeEnd(text: string, lookups = NO_FILES): Task<PodsEnd> {
   const end = yield* readEnd(text, lookups)
-  return end && isPodsEnd(end) ? end : { podName: text }
+  return end && isPodsEnd(end) ? end : { type: 'pod', podName: text }
 }
 
 /**
@@ -54,9 +54,9 @@ function findWorkloads(end: PodsEnd, namespace: string, cluster: ManifestIndex):
     return workloads.filter(workload =>
       Object.entries(labels).every(([key, value]) => workload.labels.get(key) === value),
     )
-  if ('workload' in end)
+  if (end.type === 'workload')
     return workloads.filter(workload => workload.name === name && workload.kind === end.workload.kind)
-  const owner = 'service' in end ? undefined : findWorkloadOfPod(workloads, name)?.workload
+  const owner = end.type === 'service' ? undefined : findWorkloadOfPod(workloads, name)?.workload
   if (owner) return workloads.filter(workload => workload.name === owner.name)
   const service = cluster.servicesIn(namespace).find(candidate => candidate.name === name)
   return workloads.filter(workload => service && selectsWorkload(service, workload))

@@ -1,7 +1,7 @@
 import type { ApiRequest, Connection, Mount, Request } from '../../api/request.ts'
 import { findNearestWord } from '../../kubernetes/nearest.ts'
 import { isRequestBody } from '../kubectl/body.ts'
-import { CONNECTION_FIELDS } from '../line/connection.ts'
+import { CONNECTION_FIELDS, withEndTypes } from '../line/connection.ts'
 import { MOUNT_FIELDS } from '../line/mount.ts'
 import { defaultUser } from '../model/user.ts'
 import {
@@ -56,9 +56,11 @@ export function requestOfFields(fields: JsonObject): Request | Misread {
   }
 }
 
-function connectionOf(fields: JsonObject): Connection | Misread {
+function connectionOf(fields: JsonObject): Request | Misread {
   const fieldError = findInvalidField(fields, CONNECTION_FIELDS, [])
-  return fieldError ?? ({ ...('port' in fields && { protocol: 'TCP' }), ...fields } as unknown as Connection)
+  return (
+    fieldError ?? withEndTypes({ ...('port' in fields && { protocol: 'TCP' }), ...fields } as unknown as Connection)
+  )
 }
 
 function mountOf(fields: JsonObject): Mount | Misread {

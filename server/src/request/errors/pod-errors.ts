@@ -41,7 +41,7 @@ export function readPodError(
   if (isMountError(text)) return readMountError(text, files, namespace)
   const webhook = parseUrlAddress(WEBHOOK.exec(text)?.[1])
   if (webhook) {
-    const connection = connectionToAddress(webhook, { podName: 'kube-apiserver' }, 0)
+    const connection = connectionToAddress(webhook, { type: 'pod', podName: 'kube-apiserver' }, 0)
     return 'problem' in connection ? connection : { requests: [connection] }
   }
   const error = readDialError(text) ?? readClientError(text)

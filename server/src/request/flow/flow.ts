@@ -63,18 +63,24 @@ const ENTITIES: readonly Entity[] = ['host', 'remote-node', 'ingress']
  * so that it matches the workload in the files.
  */
 function endOf({ name, identities, podLabels, namespaceLabels }: FlowEnd): WrittenEnd | Rejected {
-  if (identities.includes('kube-apiserver')) return { podName: 'kube-apiserver' }
+  if (identities.includes('kube-apiserver')) return { type: 'pod', podName: 'kube-apiserver' }
   // Hubble always starts with the namespace, and no file can make a host of the world a Service.
   const qualifiedName = name.replace(/^([^/]+)\/([^/]+)$/, '$1/pod/$2')
   const end = parseConnectionEnd(toWord(qualifiedName))
-  if ('dnsName' in end && identities.includes('world')) return { host: end.dnsName }
-  if ('ip' in end) {
+  if ('problem' in end) return end
+  if (end.type === 'DNS name' && identities.includes('world')) return { type: 'host', host: end.dnsName }
+  if (end.type === 'address') {
     const entity = ENTITIES.find(candidate => identities.includes(candidate))
     return { ...end, ...(entity && { entity }) }
   }
-  if (!('podName' in end || 'workload' in end)) return end
-  const podName = 'podName' in end && { podName: end.podName.replace(REVISION_SUFFIX, '') }
-  return { ...end, ...podName, ...(podLabels && { podLabels }), ...(namespaceLabels && { namespaceLabels }) }
+  if (end.type !== 'pod' && end.type !== 'workload') return end
+  const podName = end.type === 'pod' && { podName: end.podName.replace(REVISION_SUFFIX, '') }
+  return {
+    ...end,
+    ...podName,
+    ...(podLabels && { podLabels }),
+    ...(namespaceLabels && { namespaceLabels }),
+  }
 }
 
 /** The characters of the names that Kubernetes generates (k8s.io/apimachinery pkg/util/rand). */
@@ -94,16 +100,15 @@ export const flowKey = ({ from, to, protocol, port }: WrittenConnection): string
   `${nameOf(from)} ${nameOf(to)} ${protocol} ${port}`.replace(RANDOM_SUFFIXES, '-*')
 
 function nameOf(end: WrittenEnd): string {
-  const isNamed = 'podName' in end || 'workload' in end || 'ip' in end
+  const isNamed = end.type === 'pod' || end.type === 'workload' || end.type === 'address'
   return isNamed ? formatEnd(end) : JSON.stringify(end)
 }
 
 /** Like `flowKey`, but also distinguishes the flows' verdicts, and the labels that policies select. */
 export function labeledFlowKey(connection: WrittenConnection): string {
   const { from, to, wasAllowed, wasDenied } = connection
-  const labels = [from, to].map(end => [
-    'podLabels' in end && end.podLabels,
-    'namespaceLabels' in end && end.namespaceLabels,
-  ])
+  const labels = [from, to].map(end =>
+    end.type === 'pod' || end.type === 'workload' ? [end.podLabels, end.namespaceLabels] : [],
+  )
   return JSON.stringify([flowKey(connection), wasAllowed, wasDenied, labels])
 }

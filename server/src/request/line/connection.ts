@@ -1,4 +1,12 @@
-import type { Connection, ConnectionRequest, End, PodsEnd } from '../../api/request.ts'
+import type {
+  Connection,
+  ConnectionRequest,
+  End,
+  EndFields,
+  PodsEnd,
+  Request,
+  RequestInput,
+} from '../../api/request.ts'
 import { isLoopbackIp, parseIp } from '../../kubernetes/ip.ts'
 import { isDns1123Label, isDns1123Subdomain, isLabelKey, isLabelValue } from '../../kubernetes/names.ts'
 import { EXAMPLES, type Rejected, requestProblem } from '../model/problem.ts'
@@ -16,9 +24,22 @@ const ARROWS: ReadonlySet<string> = new Set(['->', '→'])
 /** The pod name in "shop/*": any pod of the namespace, whatever its labels are. */
 export const ANY_POD = '*'
 
-export const isAnyPod = (end: End): boolean => 'podName' in end && end.podName === ANY_POD
+export const isAnyPod = (end: End): boolean => end.type === 'pod' && end.podName === ANY_POD
 
-export const isPodsEnd = (end: End): end is PodsEnd => !('ip' in end || 'host' in end)
+export const isPodsEnd = (end: End): end is PodsEnd => end.type !== 'address' && end.type !== 'host'
+
+/** The name of an end's pod, workload or Service. */
+export function nameOfEnd(end: End): string | undefined {
+  if (end.type === 'workload') return end.workload.name
+  if (end.type === 'service') return end.service
+  return end.type === 'pod' ? end.podName : undefined
+}
+
+export const namespaceOfEnd = (end: End): string | undefined => (isPodsEnd(end) ? end.namespace : undefined)
+
+/** The labels that the request gives to an end's pods. */
+export const podLabelsOfEnd = (end: End): Record<string, string> | undefined =>
+  isPodsEnd(end) && end.type !== 'service' ? end.podLabels : undefined
 
 /** Optional words before a port or a protocol: "on port 5432", "over UDP". */
 const PORT_PREFIXES: ReadonlySet<string> = new Set(['on', 'at', 'over', 'port'])
@@ -52,7 +73,7 @@ export function parseConnectionLine(words: readonly Word[]): { requests: [Writte
 }
 
 const parseEndOfLine = (word: Word): WrittenEnd | Rejected =>
-  WELL_KNOWN_ENDS.get(word.text)?.end ? { wellKnownName: word.text } : parseConnectionEnd(word)
+  WELL_KNOWN_ENDS.get(word.text)?.end ? { type: 'well-known name', wellKnownName: word.text } : parseConnectionEnd(word)
 
 function connectionToEnd(
   from: WrittenEnd,
@@ -67,7 +88,7 @@ function connectionToEnd(
   const port = parseProtocolAndPort(portWords)
   if ('problem' in port) return port
   // A well-known end has defaults of its own.
-  return { from, to, ...('wellKnownName' in to ? port : withDefaultProtocol(port)) }
+  return { from, to, ...(to.type === 'well-known name' ? port : withDefaultProtocol(port)) }
 }
 
 const isPortName = (text: string): boolean =>
@@ -96,7 +117,9 @@ export function connectionToAddress(
   offset: number,
 ): WrittenConnection | Rejected {
   const isBareHost = isDns1123Label(host) && host !== LOCALHOST
-  const to = isBareHost ? { bareHost: host } : parseConnectionEnd({ text: host, offset, quoted: false })
+  const to: WrittenEnd | Rejected = isBareHost
+    ? { type: 'bare host', bareHost: host }
+    : parseConnectionEnd({ text: host, offset, quoted: false })
   if ('problem' in to) return to
   const service = parseProtocolAndPort([{ text: `${port ?? 'TCP'}`, offset, quoted: false }])
   return 'problem' in service ? service : { from, to, ...withDefaultProtocol(service) }
@@ -143,25 +166,25 @@ export function withDefaultProtocol(
 /** Parses a source or destination, such as "10.0.0.7", "shop/(app=web)", "db.shop.svc", "shop/web-0" or "deployment/web". */
 export function parseConnectionEnd(word: Word): WrittenEnd | Rejected {
   const { text, offset } = word
-  if (text === LOCALHOST) return { ip: '127.0.0.1' }
+  if (text === LOCALHOST) return { type: 'address', ip: '127.0.0.1' }
   if (looksLikeAddress(text)) {
     const ip = text.replace(/^\[|\]$/g, '')
     return parseIp(ip)
-      ? { ip }
+      ? { type: 'address', ip }
       : requestProblem(offset, `"${text}" is not an IP address. Examples: 10.0.0.7, 2001:db8::7.`)
   }
   if (NAMESPACE_LABELS.test(text)) return readEndInLabeledNamespace(word)
   if (/[(=]/.test(text)) return readLabels(text, offset)
   const name = text.includes('.') ? text.toLowerCase().replace(/\.$/, '') : text
   if (!isDns1123Subdomain(name)) return readQualifiedName(word)
-  return name.includes('.') ? parseDnsName(name, text.endsWith('.'), offset) : { podName: name }
+  return name.includes('.') ? parseDnsName(name, text.endsWith('.'), offset) : { type: 'pod', podName: name }
 }
 
 /** Reads NAMESPACE/POD, NAMESPACE/KIND/NAME or KIND/NAME. */
 function readQualifiedName({ text, offset }: Word): WrittenEnd | Rejected {
   const [first = '', second = '', third, ...extraSegments] = text.split('/')
   const mayStartWithKind = third === undefined && isDns1123Subdomain(second) && hasPods(first)
-  if (mayStartWithKind) return { kindOrNamespace: first, kind: kindOf(first), name: second }
+  if (mayStartWithKind) return { type: 'kind or namespace', kindOrNamespace: first, kind: kindOf(first), name: second }
   if (!isDns1123Label(first) || second === '' || third === '' || extraSegments.length > 0) {
     return requestProblem(
       offset,
@@ -170,13 +193,15 @@ function readQualifiedName({ text, offset }: Word): WrittenEnd | Rejected {
   }
   if (third !== undefined) return endOfKind(kindOf(second), third, { namespace: first })
   return isDns1123Subdomain(second) || second === ANY_POD
-    ? { namespace: first, podName: second }
+    ? { type: 'pod', namespace: first, podName: second }
     : requestProblem(offset, `"${second}" is not a valid pod name.`)
 }
 
 export function endOfKind(kind: string, name: string, place?: { namespace: string }): PodsEnd {
-  if (kind === 'Service') return { ...(place ?? { hasUnknownNamespace: true }), service: name }
-  return kind === 'Pod' ? { ...place, podName: name } : { ...place, workload: { kind, name } }
+  if (kind === 'Service') return { type: 'service', ...(place ?? { hasUnknownNamespace: true }), service: name }
+  return kind === 'Pod'
+    ? { type: 'pod', ...place, podName: name }
+    : { type: 'workload', ...place, workload: { kind, name } }
 }
 
 const kindOf = (word: string): string => resolveResourceName(word).known?.kind ?? word
@@ -211,16 +236,16 @@ function readEndInLabeledNamespace({ text, offset }: Word): WrittenEnd | Rejecte
       podOffset,
       `Give the pods by their labels too, as in ${namespaceText}/(app=web), or write ${namespaceText}/*.`,
     )
-  const pods = podText === ANY_POD ? { podName: ANY_POD } : readLabels(podText, podOffset)
+  const pods = podText === ANY_POD ? ({ type: 'pod', podName: ANY_POD } as const) : readLabels(podText, podOffset)
   if ('problem' in pods) return pods
-  return { labelsOfNamespace: ofNamespace.podLabels, pods, offset }
+  return { type: 'labeled namespace', labelsOfNamespace: ofNamespace.podLabels, pods, offset }
 }
 
 const LABELS_IN_PARENTHESES = /^(?:([^/]+)\/)?\((.*)\)$/
 /** A label key can contain a slash. Its prefix is a domain with a dot, which a namespace cannot have. */
 const BARE_LABELS = /^(?:([^/.=]+)\/)?(.*)$/
 
-function readLabels(text: string, offset: number): Extract<PodsEnd, { podLabels: object }> | Rejected {
+function readLabels(text: string, offset: number): Extract<PodsEnd, { type: 'selector' }> | Rejected {
   const [, namespace, inner = ''] = LABELS_IN_PARENTHESES.exec(text) ?? BARE_LABELS.exec(text) ?? []
   const pairs = inner.split(',').map(pair => pair.split('='))
   const areLabelsValid = pairs.every(
@@ -229,7 +254,11 @@ function readLabels(text: string, offset: number): Extract<PodsEnd, { podLabels:
   if (!areLabelsValid || (namespace !== undefined && !isDns1123Label(namespace))) {
     return requestProblem(offset, `"${text}" has invalid labels. Example: NAMESPACE/(app=web,tier=front).`)
   }
-  return { namespace, podLabels: Object.fromEntries(pairs.map(([key = '', value = '']) => [key, value])) }
+  return {
+    type: 'selector',
+    namespace,
+    podLabels: Object.fromEntries(pairs.map(([key = '', value = '']) => [key, value])),
+  }
 }
 
 const looksLikeAddress = (text: string): boolean =>
@@ -284,7 +313,7 @@ const piece = ({ text, offset, quoted }: Word, start: number, end?: number): Wor
 /** "shop/web → db/postgres TCP 5432", "10.0.0.7 → shop/(app=web) TCP 80"; can be parsed as a request again. */
 export function formatConnection({ from, to, protocol, port, portName }: ConnectionRequest): string {
   // A Service without a namespace is written as a URL, because a bare name could be parsed as a workload.
-  if ('service' in to && to.namespace === undefined && !to.hasUnknownNamespace && (protocol ?? 'TCP') === 'TCP')
+  if (to.type === 'service' && to.namespace === undefined && !to.hasUnknownNamespace && (protocol ?? 'TCP') === 'TCP')
     return `${formatEnd(from)} → tcp://${[to.service, port].filter(Boolean).join(':')}`
   return [formatEnd(from), '→', formatEnd(to), formatPortWords({ protocol, port, portName })].filter(Boolean).join(' ')
 }
@@ -294,23 +323,22 @@ export const formatPortWords = ({ protocol, port, portName }: Omit<ConnectionReq
   portName ?? [protocol ?? (port && 'TCP'), port].filter(Boolean).join(' ')
 
 export function formatEnd(end: End): string {
-  if ('ip' in end) return end.ip
-  if ('host' in end) return formatHost(end)
+  if (end.type === 'address') return end.ip
+  if (end.type === 'host') return formatHost(end)
   if (end.possibleHost !== undefined) return end.possibleHost
-  if ('service' in end && end.namespace === undefined && end.hasUnknownNamespace) return `svc/${end.service}`
-  if ('service' in end) return end.namespace === undefined ? end.service : `${end.service}.${end.namespace}.svc`
+  if (end.type === 'service' && end.namespace === undefined && end.hasUnknownNamespace) return `svc/${end.service}`
+  if (end.type === 'service') return end.namespace === undefined ? end.service : `${end.service}.${end.namespace}.svc`
   const namespaceLabels = findGivenNamespaceLabels(end)
   const namespace = namespaceLabels ? formatLabelSet(namespaceLabels) : end.namespace
   const place = namespace === undefined ? '' : `${namespace}/`
-  if ('podName' in end) return `${place}${end.podName}`
-  if ('workload' in end) return `${place}${end.workload.kind}/${end.workload.name}`
+  if (end.type === 'pod') return `${place}${end.podName}`
+  if (end.type === 'workload') return `${place}${end.workload.kind}/${end.workload.name}`
   return `${place}${formatLabelSet(end.podLabels)}`
 }
 
 /** Returns the labels that stand for an end's namespace. Those of a named pod, as in a flow, only describe its namespace. */
 export function findGivenNamespaceLabels(end: End): Record<string, string> | undefined {
-  const isNamed = 'workload' in end || ('podName' in end && !isAnyPod(end))
-  return !isNamed && 'namespaceLabels' in end ? end.namespaceLabels : undefined
+  return end.type === 'selector' || (end.type === 'pod' && isAnyPod(end)) ? end.namespaceLabels : undefined
 }
 
 /** "(app=web,tier=front)" */
@@ -320,7 +348,7 @@ export function formatLabelSet(labels: Record<string, string>): string {
 }
 
 /** Whether an untyped value can be the source or destination of a connection. */
-export function isConnectionEnd(value: unknown): value is End {
+export function isConnectionEnd(value: unknown): value is EndFields {
   if (!isRequestMapping(value)) return false
   const { ip, host, namespace, podName, workload, service, podLabels, namespaceLabels } = value
   if (ip !== undefined) return isText(ip)
@@ -331,6 +359,18 @@ export function isConnectionEnd(value: unknown): value is End {
     (namespace === undefined || isText(namespace)) && isNamed && [podLabels, namespaceLabels].every(isTextMapOrNone)
   )
 }
+
+/** Gives an end the type that its fields imply. `isConnectionEnd` tests them in the same order. */
+function withEndType(fields: EndFields): End {
+  if ('ip' in fields) return { ...fields, type: 'address' }
+  if ('host' in fields) return { ...fields, type: 'host' }
+  if ('service' in fields) return { ...fields, type: 'service' }
+  if ('workload' in fields) return { ...fields, type: 'workload' }
+  return 'podName' in fields ? { ...fields, type: 'pod' } : { ...fields, type: 'selector' }
+}
+
+export const withEndTypes = (request: RequestInput): Request =>
+  'from' in request ? { ...request, from: withEndType(request.from), to: withEndType(request.to) } : request
 
 const isTextMapOrNone = (value: unknown): boolean => value === undefined || isTextMap(value)
 const isWorkload = (value: unknown): boolean => isRequestMapping(value) && isText(value.kind) && isText(value.name)
@@ -361,6 +401,6 @@ export function isLoopbackHost(host: string): boolean {
 
 /** Whether a connection stays inside its pod, where no policy applies. */
 export function isLoopbackConnection({ to }: Connection): boolean {
-  if ('ip' in to) return isLoopbackHost(to.ip)
-  return 'podName' in to && to.namespace === undefined && isLoopbackHost(to.podName)
+  if (to.type === 'address') return isLoopbackHost(to.ip)
+  return to.type === 'pod' && to.namespace === undefined && isLoopbackHost(to.podName)
 }

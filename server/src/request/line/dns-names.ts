@@ -21,14 +21,15 @@ export const REPLICA_NAME = /-\d+$/
 /** Reads a lowercase DNS name. As in DNS, no search domain completes a name that is absolute, which means that it had a final dot. */
 export function parseDnsName(name: string, isAbsolute: boolean, offset: number): WrittenEnd | Rejected {
   const [first = '', second = '', third, fourth] = name.split('.')
-  if (third === 'svc' || (BUILT_IN_SERVICES.includes(name) && !isAbsolute)) return { namespace: second, service: first }
-  if (fourth === 'svc') return { dnsName: name }
+  if (third === 'svc' || (BUILT_IN_SERVICES.includes(name) && !isAbsolute))
+    return { type: 'service', namespace: second, service: first }
+  if (fourth === 'svc') return { type: 'DNS name', dnsName: name }
   if (CLUSTER_SUFFIX.test(name))
     return requestProblem(
       offset,
       `"${name}" is not the DNS name of a Service. Use SERVICE.NAMESPACE.svc, POD.SERVICE.NAMESPACE.svc or NAMESPACE/POD.`,
     )
-  return isAbsolute ? { host: name, isAbsolute } : { dnsName: name }
+  return isAbsolute ? { type: 'host', host: name, isAbsolute } : { type: 'DNS name', dnsName: name }
 }
 
 /** Returns the namespace that a name has if it is SERVICE.NAMESPACE, or REPLICA.SERVICE.NAMESPACE. */
@@ -51,4 +52,4 @@ export const formatHost = ({ host, isAbsolute }: HostEnd): string =>
 
 /** Lists the names of a connection that can be in the cluster or a host. */
 export const listPossibleHosts = ({ from, to }: Connection): string[] =>
-  [from, to].flatMap(end => ('possibleHost' in end ? (end.possibleHost ?? []) : []))
+  [from, to].flatMap(end => (end.type === 'pod' || end.type === 'service' ? (end.possibleHost ?? []) : []))

@@ -21,10 +21,10 @@ interface WellKnownEnd {
   listensOn?: Required<Pick<Connection, 'protocol' | 'port'>>
 }
 
-const PUBLIC_ADDRESS: WellKnownEnd = { end: { ip: INTERNET } }
+const PUBLIC_ADDRESS: WellKnownEnd = { end: { type: 'address', ip: INTERNET } }
 
 export const CLUSTER_DNS = {
-  end: { namespace: 'kube-system', podName: 'kube-dns' },
+  end: { type: 'pod', namespace: 'kube-system', podName: 'kube-dns' },
   namespace: 'kube-system',
   listensOn: { protocol: 'UDP', port: 53 },
 } as const satisfies WellKnownEnd

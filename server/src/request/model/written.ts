@@ -6,17 +6,17 @@ import type { Rejected } from './problem.ts'
 export type WrittenEnd =
   | End
   /** "web.shop", which can be a Service, a pod or a host. */
-  | { dnsName: string }
+  | { type: 'DNS name'; dnsName: string }
   /** "deploy/web": `kind` is what "deploy" means, unless the files have a namespace of that name. */
-  | { kindOrNamespace: string; kind: string; name: string }
+  | { type: 'kind or namespace'; kindOrNamespace: string; kind: string; name: string }
   /** "(team=web)/(app=api)". `offset` is that of the end in the text. */
-  | { labelsOfNamespace: Record<string, string>; pods: PodsInNamespace; offset: number }
+  | { type: 'labeled namespace'; labelsOfNamespace: Record<string, string>; pods: PodsInNamespace; offset: number }
   /** "dns" or "internet", unless the files have something of that name. */
-  | { wellKnownName: string }
+  | { type: 'well-known name'; wellKnownName: string }
   /** The host of "http://web", which is a Service in the namespace of the client. */
-  | { bareHost: string }
+  | { type: 'bare host'; bareHost: string }
 
-export type PodsInNamespace = { podName: string } | { podLabels: Record<string, string> }
+export type PodsInNamespace = { type: 'pod'; podName: string } | { type: 'selector'; podLabels: Record<string, string> }
 
 export interface WrittenConnection extends Omit<ConnectionRequest, 'from' | 'to'> {
   from: WrittenEnd

@@ -82,7 +82,11 @@ const toParsedRequest = (connections: readonly (Connection | Rejected)[]): Parse
     requests: connections.flatMap(connection => ('problem' in connection ? [] : connection)),
   }
 
-const endOf = ({ namespace, name }: FilePod): End => ({ ...(namespace !== undefined && { namespace }), podName: name })
+const endOf = ({ namespace, name }: FilePod): End => ({
+  type: 'pod',
+  ...(namespace !== undefined && { namespace }),
+  podName: name,
+})
 
 const titleOfPod = ({ namespace, name }: Pick<FilePod, 'namespace' | 'name'>): string =>
   namespace ? `${namespace}/${name}` : name
@@ -137,14 +141,14 @@ function guessDestinations(error: DialError, services: readonly FileService[]): 
     host: name,
     connectFrom: from => completedTask({ from, to, protocol: 'TCP', port }),
   })
-  const apiServer = destinationAt('kube-apiserver', 'kubernetes.default', { podName: 'kube-apiserver' })
+  const apiServer = destinationAt('kube-apiserver', 'kubernetes.default', { type: 'pod', podName: 'kube-apiserver' })
   if (isForApiServer(error)) return [apiServer]
   const isUnknownPrivateIp =
     !error.isLookup && PRIVATE_ADDRESS.test(host) && !services.some(({ addresses }) => addresses.includes(host))
   const servicesWithPort = isUnknownPrivateIp ? services.filter(({ ports }) => ports.includes(port)) : []
   const serviceDestinations = servicesWithPort.map(service => {
     const { namespace, name } = service
-    const to = { ...(namespace !== undefined && { namespace }), service: name }
+    const to: End = { type: 'service', ...(namespace !== undefined && { namespace }), service: name }
     return destinationAt(titleOfPod(service), [name, namespace ?? []].flat().join('.'), to)
   })
   // The Service "kubernetes" always has the first address of the range for Services.
@@ -170,9 +174,9 @@ function* findSuspects(destination: Destination, { pods, screen }: FileNetwork):
 }
 
 const isOwnService = (pod: FilePod, to: End): boolean =>
-  'service' in to
+  to.type === 'service'
     ? pod.services().includes(to.service) && (pod.namespace ?? to.namespace) === to.namespace
-    : 'podName' in to && pod.services().includes(to.podName)
+    : to.type === 'pod' && pod.services().includes(to.podName)
 
 /**
  * Formats the message that asks the user to name the source, with the suspects as suggestions. It never says that no workload

@@ -45,21 +45,23 @@ export function* resolveConnection(
     const message = yield* describeUnknownPortName(written.portName, to, lookups)
     return message === undefined ? connection : requestProblem(portOffset, message)
   }
-  if (!('wellKnownName' in written.to)) return connection
+  if (written.to.type !== 'well-known name') return connection
   const { listensOn } = (yield* findWellKnownEnd(written.to.wellKnownName, lookups)) ?? {}
   return { ...connection, ...withDefaultProtocol(written, listensOn) }
 }
 
 /** Resolves one end. `source` is the other end of a destination. */
 export function* resolveWrittenEnd(written: WrittenEnd, lookups: NameLookups, source?: End): Task<End | Rejected> {
-  if ('dnsName' in written) return yield* resolveDnsName(written.dnsName, lookups)
-  if ('bareHost' in written) return resolveBareHost(written.bareHost, source)
-  if ('labelsOfNamespace' in written) return yield* resolveLabeledNamespace(written, lookups)
-  if ('wellKnownName' in written)
-    return (yield* findWellKnownEnd(written.wellKnownName, lookups))?.end ?? { podName: written.wellKnownName }
-  if ('kindOrNamespace' in written) {
+  if (written.type === 'DNS name') return yield* resolveDnsName(written.dnsName, lookups)
+  if (written.type === 'bare host') return resolveBareHost(written.bareHost, source)
+  if (written.type === 'labeled namespace') return yield* resolveLabeledNamespace(written, lookups)
+  if (written.type === 'well-known name')
+    return (
+      (yield* findWellKnownEnd(written.wellKnownName, lookups))?.end ?? { type: 'pod', podName: written.wellKnownName }
+    )
+  if (written.type === 'kind or namespace') {
     const { kindOrNamespace: namespace, kind, name } = written
-    return (yield* lookups.hasNamespace(namespace)) ? { namespace, podName: name } : endOfKind(kind, name)
+    return (yield* lookups.hasNamespace(namespace)) ? { type: 'pod', namespace, podName: name } : endOfKind(kind, name)
   }
   return isPodsEnd(written) ? yield* resolvePods(written, lookups) : written
 }
@@ -78,7 +80,7 @@ export function* readEnd(text: string, lookups: NameLookups): Task<End | undefin
 
 /** A document or a caller of the library can give a DNS name as `podName`. */
 function* resolvePods(end: PodsEnd, lookups: NameLookups): Task<End | Rejected> {
-  if ('podName' in end && end.namespace === undefined && end.podName.includes('.')) {
+  if (end.type === 'pod' && end.namespace === undefined && end.podName.includes('.')) {
     const written = parseConnectionEnd({ text: end.podName, offset: 0, quoted: false })
     return 'problem' in written ? written : yield* resolveWrittenEnd(written, lookups)
   }
@@ -92,9 +94,10 @@ export function* isUnnamedNamespace(namespace: string | undefined, lookups: Name
 
 /** As in cluster DNS, a host without a dot is a Service in the source's namespace. */
 function resolveBareHost(name: string, source: End | undefined): PodsEnd {
-  if (!source || !isPodsEnd(source)) return { podName: name }
+  if (!source || !isPodsEnd(source)) return { type: 'pod', podName: name }
   const { namespace, hasUnnamedNamespace } = source
   return {
+    type: 'service',
     ...(namespace !== undefined && { namespace }),
     service: name,
     ...(hasUnnamedNamespace && { hasUnnamedNamespace }),
@@ -106,7 +109,7 @@ function resolveBareHost(name: string, source: End | undefined): PodsEnd {
  * namespace that no file has.
  */
 function* resolveLabeledNamespace(
-  { labelsOfNamespace: namespaceLabels, pods, offset }: Extract<WrittenEnd, { labelsOfNamespace: object }>,
+  { labelsOfNamespace: namespaceLabels, pods, offset }: Extract<WrittenEnd, { type: 'labeled namespace' }>,
   lookups: NameLookups,
 ): Task<PodsEnd | Rejected> {
   const [namespace, ...others] = yield* lookups.findNamespacesWith(namespaceLabels)
@@ -154,10 +157,11 @@ export function* withTypedEnds(request: Request, lookups: NameLookups = NO_FILES
 }
 
 function* toTypedEnd(end: End, lookups: NameLookups): Task<End> {
-  if ('host' in end) return 'host' in (yield* resolveDnsName(end.host, lookups)) ? end : { ...end, isAbsolute: true }
-  if (!('podName' in end || 'workload' in end) || !end.podLabels) return end
+  if (end.type === 'host')
+    return (yield* resolveDnsName(end.host, lookups)).type === 'host' ? end : { ...end, isAbsolute: true }
+  if ((end.type !== 'pod' && end.type !== 'workload') || !end.podLabels) return end
   const { namespace, podLabels } = end
-  const workloads = yield* lookups.findPods({ namespace, podLabels })
+  const workloads = yield* lookups.findPods({ type: 'selector', namespace, podLabels })
   const hasFurtherLabels = workloads.some(({ labels }) => labels && labels.size > Object.keys(podLabels).length)
   return hasFurtherLabels ? { ...end, podLabels: { ...podLabels, ...EXACT_LABEL } } : end
 }

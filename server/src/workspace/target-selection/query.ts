@@ -135,7 +135,7 @@ export function withAddressesResolved(query: Query, targets: readonly Target[]):
   const { request } = query
   const parsed =
     request && 'from' in request
-      ? [request.from, request.to].flatMap(end => ('ip' in end ? (parseIp(end.ip) ?? []) : []))
+      ? [request.from, request.to].flatMap(end => (end.type === 'address' ? (parseIp(end.ip) ?? []) : []))
       : []
   const addresses = parsed.map(formatIp)
   if (addresses.length === 0) return query

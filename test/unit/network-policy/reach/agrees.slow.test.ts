@@ -96,7 +96,7 @@ function assertFollows(texts: SourceText[]): void {
     assert(verdict)
     // For other ends and for NetworkPolicies, explain also names rules that only may match, if the answer is the same without them.
     const isBetweenPods = [ends.from, ends.to].every(end => pods.includes(JSON.stringify(end)))
-    const mayBeNamed = 'ip' in ends.to && withNames.includes(JSON.stringify(ends.from))
+    const mayBeNamed = ends.to.type === 'address' && withNames.includes(JSON.stringify(ends.from))
     const results = OTHER_PORTS.map(({ protocol, port }) => {
       const asked = { ...ends, protocol, port }
       const { allowed, byPolicies } = outcomeOf(asked)
@@ -126,8 +126,8 @@ function pairsOf({ ends }: Reach): Pick<Connection, 'from' | 'to'>[] {
   const workloads = ends.filter(end => end.type === 'workload').filter(({ namespace }) => namespace !== '')
   return workloads.flatMap(one => [
     ...workloads.map(other => ({ from: endOf(one), to: endOf(other) })),
-    ...outsideOf(one.outside.to).map(ip => ({ from: endOf(one), to: { ip } })),
-    ...outsideOf(one.outside.from).map(ip => ({ from: { ip }, to: endOf(one) })),
+    ...outsideOf(one.outside.to).map(ip => ({ from: endOf(one), to: { type: 'address' as const, ip } })),
+    ...outsideOf(one.outside.from).map(ip => ({ from: { type: 'address' as const, ip }, to: endOf(one) })),
   ])
 }
 
@@ -135,8 +135,10 @@ const outsideOf = (groups: ReachWorkload['outside']['to']): string[] =>
   tellingAddresses(groups).filter(ip => !POD_IPS.some(own => own === ip))
 
 function endOf({ kind, namespace, name, podLabels }: ReachWorkload): End {
-  if (podLabels) return { namespace, podLabels: withUnusedLabel(podLabels) }
-  return kind === 'Pod' ? { namespace, podName: name } : { namespace, workload: { kind, name } }
+  if (podLabels) return { type: 'selector', namespace, podLabels: withUnusedLabel(podLabels) }
+  return kind === 'Pod'
+    ? { type: 'pod', namespace, podName: name }
+    : { type: 'workload', namespace, workload: { kind, name } }
 }
 
 describe('every cell of the matrix says what explain says', () => {
@@ -145,7 +147,11 @@ describe('every cell of the matrix says what explain says', () => {
 
   it('if a policy has no namespace, and the workloads next to it have one', () => {
     const texts = [{ uri: 'a.yaml', text: workload('market/web') + workload('market/ledger') + denyAll('closed') }]
-    const endNamed = (name: string): End => ({ namespace: 'market', workload: { kind: 'Deployment', name } })
+    const endNamed = (name: string): End => ({
+      type: 'workload',
+      namespace: 'market',
+      workload: { kind: 'Deployment', name },
+    })
     const asked = { from: endNamed('web'), to: endNamed('ledger'), protocol: 'TCP', port: 8080 } as const
     const verdict = verdictOn(reach(texts), asked)
     assert.equal(openWorkspace(texts).explain(asked)[0]?.word, 'Denied')

@@ -60,8 +60,10 @@ const verdictAt = ({ matrix, verdicts }: Reach, from: number, to: number) =>
   verdicts[matrix[from]?.[to] ?? -1] ?? assert.fail()
 
 function endOf({ kind, namespace, name, podLabels }: ReachWorkload): End {
-  if (podLabels) return { namespace, podLabels: withUnusedLabel(podLabels) }
-  return kind === 'Pod' ? { namespace, podName: name } : { namespace, workload: { kind, name } }
+  if (podLabels) return { type: 'selector', namespace, podLabels: withUnusedLabel(podLabels) }
+  return kind === 'Pod'
+    ? { type: 'pod', namespace, podName: name }
+    : { type: 'workload', namespace, workload: { kind, name } }
 }
 
 /** Whether a reader applies a line to a pod. The line of a workload applies to pods with one of its labels. */

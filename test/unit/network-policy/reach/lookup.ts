@@ -8,8 +8,8 @@ type Finding = ReachVerdict | undefined
 export function verdictOn(reach: Reach, { from, to }: Pick<Required<Connection>, 'from' | 'to'>): Finding {
   const [source, target] = [endAt(reach, from), endAt(reach, to)]
   if (source !== undefined && target !== undefined) return reach.verdicts[reach.matrix[source]?.[target] ?? -1]
-  if (source !== undefined && 'ip' in to) return outside(reach, source, 'to', to.ip)
-  if (target !== undefined && 'ip' in from) return outside(reach, target, 'from', from.ip)
+  if (source !== undefined && to.type === 'address') return outside(reach, source, 'to', to.ip)
+  if (target !== undefined && from.type === 'address') return outside(reach, target, 'from', from.ip)
   return undefined
 }
 
@@ -35,8 +35,8 @@ function endAt({ ends }: Reach, end: End): number | undefined {
   const index = ends.findIndex(one => {
     if (one.type !== 'workload' || one.namespace !== end.namespace) return false
     if (one.podLabels) return 'podLabels' in end && isDeepStrictEqual(withUnusedLabel(one.podLabels), end.podLabels)
-    if ('workload' in end) return one.kind === end.workload.kind && one.name === end.workload.name
-    return 'podName' in end && one.kind === 'Pod' && one.name === end.podName
+    if (end.type === 'workload') return one.kind === end.workload.kind && one.name === end.workload.name
+    return end.type === 'pod' && one.kind === 'Pod' && one.name === end.podName
   })
   return index < 0 ? undefined : index
 }

@@ -1,5 +1,7 @@
 /** Policies for administrators and of Cilium about the pods of random-manifests.ts. kube-apiserver accepts all of them. */
+
 import fc from 'fast-check'
+import type { End } from '../../../../server/src/api/request.ts'
 
 const some = <T>(item: fc.Arbitrary<T>, maxLength = 2) => fc.array(item, { minLength: 1, maxLength })
 const labels = fc.dictionary(fc.constantFrom('app', 'tier'), fc.constantFrom('web', 'db'), { maxKeys: 1 })
@@ -122,8 +124,8 @@ export const OTHER_KINDS = {
 }
 
 /** A request's end for each name that reach and diff give to ends without addresses, if a request can name it. */
-export const NAMED_ENDS = new Map<string, { podName: string; namespace?: string }>([
-  ['api.example.com', { podName: 'api.example.com' }],
-  ['*.example.com', { podName: 'www.example.com' }],
-  ['kube-apiserver', { namespace: 'kube-system', podName: 'kube-apiserver' }],
+export const NAMED_ENDS = new Map<string, End>([
+  ['api.example.com', { type: 'pod', podName: 'api.example.com' }],
+  ['*.example.com', { type: 'pod', podName: 'www.example.com' }],
+  ['kube-apiserver', { type: 'pod', namespace: 'kube-system', podName: 'kube-apiserver' }],
 ])

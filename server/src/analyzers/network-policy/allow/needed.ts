@@ -73,7 +73,7 @@ function toNeededConnection(
 }
 
 function namesServiceOrHost(connection: Connection, cluster: ManifestIndex): boolean {
-  if ('ip' in connection.to) return false
+  if (connection.to.type === 'address') return false
   const { end, isService = false } = resolveDestination(connection, cluster)
   return isService || (end.type === 'address' && end.hostName !== undefined)
 }

@@ -1,5 +1,7 @@
 /** Finds which sides deny a connection: the source's egress, the destination's ingress, or both. */
+
 import type { End } from '../../../api/request.ts'
+import { namespaceOfEnd } from '../../../request/line/connection.ts'
 import type { Reason } from '../evaluate/decision.ts'
 import type { Endpoint, PodEndpoint } from '../evaluate/endpoint.ts'
 import type { Evaluator } from '../evaluate/evaluator.ts'
@@ -69,4 +71,4 @@ export function findDenyingSide(
   return { side, selectedEnd, peer, ports: deniedPorts, denials, isPeerNamespaceGiven, mayDifferInNamespace }
 }
 
-const hasNamespace = (end: End): boolean => 'namespace' in end && !!end.namespace
+const hasNamespace = (end: End): boolean => !!namespaceOfEnd(end)

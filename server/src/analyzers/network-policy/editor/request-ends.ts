@@ -14,6 +14,7 @@ import type { Labels } from '../../../objects/selectors.ts'
 import { ANY_POD, formatEnd } from '../../../request/line/connection.ts'
 import { formatHost } from '../../../request/line/dns-names.ts'
 import { NODE, WELL_KNOWN_ENDS } from '../../../request/line/well-known-ends.ts'
+import type { PodsInNamespace } from '../../../request/model/written.ts'
 import { readEndWithoutFiles } from '../../../request/resolve/ends.ts'
 import { displayText, hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { CheckContext } from '../../contract/context.ts'
@@ -85,11 +86,15 @@ function toPodsEnd(
   const place = namespace === FILES_NAMESPACE ? {} : { namespace }
   if (labels.size > 0) {
     const label = formatByNameLabel(namespace, labels)
-    const text = formatEnd({ ...place, podLabels: toExactLabels(labels, cluster.workloadsIn(namespace)) })
+    const text = formatEnd({
+      type: 'selector',
+      ...place,
+      podLabels: toExactLabels(labels, cluster.workloadsIn(namespace)),
+    })
     const name = labels.get(APP_NAME_LABEL)
     return createEnd({ ...origin, text, ...(label && { label }), ...(name && { name }) }, cluster)
   }
-  const text = formatEnd({ ...place, podName: ANY_POD })
+  const text = formatEnd({ type: 'pod', ...place, podName: ANY_POD })
   return createEnd({ ...origin, text, label: `Any other pod in ${namespace}` }, cluster)
 }
 
@@ -107,7 +112,10 @@ function toPlaceholderEnd(placeholder: Placeholder, namespaces: string[], cluste
   const origin = { type: role === 'selected' ? role : 'named', detail } as const
   const namespace = (pod.namespace ? [pod.namespace] : namespaces).find(isSelectedIn)
   if (namespace !== undefined) return toPodsEnd({ ...pod, namespace }, origin, cluster)
-  const pods = pod.labels.size > 0 ? { podLabels: Object.fromEntries(pod.labels) } : { podName: ANY_POD }
+  const pods: PodsInNamespace =
+    pod.labels.size > 0
+      ? { type: 'selector', podLabels: Object.fromEntries(pod.labels) }
+      : { type: 'pod', podName: ANY_POD }
   const text = formatEnd({ ...pods, namespaceLabels: Object.fromEntries(pod.namespaceLabels) })
   return createEnd({ ...origin, text }, cluster)
 }
@@ -120,24 +128,26 @@ function toReleaseEnd(gap: Gap, cluster: ManifestIndex): RequestEnd[] {
   const podName = gap.applicationName
   if (namespace === undefined || podName === undefined || !mayAddObjects(gap)) return []
   const detail = `${gap.object?.kind ?? 'release'}, not read`
-  return createEnd({ type: 'release', text: formatEnd({ namespace, podName }), detail }, cluster)
+  return createEnd({ type: 'release', text: formatEnd({ type: 'pod', namespace, podName }), detail }, cluster)
 }
 
 function toAddressEnd({ address, range, indexed, rule }: KnownAddress, cluster: ManifestIndex): RequestEnd[] {
   const ruleName = formatRuleName(rule, indexed)
   const detail = address === range ? ruleName : `in ${displayText(range)}, ${ruleName}`
-  const text = parseIp(address) ? address : formatHost({ host: address })
+  const text = parseIp(address) ? address : formatHost({ type: 'host', host: address })
   return createEnd({ type: 'named', text, detail }, cluster)
 }
 
 /** Lists the ends that every cluster has. A workload or Service hides an end of the same name that has no namespace. */
 function listWellKnownEnds(cluster: ManifestIndex): RequestEnd[] {
   const takenNames = new Set([...cluster.workloads, ...cluster.services].map(({ name }) => name))
-  return [...WELL_KNOWN_ENDS].flatMap(([podName = '', { label, namespace, listensOn, end = { podName } }]) => {
+  return [...WELL_KNOWN_ENDS].flatMap(([podName = '', { label, namespace, listensOn, end: aliasedEnd }]) => {
+    const end: End = aliasedEnd ?? { type: 'pod', podName }
     if (label === undefined || (takenNames.has(podName) && namespace === undefined)) return []
-    const text = formatEnd(takenNames.has(podName) ? { namespace, podName } : end)
+    const text = formatEnd(takenNames.has(podName) ? { type: 'pod', namespace, podName } : end)
     const changes = listensOn && { sets: { port: `${listensOn.protocol} ${listensOn.port}` } }
-    const endpoint = podName === NODE ? OWN_NODE : resolveRequestEnd({ namespace, ...end }, cluster)
+    const endpoint =
+      podName === NODE ? OWN_NODE : resolveRequestEnd(aliasedEnd ?? { type: 'pod', namespace, podName }, cluster)
     const keywords = [...WELL_KNOWN_ENDS].flatMap(([name = '', alias]) => (alias.end === end ? name : []))
     return [{ type: 'fixed', text, label, keywords, ...changes, endpoint }]
   })

@@ -48,5 +48,5 @@ const hostFor = (written: string, pattern: string) => ({
   unknown: true,
   hostName: pattern.replace('**.', '*.*.'),
   // A request reads a name without a dot as a pod.
-  ...(written.includes('.') && { requestName: formatHost({ host: displayText(written) }) }),
+  ...(written.includes('.') && { requestName: formatHost({ type: 'host', host: displayText(written) }) }),
 })

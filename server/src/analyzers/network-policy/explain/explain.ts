@@ -5,7 +5,7 @@ import { completedTask, flatMapTask, type Task } from '../../../base/task.ts'
 import { listAnd } from '../../../base/wording.ts'
 import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
-import { isAnyPod } from '../../../request/line/connection.ts'
+import { isAnyPod, isPodsEnd } from '../../../request/line/connection.ts'
 import { listPossibleHosts } from '../../../request/line/dns-names.ts'
 import type { ExplainContext } from '../../contract/context.ts'
 import { type ExplanationDraft, type StepDraft, withNotes } from '../../contract/explanation.ts'
@@ -62,7 +62,7 @@ function createExplainer(
     for (const suggestion of suggestConnections(request, cluster, places())) {
       // Reading thousands of policies takes longer than evaluating them.
       for (const end of [suggestion.connection.from, suggestion.connection.to]) {
-        if (!('namespace' in end) || end.namespace === undefined || readNamespaces.has(end.namespace)) continue
+        if (!isPodsEnd(end) || end.namespace === undefined || readNamespaces.has(end.namespace)) continue
         yield* flatMapTask(objectsIn(end.namespace), object => [readOnce(object)])
         readNamespaces.add(end.namespace)
       }
@@ -124,7 +124,8 @@ function* compareWithHosts(
   const { from, to } = suggestion.connection
   const hosts = listPossibleHosts(suggestion.connection)
   if (hosts.length === 0) return answer
-  const asHost = (end: End): End => ('possibleHost' in end && end.possibleHost ? { host: end.possibleHost } : end)
+  const asHost = (end: End): End =>
+    isPodsEnd(end) && end.possibleHost ? { type: 'host', host: end.possibleHost } : end
   const withHosts = { ...suggestion.connection, from: asHost(from), to: asHost(to) }
   const allowed = readAllowed(yield* compareWorkloads(withHosts, withHosts, evaluate, cluster))
   const names = listAnd(hosts)

@@ -66,7 +66,7 @@ function listUnknownPods(connection: Connection, { resolvedConnection }: Evaluat
     const pod = resolvedConnection[end]
     // The pods of a Service are unknown too, but they have the labels of its selector.
     const isUnknownPod = pod.type === 'pod' && pod.unknown && pod.labels.size === 0 && pod.targetPort === undefined
-    return isUnknownPod && 'podName' in written ? [{ end, name: written.podName, pod }] : []
+    return isUnknownPod && written.type === 'pod' ? [{ end, name: written.podName, pod }] : []
   })
 }
 
@@ -128,13 +128,19 @@ function readLabelsOfRule({ policies }: SideResult, selected: EndName, peerEnd: 
 function toLabeledEnd({ name, pod }: UnknownPod, labels: ExampleLabels): End {
   if ('podLabels' in labels)
     return {
+      type: 'pod',
       namespace: pod.namespace,
       hasUnnamedNamespace: pod.hasUnnamedNamespace,
       podName: name,
       podLabels: Object.fromEntries(labels.podLabels),
       namespaceLabels: findLabelsOfUnnamedNamespace(pod),
     }
-  return { namespace: name, podLabels: {}, namespaceLabels: Object.fromEntries(labels.namespaceLabels) }
+  return {
+    type: 'selector',
+    namespace: name,
+    podLabels: {},
+    namespaceLabels: Object.fromEntries(labels.namespaceLabels),
+  }
 }
 
 function formatCondition({ name, pod }: UnknownPod, labels: ExampleLabels, isDenied: boolean): string {

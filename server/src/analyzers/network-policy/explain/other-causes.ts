@@ -73,6 +73,10 @@ export function isOnlyDnsBlocked(
  */
 function needsDns({ resolvedConnection: { connection, to } }: EvaluatedConnection): boolean {
   return (
-    !('ip' in connection.to) && !isLoopback(to) && !isApiServer(to) && !isNodeEndpoint(to) && connection.port !== 53
+    connection.to.type !== 'address' &&
+    !isLoopback(to) &&
+    !isApiServer(to) &&
+    !isNodeEndpoint(to) &&
+    connection.port !== 53
   )
 }

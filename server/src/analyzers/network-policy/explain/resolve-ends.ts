@@ -90,13 +90,13 @@ function endpointOf(end: End, cluster: ManifestIndex, port?: number): ResolvedEn
 }
 
 function resolveEnd(end: End, cluster: ManifestIndex, port: number | undefined): ResolvedEnd {
-  if ('ip' in end && end.ip === INTERNET) return { end: THE_INTERNET }
-  if ('ip' in end && end.entity) return { end: entityEndpoint(end.ip, end.entity) }
-  if ('ip' in end) return addressEndpoint(end.ip, cluster, port)
+  if (end.type === 'address' && end.ip === INTERNET) return { end: THE_INTERNET }
+  if (end.type === 'address' && end.entity) return { end: entityEndpoint(end.ip, end.entity) }
+  if (end.type === 'address') return addressEndpoint(end.ip, cluster, port)
   // Rules for DNS names match the name that the client looks up, and not the target of its CNAME (cilium/cilium#30588).
-  if ('host' in end)
+  if (end.type === 'host')
     return { end: { type: 'address', title: end.host, ip: undefined, unknown: true, hostName: end.alias ?? end.host } }
-  if ('service' in end) return serviceEndpoint(end.namespace ?? cluster.namespace, end.service, cluster)
+  if (end.type === 'service') return serviceEndpoint(end.namespace ?? cluster.namespace, end.service, cluster)
   if (isNodeEnd(end))
     return {
       end: { ...(port === undefined ? OWN_NODE : OTHER_NODES), title: formatEnd(end), requestName: formatEnd(end) },
@@ -106,14 +106,14 @@ function resolveEnd(end: End, cluster: ManifestIndex, port: number | undefined):
   const requestLabels = podLabels && new Map(Object.entries(podLabels))
   // A flow has the labels that its namespace had at the time. A Namespace in the files may be the change to test.
   const observedLabels = cluster.namespaces.has(namespace) ? undefined : end.namespaceLabels
-  if ('workload' in end) {
+  if (end.type === 'workload') {
     const { kind, name } = end.workload
     const workload = findNamedWorkload(cluster.workloadsIn(namespace), kind, name)
     const title = formatNamespacedName(namespace, name)
     const pod = resolvePodEndpoint({ title, name, namespace, workload, requestLabels }, cluster)
     return withNamespaceLabels({ end: pod }, observedLabels)
   }
-  if ('podName' in end)
+  if (end.type === 'pod')
     return withNamespaceLabels(namedEnd(namespace, end.podName, requestLabels, cluster), observedLabels)
   const labels = requestLabels ?? new Map<string, string>()
   // Labels that select workloads were already replaced by them. A workload with further labels still shows the ports.
@@ -135,7 +135,7 @@ function withNamespaceLabels(resolved: ResolvedEnd, labels: Record<string, strin
 
 /** Whether an end is "node" or "kubelet". A workload with that name has its namespace at this point. */
 export const isNodeEnd = (end: End): boolean =>
-  'podName' in end && end.namespace === undefined && [NODE, KUBELET].includes(end.podName)
+  end.type === 'pod' && end.namespace === undefined && [NODE, KUBELET].includes(end.podName)
 
 /** Resolves a name to a pod or workload. The fallbacks are a Service, kube-apiserver, and an unknown pod. */
 function namedEnd(

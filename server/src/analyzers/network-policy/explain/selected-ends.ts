@@ -13,7 +13,7 @@ import { followAliases, resolveRequestedPort } from './service-port.ts'
 
 /** Returns the labels of an end that has nothing else. A flow also has a pod's name, and its labels are complete. */
 export function readSelector(end: End): Labels | undefined {
-  if (!('podLabels' in end) || 'podName' in end || 'workload' in end) return undefined
+  if (end.type !== 'selector') return undefined
   const labels = new Map(Object.entries(end.podLabels))
   return labels.size > 0 ? labels : undefined
 }
@@ -50,7 +50,7 @@ function selectWorkloads(end: End, cluster: ManifestIndex): End[] {
   const namespaceLabels = findGivenNamespaceLabels(end)
   const workloads = listWorkloadsWithLabels(cluster.workloadsIn(namespace), selector)
   if (workloads.length === 0) return [end]
-  return workloads.map(({ kind, name }) => ({ namespace, workload: { kind, name }, namespaceLabels }))
+  return workloads.map(({ kind, name }) => ({ type: 'workload', namespace, workload: { kind, name }, namespaceLabels }))
 }
 
 function declaresPort(connection: ConnectionRequest, cluster: ManifestIndex): boolean {

@@ -25,6 +25,7 @@ export function followAliases(connection: ConnectionRequest, cluster: ManifestIn
     if (!service?.externalName || hasPlaceholder(service.externalName) || aliases.includes(service)) break
     aliases.push(service)
     to = parseExternalName(service.externalName) ?? {
+      type: 'host',
       host: service.externalName,
       alias: formatDnsName(aliases[0] ?? service),
     }
@@ -107,7 +108,7 @@ function resolveServicePort(connection: ConnectionRequest, cluster: ManifestInde
   const declaredPorts = (requestedService ?? end).ports
   if (declaredPorts.some(declared => declared.port === port && declared.protocol === protocol)) return undefined
   // A pod's address and a recorded flow have the port that the pod saw.
-  const mayBeServicePort = !('ip' in to) && !connection.wasAllowed && !connection.wasDenied
+  const mayBeServicePort = to.type !== 'address' && !connection.wasAllowed && !connection.wasDenied
   for (const service of requestedService ? [requestedService] : listServicesOfPod(end, cluster)) {
     if (service.isHeadless) continue
     const entries = service.ports.filter(entry => entry.protocol === protocol)

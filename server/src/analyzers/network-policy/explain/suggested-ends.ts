@@ -8,7 +8,14 @@ import { destinationOf, isGapNamed, mayBeInGap } from '../../../cluster/gap.ts'
 import { WORKLOAD_KINDS } from '../../../cluster/pod-places.ts'
 import type { Workload } from '../../../cluster/workload.ts'
 import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
-import { ANY_POD, formatEnd, isPodsEnd } from '../../../request/line/connection.ts'
+import {
+  ANY_POD,
+  formatEnd,
+  isPodsEnd,
+  nameOfEnd,
+  namespaceOfEnd,
+  podLabelsOfEnd,
+} from '../../../request/line/connection.ts'
 import { NEVER_NAMESPACES, readPossibleNamespace } from '../../../request/line/dns-names.ts'
 import { CLUSTER_DNS, WELL_KNOWN_ENDS } from '../../../request/line/well-known-ends.ts'
 import { formatNamespaceName } from '../../shared/quoting.ts'
@@ -75,7 +82,7 @@ function listCandidateNamespaces(
   const known = knownNamespacesByEnd.flatMap(namespaces => namespaces ?? [])
   const likelyByEnd = ends.map((end, i) => (knownNamespacesByEnd[i] ? [] : listLikelyNamespaces(end, known, places)))
   // Pods of every namespace use the cluster DNS, so it is no hint that the client is in kube-system.
-  const isAboutDns = ends.some(end => isPodsEnd(end) && isClusterDnsName(end.namespace ?? '', nameOf(end) ?? ''))
+  const isAboutDns = ends.some(end => isPodsEnd(end) && isClusterDnsName(end.namespace ?? '', nameOfEnd(end) ?? ''))
   const fallbacks = [...known, ...likelyByEnd.flat(), ...places.namespaces, FILES_NAMESPACE].filter(
     namespace => !isAboutDns || namespace !== CLUSTER_DNS.namespace,
   )
@@ -89,20 +96,22 @@ function listCandidateNamespaces(
  * An operator's pods run elsewhere, so a namespace in which a selector has that name stays possible.
  */
 function findNamespacesOfReleases(end: End, { gaps }: ManifestIndex, places: PolicyPlaces): string[] | undefined {
-  const namespaces = gaps.filter(gap => isGapNamed(gap, { name: nameOf(end) })).flatMap(gap => destinationOf(gap) ?? [])
+  const namespaces = gaps
+    .filter(gap => isGapNamed(gap, { name: nameOfEnd(end) }))
+    .flatMap(gap => destinationOf(gap) ?? [])
   return namespaces.length > 0 ? [...new Set([...namespaces, ...listLikelyNamespaces(end, [], places)])] : undefined
 }
 
 /** The namespaces in which a selector has an end's name as a label value, with the `preferred` ones first. */
 function listLikelyNamespaces(end: End, preferred: readonly string[], places: PolicyPlaces): string[] {
-  const pods = 'podName' in end ? places.findPodsByLabelValue(end.podName) : []
+  const pods = end.type === 'pod' ? places.findPodsByLabelValue(end.podName) : []
   const namespaces = pods.flatMap(({ namespace }) => namespace ?? [])
   return [...preferred.filter(namespace => namespaces.includes(namespace)), ...namespaces]
 }
 
 /** Puts an end into the preferred namespace if that is a candidate, or else into its first candidate. */
 function placeEnd(end: End, candidates: readonly string[], preferred: string | undefined): End {
-  if (candidates.length === 0) return end
+  if (candidates.length === 0 || !isPodsEnd(end)) return end
   return { ...end, namespace: candidates.find(candidate => candidate === preferred) ?? candidates[0] ?? '' }
 }
 
@@ -134,17 +143,17 @@ function buildSuggestion(
 }
 
 function describeReading(written: End, placed: End, cluster: ManifestIndex): string | undefined {
-  if ('host' in written) return describeHost(written)
+  if (written.type === 'host') return describeHost(written)
   if (!isPodsEnd(written) || !isPodsEnd(placed) || written.namespace !== undefined) return undefined
   const { namespace = FILES_NAMESPACE } = placed
   if (namespace === FILES_NAMESPACE) return undefined
-  const name = nameOf(written)
+  const name = nameOfEnd(written)
   if (name === undefined)
     return findKnownNamespaces(written, cluster)
       ? undefined
       : `${formatLabelsPhrase(written)} is assumed to be in namespace ${namespace}`
-  if (name === namespace && nameOf(placed) !== name)
-    return `${name} is a namespace, and is read as ${namespace}/${nameOf(placed)}`
+  if (name === namespace && nameOfEnd(placed) !== name)
+    return `${name} is a namespace, and is read as ${namespace}/${nameOfEnd(placed)}`
   if (isAmbiguous(findKnownNamespaces(written, cluster)))
     return `Several namespaces have ${name}, and it is read as ${namespace}/${name}, in the source's namespace`
   const isRelease =
@@ -163,22 +172,22 @@ function describeHost({ host, isAbsolute }: HostEnd): string {
 const isAmbiguous = (homes: readonly string[] = []): boolean => homes.length > 1
 
 function formatCandidates(placed: readonly End[]): string {
-  const named = groupBy(placed, end => ('namespace' in end && end.namespace) || '')
+  const named = groupBy(placed, end => namespaceOfEnd(end) ?? '')
   const parts = Array.from(named, ([namespace, ends]) => {
-    const names = ends.map(end => nameOf(end) ?? formatLabelsPhrase(end))
+    const names = ends.map(end => nameOfEnd(end) ?? formatLabelsPhrase(end))
     return `${listAnd(names)} ${names.length > 1 ? 'are' : 'is'} in ${formatNamespaceName(namespace)}`
   })
   return listAnd(parts)
 }
 
 function formatLabelsPhrase(end: End): string {
-  const labels = ('podLabels' in end && end.podLabels) || {}
+  const labels = podLabelsOfEnd(end) ?? {}
   return `(${formatLabels(new Map(Object.entries(labels)))})`
 }
 
 /** A name that is not a workload or Service, but a namespace, means its only workload, or else any pod in it. */
 function asNamespace(end: End, cluster: ManifestIndex, places: PolicyPlaces): End {
-  if (!('podName' in end) || end.podLabels || findKnownNamespaces(end, cluster) !== undefined) return end
+  if (end.type !== 'pod' || end.podLabels || findKnownNamespaces(end, cluster) !== undefined) return end
   const namespace = end.podName
   const isNamespace =
     cluster.namespaces.has(namespace) ||
@@ -187,13 +196,14 @@ function asNamespace(end: End, cluster: ManifestIndex, places: PolicyPlaces): En
   if (!isNamespace) return end
   const [workload, ...others] = cluster.workloadsIn(namespace)
   const isOnlyWorkload = workload && others.length === 0 && !mayBeInGap(cluster, WORKLOAD_KINDS, namespace)
-  return { namespace, podName: isOnlyWorkload ? workload.name : ANY_POD }
+  return { type: 'pod', namespace, podName: isOnlyWorkload ? workload.name : ANY_POD }
 }
 
 /** The namespaces of the policies that ask for an end's labels; undefined if there are none. */
 function findNamespacesByLabels(end: End, places: PolicyPlaces): readonly string[] | undefined {
-  if (!('podLabels' in end) || !end.podLabels) return undefined
-  const namespaces = places.findNamespacesSelecting(new Map(Object.entries(end.podLabels)))
+  const podLabels = podLabelsOfEnd(end)
+  if (!podLabels) return undefined
+  const namespaces = places.findNamespacesSelecting(new Map(Object.entries(podLabels)))
   return namespaces.length > 0 ? namespaces : undefined
 }
 
@@ -207,14 +217,14 @@ const hasObjects = (namespace: string, cluster: ManifestIndex, ofPolicies: reado
  * if they are unknown.
  */
 function findNamespacesBySource(end: End, source: End, cluster: ManifestIndex): readonly string[] | undefined {
-  if (!('service' in end) || end.namespace !== undefined || end.hasUnknownNamespace) return undefined
+  if (end.type !== 'service' || end.namespace !== undefined || end.hasUnknownNamespace) return undefined
   const sourceHomes = findKnownNamespaces(source, cluster)
   return sourceHomes?.length ? sourceHomes : undefined
 }
 
 /** Of several namespaces that have a name, the one that the request gives to the source is meant, as in DNS. */
 function findCopyNextToSource(end: End, source: End, cluster: ManifestIndex): readonly string[] | undefined {
-  if (nameOf(end) === undefined || !isPodsEnd(source) || source.namespace === undefined) return undefined
+  if (nameOfEnd(end) === undefined || !isPodsEnd(source) || source.namespace === undefined) return undefined
   return findKnownNamespaces(end, cluster)?.includes(source.namespace) ? [source.namespace] : undefined
 }
 
@@ -227,8 +237,9 @@ function findKnownNamespaces(end: End, cluster: ManifestIndex): readonly string[
     const namespaces = new Set(listWorkloadsWithLabels(cluster.workloads, selector).map(({ namespace }) => namespace))
     return namespaces.size > 0 ? [...namespaces] : undefined
   }
-  const name = nameOf(end)
-  const objectLists = 'service' in end ? [cluster.services, cluster.workloads] : [cluster.workloads, cluster.services]
+  const name = nameOfEnd(end)
+  const objectLists =
+    end.type === 'service' ? [cluster.services, cluster.workloads] : [cluster.workloads, cluster.services]
   const lists = objectLists.map(objects => objects.filter(object => object.name === name))
   const named = lists.find(({ length }) => length > 0) ?? cluster.workloads.filter(workload => isPodOf(end, workload))
   const homes = new Set(named.map(({ namespace }) => namespace))
@@ -244,10 +255,6 @@ function findComponentNamespaces(name: string | undefined): readonly string[] | 
 }
 
 const isPodOf = (end: End, workload: Workload): boolean =>
-  'podName' in end && end.podName.startsWith(workload.name) && findWorkloadOfPod([workload], end.podName) !== undefined
-
-function nameOf(end: End): string | undefined {
-  if ('workload' in end) return end.workload.name
-  if ('service' in end) return end.service
-  return 'podName' in end ? end.podName : undefined
-}
+  end.type === 'pod' &&
+  end.podName.startsWith(workload.name) &&
+  findWorkloadOfPod([workload], end.podName) !== undefined

@@ -4,7 +4,7 @@ import { canDownloadName, mayBeInGap } from '../../../cluster/gap.ts'
 import { WORKLOAD_KINDS } from '../../../cluster/pod-places.ts'
 import { formatScopeOfAbsence } from '../../../cluster/search-scope.ts'
 import { FILES_NAMESPACE, formatNamespacedName } from '../../../objects/applied-to.ts'
-import { isAnyPod, isPodsEnd } from '../../../request/line/connection.ts'
+import { isAnyPod, isPodsEnd, nameOfEnd, podLabelsOfEnd } from '../../../request/line/connection.ts'
 import { canBecomeText } from '../../../yaml/placeholder.ts'
 import { describeUnknownName, type UnknownName } from '../../shared/unknown-names.ts'
 import { isClusterDnsName } from '../evaluate/dns-pod.ts'
@@ -48,7 +48,7 @@ export function suggestLabeledPods(
   placed: End,
   { places, cluster }: { places: PolicyPlaces; cluster: ManifestIndex },
 ): UnknownEnd {
-  if (unknown.needsDownload || !('podName' in asked) || !('podName' in placed)) return unknown
+  if (unknown.needsDownload || asked.type !== 'pod' || placed.type !== 'pod') return unknown
   const candidates = places.findPodsByLabelValue(asked.podName)
   const pods =
     candidates.find(({ namespace }) => namespace === placed.namespace) ??
@@ -61,7 +61,11 @@ export function suggestLabeledPods(
   return {
     ...unknown,
     suggestion: formatNamespacedName(namespace, `(${formatLabels(pods.labels)})`),
-    meantPods: { ...(namespace !== FILES_NAMESPACE && { namespace }), podLabels: Object.fromEntries(pods.labels) },
+    meantPods: {
+      type: 'selector',
+      ...(namespace !== FILES_NAMESPACE && { namespace }),
+      podLabels: Object.fromEntries(pods.labels),
+    },
   }
 }
 
@@ -70,7 +74,11 @@ export function withSuggestedEnds(asked: Connection, unknown: readonly UnknownEn
   const endAt = (side: UnknownEnd['side']): End => {
     const { meant, meantPods } = unknown.find(end => end.side === side) ?? {}
     if (meantPods || !meant) return meantPods ?? asked[side]
-    return { ...(meant.namespace !== FILES_NAMESPACE && { namespace: meant.namespace }), podName: meant.name }
+    return {
+      type: 'pod',
+      ...(meant.namespace !== FILES_NAMESPACE && { namespace: meant.namespace }),
+      podName: meant.name,
+    }
   }
   return { ...asked, from: endAt('from'), to: endAt('to') }
 }
@@ -80,11 +88,11 @@ export function withSuggestedEnds(asked: Connection, unknown: readonly UnknownEn
  */
 function unknownEnd(end: End, endpoint: Endpoint, cluster: ManifestIndex): Omit<UnknownEnd, 'side'>[] {
   // An end with labels needs no workload, because policies only match labels.
-  if (!isPodsEnd(end) || endpoint.type !== 'pod' || !endpoint.unknown || 'podLabels' in end || isAnyPod(end)) return []
-  const name = writtenNameOf(end)
+  if (!isPodsEnd(end) || endpoint.type !== 'pod' || !endpoint.unknown || podLabelsOfEnd(end) || isAnyPod(end)) return []
+  const name = nameOfEnd(end) ?? ''
   const { namespace } = end
-  const isService = 'service' in end
-  const services = 'workload' in end ? [] : cluster.services
+  const isService = end.type === 'service'
+  const services = end.type === 'workload' ? [] : cluster.services
   if (isClusterDnsName(endpoint.namespace, name)) return []
   if (services.some(service => service.namespace === endpoint.namespace && service.name === name)) return []
   const knownObjects = [...(isService ? [] : cluster.workloads), ...services]
@@ -107,7 +115,7 @@ function unknownEnd(end: End, endpoint: Endpoint, cluster: ManifestIndex): Omit<
     ]
   const unknownName = describeUnknownName(isService ? `Service ${title}` : title, { namespace, name }, knownObjects)
   const workloadOfOtherKind =
-    'workload' in end && cluster.workloadsIn(endpoint.namespace).find(workload => workload.name === name)
+    end.type === 'workload' && cluster.workloadsIn(endpoint.namespace).find(workload => workload.name === name)
   if (!workloadOfOtherKind) return [{ ...unknownName, formatScope }]
   const withKind = (kind: string) => formatNamespacedName(endpoint.namespace, `${kind}/${name}`)
   return [
@@ -119,9 +127,4 @@ function unknownEnd(end: End, endpoint: Endpoint, cluster: ManifestIndex): Omit<
       isMistake: true,
     },
   ]
-}
-
-function writtenNameOf(end: { service: string } | { workload: { name: string } } | { podName: string }): string {
-  if ('service' in end) return end.service
-  return 'workload' in end ? end.workload.name : end.podName
 }

@@ -110,8 +110,8 @@ function withOther(request: Request): Request {
 
 /** "shop/*" would become "depends" as soon as a rule admits any label. */
 const withOtherLabel = (end: End): End =>
-  'podName' in end && isAnyPod(end)
-    ? { namespace: end.namespace, namespaceLabels: end.namespaceLabels, podLabels: { app: OTHER } }
+  end.type === 'pod' && isAnyPod(end)
+    ? { type: 'selector', namespace: end.namespace, namespaceLabels: end.namespaceLabels, podLabels: { app: OTHER } }
     : end
 
 function* findError(line: string, word: string, ask: Answerer): Task<string | undefined> {
