@@ -71,3 +71,7 @@ export const NAMESPACE_NAME_LABEL = 'kubernetes.io/metadata.name'
 
 /** Cilium gives a pod the labels of its namespace, with this before each key. */
 export const CILIUM_NAMESPACE_LABEL_PREFIX = 'io.cilium.k8s.namespace.labels.'
+
+/** Checks whether a Service is the one through which pods reach kube-apiserver. */
+export const isApiService = (namespace: string, name: string): boolean =>
+  namespace === 'default' && name === 'kubernetes'

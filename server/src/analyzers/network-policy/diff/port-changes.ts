@@ -1,4 +1,5 @@
 /** Compares the ports that are allowed between one source and one destination before and after a change. */
+
 import type { PortRange } from '../../../api/explanation.ts'
 import { memoizeByObject } from '../../../base/memoize.ts'
 import {
@@ -22,6 +23,7 @@ import {
 } from '../evaluate/port-set.ts'
 import type { TrafficSide } from '../evaluate/selection.ts'
 import type { SideDecision } from '../evaluate/side-decision.ts'
+import type { Peer } from '../model/model.ts'
 import { allowedPortsAsWritten, describeSideDependency, listDenialReasons } from '../reach/sides.ts'
 import { type Difference, listChangeSuspects } from './suspects.ts'
 
@@ -135,11 +137,12 @@ function compare(decisions: Decisions, portsOf: typeof allowedPortsAsWritten): P
   }
 }
 
-/** The model has a conditional entity "all" in place of a peer that it cannot resolve. */
 const needsUnresolvedPeer = ({ rule, matches }: Reason): boolean =>
-  matches !== true &&
-  rule?.peers.some(({ target, when = true }) => target?.type === 'entity' && target.name === 'all' && when !== true) ===
-    true
+  matches !== true && rule?.peers.some(isUnresolvedPeer) === true
+
+/** The model has a conditional entity in place of a peer that it cannot resolve. */
+const isUnresolvedPeer = ({ target, when = true }: Peer): boolean =>
+  target?.type === 'entity' && when !== true && (target.name === 'all' || target.serviceTitle !== undefined)
 
 function differenceIn(open: Version, ports: PortSet<Reason>, shut: SideDecision): Difference {
   const allowing = ports.flatMap(({ reasons }) => reasons)

@@ -5,6 +5,7 @@
  */
 import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import type { Service } from '../../../cluster/workload.ts'
+import { isApiService } from '../../../kubernetes/names.ts'
 import type { IPBlock, NetworkPolicyRule } from '../model/model.ts'
 import type { AddressEndpoint, Endpoint } from './endpoint.ts'
 
@@ -29,9 +30,6 @@ export const API_SERVER_NAMESPACE = 'kube-system'
 
 /** With Cilium, only this entity singles out kube-apiserver, because CIDRs do not match nodes. */
 export const API_SERVER_ENTITY = 'kube-apiserver'
-
-export const isApiService = (namespace: string, name: string): boolean =>
-  namespace === 'default' && name === 'kubernetes'
 
 export const findApiService = ({ services }: ManifestIndex): Service | undefined =>
   services.find(({ namespace, name }) => isApiService(namespace, name))

@@ -10,13 +10,13 @@ import { listPossibleHosts } from '../../../request/line/dns-names.ts'
 import type { ExplainContext } from '../../contract/context.ts'
 import { type ExplanationDraft, type StepDraft, withNotes } from '../../contract/explanation.ts'
 import { listNameMistakeReasons } from '../../shared/unknown-names.ts'
-import { createEvaluator } from '../evaluate/evaluator.ts'
+import { createEvaluator, type Evaluator } from '../evaluate/evaluator.ts'
 import { indexPolicies, policiesByNamespace } from '../evaluate/policies.ts'
 import { indexPolicyPlaces, type PolicyPlaces } from '../evaluate/policy-places.ts'
 import type { NetworkPolicy } from '../model/model.ts'
 import { evaluateAnyPort } from './any-port.ts'
 import { withLikelyLabels } from './likely-labels.ts'
-import { describeOppositeVerdicts, type Reevaluate } from './opposite-assumptions.ts'
+import { describeCiliumDenial, describeOppositeVerdicts, type Reevaluate } from './opposite-assumptions.ts'
 import { describeReplacedSource, isOnlyDnsBlocked, otherCausesOfFailure } from './other-causes.ts'
 import { type EvaluatedConnection, evaluateConnection, listIsolatingPolicies } from './outcome.ts'
 import type { ComparedReadings, Evaluate } from './readings.ts'
@@ -52,11 +52,9 @@ function createExplainer(
   const evaluator = createEvaluator(indexPolicies(objectsIn, readOnce, cluster, usesCilium))
   const places = once(() => indexPolicyPlaces(objects, readOnce, evaluator.index))
   const readNamespaces = new Set<string>()
-  const evaluate = (connection: Connection, adjustPod?: AdjustPod): EvaluatedConnection => {
-    const { protocol = 'TCP', port } = connection
-    if (port === undefined) return evaluateAnyPort(connection, evaluator, cluster, adjustPod)
-    return evaluateConnection({ ...connection, protocol, port }, evaluator, cluster, adjustPod)
-  }
+  const evaluate = evaluateWith(evaluator, cluster)
+  const ciliumEvaluator = once(() => createEvaluator(indexPolicies(objectsIn, readOnce, cluster, true)))
+  const isPluginUnknown = !evaluator.index.isCilium && cluster.otherPolicies.length === 0
   return function* (request) {
     const answers: AnswerForNamespace[] = []
     for (const suggestion of suggestConnections(request, cluster, places())) {
@@ -74,7 +72,11 @@ function createExplainer(
     if (!object) return []
     const draft = explanationOf(request, chosenAnswer, { evaluate, object, cluster, places: places() })
     const isDnsBlocked = () => isOnlyDnsBlocked(chosenAnswer.evaluated, evaluator, cluster)
+    const reevaluateWithCilium = () => evaluateWith(ciliumEvaluator(), cluster)(chosenAnswer.connection)
     const notes = () => [
+      ...(isPluginUnknown && !request.wasAllowed
+        ? describeCiliumDenial(chosenAnswer.evaluated, reevaluateWithCilium)
+        : []),
       ...otherCausesOfFailure(chosenAnswer.evaluated, isDnsBlocked()),
       // A recorded flow already has the address that the pod saw.
       ...(request.wasAllowed || request.wasDenied ? [] : describeReplacedSource(chosenAnswer.evaluated)),
@@ -84,6 +86,14 @@ function createExplainer(
     return [{ ...draft, isDnsBlocked, reason: () => withNotes(draft.reason(), ...notes()) }]
   }
 }
+
+const evaluateWith =
+  (evaluator: Evaluator, cluster: ManifestIndex) =>
+  (connection: Connection, adjustPod?: AdjustPod): EvaluatedConnection => {
+    const { protocol = 'TCP', port } = connection
+    if (port === undefined) return evaluateAnyPort(connection, evaluator, cluster, adjustPod)
+    return evaluateConnection({ ...connection, protocol, port }, evaluator, cluster, adjustPod)
+  }
 
 /** The answer if the ends are in the namespaces of `suggestion`. */
 interface AnswerForNamespace extends ComparedReadings {

@@ -12,6 +12,7 @@ import { THIS_INSTALLATION } from '../../../cluster/search-scope.ts'
 import { type LabelSelector, type Labels, selectsLabels } from '../../../objects/selectors.ts'
 import { formatPortRanges } from '../../shared/port-ranges.ts'
 import { quoteIfNeeded } from '../../shared/quoting.ts'
+import { isApiServer } from '../evaluate/api-server.ts'
 import { addressesOfEndpoint, type Endpoint, type PodEndpoint } from '../evaluate/endpoint.ts'
 import type { PolicyApi } from '../model/kinds.ts'
 import type { EvaluatedConnection } from './outcome.ts'
@@ -77,6 +78,20 @@ function describeMatchingPlugin(
     mayMatchIpBlocks: !pod.hostNetwork && addressesOfEndpoint(pod).length === 0,
   }))
   return verdict && `With a plugin that matches pods against ipBlocks: ${verdict}`
+}
+
+/**
+ * Returns a note if Cilium would deny a connection with kube-apiserver or a node. By default, its ipBlocks match no node,
+ * and the files rarely show which plugin a cluster has.
+ */
+export function describeCiliumDenial(
+  { outcome, resolvedConnection: { from, to } }: EvaluatedConnection,
+  reevaluateWithCilium: () => EvaluatedConnection,
+): string[] {
+  const node = [from, to].find(end => end.type === 'address' && end.isNode)
+  if (!node || outcome.allowed === false || reevaluateWithCilium().outcome.allowed !== false) return []
+  const condition = isApiServer(node) ? ', if kube-apiserver runs on a node' : ''
+  return [`With Cilium's default options: denied${condition}`]
 }
 
 /** Labels that a selector wants on a namespace that no file has. */

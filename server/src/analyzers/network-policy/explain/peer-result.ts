@@ -45,6 +45,8 @@ function targetCause(peer: Peer, peerTarget: PeerTarget, end: Endpoint, context:
   const [asIs, withLookups] = [context, { ...context, lookups: undefined }].map(peerContext =>
     matchPeer(peer, end, peerContext),
   )
+  const isService = peerTarget.type === 'entity' && peerTarget.serviceTitle !== undefined
+  if (isService && asIs === false && isApiServer(end)) return { at: peer.path, cause: { type: 'api-service' } }
   return {
     at: peer.path,
     cause: { type: 'target', target: peerTarget, isLookupMissing: asIs === false && withLookups !== false },

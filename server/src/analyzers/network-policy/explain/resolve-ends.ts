@@ -5,6 +5,7 @@ import { findNumberedLabels, labelsOfRunningPods, POD_NAME } from '../../../clus
 import { withNameLabel } from '../../../cluster/read-namespace.ts'
 import type { ContainerPort, Service, Workload } from '../../../cluster/workload.ts'
 import { isLoopbackIp, parseIp } from '../../../kubernetes/ip.ts'
+import { isApiService } from '../../../kubernetes/names.ts'
 import { FILES_NAMESPACE, formatNamespacedName } from '../../../objects/applied-to.ts'
 import { canDifferFromText } from '../../../objects/object.ts'
 import { type Labels, selectsLabels } from '../../../objects/selectors.ts'
@@ -13,13 +14,7 @@ import { INTERNET, KUBELET, NODE } from '../../../request/line/well-known-ends.t
 import { OTHER } from '../../../request/model/normalize.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { isTunneled, TUNNEL } from '../evaluate/ambient-mesh.ts'
-import {
-  API_SERVER,
-  API_SERVER_NAMESPACE,
-  findApiService,
-  isApiService,
-  isUsualApiServiceIp,
-} from '../evaluate/api-server.ts'
+import { API_SERVER, API_SERVER_NAMESPACE, findApiService, isUsualApiServiceIp } from '../evaluate/api-server.ts'
 import { DNS_POD, isClusterDnsName } from '../evaluate/dns-pod.ts'
 import {
   type Endpoint,

@@ -44,6 +44,8 @@ export type PeerCause =
   | { type: 'inside-cluster'; cidr: string }
   /** Only a NetworkPolicy may select a pod with hostNetwork. */
   | { type: 'host-network' }
+  /** Cilium does not match the Service "kubernetes" with a kube-apiserver on a node. */
+  | { type: 'api-service' }
   | { type: 'target'; target: PeerTarget; isLookupMissing: boolean }
   | { type: 'not-a-cidr'; cidr: string }
   | { type: 'not-an-address'; address: string }

@@ -115,8 +115,11 @@ export interface Peer {
 }
 
 export type PeerTarget =
-  /** A Cilium entity: "world", "kube-apiserver". */
-  | { type: 'entity'; name: string }
+  /**
+   * A Cilium entity: "world", "kube-apiserver". If it only stands for the possible addresses of an unresolved Service,
+   * `serviceTitle` is printed in its place.
+   */
+  | { type: 'entity'; name: string; serviceTitle?: string }
   /** `pattern` is in Cilium's syntax. */
   | { type: 'domain'; written: string; pattern: string }
   /** The addresses of the selected Nodes; undefined if the files have no Node. */

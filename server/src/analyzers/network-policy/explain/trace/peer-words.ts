@@ -56,6 +56,8 @@ export function formatPeerCause({ cause, matches }: PeerResult, end: Endpoint): 
       return `${cause.cidr} is the cluster IP of kube-apiserver, which most network plugins never match`
     case 'inside-cluster':
       return `Cilium compares ${quoteIfNeeded(cause.cidr)} only with addresses outside the cluster`
+    case 'api-service':
+      return 'Cilium compares Service default/kubernetes only with addresses outside the cluster'
     case 'host-network':
       return `selects pods, but ${end.title} uses hostNetwork and counts as its node`
     case 'target':
@@ -82,7 +84,7 @@ function formatInclusion(matches: PeerResult['matches']): string {
 
 function formatPeerTarget(peerTarget: PeerTarget): string {
   if (peerTarget.type === 'nodes') return 'its set of nodes'
-  if (peerTarget.type === 'entity') return `the entity ${quoteIfNeeded(peerTarget.name)}`
+  if (peerTarget.type === 'entity') return peerTarget.serviceTitle ?? `the entity ${quoteIfNeeded(peerTarget.name)}`
   return `the name ${quoteIfNeeded(peerTarget.written)}`
 }
 
@@ -149,6 +151,7 @@ export function isNearPeer({ cause, peer }: PeerResult, end: Endpoint): boolean 
     case 'excepted':
     case 'cluster-ip':
     case 'inside-cluster':
+    case 'api-service':
       return true
     case 'target':
       return cause.isLookupMissing

@@ -3,6 +3,7 @@
 import type { ManifestIndex } from '../../../../cluster/cluster.ts'
 import { withNameLabel } from '../../../../cluster/read-namespace.ts'
 import type { Service } from '../../../../cluster/workload.ts'
+import { isApiService } from '../../../../kubernetes/names.ts'
 import { readLabelSelector, selectsLabels } from '../../../../objects/selectors.ts'
 import type { StructReader } from '../../../../objects/struct-reader.ts'
 import { deref } from '../../../../yaml/fields.ts'
@@ -134,12 +135,20 @@ function readServices(item: StructReader, place: Place, { cluster, isDeny }: Rul
     (selector ? selectsLabels(selector, service.metadata.labels) : service.name === name)
   const matchingServices = cluster.services.filter(isReferenced)
   const title = selector ? 'a selected Service' : `Service ${displayText(namespace ? `${namespace}/${name}` : name)}`
-  const unresolvedPeer = entity(place, 'all', holdsOnlyIf(`the addresses of ${title}`, `${title} leads to it`))
+  // Cilium turns kube-apiserver's addresses into CIDRs, which only match outside the cluster. A deny rule stays
+  // uncertain, because it does block the kube-apiserver of a managed cluster.
+  const possibleEntity = !isDeny && isApiService(namespace, name) ? 'world' : 'all'
+  const unresolvedPeer = unresolvedService(place, title, possibleEntity)
   const when = !isDeny || holdsOnlyIf('the version of Cilium', 'Cilium applies toServices in egressDeny', true)
   const peers = matchingServices.map(service =>
     service.selector.size > 0 ? podsOf(service, place, when) : unresolvedPeer,
   )
   return peers.length > 0 ? peers : [unresolvedPeer]
+}
+
+function unresolvedService(place: Place, serviceTitle: string, possibleEntity: string): Peer {
+  const when = holdsOnlyIf(`the addresses of ${serviceTitle}`, `${serviceTitle} leads to it`)
+  return createPeer({ ...place, target: { type: 'entity', name: possibleEntity, serviceTitle }, when })
 }
 
 function podsOf({ namespace, selector, incomplete }: Service, place: Place, when: Truth): Peer {
