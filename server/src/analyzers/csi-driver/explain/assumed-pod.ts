@@ -8,6 +8,7 @@ import { quoteIfNeeded } from '../../shared/quoting.ts'
 import type { MountFacts, Unresolved } from '../evaluate/facts.ts'
 import { mountFactsOfRequest } from '../evaluate/given.ts'
 import { readDriverWithDefaults } from '../model/driver-of.ts'
+import { findSimilarDriver } from './similar-driver.ts'
 
 /**
  * Builds mount facts for a query that names only a driver, assuming a default pod. The volume is PVC-backed unless the
@@ -28,7 +29,7 @@ export function assumeMountFacts(
 }
 
 function missingDriver(driver: string, names: readonly string[]): Unresolved {
-  const suggestion = findNearestWord(driver, names)
+  const suggestion = findSimilarDriver(driver, names) ?? findNearestWord(driver, names)
   const advice =
     suggestion === undefined ? `For a pod, enter "${EXAMPLES.mount}".` : `Did you mean ${quoteIfNeeded(suggestion)}?`
   const missing = `CSIDriver ${quoteIfNeeded(driver)}`

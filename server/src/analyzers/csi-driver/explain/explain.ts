@@ -1,5 +1,5 @@
 import type { Mount, Request } from '../../../api/request.ts'
-import { flatMapTask, type Task } from '../../../base/task.ts'
+import { completedTask, flatMapTask, type Task } from '../../../base/task.ts'
 import { createKubernetesObject, type KubernetesObject } from '../../../objects/object.ts'
 import { readSpec } from '../../../objects/struct-reader.ts'
 import { parseDocument } from '../../../yaml/parse/parse-document.ts'
@@ -14,6 +14,7 @@ import { driversByName } from '../model/driver-of.ts'
 import { assumeMountFacts, withAssumedPodNote } from './assumed-pod.ts'
 import { withFailedStep } from './failed-step.ts'
 import { toMountOutcome } from './outcome.ts'
+import { findSimilarDriver, withSimilarDriver } from './similar-driver.ts'
 import { buildMountTrace } from './trace/trace.ts'
 import { buildMountReason, explainUnresolvedMount } from './trace/verdict.ts'
 import { buildMountVersionTable } from './versions.ts'
@@ -55,8 +56,12 @@ function explanationsOf(
   facts: MountFacts,
   drivers: ReadonlyMap<string, readonly KubernetesObject[]>,
 ): Task<ExplanationDraft[]> {
-  const objects = drivers.get(facts.volume.driver) ?? [undefined]
-  return flatMapTask(objects, object => [explanationOf(facts, object)])
+  const { driver } = facts.volume
+  const objects = drivers.get(driver)
+  if (objects) return flatMapTask(objects, object => [explanationOf(facts, object)])
+  const answer = explanationOf(facts, undefined)
+  const similarDriver = findSimilarDriver(driver, [...drivers.keys()])
+  return completedTask([similarDriver ? withSimilarDriver(answer, driver, similarDriver) : answer])
 }
 
 /**

@@ -22,10 +22,10 @@ const STEPS: Readonly<Record<FailedStep, { label: string; failure: string }>> = 
 export function withFailedStep(answer: ExplanationDraft, step: FailedStep): ExplanationDraft {
   if (answer.kind !== 'csi-driver' || answer.outcome.published === false) return answer
   const { label, failure } = STEPS[step]
-  const { attach } = answer.outcome
+  const { attach, published } = answer.outcome
   const reason = (): Reason => {
     const { text, notes = [] } = answer.reason()
-    if (!attach) return { text: failure, notes: [text, ...notes] }
+    if (!attach || published === 'depends') return { text: failure, notes: [text, ...notes] }
     if (step === 'attach') return { text: `${failure}: ${describeAttaching(attach.volumeAttachment)}` }
     return {
       text: `${failure}, and the volume's settings show no cause`,
