@@ -11,6 +11,8 @@ interface Word {
 
 interface TokenizedBlock {
   block: DraftBlock
+  /** The copy's value for each placeholder. */
+  values: Readonly<Record<string, string>>
   /** The words of each line. */
   words: Word[][]
 }
@@ -31,7 +33,7 @@ function copiesOf(blocks: readonly DraftBlock[]): TokenizedBlock[] {
   return blocks.map((block, i) => {
     const values = { '<namespace>': block.location?.namespace ?? '', '<name>': names[i] ?? '' }
     const wordOf = (text: string) => ({ text, pattern: withPlaceholders(text, values) })
-    return { block, words: block.lines.map(({ text }) => text.split(' ').map(wordOf)) }
+    return { block, values, words: block.lines.map(({ text }) => text.split(' ').map(wordOf)) }
   })
 }
 
@@ -76,13 +78,16 @@ const areAlike = (a: TokenizedBlock, b: TokenizedBlock): boolean =>
 
 /**
  * Merges the diff blocks for renamed copies of one object. A word that differs between the copies is replaced by its
- * pattern: "dev/web" and "prod/web" become a word with "<namespace>".
+ * pattern: "dev/web" and "prod/web" become a word with "<namespace>". A name that all copies share stays.
  */
 function mergeCopies(copies: readonly TokenizedBlock[]): DraftBlock {
-  const [{ block: firstBlock, words }] = copies as [TokenizedBlock]
+  const [{ block: firstBlock, values, words }] = copies as [TokenizedBlock]
+  const sharedValues = Object.entries(values).filter(([key, value]) => copies.every(copy => copy.values[key] === value))
+  const withSharedValues = (pattern: string) =>
+    sharedValues.reduce((text, [key, value]) => text.replaceAll(key, value), pattern)
   const lines = firstBlock.lines.map((line, lineIndex): DraftLine => {
     const mergedWords = words[lineIndex]?.map(({ text, pattern }, wordIndex) =>
-      copies.every(copy => copy.words[lineIndex]?.[wordIndex]?.text === text) ? text : pattern,
+      copies.every(copy => copy.words[lineIndex]?.[wordIndex]?.text === text) ? text : withSharedValues(pattern),
     )
     const dependsOn = distinct(copies.flatMap(({ block }) => block.lines[lineIndex]?.dependsOn ?? []))
     return { ...line, text: mergedWords?.join(' ') ?? line.text, ...(dependsOn.length > 0 && { dependsOn }) }

@@ -2,6 +2,7 @@
 
 import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { destinationOf } from '../../../cluster/gap.ts'
+import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { type Labels, selectsAll, selectsLabels } from '../../../objects/selectors.ts'
 import { type ObjectEdit, pickUnusedName } from '../../contract/candidate-edit.ts'
@@ -172,6 +173,6 @@ function nameNewPolicy({ side, selectedEnd, peer }: DenyingSide, { evaluator }: 
 
 function shortName(end: Endpoint): string {
   if (end.type === 'address') return isApiServer(end) ? API_SERVER.title : end.title
-  if (lacksLabels(end)) return end.namespace
+  if (lacksLabels(end)) return end.namespace === FILES_NAMESPACE ? 'all-pods' : end.namespace
   return end.workload?.name ?? [...end.labels.values()][0] ?? ''
 }

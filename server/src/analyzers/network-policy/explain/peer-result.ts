@@ -7,6 +7,7 @@ import {
   type SelectorRequirement,
 } from '../../../objects/selectors.ts'
 import type { Path } from '../../../yaml/path.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { isApiServer, isOnlyApiServiceIp } from '../evaluate/api-server.ts'
 import { addressesOfEndpoint, type Endpoint, type PodEndpoint } from '../evaluate/endpoint.ts'
 import { matchLocations, WORLD } from '../evaluate/locations.ts'
@@ -80,10 +81,11 @@ function selectorCause(peer: Peer, mayMatch: boolean, end: Endpoint, context: Pe
 function blockCause(block: IPBlock, mayMatch: boolean, end: Endpoint, { api }: PeerContext): Cause {
   const { cidr, except } = parseIpBlock(block)
   const at = [...block.path, 'cidr']
-  if (!cidr) return { at, cause: { type: 'not-a-cidr', cidr: block.cidr } }
+  if (!cidr && !hasPlaceholder(block.cidr)) return { at, cause: { type: 'not-a-cidr', cidr: block.cidr } }
   if (isApiServer(end) && isOnlyApiServiceIp(block)) return { at, cause: { type: 'cluster-ip', cidr: block.cidr } }
   if (api === 'cilium' && matchLocations(end, WORLD) === false)
     return { at, cause: { type: 'inside-cluster', cidr: block.cidr } }
+  if (!cidr) return { at, cause: { type: 'unknown-cidr' } }
   if (matchHostName(block, end) && !hasAllIpv4(block))
     return { at, cause: { type: 'in-block', cidr: block.cidr, address: `the public address of ${end.title}` } }
   if (!mayMatch && end.type === 'address' && end.hostName)

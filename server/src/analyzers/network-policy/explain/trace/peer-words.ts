@@ -3,6 +3,7 @@ import { FILES_NAMESPACE } from '../../../../objects/applied-to.ts'
 import { OPERATOR_WORDS } from '../../../../objects/label-selector-schema.ts'
 import { type LabelSelector, selectsAll, selectsLabels } from '../../../../objects/selectors.ts'
 import { formatLabelSet } from '../../../../request/line/connection.ts'
+import { hasPlaceholder } from '../../../../yaml/placeholder.ts'
 import { formatConditions, hasConditions } from '../../../contract/truth.ts'
 import { formatNamespaceName, formatRuleValues, quoteIfNeeded, quoteValue } from '../../../shared/quoting.ts'
 import { type Endpoint, findLabelsOfUnnamedNamespace } from '../../evaluate/endpoint.ts'
@@ -49,13 +50,16 @@ export function formatPeerCause({ cause, matches }: PeerResult, end: Endpoint): 
     case 'excepted':
       return `excludes ${quoteIfNeeded(cause.except)}, which contains ${cause.address}`
     case 'no-pod-ip':
-      return `selects ${quoteIfNeeded(cause.cidr)}, but the pod's address is unknown`
+      // Such a range has every address, so the unknown address is not the cause.
+      return cause.cidr.endsWith('/0')
+        ? `selects ${quoteIfNeeded(cause.cidr)}, but the network plugin is assumed not to match pods against ipBlocks`
+        : `selects ${quoteIfNeeded(cause.cidr)}, but the pod's address is unknown`
     case 'unknown-address':
       return `the address of ${end.title} is unknown and may be in ${quoteIfNeeded(cause.cidr)}`
     case 'cluster-ip':
       return `${cause.cidr} is the cluster IP of kube-apiserver, which most network plugins never match`
     case 'inside-cluster':
-      return `Cilium compares ${quoteIfNeeded(cause.cidr)} only with addresses outside the cluster`
+      return `Cilium compares ${hasPlaceholder(cause.cidr) ? 'a CIDR' : quoteIfNeeded(cause.cidr)} only with addresses outside the cluster`
     case 'api-service':
       return 'Cilium compares Service default/kubernetes only with addresses outside the cluster'
     case 'host-network':
@@ -64,6 +68,8 @@ export function formatPeerCause({ cause, matches }: PeerResult, end: Endpoint): 
       return cause.isLookupMissing
         ? `${formatPeerTarget(cause.target)} needs a dns rule, through which Cilium learns its addresses`
         : `${formatPeerTarget(cause.target)} ${formatInclusion(matches)} ${end.title}`
+    case 'unknown-cidr':
+      return 'selects a range that a template or variable sets'
     case 'not-a-cidr':
       return `${quoteIfNeeded(cause.cidr)} is not a CIDR range`
     case 'not-an-address':
