@@ -51,6 +51,10 @@ export function impersonatedGroups(
   return groupsOfUser(user, named ?? (isImplied ? undefined : []))
 }
 
+/** Whether kube-apiserver treats a user as a kubelet (pkg/auth/nodeidentifier/default.go). */
+export const isKubelet = (user: string, groups: readonly string[]): boolean =>
+  isNamed(user, NODE) && groups.includes('system:nodes')
+
 /** Whether the name decides all groups of the user. Those of other users come from a certificate or a token. */
 export const hasFixedGroups = (user: string): boolean =>
   user === ANONYMOUS || parseServiceAccountUser(user) !== undefined

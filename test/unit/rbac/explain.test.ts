@@ -230,9 +230,9 @@ describe('The steps of RBAC', () => {
   })
 
   it('say what else may allow a kubelet', () => {
-    const { trace, outcome } = answerOf(bound, pods('get', { user: 'system:node:a', groups: ['system:nodes'] }))
-    assert.equal(outcome.allowed, false)
-    assert.equal(trace.at(-1)?.label, 'note')
+    const { outcome } = answerOf(bound, pods('get', { user: 'system:node:a', groups: ['system:nodes'] }))
+    assert.equal(outcome.allowed, 'depends')
+    assert.deepEqual(outcome.dependsOn, ['the Node authorizer'])
   })
 })
 

@@ -16,6 +16,7 @@ import { formatUnknownNames, listNameMistakeReasons } from '../../shared/unknown
 import { joinGrantedRules } from '../analysis/join-rules.ts'
 import { describeDanger, findUncoveredPermissions, toSingleRule } from '../analysis/single-permissions.ts'
 import { indexUnguardedRbac } from '../evaluate/deployed-index.ts'
+import { mayNodeAuthorizerAllow } from '../evaluate/node-authorizer.ts'
 import type { Grantee, RbacIndex } from '../evaluate/rbac-index.ts'
 import { findUnknownAccount } from '../explain/unknown-account.ts'
 import { type IndexedRole, toPolicyRule } from '../model/model.ts'
@@ -41,6 +42,8 @@ import { buildSubjectCandidateEdits } from './wrong-subject.ts'
 
 const NO_USER = 'It names no user. Add one with --as'
 const NO_NAMESPACE = 'An edit needs one namespace. Name it with -n, or use -A for all'
+const NO_ROLE_FOR_KUBELET =
+  'A kubelet needs no role for this. The Node authorizer allows it what its own node and pods need'
 
 /**
  * Returns the first denial among the requests, with the candidate edits that would remove it. A denial covers one
@@ -65,6 +68,11 @@ export function findPermissionDenial(
   const allNeeds = apiRequests.flatMap(request =>
     findMissingPermissions(request, index, context).map((permission): Need => ({ request, permission })),
   )
+  const kubeletRequests = allNeeds
+    .filter(({ request, permission }) => !request.wasDenied && mayNodeAuthorizerAllow(permission, index))
+    .map(({ request }) => request)
+  if (kubeletRequests.length > 0)
+    return { key: NO_ROLE_FOR_KUBELET, requests: kubeletRequests, candidateEdits: [], reason: NO_ROLE_FOR_KUBELET }
   const [firstNeed] = allNeeds
   if (!firstNeed) {
     const [missingBucket] = findMissingBuckets(apiRequests, objects, index, context)

@@ -14,6 +14,7 @@ import { type ExplanationDraft, withNotes } from '../../contract/explanation.ts'
 import { hasConditions } from '../../contract/truth.ts'
 import { listNameMistakeReasons, type UnknownName, withUnknownNames } from '../../shared/unknown-names.ts'
 import { authorize, MASTERS } from '../evaluate/decide.ts'
+import { mayNodeAuthorizerAllow } from '../evaluate/node-authorizer.ts'
 import { indexRbac, type RbacIndex } from '../evaluate/rbac-index.ts'
 import {
   findAdditionalPermission,
@@ -31,6 +32,7 @@ import { isGuardedObject } from '../model/sdewan/guarded-object.ts'
 import { findObjectsNotYetInEffect } from './before-creation.ts'
 import { checkRequestBody } from './body-checks.ts'
 import { withForgottenAccount } from './forgotten-account.ts'
+import { withNodeAuthorizer } from './node-authorizer.ts'
 import { type BucketEvaluator, createBucketEvaluator } from './sdewan/evaluate.ts'
 import { isWebhookDeciding, withBucketOutcome, withWebhookReason } from './sdewan/outcome.ts'
 import { buildRbacTrace } from './trace/trace.ts'
@@ -166,7 +168,9 @@ function explanationOf(
   const authorization = { request, attributes, decision, object }
   if (dependsOn.length > 0) return explainConditionalGrant(authorization, dependsOn)
   const answer = explainWithAdmission(authorization, index, webhook)
-  return decision.allowed ? answer : withForgottenAccount(answer, attributes, index, context.cluster)
+  if (decision.allowed) return answer
+  if (mayNodeAuthorizerAllow(attributes, index)) return withNodeAuthorizer(answer, request)
+  return withForgottenAccount(answer, attributes, index, context.cluster)
 }
 
 /** A request with the decision of the RBAC authorizer. */

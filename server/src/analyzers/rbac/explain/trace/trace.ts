@@ -59,9 +59,6 @@ export function buildRbacTrace(
       .slice(0, DISPLAY_LIMITS.items)
       .map((role, i) => buildUnboundRoleStep(role, request, results.length === 0 && i === 0, preview)),
     ...moreRoles(unboundRoles),
-    ...(allowed ? [] : notesFor(request)).map(
-      (reason): StepDraft => ({ label: 'note', result: 'depends', reason, at, object: fallback }),
-    ),
   ]
 }
 
@@ -115,7 +112,3 @@ function moreRoles(unbound: readonly UnboundRole[]): StepDraft[] {
   const at = atValue([...model.metadata.path, 'name'])
   return [{ role: 'policy', label, result: 'not-reached', reason: 'not granted by any binding', at, object }]
 }
-
-/** What else may allow a request that the files deny. */
-const notesFor = ({ groups }: RequestAttributes): string[] =>
-  groups.includes('system:nodes') ? ['the Node authorizer also allows kubelets what their pods need'] : []
