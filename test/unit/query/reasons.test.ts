@@ -54,7 +54,8 @@ const REASONS = {
   'get pods -n bank --as shop/web': 'Denied: RoleBinding shop/web applies only in namespace shop, not in bank',
   'get nodes --as shop/web':
     'Denied: No role allows it cluster-wide, and RoleBinding shop/web applies only in its namespace',
-  'get pods -n shop --as shop/jobs': 'Denied: No binding applies to this user or their groups',
+  'get pods -n shop --as shop/jobs':
+    'Denied: RoleBinding shop/jobs would allow it, but is for ServiceAccount default/jobs',
   'shop/web -> shop/db 5432': 'Denied: Ingress rule 2 of shop/db allows TCP 5432, but not from shop/web',
   'shop/web -> shop/db 80': 'Denied: Ingress rule 1 of shop/db allows TCP 9090, not TCP 80',
   'shop/web -> shop/db 9090':
@@ -69,10 +70,8 @@ for (const [request, expected] of Object.entries(REASONS))
     assert.doesNotMatch(JSON.stringify(answer), /operator|cluster-admin/)
   })
 
-test('a subject in the wrong namespace is a note', () =>
-  assert.deepEqual(notesOf(answerTo('get pods -n shop --as shop/jobs')), [
-    'RoleBinding shop/jobs is for ServiceAccount default/jobs, which only has the same name',
-  ]))
+test('a subject in the wrong namespace is not repeated as a note', () =>
+  assert.deepEqual(notesOf(answerTo('get pods -n shop --as shop/jobs')), []))
 
 test('the direction that decides comes first, and only it has near misses and notes', () => {
   const marks = ({ label, steps }: TraceStep) => [label, ...allSteps(steps).flatMap(one => one.brief ?? one.near ?? [])]

@@ -2,13 +2,13 @@
 
 import type { GrantedRule } from '../../../api/request.ts'
 import type { ManifestIndex } from '../../../cluster/cluster.ts'
-import { readPodTexts } from '../../../cluster/read-containers.ts'
 import { impliedGroups, parseServiceAccountUser } from '../../../kubernetes/identities.ts'
 import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { type CandidateEdit, type NewObject, pickUnusedName } from '../../contract/candidate-edit.ts'
 import type { ExplainContext } from '../../contract/context.ts'
 import { formatSubjectName } from '../../shared/granted-rule.ts'
+import { objectsOfAccount } from '../analysis/known-accounts.ts'
 import type { Grantee, RbacIndex } from '../evaluate/rbac-index.ts'
 import type { IndexedBinding } from '../model/model.ts'
 import { RBAC_GROUP } from '../model/names.ts'
@@ -85,19 +85,4 @@ function findInsertionNeighbors(
     accountObjects.length > 0 ? [] : [...bindings.filter(inNamespace).slice(-1), ...bindings.slice(-1)]
   const rankedBindings = new Set([...candidates.filter(inNamespace), ...candidates, ...fallbackBindings])
   return [...Array.from(rankedBindings, ({ object }) => object), ...accountObjects]
-}
-
-/** The ServiceAccount, and the workloads that run with it. */
-export function objectsOfAccount(
-  { namespace, name }: { namespace: string; name: string },
-  { serviceAccounts }: RbacIndex,
-  cluster: ManifestIndex,
-): KubernetesObject[] {
-  const accounts = serviceAccounts.filter(
-    account => account.namespace === namespace && account.model.metadata.name === name,
-  )
-  const workloads = cluster
-    .workloadsIn(namespace)
-    .filter(workload => readPodTexts(workload).serviceAccountName === name)
-  return [...accounts, ...workloads].map(({ object }) => object)
 }

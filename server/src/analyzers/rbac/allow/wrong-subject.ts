@@ -13,15 +13,16 @@ import type { RequestAttributes } from '../../../request/model/normalize.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { CandidateEdit } from '../../contract/candidate-edit.ts'
 import { formatSubjectName } from '../../shared/granted-rule.ts'
+import { objectsOfAccount } from '../analysis/known-accounts.ts'
+import { isMeantForAccount } from '../analysis/meant-subject.ts'
 import { changeSubjectFix, isCertainSubject } from '../analysis/set-subject.ts'
 import { roleRuleAllows } from '../evaluate/match.ts'
 import type { Grantee, RbacIndex } from '../evaluate/rbac-index.ts'
 import type { IndexedBinding, Subject } from '../model/model.ts'
-import { objectsOfAccount } from './new-role.ts'
 
 /**
  * Returns an edit that changes mistaken subjects to the user's service account, if one of their bindings grants the
- * permission. A mistaken subject is a User or a nonexistent account with the same name, or an unused "default" account.
+ * permission. A mistaken subject was meant for that account, or is an unused "default" account.
  */
 export function buildSubjectCandidateEdits(
   permission: RequestAttributes,
@@ -38,8 +39,7 @@ export function buildSubjectCandidateEdits(
     const subjectAccount = { namespace: subject.namespace || binding.namespace, name: subject.name }
     if (subject.kind === 'ServiceAccount' && isDefault({ kind: subject.kind, ...subjectAccount }))
       return replacesDefault
-    if (subject.name !== account.name) return false
-    return subject.kind === 'User' || !canExist(subjectAccount, index, cluster)
+    return isMeantForAccount({ binding, subject }, account, index, cluster)
   }
   const mistakes = index.bindings.flatMap(binding =>
     binding.model.subjects.filter(subject => isMistaken(subject, binding)).map(subject => ({ binding, subject })),
@@ -81,12 +81,6 @@ function hasReplacedDefault(
   )
   return unboundAccounts.length === 1 && unboundAccounts[0] === name
 }
-
-/** Every namespace has the account "default", and a remote chart can create any other. */
-const canExist = (account: { namespace: string; name: string }, index: RbacIndex, cluster: ManifestIndex): boolean =>
-  account.name === 'default' ||
-  objectsOfAccount(account, index, cluster).length > 0 ||
-  mayBeInGap(cluster, ['ServiceAccount'], account.namespace)
 
 const grants = (binding: IndexedBinding, permission: RequestAttributes, index: RbacIndex): boolean =>
   ['', permission.namespace].includes(binding.namespace) &&

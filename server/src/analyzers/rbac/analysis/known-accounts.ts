@@ -1,6 +1,9 @@
+import type { ManifestIndex } from '../../../cluster/cluster.ts'
+import { readPodTexts } from '../../../cluster/read-containers.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import type { DeployedObjects } from '../../contract/deployed-objects.ts'
 import { indexDeployedRbac } from '../evaluate/deployed-index.ts'
+import type { RbacIndex } from '../evaluate/rbac-index.ts'
 import type { AnyBinding, Subject } from '../model/model.ts'
 import type { RbacContext } from './rbac-context.ts'
 
@@ -47,4 +50,19 @@ export function suggestAccount(
   if (!context.deployed || kind !== 'User' || where === '') return undefined
   const accounts = context.deployed().memo(indexKnownAccounts).named(name)
   return accounts.find(account => account.namespace === where)
+}
+
+/** The ServiceAccount, and the workloads that run with it. */
+export function objectsOfAccount(
+  { namespace, name }: { namespace: string; name: string },
+  { serviceAccounts }: RbacIndex,
+  cluster: ManifestIndex,
+): KubernetesObject[] {
+  const accounts = serviceAccounts.filter(
+    account => account.namespace === namespace && account.model.metadata.name === name,
+  )
+  const workloads = cluster
+    .workloadsIn(namespace)
+    .filter(workload => readPodTexts(workload).serviceAccountName === name)
+  return [...accounts, ...workloads].map(({ object }) => object)
 }

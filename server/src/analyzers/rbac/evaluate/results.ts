@@ -3,7 +3,7 @@ import type { Truth } from '../../contract/truth.ts'
 import type { IndexedBinding, IndexedRole, RuleList, Subject } from '../model/model.ts'
 import type { EffectiveRule } from './aggregate.ts'
 import { formatAbsentRules } from './granted.ts'
-import type { GrantedRole } from './rbac-index.ts'
+import type { GrantedRole, MatchedSubject } from './rbac-index.ts'
 
 /** The result of comparing one list of a rule. */
 export interface ListResult {
@@ -95,6 +95,8 @@ export interface RbacDecision {
   outside: readonly BindingResult[]
   /** Bindings that would allow the request for another subject. */
   bindingsForOtherSubjects(): readonly BindingResult[]
+  /** The subject of such a binding that was meant for the user. Only `explain` adds it, because it needs the workloads. */
+  meantSubject?(): MatchedSubject | undefined
   /** Roles without a binding that would allow it, or else those that are likely meant to. */
   unbound: readonly UnboundRole[]
 }

@@ -1,5 +1,6 @@
 import type { RbacOutcome } from '../../../api/explanation.ts'
 import type { ApiRequest, Request } from '../../../api/request.ts'
+import { once } from '../../../base/memoize.ts'
 import type { Task } from '../../../base/task.ts'
 import { withoutPeriod } from '../../../base/wording.ts'
 import type { ManifestIndex } from '../../../cluster/cluster.ts'
@@ -37,6 +38,7 @@ import { type BucketEvaluator, createBucketEvaluator } from './sdewan/evaluate.t
 import { isWebhookDeciding, withBucketOutcome, withWebhookReason } from './sdewan/outcome.ts'
 import { buildRbacTrace } from './trace/trace.ts'
 import { formatRbacDecision } from './trace/verdict.ts'
+import { findMeantSubject } from './trace/wrong-subject.ts'
 import { findUnknownAccount, withSuggestedAccount } from './unknown-account.ts'
 import { explainWithUnknownGroups } from './unknown-groups.ts'
 import { explainRbacInUnknownNamespace } from './unknown-namespace.ts'
@@ -165,7 +167,8 @@ function explanationOf(
   if (rejection) return rejection
   const object = findDecidingObject(decision) ?? fallback
   const dependsOn = decision.allowed ? requiredPermissions.flatMap(requirement => requirement.dependsOn ?? []) : []
-  const authorization = { request, attributes, decision, object }
+  const meantSubject = once(() => findMeantSubject(decision, attributes, index, context.cluster))
+  const authorization = { request, attributes, decision: { ...decision, meantSubject }, object }
   if (dependsOn.length > 0) return explainConditionalGrant(authorization, dependsOn)
   const answer = explainWithAdmission(authorization, index, webhook)
   if (decision.allowed) return answer

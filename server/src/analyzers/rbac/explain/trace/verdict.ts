@@ -10,8 +10,8 @@ import type { PreviewAnnotation } from '../../evaluate/sdewan/results.ts'
 import { formatSubject } from '../../model/words.ts'
 import { formatBindingNamespace, formatBindingResult } from './binding-step.ts'
 import { formatListResult } from './list-words.ts'
-import { buildMisspelledSubjectStep } from './misspelled-subject.ts'
 import { formatUnboundRole } from './unbound-role.ts'
+import { buildWrongSubjectStep, listAllowedSubjects } from './wrong-subject.ts'
 
 /** Returns the one-sentence reason for a decision, with notes: "Rule 1 of ClusterRole viewer allows it". */
 export function formatRbacDecision(
@@ -78,8 +78,8 @@ export function findClosestBinding(
 
 function formatDenial(decision: RbacDecision, request: RequestAttributes, preview?: PreviewAnnotation): string {
   const { bindings, unbound } = decision
-  const misspelling = buildMisspelledSubjectStep(decision, request)?.cause
-  if (misspelling) return misspelling
+  const wrongSubject = buildWrongSubjectStep(decision, request)?.cause
+  if (wrongSubject) return wrongSubject
   const closest = findClosestBinding(decision, request)
   if (closest) return closest.scope === false ? formatOutside(closest, request) : formatNear(closest)
   const known = bindings.filter(({ answer }) => answer === false)
@@ -113,21 +113,14 @@ function notGranted(bindings: readonly BindingResult[]): string {
 }
 
 /**
- * Returns a note if a service account has no binding, but a subject with the same name and another namespace or kind
- * would be allowed.
+ * Returns a note if a service account has no binding, but a subject with the same name would be allowed. That subject is
+ * not the reason, because it may be right: it can be another installation's account.
  */
-function describeSameNameSubject(
-  { bindings, outside: outOfScopeBindings, bindingsForOtherSubjects }: RbacDecision,
-  { user = '' }: RequestAttributes,
-): string[] {
+function describeSameNameSubject(decision: RbacDecision, { user = '' }: RequestAttributes): string[] {
   const account = parseServiceAccountUser(user)
-  if (!account || bindings.length + outOfScopeBindings.length > 0) return []
-  const notes = bindingsForOtherSubjects().flatMap(({ binding }) =>
-    binding.model.subjects
-      .filter(({ name }) => name === account.name)
-      .map(
-        subject => `${binding.title} is for ${formatSubject(subject, binding.namespace)}, which only has the same name`,
-      ),
-  )
-  return notes.slice(0, 1)
+  if (!account || decision.bindings.length + decision.outside.length > 0 || decision.meantSubject?.()) return []
+  const namesake = listAllowedSubjects(decision).find(({ subject }) => subject.name === account.name)
+  if (!namesake) return []
+  const { binding, subject } = namesake
+  return [`${binding.title} is for ${formatSubject(subject, binding.namespace)}, which only has the same name`]
 }
