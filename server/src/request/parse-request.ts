@@ -1,4 +1,5 @@
 import type { ApiRequest, ParsedRequest } from '../api/request.ts'
+import { formatCommandLine } from '../base/shell.ts'
 import type { Task } from '../base/task.ts'
 import { runSync } from '../base/task.ts'
 import { impliedGroups } from '../kubernetes/identities.ts'
@@ -140,7 +141,17 @@ function parseLine(
     : parseWords(text, words[0]?.text === '$' ? words.slice(1) : words, files, namespace, version)
 }
 
-const WHO_CAN = 'To see who has access, enter the request without "who can" after "whichrule permissions".'
+/** "who can", and the kubectl plugin who-can. */
+const WHO_CAN_PREFIX = /^[\s$]*(?:kubectl\s+)?who(?:-|\s+)can(?=\s|$)/i
+
+/** Rejects a question about who has access with the command that answers it. Returns undefined for any other line. */
+function rejectWhoCan(line: string, words: readonly Word[]): Rejected | undefined {
+  const [prefix] = WHO_CAN_PREFIX.exec(line) ?? []
+  if (prefix === undefined) return undefined
+  const request = words.filter(({ offset }) => offset > prefix.length).map(({ text }) => text)
+  const command = formatCommandLine(['permissions', ...(request.length > 0 ? request : ['VERB', 'RESOURCE'])])
+  return requestProblem(words[0]?.offset ?? 0, `To see who has access, run: ${command}`)
+}
 
 /** Dispatches a tokenized line to the parser for kubectl commands, connections, mounts, or a verb and resource. */
 function parseWords(
@@ -152,9 +163,10 @@ function parseWords(
 ): WrittenRequests | Rejected {
   const [first] = words
   if (!first) return requestProblem(0, FORMS)
+  const whoCanProblem = rejectWhoCan(line, words)
+  if (whoCanProblem) return whoCanProblem
   const kubectlNamespace = namespace === ANY_NAMESPACE ? (files?.namespace ?? namespace) : namespace
   if (first.text === 'kubectl') return parseKubectlLine(line, words.slice(1), files, kubectlNamespace, version)
-  if (/^\s*who can /i.test(line)) return requestProblem(first.offset, WHO_CAN)
   const connectionWords = splitConnectionWords(words)
   if (isConnectionLine(connectionWords)) return parseConnectionLine(connectionWords)
   if (first.text === 'mount') return parseMountLine(line, words, files, namespace)

@@ -68,7 +68,9 @@ test.each([
   ['scale', /It corresponds to patch/],
   ['scale -n shop', /A resource is missing/],
   ['kubctl get pods', /Did you mean "kubectl get pods"/],
-  ['who can get secrets', /after "whichrule permissions"/],
+  ['who can get secrets', /run: whichrule permissions get secrets$/],
+  ['kubectl who-can get secrets -n shop', /run: whichrule permissions get secrets -n shop$/],
+  ['who-can', /run: whichrule permissions VERB RESOURCE$/],
 ])('%s gets advice', (line, advice) => assert.match(read(line), advice))
 
 test.each(['can alice get pods in shop?', 'connected to db', 'does the driver get a token?'])(
