@@ -9,8 +9,8 @@ export interface ExplainOptions {
   /** The names that the label-permission webhook uses. Default: those of SD-EWAN. */
   bucketPermission?: Partial<BucketPermission>
   /**
-   * The namespace that the files are applied to. It is used for objects and requests without a namespace. Default:
-   * unknown.
+   * The namespace that the files are applied to. It is used for objects and requests without a namespace, also for the
+   * ends of a connection, as `-n` is on the command line. Default: unknown.
    */
   namespace?: string
   /**

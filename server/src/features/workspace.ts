@@ -19,6 +19,7 @@ import { diffSnapshots } from './diff/diff.ts'
 import { explainInput } from './query/explain.ts'
 import { listHoldersOfInput, listPermissions } from './query/permissions.ts'
 import { listConnections } from './query/reach.ts'
+import { placeScope } from './query/reach-scope.ts'
 import { listTargets } from './query/targets.ts'
 
 /**
@@ -56,7 +57,11 @@ function createWorkspaceApi(snapshot: Snapshot, defaults: WorkspaceOptions): Wor
     allow: (requests, options) => allowInputs([requests].flat(), snapshot, { ...defaults, ...options }),
     permissions: (who, options) => runSync(listPermissions(who, snapshot, { ...defaults, ...options })),
     whoMay: (request, options) => listHoldersOfInput(request, snapshot, { ...defaults, ...options }),
-    reach: options => runSync(listConnections(snapshot, { ...defaults, ...options })),
+    reach(callOptions) {
+      const options = { ...defaults, ...callOptions }
+      const workload = options.workload && runSync(placeScope(options.workload, snapshot, options))
+      return runSync(listConnections(snapshot, { ...options, workload }))
+    },
     diff(baseline, options) {
       const before = withAllFiles(
         snapshot,

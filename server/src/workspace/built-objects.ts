@@ -10,6 +10,7 @@ import { memoize, memoizeByJson, memoizeByObject, once } from '../base/memoize.t
 import type { Reuse } from '../base/reuse.ts'
 import { mapTask, onceTask, runSync, type Task } from '../base/task.ts'
 import type { Gap } from '../cluster/gap.ts'
+import { formatKindAndName } from '../objects/changes.ts'
 import { type KubernetesObject, listSelectorAdditions } from '../objects/object.ts'
 import type { SourceDocument } from '../objects/source-documents.ts'
 import type { YamlDocument } from '../yaml/document.ts'
@@ -32,7 +33,7 @@ import type { Snapshot } from './snapshot/snapshot.ts'
 import { createNamedTargetFinder } from './target-selection/arguments.ts'
 import { isAsWritten } from './target-selection/joined-targets.ts'
 import { type Resource, readObjectName } from './targets/resource.ts'
-import { isEnabled, isEntryPoint, isPlain, type Target } from './targets/target.ts'
+import { isEnabled, isEntryPoint, isPlain, listClusterRoleBindings, type Target } from './targets/target.ts'
 
 export interface BuiltObject {
   object: KubernetesObject
@@ -203,6 +204,14 @@ interface InstalledOptions extends BuildOptions {
   releaseOptions: ReleaseOptions
 }
 
+/** Plain files that define one of a chart's ClusterRoleBindings are another way to install it, and supply nothing to it. */
+function withoutPlainCopies(targets: readonly Target[], chart: Target): Target[] {
+  const chartBindings = new Set(listClusterRoleBindings(chart).map(formatKindAndName))
+  const isCopy = (target: Target) =>
+    listClusterRoleBindings(target).some(binding => chartBindings.has(formatKindAndName(binding)))
+  return targets.filter(target => !isPlain(target) || !isCopy(target))
+}
+
 /**
  * Creates a function that returns the clusters in which a target's objects are checked: the target alone, with its
  * siblings (targets that can share its cluster), and with the charts as well. Rules that report missing objects need
@@ -234,7 +243,7 @@ function createClusterFinder(snapshot: Snapshot): (target: Target) => TargetClus
   function* listTargetsWithCharts(target: Target, siblings: readonly Target[], releaseOptions: ReleaseOptions) {
     // Any target may be applied to the cluster of any entry point, and so may a chart that no entry point installs.
     if (entryPoints.length > 0 && !entryPoints.includes(target)) return [...entryPoints, ...siblings]
-    if (isChart(target)) return [...builtTargets, target]
+    if (isChart(target)) return [...withoutPlainCopies(builtTargets, target), target]
     const releases = (yield* mapTask(charts, chart => listCheckedReleases(chart, releaseOptions))).flat()
     return [...releases.map(release => release.target), ...siblings]
   }

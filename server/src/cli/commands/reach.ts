@@ -7,7 +7,7 @@ import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { formatCommandLine } from '../../base/shell.ts'
 import { runSync } from '../../base/task.ts'
 import { listConnections, listWorkloads } from '../../features/query/reach.ts'
-import { readScopeEnd } from '../../features/query/reach-scope.ts'
+import { placeScope, readScopeEnd } from '../../features/query/reach-scope.ts'
 import { isDns1123Label } from '../../kubernetes/names.ts'
 import { findNearestBy } from '../../kubernetes/nearest.ts'
 import { findSimilarlyNamed } from '../../kubernetes/similar-name.ts'
@@ -70,11 +70,9 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
   rejectWorkloadsAsPaths(positionals, terminal.cwd)
   const values = expandTargetOption(rawValues, terminal)
   const namespace = parseNamespaceOption(values.namespace)
-  const workload = values.workload ?? (namespace && `${namespace}/*`)
+  const writtenWorkload = values.workload ?? (namespace && `${namespace}/*`)
   const format = values.format ?? 'text'
-  if (workload !== undefined && 'problem' in parseConnectionEnd({ text: workload, offset: 0, quoted: false })) {
-    throw new CommandError(`--workload ${workload}: use NAME, NAMESPACE/NAME, NAMESPACE/KIND/NAME or "NAMESPACE/*".`)
-  }
+  if (writtenWorkload !== undefined) rejectInvalidWorkload(writtenWorkload)
   const options = {
     kubernetesVersion: requireSingleVersion(values['kubernetes-version'], 'reach'),
     featureGates: parseFeatureGatesOption(values['feature-gates']),
@@ -82,10 +80,11 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
   }
   const { groups } = await readFilesToCheck(pathsOrDefault(positionals, values), terminal, values, options, {
     analyzers: ['network-policy'],
-    namespaces: workload === undefined ? [] : [runSync(readScopeEnd(workload)).namespace ?? []].flat(),
+    namespaces: writtenWorkload === undefined ? [] : [runSync(readScopeEnd(writtenWorkload)).namespace ?? []].flat(),
   })
   const mergedGroup = narrowGroupToQuery(openGroupsAsCluster(groups, options, values.target))
   const { snapshot, options: settings } = mergedGroup
+  const workload = writtenWorkload && runSync(placeScope(writtenWorkload, snapshot, { namespace }))
   const mostConnections = format === 'json' ? undefined : DISPLAY_LIMITS.listedConnections
   const listing = runWithProgress(
     listConnections(snapshot, { ...settings, workload, mostConnections }),
@@ -107,6 +106,11 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
     format,
   )
   return 0
+}
+
+function rejectInvalidWorkload(workload: string): void {
+  if ('problem' in parseConnectionEnd({ text: workload, offset: 0, quoted: false }))
+    throw new CommandError(`--workload ${workload}: use NAME, NAMESPACE/NAME, NAMESPACE/KIND/NAME or "NAMESPACE/*".`)
 }
 
 /** Throws with a suggested command if the paths look like workload names, as in "reach web" or "reach web db". */

@@ -59,10 +59,14 @@ export function formatAnswers(
   if (format !== 'text') return parts
   const { text: summary, deciding: decidingIndex } = summarizeCommand(answers, main)
   const nextStep = answers[decidingIndex]?.explanations.map(suggestNextStep).find(step => step !== undefined)
+  // Without a summary, the first lines must be those of the request that the command is for.
+  const orderedParts =
+    summary === undefined
+      ? [...parts.slice(decidingIndex, decidingIndex + 1), ...parts.toSpliced(decidingIndex, 1)]
+      : [formatSummary(summary, answers[decidingIndex] as AnsweredRequest, view), ...parts]
   return [
-    ...(summary === undefined ? [] : [formatSummary(summary, answers[decidingIndex] as AnsweredRequest, view)]),
-    ...parts.slice(0, -1),
-    ...parts.slice(-1).map(last => (nextStep ? `${last}${nextStep}\n` : last)),
+    ...orderedParts.slice(0, -1),
+    ...orderedParts.slice(-1).map(last => (nextStep ? `${last}${nextStep}\n` : last)),
   ]
 }
 

@@ -9,6 +9,7 @@ import { explainRequest } from '../../features/query/explain.ts'
 import { findLogScope } from '../../features/query/log-scope.ts'
 import { getRequestFiles } from '../../features/query/request-files.ts'
 import { parseRequest } from '../../request/parse-request.ts'
+import { placeEnds } from '../../request/resolve/place-ends.ts'
 import { CommandError } from '../arguments/command.ts'
 import type { CliArguments } from '../arguments/declaration.ts'
 import {
@@ -86,7 +87,12 @@ export async function openQuestions(command: string, args: Arguments, terminal: 
       ? chosen[0]
       : narrowGroupToQuery(openGroupsAsCluster(groups, cliOptions, values.target))
   const { namespace, kubernetesVersion } = chosen[0]?.options ?? {}
-  const context = { files: getRequestFiles(together.snapshot), namespace, kubernetesVersion }
+  const context = {
+    files: getRequestFiles(together.snapshot),
+    namespace,
+    chosenNamespace: cliOptions.namespace,
+    kubernetesVersion,
+  }
   const parsedTexts = requestTexts.map(text => readRequest(text, context, command === 'explain'))
   const typedEntries = parsedTexts
     .filter(parsed => 'requests' in parsed)
@@ -119,14 +125,14 @@ export function answerEntry(
 /** Parses a request of the command line. With `acceptsCauses`, an error whose causes are in the files is not a failure. */
 function readRequest(
   text: string,
-  { files, namespace, kubernetesVersion }: RequestContext,
+  { files, namespace, chosenNamespace, kubernetesVersion }: RequestContext,
   acceptsCauses: boolean,
 ): ParsedRequest {
   const parsed = parseRequest(text, files, namespace, kubernetesVersion)
   if ('problem' in parsed && !(acceptsCauses && parsed.problem.causes)) {
     throw new CommandError(parsed.problem.message, requestExcerpt(text, parsed.problem))
   }
-  return parsed
+  return runSync(placeEnds(parsed, chosenNamespace, files?.names))
 }
 
 /** Formats the request's line with a caret under the parse error. */

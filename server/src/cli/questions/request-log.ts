@@ -22,6 +22,7 @@ import { parseJsonLine, readHubbleFlows } from '../../request/flow/parse.ts'
 import type { JsonObject } from '../../request/model/value.ts'
 import type { WrittenConnection } from '../../request/model/written.ts'
 import { isErrorText, parseRequest } from '../../request/parse-request.ts'
+import { placeEnds } from '../../request/resolve/place-ends.ts'
 import { resolveRequests } from '../../request/resolve/resolve-requests.ts'
 import { CommandError } from '../arguments/command.ts'
 import { type NumberedLine, readLineBatches } from '../input/lines.ts'
@@ -165,7 +166,7 @@ export class RequestLog {
   }
 
   private addText(line: NumberedLine, json: JsonObject | undefined): void {
-    const { files, namespace, kubernetesVersion } = this.context
+    const { files, namespace, chosenNamespace, kubernetesVersion } = this.context
     const document = json && readDocumentRequests(json)
     const results =
       document && 'requests' in document
@@ -173,7 +174,8 @@ export class RequestLog {
         : [parseRequest(line.text, files, namespace, kubernetesVersion)]
     const isError = isErrorText(line.text)
     if (isError) this.isRecorded = true
-    for (const result of results) {
+    for (const parsed of results) {
+      const result = runSync(placeEnds(parsed, chosenNamespace, files?.names))
       if ('problem' in result) this.skip(line, result.problem.message, isError)
       else this.count(JSON.stringify([isError, result.requests]), isError ? 'error' : 'typed', result)
     }

@@ -17,6 +17,8 @@ export interface RequestContext {
   files?: RequestFiles
   /** The default namespace for requests. */
   namespace: string | undefined
+  /** The value of -n. Unlike the namespace of a configuration, it also chooses that of a connection. */
+  chosenNamespace?: string | undefined
   kubernetesVersion?: string | undefined
 }
 

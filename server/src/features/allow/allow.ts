@@ -26,7 +26,7 @@ import {
   resolveAccount,
 } from './question.ts'
 import { countOpenings } from './rank.ts'
-import { isAllowedEverywhere, searchEdits } from './search.ts'
+import { isAllowedEverywhere, searchEdits, withoutDenied } from './search.ts'
 import { createEmptyEdit, type Search, type VerifiedEdit } from './verified-edit.ts'
 
 interface AllowSettings extends AllowOptions {
@@ -104,7 +104,9 @@ function* findEdits(requests: readonly Request[], searchSettings: Omit<Search, '
   // There is no edit and no denial, so the requests are already allowed.
   if (!bestEdit) return baseResult
 
-  const offeredEdits = yield* mapTask(yield* withExactSecond(edits, search), edit => describeWithAdvice(edit, search))
+  const offeredEdits = yield* mapTask(yield* withExactSecond(edits, search), edit =>
+    describeWithAdvice(edit, withoutDenied(search, denied)),
+  )
   const otherCopies = offeredEdits[0]?.otherCopies ?? []
   const otherSearches = questionsOfOtherCopies.map(copyQuestions => ({ ...searchSettings, questions: copyQuestions }))
   offeredEdits.push(...(yield* editOtherCopies(otherCopies, otherSearches)))

@@ -42,12 +42,15 @@ export function* searchEdits(search: Search): Task<SearchResult> {
     return { edits: [...edits.slice(0, 1), ...workingAlternatives.flat()], denied: deniedRequests }
   }
   // Do not grant partial access for a request that stays denied for another reason.
-  const questions = search.questions.flatMap(
-    question => withoutRequests(question, request => deniedRequests.has(request)) ?? [],
-  )
-  const retryResult = yield* searchEdits({ ...search, questions })
+  const retryResult = yield* searchEdits(withoutDenied(search, deniedRequests))
   return { edits: retryResult.edits, denied: new Map([...deniedRequests, ...retryResult.denied]) }
 }
+
+/** Leaves out the requests that no edit allows. */
+export const withoutDenied = (search: Search, denied: SearchResult['denied']): Search => ({
+  ...search,
+  questions: search.questions.flatMap(question => withoutRequests(question, request => denied.has(request)) ?? []),
+})
 
 function withoutRequests(question: Question, isLeftOut: (request: Request) => boolean): Question | undefined {
   const [first, ...rest] = question.requests.filter(request => !isLeftOut(request))

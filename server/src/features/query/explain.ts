@@ -16,6 +16,7 @@ import { isMount } from '../../request/line/mount.ts'
 import { requestProblem } from '../../request/model/problem.ts'
 import { isRequestMapping } from '../../request/model/value.ts'
 import { parseRequest } from '../../request/parse-request.ts'
+import { placeEnds } from '../../request/resolve/place-ends.ts'
 import { resolveRequests } from '../../request/resolve/resolve-requests.ts'
 import { snapshotForQuery } from '../../workspace/snapshot/query-snapshot.ts'
 import { renewBudget, type Snapshot } from '../../workspace/snapshot/snapshot.ts'
@@ -67,8 +68,10 @@ export function readRequestInput(
   options: ExplainOptions,
 ): ParsedRequest {
   const files = getRequestFiles(snapshot, options)
-  if (typeof input === 'string') return parseRequest(input, files, options.namespace, options.kubernetesVersion)
-  if (isRequest(input)) return runSync(resolveRequests({ requests: [withEndTypes(input)] }, files))
+  const { namespace, kubernetesVersion } = options
+  const place = (parsed: ParsedRequest) => runSync(placeEnds(parsed, namespace, files.names))
+  if (typeof input === 'string') return place(parseRequest(input, files, namespace, kubernetesVersion))
+  if (isRequest(input)) return place(runSync(resolveRequests({ requests: [withEndTypes(input)] }, files)))
   return requestProblem(
     0,
     'This is not a request. Pass a text, or an object with "verb", with "from" and "to", or with "volume".',

@@ -28,7 +28,7 @@ import { listDeclaredParticipants, preloadObjects } from '../../workspace/snapsh
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { admittedPolicies, validatePolicies } from '../../workspace/target-selection/admitted.ts'
 import { selectTargets } from '../../workspace/target-selection/clusters.ts'
-import { listPolicyKinds } from '../../workspace/target-selection/contents.ts'
+import { isAssumedNamespace, listPolicyKinds } from '../../workspace/target-selection/contents.ts'
 import type { JoinedTargets } from '../../workspace/target-selection/joined-targets.ts'
 import { joinTargets } from '../../workspace/target-selection/joined-targets.ts'
 import { listTargetsFor } from '../../workspace/target-selection/list.ts'
@@ -127,12 +127,17 @@ function* findPods(snapshot: Snapshot, pods: Participant): Task<PodsMatch[]> {
     findMatches(pods, target).map(match => ({
       kind: match.kind ?? 'Service',
       name: match.name,
+      namespace: isFixedNamespace(match.namespace, target) ? match.namespace : undefined,
+      account: match.account,
       isReleaseName: isChart(target) && target.release === match.name && !match.name.includes(target.chart.name),
       labels: match.labels,
       listPortNames: () => listPortNames(match, targets),
     })),
   )
 }
+
+const isFixedNamespace = (namespace: string, target: Target): boolean =>
+  namespace !== '' && !isAssumedNamespace(namespace, target) && !hasPlaceholder(namespace)
 
 /** Lists the names of the ports of a workload and its Services, or of a Service and its pods. */
 function listPortNames(match: DeclaredParticipant, targets: readonly Target[]): string[] {

@@ -2,18 +2,30 @@
 
 import type { ReachScope } from '../../analyzers/contract/reach.ts'
 import { toPodsParticipant } from '../../analyzers/contract/reads.ts'
+import type { ExplainOptions } from '../../api/explanation.ts'
 import type { PodsEnd } from '../../api/request.ts'
 import type { Task } from '../../base/task.ts'
 import type { ManifestIndex } from '../../cluster/cluster.ts'
 import { findWorkloadOfPod } from '../../cluster/find-workload.ts'
 import { selectsWorkload, type Workload } from '../../cluster/workload.ts'
-import { ANY_POD, isAnyPod, isPodsEnd } from '../../request/line/connection.ts'
+import { ANY_POD, formatEnd, isAnyPod, isPodsEnd } from '../../request/line/connection.ts'
 import { NO_FILES, readEnd } from '../../request/resolve/ends.ts'
+import { placeOnlyEnd } from '../../request/resolve/place-ends.ts'
+import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
+import { getRequestFiles } from './request-files.ts'
 
 /** Returns the pods that a text such as "shop/web" or "deploy/web" names. Any other text is a name that no workload has. */
 export function* readScopeEnd(text: string, lookups = NO_FILES): Task<PodsEnd> {
   const end = yield* readEnd(text, lookups)
   return end && isPodsEnd(end) ? end : { type: 'pod', podName: text }
+}
+
+/** Gives the namespace of -n to a workload that names none: "web" becomes "prod/web". */
+export function* placeScope(text: string, snapshot: Snapshot, options: ExplainOptions): Task<string> {
+  const { names: lookups = NO_FILES } = getRequestFiles(snapshot, options)
+  const end = yield* readScopeEnd(text, lookups)
+  const placedEnd = yield* placeOnlyEnd(end, options.namespace, lookups)
+  return placedEnd === end ? text : formatEnd(placedEnd)
 }
 
 /**

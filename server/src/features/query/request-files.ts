@@ -3,6 +3,7 @@ import { locateErrorCauses } from '../../analyzers/shared/error-causes.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import { memoize, once } from '../../base/memoize.ts'
 import { runSync } from '../../base/task.ts'
+import { listOr } from '../../base/wording.ts'
 import { readAccessObject } from '../../cluster/read-access.ts'
 import type { Definition } from '../../cluster/read-definition.ts'
 import { findResourceInGroup, isBuiltInGroup } from '../../kubernetes/resources.ts'
@@ -12,8 +13,11 @@ import type { KubernetesObject } from '../../objects/object.ts'
 import { readObjectMeta } from '../../objects/object-meta.ts'
 import { createReader } from '../../objects/struct-reader.ts'
 import { SIGNING_REQUEST } from '../../request/kubectl/body.ts'
-import type { FileObject, RequestFiles } from '../../request/model/request-files.ts'
+import { findWorkloadsOfKind } from '../../request/line/kind-and-name.ts'
+import { toChosenNamespace } from '../../request/model/normalize.ts'
+import type { FileObject, NameLookups, PodsMatch, RequestFiles } from '../../request/model/request-files.ts'
 import { type FindResource, guessResourcePlural } from '../../request/model/resource-words.ts'
+import type { MeantUser } from '../../request/model/user.ts'
 import { findLiveClusterInfo } from '../../workspace/files/source-file.ts'
 import type { Cluster } from '../../workspace/snapshot/cluster.ts'
 import { type QueryScope, snapshotForQuery } from '../../workspace/snapshot/query-snapshot.ts'
@@ -80,8 +84,25 @@ function readRequestFiles(snapshot: Snapshot): RequestFiles {
     },
     resource: Object.assign(resource, { version: cluster && resolveVersionRange(cluster.version).to }),
     namespace: cluster?.namespace,
-    user: (name, namespace) => findMeantUser(name, snapshot, word => runSync(names.hasNamespace(word)), namespace),
+    user: (name, namespace) => resolveUser(name, namespace, snapshot, names),
   }
+}
+
+/** Resolves the argument of --as. "deploy/web" is the account of that workload, and is refused if it has several. */
+function resolveUser(text: string, namespace: string | undefined, snapshot: Snapshot, names: NameLookups): MeantUser {
+  const accounts = new Set(
+    findWorkloadsOfKind(text, namespace, names).map(workload => formatAccountOf(workload, namespace)),
+  )
+  const [account = text] = accounts
+  if (accounts.size > 1)
+    return { user: text, doubt: `${text} runs as ${listOr([...accounts])}. Name one of them, as in --as ${account}.` }
+  return findMeantUser(account, snapshot, word => runSync(names.hasNamespace(word)), namespace)
+}
+
+/** Every namespace has the account "default", so that name is not enough to find it. */
+function formatAccountOf({ account = 'default', namespace }: PodsMatch, requestNamespace: string | undefined): string {
+  if (namespace === undefined && account !== 'default') return account
+  return `${namespace ?? toChosenNamespace(requestNamespace || undefined) ?? 'default'}/${account}`
 }
 
 function objectsAt<T extends { uri: string }>(

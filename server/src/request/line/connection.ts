@@ -204,6 +204,10 @@ export function endOfKind(kind: string, name: string, place?: { namespace: strin
     : { type: 'workload', ...place, workload: { kind, name } }
 }
 
+/** Returns the kind of workload that a word such as "deploy" names. */
+export const readWorkloadKind = (word: string): string | undefined =>
+  hasPods(word) && kindOf(word) !== 'Service' ? kindOf(word) : undefined
+
 const kindOf = (word: string): string => resolveResourceName(word).known?.kind ?? word
 
 const KINDS_WITH_PODS = [

@@ -7,11 +7,12 @@ import { EXAMPLES, type Rejected, requestProblem } from '../model/problem.ts'
 import type { RequestFiles } from '../model/request-files.ts'
 import { type FieldType, isRequestMapping, isText } from '../model/value.ts'
 import { quoteShellWord, type Word } from '../model/words.ts'
+import { findWorkloadsOfKind } from './kind-and-name.ts'
 
 /**
  * Parses "mount [NAMESPACE/]POD volume NAME [apiserver VERSION] [kubelet VERSION] [selinux]". The driver and claim are
  * looked up in the files later. The form "mount DRIVER [inline] [fsGroup]" accepts the same options and needs no pod.
- * A pod without a namespace gives one request for each namespace that has such a pod.
+ * A pod without a namespace, also one written as KIND/NAME, gives one request for each namespace that has such a pod.
  */
 export function parseMountLine(
   line: string,
@@ -25,8 +26,9 @@ export function parseMountLine(
     return readDriverMount(pod.text, words.slice(2), line.length)
   const slash = pod.text.indexOf('/')
   const name = pod.text.slice(slash + 1)
-  const namespaces = slash < 0 ? findPodNamespaces(name, files, defaultNamespace) : [pod.text.slice(0, slash)]
-  if (namespaces.length === 0 || !isDns1123Subdomain(name) || (slash >= 0 && !namespaces.every(isDns1123Label))) {
+  const hasNoNamespace = slash < 0 || findWorkloadsOfKind(pod.text, defaultNamespace, files?.names).length > 0
+  const namespaces = hasNoNamespace ? findPodNamespaces(name, files, defaultNamespace) : [pod.text.slice(0, slash)]
+  if (namespaces.length === 0 || !isDns1123Subdomain(name) || (!hasNoNamespace && !namespaces.every(isDns1123Label))) {
     return requestProblem(
       pod.offset,
       `"${pod.text}" is not a pod. Use NAMESPACE/POD, as in ${EXAMPLES.mount}, or "mount DRIVER" for a sample pod.`,

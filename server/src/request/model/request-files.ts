@@ -49,6 +49,10 @@ export interface FileObject {
 
 export interface PodsMatch {
   kind: string
+  /** Undefined if the namespace is only determined when the files are applied. */
+  namespace: string | undefined
+  /** The service account of a workload. Undefined for a Service. */
+  account: string | undefined
   /** Differs from the requested name if that is the name of a pod: "db" for "db-0". */
   name: string
   /** True if the name is only that of an assumed release. A chart that prints a bare release name has every name. */

@@ -100,11 +100,12 @@ function listAssumptionsOfObjects(use: ClusterUse, participants: readonly Partic
  * written, and objects without a namespace are in the query's namespace. The namespace is only listed if the answer
  * used such an object.
  */
-function listClusterAssumptions(
-  { cluster, deciding: decidingObjects, listDenying, assumedNamespace }: ClusterUse,
-  participants: readonly Participant[],
-  { nameOf }: Snapshot,
-): string[] {
+function listClusterAssumptions(use: ClusterUse, participants: readonly Participant[], { nameOf }: Snapshot): string[] {
+  const { cluster, deciding: decidingObjects, listDenying, assumedNamespace } = use
+  // The assumption about a chart's release already has its namespace.
+  const isStatedByChart = findConcernedTargets(use, participants)
+    .filter(isChart)
+    .some(({ namespace }) => namespace === assumedNamespace)
   const matches = participants.flatMap(participant =>
     cluster.targets.flatMap(target => findMatches(participant, target)),
   )
@@ -116,7 +117,7 @@ function listClusterAssumptions(
     ...decidingObjects.flatMap(({ document, uri }) =>
       document.template ? `${nameOf(resolvePath(uri))} as written` : [],
     ),
-    ...(assumedNamespace && usesAssumedNamespace() ? [`namespace ${assumedNamespace}`] : []),
+    ...(assumedNamespace && !isStatedByChart && usesAssumedNamespace() ? [`namespace ${assumedNamespace}`] : []),
   ]
 }
 

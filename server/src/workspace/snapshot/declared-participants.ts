@@ -27,6 +27,7 @@ export interface DeclaredParticipant {
   /** For a workload. */
   kind?: string
   labels?: Labels
+  account?: string
   /** For a Service. */
   selector?: Labels
   externalName?: string | undefined
@@ -58,8 +59,8 @@ export function readDeclaredParticipants(object: KubernetesObject): DeclaredPart
   )
   const workloadParticipants = getClusterPart(object).workloads.flatMap((workload): DeclaredParticipant[] => {
     const { kind, labels, ports } = workload
-    const pods: DeclaredParticipant = { type: 'pods', kind, labels, ports, namespace, name }
     const account = readPodTexts(workload).serviceAccountName
+    const pods: DeclaredParticipant = { type: 'pods', kind, labels, account, ports, namespace, name }
     // Every namespace has a "default" account, so that name identifies no account unless the namespace is known.
     return account === 'default' && namespace === '' ? [pods] : [pods, { type: 'account', namespace, name: account }]
   })

@@ -38,7 +38,7 @@ import {
   withAddressesResolved,
 } from './query.ts'
 import { createDefinitionLister, groupForQuery } from './query-groups.ts'
-import { createReadTest, createRelevanceTest, hasFailedFor, mayIsolateEnd } from './relevance.ts'
+import { createReadTest, createRelevanceTest, hasFailedFor, mayIsolateEnd, withNamesakeBindings } from './relevance.ts'
 import { findApplicableTestData, findNeedlessTestData } from './test-data.ts'
 
 export interface TargetSelection extends Pick<ListedTargets, 'unsearched'> {
@@ -91,7 +91,7 @@ export function* selectTargets(snapshot: Snapshot, asked: Query, options: Explai
   const { groups, isComplete } = yield* groupForQuery(
     candidates,
     query,
-    createDefinitionLister(isRead, query.participants),
+    createDefinitionLister(withNamesakeBindings(isRead, [...chosen, ...relevant]), query.participants),
   )
   const complete = keepWithAliasDestinations(keepMostComplete(groups, chosen, named), named)
   const rows = order.sort(selected.length > 0 ? keepSelectedRows(complete, isPicked) : complete)

@@ -60,5 +60,9 @@ export const appliedObjects = memoizeByObject((target: Target): KubernetesObject
   ...(target.embedded ?? []),
 ])
 
+export const listClusterRoleBindings = memoizeByObject((target: Target): KubernetesObject[] =>
+  appliedObjects(target).filter(({ kind }) => kind === 'ClusterRoleBinding'),
+)
+
 export const pathsOfTarget = ({ kustomize, helm, values = [] }: TargetDefinition): string[] =>
   [kustomize ?? [], helm ?? [], values].flat()
