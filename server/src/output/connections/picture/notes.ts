@@ -73,21 +73,20 @@ const OPEN = [
 
 /**
  * Returns a note per direction that counts the workloads without a policy: "2 of 5 workloads … (no ingress policy)." A
- * workload is not counted if templates, other engines or hostNetwork can change that.
+ * workload is not counted if templates, other engines or hostNetwork can change that. Pods that only a selector describes
+ * are no workload.
  */
-function describeUnselectedWorkloads({ ends, inScope: workloadCount, verdicts }: Reach): string[] {
+function describeUnselectedWorkloads({ ends, inScope, verdicts }: Reach): string[] {
+  const workloads = ends.slice(0, inScope).flatMap(end => (end.type === 'workload' && !end.podLabels ? end : []))
+  const workloadCount = workloads.length
   if (workloadCount < 2) return []
   return OPEN.flatMap(({ direction, side, one: singular, many: plural }) => {
-    const { length: unselectedCount } = ends
-      .slice(0, workloadCount)
-      .filter(
-        end =>
-          end.type === 'workload' &&
-          end.outside[direction].every(
-            ({ verdict: verdictIndex }) =>
-              verdicts[verdictIndex]?.allowed === 'all' && verdicts[verdictIndex][side].why === 'unselected',
-          ),
-      )
+    const { length: unselectedCount } = workloads.filter(({ outside }) =>
+      outside[direction].every(
+        ({ verdict: verdictIndex }) =>
+          verdicts[verdictIndex]?.allowed === 'all' && verdicts[verdictIndex][side].why === 'unselected',
+      ),
+    )
     return unselectedCount > 0
       ? [
           `${unselectedCount} of ${workloadCount} workloads ${unselectedCount === 1 ? singular : plural} (no ${side} policy).`,
