@@ -1,4 +1,5 @@
 import {
+  folderOfPath,
   GO_FILES_GLOB,
   GO_VENDOR_INDEX_GLOB,
   isGoFile,
@@ -48,9 +49,7 @@ export const createWorkspaceFiles = (access: FileAccess, timeoutMs = 3000): File
         ? searchResults
         : await walk(access, access.folders(), uri => isManifestFileName(uri) || isGoFile(uri))
     const { chartUris, chartFileOf } = findChartFolders(uris)
-    const chartFolders = [...chartUris]
-      .filter(uri => chartFileOf(uri) === uri)
-      .map(uri => uri.slice(0, uri.lastIndexOf('/')))
+    const chartFolders = [...chartUris].filter(uri => chartFileOf(uri) === uri).map(folderOfPath)
     // A chart's templates can read files of any type, so all of its files are listed.
     return [...new Set([...uris, ...(await walk(access, chartFolders, () => true))])]
   },

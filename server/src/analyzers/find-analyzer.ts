@@ -3,6 +3,7 @@ import { INPUT_LIMITS } from '../base/limits.ts'
 import { memoizeByObject } from '../base/memoize.ts'
 import { prefilter } from '../base/prefilter.ts'
 import { hasKindInAnyCase, hasUnknownVersion } from '../cluster/network-policy-kinds.ts'
+import { groupOfApiVersion } from '../cluster/pod-places.ts'
 import { findNearestWord } from '../kubernetes/nearest.ts'
 import { isBuiltInGroup, isExtraGroup } from '../kubernetes/resources.ts'
 import type { KubernetesObject } from '../objects/object.ts'
@@ -93,7 +94,7 @@ function isHandledBy(object: KubernetesObject, analyzer: Analyzer, settings: Det
     return true
   if (apiVersion === undefined)
     return (object.kind === undefined || hasSupportedKind) && analyzer.detection.looksLike(root)
-  const group = groupOf(apiVersion)
+  const group = groupOfApiVersion(apiVersion)
   if (analyzer.detection.furtherGroup?.(settings) === group) return object.kind !== undefined
   if (group === analyzer.group || apiVersion === analyzer.group) {
     if (hasSupportedKind || analyzer.detection.looksLike(root)) return true
@@ -108,16 +109,14 @@ function isHandledBy(object: KubernetesObject, analyzer: Analyzer, settings: Det
   )
 }
 
-const groupOf = (apiVersion: string): string => apiVersion.slice(0, Math.max(apiVersion.indexOf('/'), 0))
-
 /**
  * Checks whether the object is one of the custom kinds, in any case. A wrong API group is tolerated only for kinds that are
  * validated, so that the mistake is reported.
  */
 function isCustom({ apiVersion, kind = '' }: KubernetesObject, { group, kinds, apiVersions }: CustomKinds): boolean {
   if (apiVersion === undefined) return false
-  if (groupOf(apiVersion) === group) return hasKindInAnyCase(kinds, kind)
-  return kinds.includes(kind) && apiVersions !== undefined && isWrongGroup(groupOf(apiVersion), group)
+  if (groupOfApiVersion(apiVersion) === group) return hasKindInAnyCase(kinds, kind)
+  return kinds.includes(kind) && apiVersions !== undefined && isWrongGroup(groupOfApiVersion(apiVersion), group)
 }
 
 /**
@@ -134,7 +133,7 @@ function isSupportedBuiltInKind(
     return false
   // Without metadata, the mapping may be a binding's subject.
   if (apiVersion === undefined) return fieldOf(root, 'metadata') !== undefined
-  const group = groupOf(apiVersion)
+  const group = groupOfApiVersion(apiVersion)
   return group === 'core' || isBuiltInGroup(group) || findNearestWord(group, [analyzerGroup]) !== undefined
 }
 

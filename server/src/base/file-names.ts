@@ -5,6 +5,12 @@
 
 import { prefilter } from './prefilter.ts'
 
+/** Returns the part of a path or URI before its last slash: "a/b" for "a/b/c.yaml", and "" for "c.yaml". */
+export const folderOfPath = (path: string): string => path.slice(0, Math.max(path.lastIndexOf('/'), 0))
+
+/** Returns the part of a path or URI after its last slash. */
+export const fileNameOfPath = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
+
 export const PACKAGES_FOLDER = 'node_modules'
 
 const SKIPPED_FOLDERS = ['.git', PACKAGES_FOLDER]

@@ -6,6 +6,7 @@
  * which log file or webhook receives the events. `named-files.ts` links policies and kubeconfigs to the servers that
  * use them.
  */
+import { folderOfPath } from '../../base/file-names.ts'
 import { flatMapTask } from '../../base/task.ts'
 import { Kubeconfig } from '../../generated/validators.js'
 import { canDifferFromText, type KubernetesObject } from '../../objects/object.ts'
@@ -93,7 +94,7 @@ function readWebhook(object: KubernetesObject, { deployed }: CheckContext): Serv
   if (!isFlagFileRead(usedBy, 'audit-webhook-config-file')) return EMPTY_CONTEXT
   return {
     ...EMPTY_CONTEXT,
-    webhook: { ...readKubeconfig(object), usedBy, folder: path.slice(0, path.lastIndexOf('/')) },
+    webhook: { ...readKubeconfig(object), usedBy, folder: folderOfPath(path) },
   }
 }
 

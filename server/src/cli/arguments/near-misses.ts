@@ -107,9 +107,6 @@ export function findMistake(tokens: readonly Token[], { name, options }: Command
   return first && { message: first.message, corrected }
 }
 
-/**
- * Validates one command-line option. Returns an error message, with the corrected words (`meant`) if it can guess them.
- */
 /** An option that takes one value would otherwise drop the first one in silence. */
 function findSecondValue({ spelling, value, declared }: OptionToken, tokens: readonly Token[]): Mistake | undefined {
   if (!declared || declared.option.multiple) return undefined
@@ -120,6 +117,9 @@ function findSecondValue({ spelling, value, declared }: OptionToken, tokens: rea
   }
 }
 
+/**
+ * Validates one command-line option. Returns an error message, with the corrected words (`meant`) if it can guess them.
+ */
 function checkOption(token: OptionToken, command: string, options: Options): Mistake | undefined {
   const { spelling, value, declared: declaration, isInline } = token
   if (!declaration) return guessOption(token, command, options)

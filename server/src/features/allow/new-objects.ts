@@ -1,6 +1,7 @@
 /** Chooses the file for a new role, binding or policy that `allow` proposes. */
 
 import { type NewObject, type NewObjects, pickUnusedName } from '../../analyzers/contract/candidate-edit.ts'
+import { fileNameOfPath } from '../../base/file-names.ts'
 import { dependsOnTargetNamespace, FILES_NAMESPACE } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { createReader } from '../../objects/struct-reader.ts'
@@ -52,7 +53,7 @@ export function findPlacesForObjects(
       value => withoutAddedLabels(withoutPrefix(value, prefix), firstNeighbor) as Value,
     )
     const file = newFile(objectsToWrite, object.uri, firstNeighbor, snapshot)
-    const name = file.uri.slice(file.uri.lastIndexOf('/') + 1)
+    const name = fileNameOfPath(file.uri)
     const change: Change = fieldOf(object.root, 'resources')
       ? { op: 'append', path: ['resources'], value: name }
       : { op: 'insert', path: [], key: 'resources', value: [name] }

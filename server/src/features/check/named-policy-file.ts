@@ -1,7 +1,7 @@
 /** The file that --audit-policy-file names has to be a policy, even if it would be a valid manifest of another kind. */
 
 import type { Finding } from '../../analyzers/contract/finding.ts'
-import { isManifestFileName } from '../../base/file-names.ts'
+import { fileNameOfPath, isManifestFileName } from '../../base/file-names.ts'
 import { createReader, isUnsetNode } from '../../objects/struct-reader.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import type { SupportedObject } from '../../workspace/snapshot/supported-objects.ts'
@@ -11,8 +11,6 @@ import { parseFirstDocument } from '../../yaml/parse/open-file.ts'
 
 const isWholePolicy = ({ analyzer, object }: SupportedObject): boolean =>
   analyzer.id === 'audit-policy' && object.index + object.path.length + object.outerPath.length === 0
-
-const nameOf = (uri: string): string => uri.slice(uri.lastIndexOf('/') + 1)
 
 const isEmpty = ({ document }: StreamDocument): boolean => isUnsetNode(deref(document.root))
 
@@ -40,14 +38,14 @@ export function namedPolicyFindings(
     policy.object.uri !== uri &&
     (apiServerUris.includes(policy.object.uri)
       ? policy.analyzer.id === 'audit-policy'
-      : isWholePolicy(policy) && nameOf(policy.object.uri) === nameOf(uri))
+      : isWholePolicy(policy) && fileNameOfPath(policy.object.uri) === fileNameOfPath(uri))
   if (apiServerUris[0] === undefined || policies.some(mayBeMeantInstead)) return []
   const { start = 0, end = 0 } = documents[0]?.document.root ?? {}
   return [
     {
       rule: 'apiserver/decode',
       severity: 'error',
-      message: `kube-apiserver does not start: ${nameOf(apiServerUris[0])} names this file as the audit policy, but ${fault}.`,
+      message: `kube-apiserver does not start: ${fileNameOfPath(apiServerUris[0])} names this file as the audit policy, but ${fault}.`,
       at: { path: [], part: 'value', span: { start, end } },
       apiServer: { type: 'Decode', path: '', stage: 'decode', fatal: true },
     },

@@ -1,6 +1,6 @@
 import type { ObjectPlace } from '../../analyzers/contract/reference.ts'
 import type { ProposedFix } from '../../api/problem.ts'
-import { isKustomization } from '../../base/file-names.ts'
+import { fileNameOfPath, isKustomization } from '../../base/file-names.ts'
 import { isDns1123Subdomain } from '../../kubernetes/names.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { SourceDocument } from '../../objects/source-documents.ts'
@@ -48,12 +48,14 @@ export function prepareRenaming(
   const ambiguousObject = sameNameObjects.find(candidate => usages.some(({ leadsTo }) => leadsTo(candidate)))
   if (ambiguousObject)
     return {
-      problem: `${fileName(ambiguousObject.uri)} has another ${ambiguousObject.kind} "${name}" that may be meant.`,
+      problem: `${fileNameOfPath(ambiguousObject.uri)} has another ${ambiguousObject.kind} "${name}" that may be meant.`,
     }
   const places = [...definitions, ...usages]
   const unsafeUsage = places.find(isShared)?.object ?? findUnclearDocument(object, snapshot)
   if (unsafeUsage || hasPlaceholder(name))
-    return { problem: `${fileName((unsafeUsage ?? object).uri)} uses the name in a way that cannot be renamed safely.` }
+    return {
+      problem: `${fileNameOfPath((unsafeUsage ?? object).uri)} uses the name in a way that cannot be renamed safely.`,
+    }
   return { object, name, places }
 }
 
@@ -109,8 +111,6 @@ function isShared({ object: { document }, at: { path } }: ObjectPlace): boolean 
     nodes.some(node => node?.type === 'alias' || node?.anchor !== undefined)
   )
 }
-
-const fileName = (uri: string): string => uri.slice(uri.lastIndexOf('/') + 1)
 
 /**
  * Returns the edits that rename an object and its references. `placed` returns an object with ranges for its current

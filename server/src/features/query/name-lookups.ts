@@ -6,7 +6,7 @@ import { toPodsParticipant } from '../../analyzers/contract/reads.ts'
 import { analyzerById } from '../../analyzers/index.ts'
 import { objectsOfDocument } from '../../analyzers/objects.ts'
 import type { Connection, End, PodsEnd } from '../../api/request.ts'
-import { once } from '../../base/memoize.ts'
+import { memoize, memoizeByJson, once } from '../../base/memoize.ts'
 import type { Task } from '../../base/task.ts'
 import { flatMapTask, mapTask, onceTask } from '../../base/task.ts'
 import { isPodNameOf } from '../../cluster/find-workload.ts'
@@ -51,32 +51,24 @@ export function createNameLookups(snapshot: Snapshot): NameLookups {
   const getNamespaceNames = onceTask(function* () {
     return yield* collectNamespaceNames(snapshot, yield* getNamespaces())
   })
+  const chartSearches = memoize((name: string) => onceTask(() => hasChartWithNamespace(snapshot, name)))
+  const podSearches = memoizeByJson((pods: PodsEnd) => onceTask(() => findPods(snapshot, toPodsParticipant(pods))))
+  const networks = memoizeByJson(({ namespace, destination }: { namespace: string | undefined; destination: End }) =>
+    onceTask(() => describeNetwork(snapshot, namespace, destination)),
+  )
   return {
-    hasNamespace: memoizeTask(function* (name: string) {
-      return (yield* getNamespaceNames()).has(name) || (yield* hasChartWithNamespace(snapshot, name))
-    }),
+    *hasNamespace(name) {
+      return (yield* getNamespaceNames()).has(name) || (yield* chartSearches(name)())
+    },
     *findNamespacesWith(labels) {
       return findNamespacesWith(labels, yield* getNamespaces())
     },
-    findPods: memoizeTask((pods: PodsEnd) => findPods(snapshot, toPodsParticipant(pods))),
+    findPods: pods => podSearches(pods)(),
     listObjects: onceTask(function* () {
       const cluster = (yield* targetWithNames(snapshot, {})).cluster().appliedTo(FILES_NAMESPACE)
       return { pods: listFilePods(cluster), services: listServices(cluster) }
     }),
-    describeNetwork: memoizeTask((namespace: string | undefined, destination: End) =>
-      describeNetwork(snapshot, namespace, destination),
-    ),
-  }
-}
-
-/** Runs a task once for each list of arguments. They are compared by value. */
-function memoizeTask<Args extends unknown[], T>(start: (...args: Args) => Task<T>): (...args: Args) => Task<T> {
-  const tasks = new Map<string, () => Task<T>>()
-  return (...args) => {
-    const key = JSON.stringify(args)
-    const task = tasks.get(key) ?? onceTask(() => start(...args))
-    tasks.set(key, task)
-    return task()
+    describeNetwork: (namespace, destination) => networks({ namespace, destination })(),
   }
 }
 

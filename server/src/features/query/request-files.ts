@@ -1,9 +1,11 @@
 import { analyzers } from '../../analyzers/index.ts'
 import { locateErrorCauses } from '../../analyzers/shared/error-causes.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
+import { folderOfPath } from '../../base/file-names.ts'
 import { memoize, once } from '../../base/memoize.ts'
 import { runSync } from '../../base/task.ts'
 import { listOr } from '../../base/wording.ts'
+import { groupOfApiVersion } from '../../cluster/pod-places.ts'
 import { readAccessObject } from '../../cluster/read-access.ts'
 import type { Definition } from '../../cluster/read-definition.ts'
 import { findResourceInGroup, isBuiltInGroup } from '../../kubernetes/resources.ts'
@@ -161,7 +163,7 @@ function listNamedResources(object: KubernetesObject): { group: string; resource
  */
 function endsWithPath(uri: string, path: string): boolean {
   const filePath = decoded(uri).replaceAll('\\', '/')
-  const folder = filePath.slice(0, Math.max(filePath.lastIndexOf('/'), 0))
+  const folder = folderOfPath(filePath)
   const asked = path.replaceAll('\\', '/').replace(/^(?:\.\/)+|\/$/g, '')
   const end = asked.startsWith('/') ? asked : `/${asked}`
   return asked !== '' && [filePath, folder].some(place => place === asked || place.endsWith(end))
@@ -184,10 +186,10 @@ function toFileObject(object: KubernetesObject): FileObject | undefined {
   if (apiVersion === undefined || kind === undefined || outerPath.length > 0) return undefined
   const reader = createReader(root, path)
   const { name, namespace, labels, ownerReferences: owners } = readObjectMeta(reader)
-  const apiGroup = groupOf(apiVersion)
+  const apiGroup = groupOfApiVersion(apiVersion)
   const signerName = kind === SIGNING_REQUEST ? reader.struct('spec')?.text('signerName') : undefined
   const ownerReferences = owners.map(({ apiVersion, kind, name, blockOwnerDeletion }) => ({
-    apiGroup: groupOf(apiVersion),
+    apiGroup: groupOfApiVersion(apiVersion),
     kind,
     name,
     blockOwnerDeletion,
@@ -199,5 +201,3 @@ function toFileObject(object: KubernetesObject): FileObject | undefined {
   }
   return { apiGroup, kind, name, namespace, labels: Object.fromEntries(labels), body }
 }
-
-const groupOf = (apiVersion: string): string => apiVersion.slice(0, Math.max(apiVersion.indexOf('/'), 0))

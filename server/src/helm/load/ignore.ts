@@ -1,5 +1,6 @@
 /** Reads .helmignore, like Helm's ignore/rules.go. */
 
+import { fileNameOfPath, folderOfPath } from '../../base/file-names.ts'
 import { memoize, memoizeByObject } from '../../base/memoize.ts'
 import { createRenderBudget, RenderError } from '../model/failure.ts'
 import { attemptWithinRepository, type RepositoryBudget } from '../model/repository-budget.ts'
@@ -48,8 +49,7 @@ function readHelmIgnore(file: ChartFile, repositoryBudget: RepositoryBudget): He
   }
   const rules = lines.map(parseRule)
   const excludes = (path: string, isFolder: boolean) => rules.some(rule => isExcludedBy(rule, path, isFolder))
-  const isInExcludedFolder = (path: string): boolean =>
-    path.includes('/') && excludesFolder(path.slice(0, path.lastIndexOf('/')))
+  const isInExcludedFolder = (path: string): boolean => path.includes('/') && excludesFolder(folderOfPath(path))
   const excludesFolder = memoize((path: string): boolean => isInExcludedFolder(path) || excludes(path, true))
   return {
     isIgnored: memoize(path => testWithinBudget(() => isInExcludedFolder(path) || excludes(path, false))),
@@ -77,6 +77,6 @@ function isExcludedBy(
   path: string,
   isFolder: boolean,
 ): boolean {
-  const name = isForPath ? path : path.slice(path.lastIndexOf('/') + 1)
+  const name = isForPath ? path : fileNameOfPath(path)
   return isNegated !== ((isFolder || !isForFolders) && matchFilePattern(pattern, name) === true)
 }

@@ -1,6 +1,7 @@
 /** Finds the files of a chart and of its dependencies, like Helm's chart/v2/loader after `helm dependency build`. */
 
 import type { RemoteChart } from '../../api/download.ts'
+import { folderOfPath } from '../../base/file-names.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { compareSemanticVersions, parseSemanticVersion, satisfiesConstraint } from '../../kubernetes/helm-constraint.ts'
 import { OVER_BUDGET, type RepositoryBudget } from '../model/repository-budget.ts'
@@ -65,7 +66,7 @@ export const createChartLoader = (repository: ChartFiles): Loader => ({
 })
 
 const inFolder = (folder: string, path: string): string => (folder === '' ? path : `${folder}/${path}`)
-const folderOf = ({ path }: ChartFile): string => path.slice(0, Math.max(path.lastIndexOf('/'), 0))
+const folderOf = ({ path }: ChartFile): string => folderOfPath(path)
 
 export function hasMatchingVersion({ version }: Pick<Metadata, 'version'>, constraint: string): boolean {
   const parsed = parseSemanticVersion(version)

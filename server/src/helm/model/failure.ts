@@ -7,15 +7,22 @@ export class RenderError extends Error {
   /** The innermost place that is in a file. */
   origin: Origin | undefined
   /** The statements that were running, the innermost first. */
-  readonly statements: Origin[] = []
+  readonly statements: Origin[]
   readonly kind: RenderingGap['cause']
   /** Undefined for `required` and `fail`, with which a chart asks its user for values. */
-  mistake: MistakeType | undefined = 'other'
+  readonly mistake: MistakeType | undefined
 
-  constructor(message: string, kind: RenderingGap['cause'] = 'failure', origin?: Origin) {
+  constructor(
+    message: string,
+    kind: RenderingGap['cause'] = 'failure',
+    origin?: Origin,
+    { mistake, statements = [] }: { mistake: MistakeType | undefined; statements?: Origin[] } = { mistake: 'other' },
+  ) {
     super(message)
     this.kind = kind
     this.origin = origin
+    this.mistake = mistake
+    this.statements = statements
   }
 }
 
@@ -26,7 +33,7 @@ export function failRendering(message: string): never {
 
 /** Aborts the rendering at a field of a missing value, or at a helper that is not defined. */
 export function failAtUndefinedName(message: string, kind: RenderingGap['cause']): never {
-  throw Object.assign(new RenderError(message, kind), { mistake: 'undefined name' })
+  throw new RenderError(message, kind, undefined, { mistake: 'undefined name' })
 }
 
 export function failAsUnsupported(subject: string): never {

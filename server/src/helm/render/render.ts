@@ -139,7 +139,7 @@ function runOrExplain(
     if (kind === 'unsupported' || mayFollowFromLookup) return new RenderError(message, 'unsupported', origin)
     const isCausedByDependency = readsMissingDependency || (kind === 'dependency' && missingDependencies.size > 0)
     if (isCausedByDependency) return new RenderError(message, 'dependency', origin)
-    return Object.assign(new RenderError(message, 'failure', origin), { mistake, statements })
+    return new RenderError(message, 'failure', origin, { mistake, statements })
   }
   const stops: RenderError[] = []
   const onStop = (error: RenderError) => void stops.push(classify(error))

@@ -324,8 +324,7 @@ const createFail = (frame: Frame) => defineFunction('s', message => stop(frame, 
 
 function stop({ onStop, source, statement }: Frame, message: string): '' {
   if (!onStop) failRendering(message)
-  const error = new RenderError(message, 'failure', statement && source.locate(statement))
-  onStop(Object.assign(error, { mistake: undefined }))
+  onStop(new RenderError(message, 'failure', statement && source.locate(statement), { mistake: undefined }))
   return ''
 }
 

@@ -3,6 +3,7 @@ import type { Explanation } from '../../api/explanation.ts'
 import { narrowToShown } from '../../api/installations.ts'
 import { listTraceUris } from '../../api/outline.ts'
 import type { ParsedRequest, Request } from '../../api/request.ts'
+import { fileNameOfPath } from '../../base/file-names.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { once } from '../../base/memoize.ts'
 import { mapTask, type Task } from '../../base/task.ts'
@@ -95,10 +96,9 @@ function* explainRequests(
 }
 
 function withSameNamedFiles(explanation: TitledExplanation, { files }: Snapshot): TitledExplanation {
-  const nameOf = (uri: string) => uri.slice(uri.lastIndexOf('/'))
   const linkedUris = new Set(listTraceUris(explanation.trace))
-  const names = new Set(Array.from(linkedUris, nameOf))
-  const uris = [...files.keys()].filter(uri => names.has(nameOf(uri)) && !linkedUris.has(uri))
+  const names = new Set(Array.from(linkedUris, fileNameOfPath))
+  const uris = [...files.keys()].filter(uri => names.has(fileNameOfPath(uri)) && !linkedUris.has(uri))
   return uris.length > 0 ? { ...explanation, sameNamedFiles: uris.map(uri => ({ uri })) } : explanation
 }
 

@@ -1,6 +1,7 @@
 /** Handles the requests of the target picker. */
 
 import type { CancellationToken } from 'vscode-languageserver'
+import { fileNameOfPath } from '../../base/file-names.ts'
 import { flatMapTask, type Task } from '../../base/task.ts'
 import { describeAssumedEmpty, mayAddObjects } from '../../cluster/gap.ts'
 import { addTargetToConfig } from '../../config/add-target.ts'
@@ -152,7 +153,7 @@ const toSelectedTarget = (target: Target): SelectedTarget =>
  */
 function formatTitle(path: string, snapshot: Snapshot): string {
   const name = snapshot.nameOf(path)
-  return name === '.' ? path.slice(path.lastIndexOf('/') + 1) : name
+  return name === '.' ? fileNameOfPath(path) : name
 }
 
 /** Lists what the user can select. `contexts` is absent unless the client has asked for live clusters. */

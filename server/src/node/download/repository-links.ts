@@ -1,4 +1,5 @@
 /** Resolves the symbolic links of a Git tree in memory. A link becomes a copy of its target, so the cache has no links. */
+import { folderOfPath } from '../../base/file-names.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { formatCount } from '../../base/wording.ts'
@@ -16,15 +17,13 @@ const MAX_CHAIN = 40
 
 const ROOT: TreeEntry = { type: 'folder', path: '', id: '', size: 0 }
 
-const parentOf = (path: string): string => path.slice(0, Math.max(path.lastIndexOf('/'), 0))
-
 /**
  * Replaces each link with a copy of its target. `linkTargets` maps link paths to their content. Throws if a link leaves
  * the repository.
  */
 export function resolveLinks(entries: readonly TreeEntry[], linkTargets: ReadonlyMap<string, string>): ResolvedTree {
   const resolve = createLinkResolver(entries, linkTargets)
-  const childrenByFolder = groupBy(entries, ({ path }) => parentOf(path))
+  const childrenByFolder = groupBy(entries, ({ path }) => folderOfPath(path))
   const tree: ResolvedTree = { files: entries.filter(({ type }) => type === 'file'), brokenLinks: [] }
   let linkedEntries = 0
 
@@ -59,7 +58,7 @@ function createLinkResolver(entries: readonly TreeEntry[], linkTargets: Readonly
   function step(folder: TreeEntry, name: string, link: TreeEntry): TreeEntry | undefined {
     if (name === '' || name === '.') return folder
     if (name === '..' && folder === ROOT) throw createOutsideError(link)
-    if (name === '..') return entriesByPath.get(parentOf(folder.path))
+    if (name === '..') return entriesByPath.get(folderOfPath(folder.path))
     const child = entriesByPath.get(folder === ROOT ? name : `${folder.path}/${name}`)
     if (child?.type === 'submodule') throw createOutsideError(link)
     return child
@@ -72,7 +71,7 @@ function createLinkResolver(entries: readonly TreeEntry[], linkTargets: Readonly
     results.set(link, undefined)
     const linkTarget = linkTargets.get(link.path) ?? ''
     if (linkTarget.startsWith('/')) throw createOutsideError(link)
-    let current = entriesByPath.get(parentOf(link.path))
+    let current = entriesByPath.get(folderOfPath(link.path))
     for (const name of linkTarget.split('/')) {
       const next = current?.type === 'folder' ? step(current, name, link) : undefined
       current = next?.type === 'link' ? resolve(next, depth + 1) : next

@@ -1,4 +1,5 @@
 import type { ErrorCause } from '../../api/request.ts'
+import { fileNameOfPath } from '../../base/file-names.ts'
 import { type Rejected, requestProblem } from '../model/problem.ts'
 import type { ObjectError, RequestFiles } from '../model/request-files.ts'
 import { parseObjectError } from './object-error.ts'
@@ -19,17 +20,19 @@ export function explainObjectError(
   if (!error) return undefined
   const causes = preferNamedFile(files?.findCauses?.(error, kubernetesVersion) ?? [], error)
   if (causes.length === 0) return requestProblem(0, describeMissingObject(error))
-  const sentences = causes.map(({ uri, range, message }) => `${fileNameOf(uri)}:${range.start.line + 1}: ${message}`)
+  const sentences = causes.map(
+    ({ uri, range, message }) => `${fileNameOfPath(uri)}:${range.start.line + 1}: ${message}`,
+  )
   return { problem: { ...requestProblem(0, sentences.join(' ')).problem, causes } }
 }
 
 /** Keeps the causes in the file that the error names, if there are any. On a node, a file often has another name. */
 function preferNamedFile(causes: readonly ErrorCause[], error: ObjectError): ErrorCause[] {
-  const inNamedFile = causes.filter(({ uri }) => error.type === 'audit-policy' && fileNameOf(uri) === error.fileName)
+  const inNamedFile = causes.filter(
+    ({ uri }) => error.type === 'audit-policy' && fileNameOfPath(uri) === error.fileName,
+  )
   return inNamedFile.length > 0 ? inNamedFile : [...causes]
 }
-
-const fileNameOf = (uri: string): string => uri.slice(uri.lastIndexOf('/') + 1)
 
 function describeMissingObject(error: ObjectError): string {
   if (error.type === 'immutable')

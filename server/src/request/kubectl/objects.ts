@@ -1,4 +1,5 @@
 import type { RequestBody } from '../../api/request.ts'
+import { fileNameOfPath } from '../../base/file-names.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { suggestResources } from '../../kubernetes/resources.ts'
 import type { Arguments } from '../model/flags.ts'
@@ -183,7 +184,7 @@ function ofFile({ apiGroup, kind, name, namespace, labels, body }: FileObject): 
 }
 
 function typeInFileName(path: string): string | undefined {
-  const name = path.slice(path.lastIndexOf('/') + 1).slice(0, 253)
+  const name = fileNameOfPath(path).slice(0, 253)
   return name
     .split(/[^A-Za-z0-9]+/)
     .reverse()

@@ -1,5 +1,7 @@
 /** Normalized paths, by which kustomizations, charts and applications refer to files. They always use "/". */
 
+import { folderOfPath } from '../../base/file-names.ts'
+
 /** Shortens a path to its last two segments for messages: "overlays/prod". */
 export const formatFolderTitle = (path: string): string => path.split('/').slice(-2).join('/') || 'the current folder'
 
@@ -11,7 +13,7 @@ export function resolvePath(uri: string, relative = ''): string {
   // Fast path. This runs several times per file, and most paths are already normalized.
   if (!NEEDS_RESOLVING.test(uri)) {
     if (relative === '') return uri
-    if (relative === '..' && uri !== '') return uri.slice(0, Math.max(uri.lastIndexOf('/'), 0))
+    if (relative === '..' && uri !== '') return folderOfPath(uri)
   }
   const path: string[] = []
   for (const step of [...decodeUri(uri).split(/[/\\]/), ...relative.split('/').filter(segment => segment !== '')]) {
@@ -60,7 +62,7 @@ export function listFolders(files: Iterable<string>): Map<string, string[]> {
   const folders = new Map<string, string[]>()
   for (let path of files) {
     for (let isNew = true; isNew && path !== ''; ) {
-      const folder = path.slice(0, Math.max(path.lastIndexOf('/'), 0))
+      const folder = folderOfPath(path)
       isNew = !folders.has(folder)
       if (isNew) folders.set(folder, [])
       folders.get(folder)?.push(path)

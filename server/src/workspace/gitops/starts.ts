@@ -4,6 +4,7 @@
  */
 
 import type { TargetDefinition } from '../../api/target.ts'
+import { folderOfPath } from '../../base/file-names.ts'
 import { groupBy } from '../../base/group-by.ts'
 import type { Reuse } from '../../base/reuse.ts'
 import { completedTask, mapTask, onceTask, type Task } from '../../base/task.ts'
@@ -60,7 +61,7 @@ export function findStarts(tools: Tools, definitions: readonly TargetDefinition[
   const folders = new Set(Array.from(applicationFiles, path => resolvePath(path, '..')))
   const plainFilesByFolder = groupBy(
     project.plainFiles.filter(path => !project.isParked(path)),
-    path => path.slice(0, Math.max(path.lastIndexOf('/'), 0)),
+    folderOfPath,
   )
   const starts = [
     ...project.overlays.flatMap(({ folder, isComponent }) => (isComponent ? [] : startAt(folder, [folder]))),

@@ -1,3 +1,4 @@
+import { folderOfPath } from '../../../base/file-names.ts'
 import type { Minor } from '../../../kubernetes/version.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
@@ -28,7 +29,7 @@ export const createPolicyMount = (path: string): NewMount => ({
 /** Mounts the log's folder, because rotation renames files in it. */
 export const createLogMount = (path: string): NewMount => ({
   name: 'audit-logs',
-  path: path.slice(0, path.lastIndexOf('/')) || '/',
+  path: folderOfPath(path) || '/',
   type: 'DirectoryOrCreate',
   readOnly: false,
 })

@@ -7,7 +7,7 @@ import { selectsLabels } from '../../../objects/selectors.ts'
 import type { FixPlan, Json } from '../../../yaml/change.ts'
 import { listsApiServerPort } from '../evaluate/api-server.ts'
 import { type Reason, truthOfReason, verdictAtPort } from '../evaluate/decision.ts'
-import { DNS_LABELS, dnsContainerPorts } from '../evaluate/dns-pod.ts'
+import { DNS_LABELS, dnsContainerPorts, isDnsPortNumber } from '../evaluate/dns-pod.ts'
 import { createPodEndpoint, type Endpoint, type PodEndpoint } from '../evaluate/endpoint.ts'
 import { matchPeer } from '../evaluate/peer.ts'
 import { reasonsAtPort } from '../evaluate/port-set.ts'
@@ -111,7 +111,7 @@ const isForDnsPods = ({ peers, ports }: NetworkPolicyRule): boolean =>
 /** Whether a port is for DNS, by its number or by its name in the pods of the cluster DNS. */
 export const isDnsPort = (port: PolicyPort, protocol: DnsProtocol): boolean =>
   (port.isAnyProtocol || protocolOfPort(port) === protocol) &&
-  (port.port === 53 || port.port === 5353 || port.port === 'dns' || port.port === 'dns-tcp')
+  (isDnsPortNumber(port.port) || port.port === 'dns' || port.port === 'dns-tcp')
 
 /**
  * Guesses whether the destinations of an egress rule are reached by DNS name. ipBlocks need no DNS, and pods get

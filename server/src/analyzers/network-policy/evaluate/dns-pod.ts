@@ -34,6 +34,8 @@ export const DNS_POD: PodEndpoint = {
 /** The ports that the DNS pods of some distributions listen on, such as 5353 in OpenShift and 8053 in Gardener. */
 export const OTHER_DNS_PORTS = [1053, 5353, 8053]
 
+export const isDnsPortNumber = (port: unknown): boolean => [53, ...OTHER_DNS_PORTS].some(number => number === port)
+
 export const DNS_PORT_ASSUMPTION =
   'This assumes that the DNS pods listen on port 53; some clusters use another port, such as 5353'
 

@@ -63,7 +63,10 @@ export function* compareWorkloads(
   }
 }
 
-/** Another installation has a port of this name, or the request would have been refused. */
+/**
+ * Returns a doubt if the destination has no port of the requested name in this installation. Such a request is only
+ * accepted because another installation has that port.
+ */
 function listPortDoubts(
   { portName }: ConnectionRequest,
   { resolvedConnection }: EvaluatedConnection,

@@ -1,5 +1,6 @@
 /** Finds workloads that run as "default" because they lack the serviceAccountName of the account that was made for them. */
 
+import { folderOfPath } from '../../../base/file-names.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import { listAccountUses } from '../../../cluster/account-use.ts'
 import type { ManifestIndex } from '../../../cluster/cluster.ts'
@@ -56,7 +57,7 @@ function findForgottenAccount(
 
 const groupUsesByNamespace = (cluster: ManifestIndex) => groupBy(listAccountUses(cluster), use => use.namespace)
 
-const folderOf = ({ uri }: KubernetesObject): string => uri.slice(0, uri.lastIndexOf('/') + 1)
+const folderOf = ({ uri }: KubernetesObject): string => folderOfPath(uri)
 
 /** For a request of a "default" account: the forgotten accounts of its namespace that can send the request. */
 export function listForgottenSenders(
