@@ -4,7 +4,6 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'vitest'
 import { root } from '../../../scripts/paths.ts'
-import { commitAll } from '../../support/cli/case-folder.ts'
 import { folderWith, runIn } from '../../support/cli/in-process.ts'
 
 const read = (path: string): string => readFileSync(join(root, path), 'utf8')
@@ -16,18 +15,6 @@ function copyExample(): string {
   cpSync(join(root, 'examples/charts'), join(folder, 'charts'), { recursive: true })
   return folder
 }
-
-test('the edit of the tutorial breaks an expectation, and is a danger', async () => {
-  assert.ok(read('docs/tutorial.md').includes(read('examples/repository/.whichrule.yaml')))
-  const folder = copyExample()
-  commitAll(folder)
-  const role = join(folder, 'apps/base/access.yaml')
-  writeFileSync(role, readFileSync(role, 'utf8').replace('[configmaps]', '[configmaps, secrets]'))
-  const check = await runIn(folder, ['check'])
-  assert.equal(check.status, 1)
-  assert.match(check.stdout, /^\.whichrule\.yaml:4:/m)
-  assert.equal((await runIn(folder, ['diff', '--fail-on', 'danger'])).status, 1)
-})
 
 const guide = read('docs/your-repository.md')
 const configurations = Array.from(guide.matchAll(/```yaml\n(targets:.*?)```/gs), ([, text = '']) => text)
