@@ -110,6 +110,7 @@ async function seeMatchingRule(code: VsCode, step: TutorialStep): Promise<void> 
   await setField('Resource', 'secrets')
   await seeInAnswer(code, step.label('Logged at level Metadata'), 'Rule 3 is the first match')
   await code.answerPage.getByText(step.label('All rules')).click()
+  await code.answerPage.getByText(step.label('2 other rules')).click()
 }
 
 async function repairForbidden(code: VsCode, step: TutorialStep): Promise<void> {
