@@ -2,32 +2,33 @@
 
 import {
   type DetectionSettings,
+  hasWordsOfSupportedObject,
   isLargeWithoutObjects,
-  mayContainSupportedObject,
 } from '../../analyzers/find-analyzer.ts'
 import { analyzers } from '../../analyzers/index.ts'
 import type { SourceText } from '../../api/text.ts'
 import { isKustomization } from '../../base/file-names.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { prefilter } from '../../base/prefilter.ts'
-import { mayHaveClusterObjects } from '../../cluster/pod-places.ts'
+import { hasWordsOfClusterObject } from '../../cluster/pod-places.ts'
 import { parsedLength } from '../../yaml/parse/stream.ts'
 import { mayHaveDeployer } from './deployers.ts'
 
 /** Checks whether a file may contain a relevant object. This is a quick text prefilter, because most files do not. */
 export const mayBeManifest = (source: SourceText, settings: DetectionSettings = {}): boolean =>
-  !isLargeWithoutObjects(source.text) && hasWordsOfManifest(source, settings)
+  !isLargeWithoutObjects(source.text) && mayHaveRelevantObject(source, settings)
 
-const hasWordsOfManifest = prefilter(
-  ({ uri, text }: SourceText, settings: DetectionSettings): boolean =>
-    mayContainSupportedObject(text, analyzers, settings) ||
-    mayHaveClusterObjects(text) ||
-    isKustomization(uri) ||
-    OF_KUSTOMIZE.test(text) ||
-    text.includes('serviceAccount') ||
-    mayHaveDeployer(text) ||
-    mayBeNamedByRole(text),
-)
+/** Whether a text has a word of a relevant object or of a kustomize input. For a file that is not analyzed, this is a heuristic. */
+export const hasWordsOfManifest = ({ uri, text }: SourceText, settings: DetectionSettings = {}): boolean =>
+  hasWordsOfSupportedObject(text, analyzers, settings) ||
+  hasWordsOfClusterObject(text) ||
+  isKustomization(uri) ||
+  OF_KUSTOMIZE.test(text) ||
+  text.includes('serviceAccount') ||
+  mayHaveDeployer(text) ||
+  mayBeNamedByRole(text)
+
+const mayHaveRelevantObject = prefilter(hasWordsOfManifest)
 
 /**
  * Matches ConfigMaps and Secrets, which kustomize also renames in a role's resourceNames. Large files, such as
