@@ -62,7 +62,7 @@ objects:
     real: accepted
     versions: 1.24
     reason: *null-field
-  - cases: [update ... metadata.name... and ...extra = null]
+  - cases: [update ... metadata.name... and ...extra = null, update ...extra = null and metadata.name...]
     whichrule: rejected at ...extra
     real: '...'
     versions: 1.31-1.34

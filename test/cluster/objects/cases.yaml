@@ -75,6 +75,7 @@ examples:
       - roleRef.apiGroup removed
       - roleRef removed
       - metadata.name = "web" and subjects[1].extra = null
+      - subjects[1].extra = null and metadata.name = "web"
       - subjects removed
 
   - object:
