@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import type { SourceText } from '../../../../server/src/index.ts'
-import type { CaseSet } from '../connection-cases.ts'
+import { withEndTypes } from '../../../../server/src/request/line/connection.ts'
+import type { CaseSet, ConnectionCase } from '../connection-cases.ts'
 
 export interface ReadSet extends CaseSet {
   texts: SourceText[]
@@ -20,6 +21,8 @@ export const scenarioSets = (): ReadSet[] =>
 
 const withTexts = (set: CaseSet, folder: URL): ReadSet => ({
   ...set,
+  // Like a request document, a table leaves out the types of its ends.
+  cases: set.cases.map(one => withEndTypes(one) as ConnectionCase),
   texts: set.manifestFiles.map(uri => ({ uri, text: readFileSync(new URL(uri, folder), 'utf8') })),
 })
 
