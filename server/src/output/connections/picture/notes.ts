@@ -73,8 +73,8 @@ const OPEN = [
 
 /**
  * Returns a note per direction that counts the workloads without a policy: "2 of 5 workloads … (no ingress policy)." A
- * workload is not counted if templates, other engines or hostNetwork can change that. Pods that only a selector describes
- * are no workload.
+ * workload is not counted if templates, other engines or hostNetwork can change that. Pods that are known only from a
+ * selector are not counted either.
  */
 function describeUnselectedWorkloads({ ends, inScope, verdicts }: Reach): string[] {
   const workloads = ends.slice(0, inScope).flatMap(end => (end.type === 'workload' && !end.podLabels ? end : []))
