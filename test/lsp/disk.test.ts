@@ -6,7 +6,7 @@ import { describe, test, vi } from 'vitest'
 import { IS_WINDOWS, POSIX_ADVICE } from '../setup/posix-tests.ts'
 import { type Files, folderWith } from '../support/cli/in-process.ts'
 import { useStoppedClock } from './editor.ts'
-import { ROLE_FILE, startEditor } from './history/editor.ts'
+import { LONGEST_REST_MS, ROLE_FILE, startEditor } from './history/editor.ts'
 import { binding, chart, role } from './history/manifests.ts'
 
 useStoppedClock()
@@ -55,8 +55,34 @@ test('a burst of events causes one comparison at once, and one at its end', asyn
   const before = await countListings()
   for (let index = 0; index < 200; index++) editor.reportChanges(`repo/dist/${index}.js`)
   assert.equal(await countListings(), before + 1)
-  vi.advanceTimersByTime(10_000)
+  vi.advanceTimersByTime(LONGEST_REST_MS)
   assert.equal(await countListings(), before + 2)
+})
+
+test.each([
+  ['a log', 'repo/app.log', 0],
+  ['a manifest', ROLE_FILE, 1],
+  ['a Go file', 'repo/main.go', 1],
+  ['any file of a chart', 'repo/shop/notes.txt', 1],
+  ['a folder', 'repo/shop', 1],
+])('a change of %s (%s) causes %i comparisons', async (_, path, count) => {
+  const otherFiles = { 'repo/app.log': '', 'repo/main.go': '', 'repo/shop/notes.txt': '' }
+  const { editor } = await startWith({ ...chart('repo/shop', 'ada'), ...otherFiles })
+  await vi.waitUntil(() => editor.readScreen().answer, 30_000)
+  await editor.ask('whichrule/currentTarget')
+  const before = editor.listings.length
+  editor.reportChanges(path)
+  await editor.ask('whichrule/currentTarget')
+  assert.equal(editor.listings.length - before, count)
+})
+
+test('a file that could not be read is tried again, although it has not changed', async () => {
+  const { editor, listUsers, write } = await startWith({})
+  editor.lockedUris.add(editor.uriOf(BINDING))
+  write(BINDING, binding('ada'))
+  assert.deepEqual(await listUsers(), [])
+  editor.lockedUris.clear()
+  assert.deepEqual(await listUsers(), ['ada'])
 })
 
 test('an answer that a keystroke renews does not compare the disk, but a new question does', async () => {

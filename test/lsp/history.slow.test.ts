@@ -6,7 +6,7 @@ import { runsOf } from '../support/amount.ts'
 import { folderWith } from '../support/cli/in-process.ts'
 import { randomFrom } from '../support/random.ts'
 import { useStoppedClock } from './editor.ts'
-import { type Editor, type Platform, ROLE_FILE, startEditor } from './history/editor.ts'
+import { type Editor, LONGEST_REST_MS, type Platform, ROLE_FILE, startEditor } from './history/editor.ts'
 import { binding, role } from './history/manifests.ts'
 import {
   ACTIONS,
@@ -64,7 +64,13 @@ async function askEverything(editor: Editor, paths: readonly string[]) {
 
 /** Waits until an editor shows what `readExpected` returns. */
 const expectScreen = (editor: Editor, readExpected: () => object) =>
-  vi.waitFor(() => assert.deepEqual(editor.readScreen(), readExpected()), { timeout: 30_000, interval: 20 })
+  vi.waitFor(
+    () => {
+      vi.advanceTimersByTime(LONGEST_REST_MS)
+      assert.deepEqual(editor.readScreen(), readExpected())
+    },
+    { timeout: 30_000, interval: 20 },
+  )
 
 async function compareWithFreshEditor(history: History, platform: Platform): Promise<void> {
   const { top, editor, latePaths } = history

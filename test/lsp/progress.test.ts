@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict'
-import { afterEach, beforeEach, test, vi } from 'vitest'
+import { afterEach, beforeEach, onTestFinished, test, vi } from 'vitest'
 import {
   CancellationToken,
   CancellationTokenSource,
   type ClientCapabilities,
+  FileChangeType,
   LSPErrorCodes,
   type ProgressToken,
   WorkDoneProgress,
@@ -35,12 +36,17 @@ async function until(isTrue: () => boolean): Promise<void> {
 
 /** A client whose workspace is being read until the test calls `finishReading`. */
 async function startReading(capabilities: ClientCapabilities) {
-  let finishReading = () => {}
-  const listed = new Promise<string[]>(resolve => {
-    finishReading = () => resolve([])
-  })
+  let finishListing = () => {}
+  let listed: Promise<string[]>
+  const holdListings = () => {
+    listed = new Promise(resolve => {
+      finishListing = () => resolve([])
+    })
+  }
+  holdListings()
   const shown: Shown[] = []
-  const host = { files: { list: () => listed, read: async () => '' } }
+  const list = vi.fn(() => listed)
+  const host = { files: { list, read: async () => '', stamp: () => '' } }
   const client = await startClient({ capabilities, host, workspaceFolders: ['file:///work'] }, connection => {
     connection.onRequest(WorkDoneProgressCreateRequest.type, ({ token }) => {
       const progress: Shown = { token, hasEnded: false }
@@ -55,7 +61,15 @@ async function startReading(capabilities: ClientCapabilities) {
     client.connection.sendRequest('whichrule/explain', { textDocument: { uri: URI }, request: 'get pods' })
   /** The server has then handled all earlier messages. */
   const roundTrip = () => client.connection.sendRequest('textDocument/foldingRange', { textDocument: { uri: URI } })
-  return { client, shown, finishReading, explain, roundTrip }
+  return {
+    client,
+    shown,
+    holdListings,
+    finishReading: () => finishListing(),
+    explain,
+    roundTrip,
+    countListings: () => list.mock.calls.length,
+  }
 }
 
 test('Reading for long is shown until it ends, and cannot be canceled', async () => {
@@ -69,6 +83,49 @@ test('Reading for long is shown until it ends, and cannot be canceled', async ()
   )
   finishReading()
   await until(() => shown.every(({ hasEnded }) => hasEnded))
+})
+
+test('A slow comparison after an event is not shown, but a question that waits for it is', async () => {
+  const { client, shown, holdListings, finishReading, explain, roundTrip } = await startReading(WITH_PROGRESS)
+  finishReading()
+  await explain()
+  holdListings()
+  const changes = [{ uri: 'file:///work/build/main.o', type: FileChangeType.Created }]
+  await client.connection.sendNotification('workspace/didChangeWatchedFiles', { changes })
+  await roundTrip()
+  vi.advanceTimersByTime(PROGRESS_DELAY_MS)
+  await roundTrip()
+  assert.equal(shown.length, 0)
+  const answer = explain()
+  await roundTrip()
+  vi.advanceTimersByTime(PROGRESS_DELAY_MS)
+  await until(() => shown[0]?.message !== undefined)
+  assert.equal(shown[0]?.message, 'Explaining the request')
+  finishReading()
+  await answer
+})
+
+test('Events rest for 50 times as long as the last comparison took', async () => {
+  const { client, holdListings, finishReading, explain, roundTrip, countListings } = await startReading(WITH_PROGRESS)
+  finishReading()
+  await explain()
+  const reportFocus = () => client.connection.sendNotification('workspace/didChangeWatchedFiles', { changes: [] })
+  const now = vi.spyOn(performance, 'now').mockReturnValue(0)
+  onTestFinished(() => now.mockRestore())
+  holdListings()
+  await reportFocus()
+  await roundTrip()
+  now.mockReturnValue(200)
+  finishReading()
+  await reportFocus()
+  await roundTrip()
+  const before = countListings()
+  vi.advanceTimersByTime(9_999)
+  await roundTrip()
+  assert.equal(countListings(), before)
+  vi.advanceTimersByTime(1)
+  await roundTrip()
+  assert.equal(countListings(), before + 1)
 })
 
 test('Short work is not shown', async () => {

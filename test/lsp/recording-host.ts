@@ -9,6 +9,8 @@ export function createRecordingHost() {
   assert.ok(files)
   const readUris: string[] = []
   const listings: (readonly string[])[] = []
+  /** Reading these files fails, as if another program had locked them. */
+  const lockedUris = new Set<string>()
   const recordingFiles: FileSource = {
     ...files,
     list(folders) {
@@ -17,8 +19,8 @@ export function createRecordingHost() {
     },
     read(uri) {
       readUris.push(uri)
-      return files.read(uri)
+      return lockedUris.has(uri) ? Promise.reject(new Error('EBUSY: resource busy or locked')) : files.read(uri)
     },
   }
-  return { host: { ...host, files: recordingFiles }, readUris, listings }
+  return { host: { ...host, files: recordingFiles }, readUris, listings, lockedUris }
 }

@@ -19,6 +19,9 @@ export type Platform = 'node' | 'browser'
 /** The file that questions are asked in. It is always open. */
 export const ROLE_FILE = 'repo/role.yaml'
 
+/** After this time, the server no longer rests from its last comparison with the disk, however slow that was. */
+export const LONGEST_REST_MS = 60_000
+
 export type Editor = Awaited<ReturnType<typeof startEditor>>
 
 /** Starts an editor for these workspace folders. All paths are relative to `top`. */
@@ -26,7 +29,7 @@ export async function startEditor(top: string, folders: readonly string[], platf
   const uriOf = (path: string) => `${pathToFileURL(top).href}/${path}`
   const about = (path: string) => ({ textDocument: { uri: uriOf(path) } })
   const openFolders = new Set(folders)
-  const { host, readUris, listings } = createRecordingHost()
+  const { host, readUris, listings, lockedUris } = createRecordingHost()
   const client = await startClient(
     {
       host: platform === 'node' ? host : {},
@@ -66,6 +69,7 @@ export async function startEditor(top: string, folders: readonly string[], platf
     client,
     readUris,
     listings,
+    lockedUris,
     folders: openFolders,
     uriOf,
     ask,
