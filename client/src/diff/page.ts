@@ -1,3 +1,4 @@
+import { titleOfTarget } from '../../../server/src/api/answer-notes.ts'
 import type { DiffLocation } from '../../../server/src/api/diff.ts'
 import { groupBy } from '../../../server/src/base/group-by.ts'
 import type { DiffResult } from '../../../server/src/lsp/protocol.ts'
@@ -19,12 +20,14 @@ export function renderDiffPage(
     return `<p>${escapeHtml(label)}: ${names.join(', ')}</p>`
   }
   const blockHtml = ({ location, targets, lines, list }: Block) => {
+    // A file that is in no target has the target "".
+    const targetTitles = targets.filter(target => target !== '').map(titleOfTarget)
     const cause = [
       location && `${escapeHtml(location.object)}${location.isRemoved ? ' (removed)' : ''}`,
       location && sentencePartHtml(linkTo(location)),
       location?.release &&
         `from ${escapeHtml(location.release.object)} at ${sentencePartHtml(linkTo(location.release))}`,
-      hasSeveralTargets && targets.length > 0 && escapeHtml(`in ${targets.join(', ')}`),
+      hasSeveralTargets && targetTitles.length > 0 && escapeHtml(`in ${targetTitles.join(', ')}`),
     ].filter(Boolean)
     return [
       cause.length > 0 && `<p class="notes cause">${cause.join(' · ')}</p>`,

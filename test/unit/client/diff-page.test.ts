@@ -20,3 +20,12 @@ it('starts with the change, and links the objects without a visible effect under
     /User ann.*Not certain<\/h2>\n<p>Changed, but these files show no effect: <a [^>]+>Role &lt;a&gt;<\/a><\/p>.*A note/s,
   )
 })
+
+it('names the targets of a change, but none for a file that is in no target', () => {
+  const notCompared = ['', '.', 'prod'].map((target, i) => ({ target, reason: `reason ${i}` }))
+  const { omissions } = buildDiffSections({ ...diffAfter({}, {}), notCompared })
+  const result = { totals: '', limits: [], blocks: [], uncertainBlocks: omissions, notes: [] }
+  const html = renderDiffPage('', result, '', place => ({ text: place.uri, place }))
+  const causes = Array.from(html.matchAll(/"notes cause">([^<]*)/g), ([, cause]) => cause)
+  expect(causes).toEqual(['in the current folder', 'in prod'])
+})

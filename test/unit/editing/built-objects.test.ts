@@ -20,17 +20,52 @@ const withFiles = (files: readonly SourceText[], texts: Record<string, string>):
   ...Object.entries(texts).map(([uri, text]) => ({ uri, text })),
 ]
 
-const listSections = (markdown: string) => Array.from(markdown.matchAll(/^\*\*In (.*)\*\*$/gm), ([, name]) => name)
+const listSections = (markdown: string) =>
+  Array.from(markdown.matchAll(/^\*\*In (.*)\*\*$/gm), ([, name]) => name?.replaceAll('\\', ''))
+
+const application = (overlay: string) => `apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata: {name: ${overlay}, namespace: argocd}
+spec:
+  source: {repoURL: https://git.example.com/shop.git, path: ${overlay}}
+  destination: {server: https://kubernetes.default.svc}
+`
+
+const APPLICATIONS = { 'argocd/dev.yaml': application('dev'), 'argocd/prod.yaml': application('prod') }
 
 describe('a hover in a base', () => {
-  test('has a section for each overlay, and the later one only has what differs', () => {
+  test('has a section for each overlay, and each is whole', () => {
     assert.deepEqual(hoverIn(OVERLAYS, POLICY, SELECTOR).split('\n\n'), [
       '**In dev**',
       'Selects pods with app=stock in namespace trial. In these files: Deployment dev-stock.',
       'The pods in this namespace that the policy applies to. An empty or missing selector selects all pods.',
       '**In prod**',
       'Selects pods with app=stock in namespace market. In these files: no workload.',
+      'The pods in this namespace that the policy applies to. An empty or missing selector selects all pods.',
     ])
+  })
+
+  test('keeps the headings of ingress and egress in each section', () => {
+    const policy = `${textOf(OVERLAYS, POLICY)}  egress:\n    - to:\n        - podSelector: {}\n`
+    const markdown = hoverIn(
+      withFiles(OVERLAYS, { [POLICY]: policy.replace(/.*policyTypes.*\n/, '') }),
+      POLICY,
+      'ki|nd',
+    )
+    for (const section of markdown.split('**In prod**')) assert.match(section, /Ingress.*1\. .*Egress.*1\. /s)
+  })
+
+  test('names the built object if one target applies several overlays', () =>
+    assert.deepEqual(listSections(hoverIn(withFiles(OVERLAYS, APPLICATIONS), POLICY, SELECTOR)), [
+      'argocd (NetworkPolicy trial/dev-stock)',
+      'argocd (NetworkPolicy market/stock)',
+    ]))
+
+  test('has no section for one item of a List', () => {
+    const item = (name: string) =>
+      `- apiVersion: networking.k8s.io/v1\n  kind: NetworkPolicy\n  metadata: {name: ${name}}\n  spec:\n    podSelector: {}\n`
+    const files = withFiles([], { 'list.yaml': `apiVersion: v1\nkind: List\nitems:\n${item('a')}${item('b')}` })
+    assert.match(hoverIn(files, 'list.yaml', SELECTOR), /^Selects every pod/)
   })
 
   test('starts with the selected target', () =>
@@ -88,11 +123,19 @@ describe('a hover and a patch', () => {
       'The label app must be till. In these files: Deployment till.',
     ))
 
-  test('an overlay that replaces the line has no section', () =>
+  test('an overlay that replaces the line has no section, and the other one is named', () =>
     assert.equal(
       hoverIn(REPLACED, POLICY, 'app: st|ock'),
-      'The label app must be stock. In these files: Deployment dev-stock.',
+      '**In dev**\n\nThe label app must be stock. In these files: Deployment dev-stock.',
     ))
+
+  test('that also holds if one target applies both overlays', () =>
+    assert.deepEqual(listSections(hoverIn(withFiles(REPLACED, APPLICATIONS), POLICY, 'app: st|ock')), [
+      'argocd (NetworkPolicy trial/dev-stock)',
+    ]))
+
+  test('overlays that agree about a line are not named', () =>
+    assert.match(hoverIn(REPLACED, 'base/access.yaml', 've|rbs'), /^(?!\*\*In ).*verb/s))
 })
 
 test('an inlay hint does not call a field missing that only the patch lacks', () => {
