@@ -143,7 +143,7 @@ test('A value leads to the file that overrides it, also from a subchart', async 
 
 test('A name that a template prints cannot be renamed', async () => {
   const { ask, positionOf } = await openChart()
-  const params = { position: positionOf(RBAC, '-app'), newName: 'other' }
+  const params = { position: positionOf(RBAC, '-reader'), newName: 'other' }
   await assert.rejects(ask('textDocument/rename', RBAC, params), /A template prints this name/)
 })
 

@@ -154,6 +154,13 @@ test('a rule of the generated role leads to its marker', async () => {
   assert.ok(JSON.stringify(hover).includes(`(<${GO}#L11>)`))
 })
 
+test('the generated role is not renamed, because controller-gen would write the old name again', async () => {
+  const { client } = await openWorkspace()
+  client.open(textOf(ROLE), ROLE)
+  const params = { textDocument: { uri: ROLE }, position: { line: 4, character: 10 }, newName: 'other' }
+  await assert.rejects(client.connection.sendRequest('textDocument/rename', params), /controller-gen writes this role/)
+})
+
 test('Go files are only read when the workspace has a role, and never tests or vendored code', async () => {
   const goUris = [GO, `${FOLDER}/main_test.go`, `${FOLDER}/vendor/library/main.go`]
   const { client, save, explain, readUris } = await openWorkspace(new Map(goUris.map(uri => [uri, textOf(GO)])))

@@ -121,6 +121,11 @@ test('A subject and its account are highlighted together, and other words are le
   assert.equal(await ask('documentHighlight', 'binding', 'subjects'), null)
 })
 
+test('A name without references is left to the editor', async () => {
+  assert.equal(await ask('documentHighlight', 'binding', 'readers'), null)
+  assert.deepEqual(await ask('references', 'binding', 'readers', { context: { includeDeclaration: true } }), [])
+})
+
 test('A role is renamed with its bindings, in quotes where YAML needs them', async () => {
   const { changes = {} } = await ask<WorkspaceEdit>('rename', 'binding', 'reader }', { newName: 'yes' })
   const edits = Object.entries(changes).flatMap(([uri, own]) =>
@@ -135,9 +140,23 @@ test('A role is renamed although a patch has its name for another kind', async (
   assert.deepEqual(Object.keys(changes), [uriOf('roles'), uriOf('binding')])
 })
 
+const fluxWithPatchOf = (kind: string) => `apiVersion: kustomize.toolkit.fluxcd.io/v1
+kind: Kustomization
+metadata: { name: shop }
+spec:
+  patches: [{ target: { kind: ${kind}, name: reader }, patch: '[]' }]
+`
+
+test('A role is renamed although Flux patches another kind with its name', async () => {
+  const more = { flux: fluxWithPatchOf('Deployment') }
+  const { changes = {} } = await ask<WorkspaceEdit>('rename', 'binding', 'reader }', { newName: 'a' }, more)
+  assert.deepEqual(Object.keys(changes), [uriOf('roles'), uriOf('binding')])
+})
+
 const REFUSED: [text: string, newName: string, more: Record<string, string>, message: RegExp][] = [
-  ['front', 'shop', {}, /roles.yaml uses the name/],
-  ['readers', 'a', {}, /Only roles and service accounts/],
+  ['front', 'shop', {}, /Only roles/],
+  ['readers', 'a', {}, /Only roles that are in these files/],
+  ['reader }', 'a', { flux: fluxWithPatchOf('Role') }, /flux.yaml uses the name/],
   ['reader }', 'a/b', {}, /not a valid name/],
   ['reader }', 'a', { copy: FILES.roles }, /another Role "reader"/],
   ['reader }', 'a', { taken: FILES.roles.replaceAll('reader', 'a') }, /already is a Role "a"/],

@@ -3,7 +3,7 @@ import { describe, it } from 'vitest'
 import { refactoringsAt } from '../../../server/src/features/editor/refactorings.ts'
 import { parseStream } from '../../../server/src/yaml/parse/stream.ts'
 import { withEdits } from '../../support/ranges.ts'
-import { snapshotOf } from '../../support/snapshot.ts'
+import { snapshotOf, snapshotOfTexts } from '../../support/snapshot.ts'
 import { cursorIn } from './cursor.ts'
 
 const URI = 'file:///policies.yaml'
@@ -218,5 +218,26 @@ describe('refactorings', () => {
       const again = refactoringsAt(URI, stream, position, { snapshot }).map(({ title }) => title)
       assert.ok(!again.includes(choose), `${choose}\n${after}`)
     }
+  })
+})
+
+describe('in the files of a kustomization', () => {
+  const HEADER = `${HEAD}metadata:\n  name: web\nspec:\n`
+  const texts: Record<string, string> = {
+    'base/kustomization.yaml': 'resources: [policy.yaml]\n',
+    'base/policy.yaml': `${HEADER}  podSelector: {matchLabels: {app: web}}\n  policyTypes: [Ingress]\n`,
+    'prod/kustomization.yaml': 'namespace: shop\nresources: [../base]\npatches: [{path: patch.yaml}]\n',
+    'prod/patch.yaml': `${HEADER}  egress:\n  - ports: [{port: 443}]\n`,
+  }
+  const snapshot = snapshotOfTexts(Object.entries(texts).map(([uri, text]) => ({ uri, text })))
+  const listAtKind = (uri: string) =>
+    refactoringsAt(uri, parseStream(texts[uri] ?? ''), { line: 1, character: 1 }, { snapshot })
+
+  it('a patch gets none that need the whole policy', () => assert.deepEqual(listAtKind('prod/patch.yaml'), []))
+
+  it("a base keeps them, and does not get its overlay's namespace", () => {
+    const [denyAll] = listAtKind('base/policy.yaml')
+    assert.equal(denyAll?.title, DENY_IN)
+    assert.doesNotMatch(JSON.stringify(denyAll.edits), /shop/)
   })
 })

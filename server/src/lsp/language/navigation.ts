@@ -102,9 +102,11 @@ function findHelmValues({ text, deployed, streamDocument, position }: Cursor) {
 
 export const handleReferences = createCursorHandler((cursor, { context }: ReferenceParams): Location[] => {
   const { navigation } = cursor
-  if (!navigation) return []
+  const references = navigation?.references() ?? []
+  // Any YAML document is an object, so a declaration without references would be a result in every file.
+  if (!navigation || references.length === 0) return []
   const definitions = context?.includeDeclaration ? navigation.definitions : []
-  return toLocations(cursor, [...definitions, ...navigation.references()])
+  return toLocations(cursor, [...definitions, ...references])
 })
 
 /**
@@ -116,10 +118,9 @@ export const handleDocumentHighlights = createCursorHandler((cursor): DocumentHi
   const { uri } = cursor.text
   if (!navigation?.word) return null
   const isSelector = navigation.word.at.part === 'entry'
-  const places = [
-    ...navigation.definitions.filter(({ object }) => object.uri === uri),
-    ...(isSelector ? [] : navigation.references(uri)),
-  ]
+  const references = isSelector ? [] : navigation.references(uri)
+  if (!navigation.origin && references.length === 0) return null
+  const places = [...navigation.definitions.filter(({ object }) => object.uri === uri), ...references]
   const locations = toLocations(cursor, places).filter(location => location.uri === uri)
   return locations.length === 0 ? null : locations.map(({ range }) => ({ range }))
 })
