@@ -19,6 +19,15 @@ test('The server says who it is and what it offers', async () => {
   })
 })
 
+test('Only other editors than VS Code are offered folding and on-type formatting', async () => {
+  const listOffers = async (commands: boolean) => {
+    const { capabilities } = (await startClient({ initializationOptions: { commands } })).server
+    return [capabilities.foldingRangeProvider, capabilities.documentOnTypeFormattingProvider]
+  }
+  assert.deepEqual(await listOffers(false), [true, { firstTriggerCharacter: ':' }])
+  assert.deepEqual(await listOffers(true), [undefined, undefined])
+})
+
 test('A client that can do little is offered what it can use', async () => {
   const { server, registered } = await startClient({ capabilities: PLAIN })
   assert.equal(server.capabilities.diagnosticProvider, undefined)

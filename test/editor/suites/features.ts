@@ -8,7 +8,6 @@ import {
   DiagnosticTag,
   type DocumentSymbol,
   env,
-  type FoldingRange,
   languages,
   Position,
   type TextDocument,
@@ -202,17 +201,6 @@ describe('a policy that is written', () => {
       names.some(name => /2.*RequestResponse.*pods/.test(name)),
       names.join('\n'),
     )
-  })
-
-  it('folds by rule', async () => {
-    const document = await open('policy.yaml')
-    const ranges = await eventually(async () => {
-      const found = await commands.executeCommand<FoldingRange[]>('vscode.executeFoldingRangeProvider', document.uri)
-      assert.ok(found?.length)
-      return found
-    })
-    const { line } = rangeOf(document, '- level: RequestResponse').start
-    assert.deepEqual(ranges.find(({ start }) => start === line)?.end, line + 3)
   })
 
   it('has a code lens above it', async () => {

@@ -80,7 +80,7 @@ describe("together with Red Hat's YAML extension", () => {
   let broken: TextDocument
 
   before(async () => {
-    assert.ok(other, 'the other extension is there')
+    await commands.executeCommand('yaml.startServer')
     broken = await workspace.openTextDocument({ language: 'yaml', content })
     await window.showTextDocument(broken)
   })

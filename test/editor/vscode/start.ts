@@ -1,4 +1,5 @@
-import { join } from 'node:path'
+import { cpSync } from 'node:fs'
+import { basename, join } from 'node:path'
 import { chromium } from 'playwright-core'
 import { command } from '../../../scripts/install/command.ts'
 import { root } from '../../../scripts/paths.ts'
@@ -24,12 +25,15 @@ export interface VsCodeAddress {
 export interface StartOptions {
   readonly version: Version
   readonly settings?: Settings
+  /** Absolute paths of the folders of other extensions that are installed. */
+  readonly others?: readonly string[]
 }
 
 /** Starts a VS Code without a window, with the built extension installed as a user would install it. */
 export async function startVsCode({
   version,
   settings,
+  others = [],
 }: StartOptions): Promise<{ address: VsCodeAddress; stop(): Promise<void> }> {
   const { folder, data, logs, remove } = copyWorkspace(undefined)
   const vsix = join(folder, 'whichrule.vsix')
@@ -37,6 +41,7 @@ export async function startVsCode({
     installVsCode(version),
     command(process.execPath, ['scripts/package.mjs', vsix], { cwd: root }),
   ])
+  for (const other of others) cpSync(other, join(data, 'extensions', basename(other)), { recursive: true })
   await installExtension(installation, vsix, data)
   const log = join(logs, 'server.log')
   const browser = await chromium.launchServer({ ...launchOptions(installation), host: '127.0.0.1' })

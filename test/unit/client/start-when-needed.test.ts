@@ -10,6 +10,10 @@ vi.mock('vscode', () => {
     return { dispose: () => listeners.delete(name) }
   }
   return {
+    languages: {
+      match: (filters: { language?: string }[], { languageId }: { languageId: string }) =>
+        filters.filter(({ language }) => language === languageId).length,
+    },
     workspace: {
       textDocuments: [],
       getConfiguration: () => ({ get: () => true }),

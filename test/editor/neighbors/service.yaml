@@ -1,0 +1,7 @@
+apiVersion: v1
+kind: Service
+metadata:
+  name: debug
+spec:
+  selector:
+    app: debug

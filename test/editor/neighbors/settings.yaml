@@ -1,0 +1,9 @@
+server:
+  defaults: &defaults
+    timeout: 30
+  routes:
+    - path: /orders
+      <<: *defaults
+    - path: /stock
+logging:
+  level: debug
