@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, inject, test } from 'vitest'
 import { inWindow } from './in-window.ts'
+import { insist } from './vscode/gestures/insist.ts'
 import {
   eventually,
   findEditor,
@@ -57,7 +58,12 @@ const suggestionsOf = (code: VsCode) => code.page.locator('.suggest-widget.visib
 /** The colon must close the suggestions, also if another extension makes it part of the word. */
 async function typeKeyAndEnter(code: VsCode, key: string): Promise<void> {
   await code.type(key)
-  await code.complete()
+  // A list that Ctrl+Space has opened would stay, so the last letter is typed again until one opens automatically.
+  const retypeLastLetter = async () => {
+    await code.page.keyboard.press('Backspace')
+    await code.type(key.slice(-1))
+  }
+  await insist('open the suggestions', retypeLastLetter, suggestionsOf(code))
   await code.type(':')
   await suggestionsOf(code).waitFor({ state: 'hidden' })
   await code.type('\n')

@@ -107,7 +107,6 @@ const WORDING_EXEMPTIONS: Record<string, readonly string[]> = {
     'server/src/base/wording.ts',
     'server/src/cli/formats/coverage.ts',
     'server/src/cli/formats/served.ts',
-    'server/src/features/editor/hover-sections.ts',
   ],
   'reads the output of another program': [
     'server/src/helm/render/render.ts',
