@@ -4,7 +4,7 @@ import { distinctBy } from '../../server/src/base/distinct-by.ts'
 import { openWorkspace, type SourceText } from '../../server/src/index.ts'
 import { formatMinor, NEWEST, OLDEST } from '../../server/src/kubernetes/version.ts'
 import { PRESETS } from '../../server/src/rules/presets.ts'
-import { applySafeFixes, findWeakenedRequests, isAcceptedWithSafeFix } from '../support/safe-fixes.ts'
+import { applySafeFixes, findForbiddenEffects } from '../support/safe-fixes.ts'
 import { checkOrThrow } from '../support/strict-check.ts'
 import { type Checkout, readFile } from './checkout.ts'
 
@@ -60,7 +60,7 @@ function assertAnswersHaveTraces(file: SourceText): void {
 }
 
 function assertFixesAreSafe(file: SourceText): void {
-  if (!isAcceptedWithSafeFix(file)) return
-  const [request] = findWeakenedRequests(file, applySafeFixes(file))
-  assert.ok(request === undefined, `The safe fixes allow this request, or record less of it: ${request}`)
+  const fixedFiles = applySafeFixes([file])
+  const [effect] = fixedFiles ? findForbiddenEffects([file], fixedFiles) : []
+  assert.ok(effect === undefined, `The safe fixes have this effect: ${JSON.stringify(effect)}`)
 }

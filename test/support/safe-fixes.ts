@@ -1,11 +1,12 @@
-/** Checks that the safe fixes of a file allow nothing more and record nothing less. */
+/** Checks the promises of the fixes that are applied without asking. */
 import assert from 'node:assert/strict'
 import { fixTexts } from '../../server/src/features/fix/fix-texts.ts'
 import {
-  type Connection,
   check,
+  diff,
   type Explanation,
   openWorkspace,
+  type Problem,
   parseRequest,
   type Request,
   type SourceText,
@@ -54,65 +55,52 @@ const recorded = ({ outcome }: Explanation & { kind: 'audit-policy' }) => ({
   stages: (outcome.events ?? []).length,
 })
 
-/** Connections between pods with the labels, and to the ports, that the texts name. */
-function connectionsIn(texts: readonly string[]): Connection[] {
-  const all = texts.join('\n')
-  const pairs = [...all.matchAll(/([\w./-]+): *"?([\w.-]+)"?/g)].map(([, key = '', value = '']) => ({ [key]: value }))
-  const labels = [{}, ...pairs.filter(pair => !Object.keys(pair).some(key => FIELDS.has(key)))].slice(0, MAX_LABELS)
-  const ports = [53, 80, 8080, ...[...all.matchAll(/port: *(\d+)/g)].map(([, port]) => Number(port))]
-  const namespace = /namespace: *([\w-]+)/.exec(all)?.[1] ?? 'default'
-  const ends = labels.flatMap(podLabels =>
-    [namespace, 'kube-system'].map(one => ({ type: 'selector' as const, namespace: one, podLabels })),
-  )
-  const own = labels.map(podLabels => ({ type: 'selector' as const, namespace, podLabels }))
-  return [...new Set(ports)]
-    .slice(0, MAX_PORTS)
-    .flatMap(port =>
-      (['TCP', 'UDP'] as const).flatMap(protocol =>
-        own.flatMap(pod =>
-          ends.flatMap(end => [pod, end].map((from, i) => ({ from, to: i === 0 ? end : pod, protocol, port }))),
-        ),
-      ),
-    )
+/** `diff` lists one example for each pair of rules, so these requests are asked directly. */
+function findRequestsLoggedLess(before: readonly SourceText[], after: readonly SourceText[]): Request[] {
+  if (!before.some(({ text }) => text.includes('level'))) return []
+  const [old, now] = [openWorkspace(before).explain, openWorkspace(after).explain]
+  return API_REQUESTS.filter(request => {
+    const answers = now(request)
+    return old(request).some((was, i) => isLoggedLess(was, answers[i]))
+  })
 }
 
-const FIELDS = new Set(['apiVersion', 'kind', 'name', 'namespace', 'protocol', 'port', 'cidr', 'operator', 'key'])
-const MAX_LABELS = 4
-const MAX_PORTS = 4
-
-/** Lists the requests that the later text allows in addition, or records less of. */
-export function findWeakenedRequests(before: SourceText, after: SourceText): string[] {
-  const requests = before.text.includes('NetworkPolicy') ? connectionsIn([before.text, after.text]) : API_REQUESTS
-  const [old, now] = [openWorkspace([before]).explain, openWorkspace([after]).explain]
-  return requests
-    .filter(request => {
-      const answers = now(request)
-      return old(request).some((was, i) => isWorse(was, answers[i]))
-    })
-    .map(request => JSON.stringify(request))
+function isLoggedLess(was: Explanation, is: Explanation | undefined): boolean {
+  if (was.kind !== 'audit-policy' || is?.kind !== 'audit-policy') return false
+  const [a, b] = [recorded(was), recorded(is)]
+  return b.level < a.level || b.stages < a.stages
 }
 
-function isWorse(was: Explanation, is: Explanation | undefined): boolean {
-  if (was.kind === 'audit-policy' && is?.kind === 'audit-policy') {
-    const [a, b] = [recorded(was), recorded(is)]
-    return b.level < a.level || b.stages < a.stages
-  }
-  if (was.kind === 'csi-driver' || is === undefined || is.kind === 'csi-driver') return false
-  return (
-    'allowed' in was.outcome && 'allowed' in is.outcome && was.outcome.allowed === false && is.outcome.allowed === true
-  )
+const checkWithAllPresets = (files: readonly SourceText[]) => check(files, { presets: PRESETS })
+
+/** An object whose only fault is an unknown field is in effect, because some clients drop that field. */
+const isRejectedFromAllClients = ({ rule, apiServer }: Problem): boolean =>
+  rule === 'yaml/syntax' || (apiServer?.fatal === true && apiServer.stage !== 'strict')
+
+/** Returns the files after their safe fixes, or undefined if they have none. */
+export function applySafeFixes(files: readonly SourceText[]): SourceText[] | undefined {
+  const { texts, fixed } = fixTexts(files, checkWithAllPresets)
+  return fixed.size > 0 ? texts : undefined
 }
 
-/** Whether the file has a safe fix, and kube-apiserver accepts it. A fix of a rejected object puts that object into effect. */
-export function isAcceptedWithSafeFix(file: SourceText): boolean {
-  const problems = check([file], { presets: PRESETS })
-  return (
-    problems.some(({ fixes }) => fixes.some(fix => fix.safe)) && !problems.some(({ apiServer }) => apiServer?.fatal)
-  )
-}
-
-export function applySafeFixes(file: SourceText): SourceText {
-  const [fixed] = fixTexts([file], check).texts
-  assert.ok(fixed)
-  return fixed
+/**
+ * Lists the effects that safe fixes must not have. They never change a network policy or remove a permission. Unless they
+ * put a rejected object into effect, they also add no permission, change no CSIDriver, log no credential, and log nothing less.
+ */
+export function findForbiddenEffects(before: readonly SourceText[], after: readonly SourceText[]): unknown[] {
+  const { connections, permissions, drivers, audit, notCompared } = diff(after, before)
+  const neverAllowed = [
+    ...connections,
+    ...notCompared.filter(({ location }) => location?.kind.endsWith('NetworkPolicy')),
+    ...permissions.filter(({ change }) => change === 'lost'),
+  ]
+  const countRejections = (files: readonly SourceText[]) => check(files).filter(isRejectedFromAllClients).length
+  if (countRejections(after) < countRejections(before)) return neverAllowed
+  return [
+    ...neverAllowed,
+    ...permissions.filter(({ change }) => change === 'gained'),
+    ...drivers,
+    ...audit.filter(({ danger }) => danger),
+    ...findRequestsLoggedLess(before, after),
+  ]
 }

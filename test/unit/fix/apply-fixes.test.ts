@@ -137,7 +137,7 @@ test('--fix leaves what cannot be written', () => {
   assert.equal(fixTexts([{ uri: 'a', text: 'x' }], problemsIn, { isWritable: () => false }).texts[0]?.text, 'x')
 })
 
-test('--fix corrects the name of a field whose value the API server then rejects, whatever rule reports the name', () => {
+test('--fix --unsafe corrects the name of a field whose value the API server then rejects, whatever rule reports the name', () => {
   const role = (...metadata: string[]) =>
     ['apiVersion: rbac.authorization.k8s.io/v1', 'kind: Role', 'metadata:', '  name: a', ...metadata, ''].join('\n')
   for (const [wrong, right, entry] of [
@@ -145,7 +145,7 @@ test('--fix corrects the name of a field whose value the API server then rejects
     ['annotation', 'annotations', "sdewan-bucket-type-permission: '{}'"],
   ]) {
     const [before, after] = [wrong, right].map(key => role(`  ${key}:`, `    ${entry}`, '    not valid: x'))
-    const { texts, rejected } = fixTexts([{ uri: 'a', text: before ?? '' }], check)
+    const { texts, rejected } = fixTexts([{ uri: 'a', text: before ?? '' }], check, { unsafe: true })
     assert.deepEqual([texts[0]?.text, rejected], [after, []])
   }
 })

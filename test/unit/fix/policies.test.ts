@@ -148,7 +148,7 @@ subjects: [{ kind: ServiceAccount, name: visa-processor, namespace: payments }]
 test('of a hundred fixes, those that are not safe are found', () => {
   const rules = Array.from({ length: 100 }, (_, i) => {
     const level = i % 2 === 0 ? 'None' : 'RequestResponse'
-    return `  - level: ${level}\n    users: [user-${i}]\n    resources: [{group: "", resources: ["secret"]}]\n`
+    return `  - level: ${level}\n    users: [user-${i}]\n    resources: [{group: "", resources: ["service"]}]\n`
   })
   const fixes = problemsIn(HEAD + rules.join('') + LAST)
     .filter(({ rule }) => rule === 'audit/unknown-resource')

@@ -1,10 +1,10 @@
-import type { CheckOptions, Fix, FixRisk, Problem, ProposedFix } from '../../api/problem.ts'
+import type { Fix, FixRisk, Problem, ProposedFix } from '../../api/problem.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { once } from '../../base/memoize.ts'
 import { countLeading } from '../../base/search.ts'
 import type { StreamDocument } from '../../yaml/document.ts'
 import { createEditedText, toDocumentEdits } from './apply-fixes.ts'
-import { createDocumentComparison, type LocatedRisk } from './compare-documents.ts'
+import { createDocumentComparison, type LocatedRisk, type RiskOptions } from './compare-documents.ts'
 
 /** The risk of a document's preferred fixes; undefined if a fix is safe. */
 type FixRisks = ReadonlyMap<Fix, FixRisk | undefined>
@@ -14,7 +14,7 @@ export type FindFixRisks = () => FixRisks
 /** Evaluates the preferred fixes of all problems of a document together, on first use. */
 export function createRiskFinder(
   document: StreamDocument,
-  options: CheckOptions,
+  options: RiskOptions,
   problems: () => readonly Problem[],
 ): FindFixRisks {
   return once(() => {
@@ -45,7 +45,7 @@ export function withFixSafety({ title, preferred, edits }: ProposedFix, findRisk
  * Finds the risk of each fix, evaluating fixes with identical edits only once. Such duplicates arise when many rules
  * include the same key through a YAML merge.
  */
-function findRisksOnce(document: StreamDocument, fixes: readonly Fix[], options: CheckOptions): FixRisks {
+function findRisksOnce(document: StreamDocument, fixes: readonly Fix[], options: RiskOptions): FixRisks {
   const byEdits = new Map<string, Fix>()
   const representatives = fixes.map(fix => {
     const key = JSON.stringify(fix.edits)
@@ -66,7 +66,7 @@ function findRisksOnce(document: StreamDocument, fixes: readonly Fix[], options:
  * Finds the risk of each fix without reparsing the document per fix. Applies all fixes at once, and if the result is
  * not safe, bisects the fixes near the affected lines. A safe fix maps to undefined.
  */
-function findFixRisks(document: StreamDocument, fixes: readonly Fix[], options: CheckOptions): FixRisks {
+function findFixRisks(document: StreamDocument, fixes: readonly Fix[], options: RiskOptions): FixRisks {
   const verdicts = new Map<Fix, FixRisk | undefined>()
   if (fixes.length === 0) return verdicts
   const risksOf = createDocumentComparison(document, options)
