@@ -100,6 +100,8 @@ export function findForbiddenEffects(before: readonly SourceText[], after: reado
     ...neverAllowed,
     ...permissions.filter(({ change }) => change === 'gained'),
     ...drivers,
+    // `diff` does not compare a CSIDriver with an unknown field.
+    ...notCompared.filter(({ location }) => location?.kind === 'CSIDriver'),
     ...audit.filter(({ danger }) => danger),
     ...findRequestsLoggedLess(before, after),
   ]
