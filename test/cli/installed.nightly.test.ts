@@ -142,7 +142,8 @@ test('pre-commit runs the hook', async () => {
       PRE_COMMIT_HOME: join(temporary, 'pre-commit'),
     }).stdout
   writeFileSync(join(cwd, '_helpers.tpl'), '')
-  for (const file of ['policy.yaml', '_helpers.tpl'])
+  // For a commit that only deletes files, pre-commit has no file to match either.
+  for (const file of ['policy.yaml', '_helpers.tpl', 'deleted.yaml'])
     assert.match(tryHook(file), /Failed[\s\S]*policy.yaml:5:12: error/)
   writeFileSync(join(cwd, 'policy.yaml'), FIXED)
   assert.match(tryHook('policy.yaml'), /Passed/)
