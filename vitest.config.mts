@@ -54,7 +54,8 @@ const project = (name: Suite | Repetition, options: ProjectOptions): TestProject
     hookTimeout: 600_000,
     setupFiles: ['test/setup/seed.ts', 'test/setup/restore-environment.ts'],
     // Commands that run in the process must not see the developer's settings of Git. Git for Windows also knows /dev/null.
-    env: { GIT_CONFIG_GLOBAL: '/dev/null', GIT_CONFIG_NOSYSTEM: '1' },
+    // The variable CI changes what `diff --fail-on` does, so only the tests of that behavior set it.
+    env: { GIT_CONFIG_GLOBAL: '/dev/null', GIT_CONFIG_NOSYSTEM: '1', CI: '' },
     ...options,
     exclude: [...UNSUPPORTED_TESTS, ...(options.exclude ?? [])],
     provide: { ...FIXED_AMOUNT, vscodeVersion: newestVersion, ...options.provide },

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { CancellationTokenSource, LSPErrorCodes } from 'vscode-languageserver'
-import { BaselineNotification, DiffRequest } from '../../server/src/lsp/protocol.ts'
+import { BaselineNotification, DiffRequest, IgnoredFilesRequest } from '../../server/src/lsp/protocol.ts'
+import { packageChart } from '../support/chart-archive.ts'
 import { openChart, RBAC, VALUES } from './chart.ts'
 
 const role = (name: string, resources: string) => `apiVersion: rbac.authorization.k8s.io/v1
@@ -22,7 +23,7 @@ const ROLES = `${role('cart', 'services')}---\n${role('web', 'pods')}`
 const FILES = { 'app/roles.yaml': ROLES, 'app/binding.yaml': binding('web') }
 
 /** An editor with these saved files next to a chart. `committed` has the files that are open or differ; null is a new one. */
-async function openChanged(saved: Record<string, string>, committed?: Record<string, string | null>) {
+async function openChanged(saved: Record<string, string | Uint8Array>, committed?: Record<string, string | null>) {
   const editor = await openChart(saved)
   const { connection } = editor.client
   const commit = (texts: Record<string, string | null>, subfolders: string[] = []) => {
@@ -236,4 +237,51 @@ test('A values file that moves is no change if the configuration follows', async
     { '.whichrule.yaml': configure('prod.yaml'), 'prod.yaml': 'resource: secrets\n', 'envs/prod.yaml': null },
   )
   assert.deepEqual(await editor.lines(), [])
+})
+
+const chartWithDependency = (version: string, repository = 'https://charts.example.com') =>
+  `apiVersion: v2\nname: top\nversion: 1.0.0\ndependencies: [{name: sub, version: ${version}, repository: "${repository}"}]\n`
+
+const grantOf = (resources: string) => `${role('web', resources)}---\n${binding('web')}`
+
+/** Returns the report of an editor in which Git ignores all archives. */
+async function diffWithIgnoredArchives(saved: Record<string, string | Uint8Array>, committed: Record<string, string>) {
+  const editor = await openChanged(saved, committed)
+  editor.client.connection.onRequest(IgnoredFilesRequest, ({ uris }) => ({
+    uris: uris.filter(uri => uri.endsWith('.tgz')),
+  }))
+  return JSON.stringify(await editor.diff())
+}
+
+test('A new version of a dependency is not compared with its own ignored archive', async () => {
+  const saved = {
+    'top/Chart.yaml': chartWithDependency('1.1.0'),
+    'top/charts/sub-1.1.0.tgz': packageChart('sub', '1.1.0', grantOf('secrets')),
+  }
+  assert.match(
+    await diffWithIgnoredArchives(saved, { 'top/Chart.yaml': chartWithDependency('1.0.0') }),
+    /1\.0\.0 → 1\.1\.0/,
+  )
+})
+
+test('A library in the repository is compared instead of its ignored archive', async () => {
+  const saved = {
+    'top/Chart.yaml': chartWithDependency('1.0.0', 'file://../sub'),
+    'top/charts/sub-1.0.0.tgz': packageChart('sub', '1.0.0', grantOf('secrets')),
+    'sub/Chart.yaml': 'apiVersion: v2\nname: sub\nversion: 1.0.0\n',
+    'sub/templates/objects.yaml': grantOf('secrets'),
+  }
+  assert.match(
+    await diffWithIgnoredArchives(saved, { 'sub/templates/objects.yaml': grantOf('pods') }),
+    /get on secrets/,
+  )
+})
+
+test('The ignored archive of an unchanged dependency is used', async () => {
+  const saved = {
+    'top/Chart.yaml': chartWithDependency('1.0.0'),
+    'top/values.yaml': 'sub: {resource: secrets}\n',
+    'top/charts/sub-1.0.0.tgz': packageChart('sub', '1.0.0', grantOf('"{{ .Values.resource }}"')),
+  }
+  assert.match(await diffWithIgnoredArchives(saved, { 'top/values.yaml': 'sub: {resource: pods}\n' }), /get on secrets/)
 })

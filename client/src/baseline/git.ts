@@ -23,6 +23,8 @@ export interface Repository {
   } & Record<(typeof CHANGE_LISTS)[number], { uri: Uri; originalUri: Uri; status: number }[]>
   /** Updates the state. */
   status(): Promise<void>
+  /** Returns the paths that Git ignores among these. */
+  checkIgnore(paths: string[]): Promise<Set<string>>
   /** The file's content in a commit. They reject if the commit does not have the file. */
   show(commit: string, path: string): Promise<string>
   buffer(commit: string, path: string): Promise<{ toString(encoding: 'base64'): string }>

@@ -1,5 +1,6 @@
 import { type ExtensionContext, Uri, workspace } from 'vscode'
 import { isManifestFileName, isYamlFileName } from '../../../server/src/base/file-names.ts'
+import { groupBy } from '../../../server/src/base/group-by.ts'
 import { findChartFolders, isArchive } from '../../../server/src/lsp/files/file-kinds.ts'
 import type { FileContent } from '../../../server/src/lsp/protocol.ts'
 import { isSentToServer } from '../base/languages.ts'
@@ -68,6 +69,9 @@ export function sendBaselines(context: ExtensionContext, server: Server, walkthr
     return sendBaseline()
   }
 
+  server.answer('whichrule/ignoredFiles', async ({ uris }: { uris: string[] }) => ({
+    uris: await filterIgnored(uris, git),
+  }))
   context.subscriptions.push(
     server.onDidStart(async () => {
       sentState = undefined
@@ -98,6 +102,31 @@ const listSubfolders = (git: Git | undefined): string[] =>
     const root = isBaselineEnabled(uri) ? git?.getRepository(uri)?.rootUri : undefined
     return (root && uri.path.slice(root.path.length + 1)) || []
   })
+
+/** Keeps the files that Git ignores. */
+async function filterIgnored(uris: readonly string[], git: Git | undefined): Promise<string[]> {
+  const urisByRoot = groupBy(uris, uri => git?.getRepository(Uri.parse(uri))?.rootUri.toString())
+  const lists = (git?.repositories ?? []).map(async repository => {
+    const ownUris = urisByRoot.get(String(repository.rootUri)) ?? []
+    if (ownUris.length === 0) return []
+    const ignoredPaths = await checkIgnore(
+      repository,
+      ownUris.map(uri => Uri.parse(uri).fsPath),
+    )
+    return ownUris.filter(uri => ignoredPaths.includes(Uri.parse(uri).fsPath))
+  })
+  return (await Promise.all(lists)).flat()
+}
+
+/** Git rejects the whole list if one path lies behind a symbolic link, so each path is then checked alone. */
+async function checkIgnore(repository: Repository, paths: string[]): Promise<string[]> {
+  try {
+    return [...(await repository.checkIgnore(paths))]
+  } catch {
+    if (paths.length === 1) return []
+    return (await Promise.all(paths.map(path => checkIgnore(repository, [path])))).flat()
+  }
+}
 
 const openFiles = (): Uri[] =>
   workspace.textDocuments

@@ -506,6 +506,11 @@ export const BaselineNotification = new NotificationType<{ files: Record<string,
   'whichrule/baseline',
 )
 
+/** Asks the client that has sent a baseline which of these files Git ignores. */
+export const IgnoredFilesRequest = new RequestType<{ uris: string[] }, { uris: string[] }, void>(
+  'whichrule/ignoredFiles',
+)
+
 /** What the files open and close, compared with the baseline. */
 export interface DiffResult {
   totals: string

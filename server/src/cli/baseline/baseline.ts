@@ -6,12 +6,15 @@
 import { dirname, relative, resolve } from 'node:path'
 import type { SourceText } from '../../api/text.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
+import { quoteForShell } from '../../base/shell.ts'
 import { isPathWithin, realPathOf } from '../../node/files/boundary.ts'
 import { describeSystemError, TooLargeError } from '../../node/files/read-file.ts'
 import { DISK, type FileTree } from '../../node/files/tree.ts'
+import { hasSupportedObjects } from '../../workspace/snapshot/supported-objects.ts'
 import { parseFileDescriptor } from '../arguments/arguments.ts'
 import { CommandError } from '../arguments/command.ts'
 import { findInputFiles, isFoundGoFile } from '../input/find-files.ts'
+import type { FileGroup } from '../input/group.ts'
 import { readFilesToCheck } from '../input/load-input.ts'
 import { pathsOrDefault, type TargetValues } from '../input/target.ts'
 import { readInputFiles } from '../input/text-file.ts'
@@ -25,7 +28,12 @@ export interface Baseline
   extends Terminal,
     Pick<
       EarlierTree,
-      'findChangedSubmodules' | 'findChangeExtent' | 'listEditedFiles' | 'findUnseenChanges' | 'listLeftOutFiles'
+      | 'findChangedSubmodules'
+      | 'listUnfetchedSubmodules'
+      | 'findChangeExtent'
+      | 'listEditedFiles'
+      | 'findUnseenChanges'
+      | 'listLeftOutFiles'
     > {
   isFromDisk(path: string): boolean
   /** Returns where a baseline folder has a file. For a revision, that is the path itself. */
@@ -79,6 +87,7 @@ export function openBaseline(option: string, input: string | undefined, terminal
       return diskPath !== undefined && diskPath === realPathOf(terminal.tree, path)
     },
     findChangedSubmodules: tree.findChangedSubmodules,
+    listUnfetchedSubmodules: tree.listUnfetchedSubmodules,
     findChangeExtent: tree.findChangeExtent,
     listEditedFiles: tree.listEditedFiles,
     findUnseenChanges: tree.findUnseenChanges,
@@ -118,6 +127,7 @@ function folderTree(baselineFolder: string, input: string, failure: Failure): Ea
     },
     placeOnDisk: path => realPathOf(DISK, toDiskPath(path)),
     findChangedSubmodules: () => [],
+    listUnfetchedSubmodules: () => [],
     findChangeExtent: () => 'paths',
     listEditedFiles: () => undefined,
     findUnseenChanges: () => [],
@@ -151,5 +161,21 @@ export async function readBaselineTexts(
   const baseline = openBaseline(option, undefined, terminal)
   const paths = pathsOrDefault(words, values).filter(word => parseFileDescriptor(word) === undefined)
   const { groups } = await readFilesToCheck(paths, baseline, values, {}, {}, () => {}).finally(baseline.requireComplete)
-  return groups.flatMap(({ files }) => files.filter(({ path = '' }) => !baseline.isFromDisk(path)))
+  const files = groups.flatMap(group => group.files.filter(({ path = '' }) => !baseline.isFromDisk(path)))
+  rejectUnfetchedSubmodules(files, baseline)
+  return files
+}
+
+/** Throws if the earlier version of an object is in a submodule's commit that the clone lacks. It would seem to be unchanged. */
+function rejectUnfetchedSubmodules(files: FileGroup['files'], baseline: Baseline): void {
+  for (const submodule of baseline.listUnfetchedSubmodules()) {
+    const isInSubmodule = (path: string | undefined) =>
+      path !== undefined && isPathWithin(submodule, baseline.tree.realPath(path))
+    if (!files.some(file => isInSubmodule(file.path) && hasSupportedObjects(file))) continue
+    const name = relative(baseline.cwd, submodule) || '.'
+    baseline.fail(
+      `the earlier commit of the submodule ${name} is not fetched. Run "git -C ${quoteForShell(name)} fetch --unshallow".`,
+    )
+  }
+  baseline.requireComplete()
 }

@@ -105,7 +105,7 @@ function createVisitCheck(tree: FileTree): (path: string, type: BuildReference['
 }
 
 /** If a file cannot be read, reading the manifests reports it. */
-function readTextOrNothing(tree: FileTree, path: string): string {
+export function readTextOrNothing(tree: FileTree, path: string): string {
   try {
     return decodeText(tree.read(path, INPUT_LIMITS.namedFileBytes)).text
   } catch {

@@ -1,9 +1,11 @@
+import type { Connection } from 'vscode-languageserver'
 import type { CheckOptions } from '../../api/problem.ts'
-import { memoizeByObject, once } from '../../base/memoize.ts'
+import { memoizeByJson, memoizeByObject, once } from '../../base/memoize.ts'
 import { createAcceptedBaseline, type FindOld } from '../../workspace/baseline.ts'
 import type { YamlDocument } from '../../yaml/document.ts'
 import { parseStream } from '../../yaml/parse/stream.ts'
 import { isObject, type Params } from '../connection/params.ts'
+import { IgnoredFilesRequest } from '../protocol.ts'
 import { type Content, decodeFileContent } from './file-source.ts'
 
 /** The versions of files before the current changes, such as in the last commit, if the client sends them. */
@@ -14,6 +16,8 @@ export interface Baselines {
   subfolders(): readonly string[]
   /** Returns the contents by URI, or undefined before the first `set`. It is the same object until the next `set`. */
   contents(): ReadonlyMap<string, Content> | undefined
+  /** Returns the files that Git ignores among these. The client is only asked again after the next `set`. */
+  filterIgnored(uris: string[]): Promise<readonly string[]>
   /** Whether a file has an earlier version that lacks this document. A new file has none. */
   isChanged(uri: string, document: YamlDocument): boolean
   /**
@@ -27,13 +31,20 @@ export interface Baselines {
  * Creates the store for the files' earlier versions. A version is parsed on first use, and not again if the client
  * sends the same text.
  */
-export function createBaselines(): Baselines {
+export function createBaselines(connection: Connection): Baselines {
+  const askForIgnored = (uris: string[]) =>
+    connection.sendRequest(IgnoredFilesRequest, { uris }).then(
+      ignored => ignored.uris,
+      () => [],
+    )
+  let filterIgnored = memoizeByJson(askForIgnored)
   let contents: Map<string, Content> | undefined
   let parsedFiles = new Map<string, ReturnType<typeof parseLazily>>()
   let subfolders: readonly string[] = []
   return {
     set(files, sentSubfolders) {
       subfolders = sentSubfolders
+      filterIgnored = memoizeByJson(askForIgnored)
       const sent = Object.entries(files).map(([uri, sentContent]) => [uri, readSentContent(sentContent)] as const)
       const findParsedIfUnchanged = (uri: string, content: Content) =>
         contents?.get(uri) === content ? parsedFiles.get(uri) : undefined
@@ -44,6 +55,7 @@ export function createBaselines(): Baselines {
     },
     contents: () => contents,
     subfolders: () => subfolders,
+    filterIgnored: uris => filterIgnored(uris),
     isChanged(uri, document) {
       const isNewFile = typeof contents?.get(uri) !== 'string'
       return !isNewFile && parsedFiles.get(uri)?.documents().has(comparableText(document)) === false

@@ -98,7 +98,7 @@ export function createServerSession(
   const downloadCache = watchDownloadCache(host.downloads)
   const workspace = watchWorkspace({ host, disk, documents, progress, downloadCache })
   const selections = createTargetSelections(host, workspace)
-  const baselines = createBaselines()
+  const baselines = createBaselines(connection)
   const hasCommands = isObject(initializationOptions) && initializationOptions.commands === true
   const scopes = createSettingsScopes({
     hasDownloadCommand: hasCommands && host.downloads !== undefined,

@@ -1,0 +1,52 @@
+/**
+ * "helm dependency build" fills a chart's charts/ with files that Git often ignores. Both versions in a diff take ignored
+ * files from the disk, so a changed dependency would be compared with itself.
+ */
+
+import { CHART_FILE } from '../../base/file-names.ts'
+import { hasMatchingVersion, wantedVersionOf } from '../../helm/load/load.ts'
+import { type Metadata, readChartMetadata } from '../../helm/load/metadata.ts'
+import type { ChartFile } from '../../helm/model/types.ts'
+
+/** Reads a file of one version of a chart, by its path in the chart's folder, such as "Chart.lock". */
+export type ReadChartFile = (path: string) => ChartFile | undefined
+
+/**
+ * Whether one version in a diff can use an entry of charts/ that Git ignores, such as "redis-1.2.0.tgz". It must be a remote
+ * dependency in the version that the chart asks for. The other version must ask for the same, or lack the dependency. If
+ * only one of two different versions were read, each of its objects would seem to be new.
+ */
+export function canUseBuiltDependency(entry: string, readFile: ReadChartFile, readOtherFile: ReadChartFile): boolean {
+  const built = identifyBuiltChart(entry, readFile)
+  const sources = listSources(built?.name, readFile)
+  const otherSources = listSources(built?.name, readOtherFile)
+  // Helm also installs a subchart that is no dependency. No report would say that it is missing.
+  if (sources.length + otherSources.length === 0) return true
+  if (!built || (otherSources.length > 0 && serializeSources(sources) !== serializeSources(otherSources))) return false
+  return sources.some(({ isLocal, version }) => !isLocal && hasMatchingVersion(built, version || '*'))
+}
+
+/** A further alias of the same version is no change. */
+const serializeSources = (sources: readonly object[]): string =>
+  [...new Set(sources.map(source => JSON.stringify(source)))].sort().join()
+
+/** Helm names an archive NAME-VERSION.tgz. Any other entry is an unpacked chart. */
+function identifyBuiltChart(entry: string, readFile: ReadChartFile): Pick<Metadata, 'name' | 'version'> | undefined {
+  const [, name, version = ''] = /^(.+?)-(v?\d+\.\d+.*)\.tgz$/.exec(entry) ?? []
+  return name === undefined ? readMetadata(readFile(`charts/${entry}/${CHART_FILE}`)) : { name, version }
+}
+
+/** Lists where a chart gets its dependencies with this name from. With aliases, there are several. Without a name, it lists all. */
+function listSources(name: string | undefined, readFile: ReadChartFile) {
+  const { dependencies = [] } = readMetadata(readFile('requirements.yaml') ?? readFile(CHART_FILE)) ?? {}
+  const lock = readMetadata(readFile('Chart.lock') ?? readFile('requirements.lock'))
+  return dependencies
+    .filter(dependency => name === undefined || dependency.name === name)
+    .map(dependency => ({
+      repository: dependency.repository,
+      isLocal: dependency.repository.startsWith('file://'),
+      version: wantedVersionOf(dependency, lock),
+    }))
+}
+
+const readMetadata = (file: ChartFile | undefined): Metadata | undefined => file && readChartMetadata(file)

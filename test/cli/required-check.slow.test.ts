@@ -1,0 +1,143 @@
+/** `diff --fail-on danger` in the clones that CI systems make. Each script starts in a repository with the branch main. */
+import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { test } from 'vitest'
+import { parse } from 'yaml'
+import { root } from '../../scripts/paths.ts'
+import { folderWith } from '../support/cli/in-process.ts'
+import { runInShell } from '../support/cli/shell.ts'
+
+const RBAC = `apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata: { name: reader }
+rules: [{ apiGroups: [""], resources: [pods], verbs: [get] }]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata: { name: reader }
+roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: reader }
+subjects: [{ kind: User, name: ann }]
+`
+
+/**
+ * `branch` commits a grant of a resource on the branch "change". `follow` runs the command that the check advises.
+ * `submodule` moves the manifest into a submodule, whose two commits after the one of main grant a resource.
+ */
+const PRELUDE = `set -e
+export CI=true
+commit() { git add -A; git commit -q --allow-empty -m change; }
+grant() { sed -i.old "s/\\[pods\\]/[pods, $1]/" rbac.yaml; rm rbac.yaml.old; }
+branch() { git checkout -qb change; grant $1; commit; commit; }
+clone() { git clone -q "$@" "file://$PWD" ../clone; cd ../clone; }
+gate() { whichrule diff origin/main... --fail-on danger; }
+follow() { eval "$("$@" 2>&1 | sed -n 's/.*[rR]un "\\(git [^"]*\\)".*/\\1/p') -q"; }
+submodule() {
+  git clone -q . ../lib; git rm -q rbac.yaml
+  git -c protocol.file.allow=always submodule add -q "file://$PWD/../lib" lib; commit
+  (cd ../lib; grant $1; commit; commit)
+  git checkout -qb change; git -C lib -c protocol.file.allow=always pull -q; commit
+}
+shallowSubmodule() { clone; git -c protocol.file.allow=always submodule update -q --init --depth 1; }
+cd origin; git init -q -b main; commit
+`
+
+const run = (script: string) => runInShell(folderWith({ 'origin/rbac.yaml': RBAC }), PRELUDE + script)
+
+/** The commands of the job for GitLab on the page about CI. */
+function readGitLabJob(): string {
+  const [, yaml = ''] = /```yaml\n(whichrule:\n[^`]*)```/.exec(readFileSync(join(root, 'docs/ci.md'), 'utf8')) ?? []
+  const job = parse(yaml).whichrule
+  return [...job.before_script, ...job.script].join('; ')
+}
+
+/** Each script changes a role to grant $1, and runs the check. */
+const CLONES = {
+  'a full clone': 'branch $1; clone; gate',
+  'a shallow clone, after the advice': 'branch $1; clone --depth 1; follow gate; gate',
+  'a single-branch clone, after the advice': 'branch $1; clone --single-branch; follow gate; gate',
+  "GitLab's job": `branch $1; clone --single-branch; ${readGitLabJob()}`,
+  'the merge commit of a pull request':
+    'branch $1; git checkout -q main; commit; clone; git checkout -q --detach; git merge -q --no-ff origin/change -m merge; gate',
+  'a main that has gained a danger of its own':
+    'branch $1; git checkout -q main; sed "s/reader/other/; s/pods/secrets/; s/ann/bob/" rbac.yaml > other.yaml; commit; git checkout -q change; clone; gate',
+  'a submodule': 'submodule $1; clone; git -c protocol.file.allow=always submodule update -q --init; gate',
+}
+
+for (const [name, script] of Object.entries(CLONES)) {
+  test(`${name}: a danger fails`, async () => {
+    const { stdout, stderr, status } = await run(`set -- secrets; ${script}`)
+    assert.match(stdout, /\+ get on secrets/, stderr)
+    assert.equal(status, 1)
+  })
+
+  test(`${name}: a harmless change passes`, async () => {
+    const { stdout, stderr, status } = await run(`set -- services; ${script}`)
+    assert.match(stdout, /\+ get on services/, stderr)
+    assert.doesNotMatch(stdout, /secrets/)
+    assert.equal(status, 0)
+  })
+}
+
+const STATES: [name: string, script: string, status: number, output: RegExp][] = [
+  [
+    'no revision in CI',
+    'branch secrets; clone; whichrule diff --fail-on danger',
+    2,
+    /cannot fail.*\n.*diff origin\/main\.\.\. --fail-on danger/,
+  ],
+  ['no revision, and only a new log', 'echo x > job.log; whichrule diff --fail-on danger', 2, /cannot fail/],
+  ['no revision outside of CI', 'unset CI; whichrule diff --fail-on danger', 0, /No compared file differs from HEAD/],
+  ['no revision and no --fail-on', 'whichrule diff', 0, /No compared file differs from HEAD/],
+  [
+    'no revision, but a change of the job itself',
+    'grant secrets; whichrule diff --fail-on danger',
+    1,
+    /get on secrets/,
+  ],
+  [
+    'a deleted file in a folder named origin',
+    'mkdir origin; git mv rbac.yaml origin; commit; rm origin/rbac.yaml; whichrule diff origin/rbac.yaml',
+    1,
+    /- get on pods/,
+  ],
+  [
+    'a new base that a sparse checkout lacks',
+    `mkdir base prod; git mv rbac.yaml base; echo 'resources: [rbac.yaml]' > base/kustomization.yaml
+    echo 'resources: []' > prod/kustomization.yaml; commit; echo 'resources: [../base]' > prod/kustomization.yaml; commit
+    git sparse-checkout set prod; whichrule diff HEAD~ prod --fail-on danger`,
+    0,
+    /Changed, but not compared/,
+  ],
+  ['HEAD as the revision', 'whichrule diff HEAD --fail-on danger', 0, /^No change/],
+  [
+    'a submodule without its earlier commit',
+    'submodule secrets; shallowSubmodule; gate',
+    0,
+    /lib, which is a submodule whose earlier commit is not fetched/,
+  ],
+  [
+    'a submodule that is checked out at its earlier commit',
+    'submodule secrets; git -C lib checkout -q HEAD~2; whichrule diff main... --fail-on possible-danger',
+    1,
+    /lib, which is a submodule that is checked out at another commit/,
+  ],
+  [
+    'check, in a submodule without its earlier commit',
+    'submodule secrets; shallowSubmodule; whichrule check --baseline git:origin/main',
+    2,
+    /the earlier commit of the submodule lib is not fetched/,
+  ],
+  [
+    'check, after the advice for that submodule',
+    'submodule secrets; shallowSubmodule; check() { whichrule check --baseline git:origin/main; }; follow check; check',
+    0,
+    /No problems/,
+  ],
+]
+
+test.each(STATES)('%s', async (_, script, expectedStatus, output) => {
+  const { stdout, stderr, status } = await run(script)
+  assert.match(stdout + stderr, output)
+  assert.equal(status, expectedStatus)
+})
