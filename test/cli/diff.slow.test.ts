@@ -98,7 +98,7 @@ const changes: [name: string, script: string, output: RegExp][] = [
   [
     'files that Git ignores',
     'put .gitignore out; sed s/ann/bob/ app/a.yaml > b; mkdir out; mv b out/b.yaml; whichrule diff',
-    /^Git ignores .*out\/b\.yaml.*\n\nNo change in /m,
+    /^Git ignores .*out\/b\.yaml.*\nNo compared file differs from HEAD.*\n\nNo change in /m,
   ],
   ['a link', 'ln -s app link; commit; widen app/a.yaml; whichrule diff link', LIST],
   ['links in a circle', 'ln -s x y; ln -s y x; ln -s . self; ln -s z/z z; commit; whichrule diff', SAME],

@@ -233,7 +233,7 @@ for (const { name, script, answer } of repositories)
 
 const DIFF = '"$NODE" "$CLI" diff'
 const EDIT = 'printf "%s\\n" "$(sed s/true/false/ a.yaml)" > a.yaml'
-const NO_CHANGE = /^No change/
+const NO_CHANGE = /^(?:No compared file differs from HEAD.*\n\n)?No change/
 const DRIVER = /a\.example\.com/
 
 /** Git only trusts the times of a file that is older than its index. */
