@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { BaselineNotification } from '../../server/src/lsp/protocol.ts'
+import { eventually } from '../support/eventually.ts'
 import { PLAIN, startClient, type TestClient, URI } from '../support/lsp/client.ts'
 
 const driver = (attachRequired: string) =>
@@ -60,10 +61,8 @@ test('A client that does not request diagnostics gets new ones after it sends an
     (await client.pushed(3)).filter(({ severity }) => severity === 1),
     [],
   )
-  client.published.length = 0
   await before(client, driver('true'))
-  assert.deepEqual(
-    (await client.pushed(3)).map(({ range }) => range.start.line),
-    [5],
-  )
+  // The server also publishes when it has read its files, and that can arrive first.
+  const listLatestLines = () => client.published.at(-1)?.diagnostics.map(({ range }) => range.start.line)
+  await eventually(() => assert.deepEqual(listLatestLines(), [5]))
 })
