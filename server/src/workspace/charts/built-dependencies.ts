@@ -20,13 +20,13 @@ export function canUseBuiltDependency(entry: string, readFile: ReadChartFile, re
   const built = identifyBuiltChart(entry, readFile)
   const sources = listSources(built?.name, readFile)
   const otherSources = listSources(built?.name, readOtherFile)
-  // Helm also installs a subchart that is no dependency. No report would say that it is missing.
+  // Helm also installs subcharts that Chart.yaml does not list. Hiding one would drop its objects from the diff silently.
   if (sources.length + otherSources.length === 0) return true
   if (!built || (otherSources.length > 0 && serializeSources(sources) !== serializeSources(otherSources))) return false
   return sources.some(({ isLocal, version }) => !isLocal && hasMatchingVersion(built, version || '*'))
 }
 
-/** A further alias of the same version is no change. */
+/** Ignores order and duplicates, so that adding an alias for the same version does not count as a change. */
 const serializeSources = (sources: readonly object[]): string =>
   [...new Set(sources.map(source => JSON.stringify(source)))].sort().join()
 
