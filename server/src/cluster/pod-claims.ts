@@ -1,9 +1,10 @@
 /** Resolves a pod's volume to its claim, and the claim to a PersistentVolume or StorageClass. */
 
+import { folderOfPath } from '../base/file-names.ts'
 import { isPodNameOf } from './find-workload.ts'
 import type { PodVolume } from './pod-storage.ts'
 import { readPodStorage } from './read-pod-storage.ts'
-import type { ClaimSpec, Storage, StorageClass } from './storage.ts'
+import type { ClaimSpec, PersistentVolumeClaim, Storage, StorageClass } from './storage.ts'
 import type { Workload } from './workload.ts'
 
 export type ClaimedVolume = Exclude<PodVolume, { source: 'csi' | 'other' }>
@@ -21,6 +22,21 @@ export interface VolumeNames {
 export function claimNameOfVolume(volume: ClaimedVolume, pod: string): string {
   if (volume.source === 'claim') return volume.claim
   return volume.of === 'pod' ? `${pod}-${volume.name}` : `${volume.name}-${pod}`
+}
+
+/** Finds a pod's claim. Samples often repeat a claim's name, so the claim in the pod's file wins, and then one in its folder. */
+export function findClaim(
+  name: string,
+  pod: Pick<Workload, 'namespace' | 'object'>,
+  { claims, writtenClaims }: Storage,
+): PersistentVolumeClaim | undefined {
+  const hasName = (claim: PersistentVolumeClaim) => claim.namespace === pod.namespace && claim.name === name
+  const namesakes = writtenClaims.filter(hasName)
+  return (
+    namesakes.findLast(({ object }) => object.uri === pod.object.uri) ??
+    namesakes.findLast(({ object }) => folderOfPath(object.uri) === folderOfPath(pod.object.uri)) ??
+    claims.find(hasName)
+  )
 }
 
 export const findClassOfClaim = ({ className }: ClaimSpec, { classes }: Storage): StorageClass | undefined =>
@@ -42,7 +58,7 @@ export const listVolumeNames = (workload: Workload, storage: Storage): VolumeNam
   })
 
 function findBoundVolumes(volume: ClaimedVolume, workload: Workload, storage: Storage): VolumeNames['bound'] {
-  return listBoundClaims(workload.namespace, storage).flatMap(({ claim, persistentVolume }) => {
+  return listBoundClaims(workload, storage).flatMap(({ claim, persistentVolume }) => {
     if (volume.source === 'claim') return volume.claim === claim ? [{ persistentVolume }] : []
     const affixLength = volume.name.length + 1
     const podName = volume.of === 'pod' ? claim.slice(0, -affixLength) : claim.slice(affixLength)
@@ -51,21 +67,20 @@ function findBoundVolumes(volume: ClaimedVolume, workload: Workload, storage: St
   })
 }
 
-/** Lists the bound claims of a namespace, from both the claims' volumeName and the PersistentVolumes' claimRef. */
-function listBoundClaims(namespace: string, storage: Storage): { claim: string; persistentVolume: string }[] {
+/** Lists the bound claims that a workload can use, from both the claims' volumeName and the PersistentVolumes' claimRef. */
+function listBoundClaims(workload: Workload, storage: Storage): { claim: string; persistentVolume: string }[] {
+  const { namespace } = workload
   const byClaimRef = storage.volumes
     .filter(({ claim }) => claim.startsWith(`${namespace}/`))
     .map(({ claim, name }) => ({ claim: claim.slice(namespace.length + 1), persistentVolume: name }))
-  const byVolumeName = storage.claims
+  const byVolumeName = storage.writtenClaims
     .filter(claim => claim.namespace === namespace && claim.spec.volumeName !== '')
+    .filter(claim => claim === findClaim(claim.name, workload, storage))
     .map(({ name, spec }) => ({ claim: name, persistentVolume: spec.volumeName }))
   return [...byClaimRef, ...byVolumeName]
 }
 
-function findProvisioner(volume: ClaimedVolume, { namespace }: Workload, storage: Storage): string | undefined {
-  const spec =
-    volume.source === 'template'
-      ? volume.spec
-      : storage.claims.find(claim => claim.namespace === namespace && claim.name === volume.claim)?.spec
+function findProvisioner(volume: ClaimedVolume, workload: Workload, storage: Storage): string | undefined {
+  const spec = volume.source === 'template' ? volume.spec : findClaim(volume.claim, workload, storage)?.spec
   return spec && findClassOfClaim(spec, storage)?.provisioner
 }
