@@ -89,6 +89,8 @@ export type ExplanationDraft = {
     leaning?: Headline | undefined
     deniedIn?: string[]
     isDeniedByKnownRoles?: boolean
+    /** For a pasted denial: the files only allow the request under a release name that was guessed from it. */
+    dependsOnReleaseName?: boolean
     /** For an allowed connection: whether the client still cannot resolve the destination's name. */
     isDnsBlocked?(): boolean
     /** For a connection: the policies that isolate an end, and have no rule that allows it. */

@@ -51,6 +51,7 @@ export function openFileGroup(
   const settings = {
     ...options,
     ...group.testDataSettings,
+    chosenNamespace: given.namespace,
     targets: group.definitions,
     assumeEmpty: group.config?.config.assumeEmpty,
     pathFromConfiguration: group.pathFromConfiguration,

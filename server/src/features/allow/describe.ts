@@ -29,8 +29,8 @@ export function* describeEdit(verifiedEdit: VerifiedEdit, { start, questions, op
   const { texts, printed: printedDocuments, candidateEdits, alsoOpens } = edit
   const sideEffects = [...alsoOpens.permissions, ...alsoOpens.connections]
   const deniedQuestions = questions.filter(({ copy }) => copy)
-  const copies = yield* mapTask(printedDocuments.length > 0 ? [] : deniedQuestions, question =>
-    findOtherDenyingTargets(edit.snapshot, questionAfterEdits(question, candidateEdits), options),
+  const copies = yield* mapTask(deniedQuestions, question =>
+    findOtherDenyingTargets(edit, questionAfterEdits(question, candidateEdits), options),
   )
   const otherCopies = [...new Set(copies.flat())]
   const toggles = new Set(deniedQuestions.flatMap(({ copy }) => copy?.toggleTitle ?? []))

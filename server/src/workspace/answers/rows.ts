@@ -69,8 +69,14 @@ export const keepsVerdict = (conditions: readonly Condition[]): boolean =>
 /** Checks whether a row's value is definite, or only a gap can change it. */
 export const hasVerdict = ({ conditions }: Row<unknown>): boolean => keepsVerdict(conditions)
 
-export const hasFile = ({ cluster }: Row<unknown>, uri: string | undefined): boolean =>
+export const hasFile = ({ cluster }: { cluster: JoinedTargets }, uri: string | undefined): boolean =>
   uri !== undefined && cluster.targets.some(({ files }) => files.has(resolvePath(uri)))
+
+/** Keeps the rows that have a file, or all rows if none has it. */
+export function keepRowsWithFile<R extends { cluster: JoinedTargets }>(rows: R[], uri: string | undefined): R[] {
+  const rowsWithFile = rows.filter(row => hasFile(row, uri))
+  return rowsWithFile.length > 0 ? rowsWithFile : rows
+}
 
 /** The condition under which a row is the answer. */
 export function describeRowCondition({ name }: Row<unknown>): Condition {

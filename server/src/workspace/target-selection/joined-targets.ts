@@ -48,6 +48,10 @@ export function joinTargets(
   })
 }
 
+/** Adds a target to a cluster. If both define an object, the added target's version counts. */
+export const addTarget = (snapshot: Snapshot, { targets, parts }: JoinedTargets, target: Target): JoinedTargets =>
+  joinTargets(snapshot, [target, ...targets], parts)
+
 /**
  * Checks whether a cluster consists of exactly the objects as written. It can then reuse `snapshot.written()` and share
  * its caches with the editor features.

@@ -1,4 +1,4 @@
-/** Tests three properties of target selection, on random repositories with all types of sources. */
+/** Tests the properties of target selection, on random repositories with all types of sources. */
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { test } from 'vitest'
@@ -171,6 +171,50 @@ test.each(TURNING)(
     )
   },
 )
+
+/** The pods, up to two random folders, and a folder whose policy denies the connection. */
+const anyDenyingRepository = fc
+  .tuple(
+    anyApplication,
+    repositoryIn('shop', 2),
+    anySource,
+    objectsIn('shop'),
+    fc.constantFrom(DENY_EGRESS, withoutNamespace(DENY_EGRESS), policy('z', 'shop', DENY_ALL)),
+  )
+  .map(([application, neighbors, source, objects, denial]) => [
+    ...application,
+    ...neighbors,
+    ...toFolder(source, 'turning', [...objects, denial]),
+  ])
+
+test('no tick stands above a target that denies the connection, whichever file is open', () => {
+  fc.assert(
+    fc.property(anyDenyingRepository, fc.option(fc.nat(), { freq: 2 }), (files, index) => {
+      const openFile = index === null ? undefined : files[index % files.length]?.uri
+      const answer = answerOf(files, CONNECTION, { openFile })
+      const denials = answer?.notes.filter(note => /^With .* too: denied/.test(note))
+      if (answer?.word === 'Allowed') assert.deepEqual(denials, [], JSON.stringify(files))
+      fc.pre(rowsOf(answer).some(({ word }) => word === 'Allowed'))
+    }),
+    exercisedRuns(600),
+  )
+})
+
+test('if the first row of a table denies a connection, allow and an expectation do not call it allowed', () => {
+  const expectation = { uri: 'expected.yaml', text: `# expect: ${CONNECTION} => allowed\n${account('tool', 'blog')}` }
+  fc.assert(
+    fc.property(anyDenyingRepository, files => {
+      fc.pre(answerOf(files, CONNECTION)?.table?.[0]?.word === 'Denied')
+      assert.equal(openWorkspace(files).allow(CONNECTION).isAllowed, false, JSON.stringify(files))
+      const problems = check([...files, expectation]).filter(({ uri }) => uri === expectation.uri)
+      assert.ok(
+        problems.some(({ severity }) => severity === 'error'),
+        JSON.stringify(files),
+      )
+    }),
+    exercisedRuns(100),
+  )
+})
 
 test('more rows than are tried are a gap', () => {
   const choices = Array.from({ length: INPUT_LIMITS.clusters + 1 }, (_, i) =>
