@@ -119,7 +119,7 @@ const changes: [name: string, script: string, output: RegExp][] = [
     SAME,
   ],
   ['an unchanged large file', 'head -c 60000000 /dev/zero > big.json; commit; whichrule diff', SAME],
-  ['a new large file', 'head -c 60000000 /dev/zero > big.json; whichrule diff', /which was not read.*\n.*\n\n1 change/],
+  ['a new large file', 'head -c 60000000 /dev/zero > big.json; whichrule diff', /\? big\.json \(.*\n.*\n\n1 change/],
   [
     'a changed large file',
     'head -c 60000000 /dev/zero > big.json; commit; echo >> big.json; whichrule diff',

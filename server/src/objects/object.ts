@@ -6,7 +6,7 @@ import type { YamlDocument } from '../yaml/document.ts'
 import type { Embedding } from '../yaml/embedded/embedded.ts'
 import { deref } from '../yaml/fields.ts'
 import { nodeAt, spanOfPlace } from '../yaml/locate.ts'
-import type { Path, Place } from '../yaml/path.ts'
+import { isSamePath, type Path, type Place } from '../yaml/path.ts'
 import { canBecomeText } from '../yaml/placeholder.ts'
 import type { MappingNode, Node, Span } from '../yaml/tree.ts'
 import { childrenOf, isCollection } from '../yaml/tree.ts'
@@ -180,9 +180,6 @@ export const isSameObject = (a: KubernetesObject, b: KubernetesObject): boolean 
     a.rendered === b.rendered &&
     isSamePath(a.outerPath, b.outerPath) &&
     isSamePath(a.path, b.path))
-
-const isSamePath = (a: KubernetesObject['path'], b: KubernetesObject['path']): boolean =>
-  a.length === b.length && a.every((step, i) => step === b[i])
 
 export const isTemplateOutput = ({ rendered }: KubernetesObject): boolean => rendered !== undefined
 

@@ -13,6 +13,9 @@ export interface Place {
   span?: Span
 }
 
+export const startsWith = (path: Path, start: Path): boolean => start.every((step, i) => path[i] === step)
+export const isSamePath = (a: Path | undefined, b: Path): boolean => a?.length === b.length && startsWith(a, b)
+
 export const atKey = (path: Path): Place => ({ path, part: 'key' })
 export const atValue = (path: Path): Place => ({ path, part: 'value' })
 export const atEntry = (path: Path): Place => ({ path, part: 'entry' })

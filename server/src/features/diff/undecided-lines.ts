@@ -4,7 +4,7 @@ import type { NotCompared } from '../../api/diff.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { otherVersion, type Version, type Versions } from '../../objects/changes.ts'
-import { findChangedStatements, findPlacesDecidedByCluster } from '../../workspace/charts/changed-statements.ts'
+import { findChangedStatements, findUndecidedStatementsInRelease } from '../../workspace/charts/changed-statements.ts'
 import type { PlacedStatement } from '../../workspace/charts/chart-target.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { findChangedInputKeys, inputsOfValues } from '../../workspace/targets/gap-inputs.ts'
@@ -33,7 +33,7 @@ interface ChangedRelease {
  * Finds the statements in which a changed template or value meets `lookup`, `.Capabilities`, `.Release.IsUpgrade` or a random
  * value. Each release of each comparison is searched with its own values.
  */
-export function* findStatementsDecidedByCluster(
+export function* findUndecidedStatementsInDiff(
   snapshots: Versions<Snapshot>,
   comparisons: readonly Comparison[],
 ): Task<UndecidedStatement[]> {
@@ -47,7 +47,7 @@ export function* findStatementsDecidedByCluster(
     function* ({ release, counterpart, version, target }) {
       const keys = counterpart && findChangedInputKeys(listValues(counterpart), listValues(release))
       const changed = findChangedStatements(release.chart, createCounterpartReader(version, snapshots), keys)
-      const statements = changed ? yield* findPlacesDecidedByCluster(changed, release) : []
+      const statements = changed ? yield* findUndecidedStatementsInRelease(changed, release) : []
       return statements.map(placed => ({ placed, target: nameOf(target.path) }))
     },
   )

@@ -4,7 +4,7 @@ import { findWrittenPlace, type KubernetesObject } from '../../objects/object.ts
 import type { YamlDocument } from '../../yaml/document.ts'
 import { fieldsOf } from '../../yaml/fields.ts'
 import { nodeAt } from '../../yaml/locate.ts'
-import { atValue, type Path } from '../../yaml/path.ts'
+import { atValue, isSamePath, type Path, startsWith } from '../../yaml/path.ts'
 import { type Spot, spotAt } from '../../yaml/spot.ts'
 import type { Node } from '../../yaml/tree.ts'
 
@@ -67,7 +67,3 @@ function listPaths(node: Node | undefined, path: Path): Path[] {
   if (node?.type === 'sequence') return [path, ...node.items.flatMap(({ value }, i) => listPaths(value, [...path, i]))]
   return [path]
 }
-
-export const startsWith = (path: Path, start: Path): boolean => start.every((step, i) => path[i] === step)
-
-const isSamePath = (a: Path | undefined, b: Path): boolean => a?.length === b.length && startsWith(a, b)

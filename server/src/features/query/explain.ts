@@ -144,6 +144,7 @@ function toExplanation(answer: DeployedAnswer, provenance: AnswerProvenance, con
     gapCondition,
     leaning: ___,
     isDnsBlocked,
+    dependsOnReleaseName,
     isDeniedByKnownRoles,
     mistakes,
     isolatingPolicies,

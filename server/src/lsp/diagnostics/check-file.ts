@@ -3,7 +3,7 @@
 import { type Diagnostic, DiagnosticSeverity } from 'vscode-languageserver'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { mapTask } from '../../base/task.ts'
-import { findLoweredSeverity, type LoweredSeverity } from '../../features/check/unused-files.ts'
+import { findLoweredSeverity, type LoweredSeverity } from '../../features/check/lowered-severity.ts'
 import { mayBeManifest } from '../../workspace/files/manifests.ts'
 import type { SourceFile } from '../../workspace/files/source-file.ts'
 import { runCancellable } from '../connection/turn.ts'

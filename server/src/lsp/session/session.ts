@@ -17,7 +17,7 @@ import { createOpenDocuments, type OpenDocument, type OpenDocuments } from '../f
 import { type DownloadCache, watchDownloadCache } from '../files/download-cache.ts'
 import type { Environment } from '../files/environment.ts'
 import { createClientFileSource, createDisk, NO_FILES } from '../files/file-source.ts'
-import { type Workspace, watchWorkspace } from '../files/workspace.ts'
+import { createWorkspace, type Workspace } from '../files/workspace.ts'
 import { createSettingsScopes, type FileSettings, type Scopes } from '../settings/scopes.ts'
 import { createTargetSelections, type Selections } from '../settings/selection.ts'
 
@@ -96,7 +96,7 @@ export function createServerSession(
   const progress = createProgressReporter(connection.window, documents.typing.isActive)
   const disk = createDisk(files ?? NO_FILES, connection, areFilesFromClient)
   const downloadCache = watchDownloadCache(host.downloads)
-  const workspace = watchWorkspace({ host, disk, documents, progress, downloadCache })
+  const workspace = createWorkspace({ host, disk, documents, progress, downloadCache })
   const selections = createTargetSelections(host, workspace)
   const baselines = createBaselines(connection)
   const hasCommands = isObject(initializationOptions) && initializationOptions.commands === true

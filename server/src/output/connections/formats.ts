@@ -11,7 +11,7 @@ import { reachListNotes } from './picture/notes.ts'
 import { buildReachPicture, type PictureNode } from './picture/picture.ts'
 import { mergeDeniedRows } from './short-lists.ts'
 import { renderReachSvg } from './svg/svg.ts'
-import { formatAllowedPorts, formatVerdictReason } from './words.ts'
+import { formatAllowedPorts, formatVerdictReason, oneLine } from './words.ts'
 
 /** Makes a line less prominent in a terminal. */
 type Dim = (line: string) => string
@@ -102,6 +102,3 @@ function nodeText({ type, title, marks }: PictureNode): string {
 /** Inside quotes, Mermaid decodes entity codes and treats no other character as syntax. */
 const escaped = (text: string): string =>
   oneLine(text).replaceAll(/[^\p{L}\p{N} .,:()/_-]/gu, char => `#${char.codePointAt(0) ?? 0};`)
-
-/** Mermaid comments end at the end of the line. */
-const oneLine = (text: string): string => text.replaceAll(/\s+/g, ' ')

@@ -6,7 +6,7 @@ import { formatPeerNames } from './names.ts'
 import { buildDiagramNodes, type DiagramNode, verdictBetweenNodes, verdictWithinNode } from './picture/actors.ts'
 import { formatReachTitle, reachListNotes } from './picture/notes.ts'
 import { type ShortLists, shortenLists } from './short-lists.ts'
-import { formatAllowedPorts, formatVerdictReason } from './words.ts'
+import { formatAllowedPorts, formatVerdictReason, oneLine } from './words.ts'
 
 const NO_LISTS: ShortLists = { lists: [], notes: [] }
 
@@ -60,8 +60,6 @@ function table(head: readonly string[], rows: readonly string[][]): string {
   const line = (cells: readonly string[]) => `| ${cells.map(oneLine).join(' | ')} |`
   return [line(head), line(head.map(() => '---')), ...rows.map(line)].join('\n')
 }
-
-const oneLine = (text: string): string => text.replaceAll(/\s+/g, ' ')
 
 /** A row and a column of the table. */
 interface HeadingCell {

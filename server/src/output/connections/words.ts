@@ -140,3 +140,6 @@ function fewParts(parts: readonly ReasonPart[]): ReasonPart[] {
   const listed = shown.flatMap((part, i) => (i === 0 ? [part] : [{ text: ', ' }, part]))
   return more === undefined ? listed : [...listed, { text: ` and ${more}` }]
 }
+
+/** Removes line breaks, which would end a Mermaid comment or a row of a Markdown table. */
+export const oneLine = (text: string): string => text.replaceAll(/\s+/g, ' ')

@@ -238,7 +238,7 @@ function listBuildInputs(
   }: Pick<Project, 'charts' | 'fileAt' | 'optionalFor' | 'kustomizationAt'>,
 ): ReturnType<Project['filesFor']> {
   const kustomizationAt = (path: string) => (path === overlay.folder ? overlay : writtenAt(path))
-  const listNamedPaths = (kustomization: Kustomization) => [
+  const listReferencedPaths = (kustomization: Kustomization) => [
     ...listKustomizationInputs(kustomization),
     ...optionalFor(kustomization),
     ...listGeneratorFiles(kustomization),
@@ -247,7 +247,7 @@ function listBuildInputs(
   const paths = new Set([overlay.folder])
   for (const path of paths) {
     const kustomization = kustomizationAt(path)
-    if (kustomization) for (const namedPath of listNamedPaths(kustomization)) paths.add(namedPath)
+    if (kustomization) for (const referencedPath of listReferencedPaths(kustomization)) paths.add(referencedPath)
   }
   return Array.from(paths, path => kustomizationAt(path) ?? fileAt(path) ?? path)
 }

@@ -144,7 +144,7 @@ export const gapsOfUnread = (file: ChartFile | undefined): Gap[] =>
 const unreadGap = memoizeByObject(
   ({ path, unreadReason }: ChartFile): Gap => ({
     id: `unread ${path}`,
-    reason: `${path.split('/').slice(-2).join('/')}, which was not read (${unreadReason})`,
+    reason: `${path.split('/').slice(-2).join('/')} (${unreadReason})`,
     cause: { type: 'unread' },
     // An unread manifest can contain any object. An unread link to a folder more likely points to build output.
     scope: isManifestFileName(path) ? IN_ALL_NAMESPACES : IN_TARGET,

@@ -1,5 +1,5 @@
 import type { Change } from '../change.ts'
-import type { Path } from '../path.ts'
+import { type Path, startsWith } from '../path.ts'
 
 /**
  * Adjusts the paths and indexes of `change`, which refer to the document before `appliedChange`: after rules[0] is
@@ -87,5 +87,3 @@ function rebaseIndex(path: Path, index: number, done: Change): number {
   if ((done.op === 'remove' || done.op === 'join') && done.path.at(-1) === index) return index
   return newIndex(index, done)
 }
-
-const startsWith = (path: Path, start: Path): boolean => start.every((step, i) => path[i] === step)

@@ -156,8 +156,6 @@ export function findTemplateParts(text: string): TemplatePart[] {
   return parts
 }
 
-/** Finds the ends of template parts. Each function returns the offset after the part, or -1 if it is not closed. */
-
 const QUOTES = '"\'`'
 
 /** The longest part that is searched for quotes and braces, which keeps the work in proportion to the text. */

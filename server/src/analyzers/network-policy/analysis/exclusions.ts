@@ -96,7 +96,7 @@ export function listAlternativePeers(direction: Direction, context: PolicyContex
         coversSelector(indexed.policy.podSelector, policy.podSelector),
     )
     .flatMap(indexed => peersIn(rulesForDirection(indexed.policy, direction), indexed))
-  return [...peersIn(rulesForDirection(policy, direction), undefined), ...peersOfOtherPolicies].slice(0)
+  return [...peersIn(rulesForDirection(policy, direction), undefined), ...peersOfOtherPolicies]
 }
 
 /**

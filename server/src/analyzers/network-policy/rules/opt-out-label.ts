@@ -51,10 +51,7 @@ policyTypes: [Ingress]`,
       )
     })
     if (!condition) return
-    const users = cluster
-      .workloadsIn(namespace)
-      .slice(0)
-      .filter(({ labels }) => !meetsRequirement(labels, condition))
+    const users = cluster.workloadsIn(namespace).filter(({ labels }) => !meetsRequirement(labels, condition))
     const user = users.find(pod => directions.some(direction => isWorkloadUnprotected(pod, direction, context)))
     const data = { key: condition.key, ...(user && { kind: user.kind, name: user.name }) }
     report(user ? 'used' : 'open', atValue([...condition.path, 'key']), data, {
