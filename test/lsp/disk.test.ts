@@ -36,6 +36,16 @@ test('a question sees a change of the target of a link', async ({ skip }) => {
   assert.deepEqual(await listUsers(), ['grace'])
 })
 
+test('a rename sees a new binding that no event has reported', async () => {
+  const { editor, write } = await startWith({})
+  write(BINDING, binding('ada'))
+  const lines = role('reader', 'secrets').split('\n')
+  const line = lines.findIndex(text => text.includes('reader'))
+  const position = { line, character: lines[line]?.indexOf('reader') }
+  const edit = await editor.ask('textDocument/rename', { position, newName: 'viewer' })
+  assert.match(JSON.stringify(edit), /binding\.yaml/)
+})
+
 test('the return of the focus renews the open answer, also for a configuration above the folder', async () => {
   const { editor, write } = await startWith({ [BINDING]: binding('ada') })
   const showsAda = () => editor.readScreen().answer?.some(({ name }) => name === 'ada')
