@@ -102,6 +102,31 @@ const STATES: [name: string, script: string, status: number, output: RegExp][] =
     /- get on pods/,
   ],
   [
+    'a deleted folder below origin',
+    'mkdir -p origin/app; git mv rbac.yaml origin/app; commit; rm -r origin; whichrule diff HEAD origin/app',
+    1,
+    /- get on pods/,
+  ],
+  [
+    'a submodule that has become another repository',
+    `submodule secrets; (cd ../lib; git checkout -q --orphan other; commit; git branch -qD main)
+    git update-index --cacheinfo "160000,$(git -C ../lib rev-parse HEAD),lib"; git commit -qm change
+    clone; git -c protocol.file.allow=always submodule update -q --init; gate`,
+    2,
+    /does not have all files of this revision/,
+  ],
+  [
+    'an ignored archive without a version, next to a listed dependency',
+    `mkdir -p app/charts ../extra/templates; echo '*.tgz' > .gitignore
+    sed 's/pods/{{ .Values.resource }}/' rbac.yaml > ../extra/templates/rbac.yaml; rm rbac.yaml
+    echo '{apiVersion: v2, name: extra, version: 1.0.0}' > ../extra/Chart.yaml; tar czf app/charts/extra.tgz -C .. extra
+    echo '{apiVersion: v2, name: app, version: 1.0.0, dependencies: [{name: db, version: 1.0.0, repository: "https://example.com"}]}' > app/Chart.yaml
+    echo 'extra: {resource: pods}' > app/values.yaml; commit
+    echo 'extra: {resource: secrets}' > app/values.yaml; whichrule diff HEAD --fail-on danger`,
+    1,
+    /\+ get on secrets/,
+  ],
+  [
     'a new base that a sparse checkout lacks',
     `mkdir base prod; git mv rbac.yaml base; echo 'resources: [rbac.yaml]' > base/kustomization.yaml
     echo 'resources: []' > prod/kustomization.yaml; commit; echo 'resources: [../base]' > prod/kustomization.yaml; commit

@@ -22,7 +22,10 @@ export function canUseBuiltDependency(entry: string, readFile: ReadChartFile, re
   const otherSources = listSources(built?.name, readOtherFile)
   // Helm also installs subcharts that Chart.yaml does not list. Hiding one would drop its objects from the diff silently.
   if (sources.length + otherSources.length === 0) return true
-  if (!built || (otherSources.length > 0 && serializeSources(sources) !== serializeSources(otherSources))) return false
+  const hasSameSources = serializeSources(sources) === serializeSources(otherSources)
+  // An archive such as "redis.tgz" can be any dependency, or an unlisted subchart.
+  if (!built) return hasSameSources
+  if (otherSources.length > 0 && !hasSameSources) return false
   return sources.some(({ isLocal, version }) => !isLocal && hasMatchingVersion(built, version || '*'))
 }
 
