@@ -71,10 +71,18 @@ test("without the address of a repository, the extension's page has no picture o
   assert.doesNotMatch(readPage(), /\]\((?!https:)/)
 })
 
-test('outside of a release, no page advises getting whichrule from npm by name', () => {
-  const pages = Object.entries(unzipSync(readFileSync(vsix))).filter(([path]) => path.endsWith('.md'))
-  for (const [path, bytes] of pages)
-    assert.doesNotMatch(Buffer.from(bytes).toString(), /(npx|npm i|npm install)( -\S+)* whichrule/, path)
+test('no page advises getting whichrule from npm by name, unless the changelog has a released version', () => {
+  // Until the first release, anyone could own that name.
+  const isReleased = /^## \S+ - \d{4}-\d\d-\d\d\r?$/m.test(readFileSync(join(root, 'CHANGELOG.md'), 'utf8'))
+  const advisingPages = Object.entries(unzipSync(readFileSync(vsix)))
+    .filter(([path]) => path.endsWith('.md'))
+    .filter(([, bytes]) => /(npx|npm i|npm install)( -\S+)* whichrule/.test(Buffer.from(bytes).toString()))
+    .map(([path]) => path)
+  if (isReleased) assert.ok(advisingPages.includes('extension/docs/installation.md'), 'see step 9 in RELEASING.md')
+  else assert.deepEqual(advisingPages, [])
+})
+
+test("outside of a release, the extension's page advises installing the built file", () => {
   assert.match(readPage(), /npm install --global \.\/whichrule-\S+\.tgz/)
 })
 
