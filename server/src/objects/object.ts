@@ -183,7 +183,6 @@ export const isSameObject = (a: KubernetesObject, b: KubernetesObject): boolean 
 
 export const isTemplateOutput = ({ rendered }: KubernetesObject): boolean => rendered !== undefined
 
-/** The name of the Helm release that renders an object, or "" if none does. */
 /** Whether the same Helm release renders both objects. */
 export const isOfSameRelease = ({ rendered: a }: KubernetesObject, { rendered: b }: KubernetesObject): boolean =>
   a !== undefined && a.release.name === b?.release.name && a.release.namespace === b.release.namespace
