@@ -9,6 +9,7 @@ import { policyObjects } from '../snapshot/cluster.ts'
 import type { TargetSelection } from '../target-selection/clusters.ts'
 import { addTarget, type JoinedTargets } from '../target-selection/joined-targets.ts'
 import type { QueryContext } from './context.ts'
+import { findGapConditions } from './gaps.ts'
 import { keepRowsWithFile } from './rows.ts'
 
 /** Returns the selection with the added rows first. It is unchanged unless all rows of the answer allow the connection. */
@@ -19,6 +20,9 @@ export function* withAddedRows<T>(context: QueryContext<T>): Task<TargetSelectio
   const allRows = yield* mapTask(query.isObserved ? likeliest : clusters, cluster => ask(cluster))
   const rows = keepRowsWithFile(allRows, query.askingFile)
   if (!rows.every(({ value }) => query.isAllowed?.(value))) return selection
+  // "Allowed by these files" has no tick, so a note is enough, unless the user is looking for the cause of a denial.
+  const hasGap = rows.some(row => findGapConditions(row, selection, query).length > 0)
+  if (hasGap && !query.isObserved && !query.assumesDenial) return selection
 
   const allowingClusters = rows.map(({ cluster }) => cluster)
   const clustersToExtend = listClustersToExtend(allowingClusters, context)
