@@ -241,6 +241,9 @@ test('A hover passes the requests that an editor sent before it', async () => {
   const { client, finishReading, explain } = await startReading(VSCODE)
   finishReading()
   await explain()
+  // On a slow machine, the hover would use up its time slice, and then wait in the queue like the code lens.
+  const clock = vi.spyOn(performance, 'now').mockReturnValue(performance.now())
+  onTestFinished(() => clock.mockRestore())
   const answered: string[] = []
   const ask = async (method: string, params: object) => {
     await client.connection.sendRequest(`textDocument/${method}`, { textDocument: { uri: URI }, ...params })
