@@ -19,7 +19,7 @@ import { FILES_NAMESPACE } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { isPodsEnd } from '../../request/line/connection.ts'
 import type { FileNetwork, FilePod, FileService, NameLookups, PodsMatch } from '../../request/model/request-files.ts'
-import { isChart, toReleaseOptions } from '../../workspace/charts/chart-target.ts'
+import { type InstallableChart, isChart, toReleaseOptions } from '../../workspace/charts/chart-target.ts'
 import type { SourceFile } from '../../workspace/files/source-file.ts'
 import type { Cluster } from '../../workspace/snapshot/cluster.ts'
 import { getClusterPart } from '../../workspace/snapshot/cluster.ts'
@@ -30,13 +30,19 @@ import { admittedPolicies, validatePolicies } from '../../workspace/target-selec
 import { selectTargets } from '../../workspace/target-selection/clusters.ts'
 import { isAssumedNamespace, listPolicyKinds } from '../../workspace/target-selection/contents.ts'
 import type { JoinedTargets } from '../../workspace/target-selection/joined-targets.ts'
-import { joinTargets } from '../../workspace/target-selection/joined-targets.ts'
+import { addTarget, joinTargets } from '../../workspace/target-selection/joined-targets.ts'
 import { listTargetsFor } from '../../workspace/target-selection/list.ts'
 import { targetWithNames } from '../../workspace/target-selection/open-target.ts'
 import { findMatches } from '../../workspace/target-selection/participants.ts'
-import { listNetworkPolicies, podsOfService, selectsPods } from '../../workspace/target-selection/policies.ts'
+import {
+  isNamespacePolicyChart,
+  listNetworkPolicies,
+  podsOfService,
+  selectsPods,
+} from '../../workspace/target-selection/policies.ts'
 import { hasAnyParticipant, isSelectedByLabels } from '../../workspace/target-selection/query.ts'
 import { findRelated } from '../../workspace/target-selection/related.ts'
+import { deployForParticipants } from '../../workspace/target-selection/releases.ts'
 import { mayPrintValue } from '../../workspace/target-selection/rendered-charts.ts'
 import type { Target } from '../../workspace/targets/target.ts'
 import { appliedObjects, isEnabled, isTestData } from '../../workspace/targets/target.ts'
@@ -181,6 +187,7 @@ function* describeNetwork(snapshot: Snapshot, namespace: string | undefined, des
   const allTargets = joinTargets(snapshot, [...deployedTargets, ...policyCharts], [])
   const cluster = allTargets.read().appliedTo(namespace ?? FILES_NAMESPACE)
   const select = onceTask(() => selectTargets(snapshot, { analyzer: 'network-policy', participants }, { namespace }))
+  const getNamespacePolicyCharts = onceTask(() => findNamespacePolicyCharts(snapshot, participants, namespace))
   return {
     pods: listFilePods(cluster).filter(pod => !hasPlaceholder(`${pod.namespace}/${pod.name}`)),
     services: listServices(cluster),
@@ -195,10 +202,15 @@ function* describeNetwork(snapshot: Snapshot, namespace: string | undefined, des
         policyCharts.length > 0
           ? withSource.map(({ targets, parts }) => joinTargets(snapshot, [...targets, ...policyCharts], parts))
           : []
-      const results = yield* mapTask([allTargets, ...withSource, ...withPolicies], joined =>
-        evaluateIn(joined, connection, namespace),
+      const clusters = [allTargets, ...withSource, ...withPolicies]
+      const result = yield* evaluateInAll(clusters, connection, namespace)
+      if (result !== true) return result
+      // No file says where such a chart is installed, so its denial is only possible.
+      const releases = yield* mapTask(yield* getNamespacePolicyCharts(), chart =>
+        deployForParticipants(chart, [...sources, ...participants], toReleaseOptions({ namespace })),
       )
-      return results.includes(false) ? false : (results.find(result => result === 'depends') ?? true)
+      const addedRows = releases.flatMap(release => clusters.map(cluster => addTarget(snapshot, cluster, release)))
+      return (yield* evaluateInAll(addedRows, connection, namespace)) === true ? true : 'depends'
     },
     *isAllowed(connection) {
       const [answer] = yield* answerRequest(connection, snapshot, { namespace })
@@ -241,6 +253,34 @@ function* findPolicyCharts(
       ? yield* chart.deploy({ ...releaseOptions, namespace: namespace ?? ofWorkload })
       : release
   })
+}
+
+/** Finds the charts that have no workloads, and a policy such as a default deny. A typed request tries each in a further row. */
+function* findNamespacePolicyCharts(
+  snapshot: Snapshot,
+  participants: readonly Participant[],
+  namespace: string | undefined,
+): Task<InstallableChart[]> {
+  const { charts } = yield* snapshot.targets()
+  const { releases } = yield* findRelated({
+    charts,
+    built: [],
+    kinds: listPolicyKinds('network-policy'),
+    participants,
+    releaseOptions: toReleaseOptions({ namespace }),
+    createTest: () => ({ isRelated: isNamespacePolicyChart }),
+  })
+  return charts.filter(({ path }) => releases.some(release => release.path === path))
+}
+
+/** Returns the worst result that a connection has in any of the clusters. */
+function* evaluateInAll(
+  clusters: readonly JoinedTargets[],
+  connection: Connection,
+  namespace: string | undefined,
+): Task<boolean | 'depends'> {
+  const results = yield* mapTask(clusters, cluster => evaluateIn(cluster, connection, namespace))
+  return results.includes(false) ? false : (results.find(result => result === 'depends') ?? true)
 }
 
 function* evaluateIn(

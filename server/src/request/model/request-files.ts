@@ -94,7 +94,10 @@ export interface FileNetwork {
   services: readonly FileService[]
   /** Whether some sources, such as remote charts, could not be read and may contain more workloads. */
   hasGaps: boolean
-  /** Quickly evaluates a connection in the installations of the destination, and in all files together. The worst result counts. */
+  /**
+   * Quickly evaluates a connection in the installations of the destination, and in all files together. The worst result counts.
+   * If only a chart without workloads denies it, such as one with a default deny, the result is "depends".
+   */
   screen(connection: Connection): Task<boolean | 'depends'>
   /** Whether the typed request is allowed, or only an unread source could deny it. This selects targets, which is slow. */
   isAllowed(connection: Connection): Task<boolean>
