@@ -88,7 +88,7 @@ export async function openQuestions(command: string, args: Arguments, terminal: 
       : narrowGroupToQuery(openGroupsAsCluster(groups, cliOptions, values.target))
   const { namespace, kubernetesVersion } = chosen[0]?.options ?? {}
   const context = {
-    files: getRequestFiles(together.snapshot),
+    files: getRequestFiles(together.snapshot, { target: together.target }),
     namespace,
     chosenNamespace: cliOptions.namespace,
     kubernetesVersion,

@@ -5,6 +5,7 @@ import type { Participant } from '../../analyzers/contract/reads.ts'
 import { toPodsParticipant } from '../../analyzers/contract/reads.ts'
 import { analyzerById } from '../../analyzers/index.ts'
 import { objectsOfDocument } from '../../analyzers/objects.ts'
+import type { ExplainOptions } from '../../api/explanation.ts'
 import type { Connection, End, PodsEnd } from '../../api/request.ts'
 import { memoize, memoizeByJson, once } from '../../base/memoize.ts'
 import type { Task } from '../../base/task.ts'
@@ -33,7 +34,7 @@ import type { JoinedTargets } from '../../workspace/target-selection/joined-targ
 import { addTarget, joinTargets } from '../../workspace/target-selection/joined-targets.ts'
 import { listTargetsFor } from '../../workspace/target-selection/list.ts'
 import { targetWithNames } from '../../workspace/target-selection/open-target.ts'
-import { findMatches } from '../../workspace/target-selection/participants.ts'
+import { findMatches, listParticipants } from '../../workspace/target-selection/participants.ts'
 import {
   isNamespacePolicyChart,
   listNetworkPolicies,
@@ -52,7 +53,8 @@ import { readAllowedOutcome } from './conditional-answers.ts'
 import { BUILT_IN_NAMESPACES, listKnownNamespaces } from './known-names.ts'
 import { chooseVerdictWord } from './verdict.ts'
 
-export function createNameLookups(snapshot: Snapshot): NameLookups {
+/** `target` is the one that the user has selected, if any. */
+export function createNameLookups(snapshot: Snapshot, target: ExplainOptions['target']): NameLookups {
   const getNamespaces = onceTask(() => listNamespaces(snapshot))
   const getNamespaceNames = onceTask(function* () {
     return yield* collectNamespaceNames(snapshot, yield* getNamespaces())
@@ -60,7 +62,7 @@ export function createNameLookups(snapshot: Snapshot): NameLookups {
   const chartSearches = memoize((name: string) => onceTask(() => hasChartWithNamespace(snapshot, name)))
   const podSearches = memoizeByJson((pods: PodsEnd) => onceTask(() => findPods(snapshot, toPodsParticipant(pods))))
   const networks = memoizeByJson(({ namespace, destination }: { namespace: string | undefined; destination: End }) =>
-    onceTask(() => describeNetwork(snapshot, namespace, destination)),
+    onceTask(() => describeNetwork(snapshot, destination, { namespace, target })),
   )
   return {
     *hasNamespace(name) {
@@ -178,7 +180,8 @@ const listServices = ({ manifests }: Cluster): FileService[] =>
   }))
 
 /** Returns the workloads and Services that an error about `destination` can be about, to infer the ends that it does not name. */
-function* describeNetwork(snapshot: Snapshot, namespace: string | undefined, destination: End): Task<FileNetwork> {
+function* describeNetwork(snapshot: Snapshot, destination: End, options: ExplainOptions): Task<FileNetwork> {
+  const { namespace } = options
   const participants = isPodsEnd(destination) ? [toPodsParticipant(destination)] : []
   const targets = (yield* listTargetsWith(snapshot, participants, namespace)).filter(isEnabled)
   const deployedTargets = targets.every(isTestData) ? targets : targets.filter(target => !isTestData(target))
@@ -187,33 +190,42 @@ function* describeNetwork(snapshot: Snapshot, namespace: string | undefined, des
   const allTargets = joinTargets(snapshot, [...deployedTargets, ...policyCharts], [])
   const cluster = allTargets.read().appliedTo(namespace ?? FILES_NAMESPACE)
   const select = onceTask(() => selectTargets(snapshot, { analyzer: 'network-policy', participants }, { namespace }))
+  function* listClustersWithSource({ from }: Connection): Task<JoinedTargets[]> {
+    const sources = isPodsEnd(from) ? [toPodsParticipant(from)] : []
+    return (yield* select()).clusters.filter(({ targets }) =>
+      targets.some(target => hasAnyParticipant(target, { participants: sources })),
+    )
+  }
   const getNamespacePolicyCharts = onceTask(() => findNamespacePolicyCharts(snapshot, participants, namespace))
   return {
     pods: listFilePods(cluster).filter(pod => !hasPlaceholder(`${pod.namespace}/${pod.name}`)),
     services: listServices(cluster),
     hasGaps: cluster.manifests.gaps.length > 0,
     *screen(connection) {
-      const sources = isPodsEnd(connection.from) ? [toPodsParticipant(connection.from)] : []
-      const withSource = (yield* select()).clusters.filter(({ targets }) =>
-        targets.some(target => hasAnyParticipant(target, { participants: sources })),
-      )
+      const withSource = yield* listClustersWithSource(connection)
       // Without a request, no chart is selected for its policies.
       const withPolicies =
         policyCharts.length > 0
           ? withSource.map(({ targets, parts }) => joinTargets(snapshot, [...targets, ...policyCharts], parts))
           : []
-      const clusters = [allTargets, ...withSource, ...withPolicies]
-      const result = yield* evaluateInAll(clusters, connection, namespace)
-      if (result !== true) return result
-      // No file says where such a chart is installed, so its denial is only possible.
-      const releases = yield* mapTask(yield* getNamespacePolicyCharts(), chart =>
-        deployForParticipants(chart, [...sources, ...participants], toReleaseOptions({ namespace })),
+      const results = yield* mapTask([allTargets, ...withSource, ...withPolicies], joined =>
+        evaluateIn(joined, connection, namespace),
       )
-      const addedRows = releases.flatMap(release => clusters.map(cluster => addTarget(snapshot, cluster, release)))
-      return (yield* evaluateInAll(addedRows, connection, namespace)) === true ? true : 'depends'
+      return results.includes(false) ? false : (results.find(result => result === 'depends') ?? true)
+    },
+    *screenAddedRows(connection) {
+      for (const chart of yield* getNamespacePolicyCharts()) {
+        const release = yield* deployForParticipants(chart, listParticipants(connection), toReleaseOptions(options))
+        const withSource = yield* listClustersWithSource(connection)
+        for (const joined of withSource.length > 0 ? withSource : [allTargets]) {
+          const result = yield* evaluateIn(addTarget(snapshot, joined, release), connection, namespace)
+          if (result !== true) return 'depends'
+        }
+      }
+      return true
     },
     *isAllowed(connection) {
-      const [answer] = yield* answerRequest(connection, snapshot, { namespace })
+      const [answer] = yield* answerRequest(connection, snapshot, options)
       const headlines = answer ? (answer.table ?? [answer.leaning ?? chooseVerdictWord(answer)]) : []
       return headlines.every(({ word, likely = word }) => likely === 'Allowed')
     },
@@ -255,7 +267,7 @@ function* findPolicyCharts(
   })
 }
 
-/** Finds the charts that have no workloads, and a policy such as a default deny. A typed request tries each in a further row. */
+/** Finds the charts that have no workloads, and a policy such as a default deny. */
 function* findNamespacePolicyCharts(
   snapshot: Snapshot,
   participants: readonly Participant[],
@@ -271,16 +283,6 @@ function* findNamespacePolicyCharts(
     createTest: () => ({ isRelated: isNamespacePolicyChart }),
   })
   return charts.filter(({ path }) => releases.some(release => release.path === path))
-}
-
-/** Returns the worst result that a connection has in any of the clusters. */
-function* evaluateInAll(
-  clusters: readonly JoinedTargets[],
-  connection: Connection,
-  namespace: string | undefined,
-): Task<boolean | 'depends'> {
-  const results = yield* mapTask(clusters, cluster => evaluateIn(cluster, connection, namespace))
-  return results.includes(false) ? false : (results.find(result => result === 'depends') ?? true)
 }
 
 function* evaluateIn(

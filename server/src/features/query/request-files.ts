@@ -2,7 +2,7 @@ import { analyzers } from '../../analyzers/index.ts'
 import { locateErrorCauses } from '../../analyzers/shared/error-causes.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import { folderOfPath } from '../../base/file-names.ts'
-import { memoize, once } from '../../base/memoize.ts'
+import { memoize, memoizeByJson, once } from '../../base/memoize.ts'
 import { runSync } from '../../base/task.ts'
 import { listOr } from '../../base/wording.ts'
 import { groupOfApiVersion } from '../../cluster/pod-places.ts'
@@ -35,7 +35,10 @@ import { createNameLookups, listFilePods, listObjectsOfFile } from './name-looku
  * user or a custom resource.
  */
 export const getRequestFiles = (snapshot: Snapshot, scope: QueryScope = {}): RequestFiles =>
-  snapshotForQuery(snapshot, scope).memo(readRequestFiles)
+  snapshotForQuery(snapshot, scope).memo(memoizeRequestFiles)({ target: scope.target })
+
+const memoizeRequestFiles = (snapshot: Snapshot) =>
+  memoizeByJson(({ target }: QueryScope) => readRequestFiles(snapshot, target))
 
 /**
  * Like `getRequestFiles`, but also resolves the custom resources of the open chart. The editor does not parse the
@@ -55,13 +58,13 @@ export function getOpenRequestFiles(snapshot: Snapshot, options: ExplainOptions)
 /**
  * Creates the lookups for a request: the manifest of "kubectl apply -f", custom resources, pods, Services and service accounts.
  */
-function readRequestFiles(snapshot: Snapshot): RequestFiles {
+function readRequestFiles(snapshot: Snapshot, target: QueryScope['target']): RequestFiles {
   const { files, writtenObjects, written } = snapshot
   const cluster = snapshot.memo(findLiveClusterInfo)
   const clusterIn = memoize((namespace: string | undefined) =>
     runSync(targetWithNames(snapshot, { namespace })).cluster().appliedTo(FILES_NAMESPACE),
   )
-  const names = createNameLookups(snapshot)
+  const names = createNameLookups(snapshot, target)
   const resource = createResourceFinder(writtenObjects, () => written().manifests.definitions)
   return {
     objectsAt: path => objectsAt(path, [...files.values()], listObjectsOfFile),

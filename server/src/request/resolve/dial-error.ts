@@ -55,7 +55,7 @@ export function* findFailedConnections(
     )
   }
   const destinations = guessDestinations(error, network.services) ?? [written]
-  const suspects = yield* mapTask(destinations, destination => findSuspects(destination, network))
+  const suspects = yield* findLikeliestSuspects(destinations, network)
   return (yield* inferOnlyConnection(suspects, network)) ?? requestProblem(0, formatSourceQuestion(suspects, network))
 }
 
@@ -156,8 +156,22 @@ function guessDestinations(error: DialError, services: readonly FileService[]): 
   return serviceDestinations.length > 0 ? serviceDestinations : undefined
 }
 
+/** A chart with a default deny may cut off every pod, and would hide a likelier source. So it is only tried if there is none. */
+function* findLikeliestSuspects(
+  destinations: readonly Destination[],
+  { pods, screen, screenAddedRows }: FileNetwork,
+): Task<Suspects[]> {
+  const suspects = yield* mapTask(destinations, destination => findSuspects(destination, pods, screen))
+  if (suspects.some(({ cutOff, mayBeCutOff }) => cutOff.length > 0 || mayBeCutOff.length > 0)) return suspects
+  return yield* mapTask(destinations, destination => findSuspects(destination, pods, screenAddedRows))
+}
+
 /** Screens the connection of each pod to the destination. Denied pods whose configuration mentions its host name suffice. */
-function* findSuspects(destination: Destination, { pods, screen }: FileNetwork): Task<Suspects> {
+function* findSuspects(
+  destination: Destination,
+  pods: readonly FilePod[],
+  screen: FileNetwork['screen'],
+): Task<Suspects> {
   function* screenPod(pod: FilePod) {
     const connection = yield* destination.connectFrom(endOf(pod))
     const isAllowed = 'problem' in connection || isOwnService(pod, connection.to) || (yield* screen(connection))

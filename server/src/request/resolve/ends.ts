@@ -21,6 +21,7 @@ const NO_NETWORK: FileNetwork = {
   services: [],
   hasGaps: false,
   screen: () => completedTask(true),
+  screenAddedRows: () => completedTask(true),
   isAllowed: () => completedTask(true),
 }
 
