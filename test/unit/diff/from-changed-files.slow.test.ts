@@ -81,6 +81,19 @@ test('the diff that starts from the changed files equals the diff of everything'
   )
 })
 
+test('it also does if an unchanged binding has a missing role, and a role of another namespace has that name', () => {
+  const binding = (name: string, roleRef: string) =>
+    `${RBAC}\nkind: RoleBinding\nmetadata: {name: ${name}, namespace: shop}\nroleRef: ${roleRef}\nsubjects: [{kind: User, name: ada}]`
+  const unchanged = [
+    `${RBAC}\nkind: Role\nmetadata: {name: reader, namespace: blog}\nrules: [{apiGroups: [""], resources: [pods], verbs: [get]}]`,
+    binding('reader', '{kind: Role, name: reader}'),
+  ]
+  const filesWith = (roleRef: string) => toFiles([...unchanged, binding('viewer', roleRef)])
+  const before = filesWith('{kind: ClusterRole, name: view}')
+  const { permissions } = assertSameAsEverything(before, filesWith('{kind: Role, name: view}'))
+  assert.ok(permissions.some(({ change, dependsOn }) => change === 'lost' && dependsOn?.join().includes('shop/reader')))
+})
+
 /** What the folder with a number is. A chart can depend on the next one, by its path or by its name. */
 const layout = fc.array(fc.constantFrom('plain', 'chart', 'chart', 'parent', 'borrower'), {
   minLength: COUNT,
