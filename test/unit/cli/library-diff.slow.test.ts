@@ -1,6 +1,8 @@
 /** The library's `diff` lists what the command line lists, in a sample of the cases of `diff` that only consist of two sets of texts. */
 import assert from 'node:assert/strict'
+import { isUtf8 } from 'node:buffer'
 import { test } from 'vitest'
+import { isManifestFileName, isYamlFileName } from '../../../server/src/base/file-names.ts'
 import { type Diff, openWorkspace, type SourceText } from '../../../server/src/index.ts'
 import { sampleOf } from '../../support/amount.ts'
 import { listCases, readCase } from '../../support/cli/case-file.ts'
@@ -10,13 +12,17 @@ import { folderWith, runIn } from '../../support/cli/in-process.ts'
 /** Settings of Git, a configuration, and folders that the command line skips. The library's caller handles all of these. */
 const CHOOSES_FILES = /(?:^|\/)(?:\.git\w+|\.whichrule\.yaml|node_modules\/.*|vendor\/.*)$/
 
+/** The command line skips a file such as binding.yaml.tftpl, but the library reads each text that it gets. */
+const isSkippedYaml = (path: string): boolean => isYamlFileName(path) && !isManifestFileName(path)
+
 function comparesWholeFolder(id: string): boolean {
   const { steps, setup, files, changedFiles } = readCase(id)
   const command = steps[0]?.command ?? ''
   const hasOnlyOutputOptions = /^whichrule diff(?: --(?:fail-on \S+|format \S+|verbose))*$/.test(command)
   const paths = [...files.keys(), ...changedFiles.keys()]
-  const choosesFiles = paths.some(path => path.startsWith('../') || CHOOSES_FILES.test(path))
-  return hasOnlyOutputOptions && setup.expanded.length === 0 && !choosesFiles
+  const choosesFiles = paths.some(path => path.startsWith('../') || CHOOSES_FILES.test(path) || isSkippedYaml(path))
+  const hasOnlyTexts = [...files.values(), ...changedFiles.values()].every(content => isUtf8(Buffer.from(content)))
+  return hasOnlyOutputOptions && setup.expanded.length === 0 && !choosesFiles && hasOnlyTexts
 }
 
 const toSourceTexts = (texts: Texts): SourceText[] => Array.from(texts, ([uri, text]) => ({ uri, text }))

@@ -33,8 +33,9 @@ function partsOf(value: unknown, path = ''): string[] {
   return Object.entries(value).flatMap(([key, inner]) => [`${path}/${key}`, ...partsOf(inner, `${path}/${key}`)])
 }
 
-/** A template of a chart is only YAML after its actions have become text. */
-const parseRendered = (text: string): unknown => parse(text.replaceAll(/\{\{.*?\}\}/g, 'rendered'))
+/** A template of a chart is only YAML after its actions have become text. The start and the end of a loop print nothing. */
+const parseRendered = (text: string): unknown =>
+  parse(text.replaceAll(/^\{\{- (?:range .*|end) \}\}$/gm, '').replaceAll(/\{\{.*?\}\}/g, 'rendered'))
 
 function without(all: readonly string[], others: readonly string[]): string[] {
   const left = [...others]
