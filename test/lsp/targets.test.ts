@@ -1,7 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import type { Answers, TargetOffer } from '../../server/src/lsp/protocol.ts'
+import { filterChoices } from '../../client/src/explain/filter-choices.ts'
+import type { Answers, FieldChoice, TargetOffer } from '../../server/src/lsp/protocol.ts'
+import { workload } from '../support/allow-manifests.ts'
 import { startClient, URI } from '../support/lsp/client.ts'
+import { chart, ingressPolicy } from '../support/small-projects.ts'
 import { openChart, POLICY, RBAC, VALUES } from './chart.ts'
 
 const BASE = 'base/pods.yaml'
@@ -193,4 +196,35 @@ spec:
   assert.equal((await explain(POLICY, 'news/blog-web -> news/blog-db 6432')).allowed, true)
   edit('envs/prod.yaml', '6432', '80')
   assert.equal((await explain(POLICY, 'news/blog-web -> news/blog-db 6432')).allowed, false)
+})
+
+const STORE = {
+  ...chart('store', workload('web') + workload('db') + ingressPolicy('cache', 'cache')),
+  ...chart('rules', ingressPolicy('mall/db', 'db')),
+}
+const STORE_TEMPLATE = 'store/templates/all.yaml'
+
+test('Typing the namespaces into the form applies the policy that a leaning names', async () => {
+  const { ask, explain } = await openChart(STORE)
+  const choose = async (request: string, field: string, typed: string) => {
+    const params = { request, field }
+    const listed = filterChoices(await ask<FieldChoice[]>('whichrule/fieldChoices', STORE_TEMPLATE, params), typed)
+    const asTyped = await ask<FieldChoice[]>('whichrule/fieldChoices', STORE_TEMPLATE, { ...params, value: typed })
+    return [...listed, ...asTyped][0]?.request ?? ''
+  }
+  const bare = 'web -> db 8080'
+  const { likely, sentences } = await explain(STORE_TEMPLATE, bare)
+  assert.equal(likely, 'Allowed')
+  assert.match(sentences[1]?.remedy?.text ?? '', /with their namespaces, as in mall\/db$/)
+  const complete = await choose(await choose(bare, 'from', 'mall/web'), 'to', 'mall/db')
+  const { table } = await explain(STORE_TEMPLATE, complete)
+  assert.deepEqual(table?.[0], { verdict: 'denied', word: 'Denied', targets: ['store with rules'] })
+})
+
+test('The answer for a selected chart names the other charts with network policies', async () => {
+  const { ask, explain, select } = await openChart(STORE)
+  const offers = await ask<TargetOffer[]>('whichrule/targets', STORE_TEMPLATE)
+  await select(STORE_TEMPLATE, offers.find(({ title }) => title === 'store')?.selection ?? null)
+  const { word, notes } = await explain(STORE_TEMPLATE, 'mall/web -> mall/db 8080')
+  assert.deepEqual([word, notes], ['Allowed', ['Other charts with network policies were not evaluated: rules, shop']])
 })

@@ -160,7 +160,10 @@ function* verdictUnlessAllowed(
     const result = readAllowedOutcome(answer)
     return result === false || (result === 'depends' && !isAfterEdit && findTableRow(answer)?.word !== 'Allowed')
   })
-  return denyingAnswer && formatVerdict(denyingAnswer).verdict
+  if (!denyingAnswer) return undefined
+  const { verdict } = formatVerdict(denyingAnswer)
+  const remedy = denyingAnswer.gapCondition?.remedy
+  return remedy ? `${withPeriod(verdict)} ${remedy.text}` : verdict
 }
 
 /** Checks whether every installation allows a request. */

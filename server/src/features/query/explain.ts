@@ -153,7 +153,8 @@ function toExplanation(answer: DeployedAnswer, provenance: AnswerProvenance, con
   } = answer
   const verdict = formatVerdict(answer, provenance.context)
   const unread = verdict.sentences.find(({ topic }) => topic === 'unread') ?? verdict.sentences[0]
-  if (verdict.word === 'Depends' && gapCondition?.gaps) unread.remedy = findRemedy(gapCondition.gaps)
+  const remedy = gapCondition?.gaps ? findRemedy(gapCondition.gaps) : gapCondition?.remedy
+  if (verdict.word === 'Depends' && remedy) unread.remedy = remedy
   const steps = trace().map(step => toStep(object, step, locateWithCache, conversion))
   return {
     ...result,

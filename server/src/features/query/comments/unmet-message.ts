@@ -40,7 +40,7 @@ export function* describeUnmetExpectation(
   const gaps = draft.gapCondition && shown.word === 'Depends' ? (draft.gapCondition.gaps ?? []) : undefined
   const unread = [
     ...shown.sentences.slice(1).flatMap(({ text, topic }) => (topic === 'unread' ? text : [])),
-    ...(gaps ? [(yield* answer.findNameScope()).adviseOn(gaps)] : []),
+    ...(gaps ? [draft.gapCondition?.remedy?.text ?? (yield* answer.findNameScope()).adviseOn(gaps)] : []),
   ]
   // If the files give the expected answer, the cause is what was not read.
   const isOnlyUncertain = shown.likely !== undefined && toExpectedWord({ word: shown.likely }) === expected.text
