@@ -215,7 +215,7 @@ test('Typing the namespaces into the form applies the policy that a leaning name
   const bare = 'web -> db 8080'
   const { likely, sentences } = await explain(STORE_TEMPLATE, bare)
   assert.equal(likely, 'Allowed')
-  assert.match(sentences[1]?.remedy?.text ?? '', /with their namespaces, as in mall\/db$/)
+  assert.match(sentences[1]?.remedy?.text ?? '', /write both ends with their namespaces/)
   const complete = await choose(await choose(bare, 'from', 'mall/web'), 'to', 'mall/db')
   const { table } = await explain(STORE_TEMPLATE, complete)
   assert.deepEqual(table?.[0], { verdict: 'denied', word: 'Denied', targets: ['store with rules'] })
