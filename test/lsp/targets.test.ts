@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { filterChoices } from '../../client/src/explain/filter-choices.ts'
-import type { Answers, FieldChoice, TargetOffer } from '../../server/src/lsp/protocol.ts'
+import type { AllowResult, Answers, FieldChoice, TargetOffer } from '../../server/src/lsp/protocol.ts'
 import { workload } from '../support/allow-manifests.ts'
 import { startClient, URI } from '../support/lsp/client.ts'
 import { chart, ingressPolicy } from '../support/small-projects.ts'
@@ -227,4 +227,15 @@ test('The answer for a selected chart names the other charts with network polici
   await select(STORE_TEMPLATE, offers.find(({ title }) => title === 'store')?.selection ?? null)
   const { word, notes } = await explain(STORE_TEMPLATE, 'mall/web -> mall/db 8080')
   assert.deepEqual([word, notes], ['Allowed', ['Other charts with network policies were not evaluated: rules, shop']])
+})
+
+test('Allow This says where a request is already allowed, and edits the denying row once it is clicked', async () => {
+  const { ask } = await openChart({ ...OVERLAYS, [BASE]: DENY + workload('a/web') + workload('a/db') })
+  const allow = (row?: string) => ask<AllowResult>('whichrule/allow', 'dev/all.yaml', { request: REQUEST, row })
+  assert.deepEqual(await allow(), {
+    edits: [],
+    reason:
+      'Already allowed in dev. Denied in prod. To get an edit for prod, click its row in Explain Match, and then Allow This.',
+  })
+  assert.match((await allow('prod')).edits[0]?.title ?? '', /^Allow TCP 80 from a\/web to a\/db/)
 })

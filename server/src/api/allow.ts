@@ -19,11 +19,13 @@ export interface Allowance {
   edits: AllowEdit[]
   /** Whether all requests are allowed without an edit. */
   isAllowed: boolean
+  /** Set with `isAllowed` if a less likely installation denies a request: the installations that allow it. */
+  allowedIn?: string[]
   /** The assumptions, and the toggles that would change the answer: "With networkPolicy.enabled=true: denied". */
   notes?: string[]
   /**
    * The manual steps that remain after the first edit, as sentences, such as running a generator or editing other
-   * copies.
+   * copies. With `allowedIn`, it says how to select the installation that denies.
    */
   advice?: string[]
   /** The requests that no edit allows. */

@@ -1,5 +1,7 @@
 /** Describes an edit that `whichrule allow` proposes, as comment lines for its YAML or patch output. */
+
 import type { AllowEdit } from '../api/allow.ts'
+import { formatTargetNames } from '../api/answer-notes.ts'
 import { DISPLAY_LIMITS } from '../base/limits.ts'
 import { toPrintableLine } from '../base/printable.ts'
 import { cutList } from '../base/wording.ts'
@@ -34,3 +36,7 @@ const sideEffectsOf = ({ alsoOpens }: AllowEdit): string[] =>
       ({ sign, text, danger, gap }) => `  ${sign} ${text}${danger ? `  ! ${danger}` : ''}${gap ? `  (${gap})` : ''}`,
     ),
   ])
+
+/** The result of `allow` if only some installations allow a request. */
+export const formatAllowedIn = (installations: readonly string[]): string =>
+  `Already allowed in ${formatTargetNames(installations)}.`

@@ -4,6 +4,7 @@
  */
 import type { Allowance } from '../../api/allow.ts'
 import {
+  formatAllowedIn,
   formatCommentLine,
   formatCommentSection,
   formatEditTitleComment,
@@ -18,11 +19,21 @@ export const ALLOW_FORMATS = ['text', 'json'] as const
 
 /** Formats the best edit as a patch, followed by notes and alternatives. `changes` are the best edit's file changes. */
 export function formatAllowance(
-  { edits: [bestEdit, ...otherEdits], isAllowed, notes = [], advice = [], remaining: deniedRequests }: Allowance,
+  {
+    edits: [bestEdit, ...otherEdits],
+    isAllowed,
+    allowedIn,
+    notes = [],
+    advice = [],
+    remaining: deniedRequests,
+  }: Allowance,
   changes: readonly FileChange[],
   terminal: Terminal,
 ): string {
-  if (isAllowed) return ['Already allowed. No edit is needed.', ...notes].map(formatCommentLine).join('')
+  if (isAllowed) {
+    const headline = allowedIn ? formatAllowedIn(allowedIn) : 'Already allowed. No edit is needed.'
+    return [headline, ...advice, ...notes].map(formatCommentLine).join('')
+  }
   const patch = formatPatch(changes, terminal)
   return [
     ...(bestEdit

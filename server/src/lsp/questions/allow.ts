@@ -10,7 +10,12 @@ import type { Task } from '../../base/task.ts'
 import { allowRequests } from '../../features/allow/allow.ts'
 import { logRequest } from '../../features/allow/log.ts'
 import { getOpenRequestFiles } from '../../features/query/request-files.ts'
-import { formatEditTitleComment, formatObjectsToApply, formatSideEffectsComment } from '../../output/edit-comments.ts'
+import {
+  formatAllowedIn,
+  formatEditTitleComment,
+  formatObjectsToApply,
+  formatSideEffectsComment,
+} from '../../output/edit-comments.ts'
 import { readRequestText } from '../../request/parse-request.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import type { PositionEncoding } from '../connection/convert.ts'
@@ -49,12 +54,13 @@ const NOT_DENIED = 'Nothing in the files denies the request.'
 
 /** Converts the engine's result to the protocol's. `nothingToDo` is the message if no edit is needed. */
 function toAllowResult(
-  { edits, remaining: unresolvedRequests, advice = [] }: Allowance,
+  { edits, remaining: unresolvedRequests, advice = [], allowedIn }: Allowance,
   snapshot: Snapshot,
   encoding: PositionEncoding,
   nothingToDo: string,
 ): AllowResult {
   const reasons = unresolvedRequests.map(({ request, reason }) => `No edit for ${request}. ${withPeriod(reason)}`)
+  const sentences = [...reasons, ...(allowedIn ? [formatAllowedIn(allowedIn)] : []), ...advice]
   return {
     edits: edits.map((edit, index) => ({
       title: edit.title,
@@ -66,7 +72,7 @@ function toAllowResult(
         toEditedFile(uri, snapshot.files.get(uri)?.text(), newText, encoding),
       ),
     })),
-    reason: edits.length > 0 ? undefined : [...reasons, ...advice].join(' ') || nothingToDo,
+    reason: edits.length > 0 ? undefined : sentences.join(' ') || nothingToDo,
   }
 }
 

@@ -28,6 +28,8 @@ export interface Target extends Build {
   isCluster?: boolean
   /** For an entry point, the tools that apply it: "Flux", "Argo CD". */
   tools?: readonly string[]
+  /** For an entry point, the files that its applications deploy. The file of a root Application is usually not among them. */
+  syncedFiles?: ReadonlySet<string>
   /** The optional parts that are enabled, because they contain the open file or the query's service account. */
   openParts?: readonly string[]
 }

@@ -1,10 +1,8 @@
 /** Whether an edit also has to allow DNS, so that the client can resolve the destination's name. */
-import { mayBeInGap } from '../../../cluster/gap.ts'
-import { NETWORK_POLICY_KINDS } from '../../../cluster/network-policy-kinds.ts'
 import type { CandidateEdit } from '../../contract/candidate-edit.ts'
 import { listConfiguredCalls, listServiceWorkloads } from '../analysis/configured-calls.ts'
 import { findDnsDenial, isDnsWorkload, isRuleForDns, mayReachDns, needsNames } from '../analysis/dns.ts'
-import { createContextOfEvaluator, isDecidedElsewhere } from '../analysis/pod-policies.ts'
+import { createContextOfEvaluator } from '../analysis/pod-policies.ts'
 import { DNS_POD, DNS_PORT_ASSUMPTION } from '../evaluate/dns-pod.ts'
 import { writeDnsLookupRules } from './cilium-writer.ts'
 import { DNS_PORTS, type NeededConnection } from './needed.ts'
@@ -15,7 +13,7 @@ import type { EditContext } from './writer.ts'
 
 /**
  * Checks whether the client needs DNS for this connection but cannot reach the cluster DNS. If so, returns that blocked
- * egress, so that an edit can allow it too.
+ * egress, so that an edit can allow it too. As for the connection itself, an unread source is not assumed to allow it.
  */
 export function findMissingDns(
   connection: NeededConnection,
@@ -25,10 +23,8 @@ export function findMissingDns(
   const { from, ports } = connection
   if (from.type === 'address' || lacksLabels(from) || ports.some(({ port }) => port === 53)) return undefined
   const clusterContext = createContextOfEvaluator(context.evaluator, context.cluster)
-  if (mayReachDns(from, 'UDP', clusterContext) || isDecidedElsewhere(from, 'Egress', clusterContext)) return undefined
-  // An unread source may allow DNS, and no added rule can override an admin policy's denial.
-  if (mayBeInGap(context.cluster, NETWORK_POLICY_KINDS, from.namespace) || findDnsDenial(from, clusterContext))
-    return undefined
+  // No added rule can override an admin policy's denial.
+  if (mayReachDns(from, 'UDP', clusterContext) || findDnsDenial(from, clusterContext)) return undefined
   const egress = sides.find(({ side }) => side === 'egress')
   // The edit for a name in toFQDNs already has a dns rule.
   if (egress && context.evaluator.index.isCilium && writeDnsLookupRules(egress, context).length > 0) return undefined

@@ -66,7 +66,11 @@ interface ClassifiedPod {
  */
 export function buildEndClasses(versions: Versions<NetworkVersion>, requestedEnds: readonly Endpoint[]): EndClass[] {
   const workloads = mapVersions(version => podsByTitle(versions[version].cluster))
-  const placeholders = listUnseenPods(versions, [...workloads.before.values(), ...workloads.after.values()])
+  const placeholders = listUnseenPods(
+    versions,
+    [...workloads.before.values(), ...workloads.after.values()],
+    requestedEnds,
+  )
   const pairs = [
     ...pairWorkloads(workloads),
     ...placeholders.map(placeholder => pairPlaceholder(placeholder, versions)),
@@ -133,7 +137,11 @@ function podsByTitle(cluster: ManifestIndex): Map<string, PodEndpoint> {
 }
 
 /** Creates placeholders for pods that are in no file: the cluster DNS, pods that selectors name, and all other pods. */
-function listUnseenPods(versions: Versions<NetworkVersion>, workloads: readonly PodEndpoint[]): UnseenPod[] {
+function listUnseenPods(
+  versions: Versions<NetworkVersion>,
+  workloads: readonly PodEndpoint[],
+  requestedEnds: readonly Endpoint[],
+): UnseenPod[] {
   const bothVersions = VERSIONS.map(version => versions[version])
   const knownPods = [
     ...workloads,
@@ -145,7 +153,7 @@ function listUnseenPods(versions: Versions<NetworkVersion>, workloads: readonly 
   ]
   return [
     ...knownPods.slice(workloads.length).map(pod => ({ pod })),
-    ...createUnseenPods(knownPods, namespaces, listPoliciesOfBothVersions(versions)),
+    ...createUnseenPods(knownPods, namespaces, listPoliciesOfBothVersions(versions), requestedEnds),
     { pod: { ...OTHER_POD, portsKnown: true } },
   ]
 }

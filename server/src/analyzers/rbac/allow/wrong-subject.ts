@@ -1,6 +1,6 @@
 /**
  * Corrects bindings that were meant for a service account, but whose subject has the wrong namespace, the wrong kind,
- * the name "default", or the name from before a chart's value renamed the account.
+ * or the name "default".
  */
 
 import type { PermissionChange } from '../../../api/diff.ts'
@@ -9,11 +9,9 @@ import { listAccountUses } from '../../../cluster/account-use.ts'
 import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { mayBeInGap } from '../../../cluster/gap.ts'
 import { parseServiceAccountUser, userOfAccount } from '../../../kubernetes/identities.ts'
-import { isWrittenLiterally, type KubernetesObject } from '../../../objects/object.ts'
 import type { RequestAttributes } from '../../../request/model/normalize.ts'
-import { nodeAt } from '../../../yaml/locate.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import type { CandidateEdit, ChangedObject } from '../../contract/candidate-edit.ts'
+import type { CandidateEdit } from '../../contract/candidate-edit.ts'
 import { formatSubjectName } from '../../shared/granted-rule.ts'
 import { objectsOfAccount } from '../analysis/known-accounts.ts'
 import { isMeantForAccount } from '../analysis/meant-subject.ts'
@@ -32,8 +30,7 @@ export function buildSubjectCandidateEdits(
   cluster: ManifestIndex,
 ): CandidateEdit[] {
   const account = parseServiceAccountUser(user)
-  const [accountObject] = account ? objectsOfAccount(account, index, cluster) : []
-  if (!account || !accountObject) return []
+  if (!account || objectsOfAccount(account, index, cluster).length === 0) return []
   const replacesDefault = hasReplacedDefault(account, index, cluster)
   const isDefault = ({ kind, name, namespace }: PermissionChange['subject']) =>
     kind === 'ServiceAccount' && name === 'default' && namespace === account.namespace
@@ -42,7 +39,8 @@ export function buildSubjectCandidateEdits(
     const subjectAccount = { namespace: subject.namespace || binding.namespace, name: subject.name }
     if (subject.kind === 'ServiceAccount' && isDefault({ kind: subject.kind, ...subjectAccount }))
       return replacesDefault
-    return isMeantForAccount({ binding, subject }, account, index, cluster)
+    // Another name may be that of another program's account, so only `explain` points to it.
+    return subject.name === account.name && isMeantForAccount({ binding, subject }, account, index, cluster)
   }
   const mistakes = index.bindings.flatMap(binding =>
     binding.model.subjects.filter(subject => isMistaken(subject, binding)).map(subject => ({ binding, subject })),
@@ -52,24 +50,14 @@ export function buildSubjectCandidateEdits(
   return [
     {
       title: `Change the subject of ${listAnd(mistakes.map(({ binding }) => binding.title))} to ServiceAccount ${formatSubjectName(intendedSubject)}`,
-      edits: mistakes.map(({ binding: { object }, subject }) =>
-        [account.name, 'default'].includes(subject.name)
-          ? { object, changes: changeSubjectFix(subject, intendedSubject).changes }
-          : { object, ...renameSubject(subject, account.name, accountObject) },
-      ),
+      edits: mistakes.map(({ binding: { object }, subject }) => ({
+        object,
+        changes: changeSubjectFix(subject, intendedSubject).changes,
+      })),
       correction: { mayClose: change => 'subject' in change && replacesDefault && isDefault(change.subject) },
-      isPermissionInTitle: ({ subject }) =>
-        subject.name === account.name ||
-        (!isDefault(subject) && mistakes.some(mistake => mistake.subject.name === subject.name)),
+      isPermissionInTitle: ({ subject }) => subject.name === account.name,
     },
   ]
-}
-
-/** Gives a subject the name of a renamed account. If the account's template computes that name, the subject must do the same. */
-function renameSubject({ path }: Subject, name: string, account: KubernetesObject): Omit<ChangedObject, 'object'> {
-  const nameNode = account.kind === 'ServiceAccount' ? nodeAt(account.root, ['metadata', 'name']) : undefined
-  const isLiteral = nameNode !== undefined && isWrittenLiterally(account, nameNode)
-  return { changes: [{ op: 'set', path: [...path, 'name'], value: name }], nameFrom: isLiteral ? undefined : account }
 }
 
 /**

@@ -54,26 +54,6 @@ export function createReleaseNameMask(
   }
 }
 
-/**
- * Replaces a subject's name with the template expression that names a ServiceAccount. There is no edit if that expression
- * cannot be copied, because the name itself would only be right for one user's values.
- */
-export function copyAccountName(
-  binding: KubernetesObject,
-  path: Path,
-  account: KubernetesObject,
-  snapshot: Snapshot,
-): FileEdit[] {
-  const key = findKeyInTemplate(binding, path, snapshot)
-  const expression = account.kind === 'ServiceAccount' && readExpression(account, ['metadata', 'name'], snapshot)
-  if (!key || !expression || !hasRootScope(key)) return []
-  const oldEntry = withoutComment(key.text.slice(key.offset, lineEnd(key.text, key.offset)))
-  const span = { start: key.offset, end: key.offset + oldEntry.length }
-  return [{ uri: key.uri, span, newText: `name: ${withoutComment(expression)}` }]
-}
-
-const withoutComment = (line: string): string => line.replace(/\s#[^}]*$/, '').trimEnd()
-
 const hasRootScope = (key: TemplateKey): boolean => findEnclosingBlocks(key).every(block => block.startsWith('if'))
 
 /**
