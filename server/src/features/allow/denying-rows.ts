@@ -32,10 +32,19 @@ export function* withDenyingRows(
   const repeatedNotes = formatTableRows({ table: rows.filter(row => isAllowed(row) || isDenied(row)) })
   return {
     ...allowance,
-    allowedIn: [...new Set(rows.filter(isAllowed).flatMap(({ targets }) => targets))],
+    allowedIn: listAllowingInstallations(answers),
     advice: [...new Set(yield* mapTask(answers, answer => adviseOnDenyingRow(answer, options)))],
     notes: allowance.notes?.filter(note => !repeatedNotes.includes(note)),
   }
+}
+
+/** Lists the likeliest installation of each request, and the others that deny none of the requests. */
+function listAllowingInstallations(answers: readonly DeployedAnswer[]): string[] {
+  const rows = answers.flatMap(({ table = [] }) => table)
+  const denying = rows.filter(isDenied).flatMap(({ targets }) => targets)
+  const allowing = rows.filter(isAllowed).flatMap(({ targets }) => targets)
+  const likeliest = answers.map(({ shown }) => shown?.name)
+  return [...new Set(allowing)].filter(name => likeliest.includes(name) || !denying.includes(name))
 }
 
 const isAllowed = ({ word, likely = word }: TableRow): boolean => likely === 'Allowed'
