@@ -1,6 +1,7 @@
 /** Lists the templates of a chart and its subcharts, in the order in which Helm's engine.go runs them. */
 
 import { memoizeByObject } from '../../base/memoize.ts'
+import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 import type { LoadedChart } from '../load/load.ts'
 import { RenderError, spendSteps } from '../model/failure.ts'
 import type { Traced } from '../model/trace.ts'
@@ -100,6 +101,12 @@ export function collectDefinitions({ templates }: Plan): Definitions {
     return error ? undefined : { body, source: sourceOfFileInChart(template.chart, template.file) }
   }
   return { get: name => definitionsByName.get(name) ?? findByPath(name) }
+}
+
+/** Adds a definition that prints a placeholder for each name that a template includes, and that no file defines. */
+export function withStubs(definitions: Definitions, { chart, file }: PlannedTemplate): Definitions {
+  const stub = { body: parseTemplate(PLACEHOLDER).body, source: sourceOfFileInChart(chart, file) }
+  return { get: name => definitions.get(name) ?? stub }
 }
 
 export const mayDefine = memoizeByObject((file: ChartFile): boolean => /\b(?:define|block)\s*["`]/.test(file.text()))

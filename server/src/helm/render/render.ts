@@ -22,6 +22,7 @@ import {
   parseTemplateFile,
   planRendering,
   runTemplate,
+  withStubs,
 } from './plan.ts'
 
 const originOf = (chart: LoadedChart, file: ChartFile): Origin =>
@@ -227,7 +228,11 @@ export function* renderLoadedChart(
     const { chart, file, name, isPartial } = template
     if (release.skips?.(file)) continue
     const renderResult = attemptWithinRepository(repositoryBudget, budget, () =>
-      runOrExplain(template, definitions, missingDependencies),
+      runOrExplain(
+        template,
+        release.stubsMissingHelpers ? withStubs(definitions, template) : definitions,
+        missingDependencies,
+      ),
     )
     // `plan.asked` collects the arguments of .Capabilities.APIVersions.Has.
     if (plan.asked.length > 0) apiQueries.push({ file, apis: plan.asked.splice(0) })
