@@ -10,7 +10,10 @@ version: 1.0.0
 dependencies: [{name: kit, version: 1.0.0, repository: "https://charts.example.com"}]
 `
 
-const HELPERS = '{{- define "shop.rules" }}{{ include "kit.rules" . }}{{ end }}'
+const HELPERS = `{{- define "shop.rules" }}{{ include "kit.rules" . }}{{ end }}
+{{- define "shop.parsed" }}{{ (include "kit.rbac" . | fromYaml).rules | toJson }}{{ end }}
+{{- define "shop.enabled" }}true{{ end }}
+{{- define "shop.validate" }}{{ end }}`
 
 const header = (kind: string) => `apiVersion: {{ include "kit.apiVersion" . }}
 kind: ${kind}
@@ -29,6 +32,9 @@ const POLICY = `${header('NetworkPolicy')}spec:
 `
 
 const LISTED = {
+  'appends objects to a ConfigMap': `${header('ConfigMap')}{{- include "kit.rbac" . | nindent 0 }}`,
+  "gives YAML that the chart's helper parses": `${header('Role')}rules: {{ include "shop.parsed" . }}`,
+  'sets the variable of a condition': `{{ $mode := include "kit.mode" . }}\n{{ if eq $mode "admin" }}\n${ROLE}{{ end }}`,
   'prints whole objects': '{{ include "kit.all" . }}',
   'prints an object after a ConfigMap': `${header('ConfigMap')}---\n{{ include "kit.role" . }}`,
   "prints a Role's rules": `${header('Role')}rules: {{- include "kit.rules" . | nindent 2 }}`,
@@ -40,6 +46,10 @@ const LISTED = {
 }
 
 const QUIET = {
+  "names a Role that the chart's helper enables": `{{ if include "shop.enabled" . }}\n${ROLE}{{ end }}`,
+  "names a ConfigMap after the chart's validation": `{{- include "shop.validate" . }}\n${header('ConfigMap')}`,
+  'merges the labels of a selector': `{{ $labels := include "kit.merge" (dict "values" (list .Values.extra) "context" .) }}
+${POLICY.replace('"kit.selector" .', '"kit.selector" (list $labels .)')}`,
   'names and labels a Role': ROLE,
   "prints a policy's selector": POLICY,
   "names a binding's role and subject": `${header('RoleBinding')}roleRef: {kind: Role, name: {{ include "kit.name" . }} }
@@ -73,9 +83,20 @@ describe.each(['values.yaml', 'values-prod.yaml'])('a changed value in %s', valu
     assert.deepEqual(listNotCompared(template, valuesFile, 'tag'), []),
   )
 
-  test('is listed if a Role that the library names has it in a rule', () => {
-    const template = ROLE.replace('pods', '{{ .Values.tag }}')
-    assert.match(listNotCompared(template, valuesFile, 'tag').join(), /cannot be rendered/)
+  test.each([
+    ['in a rule', ROLE.replace('pods', '{{ .Values.tag }}')],
+    ['in a label for aggregation', `${header('ClusterRole')}    aggregate-to-{{ .Values.tag }}: "true"`],
+    [
+      'as the argument of a helper',
+      `${header('RoleBinding')}roleRef:\n  name: {{ include "kit.render" (dict "value" .Values.tag "context" $) }}`,
+    ],
+  ])('is listed if the template itself uses it %s', (_, template) =>
+    assert.match(listNotCompared(template, valuesFile, 'tag').join(), /cannot be rendered/),
+  )
+
+  test('is the only one that is listed if it makes the library print rules', () => {
+    const template = `${ROLE}{{ if eq .Values.tag "secrets" }}{{ include "kit.rules" . }}{{ end }}`
+    assert.match(listNotCompared(template, valuesFile, 'tag').join(), /\): tag changed/)
   })
 })
 

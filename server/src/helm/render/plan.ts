@@ -1,7 +1,6 @@
 /** Lists the templates of a chart and its subcharts, in the order in which Helm's engine.go runs them. */
 
 import { memoizeByObject } from '../../base/memoize.ts'
-import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 import type { LoadedChart } from '../load/load.ts'
 import { RenderError, spendSteps } from '../model/failure.ts'
 import type { Traced } from '../model/trace.ts'
@@ -103,10 +102,15 @@ export function collectDefinitions({ templates }: Plan): Definitions {
   return { get: name => definitionsByName.get(name) ?? findByPath(name) }
 }
 
-/** Adds a definition that prints a placeholder for each name that a template includes, and that no file defines. */
-export function withStubs(definitions: Definitions, { chart, file }: PlannedTemplate): Definitions {
-  const stub = { body: parseTemplate(PLACEHOLDER).body, source: sourceOfFileInChart(chart, file) }
-  return { get: name => definitions.get(name) ?? stub }
+/** Adds a definition for each name that no file defines, if the release has `stubHelper`. */
+export function withStubs(
+  definitions: Definitions,
+  { chart, file }: PlannedTemplate,
+  { stubHelper }: Release,
+): Definitions {
+  if (!stubHelper) return definitions
+  const source = sourceOfFileInChart(chart, file)
+  return { get: name => definitions.get(name) ?? { body: parseTemplate(stubHelper(name)).body, source } }
 }
 
 export const mayDefine = memoizeByObject((file: ChartFile): boolean => /\b(?:define|block)\s*["`]/.test(file.text()))

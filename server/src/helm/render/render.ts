@@ -228,11 +228,7 @@ export function* renderLoadedChart(
     const { chart, file, name, isPartial } = template
     if (release.skips?.(file)) continue
     const renderResult = attemptWithinRepository(repositoryBudget, budget, () =>
-      runOrExplain(
-        template,
-        release.stubsMissingHelpers ? withStubs(definitions, template) : definitions,
-        missingDependencies,
-      ),
+      runOrExplain(template, withStubs(definitions, template, release), missingDependencies),
     )
     // `plan.asked` collects the arguments of .Capabilities.APIVersions.Has.
     if (plan.asked.length > 0) apiQueries.push({ file, apis: plan.asked.splice(0) })

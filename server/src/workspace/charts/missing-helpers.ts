@@ -9,41 +9,72 @@ import type { Task } from '../../base/task.ts'
 import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import type { ChartFile, Release, Rendering } from '../../helm/model/types.ts'
 import { type Chart, renderChart } from '../../helm/render/chart.ts'
-import { hasPlaceholder } from '../../yaml/placeholder.ts'
-import { canChangeValues, canPrintKind, findFileKinds, findTemplateKinds } from './template-kinds.ts'
+import { canChangeValues, canPrintKind, findTemplateKinds, isTopLevelHelper } from './template-kinds.ts'
 
 export interface MissingHelpers {
   /** Whether they may print a role, binding or policy, or more of one than names and labels. */
   mayDecideAccess: boolean
-  /** The roles, bindings and policies that each failed template prints with stubs, without their labels and annotations. */
+  /** The roles, bindings and policies that each failed template prints with stubs, as a text to compare. */
   stubbedPolicies?: ReadonlyMap<ChartFile, string>
 }
 
 const POLICY_KINDS = [...ROLES_AND_BINDINGS, ...NETWORK_POLICY_KINDS, 'CSIDriver']
 
-/** If a template branches on a helper's result or parses it, the stub leaves no trace in the output. */
-const COMPUTES_WITH_HELPER = /\{\{-?\s*(?:if|else|with|range)\b[^{}]*\binclude\b|\bfrom(?:Yaml|Json)/
+/** Starts the output of each stub. */
+const STUB = 'zq0x-'
+
+/** Prints what a helper is called with, such as (dict "value" .Values.rules "context" $), without the chart's whole context. */
+const PRINT_ARGUMENTS = `{{ $map := kindIs "map" . }}{{ if not (and $map .Values) }}
+{{- range ternary . (list .) (or $map (kindIs "slice" .)) }}
+{{- if not (and (kindIs "map" .) .Values) }}{{ toJson . }}{{ end }}{{ end }}{{ end }}`
+
+/** A name becomes part of a template, so it loses its special characters. */
+const toMarker = (helper: string): string => `${STUB}${helper.replace(/\W/g, '.').toLowerCase()}-x`
 
 export function* analyzeMissingHelpers(chart: Chart, release: Release, { gaps }: Rendering): Task<MissingHelpers> {
   const templates = gaps
     .flatMap(({ cause, template }) => (cause === 'dependency' && template ? template : []))
     .filter(template => canPrintKind(template, POLICY_KINDS))
   if (templates.length === 0) return { mayDecideAccess: false }
-  if (templates.some(template => findFileKinds(template) === undefined || COMPUTES_WITH_HELPER.test(template.text())))
-    return { mayDecideAccess: true }
 
-  const skips = (file: ChartFile) => !templates.includes(file) && !canChangeValues(file)
-  const stubbed = yield* renderChart(chart, { ...release, skips, stubsMissingHelpers: true })
-  const stubbedPolicies = new Map(templates.map(template => [template, readPolicies(template, stubbed)]))
-  const stillFails = stubbed.gaps.some(({ dependency, continued }) => dependency === undefined && !continued)
-  const hasStub = stubbed.outputs.some(({ text }) => hasPlaceholder(withoutNamesAndLabels(keepPolicies(text))))
-  return { mayDecideAccess: stillFails || hasStub, stubbedPolicies }
+  const helpers = new Set<string>()
+  const stubbed = yield* renderChart(chart, {
+    ...release,
+    skips: file => !templates.includes(file) && !canChangeValues(file),
+    stubHelper(name) {
+      helpers.add(name)
+      return toMarker(name) + PRINT_ARGUMENTS
+    },
+  })
+  return {
+    mayDecideAccess: !printsOnlyNamesAndLabels([...helpers], templates, stubbed),
+    stubbedPolicies: new Map(templates.map(template => [template, readPolicies(template, stubbed)])),
+  }
 }
+
+/** Whether the stub of each helper arrives in the output, and only where it cannot add a rule, a subject or an object. */
+function printsOnlyNamesAndLabels(
+  helpers: readonly string[],
+  templates: readonly ChartFile[],
+  { outputs, gaps }: Rendering,
+): boolean {
+  if (gaps.some(({ dependency, continued }) => dependency === undefined && !continued)) return false
+  const output = outputs.map(({ text }) => text).join('---\n')
+  // A result that leaves no trace was used in a condition, or was parsed.
+  if (helpers.some(name => !output.includes(toMarker(name)))) return false
+  const topLevelLines = templates.flatMap(template => template.text().split('\n')).filter(isTopLevelHelper)
+  if (topLevelLines.some(line => helpers.some(name => line.includes(`"${name}"`)))) return false
+  return !withoutNamesAndLabels(keepPolicies(output)).includes(STUB)
+}
+
+/** A label that adds a ClusterRole to another one, in YAML or JSON. Other labels can have the version of an image. */
+const AGGREGATION_LABEL = /aggregate-to-[\w-]+\W+\w+/g
 
 const readPolicies = (template: ChartFile, { outputs }: Rendering): string =>
   outputs
     .filter(({ origin }) => origin.file === template)
-    .map(({ text }) => withoutBlocks(keepPolicies(text), ['labels', 'annotations']))
+    .map(({ text }) => keepPolicies(text))
+    .flatMap(text => [withoutBlocks(text, ['labels', 'annotations']), ...(text.match(AGGREGATION_LABEL) ?? [])])
     .join()
 
 const keepPolicies = (output: string): string =>
@@ -53,7 +84,7 @@ const keepPolicies = (output: string): string =>
     .join('---')
 
 const withoutNamesAndLabels = (text: string): string =>
-  withoutBlocks(text, ['metadata', 'matchLabels', 'resourceNames']).replace(
+  withoutBlocks(text, ['metadata', 'matchLabels', 'matchExpressions', 'resourceNames']).replace(
     /\b(?:apiVersion|name|namespace|matchLabels|resourceNames): [^,}\n]*/g,
     '',
   )

@@ -21,7 +21,9 @@ export function findTemplateKinds(template: string): string[] | undefined {
 const HAS_CONTENT = /^[^{#\s]|^ *\{\{-? *(?:include|template|tpl|toYaml)\b/m
 
 /** An action at the start of a line whose output is not indented. It can print further documents of any kind. */
-const TOP_LEVEL_HELPER = /^\{\{-? *(?:include|template|tpl)\b(?!.*indent)/m
+const TOP_LEVEL_HELPER = /^\{\{-? *(?:include|template|tpl)\b(?!.*indent(?! 0))/m
+
+export const isTopLevelHelper = (line: string): boolean => TOP_LEVEL_HELPER.test(line)
 
 /**
  * Returns a document's possible kinds, or an empty list if they are unknown. A computed kind is inferred from other
