@@ -2,7 +2,7 @@ import { distinctBy } from '../../../base/distinct-by.ts'
 import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import type { RequestAttributes } from '../../../request/model/normalize.ts'
 import type { CandidateEdit } from '../../contract/candidate-edit.ts'
-import { listForgottenSenders, setAccountNameFix } from '../analysis/forgotten-account.ts'
+import { listForgottenSenders, setAccountNameFix } from '../analysis/subjects/forgotten-account.ts'
 import type { Grantee } from '../evaluate/rbac-index.ts'
 
 /** Returns an edit for each workload that would have one of the permissions if it named its own account. */

@@ -26,7 +26,7 @@ import {
   isLiteralWildcard,
   subjectOfSuggestion,
   suggestOtherSubjectKind,
-} from './set-subject.ts'
+} from './subjects/set-subject.ts'
 import { isReadVerb } from './verbs.ts'
 
 export const ROLE_FORM: ListForm = { live: LIVE_PATTERN, grants: true, anyGroupSince: 0 }

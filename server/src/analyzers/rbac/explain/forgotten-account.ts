@@ -2,7 +2,7 @@ import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import type { RequestAttributes } from '../../../request/model/normalize.ts'
 import { atValue } from '../../../yaml/path.ts'
 import type { ExplanationDraft, StepDraft } from '../../contract/explanation.ts'
-import { type ForgottenAccount, listForgottenSenders } from '../analysis/forgotten-account.ts'
+import { type ForgottenAccount, listForgottenSenders } from '../analysis/subjects/forgotten-account.ts'
 import type { RbacIndex } from '../evaluate/rbac-index.ts'
 
 /** Blames a denial of "default" on the workloads whose own accounts can send the request. */

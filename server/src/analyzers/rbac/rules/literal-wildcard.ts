@@ -6,7 +6,7 @@ import { bindingExample, joinDocuments, roleExample, roleRuleExample } from '../
 import { defineRule } from '../../contract/rule.ts'
 import type { RbacContext } from '../analysis/rbac-context.ts'
 import { listResourceRules } from '../analysis/resource-rules.ts'
-import { isLiteralWildcard } from '../analysis/set-subject.ts'
+import { isLiteralWildcard } from '../analysis/subjects/set-subject.ts'
 import { isBindingModel, type PolicyRule, type Subject } from '../model/model.ts'
 
 export default defineRule<RbacContext>()({

@@ -2,9 +2,9 @@ import { atEntry } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { bindingExample } from '../../access-lists/examples.ts'
 import { defineRule } from '../../contract/rule.ts'
-import { suggestAccount } from '../analysis/known-accounts.ts'
 import type { RbacContext } from '../analysis/rbac-context.ts'
-import { isCertainSubject } from '../analysis/set-subject.ts'
+import { suggestAccount } from '../analysis/subjects/known-accounts.ts'
+import { isCertainSubject } from '../analysis/subjects/set-subject.ts'
 import { isBindingModel } from '../model/model.ts'
 
 export default defineRule<RbacContext>()({

@@ -1,9 +1,9 @@
-import { parseServiceAccountUser } from '../../../kubernetes/identities.ts'
-import type { Change, FixPlan } from '../../../yaml/change.ts'
-import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import { findIdentityMistake, type IdentityList, type Suggestion } from '../../access-lists/identities.ts'
-import type { Subject } from '../model/model.ts'
-import { RBAC_GROUP } from '../model/names.ts'
+import { parseServiceAccountUser } from '../../../../kubernetes/identities.ts'
+import type { Change, FixPlan } from '../../../../yaml/change.ts'
+import { hasPlaceholder } from '../../../../yaml/placeholder.ts'
+import { findIdentityMistake, type IdentityList, type Suggestion } from '../../../access-lists/identities.ts'
+import type { Subject } from '../../model/model.ts'
+import { RBAC_GROUP } from '../../model/names.ts'
 
 /** The intended subject. */
 export interface IntendedSubject {

@@ -1,11 +1,11 @@
-import type { ManifestIndex } from '../../../cluster/cluster.ts'
-import { readPodTexts } from '../../../cluster/read-containers.ts'
-import type { KubernetesObject } from '../../../objects/object.ts'
-import type { DeployedObjects } from '../../contract/deployed-objects.ts'
-import { indexDeployedRbac } from '../evaluate/deployed-index.ts'
-import type { RbacIndex } from '../evaluate/rbac-index.ts'
-import type { AnyBinding, Subject } from '../model/model.ts'
-import type { RbacContext } from './rbac-context.ts'
+import type { ManifestIndex } from '../../../../cluster/cluster.ts'
+import { readPodTexts } from '../../../../cluster/read-containers.ts'
+import type { KubernetesObject } from '../../../../objects/object.ts'
+import type { DeployedObjects } from '../../../contract/deployed-objects.ts'
+import { indexDeployedRbac } from '../../evaluate/deployed-index.ts'
+import type { RbacIndex } from '../../evaluate/rbac-index.ts'
+import type { AnyBinding, Subject } from '../../model/model.ts'
+import type { RbacContext } from '../rbac-context.ts'
 
 export interface KnownAccount {
   name: string

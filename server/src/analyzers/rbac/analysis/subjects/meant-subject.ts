@@ -1,13 +1,13 @@
 /** Recognizes a subject with the wrong namespace, kind or name. `explain` gives it as the reason. `allow` only corrects the first two. */
 
-import { type AccountUse, listAccountUses } from '../../../cluster/account-use.ts'
-import type { ManifestIndex } from '../../../cluster/cluster.ts'
-import { mayBeInGap } from '../../../cluster/gap.ts'
-import { userOfAccount } from '../../../kubernetes/identities.ts'
-import { isOfSameRelease, type KubernetesObject } from '../../../objects/object.ts'
-import { createReader } from '../../../objects/struct-reader.ts'
-import type { MatchedSubject, RbacIndex } from '../evaluate/rbac-index.ts'
-import type { IndexedBinding } from '../model/model.ts'
+import { type AccountUse, listAccountUses } from '../../../../cluster/account-use.ts'
+import type { ManifestIndex } from '../../../../cluster/cluster.ts'
+import { mayBeInGap } from '../../../../cluster/gap.ts'
+import { userOfAccount } from '../../../../kubernetes/identities.ts'
+import { isOfSameRelease, type KubernetesObject } from '../../../../objects/object.ts'
+import { createReader } from '../../../../objects/struct-reader.ts'
+import type { MatchedSubject, RbacIndex } from '../../evaluate/rbac-index.ts'
+import type { IndexedBinding } from '../../model/model.ts'
 import { objectsOfAccount } from './known-accounts.ts'
 import { isCertainSubject } from './set-subject.ts'
 
