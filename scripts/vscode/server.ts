@@ -37,6 +37,7 @@ export async function installExtension({ node, vscode }: VsCodeServer, vsix: str
 export async function startServer({ node, vscode }: VsCodeServer, options: ServerOptions): Promise<Server> {
   writeSettings(options)
   const args = [`${vscode}/out/server-main.js`, ...flags, '--server-data-dir', options.data, ...(options.flags ?? [])]
+  if (!options.settings['security.workspace.trust.enabled']) args.push('--disable-workspace-trust')
   // The token is passed in a file, because other users can see the arguments of a process.
   const token = randomBytes(16).toString('hex')
   const tokenFile = `${options.data}/connection-token`
@@ -58,7 +59,6 @@ const flags = [
   '--accept-server-license-terms',
   '--disable-telemetry',
   '--disable-experiments',
-  '--disable-workspace-trust',
 ]
 
 function writeSettings({ data, settings }: ServerOptions): void {
