@@ -44,11 +44,11 @@ cd origin; git init -q -b main; commit
 
 const run = (script: string) => runInShell(folderWith({ 'origin/rbac.yaml': RBAC }), PRELUDE + script)
 
-/** The commands of the job for GitLab on the page about CI. */
+/** The commands of the job for GitLab on the page about CI. The tests use the built program instead of installing it. */
 function readGitLabJob(): string {
   const [, yaml = ''] = /```yaml\n(whichrule:\n[^`]*)```/.exec(readFileSync(join(root, 'docs/ci.md'), 'utf8')) ?? []
   const job = parse(yaml).whichrule
-  return [...job.before_script, ...job.script].join('; ')
+  return [...job.before_script, ...job.script].filter(command => !command.startsWith('npm install')).join('; ')
 }
 
 /** Each script changes a role to grant $1, and runs the check. */
@@ -57,6 +57,7 @@ const CLONES = {
   'a shallow clone, after the advice': 'branch $1; clone --depth 1; follow gate; gate',
   'a single-branch clone, after the advice': 'branch $1; clone --single-branch; follow gate; gate',
   "GitLab's job": `branch $1; clone --single-branch; ${readGitLabJob()}`,
+  "GitLab's job next to a local branch named origin/main": `branch $1; clone --single-branch; git branch origin/main; ${readGitLabJob()}`,
   'the merge commit of a pull request':
     'branch $1; git checkout -q main; commit; clone; git checkout -q --detach; git merge -q --no-ff origin/change -m merge; gate',
   'a main that has gained a danger of its own':

@@ -1,4 +1,3 @@
-import assert from 'node:assert/strict'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { inject, onTestFinished, test } from 'vitest'
@@ -7,7 +6,11 @@ import { folderWith } from '../support/cli/in-process.ts'
 import { podGrant } from '../support/small-projects.ts'
 import { eventually, startVsCode, withWindow } from './vscode/index.ts'
 
-const SETTINGS = { 'security.workspace.trust.enabled': true, 'security.workspace.trust.startupPrompt': 'never' }
+const SETTINGS = {
+  'git.enabled': true,
+  'security.workspace.trust.enabled': true,
+  'security.workspace.trust.startupPrompt': 'never',
+}
 
 test('What Changed names Restricted Mode, and works as soon as the folder is trusted', async () => {
   const folder = folderWith({ 'access.yaml': podGrant('shop/reader', 'get') })
@@ -17,8 +20,7 @@ test('What Changed names Restricted Mode, and works as soon as the folder is tru
   onTestFinished(stop)
 
   await withWindow(address, { folder, file: 'access.yaml' }, async code => {
-    const see = (text: RegExp) =>
-      eventually(async () => assert.match(await code.editorPage.locator('body').innerText({ timeout: 2_000 }), text))
+    const see = (text: RegExp) => eventually(() => code.editorPage.getByText(text).waitFor({ timeout: 2_000 }))
     await code.page.locator('.codelens-decoration').first().waitFor()
     await code.run('Whichrule: Show What Changed')
     await see(/Restricted Mode turns Git off/)
