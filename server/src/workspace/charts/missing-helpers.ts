@@ -9,7 +9,13 @@ import type { Task } from '../../base/task.ts'
 import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import type { ChartFile, Release, Rendering } from '../../helm/model/types.ts'
 import { type Chart, renderChart } from '../../helm/render/chart.ts'
-import { canChangeValues, canPrintKind, findTemplateKinds, isTopLevelHelper } from './template-kinds.ts'
+import {
+  canChangeValues,
+  canPrintKind,
+  findTemplateKinds,
+  isTopLevelHelper,
+  listWrittenKinds,
+} from './template-kinds.ts'
 
 export interface MissingHelpers {
   /** Whether they may print a role, binding or policy, or more of one than names and labels. */
@@ -36,6 +42,8 @@ export function* analyzeMissingHelpers(chart: Chart, release: Release, { gaps }:
     .flatMap(({ cause, template }) => (cause === 'dependency' && template ? template : []))
     .filter(template => canPrintKind(template, POLICY_KINDS))
   if (templates.length === 0) return { mayDecideAccess: false }
+  // A template without a kind leaves whole objects to helpers, so the second rendering can be skipped.
+  if (templates.some(template => listWrittenKinds(template.text()).length === 0)) return { mayDecideAccess: true }
 
   const helpers = new Set<string>()
   const stubbed = yield* renderChart(chart, {
