@@ -12,6 +12,7 @@ dependencies: [{name: kit, version: 1.0.0, repository: "https://charts.example.c
 
 const HELPERS = `{{- define "shop.rules" }}{{ include "kit.rules" . }}{{ end }}
 {{- define "shop.parsed" }}{{ (include "kit.rbac" . | fromYaml).rules | toJson }}{{ end }}
+{{- define "shop.all" }}{{ include "kit.all" . }}{{ end }}
 {{- define "shop.enabled" }}true{{ end }}
 {{- define "shop.validate" }}{{ end }}`
 
@@ -32,6 +33,7 @@ const POLICY = `${header('NetworkPolicy')}spec:
 `
 
 const LISTED = {
+  "prints whole objects through the chart's helper": '{{ include "shop.all" . }}',
   'appends objects to a ConfigMap': `${header('ConfigMap')}{{- include "kit.rbac" . | nindent 0 }}`,
   "gives YAML that the chart's helper parses": `${header('Role')}rules: {{ include "shop.parsed" . }}`,
   'sets the variable of a condition': `{{ $mode := include "kit.mode" . }}\n{{ if eq $mode "admin" }}\n${ROLE}{{ end }}`,
@@ -71,7 +73,7 @@ function listNotCompared(template: string, valuesFile: string, key: string): str
     [valuesFile]: values,
   }
   const after = { ...before, [valuesFile]: values.replace(`${key}: pods`, `${key}: secrets`) }
-  return diff(toSources(before), toSources(after)).notCompared.map(({ reason }) => reason)
+  return diff(toSources(after), toSources(before)).notCompared.map(({ reason }) => reason)
 }
 
 describe.each(['values.yaml', 'values-prod.yaml'])('a changed value in %s', valuesFile => {
@@ -102,3 +104,13 @@ describe.each(['values.yaml', 'values-prod.yaml'])('a changed value in %s', valu
 
 test('a value of another values file is not listed if a Role only has it in a label', () =>
   assert.deepEqual(listNotCompared(ROLE, 'values-prod.yaml', 'word'), []))
+
+test('an update of the library is listed together with a changed value', () => {
+  const before = {
+    'Chart.yaml': CHART,
+    'templates/all.yaml': '{{ include "kit.all" . }}',
+    'values.yaml': 'admin: false',
+  }
+  const after = { ...before, 'Chart.yaml': CHART.replace('1.0.0,', '2.0.0,'), 'values.yaml': 'admin: true' }
+  assert.match(diff(toSources(after), toSources(before)).notCompared[0]?.reason ?? '', /1.0.0 → 2.0.0; admin changed$/)
+})
