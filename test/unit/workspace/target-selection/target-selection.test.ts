@@ -143,8 +143,9 @@ const toSources = (files: Files) => Object.entries(files).map(([uri, text]) => (
 
 test('allow edits the row that the user has clicked, and otherwise names the rows that deny', () => {
   const sources = toSources({ ...overlay('dev', granting('list')), ...overlay('prod', granting('get')) })
-  const { isAllowed, notes } = allow(sources, LIST, { openFile: 'dev/kustomization.yaml' })
-  assert.deepEqual([isAllowed, notes], [true, ['Allowed in dev', 'Denied in prod']])
+  const { isAllowed, allowedIn, advice } = allow(sources, LIST, { openFile: 'dev/kustomization.yaml' })
+  assert.deepEqual([isAllowed, allowedIn], [true, ['dev']])
+  assert.deepEqual(advice, ['Denied in prod. To get an edit for prod, add --target prod'])
   const { edits } = allow(sources, LIST, { openFile: 'dev/kustomization.yaml', row: 'prod' })
   assert.match(edits[0]?.files[0]?.uri ?? '', /^prod\//)
 })
