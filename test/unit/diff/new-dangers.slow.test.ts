@@ -50,8 +50,9 @@ it.each<[string, string, DiffOptions, boolean]>([
 describe('a gained permission', () => {
   it.each([
     ['list secrets', 'watch secrets', false],
-    ['list secrets', 'get,patch,deletecollection secrets', false],
-    ['get secrets', 'delete secrets', false],
+    ['list secrets', 'get,patch secrets', false],
+    ['list secrets', 'deletecollection secrets', true],
+    ['get secrets', 'delete secrets', true],
     ['get secrets', 'list secrets', true],
     ['get,patch secrets', 'deletecollection secrets', true],
     ['list secrets db', 'get secrets', true],
@@ -81,6 +82,8 @@ describe('a gained permission', () => {
   })
 
   it.each([
+    ['list secrets', 'get,patch,deletecollection secrets', false],
+    ['get secrets', 'delete secrets', false],
     ['get pods', 'patch namespaces farm', true],
     ['get pods', 'patch namespaces shop', false],
     ['patch namespaces farm', 'patch namespaces', false],
