@@ -77,6 +77,7 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
     kubernetesVersion: requireSingleVersion(values['kubernetes-version'], 'reach'),
     featureGates: parseFeatureGatesOption(values['feature-gates']),
     namespace,
+    isNamespaceChosen: namespace !== undefined,
   }
   const { groups } = await readFilesToCheck(pathsOrDefault(positionals, values), terminal, values, options, {
     analyzers: ['network-policy'],

@@ -63,6 +63,7 @@ export async function openQuestions(command: string, args: Arguments, terminal: 
     featureGates: parseFeatureGatesOption(expandedValues['feature-gates']),
     bucketPermission: parseBucketOption(expandedValues['bucket-permission']),
     namespace: parseNamespaceOption(expandedValues.namespace),
+    isNamespaceChosen: expandedValues.namespace !== undefined,
   }
   if ((requestTexts.length === 0) === (requestsFile === undefined)) {
     const message = `${command} needs either a request, such as "get pods -n shop", or --requests FILE.`
