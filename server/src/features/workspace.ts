@@ -36,14 +36,13 @@ export const openWorkspace = (files: readonly SourceText[], options: WorkspaceOp
   createWorkspaceApi(
     createSnapshot(
       files.map(file => fileOfText(file, options)),
-      options,
+      { ...options, isNamespaceChosen: true },
     ),
     options,
   )
 
 /** Implements `Workspace` for a snapshot. The options of each call override `defaults`. */
 function createWorkspaceApi(snapshot: Snapshot, defaults: WorkspaceOptions): Workspace {
-  const queryDefaults = { ...defaults, isNamespaceChosen: true }
   return {
     withFile(uri, text) {
       const file = text === undefined ? undefined : fileOfText({ uri, text }, defaults)
@@ -54,12 +53,12 @@ function createWorkspaceApi(snapshot: Snapshot, defaults: WorkspaceOptions): Wor
       const options = { ...defaults, ...callOptions }
       return withPermissionFixes(checkSnapshot(snapshot, options), snapshot, options)
     },
-    explain: (request, options) => explainInput(request, snapshot, { ...queryDefaults, ...options }),
-    allow: (requests, options) => allowInputs([requests].flat(), snapshot, { ...queryDefaults, ...options }),
+    explain: (request, options) => explainInput(request, snapshot, { ...defaults, ...options }),
+    allow: (requests, options) => allowInputs([requests].flat(), snapshot, { ...defaults, ...options }),
     permissions: (who, options) => runSync(listPermissions(who, snapshot, { ...defaults, ...options })),
     whoMay: (request, options) => listHoldersOfInput(request, snapshot, { ...defaults, ...options }),
     reach(callOptions) {
-      const options = { ...queryDefaults, ...callOptions }
+      const options = { ...defaults, ...callOptions }
       const workload = options.workload && runSync(placeScope(options.workload, snapshot, options))
       return runSync(listConnections(snapshot, { ...options, workload }))
     },

@@ -40,10 +40,12 @@ export interface OpenGroup {
   target?: string
 }
 
+type CliOptions = CheckOptions & Pick<SnapshotSettings, 'isNamespaceChosen'>
+
 /** Creates a group's snapshot. `texts` overrides the group's files, for example after fixes. */
 export function openFileGroup(
   group: FileGroup,
-  given: CheckOptions,
+  given: CliOptions,
   texts: readonly SourceText[] = group.files,
 ): OpenGroup {
   const options = resolveCheckOptions(group, given)
@@ -52,6 +54,7 @@ export function openFileGroup(
     ...options,
     ...group.testDataSettings,
     chosenNamespace: given.namespace,
+    isNamespaceChosen: given.isNamespaceChosen,
     targets: group.definitions,
     assumeEmpty: group.config?.config.assumeEmpty,
     pathFromConfiguration: group.pathFromConfiguration,
@@ -67,7 +70,7 @@ export function openFileGroup(
  */
 export function openGroupsAsCluster(
   groups: readonly FileGroup[],
-  cliOptions: CheckOptions,
+  cliOptions: CliOptions,
   targetOption?: string,
 ): OpenGroup {
   const files = groups.flatMap(group => group.files)

@@ -32,7 +32,7 @@ import { selectTargets } from '../../workspace/target-selection/clusters.ts'
 import { isAssumedNamespace, listPolicyKinds } from '../../workspace/target-selection/contents.ts'
 import type { JoinedTargets } from '../../workspace/target-selection/joined-targets.ts'
 import { addTarget, joinTargets } from '../../workspace/target-selection/joined-targets.ts'
-import { listTargetsFor } from '../../workspace/target-selection/list.ts'
+import { listTargetsFor, toQueryReleaseOptions } from '../../workspace/target-selection/list.ts'
 import { targetWithNames } from '../../workspace/target-selection/open-target.ts'
 import { findMatches, listParticipants } from '../../workspace/target-selection/participants.ts'
 import {
@@ -214,8 +214,9 @@ function* describeNetwork(snapshot: Snapshot, destination: End, options: Explain
       return results.includes(false) ? false : (results.find(result => result === 'depends') ?? true)
     },
     *screenAddedRows(connection) {
+      const releaseOptions = toQueryReleaseOptions(snapshot, options)
       for (const chart of yield* getNamespacePolicyCharts()) {
-        const release = yield* deployForParticipants(chart, listParticipants(connection), toReleaseOptions(options))
+        const release = yield* deployForParticipants(chart, listParticipants(connection), releaseOptions)
         const withSource = yield* listClustersWithSource(connection)
         for (const joined of withSource.length > 0 ? withSource : [allTargets]) {
           const result = yield* evaluateIn(addTarget(snapshot, joined, release), connection, namespace)
@@ -249,7 +250,7 @@ function* findPolicyCharts(
     isChart(release) && listNetworkPolicies(release).length > 0
       ? workloads.find(pods => isSelectedByLabels(pods, release))
       : undefined
-  const releaseOptions = toReleaseOptions({ namespace })
+  const releaseOptions = toQueryReleaseOptions(snapshot, { namespace })
   const { releases } = yield* findRelated({
     charts,
     built: [],
