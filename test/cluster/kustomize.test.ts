@@ -1,11 +1,11 @@
-/** Our builder gives the objects the same names, namespaces, labels and images as the real kustomize. */
+/** Our builder gives the objects the same names, namespaces, labels, images and ports as the real kustomize. */
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { onTestFinished, test } from 'vitest'
-import { parseAllDocuments } from 'yaml'
+import { parseAllDocuments, stringify } from 'yaml'
 import { runSync } from '../../server/src/base/task.ts'
 import { fileOfText } from '../../server/src/workspace/files/source-file.ts'
 import { createSnapshot } from '../../server/src/workspace/snapshot/snapshot.ts'
@@ -123,12 +123,28 @@ function buildWithKustomize(files: Record<string, string>): unknown[] {
   return parseAllDocuments(output).map(document => document.toJS())
 }
 
-test.each(CHANGES)('%s', change => {
-  const files = { 'kustomization.yaml': `resources: [objects, .keep]\n${change}\n`, objects: OBJECTS, '.keep': '' }
+function assertSameObjects(manifests: string, change: string): void {
+  const files = { 'kustomization.yaml': `resources: [objects, .keep]\n${change}\n`, objects: manifests, '.keep': '' }
   const snapshot = createSnapshot(Object.entries(files).map(([uri, text]) => fileOfText({ uri, text })))
   const [target] = runSync(snapshot.targets()).built
   const objects = target?.resources.map(({ object }) => object) ?? []
   assert.deepEqual([target?.gaps, objects.filter(({ changedBy }) => changedBy !== undefined)], [[], []])
   const built = objects.map(({ root }) => JSON.parse(JSON.stringify(nodeToValue(root))))
   assert.deepEqual(new Set(built), new Set(buildWithKustomize(files)))
+}
+
+test.each(CHANGES)('%s', change => assertSameObjects(OBJECTS, change))
+
+const service = (ports: readonly object[]) =>
+  stringify({ apiVersion: 'v1', kind: 'Service', metadata: { name: 'web' }, spec: { ports } })
+
+const PORT_PATCHES = [[2], [3, 1], [2, 9], [3, 9, 1, 8]].flatMap(ports => [
+  { ports, protocol: 'TCP' },
+  { ports, protocol: undefined },
+])
+
+// The order matters, because a later JSON patch names a port by its index.
+test.each(PORT_PATCHES)('the order of ports after a patch of $ports with protocol $protocol', ({ ports, protocol }) => {
+  const patch = service(ports.map(port => ({ port, protocol, targetPort: 8080 })))
+  assertSameObjects(service([1, 2, 3].map(port => ({ port, protocol }))), stringify({ patches: [{ patch }] }))
 })

@@ -127,48 +127,62 @@ function mergeLists(old: Node | undefined, patch: SequenceNode, paths: Paths, me
   return { ...patch, items }
 }
 
-/**
- * Merges two lists whose items have a merge key. The items of the patch come first, and then the old ones that it does
- * not name.
- */
+/** Merges two lists whose items have a merge key. */
 function mergeItemsByKey(
   oldList: SequenceNode,
   patch: SequenceNode,
-  { paths, mergeKeys: [mergeKey = '', secondKey = ''] }: { paths: Paths; mergeKeys: readonly string[] },
+  { paths, mergeKeys }: { paths: Paths; mergeKeys: readonly string[] },
   merge: Merge,
 ): SequenceNode {
+  const items = orderItems(oldList, patch, mergeKeys, merge).map(({ item, oldIndex, patchIndex }, index) => {
+    const merged = [...paths.merged, index]
+    const old = [...paths.old, oldIndex ?? index]
+    if (oldIndex !== undefined && oldIndex !== index) merge.values.push({ path: merged, source: 'old', from: old })
+    if (patchIndex === undefined) return item
+    const oldValue = oldIndex === undefined ? undefined : deref(oldList.items[oldIndex]?.value)
+    const itemPaths = { merged, old, patch: [...paths.patch, patchIndex] }
+    return { ...item, value: mergeNodes(oldValue, item.value, itemPaths, merge) }
+  })
+  return { ...oldList, items }
+}
+
+/** An item of the patch, or an old item that the patch does not name. */
+interface IndexedItem {
+  item: Item
+  oldIndex: number | undefined
+  patchIndex?: number
+}
+
+/**
+ * Lists the items of a merged list in order: those of the patch, and then the other old ones. But if the items have a second
+ * merge key, such as a port's protocol, only new items come first, and all old ones keep their order (kustomize 5.8.1).
+ */
+function orderItems(
+  oldList: SequenceNode,
+  patch: SequenceNode,
+  [mergeKey = '', secondKey = '']: readonly string[],
+  merge: Merge,
+): IndexedItem[] {
   function identifyItem(node: Node | undefined) {
     if (node?.type === 'scalar') return node.text
     return (node?.type === 'mapping' && textOfField(node, mergeKey)) || node
   }
-  const oldItems = new Map(oldList.items.map((item, index) => [identifyItem(deref(item.value)), { item, index }]))
-  // If the items differ in the second key, such as a port's protocol, kustomize can drop changes or items.
+  const oldItems = new Map(oldList.items.map((item, oldIndex) => [identifyItem(deref(item.value)), { item, oldIndex }]))
+  // If the items differ in the second key, kustomize can drop changes or items.
   const secondValues = new Set(
     [...oldList.items, ...patch.items].map(({ value }) => createReader(value, []).text(secondKey)),
   )
   if (secondValues.size > 1 || oldItems.size < oldList.items.length) merge.isPredictable = false
-  const items: Item[] = []
-  /** Returns the paths of the next item of the result, and records if it had another index before. */
-  function placeNextItem(oldIndex: number | undefined): Omit<Paths, 'patch'> {
-    const merged = [...paths.merged, items.length]
-    const old = [...paths.old, oldIndex ?? items.length]
-    if (oldIndex !== undefined && oldIndex !== items.length)
-      merge.values.push({ path: merged, source: 'old', from: old })
-    return { merged, old }
-  }
+  const patchItems: IndexedItem[] = []
   for (const [patchIndex, item] of patch.items.entries()) {
     const value = deref(item.value)
-    const old = oldItems.get(identifyItem(value))
+    const oldIndex = oldItems.get(identifyItem(value))?.oldIndex
     oldItems.delete(identifyItem(value))
-    if (!value || readPatchDirective(value) === 'delete') continue
-    const itemPaths = { ...placeNextItem(old?.index), patch: [...paths.patch, patchIndex] }
-    items.push({ ...item, value: mergeNodes(deref(old?.item.value), value, itemPaths, merge) })
+    if (value && readPatchDirective(value) !== 'delete')
+      patchItems.push({ item: { ...item, value }, oldIndex, patchIndex })
   }
-  for (const { item, index } of oldItems.values()) {
-    placeNextItem(index)
-    items.push(item)
-  }
-  return { ...oldList, items }
+  const items = [...patchItems, ...oldItems.values()]
+  return secondValues.has('') ? items : items.toSorted((a, b) => (a.oldIndex ?? -1) - (b.oldIndex ?? -1))
 }
 
 /**
