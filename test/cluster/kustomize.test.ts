@@ -138,13 +138,13 @@ test.each(CHANGES)('%s', change => assertSameObjects(OBJECTS, change))
 const service = (ports: readonly object[]) =>
   stringify({ apiVersion: 'v1', kind: 'Service', metadata: { name: 'web' }, spec: { ports } })
 
-const PORT_PATCHES = [[2], [3, 1], [2, 9], [3, 9, 1, 8]].flatMap(ports => [
+const PORT_PATCHES = [[2], [3, 1], [2, 9], [3, 9, 1, 8], [2, 9, 2, 9]].flatMap(ports => [
   { ports, protocol: 'TCP' },
   { ports, protocol: undefined },
 ])
 
 // The order matters, because a later JSON patch names a port by its index.
 test.each(PORT_PATCHES)('the order of ports after a patch of $ports with protocol $protocol', ({ ports, protocol }) => {
-  const patch = service(ports.map(port => ({ port, protocol, targetPort: 8080 })))
+  const patch = service(ports.map((port, i) => ({ port, protocol, targetPort: 8080 + i })))
   assertSameObjects(service([1, 2, 3].map(port => ({ port, protocol }))), stringify({ patches: [{ patch }] }))
 })

@@ -174,10 +174,15 @@ function orderItems(
   )
   if (secondValues.size > 1 || oldItems.size < oldList.items.length) merge.isPredictable = false
   const patchItems: IndexedItem[] = []
+  const patchedKeys = new Set<unknown>()
   for (const [patchIndex, item] of patch.items.entries()) {
     const value = deref(item.value)
-    const oldIndex = oldItems.get(identifyItem(value))?.oldIndex
-    oldItems.delete(identifyItem(value))
+    const key = identifyItem(value)
+    // If the patch repeats a key, only its first item counts.
+    if (patchedKeys.has(key)) continue
+    patchedKeys.add(key)
+    const oldIndex = oldItems.get(key)?.oldIndex
+    oldItems.delete(key)
     if (value && readPatchDirective(value) !== 'delete')
       patchItems.push({ item: { ...item, value }, oldIndex, patchIndex })
   }
