@@ -296,4 +296,10 @@ export const FOUND: (Input & { why: string })[] = [
     at: 148,
     request: '',
   },
+  {
+    why: 'after a Unicode line break, "---" is added above both objects',
+    text: 'apiVersion: \u0085kind\u0085kind: Role\u0085apiVersion',
+    at: 39,
+    request: '',
+  },
 ]

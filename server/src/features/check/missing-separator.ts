@@ -64,12 +64,14 @@ function toMissingSeparatorFinding({ text, lineStarts }: YamlDocument, name: str
   while (text[lineStarts[line - 1] ?? -1] === '#') line--
   const start = lineStarts[line] ?? key.start
   const edit = { span: { start, end: start }, newText: text[start - 2] === '\r' ? '---\r\n' : '---\n' }
+  // These characters end a line in YAML, but not in an editor, so the line can start inside the previous object.
+  const hasUnicodeBreak = /[\u0085\u2028\u2029]/.test(text.slice(start, key.start))
   return {
     rule: 'yaml/duplicate-key',
     severity: 'error',
     message: '"---" is missing between two objects, so the keys of this one overwrite those above it.',
     at: { path: [name], part: 'key', span: key },
     apiServer: { type: 'DuplicateField', path: name, stage: 'strict', fatal: false },
-    fixes: [{ title: 'Add "---"', preferred: true, changes: [], edits: [edit] }],
+    fixes: hasUnicodeBreak ? [] : [{ title: 'Add "---"', preferred: true, changes: [], edits: [edit] }],
   }
 }
