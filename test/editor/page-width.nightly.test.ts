@@ -59,7 +59,7 @@ test('pages fit an editor of half the width', async () => {
       await ask('coverage', example('audit-policies/documentation-policy')),
       nonce,
     ),
-    diff: renderDiffPage('Diff', await ask('diff', ROLES), nonce, place => ({ text: place.uri, place })),
+    diff: renderDiffPage('Diff', await ask('diff', ROLES), nonce, ({ uri }) => ({ path: uri, uri })),
     reach: renderReachPage(await ask('reach', example('network-policies/mistakes'), { nonce }), focus, nonce),
     connections: renderReachPage(await ask('reach', writeMall('mall', 'a-release-with-a-long-name-')), focus, nonce),
   }

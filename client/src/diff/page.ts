@@ -1,20 +1,23 @@
-import { titleOfTarget } from '../../../server/src/api/answer-notes.ts'
+import { formatFileLine, isTargetEvident, titleOfTarget } from '../../../server/src/api/answer-notes.ts'
 import type { DiffLocation } from '../../../server/src/api/diff.ts'
 import { groupBy } from '../../../server/src/base/group-by.ts'
 import type { DiffResult } from '../../../server/src/lsp/protocol.ts'
 import { escapeHtml, notesHtml, renderPageHtml, type SentencePart, sentencePartHtml } from '../page/html.ts'
 
 /**
- * Renders the page that shows the effects of the changes since the last commit. `linkTo` creates the link for a
- * location.
+ * Renders the page that shows the effects of the changes since the last commit. `findFile` returns the path of a
+ * location's file in the workspace, and the URI that a link opens.
  */
 export function renderDiffPage(
   title: string,
   { totals, limits, blocks, uncertainBlocks, notes }: DiffResult,
   nonce: string,
-  linkTo: (location: DiffLocation) => SentencePart,
+  findFile: (location: DiffLocation) => { path: string; uri: string },
 ): string {
-  const hasSeveralTargets = new Set([...blocks, ...uncertainBlocks].flatMap(({ targets }) => targets)).size > 1
+  const linkTo = (location: DiffLocation): SentencePart => {
+    const { path, uri } = findFile(location)
+    return { text: formatFileLine(path, location.range), place: { uri, range: location.range } }
+  }
   const listHtml = ({ label, items }: NonNullable<Block['list']>) => {
     const names = items.map(({ name, location }) => sentencePartHtml({ ...(location && linkTo(location)), text: name }))
     return `<p>${escapeHtml(label)}: ${names.join(', ')}</p>`
@@ -22,12 +25,13 @@ export function renderDiffPage(
   const blockHtml = ({ location, targets, lines, list }: Block) => {
     // A file that is in no target has the target "".
     const targetTitles = targets.filter(target => target !== '').map(titleOfTarget)
+    const namesTargets = targetTitles.length > 0 && !isTargetEvident(targets, location && findFile(location).path)
     const cause = [
       location && `${escapeHtml(location.object)}${location.isRemoved ? ' (removed)' : ''}`,
       location && sentencePartHtml(linkTo(location)),
       location?.release &&
         `from ${escapeHtml(location.release.object)} at ${sentencePartHtml(linkTo(location.release))}`,
-      hasSeveralTargets && targetTitles.length > 0 && escapeHtml(`in ${targetTitles.join(', ')}`),
+      namesTargets && escapeHtml(`for ${targetTitles.join(', ')}`),
     ].filter(Boolean)
     return [
       cause.length > 0 && `<p class="notes cause">${cause.join(' · ')}</p>`,

@@ -16,16 +16,27 @@ it('starts with the change, and links the objects without a visible effect under
   const notCompared = [{ target: '', reason: 'Role <a>', ...(location && { location }), showsNoEffect: true as const }]
   const { passing, omissions } = buildDiffSections({ ...diff, notCompared })
   const result = { totals: '', limits: [], blocks: passing, uncertainBlocks: omissions, notes: ['A note.'] }
-  expect(renderDiffPage('', result, '', place => ({ text: place.uri, place }))).toMatch(
+  expect(renderDiffPage('', result, '', ({ uri }) => ({ path: uri, uri }))).toMatch(
     /User ann.*Not certain<\/h2>\n<p>Changed, but these files show no effect: <a [^>]+>Role &lt;a&gt;<\/a><\/p>.*A note/s,
   )
 })
 
-it('names the targets of a change, but none for a file that is in no target', () => {
+it('names the targets of a change, but not the current folder, or a file that is in no target', () => {
   const notCompared = ['', '.', 'prod'].map((target, i) => ({ target, reason: `reason ${i}` }))
   const { omissions } = buildDiffSections({ ...diffAfter({}, {}), notCompared })
   const result = { totals: '', limits: [], blocks: [], uncertainBlocks: omissions, notes: [] }
-  const html = renderDiffPage('', result, '', place => ({ text: place.uri, place }))
+  const html = renderDiffPage('', result, '', ({ uri }) => ({ path: uri, uri }))
   const causes = Array.from(html.matchAll(/"notes cause">([^<]*)/g), ([, cause]) => cause)
-  expect(causes).toEqual(['in the current folder', 'in prod'])
+  expect(causes).toEqual(['for prod'])
+})
+
+it.each([
+  ['charts/shop/values-eu.yaml', true],
+  ['charts/shop', false],
+])('names the only target %s unless the path of the change shows it', (target, isNamed) => {
+  const { passing } = buildDiffSections(diffAfter({}, { 'a.yaml': BINDING }))
+  const blocks = passing.map(block => ({ ...block, targets: [target] }))
+  const result = { totals: '', limits: [], blocks, uncertainBlocks: [], notes: [] }
+  const html = renderDiffPage('', result, '', ({ uri }) => ({ path: 'charts/shop/templates/a.yaml', uri }))
+  expect(html.includes(` · for ${target}</p>`)).toBe(isNamed)
 })
