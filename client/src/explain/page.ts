@@ -78,10 +78,11 @@ const followUpButton = (followUp: FollowUp): string =>
   buttonHtml(followUp.title, { command: ANSWER_COMMANDS.followUp, parameters: [followUp] }, 'secondary')
 
 function verdictHtml(verdict: Verdict, index: number, actionsHtml: string): string {
-  const { result, headline, qualifier, about, causes, reasonNotes, rows } = verdict
+  const { result, headline, qualifier, about, causes, reasonNotes, rows, lacksOpenObject } = verdict
   return [
-    `<section><header class="row"><h1><span class="${result}" aria-hidden="true">${SIGNS[result]}</span> `,
-    `<span class="label"><span class="${result}">${escapeHtml(headline)}</span>${qualifier && ` ${qualifier}`}</span></h1>`,
+    lacksOpenObject ? '<section class="neutral">' : '<section>',
+    `<header class="row"><h1><span class="${result}" aria-hidden="true">${SIGNS[result]}</span> `,
+    `<span class="label"><span class="${result}">${escapeHtml(headline)}</span>${qualifier && ` ${escapeHtml(qualifier)}`}</span></h1>`,
     `<p class="description">${escapeHtml(about)}</p></header>`,
     installationsHtml(verdict),
     ...causes.map(cause => causeHtml(cause, result)),

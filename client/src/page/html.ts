@@ -181,6 +181,7 @@ section a:hover, .vscode-high-contrast section a { text-decoration: underline; }
 .for-depends { border-color: var(--vscode-editorWarning-foreground); }
 h1 .depends, th.depends, .sign-near, .sign-depends, .side-effect { color: var(--vscode-editorWarning-foreground); }
 .sign-match { color: var(--vscode-charts-green); }
+.neutral :is(.match, .sign-match) { color: inherit; }
 .sign-denies { color: var(--vscode-errorForeground); }
 .buttons { display: flex; flex-wrap: wrap; gap: 0.4em; }
 main:not(.can-add-test) :is(.add-test, .buttons:has(> .add-test:only-child)) { display: none; }

@@ -5,6 +5,7 @@ import {
   formatNamespace,
   formatSource,
   formatTargetNotes,
+  withPeriod,
 } from '../../../server/src/api/answer-notes.ts'
 import type { Holder, Holders, Permissions } from '../../../server/src/api/permissions.ts'
 import { groupBy } from '../../../server/src/base/group-by.ts'
@@ -41,11 +42,15 @@ export function renderPermissionsPage(
 
 /** Who can send a request: one row for each subject, with a link to each of its bindings. */
 export function renderHolders(
-  { title, holders, byOtherVerbs = [], ...notes }: HoldersResult,
+  { title, holders, byOtherVerbs = [], absentObject, ...notes }: HoldersResult,
   canDownload = false,
 ): string {
+  const headline = absentObject ? `${title} without this ${absentObject.kind}` : title
   return [
-    `<section><h1><span class="label">Who can ${escapeHtml(title)}</span></h1>`,
+    `<section><h1><span class="label">Who can ${escapeHtml(headline)}</span></h1>`,
+    ...[absentObject?.sentence, absentObject?.error].flatMap(text =>
+      text ? `<p>${escapeHtml(withPeriod(text))}</p>` : [],
+    ),
     holders.length > 0 ? holdersHtml(holders) : `<p>No one, according to ${formatSource(notes)}.</p>`,
     byOtherVerbs.length > 0 ? `<h2>The same data with other verbs</h2>\n${holdersHtml(byOtherVerbs)}` : '',
     answerNotesHtml(notesOf(notes), notes, canDownload),

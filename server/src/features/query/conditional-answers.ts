@@ -8,12 +8,10 @@ import type { Headline, InstallationTable } from '../../api/explanation.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { isSameObject, type KubernetesObject } from '../../objects/object.ts'
 import type { Answer } from '../../workspace/answers/ask.ts'
-import type { RelevantMistakes } from '../../workspace/answers/mistakes.ts'
+import { describeMistake, type RelevantMistakes, titleOfMistakenObject } from '../../workspace/answers/mistakes.ts'
 import { type Condition, hasFile, hasVerdict, isDefinite, type Row } from '../../workspace/answers/rows.ts'
 import { causesRejection, type Mistake } from '../../workspace/target-selection/admitted.ts'
-import { readObjectName } from '../../workspace/targets/resource.ts'
 import { formatPath } from '../../yaml/path.ts'
-import { displayText } from '../../yaml/placeholder.ts'
 import { chooseVerdictWord, formatAnswer, formatInSentence, toLeaning } from './verdict.ts'
 
 /** The answer for a permission or a connection, which is either allowed or denied. */
@@ -118,9 +116,6 @@ export function withTable(answer: AccessDraft, table: InstallationTable | undefi
   return { ...withOutcome(answer, { allowed: 'depends', dependsOn }), ...table }
 }
 
-/** Formats kind and name, such as "NetworkPolicy db". */
-const titleOf = (object: KubernetesObject): string => `${object.kind} ${readObjectName(object).name}`.trim()
-
 /**
  * Adds the mistakes that `check` reports to an answer. Empty `answers` mean that no valid policy is left, so the
  * Kubernetes default applies.
@@ -149,15 +144,12 @@ export function withMistakes(
   })
 }
 
-export const describeMistake = ({ object, finding }: Mistake): string =>
-  `${titleOf(object)} has an error. ${displayText(finding.message).replace(/\.$/, '')}`
-
 function toMistakeStep(mistake: Mistake): StepDraft {
   const { object, finding } = mistake
   const field = formatPath(finding.at.path.slice(object.path.length)) || 'its content'
   return {
     role: 'policy',
-    label: titleOf(object),
+    label: titleOfMistakenObject(mistake),
     result: 'no-match',
     reason: causesRejection(mistake) ? `is rejected because of ${field}` : `${field} is ignored`,
     cause: describeMistake(mistake),

@@ -31,7 +31,7 @@ import { readRequestInput } from './explain.ts'
 import { getRequestFiles } from './request-files.ts'
 import { NOT_IN_FILES } from './unfounded-answers.ts'
 
-type Settings = ExplainOptions & { locate?: Locate }
+type Settings = ExplainOptions & Pick<SnapshotQuery<unknown>, 'openObject'> & { locate?: Locate }
 
 /** Lists a user's permissions, each with the source location of the rule that grants it. */
 export function* listPermissions(who: Who, snapshot: Snapshot, settings: Settings): Task<Permissions> {
@@ -167,6 +167,7 @@ function createListQuestion<R extends Entry, Default>(
   return {
     analyzer,
     participants,
+    openObject: settings.openObject,
     namespaces: participants.flatMap(({ namespace }) => namespace || []),
     *ask(cluster, targets) {
       yield

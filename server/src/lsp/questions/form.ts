@@ -3,7 +3,7 @@
  * each form field.
  */
 
-import type { Task } from '../../base/task.ts'
+import { mapTask, type Task } from '../../base/task.ts'
 import {
   filterPolicies,
   findDeployedObjectsAt,
@@ -20,11 +20,12 @@ import {
 import { findWorkloadSample } from '../../features/editor/questions/workload-sample.ts'
 import { requestExamplesTask } from '../../features/editor/request-examples.ts'
 import { findManifestAt } from '../../features/editor/workload-at-position.ts'
+import { isSameObject } from '../../objects/object.ts'
 import type { FeatureOptions } from '../../workspace/feature-options.ts'
 import { resolvePath } from '../../workspace/files/paths.ts'
 import { findPolicyAt } from '../../workspace/object-at.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
-import { asDeployed, type SupportedObject } from '../../workspace/snapshot/supported-objects.ts'
+import { asDeployed, type SupportedObject, supportedObjects } from '../../workspace/snapshot/supported-objects.ts'
 import { type OpenTarget, openTarget, targetWithNames } from '../../workspace/target-selection/open-target.ts'
 import { readObjectName } from '../../workspace/targets/resource.ts'
 import { documentAt } from '../../yaml/position.ts'
@@ -58,7 +59,10 @@ function* findSample(context: QueryContext, text: OpenText, params: unknown): Ta
       snapshot: context.snapshot,
       deployed: deployed.installationOf(policy.object),
     })
-    return { kind: policy.analyzer.id, document: document.index, request }
+    const objectIndex = supportedObjects(uri, document, settings).findIndex(
+      ({ object }) => written && isSameObject(object, written.object),
+    )
+    return { kind: policy.analyzer.id, document: document.index, ...(objectIndex >= 0 && { objectIndex }), request }
   }
   const manifest = findManifestAt(uri, stream, position)
   // The ranges of a built object are relative to the first line of its document.
@@ -86,9 +90,14 @@ function* listChoices(context: QueryContext, text: OpenText, params: unknown): T
   const { untouched } = readObjectParam(params, 'params')
   form.untouched = Array.isArray(untouched) ? untouched : []
   const typed = readOptionalTextParam(params, 'value')
-  return typed === undefined
-    ? listFieldChoices(field, form, formContext)
-    : [chooseTypedValue(field, typed, form, formContext)]
+  if (typed !== undefined) return [chooseTypedValue(field, typed, form, formContext)]
+  return yield* keepValidChoices(listFieldChoices(field, form, formContext), context)
+}
+
+/** Leaves out the values that a rule can name but a request cannot, such as the bucket "*" or a misspelled resource. */
+function* keepValidChoices(choices: readonly FieldChoice[], context: QueryContext): Task<FieldChoice[]> {
+  const results = yield* mapTask(choices, ({ request }) => parseQuestion(request, context))
+  return choices.filter((_, i) => results[i] && 'requests' in results[i])
 }
 
 /** Returns the namespace of the first requested object that has one, as it is deployed. */

@@ -18,6 +18,7 @@ import type { HoldersResult, Limited, SubjectsResult } from '../protocol.ts'
 import { awaitQueryContext, type QueryContext } from '../session/query-context.ts'
 import type { OpenText } from '../session/session.ts'
 import { parseAccessQuestion } from './parse-question.ts'
+import { findOpenObject } from './requested-objects.ts'
 
 /** Answers whichrule/permissions for a file and its related files, as shown in the editor. */
 export const handlePermissions = async (text: OpenText, params: unknown) =>
@@ -57,7 +58,8 @@ export function* answerHolders(context: QueryContext, text: OpenText, params: un
   if ('problem' in parsed) return parsed
   const request = mainRequest(parsed)
   if (!request) return requestProblem(0, 'This is not a request to the API server.')
-  const holders = yield* listHolders(request, context.snapshot, toQueryOptions(text, context))
+  const settings = { ...toQueryOptions(text, context), openObject: findOpenObject(text, context, params) }
+  const holders = yield* listHolders(request, context.snapshot, settings)
   return { request, title: formatVerbAndTarget(normalizeRequest(request)), ...limitHolders(holders) }
 }
 

@@ -3,6 +3,8 @@
 import { type SupportedObject, supportedObjects } from '../../workspace/snapshot/supported-objects.ts'
 import type { StreamDocument, YamlStream } from '../../yaml/document.ts'
 import { isNonNegativeInteger, isObject } from '../connection/params.ts'
+import type { QueryContext } from '../session/query-context.ts'
+import type { OpenText } from '../session/session.ts'
 
 /**
  * Lists the requested objects that are evaluated without other objects, such as audit policies. Their ranges count from
@@ -32,6 +34,16 @@ export const listRequestedObjects = (
   documents
     .flatMap(streamDocument => supportedObjects(uri, streamDocument))
     .filter(object => isRequestedKind(object, params))
+
+/** Returns the object that a sample was for. The objects of a live cluster are not compared with the open file. */
+export function findOpenObject({ uri, stream }: OpenText, { options }: QueryContext, params: unknown) {
+  const { objectIndex } = isObject(params) ? params : {}
+  if (!isNonNegativeInteger(objectIndex) || options.openFile === undefined) return undefined
+  const { bucketPermission } = options
+  return selectRequestedDocuments(stream, params)
+    .flatMap(document => supportedObjects(uri, document, { bucketPermission }))
+    .at(objectIndex)
+}
 
 /** Whether an object has the kind `params.kind`. Without that parameter, every kind counts as requested. */
 export function isRequestedKind({ analyzer }: Pick<SupportedObject, 'analyzer'>, params: unknown): boolean {

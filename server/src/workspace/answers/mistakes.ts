@@ -2,8 +2,10 @@
 
 import type { Task } from '../../base/task.ts'
 import { isSameObject, type KubernetesObject } from '../../objects/object.ts'
+import { displayText } from '../../yaml/placeholder.ts'
 import { causesRejection, type Mistake } from '../target-selection/admitted.ts'
 import { createBindingTest } from '../target-selection/relevance.ts'
+import { readObjectName } from '../targets/resource.ts'
 import type { QueryContext } from './context.ts'
 import type { Row } from './rows.ts'
 
@@ -14,6 +16,13 @@ export interface RelevantMistakes<T> {
   /** If false, the mistake is in a rejected policy that would isolate a denied pod, or in a role or binding of the denial. */
   isDecisive: boolean
 }
+
+/** Formats kind and name, such as "NetworkPolicy db". */
+export const titleOfMistakenObject = ({ object }: Mistake): string =>
+  `${object.kind} ${readObjectName(object).name}`.trim()
+
+export const describeMistake = (mistake: Mistake): string =>
+  `${titleOfMistakenObject(mistake)} has an error. ${displayText(mistake.finding.message).replace(/\.$/, '')}`
 
 /** Finds the mistakes that change a row's result, or else a rejected policy that is about its user or pods. */
 export function* findRelevantMistakes<T>(context: QueryContext<T>, row: Row<T>): Task<RelevantMistakes<T> | undefined> {

@@ -1,0 +1,97 @@
+/**
+ * Tells whether an answer lacks the object that Explain Match was started on, and why. For example, a chart's values can
+ * disable the clicked NetworkPolicy. "Allowed by default" is then true, but says nothing about that policy.
+ */
+
+import { TARGETS_IN_LINE, titleOfTarget } from '../../api/answer-notes.ts'
+import type { AnswerProvenance } from '../../api/target.ts'
+import { listAnd, shortenList } from '../../base/wording.ts'
+import type { Gap } from '../../cluster/gap.ts'
+import type { Chart } from '../../helm/render/chart.ts'
+import { formatKindAndName } from '../../objects/changes.ts'
+import { findWrittenPlace, isSameObject, type KubernetesObject } from '../../objects/object.ts'
+import { atKey } from '../../yaml/path.ts'
+import { isInsideFolder, joinPath, resolvePath } from '../files/paths.ts'
+import { policyObjects } from '../snapshot/cluster.ts'
+import type { Snapshot } from '../snapshot/snapshot.ts'
+import { causesRejection } from '../target-selection/admitted.ts'
+import { listReleases } from '../targets/resource.ts'
+import type { Target } from '../targets/target.ts'
+import type { QueryContext } from './context.ts'
+import { describeMistake, type RelevantMistakes } from './mistakes.ts'
+import type { Row } from './rows.ts'
+
+/** Says why the open object is not part of an answer. Returns nothing if the answer has that object or a copy. */
+export function describeAbsentObject<T>(
+  context: QueryContext<T>,
+  { rows, shown, mistakes }: { rows: readonly Row<T>[]; shown: Row<T>; mistakes: RelevantMistakes<T> | undefined },
+): Pick<AnswerProvenance, 'absentObject'> {
+  const { snapshot, query, admittedIn } = context
+  if (query.openObject?.analyzer !== query.analyzer) return {}
+  const open = query.openObject.object
+  // A mount and a list show the results of all rows.
+  const visibleRows = query.verdictWordOf ? [shown] : rows
+  const isCopy = createCopyTest(open, rows)
+  const copies = visibleRows.flatMap(listObjects).filter(isCopy)
+  const rejected = visibleRows.flatMap(row => query.rejectedObjects?.(row.value) ?? admittedIn(row.cluster).rejected)
+  if (copies.some(copy => !rejected.some(object => isSameObject(object, copy)))) return {}
+
+  const { kind = 'object' } = open
+  const absence = `This ${kind} is not part of the answer`
+  if (copies.length === 0)
+    return { absentObject: { kind, sentence: explainAbsence(absence, open.uri, shown.cluster.targets, snapshot) } }
+  // An object can have several errors, and the answer may already name one of them.
+  const rejection = [mistakes?.mistakes ?? [], ...visibleRows.map(row => admittedIn(row.cluster).mistakes)]
+    .flat()
+    .find(mistake => causesRejection(mistake) && isCopy(mistake.object))
+  return { absentObject: { kind, sentence: absence, ...(rejection && { error: describeMistake(rejection) }) } }
+}
+
+const listObjects = ({ cluster }: Row<unknown>): KubernetesObject[] => cluster.read().memo(policyObjects)
+
+/** Matches the objects that are built from the open object, and those with the same kind, namespace and name. */
+function createCopyTest(open: KubernetesObject, rows: readonly Row<unknown>[]): (object: KubernetesObject) => boolean {
+  const builtObjects = rows.flatMap(listObjects).filter(object => isBuiltFrom(object, open))
+  const names = new Set([open, ...builtObjects].map(formatKindAndName))
+  return object => names.has(formatKindAndName(object))
+}
+
+/** Whether `written` is the manifest, the template or a patch of a built object. */
+function isBuiltFrom(built: KubernetesObject, written: KubernetesObject): boolean {
+  if (built.patches?.some(({ object }) => object.outer === written.outer)) return true
+  if (!built.rendered) return isSameObject(built, written)
+  // A helper can print the first line, by which a rendered object is attributed to a document.
+  const sourceOfKind = findWrittenPlace(built, atKey([...built.path, 'kind'])).object
+  return built.outer === written.outer || sourceOfKind.outer === written.outer
+}
+
+/** Continues the sentence `absence` for an object that these targets do not have. */
+function explainAbsence(absence: string, uri: string, targets: readonly Target[], snapshot: Snapshot): string {
+  if (listReleases(targets).some(({ chart }) => hasTemplate(chart, resolvePath(uri)))) {
+    const template = snapshot.files.get(uri)?.text()
+    return targets.some(({ gaps }) => gaps.some(gap => hidesTemplate(gap, template)))
+      ? `${absence}, because its template cannot be rendered`
+      : `${absence}, because its chart does not render it with the current values`
+  }
+  const titles = [...new Set(targets.map(target => describeTarget(target, snapshot)))]
+  if (titles.length === 0) return absence
+  const verb = titles.length === 1 ? 'does' : 'do'
+  const list = listAnd(shortenList(titles, { most: TARGETS_IN_LINE }))
+  return `${absence}. The answer is for ${list}, which ${verb} not include it`
+}
+
+const hasTemplate = ({ folder, subchartFolders }: Chart, path: string): boolean =>
+  [folder, ...subchartFolders].some(chartFolder => isInsideFolder(path, joinPath(chartFolder, 'templates')))
+
+/** After `required` or `fail`, a target still has the template's objects. */
+const hidesTemplate = ({ cause }: Gap, template: string | undefined): boolean =>
+  cause.type === 'failure' && cause.template === template && cause.stopMessage === undefined
+
+/** Names a target together with its type, because a bare "apps" could also be a namespace: "the folder apps". */
+function describeTarget({ source, path, files }: Target, { nameOf, settings }: Snapshot): string {
+  const name = nameOf(path)
+  if (settings.targets?.some(target => target.name === path)) return `the target ${name}`
+  if (source !== 'files') return `the ${source} in ${titleOfTarget(name)}`
+  if (name === '.') return titleOfTarget(name)
+  return `the ${files.has(path) ? 'file' : 'folder'} ${name}`
+}
