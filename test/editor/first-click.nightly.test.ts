@@ -27,7 +27,7 @@ const countGreen = (code: VsCode): Promise<number> =>
   })
 
 test.each([
-  ['shop/templates/disabled.yaml', 'NetworkPolicy', 'its chart does not render it'],
+  ['shop/templates/disabled.yaml', 'NetworkPolicy', 'its chart does not install it'],
   ['rejected.yaml', 'NetworkPolicy', 'kube-apiserver rejects the policy'],
   ['reader/templates/role.yaml', 'Role', 'its template cannot be rendered'],
 ])('the answer for %s says that it lacks the %s, and is not green', async (file, kind, cause) => {

@@ -33,7 +33,8 @@ const DISABLED = {
   'chart/templates/other.yaml': policy('other').replace('app: api', 'app: db'),
   'chart/templates/policy.yaml': forEachTenant(policy('api')),
 }
-const NOT_RENDERED = 'is not part of the answer, because its chart does not render it with the current values.'
+const NOT_RENDERED =
+  "is not part of the answer, because its chart does not install it. The chart's values may disable it."
 const REJECTED_PORT = '{port: 80, protocol: tcp}'
 
 function assertIsAbsent({ headlines, sentences, verdicts, html }: Page, kind: string, sentence: string): void {
@@ -130,6 +131,12 @@ describe('a rejected object', () => {
     assert.equal(countRejections(claim), 1)
     const inline = await askAgain(claim, { request: 'mount a.example.com inline' })
     assertIsAbsent(inline, 'CSIDriver', 'is not part of the answer.')
+  })
+
+  test('is not excused by a valid object with its name', async () => {
+    const files = { 'policies.yaml': `${PODS}---\n${policy('api')}---\n${policy('api', REJECTED_PORT)}` }
+    assertIsPresent(await click(files, 'policies.yaml', 0))
+    assertIsAbsent(await click(files, 'policies.yaml', 1), 'NetworkPolicy', 'is not part of the answer.')
   })
 
   test('is not one that only loses an unknown field', async () => {

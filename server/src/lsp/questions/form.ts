@@ -91,8 +91,12 @@ function* listChoices(context: QueryContext, text: OpenText, params: unknown): T
   form.untouched = Array.isArray(untouched) ? untouched : []
   const typed = readOptionalTextParam(params, 'value')
   if (typed !== undefined) return [chooseTypedValue(field, typed, form, formContext)]
-  return yield* keepValidChoices(listFieldChoices(field, form, formContext), context)
+  const choices = listFieldChoices(field, form, formContext)
+  return FIELDS_OF_RULES.includes(field) ? yield* keepValidChoices(choices, context) : choices
 }
+
+/** These lists have words from rules. The others have accounts and pods, and checking a thousand of those takes a second. */
+const FIELDS_OF_RULES: readonly string[] = ['verb', 'resource', 'name', 'bucket', 'port']
 
 /** Leaves out the values that a rule can name but a request cannot, such as the bucket "*" or a misspelled resource. */
 function* keepValidChoices(choices: readonly FieldChoice[], context: QueryContext): Task<FieldChoice[]> {

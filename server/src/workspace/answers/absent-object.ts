@@ -31,10 +31,9 @@ export function describeAbsentObject<T>(
   const open = query.openObject.object
   // A mount and a list show the results of all rows.
   const visibleRows = query.verdictWordOf ? [shown] : rows
-  const isCopy = createCopyTest(open, rows)
-  const copies = visibleRows.flatMap(listObjects).filter(isCopy)
+  const copies = findCopies(open, visibleRows, rows)
   const rejected = visibleRows.flatMap(row => query.rejectedObjects?.(row.value) ?? admittedIn(row.cluster).rejected)
-  if (copies.some(copy => !rejected.some(object => isSameObject(object, copy)))) return {}
+  if (copies.some(copy => !isAmong(copy, rejected))) return {}
 
   const { kind = 'object' } = open
   const absence = `This ${kind} is not part of the answer`
@@ -43,17 +42,22 @@ export function describeAbsentObject<T>(
   // An object can have several errors, and the answer may already name one of them.
   const rejection = [mistakes?.mistakes ?? [], ...visibleRows.map(row => admittedIn(row.cluster).mistakes)]
     .flat()
-    .find(mistake => causesRejection(mistake) && isCopy(mistake.object))
+    .find(mistake => causesRejection(mistake) && isAmong(mistake.object, copies))
   return { absentObject: { kind, sentence: absence, ...(rejection && { error: describeMistake(rejection) }) } }
 }
 
 const listObjects = ({ cluster }: Row<unknown>): KubernetesObject[] => cluster.read().memo(policyObjects)
 
-/** Matches the objects that are built from the open object, and those with the same kind, namespace and name. */
-function createCopyTest(open: KubernetesObject, rows: readonly Row<unknown>[]): (object: KubernetesObject) => boolean {
-  const builtObjects = rows.flatMap(listObjects).filter(object => isBuiltFrom(object, open))
-  const names = new Set([open, ...builtObjects].map(formatKindAndName))
-  return object => names.has(formatKindAndName(object))
+const isAmong = (object: KubernetesObject, objects: readonly KubernetesObject[]): boolean =>
+  objects.some(listed => isSameObject(listed, object))
+
+/** Finds the objects that are built from the open object, or else those that have its kind, namespace and name in any row. */
+function findCopies(open: KubernetesObject, visibleRows: readonly Row<unknown>[], allRows: readonly Row<unknown>[]) {
+  const objects = visibleRows.flatMap(listObjects)
+  const isOpen = (object: KubernetesObject) => isBuiltFrom(object, open)
+  if (objects.some(isOpen)) return objects.filter(isOpen)
+  const names = new Set([open, ...allRows.flatMap(listObjects).filter(isOpen)].map(formatKindAndName))
+  return objects.filter(object => names.has(formatKindAndName(object)))
 }
 
 /** Whether `written` is the manifest, the template or a patch of a built object. */
@@ -71,7 +75,7 @@ function explainAbsence(absence: string, uri: string, targets: readonly Target[]
     const template = snapshot.files.get(uri)?.text()
     return targets.some(({ gaps }) => gaps.some(gap => hidesTemplate(gap, template)))
       ? `${absence}, because its template cannot be rendered`
-      : `${absence}, because its chart does not render it with the current values`
+      : `${absence}, because its chart does not install it. The chart's values may disable it`
   }
   const titles = [...new Set(targets.map(target => describeTarget(target, snapshot)))]
   if (titles.length === 0) return absence
