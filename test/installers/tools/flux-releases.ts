@@ -60,6 +60,12 @@ const REMOTE_REF: ChartSource = {
   createSource: createOciRepository,
 }
 
+const INLINE_OCI: ChartSource = {
+  createFields: ({ host, version }) => ({
+    chart: { kind: 'OCIRepository', spec: { url: `oci://${host}/web`, ref: { tag: version } } },
+  }),
+}
+
 const CONFIG_MAP = 'web-values'
 
 const ENTRY_POINT = createEntryPoint([createFluxKustomization('web', DEPLOY_FOLDER)])
@@ -168,6 +174,7 @@ export const FLUX_RELEASE_INSTALLERS: Record<string, Installer> = {
   'release-remote-twice': defineInstaller(REMOTE, AFTER_ANOTHER_RELEASE),
   'release-remote-ref-kustomized': defineInstaller(REMOTE_REF, KUSTOMIZED),
   'release-remote-ref-flux': defineInstaller(REMOTE_REF, WITH_ENTRY_POINT),
+  'release-inline-oci-flux': defineInstaller(INLINE_OCI, WITH_ENTRY_POINT),
   // The release is in the cluster's folder, and the ConfigMap with its values is in the app's folder.
   'release-remote-apart': {
     features: ['configMap', 'generatedConfigMap'],
