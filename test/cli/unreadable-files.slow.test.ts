@@ -56,7 +56,8 @@ test.runIf(isThorough)(
     const { status, stderr, total } = outcome(run('whichrule check . v.yaml'))
     assert.equal(status, 2)
     const reason = 'the manifests in the folders have more than 20 MB in total. To read it, pass its path.'
-    assert.deepEqual(stderr, [`whichrule: u.yaml was skipped: ${reason}`])
+    const advice = 'To leave out large files, such as test data, list them under "ignore" in .whichrule.yaml.'
+    assert.deepEqual(stderr, [`whichrule: u.yaml was skipped: ${reason} ${advice}`])
     assert.match(total ?? '', /in 21 files \(1 more not read\)/)
   },
 )

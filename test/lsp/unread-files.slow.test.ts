@@ -70,5 +70,5 @@ test('manifests beyond a total size are not read, and a message says so once', a
     names.slice(20).map(name => `${root}/${name}.yaml was skipped: the manifests of the workspace are too large.`),
   )
   assert.equal(shown.length, 1)
-  assert.match(shown[0] ?? '', /more than 20 MB/)
+  assert.match(shown[0] ?? '', /more than 20 MB.* list them under "ignore"/)
 })

@@ -5,6 +5,8 @@ import type { Target } from './targets.ts'
 /** The name of the configuration file. Only the nearest one applies to a file. */
 export const CONFIG_FILE = '.whichrule.yaml'
 
+export const IGNORE_ADVICE = `To leave out large files, such as test data, list them under "ignore" in ${CONFIG_FILE}.`
+
 /** The valid settings of a configuration file. */
 export interface Config {
   kubernetesVersion?: string
