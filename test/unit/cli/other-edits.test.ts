@@ -6,6 +6,9 @@ const commentFor = (...titles: string[]) => formatOtherEditsComment(titles.map(t
 
 test('the other edits take at most three lines, and the last one counts the rest', () => {
   assert.equal(commentFor(), '')
-  assert.equal(commentFor('A', 'B', 'C'), '# Other edits:\n#   A\n#   B\n#   C\n')
-  assert.equal(commentFor('A', 'B', 'C', 'D'), '# Other edits:\n#   A\n#   B\n#   2 more (--format json lists them)\n')
+  assert.equal(commentFor('A', 'B', 'C'), '# Other edits:\n#   --pick 2: A\n#   --pick 3: B\n#   --pick 4: C\n')
+  assert.equal(
+    commentFor('A', 'B', 'C', 'D'),
+    '# Other edits:\n#   --pick 2: A\n#   --pick 3: B\n#   2 more (--format json lists them)\n',
+  )
 })
