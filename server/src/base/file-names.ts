@@ -68,13 +68,15 @@ const MANIFEST_PATTERNS = ['*.yaml', '*.yml', '*.json'].flatMap(pattern => [
 export const MANIFESTS_GLOB = `**/{${MANIFEST_PATTERNS.join(',')},*.j2,*.tpl,*.env,.sourceignore,Kustomization}`
 
 /** Tools that can define objects, and whose files are not read. */
-const OTHER_TOOLS: readonly (readonly [name: string, file: RegExp])[] = [
+export type OtherTool = 'Terraform' | 'Jsonnet' | 'helmfile'
+
+const OTHER_TOOLS: readonly (readonly [name: OtherTool, file: RegExp])[] = [
   ['Terraform', /\.tf$/],
   ['Jsonnet', /\.jsonnet$/],
   ['helmfile', /(?:^|[/\\])helmfile(?:\.d[/\\].*)?\.ya?ml(?:\.gotmpl)?$/],
 ]
 
-export const findOtherToolByFileName = (name: string): string | undefined =>
+export const findOtherToolByFileName = (name: string): OtherTool | undefined =>
   OTHER_TOOLS.find(([, file]) => file.test(name))?.[0]
 
 /** Argo CD builds these files, and Whichrule does not. */
