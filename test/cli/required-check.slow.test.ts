@@ -30,7 +30,7 @@ commit() { git add -A; git commit -q --allow-empty -m change; }
 grant() { sed -i.old "s/\\[pods\\]/[pods, $1]/" rbac.yaml; rm rbac.yaml.old; }
 branch() { git checkout -qb change; grant $1; commit; commit; }
 clone() { git clone -q "$@" "file://$PWD" ../clone; cd ../clone; }
-gate() { whichrule diff origin/main... --fail-on danger; }
+gate() { whichrule diff refs/remotes/origin/main... --fail-on danger; }
 follow() { eval "$("$@" 2>&1 | sed -n 's/.*[rR]un "\\(git [^"]*\\)".*/\\1/p') -q"; }
 submodule() {
   git clone -q . ../lib; git rm -q rbac.yaml

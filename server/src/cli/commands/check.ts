@@ -81,7 +81,7 @@ const OPTIONS = {
   },
   fix: {
     description:
-      'Apply the safe fixes, which never change a network policy, a permission or a CSIDriver, log less, or log a credential. Correcting a word in a rejected role, binding, CSIDriver or audit policy puts that object into effect.',
+      'Apply the safe fixes. They leave network policies alone, and do not change what a valid object allows, log less, or log a credential. But they can correct a word in a rejected role, binding, CSIDriver or audit policy, which puts that object into effect.',
   },
   unsafe: { description: 'With --fix, also apply recommended fixes that are not safe. Review the result.' },
   'dry-run': { description: 'With --fix, print the fixes as a patch and write nothing.' },

@@ -179,7 +179,11 @@ function totals(
     ({ fixes, uri }) => notUtf8.has(uri) && fixes.some(fix => fix.preferred),
   ).length
   const encodingNote = unfixableCount === 0 ? '' : ` --fix skips ${unfixableCount} in files that are not in UTF-8.`
-  return `${folderNote}${count(problems.length, 'problem')} (${bySeverity(problems).join(', ')}) in ${where}${emptyFilesNote}.${fixes}${encodingNote}`
+  const total = `${count(problems.length, 'problem')} (${bySeverity(problems).join(', ')})`
+  // A broken expectation is in .whichrule.yaml, which need not be among the checked files.
+  const place =
+    emptyFilesNote && !problems.some(({ uri }) => files.includes(uri)) ? '' : ` in ${where}${emptyFilesNote}`
+  return `${folderNote}${total}${place}.${fixes}${encodingNote}`
 }
 
 /** " 4 of 5 expectations met." */
