@@ -85,7 +85,7 @@ const STATES: [name: string, script: string, status: number, output: RegExp][] =
     'no revision in CI',
     'branch secrets; clone; whichrule diff --fail-on danger',
     2,
-    /cannot fail.*\n.*diff origin\/main\.\.\. --fail-on danger/,
+    /cannot fail.*\n.*diff refs\/remotes\/origin\/main\.\.\. --fail-on danger/,
   ],
   ['no revision, and only a new log', 'echo x > job.log; whichrule diff --fail-on danger', 2, /cannot fail/],
   ['no revision outside of CI', 'unset CI; whichrule diff --fail-on danger', 0, /No compared file differs from HEAD/],

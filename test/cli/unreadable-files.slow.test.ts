@@ -66,7 +66,7 @@ test('many skipped files take one line', () => {
   const { run, write } = watchWorkspace()
   for (let i = 10; i < 45; i++) write(`${i}.yaml`, `${FIXED}# ${'x'.repeat(990_000)}\n`)
   const { stderr, total } = outcome(run('whichrule check .'))
-  assert.match(stderr.join('\n'), /^whichrule: 30\.yaml was skipped: .* 42\.yaml and 2 more\.$/)
+  assert.match(stderr.join('\n'), /^whichrule: 30\.yaml was skipped: .* 42\.yaml and 2 more\. To leave out .*$/)
   assert.match(total ?? '', /\(15 more not read\)/)
 })
 
