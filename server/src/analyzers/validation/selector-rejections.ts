@@ -84,7 +84,7 @@ function operatorFixes({ operator, path, values }: SelectorRequirement): FixPlan
     : [setOperator(path, suggestion, true)]
 }
 
-/** Operators of other selectors. */
+/** Other words for the operators, most of them from other kinds of selectors. */
 const SYNONYMS: ReadonlyMap<string, string> = new Map([
   ['Equals', 'In'],
   ['Equal', 'In'],
@@ -92,6 +92,7 @@ const SYNONYMS: ReadonlyMap<string, string> = new Map([
   ['==', 'In'],
   ['!=', 'NotIn'],
   ['NotEquals', 'NotIn'],
+  ['DoesExist', 'Exists'],
   ['NotExists', 'DoesNotExist'],
 ])
 

@@ -4,9 +4,8 @@ import type { KubernetesObject } from '../../../objects/object.ts'
 /** The APIs whose policies decide about connections. Each has its own reader, and its own meaning of a peer. */
 export type PolicyApi = 'kubernetes' | 'admin' | 'cilium'
 
-/** Expects an object that this analyzer handles. */
-export function policyApiOf({ apiVersion = '', kind = '' }: KubernetesObject): PolicyApi {
+/** Expects an object that this analyzer handles. Only the kind counts, because the group can be misspelled. */
+export function policyApiOf({ kind = '' }: KubernetesObject): PolicyApi {
   if (hasKindInAnyCase(ADMIN_KINDS.kinds, kind)) return 'admin'
-  const isCilium = hasKindInAnyCase(CILIUM_KINDS.kinds, kind) && apiVersion.startsWith(`${CILIUM_KINDS.group}/`)
-  return isCilium ? 'cilium' : 'kubernetes'
+  return hasKindInAnyCase(CILIUM_KINDS.kinds, kind) ? 'cilium' : 'kubernetes'
 }

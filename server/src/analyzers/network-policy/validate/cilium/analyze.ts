@@ -72,7 +72,7 @@ export function validateAgainstSchema(object: KubernetesObject, schema = ciliumS
   )
 }
 
-const SYNONYMS = new Map(Object.entries({ equals: 'In', internet: 'world' }))
+const SYNONYMS = new Map(Object.entries({ doesexist: 'Exists', equals: 'In', internet: 'world' }))
 
 const listFieldNames = ({ properties = {}, items }: Schema): string[] => [
   ...Object.entries(properties).flatMap(([key, field]) => [key, ...listFieldNames(field)]),
