@@ -66,3 +66,21 @@ test('the field Volume shows the answered type, and offers the other', async () 
     await code.screenshot('volume-pvc')
   })
 })
+
+const similarObjects = fileURLToPath(new URL('similar-objects', import.meta.url))
+
+test.each([
+  ['viewer-role', /ClusterRole silo-viewer has no binding/],
+  ['silo-ingress', /mill\/silo-ingress/],
+  ['volume-driver', /^Can be mounted\n/],
+])('the answer for %s.yaml starts with its object, and no other file opens', async (name, reason) => {
+  await inWindow({ folder: similarObjects, file: `${name}.yaml`, size }, async code => {
+    await clickLens(code)
+    await seeAnswer(code, reason)
+    await code.screenshot(`clicked-${name}`)
+    const [pageText = ''] = await code.answerPage.locator('main').allInnerTexts()
+    assert.equal(/([\w-]+)\.yaml:\d/.exec(pageText)?.[1], name)
+    assert.doesNotMatch(pageText, /Allow This/)
+    assert.equal(await code.page.locator('.tabs-container .tab').count(), 1)
+  })
+})

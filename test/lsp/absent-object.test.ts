@@ -58,7 +58,7 @@ describe('a disabled object', () => {
     const page = await click(DISABLED, 'chart/templates/policy.yaml')
     const { request = '' } = (await page.listChoices('port')).find(({ isCurrent }) => !isCurrent) ?? {}
     assertIsAbsent(await askAgain(page, { request }), 'NetworkPolicy', NOT_RENDERED)
-    assertIsPresent(await askAgain(page, { request, objectIndex: undefined }))
+    assertIsPresent(await askAgain(page, { request, objectIndex: undefined, objectName: undefined }))
   })
 
   test.each([

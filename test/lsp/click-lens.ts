@@ -45,8 +45,8 @@ async function click(client: TestClient, uri: string, position: Position): Promi
   const textDocument = { uri }
   const sample = await client.connection.sendRequest(SampleRequest, { textDocument, position })
   if (sample?.request === undefined) return undefined
-  const { request, document, objectIndex } = sample
-  return await showPage(client, { textDocument, request, document, objectIndex })
+  const { request, document, objectIndex, objectName } = sample
+  return await showPage(client, { textDocument, request, document, objectIndex, objectName })
 }
 
 async function showPage(client: TestClient, params: ExplainParams) {

@@ -1,10 +1,10 @@
-/** The first click on each lens in the snippets and examples is about the clicked object, and its fields are true. */
+/** The first click on each lens in the snippets and examples starts with the clicked object, and its fields are true. */
 import assert from 'node:assert/strict'
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'vitest'
 import { root } from '../../scripts/paths.ts'
-import type { TraceStep } from '../../server/src/api/explanation.ts'
+import type { Explanation, TraceStep } from '../../server/src/api/explanation.ts'
 import { textsOf } from '../unit/client/snippet-texts.ts'
 import { askAgain, openFolder, type Page } from './click-lens.ts'
 
@@ -71,6 +71,7 @@ async function clickAllLenses(files: Record<string, string>): Promise<void> {
       assert.ok(page.verdicts.length > 0, `${place} has no verdict`)
       const clicked = { uri, firstLine: line, lines: objectText.trimEnd().split('\n') }
       assert.ok(isAbout(clicked, page) || saysWhyNot(page), `${place} is about something else: ${page.sentences}`)
+      checkOrder(clicked, page, place)
       await checkFields(page, place)
     }
   }
@@ -81,15 +82,48 @@ const listSteps = (steps: readonly TraceStep[]): TraceStep[] =>
   steps.flatMap(step => [step, ...listSteps(step.steps ?? [])])
 
 /** An account, an object of SD-EWAN and an aggregated role have no rules, so the request or the reason has to name them. */
-function isAbout({ uri, firstLine, lines }: ClickedObject, { request, explanations, sentences }: Page): boolean {
+function isAbout(clicked: ClickedObject, { request, explanations, sentences }: Page): boolean {
+  const { lines } = clicked
   if (lines.includes('kind: ServiceAccount'))
     return request.includes('serviceaccount:') && !sentences.some(text => text.includes('no file defines'))
   if (lines.some(line => /^apiVersion: .*sdewan/.test(line))) return /^create \S+\.sdewan\./.test(request)
   const name = /^ {2}name: (\S+)/m.exec(lines.join('\n'))?.[1]
   if (lines.includes('aggregationRule:') && sentences.some(text => text.includes(`ClusterRole ${name} `))) return true
-  return listSteps(explanations.flatMap(({ trace }) => trace)).some(
+  return hasStepIn(clicked, explanations[0]?.trace ?? [])
+}
+
+const hasStepIn = ({ uri, firstLine, lines }: ClickedObject, steps: readonly TraceStep[]): boolean =>
+  listSteps(steps).some(
     step => step.uri === uri && firstLine <= step.range.start.line && step.range.start.line < firstLine + lines.length,
   )
+
+/** The policies, bindings or unbound roles that could each be the reason. Admin policies have an order of their own. */
+function listPossibleReasons({ kind, trace }: Explanation): TraceStep[] {
+  const allows = ({ role, result }: TraceStep) => role === 'policy' && result === 'match'
+  const isUnbound = ({ brief }: TraceStep) => brief === 'no binding'
+  if (kind === 'rbac') return trace.filter(trace.slice(0, 1).some(isUnbound) ? isUnbound : allows)
+  if (kind !== 'network-policy' || trace.some(({ result }) => result !== 'match')) return []
+  return trace.flatMap(({ steps = [] }) => steps).filter(step => allows(step) && !/^\w+ tier\b/.test(step.reason))
+}
+
+/** If the clicked object is one of several possible reasons, the tree starts with it, and the reason names and links it. */
+function checkOrder(clicked: ClickedObject, { explanations, verdicts, sentences }: Page, place: string): void {
+  const reasons = explanations.slice(0, 1).flatMap(listPossibleReasons)
+  if (reasons.length < 2 || !hasStepIn(clicked, reasons)) return
+  const steps = listSteps(reasons.slice(0, 1))
+  assert.ok(hasStepIn(clicked, steps), `${place} starts with ${steps[0]?.label}`)
+  const words = sentences.join(' ').split(/[,.]?(?:\s|$)/)
+  // A long reason omits the binding, and names only its role.
+  const names = steps
+    .filter(({ label }, index) => index === 0 || label.includes('Role '))
+    .flatMap(({ label }) => label.replace(/ \(.*/, '').split(' ').slice(-1))
+  assert.ok(
+    names.some(name => words.includes(name)),
+    `${place} does not name ${names}: ${sentences}`,
+  )
+  const link = verdicts[0]?.causes.find(cause => cause.place)?.place
+  const isLinked = steps.some(({ uri, range }) => uri === link?.uri && range.start.line === link.range.start.line)
+  assert.ok(isLinked, `${place} links to ${link?.name}`)
 }
 
 const saysWhyNot = ({ sentences: [first = ''] }: Page): boolean => /^This \w+ is not part of the answer/.test(first)
