@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { describe, test, vi } from 'vitest'
 import { type CodeAction, CodeActionRequest, CodeActionResolveRequest, HoverRequest } from 'vscode-languageserver'
-import { FileRequest, FilesRequest } from '../../server/src/lsp/protocol.ts'
+import { ExplainRequest, FileRequest, FilesRequest } from '../../server/src/lsp/protocol.ts'
 import { readCase } from '../support/cli/case-file.ts'
 import { startClient } from '../support/lsp/client.ts'
 
@@ -10,10 +10,10 @@ const FOLDER = 'memory:/driver'
 
 /** Opens the workload of a case, and waits for its warning. */
 async function openCase(name: string, workloadPath: string) {
-  const contents = readCase(`check/csi-sidecars/${name}`).files
+  const contents = readCase(`check/${name}`).files
   const files = new Map(Array.from(contents, ([path, content]) => [`${FOLDER}/${path}`, content.toString()]))
   const client = await startClient(
-    { initializationOptions: { files: true }, workspaceFolders: [FOLDER] },
+    { initializationOptions: { files: true, commands: true }, workspaceFolders: [FOLDER] },
     connection => {
       connection.onRequest(FilesRequest, () => ({ uris: [...files.keys()] }))
       connection.onRequest(FileRequest, ({ uri }) => ({ text: files.get(uri) ?? '' }))
@@ -35,13 +35,13 @@ async function openCase(name: string, workloadPath: string) {
 
 describe.each([
   [
-    'attacher-3-by-kustomize-image',
+    'csi-sidecars/attacher-3-by-kustomize-image',
     'controller.yaml',
     'rbac.yaml',
     /csi-attacher 4.*✗ patch on volumeattachments\/status.*✓ list/s,
   ],
   [
-    'provisioner-5-cannot-patch-volumes',
+    'csi-sidecars/provisioner-5-cannot-patch-volumes',
     'chart/templates/controller.yaml',
     'chart/templates/rbac.yaml',
     /csi-provisioner 5.*✗ patch on persistentvolumes.*✓ list/s,
@@ -64,4 +64,18 @@ describe.each([
     const hover = await connection.sendRequest(HoverRequest.type, { textDocument, position })
     assert.match(JSON.stringify(hover?.contents), hoverText)
   })
+})
+
+test('if the first edit of allow is only printed, the quick fix refers to "Show why", which has an answer', async () => {
+  const { connection, textDocument, diagnostic } = await openCase(
+    'permission-fix/fix-is-not-wider-than-allow',
+    'kiln/templates/app.yaml',
+  )
+  const params = { textDocument, range: diagnostic.range, context: { diagnostics: [diagnostic] } }
+  const [grant, showWhy] = ((await connection.sendRequest(CodeActionRequest.type, params)) ?? []) as CodeAction[]
+  assert.equal(grant?.title, 'Grant the missing permissions')
+  await assert.rejects(connection.sendRequest(CodeActionResolveRequest.type, grant), /Choose "Show why"/)
+  const [, request, document] = showWhy?.command?.arguments ?? []
+  const result = await connection.sendRequest(ExplainRequest, { textDocument, request, document })
+  assert.equal(result && 'answers' in result && result.answers[0]?.explanations[0]?.word, 'Denied')
 })

@@ -1,3 +1,4 @@
+import { listAnd } from '../base/wording.ts'
 import { deref, type Field, fieldsOf } from '../yaml/fields.ts'
 import { invalidSetting, type Located, type SettingContext, unknownKeyFinding } from './reading.ts'
 
@@ -28,7 +29,9 @@ function readText(
   const keyPath = [...path, key]
   const example = Object.hasOwn(examples, key) ? examples[key] : undefined
   if (example === undefined) {
-    context.report(unknownKeyFinding({ text: key, path: keyPath, span: entry.key }, Object.keys(examples)))
+    const validKeys = Object.keys(examples)
+    const finding = unknownKeyFinding({ text: key, path: keyPath, span: entry.key }, validKeys)
+    context.report({ ...finding, message: `${finding.message} The valid keys are ${listAnd(validKeys)}.` })
     return undefined
   }
   const node = deref(value)

@@ -201,7 +201,7 @@ for (const [text, start] of odd) {
 }
 
 test('broken YAML and JSON are rejected', () => {
-  for (const text of ['{"verb": ', 'verb: get\n\tname: x', 'verb: *x']) {
+  for (const text of ['{"verb": ', 'verb: get\n\tname: x', 'verb: *x\nresource: pods']) {
     assert.match(brief(text)[0] ?? '', /^\d+: Invalid YAML or JSON: /)
   }
 })

@@ -160,7 +160,10 @@ export async function readBaselineTexts(
   if (!option.startsWith(GIT)) return readBaselineFiles(option, terminal)
   const baseline = openBaseline(option, undefined, terminal)
   const paths = pathsOrDefault(words, values).filter(word => parseFileDescriptor(word) === undefined)
-  const { groups } = await readFilesToCheck(paths, baseline, values, {}, {}, () => {}).finally(baseline.requireComplete)
+  const question = { reportsConfigErrors: true }
+  const { groups } = await readFilesToCheck(paths, baseline, values, {}, question, () => {}).finally(
+    baseline.requireComplete,
+  )
   const files = groups.flatMap(group => group.files.filter(({ path = '' }) => !baseline.isFromDisk(path)))
   rejectUnfetchedSubmodules(files, baseline)
   return files
