@@ -4,6 +4,9 @@ import { startServerWhenNeeded } from '../../../client/src/server/start-when-nee
 
 const listeners = vi.hoisted(() => new Map<string, (event: unknown) => void>())
 
+// Test files share their modules, and another file loads languages.ts with its own mock of vscode.
+vi.hoisted(() => vi.resetModules())
+
 vi.mock('vscode', () => {
   const createEvent = (name: string) => (listener: (event: unknown) => void) => {
     listeners.set(name, listener)

@@ -115,7 +115,7 @@ const wrong: [name: string, text: string, said: string[], config?: Config][] = [
     'names of a webhook that are none',
     'bucketPermission:\n  anotation: a\n  label: 1\n  resources: widgets\n',
     [
-      '2:3-12 config/invalid-value: This has no effect: there is no setting "anotation". Did you mean "annotation"?',
+      '2:3-12 config/invalid-value: This has no effect: there is no setting "anotation". Did you mean "annotation"? The valid keys are annotation, label, group and resources.',
       '3:10-11 config/invalid-value: This must be a string, such as sdewan-bucket-type.',
       '4:14-21 config/invalid-value: This must be a list, such as [mwan3rules, mwan3policies].',
     ],
@@ -130,7 +130,7 @@ const wrong: [name: string, text: string, said: string[], config?: Config][] = [
     'targets that cannot be rendered',
     'targets:\n  a: {kustomise: overlays/a}\n  b: {kustomize: b, context: b}\n  c: {context: c, values: [c.yaml]}\n  d: {helm: d, namespace: D_D}\n',
     [
-      '2:7-16 config/invalid-value: This has no effect: there is no setting "kustomise". Did you mean "kustomize"?',
+      '2:7-16 config/invalid-value: This has no effect: there is no setting "kustomise". Did you mean "kustomize"? The valid keys are kustomize, helm, values, set, release, namespace, context and expect.',
       '2:6-29 config/invalid-value: A target has one of these keys: kustomize, helm, context.',
       '3:6-32 config/invalid-value: A target has one of these keys: kustomize, helm, context.',
       '4:6-36 config/invalid-value: "values" needs "helm".',
