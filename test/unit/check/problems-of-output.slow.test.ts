@@ -80,6 +80,9 @@ const EXPLAINED = [
   'check/charts/empty-value, : rbac/annotation-value',
   // The label that breaks these peers is reported once, in the kustomization.
   'check/kustomize/one-cause-many-warnings, locks: netpol/wrong-dns-peer',
+  // A comment in the source disables the rule, and is not part of the output.
+  'check/typos/disabled-typo-in-a-patch-keeps-the-missing-field, : apiserver/unknown-field',
+  'check/typos/disabled-typo-in-values-keeps-the-missing-field, : apiserver/unknown-field',
 ]
 
 test('each error and warning in the output of the examples and cases is reported for their sources', () => {
