@@ -60,6 +60,8 @@ const library = await build({
   mainFields: ['module', 'main'],
   external: ['node:*'],
   splitting: true,
+  // This keeps the package small. Names and line breaks stay, so that stack traces are readable.
+  minifySyntax: true,
   // The package has no source maps, and its users' bundlers warn about a link to a missing one.
   sourcemap: 'external',
 })
