@@ -17,7 +17,7 @@ import { createTogetherTest } from '../../workspace/snapshot/together.ts'
 import { admittedPolicies } from '../../workspace/target-selection/admitted.ts'
 import { withAssumedVersion } from './assumed-version.ts'
 import type { CheckSettings } from './check-settings.ts'
-import { withoutMisspelledFields } from './misspelled-keys.ts'
+import { withoutDuplicatingFixes } from './misspelled-keys.ts'
 import { withoutTemplateArtifacts } from './template-findings.ts'
 
 /** A finding with the analyzer that reported it. */
@@ -69,8 +69,7 @@ export function checkPolicy(
     // Only the template text shows for which Kubernetes versions a field is rendered.
     chart: snapshot && !object.rendered ? () => findChartOfTemplate(object, snapshot) : undefined,
   }
-  const check = (version: Minor) =>
-    withoutMisspelledFields(analyzer.check(object, { ...context, version }), object, options)
+  const check = (version: Minor) => withoutDuplicatingFixes(analyzer.check(object, { ...context, version }), object)
   const findingsIn = (version: Minor) =>
     withoutTemplateArtifacts(check(version), object, variant =>
       analyzer.check(variant, { ...context, version, deployed: undefined }),
