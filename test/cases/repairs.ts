@@ -63,6 +63,14 @@ spec:
 
 const TEMPLATE = `{{- if .Values.enabled }}\n${NETWORK_POLICY.replace('web', '{{ .Release.Name }}')}{{- end }}\n`
 
+const SECOND_RULE = `    - from:
+        - podSelector:
+            matchLabels:
+              app: stock
+      ports:
+        - port: 9090
+`
+
 interface RepairedCase {
   name: string
   valid: string
@@ -116,6 +124,20 @@ export const REPAIRED: RepairedCase[] = [
     preferred: false,
   },
   {
+    name: 'a missing dash between two rules that both have peers and ports',
+    valid: NETWORK_POLICY + SECOND_RULE,
+    mistake: ['    - from:\n        - podSelector', '      from:\n        - podSelector'],
+    title: 'Add the missing dash in line 22',
+    preferred: false,
+  },
+  {
+    name: 'a rule for every source that lacks a space',
+    valid: `${NETWORK_POLICY}    - ports:\n        - port: 9090\n`,
+    mistake: ['    - ports', '   - ports'],
+    title: 'Indent line 22',
+    preferred: true,
+  },
+  {
     name: 'an extra dash',
     valid: ROLE,
     mistake: ['  resources: ["dep', '- resources: ["dep'],
@@ -167,6 +189,10 @@ export const UNREPAIRED: { name: string; text: string }[] = [
   {
     name: 'a stray protocol, because a dash would open every UDP port',
     text: NETWORK_POLICY.replace(/ {8}- port.*/s, '      - port: 8080\n        protocol: TCP\n      protocol: UDP\n'),
+  },
+  {
+    name: 'ports under an empty rule, because a dash would leave a rule that allows everything',
+    text: NETWORK_POLICY.replace(/- from:.*till/s, '- {}'),
   },
   {
     name: 'a half-typed key, because a colon would allow every port',

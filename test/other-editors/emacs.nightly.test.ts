@@ -30,7 +30,6 @@ test('Emacs with eglot, set up as documented, shows the problem at its place, de
     'eglot-error 6 verb: whichrule [apiserver/unknown-field]: kube-apiserver ignores "verb", so this rule matches every verb. Did you mean "verbs"?',
     'hover: **Rule 1 · None**',
     'action: Rename to "verbs"',
-    'action: Remove "verb" (no effect)',
     'action: Disable apiserver/unknown-field for this line',
   ])
   assert.equal(text.trimEnd(), fixed().trimEnd())

@@ -17,7 +17,6 @@ test('Neovim, set up as documented, shows the problem at its place, describes a 
     '6 ERROR "verb" kube-apiserver ignores "verb", so this rule matches every verb. Did you mean "verbs"? [whichrule apiserver/unknown-field]',
     'hover: **Rule 1 · None**',
     'action: Rename to "verbs"',
-    'action: Remove "verb" (no effect)',
     'action: Disable apiserver/unknown-field for this line',
   ])
   assert.equal(text, fixed())

@@ -3,11 +3,14 @@ import type { Task } from '../../base/task.ts'
 import { formatKindAndName } from '../../objects/changes.ts'
 import { findCauses } from '../../workspace/answers/mistakes.ts'
 import { chooseFix } from '../../workspace/target-selection/admitted.ts'
+import { mustWithholdFixes } from '../fix/half-item-guard.ts'
 import type { EditScope } from './question.ts'
 
 /** Puts the quick fixes of `check` first among the candidate edits, if errors in policies cause the denial. */
 export function* withQuickFixes(denial: Denial, scope: EditScope): Task<Denial> {
-  const fixable = scope.listMistakes().filter(chooseFix)
+  const fixable = scope
+    .listMistakes()
+    .filter(mistake => chooseFix(mistake) && !mustWithholdFixes(mistake.object, mistake.finding))
   const causes = yield* findCauses(fixable, function* (fixed) {
     yield
     return scope.findDenialWithout(fixed)?.key !== denial.key
