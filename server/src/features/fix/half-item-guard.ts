@@ -47,7 +47,7 @@ export function completesHalfItem(document: YamlDocument, edits: readonly SpanEd
   const hasEmptiedMapping = countEmptyBraces(result) > countEmptyBraces(document)
   return supportedObjects('', { document: result, index: 0, offset: 0, line: 0 })
     .flatMap(({ object, analyzer }) => analyzer.listHalfItems?.(object) ?? [])
-    .filter(({ hasEmptySelector }) => !hasEmptySelector || hasEmptiedMapping)
+    .filter(({ hasSelectorWithEmptyBraces }) => !hasSelectorWithEmptyBraces || hasEmptiedMapping)
     .flatMap(({ path }) => nodeAt(result.root, path) ?? [])
     .some(({ start }) => lineAt(result.lineStarts, start) === firstLine)
 }

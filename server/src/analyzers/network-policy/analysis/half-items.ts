@@ -69,7 +69,9 @@ const isSelectorPeer = ({ ipBlock, target }: Peer): boolean => !ipBlock && !targ
 const describePeer = ({ path, podSelector, namespaceSelector }: Peer, object: KubernetesObject): ListItem => ({
   path,
   restricts: { pods: hasConditions(podSelector), namespaces: hasConditions(namespaceSelector) },
-  hasEmptySelector: [podSelector, namespaceSelector].some(selector => selector && isWrittenAsBraces(selector, object)),
+  hasSelectorWithEmptyBraces: [podSelector, namespaceSelector].some(
+    selector => selector && isWrittenAsBraces(selector, object),
+  ),
 })
 
 const describePort = ({ path, port, incomplete }: PolicyPort): ListItem => ({

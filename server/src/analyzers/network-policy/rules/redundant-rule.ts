@@ -1,3 +1,6 @@
+import type { KubernetesObject } from '../../../objects/object.ts'
+import { createReader } from '../../../objects/struct-reader.ts'
+import { nodeAt } from '../../../yaml/locate.ts'
 import { atEntry } from '../../../yaml/path.ts'
 import { defineRule } from '../../contract/rule.ts'
 import { coversRule, hasExclusions } from '../analysis/covers.ts'
@@ -49,11 +52,12 @@ ingress:
   messages: {
     covered: '{section} rule {by} already allows all of this, so this rule has no effect.',
   },
-  check({ policy }, { report }) {
+  check({ policy, object }, { report }) {
     if (policy.incomplete) return
     const namespace = namespaceOfPolicy(policy)
     for (const direction of DIRECTIONS) {
-      for (const { rule, by } of findCoveredRules(rulesForDirection(policy, direction), namespace)) {
+      const rules = rulesForDirection(policy, direction).filter(rule => !hasUnknownField(rule, object))
+      for (const { rule, by } of findCoveredRules(rules, namespace)) {
         // netpol/except-undone reports this, and the wider rule is more likely to be the mistake.
         if (rule.peers.some(hasExclusions) && !by.peers.some(hasExclusions)) continue
         report(
@@ -76,6 +80,12 @@ ingress:
     }
   },
 })
+
+/** Such a rule, like `- port: 80`, only seems to allow everything. Removing it must not be the first fix on its line. */
+function hasUnknownField({ path }: NetworkPolicyRule, object: KubernetesObject): boolean {
+  const keys = createReader(nodeAt(object.root, path.slice(object.path.length)), path).keys()
+  return keys.some(key => !['from', 'to', 'ports'].includes(key))
+}
 
 /** Finds the rules that another rule covers. Of two equivalent rules, only the second is returned. */
 function findCoveredRules(
