@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
-import { runSync } from '../../../server/src/base/task.ts'
+import { completedTask, runSync, type Task } from '../../../server/src/base/task.ts'
 import { findArgumentsToEnable } from '../../../server/src/helm/analysis/offered-values.ts'
 import type { Rendering } from '../../../server/src/helm/model/types.ts'
 import { loadHelmChart } from '../../../server/src/helm/render/chart.ts'
@@ -253,6 +253,21 @@ describe('switchOn', () => {
         [toggles],
       ),
     )
+
+  it('does not repeat a search that has used up its budget', () => {
+    const endlessLoop = '{{ range until 5000 }}{{ range until 5000 }}{{ end }}{{ end }}'
+    const texts = { 'values.yaml': values, 'templates/a.yaml': `{{ if .Values.a.enabled }}${endlessLoop}a: 1{{ end }}` }
+    const countSteps = (addsGap?: () => Task<boolean>) => {
+      const { chart, release, render } = open(shop(texts))
+      const toggles = render().silent.map(file => runSync(findArgumentsToEnable(chart, release, file, addsGap)))
+      assert.deepEqual(toggles, [undefined])
+      return chart.budget.spentSteps()
+    }
+    assert.equal(
+      countSteps(() => completedTask(false)),
+      countSteps(),
+    )
+  })
 
   it('in a subchart', () => {
     const template = '{{ if and .Values.use .Values.global.use }}a: 1{{ end }}'

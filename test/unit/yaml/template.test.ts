@@ -219,7 +219,12 @@ test('a fault far from any part is reported', () => {
 
 test('a fault that a part may cause is not', () => {
   assert.deepEqual(read('a: "{{ .b }}"{{ .c }}\nd: 1\n').problems, [])
-  assert.deepEqual(read('{{ if .x }}\na:\n   b: 1\n  c: 2\n{{ end }}\n').problems, [])
+  assert.deepEqual(read('a:\n{{ if .x }}\n   b: 1\n{{ else }}\n  c: 2\n{{ end }}\n').problems, [])
+})
+
+test('a fault between literal lines is also reported under a condition', () => {
+  const { problems } = read('{{ if .x }}\na:\n   b: 1\n  c: 2\n{{ end }}\n')
+  assert.equal(problems[0]?.message, 'did not find expected key')
 })
 
 test('without templates the braces are YAML, as kube-apiserver takes them', () => {

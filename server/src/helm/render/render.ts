@@ -118,12 +118,13 @@ interface TemplateRun {
   text: Traced
   /** The errors of `required` and `fail`, at which Helm would have stopped. */
   stops: RenderError[]
+  readsMissingDependency: boolean
 }
 
 /**
  * Runs a template and classifies its errors. A missing dependency is blamed if the template includes an undefined
  * name, or reads that dependency's values, which lack their defaults. A failure after `lookup` may not happen in a cluster,
- * unless its statement reads the values.
+ * unless its statement reads the values. Nothing excuses a syntax error.
  */
 function runOrExplain(
   template: PlannedTemplate,
@@ -152,10 +153,12 @@ function runOrExplain(
         readsCluster = true
       },
     })
-    return { text, stops: distinctBy(stops, ({ message }) => message) }
+    return { text, stops: distinctBy(stops, ({ message }) => message), readsMissingDependency }
   } catch (thrown) {
+    const error = toRenderError(thrown)
+    if (error.mistake === 'syntax') throw error
     // A later error may only follow from the missing value, and Helm would not have reached it.
-    throw stops[0] ?? classify(toRenderError(thrown))
+    throw stops[0] ?? classify(error)
   }
 }
 
@@ -241,7 +244,7 @@ export function* renderLoadedChart(
       })
       if (budget.steps < 0) break
     } else {
-      const { text, stops } = renderResult
+      const { text, stops, readsMissingDependency } = renderResult
       const isManifest = !isPartial && !isChartNotes(name) && !isBlankTemplate(parseTemplateFile(file).body)
       // Charges only for storing the text. The caller that parses it is charged for its nodes.
       if (isManifest && !repositoryBudget.charge('output', text.text.length / 64)) {
@@ -253,6 +256,7 @@ export function* renderLoadedChart(
         ? {
             ...outputOf(separateDocuments(text), originOf(chart, file)),
             ...(stops.length > 0 && { needsValues: true }),
+            ...(readsMissingDependency && { readsMissingDependency }),
           }
         : undefined
       if (output) outputs.push(output)
