@@ -6,6 +6,7 @@ import { truncate } from '../../base/wording.ts'
 import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 import type { Span } from '../../yaml/tree.ts'
 import type { LoadedChart } from '../load/load.ts'
+import { readListValue } from '../load/metadata.ts'
 import { attemptWithBudget, createRenderBudget, RenderError, toRenderError } from '../model/failure.ts'
 import { attemptWithinRepository, OVER_BUDGET, type RepositoryBudget } from '../model/repository-budget.ts'
 import { createTraced, replaceInTraced, replaceTracedSpans, type Traced } from '../model/trace.ts'
@@ -113,6 +114,12 @@ function gapsOfCharts({ instances }: Plan): RenderingGap[] {
       : gaps
   })
 }
+
+/** With `import-values`, a dependency can supply any value of its parent, so every template may read its values. */
+const importsValuesOf = (names: ReadonlySet<string>, { instances }: Plan): boolean =>
+  instances
+    .flatMap(({ dependencies }) => dependencies)
+    .some(({ key, fields }) => names.has(key) && readListValue(fields, 'import-values').length > 0)
 
 interface TemplateRun {
   text: Traced
@@ -224,6 +231,7 @@ export function* renderLoadedChart(
   if (definitions instanceof RenderError) return createFailedRendering(definitions)
   const gaps = gapsOfCharts(plan)
   const missingDependencies = new Set(gaps.flatMap(({ dependency }) => dependency ?? []))
+  const importsMissingValues = importsValuesOf(missingDependencies, plan)
   const outputs: Output[] = []
   const isEmptyByFile = new Map<ChartFile, boolean>()
   const apiQueries: Rendering['asked'][number][] = []
@@ -256,7 +264,7 @@ export function* renderLoadedChart(
         ? {
             ...outputOf(separateDocuments(text), originOf(chart, file)),
             ...(stops.length > 0 && { needsValues: true }),
-            ...(readsMissingDependency && { readsMissingDependency }),
+            readsMissingDependency: readsMissingDependency || importsMissingValues,
           }
         : undefined
       if (output) outputs.push(output)

@@ -23,22 +23,32 @@ const LEADING_KEY = /^\s*[\w./-]+:\s/
 export function withTrimmedLineBreaks(text: string, parts: readonly TemplatePart[]): TemplatePart[] {
   let depth = 0
   let previousEnd = 0
-  return parts.map(part => {
+  return parts.map((part, index) => {
     const start = depth > 0 ? findTrimmedStart(text, part, previousEnd) : part.start
     if (depth > 0 && text.slice(previousEnd, start).includes('\n')) depth = 0
-    if (depth === 0 && !startsTrimmedValue(text, part)) return part
+    const isInValue = depth > 0 || (opensValue(text, part) && !startsWithKey(text, parts, index))
+    if (!isInValue) return part
     depth += DEPTH_CHANGES[part.kind]
     previousEnd = depth > 0 ? findTrimmedEnd(text, part) : part.end
     return { ...part, start, end: previousEnd }
   })
 }
 
-/** After a dash, a block can also start with the first key of the item, which is not a value. */
-const startsTrimmedValue = (text: string, part: TemplatePart): boolean =>
+const opensValue = (text: string, part: TemplatePart): boolean =>
   part.kind === 'open' &&
   trimsAfter(text, part) &&
-  VALUE_INDICATORS.some(indicator => text.endsWith(indicator, part.start)) &&
-  !LEADING_KEY.test(text.slice(part.end))
+  VALUE_INDICATORS.some(indicator => text.endsWith(indicator, part.start))
+
+/** After a dash, the block that a part opens can also start with the first key of the item, maybe inside further blocks. */
+function startsWithKey(text: string, parts: readonly TemplatePart[], index: number): boolean {
+  let contentStart = parts[index]?.end ?? 0
+  for (let i = index + 1; parts[i]?.kind === 'open'; i++) {
+    const { start, end } = parts[i] as TemplatePart
+    if (text.slice(contentStart, start).trim() !== '') break
+    contentStart = end
+  }
+  return LEADING_KEY.test(text.slice(contentStart))
+}
 
 const trimsBefore = (text: string, { start }: TemplatePart): boolean => text.startsWith('{{-', start)
 
