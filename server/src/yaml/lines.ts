@@ -27,3 +27,7 @@ export const rangeOfSpan = (at: StreamDocument, span: Span): Range => ({
   start: positionOf(at, span.start),
   end: positionOf(at, span.end),
 })
+
+/** Returns the text of a 0-based line, without its line break. */
+export const readLine = ({ text, lineStarts }: { text: string; lineStarts: readonly number[] }, line: number): string =>
+  text.slice(lineStarts[line], lineStarts[line + 1]).replace(/\r?\n$/, '')

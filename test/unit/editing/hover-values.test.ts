@@ -96,7 +96,7 @@ const values: HoverCase[] = [
   },
   {
     it: 'a verb of URLs is a method',
-    text: inRule('nonResourceURLs: [/version]\n    verbs: [po|st]'),
+    text: inRule('nonResourceURLs: [/version]\n  verbs: [po|st]'),
     on: 'post',
     says: ['HTTP POST'],
   },

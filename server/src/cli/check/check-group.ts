@@ -6,6 +6,7 @@ import { BUILDING } from '../../base/progress.ts'
 import { quoteForShell } from '../../base/shell.ts'
 import { runSync } from '../../base/task.ts'
 import { type Expectation, listConfiguredExpectations } from '../../config/expectations.ts'
+import { findMissingPathProblems } from '../../config/read-config.ts'
 import { withPermissionFixes } from '../../features/allow/permission-fix.ts'
 import { checkAssumedSources } from '../../features/check/assumed-sources.ts'
 import { checkConfiguredExpectations, checkFiles, checkOptions } from '../../features/check/diagnostics.ts'
@@ -17,6 +18,7 @@ import {
 } from '../../features/check/expectations.ts'
 import { hasExpectations } from '../../features/query/comments/read.ts'
 import type { ConfigFile } from '../../node/files/configuration.ts'
+import { DISK } from '../../node/files/tree.ts'
 import type { SourceFile } from '../../workspace/files/source-file.ts'
 import { listAskedTargetNames, snapshotForQuery } from '../../workspace/snapshot/query-snapshot.ts'
 import { createSnapshot, preloadWritten, type Snapshot } from '../../workspace/snapshot/snapshot.ts'
@@ -78,6 +80,18 @@ export interface CheckScope {
   /** Reads all files of a folder, as if it were the only PATH. */
   openFolder(folder: string): Promise<OpenGroup[]>
   cwd: string
+}
+
+/**
+ * Reports the paths of a configuration's targets that do not exist. If an option selects a target, CI may not have created the
+ * files of the others yet.
+ */
+export function findMissingTargetPaths(file: ConfigFile, { isAboutFiles, cwd }: CheckScope): Problem[] {
+  const folder = dirname(resolve(cwd, file.uri))
+  // A path outside the repository has its own error, and must not be looked up.
+  const exists = (path: string) =>
+    file.checkPath(path) !== undefined || DISK.typeAt(resolve(folder, path)) !== undefined
+  return isAboutFiles ? findMissingPathProblems(file, exists) : []
 }
 
 /**

@@ -31,7 +31,7 @@ export function parseBlockSequenceEntry(p: Parser): void {
     return
   }
   if (token.kind !== BLOCK_END) {
-    reportErrorAtToken(p.scanner, "did not find expected '-' indicator", token)
+    reportErrorAtToken(p.scanner, 'missingDash', token)
     recoverSequence(p, token)
     return
   }
@@ -89,7 +89,7 @@ export function parseBlockMappingKey(p: Parser): void {
     return
   }
   if (token.kind !== BLOCK_END) {
-    reportErrorAtToken(p.scanner, 'did not find expected key', token)
+    reportErrorAtToken(p.scanner, 'missingKey', token)
     recoverMapping(p, token)
     return
   }

@@ -49,7 +49,7 @@ function parseDocumentStart(p: state.Parser): boolean {
   if (!isDirective(first.kind) && first.kind !== DOCUMENT_START) return true
   const marker = peekToken(p.scanner)
   if (marker.kind === DOCUMENT_START) takeToken(p.scanner)
-  else reportErrorAtToken(p.scanner, 'did not find expected <document start>', marker)
+  else reportErrorAtToken(p.scanner, 'missingDocumentStart', marker)
   const { kind } = peekToken(p.scanner)
   return !isDirective(kind) && kind !== DOCUMENT_START && kind !== DOCUMENT_END && kind !== STREAM_END
 }
@@ -79,11 +79,11 @@ function parseDirectives(p: Parser): void {
   for (;;) {
     const token = peekToken(p.scanner)
     if (token.kind === VERSION_DIRECTIVE) {
-      if (hasVersionDirective) reportErrorAtToken(p.scanner, 'found duplicate %YAML directive', token)
-      if (token.text !== '1.1') reportErrorAtToken(p.scanner, 'found incompatible YAML document', token)
+      if (hasVersionDirective) reportErrorAtToken(p.scanner, 'repeatedVersion', token)
+      if (token.text !== '1.1') reportErrorAtToken(p.scanner, 'otherVersion', token)
       hasVersionDirective = true
     } else if (token.kind === TAG_DIRECTIVE) {
-      if (p.tags.has(token.text)) reportErrorAtToken(p.scanner, 'found duplicate %TAG directive', token)
+      if (p.tags.has(token.text)) reportErrorAtToken(p.scanner, 'repeatedTag', token)
       p.tags.set(token.text, token.suffix)
     } else break
     takeToken(p.scanner)

@@ -26,9 +26,9 @@ function takeComma(p: Parser, token: Token, closing: string): Token {
     takeToken(p.scanner)
     return peekToken(p.scanner)
   }
-  const message = `did not find expected ',' or '${closing}'`
+  const code = closing === ']' ? 'missingCommaInList' : 'missingCommaInMapping'
   const start = endsDocument(token.kind) ? openCollectionStart(p.builder) : token.start
-  reportErrorAt(p.scanner, message, start, endsDocument(token.kind) ? start + 1 : token.end)
+  reportErrorAt(p.scanner, code, start, endsDocument(token.kind) ? start + 1 : token.end)
   return recoverFlow(p, token)
 }
 

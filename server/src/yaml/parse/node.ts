@@ -71,7 +71,7 @@ export function parseNode(p: Parser, context: NodeContext): void {
 /** Adds a null for a node without content. That is an error unless the node has an anchor or a tag. */
 function parseEmptyNode(p: Parser, properties: Properties | undefined): void {
   const token = peekToken(p.scanner)
-  if (properties === undefined) reportErrorAtToken(p.scanner, 'did not find expected node content', token)
+  if (properties === undefined) reportErrorAtToken(p.scanner, 'missingContent', token)
   addNull(p.builder, properties?.end ?? token.start, properties)
   leaveParserState(p)
 }

@@ -18,7 +18,7 @@ export interface Properties {
 function resolveHandle(p: Parser, tag: Token): string {
   if (tag.text === '') return tag.suffix
   const uri = (p.tags.get(tag.text) ?? '') + (p.tags.has(tag.text) ? tag.suffix : '')
-  if (uri === '') reportErrorAtToken(p.scanner, 'found undefined tag handle', tag)
+  if (uri === '') reportErrorAtToken(p.scanner, 'unknownTagHandle', tag)
   return uri
 }
 

@@ -132,6 +132,6 @@ export function recoverFlow(p: Parser, token: Token): Token {
  */
 export function endsFlow(p: Parser, token: Token): boolean {
   if (!p.scanner.tolerant || !(closesFlow(token.kind) || endsDocument(token.kind))) return false
-  reportErrorAtToken(p.scanner, 'did not find expected node content', token)
+  reportErrorAtToken(p.scanner, 'missingContent', token)
   return true
 }

@@ -1,5 +1,6 @@
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import type { StreamDocument, YamlDocument, YamlStream } from '../document.ts'
+import { PARSER_ERRORS } from '../error-codes.ts'
 import { isJsonObject, leadingJsonObjects } from '../json/leading-objects.ts'
 import { findAlternativeBounds, findDefinitionBounds, mayHaveDefinition } from '../template/definitions.ts'
 import { type Cut, cutDocuments } from './cut.ts'
@@ -10,7 +11,7 @@ import { findLargeSchemas, parseAroundSchemas, withShortSchemas } from './schema
 /** A document after "..." has to start with "---". */
 function addMissingMarkerProblem(document: YamlDocument): YamlDocument {
   const start = document.root?.start ?? 0
-  const problem = { message: 'did not find expected <document start>', start, end: document.root?.end ?? start }
+  const problem = { message: PARSER_ERRORS.missingDocumentStart, start, end: document.root?.end ?? start }
   return { ...document, lacksMarker: true, problems: [problem, ...document.problems] }
 }
 

@@ -32,7 +32,7 @@ export function scanAnchor(s: Scanner, kind: number): Token {
   const start = s.pos++
   while (isWordCharacter(codeAt(s, s.pos))) s.pos++
   if (s.pos === start + 1 || !mayFollow(codeAt(s, s.pos))) {
-    reportErrorAt(s, 'did not find expected alphabetic or numeric character', start, s.pos)
+    reportErrorAt(s, 'invalidAnchor', start, s.pos)
     s.pos = start
     return scanPlainScalar(s)
   }

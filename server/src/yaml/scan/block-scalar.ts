@@ -25,7 +25,7 @@ function scanChomping(s: Scanner, header: Header): void {
 function scanIncrement(s: Scanner, header: Header): void {
   const code = codeAt(s, s.pos)
   if (!isDigit(code)) return
-  if (code === ZERO) reportScanError(s, 'found an indentation indicator equal to 0')
+  if (code === ZERO) reportScanError(s, 'zeroIndent')
   header.increment = code - ZERO
   s.pos++
 }
@@ -86,7 +86,7 @@ function scanBreaks(s: Scanner, body: Body): void {
     if (isAtTemplateLine(s)) code = scanTemplateLine(s, body)
     else if (column > maxColumn) maxColumn = column
     if (code === TAB && (body.indent === 0 || column < body.indent)) {
-      reportScanError(s, 'found a tab character where an indentation space is expected')
+      reportScanError(s, 'tabInBlock')
       s.pos = endOfLine(s, s.pos)
       code = codeAt(s, s.pos)
     }

@@ -14,16 +14,16 @@ const skipBlanks = (s: Scanner): void => {
 function scanName(s: Scanner): string {
   const start = s.pos
   while (isWordCharacter(codeAt(s, s.pos))) s.pos++
-  if (s.pos === start) reportScanError(s, 'could not find expected directive name')
-  if (!isBlankOrEnd(codeAt(s, s.pos))) reportScanError(s, 'found unexpected non-alphabetical character')
+  if (s.pos === start) reportScanError(s, 'missingDirective')
+  if (!isBlankOrEnd(codeAt(s, s.pos))) reportScanError(s, 'invalidDirective')
   return s.text.slice(start, s.pos)
 }
 
 function scanVersionNumber(s: Scanner): number {
   const start = s.pos
   while (isDigit(codeAt(s, s.pos))) s.pos++
-  if (s.pos - start > MAX_VERSION_DIGITS) reportScanError(s, 'found extremely long version number')
-  if (s.pos === start) reportScanError(s, 'did not find expected version number')
+  if (s.pos - start > MAX_VERSION_DIGITS) reportScanError(s, 'longVersion')
+  if (s.pos === start) reportScanError(s, 'missingVersion')
   return Number(s.text.slice(start, s.pos))
 }
 
@@ -31,17 +31,17 @@ function scanVersion(s: Scanner): string {
   skipBlanks(s)
   const major = scanVersionNumber(s)
   if (codeAt(s, s.pos) === DOT) s.pos++
-  else reportScanError(s, "did not find expected digit or '.' character")
+  else reportScanError(s, 'missingVersionDot')
   return `${major}.${scanVersionNumber(s)}`
 }
 
 function scanTagPrefix(s: Scanner, scanned: Token): void {
   skipBlanks(s)
   scanned.text = scanTagHandle(s, true)
-  if (!isSpaceOrTab(codeAt(s, s.pos))) reportScanError(s, 'did not find expected whitespace')
+  if (!isSpaceOrTab(codeAt(s, s.pos))) reportScanError(s, 'missingSpace')
   skipBlanks(s)
   scanned.suffix = scanTagUri(s, '')
-  if (!isBlankOrEnd(codeAt(s, s.pos))) reportScanError(s, 'did not find expected whitespace or line break')
+  if (!isBlankOrEnd(codeAt(s, s.pos))) reportScanError(s, 'missingSpaceOrBreak')
 }
 
 /** "%YAML 1.1" or "%TAG !x! prefix". */
@@ -52,7 +52,7 @@ export function scanDirective(s: Scanner): Token {
   const token = makeToken(s, name === 'YAML' ? VERSION_DIRECTIVE : TAG_DIRECTIVE, start, start)
   if (name === 'YAML') token.text = scanVersion(s)
   else if (name === 'TAG') scanTagPrefix(s, token)
-  else reportErrorAt(s, 'found unknown directive name', start, s.pos)
+  else reportErrorAt(s, 'unknownDirective', start, s.pos)
   token.end = s.pos
   if (s.problems.length > previousProblemCount) s.pos = endOfLine(s, start)
   finishLine(s)

@@ -36,7 +36,7 @@ export function scanEscape(s: Scanner): string {
   const length = HEX_LENGTHS[name]
   if (length === undefined) {
     s.pos--
-    reportScanError(s, 'found unknown escape character')
+    reportScanError(s, 'unknownEscape')
     s.pos++
     return '\\'
   }
@@ -49,14 +49,14 @@ function scanHex(s: Scanner, length: number): string {
   for (let i = 0; i < length; i++) {
     const digit = hexValue(codeAt(s, s.pos + i))
     if (digit < 0) {
-      reportScanError(s, 'did not find expected hexdecimal number')
+      reportScanError(s, 'missingHexDigit')
       return ''
     }
     value = value * 16 + digit
   }
   s.pos += length
   if ((value >= 0xd800 && value <= 0xdfff) || value > 0x10ffff) {
-    reportErrorAt(s, 'found invalid Unicode character escape code', s.pos - length, s.pos)
+    reportErrorAt(s, 'invalidCodePoint', s.pos - length, s.pos)
     return '\ufffd'
   }
   return String.fromCodePoint(value)

@@ -7,7 +7,7 @@ import { BLOCK_ENTRY, BLOCK_MAPPING_START, BLOCK_SEQUENCE_START, KEY, VALUE } fr
 
 export function fetchBlockEntry(s: Scanner): void {
   if (s.flowLevel === 0) {
-    if (!s.simpleKeyAllowed) reportScanError(s, 'block sequence entries are not allowed in this context')
+    if (!s.simpleKeyAllowed) reportScanError(s, 'misplacedItem')
     rollIndent(s, s.pos - s.lineStart, -1, BLOCK_SEQUENCE_START, s.pos)
   }
   removeSimpleKey(s)
@@ -17,7 +17,7 @@ export function fetchBlockEntry(s: Scanner): void {
 
 export function fetchKey(s: Scanner): void {
   if (s.flowLevel === 0) {
-    if (!s.simpleKeyAllowed) reportScanError(s, 'mapping keys are not allowed in this context')
+    if (!s.simpleKeyAllowed) reportScanError(s, 'misplacedKey')
     rollIndent(s, s.pos - s.lineStart, -1, BLOCK_MAPPING_START, s.pos)
   }
   removeSimpleKey(s)
@@ -41,7 +41,7 @@ export function fetchValue(s: Scanner): void {
   } else {
     if (s.flowLevel === 0) {
       if (!s.simpleKeyAllowed) {
-        reportScanError(s, 'mapping values are not allowed in this context')
+        reportScanError(s, 'misplacedColon')
         s.pos++
         return
       }

@@ -42,7 +42,7 @@ export function closeFlows(s: Scanner): void {
   while (s.flowLevel > 0) {
     const { opened: bracketOffset } = s.keys[s.flowLevel] as SimpleKey
     const isSequence = codeAt(s, bracketOffset) === OPEN_BRACKET
-    reportErrorAt(s, `did not find expected ',' or '${isSequence ? ']' : '}'}'`, bracketOffset, bracketOffset + 1)
+    reportErrorAt(s, isSequence ? 'missingCommaInList' : 'missingCommaInMapping', bracketOffset, bracketOffset + 1)
     removeSimpleKey(s)
     leaveFlow(s)
     const { end } = s.queue[s.queue.length - 1] ?? { end: s.pos }

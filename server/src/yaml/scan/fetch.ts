@@ -139,7 +139,7 @@ function fetchIndicator(s: Scanner, code: number): void {
 
 /** With error recovery, a tab becomes a space, and any other character starts a plain scalar. */
 function fetchUnknown(s: Scanner, code: number): void {
-  reportScanError(s, 'found character that cannot start any token')
+  reportScanError(s, 'invalidStart')
   if (code === TAB) s.pos++
   else fetchKeyable(s, scanPlainScalar)
 }

@@ -43,8 +43,7 @@ function scanGap(s: Scanner, indent: number): string {
   for (;;) {
     const code = codeAt(s, s.pos)
     if (isSpaceOrTab(code)) {
-      if (code === TAB && s.pos - s.lineStart < indent)
-        reportScanError(s, 'found a tab character that violates indentation')
+      if (code === TAB && s.pos - s.lineStart < indent) reportScanError(s, 'tabInText')
       s.pos++
     } else if (isBlankOrBreak(code)) {
       furtherBreaks += breakText(code)

@@ -68,10 +68,10 @@ function scanSpace(s: Scanner, isAfterEscapedBreak: boolean): string {
 
 /** Whether the scalar has to be treated as not closed. */
 function isCutOff(s: Scanner, start: number): boolean {
-  if (isAtDocumentMarker(s)) reportErrorAt(s, 'found unexpected document indicator', start, endOfLine(s, start))
-  else if (s.pos >= s.end) reportErrorAt(s, 'found unexpected end of stream', start, endOfLine(s, start))
+  if (isAtDocumentMarker(s)) reportErrorAt(s, 'markerInQuotes', start, endOfLine(s, start))
+  else if (s.pos >= s.end) reportErrorAt(s, 'endInQuotes', start, endOfLine(s, start))
   else if (s.tolerant && isBreak(codeAt(s, s.pos)) && isEntryNext(s)) {
-    reportErrorAt(s, 'found no closing quote on this line', start, s.pos)
+    reportErrorAt(s, 'unclosedQuote', start, s.pos)
   } else return false
   return true
 }

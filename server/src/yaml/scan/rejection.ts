@@ -4,7 +4,7 @@ import type { SyntaxProblem } from '../tree.ts'
 export class Rejection {
   readonly problem: SyntaxProblem
 
-  constructor(message: string, start: number, end: number) {
-    this.problem = { message, start, end }
+  constructor(problem: SyntaxProblem) {
+    this.problem = problem
   }
 }

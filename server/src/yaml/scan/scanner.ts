@@ -1,3 +1,4 @@
+import { PARSER_ERRORS, type ParserErrorCode } from '../error-codes.ts'
 import { CONTROL_LINE, OUTPUT_LINE } from '../placeholder.ts'
 import type { LinePart } from '../template/mask.ts'
 import type { Comment, SyntaxProblem } from '../tree.ts'
@@ -124,24 +125,25 @@ export function isAtTemplateLine(s: Scanner): boolean {
 const MAX_FAULTS = 100
 
 /** Stops scanning, or with error recovery records the error. Then the caller continues as if it were corrected. */
-export function reportErrorAt(s: Scanner, message: string, start: number, end: number): void {
-  if (!s.tolerant) throw new Rejection(message, Math.min(start, s.end), Math.min(Math.max(end, start), s.end))
-  if (s.problems.length < MAX_FAULTS) s.problems.push({ message, start, end: Math.max(end, start) })
+export function reportErrorAt(s: Scanner, code: ParserErrorCode, start: number, end: number): void {
+  const problem = { code, message: PARSER_ERRORS[code], start, end: Math.max(end, start) }
+  if (!s.tolerant) throw new Rejection({ ...problem, start: Math.min(start, s.end), end: Math.min(problem.end, s.end) })
+  if (s.problems.length < MAX_FAULTS) s.problems.push(problem)
 }
 
 /** An error at a token. If the token has no width, the error is at the next word. */
-export function reportErrorAtToken(s: Scanner, message: string, { start, end }: Token): void {
+export function reportErrorAtToken(s: Scanner, code: ParserErrorCode, { start, end }: Token): void {
   let wordEnd = end
   if (end === start) while (!isBlankOrEnd(codeAt(s, wordEnd))) wordEnd++
-  reportErrorAt(s, message, start, wordEnd)
+  reportErrorAt(s, code, start, wordEnd)
 }
 
 /** An error at the current character. */
-export const reportScanError = (s: Scanner, message: string): void => reportErrorAt(s, message, s.pos, s.pos + 1)
+export const reportScanError = (s: Scanner, code: ParserErrorCode): void => reportErrorAt(s, code, s.pos, s.pos + 1)
 
 /** Stops scanning, even with error recovery. */
 export function stopScanning(s: Scanner, message: string): never {
-  throw new Rejection(message, Math.min(s.pos, s.end), Math.min(s.pos + 1, s.end))
+  throw new Rejection({ message, start: Math.min(s.pos, s.end), end: Math.min(s.pos + 1, s.end) })
 }
 
 export function endOfLine(s: Scanner, from: number): number {

@@ -17,7 +17,7 @@ function isTooLong(s: Scanner, start: number): boolean {
 }
 
 function missingColon(s: Scanner, key: SimpleKey): void {
-  reportErrorAt(s, "could not find expected ':'", key.start, endOfLine(s, key.start))
+  reportErrorAt(s, 'missingColon', key.start, endOfLine(s, key.start))
   completeKey(s, key)
 }
 

@@ -1,3 +1,4 @@
+import type { ParserErrorCode } from '../error-codes.ts'
 import { EXCLAMATION, GREATER, hexValue, isBlankOrEnd, isWordCharacter, LESS, PERCENT } from './characters.ts'
 import { makeToken } from './queue.ts'
 import { codeAt, reportScanError, type Scanner } from './scanner.ts'
@@ -9,10 +10,10 @@ const URI_PUNCTUATION = new Set([...";/?:@&=+$,.!~*'()[]%"].map(character => cha
 export function scanTagHandle(s: Scanner, directive: boolean): string {
   const start = s.pos
   if (codeAt(s, start) === EXCLAMATION) s.pos++
-  else reportScanError(s, "did not find expected '!'")
+  else reportScanError(s, 'missingTagMark')
   while (isWordCharacter(codeAt(s, s.pos))) s.pos++
   if (codeAt(s, s.pos) === EXCLAMATION) s.pos++
-  else if (directive && s.pos !== start + 1) reportScanError(s, "did not find expected '!'")
+  else if (directive && s.pos !== start + 1) reportScanError(s, 'missingTagMark')
   return s.text.slice(start, s.pos)
 }
 
@@ -32,7 +33,7 @@ export function scanTagUri(s: Scanner, head: string): string {
     }
     hasUri = true
   }
-  if (!hasUri) reportScanError(s, 'did not find expected tag URI')
+  if (!hasUri) reportScanError(s, 'missingTagUri')
   return uri
 }
 
@@ -53,8 +54,8 @@ function octetAt(s: Scanner): number {
 }
 
 /** Records the error and reads the "%" literally. */
-function brokenEscape(s: Scanner, message: string): string {
-  reportScanError(s, message)
+function brokenEscape(s: Scanner, code: ParserErrorCode): string {
+  reportScanError(s, code)
   s.pos++
   return '%'
 }
@@ -62,9 +63,9 @@ function brokenEscape(s: Scanner, message: string): string {
 /** One character, written as "%" and two digits for each byte of its UTF-8 form. */
 function scanUriEscape(s: Scanner): string {
   const first = octetAt(s)
-  if (first < 0) return brokenEscape(s, 'did not find URI escaped octet')
+  if (first < 0) return brokenEscape(s, 'missingOctet')
   const length = sequenceLength(first)
-  if (length === 0) return brokenEscape(s, 'found an incorrect leading UTF-8 octet')
+  if (length === 0) return brokenEscape(s, 'invalidFirstOctet')
   const start = s.pos
   let value = length === 1 ? first : first & (0xff >> (length + 1))
   s.pos += 3
@@ -72,7 +73,7 @@ function scanUriEscape(s: Scanner): string {
     const octet = octetAt(s)
     if (octet < 0 || (octet & 0xc0) !== 0x80) {
       s.pos = start
-      return brokenEscape(s, octet < 0 ? 'did not find URI escaped octet' : 'found an incorrect trailing UTF-8 octet')
+      return brokenEscape(s, octet < 0 ? 'missingOctet' : 'invalidLaterOctet')
     }
     value = value * 64 + (octet & 0x3f)
     s.pos += 3
@@ -89,7 +90,7 @@ export function scanTag(s: Scanner): Token {
     s.pos += 2
     suffix = scanTagUri(s, '')
     if (codeAt(s, s.pos) === GREATER) s.pos++
-    else reportScanError(s, "did not find the expected '>'")
+    else reportScanError(s, 'missingTagEnd')
   } else {
     handle = scanTagHandle(s, false)
     if (handle.length > 1 && handle.endsWith('!')) suffix = scanTagUri(s, '')
@@ -101,7 +102,7 @@ export function scanTag(s: Scanner): Token {
     }
   }
   if (!isBlankOrEnd(codeAt(s, s.pos))) {
-    reportScanError(s, 'did not find expected whitespace or line break')
+    reportScanError(s, 'missingSpaceOrBreak')
     while (!isBlankOrEnd(codeAt(s, s.pos))) s.pos++
   }
   const token = makeToken(s, TAG, start, s.pos)

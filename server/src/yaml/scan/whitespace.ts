@@ -36,7 +36,7 @@ export function finishLine(s: Scanner): void {
   while (isSpaceOrTab(codeAt(s, s.pos))) s.pos++
   if (codeAt(s, s.pos) === HASH) scanComment(s)
   if (!isBreakOrEnd(codeAt(s, s.pos))) {
-    reportScanError(s, 'did not find expected comment or line break')
+    reportScanError(s, 'missingLineBreak')
     s.pos = endOfLine(s, s.pos)
   }
   if (isBreak(codeAt(s, s.pos))) skipBreak(s)

@@ -208,12 +208,12 @@ test('plain files that are alternatives are named, even if they agree', () => {
   ])
 })
 
-test('a rejected policy that isolates the pod is only mentioned for a denied connection', () => {
+test('a rejected policy that would select the pod is mentioned with either verdict', () => {
   const rejected = ingressPolicy('shop/typo', 'db', '{ ports: [{ port: 80, protocol: tcp }] }')
   const mentionsRejection = (rules: string) =>
     /rejects/.test(JSON.stringify(ask({ 'app.yaml': PODS + rejected + ingressPolicy('shop/db', 'db', rules) }, TO_DB)))
   assert.equal(mentionsRejection(''), true)
-  assert.equal(mentionsRejection('{}'), false)
+  assert.equal(mentionsRejection('{}'), true)
 })
 
 test('a rejected role does not hide its valid duplicate', () => {

@@ -48,7 +48,7 @@ export function explainAuditPolicy(
     trace: () => [
       ...policy.rules
         .slice(0, rule?.index)
-        .map(earlierRule => buildUnmatchedRuleStep(earlierRule, attributes, version)),
+        .map(earlierRule => buildUnmatchedRuleStep(earlierRule, attributes, version, decision.template)),
       ...(rule
         ? [
             buildDecidingRuleStep(rule, outcome, attributes, version),

@@ -3,11 +3,12 @@ import { appendMore, cutList, ITEMS_LIMIT } from '../../../base/wording.ts'
 import { type Cidr, formatNetwork, parseCidr } from '../../../kubernetes/cidr.ts'
 import { countAddresses, formatIpRange, type IpRange, rangesOfCidr } from '../../../kubernetes/ip-ranges.ts'
 import { formatShortList, unquoted } from '../../shared/quoting.ts'
+import type { PolicyContext } from '../analysis/policy-context.ts'
 import type { IPBlock } from '../model/model.ts'
 import { describeIncompleteness } from './partly-read.ts'
 
 /** The addresses of an ipBlock; undefined if its cidr is not valid. */
-export function ipBlockHover(block: IPBlock): string | undefined {
+export function ipBlockHover(block: IPBlock, context: PolicyContext): string | undefined {
   const { cidr: text, except } = block
   const cidr = parseCidr(text)
   if (!cidr) return undefined
@@ -19,7 +20,7 @@ export function ipBlockHover(block: IPBlock): string | undefined {
       ? 'An exception does not block: another rule or policy can still allow the excluded addresses.'
       : undefined
   const count = sentences(formatCount(ranges), otherFamily(cidr), limits)
-  return joinParagraphs(title, formatRanges(ranges), count, describeIncompleteness(block))
+  return joinParagraphs(title, formatRanges(ranges), count, describeIncompleteness(block, context))
 }
 
 /** One range that an ipBlock excludes. */

@@ -87,15 +87,15 @@ function peerPartHover([part, ...rest]: Path, peer: Peer, rule: NetworkPolicyRul
     case 'namespaceSelector':
       return peerNamespacesHover(rest, peer, rule, context)
     case 'ipBlock':
-      return blockPartHover(rest, peer)
+      return blockPartHover(rest, peer, context)
   }
   return undefined
 }
 
-function blockPartHover([field, index]: Path, { ipBlock }: Peer): HoverText {
+function blockPartHover([field, index]: Path, { ipBlock }: Peer, context: PolicyContext): HoverText {
   const except = field === 'except' && index !== undefined ? ipBlock?.except[Number(index)] : undefined
   if (except !== undefined) return exceptHover(except)
-  return ipBlock && ipBlockHover(ipBlock)
+  return ipBlock && ipBlockHover(ipBlock, context)
 }
 
 /** What a rule allows. */
@@ -107,7 +107,7 @@ function ruleHover(rule: NetworkPolicyRule, context: PolicyContext): string {
     escapeMarkdown(formatAllowed(rule, context)),
     escapeOf(describePeerMatches(peers, context)),
     effectOf(direction, context),
-    describeIncompleteness(rule),
+    describeIncompleteness(rule, context),
   )
 }
 

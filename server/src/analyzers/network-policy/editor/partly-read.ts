@@ -1,3 +1,12 @@
+import type { PolicyContext } from '../analysis/policy-context.ts'
+
 /** Returns the closing sentence of a hover about an incomplete part of a policy. */
-export const describeIncompleteness = ({ incomplete }: { incomplete: boolean }): string | undefined =>
-  incomplete ? 'Part of this comes from a template or could not be read.' : undefined
+export function describeIncompleteness(
+  { incomplete }: { incomplete: boolean },
+  { object }: PolicyContext,
+): string | undefined {
+  if (!incomplete) return undefined
+  return object.document.template
+    ? 'Part of this comes from a template or could not be read.'
+    : 'Part of this could not be read.'
+}

@@ -17,13 +17,13 @@ export function peersHover(rule: NetworkPolicyRule, context: PolicyContext): str
   const toMarkdown = (peer: Peer) => escapeMarkdown(formatPeer(peer, context.policy))
   const matchesText = escapeIfGiven(describePeerMatches(peers, context))
   if (peers.length === 1)
-    return joinParagraphs(`${title} · ${toMarkdown(first)}`, matchesText, describeIncompleteness(rule))
+    return joinParagraphs(`${title} · ${toMarkdown(first)}`, matchesText, describeIncompleteness(rule, context))
   const lines = numberFirstItems(peers, (peer, i) => `${i + 1}. ${toMarkdown(peer)}`)
   return joinParagraphs(
     `${title} · any one of these ${peers.length} peers is enough (OR):`,
     lines,
     matchesText,
-    describeIncompleteness(rule),
+    describeIncompleteness(rule, context),
   )
 }
 
@@ -35,7 +35,7 @@ const EMPTY: Readonly<Record<Direction, string>> = {
 /** Returns the hover for one peer, shown on the dash of its list item. */
 export function peerHover(peer: Peer, rule: NetworkPolicyRule, context: PolicyContext): string | undefined {
   const { podSelector, namespaceSelector, ipBlock, incomplete } = peer
-  if (ipBlock) return joinParagraphs(formatPeerAlternatives(peer, rule), ipBlockHover(ipBlock))
+  if (ipBlock) return joinParagraphs(formatPeerAlternatives(peer, rule), ipBlockHover(ipBlock, context))
   if (!podSelector && !namespaceSelector && incomplete) return undefined
   const words = escapeMarkdown(peerSentence(peer, context))
   return joinParagraphs(formatPeerAlternatives(peer, rule), words, escapeIfGiven(describePeerMatches([peer], context)))

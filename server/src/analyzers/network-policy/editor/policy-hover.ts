@@ -39,7 +39,7 @@ export function directionHover(context: PolicyContext, directions: readonly Dire
   return joinParagraphs(
     ...directions.map(direction => formatDirection(context, direction)),
     directions.some(isLimited) ? formatOthers(context) : undefined,
-    describeIncompleteness(policy),
+    describeIncompleteness(policy, context),
   )
 }
 

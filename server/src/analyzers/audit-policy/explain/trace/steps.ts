@@ -18,7 +18,12 @@ import { failedConditionLabel, formatConditionMatch, formatFailureCause } from '
 import { formatAuditEvents } from './writes.ts'
 
 /** Builds the trace step for a rule that does not or may not match. The step points at the failing condition. */
-export function buildUnmatchedRuleStep(rule: AuditRule, request: RequestAttributes, version: Minor): StepDraft {
+export function buildUnmatchedRuleStep(
+  rule: AuditRule,
+  request: RequestAttributes,
+  version: Minor,
+  isTemplate: boolean,
+): StepDraft {
   const label = ruleLabel(rule)
   const answer = evaluateAuditRule(rule, request, version)
   const evaluations = evaluateAuditConditions(rule, request, version)
@@ -29,7 +34,7 @@ export function buildUnmatchedRuleStep(rule: AuditRule, request: RequestAttribut
       role: 'rule',
       label,
       result: 'depends',
-      reason: 'depends on template values or an unreadable part',
+      reason: isTemplate ? 'depends on template values or an unreadable part' : 'depends on an unreadable part',
       at: atEntry(rule.path),
     }
   }

@@ -1,0 +1,78 @@
+/** Finds the errors in the objects that a query reads, or might read if their names and selectors were legible. */
+
+import { readRoleName } from '../../analyzers/rbac/reads.ts'
+import { moveToFront } from '../../base/move-to-front.ts'
+import { isSameObject, type KubernetesObject } from '../../objects/object.ts'
+import { causesRejection, type Mistake } from '../target-selection/admitted.ts'
+import { canBeSameNamespace } from '../target-selection/contents.ts'
+import { describeEnd } from '../target-selection/policies.ts'
+import type { Query } from '../target-selection/query.ts'
+import { createBindingTest, createReadTest } from '../target-selection/relevance.ts'
+import { readObjectName } from '../targets/resource.ts'
+import { appliedObjects, type Target } from '../targets/target.ts'
+import type { QueryContext } from './context.ts'
+import type { Row } from './rows.ts'
+
+/** Lists the errors that can concern a row, starting with those of the objects that it certainly reads. */
+export function listReadMistakes<T>({ query, admittedIn }: QueryContext<T>, { cluster, value }: Row<T>): Mistake[] {
+  // Of an object's errors, the one for which it is rejected explains why it has no effect.
+  const mistakes = moveToFront(admittedIn(cluster).mistakes, causesRejection)
+  if (mistakes.length === 0) return []
+  const listMistakesIn = (objects: readonly KubernetesObject[]) =>
+    mistakes.filter(mistake => objects.some(object => isSameObject(object, mistake.object)))
+  // RBAC only adds, so no other object can take a permission away.
+  if (query.isFinal?.(value)) return listMistakesIn(query.decidingObjects(value))
+  const { targets } = cluster
+  const selectionQuery = { ...query, analyzer: query.analyzer.id }
+  const isRbac = query.analyzer.id === 'rbac'
+  const isRead = createReadTest(targets, selectionQuery)
+  const mayBeRead = isRbac ? createNameTest(targets, selectionQuery) : createNamespaceTest(targets, selectionQuery)
+  return [
+    ...mistakes.filter(({ object }) => targets.some(target => isRead(object, target))),
+    // A rejected role is evaluated as an empty one, so the denial can be about it.
+    ...listMistakesIn((isRbac && query.denyingObjects?.(value)) || []),
+    ...mistakes.filter(mistake => canHideSelector(mistake, isRbac) && mayBeRead(mistake.object)),
+  ]
+}
+
+/** The fields of a spec that say which pods a network policy is for. */
+const SELECTOR_FIELDS: readonly unknown[] = ['podSelector', 'endpointSelector', 'nodeSelector', 'subject']
+
+/** Whether an error leaves it open which pods or users an object is for. A syntax error has no field, so it always does. */
+function canHideSelector({ object, finding }: Mistake, isReferencedByName: boolean): boolean {
+  const [field, subfield] = finding.at.path.slice(object.path.length)
+  switch (field) {
+    case 'apiVersion':
+    case 'rules':
+      return false
+    case 'metadata':
+      return subfield === 'name' ? isReferencedByName : subfield !== 'labels' && subfield !== 'annotations'
+    case 'spec':
+      return subfield === undefined || SELECTOR_FIELDS.includes(subfield)
+    default:
+      return true
+  }
+}
+
+/** What separates the names in a text. A name can be like "system.reader" or "alice@example.com". */
+const NAME_SEPARATOR = /[^\w.@-]+/
+
+/**
+ * Creates a heuristic for a role or binding whose fields cannot be trusted. It may be read if it has no name, or if its text
+ * has the name of the user, or of a role that is bound to the user.
+ */
+function createNameTest(targets: readonly Target[], query: Query): (object: KubernetesObject) => boolean {
+  const roleNames = targets.flatMap(appliedObjects).filter(createBindingTest(query)).map(readRoleName)
+  const names = new Set([...query.participants.map(({ name }) => name), ...roleNames].filter(Boolean))
+  return object =>
+    !readObjectName(object).name || object.document.text.split(NAME_SEPARATOR).some(word => names.has(word))
+}
+
+/** Creates a predicate for the network policies that can be in the namespace of an end, whichever pods they select. */
+function createNamespaceTest(
+  targets: readonly Target[],
+  { participants }: Query,
+): (object: KubernetesObject) => boolean {
+  const namespaces = participants.flatMap(end => describeEnd(end, targets).namespaces)
+  return object => namespaces.some(namespace => canBeSameNamespace(namespace, readObjectName(object).namespace))
+}
