@@ -22,19 +22,21 @@ test('A rule that is pasted at the wrong depth says so, and has no summary', asy
 test('An open answer names the error while its policy is broken, and gets its tick back', async () => {
   const file = 'network.yaml'
   await inWindow({ folder: folderWith({ [file]: NETWORK_POLICY }), file }, async code => {
-    const headline = code.answerPage.getByRole('heading', { name: 'Allowed' })
+    const readHeadline = async () =>
+      (await code.answerPage.getByRole('heading', { name: 'Allowed' }).textContent()) ?? ''
     const error = code.answerPage.getByText('NetworkPolicy web has an error').first()
+    await eventually(async () => assert.notDeepEqual(await code.lenses(), []))
     await code.clickLens('Explain match')
-    await eventually(async () => assert.match(await headline.innerText(), /✓/))
+    await eventually(async () => assert.match(await readHeadline(), /✓/))
     await code.click('policyTypes')
     await code.goTo(22, 1)
-    await code.page.keyboard.insertText('- ')
+    await code.page.keyboard.insertText('-')
     await error.waitFor()
     await code.screenshot('answer-while-broken')
-    assert.doesNotMatch(await code.answerPage.getByRole('heading').first().innerText(), /✓/)
-    await code.page.keyboard.press('Control+Z')
+    assert.match(await readHeadline(), /^\?/)
+    await code.page.keyboard.press('Backspace')
     await error.waitFor({ state: 'hidden' })
-    await eventually(async () => assert.match(await headline.innerText(), /✓/))
+    await eventually(async () => assert.match(await readHeadline(), /✓/))
     await code.screenshot('answer-after-repair')
   })
 })

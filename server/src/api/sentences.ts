@@ -32,13 +32,17 @@ export function listSentences(explanation: Explanation, isPrinted: RemedyTest = 
   return [withStep(sentences[0]), ...new Set([...denyingEnds, ...notes])]
 }
 
-/** Returns the reason with the step that it is about, and then the notes on the ends that deny a connection. */
+/** Returns the reason with the step that it is about, and then the notes on the ends that deny a connection, and on errors. */
 export function listLocatedReasons(explanation: Explanation, isPrinted?: RemedyTest): Sentence[] {
   const [reason, ...notes] = listSentences(explanation, isPrinted)
-  const denyingEnds = notes.filter(({ step }) => step)
-  const [decidingStep] = denyingEnds.length === 0 ? findDecidingSteps(explanation) : []
-  return [{ step: decidingStep, ...reason }, ...denyingEnds]
+  const locatedNotes = notes.filter(({ step }) => step)
+  const hasDenyingEnd = locatedNotes.some(({ step }) => !isErrorStep(step))
+  const decidingStep = hasDenyingEnd ? undefined : findDecidingSteps(explanation).find(step => !isErrorStep(step))
+  return [{ step: decidingStep, ...reason }, ...locatedNotes]
 }
+
+/** Whether a step is an error in a policy, role or binding. The other steps with a `cause` are the ends of a connection. */
+export const isErrorStep = (step: TraceStep | undefined): boolean => step?.role === 'policy' && step.cause !== undefined
 
 /** Finds the rule that is responsible for a denial, or else the policy that the sentence names first. */
 function findCauseStep(denyingEnd: StepRow): TraceStep {

@@ -44,6 +44,8 @@ test.each([
   ['a:\n  – b: Pat O’Brien – Ops\n    c: d\u00a0e', 'a:\n  - b: Pat O’Brien – Ops\n    c: d\u00a0e'],
   ['a: |\n  – prose\nb:\u00a01\nc: 2', 'a: |\n  – prose\nb: 1\nc: 2'],
   ['a: Pat’s\nb: ["get”, "list"]', 'a: Pat’s\nb: ["get", "list"]'],
+  ["a: 'Ops”", "a: 'Ops'"],
+  ['a: Platform\n  – Admins\nb:\u00a01\nc: \u200bd', 'a: Platform\n  – Admins\nb: 1\nc: \u200bd'],
   // The indentation is the cause, and not the apostrophe.
   ['a: 1\n  b: Pat’s', 'a: 1\n  b: Pat’s'],
 ])('Only the lookalikes that break %j are replaced', (text, fixedText) => {

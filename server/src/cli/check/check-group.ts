@@ -86,7 +86,7 @@ export interface CheckScope {
  * Reports the paths of a configuration's targets that do not exist. If an option selects a target, CI may not have created the
  * files of the others yet.
  */
-export function findMissingTargetPaths(file: ConfigFile, { isAboutFiles, cwd }: CheckScope): Problem[] {
+export function checkTargetPaths(file: ConfigFile, { isAboutFiles, cwd }: CheckScope): Problem[] {
   const folder = dirname(resolve(cwd, file.uri))
   // A path outside the repository has its own error, and must not be looked up.
   const exists = (path: string) =>

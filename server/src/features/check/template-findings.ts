@@ -1,5 +1,6 @@
 import type { Finding } from '../../analyzers/contract/finding.ts'
 import { canBeForeignObject } from '../../analyzers/objects.ts'
+import { hasPrintedSeparator } from '../../analyzers/validation/missing-separator.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoize, memoizeByJson } from '../../base/memoize.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
@@ -9,7 +10,6 @@ import { nodeAt, spanOfPlace } from '../../yaml/locate.ts'
 import { formatPlace, type Path } from '../../yaml/path.ts'
 import { type Branch, createBranchFinder, inferInitialBranch } from '../../yaml/template/branches.ts'
 import { createExclusionTest } from '../../yaml/template/exclusion.ts'
-import { hasPrintedSeparator } from './missing-separator.ts'
 
 /** Checks an object in isolation. */
 type CheckAlone = (object: KubernetesObject) => Finding[]

@@ -3,6 +3,7 @@
 import { readRoleName } from '../../analyzers/rbac/reads.ts'
 import { moveToFront } from '../../base/move-to-front.ts'
 import { isSameObject, type KubernetesObject } from '../../objects/object.ts'
+import { isBindingObject } from '../snapshot/declared-participants.ts'
 import { causesRejection, type Mistake } from '../target-selection/admitted.ts'
 import { canBeSameNamespace } from '../target-selection/contents.ts'
 import { describeEnd } from '../target-selection/policies.ts'
@@ -31,41 +32,58 @@ export function listReadMistakes<T>({ query, admittedIn }: QueryContext<T>, { cl
     ...mistakes.filter(({ object }) => targets.some(target => isRead(object, target))),
     // A rejected role is evaluated as an empty one, so the denial can be about it.
     ...listMistakesIn((isRbac && query.denyingObjects?.(value)) || []),
-    ...mistakes.filter(mistake => canHideSelector(mistake, isRbac) && mayBeRead(mistake.object)),
+    ...mistakes.filter(mistake => canHideWhomItIsFor(mistake, isRbac) && mayBeRead(mistake.object)),
   ]
 }
 
 /** The fields of a spec that say which pods a network policy is for. */
 const SELECTOR_FIELDS: readonly unknown[] = ['podSelector', 'endpointSelector', 'nodeSelector', 'subject']
 
-/** Whether an error leaves it open which pods or users an object is for. A syntax error has no field, so it always does. */
-function canHideSelector({ object, finding }: Mistake, isReferencedByName: boolean): boolean {
-  const [field, subfield] = finding.at.path.slice(object.path.length)
+/**
+ * Whether an error leaves it open which pods or users an object is for. A syntax error has no field, so it always does. A
+ * misspelled "namespace" does not, because an object without a namespace is read in all of them.
+ */
+function canHideWhomItIsFor({ object, finding }: Mistake, isRbac: boolean): boolean {
+  const [field, subfield] = finding.at.path.slice(object.path.length).filter(step => typeof step === 'string')
   switch (field) {
     case 'apiVersion':
+      // A second apiVersion starts an object that overwrites the one above it.
+      return finding.rule === 'yaml/duplicate-key'
     case 'rules':
       return false
     case 'metadata':
-      return subfield === 'name' ? isReferencedByName : subfield !== 'labels' && subfield !== 'annotations'
+      // Only RBAC refers to objects by name.
+      return subfield === undefined || subfield === 'namespace' || (subfield === 'name' && isRbac)
+    case 'roleRef':
+      return subfield === 'subjects'
     case 'spec':
+    case 'specs':
       return subfield === undefined || SELECTOR_FIELDS.includes(subfield)
     default:
       return true
   }
 }
 
-/** What separates the names in a text. A name can be like "system.reader" or "alice@example.com". */
-const NAME_SEPARATOR = /[^\w.@-]+/
+/** A name such as "pod-reader" or "alice@example.com". */
+const NAME = /[\w.@-]+/g
 
 /**
  * Creates a heuristic for a role or binding whose fields cannot be trusted. It may be read if it has no name, or if its text
- * has the name of the user, or of a role that is bound to the user.
+ * has the name of the user or, for a role, of a role that is bound to the user.
  */
 function createNameTest(targets: readonly Target[], query: Query): (object: KubernetesObject) => boolean {
+  const userNames = query.participants.map(({ name }) => name)
   const roleNames = targets.flatMap(appliedObjects).filter(createBindingTest(query)).map(readRoleName)
-  const names = new Set([...query.participants.map(({ name }) => name), ...roleNames].filter(Boolean))
-  return object =>
-    !readObjectName(object).name || object.document.text.split(NAME_SEPARATOR).some(word => names.has(word))
+  return object => {
+    const names = isBindingObject(object) ? userNames : [...userNames, ...roleNames]
+    return !readObjectName(object).name || listWords(object).some(word => names.includes(word))
+  }
+}
+
+/** After a syntax error, the tree of a whole document can lack a part of its text. */
+function listWords({ document, root, path }: KubernetesObject): string[] {
+  const text = path.length === 0 ? document.text : document.text.slice(root.start, root.end)
+  return text.match(NAME) ?? []
 }
 
 /** Creates a predicate for the network policies that can be in the namespace of an end, whichever pods they select. */

@@ -17,7 +17,7 @@ export interface SyntaxErrorDescription {
 }
 
 export function describeSyntaxError(document: YamlDocument, problem: SyntaxProblem): SyntaxErrorDescription {
-  const { code, start, end } = findFalseKey(document, problem) ?? problem
+  const { code, start, end } = locateAtFalseKey(document, problem) ?? problem
   const line = lineAt(document.lineStarts, start)
   const lineStart = document.lineStarts[line] ?? 0
   const text = readLine(document, line)
@@ -37,10 +37,10 @@ const LATE_ERRORS: readonly (ParserErrorCode | undefined)[] = ['misplacedColon',
 const DASH_BEFORE_KEY = /^-[a-z]/
 
 /**
- * Finds a list item above an error that YAML has read as a key, such as "-name: a", or "– name: a" with an en dash. The parser
+ * Moves an error to a list item above it that YAML has read as a key, such as "-name: a", or "– name: a" with an en dash. The parser
  * only fails in a later line, but the dash is the cause.
  */
-function findFalseKey(
+function locateAtFalseKey(
   document: YamlDocument,
   { code, start: errorOffset }: SyntaxProblem,
 ): Omit<SyntaxProblem, 'message'> | undefined {
@@ -58,7 +58,7 @@ const LINE_START = /^[\s-]*[\w./-]*$/
 
 const TRAILING_COMMENT_OR_SPACE = / +#.*| +$/
 
-const WORD = /^[^\s,\]}]*/
+const WORD = /^[^ \t,\]}]*/
 
 /** Underlines the content of the line if the error is at its start, and otherwise the word at the error. */
 function chooseUnderlinedColumns(line: string, column: number): Span {

@@ -66,7 +66,7 @@ export const SYNTAX_SENTENCES: Readonly<Record<string, SyntaxSentence>> = {
   },
   curlyClosingQuote: {
     codes: [...OPEN_QUOTE, ...MISALIGNED, ...MISSING_COMMA],
-    sentence: (_, { text }) => nameCharacterAt(text, findCurlyClosingQuote(text)),
+    sentence: (_, { text }) => nameCharacterAt(text, findCurlyClosingQuote(text)?.column),
     example: 'a: "b”',
   },
   unclosedQuote: {

@@ -119,6 +119,7 @@ export function formatUnknownRole(
 ): string {
   if (isCut) return 'which aggregates too many roles and rules to evaluate'
   if (isUnnamed) return `${lead}not named in these files`
+  if (role?.object.document.problems.length) return `${lead}partly unreadable`
   if (role) return `${lead}partly filled in by a template or could not be read`
   if (isDefault) return 'a default role, to which operators can add rules for their resources'
   if (isUnread) return `${lead}not readable in this context`

@@ -5,7 +5,7 @@ import { quoteValue } from '../../../analyzers/shared/quoting.ts'
 import { formatHeadline, formatTargetNames, withPeriod } from '../../../api/answer-notes.ts'
 import type { Explanation } from '../../../api/explanation.ts'
 import { attributeToShown, narrowToShown } from '../../../api/installations.ts'
-import { listLocatedReasons } from '../../../api/sentences.ts'
+import { isErrorStep, listLocatedReasons } from '../../../api/sentences.ts'
 import type { Task } from '../../../base/task.ts'
 import { capitalize, listAnd } from '../../../base/wording.ts'
 import { canBeDownloaded } from '../../../cluster/gap.ts'
@@ -45,19 +45,22 @@ export function* describeUnmetExpectation(
   // If the files give the expected answer, the cause is what was not read.
   const isOnlyUncertain = shown.likely !== undefined && toExpectedWord({ word: shown.likely }) === expected.text
   const sentences = isOnlyUncertain ? [verdict, ...unread] : [verdict, reason, ...nameNotes, ...unread]
-  const places = reasons.flatMap(({ step }) => (step && placeOf(step)) ?? [])
+  const places = reasons.flatMap(({ step }, index) => {
+    const place = step && placeOf(step)
+    const isNoteOnError = index > 0 && isErrorStep(step)
+    return place ? { ...place, message: isNoteOnError ? 'This has an error.' : DECIDES } : []
+  })
   // If no audit rule matches, the policy itself decides.
   const wholePolicy =
     draft.kind === 'audit-policy' ? [{ object: draft.object, at: atKey([...draft.object.path, 'rules']) }] : []
   return {
     message: sentences.map(withPeriod).join(' '),
     needsDownload: gaps?.some(canBeDownloaded),
-    related: (places.length > 0 ? places : wholePolicy).map(place => ({
-      ...place,
-      message: 'This decides the answer.',
-    })),
+    related: places.length > 0 ? places : wholePolicy.map(place => ({ ...place, message: DECIDES })),
   }
 }
+
+const DECIDES = 'This decides the answer.'
 
 /** '"Denied"', or for installations that disagree '"Denied" in overlays/prod and "Allowed" in overlays/dev'. */
 function formatVerdicts(explanation: Explanation, word: string): string {

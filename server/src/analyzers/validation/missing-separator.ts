@@ -1,4 +1,3 @@
-import type { Finding } from '../../analyzers/contract/finding.ts'
 import type { YamlDocument } from '../../yaml/document.ts'
 import { deref } from '../../yaml/fields.ts'
 import { keyName } from '../../yaml/key.ts'
@@ -6,6 +5,7 @@ import { lineAt } from '../../yaml/lines.ts'
 import { type Branch, createBranchFinder } from '../../yaml/template/branches.ts'
 import { findTemplateParts } from '../../yaml/template/find-parts.ts'
 import type { Entry } from '../../yaml/tree.ts'
+import type { Finding } from '../contract/finding.ts'
 
 /**
  * Finds missing "---" separators. Without a separator, YAML parses several objects as one mapping, in which later keys
