@@ -81,6 +81,7 @@ const EXPLAINED = [
   // The label that breaks these peers is reported once, in the kustomization.
   'check/kustomize/one-cause-many-warnings, locks: netpol/wrong-dns-peer',
   // A comment in the source disables the rule, and is not part of the output.
+  'check/template-mistakes/sibling-after-an-empty-key-keeps-its-comment, app: rbac/unknown-verb',
   'check/typos/disabled-typo-in-a-helper-keeps-the-missing-field, : apiserver/unknown-field',
   'check/typos/disabled-typo-in-a-patch-keeps-the-missing-field, : apiserver/unknown-field',
   'check/typos/disabled-typo-in-values-keeps-the-missing-field, : apiserver/unknown-field',
