@@ -15,6 +15,7 @@ export interface OpenBlock {
   name: string
 }
 
+/** A message shows at most this many characters of a key. A longer key ends with "…". */
 const KEY_LENGTH = 40
 
 /** Lists the blocks that are open at an offset, from the outermost to the innermost. */
