@@ -89,7 +89,7 @@ export function packageLibrary(folder = root) {
   try {
     for (const path of ['package.json', 'THIRD_PARTY_NOTICES.txt', 'bin', 'dist'])
       cpSync(`${root}server/${path}`, join(copy, path), { recursive: true })
-    for (const path of ['docs', 'skills', 'LICENSE', 'NOTICE', 'SECURITY.md'])
+    for (const path of ['docs', 'skills', 'CHANGELOG.md', 'LICENSE', 'NOTICE', 'SECURITY.md'])
       cpSync(root + path, join(copy, path), { recursive: true })
     const page = withInstallAdvice(readFileSync(`${root}server/README.md`, 'utf8'))
     writeFileSync(join(copy, 'README.md'), withSiteLink(page))

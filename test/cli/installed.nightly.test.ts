@@ -8,6 +8,7 @@ import { build } from 'esbuild'
 import { afterAll, test } from 'vitest'
 import { root } from '../../scripts/paths.ts'
 import { findPrograms } from '../install/programs.ts'
+import { listBrokenLinks } from '../support/broken-links.ts'
 import { listPagePictures } from '../support/page-pictures.ts'
 import { COMMAND_STEPS, createRunner, INSTALL_STEP } from './action-runner.ts'
 import { FIXED, POLICY } from './workspace.ts'
@@ -99,6 +100,16 @@ test('The package contains the skill', () =>
     openProject().run(`tar -xOf ${packed} package/skills/whichrule/SKILL.md`).stdout,
     read('skills/whichrule/SKILL.md'),
   ))
+
+test('The package contains the changelog', () =>
+  assert.equal(openProject().run(`tar -xOf ${packed} package/CHANGELOG.md`).stdout, read('CHANGELOG.md')))
+
+test('No link in the package leads to a file that it lacks', () => {
+  const folder = join(openProjectWithPackage().cwd, 'node_modules/whichrule')
+  const paths = readdirSync(folder, { recursive: true, encoding: 'utf8' })
+  const readText = (path: string) => readFileSync(join(folder, path), 'utf8')
+  assert.deepEqual(listBrokenLinks(paths, readText), [])
+})
 
 test('The package has exactly the pictures that its pages show', () => {
   const pictures = openProject()

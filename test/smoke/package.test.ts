@@ -6,6 +6,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { unzipSync } from 'fflate'
 import { afterAll, beforeAll, test } from 'vitest'
+import { listBrokenLinks } from '../support/broken-links.ts'
 import { listPagePictures } from '../support/page-pictures.ts'
 
 const root = fileURLToPath(new URL('../../', import.meta.url))
@@ -22,6 +23,7 @@ const CONTENTS = [
   'client/dist/language-client.js',
   'client/dist/main.js',
   'client/dist/main.web.js',
+  'docs/*.json',
   'docs/*.md',
   'docs/README.md',
   'docs/rules/*/*.md',
@@ -62,6 +64,12 @@ test('the package contains what the extension needs to run, its documentation, a
 test('the package has exactly the pictures that its pages show', () => {
   const packed = Object.keys(unzipSync(readFileSync(vsix))).filter(path => path.startsWith('extension/docs/images/'))
   assert.deepEqual(new Set(packed), new Set(listPagePictures().map(path => `extension/${path}`)))
+})
+
+test('no link in the package leads to a file that it lacks', () => {
+  const files = unzipSync(readFileSync(vsix))
+  const readText = (path: string) => Buffer.from(files[path] ?? []).toString()
+  assert.deepEqual(listBrokenLinks(Object.keys(files), readText), [])
 })
 
 const readPage = (): string => Buffer.from(unzipSync(readFileSync(vsix))['extension/readme.md'] ?? []).toString()
