@@ -64,8 +64,8 @@ function canHideWhomItIsFor({ object, finding }: Mistake, isRbac: boolean): bool
   }
 }
 
-/** A name such as "pod-reader" or "alice@example.com". */
-const NAME = /[\w.@-]+/g
+/** A name such as "pod-reader" or "alice@example.com", or a part of one such as "oidc:alice". */
+const WORD = /[\w.@-]+/g
 
 /**
  * Creates a heuristic for a role or binding whose fields cannot be trusted. It may be read if it has no name, or if its text
@@ -76,14 +76,15 @@ function createNameTest(targets: readonly Target[], query: Query): (object: Kube
   const roleNames = targets.flatMap(appliedObjects).filter(createBindingTest(query)).map(readRoleName)
   return object => {
     const names = isBindingObject(object) ? userNames : [...userNames, ...roleNames]
-    return !readObjectName(object).name || listWords(object).some(word => names.includes(word))
+    const words = listWords(object)
+    return !readObjectName(object).name || names.some(name => name?.match(WORD)?.every(word => words.includes(word)))
   }
 }
 
 /** After a syntax error, the tree of a whole document can lack a part of its text. */
 function listWords({ document, root, path }: KubernetesObject): string[] {
   const text = path.length === 0 ? document.text : document.text.slice(root.start, root.end)
-  return text.match(NAME) ?? []
+  return text.match(WORD) ?? []
 }
 
 /** Creates a predicate for the network policies that can be in the namespace of an end, whichever pods they select. */
