@@ -14,7 +14,7 @@ export const helmRules: readonly RulePage[] = [
       ].join('\n\n'),
       exceptions: [
         'The template stops at "required" or "fail", because it asks its user for a value.',
-        'The failure can follow from a value that the chart requires, or from a missing dependency. A syntax error and ".values" for ".Values" are still reported. So is invalid YAML, unless that template stops, reads the values of the dependency, or joins an empty value with a colon.',
+        'The failure can follow from a value that the chart requires, or from a missing dependency. A syntax error and ".values" for ".Values" are still reported.',
         'Some values of the release are unknown, for example because they are in an encrypted Secret.',
         'The template reads the result of "lookup", which needs a cluster.',
         'The template uses a function that Helm has and Whichrule lacks.',

@@ -6,7 +6,6 @@ import { truncate } from '../../base/wording.ts'
 import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 import type { Span } from '../../yaml/tree.ts'
 import type { LoadedChart } from '../load/load.ts'
-import { readListValue } from '../load/metadata.ts'
 import { attemptWithBudget, createRenderBudget, RenderError, toRenderError } from '../model/failure.ts'
 import { attemptWithinRepository, OVER_BUDGET, type RepositoryBudget } from '../model/repository-budget.ts'
 import { createTraced, replaceInTraced, replaceTracedSpans, type Traced } from '../model/trace.ts'
@@ -115,17 +114,10 @@ function gapsOfCharts({ instances }: Plan): RenderingGap[] {
   })
 }
 
-/** With `import-values`, a dependency can supply any value of its parent, so every template may read its values. */
-const importsValuesOf = (names: ReadonlySet<string>, { instances }: Plan): boolean =>
-  instances
-    .flatMap(({ dependencies }) => dependencies)
-    .some(({ key, fields }) => names.has(key) && readListValue(fields, 'import-values').length > 0)
-
 interface TemplateRun {
   text: Traced
   /** The errors of `required` and `fail`, at which Helm would have stopped. */
   stops: RenderError[]
-  readsMissingDependency: boolean
 }
 
 /**
@@ -160,7 +152,7 @@ function runOrExplain(
         readsCluster = true
       },
     })
-    return { text, stops: distinctBy(stops, ({ message }) => message), readsMissingDependency }
+    return { text, stops: distinctBy(stops, ({ message }) => message) }
   } catch (thrown) {
     const error = toRenderError(thrown)
     if (error.mistake === 'syntax') throw error
@@ -231,7 +223,6 @@ export function* renderLoadedChart(
   if (definitions instanceof RenderError) return createFailedRendering(definitions)
   const gaps = gapsOfCharts(plan)
   const missingDependencies = new Set(gaps.flatMap(({ dependency }) => dependency ?? []))
-  const importsMissingValues = importsValuesOf(missingDependencies, plan)
   const outputs: Output[] = []
   const isEmptyByFile = new Map<ChartFile, boolean>()
   const apiQueries: Rendering['asked'][number][] = []
@@ -252,7 +243,7 @@ export function* renderLoadedChart(
       })
       if (budget.steps < 0) break
     } else {
-      const { text, stops, readsMissingDependency } = renderResult
+      const { text, stops } = renderResult
       const isManifest = !isPartial && !isChartNotes(name) && !isBlankTemplate(parseTemplateFile(file).body)
       // Charges only for storing the text. The caller that parses it is charged for its nodes.
       if (isManifest && !repositoryBudget.charge('output', text.text.length / 64)) {
@@ -264,7 +255,6 @@ export function* renderLoadedChart(
         ? {
             ...outputOf(separateDocuments(text), originOf(chart, file)),
             ...(stops.length > 0 && { needsValues: true }),
-            readsMissingDependency: readsMissingDependency || importsMissingValues,
           }
         : undefined
       if (output) outputs.push(output)
