@@ -14,7 +14,7 @@ export const helmRules: readonly RulePage[] = [
       ].join('\n\n'),
       exceptions: [
         'The template stops at "required" or "fail", because it asks its user for a value.',
-        'The failure can follow from a value that the chart requires, or from a missing dependency. A syntax error and ".values" for ".Values" are still reported.',
+        'The failure can follow from a value that the chart requires, or from a missing dependency. The rule still reports ".values" for ".Values", and an error in the template syntax, such as a missing {{ end }}.',
         'Some values of the release are unknown, for example because they are in an encrypted Secret.',
         'The template reads the result of "lookup", which needs a cluster.',
         'The template uses a function that Helm has and Whichrule lacks.',
