@@ -71,6 +71,21 @@ test('The advice after an edit of a chart names a command of the editor', async 
   assert.match(JSON.stringify(result), /After the edit, Show What Changed also compares them/)
 })
 
+test('The advice for another copy says to open its file, which leads to an edit of that copy', async () => {
+  const { client, uriOf } = await openChart({ 'versions/v1.0.0.yaml': RBAC, 'versions/v2.0.0.yaml': RBAC })
+  async function findFirstEdit(uri: string) {
+    client.open(RBAC, uri)
+    const result = await client.connection.sendRequest(AllowRequest, { textDocument: { uri }, request: LIST })
+    return result?.edits[0]
+  }
+  const editOfNewCopy = await findFirstEdit(uriOf('versions/v2.0.0.yaml'))
+  assert.deepEqual(editOfNewCopy?.advice, [
+    'Other copies still deny it: versions/v1.0.0.yaml. To edit a copy, open its file or select it in the status bar, and ask again.',
+  ])
+  const editOfOldCopy = await findFirstEdit(uriOf('versions/v1.0.0.yaml'))
+  assert.equal(editOfOldCopy?.files[0]?.uri, uriOf('versions/v1.0.0.yaml'))
+})
+
 test('Without an edit, there is a reason', async () => {
   const { edits, reason } = await allow(RBAC, LIST.replace('list', 'get'))
   assert.deepEqual([edits, reason], [[], 'Nothing in the files denies the request.'])
