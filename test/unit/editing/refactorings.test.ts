@@ -241,3 +241,19 @@ describe('in the files of a kustomization', () => {
     assert.doesNotMatch(JSON.stringify(denyAll.edits), /shop/)
   })
 })
+
+describe('a default deny in a template', () => {
+  const marked = WEB.replace('kind', 'ki|nd')
+
+  it.each([
+    ['after the last end', `{{- if .Values.on }}\n${marked}{{- end }}\n`],
+    ['after an end and a comment', `{{- if .Values.on }}\n${marked}{{- end }}\n# The end.\n`],
+    ['under the condition of the next document', `${marked}{{- if .Values.on }}\n---\nkind: Pod\n{{- end }}\n`],
+    ['after an action that trims the line break', `${marked}{{/* The end. */ -}}\n`],
+  ])('is not added %s', (_, text) => assert(!offered(text).has(DENY_IN)))
+
+  it('is added inside the condition of its neighbor', () => {
+    const after = offered(`{{- if .Values.on }}\n${marked}---\nkind: Pod\n{{- end }}\n`).get(DENY_IN)
+    assert.match(after ?? '', /default-deny-ingress.*kind: Pod\n\{\{- end \}\}\n$/s)
+  })
+})

@@ -9,14 +9,19 @@ const PART = /\{\{|\{%/
 /** Whether a template writes a part of this text. */
 export const hasTemplatePart = (text: string): boolean => PART.test(text)
 
+/** Whether "-}}" removes the white space at an offset, so that a line which is inserted there joins the line above. */
+export const followsTrimMarker = (text: string, offset: number): boolean =>
+  text.slice(0, offset).trimEnd().endsWith('-}}')
+
 /**
- * Checks whether an edit may break a template: it deletes a control action, inserts directly before a template part, or
- * adds or removes lines next to a template line.
+ * Checks whether an edit may break a template: it deletes a control action, inserts directly before a template part, adds
+ * lines after "-}}", or adds or removes lines next to a template line.
  */
 export function breaksTemplate(text: string, { span, newText }: SpanEdit): boolean {
   const gone = text.slice(span.start, span.end)
   if (CONTROL.test(gone)) return true
   if (!hasBreak(gone) && !hasBreak(newText)) return gone === '' && startsPart(text, skipBlanks(text, span.end))
+  if (hasBreak(newText) && followsTrimMarker(text, span.start)) return true
   return (
     startsPart(text, lineAfter(text, span.end)) || (newText !== '' && startsPart(text, lineBefore(text, span.start)))
   )

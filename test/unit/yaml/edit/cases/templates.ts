@@ -24,6 +24,12 @@ const change = (title: string, changes: EditCase['changes'], after: EditCase['af
 })
 
 export const templates: EditCase[] = [
+  {
+    ...change('no line is added after an action that trims its line break', [
+      { op: 'append', path: ['verbs'], value: 'list' },
+    ]),
+    before: 'verbs:\n  - {{ .Values.verb -}}\n',
+  },
   change(
     'a key is renamed',
     [{ op: 'rename', path: ['rules', 0, 'users'], to: 'userGroups' }],
