@@ -137,6 +137,14 @@ test('a line break more moves the documents below without reading them', () => {
   assert.equal(after.documents[3]?.offset, 24)
 })
 
+test('the end of a Helm comment joins the documents up to its start', () => {
+  const text = '{{/*\na: 1\n---\nb: 2\n---\nc: 3\n---\nd: 4\n---\ne: 5\n'
+  const before = parseStream(text)
+  const at = text.indexOf('---\ne')
+  const after = editStream(before, { start: at, end: at, newText: '*/}}\n' })
+  assert.deepEqual([before.documents.length, after.documents.length], [5, 2])
+})
+
 const PIECES = [
   'a: 1',
   'b:',
