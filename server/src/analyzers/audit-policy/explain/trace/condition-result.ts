@@ -16,8 +16,7 @@ export interface MatchedCondition {
 
 /** `pattern` is undefined if the entry has no resources, `name` if it has no resourceNames. */
 export type Matched =
-  | { text: string }
-  | { entry: GroupResources; pattern: string | undefined; name: string | undefined }
+  { text: string } | { entry: GroupResources; pattern: string | undefined; name: string | undefined }
 
 export interface Failed {
   condition: ConditionName
