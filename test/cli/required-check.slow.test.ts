@@ -135,6 +135,14 @@ const STATES: [name: string, script: string, status: number, output: RegExp][] =
     0,
     /Changed, but not compared/,
   ],
+  [
+    "GitLab's job, after a configured chart was moved",
+    `mkdir -p app/templates; git mv rbac.yaml app/templates; echo '{apiVersion: v2, name: app, version: 1.0.0}' > app/Chart.yaml
+    echo 'targets: {app: {helm: app}}' > .whichrule.yaml; commit; git checkout -qb change; git mv app moved; commit
+    clone --single-branch; ${readGitLabJob()}`,
+    2,
+    /\.whichrule\.yaml:1:\d+: error: /,
+  ],
   ['HEAD as the revision', 'whichrule diff HEAD --fail-on danger', 0, /^No change/],
   [
     'a submodule without its earlier commit',
