@@ -78,8 +78,17 @@ const EXPLAINED = [
   'allow/rbac-markers/generated-role-is-not-corrected-without-its-marker, config/default: rbac/unknown-resource',
   // The user of the chart has to fill in the value.
   'check/charts/empty-value, : rbac/annotation-value',
+  'check/false-alarms/empty-default-at-the-end-of-a-name, charts/pantry: apiserver/invalid',
   // The label that breaks these peers is reported once, in the kustomization.
   'check/kustomize/one-cause-many-warnings, locks: netpol/wrong-dns-peer',
+  // The source shows that the second rule is meant, so its dash is no typo.
+  'check/split-rules/chart-omits-from-for-a-public-port, chart: netpol/peers-or-not-and',
+  'check/split-rules/condition-around-the-ports-rule, : netpol/peers-or-not-and',
+  'check/split-rules/first-rule-can-print-ports, : netpol/peers-or-not-and',
+  'check/split-rules/helm-comment-above-the-ports-rule, : netpol/peers-or-not-and',
+  'check/split-rules/helper-can-print-from, : netpol/peers-or-not-and',
+  'check/split-rules/ports-rule-from-a-patch, : netpol/peers-or-not-and',
+  'check/split-rules/ports-rule-from-the-values, : netpol/peers-or-not-and',
   // A comment in the source disables the rule, and is not part of the output.
   'check/template-mistakes/sibling-after-an-empty-key-keeps-its-comment, app: rbac/unknown-verb',
   'check/typos/disabled-typo-in-a-helper-keeps-the-missing-field, : apiserver/unknown-field',
