@@ -66,7 +66,7 @@ table('connections', [
   [
     inTwoOverlays(UNPLACED, 'commonLabels: { env: dev }'),
     'shop/web -> shop/db:8080',
-    `${ONE}. It changes dev and prod`,
+    `${ONE}. It affects the targets dev and prod`,
   ],
   [LABELED, 'shop/web -> shop/db:8080', TWO],
   [LABELED, 'ops/job -> shop/db:8080', ONE.replace('shop/web', 'ops/job')],
@@ -103,7 +103,7 @@ table('permissions', [
   [
     inTwoOverlays(account('')),
     `list pods -n shop ${WEB}`,
-    'Add list on pods to Role shop/web. It changes dev and prod',
+    'Add list on pods to Role shop/web. It affects the targets dev and prod',
   ],
   [PLACED, 'list pods -n shop --as system:anonymous', /Dangerous: can do this without logging in/],
   [PLACED, `list nodes ${WEB}`, 'Grant list on nodes to shop/web (new ClusterRole)'],

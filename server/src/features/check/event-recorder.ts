@@ -33,7 +33,7 @@ import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { appliedObjects, type Target } from '../../workspace/targets/target.ts'
 import type { Span } from '../../yaml/tree.ts'
 import { writeChanges } from '../fix/source-edits/changes.ts'
-import type { FileEdit } from '../fix/source-edits/file-edit.ts'
+import { type FileEdit, isEncryptedFile } from '../fix/source-edits/file-edit.ts'
 import {
   type LocatedMarker,
   listGeneratedRoles,
@@ -178,7 +178,7 @@ function editBestRole(rules: readonly GrantedRule[], roles: readonly IndexedRole
 const editRole = (rules: readonly GrantedRule[], role: IndexedRole, snapshot: Snapshot): FileEdit[] =>
   listRoleExtensions(role, rules)
     .map(changes => writeChanges(role.object, changes, snapshot))
-    .find(({ length }) => length > 0) ?? []
+    .find(edits => edits.length > 0 && !edits.some(({ uri }) => isEncryptedFile(uri, snapshot))) ?? []
 
 function toFixes(rules: readonly GrantedRule[], fileEdits: readonly FileEdit[], { files }: Snapshot): Fix[] {
   const edits = fileEdits.flatMap(({ uri, span, newText }) => {

@@ -14,13 +14,8 @@ export function planEdits(object: KubernetesObject, plan: Pick<FixPlan, 'changes
   const objectEdits = editObjectFile(object, plan)
   const { embedding } = object
   if (!embedding || !plan.outer?.length || (objectEdits.length === 0 && plan.changes.length > 0)) return objectEdits
-  return [
-    ...objectEdits,
-    ...editsForChanges(object.outer, plan.outer).map(({ span, newText }) => ({
-      range: embedding.toRange(span),
-      newText,
-    })),
-  ]
+  const host = { outer: object.outer, toRange: embedding.toRange }
+  return [...objectEdits, ...toHostFileEdits(host, editsForChanges(object.outer, plan.outer))]
 }
 
 /**

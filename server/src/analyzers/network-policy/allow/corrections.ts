@@ -11,7 +11,7 @@ import type { FixPlan } from '../../../yaml/change.ts'
 import { findRuleCorrections, haveEvidence, type RuleCorrection } from '../analysis/diagnosis/corrections.ts'
 import { withoutTypo } from '../analysis/diagnosis/label-typo.ts'
 import type { PolicySelectorMistake } from '../analysis/diagnosis/policy-selector.ts'
-import { diagnosePolicySelector } from '../analysis/diagnosis/policy-selector.ts'
+import { diagnosePolicySelector, formatEmptiedSelectors } from '../analysis/diagnosis/policy-selector.ts'
 import { correctTypoFix, selectWorkloadFixes, spareSelectorsFixes } from '../analysis/diagnosis/selector-fixes.ts'
 import { createContextOfEvaluator, type PolicyInCluster } from '../analysis/pod-policies.ts'
 import type { PodEndpoint } from '../evaluate/endpoint.ts'
@@ -112,9 +112,13 @@ function correctPolicySelector(
   const fix = mistake && planSelectorFix(mistake, policy.podSelector, selectedEnd)
   if (!fix) return undefined
   const place = `NetworkPolicy ${title}`
+  const where =
+    mistake.type === 'added-label'
+      ? `the kustomization of ${place}${formatEmptiedSelectors(mistake.addedBy, context)}`
+      : place
   return {
     place,
-    title: `${fix.title} in ${mistake.type === 'added-label' ? 'the kustomization of ' : ''}${place}`,
+    title: `${fix.title} in ${where}`,
     reason: 'It selects no pods in these files',
     edit: {
       object: (mistake.type === 'added-label' && mistake.addedBy.source?.object) || object,

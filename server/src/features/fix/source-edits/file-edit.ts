@@ -7,6 +7,7 @@ import type { Snapshot } from '../../../workspace/snapshot/snapshot.ts'
 import type { Json } from '../../../yaml/change.ts'
 import { applyEdits, type SpanEdit } from '../../../yaml/edit/edit.ts'
 import type { Path } from '../../../yaml/path.ts'
+import { isEncrypted } from '../../../yaml/sops.ts'
 
 /** An edit of a file's text. An edit of a file that does not exist creates it. */
 export interface FileEdit extends SpanEdit {
@@ -21,6 +22,10 @@ export const applyFileEdits = (edits: readonly FileEdit[], { files }: Snapshot):
       ([uri, fileEdits]) => [uri, applyEdits(files.get(uri)?.text() ?? '', fileEdits)],
     ),
   )
+
+/** Whether SOPS has encrypted a file, so that it must not be edited. */
+export const isEncryptedFile = (uri: string, { files }: Snapshot): boolean =>
+  (files.get(uri)?.stream().documents ?? []).some(({ document }) => isEncrypted(document.root))
 
 export const isInFolder = (uri: string, folder: string): boolean => resolvePath(uri).startsWith(toFolderPrefix(folder))
 

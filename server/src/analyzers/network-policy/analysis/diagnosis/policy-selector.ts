@@ -12,8 +12,13 @@ import {
   listSelectorAdditions,
 } from '../../../../objects/object.ts'
 import type { LabelSelector } from '../../../../objects/selectors.ts'
+import { createReader } from '../../../../objects/struct-reader.ts'
+import { nodeAt } from '../../../../yaml/locate.ts'
+import { isSamePath } from '../../../../yaml/path.ts'
 import { valueBelow } from '../../../../yaml/template/written.ts'
 import { areInOneFile } from '../../../contract/context.ts'
+import { joinShortList, quoteValue } from '../../../shared/quoting.ts'
+import type { IndexedPolicy } from '../../evaluate/policies.ts'
 import { selectPolicies } from '../../evaluate/selection.ts'
 import { namespaceOfPolicy } from '../../model/defaults.ts'
 import { type PolicyInCluster, runningPodOfWorkload } from '../pod-policies.ts'
@@ -61,6 +66,28 @@ export function listAddedLabels({ matchLabels, path, incomplete }: LabelSelector
       .map(label => ({ label, addedBy })),
   )
 }
+
+/**
+ * Returns the end of the title for the fix that keeps a kustomization's labels out of selectors:
+ * ' (NetworkPolicy "all" can then select every pod)', or "" if no selector consists only of added labels. The names are as
+ * written, because a fix is only offered if it is the same in all overlays.
+ */
+export function formatEmptiedSelectors({ source }: AddedLabels, { policy, index }: PolicyInCluster): string {
+  const isFixed = (addedBy: AddedLabels) =>
+    source && addedBy.source?.object.uri === source.object.uri && isSamePath(addedBy.source.path, source.path)
+  const emptied = index.inNamespace(namespaceOfPolicy(policy)).filter(({ policy: { podSelector }, object }) => {
+    const added = listAddedLabels(podSelector, object)
+    const addedKeys = new Set(added.map(({ label: [key] }) => key))
+    const hasOwnLabels = podSelector.matchLabels.size > addedKeys.size || podSelector.matchExpressions.length > 0
+    return !hasOwnLabels && added.some(({ addedBy }) => isFixed(addedBy))
+  })
+  if (emptied.length === 0) return ''
+  const names = joinShortList(emptied.map(readWrittenName), 'and', quoteValue)
+  return ` (${emptied.length > 1 ? 'NetworkPolicies' : 'NetworkPolicy'} ${names} can then select every pod)`
+}
+
+const readWrittenName = ({ object: { document, path } }: IndexedPolicy): string =>
+  createReader(nodeAt(document.root, path), []).struct('metadata')?.text('name') ?? ''
 
 const collectPodLabels = ({ workloads }: ManifestIndex): ReadonlySet<string> =>
   new Set(workloads.flatMap(({ labels }) => Array.from(labels, formatLabelEntry)))
