@@ -104,3 +104,14 @@ test('allow has status 2 for a log without requests, and for --write without fil
   const piped = run(`cat *.yaml | whichrule allow 'get pods' --write -`)
   assert.deepEqual([log.status, piped.status], [2, 2])
 })
+
+test('allow in the folder of an overlay writes a new object there, and not into its base', () => {
+  const { run, write } = watchWorkspace()
+  run('git init --quiet && mkdir base dev')
+  write('base/account.yaml', 'apiVersion: v1\nkind: ServiceAccount\nmetadata:\n  name: web\n')
+  write('base/kustomization.yaml', 'resources: [account.yaml]\n')
+  write('dev/kustomization.yaml', 'namespace: dev\nresources: [../base]\n')
+  const { stdout } = run('cd dev && whichrule allow "get nodes --as dev/web"')
+  assert.match(stdout, /^\+\+\+ .*web-nodes\.yaml$/m)
+  assert.doesNotMatch(stdout, /account\.yaml|Not checked/)
+})

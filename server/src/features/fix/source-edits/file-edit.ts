@@ -27,7 +27,12 @@ export const applyFileEdits = (edits: readonly FileEdit[], { files }: Snapshot):
 export const isEncryptedFile = (uri: string, { files }: Snapshot): boolean =>
   (files.get(uri)?.stream().documents ?? []).some(({ document }) => isEncrypted(document.root))
 
-export const isInFolder = (uri: string, folder: string): boolean => resolvePath(uri).startsWith(toFolderPrefix(folder))
+/** The current folder is "", which is also a prefix of the paths outside of it, such as "../base/rbac.yaml". */
+export function isInFolder(uri: string, folder: string): boolean {
+  const path = resolvePath(uri)
+  const prefix = toFolderPrefix(folder)
+  return path.startsWith(prefix) && !path.startsWith(`${prefix}../`)
+}
 
 /**
  * Returns the file offset of `written`, a source document of `built`. Returns undefined if the document is not editable
