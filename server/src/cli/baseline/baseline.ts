@@ -8,6 +8,7 @@ import type { SourceText } from '../../api/text.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { quoteForShell } from '../../base/shell.ts'
 import { isPathWithin, realPathOf } from '../../node/files/boundary.ts'
+import { joinWithSlashes } from '../../node/files/configuration.ts'
 import { describeSystemError, TooLargeError } from '../../node/files/read-file.ts'
 import { DISK, type FileTree } from '../../node/files/tree.ts'
 import { hasSupportedObjects } from '../../workspace/snapshot/supported-objects.ts'
@@ -147,17 +148,14 @@ export async function readBaselineFiles(option: string, terminal: Terminal) {
   ).read
 }
 
-/**
- * Reads the baseline for `check`. That command pairs objects by name, so paths do not have to be mapped between the
- * versions.
- */
+/** Reads the baseline for `check`. That command pairs objects by name, and prefers the namesake in the same file. */
 export async function readBaselineTexts(
   option: string,
   words: readonly string[],
   values: TargetValues,
   terminal: Terminal,
 ): Promise<SourceText[]> {
-  if (!option.startsWith(GIT)) return readBaselineFiles(option, terminal)
+  if (!option.startsWith(GIT)) return readBaselineFolder(option, words[0] ?? '.', terminal)
   const baseline = openBaseline(option, undefined, terminal)
   const paths = pathsOrDefault(words, values).filter(word => parseFileDescriptor(word) === undefined)
   const question = { reportsConfigErrors: true }
@@ -167,6 +165,14 @@ export async function readBaselineTexts(
   const files = groups.flatMap(group => group.files.filter(({ path = '' }) => !baseline.isFromDisk(path)))
   rejectUnfetchedSubmodules(files, baseline)
   return files
+}
+
+/** Names the files of a baseline folder like their counterparts in the checked folder. A file that is named keeps its name. */
+async function readBaselineFolder(folder: string, checkedFolder: string, terminal: Terminal): Promise<SourceText[]> {
+  return (await readBaselineFiles(folder, terminal)).map(({ uri, text, isNamed }) => ({
+    uri: isNamed ? uri : joinWithSlashes(checkedFolder, relative(folder, uri)),
+    text,
+  }))
 }
 
 /** Throws if the earlier version of an object is in a submodule's commit that the clone lacks. It would seem to be unchanged. */
