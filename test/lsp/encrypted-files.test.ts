@@ -1,21 +1,11 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import type { CodeAction } from 'vscode-languageserver'
+import { ROLE } from '../cases/repairs.ts'
 import { applyEdit } from '../support/lsp/apply.ts'
 import { cursor, startClient, URI } from '../support/lsp/client.ts'
 
 const SOPS = 'sops:\n  mac: ENC[AES256_GCM,data:AAAA,iv:AAAA,tag:AAAA,type:str]\n'
-
-const ROLE = `apiVersion: rbac.authorization.k8s.io/v1
-kind: Role
-metadata:
-  name: reader
-  namespace: shop
-rules:
-  - apiGroups: [""]
-    resources: [pods, services]
-    verbs: [get]
-`
 
 const POLICY = `apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

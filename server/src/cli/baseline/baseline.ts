@@ -155,7 +155,7 @@ export async function readBaselineTexts(
   values: TargetValues,
   terminal: Terminal,
 ): Promise<SourceText[]> {
-  if (!option.startsWith(GIT)) return readBaselineFolder(option, words[0] ?? '.', terminal)
+  if (!option.startsWith(GIT)) return readBaselineFromDisk(option, words[0] ?? '.', terminal)
   const baseline = openBaseline(option, undefined, terminal)
   const paths = pathsOrDefault(words, values).filter(word => parseFileDescriptor(word) === undefined)
   const question = { reportsConfigErrors: true }
@@ -167,10 +167,10 @@ export async function readBaselineTexts(
   return files
 }
 
-/** Names the files of a baseline folder like their counterparts in the checked folder. A file that is named keeps its name. */
-async function readBaselineFolder(folder: string, checkedFolder: string, terminal: Terminal): Promise<SourceText[]> {
-  return (await readBaselineFiles(folder, terminal)).map(({ uri, text, isNamed }) => ({
-    uri: isNamed ? uri : joinWithSlashes(checkedFolder, relative(folder, uri)),
+/** Names the files of a baseline folder like their counterparts in the first PATH. A file that is named keeps its name. */
+async function readBaselineFromDisk(option: string, firstPath: string, terminal: Terminal): Promise<SourceText[]> {
+  return (await readBaselineFiles(option, terminal)).map(({ uri, text, isNamed }) => ({
+    uri: isNamed ? uri : joinWithSlashes(firstPath, relative(option, uri)),
     text,
   }))
 }
