@@ -87,6 +87,7 @@ const EXPLAINED = [
   'check/split-rules/first-rule-can-print-ports, : netpol/peers-or-not-and',
   'check/split-rules/helm-comment-above-the-ports-rule, : netpol/peers-or-not-and',
   'check/split-rules/helper-can-print-from, : netpol/peers-or-not-and',
+  'check/split-rules/no-join-across-a-condition, : netpol/peers-or-not-and',
   'check/split-rules/ports-rule-from-a-patch, : netpol/peers-or-not-and',
   'check/split-rules/ports-rule-from-the-values, : netpol/peers-or-not-and',
   // A comment in the source disables the rule, and is not part of the output.
