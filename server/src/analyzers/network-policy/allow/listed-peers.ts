@@ -6,12 +6,11 @@ import { NAMESPACE_NAME_LABEL } from '../../../kubernetes/names.ts'
 import { type LabelSelector, selectsAll, selectsLabels } from '../../../objects/selectors.ts'
 import type { Change, Json } from '../../../yaml/change.ts'
 import type { PodEndpoint } from '../evaluate/endpoint.ts'
-import type { NeededPort } from '../evaluate/port-set.ts'
 import { opensPort } from '../evaluate/ports.ts'
-import { protocolOfPort } from '../model/defaults.ts'
 import { type NetworkPolicyRule, networkRuleLabel, type Peer } from '../model/model.ts'
 import { peersPath } from '../model/parts.ts'
 import { choosePeerLabels } from './conventions.ts'
+import { hasNamedPort } from './needed.ts'
 import { chooseNamespaceLabels, lacksLabels, type PodChoice, writePodSelector } from './selectors.ts'
 import type { SideEdit } from './side-edits.ts'
 import type { DenyingSide } from './sides.ts'
@@ -23,10 +22,11 @@ import type { EditContext } from './writer.ts'
  */
 export function findListedPeerEdit(denyingSide: DenyingSide, context: EditContext): SideEdit | undefined {
   const { side, selectedEnd: selectedPod, peer, ports } = denyingSide
+  if (hasNamedPort(ports)) return undefined
   if (peer.type === 'address' || peer.hostNetwork || peer.isNamespaceUnknown !== selectedPod.isNamespaceUnknown)
     return undefined
-  const destination = side === 'egress' ? peer : selectedPod
-  const hasPorts = (rule: NetworkPolicyRule) => ports.every(port => opensNeededPort(rule, port, destination))
+  const hasPorts = (rule: NetworkPolicyRule) =>
+    ports.every(({ protocol, port }) => opensPort(rule, protocol, port, side === 'egress' ? peer : selectedPod))
   const peerLabels = choosePeerLabels(peer, denyingSide, context)
   for (const { indexed, selects } of context.evaluator.policies(side, selectedPod)) {
     if (selects !== true || indexed.policy.extension) continue
@@ -40,11 +40,6 @@ export function findListedPeerEdit(denyingSide: DenyingSide, context: EditContex
     }
   }
   return undefined
-}
-
-function opensNeededPort(rule: NetworkPolicyRule, { protocol, port, name }: NeededPort, to: PodEndpoint): boolean {
-  if (name === undefined) return opensPort(rule, protocol, port, to)
-  return rule.ports.length === 0 || rule.ports.some(item => protocolOfPort(item) === protocol && item.port === name)
 }
 
 const isList = (peers: readonly Peer[]): boolean => peers.length > 1
