@@ -53,6 +53,33 @@ export const diffFigures = (): { change: string; diff: number; questions: number
     return { change, diff: median(rounds.map(one => one.diff)), questions: median(rounds.map(one => one.questions)) }
   })
 
+/** Lets one workload reach a CiliumCIDRGroup on a port. The CIDRs are not adjacent, so they cannot be merged. */
+function listCidrGroupFiles(cidrCount: number, port: number): SourceText[] {
+  const cidrs = Array.from({ length: cidrCount }, (_, i) => `    - 11.${i >> 7}.${(i & 127) * 2}.0/24\n`)
+  const group = `apiVersion: cilium.io/v2
+kind: CiliumCIDRGroup
+metadata: { name: partners }
+spec:
+  externalCIDRs:
+${cidrs.join('')}`
+  const policy = `apiVersion: cilium.io/v2
+kind: CiliumNetworkPolicy
+metadata: { name: to-partners, namespace: team-0 }
+spec:
+  endpointSelector: {}
+  egress: [{ toCIDRSet: [{ cidrGroupRef: partners }], toPorts: [{ ports: [{ port: "${port}", protocol: TCP }] }] }]
+`
+  return [application(0), { uri: 'partners.yaml', text: group }, { uri: 'to-partners.yaml', text: policy }]
+}
+
+/** Milliseconds of CPU for a changed port in a rule whose CiliumCIDRGroup stays the same. The medians of 3 rounds. */
+export const cidrGroupFigures = (): { cidrs: number; diff: number }[] =>
+  [2_000, 20_000].map(cidrs => {
+    const [before, after] = [listCidrGroupFiles(cidrs, 443), listCidrGroupFiles(cidrs, 8443)]
+    const measure = () => cpuMilliseconds(() => assert.ok(diff(after, before).connections.length > 0))
+    return { cidrs, diff: median(Array.from({ length: 3 }, measure)) }
+  })
+
 const DENIED = {
   permission: 'delete configmaps -n team-7 --as system:serviceaccount:team-7:app-7',
   connection: 'team-7/app-47 -> team-7/app-7 80',

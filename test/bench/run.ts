@@ -6,7 +6,7 @@
 import { installedPackage } from '../install/npm-packages.ts'
 import { logFigures, replayFigures } from './audit-log.ts'
 import { chartFigures } from './chart.ts'
-import { allowFigures, diffFigures } from './diff.ts'
+import { allowFigures, cidrGroupFigures, diffFigures } from './diff.ts'
 import { evaluationFigures } from './evaluation.ts'
 import { measureEdits, SERVERS } from './keystrokes.ts'
 import { parseFigures } from './parse-after-edit.ts'
@@ -73,6 +73,18 @@ if (words.length === 0 || words.includes('diff')) {
       diff: diff.toFixed(),
       'reach + permissions': questions.toFixed(),
       ratio: ratio(diff, questions),
+    })),
+  )
+}
+
+if (words.length === 0 || words.includes('cidrs')) {
+  console.log('A diff next to an unchanged CiliumCIDRGroup. Ten times the CIDRs may cost 20 times as much (ms of CPU)')
+  const figures = cidrGroupFigures()
+  console.table(
+    figures.map(({ cidrs, diff }) => ({
+      CIDRs: cidrs,
+      diff: diff.toFixed(),
+      ratio: ratio(diff, figures[0]?.diff ?? 0),
     })),
   )
 }
