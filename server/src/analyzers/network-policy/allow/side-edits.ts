@@ -21,7 +21,6 @@ import { needsCiliumRule } from './cilium-peers.ts'
 import { createCiliumWriter } from './cilium-writer.ts'
 import { chooseSelectedLabels } from './conventions.ts'
 import { createKubernetesWriter } from './kubernetes-writer.ts'
-import { hasNamedPort } from './needed.ts'
 import { lacksLabels } from './selectors.ts'
 import { type DenyingSide, ENDS } from './sides.ts'
 import type { EditContext, PolicyWriter } from './writer.ts'
@@ -124,16 +123,13 @@ const isOnlyForDns = (rule: NetworkPolicyRule): boolean =>
  * Lists the ways to change one policy: add ports, add a peer, or add a rule. With `addsDns`, only a new rule is
  * offered, because the DNS rule is added with it.
  */
-function changePolicy(policy: IndexedPolicy, writer: PolicyWriter, { addsDns, ports }: DenyingSide): SideEdit[] {
+function changePolicy(policy: IndexedPolicy, writer: PolicyWriter, { addsDns }: DenyingSide): SideEdit[] {
   const { object, title } = policy
   const place = isCiliumPolicy(policy) ? title : `NetworkPolicy ${title}`
-  const mayWiden = !hasNamedPort(ports)
-  const addedPeers = (mayWiden && writer.peers) || []
-  const newRule = { place, edit: { object, changes: writer.addRule(policy), addedPeers } }
+  const newRule = { place, edit: { object, changes: writer.addRule(policy), addedPeers: writer.peers ?? [] } }
   if (addsDns) return [newRule]
-  const portAdditions = mayWiden ? writer.addPorts(policy) : []
   return [
-    ...portAdditions.map(changes => ({ place, edit: { object, changes }, reusesPeer: true })),
+    ...writer.addPorts(policy).map(changes => ({ place, edit: { object, changes }, reusesPeer: true })),
     ...writer.addPeer(policy).map(changes => ({ place, edit: { object, changes } })),
     newRule,
   ]
