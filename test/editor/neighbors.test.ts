@@ -48,6 +48,7 @@ async function typeIntoRole(code: VsCode, type: () => Promise<void>): Promise<st
     assert.match((await code.languageStatus.read()).join(), /RBAC/),
   )
   await code.goTo(8, 99)
+  await code.whenFocused()
   await code.type('\n')
   await type()
   return (await code.save('role.yaml')).replace(/^.*\[pods\]\n/s, '')
