@@ -8,7 +8,6 @@ import type { Diagnostic } from 'vscode-languageserver'
 import type { FileSource } from '../../server/src/lsp/files/file-source.ts'
 import { createNodeEnvironment } from '../../server/src/lsp/node/node-host.ts'
 import { ExplainRequest, FileRequest, FilesRequest } from '../../server/src/lsp/protocol.ts'
-import { eventually } from '../support/eventually.ts'
 import { PLAIN, type Setup, startClient, type TestClient } from '../support/lsp/client.ts'
 
 const ROOT = 'file:///work'
@@ -239,11 +238,15 @@ test('After a file is closed unsaved, its saved content applies again, also for 
   client.open(isolated('web'), POLICY, 7)
   await ask(client, REQUEST)
   assert.deepEqual(await client.pushed(7, POLICY), [])
+  // A further report can still be on its way, so this waits for one more answer.
+  await ask(client, REQUEST)
+  client.published.length = 0
   await close(client, open)
-  // A report from before the file was closed can still be on its way.
-  const listLatestCodes = () =>
-    client.published.findLast(({ uri }) => uri === POLICY)?.diagnostics.map(({ code }) => code)
-  await eventually(() => assert.deepEqual(listLatestCodes(), ['netpol/deny-expected']))
+  const found = await client.pushed(7, POLICY)
+  assert.deepEqual(
+    found.map(({ code }) => code),
+    ['netpol/deny-expected'],
+  )
 })
 
 test('A client that requests diagnostics is asked to refresh when a file is closed', async () => {
