@@ -221,7 +221,7 @@ describe('gaps', () => {
       gapsOf(open(shop({ 'values.yaml': text }), set).render()).join()
     assert.match(gapsFor('a: [1'), /^failure in shop\/values.yaml at .*: invalid YAML: /)
     assert.match(gapsFor('- a'), /must contain a mapping$/)
-    assert.match(gapsFor('', ['a']), /--set a is not in the form KEY=VALUE$/)
+    assert.match(gapsFor('', ['a']), /an argument of --set is not in the form KEY=VALUE$/)
   })
 })
 

@@ -8,7 +8,7 @@ import { runUninterrupted } from '../../node/files/uninterrupted.ts'
 import { type ClusterQuestion, readCluster } from '../../node/targets/cluster.ts'
 import { runHelm, runKustomize } from '../../node/targets/external.ts'
 import { RenderError } from '../../node/targets/run-tool.ts'
-import { describeRelease, toReleaseOptions } from '../../workspace/charts/chart-target.ts'
+import { describeRelease, maskSetArgument, toReleaseOptions } from '../../workspace/charts/chart-target.ts'
 import type { SourceFile } from '../../workspace/files/source-file.ts'
 import { CommandError } from '../arguments/command.ts'
 import type { Terminal } from '../terminal/terminal.ts'
@@ -74,7 +74,11 @@ async function run(
   if (helm !== undefined) {
     const { chart } = loadChartOrThrow(helm, reader)
     const release = { name: target.release ?? chart.name, namespace, kubernetesVersion, values, set }
-    const outputOf = { name: name ?? helm, namespace, assumptions: [describeRelease(chart, values, set, release)] }
+    const outputOf = {
+      name: name ?? helm,
+      namespace,
+      assumptions: [describeRelease(chart, values, set.map(maskSetArgument), release)],
+    }
     return { uri: `<helm template ${helm || '.'}>`, text: await runHelm(helm, release, cwd), outputOf }
   }
   const {

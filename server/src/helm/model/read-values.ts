@@ -6,8 +6,9 @@ import { parseDocument } from '../../yaml/parse/parse-document.ts'
 import type { Path } from '../../yaml/path.ts'
 import type { Node, Span } from '../../yaml/tree.ts'
 import { failRendering, RenderError, spendSteps } from './failure.ts'
+import { parseSetArgument } from './set-argument.ts'
 import type { Source } from './trace.ts'
-import { createList, type Dict, type Item, int64, isDict, isList, type Value } from './value.ts'
+import { type Dict, type Item, isDict, isList, type Value } from './value.ts'
 
 /**
  * Converts a YAML tree to a Helm value with source locations. `sourceAt` provides the source of each entry and item,
@@ -66,14 +67,6 @@ export function readHelmValues(text: string, source: Source): Dict {
   return values
 }
 
-function parseScalar(text: string): Value {
-  const word = text.toLowerCase()
-  if (word === 'true' || word === 'false') return word === 'true'
-  if (word === 'null') return null
-  const isInteger = /^(?:0|[1-9]\d{0,18}|[-+]\d{1,19})$/.test(text) && BigInt.asIntN(64, BigInt(text)) === BigInt(text)
-  return isInteger ? int64(BigInt(text)) : text
-}
-
 /**
  * Sets the value at a path in place, and returns the container. Creates missing maps and lists, and pads lists with
  * nulls.
@@ -91,41 +84,10 @@ function setAt(container: Value | undefined, [step, ...rest]: Path, value: Value
   return list
 }
 
-/**
- * Applies a --set argument such as "a.b[0]=1,c={x,y}" to `values`, like Helm's strvals/parser.go. `isString` selects
- * --set-string, which does not convert numbers and booleans.
- */
+/** Applies a --set argument to `values`. `isString` selects --set-string, which does not convert numbers and booleans. */
 export function applySetArgument(values: Dict, text: string, isString: boolean): void {
-  let at = 0
-  let lastDelimiter: string | undefined
-  const readUntil = (delimiters: string): string => {
-    let part = ''
-    for (
-      lastDelimiter = text[at++];
-      lastDelimiter !== undefined && !delimiters.includes(lastDelimiter);
-      lastDelimiter = text[at++]
-    )
-      part += lastDelimiter === '\\' ? (text[at++] ?? '') : lastDelimiter
-    return part
-  }
-  const readScalar = (delimiters: string): Value =>
-    isString ? readUntil(delimiters) : parseScalar(readUntil(delimiters))
-  const failAsInvalid = (): never => failRendering(`--set ${text} is not in the form KEY=VALUE`)
-  while (at < text.length) {
-    const path: (string | number)[] = []
-    do {
-      path.push(readUntil('=[,.') || failAsInvalid())
-      while (lastDelimiter === '[') {
-        path.push(Number(/^\d+$/.exec(readUntil(']'))?.[0] ?? failAsInvalid()))
-        readUntil('=[.')
-      }
-    } while (lastDelimiter === '.')
-    if (lastDelimiter !== '=') failAsInvalid()
-    if (text[at] === '{') {
-      const items: Value[] = []
-      for (at++; lastDelimiter !== '}'; ) items.push(lastDelimiter === undefined ? failAsInvalid() : readScalar(',}'))
-      if (text[at] === ',') at++
-      setAt(values, path, createList(items))
-    } else setAt(values, path, readScalar(','))
-  }
+  // The message omits the argument, because the part that is not a key can be the rest of a password.
+  const assignments =
+    parseSetArgument(text, isString) ?? failRendering('an argument of --set is not in the form KEY=VALUE')
+  for (const { path, value } of assignments) setAt(values, path, value)
 }
