@@ -4,6 +4,7 @@ import { configRules } from './config.ts'
 import { expectRules } from './expect.ts'
 import { helmRules } from './helm.ts'
 import { internalRules } from './internal.ts'
+import { kustomizeRules } from './kustomize.ts'
 import { markerRules } from './markers.ts'
 import type { RulePage } from './rule-page.ts'
 import { suppressionRules } from './suppression.ts'
@@ -17,6 +18,7 @@ export const rulePages: readonly RulePage[] = [
   ...apiServerRules,
   ...yamlRules,
   ...helmRules,
+  ...kustomizeRules,
   ...configRules,
   ...suppressionRules,
   ...internalRules,

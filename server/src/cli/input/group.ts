@@ -28,7 +28,7 @@ export interface FileGroup {
   /** The targets of the configuration, which add to the discovered ones, or of options, which replace them. */
   definitions: readonly TargetDefinition[] | undefined
   input?: SnapshotSettings['input']
-  isPassed?: SnapshotSettings['isPassed']
+  findWorkTree?: SnapshotSettings['findWorkTree']
   testDataSettings?: TestDataSettings | undefined
   pathFromConfiguration?: SnapshotSettings['pathFromConfiguration']
 }
@@ -60,7 +60,7 @@ export function openFileGroup(
     assumeEmpty: group.config?.config.assumeEmpty,
     pathFromConfiguration: group.pathFromConfiguration,
     input: group.input,
-    isPassed: group.isPassed,
+    findWorkTree: group.findWorkTree,
     findDownload: openUserCache(),
   }
   return { group, options, snapshot: createSnapshot(files, settings) }
@@ -81,7 +81,7 @@ export function openGroupsAsCluster(
   const mergedGroup = {
     config: groups[0]?.config,
     input: groups[0]?.input,
-    isPassed: groups[0]?.isPassed,
+    findWorkTree: groups[0]?.findWorkTree,
     testDataSettings: groups[0]?.testDataSettings,
     pathFromConfiguration: groups[0]?.pathFromConfiguration,
     files,

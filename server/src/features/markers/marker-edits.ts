@@ -23,7 +23,6 @@ import {
   type GeneratedRole,
   type LocatedMarker,
   listMarkers,
-  looksGenerated,
   RUN_GENERATOR,
   rulesOfMarkers,
 } from './generated-roles.ts'
@@ -53,9 +52,6 @@ export const editMarkers = (rules: readonly GrantedRule[], generated: Pick<Gener
     ...addToMarkers(rule, marker, file.text()),
   }))
 
-const MISSING_MARKERS =
-  'The role looks like the output of controller-gen, but its markers were not found. If it is generated, also add a marker, or the next run removes the rule.'
-
 /**
  * Returns the manual steps that remain after rules were added to roles, such as running controller-gen. `snapshot` is
  * the state before the edit.
@@ -72,7 +68,6 @@ export function* adviseOnMarkers(
   const chartCopies = yield* findChartCopies(snapshot, options)
   const notes = extensions.flatMap(({ object, rules }) => {
     const generatedRole = findGeneratedRole(object, snapshot)
-    if (!generatedRole && looksGenerated(object, snapshot)) return MISSING_MARKERS
     if (!generatedRole)
       return chartCopies
         .filter(copy => isInChartOf(copy, object))

@@ -9,6 +9,7 @@ import { resolvePath } from '../../workspace/files/paths.ts'
 import { type SourceFile, unreadFile } from '../../workspace/files/source-file.ts'
 import type { TestDataSettings } from '../../workspace/project/test-data.ts'
 import { createSnapshot, type Snapshot, type SnapshotSettings } from '../../workspace/snapshot/snapshot.ts'
+import { mapTargetPaths } from '../../workspace/targets/target.ts'
 import type { ConfigurationFile } from './configurations.ts'
 import { uriNextTo } from './file-kinds.ts'
 
@@ -90,15 +91,4 @@ export function readTargetDefinitions(
     name,
     ...mapTargetPaths(target, toUri),
   }))
-}
-
-/** Returns a copy of a definition in which `mapPath` has converted the paths in "kustomize", "helm" and "values". */
-export function mapTargetPaths<T extends TargetDefinition>(definition: T, mapPath: (path: string) => string): T {
-  const { kustomize, helm, values } = definition
-  return {
-    ...definition,
-    ...(kustomize !== undefined && { kustomize: mapPath(kustomize) }),
-    ...(helm !== undefined && { helm: mapPath(helm) }),
-    ...(values && { values: values.map(mapPath) }),
-  }
 }

@@ -11,9 +11,10 @@ import { folderPath, relativePath, resolvePath } from '../../workspace/files/pat
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { openTarget } from '../../workspace/target-selection/open-target.ts'
 import type { Target } from '../../workspace/targets/target.ts'
+import { mapTargetPaths } from '../../workspace/targets/target.ts'
 import { isObject, readObjectParam, readOptionalTextParam, readTextParam, readUriParam } from '../connection/params.ts'
 import { pathToUri } from '../connection/uri-spelling.ts'
-import { mapTargetPaths, readTargetDefinitions } from '../files/file-groups.ts'
+import { readTargetDefinitions } from '../files/file-groups.ts'
 import {
   type CurrentTarget,
   CurrentTargetRequest,

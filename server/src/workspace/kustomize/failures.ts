@@ -1,66 +1,167 @@
-/** Finds the mistakes for which kustomize rejects a build. */
+/** Finds the mistakes for which kustomize certainly rejects a build. */
 
 import { groupBy } from '../../base/group-by.ts'
-import { type Gap, IN_ALL_NAMESPACES, IN_TARGET } from '../../cluster/gap.ts'
+import { type Gap, type GapScope, IN_ALL_NAMESPACES, IN_TARGET, remoteSourceOf } from '../../cluster/gap.ts'
 import { CLUSTER_WIDE_KINDS } from '../../cluster/network-policy-kinds.ts'
+import { canDifferInStructure, type KubernetesObject, type WrittenSpan } from '../../objects/object.ts'
+import { createReader } from '../../objects/struct-reader.ts'
+import { spanOfPlace } from '../../yaml/locate.ts'
+import { atKey, atValue, type Place } from '../../yaml/path.ts'
+import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { formatFolderTitle, resolvePath } from '../files/paths.ts'
-import type { Kustomization } from '../project/kustomization.ts'
+import {
+  type Kustomization,
+  listKustomizationInputs,
+  listPathItems,
+  TRANSFORMER_FIELDS,
+} from '../project/kustomization.ts'
 import type { Project } from '../project/project.ts'
 import { identifyInCluster } from '../targets/conflicts.ts'
 import { type Build, createGapForSource, type Resource, readObjectName } from '../targets/resource.ts'
-import { applyPatch, findMissingPatchTarget, type Patch } from './patches.ts'
+import { canFieldMatter } from './field-effects.ts'
+import { applyPatch, findMissingPatchTarget } from './patches.ts'
+import type { Patch } from './read-patches.ts'
+
+interface Rejection {
+  /** "it has Role web twice" */
+  mistake: string
+  source: WrittenSpan
+}
+
+/** One kustomization's part of a build. */
+interface BuildStep {
+  /** What it includes, before its own changes. */
+  input: Build
+  resources: readonly Resource[]
+  mergePatches: readonly Patch[]
+  /** The folders of the kustomization and of those that include it. */
+  parents: readonly string[]
+  /** A patch or field that was not read can have changed any object. */
+  hasUnknownChange: boolean
+}
+
+const WITHOUT_OBJECTS: GapScope = { ...IN_TARGET, kinds: [] }
+
+const locate = (object: KubernetesObject, place: Place): WrittenSpan => ({
+  object,
+  span: spanOfPlace(object.document.root, place),
+})
+
+const toGap = (folder: string, { mistake, source }: Rejection, scope = WITHOUT_OBJECTS): Gap =>
+  createGapForSource(
+    `${formatFolderTitle(folder)}, which kustomize rejects (${mistake})`,
+    { type: 'rejected', folder, mistake, source },
+    scope,
+  )
+
+/** Finds the first mistake in a kustomization's own resources and patches. */
+export function findBuildFailures(kustomization: Kustomization, project: Project, step: BuildStep): Gap[] {
+  const { folder } = kustomization
+  const { input, resources, mergePatches, parents, hasUnknownChange } = step
+  // A remote resource only adds objects, whereas any other gap can be a component that changes them.
+  const areObjectsKnown = input.gaps.every(
+    gap => gap.cause.type === 'rejected' || remoteSourceOf(gap)?.type === 'resources',
+  )
+  const rejection =
+    findRepeatedResource(kustomization, project) ??
+    (input.gaps.length > 0 ? undefined : findMissingTarget(mergePatches, input.resources, folder)) ??
+    (areObjectsKnown && !hasUnknownChange
+      ? findFailedOperation(resources, folder, () => evaluatesAllFields(parents, project))
+      : undefined) ??
+    findDuplicateObject(resources, kustomization)
+  return rejection ? [toGap(folder, rejection)] : []
+}
+
+/** Like `findBuildFailures`, for the patches that a HelmRelease in the file `path` applies to its chart's objects. */
+export function findPostRendererFailures({ resources, gaps }: Build, path: string): Gap[] {
+  const rejection = gaps.length > 0 ? undefined : findFailedOperation(resources, path, () => true)
+  return rejection ? [toGap(path, rejection)] : []
+}
+
+/** A file or folder without objects can be listed twice. */
+function findRepeatedResource(kustomization: Kustomization, project: Project): Rejection | undefined {
+  const hasObjects = (path: string) =>
+    project.kustomizationAt(path)?.resources.length ||
+    project.documentsAt(path).some(({ document }) => document.document.root?.type === 'mapping')
+  const items = project.kustomizationAt(kustomization.folder)
+    ? listPathItems(kustomization, ['resources', 'bases'])
+    : []
+  const [repeated] = [...groupBy(items, ({ path }) => path).values()].flatMap(([, second]) =>
+    second && hasObjects(second.path) ? second : [],
+  )
+  return (
+    repeated && {
+      mistake: `it lists ${formatFolderTitle(repeated.path)} twice`,
+      source: locate(kustomization.object, atValue(repeated.at)),
+    }
+  )
+}
 
 /**
- * Returns the first object that a patch names but the build lacks. Patches are replayed in order, because an earlier
+ * Finds the first patch that names an object which the build lacks. Patches are replayed in order, because an earlier
  * patch can rename an object.
  */
 function findMissingTarget(
   patches: readonly Patch[],
   resources: readonly Resource[],
   folder: string,
-): string | undefined {
+): Rejection | undefined {
   if (patches.every(patch => findMissingPatchTarget(patch, resources) === undefined)) return undefined
   let patchedResources = resources
   for (const patch of patches) {
     const missingObject = findMissingPatchTarget(patch, patchedResources)
-    if (missingObject !== undefined) return missingObject
+    if (missingObject !== undefined && !hasPlaceholder(missingObject))
+      return {
+        mistake: `a patch is for ${missingObject}, which it does not have`,
+        source: locate(patch.listedIn, atValue(patch.item.path)),
+      }
     patchedResources = patchedResources.flatMap(resource => applyPatch(resource, patch, folder) ?? [])
   }
   return undefined
 }
 
-/**
- * Finds the first mistake that makes kustomize reject the build: a patch for a missing object, or a duplicate object.
- * Missing objects are not reported if the build has a gap, which may contain them.
- */
-export function findBuildFailures(
-  kustomization: Kustomization,
-  { resources, gaps }: Build,
-  patchedResources: readonly Resource[],
-  mergePatches: readonly Patch[],
-): Gap[] {
-  const missingObject = gaps.length > 0 ? undefined : findMissingTarget(mergePatches, resources, kustomization.folder)
-  // Skip objects with unknown changes, which may have been renamed.
-  const comparableResources = patchedResources.filter(
+/** Finds the first operation of a JSON patch in `folder` that fails on an object whose fields are all known. */
+function findFailedOperation(
+  resources: readonly Resource[],
+  folder: string,
+  areAllFieldsEvaluated: () => boolean,
+): Rejection | undefined {
+  for (const resource of resources) {
+    const failed = resource.appliedPatches?.find(({ hasFailed }) => hasFailed)
+    if (failed?.folder !== folder || !failed.isObjectKnown || resource.optional !== undefined) continue
+    const { operation = '', listedIn, at } = failed
+    if (hasPlaceholder(operation) || resource.hash !== undefined || canDifferInStructure(resource.object)) continue
+    if (!canFieldMatter(resource, operation.replace(/^\w* /, '')) && !areAllFieldsEvaluated()) continue
+    const name = createReader(failed.root, []).struct('metadata')?.text('name')
+    const mistake = `the patch "${operation}" does not apply to ${resource.object.kind} ${name}`
+    return { mistake, source: locate(listedIn, atValue(at)) }
+  }
+  return undefined
+}
+
+/** These fields of a kustomization are not evaluated for the fields of objects that no answer reads. */
+const PARTLY_EVALUATED = ['replacements', 'transformers', 'configurations', 'vars']
+
+function evaluatesAllFields(folders: readonly string[], { kustomizationAt, filesFor }: Project): boolean {
+  const inputs = folders.flatMap(folder => kustomizationAt(folder) ?? []).flatMap(filesFor)
+  const kustomizations = inputs.filter(input => typeof input === 'object' && 'folder' in input)
+  return kustomizations.every(({ object }) => !PARTLY_EVALUATED.some(key => createReader(object.root, []).given(key)))
+}
+
+/** Objects with unknown changes are skipped, because they may have been renamed. */
+function findDuplicateObject(resources: readonly Resource[], { object }: Kustomization): Rejection | undefined {
+  const comparable = resources.filter(
     ({ optional, object }) => optional === undefined && object.changedBy === undefined,
   )
-  const duplicateTitles = [...groupBy(comparableResources, identifyInBuild)].flatMap(([identity, [first, second]]) =>
-    identity !== undefined && first && second ? `${first.object.kind} ${readObjectName(first.object).name}` : [],
+  const [duplicate] = [...groupBy(comparable, identifyInBuild)].flatMap(([identity, [, second]]) =>
+    identity !== undefined && second ? second.object : [],
   )
-  const causes = [
-    ...(missingObject === undefined ? [] : [`a patch is for ${missingObject}, which it does not have`]),
-    ...duplicateTitles.map(title => `it has ${title} twice`),
-  ]
-  const { folder } = kustomization
-  return causes
-    .slice(0, 1)
-    .map(mistake =>
-      createGapForSource(
-        `${formatFolderTitle(folder)}, which kustomize rejects (${mistake})`,
-        { type: 'rejected', folder, mistake },
-        { ...IN_TARGET, kinds: [] },
-      ),
-    )
+  return (
+    duplicate && {
+      mistake: `it has ${duplicate.kind} ${readObjectName(duplicate).name} twice`,
+      source: locate(object, atKey(['resources'])),
+    }
+  )
 }
 
 /**
@@ -72,6 +173,32 @@ function identifyInBuild({ object, namespace }: Resource): string | undefined {
   return identity && CLUSTER_WIDE_KINDS.includes(object.kind ?? '') ? `${identity} ${namespace}` : identity
 }
 
+/** Returns a gap for each patch file that is not among the files. Only the host can tell whether it exists. */
+export function findMissingPatchFiles(kustomization: Kustomization, project: Project): Gap[] {
+  const isMissing = (path: string) => !project.has(path) && !project.kustomizationAt(path) && !hasPlaceholder(path)
+  if (!kustomization.patches.some(isMissing)) return []
+  return listPathItems(kustomization, TRANSFORMER_FIELDS).flatMap(({ path, at }) => {
+    const cause = { type: 'missing', path, listedAt: locate(kustomization.object, atValue(at)) } as const
+    const gap = createGapForSource(formatFolderTitle(path), cause, WITHOUT_OBJECTS)
+    return isMissing(path) ? { ...gap, reason: `the patch ${formatFolderTitle(path)}` } : []
+  })
+}
+
+/** Returns the gap for a kustomization that is among its own `parents`. kustomize does not follow an item in a comment. */
+export function createCycleGap({ folder }: Kustomization, parents: readonly string[], project: Project): Gap {
+  const members = parents.slice(parents.indexOf(folder)).flatMap(path => project.kustomizationAt(path) ?? [])
+  const isReal = members.every((member, i) =>
+    listKustomizationInputs(member).includes(members[i + 1]?.folder ?? folder),
+  )
+  const last = members.at(-1)
+  const items = last && isReal ? listPathItems(last, ['resources', 'bases', 'components', 'transformers']) : []
+  const item = items.find(({ path }) => path === folder)
+  const title = formatFolderTitle(folder)
+  if (!last || !item) return createGapForSource(`${title} (which includes itself)`, { type: 'unsupported' })
+  const mistake = last.folder === folder ? 'it includes itself' : `it includes ${title}, which includes it`
+  return toGap(last.folder, { mistake, source: locate(last.object, atValue(item.at)) }, IN_TARGET)
+}
+
 /**
  * Returns a gap if a kustomization has a syntax error. kustomize rejects such a file, and the parser's error recovery
  * is only a guess.
@@ -81,8 +208,9 @@ export function findKustomizationSyntaxError({ folder, object }: Kustomization, 
   if (!problem) return undefined
   const place = `${formatFolderTitle(resolvePath(object.uri))}:${object.toRange(problem).start.line + 1}`
   const source = `${place}, which is invalid YAML (${problem.message})`
+  const mistake = { type: 'syntax', description: problem.message, source: { object, span: problem } } as const
   return {
-    ...createGapForSource(source, { type: 'failure' }, IN_ALL_NAMESPACES),
+    ...createGapForSource(source, { type: 'failure', mistake }, IN_ALL_NAMESPACES),
     id: `invalid ${folder} ${problem.message}`,
   }
 }

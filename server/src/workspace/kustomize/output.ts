@@ -7,7 +7,7 @@ import { isDeepTree } from '../../yaml/deep.ts'
 import { keyName } from '../../yaml/key.ts'
 import type { Node } from '../../yaml/tree.ts'
 import { type Build, type Resource, withRoot, withUnknownChange } from '../targets/resource.ts'
-import { canFieldMatter } from './patches.ts'
+import { canFieldMatter } from './field-effects.ts'
 import { createReferenceUpdater, serializeRenamings } from './references.ts'
 
 /**

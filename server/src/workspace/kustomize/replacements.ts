@@ -12,9 +12,10 @@ import { resolvePlainScalar } from '../../yaml/resolve.ts'
 import type { Node, SequenceNode } from '../../yaml/tree.ts'
 import { nodeToValue } from '../../yaml/value.ts'
 import { type Resource, withNameForgotten, withRoot, withUnknownChange } from '../targets/resource.ts'
+import { canFieldMatter } from './field-effects.ts'
 import { MAX_PATH_LENGTH } from './json-patch.ts'
 import { isPatchTarget } from './patch-target.ts'
-import { canFieldMatter, type Patch } from './patches.ts'
+import { type Patch, withPatchRecorded } from './read-patches.ts'
 
 /** Applies one item of "replacements" to all resources. `folder` is the kustomization's folder. */
 export function applyReplacements(resources: readonly Resource[], patch: Patch, folder: string): readonly Resource[] {
@@ -133,6 +134,11 @@ function replaceTargets(
     if (isSelected === false) continue
     const paths = patchTarget.given('fieldPaths') ? patchTarget.texts('fieldPaths') : ['metadata.name']
     for (const path of paths) {
+      currentResource = withPatchRecorded(currentResource, origin.patch, {
+        folder: origin.folder,
+        operation: path,
+        paths: [splitPath(path).map(step => (/^\d+$/.test(step) ? Number(step) : step))],
+      })
       const updatedResource =
         isSelected && value
           ? withField(currentResource, splitPath(path), value, structAt(patchTarget, 'options'), origin)

@@ -1,12 +1,14 @@
 import { createReader, type StructReader } from '../../objects/struct-reader.ts'
 import { type Resource, withRoot, withUnknownChange } from '../targets/resource.ts'
+import { canFieldMatter } from './field-effects.ts'
 import { readFieldSpec } from './field-specs.ts'
 import { readImageChange, withChangedImages } from './images.ts'
 import { withMetadata } from './labels.ts'
 import { withAffixes } from './names.ts'
 import { applyNamespaceTransformer } from './namespace-transformer.ts'
 import { isPatchTarget } from './patch-target.ts'
-import { applyPatch, canFieldMatter, type Patch, readPatchOfTransformer } from './patches.ts'
+import { applyPatch } from './patches.ts'
+import { type Patch, readPatchOfTransformer } from './read-patches.ts'
 
 /**
  * These transformers only change replica counts and the names of generated objects, unless "fieldSpecs" names other

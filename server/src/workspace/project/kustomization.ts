@@ -5,10 +5,11 @@ import type { Reuse } from '../../base/reuse.ts'
 import type { Gap } from '../../cluster/gap.ts'
 import type { AddedLabels, KubernetesObject } from '../../objects/object.ts'
 import type { SourceDocument } from '../../objects/source-documents.ts'
-import type { StructReader } from '../../objects/struct-reader.ts'
+import { createReader, type StructReader } from '../../objects/struct-reader.ts'
 import { createTextObject } from '../../objects/text-object.ts'
 import { documentAsObject } from '../../objects/whole-object.ts'
 import type { Change } from '../../yaml/change.ts'
+import type { Path } from '../../yaml/path.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { nodeToValue } from '../../yaml/value.ts'
 import { resolvePath } from '../files/paths.ts'
@@ -135,6 +136,14 @@ const readLocalPaths = (list: unknown, uri: string): string[] =>
     const path = typeof item === 'string' ? item : asText(asRecord(item).path)
     return path === '' || path.includes('\n') || REMOTE.test(path) ? [] : [resolvePath(uri, `../${path}`)]
   })
+
+/** Lists the items of these fields that name a local file or folder, with their places. */
+export function listPathItems({ object }: Kustomization, keys: readonly string[]): { path: string; at: Path }[] {
+  const fields = createReader(object.root, [])
+  return keys
+    .flatMap(key => fields.items(key))
+    .flatMap(({ node, path: at }) => readLocalPaths([nodeToValue(node)], object.uri).map(path => ({ path, at })))
+}
 
 /** Lists the gaps for a kustomization's remote resources and components. */
 function listRemoteGaps(field: (key: string) => unknown, object: KubernetesObject): Gap[] {

@@ -25,3 +25,7 @@ export function findTestFolder(path: string, { repository, namedPaths = [] }: Te
   if (folder === undefined) return undefined
   return namedPaths.some(named => isInsideFolder(named, folder) && isInsideFolder(path, named)) ? undefined : folder
 }
+
+/** chart-testing looks for test values in ci/. */
+export const isTestValuesFile = (path: string, settings: TestDataSettings): boolean =>
+  /(?:^|\/)ci\/[^/]*$/.test(path) || findTestFolder(path, settings) !== undefined

@@ -5,6 +5,7 @@ import type { ChartFile, Release } from '../../helm/model/types.ts'
 import type { Chart } from '../../helm/render/chart.ts'
 import { type AddedLabels, createKubernetesObject, isFinalObject, type KubernetesObject } from '../../objects/object.ts'
 import { createReader } from '../../objects/struct-reader.ts'
+import type { Path } from '../../yaml/path.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
 import { formatFolderTitle } from '../files/paths.ts'
 
@@ -33,6 +34,26 @@ export interface Resource {
   optional?: string
   /** The assumptions made to build the object. Answers that read the object list them. */
   assumptions?: readonly string[]
+  /** The patches that have selected it, in order. An edit must keep them as they are. */
+  appliedPatches?: readonly AppliedPatch[] | undefined
+}
+
+/** A merge patch, an operation of a JSON patch, or a field of a replacement, as it was applied to one object. */
+export interface AppliedPatch {
+  /** The object that lists the patch, at the path `at`. */
+  listedIn: KubernetesObject
+  at: Path
+  /** The folder of the kustomization that applies it. */
+  folder: string
+  /** The patched object just before. */
+  root: MappingNode
+  /** "replace /rules/3/verbs", or the field of a replacement. */
+  operation?: string
+  /** The places in `root` that the operation refers to. */
+  paths?: readonly Path[]
+  hasFailed?: boolean
+  /** False if the object already had an unknown change, so that kustomize can see other fields. */
+  isObjectKnown: boolean
 }
 
 /** The output of `kubectl kustomize` for a folder, as far as it can be computed from the files. */

@@ -37,12 +37,12 @@ function appendRule(role: IndexedRole, rule: GrantedRule): Change {
 }
 
 /**
- * Returns the index after the first rule for the same resource or API group. In a template, the new rule then shares
- * that rule's conditions.
+ * In a template, returns the index after the first rule for the same resource or API group, so that the new rule shares
+ * that rule's conditions. Elsewhere it goes last, because a patch can name a rule by its index.
  */
 function findPositionAfterNeighbor(role: IndexedRole, rule: GrantedRule): number | undefined {
   const [neighbor] = [...rulesOnResource(role, rule, true), ...rulesOnGroup(role.model, rule)]
-  return neighbor && neighbor.index + 1
+  return neighbor && isTemplateOutput(role.object) ? neighbor.index + 1 : undefined
 }
 
 /** The position at which controller-gen would write the rule; undefined unless the role has its layout. */

@@ -1,0 +1,21 @@
+import type { RulePage } from './rule-page.ts'
+
+export const kustomizeRules: readonly RulePage[] = [
+  {
+    id: 'kustomize/build-fails',
+    severity: 'error',
+    docs: {
+      finds: 'A kustomization that kustomize cannot build.',
+      why: [
+        'kustomize prints nothing if one step of a build fails, so none of its objects are applied. The cause is often in another folder: a base changes, and the patch of one overlay no longer fits.',
+        'The rule reports a JSON patch that does not apply, a patch for an object that the build lacks, a missing patch file, a resource that is listed twice, two objects with the same name, kustomizations that include each other, and a syntax error in a kustomization. It also checks the patches that Flux or Argo CD adds.',
+      ].join('\n\n'),
+      exceptions: [
+        'A resource, a component or the input of a generator is missing, because scripts often create those. "whichrule check" names it in a note.',
+        'Git ignores the missing patch file.',
+        'The patched object has an unknown change, or has a kind that Whichrule does not read.',
+        'The kustomization is test data.',
+      ],
+    },
+  },
+]

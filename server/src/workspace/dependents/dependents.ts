@@ -1,0 +1,140 @@
+/** Finds every build that uses some files, also outside of the paths that a command was given or an editor has open. */
+
+import type { TargetDefinition } from '../../api/target.ts'
+import { distinctBy } from '../../base/distinct-by.ts'
+import { isGoFile } from '../../base/file-names.ts'
+import { groupBy } from '../../base/group-by.ts'
+import { memoize, memoizeByJson } from '../../base/memoize.ts'
+import { mapTask, onceTask, type Task } from '../../base/task.ts'
+import { resolvePath } from '../files/paths.ts'
+import { fileOfText, type SourceFile, withUri } from '../files/source-file.ts'
+import type { WorkTree } from '../files/work-tree.ts'
+import type { TargetFiles, Targets } from '../snapshot/find-targets.ts'
+import { createSnapshot, type Snapshot, withDiscoveredTargets } from '../snapshot/snapshot.ts'
+import { isEnabled, mapTargetPaths } from '../targets/target.ts'
+import { type ReferenceGraph, readReferenceGraph, selectDependentFiles } from './select-files.ts'
+
+/** Some of the builds that use a file of the asked snapshot. */
+export interface Dependents {
+  /** The asked snapshot with all its targets, or a part of a repository whose URIs are paths from its root. */
+  snapshot: Snapshot
+  /** Converts a URI or path of the asked snapshot to that in `snapshot`. */
+  toOwn(uri: string): string
+  toAsked(uri: string): string
+}
+
+/** Returns the builds of the asked snapshot, and then those of each repository that has further ones. */
+export type FindDependents = (uris: readonly string[]) => Task<Dependents[]>
+
+/** Creates the search for one command or request. It lists a repository once, when that is first needed. */
+export function createDependentsFinder(asked: Snapshot): FindDependents {
+  const inAsked: Dependents = { snapshot: withDiscoveredTargets(asked), toOwn: uri => uri, toAsked: uri => uri }
+  const searchIn = memoize((workTree: WorkTree) => {
+    const readGraph = onceTask(() => readReferenceGraph(listCurrentFiles(asked, workTree)))
+    return memoizeByJson((names: readonly string[]) =>
+      onceTask(function* () {
+        return openDependents(names, yield* readGraph(), asked, workTree)
+      }),
+    )
+  })
+  return function* (uris) {
+    const byWorkTree = groupBy(uris, uri => asked.settings.findWorkTree?.(uri))
+    const further = yield* mapTask(byWorkTree, function* ([workTree, urisInTree]) {
+      if (!workTree) return []
+      // Without Git, the folder can be a home folder, and Flux and Argo CD cannot read it.
+      const mayBeUsed = (uri: string) =>
+        !isGoFile(uri) && (workTree.hasGit || !asked.project().isPlain(resolvePath(uri)))
+      const names = urisInTree.filter(mayBeUsed).flatMap(uri => workTree.nameOf(uri) ?? [])
+      return (names.length > 0 && (yield* searchIn(workTree)(names.toSorted())())) || []
+    })
+    return [inAsked, ...further.flat()]
+  }
+}
+
+/** Lists the repository's files. Those that the snapshot has read keep their text, because an edit is for that text. */
+function listCurrentFiles(asked: Snapshot, workTree: WorkTree): SourceFile[] {
+  const askedFiles = [...asked.files.values()].flatMap(file => {
+    const name = file.outputOf || file.unreadReason !== undefined ? undefined : workTree.nameOf(file.uri)
+    return name === undefined ? [] : withUri(file, name)
+  })
+  return distinctBy([...askedFiles, ...workTree.listFiles()], ({ path }) => path)
+}
+
+/** Returns undefined if the asked snapshot has all builds. */
+function openDependents(
+  names: readonly string[],
+  graph: ReferenceGraph,
+  asked: Snapshot,
+  workTree: WorkTree,
+): Dependents | undefined {
+  const askedUris = new Map(Array.from(asked.files.keys(), uri => [workTree.nameOf(uri), uri]))
+  const toOwn = (uri: string) => workTree.nameOf(uri) ?? uri
+  const { targets = [], only, ...settings } = asked.settings
+  const askedDefinitions = targets.map(definition => identifyDefinition(mapTargetPaths(definition, toOwn)))
+  const selected = selectDependentFiles(names, graph)
+  const hasAllBuilds =
+    only !== 'selected' &&
+    selected.definitions.every(definition => askedDefinitions.includes(identifyDefinition(definition))) &&
+    // A path that leaves the current folder and comes back does not match the name of its file.
+    selected.files.every(({ uri }) => askedUris.get(uri)?.startsWith('../') === false)
+  if (hasAllBuilds) return undefined
+  const files = selected.files.map(file => withUri(file, file.uri)).sort((a, b) => (a.uri < b.uri ? -1 : 1))
+  const snapshot = createSnapshot(files, {
+    ...settings,
+    ...AT_ROOT,
+    namedPaths: settings.namedPaths?.map(toOwn),
+    targets: selected.definitions.length > 0 ? selected.definitions : undefined,
+  })
+  return { snapshot, toOwn, toAsked: name => askedUris.get(name) ?? workTree.uriOf(name) }
+}
+
+const AT_ROOT = {
+  repository: '',
+  root: undefined,
+  input: 'folders',
+  findWorkTree: undefined,
+  chosenNamespace: undefined,
+} as const
+
+const identifyDefinition = ({ name, helm, kustomize }: TargetDefinition): string =>
+  JSON.stringify([name, helm, kustomize])
+
+/** Returns the builds with new texts, which have the URIs of the asked snapshot. */
+export const withEditedTexts = ({ snapshot, toOwn }: Dependents, texts: ReadonlyMap<string, string>): Snapshot =>
+  texts.size === 0
+    ? snapshot
+    : snapshot.withFiles(
+        Array.from(
+          texts,
+          ([uri, text]) => [toOwn(uri), fileOfText({ uri: toOwn(uri), text }, snapshot.settings)] as const,
+        ),
+      )
+
+/** Lists the targets that are built from one of these files of the asked snapshot. The charts are not rendered. */
+export function* listDependentTargets(
+  { snapshot, toOwn }: Dependents,
+  uris: readonly string[],
+): Task<Pick<Targets, 'built' | 'charts'>> {
+  const { built, charts } = yield* snapshot.targets()
+  const paths = uris.map(uri => resolvePath(toOwn(uri)))
+  const hasFile = ({ files }: TargetFiles) => paths.some(path => files.has(path))
+  return { built: built.filter(hasFile), charts: charts.filter(hasFile) }
+}
+
+/** Names the overlays, charts and entry points that use these files, and says whether the asked snapshot lacks any of them. */
+export function* nameDependents(
+  uris: readonly string[],
+  findDependents: FindDependents,
+): Task<{ names: string[]; hasFurther: boolean }> {
+  const byPart = yield* mapTask(yield* findDependents(uris), function* (dependents) {
+    const { built, charts } = yield* listDependentTargets(dependents, uris)
+    // A values file with rules looks like a manifest without a kind.
+    const applied = built.filter(target => isEnabled(target) && target.resources.some(({ object }) => object.kind))
+    return [...applied, ...charts].map(({ path }) => ({ path, name: dependents.snapshot.nameOf(path), dependents }))
+  })
+  const [asked = [], ...others] = byPart
+  const isAsked = ({ path, dependents }: (typeof asked)[number]) =>
+    asked.some(known => [known.path, dependents.toOwn(known.path)].includes(path))
+  const hasFurther = !others.flat().every(isAsked)
+  return { names: (hasFurther ? others.flat() : asked).map(({ name }) => name).sort(), hasFurther }
+}

@@ -1,0 +1,74 @@
+/** Compares what the patches of a build do before and after an edit. */
+
+import { groupBy } from '../../base/group-by.ts'
+import { mapVersions, type Versions } from '../../objects/changes.ts'
+import { nodeAt } from '../../yaml/locate.ts'
+import type { Path } from '../../yaml/path.ts'
+import type { MappingNode } from '../../yaml/tree.ts'
+import { nodeToValue } from '../../yaml/value.ts'
+import type { AppliedPatch, Resource } from '../targets/resource.ts'
+
+export interface ChangedPatch {
+  /** 'moved': it names an item by its index, and another item is there now. */
+  change: 'fails' | 'moved' | 'detached' | 'attached'
+  patch: AppliedPatch
+  /** The patched object. It is from before the edit, unless the edit has added it. */
+  resource: Resource
+}
+
+/** Finds the first patch that an edit has turned to something else. `resources` are those that one build has from one file. */
+export function findChangedPatch(resources: Versions<readonly Resource[]>): ChangedPatch | undefined {
+  const { before, after } = resources
+  const byName = groupBy(before, identifyAsWritten)
+  // A fix or a rename keeps the order of the objects, and an edit that adds one keeps their names.
+  const changes = after.map((resource, i) =>
+    comparePatches(
+      before.length === after.length ? before[i] : byName.get(identifyAsWritten(resource))?.shift(),
+      resource,
+    ),
+  )
+  return changes.find(change => change !== undefined)
+}
+
+const identifyAsWritten = ({ names: [written] }: Resource): string => JSON.stringify(written)
+
+const identifyPatch = ({ listedIn, at, operation }: AppliedPatch): string =>
+  JSON.stringify([listedIn.uri, at, operation])
+
+function comparePatches(old: Resource | undefined, now: Resource): ChangedPatch | undefined {
+  const { appliedPatches: oldPatches = [] } = old ?? {}
+  const { appliedPatches: newPatches = [] } = now
+  // The patches of a broken object have no effect that could be kept.
+  if (oldPatches.some(({ hasFailed }) => hasFailed) || old?.object.document.problems.length) return undefined
+  const failed = newPatches.find(({ hasFailed }) => hasFailed)
+  if (failed) return { change: 'fails', patch: failed, resource: old ?? now }
+  if (!old) return undefined
+  const unmatched = groupBy(newPatches, identifyPatch)
+  for (const patch of oldPatches) {
+    const counterpart = unmatched.get(identifyPatch(patch))?.shift()
+    if (!counterpart) return { change: 'detached', patch, resource: old }
+    const roots = { before: patch.root, after: counterpart.root }
+    if (patch.paths?.some((path, i) => hasMovedItem(roots, { before: path, after: counterpart.paths?.[i] ?? [] })))
+      return { change: 'moved', patch, resource: old }
+  }
+  // A fix of the apiVersion or kind can rightly bring back the patches that were written for an object.
+  const [attached] = old.names[0]?.name === now.names[0]?.name ? [] : [...unmatched.values()].flat()
+  return attached && { change: 'attached', patch: attached, resource: old }
+}
+
+/** Whether an index in a path names another item than before. */
+function hasMovedItem(roots: Versions<MappingNode>, paths: Versions<Path>): boolean {
+  return paths.before.some((before, depth) => {
+    const after = paths.after[depth]
+    if (typeof before !== 'number' || typeof after !== 'number') return false
+    const lists = mapVersions(version => {
+      const list = nodeAt(roots[version], paths[version].slice(0, depth))
+      return list?.type === 'sequence' ? list.items.map(({ value }) => JSON.stringify(nodeToValue(value))) : []
+    })
+    return lists.before[before] !== lists.after[after] && !(before === after && isEditedInPlace(lists))
+  })
+}
+
+/** Whether no item of a list was removed or has another index. Items may have been changed, or added at the end. */
+const isEditedInPlace = ({ before, after }: Versions<readonly string[]>): boolean =>
+  after.length >= before.length && before.every((item, i) => item === after[i] || !after.includes(item))

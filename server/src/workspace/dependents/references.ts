@@ -1,0 +1,112 @@
+/** Finds by text, without building anything, which files and folders the builds of a repository refer to. */
+
+import type { TargetDefinition } from '../../api/target.ts'
+import { fileNameOfPath, folderOfPath, isChartFile, isKustomization } from '../../base/file-names.ts'
+import { groupBy } from '../../base/group-by.ts'
+import { CONFIG_FILE } from '../../config/config.ts'
+import { readConfig } from '../../config/read-config.ts'
+import { ruleIds } from '../../rules/index.ts'
+import { mayHaveEntryPoint } from '../files/deployers.ts'
+import { joinPath, listAncestorFolders, listFolders } from '../files/paths.ts'
+import type { SourceFile } from '../files/source-file.ts'
+import { listBuildReferences } from '../project/generator-inputs.ts'
+import { readKustomizationFile } from '../project/project.ts'
+import { mapTargetPaths } from '../targets/target.ts'
+
+/** The files of a repository, by their paths from its root. */
+export interface RepositoryIndex {
+  files: ReadonlyMap<string, SourceFile>
+  /** The direct children of each folder. */
+  folders: ReadonlyMap<string, readonly string[]>
+  filesByName: ReadonlyMap<string, readonly SourceFile[]>
+  charts: ReadonlySet<string>
+  kustomizations: ReadonlySet<string>
+}
+
+/** A reference that no build follows only costs time, so a doubtful one counts. */
+export interface Reference {
+  path: string
+  /** True if everything below a folder is used, and not only its kustomization. */
+  isRecursive: boolean
+}
+
+export function indexRepository(files: readonly SourceFile[]): RepositoryIndex {
+  const paths = files.map(({ path }) => path)
+  return {
+    files: new Map(files.map(file => [file.path, file])),
+    folders: listFolders(paths),
+    filesByName: groupBy(files, ({ path }) => fileNameOfPath(path)),
+    charts: new Set(paths.filter(isChartFile).map(folderOfPath)),
+    kustomizations: new Set(paths.filter(isKustomization).map(folderOfPath)),
+  }
+}
+
+export const isYamlPath = (path: string): boolean => /\.ya?ml$/i.test(path)
+
+/** Lists what a kustomization, a chart's dependencies or an application in this file can read. */
+export function listReferences(file: SourceFile, index: RepositoryIndex): Reference[] {
+  if (!isYamlPath(file.path) && !isKustomization(file.path)) return []
+  const paths = [
+    ...readKustomizationFile(file)
+      .flatMap(listBuildReferences)
+      .map(({ path }) => path),
+    ...listLocalDependencies(file),
+  ]
+  return [...paths.map(path => ({ path, isRecursive: false })), ...listApplicationPaths(file, index)]
+}
+
+const hasDependencies = (path: string): boolean => isChartFile(path) || fileNameOfPath(path) === 'requirements.yaml'
+
+const listLocalDependencies = (file: SourceFile): string[] =>
+  hasDependencies(file.path)
+    ? Array.from(file.text().matchAll(/file:\/\/([^\s"',}]+)/g), ([, path]) => joinPath(file.path, `../${path}`))
+    : []
+
+/** Lists the charts next to a chart that can stand in for one of its dependencies. */
+export function listStandIns(file: SourceFile, { charts }: RepositoryIndex): string[] {
+  const names = hasDependencies(file.path) ? file.text().matchAll(/name: *["']?([\w.-]+)/g) : []
+  return Array.from(names, ([, name]) => joinPath(file.path, `../../${name}`)).filter(folder => charts.has(folder))
+}
+
+export const mayHaveApplication = (text: string): boolean =>
+  mayHaveEntryPoint(text) || text.includes('helm.toolkit.fluxcd.io/v')
+
+/** Outside of an application, a folder can be in the values of a chart that prints one, or in a patch for one. */
+const FOLDER_VALUE = /\b(?:path|value)["']?: *["']?((?:\.\/)?\w[\w.-]*\/[\w./-]+|\.\/[\w.-]+)/g
+
+/** A word that is not a key. */
+const WORD = /[^\s"',[\]]+(?<!:)(?=[\s"',[\]]|$)/g
+
+/**
+ * Flux and Argo CD name a folder from the root of a repository, which can be any folder above the file. They name a values
+ * file from several places, so its name is enough.
+ */
+function listApplicationPaths(file: SourceFile, index: RepositoryIndex): Reference[] {
+  const text = file.text()
+  const isApplication = mayHaveApplication(text)
+  const words = new Set(
+    isApplication ? text.match(WORD) : Array.from(text.matchAll(FOLDER_VALUE), ([, word = '']) => word),
+  )
+  const roots = words.size > 0 ? listAncestorFolders(file.path) : []
+  return [...words].flatMap(word => {
+    const namedFiles = isApplication && isYamlPath(word) ? (index.filesByName.get(fileNameOfPath(word)) ?? []) : []
+    const [fixedPart = ''] = word.split(/[^/]*[*{$]/)
+    const isPattern = fixedPart !== word
+    const folders = fixedPart === '' ? [] : roots.map(root => joinPath(root, fixedPart))
+    return [
+      ...namedFiles.map(({ path }) => ({ path, isRecursive: false })),
+      ...folders
+        .filter(path => index.folders.has(path))
+        .map(path => ({ path, isRecursive: isPattern || !index.kustomizations.has(path) })),
+    ]
+  })
+}
+
+/** Lists the charts and overlays that the configurations of a repository define, with paths from its root. */
+export function listConfiguredDefinitions({ filesByName }: RepositoryIndex): TargetDefinition[] {
+  return (filesByName.get(CONFIG_FILE) ?? []).flatMap(({ uri, path, text }) =>
+    Object.entries(readConfig({ uri, text: text() }, ruleIds).config.targets ?? {})
+      .filter(([, { context }]) => context === undefined)
+      .map(([name, target]) => ({ name, ...mapTargetPaths(target, written => joinPath(path, `../${written}`)) })),
+  )
+}
