@@ -3,8 +3,10 @@
  * checks whether a fixed list of operations is logged. A policy is a configuration file, not a cluster object, so each
  * policy is evaluated separately.
  */
+
+import { AUDIT_LEVELS } from '../../api/explanation.ts'
 import { completedTask, flatMapTask } from '../../base/task.ts'
-import { deref, fieldsOf } from '../../yaml/fields.ts'
+import { createReader } from '../../objects/struct-reader.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
 import { defineAnalyzer } from '../contract/analyzer.ts'
 import { diffAuditPolicies } from './diff/diff.ts'
@@ -61,12 +63,31 @@ export default defineAnalyzer<AuditPolicy>({
   },
 })
 
-/** Recognizes an audit policy by `rules[].level`, a field that no other Kubernetes kind has. */
+/** With `level`, these are the fields of an audit rule. */
+const RULE_FIELDS = [
+  'users',
+  'userGroups',
+  'verbs',
+  'resources',
+  'namespaces',
+  'nonResourceURLs',
+  'omitStages',
+  'omitManagedFields',
+]
+
+/**
+ * Recognizes an audit policy by `rules[].level`, a field that no other Kubernetes kind has. Linters have it too, so without
+ * apiVersion and kind, a rule needs a real level, and must not have only another tool's fields next to it.
+ */
 function looksLikeAuditPolicy(root: MappingNode): boolean {
-  const rules = deref(fieldsOf(root).get('rules')?.value)
-  if (rules?.type !== 'sequence') return false
-  return rules.items.some(item => {
-    const rule = deref(item.value)
-    return rule?.type === 'mapping' && fieldsOf(rule).get('level') !== undefined
+  const policy = createReader(root, [])
+  const rules = policy.items('rules').flatMap(({ node }) => (node.type === 'mapping' ? createReader(node, []) : []))
+  const hasHeader = policy.keys().some(key => key === 'apiVersion' || key === 'kind')
+  return rules.some(rule => {
+    if (hasHeader) return rule.keys().includes('level')
+    const otherKeys = rule.keys().filter(key => key !== 'level')
+    if (otherKeys.length === 0) return AUDIT_LEVELS.some(level => level === rule.text('level'))
+    const hasLevel = AUDIT_LEVELS.some(level => level.toLowerCase() === rule.text('level').toLowerCase())
+    return hasLevel && otherKeys.some(key => RULE_FIELDS.includes(key))
   })
 }

@@ -1,19 +1,22 @@
 /** Computes what an edit changes besides the requests, in every build that uses one of its files. */
 
 import type { AllowOptions } from '../../api/allow.ts'
-import type { Diff } from '../../api/diff.ts'
+import type { Diff, DiffLocation } from '../../api/diff.ts'
 import type { Request } from '../../api/request.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import { mapTask, type Task } from '../../base/task.ts'
+import { isChart } from '../../workspace/charts/chart-target.ts'
 import {
   type Dependents,
   type FindDependents,
   listDependentTargets,
   withEditedTexts,
 } from '../../workspace/dependents/dependents.ts'
+import { isDeployerKind } from '../../workspace/files/deployers.ts'
 import type { Comparison } from '../diff/comparison.ts'
 import { diffEdit, type EditDiff } from '../diff/diff.ts'
-import { mapDiffLocations, mergeDiffs } from '../diff/merge.ts'
+import { addNewEntries, mapDiffLocations, mergeDiffs } from '../diff/merge.ts'
+import type { NamedRelease } from '../diff/values-files.ts'
 import type { ProposedEdit } from './proposed-edit.ts'
 import { findEditScope, type Question } from './question.ts'
 
@@ -25,45 +28,60 @@ interface EffectSearch {
   findDependents: FindDependents
 }
 
-/** The result leaves out `intendedRequests`. */
+/** What an edit changes besides the requests that it is meant to allow. */
+export interface Effects extends Pick<EditDiff, 'enabled' | 'inQueriedClusters'> {
+  /** Also the changes in disabled templates and with further values files. It can take seconds. */
+  complete(): Task<Diff>
+}
+
 export function* findEffects(
   edit: ProposedEdit,
   search: EffectSearch,
   intendedRequests: readonly Request[],
-): Task<EditDiff> {
+): Task<Effects> {
   const settings = { ...search.options, target: undefined, openFile: undefined }
   const snapshots = { before: search.start.snapshot, after: edit.snapshot }
-  const asked = yield* diffEdit(snapshots, yield* listEditScopePairs(edit, search), intendedRequests, settings)
-  const parts = [{ diff: asked, toAsked: (uri: string) => uri }]
+  const pairs = yield* listEditScopePairs(edit, search)
+  const asked = { ...AS_ASKED, diff: yield* diffEdit(snapshots, pairs, intendedRequests, settings) }
+  const parts = [asked]
   const uris = [...edit.texts.keys()]
   const comparedPaths = yield* listTargetPaths({ ...AS_ASKED, snapshot: snapshots.before }, uris)
   for (const dependents of yield* search.findDependents(uris)) {
-    if (dependents.snapshot === snapshots.before) continue
-    const names = new Set(dependents.snapshot.settings.targets?.map(({ name }) => name))
-    const diff = yield* diffEdit(
-      { before: dependents.snapshot, after: withEditedTexts(dependents, edit.texts) },
-      [],
-      intendedRequests,
-      { ...settings, comparedPaths: comparedPaths.map(path => (names.has(path) ? path : dependents.toOwn(path))) },
-    )
-    parts.push({ diff, toAsked: dependents.toAsked })
+    const { snapshot: before, toOwn } = dependents
+    if (before === snapshots.before) continue
+    const names = new Set(before.settings.targets?.map(({ name }) => name))
+    const diff = yield* diffEdit({ before, after: withEditedTexts(dependents, edit.texts) }, [], intendedRequests, {
+      ...settings,
+      comparedPaths: comparedPaths.map(path => (names.has(path) ? path : toOwn(path))),
+    })
+    parts.push({ ...dependents, diff })
     comparedPaths.push(...(yield* listTargetPaths(dependents, uris)))
   }
-  const join = (diffs: readonly Diff[]) =>
-    dropUnrelatedOmissions(
-      mergeDiffs(
-        diffs.map((diff, i) => mapDiffLocations(diff, at => ({ ...at, uri: parts[i]?.toAsked(at.uri) ?? at.uri }))),
-      ),
-      edit,
-    )
+  const toAskedDiff = (diff: Diff, part: typeof asked) => mapDiffLocations(diff, at => toAskedLocation(at, part))
   return {
-    enabled: join(parts.map(({ diff }) => diff.enabled)),
-    inQueriedClusters: asked.inQueriedClusters,
+    enabled: dropUnrelatedOmissions(mergeDiffs(parts.map(part => toAskedDiff(part.diff.enabled, part))), edit),
+    inQueriedClusters: asked.diff.inQueriedClusters,
     *complete() {
-      return join(yield* mapTask(parts, ({ diff }) => diff.complete()))
+      const diffs = yield* mapTask(parts, function* (part) {
+        // The last part has the most values files.
+        const releases = part === parts.at(-1) ? listReleases(pairs, part.toOwn) : []
+        return toAskedDiff(yield* part.diff.complete(releases), part)
+      })
+      return dropUnrelatedOmissions(diffs.reduce(addNewEntries), edit)
     },
   }
 }
+
+const listReleases = (pairs: readonly Comparison[], toOwn: Dependents['toOwn']): NamedRelease[] =>
+  pairs
+    .flatMap(({ after }) => after.filter(isChart))
+    .map(({ chart, release, namespace }) => ({ folder: toOwn(chart.folder), release, namespace }))
+
+const toAskedLocation = (location: DiffLocation, part: Pick<Dependents, 'toAsked'>): DiffLocation => ({
+  ...location,
+  uri: part.toAsked(location.uri),
+  ...(location.release && { release: toAskedLocation(location.release, part) }),
+})
 
 const AS_ASKED = { toOwn: (uri: string) => uri, toAsked: (uri: string) => uri }
 
@@ -72,13 +90,17 @@ function* listTargetPaths(dependents: Dependents, uris: readonly string[]): Task
   return [...built, ...charts].map(({ path }) => path)
 }
 
-/** Drops the "not compared" entries in unedited files, apart from an unread source that gets other input. */
+/** Drops the "not compared" entries in unedited files, apart from those of an application that reads an edited file. */
 const dropUnrelatedOmissions = (diff: Diff, { texts }: ProposedEdit): Diff => ({
   ...diff,
   notCompared: diff.notCompared.filter(
-    ({ location, needsDownload }) => !location || needsDownload || texts.has(location.uri),
+    ({ location }) => !location || texts.has(location.uri) || isDeployerKind(location.kind),
   ),
 })
+
+/** Whether an edit changes the input of a chart that was not read, such as a values file that two applications share. */
+export const reachesUnreadSource = ({ notCompared }: Diff, { texts }: ProposedEdit): boolean =>
+  notCompared.some(({ location, dependency }) => location && !texts.has(location.uri) && dependency === undefined)
 
 /** Returns each distinct queried cluster before and after an edit. */
 function* listEditScopePairs(after: ProposedEdit, { start: before, questions, options }: EffectSearch) {

@@ -1,8 +1,12 @@
 /** Recognizes the files that a generator writes. An edit of such a file is lost at the generator's next run. */
 
+import { isEffectiveMarker } from '../../analyzers/rbac/analysis/markers/parse.ts'
+import { isGoFile, isGoSource } from '../../base/file-names.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
+import { isIgnoredInRepository } from '../../workspace/dependents/configurations.ts'
+import type { SourceFile } from '../../workspace/files/source-file.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
-import { findGeneratedRole, looksGenerated } from '../markers/generated-roles.ts'
+import { findGeneratedRole, listGeneratedRoles, listMarkers, looksGenerated } from '../markers/generated-roles.ts'
 
 /** The "generated ... DO NOT EDIT" comment of Go's tools, or of `flux bootstrap`. */
 const GENERATED_LINE = /^\W*(?:Code|This manifest was) generated .*DO NOT EDIT/m
@@ -25,3 +29,20 @@ export const isInGeneratedFile = (object: KubernetesObject, snapshot: Snapshot):
   isMarkedAsGenerated(object.uri, snapshot) ||
   looksGenerated(object, snapshot) ||
   findGeneratedRole(object, snapshot) !== undefined
+
+/**
+ * Whether controller-gen probably writes a role from markers that an edit cannot follow: they were not read, or no longer
+ * resemble the role. A role that only has the generator's layout is maintained by hand.
+ */
+export function lacksItsMarkers(role: KubernetesObject, snapshot: Snapshot): boolean {
+  if (!looksGenerated(role, snapshot) || findGeneratedRole(role, snapshot)) return false
+  const claimed = new Set(snapshot.memo(listGeneratedRoles).flatMap(({ markers }) => markers.map(({ file }) => file)))
+  if (snapshot.memo(listMarkers).some(({ file, marker }) => isEffectiveMarker(marker) && !claimed.has(file)))
+    return true
+  const workTree = snapshot.settings.findWorkTree?.(role.uri)
+  const readNames = new Set(Array.from(snapshot.files.keys(), uri => workTree?.nameOf(uri)))
+  const files = workTree?.listFiles() ?? []
+  const hasMarkers = ({ path, text }: SourceFile) =>
+    isGoFile(path) && isGoSource(path) && text().includes('kubebuilder:rbac')
+  return files.some(file => !readNames.has(file.path) && hasMarkers(file) && !isIgnoredInRepository(file.path, files))
+}

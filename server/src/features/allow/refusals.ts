@@ -7,8 +7,8 @@ import { findBrokenBuild } from '../../workspace/dependents/broken-builds.ts'
 import type { FindDependents } from '../../workspace/dependents/dependents.ts'
 import { resolvePath } from '../../workspace/files/paths.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
-import { findGeneratedRole, looksGenerated } from '../markers/generated-roles.ts'
-import { isMarkedAsGenerated } from './generated-files.ts'
+import { findGeneratedRole } from '../markers/generated-roles.ts'
+import { isMarkedAsGenerated, lacksItsMarkers } from './generated-files.ts'
 import type { ProposedEdit } from './proposed-edit.ts'
 import type { EditScope } from './question.ts'
 
@@ -28,11 +28,11 @@ export function* explainRefusedEdit(
   if (sumMultiOwnerObjects(scopes.after) > sumMultiOwnerObjects(scopes.before)) return SEVERAL_OWNERS_NOTE
   const changed = candidateEdits.flatMap(({ edits }) => edits.flatMap(edit => ('object' in edit ? edit.object : [])))
   const roles = changed.filter(({ uri }) => texts.has(uri))
-  const withoutMarkers = roles.find(role => looksGenerated(role, snapshot) && !findGeneratedRole(role, snapshot))
+  const withoutMarkers = roles.find(role => lacksItsMarkers(role, snapshot))
   if (withoutMarkers)
     return describeRefusal(
       [withoutMarkers.uri],
-      'controller-gen seems to write it, and its markers were not found',
+      'controller-gen seems to write it. Add a marker, or pass the folder with the markers too',
       snapshot,
     )
   const editedWithMarkers = roles.flatMap(role => (findGeneratedRole(role, snapshot) ? role.uri : []))

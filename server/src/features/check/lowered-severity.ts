@@ -6,6 +6,7 @@
 import { analyzers } from '../../analyzers/index.ts'
 import type { Problem } from '../../api/problem.ts'
 import { runSync } from '../../base/task.ts'
+import { canDifferFromText } from '../../objects/object.ts'
 import { hasFixedSeverity } from '../../rules/severity.ts'
 import { resolvePath } from '../../workspace/files/paths.ts'
 import { createDisabledTest } from '../../workspace/snapshot/disabled-files.ts'
@@ -31,10 +32,21 @@ export function findLoweredSeverity(
   if (kind === 'config' || hasFixedSeverity(rule) || (severity !== 'error' && severity !== 'warning')) return undefined
   if (snapshot.memo(createOlderCopyTest)(uri))
     return { severity: 'information', note: 'This file has a newer version.' }
-  if (!isAppliedToCluster(kind) || !snapshot.memo(createDisabledTest)(uri)) return undefined
+  if (!isAppliedToCluster(kind)) return undefined
+  if (isLoneDump(uri, snapshot)) return { severity: 'information', note: 'Nothing says that this file is a manifest.' }
+  if (!snapshot.memo(createDisabledTest)(uri)) return undefined
   if (snapshot.memo(listTestDataFiles).has(resolvePath(uri)))
     return { severity: 'information', note: 'This file is test data.' }
   return { severity: severity === 'error' ? 'warning' : 'information', note: 'No target applies this file.' }
+}
+
+/** Whether a file is one object without apiVersion and kind, which nothing includes. Its kind is then only a guess. */
+function isLoneDump(uri: string, snapshot: Snapshot): boolean {
+  const [only, ...others] = snapshot.files.get(uri)?.objects() ?? []
+  const isPlain = snapshot.project().isPlain(resolvePath(uri))
+  return (
+    isPlain && only !== undefined && others.length === 0 && !canDifferFromText(only) && !only.apiVersion && !only.kind
+  )
 }
 
 const listTestDataFiles = (snapshot: Snapshot): ReadonlySet<string> =>

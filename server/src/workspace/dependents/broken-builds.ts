@@ -2,19 +2,17 @@
 
 import { titleOfTarget } from '../../api/answer-notes.ts'
 import { groupBy } from '../../base/group-by.ts'
-import { createReuse } from '../../base/reuse.ts'
-import { completedTask, type Task } from '../../base/task.ts'
+import { completedTask, mapTask, type Task } from '../../base/task.ts'
 import { type Gap, isBuildError } from '../../cluster/gap.ts'
-import { formatKindAndName, mapVersions, type Versions } from '../../objects/changes.ts'
+import { mapVersions, type Versions } from '../../objects/changes.ts'
 import { toReleaseOptions } from '../charts/chart-target.ts'
 import { resolvePath } from '../files/paths.ts'
-import { isTestValuesFile } from '../project/test-data.ts'
-import { listValuesVariants } from '../project/values-variants.ts'
 import type { Snapshot } from '../snapshot/snapshot.ts'
 import type { Resource } from '../targets/resource.ts'
 import type { Target } from '../targets/target.ts'
 import { type Dependents, type FindDependents, listDependentTargets, withEditedTexts } from './dependents.ts'
 import { type ChangedPatch, findChangedPatch } from './moved-patches.ts'
+import { listUnusedValuesVariants } from './values-variants.ts'
 
 /** Why an edit is refused. */
 export interface BrokenBuild {
@@ -67,11 +65,7 @@ function* findBrokenBuildIn(
 function* listBuilds(dependents: Dependents, uris: readonly string[]): Task<Map<string, () => Task<Target>>> {
   const { snapshot } = dependents
   const { built, charts } = yield* listDependentTargets(dependents, uris)
-  const variants = charts.flatMap(({ chart }) =>
-    listValuesVariants(chart, snapshot.project(), snapshot.memo(createReuse)).filter(
-      ({ path }) => !isTestValuesFile(path, snapshot.settings),
-    ),
-  )
+  const variants = (yield* mapTask(charts, ({ chart }) => listUnusedValuesVariants(chart, snapshot))).flat()
   return new Map<string, () => Task<Target>>([
     ...built.map(target => [`${target.source} ${target.path}`, () => completedTask(target)] as const),
     ...[...charts, ...variants].map(
@@ -119,7 +113,7 @@ function hasOnlyEditedObjects(uri: string, snapshots: Versions<Snapshot>): boole
 
 function describeChangedPatch({ change, patch, resource }: ChangedPatch, owner: string): string {
   const subject = patch.operation === undefined ? `a patch of ${owner}` : `the patch "${patch.operation}" of ${owner}`
-  const title = formatKindAndName(resource.object)
+  const title = `${resource.object.kind} ${resource.names[0]?.name}`
   const effects = {
     fails: `would fail on ${title}`,
     moved: `would change another item of ${title}`,

@@ -11,7 +11,7 @@ import { fileOfText, type SourceFile, withUri } from '../files/source-file.ts'
 import type { WorkTree } from '../files/work-tree.ts'
 import type { TargetFiles, Targets } from '../snapshot/find-targets.ts'
 import { createSnapshot, type Snapshot, withDiscoveredTargets } from '../snapshot/snapshot.ts'
-import { isEnabled, mapTargetPaths } from '../targets/target.ts'
+import { mapTargetPaths } from '../targets/target.ts'
 import { type ReferenceGraph, readReferenceGraph, selectDependentFiles } from './select-files.ts'
 
 /** Some of the builds that use a file of the asked snapshot. */
@@ -70,11 +70,12 @@ function openDependents(
   const askedUris = new Map(Array.from(asked.files.keys(), uri => [workTree.nameOf(uri), uri]))
   const toOwn = (uri: string) => workTree.nameOf(uri) ?? uri
   const { targets = [], only, ...settings } = asked.settings
-  const askedDefinitions = targets.map(definition => identifyDefinition(mapTargetPaths(definition, toOwn)))
-  const selected = selectDependentFiles(names, graph)
+  const askedDefinitions = targets.map(definition => mapTargetPaths(definition, toOwn))
+  const definitions = distinctBy([...askedDefinitions, ...graph.definitions], identifyDefinition)
+  const selected = selectDependentFiles(names, { ...graph, definitions })
   const hasAllBuilds =
     only !== 'selected' &&
-    selected.definitions.every(definition => askedDefinitions.includes(identifyDefinition(definition))) &&
+    selected.definitions.every(definition => askedDefinitions.includes(definition)) &&
     // A path that leaves the current folder and comes back does not match the name of its file.
     selected.files.every(({ uri }) => askedUris.get(uri)?.startsWith('../') === false)
   if (hasAllBuilds) return undefined
@@ -119,22 +120,4 @@ export function* listDependentTargets(
   const paths = uris.map(uri => resolvePath(toOwn(uri)))
   const hasFile = ({ files }: TargetFiles) => paths.some(path => files.has(path))
   return { built: built.filter(hasFile), charts: charts.filter(hasFile) }
-}
-
-/** Names the overlays, charts and entry points that use these files, and says whether the asked snapshot lacks any of them. */
-export function* nameDependents(
-  uris: readonly string[],
-  findDependents: FindDependents,
-): Task<{ names: string[]; hasFurther: boolean }> {
-  const byPart = yield* mapTask(yield* findDependents(uris), function* (dependents) {
-    const { built, charts } = yield* listDependentTargets(dependents, uris)
-    // A values file with rules looks like a manifest without a kind.
-    const applied = built.filter(target => isEnabled(target) && target.resources.some(({ object }) => object.kind))
-    return [...applied, ...charts].map(({ path }) => ({ path, name: dependents.snapshot.nameOf(path), dependents }))
-  })
-  const [asked = [], ...others] = byPart
-  const isAsked = ({ path, dependents }: (typeof asked)[number]) =>
-    asked.some(known => [known.path, dependents.toOwn(known.path)].includes(path))
-  const hasFurther = !others.flat().every(isAsked)
-  return { names: (hasFurther ? others.flat() : asked).map(({ name }) => name).sort(), hasFurther }
 }

@@ -1,17 +1,12 @@
 /** Finds by text, without building anything, which files and folders the builds of a repository refer to. */
 
-import type { TargetDefinition } from '../../api/target.ts'
 import { fileNameOfPath, folderOfPath, isChartFile, isKustomization } from '../../base/file-names.ts'
 import { groupBy } from '../../base/group-by.ts'
-import { CONFIG_FILE } from '../../config/config.ts'
-import { readConfig } from '../../config/read-config.ts'
-import { ruleIds } from '../../rules/index.ts'
 import { mayHaveEntryPoint } from '../files/deployers.ts'
 import { joinPath, listAncestorFolders, listFolders } from '../files/paths.ts'
 import type { SourceFile } from '../files/source-file.ts'
 import { listBuildReferences } from '../project/generator-inputs.ts'
 import { readKustomizationFile } from '../project/project.ts'
-import { mapTargetPaths } from '../targets/target.ts'
 
 /** The files of a repository, by their paths from its root. */
 export interface RepositoryIndex {
@@ -102,11 +97,18 @@ function listApplicationPaths(file: SourceFile, index: RepositoryIndex): Referen
   })
 }
 
-/** Lists the charts and overlays that the configurations of a repository define, with paths from its root. */
-export function listConfiguredDefinitions({ filesByName }: RepositoryIndex): TargetDefinition[] {
-  return (filesByName.get(CONFIG_FILE) ?? []).flatMap(({ uri, path, text }) =>
-    Object.entries(readConfig({ uri, text: text() }, ruleIds).config.targets ?? {})
-      .filter(([, { context }]) => context === undefined)
-      .map(([name, target]) => ({ name, ...mapTargetPaths(target, written => joinPath(path, `../${written}`)) })),
-  )
+const listTopKeys = (text: string): string[] => text.match(/^\w[\w-]*(?=:)/gm) ?? []
+
+/** Lists the files outside of all charts that can be values for a chart, because it knows most of their keys. */
+export function listPossibleValuesFiles(chartFiles: readonly SourceFile[], index: RepositoryIndex): SourceFile[] {
+  const texts = chartFiles.filter(({ path }) => isYamlPath(path) || path.endsWith('.tpl')).map(file => file.text())
+  const keys = new Set(texts.flatMap(text => text.match(/(?<=\.Values\.)\w+|^\w[\w-]*(?=:)/gm) ?? []))
+  return [...index.files.values()].filter(file => {
+    if (!isYamlPath(file.path) || isKustomization(file.path) || isInChart(file.path, index)) return false
+    const fileKeys = listTopKeys(file.text())
+    return !fileKeys.includes('apiVersion') && fileKeys.filter(key => keys.has(key)).length > fileKeys.length / 2
+  })
 }
+
+export const isInChart = (path: string, { charts }: RepositoryIndex): boolean =>
+  listAncestorFolders(path).some(folder => charts.has(folder))

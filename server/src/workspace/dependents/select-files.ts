@@ -7,10 +7,12 @@ import { flatMapTask, type Task } from '../../base/task.ts'
 import { listAncestorFolders } from '../files/paths.ts'
 import type { SourceFile } from '../files/source-file.ts'
 import { pathsOfTarget } from '../targets/target.ts'
+import { listConfiguredDefinitions } from './configurations.ts'
 import {
   indexRepository,
+  isInChart,
   isYamlPath,
-  listConfiguredDefinitions,
+  listPossibleValuesFiles,
   listReferences,
   listStandIns,
   mayHaveApplication,
@@ -34,7 +36,7 @@ export function* readReferenceGraph(files: readonly SourceFile[]): Task<Referenc
     ...index,
     byReferrer: groupBy(references, ({ referrer }) => referrer),
     byPath: groupBy(references, ({ path }) => path),
-    definitions: listConfiguredDefinitions(index),
+    definitions: listConfiguredDefinitions(files),
   }
 }
 
@@ -56,7 +58,11 @@ export function selectDependentFiles(paths: readonly string[], graph: ReferenceG
   const sources = files.some(file => hasText(file, mayHaveApplication))
     ? [...graph.files.values()].filter(file => hasText(file, text => text.includes('source.toolkit.fluxcd.io/v')))
     : []
-  return { files: [...new Set([...files, ...sources])], definitions }
+  const chartFiles = files.filter(({ path }) =>
+    listAncestorFolders(path).some(folder => graph.charts.has(folder) && dependents.has(folder)),
+  )
+  const valuesFiles = chartFiles.length > 0 ? listPossibleValuesFiles(chartFiles, graph) : []
+  return { files: [...new Set([...files, ...sources, ...valuesFiles])], definitions }
 }
 
 /** Follows the references backwards. A kustomization and a chart are also represented by their folders. */
@@ -82,7 +88,6 @@ function listInputs(starts: readonly string[], graph: ReferenceGraph): SourceFil
   const startPaths = new Set(starts)
   const paths = new Set(starts)
   const listBelow = (path: string): string[] => folders.get(path)?.flatMap(listBelow) ?? [path]
-  const isInChart = (path: string) => listAncestorFolders(path).some(folder => charts.has(folder))
   for (const path of paths) {
     const file = files.get(path)
     const isFollowed = file && (startPaths.has(path) || !isYamlPath(path) || !mayHaveApplication(file.text()))
@@ -91,7 +96,7 @@ function listInputs(starts: readonly string[], graph: ReferenceGraph): SourceFil
       ...(charts.has(path) ? listBelow(path) : (folders.get(path)?.filter(isKustomization) ?? [])),
       ...(file ? listStandIns(file, graph) : []),
       ...references.flatMap(({ path: input, isRecursive }) =>
-        isRecursive ? listBelow(input).filter(below => isManifestFileName(below) || isInChart(below)) : input,
+        isRecursive ? listBelow(input).filter(below => isManifestFileName(below) || isInChart(below, graph)) : input,
       ),
     ]
     for (const input of inputs) paths.add(input)

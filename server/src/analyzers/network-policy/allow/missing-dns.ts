@@ -1,9 +1,15 @@
 /** Whether an edit also has to allow DNS, so that the client can resolve the destination's name. */
+
 import type { CandidateEdit } from '../../contract/candidate-edit.ts'
 import { listConfiguredCalls, listServiceWorkloads } from '../analysis/configured-calls.ts'
-import { findDnsDenial, isDnsWorkload, isRuleForDns, mayReachDns, needsNames } from '../analysis/dns.ts'
-import { createContextOfEvaluator } from '../analysis/pod-policies.ts'
-import { DNS_POD, DNS_PORT_ASSUMPTION } from '../evaluate/dns-pod.ts'
+import { findDnsDenial, isDnsWorkload, isRuleForDns, needsNames, reachesUsualResolver } from '../analysis/dns.ts'
+import { createContextOfEvaluator, listAcceptingRules } from '../analysis/pod-policies.ts'
+import { DNS_POD, DNS_PORT_ASSUMPTION, isDnsPortNumber } from '../evaluate/dns-pod.ts'
+import type { PodEndpoint } from '../evaluate/endpoint.ts'
+import { matchPeer } from '../evaluate/peer.ts'
+import { endpointOfWorkload } from '../explain/resolve-ends.ts'
+import { listServicesOfPod } from '../explain/service-port.ts'
+import type { Peer } from '../model/model.ts'
 import { writeDnsLookupRules } from './cilium-writer.ts'
 import { DNS_PORTS, type NeededConnection } from './needed.ts'
 import { lacksLabels } from './selectors.ts'
@@ -24,7 +30,7 @@ export function findMissingDns(
   if (from.type === 'address' || lacksLabels(from) || ports.some(({ port }) => port === 53)) return undefined
   const clusterContext = createContextOfEvaluator(context.evaluator, context.cluster)
   // No added rule can override an admin policy's denial.
-  if (mayReachDns(from, 'UDP', clusterContext) || findDnsDenial(from, clusterContext)) return undefined
+  if (canResolveNames(from, context) || findDnsDenial(from, clusterContext)) return undefined
   const egress = sides.find(({ side }) => side === 'egress')
   // The edit for a name in toFQDNs already has a dns rule.
   if (egress && context.evaluator.index.isCilium && writeDnsLookupRules(egress, context).length > 0) return undefined
@@ -33,6 +39,26 @@ export function findMissingDns(
   if (!isNeeded) return undefined
   const dns = { peer: DNS_POD, ports: DNS_PORTS, denials: [], isPeerNamespaceGiven: true, mayDifferInNamespace: false }
   return { side: 'egress', selectedEnd: from, ...dns }
+}
+
+/** A rule for port 53 can be for a resolver that no file shows, unless it only selects workloads that serve no DNS. */
+function canResolveNames(client: PodEndpoint, context: EditContext): boolean {
+  if (reachesUsualResolver(client, 'UDP', context)) return true
+  const rules = listAcceptingRules(context.evaluator.policies('egress', client), 'Egress')
+  const mayBeResolver = (peer: Peer) => mayBeForResolver(peer, client.namespace, context)
+  return rules.some(rule => isRuleForDns(rule, 'UDP') && (rule.peers.length === 0 || rule.peers.some(mayBeResolver)))
+}
+
+function mayBeForResolver(peer: Peer, namespace: string, { cluster }: EditContext): boolean {
+  if (!peer.podSelector && !peer.namespaceSelector) return true
+  const pods = cluster.workloads
+    .map(workload => endpointOfWorkload(workload, cluster))
+    .filter(pod => matchPeer(peer, pod, { namespace }) !== false)
+  const servesDns = (pod: PodEndpoint) =>
+    [...(pod.ports ?? []), ...listServicesOfPod(pod, cluster).flatMap(({ ports }) => ports)].some(({ port }) =>
+      isDnsPortNumber(port),
+    )
+  return pods.length === 0 || pods.some(pod => servesDns(pod) || pod.workload?.name.includes('dns'))
 }
 
 /**

@@ -56,17 +56,22 @@ export type DnsProtocol = 'UDP' | 'TCP'
  * Checks whether a pod may reach the cluster DNS. A cluster can have a resolver that no file shows, so an egress rule
  * that is meant for DNS is enough, even if it matches none of the usual resolvers.
  */
-export function mayReachDns(
+export const mayReachDns = (pod: PodEndpoint, protocol: DnsProtocol, context: DnsContext): boolean =>
+  reachesUsualResolver(pod, protocol, context) ||
+  protocolsWithDnsRule(context.evaluator.policies('egress', pod)).includes(protocol)
+
+type DnsContext = Pick<EvaluationContext, 'cluster' | 'evaluator'>
+
+export function reachesUsualResolver(
   pod: PodEndpoint,
   protocol: DnsProtocol,
-  { cluster, evaluator }: Pick<EvaluationContext, 'cluster' | 'evaluator'>,
+  { cluster, evaluator }: DnsContext,
 ): boolean {
   // With Cilium, a CIDR only matches addresses outside the cluster.
   const resolvers = cluster.memo(listDnsEndpoints).filter(({ end }) => end.type === 'pod' || !evaluator.index.isCilium)
-  const reachesResolver = resolvers.some(
+  return resolvers.some(
     ({ end, port }) => verdictAtPort(evaluator.side('egress', pod, end), { protocol, port }) !== 'denied',
   )
-  return reachesResolver || protocolsWithDnsRule(evaluator.policies('egress', pod)).includes(protocol)
 }
 
 const protocolsWithDnsRule = memoizeByObject((policies: readonly SelectedPolicy[]) =>

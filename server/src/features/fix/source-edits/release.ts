@@ -57,7 +57,7 @@ export function createReleaseNameMask(
 const hasRootScope = (key: TemplateKey): boolean => findEnclosingBlocks(key).every(block => block.startsWith('if'))
 
 /**
- * Returns the expression that a neighbor's template uses for the same namespace or service account name, unless it
+ * Returns the expression that a neighbor's template uses for the same namespace, name or label, unless it
  * depends on a variable or a block.
  */
 function findNeighborExpression(
@@ -68,6 +68,8 @@ function findNeighborExpression(
 ): string | undefined {
   // A workload only gets the account that has its own name.
   if (keys.at(-1) === 'serviceAccountName') return readExpression(neighbor, ['metadata', 'name'], snapshot)
+  if (keys.at(-1) === 'resourceNames' || keys.at(-2) === 'matchLabels')
+    return findHelperCall(text, keys, neighbor, snapshot)
   const isAccount = keys[0] === 'subjects' && neighbor.kind === 'ServiceAccount'
   const path = isAccount ? ['metadata', ...keys.slice(1)] : keys.flatMap(key => (key === 'subjects' ? [key, 0] : key))
   // The keys are joined with commas. This matches a subject's name, and any nested "namespace" field.
@@ -75,13 +77,32 @@ function findNeighborExpression(
   return node?.type === 'scalar' && node.value === text ? readExpression(neighbor, path, snapshot) : undefined
 }
 
+/** A value that is nothing but the call of a helper with the root scope, and a literal suffix. */
+const HELPER_CALL = /^"?\{\{ *(?:include|template) "[^"]+" [.$] *(?:\| *quote *)?\}\}[\w.-]*"?$/
+
+/**
+ * Finds the call of a helper with which a neighbor prints the same name or label. A helper can shorten the release's name, or
+ * take another one from the values.
+ */
+function findHelperCall(text: string, keys: Path, neighbor: KubernetesObject, snapshot: Snapshot): string | undefined {
+  const key = keys.at(-1) === 'resourceNames' ? 'name' : String(keys.at(-1))
+  return findMappings(neighbor.root, mapping => nodeToValue(fieldOf(mapping, key)?.value) === text)
+    .flatMap(({ path }) => findKeyInTemplate(neighbor, [...neighbor.path, ...path, key], snapshot) ?? [])
+    .filter(place => findEnclosingBlocks(place).every(block => /^(?:if|define)/.test(block)))
+    .map(readValueText)
+    .find(written => HELPER_CALL.test(written))
+}
+
+const readValueText = ({ text, offset }: TemplateKey): string =>
+  text.slice(text.indexOf(':', offset) + 1, lineEnd(text, offset)).trim()
+
 /**
  * Returns the template expression that renders a value, or undefined if the value is literal or depends on a variable
  * or a block.
  */
 function readExpression(built: KubernetesObject, path: Path, snapshot: Snapshot): string | undefined {
   const key = findKeyInTemplate(built, path, snapshot)
-  const written = key?.text.slice(key.text.indexOf(':', key.offset) + 1, lineEnd(key.text, key.offset)).trim() ?? ''
+  const written = key ? readValueText(key) : ''
   return key && hasRootScope(key) && written.includes('{{') && !/\$\w|\{\{-?\s*(?:if|with)/.test(written)
     ? written
     : undefined
