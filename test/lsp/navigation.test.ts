@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import type { DocumentHighlight, Location, WorkspaceEdit } from 'vscode-languageserver'
+import type { DocumentHighlight, Location, TextEdit } from 'vscode-languageserver'
 import { startClient } from '../support/lsp/client.ts'
 
 const RBAC = 'apiVersion: rbac.authorization.k8s.io/v1'
@@ -126,9 +126,25 @@ test('A name without references is left to the editor', async () => {
   assert.deepEqual(await ask('references', 'binding', 'readers', { context: { includeDeclaration: true } }), [])
 })
 
+interface RenamedFile {
+  textDocument: { uri: string; version: number | null }
+  edits: TextEdit[]
+}
+
+async function rename(newName: string, more: Record<string, string> = {}): Promise<RenamedFile[]> {
+  const edit = await ask<{ documentChanges: RenamedFile[] }>('rename', 'binding', 'reader }', { newName }, more)
+  return edit.documentChanges
+}
+
+const listUris = (files: readonly RenamedFile[]) => files.map(({ textDocument }) => textDocument.uri)
+
+test('A rename names the version of each file, so that an editor can refuse it for a changed text', async () => {
+  const versions = (await rename('a')).map(({ textDocument }) => textDocument.version)
+  assert.deepEqual(versions, [1, 1])
+})
+
 test('A role is renamed with its bindings, in quotes where YAML needs them', async () => {
-  const { changes = {} } = await ask<WorkspaceEdit>('rename', 'binding', 'reader }', { newName: 'yes' })
-  const edits = Object.entries(changes).flatMap(([uri, own]) =>
+  const edits = (await rename('yes')).flatMap(({ textDocument: { uri }, edits: own }) =>
     own.map(({ range, newText }) => `${placeOf({ uri, range })} ${newText}`),
   )
   assert.deepEqual(edits, ['roles:8 "yes"', 'binding:4 "yes"'])
@@ -136,8 +152,7 @@ test('A role is renamed with its bindings, in quotes where YAML needs them', asy
 
 test('A role is renamed although a patch has its name for another kind', async () => {
   const more = { kustomization: 'patches: [{ path: a.yaml, target: { kind: ConfigMap, name: reader } }]' }
-  const { changes = {} } = await ask<WorkspaceEdit>('rename', 'binding', 'reader }', { newName: 'a' }, more)
-  assert.deepEqual(Object.keys(changes), [uriOf('roles'), uriOf('binding')])
+  assert.deepEqual(listUris(await rename('a', more)), [uriOf('roles'), uriOf('binding')])
 })
 
 const fluxWithPatchOf = (kind: string) => `apiVersion: kustomize.toolkit.fluxcd.io/v1
@@ -149,8 +164,7 @@ spec:
 
 test('A role is renamed although Flux patches another kind with its name', async () => {
   const more = { flux: fluxWithPatchOf('Deployment') }
-  const { changes = {} } = await ask<WorkspaceEdit>('rename', 'binding', 'reader }', { newName: 'a' }, more)
-  assert.deepEqual(Object.keys(changes), [uriOf('roles'), uriOf('binding')])
+  assert.deepEqual(listUris(await rename('a', more)), [uriOf('roles'), uriOf('binding')])
 })
 
 const REFUSED: [text: string, newName: string, more: Record<string, string>, message: RegExp][] = [

@@ -11,8 +11,9 @@ import {
   workspace,
 } from 'vscode'
 import type { MarkerFix } from '../../../server/src/lsp/protocol.ts'
-import { applyEditsInWorkspace, hasDocumentText } from '../base/apply-files.ts'
+import { applyAndShowFix, hasDocumentText } from '../base/apply-files.ts'
 import { isGoDocument } from '../base/languages.ts'
+import { notify } from '../base/notifications.ts'
 import type { Server } from './server.ts'
 
 /** FileChangeType.Changed. Importing it would load the language client before it is needed. */
@@ -52,7 +53,7 @@ export function registerMarkerFixes(context: ExtensionContext, server: Server): 
       .map(({ title, files }) => {
         const action = new CodeAction(title, CodeActionKind.QuickFix)
         action.diagnostics = problems
-        action.command = { title, command: 'whichrule.fixMarker', arguments: [files] }
+        action.command = { title, command: 'whichrule.fixMarker', arguments: [files, uri] }
         return action
       })
   }
@@ -60,6 +61,9 @@ export function registerMarkerFixes(context: ExtensionContext, server: Server): 
   const metadata = { providedCodeActionKinds: [CodeActionKind.QuickFix] }
   context.subscriptions.push(
     languages.registerCodeActionsProvider({ language: 'go' }, { provideCodeActions }, metadata),
-    commands.registerCommand('whichrule.fixMarker', applyEditsInWorkspace),
+    commands.registerCommand('whichrule.fixMarker', async (files: MarkerFix['files'], uri: string) => {
+      const refusal = await applyAndShowFix(files, uri)
+      if (refusal) void notify('error', refusal)
+    }),
   )
 }

@@ -27,13 +27,8 @@ import { handleDocumentInfo } from './language/document-info.ts'
 import { handleFoldingRanges } from './language/folding.ts'
 import { handleHover } from './language/hover.ts'
 import { handleInlayHints } from './language/inlay-hints.ts'
-import {
-  handleDefinition,
-  handleDocumentHighlights,
-  handlePrepareRename,
-  handleReferences,
-  handleRename,
-} from './language/navigation.ts'
+import { handleDefinition, handleDocumentHighlights, handleReferences } from './language/navigation.ts'
+import { handlePrepareRename, handleRename, handleRenameRole } from './language/rename.ts'
 import { handleDocumentSymbols } from './language/symbols.ts'
 import { handleOnTypeFormatting } from './language/type-formatting.ts'
 import {
@@ -51,6 +46,7 @@ import {
   MissingSourcesRequest,
   PermissionsRequest,
   ReachRequest,
+  RenameRoleRequest,
   RequestExamplesRequest,
   SampleRequest,
   SubjectsRequest,
@@ -82,6 +78,7 @@ export function registerFileRequests({ answer, answerText, answerItem }: Request
   answerText(DocumentHighlightRequest.type, null, handleDocumentHighlights)
   answerText(PrepareRenameRequest.type, null, handlePrepareRename, 'verified files')
   answerText(RenameRequest.type, null, handleRename, 'verified files')
+  answerText(RenameRoleRequest, null, handleRenameRole, 'verified files')
   answerText(CompletionRequest.type, [], handleCompletion, 'recent files')
   answerItem(CompletionResolveRequest.type, uriOfCompletionItem, resolveCompletion, 'recent files')
   answerText(CodeActionRequest.type, [], handleCodeActions)

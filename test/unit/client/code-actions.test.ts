@@ -1,38 +1,62 @@
 import { beforeEach, expect, test, vi } from 'vitest'
-import { CancellationError, type CancellationToken, type CodeAction, type ExtensionContext } from 'vscode'
+import {
+  type CancellationToken,
+  CodeAction,
+  type CodeActionContext,
+  type ExtensionContext,
+  type Range,
+  type TextDocument,
+} from 'vscode'
+import { applyAndShowFix } from '../../../client/src/base/apply-files.ts'
 import { notify } from '../../../client/src/base/notifications.ts'
 import { createCodeActionMiddleware } from '../../../client/src/editing/code-actions.ts'
+import type { Server } from '../../../client/src/server/server.ts'
 
+const handlers = vi.hoisted(() => new Map<string, (...args: unknown[]) => unknown>())
 vi.mock('vscode', () => ({
-  CancellationError: class extends Error {},
-  commands: { registerCommand: () => ({}) },
-  l10n: { t: (message: string) => message },
-  CodeActionKind: {},
+  CodeAction: class {},
+  commands: { registerCommand: (id: string, handler: () => unknown) => handlers.set(id, handler) },
 }))
 vi.mock('../../../client/src/base/notifications.ts')
-beforeEach(() => void vi.mocked(notify).mockClear())
+vi.mock('../../../client/src/base/apply-files.ts', () => ({
+  applyAndShowFix: vi.fn(),
+  describeChangedFile: () => 'a file has changed',
+}))
+beforeEach(() => void vi.clearAllMocks())
 
-/** Resolves an action, while the language client fails with `error`. */
-function resolveWithError(error: Error, { isCancelled }: { isCancelled: boolean }) {
-  const middleware = createCodeActionMiddleware(
-    { subscriptions: [] as unknown } as ExtensionContext,
-    command => command,
-  )
-  const token = { isCancellationRequested: isCancelled } as CancellationToken
-  return middleware.resolveCodeAction?.({ title: 'Fix' } as CodeAction, token, () => Promise.reject(error))
+const URI = 'file:///role.yaml'
+
+/** Offers and resolves an action as VS Code does. The server answers each request with `answer`. */
+async function resolveAction(answer: unknown) {
+  const askOrFail = vi.fn().mockResolvedValue(answer)
+  const server: Pick<Server, 'askOrFail'> = { askOrFail }
+  const context = { subscriptions: [] as unknown } as ExtensionContext
+  const middleware = createCodeActionMiddleware(context, command => command, server)
+  const action = new CodeAction('Fix')
+  const document = { uri: URI as unknown } as TextDocument
+  const token = {} as CancellationToken
+  await middleware.provideCodeActions?.(document, {} as Range, {} as CodeActionContext, token, () => [action])
+  await middleware.resolveCodeAction?.(action, token, () => action)
+  const run = () => handlers.get(action.command?.command ?? '')?.(...(action.command?.arguments ?? []))
+  return { action, askOrFail, run }
 }
 
-test('an action says that the file has changed while a busy server computed its edit', async () => {
-  await resolveWithError(new CancellationError(), { isCancelled: false })
-  expect(notify).toHaveBeenCalledExactlyOnceWith('warning', expect.stringContaining('a file has changed'))
-})
-
-test('an action that VS Code has cancelled says nothing', async () => {
-  await resolveWithError(new CancellationError(), { isCancelled: true })
+test('an action has no edit, and only asks the server when its command runs', async () => {
+  const files = [{ uri: URI, before: '', edits: [{ newText: 'a' }] }]
+  const { action, askOrFail, run } = await resolveAction({ data: { files } })
+  expect(action.edit).toBeUndefined()
+  expect(askOrFail).not.toHaveBeenCalled()
+  await run()
+  expect(applyAndShowFix).toHaveBeenCalledExactlyOnceWith(files, URI)
   expect(notify).not.toHaveBeenCalled()
 })
 
-test('another failure is not blamed on a changed file', async () => {
-  await expect(resolveWithError(new Error('No edit.'), { isCancelled: false })).rejects.toThrow('No edit.')
-  expect(notify).not.toHaveBeenCalled()
+test.each([
+  ['the file has changed since the offer', { data: { revision: 1 } }, 'a file has changed'],
+  ['the file changes while the server is busy', Object.assign(new Error(), { code: -32801 }), 'a file has changed'],
+  ['the server refuses the edit', new Error('The edit breaks overlay prod.'), 'The edit breaks overlay prod.'],
+])('an action says why it is not applied if %s', async (_, answer, message) => {
+  await (await resolveAction(answer)).run()
+  expect(notify).toHaveBeenCalledExactlyOnceWith('warning', message)
+  expect(applyAndShowFix).not.toHaveBeenCalled()
 })

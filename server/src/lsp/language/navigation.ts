@@ -1,17 +1,9 @@
-import {
-  type DocumentHighlight,
-  type Location,
-  LSPErrorCodes,
-  type ReferenceParams,
-  type WorkspaceEdit,
-} from 'vscode-languageserver'
+import type { DocumentHighlight, Location, ReferenceParams } from 'vscode-languageserver'
 import type { ObjectPlace } from '../../analyzers/contract/reference.ts'
 import type { Position } from '../../api/text.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
-import { groupBy } from '../../base/group-by.ts'
 import type { Task } from '../../base/task.ts'
 import { type Navigation, navigationAt } from '../../features/editor/navigation.ts'
-import { prepareRenaming, renameEdits } from '../../features/editor/rename.ts'
 import { findValuesDefinitions, valuesReferenceAt } from '../../features/editor/values-definition.ts'
 import { markerLinksAtPosition } from '../../features/markers/links.ts'
 import { findAnsweringPlaces } from '../../features/query/comments/definition.ts'
@@ -21,15 +13,14 @@ import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import type { OpenTarget } from '../../workspace/target-selection/open-target.ts'
 import type { StreamDocument } from '../../yaml/document.ts'
 import { documentAtLine } from '../connection/convert.ts'
-import { readPositionParam, readTextParam } from '../connection/params.ts'
+import { readPositionParam } from '../connection/params.ts'
 import { createFileContext } from '../diagnostics/checker.ts'
 import { relocateObject } from '../files/located-object.ts'
 import { openChartTarget } from '../session/query-context.ts'
-import { createResponseError } from '../session/requests.ts'
 import type { OpenText } from '../session/session.ts'
 
 /** What is at the cursor, and what is needed to convert the places that it leads to. */
-interface Cursor {
+export interface Cursor {
   text: OpenText
   snapshot: Snapshot
   /** The position in the lines of the file. */
@@ -43,21 +34,26 @@ interface Cursor {
 }
 
 /** Creates a handler that waits until all files were read, because a name can be defined or used in any of them. */
-function createCursorHandler<P, R>(answer: (cursor: Cursor, params: P) => R) {
-  function* answerAtCursor(text: OpenText, params: P): Task<R> {
+export function createAllFilesHandler<P, R>(answer: (text: OpenText, params: P) => Task<R>) {
+  function* answerWithAllFiles(text: OpenText, params: P): Task<R> {
     const fileContext = createFileContext(text.session, text.uri, text.scope.options)
-    return answer(yield* readCursor({ ...text, fileContext }, params), params)
+    return yield* answer({ ...text, fileContext }, params)
   }
   return async (text: OpenText, params: P): Promise<Task<R>> => {
     await text.session.workspace.whenRead(text.uri)
-    return answerAtCursor(text, params)
+    return answerWithAllFiles(text, params)
   }
 }
 
-function* readCursor(text: OpenText, params: unknown): Task<Cursor> {
+export const createCursorHandler = <P, R>(answer: (cursor: Cursor, params: P) => R) =>
+  createAllFilesHandler(function* (text, params: P) {
+    return answer(yield* readCursor(text, readPositionParam(params)), params)
+  })
+
+export function* readCursor(text: OpenText, clientPosition: Position): Task<Cursor> {
   const { snapshot } = text.fileContext
   const stream = text.document.stream()
-  const filePosition = text.session.converter.position(stream, readPositionParam(params))
+  const filePosition = text.session.converter.position(stream, clientPosition)
   const streamDocument = documentAtLine(stream, filePosition.line)
   const position = { line: filePosition.line - (streamDocument?.line ?? 0), character: filePosition.character }
   const deployed = yield* openChartTarget(text)
@@ -125,41 +121,12 @@ export const handleDocumentHighlights = createCursorHandler((cursor): DocumentHi
   return locations.length === 0 ? null : locations.map(({ range }) => ({ range }))
 })
 
-export const handlePrepareRename = createCursorHandler(cursor => {
-  const { navigation, snapshot } = cursor
-  if (!navigation?.word) return null
-  const { range } = toLocation(cursor, navigation.word)
-  return { range, placeholder: throwIfProblem(prepareRenaming(navigation, snapshot)).name }
-})
-
-export const handleRename = createCursorHandler((cursor, params): WorkspaceEdit | null => {
-  const { navigation, snapshot } = cursor
-  if (!navigation) return null
-  const renaming = throwIfProblem(prepareRenaming(navigation, snapshot))
-  const newName = readTextParam(params, 'newName')
-  const { edits } = throwIfProblem(renameEdits(renaming, newName, navigation, object => relocate(cursor, object)))
-  const editsByFile = Array.from(
-    groupBy(edits, ({ uri }) => uri),
-    ([uri, fileEdits]) => [uri, fileEdits.map(({ range, newText }) => ({ range, newText }))],
-  )
-  return { changes: Object.fromEntries(editsByFile) }
-})
-
-/**
- * Returns the result, or fails the request with its problem. The editor shows the message of a failed request to the
- * user.
- */
-function throwIfProblem<T extends object>(result: T | { problem: string }): T {
-  if ('problem' in result) throw createResponseError(LSPErrorCodes.RequestFailed, result.problem)
-  return result
-}
-
-const relocate = ({ text, snapshot }: Cursor, object: KubernetesObject): KubernetesObject =>
+export const relocateForClient = ({ text, snapshot }: Cursor, object: KubernetesObject): KubernetesObject =>
   relocateObject(object, snapshot, text.session.converter)
 
-function toLocation(cursor: Cursor, place: ObjectPlace): Location {
+export function toLocation(cursor: Cursor, place: ObjectPlace): Location {
   const written = findWrittenPlace(place.object, place.at)
-  return { uri: written.object.uri, range: rangeOfPlace(relocate(cursor, written.object), written.at) }
+  return { uri: written.object.uri, range: rangeOfPlace(relocateForClient(cursor, written.object), written.at) }
 }
 
 /**
