@@ -14,6 +14,7 @@ export interface Client {
   codeActions: CodeActionFeatures
   /** Edits can name the version of the document that they are for. */
   versionedEdits: boolean
+  /** Edits can create files. That also needs `documentChanges`, because only they can contain such an operation. */
   createsFiles: boolean
   completion: CompletionFeatures
   markdownHover: boolean
@@ -41,6 +42,7 @@ interface CompletionFeatures {
 /** Reads which optional LSP features the client supports. A feature that it does not declare counts as unsupported. */
 export function readClientCapabilities({ capabilities }: Pick<InitializeParams, 'capabilities'>): Client {
   const { workspace, textDocument, general } = capabilities
+  const versionedEdits = workspace?.workspaceEdit?.documentChanges === true
   return {
     encoding: chooseEncoding(general?.positionEncodings),
     pullsDiagnostics: textDocument?.diagnostic !== undefined,
@@ -56,8 +58,8 @@ export function readClientCapabilities({ capabilities }: Pick<InitializeParams, 
     },
     diagnostics: readDiagnosticFeatures(textDocument),
     codeActions: readCodeActionFeatures(textDocument?.codeAction),
-    versionedEdits: workspace?.workspaceEdit?.documentChanges === true,
-    createsFiles: workspace?.workspaceEdit?.resourceOperations?.includes('create') === true,
+    versionedEdits,
+    createsFiles: versionedEdits && workspace.workspaceEdit?.resourceOperations?.includes('create') === true,
     completion: readCompletionFeatures(textDocument?.completion),
     markdownHover: textDocument?.hover?.contentFormat?.includes('markdown') === true,
     nestedSymbols: textDocument?.documentSymbol?.hierarchicalDocumentSymbolSupport === true,
